@@ -1,4 +1,4 @@
-// Whichever file of a stopped node is damaged, the node comes back by itself with everything.
+// Whichever file of a stopped node is damaged, the node recovers automatically with all its data.
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -21,12 +21,12 @@ class DamageTest : public FaultTest {
   static constexpr int kNode = 1;
 
   struct Case {
-    std::string_view name;  // a part of the file's path
+    std::string_view name;  // a substring of the file's path
     Damage damage;
     double where = 0.5;
   };
 
-  // One cluster serves several cases, because its start takes most of the time.
+  // Several cases share one cluster, because startup takes most of the time.
   void ExpectRecoveryFrom(std::initializer_list<Case> cases) {
     StartTraders(25);
     ASSERT_NO_FATAL_FAILURE(TakeSnapshot(1));
@@ -43,43 +43,43 @@ class DamageTest : public FaultTest {
       Start(kNode);
       const Status ready = cluster().AwaitReady(kNode);
       ASSERT_TRUE(ready.ok()) << ready.message();
-      ASSERT_NO_FATAL_FAILURE(AwaitWholeLogs());
+      ASSERT_NO_FATAL_FAILURE(AwaitCompleteLogs());
     }
     StopAndCompare();
   }
 };
 
-TEST_F(DamageTest, OfAeronsFiles) {
-  ExpectRecoveryFrom({{"cluster/recording.log", Damage::kCut, 0.95},
+TEST_F(DamageTest, RecoversFromDamagedAeronFiles) {
+  ExpectRecoveryFrom({{"cluster/recording.log", Damage::kTruncated, 0.95},
                       {"archive/archive.catalog", Damage::kZeroedPage, 0},
-                      {"cluster/node-state.dat", Damage::kCut},
-                      {"archive/0-0.rec", Damage::kCut, 0.1}});
+                      {"cluster/node-state.dat", Damage::kTruncated},
+                      {"archive/0-0.rec", Damage::kTruncated, 0.1}});
 }
 
 // Aeron has no checksum for this recording, and would fail at each start.
-TEST_F(DamageTest, OfAeronsPartOfASnapshot) {
+TEST_F(DamageTest, RecoversFromADamagedAeronSnapshot) {
   ExpectRecoveryFrom({{"archive/1-0.rec", Damage::kFlippedBit, 0.1875}});
   AwaitLine("1-0.rec is damaged, so its snapshot is skipped");
 }
 
 // The bit is in a write from before the snapshot, which no replay would repeat.
-TEST_F(DamageTest, OfHistory) {
+TEST_F(DamageTest, RecoversFromDamagedHistory) {
   ExpectRecoveryFrom({{"history/0", Damage::kFlippedBit, 0.02},
                       {".sst", Damage::kRemoved},
                       {"history/MANIFEST", Damage::kFlippedBit, 0.1},
                       {"history/MANIFEST", Damage::kRemoved}});
 }
 
-// Its state is right, its history has no gap, and every checksum fits.
+// The node's state is correct, its history has no gap, and every checksum matches.
 TEST_F(DamageTest, HistoryThatDiffersFromTheMajorityIsHealed) {
   cluster().Kill(kNode);
   cluster().SetExecutable(kNode, testing_support::BuildDirectory() + "/lockstep_unrecorded");
   Start(kNode);
-  AwaitWholeLogs();
+  AwaitCompleteLogs();
   StartTraders();
   AwaitLine("history differs from that of a majority");
   AwaitLine("heal: this node now has the data of member");
-  AwaitWholeLogs();
+  AwaitCompleteLogs();
   StopAndCompare();
 }
 
@@ -88,7 +88,7 @@ class PurgedDamageTest : public FaultTest {
   void SetUp() override { StartHosts({.cluster_settings = "log_term_mib = 1\nsegment_mib = 1"}); }
 };
 
-TEST_F(PurgedDamageTest, HistoryThatTheLogCannotGiveIsCopied) {
+TEST_F(PurgedDamageTest, HistoryIsCopiedIfTheLogIsPurged) {
   StartTraders(5'000);
   ASSERT_TRUE(Await([&] { return StateOf(0).value_or(NodeState()).position > 1 << 20; }));
   SetRate(25);
@@ -105,7 +105,7 @@ TEST_F(PurgedDamageTest, HistoryThatTheLogCannotGiveIsCopied) {
   Start(follower);
   AwaitLine("history lacks the positions after");
   AwaitLine("heal: this node now has the data of member");
-  AwaitWholeLogs();
+  AwaitCompleteLogs();
   EXPECT_EQ(Cluster("verify"), 0);
   StopAndCompare();
 }

@@ -13,12 +13,12 @@ namespace lockstep::testing_system {
 void FaultTest::MakeHosts(LocalClusterOptions options) {
   auto network = PrivateNetwork::Make(options.members);
   if (!network) {
-    GTEST_SKIP() << "hosts cannot be made here: " << network.error().message();
+    GTEST_SKIP() << "cannot create hosts: " << network.error().message();
   }
   network_ = std::move(*network);
   auto links = SlowLinks::Make(*network_);
   if (!links) {
-    GTEST_SKIP() << "slow links cannot be made here: " << links.error().message();
+    GTEST_SKIP() << "cannot create slow links: " << links.error().message();
   }
   links_ = std::move(*links);
   std::vector<std::string> paths;
@@ -28,7 +28,7 @@ void FaultTest::MakeHosts(LocalClusterOptions options) {
   }
   auto disks = PowerDisks::Make(paths);
   if (!disks) {
-    GTEST_SKIP() << "disks that lose power cannot be made here";
+    GTEST_SKIP() << "cannot create disks that lose power";
   }
   disks_ = std::move(*disks);
   options.hosts = network_->members();
@@ -39,7 +39,7 @@ void FaultTest::StartHosts(LocalClusterOptions options) {
   MakeHosts(std::move(options));
   if (!IsSkipped() && !HasFatalFailure()) {
     StartCluster();
-    AwaitWholeLogs();
+    AwaitCompleteLogs();
   }
 }
 
@@ -70,7 +70,7 @@ void FaultTest::LosePower(int member) {
 }
 
 void FaultTest::LosePowerEverywhere() {
-  // Otherwise the last nodes would go on for a moment without the first.
+  // Pause all nodes first; otherwise the last nodes would briefly continue without the first.
   for (int member = 0; member < cluster().size(); ++member) {
     if (cluster().IsRunning(member)) {
       cluster().Pause(member);
@@ -105,7 +105,7 @@ void FaultTest::ExpectNoFalseAlarm() {
   }
 }
 
-void FaultTest::AwaitWholeLogs() {
+void FaultTest::AwaitCompleteLogs() {
   for (int member = 0; member < cluster().size(); ++member) {
     ASSERT_TRUE(Await([&] {
       Supervise();
@@ -122,18 +122,18 @@ void FaultTest::AwaitWholeLogs() {
 }
 
 std::string FaultTest::AwaitHeld(int member, const std::string& reason) {
-  std::string said;
+  std::string waits_for_text;
   EXPECT_TRUE(Await([&] {
-    said = StatusOf(member).value_or(NodeStatus()).waits_for;
-    return said.contains(reason);
-  })) << said;
-  return said;
+    waits_for_text = StatusOf(member).value_or(NodeStatus()).waits_for;
+    return waits_for_text.contains(reason);
+  })) << waits_for_text;
+  return waits_for_text;
 }
 
 void FaultTest::Supervise() {
   for (int member = 0; member < cluster().size(); ++member) {
-    if (cluster().HasEnded(member)) {
-      fmt::print("node {} has ended, and starts again\n", member);
+    if (cluster().HasExited(member)) {
+      fmt::print("node {} has exited; restarting it\n", member);
       Start(member);
     }
   }
@@ -145,7 +145,7 @@ std::chrono::milliseconds FaultTest::AwaitTrading(std::uint64_t commands) {
   EXPECT_TRUE(Await([&] {
     Supervise();
     return Acknowledged() >= wanted;
-  })) << "the market has not come back";
+  })) << "trading has not resumed";
   return std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() -
                                                                began);
 }

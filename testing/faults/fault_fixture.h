@@ -1,4 +1,4 @@
-// A cluster whose nodes have hosts and disks of their own.
+// A cluster whose nodes each have their own host and disk.
 #pragma once
 
 #include <chrono>
@@ -18,7 +18,7 @@ class FaultTest : public OperationsTest {
   // Starts three nodes with the default settings.
   void SetUp() override { StartHosts({}); }
   void TearDown() override;
-  // Both skip the test if the machine does not allow such hosts. MakeHosts starts no node.
+  // Both methods skip the test if the machine does not allow such hosts. MakeHosts starts no node.
   void MakeHosts(LocalClusterOptions options);
   void StartHosts(LocalClusterOptions options);
 
@@ -27,22 +27,22 @@ class FaultTest : public OperationsTest {
   [[nodiscard]] PowerDisks& disks() { return *disks_; }
 
   void Start(int member);
-  // These three leave the node stopped.
+  // These three methods leave the node stopped.
   void LosePower(int member);
   void LosePowerEverywhere();
   void LoseDisk(int member);
-  // Gives the node a twentieth of its processor time for so long. Returns afterwards.
+  // Limits the node to 5 % of its CPU time, and returns after `time`.
   void Starve(int member, std::chrono::milliseconds time);
   // No test of this suite sets a clock, and no history differs without a planted fault.
   void ExpectNoFalseAlarm();
 
-  // Waits until every node's log is whole, and all have the cluster's id.
-  void AwaitWholeLogs();
-  // Waits until the node says why it may not take part, and returns that.
+  // Waits until every node has a complete log and the cluster id.
+  void AwaitCompleteLogs();
+  // Waits until the node reports `reason` for not joining, and returns the full report.
   std::string AwaitHeld(int member, const std::string& reason);
-  // Starts the nodes that have ended, as a supervisor does.
+  // Restarts the nodes that have exited, as a supervisor would.
   void Supervise();
-  // Returns how long it took until so many more commands were acknowledged. Supervises meanwhile.
+  // Waits for `commands` more acknowledgements, restarting nodes that exit. Returns the time taken.
   std::chrono::milliseconds AwaitTrading(std::uint64_t commands = 20);
 
  private:

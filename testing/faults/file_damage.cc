@@ -35,8 +35,8 @@ const char* NameOf(Damage damage) {
       return "a flipped bit";
     case Damage::kZeroedPage:
       return "a page of zeros";
-    case Damage::kCut:
-      return "a cut";
+    case Damage::kTruncated:
+      return "a truncation";
     case Damage::kRemoved:
       break;
   }
@@ -74,7 +74,7 @@ void DamageFile(const std::filesystem::path& file, Damage damage, double where) 
       bytes.seekp(page).write(zeros.data(), std::ssize(zeros));
       break;
     }
-    case Damage::kCut:
+    case Damage::kTruncated:
       std::filesystem::resize_file(file, static_cast<std::uintmax_t>(at));
       break;
     case Damage::kRemoved:

@@ -8,14 +8,14 @@
 
 namespace lockstep::testing_system {
 
-enum class Damage : std::uint8_t { kFlippedBit, kZeroedPage, kCut, kRemoved };
+enum class Damage : std::uint8_t { kFlippedBit, kZeroedPage, kTruncated, kRemoved };
 
 [[nodiscard]] const char* NameOf(Damage damage);
 
-// The files below `data_directory` that hold the node's market and are not empty, sorted.
+// The non-empty files under `data_directory` that hold the node's market state, sorted.
 [[nodiscard]] std::vector<std::filesystem::path> MarketFilesOf(const std::string& data_directory);
 
-// `where`: from 0 to 1, within the part of the file that is not zeros.
+// `where` is a fraction from 0 to 1 of the file's used length, which excludes trailing zeros.
 void DamageFile(const std::filesystem::path& file, Damage damage, double where);
 
 }  // namespace lockstep::testing_system

@@ -1,4 +1,4 @@
-// An acknowledged order is on two nodes. One of them forgets it while the other is away.
+// An acknowledged order is on two nodes. One node loses the order while the other is unreachable.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -17,7 +17,7 @@ namespace {
 
 using ::testing::HasSubstr;
 
-class ForgettingTest : public FaultTest {
+class DataLossTest : public FaultTest {
  protected:
   // Afterwards only the leader and the witness have the newest orders, and the leader is cut off.
   void LeaveOneCopy() {
@@ -29,7 +29,7 @@ class ForgettingTest : public FaultTest {
     ASSERT_TRUE(network().CutOff(Follower(leader_, 2)).ok());
     AwaitAcknowledged(200);
     cluster().Pause(witness_);
-    // Before the first cut ends, so that the third node never catches up.
+    // Isolate the leader before the first cut ends, so that the third node never catches up.
     const std::string leader = "10.0.0." + std::to_string(leader_ + 1);
     ASSERT_TRUE(network().Drop(leader_, "ip saddr 10.0.0.1-10.0.0.3 ip saddr != " + leader).ok());
     for (const int other : {witness_, Follower(leader_, 2)}) {
@@ -47,7 +47,7 @@ class ForgettingTest : public FaultTest {
     EXPECT_FALSE(cluster().AwaitLeader(1'500, leader_));
     ASSERT_TRUE(network().Heal().ok());
     AwaitTrading(100);
-    AwaitWholeLogs();
+    AwaitCompleteLogs();
     StopAndCompare();
   }
 
@@ -55,14 +55,14 @@ class ForgettingTest : public FaultTest {
   int witness_ = -1;
 };
 
-TEST_F(ForgettingTest, NodeWithAnEmptyDiskElectsNobody) {
+TEST_F(DataLossTest, NodeWithAnEmptyDiskDoesNotVote) {
   ASSERT_NO_FATAL_FAILURE(LeaveOneCopy());
   LoseDisk(witness_);
   ExpectMarketWaitsForTheLeader();
 }
 
-TEST_F(ForgettingTest, NodeThatLostPowerElectsNobody) {
-  // So the node keeps its files, and loses only the end of its log.
+TEST_F(DataLossTest, NodeThatLostPowerDoesNotVote) {
+  // Sync first, so that the node keeps its files and loses only the tail of its log.
   for (int member = 0; member < kNodes; ++member) {
     ASSERT_TRUE(disks().Sync(member).ok());
   }
@@ -71,37 +71,37 @@ TEST_F(ForgettingTest, NodeThatLostPowerElectsNobody) {
   ExpectMarketWaitsForTheLeader();
 }
 
-TEST_F(ForgettingTest, NodeWithAPageOfZerosElectsNobody) {
+TEST_F(DataLossTest, NodeWithAZeroedPageDoesNotVote) {
   ASSERT_NO_FATAL_FAILURE(LeaveOneCopy());
   cluster().Kill(witness_);
   DamageFile(cluster().data_directory(witness_) + "/archive/0-0.rec", Damage::kZeroedPage, 0.2);
   ExpectMarketWaitsForTheLeader();
 }
 
-// The planted failure: the ledgers do notice such a loss.
-TEST_F(ForgettingTest, NodeThatTrustsItsEmptyDiskLosesOrders) {
+// The planted failure proves that the ledgers detect such a loss.
+TEST_F(DataLossTest, NodeThatTrustsItsEmptyDiskLosesOrders) {
   ASSERT_NO_FATAL_FAILURE(LeaveOneCopy());
   LoseDisk(witness_);
   cluster().SetExecutable(witness_, testing_support::BuildDirectory() + "/lockstep_trusting");
   Start(witness_);
-  EXPECT_FALSE(HasAllEventsOfLedgers(AwaitLeader(leader_)));
+  EXPECT_FALSE(HasAllLedgerEvents(AwaitLeader(leader_)));
 }
 
-TEST_F(ForgettingTest, NodeThatWasOnlyKilledElectsAtOnce) {
+TEST_F(DataLossTest, NodeThatWasOnlyKilledVotesImmediately) {
   ASSERT_NO_FATAL_FAILURE(LeaveOneCopy());
   cluster().Kill(witness_);
   Start(witness_);
   AwaitLeader(leader_);
   AwaitTrading(100);
   ASSERT_TRUE(network().Heal().ok());
-  AwaitWholeLogs();
+  AwaitCompleteLogs();
   StopAndCompare();
 }
 
-TEST_F(ForgettingTest, TwoNewDisksOpenNoEmptyMarket) {
+TEST_F(DataLossTest, TwoNewDisksDoNotStartAnEmptyMarket) {
   StartTraders();
   AwaitAcknowledged(100);
-  // Node 2 is to have every order.
+  // Node 2 must have every order.
   StopTraders();
   ExpectEqualDigests();
   cluster().Kill(2);
@@ -113,13 +113,13 @@ TEST_F(ForgettingTest, TwoNewDisksOpenNoEmptyMarket) {
   AwaitHeld(0, "member 2 must answer first");
   EXPECT_FALSE(cluster().AwaitLeader(1'500));
   Start(2);
-  AwaitWholeLogs();
-  LetTradersGoOn();
+  AwaitCompleteLogs();
+  ResumeTraders();
   AwaitTrading(100);
   StopAndCompare();
 }
 
-TEST_F(ForgettingTest, OperatorGivesUpTheMemberThatNeverComes) {
+TEST_F(DataLossTest, OperatorAcceptsTheLossOfAMember) {
   ASSERT_NO_FATAL_FAILURE(LeaveOneCopy());
   AbandonTraders();
   cluster().Kill(leader_);
@@ -127,26 +127,26 @@ TEST_F(ForgettingTest, OperatorGivesUpTheMemberThatNeverComes) {
   LoseDisk(witness_);
   Start(witness_);
   AwaitHeld(witness_, "must answer first");
-  const Finished asked = RunCluster("recover", witness_);
-  EXPECT_EQ(asked.exit_code, 1);
-  EXPECT_THAT(asked.output, HasSubstr("is LOST"));
+  const Finished unconfirmed = RunCluster("recover", witness_);
+  EXPECT_EQ(unconfirmed.exit_code, 1);
+  EXPECT_THAT(unconfirmed.output, HasSubstr("is LOST"));
   EXPECT_FALSE(cluster().AwaitLeader(1'000));
   const Finished done = RunCluster("recover --accept-loss", witness_);
   EXPECT_EQ(done.exit_code, 0) << done.output;
   AwaitLeader();
-  // Its log is longer, but it must neither win with it nor lose it.
+  // The old leader's log is longer, but the node must neither win with that log nor discard it.
   Start(leader_);
   EXPECT_EQ(cluster().AwaitEnd(leader_).value_or(-1), 6);
   AwaitLine("its data belong to cluster");
   EXPECT_TRUE(cluster().Leader());
 }
 
-class UpgradedForgettingTest : public ForgettingTest {
+class UpgradedDataLossTest : public DataLossTest {
  protected:
   void SetUp() override {
     const std::string archive = SharedFile("released/7f5ade4/program.tar.zst");
     if (archive.empty()) {
-      GTEST_SKIP() << "the released program is not there: put it at ../shared/released or set "
+      GTEST_SKIP() << "the released binary is missing: put it at ../shared/released or set "
                       "LOCKSTEP_SHARED_DIR";
     }
     const std::string unpack = "tar --zstd -xf '" + archive + "' -C '" + directory() + "'";
@@ -155,7 +155,7 @@ class UpgradedForgettingTest : public ForgettingTest {
   }
 };
 
-TEST_F(UpgradedForgettingTest, ClusterIsProtectedWhenAllMembersHaveThisProgram) {
+TEST_F(UpgradedDataLossTest, ClusterIsProtectedOnceAllMembersAreUpgraded) {
   StartTraders(25);
   for (int member = 0; member < kNodes; ++member) {
     EXPECT_EQ(cluster().Terminate(member).value_or(-1), 0);
@@ -188,11 +188,11 @@ TEST_F(PowerTest, WithFileSyncNothingIsLostAndAMajorityIsEnough) {
   Start(2);
   AwaitTrading(100);
   Start(0);
-  AwaitWholeLogs();
+  AwaitCompleteLogs();
   StopAndCompare();
 }
 
-TEST_F(PowerTest, WithoutFileSyncAllMembersAreAskedAndTheMarketComesBack) {
+TEST_F(PowerTest, WithoutFileSyncRecoveryWaitsForAllMembers) {
   StartHosts({});
   if (IsSkipped() || HasFatalFailure()) {
     return;
@@ -206,11 +206,11 @@ TEST_F(PowerTest, WithoutFileSyncAllMembersAreAskedAndTheMarketComesBack) {
   Start(2);
   AwaitHeld(1, "member 0 must answer first");
   Start(0);
-  AwaitWholeLogs();
+  AwaitCompleteLogs();
   ExpectEqualDigests();
 }
 
-TEST_F(PowerTest, LostSoonAfterTheFirstStart) {
+TEST_F(PowerTest, RecoversFromAPowerLossSoonAfterTheFirstStart) {
   MakeHosts({});
   if (IsSkipped() || HasFatalFailure()) {
     return;

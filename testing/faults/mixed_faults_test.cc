@@ -1,5 +1,5 @@
-// Faults from a seed. In each round some of them begin, one after the other, and then all end. The
-// market must come back after each round, and have everything at the end.
+// Injects faults chosen by a seed. Each round starts a few faults in sequence and then ends them
+// all. Trading must resume after each round, and no data may be missing at the end.
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -42,7 +42,7 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
   }
 
   void BeginFault() {
-    // The leader's faults are the more interesting ones.
+    // Faults on the leader are more interesting, so favour the leader.
     const int member = OneOf(2) == 0 ? AnyMember() : cluster().Leader().value_or(0);
     const std::array kinds = {
         &MixedFaultsTest::CutOff,    &MixedFaultsTest::DropPackets, &MixedFaultsTest::DropPackets,
@@ -53,7 +53,7 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
     const std::string fault = (this->*kinds[OneOf(kinds.size())])(member);
     fmt::print("{} ms, node {}: {}\n", NowMs(), member, fault);
     std::this_thread::sleep_for(milliseconds(OneOf(1'200)));
-    // Some nodes return while the other faults last.
+    // Some nodes restart while the other faults are still active.
     if (stopped_.contains(member) && OneOf(2) == 0) {
       stopped_.erase(member);
       Start(member);
@@ -74,7 +74,7 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
     for (const int member : std::exchange(stopped_, {})) {
       Start(member);
     }
-    forgetful_.clear();
+    lost_data_.clear();
     fmt::print("{} ms: all faults have ended\n", NowMs());
   }
 
@@ -86,13 +86,13 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
   }
   int AnyMember() { return static_cast<int>(OneOf(static_cast<std::size_t>(cluster().size()))); }
 
-  // The promise covers the loss of a minority.
-  bool MayForget(int member) {
+  // The durability guarantee covers data loss on a minority of the nodes.
+  bool MayLoseData(int member) {
     if (broken_.contains(member) ||
-        (!forgetful_.contains(member) && std::ssize(forgetful_) >= cluster().size() / 2)) {
+        (!lost_data_.contains(member) && std::ssize(lost_data_) >= cluster().size() / 2)) {
       return false;
     }
-    forgetful_.insert(member);
+    lost_data_.insert(member);
     return true;
   }
 
@@ -101,7 +101,7 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
     return "cut off";
   }
 
-  // From one member or from all, so in one direction only.
+  // Drops packets from one member or from all, in one direction only.
   std::string DropPackets(int member) {
     const int other = AnyMember();
     const std::string from = other == member ? "ip saddr 10.0.0.1-10.0.0.5"
@@ -123,7 +123,7 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
   std::string Delay(int /*member*/) {
     const milliseconds delay(OneOf(60));
     links().SetDelay(delay, delay);
-    return fmt::format("all packets need {} ms, or up to twice that", delay.count());
+    return fmt::format("all packets are delayed by {} ms, or up to twice that", delay.count());
   }
 
   std::string Pause(int member) {
@@ -161,7 +161,7 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
   }
 
   std::string CutPower(int member) {
-    if (!broken_.contains(member) && (syncs_ || MayForget(member))) {
+    if (!broken_.contains(member) && (syncs_ || MayLoseData(member))) {
       LosePower(member);
       Kill(member);
       return "has lost power";
@@ -169,9 +169,9 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
     return Kill(member);
   }
 
-  // The node goes on running.
+  // The node keeps running.
   std::string BreakDisk(int member) {
-    if (stopped_.contains(member) || !MayForget(member)) {
+    if (stopped_.contains(member) || !MayLoseData(member)) {
       return Kill(member);
     }
     EXPECT_TRUE(disks().CutPower(member).ok());
@@ -180,7 +180,7 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
   }
 
   std::string EmptyDisk(int member) {
-    if (!MayForget(member)) {
+    if (!MayLoseData(member)) {
       return Kill(member);
     }
     Kill(member);
@@ -190,7 +190,7 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
 
   std::string DamageOne(int member) {
     Kill(member);
-    if (!MayForget(member)) {
+    if (!MayLoseData(member)) {
       return "killed";
     }
     const auto files = MarketFilesOf(cluster().data_directory(member));
@@ -209,10 +209,10 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
   std::set<int> paused_;
   std::set<int> stopped_;
   std::set<int> broken_;
-  std::set<int> forgetful_;  // in this round
+  std::set<int> lost_data_;  // in this round
 };
 
-TEST_P(MixedFaultsTest, LoseNothing) {
+TEST_P(MixedFaultsTest, NothingIsLost) {
   StartTraders(25);
   WebClients web(directory());
   ASSERT_NO_FATAL_FAILURE(web.Start(cluster(), keys().taker));
@@ -222,12 +222,12 @@ TEST_P(MixedFaultsTest, LoseNothing) {
     }
     ASSERT_NO_FATAL_FAILURE(EndFaults());
     fmt::print("trading after {} ms\n", AwaitTrading(1).count());
-    ASSERT_NO_FATAL_FAILURE(AwaitWholeLogs());
+    ASSERT_NO_FATAL_FAILURE(AwaitCompleteLogs());
   }
   AwaitTrading();
   web.StopTrading();
   StopAndCompare();
-  web.CompareStreams(TradesOfLedgers());
+  web.CompareStreams(LedgerTrades());
   ExpectNoFalseAlarm();
 }
 

@@ -1,4 +1,4 @@
-// Networks that are not loopback: a connected majority trades with the default settings.
+// Realistic network faults: a connected majority keeps trading with the default settings.
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -24,7 +24,7 @@ TEST_F(FaultyNetworkTest, LeaderWhoseLogDoesNotArriveIsReplaced) {
   AwaitLeader(leader);
   AwaitTrading(100);
   ASSERT_TRUE(network().Heal().ok());
-  AwaitWholeLogs();
+  AwaitCompleteLogs();
   StopAndCompare();
 }
 
@@ -46,8 +46,8 @@ TEST_F(FaultyNetworkTest, LeaderIsElectedOverALongRoundTrip) {
     return RunLockstep({"doctor", "--node", cluster().http_address(0)})
         .output.contains("a failover takes more than half a second");
   }));
-  KillLeaderAndGoOn();
-  AwaitWholeLogs();
+  KillAndRestartLeader();
+  AwaitCompleteLogs();
   StopAndCompare();
 }
 
@@ -65,13 +65,13 @@ TEST_F(FaultyNetworkTest, FollowerThatLagsDoesNotBlameTheClock) {
   ExpectNoFalseAlarm();
 }
 
-// It takes 40 s: run it by hand, or with `./dev soak faults`.
-TEST_F(FaultyNetworkTest, DISABLED_NodeWhoseElectionHangsStartsAgain) {
+// This test takes 40 s: run it by hand, or with `./dev soak faults`.
+TEST_F(FaultyNetworkTest, DISABLED_NodeWhoseElectionHangsRestarts) {
   StartTraders(25);
   ASSERT_TRUE(network().Drop(Follower(AwaitLeader()), "meta l4proto udp").ok());
   AwaitLine("the election has made no progress here");
   ASSERT_TRUE(network().Heal().ok());
-  AwaitWholeLogs();
+  AwaitCompleteLogs();
   StopAndCompare();
 }
 
@@ -91,9 +91,9 @@ TEST_F(FaultyNetworkTest, DISABLED_FailoverByRoundTrip) {
       times += fmt::format(
           " {}", (std::chrono::steady_clock::now() - killed) / std::chrono::milliseconds(1));
       Start(leader);
-      AwaitWholeLogs();
+      AwaitCompleteLogs();
     }
-    fmt::print("round trip {} ms: another node takes orders after{} ms\n", round_trip_ms, times);
+    fmt::print("round trip {} ms: another node accepts orders after{} ms\n", round_trip_ms, times);
   }
   StopAndCompare();
 }

@@ -43,7 +43,7 @@ Status MountImage(const std::string& path) {
 Result<std::unique_ptr<PowerDisks>> PowerDisks::Make(const std::vector<std::string>& paths) {
   if (unshare(CLONE_NEWNS) != 0 ||
       mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) {
-    return std::unexpected(DiskFailure("a mount namespace cannot be made"));
+    return std::unexpected(DiskFailure("cannot create a mount namespace"));
   }
   std::unique_ptr<PowerDisks> disks(new PowerDisks());
   for (const std::string& path : paths) {
@@ -62,7 +62,7 @@ Result<std::unique_ptr<PowerDisks>> PowerDisks::Make(const std::vector<std::stri
 
 PowerDisks::~PowerDisks() {
   for (std::size_t disk = 0; disk < paths_.size(); ++disk) {
-    // Without power, it need not write what nobody will read.
+    // Cut the power, so that the unmount does not flush data that nobody will read.
     [[maybe_unused]] const Status ignored = CutPower(static_cast<int>(disk));
     umount2(paths_[disk].c_str(), MNT_DETACH);
   }
@@ -82,7 +82,7 @@ Status PowerDisks::CutPower(int disk) const {
 }
 
 Status PowerDisks::Stall(int disk, std::chrono::milliseconds time) const {
-  // In a session of its own, so that the disk thaws even if the test is killed.
+  // Use a separate session, so that the disk thaws even if the test is killed.
   return Shell(
       fmt::format("setsid -w sh -c \"fsfreeze -f '{0}' && sleep {1}e-3 && fsfreeze -u '{0}'\"",
                   paths_[static_cast<std::size_t>(disk)], time.count()));
@@ -90,7 +90,7 @@ Status PowerDisks::Stall(int disk, std::chrono::milliseconds time) const {
 
 Status PowerDisks::RestorePower(int disk) const {
   const std::string& path = paths_[static_cast<std::size_t>(disk)];
-  // The child that writes a snapshot ends a moment after its node.
+  // The child process that writes a snapshot exits shortly after its node.
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
   while (umount2(path.c_str(), 0) != 0) {
     if (errno != EBUSY || std::chrono::steady_clock::now() > deadline) {

@@ -1,7 +1,7 @@
-// A disk for each node's data directory that can lose power: ext4 in a loop file.
+// A disk that can lose power, for each node's data directory: ext4 on a loop device.
 //
 // The mounts are in a mount namespace that the creating thread enters. They disappear with the last
-// process in it, however the test ends.
+// process in the namespace, however the test ends.
 #pragma once
 
 #include <chrono>
@@ -15,21 +15,21 @@ namespace lockstep::testing_system {
 
 class PowerDisks {
  public:
-  // Mounts a disk at each path; its image lies beside it. kUnavailable: this machine does not allow
-  // it.
+  // Mounts a disk at each path, with the image file next to it. kUnavailable: this machine does not
+  // allow the mounts.
   [[nodiscard]] static Result<std::unique_ptr<PowerDisks>> Make(
       const std::vector<std::string>& paths);
   ~PowerDisks();
   PowerDisks(const PowerDisks&) = delete;
   PowerDisks& operator=(const PowerDisks&) = delete;
 
-  // Writes everything out, as the kernel does by itself within half a minute.
+  // Flushes all writes, as the kernel does on its own within 30 s.
   [[nodiscard]] Status Sync(int disk) const;
-  // The disk takes no more writes, and loses all that was not synced. Every call on it fails.
+  // The disk loses all unsynced writes, and every later system call on it fails.
   [[nodiscard]] Status CutPower(int disk) const;
-  // All writes wait for so long. Returns afterwards.
+  // Blocks all writes, and returns after `time`.
   [[nodiscard]] Status Stall(int disk, std::chrono::milliseconds time) const;
-  // Mounts it again. Requires that no process uses it.
+  // Remounts the disk. No process may be using it.
   [[nodiscard]] Status RestorePower(int disk) const;
 
  private:

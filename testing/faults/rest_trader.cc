@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::string_view kRestOrderPrefix = "rest-";
 // Most faults last longer, so many outcomes stay unknown.
-constexpr std::int64_t kRestPatienceMs = 500;
+constexpr std::int64_t kRestRetryMs = 500;
 
 }  // namespace
 
@@ -26,7 +26,7 @@ void RestTrader::Trade(const std::stop_token& stop) {
   constexpr std::int64_t kUnit = 100'000'000;
   for (std::size_t number = 0; !stop.stop_requested(); ++number) {
     SpotApi writer(addresses_[number % addresses_.size()], credentials_,
-                   {.patience_ms = kRestPatienceMs});
+                   {.patience_ms = kRestRetryMs});
     const std::string name = fmt::format("{}{}", kRestOrderPrefix, number);
     const auto placed = writer.PlaceOrder({.symbol = "BTCUSDT",
                                            .side = "BUY",
@@ -42,7 +42,7 @@ void RestTrader::Trade(const std::stop_token& stop) {
         ExpectKnown(reader, placed->order_id);
       }
     } else if (placed.error().code() == StatusCode::kInvalidArgument) {
-      refused_.insert(name);
+      rejected_.insert(name);
     } else {
       last_unknown_ = std::chrono::steady_clock::now();
     }
@@ -55,7 +55,7 @@ void RestTrader::ExpectKnown(SpotApi& api, std::uint64_t order_id) {
   RestParameters parameters;
   parameters.Add("symbol", "BTCUSDT").Add("orderId", order_id);
   const auto response = api.rest().SendUntilAnswered(
-      api.Sign(RestMethod::kGet, "/api/v3/order", parameters), kRestPatienceMs / 4);
+      api.Sign(RestMethod::kGet, "/api/v3/order", parameters), kRestRetryMs / 4);
   if (response) {
     EXPECT_NE(ParseRefusal(response->body).value_or(ApiRefusal()).code, kNoSuchOrder)
         << "a stale read of order " << order_id;
@@ -66,7 +66,7 @@ void RestTrader::ExpectKnown(SpotApi& api, std::uint64_t order_id) {
 void RestTrader::StopAndCompare() {
   thread_.request_stop();
   thread_.join();
-  // An edge repeats a request for 3 s, so such an order may still be executed.
+  // An edge retries a request for 3 s, so an order with an unknown outcome may still execute.
   std::this_thread::sleep_until(last_unknown_ + std::chrono::seconds(4));
   SpotApi api(addresses_.front(), credentials_);
   std::map<std::string, std::uint64_t> known;
@@ -80,8 +80,8 @@ void RestTrader::StopAndCompare() {
       if (order.client_order_id.starts_with(kRestOrderPrefix)) {
         EXPECT_TRUE(known.emplace(order.client_order_id, order.order_id).second)
             << order.client_order_id << " was executed twice";
-        EXPECT_FALSE(refused_.contains(order.client_order_id))
-            << order.client_order_id << " was refused and executed";
+        EXPECT_FALSE(rejected_.contains(order.client_order_id))
+            << order.client_order_id << " was rejected but executed";
       }
     }
     from = page->back().order_id + 1;
@@ -89,8 +89,8 @@ void RestTrader::StopAndCompare() {
   for (const auto& [name, order_id] : acknowledged_) {
     EXPECT_EQ(known[name], order_id) << name << " was acknowledged";
   }
-  fmt::print("over REST: {} orders acknowledged, {} refused, {} read back\n", acknowledged_.size(),
-             refused_.size(), reads_);
+  fmt::print("over REST: {} orders acknowledged, {} rejected, {} read back\n", acknowledged_.size(),
+             rejected_.size(), reads_);
 }
 
 }  // namespace lockstep::testing_system

@@ -1,8 +1,8 @@
-// Places orders through each of several addresses in turn, and after each acknowledgement asks for
-// the order through all of them. A definite answer must know it: no read is stale.
+// Places orders through several addresses in turn, and after each acknowledgement queries the order
+// through all of them. Every definite response must know the order: no read may be stale.
 //
 // The orders are IOC and far from the market, so they disturb no other trader of the account.
-// Threads: one caller, and its own thread. Errors fail the test.
+// Threads: one caller; trading runs on its own thread. Errors fail the test.
 #pragma once
 
 #include <chrono>
@@ -24,8 +24,8 @@ class RestTrader {
   RestTrader(const RestTrader&) = delete;
   RestTrader& operator=(const RestTrader&) = delete;
 
-  // Ends trading. Then expects that `allOrders` has each acknowledged order with its id, no refused
-  // one, and none twice.
+  // Stops trading, then checks that `allOrders` has each acknowledged order with its id, no
+  // rejected order, and no duplicates.
   void StopAndCompare();
 
  private:
@@ -35,8 +35,8 @@ class RestTrader {
   const std::vector<std::string> addresses_;
   const Credentials credentials_;
   std::map<std::string, std::uint64_t> acknowledged_;  // client order id → order id
-  std::set<std::string> refused_;
-  std::chrono::steady_clock::time_point last_unknown_;  // when an outcome last stayed unknown
+  std::set<std::string> rejected_;
+  std::chrono::steady_clock::time_point last_unknown_;  // time of the last unknown outcome
   int reads_ = 0;
   std::jthread thread_;
 };

@@ -27,14 +27,14 @@ namespace {
 using LinkClock = std::chrono::steady_clock;
 
 constexpr std::string_view kDevice = "slow0";
-// In an IPv4 header. Member 0 has 10.0.0.1.
+// Offset in an IPv4 header. Member 0 has 10.0.0.1.
 constexpr std::size_t kLastByteOfDestination = 19;
 
 // The device belongs to the namespace in which its file was opened.
 Result<FileDescriptor> OpenDeviceIn(int network) {
   const auto own = OpenFile("/proc/thread-self/ns/net", O_RDONLY);
   if (!own || setns(network, CLONE_NEWNET) != 0) {
-    return Error(StatusCode::kUnavailable, "a member's network cannot be entered");
+    return Error(StatusCode::kUnavailable, "cannot enter a member's network namespace");
   }
   auto device = OpenFile("/dev/net/tun", O_RDWR | O_NONBLOCK);
   setns(own->get(), CLONE_NEWNET);
@@ -92,11 +92,11 @@ void SlowLinks::Run() {
     waits.push_back({.fd = device.get(), .events = POLLIN, .revents = 0});
   }
   std::minstd_rand random(1);  // NOLINT: the same jitter in each run
-  std::multimap<LinkClock::time_point, std::string> on_the_way;
+  std::multimap<LinkClock::time_point, std::string> in_flight;
   std::array<char, 2'048> buffer{};
   while (!stopping_.load()) {
-    const auto wake = on_the_way.empty() ? LinkClock::now() + std::chrono::milliseconds(50)
-                                         : on_the_way.begin()->first;
+    const auto wake = in_flight.empty() ? LinkClock::now() + std::chrono::milliseconds(50)
+                                        : in_flight.begin()->first;
     const auto pause = std::chrono::ceil<std::chrono::milliseconds>(wake - LinkClock::now());
     poll(waits.data(), waits.size(), std::max(static_cast<int>(pause.count()), 0));
     for (const pollfd& wait : waits) {
@@ -104,16 +104,16 @@ void SlowLinks::Run() {
         bytes = read(wait.fd, buffer.data(), buffer.size());
         if (std::cmp_greater(bytes, kLastByteOfDestination) && buffer[0] >> 4 == 4) {
           const auto jitter = jitter_.load() * static_cast<int>(random() % 100) / 100;
-          on_the_way.emplace(LinkClock::now() + one_way_.load() + jitter,
-                             std::string(buffer.data(), static_cast<std::size_t>(bytes)));
+          in_flight.emplace(LinkClock::now() + one_way_.load() + jitter,
+                            std::string(buffer.data(), static_cast<std::size_t>(bytes)));
         }
       }
     }
-    while (!on_the_way.empty() && on_the_way.begin()->first <= LinkClock::now()) {
-      const std::string packet = std::move(on_the_way.extract(on_the_way.begin()).mapped());
+    while (!in_flight.empty() && in_flight.begin()->first <= LinkClock::now()) {
+      const std::string packet = std::move(in_flight.extract(in_flight.begin()).mapped());
       const std::size_t member = static_cast<unsigned char>(packet[kLastByteOfDestination]) - 1U;
       if (member < devices_.size()) {
-        // A packet that is refused is lost, as in any network.
+        // A failed write drops the packet, as any network may.
         [[maybe_unused]] const ssize_t sent =
             write(devices_[member].get(), packet.data(), packet.size());
       }

@@ -1,7 +1,7 @@
 // Delays the packets between the members of a PrivateNetwork. Not every kernel has netem, so each
-// member routes to the others through a TUN device, and a thread passes the packets on.
+// member routes to the others through a TUN device, and a thread forwards the packets.
 //
-// Threads: the network's, and one of its own.
+// Threads: call it on the network's thread; forwarding runs on its own thread.
 #pragma once
 
 #include <atomic>
@@ -18,20 +18,20 @@ namespace lockstep::testing_system {
 
 class SlowLinks {
  public:
-  // kUnavailable: this machine does not allow it.
+  // kUnavailable: this machine does not allow TUN devices.
   [[nodiscard]] static Result<std::unique_ptr<SlowLinks>> Make(const PrivateNetwork& network);
   ~SlowLinks();
   SlowLinks(const SlowLinks&) = delete;
   SlowLinks& operator=(const SlowLinks&) = delete;
 
-  // Each packet needs `one_way` and a random part of `jitter`, which reorders packets.
+  // Delays each packet by `one_way` plus a random fraction of `jitter`, which reorders packets.
   void SetDelay(std::chrono::microseconds one_way, std::chrono::microseconds jitter = {});
 
  private:
   SlowLinks() = default;
   void Run();
 
-  std::vector<FileDescriptor> devices_;  // of each member
+  std::vector<FileDescriptor> devices_;  // one per member
   std::atomic<std::chrono::microseconds> one_way_{};
   std::atomic<std::chrono::microseconds> jitter_{};
   std::atomic<bool> stopping_{false};

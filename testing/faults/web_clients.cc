@@ -35,7 +35,7 @@ void WebClients::Start(const LocalCluster& cluster, const Credentials& credentia
 }
 
 void WebClients::CompareStreams(const std::map<std::uint64_t, std::int64_t>& real) const {
-  constexpr std::int64_t kLotE8 = 1'000;  // of --dev
+  constexpr std::int64_t kLotE8 = 1'000;  // the --dev lot size
   for (const auto& stream : streams_) {
     stream->ExpectSameBookAsRest();
     for (const auto& [id, quantity_e8] : stream->trades()) {

@@ -20,21 +20,21 @@ namespace lockstep::testing_system {
 
 class WebClients {
  public:
-  // `directory`: that of the cluster.
+  // `directory` is the cluster's directory.
   explicit WebClients(const std::string& directory)
       : coordinator_(directory, directory + "/keys") {}
 
-  // Starts a Coordinator, the edge and the bots. Requires that the cluster trades.
+  // Starts a Coordinator, the edge and the bots. The cluster must already be trading.
   void Start(const LocalCluster& cluster, const Credentials& credentials);
   void StopTrading() { trader_->StopAndCompare(); }
-  // Every streamed trade must be one of these (trade id → lots), and every streamed book that of
+  // Every streamed trade must be in `real` (trade id → lots), and every streamed book must match
   // GET depth.
   void CompareStreams(const std::map<std::uint64_t, std::int64_t>& real) const;
 
  private:
   Coordinators coordinator_;
   std::unique_ptr<LocalExchange> edge_;
-  std::vector<std::unique_ptr<StreamChecker>> streams_;  // the edge's first
+  std::vector<std::unique_ptr<StreamChecker>> streams_;  // the edge's stream comes first
   std::unique_ptr<RestTrader> trader_;
 };
 

@@ -1,5 +1,5 @@
-// However a stream is divided into reads, the parser must find the same messages and the same
-// error, and store at most one message. Input: one byte that selects the division, then the stream.
+// However a stream is split into reads, the parser must find the same messages and the same error,
+// and buffer at most one message. Input: one byte that selects the split, then the stream.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -23,7 +23,7 @@ struct Outcome {
   bool operator==(const Outcome&) const = default;
 };
 
-// Reads pieces of 1 to `longest` bytes, selected by `seed`; 0: reads everything at once.
+// Feeds chunks of 1 to `longest` bytes, sized by `seed`. If `longest` is 0, feeds one chunk.
 Outcome Parse(Bytes stream, std::size_t longest, std::uint32_t seed) {
   const std::size_t max_bytes = GatewayLimits{}.max_inbound_message_bytes;
   FrameParser parser(max_bytes);

@@ -1,5 +1,5 @@
-// Sends any bytes as an HTTP client through the real parser, divided in two ways. Both must give
-// the same requests, within the limits, and routes and handshakes must handle them without a fault.
+// Feeds arbitrary bytes to the real HTTP parser, split in two ways. Both splits must give the same
+// requests, within the limits, and routes and handshakes must handle them without crashing.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -31,7 +31,7 @@ std::string Describe(const ParsedRequest& request) {
     const auto accepted = AcceptWebSocket(request, kDate);
     LOCKSTEP_ASSERT(!accepted || accepted->starts_with("HTTP/1.1 101 "));
   }
-  // An answer that repeats its input must not get additional header fields.
+  // A response that echoes its input must not gain extra header fields.
   HttpReply reply;
   reply.headers = {{"X-Echo", std::string(request.body())}};
   std::string head;
@@ -44,7 +44,7 @@ std::string Describe(const ParsedRequest& request) {
 
 struct Parsed {
   std::vector<std::string> requests;
-  bool too_large = false;  // a head above the limit ended the input
+  bool too_large = false;  // an oversized request head ended the input
 };
 
 Parsed Parse(std::string_view bytes, std::size_t piece) {
@@ -73,11 +73,10 @@ Parsed Parse(std::string_view bytes, std::size_t piece) {
   return parsed;
 }
 
-// The requests must be the same, however the bytes are divided. There are two exceptions. A head
-// that is refused may be refused some bytes later when it arrives in pieces. And Beast is more
-// generous with the size of a head that arrives at once, so a head just above the limit may be
-// accepted.
-bool AreAlike(const Parsed& whole, const Parsed& pieces) {
+// The requests must be the same however the bytes are split, with two exceptions. An invalid head
+// may be rejected a few bytes later when it arrives in pieces. And Beast is more lenient about the
+// size of a head that arrives in one piece, so it may accept a head just above the limit.
+bool AreEquivalent(const Parsed& whole, const Parsed& pieces) {
   const auto ends = std::ranges::mismatch(whole.requests, pieces.requests);
   const bool whole_ended = ends.in1 == whole.requests.end();
   const bool pieces_ended = ends.in2 == pieces.requests.end();
@@ -95,6 +94,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::size_t piece = 1 + data[0];
   const std::string_view bytes(reinterpret_cast<const char*>(data) + 1, size - 1);
   LOCKSTEP_ASSERT(
-      lockstep::AreAlike(lockstep::Parse(bytes, bytes.size()), lockstep::Parse(bytes, piece)));
+      lockstep::AreEquivalent(lockstep::Parse(bytes, bytes.size()), lockstep::Parse(bytes, piece)));
   return 0;
 }

@@ -1,6 +1,6 @@
-// The parser of query strings and bodies, and the function that removes the signature. Input:
-// query, a zero byte, body. Checks that the removed part and the rest form the input, that names
-// are unique and values valid, and that the typed readers return values or exactly one error.
+// Fuzzes the query and body parser, and the function that strips the signature. Input: query, a
+// zero byte, body. Checks that the stripped part and the rest add up to the input, that names are
+// unique and values valid, and that the typed readers return values or exactly one error.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -18,7 +18,7 @@
 namespace lockstep {
 namespace {
 
-void CheckCut(std::string_view query, std::string_view body) {
+void CheckSignatureRemoval(std::string_view query, std::string_view body) {
   const SignedText text = FindSignedText(query, body);
   std::size_t left = 0;
   for (const std::string_view part : text.parts) {
@@ -50,7 +50,7 @@ void RunOne(std::string_view input) {
   const std::size_t middle = std::min(input.find('\0'), input.size());
   const std::string_view query = input.substr(0, middle);
   const std::string_view body = input.substr(std::min(middle + 1, input.size()));
-  CheckCut(query, body);
+  CheckSignatureRemoval(query, body);
   Parameters parameters;
   if (parameters.AddUrlEncoded(query, body)) {
     return;

@@ -1,11 +1,10 @@
-// The whole input path of a session, from bytes to the commands in the rings and the answers,
-// without sockets or threads. Input: steps, each with an operation byte, a length byte and that
-// many bytes of data.
+// Fuzzes a session's whole input path, from bytes to ring commands and responses, without sockets
+// or threads. Input: steps, each with an operation byte, a length byte and that many data bytes.
 // Checks after each step:
-// - Everything in the rings has the form of a command, with the gateway's header.
+// - Everything in the rings is a well-formed command with the gateway's header.
 // - Nothing reaches the rings before a logon.
 // - The output consists of complete frames with known templates.
-// - Numbered events are consecutive.
+// - Private sequence numbers are consecutive.
 // - No limit is exceeded.
 #include <algorithm>
 #include <array>
@@ -40,7 +39,7 @@ namespace {
 
 using Bytes = std::vector<std::byte>;
 
-// Maximum number at one time. The same thread reads the ring, so all of them must fit into it.
+// Maximum events per step. The same thread reads the ring, so all of them must fit into it.
 constexpr std::size_t kMaxEmitted = 100;
 constexpr std::string_view kApiKey = "fuzz";
 constexpr std::string_view kSecret = "secret";
@@ -69,10 +68,10 @@ GatewayLimits SmallLimits() {
   return limits;
 }
 
-class World final : public SessionTransport {
+class SessionFixture final : public SessionTransport {
  public:
   [[nodiscard]] std::string PeerAddress() const override { return "127.0.0.1"; }
-  World()
+  SessionFixture()
       : commands_(4'096),
         queries_(4'096),
         ring_(std::size_t{1} << 16U, INT64_MAX, [] {}),
@@ -348,7 +347,7 @@ class World final : public SessionTransport {
   bool ended_ = false;
   std::int64_t position_ = 0;
   std::uint64_t sequence_ = 0;
-  // of the newest event that the session has received, or that existed before it began
+  // The newest event that the session has received, or that existed before the session started.
   std::uint64_t newest_sequence_ = 0;
 };
 
@@ -356,14 +355,14 @@ class World final : public SessionTransport {
 }  // namespace lockstep
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  lockstep::World world;
+  lockstep::SessionFixture fixture;
   auto rest = std::as_bytes(std::span(data, size));
   while (rest.size() >= 2) {
     const auto operation = std::to_integer<unsigned>(rest[0]);
     const std::size_t length = std::min(std::to_integer<std::size_t>(rest[1]), rest.size() - 2);
-    world.Step(operation, rest.subspan(2, length));
+    fixture.Step(operation, rest.subspan(2, length));
     rest = rest.subspan(2 + length);
   }
-  world.Finish();
+  fixture.Finish();
   return 0;
 }

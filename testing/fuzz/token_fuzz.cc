@@ -1,6 +1,6 @@
-// Access tokens. Input: the claims, instead of the JSON that the Auth service writes. Checks that
-// nothing is accepted without a signature, that accepted claims contain everything that a gateway
-// needs, and that the input itself is never accepted as a token.
+// Fuzzes access tokens. The input replaces the claims JSON that the Auth service writes. Checks
+// that nothing is accepted without a signature, that accepted claims contain everything that a
+// gateway needs, and that the input itself is never accepted as a token.
 #include <cstddef>
 #include <cstdint>
 #include <string>

@@ -1,6 +1,6 @@
-// Sends any bytes as a WebSocket client through the real reader of frames and the real sessions of
-// market streams. The messages must be the same however the stream is divided, and each text must
-// get one answer that is valid JSON.
+// Feeds arbitrary bytes to the real WebSocket frame reader and market stream sessions. The messages
+// must be the same however the stream is split, and each text message must get one valid JSON
+// response.
 #include <rapidjson/document.h>
 #include <rapidjson/error/error.h>
 
@@ -54,7 +54,7 @@ void CheckJson(const std::string& text) {
   LOCKSTEP_ASSERT(document.HasMember("id") || document.HasMember("stream"));
 }
 
-// The texts and the end in `bytes`, read in pieces of `piece` bytes.
+// Returns the text messages and the close code in `bytes`, read in chunks of `piece` bytes.
 std::vector<std::string> Read(std::string_view bytes, std::size_t piece) {
   WebSocketReader reader(kMaxMessageBytes);
   std::vector<std::string> read;

@@ -1,6 +1,6 @@
-// The parser of the WebSocket API's requests, and the text that their signature covers. Checks that
-// the id is a single JSON token that can be repeated in an answer, and that the signed text is
-// sorted and contains no signature.
+// Fuzzes the WebSocket API's request parser and the payload that the signature covers. Checks that
+// the id is a single JSON token that a response can echo, and that the signed payload is sorted and
+// contains no signature.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>

@@ -34,12 +34,12 @@ using testing_support::TestPort;
 
 constexpr int kCrowd = 10'000;
 #if defined(LOCKSTEP_SANITIZE_ADDRESS)
-constexpr bool kMemoryIsOurs = false;  // a sanitizer's memory would be counted too
+constexpr bool kCanMeasureMemory = false;  // a sanitizer's memory would be counted too
 #else
-constexpr bool kMemoryIsOurs = true;
+constexpr bool kCanMeasureMemory = true;
 #endif
 
-// Knows all subscribers and sends one message to all of them.
+// Tracks all subscribers and broadcasts one message to them.
 class CrowdFeed final : public StreamFeed {
  public:
   void SubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string) override {
@@ -75,7 +75,7 @@ class PingHandler final : public HttpHandler {
   }
 };
 
-// Until it is destroyed, repeats a request on one connection, and requests /healthz on new
+// Until destroyed, the probe repeats a request on one connection and requests /healthz on new
 // connections.
 class Probe {
  public:
@@ -84,7 +84,7 @@ class Probe {
     stop_ = true;
     thread_.join();
     EXPECT_GT(responses_, 0);
-    // Two cores, ten thousand clients and perhaps a sanitizer: only a standstill is a failure.
+    // With two cores, ten thousand clients and perhaps a sanitizer, only a stall counts as failure.
     EXPECT_LT(slowest_, std::chrono::seconds(5));
   }
   Probe(const Probe&) = delete;
@@ -117,7 +117,7 @@ class HostileTest : public testing::Test {
   ~HostileTest() override { port_.Stop(); }
 
   void Start(WebLimits limits = {}) {
-    // all clients have the same address
+    // All clients have the same address.
     limits.max_connections_per_address = limits.max_connections;
     port_.Start({{.path = "/api", .http = &ping_},
                  {.path = "/ws",
@@ -144,7 +144,7 @@ TEST_P(HostileCrowdTest, TenThousandAreHeldAndThenDropped) {
   Crowd crowd(port(), kCrowd, GetParam());
   const std::int64_t grown = ResidentBytes() - before;
   RecordProperty("resident_bytes_grown", std::to_string(grown));
-  if (kMemoryIsOurs) {
+  if (kCanMeasureMemory) {
     EXPECT_LT(grown, kCrowd * std::int64_t{4'096}) << "per connection: " << grown / kCrowd;
   }
   const auto give_up = std::chrono::steady_clock::now() + std::chrono::minutes(2);
@@ -160,14 +160,14 @@ TEST_P(HostileCrowdTest, TenThousandAreHeldAndThenDropped) {
 
 INSTANTIATE_TEST_SUITE_P(Kinds, HostileCrowdTest, testing::Values("silent", "partial"));
 
-TEST_F(HostileTest, TenThousandHalfBodiesHoldNoMoreThanTheSum) {
+TEST_F(HostileTest, TenThousandPartialBodiesStayWithinTheMemoryLimit) {
   Start({.request_timeout_ns = 60 * kNsPerSecond, .max_held_bytes = std::size_t{32} << 20U});
   const std::int64_t before = ResidentBytes();
   const Probe probe(port());
-  // 300 MB if the server stored everything
+  // The bodies would take 300 MB if the server buffered them all.
   Crowd crowd(port(), kCrowd, "body");
   const std::int64_t grown = ResidentBytes() - before;
-  if (kMemoryIsOurs) {
+  if (kCanMeasureMemory) {
     EXPECT_LT(grown, std::int64_t{160} << 20U);
   }
   const int open = crowd.StillOpen();
@@ -182,7 +182,7 @@ TEST_F(HostileTest, TenThousandSubscribersGetOneMessage) {
   const Probe probe(port());
   Crowd crowd(port(), kCrowd, "websocket");
   EXPECT_EQ(counters().websockets_open.load(), static_cast<std::uint64_t>(kCrowd));
-  // The last clients have their answer, but their loop has yet to subscribe them.
+  // The last clients have their handshake response, but their loop has yet to subscribe them.
   const auto give_up = std::chrono::steady_clock::now() + std::chrono::minutes(1);
   while (feed_.subscribers() < static_cast<std::size_t>(kCrowd)) {
     ASSERT_LT(std::chrono::steady_clock::now(), give_up);
@@ -192,12 +192,12 @@ TEST_F(HostileTest, TenThousandSubscribersGetOneMessage) {
   EXPECT_EQ(crowd.ReadOneEach(), kCrowd);
   const std::int64_t grown = ResidentBytes() - before;
   RecordProperty("resident_bytes_grown", std::to_string(grown));
-  if (kMemoryIsOurs) {
+  if (kCanMeasureMemory) {
     EXPECT_LT(grown, kCrowd * std::int64_t{8'192}) << "per WebSocket: " << grown / kCrowd;
   }
 }
 
-TEST_F(HostileTest, MoreThanTheBoundStillLeavesAPlaceForAProbe) {
+TEST_F(HostileTest, HealthCheckWorksAboveTheConnectionLimit) {
   Start({.max_connections = 1'000});
   Crowd crowd(port(), 3'000, "partial");
   // A connection above the limit counts until it is closed.
@@ -211,7 +211,7 @@ TEST_F(HostileTest, MoreThanTheBoundStillLeavesAPlaceForAProbe) {
   EXPECT_THAT(probe.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
-TEST_F(HostileTest, NoiseIsAnsweredOrEnded) {
+TEST_F(HostileTest, RandomBytesGetAResponseOrAClose) {
   Start({.request_timeout_ns = kNsPerSecond});
   const Probe probe(port());
   std::mt19937_64 random(7);
@@ -235,7 +235,7 @@ TEST_F(HostileTest, NoiseIsAnsweredOrEnded) {
   }
 }
 
-TEST_F(HostileTest, JsonThatNoClientWouldSendIsAnsweredAndTheSessionGoesOn) {
+TEST_F(HostileTest, MalformedJsonGetsAnErrorAndTheSessionContinues) {
   Start();
   RawConnection client(port());
   client.Upgrade("/ws");

@@ -64,7 +64,7 @@ Result<int> ChildProcess::AwaitEnd(std::int64_t timeout_ms) {
       break;
     }
     if (clock.MonotonicNs() > deadline_ns) {
-      return Error(StatusCode::kUnavailable, "the process still runs");
+      return Error(StatusCode::kUnavailable, "the process is still running");
     }
     const timespec pause = {0, kNsPerMs};
     nanosleep(&pause, nullptr);

@@ -19,12 +19,12 @@ namespace lockstep {
 
 class ChildProcess {
  public:
-  // The exit code of a child whose program is missing or cannot be run.
+  // The exit code of a child whose executable is missing or cannot be run.
   static constexpr int kNoProgram = 127;
 
-  // Runs the program arguments[0]; without a slash, it is searched in PATH. `prepare` runs in the
-  // child before that and gets the write end of the pipe. It may only use system calls, and the
-  // child has no other access to the pipe. kIoError: there is no pipe or process left.
+  // Runs arguments[0], searching PATH if the name has no slash. `prepare` runs in the child before
+  // exec, receives the write end of the pipe and may only make system calls. The child has no other
+  // access to the pipe. kIoError: pipe or fork failed.
   [[nodiscard]] static Result<ChildProcess> Start(std::vector<std::string> arguments,
                                                   const std::function<void(int output)>& prepare);
   ~ChildProcess() { Kill(); }
@@ -33,14 +33,14 @@ class ChildProcess {
 
   // The read end of the pipe.
   [[nodiscard]] int output() const { return output_.get(); }
-  [[nodiscard]] pid_t pid() const { return pid_; }  // -1: it has ended
+  [[nodiscard]] pid_t pid() const { return pid_; }  // -1: the child has exited
 
-  // Does nothing if the process has ended.
+  // Does nothing if the process has exited.
   void Signal(int signal) const;
-  // Returns the exit code, or 128 + the signal that ended the process. kUnavailable: it still runs
-  // after `timeout_ms`.
+  // Returns the exit code, or 128 + the signal that killed the process. kUnavailable: the process
+  // is still running after `timeout_ms`.
   [[nodiscard]] Result<int> AwaitEnd(std::int64_t timeout_ms);
-  // Sends SIGKILL and waits until the process has ended. Does nothing if it has ended already.
+  // Sends SIGKILL and waits for the process to exit. Does nothing if it has already exited.
   void Kill();
 
  private:

@@ -35,7 +35,7 @@ constexpr int kPortsPerMember = 10;
 constexpr std::uint16_t kHttpOffset = 6;
 constexpr std::uint16_t kSbeOffset = 7;
 // The first port of each node that has its own host, as in deploy/node.toml.
-constexpr int kPortOfHosts = 9'100;
+constexpr int kHostBasePort = 9'100;
 
 bool AreFree(int first) {
   for (int offset = 0; offset < kMemberPorts; ++offset) {
@@ -48,17 +48,17 @@ bool AreFree(int first) {
 }
 
 // The number after `word` in a line.
-std::int64_t NumberBehind(std::string_view line, std::string_view word, std::int64_t otherwise) {
+std::int64_t NumberAfter(std::string_view line, std::string_view word, std::int64_t fallback) {
   const std::size_t at = line.rfind(word);
   if (at == std::string_view::npos) {
-    return otherwise;
+    return fallback;
   }
-  std::int64_t value = otherwise;
+  std::int64_t value = fallback;
   std::from_chars(line.data() + at + word.size(), line.data() + line.size(), value);
   return value;
 }
 
-std::string TextOf(const NodeLine& line) {
+std::string FormatLine(const NodeLine& line) {
   return std::to_string(line.arrived_ns / 1'000'000) + " ms, node " + std::to_string(line.member) +
          ": " + line.text + "\n";
 }
@@ -69,7 +69,7 @@ Result<std::unique_ptr<LocalCluster>> LocalCluster::Make(LocalClusterOptions opt
   std::unique_ptr<LocalCluster> cluster(new LocalCluster(std::move(options)));
   Status status = MakeDirectories(cluster->options_.directory);
   if (!cluster->options_.hosts.empty()) {
-    cluster->TakeHosts();
+    cluster->AssignHosts();
   } else if (status.ok()) {
     status = cluster->ChoosePorts();
   }
@@ -102,10 +102,10 @@ void LocalCluster::SetAddresses(Member& member, const LocalHost& host, int first
                             std::to_string(first_port);
 }
 
-void LocalCluster::TakeHosts() {
+void LocalCluster::AssignHosts() {
   members_.resize(options_.hosts.size());
   for (std::size_t i = 0; i < members_.size(); ++i) {
-    SetAddresses(members_[i], options_.hosts[i], kPortOfHosts);
+    SetAddresses(members_[i], options_.hosts[i], kHostBasePort);
   }
 }
 
@@ -186,14 +186,14 @@ void LocalCluster::SetExecutable(int member, std::string executable) {
 }
 
 Status LocalCluster::Start(int member) {
-  Forget(member);
+  ResetMember(member);
   const std::string& own = At(member).executable;
   std::vector<std::string> arguments = options_.command;
   arguments.insert(arguments.end(), {"--config", settings_path(member)});
   auto node = LocalNode::Start(
       own.empty() ? options_.executable : own, std::move(arguments),
       [this, member](std::int64_t arrived_ns, std::string_view line) {
-        TakeLine(member, arrived_ns, line);
+        HandleLine(member, arrived_ns, line);
       },
       At(member).network);
   if (!node) {
@@ -208,7 +208,7 @@ Status LocalCluster::AwaitReady(int member, std::int64_t timeout_ms) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(timeout_ms);
   std::unique_lock lock(mutex_);
   while (!At(member).is_ready) {
-    // Nothing signals that the process has ended, so poll.
+    // Nothing signals that the process has exited, so poll.
     changed_.wait_for(lock, std::chrono::milliseconds(20));
     const bool ended = At(member).node == nullptr || !At(member).node->is_running();
     if (At(member).is_ready) {
@@ -218,7 +218,7 @@ Status LocalCluster::AwaitReady(int member, std::int64_t timeout_ms) {
       lock.unlock();
       return {ended ? StatusCode::kIoError : StatusCode::kUnavailable,
               "node " + std::to_string(member) +
-                  (ended ? " ended before it was ready\n" : " was not ready in time\n") + Tail()};
+                  (ended ? " exited before it was ready\n" : " was not ready in time\n") + Tail()};
     }
   }
   return Status::Ok();
@@ -261,11 +261,11 @@ void LocalCluster::Kill(int member) {
   if (At(member).node != nullptr) {
     At(member).node->Kill();
   }
-  Forget(member);
+  ResetMember(member);
 }
 
-// What the old process printed can only be forgotten after its last line has arrived.
-void LocalCluster::Forget(int member) {
+// Resets a member's state, but only after the old process's last output line has arrived.
+void LocalCluster::ResetMember(int member) {
   std::unique_ptr<LocalNode> ended;
   {
     const std::scoped_lock lock(mutex_);
@@ -289,24 +289,24 @@ void LocalCluster::Pause(int member) {
 
 void LocalCluster::Resume(int member) {
   {
-    // The node prints again whether it leads.
+    // The node will report again whether it is the leader.
     const std::scoped_lock lock(mutex_);
     At(member).is_paused = false;
   }
   At(member).node->Resume();
 }
 
-void LocalCluster::AskToEnd(int member) const { At(member).node->AskToEnd(); }
+void LocalCluster::RequestStop(int member) const { At(member).node->RequestStop(); }
 
 Result<int> LocalCluster::Terminate(int member, std::int64_t timeout_ms) {
-  AskToEnd(member);
+  RequestStop(member);
   return AwaitEnd(member, timeout_ms);
 }
 
 Result<int> LocalCluster::AwaitEnd(int member, std::int64_t timeout_ms) {
   auto code = At(member).node->AwaitEnd(timeout_ms);
   if (code) {
-    Forget(member);
+    ResetMember(member);
   }
   return code;
 }
@@ -316,13 +316,13 @@ bool LocalCluster::IsRunning(int member) const {
   return node != nullptr && node->pid() > 0 && node->is_running();
 }
 
-// ---- what the nodes print ----
+// ---- node output ----
 
-void LocalCluster::TakeLine(int member, std::int64_t arrived_ns, std::string_view line) {
+void LocalCluster::HandleLine(int member, std::int64_t arrived_ns, std::string_view line) {
   {
     const std::scoped_lock lock(mutex_);
     lines_.push_back({.arrived_ns = arrived_ns, .member = member, .text = std::string(line)});
-    output_ << TextOf(lines_.back()) << std::flush;
+    output_ << FormatLine(lines_.back()) << std::flush;
     Member& one = At(member);
     if (line.starts_with("ready ")) {
       one.is_ready = true;
@@ -331,9 +331,9 @@ void LocalCluster::TakeLine(int member, std::int64_t arrived_ns, std::string_vie
     } else if (line.contains(" leads at position ") || line.contains(": no leader is known")) {
       one.takes_commands = false;
       one.follows = line.contains(" leads at position ")
-                        ? static_cast<int>(NumberBehind(line, ": member ", -1))
+                        ? static_cast<int>(NumberAfter(line, ": member ", -1))
                         : -1;
-      one.term = NumberBehind(line, ", term ", one.term);
+      one.term = NumberAfter(line, ", term ", one.term);
     }
   }
   changed_.notify_all();
@@ -343,8 +343,8 @@ std::optional<int> LocalCluster::LeaderLocked() const {
   std::optional<int> leader;
   for (int member = 0; member < size(); ++member) {
     const Member& one = At(member);
-    const bool lives = one.node != nullptr && one.node->is_running() && !one.is_paused;
-    if (one.takes_commands && lives && (!leader || one.term > At(*leader).term)) {
+    const bool is_alive = one.node != nullptr && one.node->is_running() && !one.is_paused;
+    if (one.takes_commands && is_alive && (!leader || one.term > At(*leader).term)) {
       leader = member;
     }
   }
@@ -356,31 +356,31 @@ std::optional<int> LocalCluster::Leader() const {
   return LeaderLocked();
 }
 
-Result<int> LocalCluster::AwaitLeader(std::int64_t timeout_ms, int not_this) const {
+Result<int> LocalCluster::AwaitLeader(std::int64_t timeout_ms, int excluded) const {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(timeout_ms);
   std::unique_lock lock(mutex_);
-  const auto is_there = [&] {
+  const auto has_leader = [&] {
     const auto leader = LeaderLocked();
-    return leader && *leader != not_this;
+    return leader && *leader != excluded;
   };
-  if (changed_.wait_until(lock, deadline, is_there)) {
+  if (changed_.wait_until(lock, deadline, has_leader)) {
     return *LeaderLocked();
   }
   lock.unlock();
   return Error(StatusCode::kUnavailable, "no node accepts commands\n" + Tail());
 }
 
-Result<std::string> LocalCluster::AwaitLine(std::string_view beginning,
+Result<std::string> LocalCluster::AwaitLine(std::string_view prefix,
                                             std::int64_t timeout_ms) const {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(timeout_ms);
   std::unique_lock lock(mutex_);
   for (;;) {
-    const auto has_ended = [](const Member& member) {
+    const auto has_exited = [](const Member& member) {
       return member.node != nullptr && !member.node->is_running();
     };
-    const bool ended = std::ranges::any_of(members_, has_ended);
+    const bool ended = std::ranges::any_of(members_, has_exited);
     for (const NodeLine& line : lines_) {
-      if (line.text.starts_with(beginning)) {
+      if (line.text.starts_with(prefix)) {
         return line.text;
       }
     }
@@ -388,7 +388,7 @@ Result<std::string> LocalCluster::AwaitLine(std::string_view beginning,
       lock.unlock();
       return Error(
           ended ? StatusCode::kIoError : StatusCode::kUnavailable,
-          std::string(ended ? "a node has ended\n" : "the nodes took too long\n") + Tail());
+          std::string(ended ? "a node has exited\n" : "the nodes took too long\n") + Tail());
     }
     changed_.wait_for(lock, std::chrono::milliseconds(100));
   }
@@ -409,7 +409,7 @@ std::string LocalCluster::Tail(std::size_t lines) const {
   const std::size_t count = LineCount();
   std::string text;
   for (const NodeLine& line : Lines(count - std::min(count, lines))) {
-    text += TextOf(line);
+    text += FormatLine(line);
   }
   return text;
 }

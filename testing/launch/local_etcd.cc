@@ -17,9 +17,9 @@ namespace {
 
 constexpr char kExecutable[] = "etcd";
 // etcd 3.4, 3.5 and 3.6 all log this text. The client port is already listening by then.
-constexpr char kServes[] = "ready to serve client requests";
-// etcd finishes the requests in progress before it ends.
-constexpr std::int64_t kLongestStopMs = 60'000;
+constexpr char kReadyText[] = "ready to serve client requests";
+// etcd finishes in-flight requests before it exits.
+constexpr std::int64_t kStopTimeoutMs = 60'000;
 
 std::string Url(std::uint16_t port) { return "http://127.0.0.1:" + std::to_string(port); }
 std::string NameOf(std::size_t member) { return "member" + std::to_string(member); }
@@ -73,7 +73,7 @@ Status LocalEtcd::Launch(std::size_t number) {
 }
 
 Status LocalEtcd::AwaitServing(std::size_t member) {
-  const auto line = members_[member].running->AwaitLine(kServes);
+  const auto line = members_[member].running->AwaitLine(kReadyText);
   return line ? Status::Ok()
               : Status(line.error().code(),
                        std::string(kExecutable) + ": " + line.error().message());
@@ -81,8 +81,8 @@ Status LocalEtcd::AwaitServing(std::size_t member) {
 
 Status LocalEtcd::Stop(std::size_t member) {
   LocalNode& process = members_[member].running->process();
-  process.AskToEnd();
-  const auto ended = process.AwaitEnd(kLongestStopMs);
+  process.RequestStop();
+  const auto ended = process.AwaitEnd(kStopTimeoutMs);
   return ended ? Status::Ok() : ended.error();
 }
 

@@ -1,7 +1,7 @@
-// An etcd with one or more members as child processes, for tests.
+// An etcd cluster with one child process per member, for tests.
 //
-// Shape: a directory with the members' data. Each member keeps its port of 127.0.0.1 when it is
-// killed and restarted.
+// Shape: a directory with the members' data. Each member keeps its port on 127.0.0.1 across
+// restarts.
 // Threads: one caller at a time.
 // Lifetime: the members never outlive this object.
 #pragma once
@@ -20,13 +20,13 @@ namespace lockstep {
 
 class LocalEtcd {
  public:
-  // Starts all members and waits until they serve. kIoError: etcd is not on the PATH or ended at
-  // once.
+  // Starts all members and waits until they serve. kIoError: etcd is not on the PATH or exited
+  // immediately.
   [[nodiscard]] static Result<std::unique_ptr<LocalEtcd>> Start(std::string directory,
                                                                 std::size_t members = 1);
 
-  // Stops a member by SIGTERM, as an operator does, and waits until it has ended. kUnavailable: it
-  // does not end.
+  // Stops a member with SIGTERM, as an operator would, and waits for it to exit. kUnavailable: the
+  // member did not exit.
   [[nodiscard]] Status Stop(std::size_t member);
   void Kill(std::size_t member) { members_[member].running->process().Kill(); }
   void Pause(std::size_t member) { members_[member].running->process().Pause(); }
@@ -36,7 +36,7 @@ class LocalEtcd {
 
   // host:port of each member.
   [[nodiscard]] std::vector<std::string> addresses() const;
-  // The same, separated by commas.
+  // The addresses, comma-separated.
   [[nodiscard]] std::string AddressList() const;
 
  private:

@@ -77,7 +77,7 @@ Status LocalExchange::AwaitReady(std::int64_t timeout_ms) {
     std::array<char, 512> buffer{};
     const ssize_t count = read(child_.output(), buffer.data(), buffer.size());
     if (count <= 0) {
-      return {StatusCode::kIoError, "the exchange ended before it was ready"};
+      return {StatusCode::kIoError, "the exchange exited before it was ready"};
     }
     text.append(buffer.data(), static_cast<std::size_t>(count));
   }

@@ -1,4 +1,4 @@
-// An exchange as a child process on free ports, for tests and measurements.
+// An exchange as a child process on free ports, for tests and benchmarks.
 //
 // Threads: one caller at a time.
 // Lifetime: the child never outlives this object; the destructor kills it.
@@ -19,21 +19,21 @@ namespace lockstep {
 
 class LocalExchange {
  public:
-  // Runs `executable exchange --dev --data DIRECTORY` with the options in `more`, and waits for its
-  // ready line. The system selects the ports unless `more` has --listen or --sbe. kUnavailable: it
-  // was not ready within `timeout_ms`; kIoError: it ended before that, or could not be started.
+  // Runs `executable exchange --dev --data DIRECTORY` with the options in `more`, and waits for the
+  // ready line. The kernel picks the ports unless `more` has --listen or --sbe. kUnavailable: not
+  // ready within `timeout_ms`. kIoError: the process exited early or could not be started.
   [[nodiscard]] static Result<std::unique_ptr<LocalExchange>> Start(
       const std::string& executable, const std::string& data_directory,
       const std::vector<std::string>& more = {}, std::int64_t timeout_ms = 60'000);
-  // The same for any subcommand that prints a ready line, such as `auth serve`.
+  // Like Start, for any subcommand that prints a ready line, such as `auth serve`.
   [[nodiscard]] static Result<std::unique_ptr<LocalExchange>> Launch(
       const std::string& executable, const std::vector<std::string>& subcommand,
       std::int64_t timeout_ms = 60'000);
 
-  // Sends SIGTERM and waits. Returns the exit code, or 128 + the signal that ended the process.
-  // kUnavailable: it still runs after `timeout_ms`.
+  // Sends SIGTERM and waits. Returns the exit code, or 128 + the signal that killed the process.
+  // kUnavailable: the process is still running after `timeout_ms`.
   [[nodiscard]] Result<int> Terminate(std::int64_t timeout_ms = 30'000);
-  // Sends SIGKILL and waits until the process has ended. Does nothing if it has ended already.
+  // Sends SIGKILL and waits for the process to exit. Does nothing if it has already exited.
   void Kill() { child_.Kill(); }
 
   [[nodiscard]] pid_t pid() const { return child_.pid(); }

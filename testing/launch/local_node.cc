@@ -23,9 +23,9 @@
 namespace lockstep {
 namespace {
 
-// Runs in the child, so it may only use system calls.
+// Runs in the child, so it may only make system calls.
 void PrepareChild(pid_t parent, int output, int network) {
-  // The child must end with its parent, however that ends.
+  // The child must die with its parent, however the parent exits.
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   if (getppid() != parent ||
       (network != LocalNode::kOwnNetwork && setns(network, CLONE_NEWNET) != 0)) {
@@ -104,7 +104,7 @@ void LocalNode::Resume() {
   is_paused_ = false;
 }
 
-void LocalNode::AskToEnd() const { child_.Signal(SIGTERM); }
+void LocalNode::RequestStop() const { child_.Signal(SIGTERM); }
 
 LocalNode::~LocalNode() {
   Kill();

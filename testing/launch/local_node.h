@@ -1,8 +1,8 @@
-// A node of a cluster as a child process, and its output lines with the time of their arrival.
+// Runs a cluster node as a child process and reports each output line with its arrival time.
 //
-// Threads: one caller at a time. A thread of this object calls `on_line`; it ends with the child.
-// Lifetime: the child never outlives this object, because the destructor kills it. Nor does it
-// outlive the thread that started it, however that ends.
+// Threads: one caller at a time. A reader thread calls `on_line` until the child exits.
+// Lifetime: the child never outlives this object, because the destructor kills it. The child also
+// dies with the thread that started it, however that thread exits.
 #pragma once
 
 #include <sys/types.h>
@@ -23,13 +23,13 @@ namespace lockstep {
 
 class LocalNode {
  public:
-  // Called for each line of standard output and standard error, without the end of the line.
+  // Called for each line of standard output and standard error, without the newline.
   using OnLine = std::function<void(std::int64_t arrived_ns, std::string_view line)>;
 
   static constexpr int kOwnNetwork = -1;
 
-  // Runs `executable arguments…`, in the given network namespace if there is one. kIoError: it
-  // could not be started. An executable that is missing or cannot be run ends with the code 127.
+  // Runs `executable arguments…`, in the given network namespace if there is one. kIoError: the
+  // process could not be started. A missing or unrunnable executable gives exit code 127.
   [[nodiscard]] static Result<std::unique_ptr<LocalNode>> Start(std::string executable,
                                                                 std::vector<std::string> arguments,
                                                                 OnLine on_line,
@@ -38,22 +38,22 @@ class LocalNode {
   LocalNode(const LocalNode&) = delete;
   LocalNode& operator=(const LocalNode&) = delete;
 
-  // These send SIGSTOP and SIGCONT.
+  // Pause sends SIGSTOP and Resume sends SIGCONT.
   void Pause();
   void Resume();
-  // Sends SIGTERM and does not wait; use AwaitEnd.
-  void AskToEnd() const;
-  // Returns the exit code, or 128 + the signal that ended the process. kUnavailable: it still runs
-  // after `timeout_ms`.
+  // Sends SIGTERM without waiting; see AwaitExit.
+  void RequestStop() const;
+  // Returns the exit code, or 128 + the signal that killed the process. kUnavailable: the process
+  // is still running after `timeout_ms`.
   [[nodiscard]] Result<int> AwaitEnd(std::int64_t timeout_ms) {
     return child_.AwaitEnd(timeout_ms);
   }
-  // Sends SIGKILL and waits until the process has ended. Does nothing if it has ended already.
+  // Sends SIGKILL and waits for the process to exit. Does nothing if it has already exited.
   void Kill() { child_.Kill(); }
 
   [[nodiscard]] pid_t pid() const { return child_.pid(); }
   [[nodiscard]] bool is_paused() const { return is_paused_; }
-  // False once its output has ended: then the process has ended too.
+  // False once the output pipe has closed, which means that the process has exited.
   [[nodiscard]] bool is_running() const { return !output_ended_.load(std::memory_order_acquire); }
 
  private:

@@ -29,10 +29,10 @@ bool ReserveLocalPort(int port) {
   if (reserved.contains(ten)) {
     return true;
   }
-  // An abstract socket's name belongs to one process, and is free again however that process ends.
+  // An abstract socket name is exclusive, and the kernel releases it however the process exits.
   const std::string name = "lockstep-ports-" + std::to_string(ten);
   sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
-  // Versions of Node.js differ in how they pad a name, so the name has the full length.
+  // Node.js versions pad short names differently, so use the full length.
   std::ranges::fill(address.sun_path + 1, std::end(address.sun_path), '-');
   std::ranges::copy(name, address.sun_path + 1);
   FileDescriptor holder(socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));

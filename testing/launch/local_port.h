@@ -1,4 +1,4 @@
-// Selects ports of 127.0.0.1 for servers that tests stop and restart on the same port.
+// Picks ports on 127.0.0.1 for servers that tests stop and restart on the same port.
 //
 // Threads: any.
 #pragma once
@@ -10,20 +10,19 @@
 
 namespace lockstep {
 
-// Below the range from which the system gives ports to clients, so that no client takes the port
-// while its server is stopped.
+// Below the ephemeral range, so that no client takes a port while its server is stopped.
 inline constexpr int kFirstLocalPort = 10'000;
 inline constexpr int kLastLocalPort = 31'000;
 
-// Reserves the ten ports that differ from `port` in the last digit, until this process ends. False: another test process has
-// them. Tests run side by side, and a port looks free while its server is stopped. The tests in
-// Python and TypeScript take part in the same way.
+// Reserves the block of ten ports that contains `port` until this process exits. Returns false if
+// another test process holds the block. Tests run in parallel, and a port looks free while its
+// server is stopped. The Python and TypeScript tests use the same scheme.
 [[nodiscard]] bool ReserveLocalPort(int port);
 
 // `type`: SOCK_STREAM or SOCK_DGRAM.
 [[nodiscard]] bool IsFreeLocalPort(int port, int type);
 
-// Returns `count` different TCP ports that are free now. kUnavailable.
+// Returns `count` distinct TCP ports that are currently free, or kUnavailable.
 [[nodiscard]] Result<std::vector<std::uint16_t>> ChooseLocalPorts(std::size_t count);
 
 }  // namespace lockstep

@@ -21,14 +21,13 @@ namespace lockstep {
 
 class LoggedProcess {
  public:
-  // Appends standard output and standard error to the file at `log`. Errors: those of
-  // LocalNode::Start.
+  // Appends standard output and standard error to the file at `log`. Errors: see LocalNode::Start.
   [[nodiscard]] static Result<std::unique_ptr<LoggedProcess>> Start(
       const std::string& executable, const std::vector<std::string>& arguments,
       const std::string& log);
 
-  // Returns the first line that contains `text`, including lines that were printed earlier.
-  // kIoError: the process has ended; the text contains its last line. kUnavailable: the time is up.
+  // Returns the first line that contains `text`, including lines printed earlier. kIoError: the
+  // process has exited. kUnavailable: timeout. The error message contains the last line.
   [[nodiscard]] Result<std::string> AwaitLine(std::string_view text,
                                               std::int64_t timeout_ms = 60'000);
 
@@ -36,7 +35,7 @@ class LoggedProcess {
 
  private:
   explicit LoggedProcess(const std::string& log) : log_(log, std::ios::app) {}
-  void Take(std::string_view line);
+  void HandleLine(std::string_view line);
 
   std::mutex mutex_;  // guards the following members
   std::condition_variable changed_;

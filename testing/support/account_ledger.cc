@@ -10,7 +10,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-// A repeated event has new time stamps for its way out; everything else must be equal.
+// A resent event has new egress timestamps; all other fields must be equal.
 std::uint64_t HashWithoutStamps(std::span<const std::byte> message, sbe::ReplyHeader& reply) {
   reply.matchedNs(0);
   reply.sentNs(0);
@@ -26,7 +26,7 @@ void AccountLedger::Fault(const std::string& what) {
   }
 }
 
-void AccountLedger::TakeNumbered(std::span<const std::byte> message) {
+void AccountLedger::RecordEvent(std::span<const std::byte> message) {
   std::vector<std::byte> copy(message.begin(), message.end());
   std::uint64_t sequence = 0;
   std::uint64_t hash = 0;
@@ -43,7 +43,7 @@ void AccountLedger::TakeNumbered(std::span<const std::byte> message) {
   if (sequence <= last_sequence_) {
     const auto known = content_.find(sequence);
     if (known == content_.end() || known->second != hash) {
-      Fault("event " + std::to_string(sequence) + " arrived again with other content");
+      Fault("event " + std::to_string(sequence) + " was resent with different content");
     }
     return;
   }
@@ -52,23 +52,23 @@ void AccountLedger::TakeNumbered(std::span<const std::byte> message) {
   }
   last_sequence_ = sequence;
   content_[sequence] = hash;
-  TakeReport(message);
+  ApplyReport(message);
 }
 
-void AccountLedger::TakeReport(std::span<const std::byte> message) {
+void AccountLedger::ApplyReport(std::span<const std::byte> message) {
   auto report = As<sbe::ExecutionReport, 2>(message);
   if (!report) {
     return;
   }
   if (report->reply().requestIdLow() != 0) {
-    std::uint64_t& made =
+    std::uint64_t& created =
         seen_requests_[{report->reply().requestIdHigh(), report->reply().requestIdLow()}];
     if (report->execType() == sbe::ExecType::NEW) {
-      if (made != 0) {
-        Fault("one request created the orders " + std::to_string(made) + " and " +
+      if (created != 0) {
+        Fault("one request created the orders " + std::to_string(created) + " and " +
               std::to_string(report->orderId()));
       }
-      made = report->orderId();
+      created = report->orderId();
     }
   }
   if (report->execType() == sbe::ExecType::TRADE &&

@@ -1,5 +1,5 @@
-// The record of one account, built only from the private events that its sessions received:
-// everything that the exchange has acknowledged and must still know after any crash.
+// One account's ledger, built only from the private events that its sessions received. It holds
+// everything that the exchange has acknowledged and must preserve across any crash.
 //
 // Threads: one caller at a time.
 #pragma once
@@ -35,7 +35,7 @@ struct Balances {
   friend bool operator==(const Balances&, const Balances&) = default;
 };
 
-// A command without an answer, or one that was answered before the crash.
+// A command that is still unanswered, or that was answered before the crash.
 struct Request {
   RequestId id;
   std::vector<std::byte> bytes;
@@ -43,9 +43,9 @@ struct Request {
 
 class AccountLedger {
  public:
-  // Records an ExecutionReport or a BalanceUpdate. `fault()` reports an error if a number is
-  // missing, if a repeated event differs from the first, or if one request has created two orders.
-  void TakeNumbered(std::span<const std::byte> message);
+  // Records an ExecutionReport or a BalanceUpdate. `fault()` reports an error on a sequence gap, on
+  // a resent event that differs from the original, or if one request created two orders.
+  void RecordEvent(std::span<const std::byte> message);
 
   [[nodiscard]] const std::string& fault() const { return fault_; }
   [[nodiscard]] std::uint64_t last_sequence() const { return last_sequence_; }
@@ -54,17 +54,16 @@ class AccountLedger {
   }
   [[nodiscard]] const Balances& balances() const { return balances_; }
   [[nodiscard]] std::size_t fill_count() const { return fills_.size(); }
-  // Whether an event that this request caused has been recorded.
+  // Whether the ledger has recorded an event caused by this request.
   [[nodiscard]] bool HasSeen(const RequestId& id) const {
     return seen_requests_.contains({id.high, id.low});
   }
-  // (trade id, own order id) → quantity. If an account trades with itself, it has two entries for
-  // one trade.
+  // (trade id, own order id) → quantity. A self-trade has two entries.
   using Fills = std::map<std::pair<std::uint64_t, std::uint64_t>, std::int64_t>;
   [[nodiscard]] const Fills& fills() const { return fills_; }
 
  private:
-  void TakeReport(std::span<const std::byte> message);
+  void ApplyReport(std::span<const std::byte> message);
   void Fault(const std::string& what);
 
   std::uint64_t last_sequence_ = 0;

@@ -25,16 +25,16 @@ constexpr std::uint32_t kQuoteAsset = 1;
 constexpr std::uint32_t kBaseAsset = 2;
 constexpr std::int64_t kTimeoutMs = 20'000;
 
-// A Redirect or a SessionReject: the query will get no answer.
-bool IsRefusal(std::span<const std::byte> message) {
+// A Redirect or a SessionReject means that the query will get no response.
+bool IsQueryRejected(std::span<const std::byte> message) {
   const std::uint16_t id = TemplateIdOf(message);
   return id == sbe::SessionReject::sbeTemplateId() || id == sbe::Redirect::sbeTemplateId();
 }
 
 }  // namespace
 
-Result<OpenOrders> AskOpenOrders(SbeClient& client, CommandBuilder& commands,
-                                 AccountLedger& ledger) {
+Result<OpenOrders> FetchOpenOrders(SbeClient& client, CommandBuilder& commands,
+                                   AccountLedger& ledger) {
   OpenOrders orders;
   std::uint64_t after = 0;
   for (bool more = true; more;) {
@@ -55,22 +55,22 @@ Result<OpenOrders> AskOpenOrders(SbeClient& client, CommandBuilder& commands,
       } else if (auto end = As<sbe::QueryEnd>(*message)) {
         ended = true;
         more = end->more() != 0;
-      } else if (IsRefusal(*message)) {
-        return Error(StatusCode::kUnavailable, "the node does not answer this question");
+      } else if (IsQueryRejected(*message)) {
+        return Error(StatusCode::kUnavailable, "the node does not serve this query");
       } else {
-        ledger.TakeNumbered(*message);
+        ledger.RecordEvent(*message);
       }
     }
   }
   return orders;
 }
 
-Result<BalancesAnswer> AskBalances(SbeClient& client, CommandBuilder& commands,
-                                   AccountLedger& ledger) {
+Result<BalancesResponse> FetchBalances(SbeClient& client, CommandBuilder& commands,
+                                       AccountLedger& ledger) {
   if (Status sent = client.Send(commands.Query(QueryKind::kBalances)); !sent.ok()) {
     return std::unexpected(sent);
   }
-  BalancesAnswer response;
+  BalancesResponse response;
   for (;;) {
     const auto message = client.Receive(kTimeoutMs);
     if (!message) {
@@ -88,10 +88,10 @@ Result<BalancesAnswer> AskBalances(SbeClient& client, CommandBuilder& commands,
       response.private_sequence = end->reply().privateSequence();
       response.position = end->header().position();
       return response;
-    } else if (IsRefusal(*message)) {
-      return Error(StatusCode::kUnavailable, "the node does not answer this question");
+    } else if (IsQueryRejected(*message)) {
+      return Error(StatusCode::kUnavailable, "the node does not serve this query");
     } else {
-      ledger.TakeNumbered(*message);
+      ledger.RecordEvent(*message);
     }
   }
 }

@@ -1,8 +1,8 @@
-// Queries an account's state over the binary protocol, to compare it with a ledger.
+// Queries an account's state over the binary protocol, for comparison with a ledger.
 //
-// Each function waits for the complete answer. It passes numbered events that arrive meanwhile to
-// the ledger.
-// Errors: those of SbeClient; kUnavailable if the node does not answer queries.
+// Each function waits for the complete response, and passes any sequenced events that arrive
+// meanwhile to the ledger.
+// Errors: any SbeClient error; kUnavailable if the node does not serve queries.
 #pragma once
 
 #include <cstdint>
@@ -17,15 +17,15 @@ namespace lockstep::testing_system {
 
 using OpenOrders = std::map<std::uint64_t, OpenOrder>;  // by order id
 
-[[nodiscard]] Result<OpenOrders> AskOpenOrders(SbeClient& client, CommandBuilder& commands,
-                                               AccountLedger& ledger);
+[[nodiscard]] Result<OpenOrders> FetchOpenOrders(SbeClient& client, CommandBuilder& commands,
+                                                 AccountLedger& ledger);
 
-struct BalancesAnswer {
+struct BalancesResponse {
   Balances balances;
   std::uint64_t private_sequence = 0;  // the account's last private event at that moment
-  std::int64_t position = 0;           // in the log
+  std::int64_t position = 0;           // log position
 };
-[[nodiscard]] Result<BalancesAnswer> AskBalances(SbeClient& client, CommandBuilder& commands,
-                                                 AccountLedger& ledger);
+[[nodiscard]] Result<BalancesResponse> FetchBalances(SbeClient& client, CommandBuilder& commands,
+                                                     AccountLedger& ledger);
 
 }  // namespace lockstep::testing_system

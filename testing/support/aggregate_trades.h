@@ -1,4 +1,4 @@
-// Aggregate trades computed from single trades, for tests.
+// Computes aggregate trades from individual trades, for tests.
 #pragma once
 
 #include <vector>
@@ -7,7 +7,7 @@
 
 namespace lockstep::testing_support {
 
-// Adds the next trade of a symbol to the last row, or begins a row.
+// Adds a symbol's next trade to the last row, or starts a new row.
 inline void AddToAggregates(const StoredTrade& trade, std::vector<StoredAggregateTrade>& rows) {
   if (rows.empty() || rows.back().aggregate_trade_id != trade.aggregate_trade_id) {
     rows.push_back({.aggregate_trade_id = trade.aggregate_trade_id,

@@ -12,7 +12,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-// Longer than the service waits for a store that does not answer.
+// Longer than the service waits for an unresponsive store.
 constexpr std::int64_t kTimeoutMs = 20'000;
 
 }  // namespace
@@ -29,8 +29,8 @@ std::string JsonMember(const std::string& json, const std::string& name) {
                             : json.substr(begin, json.find_first_of(",}]", begin) - begin);
 }
 
-std::string AuthVisitor::Send(const std::string& method, const std::string& path,
-                              const std::string& body, int status) {
+std::string AuthUser::Send(const std::string& method, const std::string& path,
+                           const std::string& body, int status) {
   const std::string headers =
       token_.empty() ? std::string() : "Authorization: Bearer " + token_ + "\r\n";
   const HttpResponse response =
@@ -39,14 +39,14 @@ std::string AuthVisitor::Send(const std::string& method, const std::string& path
   return response.body;
 }
 
-std::string AuthVisitor::RegisterAndLogIn(const std::string& name) {
+std::string AuthUser::RegisterAndLogIn(const std::string& name) {
   const std::string credentials = R"({"name":")" + name + R"(","password":")" + kPassword + "\"}";
   const std::string user = Send("POST", "user", credentials);
   token_ = JsonMember(Send("POST", "login", credentials), "accessToken");
   return JsonMember(user, "accountId");
 }
 
-Credentials AuthVisitor::CreateKey(const std::string& more) {
+Credentials AuthUser::CreateKey(const std::string& more) {
   const std::string key = Send("POST", "key", R"({"permissions":["READ","TRADE"])" + more + "}");
   return {.api_key = JsonMember(key, "apiKey"), .api_secret = JsonMember(key, "secretKey")};
 }

@@ -1,6 +1,6 @@
-// A user of the Auth service's HTTP API, who obtains keys and tokens.
+// A user of the Auth service's HTTP API who obtains keys and tokens.
 //
-// An answer with an unexpected status fails the test.
+// A response with an unexpected status fails the test.
 // Threads: one caller at a time.
 #pragma once
 
@@ -15,14 +15,14 @@ inline constexpr char kPassword[] = "correct horse battery";
 // The value of "name":"…" or "name":… in a JSON text. Fails the test if it is missing.
 [[nodiscard]] std::string JsonMember(const std::string& json, const std::string& name);
 
-class AuthVisitor {
+class AuthUser {
  public:
-  explicit AuthVisitor(std::string address) : address_(std::move(address)) {}
+  explicit AuthUser(std::string address) : address_(std::move(address)) {}
 
   // Sends a request with the user's token and returns the body. `path`: the part after /auth/v1/.
   std::string Send(const std::string& method, const std::string& path, const std::string& body,
                    int status = 200);
-  // Uses kPassword. Returns the account.
+  // Uses kPassword. Returns the account id.
   std::string RegisterAndLogIn(const std::string& name);
   // `more`: additional JSON members, starting with a comma.
   Credentials CreateKey(const std::string& more = {});

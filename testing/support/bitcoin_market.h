@@ -1,23 +1,23 @@
-// A market with the assets 1 (USDT) and 2 (BTC), and the symbol 1 (BTCUSDT). Its prices have two
-// decimals, its quantities five.
+// A market with assets 1 (USDT) and 2 (BTC), and symbol 1 (BTCUSDT). Prices have two decimals,
+// quantities five.
 #pragma once
 
 #include "client/command_builder.h"
 
 namespace lockstep {
 
-// Calls `apply` with each command. `terms`: fees and filters of the symbol.
+// Calls `apply` with each command. `fields` holds the symbol's fees and filters.
 template <typename Apply>
-void CreateBitcoinMarket(CommandBuilder& commands, const Apply& apply, SymbolFields terms = {}) {
+void CreateBitcoinMarket(CommandBuilder& commands, const Apply& apply, SymbolFields fields = {}) {
   apply(commands.CreateAsset(1, "USDT", 8));
   apply(commands.CreateAsset(2, "BTC", 8));
-  terms.symbol = 1;
-  terms.name = "BTCUSDT";
-  terms.base_asset = 2;
-  terms.quote_asset = 1;
-  terms.price_scale = 2;
-  terms.quantity_scale = 5;
-  apply(commands.CreateSymbol(terms));
+  fields.symbol = 1;
+  fields.name = "BTCUSDT";
+  fields.base_asset = 2;
+  fields.quote_asset = 1;
+  fields.price_scale = 2;
+  fields.quantity_scale = 5;
+  apply(commands.CreateSymbol(fields));
 }
 
 }  // namespace lockstep

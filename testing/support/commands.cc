@@ -14,7 +14,7 @@
 namespace lockstep::testing {
 namespace {
 
-// Room for any command, even with texts that are too long.
+// Large enough for any command, even one with oversized strings.
 using Buffer = std::array<std::byte, 1'024>;
 
 template <class Codec>
@@ -54,22 +54,23 @@ void PutOrder(Codec& codec, const NewOrder& order) {
 }
 
 template <class Codec>
-void PutTerms(Codec& codec, const NewOrder& order) {
-  const OrderAttributes terms{.stop_price = order.trigger,
-                              .working_ns = 0,
-                              .trailing_ns = 0,
-                              .trailing_delta = order.trailing_delta,
-                              .peg = order.peg,
-                              .reserved = {},
-                              .list_id = 0,
-                              .display_quantity = order.display,
-                              .named_price = 0,
-                              .holding_side = order.holding_side,
-                              .reduce_only = order.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
-                              .on_mark = order.on_mark ? std::uint8_t{1} : std::uint8_t{0}};
+void PutAttributes(Codec& codec, const NewOrder& order) {
+  const OrderAttributes attributes{
+      .stop_price = order.trigger,
+      .working_ns = 0,
+      .trailing_ns = 0,
+      .trailing_delta = order.trailing_delta,
+      .peg = order.peg,
+      .reserved = {},
+      .list_id = 0,
+      .display_quantity = order.display,
+      .named_price = 0,
+      .holding_side = order.holding_side,
+      .reduce_only = order.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
+      .on_mark = order.on_mark ? std::uint8_t{1} : std::uint8_t{0}};
   if (order.trigger != 0 || order.trailing_delta != 0 || order.display != 0 || order.peg != 0 ||
       order.holding_side != 0 || order.reduce_only || order.on_mark) {
-    codec.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
+    codec.putTerms(reinterpret_cast<const char*>(&attributes), attributes.BytesInCommand());
   }
 }
 
@@ -129,7 +130,7 @@ Command Bytes(const NewOrder& command) {
   auto codec = Begin<sbe::NewOrder>(buffer, command.account, command.origin);
   PutOrder(codec, command);
   codec.putClientOrderId(std::string_view(command.client_order_id));
-  PutTerms(codec, command);
+  PutAttributes(codec, command);
   return Finish(buffer, codec);
 }
 
@@ -184,7 +185,7 @@ Command Bytes(const CancelReplace& command) {
   codec.cancelOrderId(command.cancel_order_id).mode(Raw<sbe::CancelReplaceMode>(command.mode));
   codec.putCancelClientOrderId(std::string_view(command.cancel_client_order_id))
       .putClientOrderId(std::string_view(command.order.client_order_id));
-  PutTerms(codec, command.order);
+  PutAttributes(codec, command.order);
   return Finish(buffer, codec);
 }
 

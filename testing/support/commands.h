@@ -1,9 +1,9 @@
-// Commands as bytes, for tests. Each command has a struct with valid default values, and a function
-// that encodes it:
+// Encodes commands for tests. Each command has a struct with valid defaults and a function that
+// encodes it:
 //
-//  Bytes(NewOrder{.account = 1, .price = 100, .quantity = 5})
+//   Bytes(NewOrder{.account = 1, .price = 100, .quantity = 5})
 //
-// Enums may hold any byte, also invalid ones.
+// Enum fields accept any byte, including invalid values.
 // Threads: pure functions.
 #pragma once
 
@@ -29,7 +29,7 @@ struct Origin {
   std::int64_t received_ns = 0;
 };
 
-// Values of the schema's enums, as in the encoded messages.
+// Wire values of the schema's enums.
 inline constexpr std::uint8_t kBuy = 1;
 inline constexpr std::uint8_t kSell = 2;
 inline constexpr std::uint8_t kLimit = 1;
@@ -62,7 +62,7 @@ struct NewOrder {
   std::uint8_t peg = 0;
   std::uint8_t holding_side = 0;
   bool reduce_only = false;
-  bool on_mark = false;  // with all of these 0 the command has no terms
+  bool on_mark = false;  // if `trigger` to `on_mark` are all 0, no attributes are encoded
 };
 
 struct CancelOrder {
@@ -79,7 +79,7 @@ struct CancelAll {
   std::uint32_t symbol = 0;
   std::uint8_t reason = 0;
   Origin origin{};
-  std::uint8_t side = 0;  // both
+  std::uint8_t side = 0;  // 0: both sides
   std::uint16_t group = 0;
 };
 
@@ -116,7 +116,7 @@ struct CancelReplace {
   std::uint8_t mode = 0;
 };
 
-// An order of type 0 is left out.
+// An order of type 0 is omitted.
 struct PlaceOrderList {
   std::uint64_t account = 1;
   std::uint32_t symbol = 1;
@@ -211,9 +211,9 @@ struct SetContract {
   std::int32_t liquidation_fee_ppm = 5'000;
   std::int32_t leverage = 100;
   std::int32_t maintenance_ppm = 5'000;
-  std::uint32_t first_feed = 1'001;  // and the two accounts after it
+  std::uint32_t first_feed = 1'001;  // the next two accounts are the other feeds
   Origin origin{};
-  // Instead of the one tier, and of the three feeds.
+  // These rows override the default tier and feeds.
   std::vector<TierRow> tiers{};
   std::vector<FeedRow> feeds{};
 };
@@ -311,7 +311,7 @@ struct TransferIn {
   Origin origin{};
 };
 
-// TransferDone, or TransferBack if it is not credited.
+// Encodes TransferDone, or TransferBack if `credited` is false.
 struct EndTransfer {
   std::string target{};
   std::uint64_t number = 0;

@@ -1,5 +1,5 @@
-// Coordinators as child processes: one with its own store, or several that share an etcd. Each
-// keeps its address when it is killed and restarted. Errors fail the test.
+// Coordinators as child processes: one with its own store, or several that share an etcd cluster.
+// Each keeps its address across restarts. Errors fail the test.
 #pragma once
 
 #include <cstddef>
@@ -11,17 +11,17 @@
 
 namespace lockstep::testing_system {
 
-// Runs `lockstep admin … ACT` against this HTTP address, with the operator's key in this
-// dev-keys.json.
+// Runs `lockstep admin … ACTION` against `address`, with the operator's key from `keys_file` (a
+// dev-keys.json).
 void Administer(const std::string& address, const std::string& keys_file,
                 const std::vector<std::string>& action);
 
 class Coordinators {
  public:
-  // Starts none yet. `directory`: for their data. `keys`: the directory with the operators' keys;
-  // it must contain the file of dev keys before the first Administer. `etcd`: for each Coordinator
-  // the addresses of the etcd members, in the format of --etcd; empty: one Coordinator without an
-  // etcd.
+  // Does not start any process.
+  // - `directory` holds the Coordinators' data.
+  // - `keys` is the operators' key directory; dev-keys.json must exist before the first Administer.
+  // - `etcd` has one --etcd value per Coordinator. Empty: one Coordinator without etcd.
   Coordinators(std::string directory, std::string keys, std::vector<std::string> etcd = {});
 
   void Start(std::size_t which = 0);
@@ -32,7 +32,7 @@ class Coordinators {
   [[nodiscard]] const std::string& address(std::size_t which = 0) const {
     return addresses_[which];
   }
-  // All addresses, separated by commas, in the format of settings and the SDK.
+  // All addresses, comma-separated, as the settings and the SDK expect.
   [[nodiscard]] std::string AddressList() const;
 
   void Administer(const std::vector<std::string>& action, std::size_t which = 0) const {

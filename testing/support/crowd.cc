@@ -45,15 +45,15 @@ Crowd::~Crowd() {
 std::string Crowd::ReadLine() {
   std::array<char, 256> line{};
   if (std::fgets(line.data(), line.size(), from_) == nullptr) {
-    return "crowd.py has ended";
+    return "crowd.py has exited";
   }
   std::string text(line.data());
   text.pop_back();
   return text;
 }
 
-int Crowd::Ask(const std::string& question) {
-  EXPECT_EQ(write(to_, question.data(), question.size()), static_cast<ssize_t>(question.size()));
+int Crowd::Request(const std::string& command) {
+  EXPECT_EQ(write(to_, command.data(), command.size()), static_cast<ssize_t>(command.size()));
   const std::string response = ReadLine();
   return response.empty() || response[0] < '0' || response[0] > '9' ? -1 : std::stoi(response);
 }

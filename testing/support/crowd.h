@@ -1,5 +1,5 @@
-// Ten thousand clients in a process of their own: the server's half of the connections already uses
-// most of the descriptors that one process may open.
+// Ten thousand clients in a separate process, because the server side of the connections already
+// uses most of one process's file descriptors.
 #pragma once
 
 #include <cstdint>
@@ -10,20 +10,19 @@ namespace lockstep::testing_support {
 
 class Crowd {
  public:
-  // Starts crowd.py and waits until all clients are connected. Fails the test if that is
-  // impossible.
+  // Starts crowd.py and waits until all clients are connected. Errors fail the test.
   Crowd(std::uint16_t port, int count, const std::string& kind);
   ~Crowd();  // closes all connections
   Crowd(const Crowd&) = delete;
   Crowd& operator=(const Crowd&) = delete;
 
-  [[nodiscard]] int StillOpen() { return Ask("count\n"); }
-  // How many WebSockets receive a text. Stops after 20 s without one.
-  [[nodiscard]] int ReadOneEach() { return Ask("read\n"); }
+  [[nodiscard]] int StillOpen() { return Request("count\n"); }
+  // Returns how many WebSockets receive a text message. Gives up after 20 s of silence.
+  [[nodiscard]] int ReadOneEach() { return Request("read\n"); }
 
  private:
   [[nodiscard]] std::string ReadLine();
-  [[nodiscard]] int Ask(const std::string& question);
+  [[nodiscard]] int Request(const std::string& command);
 
   int process_ = -1;
   int to_ = -1;

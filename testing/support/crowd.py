@@ -5,8 +5,8 @@ KIND: silent, partial (half a request), body (a request without the last byte of
 websocket (upgraded, subscribed to crowd@trade).
 Prints "open N" when all are connected. Then it reads commands from standard input:
 - "count" prints how many connections the server has not closed.
-- "read" waits for one text on each WebSocket and prints how many received one.
-- The end of the input ends the program."""
+- "read" waits for one text message on each WebSocket and prints how many received one.
+- The program exits at end of input."""
 
 import resource
 import select
@@ -33,7 +33,7 @@ def connect(port, kind):
             if not head.startswith(b"HTTP/1.1 101 ") or not head.endswith(b"\r\n\r\n"):
                 raise OSError(f"no WebSocket: {head!r}")
     except ConnectionError:
-        pass  # the server has closed it already; "count" reports that
+        pass  # the server has already closed the connection; "count" reports that
     return connection
 
 

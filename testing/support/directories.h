@@ -1,7 +1,7 @@
-// The folders of the project, for tests that read its files or run its executables.
+// The project's directories, for tests that read its files or run its executables.
 //
-// They are compiled into one small object. So all other objects are equal in every clone, and the
-// compiler cache can reuse them.
+// The paths are compiled into one small object file, so all other object files are identical in
+// every clone and the compiler cache can reuse them.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@ namespace lockstep::testing_support {
 // The root of the source tree, which contains README.md, docs/ and testing/.
 std::string SourceDirectory();
 
-// The folder of this build, which contains `lockstep` and the other executables.
+// The build directory, which contains `lockstep` and the other executables.
 std::string BuildDirectory();
 
 }  // namespace lockstep::testing_support

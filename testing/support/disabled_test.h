@@ -32,7 +32,7 @@ inline ChildProcess RunDisabledTest(const std::string& test, const std::string& 
   return std::move(child).value();
 }
 
-// The child's next output. Empty: the child has closed it, or the time is up.
+// The child's next chunk of output. Empty: the child closed its output, or the wait timed out.
 inline std::string NextOutput(const ChildProcess& child, int timeout_ms) {
   pollfd wait{.fd = child.output(), .events = POLLIN, .revents = 0};
   std::string text;

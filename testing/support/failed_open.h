@@ -1,4 +1,4 @@
-// The SDK's error for a connection that must fail, whatever the speed of the machine.
+// Gets the SDK's error for a connection that must fail, regardless of the machine's speed.
 #pragma once
 
 #include <chrono>
@@ -9,8 +9,8 @@
 
 namespace lockstep::testing_support {
 
-// Open tries until its deadline, so a quick test needs a short one. But the error names the cause
-// only if a node has answered by then, so the deadline doubles until it does.
+// Open retries until its deadline, so a fast test needs a short deadline. But the error names the
+// cause only if a node has responded by then, so the deadline doubles until the cause appears.
 inline bool OpenFailsWith(sdk::ClientOptions options, std::string_view cause, std::string& error) {
   for (options.deadline = std::chrono::milliseconds(500);
        options.deadline < std::chrono::seconds(30); options.deadline *= 2) {

@@ -1,4 +1,4 @@
-// A WebSocketChannel and an HttpRequest without a socket. The channel keeps sent messages as text.
+// A WebSocketChannel and an HttpRequest without a socket. The channel stores sent messages as text.
 #pragma once
 
 #include <cstddef>
@@ -40,7 +40,7 @@ class FakeChannel final : public WebSocketChannel {
 
 class FakeRequest final : public HttpRequest {
  public:
-  // `id`: the header X-Request-Id.
+  // `id` is the value of the X-Request-Id header.
   explicit FakeRequest(std::string_view target, HttpMethod method = HttpMethod::kGet,
                        std::string_view id = {})
       : method_(method),

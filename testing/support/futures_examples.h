@@ -1,4 +1,4 @@
-// Reads the worked examples of perpetual futures, which are JSON, and writes amounts as they do.
+// Reads the worked examples of perpetual futures from JSON, and formats amounts the same way.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -31,7 +31,7 @@ inline std::string Decimal(std::int64_t amount, int scale) {
 }
 inline std::string Money(std::int64_t amount) { return Decimal(amount, 8); }
 
-// The members of an object that are texts.
+// The string members of a JSON object.
 using Fields = std::map<std::string, std::string>;
 inline Fields FieldsOf(const Json& object) {
   Fields fields;
@@ -44,14 +44,14 @@ inline Fields FieldsOf(const Json& object) {
 }
 
 inline ContractSpec TermsOf(const Json& contract) {
-  ContractSpec terms{.price_scale = contract["priceScale"].GetInt(),
-                     .quantity_scale = contract["quantityScale"].GetInt(),
-                     .maker_ppm = contract["makerPpm"].GetInt(),
-                     .taker_ppm = contract["takerPpm"].GetInt(),
-                     .liquidation_ppm = contract["liquidationPpm"].GetInt(),
-                     .tier_count = 0,
-                     .smallest_notional = Units("5"),
-                     .tiers = {}};
+  ContractSpec spec{.price_scale = contract["priceScale"].GetInt(),
+                    .quantity_scale = contract["quantityScale"].GetInt(),
+                    .maker_ppm = contract["makerPpm"].GetInt(),
+                    .taker_ppm = contract["takerPpm"].GetInt(),
+                    .liquidation_ppm = contract["liquidationPpm"].GetInt(),
+                    .tier_count = 0,
+                    .smallest_notional = Units("5"),
+                    .tiers = {}};
   std::vector<MarginTier> tiers;
   for (const Json& tier : contract["tiers"].GetArray()) {
     tiers.push_back({.floor = Units(tier["floor"].GetString()),
@@ -59,15 +59,15 @@ inline ContractSpec TermsOf(const Json& contract) {
                      .highest_leverage = tier["leverage"].GetInt(),
                      .rate_ppm = tier["ppm"].GetInt()});
   }
-  EXPECT_TRUE(terms.SetTiers(tiers));
+  EXPECT_TRUE(spec.SetTiers(tiers));
   for (rapidjson::SizeType i = 0; i < contract["tiers"].Size(); ++i) {
-    EXPECT_EQ(Money(terms.tiers[i].deduction), contract["tiers"][i]["cum"].GetString());
+    EXPECT_EQ(Money(spec.tiers[i].deduction), contract["tiers"][i]["cum"].GetString());
   }
-  return terms;
+  return spec;
 }
 
-// Calls run(contracts, example) for each example that is not about prices. Returns how many there
-// were; 0: the file is not there.
+// Calls run(contracts, example) for each example that is not about prices. Returns the number of
+// examples run; 0: the file is missing.
 template <class Run>
 int ForEachExample(Run&& run) {
   const std::string path = DataFile("futures/examples.json");

@@ -1,5 +1,5 @@
-// A market of perpetual futures for tests. In place of order books, each contract has a list of
-// resting orders, the best one first.
+// A perpetual futures market for tests. Instead of an order book, each contract has a list of
+// resting orders, best price first.
 #pragma once
 
 #include <algorithm>
@@ -32,21 +32,21 @@ class FuturesMarket final : public FuturesHost {
   explicit FuturesMarket(const FuturesSizes& sizes)
       : arena_(FuturesState::ArenaBytes(sizes), false), state(arena_, sizes) {}
 
-  // Orders that may open a holding. They count for the margin and never trade.
+  // Adds an order that may open a position. The order counts towards margin and never trades.
   void Rest(const FuturesOrder& order) {
     ChangeOpenOrders(state, order, order.notional);
     opening.push_back(order);
   }
 
-  void CancelOrders(const MarginGroup& scope) override {
+  void CancelOrders(const MarginGroup& group) override {
     std::erase_if(opening, [&](const FuturesOrder& order) {
-      const std::uint32_t holding = state.FindPosition(order.account, order.contract, order.side);
-      const bool is_in_scope =
-          order.account == scope.account && state.MarginGroupOf(holding) == scope;
-      if (is_in_scope) {
+      const std::uint32_t position = state.FindPosition(order.account, order.contract, order.side);
+      const bool is_in_group =
+          order.account == group.account && state.MarginGroupOf(position) == group;
+      if (is_in_group) {
         ChangeOpenOrders(state, order, -order.notional);
       }
-      return is_in_scope;
+      return is_in_group;
     });
   }
 
@@ -67,19 +67,19 @@ class FuturesMarket final : public FuturesHost {
     }
   }
 
-  void CancelExcessOrders(std::uint32_t /*account*/) override {}  // the tests have rules 7
-  void CallMargin(const MarginGroup& scope) override { called.push_back(scope); }
+  void CancelExcessOrders(std::uint32_t /*account*/) override {}  // the tests use rules 7
+  void CallMargin(const MarginGroup& group) override { called.push_back(group); }
   void Report(const PositionReport& report) override { reports.push_back(report); }
 
-  // Makes the state empty, as before a snapshot is loaded.
+  // Empties the state, as before loading a snapshot.
   void Clear() {
     arena_.Clear();
     state.Reset();
   }
 
-  // With an index that is not stale.
-  void Open(std::uint32_t contract, const ContractSpec& terms, std::int64_t mark) {
-    OpenContract(state, contract, terms, mark);
+  // Opens a contract with a fresh index price.
+  void Open(std::uint32_t contract, const ContractSpec& spec, std::int64_t mark) {
+    OpenContract(state, contract, spec, mark);
     SetStale(state, contract, false);
   }
 
@@ -94,24 +94,24 @@ class FuturesMarket final : public FuturesHost {
   std::vector<MarginGroup> called;
 };
 
-// Terms like those of the worked examples: prices in 0.01 USDT, quantities in 0.001.
+// A contract spec like those in the worked examples: tick size 0.01 USDT, lot size 0.001.
 inline ContractSpec SmallTerms() {
-  ContractSpec terms{.price_scale = 2,
-                     .quantity_scale = 3,
-                     .maker_ppm = 200,
-                     .taker_ppm = 500,
-                     .liquidation_ppm = 5000,
-                     .tier_count = 0,
-                     .smallest_notional = 5 * kUsdt,
-                     .tiers = {}};
+  ContractSpec spec{.price_scale = 2,
+                    .quantity_scale = 3,
+                    .maker_ppm = 200,
+                    .taker_ppm = 500,
+                    .liquidation_ppm = 5000,
+                    .tier_count = 0,
+                    .smallest_notional = 5 * kUsdt,
+                    .tiers = {}};
   const auto tier = [](std::int64_t floor, std::int32_t leverage, std::int32_t rate_ppm) {
     return MarginTier{floor * kUsdt, 0, leverage, rate_ppm};
   };
   const MarginTier tiers[] = {tier(0, 125, 4'000), tier(50'000, 100, 5'000),
                               tier(250'000, 50, 10'000), tier(1'000'000, 20, 25'000),
                               tier(10'000'000, 10, 50'000)};
-  terms.SetTiers(tiers);
-  return terms;
+  spec.SetTiers(tiers);
+  return spec;
 }
 
 }  // namespace lockstep::testing_futures

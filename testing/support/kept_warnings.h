@@ -1,4 +1,4 @@
-// What a part has warned of, for a test to read.
+// Collects a component's warnings for a test to read.
 // Threads: any.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Gives a node a lease, as if a batch of it had been logged and applied.
+// Grants a node a lease, as if one of its batches had been logged and applied.
 #pragma once
 
 #include <cstdint>

@@ -8,7 +8,7 @@
 
 namespace lockstep::testing_support {
 
-// An order that rests in the book until it is executed or cancelled. `side`: "BUY" or "SELL".
+// An order that rests in the book until it is filled or cancelled. `side`: "BUY" or "SELL".
 [[nodiscard]] inline OrderFields LimitOrder(std::string_view side, std::int64_t price_e8,
                                             std::int64_t quantity_e8,
                                             std::string_view symbol = "BTCUSDT") {

@@ -1,4 +1,4 @@
-// A TCP port of 127.0.0.1 that a test serves by itself, or leaves without an answer.
+// A TCP port on 127.0.0.1 that a test serves itself, or leaves unanswered.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -14,10 +14,10 @@ namespace lockstep::testing_support {
 
 class LocalListener {
  public:
-  // Instead of a backlog: the port is taken, but refuses connections.
+  // A special `backlog`: the port is bound but refuses connections.
   static constexpr int kRefuses = 0;
 
-  // `backlog`: how many connections the system accepts until Accept returns them.
+  // `backlog`: how many connections the kernel queues for Accept.
   explicit LocalListener(int backlog = 1)
       : socket_(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)),
         port_(BindToLoopback(socket_.get())) {
@@ -31,7 +31,7 @@ class LocalListener {
   [[nodiscard]] FileDescriptor Accept() const {
     return FileDescriptor(accept(socket_.get(), nullptr, nullptr));
   }
-  // From now on, connections are refused.
+  // Refuses all further connections.
   void Close() { socket_.Close(); }
 
  private:

@@ -15,13 +15,13 @@ inline sockaddr_in LoopbackAddress(std::uint16_t port) {
           .sin_zero = {}};
 }
 
-// False: errno says why.
+// Returns false and sets errno on failure.
 inline bool ConnectToLoopback(int socket, std::uint16_t port) {
   const sockaddr_in address = LoopbackAddress(port);
   return connect(socket, reinterpret_cast<const sockaddr*>(&address), sizeof(address)) == 0;
 }
 
-// Returns the socket's port; 0: it could not be bound. `port` 0: the system chooses.
+// Returns the socket's port, or 0 on failure. If `port` is 0, the kernel chooses one.
 inline std::uint16_t BindToLoopback(int socket, std::uint16_t port = 0) {
   sockaddr_in address = LoopbackAddress(port);
   socklen_t length = sizeof(address);

@@ -68,10 +68,10 @@ Result<std::vector<Message>> EngineMachine::Reload() {
   std::vector<Message> image = sink_.Take();
   testing_support::MemorySnapshot after;
   if (!before.AtEnd() || !loaded->WriteSnapshot(after) || after.bytes() != before.bytes()) {
-    return Error(StatusCode::kCorruption, "a loaded engine writes another snapshot");
+    return Error(StatusCode::kCorruption, "the loaded engine writes a different snapshot");
   }
   if (loaded->Digest() != engine_->Digest()) {
-    return Error(StatusCode::kCorruption, "a loaded engine has another digest");
+    return Error(StatusCode::kCorruption, "the loaded engine has a different digest");
   }
   if (Status status = loaded->Audit(); !status.ok()) {
     return std::unexpected(std::move(status));

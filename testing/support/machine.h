@@ -1,6 +1,6 @@
 // The engine and its model behind one interface, so that a scenario or a random run can use either.
 //
-// Threads: one for each machine.
+// Threads: one per machine.
 #pragma once
 
 #include <cstddef>
@@ -26,11 +26,11 @@ class Machine {
   // Applies one entry and returns its events.
   virtual std::vector<Message> Apply(std::int64_t position, std::int64_t timestamp_ns,
                                      std::span<const std::byte> entry) = 0;
-  // Returns the answer to one query.
+  // Returns the response to one query.
   virtual std::vector<Message> Query(std::span<const std::byte> query) = 0;
   [[nodiscard]] virtual Status Audit() = 0;
-  // Audits the state, loads it through a snapshot into a new engine, and continues with the new
-  // one. Returns the messages of the snapshot. kCorruption: the text describes the error.
+  // Audits the state, loads it into a new engine through a snapshot, and continues with that
+  // engine. Returns the snapshot's messages, or kCorruption with a description of the error.
   virtual Result<std::vector<Message>> Reload() = 0;
 };
 
@@ -72,8 +72,8 @@ class EngineMachine final : public Machine {
 [[nodiscard]] std::unique_ptr<Machine> MakeModelMachine(const EngineLimits& limits);
 [[nodiscard]] std::unique_ptr<Machine> MakeEngineMachine(const EngineLimits& limits);
 
-// Returns the index of the first event in which two answers differ; -1: they are equal. Ignores the
-// digest in a QueryEnd, which the model does not know.
+// Returns the index of the first event at which two responses differ, or -1 if they are equal.
+// Ignores the digest in a QueryEnd, which the model does not compute.
 [[nodiscard]] std::ptrdiff_t FirstDifference(std::span<const Message> left,
                                              std::span<const Message> right);
 

@@ -1,9 +1,9 @@
-// A library that is preloaded into a process and changes its wall clock. The file named by
-// LOCKSTEP_TEST_CLOCK has two numbers of nanoseconds, 8 bytes each: how far the clock was set ahead, which
-// changes no other clock, and how long the machine has slept, which the time since boot counts too. See
-// settable_clock.h.
+// A preloaded library that shifts a process's wall clock; see settable_clock.h. The file named by
+// LOCKSTEP_TEST_CLOCK holds two 8-byte nanosecond counts:
+// - how far the wall clock was set ahead, which affects no other clock
+// - how long the machine was suspended, which also advances the time since boot
 //
-// libfaketime does the same, but a Java virtual machine hangs with it.
+// libfaketime does the same, but it makes the JVM hang.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>
@@ -41,7 +41,7 @@ static void Shift(struct timespec* time, long long by_ns) {
   time->tv_nsec = whole % kSecond;
 }
 
-// The kernel is asked directly: a search for the C library's function would allocate memory, and
+// Call the kernel directly: looking up the C library's function would allocate memory, and
 // AddressSanitizer's allocator reads the clock.
 int clock_gettime(clockid_t clock, struct timespec* time) {
   const int result = (int)syscall(SYS_clock_gettime, clock, time);
@@ -71,8 +71,8 @@ time_t time(time_t* out) {
   return now.tv_sec;
 }
 
-// The kernel waits by the real clock, so convert the time. Conditions may also wait for a time
-// since boot, which is always much smaller than a time since 1970 and must not be changed.
+// The kernel waits on the real clock, so convert the deadline. A deadline may also be a time since
+// boot, which is always far smaller than a time since 1970 and must stay unchanged.
 int pthread_cond_timedwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
                            const struct timespec* until) {
   static int (*real)(pthread_cond_t*, pthread_mutex_t*, const struct timespec*) = NULL;

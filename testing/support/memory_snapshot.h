@@ -1,4 +1,4 @@
-// A snapshot in memory: written once, then read from its beginning.
+// An in-memory snapshot: written once, then read from the start.
 #pragma once
 
 #include <algorithm>

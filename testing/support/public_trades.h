@@ -1,4 +1,4 @@
-// The trades of BTCUSDT of --dev, from the public REST API.
+// Reads the trades of the --dev symbol BTCUSDT from the public REST API.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ struct PublicTrade {
   std::int64_t quantity_lots = 0;
 };
 
-// Reads one page of GET historicalTrades. Returns nothing if the node does not answer.
+// Reads one page of GET historicalTrades. Returns nullopt if the node does not respond.
 [[nodiscard]] std::optional<std::vector<PublicTrade>> TradesFrom(const std::string& http_address,
                                                                  std::uint64_t from_id);
 

@@ -1,5 +1,5 @@
-// Random commands of a trader on BTCUSDT of --dev: orders around 60,000.00, about half of which
-// trade at once, and cancels and amendments of resting orders.
+// Random commands for the --dev symbol BTCUSDT: orders around 60,000.00, about half of which trade
+// immediately, plus cancels and amendments of resting orders.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +11,7 @@
 
 namespace lockstep::testing_system {
 
-// The span is valid until the next command of `commands`.
+// The span is valid until `commands` builds its next command.
 [[nodiscard]] std::span<const std::byte> RandomOrderCommand(std::mt19937_64& random,
                                                             CommandBuilder& commands,
                                                             const AccountLedger& ledger);

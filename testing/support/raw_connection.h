@@ -1,5 +1,5 @@
-// A TCP connection to this machine that sends and receives any bytes, and the client's side of
-// WebSocket frames. With it a test can violate the protocols.
+// A local TCP connection that sends and receives arbitrary bytes, plus client-side WebSocket
+// framing. Tests use it to violate the protocols.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -18,8 +18,8 @@
 
 namespace lockstep::testing_support {
 
-// A masked frame, as a client sends it. `first` is its first byte: 0x81 text, 0x88 close, 0x89
-// ping…
+// A masked frame, as a client sends it. `first` is the first byte, such as 0x81 (text), 0x88
+// (close) or 0x89 (ping).
 inline std::string ClientFrame(unsigned first, std::string_view payload) {
   constexpr std::string_view kMask = "\x12\x34\x56\x78";
   std::string frame(1, static_cast<char>(first));
@@ -93,7 +93,7 @@ class RawConnection {
     return bytes;
   }
 
-  // Reads one answer with its body. Later bytes stay in the buffer.
+  // Reads one response with its body. Later bytes stay in the buffer.
   std::string ReadResponse() {
     std::size_t head = std::string::npos;
     while ((head = received_.find("\r\n\r\n")) == std::string::npos) {
@@ -111,7 +111,7 @@ class RawConnection {
     return response;
   }
 
-  // Opens a WebSocket and returns the head of the answer. `fields`: additional header lines.
+  // Opens a WebSocket and returns the response head. `fields`: additional header lines.
   std::string Upgrade(std::string_view target, std::string_view fields = {}) {
     Send("GET " + std::string(target) + " HTTP/1.1\r\n" + std::string(fields) +
          "Host: x\r\nUpgrade: websocket\r\nConnection: keep-alive, Upgrade\r\n"
@@ -119,7 +119,7 @@ class RawConnection {
     return ReadResponse();
   }
 
-  // Returns nothing if the peer has closed the connection.
+  // Returns nullopt if the peer has closed the connection.
   std::optional<ServerFrame> ReadFrame() {
     std::size_t header = 2;
     std::size_t length = 0;
@@ -159,23 +159,23 @@ class RawConnection {
   [[nodiscard]] int fd() const { return fd_; }
 
  protected:
-  // Subclasses replace these to encrypt the bytes.
+  // Subclasses override these methods to encrypt the bytes.
   virtual ssize_t SendSome(std::string_view bytes) const {
     return send(fd_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
   }
   virtual ssize_t ReceiveSome(std::span<char> into) const {
     return recv(fd_, into.data(), into.size(), 0);
   }
-  // Whether received data are waiting in this object, so that the socket need not be polled.
-  [[nodiscard]] virtual bool HoldsMore() const { return false; }
+  // Whether this object has buffered input, so that the socket need not be polled.
+  [[nodiscard]] virtual bool HasBufferedInput() const { return false; }
 
  private:
   bool ReadMore() {
     char chunk[16'384];
-    if (!HoldsMore()) {
+    if (!HasBufferedInput()) {
       pollfd wait{.fd = fd_, .events = POLLIN, .revents = 0};
       if (poll(&wait, 1, 10'000) <= 0) {
-        ADD_FAILURE() << "nothing arrives";
+        ADD_FAILURE() << "timed out waiting for data";
         return false;
       }
     }

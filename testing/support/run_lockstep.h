@@ -10,13 +10,13 @@ namespace lockstep::testing_system {
 [[nodiscard]] std::string Executable();
 
 struct Finished {
-  int exit_code = -1;  // 128 + the signal, if a signal ended the process
+  int exit_code = -1;  // 128 + the signal number, if a signal killed the process
   std::string output;  // standard output and error
 };
-// Runs the executable with these arguments until it ends. `input` is its standard input.
+// Runs the executable with these arguments until it exits. `input` is its standard input.
 [[nodiscard]] Finished RunLockstep(const std::vector<std::string>& arguments,
                                    const std::string& input = {});
-// The same for another executable.
+// Like RunLockstep, for any other executable.
 [[nodiscard]] Finished RunProgram(const std::string& program,
                                   const std::vector<std::string>& arguments,
                                   const std::string& input = {});

@@ -45,37 +45,37 @@ std::vector<std::byte> FromBase32(std::string_view text) {
 
 }  // namespace
 
-SecretLife::SecretLife(const std::string& auth_address, testing_support::SecretSearch& search)
-    : auth_address_(auth_address), search_(search), visitor_(auth_address) {
+SecretUser::SecretUser(const std::string& auth_address, testing_support::SecretSearch& search)
+    : auth_address_(auth_address), search_(search), user_(auth_address) {
   search_.Add("the password", kPassword);
   search_.Add("a wrong password", kWrongPassword);
   search_.Add("the new password", kNewPassword);
 }
 
-std::string SecretLife::Secret(const std::string& json, const std::string& member) {
+std::string SecretUser::Secret(const std::string& json, const std::string& member) {
   std::string secret = JsonMember(json, member);
   search_.Add(member, secret);
   return secret;
 }
 
-void SecretLife::Register(const std::string& name) {
+void SecretUser::Register(const std::string& name) {
   name_ = name;
   const std::string user = Quoted("name", name) + ",";
   account_ = JsonMember(
-      visitor_.Send("POST", "user", "{" + user + Quoted("password", kPassword) + "}"), "accountId");
-  visitor_.Send("POST", "login", "{" + user + Quoted("password", kWrongPassword) + "}", 401);
+      user_.Send("POST", "user", "{" + user + Quoted("password", kPassword) + "}"), "accountId");
+  user_.Send("POST", "login", "{" + user + Quoted("password", kWrongPassword) + "}", 401);
   const std::string tokens =
-      visitor_.Send("POST", "login", "{" + user + Quoted("password", kPassword) + "}");
+      user_.Send("POST", "login", "{" + user + Quoted("password", kPassword) + "}");
   static_cast<void>(Secret(tokens, "accessToken"));
-  const std::string refreshed = visitor_.Send(
+  const std::string refreshed = user_.Send(
       "POST", "refresh", "{" + Quoted("refreshToken", Secret(tokens, "refreshToken")) + "}");
   static_cast<void>(Secret(refreshed, "refreshToken"));
-  visitor_.SetToken(Secret(refreshed, "accessToken"));
-  key_ = visitor_.CreateKey();
+  user_.SetToken(Secret(refreshed, "accessToken"));
+  key_ = user_.CreateKey();
   search_.Add("secretKey", key_.api_secret);
 }
 
-void SecretLife::Trade(const std::string& http_address, const std::string& sbe_address) {
+void SecretUser::Trade(const std::string& http_address, const std::string& sbe_address) {
   ASSERT_NO_FATAL_FAILURE(testing_support::AwaitAccount(http_address, key_));
   SpotApi api(http_address, key_);
   const auto order =
@@ -87,7 +87,7 @@ void SecretLife::Trade(const std::string& http_address, const std::string& sbe_a
   ASSERT_TRUE(session) << session.error().message();
   EXPECT_TRUE((*session)->Logon(key_));
 
-  // Swap the key's name and its secret.
+  // Swap the API key and its secret.
   const Credentials swapped{.api_key = key_.api_secret, .api_secret = key_.api_key};
   EXPECT_FALSE(SpotApi(http_address, swapped).Account());
   EXPECT_FALSE(OpenUserDataStream(http_address, swapped));
@@ -105,27 +105,26 @@ void SecretLife::Trade(const std::string& http_address, const std::string& sbe_a
   EXPECT_GE(HttpSend(http_address, "NONSENSE " + secret, "/", "").status, 400);
 }
 
-void SecretLife::ChangeEverything() {
+void SecretUser::ChangeEverything() {
   // Send passwords in fields where none are expected.
-  visitor_.Send("POST", "login", Quoted("password", kPassword), 400);
-  visitor_.Send("POST", "login", "{" + Quoted(kPassword, name_) + "}", 400);
+  user_.Send("POST", "login", Quoted("password", kPassword), 400);
+  user_.Send("POST", "login", "{" + Quoted(kPassword, name_) + "}", 400);
   EXPECT_GE(HttpGet(auth_address_, "/auth/v1/login?password=four+better+random+words").status, 400);
 
-  visitor_.Send(
-      "PUT", "password",
-      "{" + Quoted("password", kPassword) + "," + Quoted("newPassword", kNewPassword) + "}");
+  user_.Send("PUT", "password",
+             "{" + Quoted("password", kPassword) + "," + Quoted("newPassword", kNewPassword) + "}");
   const std::string password = "{" + Quoted("password", kNewPassword) + "}";
-  const std::string offer = visitor_.Send("POST", "authenticator", password);
+  const std::string offer = user_.Send("POST", "authenticator", password);
   const std::vector<std::byte> totp = FromBase32(Secret(offer, "secret"));
   search_.Add("the authenticator's secret", {reinterpret_cast<const char*>(totp.data()), 20});
-  const std::string codes = visitor_.Send(
+  const std::string codes = user_.Send(
       "PUT", "authenticator", "{" + Quoted("code", TotpCode(totp, std::time(nullptr))) + "}");
   const std::size_t first = codes.find("[\"") + 2;
   const std::string code = codes.substr(first, codes.find('"', first) - first);
   search_.Add("a recovery code", code);
   const std::string rotated =
-      visitor_.Send("POST", "key/rotation",
-                    "{" + Quoted("apiKey", key_.api_key) + "," + Quoted("code", code) + "}");
+      user_.Send("POST", "key/rotation",
+                 "{" + Quoted("apiKey", key_.api_key) + "," + Quoted("code", code) + "}");
   static_cast<void>(Secret(rotated, "secretKey"));
 }
 

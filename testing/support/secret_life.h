@@ -1,5 +1,5 @@
-// A user who uses every kind of secret correctly and incorrectly, and adds each one to a
-// SecretSearch: passwords, tokens, an authenticator, recovery codes, keys.
+// A user who exercises every kind of secret, correctly and incorrectly, and adds each one to a
+// SecretSearch: passwords, tokens, an authenticator, recovery codes and keys.
 //
 // Threads: one caller at a time.
 #pragma once
@@ -12,17 +12,17 @@
 
 namespace lockstep::testing_system {
 
-class SecretLife {
+class SecretUser {
  public:
-  SecretLife(const std::string& auth_address, testing_support::SecretSearch& search);
+  SecretUser(const std::string& auth_address, testing_support::SecretSearch& search);
 
   // Registers the user and creates a key for `account()`.
   void Register(const std::string& name);
   [[nodiscard]] const std::string& account() const { return account_; }
   [[nodiscard]] const Credentials& key() const { return key_; }
 
-  // Trades by REST, the WebSocket API and the binary protocol, and then sends secrets in the wrong
-  // places. The exchange must already know the key.
+  // Trades over REST, the WebSocket API and the binary protocol, then sends secrets in the wrong
+  // fields. The exchange must already know the key.
   void Trade(const std::string& http_address, const std::string& sbe_address);
   // Sets a new password, adds an authenticator and rotates the key.
   void ChangeEverything();
@@ -33,7 +33,7 @@ class SecretLife {
 
   std::string auth_address_;
   testing_support::SecretSearch& search_;
-  AuthVisitor visitor_;
+  AuthUser user_;
   std::string name_;
   std::string account_;
   Credentials key_;

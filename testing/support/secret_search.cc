@@ -35,8 +35,8 @@ std::string Hex(std::string_view bytes) {
   return text;
 }
 
-// The part of the base64 text of `bytes` that does not depend on the neighbouring bytes, if
-// `before` bytes of a group of three precede it.
+// The part of the base64 encoding of `bytes` that is independent of the neighbouring bytes, when
+// `bytes` starts at offset `before` within a three-byte group.
 std::string Base64Middle(std::string_view bytes, std::size_t before) {
   bytes.remove_prefix((3 - before) % 3);
   bytes = bytes.substr(0, bytes.size() / 3 * 3);
@@ -48,7 +48,7 @@ std::string Base64Middle(std::string_view bytes, std::size_t before) {
   return text;
 }
 
-std::size_t Beginning(const char* bytes) {
+std::size_t PrefixKey(const char* bytes) {
   return static_cast<std::size_t>(static_cast<unsigned char>(bytes[0])) << 8U |
          static_cast<unsigned char>(bytes[1]);
 }
@@ -79,9 +79,9 @@ void SecretSearch::Add(const std::string& name, std::string_view secret) {
   }
 }
 
-void SecretSearch::Look(const std::string& where, std::string_view bytes) {
+void SecretSearch::Scan(const std::string& where, std::string_view bytes) {
   for (std::size_t i = 0; i + kMinBytes <= bytes.size(); ++i) {
-    for (const Needle* const needle : beginnings_[Beginning(bytes.data() + i)]) {
+    for (const Needle* const needle : needles_by_prefix_[PrefixKey(bytes.data() + i)]) {
       if (bytes.substr(i).starts_with(needle->bytes)) {
         findings_.push_back(where + ": " + needle->name);
       }
@@ -101,7 +101,7 @@ void SecretSearch::ReadFile(const std::string& path) {
   while (file.read(fresh.data(), static_cast<std::streamsize>(fresh.size())), file.gcount() > 0) {
     chunk.erase(0, chunk.size() - std::min(chunk.size(), longest - 1));
     chunk.append(fresh.data(), static_cast<std::size_t>(file.gcount()));
-    Look(path, chunk);
+    Scan(path, chunk);
   }
   ++counts_.files;
 }
@@ -127,8 +127,8 @@ void SecretSearch::ReadRocksDb(const std::string& directory) {
         database->NewIterator(rocksdb::ReadOptions(), handle));
     for (entry->SeekToFirst(); entry->Valid(); entry->Next()) {
       const std::string where = directory + ", " + handle->GetName();
-      Look(where, entry->key().ToStringView());
-      Look(where, entry->value().ToStringView());
+      Scan(where, entry->key().ToStringView());
+      Scan(where, entry->value().ToStringView());
       ++counts_.rocksdb_entries;
     }
     EXPECT_TRUE(entry->status().ok()) << entry->status().ToString();
@@ -141,14 +141,14 @@ void SecretSearch::ReadRocksDb(const std::string& directory) {
 void SecretSearch::ReadSqlite(const std::string& path) {
   sqlite3* database = nullptr;
   ASSERT_EQ(sqlite3_open(path.c_str(), &database), SQLITE_OK) << path;
-  // Runs a query and calls `take(statement)` for each row.
-  const auto query = [&](const std::string& sql, const auto& take) {
+  // Runs a query and calls `on_row(statement)` for each row.
+  const auto query = [&](const std::string& sql, const auto& on_row) {
     sqlite3_stmt* statement = nullptr;
     ASSERT_EQ(sqlite3_prepare_v2(database, sql.c_str(), -1, &statement, nullptr), SQLITE_OK)
         << path << ": " << sqlite3_errmsg(database);
     int step = SQLITE_ROW;
     while ((step = sqlite3_step(statement)) == SQLITE_ROW) {
-      take(statement);
+      on_row(statement);
     }
     EXPECT_EQ(step, SQLITE_DONE) << path << ": " << sqlite3_errmsg(database);
     sqlite3_finalize(statement);
@@ -162,7 +162,7 @@ void SecretSearch::ReadSqlite(const std::string& path) {
       for (int column = 0; column < sqlite3_column_count(row); ++column) {
         const auto* const value = static_cast<const char*>(sqlite3_column_blob(row, column));
         const auto size = static_cast<std::size_t>(sqlite3_column_bytes(row, column));
-        Look(path + ", " + table, {value, size});
+        Scan(path + ", " + table, {value, size});
         ++counts_.sqlite_values;
       }
     });
@@ -172,16 +172,16 @@ void SecretSearch::ReadSqlite(const std::string& path) {
 
 std::vector<std::string> SecretSearch::FindIn(const std::string& directory,
                                               const std::vector<std::string>& allowed) {
-  beginnings_.assign(std::size_t{1} << 16U, {});
+  needles_by_prefix_.assign(std::size_t{1} << 16U, {});
   for (const Needle& needle : needles_) {
-    beginnings_[Beginning(needle.bytes.data())].push_back(&needle);
+    needles_by_prefix_[PrefixKey(needle.bytes.data())].push_back(&needle);
   }
   findings_.clear();
   std::vector<std::string> files;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(directory)) {
     const std::string path = entry.path();
-    const auto ends_so = [&](const std::string& end) { return path.ends_with(end); };
-    if (entry.is_regular_file() && std::ranges::none_of(allowed, ends_so)) {
+    const auto has_suffix = [&](const std::string& end) { return path.ends_with(end); };
+    if (entry.is_regular_file() && std::ranges::none_of(allowed, has_suffix)) {
       files.push_back(path);
     }
   }

@@ -1,8 +1,8 @@
-// Searches all files that processes have written for secrets, after the processes have ended.
+// Searches the files written by processes for secrets, after the processes have exited.
 //
-// It finds a secret as plain text, in hexadecimal and in base64. It also reads databases through
-// their libraries: RocksDB compresses data, and SQLite spreads long values over pages, so a search
-// of the files alone would miss them.
+// It finds a secret in plain text, hexadecimal and base64. It also reads databases through their
+// libraries: RocksDB compresses data and SQLite splits long values across pages, so a scan of the
+// raw files would miss secrets.
 // Threads: one caller at a time.
 #pragma once
 
@@ -18,12 +18,12 @@ class SecretSearch {
   // `name` identifies the secret in the findings. The secret must have at least 8 bytes.
   void Add(const std::string& name, std::string_view secret);
 
-  // Reads all files below `directory`, except those whose paths end in one of `allowed`. Returns a
-  // line for each finding.
+  // Reads all files under `directory`, except those whose paths end in one of `allowed`. Returns
+  // one line per finding.
   [[nodiscard]] std::vector<std::string> FindIn(const std::string& directory,
                                                 const std::vector<std::string>& allowed = {});
 
-  // How much has been read, so that a test can check that there was something to read.
+  // How much the search read, so that a test can check that there was something to read.
   struct Counts {
     std::uint64_t files = 0;
     std::uint64_t rocksdb_entries = 0;
@@ -36,14 +36,14 @@ class SecretSearch {
     std::string name;
     std::string bytes;
   };
-  void Look(const std::string& where, std::string_view bytes);
+  void Scan(const std::string& where, std::string_view bytes);
   void ReadFile(const std::string& path);
   void ReadRocksDb(const std::string& directory);
   void ReadSqlite(const std::string& path);
 
   std::vector<Needle> needles_;
-  // The needles by their first two bytes.
-  std::vector<std::vector<const Needle*>> beginnings_;
+  // The needles, indexed by their first two bytes.
+  std::vector<std::vector<const Needle*>> needles_by_prefix_;
   std::vector<std::string> findings_;
   Counts counts_;
 };

@@ -30,11 +30,11 @@ void SettableClock::SetAhead(std::int64_t seconds) const { Write(0, seconds); }
 
 void SettableClock::SetSlept(std::int64_t seconds) const { Write(1, seconds); }
 
-void SettableClock::Write(int place, std::int64_t seconds) const {
-  // Write all bytes at once: the processes have mapped the file into memory.
+void SettableClock::Write(int index, std::int64_t seconds) const {
+  // Use a single write: the processes have mapped the file into memory.
   const std::int64_t ahead_ns = seconds * 1'000'000'000;
   std::fstream file(time_path_, std::ios::in | std::ios::out | std::ios::binary);
-  file.seekp(place * std::streamoff{sizeof(ahead_ns)});
+  file.seekp(index * std::streamoff{sizeof(ahead_ns)});
   file.write(reinterpret_cast<const char*>(&ahead_ns), sizeof(ahead_ns));
 }
 

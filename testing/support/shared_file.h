@@ -1,12 +1,12 @@
-// Files that lie beside the checkout, such as recorded data and released programs.
+// Files stored next to the checkout, such as recorded data and released binaries.
 #pragma once
 
 #include <string>
 
 namespace lockstep::testing_system {
 
-// The path of a file below ../shared, or below LOCKSTEP_SHARED_DIR if that is set. Empty: it does
-// not exist; the test must then be skipped.
+// The path of a file under ../shared, or under LOCKSTEP_SHARED_DIR if that is set. Empty if the
+// file does not exist; the caller must then skip the test.
 [[nodiscard]] std::string SharedFile(const std::string& relative_path);
 
 }  // namespace lockstep::testing_system

@@ -1,5 +1,5 @@
-// This machine as a client's host, with a wall clock that is so far ahead. An exchange whose clock a test
-// has set refuses a logon with another time.
+// A client host whose wall clock runs `ahead_seconds` ahead of this machine's. When a test has set
+// the exchange's clock, the exchange rejects logons that carry the real time.
 #pragma once
 
 #include <cstdint>

@@ -16,7 +16,7 @@ namespace lockstep::testing_system {
 namespace {
 
 // The exchange writes eight decimals.
-std::int64_t StreamAmountOf(const rapidjson::Value& decimal) {
+std::int64_t ParseAmount(const rapidjson::Value& decimal) {
   std::string digits = decimal.GetString();
   std::erase(digits, '.');
   return std::stoll(digits);
@@ -38,7 +38,7 @@ void StreamChecker::Run(const std::stop_token& stop) {
         StreamClient::Open(address_, "/stream?streams=btcusdt@trade/btcusdt@depth@100ms", 1'000);
     while (client && !stop.stop_requested()) {
       if (const auto message = (*client)->Receive(100)) {
-        Take(*message);
+        OnMessage(*message);
       } else if (message.error().code() != StatusCode::kUnavailable) {
         break;
       }
@@ -51,15 +51,15 @@ void StreamChecker::Run(const std::stop_token& stop) {
   }
 }
 
-void StreamChecker::Follow(std::uint64_t& last, std::uint64_t first, std::uint64_t newest,
-                           std::string_view message) {
+void StreamChecker::CheckSequence(std::uint64_t& last, std::uint64_t first, std::uint64_t newest,
+                                  std::string_view message) {
   connections_ += last_trade_ == 0 && last_update_ == 0 ? 1 : 0;
   EXPECT_TRUE(last == 0 || first == last + 1)
       << address_ << " sent after number " << last << ": " << message.substr(0, 150);
   last = newest;
 }
 
-void StreamChecker::Take(std::string_view message) {
+void StreamChecker::OnMessage(std::string_view message) {
   rapidjson::Document json;
   json.Parse(message.data(), message.size());
   ASSERT_TRUE(json.IsObject() && json.HasMember("data")) << message;
@@ -67,31 +67,31 @@ void StreamChecker::Take(std::string_view message) {
   const std::scoped_lock lock(mutex_);
   if (data.HasMember("t")) {
     const std::uint64_t id = data["t"].GetUint64();
-    Follow(last_trade_, id, id, message);
-    const std::int64_t quantity = StreamAmountOf(data["q"]);
+    CheckSequence(last_trade_, id, id, message);
+    const std::int64_t quantity = ParseAmount(data["q"]);
     EXPECT_EQ(trades_.emplace(id, quantity).first->second, quantity) << message;
     return;
   }
-  Follow(last_update_, data["U"].GetUint64(), data["u"].GetUint64(), message);
+  CheckSequence(last_update_, data["U"].GetUint64(), data["u"].GetUint64(), message);
   for (const auto& [key, levels] : {std::pair("b", &bids_), std::pair("a", &asks_)}) {
     for (const rapidjson::Value& level : data[key].GetArray()) {
-      (*levels)[StreamAmountOf(level[0])] = StreamAmountOf(level[1]);
+      (*levels)[ParseAmount(level[0])] = ParseAmount(level[1]);
     }
   }
 }
 
 void StreamChecker::ExpectSameBookAsRest() const {
-  // Few requests, because their weight could get this address banned.
+  // Poll sparingly, because the request weight could get this address banned.
   for (std::chrono::milliseconds pause(100); !AgreesWithDepth(); pause *= 2) {
-    ASSERT_LT(pause, std::chrono::seconds(30)) << address_ << " has streamed another book";
+    ASSERT_LT(pause, std::chrono::seconds(30)) << address_ << " streamed a different book";
     std::this_thread::sleep_for(pause);
   }
 }
 
 bool StreamChecker::AgreesWithDepth() const {
   const auto depth = ParseDepth(HttpGet(address_, "/api/v3/depth?symbol=BTCUSDT&limit=1000").body);
-  const auto agrees = [](const Levels& streamed, const std::vector<SpotDepth::Level>& answered) {
-    Levels book(answered.begin(), answered.end());
+  const auto agrees = [](const Levels& streamed, const std::vector<SpotDepth::Level>& snapshot) {
+    Levels book(snapshot.begin(), snapshot.end());
     return std::ranges::all_of(
         streamed, [&](const auto& level) { return book[level.first] == level.second; });
   };

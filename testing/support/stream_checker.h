@@ -1,8 +1,8 @@
-// Reads the trades and the depth of BTCUSDT from one address, as a bot does: on one WebSocket, which
-// it opens again whenever it closes. On one connection, the numbers of both streams must have no gap
-// and no repeat. Errors fail the test.
+// Reads the BTCUSDT trade and depth streams from one address, as a bot does: on one WebSocket,
+// which it reopens whenever it closes. Within a connection, the sequence numbers of both streams
+// must have no gaps or duplicates. Errors fail the test.
 //
-// Threads: one caller, and its own thread.
+// Threads: one caller; the reader runs on its own thread.
 #pragma once
 
 #include <atomic>
@@ -21,12 +21,12 @@ class StreamChecker {
   StreamChecker(const StreamChecker&) = delete;
   StreamChecker& operator=(const StreamChecker&) = delete;
 
-  // All that were received: trade id → quantity in 10^-8.
+  // All trades received: trade id → quantity in units of 10^-8.
   [[nodiscard]] std::map<std::uint64_t, std::int64_t> trades() const;
-  // On which messages have arrived.
+  // The number of connections that have delivered a message.
   [[nodiscard]] int connections() const { return connections_.load(); }
-  // Waits until each level that the present connection has named has its quantity in GET depth.
-  // Requires that trading has ended.
+  // Waits until every level streamed on the current connection matches GET depth. Call this after
+  // trading has stopped.
   void ExpectSameBookAsRest() const;
 
  private:
@@ -34,14 +34,14 @@ class StreamChecker {
 
   [[nodiscard]] bool AgreesWithDepth() const;
   void Run(const std::stop_token& stop);
-  void Take(std::string_view message);
-  void Follow(std::uint64_t& last, std::uint64_t first, std::uint64_t newest,
-              std::string_view message);
+  void OnMessage(std::string_view message);
+  void CheckSequence(std::uint64_t& last, std::uint64_t first, std::uint64_t newest,
+                     std::string_view message);
 
   const std::string address_;
-  mutable std::mutex mutex_;  // guards the following five
+  mutable std::mutex mutex_;  // guards the next five members
   std::map<std::uint64_t, std::int64_t> trades_;
-  Levels bids_;  // these four: of the present connection
+  Levels bids_;  // these four members describe the current connection
   Levels asks_;
   std::uint64_t last_trade_ = 0;
   std::uint64_t last_update_ = 0;

@@ -24,7 +24,7 @@ class TemporaryDirectory {
   TemporaryDirectory(const TemporaryDirectory&) = delete;
   TemporaryDirectory& operator=(const TemporaryDirectory&) = delete;
 
-  // A parent in memory if the machine has one, for tests with many short-lived directories.
+  // An in-memory parent directory if available, for tests with many short-lived directories.
   static std::filesystem::path InMemory() {
     return access("/dev/shm", W_OK) == 0 ? "/dev/shm" : std::filesystem::temp_directory_path();
   }

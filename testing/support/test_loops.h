@@ -1,5 +1,5 @@
-// The number of loops that the servers of a test have: LOCKSTEP_TEST_LOOPS in the environment, or
-// 1. CTest runs the suites of the gateways with several numbers.
+// The number of event loops in a test's servers: LOCKSTEP_TEST_LOOPS from the environment, or 1.
+// CTest runs the gateway suites with several values.
 #pragma once
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// An HTTP port on 127.0.0.1 with loops of its own. The test provides the routes.
+// An HTTP port on 127.0.0.1 with its own event loops. The test provides the routes.
 //
 // Lifetime: call Stop before the handlers are destroyed.
 // Threads: the handlers run on the loops; the test's thread calls the methods.
@@ -45,7 +45,7 @@ class TestPort {
     trading_.Start();
     stream_.Start();
   }
-  // Ends the loops and closes all connections.
+  // Stops the loops and closes all connections.
   void Stop() {
     trading_.Stop();
     stream_.Stop();

@@ -36,7 +36,7 @@ class TlsConnection final : public RawConnection {
                               NID_commonName, name.data(), name.size());
     return name.data();
   }
-  // Requests new keys for the running connection.
+  // Requests a TLS key update on the open connection.
   void RenewKeys() { EXPECT_EQ(SSL_key_update(ssl_.get(), SSL_KEY_UPDATE_REQUESTED), 1); }
 
  protected:
@@ -46,7 +46,7 @@ class TlsConnection final : public RawConnection {
   ssize_t ReceiveSome(std::span<char> into) const override {
     return SSL_read(ssl_.get(), into.data(), static_cast<int>(into.size()));
   }
-  [[nodiscard]] bool HoldsMore() const override { return SSL_pending(ssl_.get()) > 0; }
+  [[nodiscard]] bool HasBufferedInput() const override { return SSL_pending(ssl_.get()) > 0; }
 
  private:
   std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> settings_;

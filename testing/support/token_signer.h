@@ -26,7 +26,7 @@ class TokenSigner {
   [[nodiscard]] std::string Sign(const TokenClaims& claims) const {
     return SignText(TokenText(key_.id, claims));
   }
-  // Signs any header and claims, also invalid ones.
+  // Signs any header and claims, including invalid ones.
   [[nodiscard]] std::string Sign(std::string_view header, std::string_view claims) const {
     return SignText(Encoded(header) + "." + Encoded(claims));
   }

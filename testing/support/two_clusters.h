@@ -1,5 +1,5 @@
-// What nodes know if BTCUSDT (1) is traded on cluster A and ETHUSDT (2) on B. `on_b` = 2: the
-// previous map, with both symbols on B.
+// The partition state with BTCUSDT (1) on cluster A and ETHUSDT (2) on cluster B. `on_b` = 2 gives
+// the previous map, with both symbols on B.
 #pragma once
 
 #include <memory>

@@ -1,7 +1,7 @@
-// The HTTP port of a simulated node: it offers the binary port of a local server over WebSockets,
-// and answers all other requests as the test decides.
+// The HTTP port of a simulated node. It exposes a local server's binary port over WebSockets, and
+// lets the test respond to all other requests.
 //
-// Threads: its own thread transports the bytes and answers.
+// Threads: its own thread relays the bytes and sends the responses.
 #pragma once
 
 #include <fcntl.h>
@@ -24,15 +24,15 @@ namespace lockstep::testing_support {
 
 class WebFront final : public HttpHandler {
  public:
-  using Answer = std::function<HttpReply(const HttpRequest& request)>;
+  using Handler = std::function<HttpReply(const HttpRequest& request)>;
 
-  // `answer` handles requests of the REST API.
-  WebFront(std::uint16_t binary_port, Answer response)
-      : response_(std::move(response)),
-        door_([binary_port](const std::string&) { return ConnectTo(binary_port); },
-              port_.trading()) {
+  // `handler` serves the REST API requests.
+  WebFront(std::uint16_t binary_port, Handler handler)
+      : handler_(std::move(handler)),
+        transport_([binary_port](const std::string&) { return ConnectTo(binary_port); },
+                   port_.trading()) {
     port_.Start({{.path = "/sbe",
-                  .websocket = &door_,
+                  .websocket = &transport_,
                   .max_messages_per_second = 1'000'000,
                   .takes_bytes = true},
                  {.path = "/api", .http = this}});
@@ -42,26 +42,26 @@ class WebFront final : public HttpHandler {
   WebFront& operator=(const WebFront&) = delete;
 
   [[nodiscard]] std::uint16_t port() const { return port_.port(); }
-  // Answers all requests with 503 from now on.
+  // Responds to all further requests with 503.
   void Refuse() { port_.server().SetServing(false); }
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
-    responder->Send(response_(request));
+    responder->Send(handler_(request));
   }
 
  private:
   static Result<FileDescriptor> ConnectTo(std::uint16_t port) {
     FileDescriptor connection(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
     if (!ConnectToLoopback(connection.get(), port)) {
-      return Error(StatusCode::kIoError, "the server is away");
+      return Error(StatusCode::kIoError, "the server is down");
     }
     fcntl(connection.get(), F_SETFL, O_NONBLOCK);
     return connection;
   }
 
-  const Answer response_;
+  const Handler handler_;
   TestPort port_;
-  SbeWebSocketTransport door_;
+  SbeWebSocketTransport transport_;
 };
 
 }  // namespace lockstep::testing_support

@@ -1,8 +1,8 @@
-// The HTTP port of a simulated node. The test decides the answers to requests and to texts on
-// WebSockets.
+// The HTTP port of a simulated node. The test supplies the responses to HTTP requests and to
+// WebSocket messages.
 //
-// Threads: `answer` and `reply` run on the object's own loop; the test's thread calls the methods.
-// Lifetime: destroying the object simulates the node's death.
+// Threads: `handler` and `reply` run on the node's own loop; the test's thread calls the methods.
+// Lifetime: destroying the object simulates a node crash.
 #pragma once
 
 #include <cstdint>
@@ -24,15 +24,15 @@ namespace lockstep::testing_support {
 
 class WebNode final : public HttpHandler, public WebSocketHandler {
  public:
-  // If it returns nothing, the request stays unanswered.
-  using Answer = std::function<std::optional<HttpReply>(const HttpRequest&)>;
+  // Returning nullopt leaves the request pending.
+  using Handler = std::function<std::optional<HttpReply>(const HttpRequest&)>;
   using Reply = std::function<std::optional<std::string>(std::string_view text)>;
   // This reply closes the WebSocket.
   static constexpr std::string_view kEnd = "end";
 
   // `port`: the port of an earlier node; 0: any.
-  explicit WebNode(Answer response, Reply reply = {}, std::uint16_t port = 0)
-      : response_(std::move(response)), reply_(std::move(reply)) {
+  explicit WebNode(Handler handler, Reply reply = {}, std::uint16_t port = 0)
+      : handler_(std::move(handler)), reply_(std::move(reply)) {
     std::vector<WebRoute> routes;
     for (const char* path : {"/api", "/coordinator"}) {
       routes.push_back({.path = path, .http = this});
@@ -56,27 +56,27 @@ class WebNode final : public HttpHandler, public WebSocketHandler {
             .sbe = "127.0.0.1:1"};
   }
 
-  // Everything received so far: path?query of requests, and texts on WebSockets.
+  // Everything received so far: each request's path?query, and each WebSocket message.
   [[nodiscard]] std::vector<std::string> asked() const {
     const std::lock_guard lock(mutex_);
-    return asked_;
+    return received_;
   }
 
-  // Sends `reply` to all unanswered requests.
+  // Sends `reply` to all pending requests.
   void AnswerWaiting(const HttpReply& reply) {
     port_.trading().Post([this, reply] {
-      for (const auto& responder : std::exchange(unanswered_, {})) {
+      for (const auto& responder : std::exchange(pending_, {})) {
         responder->Send(reply);
       }
     });
   }
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
-    Note(TargetOf(request));
-    if (auto response = response_(request)) {
+    Record(TargetOf(request));
+    if (auto response = handler_(request)) {
       responder->Send(std::move(*response));
     } else {
-      unanswered_.push_back(std::move(responder));
+      pending_.push_back(std::move(responder));
     }
   }
   std::unique_ptr<WebSocketSession> Open(const HttpRequest&, WebSocketChannel& channel) override {
@@ -88,10 +88,10 @@ class WebNode final : public HttpHandler, public WebSocketHandler {
    public:
     Session(WebNode& node, WebSocketChannel& channel) : node_(node), channel_(channel) {}
     void OnText(std::string_view text, std::int64_t) override {
-      node_.Note(std::string(text));
+      node_.Record(std::string(text));
       const auto reply = node_.reply_(text);
       if (reply == kEnd) {
-        channel_.Close(1012, "as the test wants it");
+        channel_.Close(1012, "closed by the test");
       } else if (reply) {
         channel_.SendText(*reply);
       }
@@ -103,16 +103,16 @@ class WebNode final : public HttpHandler, public WebSocketHandler {
     WebSocketChannel& channel_;
   };
 
-  void Note(std::string asked) {
+  void Record(std::string message) {
     const std::lock_guard lock(mutex_);
-    asked_.push_back(std::move(asked));
+    received_.push_back(std::move(message));
   }
 
-  const Answer response_;
+  const Handler handler_;
   const Reply reply_;
   mutable std::mutex mutex_;
-  std::vector<std::string> asked_;  // guarded by mutex_
-  std::vector<std::shared_ptr<HttpResponder>> unanswered_;
+  std::vector<std::string> received_;  // guarded by mutex_
+  std::vector<std::shared_ptr<HttpResponder>> pending_;
   TestPort port_;
 };
 

@@ -1,4 +1,4 @@
-// Writes an event into a ring, for tests and measurements of the ring's readers.
+// Writes an event into a ring, for tests and benchmarks of the ring's readers.
 #pragma once
 
 #include <algorithm>
@@ -11,8 +11,8 @@
 
 namespace lockstep::testing_support {
 
-// Calls `fill` with the codec. The event is not published yet. The `data_bytes` of variable data
-// stay zero, which means empty texts.
+// Calls `fill` with the codec. Does not publish the event. The `data_bytes` of variable-length data
+// stay zero, which decodes as empty strings.
 template <class Codec, class Fill>
 void WriteEvent(EventRing& ring, Fill&& fill, std::size_t data_bytes = 0) {
   const std::size_t bytes = kMessageHeaderBytes + Codec::sbeBlockLength() + data_bytes;

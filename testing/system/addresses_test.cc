@@ -1,4 +1,4 @@
-// Addresses as people write them, for ports to listen on and for servers to connect to.
+// The address formats that people type, both to listen on and to connect to.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -40,7 +40,7 @@ class AddressesTest : public SystemTest {
   }
 };
 
-TEST_F(AddressesTest, AServerListensWhereItIsTold) {
+TEST_F(AddressesTest, ServerListensOnTheGivenAddress) {
   struct Case {
     const char* text;
     const char* ready;
@@ -64,7 +64,7 @@ TEST_F(AddressesTest, AServerListensWhereItIsTold) {
   }
 }
 
-TEST_F(AddressesTest, EveryInterfaceTakesBothKindsOfClients) {
+TEST_F(AddressesTest, WildcardAddressAcceptsIpv4AndIpv6Clients) {
   const auto exchange = StartExchange({"--listen", ":0"});
   ASSERT_NE(exchange, nullptr);
   const std::string port = PortOf(exchange->http_address());
@@ -78,7 +78,7 @@ TEST_F(AddressesTest, EveryInterfaceTakesBothKindsOfClients) {
   }
 }
 
-TEST_F(AddressesTest, ClientsAndToolsTakeTheSameForms) {
+TEST_F(AddressesTest, ClientsAndToolsAcceptTheSameFormats) {
   const auto exchange = StartExchange();
   ASSERT_NE(exchange, nullptr);
   const std::string http = PortOf(exchange->http_address());
@@ -92,7 +92,7 @@ TEST_F(AddressesTest, ClientsAndToolsTakeTheSameForms) {
   EXPECT_EQ(Trade(*exchange, " LOCALHOST:" + sbe, "HTTP://LocalHost:" + http + "/"), "");
 }
 
-TEST_F(AddressesTest, AWrongOneIsAnsweredWithARightOne) {
+TEST_F(AddressesTest, InvalidAddressIsRejectedWithAnExplanation) {
   struct Case {
     std::vector<std::string> options;
     const char* why;
@@ -107,7 +107,7 @@ TEST_F(AddressesTest, AWrongOneIsAnsweredWithARightOne) {
        }) {
     std::vector<std::string> arguments = {"exchange", "--data", data()};
     arguments.insert(arguments.end(), one.options.begin(), one.options.end());
-    // If the exchange starts nevertheless, Launch ends it.
+    // If the exchange starts anyway, the object that Launch returns kills it.
     ASSERT_FALSE(LocalExchange::Launch(Executable(), arguments)) << one.options.back();
     const Finished refused = RunLockstep(arguments);
     EXPECT_NE(refused.exit_code, 0);

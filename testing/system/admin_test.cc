@@ -1,5 +1,5 @@
-// Operators with a real process: `lockstep admin`, operators' commands through the binary gateway,
-// and the audit log of both after crashes.
+// Admin actions against a real process: `lockstep admin`, admin commands through the binary
+// gateway, and the audit log of both across crashes.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -57,7 +57,7 @@ class AdminTest : public SystemTest {
     EXPECT_THAT(finished.output, HasSubstr(output));
   }
   [[nodiscard]] std::string AuditPath() const { return data() + "/audit.log"; }
-  // All lines of the file, whose chain must be valid.
+  // All lines of the audit log. The hash chain must be valid.
   [[nodiscard]] std::vector<std::string> AuditLines() const {
     std::vector<std::string> lines;
     const auto scan = ScanAuditFile(
@@ -84,7 +84,7 @@ class AdminTest : public SystemTest {
   KeysFile keys_;
 };
 
-TEST_F(AdminTest, AMarketFromItsOpeningToItsHalt) {
+TEST_F(AdminTest, MarketLifecycleFromListingToHalt) {
   ASSERT_NO_FATAL_FAILURE(Start());
   ExpectDone({"asset", "create", "SOL", "--scale", "8"}, "CREATE_ASSET asset=SOL assetId=4");
   ExpectDone({"symbol", "create", "SOLUSDT", "--base", "SOL", "--quote", "USDT", "--price-scale",
@@ -101,7 +101,7 @@ TEST_F(AdminTest, AMarketFromItsOpeningToItsHalt) {
               Not(HasSubstr(R"("status":"TRADING")")));
   ExpectDone({"resume", "--all"}, "status=TRADING");
   ExpectDone({"cancel-only", "--symbol", "BTCUSDT"}, R"(status=CANCEL_ONLY symbols=["BTCUSDT"])");
-  // This request is answered after all earlier lines are written, including the last outcome.
+  // The response comes after all earlier lines are written, including the last outcome.
   ExpectDone({"audit", "show", "--limit", "1"}, "DONE    intent=15");
   const std::string metrics = HttpGet(exchange_->http_address(), "/metrics").body;
   EXPECT_TRUE(metrics.contains("\nlockstep_audit_lines_total 16\n"));
@@ -109,7 +109,7 @@ TEST_F(AdminTest, AMarketFromItsOpeningToItsHalt) {
   EXPECT_TRUE(metrics.contains("\nlockstep_binance_commands_total 0\n"));
 }
 
-TEST_F(AdminTest, AnAccountIsFundedOnceAndDisabledWithItsOrders) {
+TEST_F(AdminTest, DepositAppliesOnceAndDisablingCancelsOrders) {
   ASSERT_NO_FATAL_FAILURE(Start());
   auto maker = LogOn(*exchange_, keys_.maker);
   ASSERT_TRUE(maker);
@@ -141,7 +141,7 @@ TEST_F(AdminTest, AnAccountIsFundedOnceAndDisabledWithItsOrders) {
   EXPECT_TRUE(Await<sbe::ExecutionReport>(**maker));
 }
 
-TEST_F(AdminTest, SaysWhatIsWrong) {
+TEST_F(AdminTest, ReportsErrors) {
   ASSERT_NO_FATAL_FAILURE(Start());
   ExpectRefused({"account", "show", "99"}, 1, "HTTP 404, code -9001: No such account.");
   ExpectRefused({"symbol", "status", "NOPE", "HALT"}, 1, "HTTP 400, code -1121: Invalid symbol.");
@@ -157,12 +157,12 @@ TEST_F(AdminTest, SaysWhatIsWrong) {
   EXPECT_THAT(nobody.output, HasSubstr("Connection refused"));
 }
 
-TEST_F(AdminTest, TheBinaryGatewaysOperatorsLeaveTheSameLines) {
+TEST_F(AdminTest, BinaryGatewayActionsAreAuditedTheSameWay) {
   ASSERT_NO_FATAL_FAILURE(Start());
   auto admin = LogOn(*exchange_, keys_.admin);
   ASSERT_TRUE(admin);
   CommandBuilder commands;
-  // Both are sent at once, and the audit log keeps their order.
+  // All commands go out together, and the audit log keeps their order.
   ASSERT_TRUE((*admin)->Queue(commands.CreateAccount(50)).ok());
   ASSERT_TRUE((*admin)->Queue(commands.Deposit(50, 1, 100, 9, 1)).ok());
   ASSERT_TRUE((*admin)->Queue(commands.Deposit(50, 1, 100, 9, 1)).ok());
@@ -174,7 +174,7 @@ TEST_F(AdminTest, TheBinaryGatewaysOperatorsLeaveTheSameLines) {
   auto reject = Await<sbe::Reject>(**admin);
   ASSERT_TRUE(reject);
   EXPECT_EQ(reject->reason(), sbe::RejectReason::ALREADY_EXISTS);
-  // A definition that answers a query must not be treated as an outcome.
+  // A definition sent in response to a query must not be treated as an outcome.
   ASSERT_TRUE((*admin)->Send(commands.Query(QueryKind::kReference)).ok());
 
   auto trader = LogOn(*exchange_, keys_.taker);
@@ -219,7 +219,7 @@ TEST_F(AdminTest, TheBinaryGatewaysOperatorsLeaveTheSameLines) {
               HasSubstr("\"kind\":\"ATTEMPT\",\"by\":\"SBE\",\"apiKey\":\"" + keys_.taker.api_key));
 }
 
-TEST_F(AdminTest, TheAuditLogGoesOnAfterACrashAndATornLineIsSetAside) {
+TEST_F(AdminTest, AuditLogContinuesAfterACrashAndSetsATornLineAside) {
   ASSERT_NO_FATAL_FAILURE(Start());
   ExpectDone({"account", "create", "50"}, "CREATE_ACCOUNT");
   exchange_->Kill();
@@ -237,7 +237,7 @@ TEST_F(AdminTest, TheAuditLogGoesOnAfterACrashAndATornLineIsSetAside) {
   EXPECT_THAT(verified.output, HasSubstr("4 lines, each follows from the one before"));
 }
 
-// The numbers of the deposits in lines that contain this text.
+// The deposit numbers in the INTENT lines.
 std::set<std::uint64_t> AnnouncedDeposits(const std::vector<std::string>& lines) {
   constexpr std::string_view kNumber = " number=";
   std::set<std::uint64_t> numbers;
@@ -251,9 +251,9 @@ std::set<std::uint64_t> AnnouncedDeposits(const std::vector<std::string>& lines)
   return numbers;
 }
 
-TEST_F(AdminTest, NothingIsDoneWithoutItsIntentHoweverTheProcessEnds) {
+TEST_F(AdminTest, NoActionRunsWithoutALoggedIntentDespiteKills) {
   constexpr int kRounds = 5;
-  constexpr std::uint64_t kSentAtOnce = 64;  // so many acts of a source can be repeated
+  constexpr std::uint64_t kSentAtOnce = 64;  // this many actions of one source can be retried
   CommandBuilder commands;
   std::uint64_t last_applied = 0;
   for (int round = 0; round < kRounds; ++round) {
@@ -284,7 +284,7 @@ TEST_F(AdminTest, NothingIsDoneWithoutItsIntentHoweverTheProcessEnds) {
       auto update = Await<sbe::BalanceUpdate>(**again);
       ASSERT_TRUE(update);
       if (update->alreadyApplied() != 0) {
-        ASSERT_TRUE(announced.contains(number)) << "deposit " << number << " was done";
+        ASSERT_TRUE(announced.contains(number)) << "deposit " << number << " was applied";
       }
       last_applied = number;
     }
@@ -292,7 +292,7 @@ TEST_F(AdminTest, NothingIsDoneWithoutItsIntentHoweverTheProcessEnds) {
   }
 }
 
-TEST_F(AdminTest, DoesNotStartOverAnAlteredAuditLog) {
+TEST_F(AdminTest, RefusesToStartWithATamperedAuditLog) {
   ASSERT_NO_FATAL_FAILURE(Start());
   ExpectDone({"account", "create", "50"}, "CREATE_ACCOUNT");
   ASSERT_EQ(exchange_->Terminate().value_or(-1), 0);

@@ -1,4 +1,4 @@
-// Two Auth services on one etcd. Either may fail while the market continues to trade.
+// Two Auth services share an etcd cluster. Either may fail while trading continues.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -51,8 +51,8 @@ class AuthEtcdTest : public SystemTest {
   static bool Knows(const LocalExchange& exchange, const Credentials& key) {
     return SpotApi(exchange.http_address(), key).Account().has_value();
   }
-  // Waits until the exchange has this many keys of the service. Signed requests would count towards
-  // limits.
+  // Waits until the exchange has `count` keys from the service. Polling with signed requests would
+  // count towards rate limits.
   static void AwaitKeys(const LocalExchange& exchange, int count) {
     const std::string line = "\nlockstep_key_feed_keys " + std::to_string(count) + "\n";
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(60);
@@ -66,7 +66,7 @@ class AuthEtcdTest : public SystemTest {
   std::unique_ptr<LocalEtcd> etcd_;
 };
 
-TEST_F(AuthEtcdTest, TwoServicesOnOneStoreAndEachMayDie) {
+TEST_F(AuthEtcdTest, TwoServicesShareAStoreAndSurviveFailures) {
   const auto first = StartAuth("auth1");
   ASSERT_NE(first, nullptr);
   // The second service needs the master key that the first has created.
@@ -81,10 +81,10 @@ TEST_F(AuthEtcdTest, TwoServicesOnOneStoreAndEachMayDie) {
   const auto near_second = StartTrading("exchange2", *second);
   ASSERT_TRUE(near_first != nullptr && near_second != nullptr);
 
-  AuthVisitor alice(first->http_address());
+  AuthUser alice(first->http_address());
   alice.RegisterAndLogIn("alice");
   const Credentials key = alice.CreateKey();
-  AuthVisitor elsewhere(second->http_address());
+  AuthUser elsewhere(second->http_address());
   elsewhere.SetToken(alice.token());
   const Credentials other = elsewhere.CreateKey();
   for (const auto* const exchange : {near_first.get(), near_second.get()}) {
@@ -99,7 +99,7 @@ TEST_F(AuthEtcdTest, TwoServicesOnOneStoreAndEachMayDie) {
   EXPECT_FALSE(Knows(*near_second, key));
   ASSERT_NO_FATAL_FAILURE(AwaitKeys(*near_first, 1));
 
-  // One service and one member of the etcd are gone: the others still do everything.
+  // With one service and one etcd member down, everything still works.
   second->Kill();
   etcd_->Kill(0);
   const Credentials third = alice.CreateKey();

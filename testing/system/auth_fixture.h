@@ -1,4 +1,4 @@
-// An Auth service and an exchange that receives its keys, as separate processes, and an operator
+// An Auth service and an exchange that receives its keys, as separate processes, plus an operator
 // who funds accounts.
 #pragma once
 
@@ -18,7 +18,7 @@
 
 namespace lockstep::testing_system {
 
-inline constexpr char kRefused[] = "-2015 Invalid API-key, IP, or permissions for action.";
+inline constexpr char kKeyRejected[] = "-2015 Invalid API-key, IP, or permissions for action.";
 
 inline OrderFields Bid() {
   return testing_support::LimitOrder("BUY", 50'000'00'000'000, 1'000'000);
@@ -49,8 +49,8 @@ class AuthTest : public SystemTest {
     ASSERT_NO_FATAL_FAILURE(StartAuth());
     ASSERT_NO_FATAL_FAILURE(StartTrading());
   }
-  // Registers "alice", gives her account money, and waits until the exchange has two keys of hers.
-  [[nodiscard]] std::array<Credentials, 2> TwoKeys(AuthVisitor& alice) const {
+  // Registers "alice", funds her account, and waits until the exchange has her two keys.
+  [[nodiscard]] std::array<Credentials, 2> TwoKeys(AuthUser& alice) const {
     const std::string account = alice.RegisterAndLogIn("alice");
     std::array<Credentials, 2> keys = {alice.CreateKey(), alice.CreateKey()};
     Fund(account);
@@ -66,7 +66,7 @@ class AuthTest : public SystemTest {
   }
   void Fund(const std::string& account) const {
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(20);
-    for (;;) {  // the exchange opens the account when it hears of it
+    for (;;) {  // the exchange opens the account once the key feed reports it
       const Finished done = Deposit(account);
       if (done.exit_code == 0) {
         return;
@@ -75,7 +75,8 @@ class AuthTest : public SystemTest {
       ASSERT_LT(std::chrono::steady_clock::now(), end) << done.output;
     }
   }
-  // Waits until the exchange has this many keys of the service. Orders would count towards limits.
+  // Waits until the exchange has `count` keys from the service. Polling with orders would count
+  // towards rate limits.
   void AwaitKeys(int count) const {
     const std::string line = "\nlockstep_key_feed_keys " + std::to_string(count) + "\n";
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(20);
@@ -90,14 +91,14 @@ class AuthTest : public SystemTest {
     const auto order = api.PlaceOrder(Bid());
     return order ? std::string() : order.error().message();
   }
-  // Waits until the exchange answers `expected`, and returns how long that took.
+  // Retries an order until its error is `expected`, and returns how long that took.
   [[nodiscard]] std::chrono::milliseconds Await(const Credentials& key,
                                                 const std::string& expected) const {
     const auto begin = std::chrono::steady_clock::now();
     std::string response;
     while ((response = Trade(key)) != expected) {
       if (std::chrono::steady_clock::now() - begin > std::chrono::seconds(20)) {
-        ADD_FAILURE() << response << " and never " << expected;
+        ADD_FAILURE() << response << " instead of " << expected;
         break;
       }
     }
@@ -106,15 +107,15 @@ class AuthTest : public SystemTest {
   }
 
   // A user registers, trades with a key and revokes it.
-  void ExpectAKeysLife(const std::string& auth_address) const {
-    AuthVisitor alice(auth_address);
+  void ExpectKeyLifecycle(const std::string& auth_address) const {
+    AuthUser alice(auth_address);
     const std::string account = alice.RegisterAndLogIn("alice");
     const Credentials key = alice.CreateKey();
     ASSERT_NO_FATAL_FAILURE(Fund(account));
     ASSERT_NO_FATAL_FAILURE(AwaitKeys(1));
     EXPECT_EQ(Trade(key), "");
     alice.Revoke(key);
-    EXPECT_LT(Await(key, kRefused), std::chrono::seconds(1));
+    EXPECT_LT(Await(key, kKeyRejected), std::chrono::seconds(1));
   }
 
   std::string secret_;

@@ -21,74 +21,73 @@ namespace {
 
 using ::testing::HasSubstr;
 
-TEST_F(AuthTest, FromNothingToASignedOrderAndBack) {
+TEST_F(AuthTest, RegisterTradeAndRevoke) {
   ASSERT_NO_FATAL_FAILURE(StartBoth());
-  ASSERT_NO_FATAL_FAILURE(ExpectAKeysLife(auth_address_));
+  ASSERT_NO_FATAL_FAILURE(ExpectKeyLifecycle(auth_address_));
   EXPECT_EQ(auth_->Terminate().value_or(-1), 0);
   EXPECT_EQ(exchange_->Terminate().value_or(-1), 0);
 }
 
-TEST_F(AuthTest, TradingGoesOnWithoutTheServiceAndAcrossARestart) {
+TEST_F(AuthTest, TradingContinuesWithoutTheServiceAndAcrossARestart) {
   ASSERT_NO_FATAL_FAILURE(StartBoth());
-  AuthVisitor alice(auth_address_);
+  AuthUser alice(auth_address_);
   const auto [kept, revoked] = TwoKeys(alice);
   ASSERT_EQ(Trade(revoked), "");
   alice.Revoke(revoked);
-  static_cast<void>(Await(revoked, kRefused));
+  static_cast<void>(Await(revoked, kKeyRejected));
   auth_->Kill();
   EXPECT_EQ(Trade(kept), "");
   exchange_->Kill();
   ASSERT_NO_FATAL_FAILURE(StartTrading());
   EXPECT_EQ(Trade(kept), "");
-  EXPECT_EQ(Trade(revoked), kRefused);
-  // A key that the command line revokes while the service is stopped is revoked when the service
-  // runs again.
+  EXPECT_EQ(Trade(revoked), kKeyRejected);
+  // A command-line revocation while the service is stopped takes effect when the service restarts.
   EXPECT_EQ(RunLockstep({"auth", "key", "revoke", kept.api_key, "--data", AuthData()}).exit_code,
             0);
   EXPECT_EQ(Trade(kept), "");
   ASSERT_NO_FATAL_FAILURE(StartAuth());
-  EXPECT_LT(Await(kept, kRefused), std::chrono::seconds(5));
+  EXPECT_LT(Await(kept, kKeyRejected), std::chrono::seconds(5));
 }
 
-TEST_F(AuthTest, AnotherSecretGetsNoKeys) {
+TEST_F(AuthTest, WrongFeedSecretGetsNoKeys) {
   ASSERT_NO_FATAL_FAILURE(StartAuth());
-  AuthVisitor alice(auth_address_);
+  AuthUser alice(auth_address_);
   alice.RegisterAndLogIn("alice");
   const Credentials key = alice.CreateKey();
   secret_ = directory() + "/other.secret";
   ASSERT_EQ(RunLockstep({"auth", "feed-secret", secret_}).exit_code, 0);
   ASSERT_NO_FATAL_FAILURE(StartTrading());
-  EXPECT_EQ(Trade(key), kRefused);
+  EXPECT_EQ(Trade(key), kKeyRejected);
   EXPECT_EQ(HttpGet(auth_address_, "/auth/v1/feed?question=AAAA").status, 403);
 }
 
-TEST_F(AuthTest, TheServiceWithinAnExchange) {
+TEST_F(AuthTest, EmbeddedServiceIssuesAndRevokesKeys) {
   exchange_ = StartExchange({"--auth"});
   ASSERT_NE(exchange_, nullptr);
-  ASSERT_NO_FATAL_FAILURE(ExpectAKeysLife(exchange_->http_address()));
+  ASSERT_NO_FATAL_FAILURE(ExpectKeyLifecycle(exchange_->http_address()));
   EXPECT_EQ(exchange_->Terminate().value_or(-1), 0);
 }
 
-TEST_F(AuthTest, WhatTheServiceWithinAnExchangeAnswersIsInForce) {
+TEST_F(AuthTest, EmbeddedServiceChangesTakeEffectBeforeTheResponse) {
   exchange_ = StartExchange({"--auth"});
   ASSERT_NE(exchange_, nullptr);
   for (const std::string name : {"alice", "bob", "carol"}) {
-    AuthVisitor user(exchange_->http_address());
+    AuthUser user(exchange_->http_address());
     const Finished funded = Deposit(user.RegisterAndLogIn(name));
     EXPECT_EQ(funded.exit_code, 0) << funded.output;
     const Credentials key = user.CreateKey();
     EXPECT_EQ(Trade(key), "");
     user.Revoke(key);
-    EXPECT_EQ(Trade(key), kRefused);
+    EXPECT_EQ(Trade(key), kKeyRejected);
   }
 }
 
-TEST_F(AuthTest, TheSdkTradesWithAKeyThatItsUserAloneHas) {
+TEST_F(AuthTest, SdkTradesWithAUserHeldPrivateKey) {
   exchange_ = StartExchange({"--auth"});
   ASSERT_NE(exchange_, nullptr);
-  AuthVisitor alice(exchange_->http_address());
+  AuthUser alice(exchange_->http_address());
   const std::string account = alice.RegisterAndLogIn("alice");
-  // The example of RFC 8410, section 10.
+  // The example key from RFC 8410, section 10.
   const std::string key =
       alice.Send("POST", "key",
                  R"({"permissions":["READ","TRADE"],"publicKey":"-----BEGIN PUBLIC KEY-----\n)"
@@ -110,23 +109,23 @@ TEST_F(AuthTest, TheSdkTradesWithAKeyThatItsUserAloneHas) {
 }
 
 // Replacing the master key of a running service would leave records that cannot be decrypted.
-TEST_F(AuthTest, TheMasterKeyOfAServiceWithinAnExchangeStaysWhileItRuns) {
+TEST_F(AuthTest, MasterKeyCannotBeRotatedWhileTheEmbeddedServiceRuns) {
   exchange_ = StartExchange({"--auth"});
   ASSERT_NE(exchange_, nullptr);
-  AuthVisitor(exchange_->http_address()).RegisterAndLogIn("alice");
+  AuthUser(exchange_->http_address()).RegisterAndLogIn("alice");
   const std::vector<std::string> rotate = {"auth", "--data", data() + "/auth", "rotate-master-key"};
   const Finished refused = RunLockstep(rotate);
   EXPECT_EQ(refused.exit_code, 1);
   EXPECT_THAT(refused.output, HasSubstr("another process uses this directory"));
-  AuthVisitor(exchange_->http_address()).RegisterAndLogIn("bob");
+  AuthUser(exchange_->http_address()).RegisterAndLogIn("bob");
   EXPECT_EQ(exchange_->Terminate().value_or(-1), 0);
   EXPECT_EQ(RunLockstep(rotate).exit_code, 0);
 }
 
-TEST_F(AuthTest, TheBinaryGatewayTakesTheSameKeysFromTheirAddresses) {
+TEST_F(AuthTest, BinaryGatewayAcceptsKeysOnlyFromAllowedAddresses) {
   exchange_ = StartExchange({"--auth"});
   ASSERT_NE(exchange_, nullptr);
-  AuthVisitor alice(exchange_->http_address());
+  AuthUser alice(exchange_->http_address());
   alice.RegisterAndLogIn("alice");
   const Credentials elsewhere = alice.CreateKey(R"(,"addresses":["192.0.2.0/24"])");
   const Credentials here = alice.CreateKey(R"(,"addresses":["127.0.0.0/8"])");
@@ -141,7 +140,7 @@ TEST_F(AuthTest, TheBinaryGatewayTakesTheSameKeysFromTheirAddresses) {
   EXPECT_FALSE(LogOn(*exchange_, here));
 }
 
-TEST_F(AuthTest, OperatorsWorkBesideARunningService) {
+TEST_F(AuthTest, CommandLineWorksWhileTheServiceRuns) {
   ASSERT_NO_FATAL_FAILURE(StartBoth());
   const auto auth = [&](std::vector<std::string> arguments, const std::string& input = {}) {
     arguments.insert(arguments.begin(), "auth");
@@ -150,16 +149,16 @@ TEST_F(AuthTest, OperatorsWorkBesideARunningService) {
   };
   EXPECT_THAT(auth({"user", "create", "olga", "--operator"}, kPassword).output,
               HasSubstr("olga accounts=10001 keys=0 sessions=0 authenticator=no OPERATOR"));
-  const Finished made = auth({"key", "create", "olga", "--permissions", "READ,ADMIN"});
-  ASSERT_EQ(made.exit_code, 0) << made.output;
+  const Finished created = auth({"key", "create", "olga", "--permissions", "READ,ADMIN"});
+  ASSERT_EQ(created.exit_code, 0) << created.output;
   const auto value_of = [&](const std::string& name) {
-    const std::size_t begin = made.output.find(name + "=") + name.size() + 1;
-    return made.output.substr(begin, made.output.find('\n', begin) - begin);
+    const std::size_t begin = created.output.find(name + "=") + name.size() + 1;
+    return created.output.substr(begin, created.output.find('\n', begin) - begin);
   };
   const Credentials key{.api_key = value_of("LOCKSTEP_API_KEY"),
                         .api_secret = value_of("LOCKSTEP_API_SECRET")};
   ASSERT_NO_FATAL_FAILURE(AwaitKeys(1));
-  EXPECT_EQ(Trade(key), kRefused) << "it may not";
+  EXPECT_EQ(Trade(key), kKeyRejected) << "the key has no TRADE permission";
   ASSERT_NO_FATAL_FAILURE(testing_support::AwaitAccount(exchange_->http_address(), key));
   EXPECT_THAT(auth({"key", "list", "olga"}).output, HasSubstr("permissions=READ,ADMIN"));
   EXPECT_EQ(auth({"user", "disable", "olga"}).exit_code, 0);
@@ -177,9 +176,9 @@ TEST_F(AuthTest, OperatorsWorkBesideARunningService) {
 }
 
 // An operator can revoke a key on the node while the Auth service is unreachable.
-TEST_F(AuthTest, AKeyIsRevokedOnTheNodeItself) {
+TEST_F(AuthTest, KeyCanBeRevokedDirectlyOnTheNode) {
   ASSERT_NO_FATAL_FAILURE(StartBoth());
-  AuthVisitor alice(auth_address_);
+  AuthUser alice(auth_address_);
   const auto [stolen, kept] = TwoKeys(alice);
   auth_->Kill();
   auto session = LogOn(*exchange_, stolen);
@@ -190,7 +189,7 @@ TEST_F(AuthTest, AKeyIsRevokedOnTheNodeItself) {
   };
   const Finished done = revoke(stolen.api_key, exchange_->http_address());
   EXPECT_EQ(done.exit_code, 0) << done.output;
-  EXPECT_EQ(Trade(stolen), kRefused);
+  EXPECT_EQ(Trade(stolen), kKeyRejected);
   EXPECT_EQ(Trade(kept), "");
   // The session ends when its key is revoked.
   while ((*session)->Receive(20'000)) {
@@ -203,12 +202,12 @@ TEST_F(AuthTest, AKeyIsRevokedOnTheNodeItself) {
 
   exchange_->Kill();
   ASSERT_NO_FATAL_FAILURE(StartTrading());
-  EXPECT_EQ(Trade(stolen), kRefused);
+  EXPECT_EQ(Trade(stolen), kKeyRejected);
   EXPECT_EQ(Trade(kept), "");
   // The service still has the key, but must not restore it on the node.
   ASSERT_NO_FATAL_FAILURE(StartAuth());
   ASSERT_NO_FATAL_FAILURE(AwaitKeys(2));
-  EXPECT_EQ(Trade(stolen), kRefused);
+  EXPECT_EQ(Trade(stolen), kKeyRejected);
   const Finished log = RunLockstep({"admin", "--http", exchange_->http_address(), "--keys",
                                     exchange_->keys_path(), "audit", "show"});
   EXPECT_THAT(log.output, HasSubstr("REVOKE_KEY key=" + stolen.api_key));

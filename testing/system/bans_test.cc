@@ -1,4 +1,4 @@
-// A client that continues after it was asked to wait is banned on the whole port, for every path.
+// A client that keeps sending after HTTP 429 is banned from every path on the port.
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -15,19 +15,19 @@ namespace {
 
 class BansTest : public SystemTest {
  protected:
-  // Sends requests until there is a ban.
+  // Sends requests until the client is banned.
   static void GetBanned(const std::string& address, const std::string& method,
                         const std::string& path, const std::string& body) {
-    bool was_told = false;
+    bool was_warned = false;
     for (int i = 0; i < 50'000; ++i) {
       const int status = HttpSend(address, method, path, body).status;
       if (status == 418) {
-        EXPECT_TRUE(was_told);
+        EXPECT_TRUE(was_warned);
         return;
       }
-      was_told = was_told || status == 429;
+      was_warned = was_warned || status == 429;
     }
-    FAIL() << "there is no limit to " << path;
+    FAIL() << "there is no rate limit on " << path;
   }
   static void ExpectNothingIsServed(const std::string& address,
                                     std::initializer_list<const char*> paths) {
@@ -39,7 +39,7 @@ class BansTest : public SystemTest {
   }
 };
 
-TEST_F(BansTest, OfAnExchangeHoldForAllItsPaths) {
+TEST_F(BansTest, ExchangeBanAppliesToAllPaths) {
   const std::string config = directory() + "/exchange.toml";
   std::ofstream(config) << "[limits]\nweight_per_minute = 50\nrefusals_before_ban = 5\n";
   const auto exchange = StartExchange({"--auth", "--config", config});
@@ -51,8 +51,8 @@ TEST_F(BansTest, OfAnExchangeHoldForAllItsPaths) {
        "/.well-known/jwks.json", "/metrics", "/ws", "/stream", "/ws-api/v3", "/sbe", "/nothing"});
 }
 
-// These requests share a queue with revocations of keys.
-TEST_F(BansTest, OfAnAuthServiceAreForRefreshTokensThatAreNone) {
+// Refresh requests share a queue with key revocations.
+TEST_F(BansTest, AuthServiceBansForInvalidRefreshTokens) {
   const auto service = LocalExchange::Launch(
       Executable(), {"auth", "serve", "--data", data(), "--listen", "127.0.0.1:0"});
   ASSERT_TRUE(service) << service.error().message();
@@ -62,7 +62,7 @@ TEST_F(BansTest, OfAnAuthServiceAreForRefreshTokensThatAreNone) {
 }
 
 // Without this limit, a single address could use all connections.
-TEST_F(BansTest, AnAuthServiceBoundsTheConnectionsOfAnAddress) {
+TEST_F(BansTest, AuthServiceLimitsConnectionsPerAddress) {
   const auto service =
       LocalExchange::Launch(Executable(), {"auth", "serve", "--data", data(), "--listen",
                                            "127.0.0.1:0", "--connections-per-address", "2"});

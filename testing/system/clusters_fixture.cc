@@ -50,7 +50,7 @@ RestRequest ClustersTest::Signed(RestMethod method, const std::string& path,
                            60'000);
 }
 
-RestResponse ClustersTest::Ask(const std::string& address, const RestRequest& request) {
+RestResponse ClustersTest::Send(const std::string& address, const RestRequest& request) {
   const auto response = RestClient(address).SendUntilAnswered(request);
   EXPECT_TRUE(response) << response.error().message();
   return response.value_or(RestResponse());

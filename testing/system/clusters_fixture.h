@@ -1,4 +1,5 @@
-// Two clusters of one node each, A with BTCUSDT and B with ETHUSDT, and a Coordinator. All keep their addresses when they are killed and started again.
+// A Coordinator and two single-node clusters, A with BTCUSDT and B with ETHUSDT. All processes keep
+// their addresses across restarts.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -23,7 +24,7 @@ class ClustersTest : public SystemTest {
   static constexpr const char* kNames[] = {"A", "B"};
   static constexpr const char* kSymbols[] = {"BTCUSDT", "ETHUSDT"};
 
-  // Create users' keys in directory() + "/keys" before this.
+  // Create any user keys in directory() + "/keys" before calling SetUp.
   void SetUp() override;
 
   [[nodiscard]] std::string KeysFile() const { return directory() + "/keys/dev-keys.json"; }
@@ -34,14 +35,14 @@ class ClustersTest : public SystemTest {
     return addresses_[2 * cluster + 1];
   }
 
-  // The same again after a kill.
+  // Also restarts a killed cluster.
   void Start(std::size_t cluster);
   void Kill(std::size_t cluster) { clusters_[cluster]->Kill(); }
 
   static RestRequest Signed(RestMethod method, const std::string& path, RestParameters parameters,
                             const Credentials& key);
-  // Sends the request until there is an answer.
-  static RestResponse Ask(const std::string& address, const RestRequest& request);
+  // Retries the request until it gets a response.
+  static RestResponse Send(const std::string& address, const RestRequest& request);
 
   Coordinators coordinators_{directory(), directory() + "/keys"};
   lockstep::KeysFile keys_;

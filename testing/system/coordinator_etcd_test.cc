@@ -1,5 +1,5 @@
-// Two Coordinators on one etcd. Each reports the changes that were made at the other. Each of them,
-// and the etcd, may fail while the market continues to trade.
+// Two Coordinators share an etcd cluster, and each reports the changes made through the other.
+// Either Coordinator, or etcd itself, may fail while trading continues.
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -43,8 +43,9 @@ constexpr char kMapPath[] = "/coordinator/v1/map";
 
 class CoordinatorEtcdTest : public SystemTest {
  protected:
-  // Starts an etcd, two Coordinators that know these of its members, and cluster A with BTCUSDT.
-  void Begin(std::size_t members, const std::vector<std::vector<std::size_t>>& known) {
+  // Starts etcd, cluster A with BTCUSDT, and two Coordinators. `known` lists the etcd members that
+  // each Coordinator uses.
+  void StartServices(std::size_t members, const std::vector<std::vector<std::size_t>>& known) {
     auto etcd = LocalEtcd::Start(directory(), members);
     ASSERT_TRUE(etcd) << etcd.error().message();
     etcd_ = std::move(*etcd);
@@ -82,8 +83,8 @@ class CoordinatorEtcdTest : public SystemTest {
     exchange_ = std::move(*exchange);
   }
 
-  // Waits for the exchange's answer to a request for a symbol: 200: its own symbol; 503: the symbol
-  // of an unreachable cluster; 400: an unknown symbol.
+  // Waits until the exchange responds to a request for `symbol` with `status`: 200 for its own
+  // symbol, 503 for a symbol on an unreachable cluster, 400 for an unknown symbol.
   void AwaitAtNode(const std::string& symbol, int status) const {
     const HttpResponse response =
         AwaitHttpStatus(exchange_->http_address(), "/api/v3/depth?symbol=" + symbol, status);
@@ -124,8 +125,8 @@ class CoordinatorEtcdTest : public SystemTest {
   std::unique_ptr<LocalExchange> exchange_;
 };
 
-TEST_F(CoordinatorEtcdTest, WhatIsChangedAtOneIsToldByTheOther) {
-  ASSERT_NO_FATAL_FAILURE(Begin(1, {{0}, {0}}));
+TEST_F(CoordinatorEtcdTest, ChangeAtOneIsReportedByTheOther) {
+  ASSERT_NO_FATAL_FAILURE(StartServices(1, {{0}, {0}}));
   const std::uint64_t before = MapOf(0).epoch;
   ASSERT_EQ(AwaitEpoch(1, before).epoch, before);
   const auto stream = StreamClient::Open(coordinators_->address(1), "/coordinator/v1/map/stream");
@@ -145,9 +146,9 @@ TEST_F(CoordinatorEtcdTest, WhatIsChangedAtOneIsToldByTheOther) {
   EXPECT_LT(steady_clock::now() - begin, seconds(1));
 }
 
-TEST_F(CoordinatorEtcdTest, ChangesAtBothAtOnceAreAllMade) {
+TEST_F(CoordinatorEtcdTest, ConcurrentChangesAtBothAreAllApplied) {
   constexpr std::uint64_t kEach = 15;
-  ASSERT_NO_FATAL_FAILURE(Begin(1, {{0}, {0}}));
+  ASSERT_NO_FATAL_FAILURE(StartServices(1, {{0}, {0}}));
   const std::uint64_t before = MapOf(0).epoch;
   const auto add = [&](std::size_t which) {
     std::vector<std::uint64_t> epochs;
@@ -175,8 +176,8 @@ TEST_F(CoordinatorEtcdTest, ChangesAtBothAtOnceAreAllMade) {
   EXPECT_EQ(AwaitEpoch(1, *epochs.rbegin()), map);
 }
 
-TEST_F(CoordinatorEtcdTest, OneDiesThenTheEtcdAndAllTradeOn) {
-  ASSERT_NO_FATAL_FAILURE(Begin(1, {{0}, {0}}));
+TEST_F(CoordinatorEtcdTest, TradingSurvivesTheLossOfACoordinatorAndEtcd) {
+  ASSERT_NO_FATAL_FAILURE(StartServices(1, {{0}, {0}}));
   const Status funded =
       AccountFactory::Fund({exchange_->sbe_address()}, keys_.admin, kAccounts, {"BTCUSDT"});
   ASSERT_TRUE(funded.ok()) << funded.message();
@@ -192,7 +193,7 @@ TEST_F(CoordinatorEtcdTest, OneDiesThenTheEtcdAndAllTradeOn) {
   std::string error;
   const auto load = OrderLoad::Start(std::move(options), error);
   ASSERT_NE(load, nullptr) << error;
-  const auto goes_on = [&] {
+  const auto trading_continues = [&] {
     const std::uint64_t wanted = load->answered() + 200;
     const auto end = steady_clock::now() + seconds(60);
     while (load->answered() < wanted && steady_clock::now() < end) {
@@ -200,13 +201,13 @@ TEST_F(CoordinatorEtcdTest, OneDiesThenTheEtcdAndAllTradeOn) {
     }
     return load->answered() >= wanted;
   };
-  ASSERT_TRUE(goes_on());
+  ASSERT_TRUE(trading_continues());
 
   coordinators_->Kill(0);
   ASSERT_EQ(AddCluster(1, "B").status, 200U);
   coordinators_->Administer({"symbol", "place", "ETHUSDT", "--id", "2", "--cluster", "B"}, 1);
   AwaitAtNode("ETHUSDT", 503);
-  ASSERT_TRUE(goes_on());
+  ASSERT_TRUE(trading_continues());
 
   const PartitionMap last = MapOf(1);
   etcd_->Kill(0);
@@ -217,7 +218,7 @@ TEST_F(CoordinatorEtcdTest, OneDiesThenTheEtcdAndAllTradeOn) {
   const HttpResponse health = AwaitHttpStatus(coordinators_->address(1), "/healthz", 503);
   EXPECT_EQ(health.status, 503);
   EXPECT_THAT(health.body, HasSubstr("store: etcd"));
-  ASSERT_TRUE(goes_on());
+  ASSERT_TRUE(trading_continues());
 
   ASSERT_TRUE(etcd_->Restart(0).ok());
   EXPECT_EQ(AwaitHttpStatus(coordinators_->address(1), "/healthz", 200).status, 200);
@@ -226,7 +227,7 @@ TEST_F(CoordinatorEtcdTest, OneDiesThenTheEtcdAndAllTradeOn) {
   EXPECT_EQ(AddCluster(0, "C").status, 200U);
   EXPECT_EQ(MapOf(0).epoch, last.epoch + 1);
   load->Stop();
-  // The nodes of these clusters cannot be reached, so their balances cannot be read: remove them.
+  // Remove the unreachable clusters, whose balances cannot be read.
   coordinators_->Administer({"symbol", "displace", "ETHUSDT"});
   coordinators_->Administer({"cluster", "remove", "B"});
   coordinators_->Administer({"cluster", "remove", "C"});
@@ -241,9 +242,9 @@ TEST_F(CoordinatorEtcdTest, OneDiesThenTheEtcdAndAllTradeOn) {
   EXPECT_EQ(fault, "");
 }
 
-// This Coordinator still answers its clients, but cannot know the changes at the other one.
-TEST_F(CoordinatorEtcdTest, OneThatIsCutOffFromTheEtcdIsLeftForTheOther) {
-  ASSERT_NO_FATAL_FAILURE(Begin(3, {{0}, {1, 2}}));
+// The isolated Coordinator still responds to clients, but misses the changes made at the other.
+TEST_F(CoordinatorEtcdTest, NodeFailsOverFromACoordinatorCutOffFromEtcd) {
+  ASSERT_NO_FATAL_FAILURE(StartServices(3, {{0}, {1, 2}}));
   etcd_->Kill(0);
   ASSERT_EQ(AddCluster(1, "B").status, 200U);
   coordinators_->Administer({"symbol", "place", "ETHUSDT", "--id", "2", "--cluster", "B"}, 1);

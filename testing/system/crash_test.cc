@@ -1,9 +1,8 @@
-// Repeatedly kills an exchange (kill -9) at random moments under load, with the same data
-// directory.
+// Repeatedly kills an exchange (kill -9) under load at random moments, keeping the data directory.
 // After each restart:
 // - Every acknowledged order, fill and balance in the clients' own ledgers must exist exactly once.
-// - Requests that are repeated with the same id must be executed once.
-// - The digest of the state must equal that of a fresh replay of the log.
+// - A request retried with the same id must execute only once.
+// - The state digest must match a fresh replay of the log.
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -51,8 +50,8 @@ class CrashTest : public SystemTest, public ::testing::WithParamInterface<Restar
       ASSERT_LT(std::chrono::steady_clock::now(), deadline) << "no snapshot was taken";
       ASSERT_TRUE(maker.Trade() && taker.Trade());
     }
-    // The rounds begin with repeated requests, which must not cause events. So the other trader's
-    // earlier orders must be complete.
+    // Each round starts with retried requests, which must cause no events. So the other trader must
+    // have no orders in flight.
     maker.Settle();
     taker.Settle();
   }
@@ -75,7 +74,7 @@ int Rounds() {
   return set != nullptr ? std::atoi(set) : 10;
 }
 
-// Both traders must have each trade between them with the same quantity.
+// Both traders must record the same quantity for each trade between them.
 void CompareFills(const AccountLedger& one, const AccountLedger& other) {
   for (const auto& [name, quantity] : one.fills()) {
     const auto found = other.fills().lower_bound({name.first, 0});
@@ -85,7 +84,7 @@ void CompareFills(const AccountLedger& one, const AccountLedger& other) {
   }
 }
 
-TEST_P(CrashTest, NothingAcknowledgedIsLostOrDoubled) {
+TEST_P(CrashTest, NothingAcknowledgedIsLostOrDuplicated) {
   const std::vector<std::string> options = Options();
   const std::uint64_t seed = std::random_device{}();
   SCOPED_TRACE("seed " + std::to_string(seed));
@@ -107,17 +106,17 @@ TEST_P(CrashTest, NothingAcknowledgedIsLostOrDoubled) {
       trader->Reconnect(exchange->sbe_address());
       ASSERT_EQ(trader->fault(), "");
     }
-    const auto life = std::chrono::milliseconds(20 + random() % 400);
-    std::thread killer([&exchange, life] {
+    const auto uptime = std::chrono::milliseconds(20 + random() % 400);
+    std::thread killer([&exchange, uptime] {
       // The moment is random on purpose.
-      std::this_thread::sleep_for(life);
+      std::this_thread::sleep_for(uptime);
       exchange->Kill();
     });
-    bool maker_lives = true;
-    bool taker_lives = true;
-    while (maker_lives || taker_lives) {
-      maker_lives = maker_lives && maker.Trade();
-      taker_lives = taker_lives && taker.Trade();
+    bool maker_connected = true;
+    bool taker_connected = true;
+    while (maker_connected || taker_connected) {
+      maker_connected = maker_connected && maker.Trade();
+      taker_connected = taker_connected && taker.Trade();
     }
     killer.join();
     ASSERT_EQ(maker.fault(), "");
@@ -146,7 +145,7 @@ TEST_P(CrashTest, NothingAcknowledgedIsLostOrDoubled) {
     CompareFills(maker.ledger(), taker.ledger());
   }
   fmt::print(
-      "{} kills, {} acknowledged commands, {} fills, {} requests repeated of which {} had been "
+      "{} kills, {} acknowledged commands, {} fills, {} requests retried of which {} had been "
       "executed\n",
       rounds, maker.acknowledged() + taker.acknowledged(),
       maker.ledger().fill_count() + taker.ledger().fill_count(),

@@ -56,45 +56,45 @@ void CrashTrader::Reconnect(const std::string& sbe_address) {
   const auto unanswered = std::exchange(outstanding_, {});
   const auto answered = std::exchange(answered_, {});
   for (const Request& request : answered) {
-    Repeat(request, true);
+    Retry(request, true);
   }
   for (const Request& request : unanswered) {
-    Repeat(request, false);
+    Retry(request, false);
   }
 }
 
 void CrashTrader::AwaitResendEnd() {
   do {
-    if (!TakeOne(kTimeoutMs)) {
-      return Fault("the resend does not end");
+    if (!PollOnce(kTimeoutMs)) {
+      return Fault("the resend did not end");
     }
   } while (last_template_ != sbe::ResendEnd::sbeTemplateId());
 }
 
-void CrashTrader::Repeat(const Request& request, bool was_answered) {
+void CrashTrader::Retry(const Request& request, bool was_answered) {
   const bool was_executed = ledger_.HasSeen(request.id);
   ++repeated_;
   repeated_executed_before_ += was_executed ? 1 : 0;
   const std::uint64_t sequence_before = ledger_.last_sequence();
   if (!client_->Send(request.bytes).ok()) {
-    return Fault("the connection broke while a request was repeated");
+    return Fault("the connection broke during a retry");
   }
   last_response_ = {};
   while (last_response_ != request.id) {
-    if (!TakeOne(kTimeoutMs)) {
-      return Fault("a repeated request is not answered");
+    if (!PollOnce(kTimeoutMs)) {
+      return Fault("a retried request got no response");
     }
   }
   const bool was_replayed = last_template_ == sbe::RequestReplayed::sbeTemplateId();
   if ((was_executed || was_answered) && !was_replayed) {
-    Fault("a request that was executed was executed again");
+    Fault("a request was executed twice");
   }
   if (was_replayed && ledger_.last_sequence() != sequence_before) {
     Fault("a replayed request caused events");
   }
 }
 
-bool CrashTrader::TakeOne(std::int64_t timeout_ms) {
+bool CrashTrader::PollOnce(std::int64_t timeout_ms) {
   const auto message = client_->Receive(timeout_ms);
   if (!message) {
     connection_lost_ = message.error().code() == StatusCode::kIoError;
@@ -105,27 +105,29 @@ bool CrashTrader::TakeOne(std::int64_t timeout_ms) {
     if (report->execType() == sbe::ExecType::STATUS) {
       return true;
     }
-    ledger_.TakeNumbered(*message);
+    ledger_.RecordEvent(*message);
     if (report->execType() != sbe::ExecType::TRADE) {
-      TakeResponse({report->reply().requestIdHigh(), report->reply().requestIdLow()}, false, false);
+      HandleResponse({report->reply().requestIdHigh(), report->reply().requestIdLow()}, false,
+                     false);
     }
   } else if (As<sbe::BalanceUpdate>(*message)) {
-    ledger_.TakeNumbered(*message);
+    ledger_.RecordEvent(*message);
   } else if (auto reject = As<sbe::Reject>(*message)) {
-    TakeResponse({reject->reply().requestIdHigh(), reject->reply().requestIdLow()}, false, true);
+    HandleResponse({reject->reply().requestIdHigh(), reject->reply().requestIdLow()}, false, true);
   } else if (auto replayed = As<sbe::RequestReplayed>(*message)) {
     const RequestId id{replayed->reply().requestIdHigh(), replayed->reply().requestIdLow()};
     if (replayed->reason() == sbe::RejectReason::NONE && !ledger_.HasSeen(id)) {
       Fault("a request was reported as executed, but its events were not in the resend");
     }
-    TakeResponse(id, true, false);
-  } else if (auto refusal = As<sbe::SessionReject>(*message)) {
-    Fault(std::string("the gateway refused: ") + sbe::SessionError::c_str(refusal->sessionError()));
+    HandleResponse(id, true, false);
+  } else if (auto session_reject = As<sbe::SessionReject>(*message)) {
+    Fault(std::string("the gateway rejected a request: ") +
+          sbe::SessionError::c_str(session_reject->sessionError()));
   }
   return true;
 }
 
-void CrashTrader::TakeResponse(const RequestId& id, bool replayed, bool rejected) {
+void CrashTrader::HandleResponse(const RequestId& id, bool replayed, bool rejected) {
   if (id.high != commands_.last_request_id().high) {
     return;
   }
@@ -146,7 +148,7 @@ void CrashTrader::TakeResponse(const RequestId& id, bool replayed, bool rejected
 }
 
 bool CrashTrader::Trade() {
-  while (!connection_lost_ && TakeOne(0)) {
+  while (!connection_lost_ && PollOnce(0)) {
   }
   while (!connection_lost_ && outstanding_.size() < kOutstanding) {
     if (!SendRandom()) {
@@ -156,7 +158,7 @@ bool CrashTrader::Trade() {
   if (!connection_lost_ && !client_->Flush().ok()) {
     return false;
   }
-  TakeOne(1);
+  PollOnce(1);
   return !connection_lost_ && fault().empty();
 }
 
@@ -165,8 +167,8 @@ void CrashTrader::Settle() {
     return Fault("the connection broke before everything was answered");
   }
   while (!outstanding_.empty() && fault().empty()) {
-    if (!TakeOne(kTimeoutMs)) {
-      return Fault("a request is not answered");
+    if (!PollOnce(kTimeoutMs)) {
+      return Fault("a request got no response");
     }
   }
 }
@@ -179,7 +181,7 @@ bool CrashTrader::SendRandom() {
 }
 
 void CrashTrader::CompareWithExchange() {
-  const auto orders = AskOpenOrders(*client_, commands_, ledger_);
+  const auto orders = FetchOpenOrders(*client_, commands_, ledger_);
   if (!orders) {
     return Fault("open orders: " + orders.error().message());
   }
@@ -188,7 +190,7 @@ void CrashTrader::CompareWithExchange() {
                  " open orders, the ledger " + std::to_string(ledger_.open_orders().size()) +
                  ", or they differ");
   }
-  const auto response = AskBalances(*client_, commands_, ledger_);
+  const auto response = FetchBalances(*client_, commands_, ledger_);
   if (!response) {
     return Fault("balances: " + response.error().message());
   }

@@ -1,5 +1,5 @@
-// A client that trades at random and keeps its own ledger. After a crash of the exchange, it
-// compares the ledger with the exchange.
+// A client that trades at random and keeps its own ledger. After the exchange crashes, the client
+// reconciles the ledger with the exchange.
 //
 // Threads: one caller at a time.
 #pragma once
@@ -23,20 +23,20 @@ class CrashTrader {
  public:
   CrashTrader(Credentials credentials, std::uint64_t seed);
 
-  // Logs on and reads all events since the last known one. Then repeats every unanswered request
-  // and some answered ones, and waits for the answers. Each must have been executed exactly once.
+  // Logs on and reads all events since the last known one. Then retries every unanswered request
+  // and some answered ones, and waits for the responses. Each must have executed exactly once.
   void Reconnect(const std::string& sbe_address);
   // Queries open orders and balances and compares them with the ledger.
   void CompareWithExchange();
-  // Requests the newest events in the ledger again; the ledger compares each.
+  // Requests a resend of the ledger's newest events; the ledger compares each with the original.
   void CompareHistory();
 
-  // Sends random commands while there is room, and processes incoming messages. Returns false if
-  // the connection is closed.
+  // Sends random commands up to the in-flight limit, and processes incoming messages. Returns false
+  // if the connection is closed.
   bool Trade();
 
-  // Waits until all requests are answered. After that, none of this trader's orders can still fill
-  // orders of the other one.
+  // Waits until all requests are answered. After that, this trader has no order in flight that
+  // could fill the other trader's orders.
   void Settle();
 
   // The first error; empty: there is none.
@@ -52,10 +52,10 @@ class CrashTrader {
   void Fault(const std::string& what);
   [[nodiscard]] bool SendRandom();
   // Processes one message. Returns false if none arrived in time or the connection is closed.
-  bool TakeOne(std::int64_t timeout_ms);
-  void TakeResponse(const RequestId& id, bool replayed, bool rejected);
+  bool PollOnce(std::int64_t timeout_ms);
+  void HandleResponse(const RequestId& id, bool replayed, bool rejected);
   void AwaitResendEnd();
-  void Repeat(const Request& request, bool was_answered);
+  void Retry(const Request& request, bool was_answered);
 
   Credentials credentials_;
   std::mt19937_64 random_;
@@ -68,7 +68,7 @@ class CrashTrader {
   std::uint64_t acknowledged_ = 0;
   std::uint64_t repeated_ = 0;
   std::uint64_t repeated_executed_before_ = 0;
-  // These belong to the last message.
+  // These two members describe the last message received.
   std::uint16_t last_template_ = 0;
   RequestId last_response_;
   bool connection_lost_ = false;

@@ -1,4 +1,4 @@
-// `--dev` on data that exists already: it completes its own accounts, and leaves all others alone.
+// `--dev` on existing data finishes setting up its own accounts and leaves all others alone.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -32,7 +32,7 @@ class DevAccountsTest : public SystemTest {
     ASSERT_TRUE(exchange) << exchange.error().message();
     exchange_ = std::move(*exchange);
     for (const char* asset : {"USDT", "BTC", "ETH"}) {
-      Operate({"asset", "create", asset, "--scale", "8"});
+      Admin({"asset", "create", asset, "--scale", "8"});
     }
   }
 
@@ -45,7 +45,7 @@ class DevAccountsTest : public SystemTest {
     return EmbeddedKeyStore::Open(data()).value()->HasKeyOf(AccountId(account));
   }
 
-  std::string Operate(const std::vector<std::string>& arguments) const {
+  std::string Admin(const std::vector<std::string>& arguments) const {
     std::vector<std::string> all = {"admin", "--http", exchange_->http_address(), "--keys",
                                     OperatorKeys()};
     all.insert(all.end(), arguments.begin(), arguments.end());
@@ -55,7 +55,7 @@ class DevAccountsTest : public SystemTest {
   }
   // The JSON list of the account's balances.
   [[nodiscard]] std::string BalancesOf(std::uint64_t account) const {
-    const std::string json = Operate({"--json", "account", "show", std::to_string(account)});
+    const std::string json = Admin({"--json", "account", "show", std::to_string(account)});
     const std::size_t begin = json.find(R"("balances":)");
     return json.substr(begin, json.find(']', begin) - begin);
   }
@@ -74,10 +74,10 @@ class DevAccountsTest : public SystemTest {
   std::unique_ptr<LocalExchange> exchange_;
 };
 
-TEST_F(DevAccountsTest, AnExistingVisitorOrFeedGetsNoKeyAndNoMoney) {
-  Operate({"account", "create", "999"});
-  Operate({"deposit", "999", "USDT", "25", "--source", "7", "--number", "1"});
-  Operate({"account", "create", "902"});
+TEST_F(DevAccountsTest, ExistingVisitorOrFeedAccountGetsNoKeyAndNoFunds) {
+  Admin({"account", "create", "999"});
+  Admin({"deposit", "999", "USDT", "25", "--source", "7", "--number", "1"});
+  Admin({"account", "create", "902"});
   const std::string before = BalancesOf(999);
   for (int start = 0; start < 2; ++start) {
     ASSERT_NO_FATAL_FAILURE(RestartWithDev());
@@ -93,8 +93,8 @@ TEST_F(DevAccountsTest, AnExistingVisitorOrFeedGetsNoKeyAndNoMoney) {
   }
 }
 
-TEST_F(DevAccountsTest, AnExistingTakerLeavesNoKeysFileButAVisitor) {
-  Operate({"account", "create", "2"});
+TEST_F(DevAccountsTest, ExistingTakerPreventsTheKeysFileButNotTheVisitor) {
+  Admin({"account", "create", "2"});
   const std::string before = BalancesOf(2);
   for (int start = 0; start < 2; ++start) {
     ASSERT_NO_FATAL_FAILURE(RestartWithDev());
@@ -113,9 +113,9 @@ TEST_F(DevAccountsTest, AnInterruptedSetupIsCompleted) {
   for (const std::uint64_t account : {1U, 2U, 999U}) {
     CreateKey(account, kPermissionRead | kPermissionTrade);
   }
-  Operate({"account", "create", "1"});
-  Operate({"deposit", "1", "USDT", "1000000", "--source", "1", "--number", "1"});
-  Operate({"account", "create", "999"});
+  Admin({"account", "create", "1"});
+  Admin({"deposit", "1", "USDT", "1000000", "--source", "1", "--number", "1"});
+  Admin({"account", "create", "999"});
   ASSERT_NO_FATAL_FAILURE(RestartWithDev());
   EXPECT_THAT(BalancesOf(2), ::testing::HasSubstr(R"("1000000.)"));
   EXPECT_EQ(BalancesOf(1), BalancesOf(2));

@@ -1,4 +1,4 @@
-// What an operator asks before a machine goes live: lockstep doctor, capacity and --version.
+// The checks an operator runs before a machine goes live: lockstep doctor, capacity and --version.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -37,7 +37,7 @@ class DoctorTest : public SystemTest {
   std::string sbe_;
 };
 
-TEST_F(DoctorTest, SaysWhetherAnExchangeCanStartHere) {
+TEST_F(DoctorTest, ReportsWhetherAnExchangeCanStart) {
   const Finished before = RunLockstep({"doctor", "--config", settings_});
   EXPECT_EQ(before.exit_code, 0) << before.output;
   EXPECT_THAT(before.output, AllOf(HasSubstr("a write with its sync takes"), HasSubstr("is free"),
@@ -51,22 +51,22 @@ TEST_F(DoctorTest, SaysWhetherAnExchangeCanStartHere) {
                                               "already in use. Does the exchange run already"));
 }
 
-TEST_F(DoctorTest, NamesWhatIsWrongWithACertificate) {
+TEST_F(DoctorTest, ReportsCertificateErrors) {
   Write("[tls]\ncertificate = \"/none/chain.pem\"\nkey = \"/none/key.pem\"\n");
   const Finished checked = RunLockstep({"doctor", "--config", settings_});
   EXPECT_EQ(checked.exit_code, 1);
   EXPECT_THAT(checked.output, ContainsRegex("FAULT +certificate +.*/none/chain.pem"));
 }
 
-TEST_F(DoctorTest, RefusesWrongSettingsAndNoSettings) {
+TEST_F(DoctorTest, RejectsInvalidOrMissingSettings) {
   Write("[journal]\nsnyc = \"none\"\n");
   EXPECT_EQ(RunLockstep({"doctor", "--config", settings_}).exit_code, 2);
   EXPECT_EQ(RunLockstep({"doctor"}).exit_code, 2);
 }
 
-#if !defined(LOCKSTEP_SANITIZE_ADDRESS)  // such a build has no `capacity`
-// `testing/deploy/capacity_test.py` measures; here the figures come from a file.
-TEST_F(DoctorTest, CapacityAnswersFromFigures) {
+#if !defined(LOCKSTEP_SANITIZE_ADDRESS)  // ASan builds have no `capacity`
+// `testing/deploy/capacity_test.py` takes real measurements; here the figures come from a file.
+TEST_F(DoctorTest, CapacityIsComputedFromAFiguresFile) {
   const std::string path = directory() + "/figures.json";
   std::ofstream(path) << ToJson(RoundFigures());
   const Finished small = RunLockstep({"capacity", "--figures", path});

@@ -19,7 +19,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-// The example of RFC 8410, section 10.
+// The example key from RFC 8410, section 10.
 constexpr std::string_view kPrivateKey =
     "-----BEGIN PRIVATE KEY-----\n"
     "MC4CAQAwBQYDK2VwBCIEINTuctv5E1hK1bbY8fdp+K06/nwoy/HU++CXqI9EdVhC\n"
@@ -28,7 +28,7 @@ constexpr std::string_view kPublicKey =
     "MCowBQYDK2VwAyEAGb9ECWmEzf6FQbrBZ9w7lshQhqowtrbLDFw4rXAxZuE=";
 constexpr std::int64_t kNowNs = 1'700'000'000'000'000'000;
 
-// "signs" is the name of the public key above; "codes" has the HMAC secret "secret".
+// The API key "signs" has the public key above; "codes" has the HMAC secret "secret".
 class TwoKeys final : public KeyStore {
  public:
   TwoKeys() {
@@ -71,7 +71,7 @@ class Ed25519LogonTest : public ::testing::Test {
   const Authenticator authenticator_{keys_, 5'000'000'000};
 };
 
-TEST_F(Ed25519LogonTest, EachKeyIsBelievedInItsOwnWayAlone) {
+TEST_F(Ed25519LogonTest, EachKeyAcceptsOnlyItsOwnSignatureType) {
   EXPECT_EQ(LogOn("signs", signer_, challenge_), LogonResult::kAccepted);
   EXPECT_EQ(LogOn("codes", coder_, challenge_), LogonResult::kAccepted);
   EXPECT_EQ(LogOn("signs", coder_, challenge_), LogonResult::kBadCredentials);
@@ -79,11 +79,11 @@ TEST_F(Ed25519LogonTest, EachKeyIsBelievedInItsOwnWayAlone) {
   EXPECT_EQ(LogOn("nobody", signer_, challenge_), LogonResult::kBadCredentials);
 }
 
-TEST_F(Ed25519LogonTest, ASignatureIsWorthNothingOnAnotherConnection) {
+TEST_F(Ed25519LogonTest, SignatureIsInvalidOnAnotherConnection) {
   EXPECT_EQ(LogOn("signs", signer_, NewChallenge()), LogonResult::kBadCredentials);
 }
 
-TEST_F(Ed25519LogonTest, WhatIsNoKeyIsSaidBeforeItIsUsed) {
+TEST_F(Ed25519LogonTest, MalformedPrivateKeyIsReportedBeforeUse) {
   const Credentials wrong{.api_key = "", .api_secret = "", .private_key = "no PEM"};
   EXPECT_EQ(ProveLogon(wrong, challenge_, kNowNs).error().code(), StatusCode::kInvalidArgument);
 }

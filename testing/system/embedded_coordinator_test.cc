@@ -31,7 +31,7 @@ class EmbeddedCoordinatorTest : public SystemTest {
       addresses_.push_back("127.0.0.1:" + std::to_string(port));
     }
   }
-  // `number`: cluster 0 contains the Coordinator.
+  // Cluster 0 hosts the Coordinator.
   [[nodiscard]] std::unique_ptr<LocalExchange> StartCluster(std::size_t number,
                                                             const std::string& symbol) const {
     const std::string name = number == 0 ? "A" : "B";
@@ -57,7 +57,7 @@ class EmbeddedCoordinatorTest : public SystemTest {
 TEST_F(EmbeddedCoordinatorTest, ServesItsOwnClusterAndOthers) {
   auto a = StartCluster(0, "BTCUSDT");
   ASSERT_NE(a, nullptr);
-  // Its own markets need no command of an operator.
+  // The host cluster's own markets enter the map without an admin command.
   EXPECT_EQ(AwaitHttpStatus(addresses_[0], "/api/v3/depth?symbol=BTCUSDT", 200).status, 200);
   const auto b = StartCluster(1, "ETHUSDT");
   ASSERT_NE(b, nullptr);
@@ -101,7 +101,7 @@ TEST_F(EmbeddedCoordinatorTest, ServesItsOwnClusterAndOthers) {
   EXPECT_TRUE(place("BTCUSDT").ok());
 }
 
-TEST_F(EmbeddedCoordinatorTest, AnExchangeThatWasThereBeforeKeepsItsMarkets) {
+TEST_F(EmbeddedCoordinatorTest, ExistingExchangeKeepsItsMarkets) {
   auto exchange = StartExchange();
   ASSERT_NE(exchange, nullptr);
   const std::string keys = exchange->keys_path();
@@ -116,7 +116,7 @@ TEST_F(EmbeddedCoordinatorTest, AnExchangeThatWasThereBeforeKeepsItsMarkets) {
         200);
   }
   EXPECT_EQ(Map().symbols.size(), 2U);
-  // A market without a place in the map would not be served by any cluster.
+  // No cluster would serve a market that is missing from the map.
   const Finished refused = RunLockstep({"admin", "--http", addresses_[0], "--keys", keys, "symbol",
                                         "create", "ETHBTC", "--base", "ETH", "--quote", "BTC",
                                         "--price-scale", "4", "--quantity-scale", "1"});

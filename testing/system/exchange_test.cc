@@ -1,4 +1,4 @@
-// The life of the process: start, health, keys, settings, idling, stop.
+// The process lifecycle: startup, health, keys, settings, idling and shutdown.
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -37,7 +37,7 @@ std::span<const std::byte> RestingOrder(CommandBuilder& commands) {
       {.symbol = 1, .side = sbe::Side::BUY, .price_ticks = 5'000'000, .quantity_lots = 1'000});
 }
 
-// Processor time in seconds that the process has used.
+// CPU time that the process has used, in seconds.
 [[maybe_unused]] double CpuSeconds(pid_t pid) {
   std::ifstream file("/proc/" + std::to_string(pid) + "/stat");
   std::string text((std::istreambuf_iterator<char>(file)), std::istreambuf_iterator<char>());
@@ -52,7 +52,7 @@ std::span<const std::byte> RestingOrder(CommandBuilder& commands) {
   return (user + system) / static_cast<double>(sysconf(_SC_CLK_TCK));
 }
 
-TEST_F(ExchangeTest, IsReadyHealthyAndEndsWithZeroOnSigterm) {
+TEST_F(ExchangeTest, IsReadyHealthyAndExitsWithZeroOnSigterm) {
   const auto exchange = StartExchange();
   ASSERT_NE(exchange, nullptr);
   EXPECT_TRUE(exchange->ready_line().starts_with("ready"));
@@ -63,8 +63,8 @@ TEST_F(ExchangeTest, IsReadyHealthyAndEndsWithZeroOnSigterm) {
   EXPECT_EQ(exchange->Terminate().value_or(-1), 0);
 }
 
-// Each gateway reads the events for itself, and the binary one may be ahead.
-TEST_F(ExchangeTest, AnOrderOfTheBinaryProtocolIsInTheNextAnswerOverHttp) {
+// Each gateway reads the events independently, and the binary gateway may be ahead.
+TEST_F(ExchangeTest, BinaryOrderIsVisibleInTheNextHttpResponse) {
   const auto exchange = StartExchange();
   ASSERT_NE(exchange, nullptr);
   const auto keys = ReadKeysFile(exchange->keys_path());
@@ -82,7 +82,7 @@ TEST_F(ExchangeTest, AnOrderOfTheBinaryProtocolIsInTheNextAnswerOverHttp) {
   }
 }
 
-TEST_F(ExchangeTest, DevKeysAreForTheOwnerAloneAndStayAcrossRestarts) {
+TEST_F(ExchangeTest, DevKeysAreOwnerOnlyAndSurviveRestarts) {
   auto exchange = StartExchange();
   ASSERT_NE(exchange, nullptr);
   struct stat info{};
@@ -101,7 +101,7 @@ TEST_F(ExchangeTest, DevKeysAreForTheOwnerAloneAndStayAcrossRestarts) {
   EXPECT_TRUE(LogOn(*exchange, after->taker));
 }
 
-TEST_F(ExchangeTest, DevMarketsAndBalancesAreThereOnceHoweverOftenItStarts) {
+TEST_F(ExchangeTest, DevMarketsAndBalancesAreCreatedOnlyOnce) {
   for (int start = 0; start < 2; ++start) {
     const auto exchange = StartExchange();
     ASSERT_NE(exchange, nullptr);
@@ -134,7 +134,7 @@ TEST_F(ExchangeTest, DevMarketsAndBalancesAreThereOnceHoweverOftenItStarts) {
   }
 }
 
-TEST_F(ExchangeTest, TakesTheNewestRulesAtItsFirstStart) {
+TEST_F(ExchangeTest, ActivatesTheNewestRulesOnFirstStart) {
   for (int start = 0; start < 2; ++start) {
     const auto exchange = StartExchange();
     ASSERT_NE(exchange, nullptr);
@@ -146,7 +146,7 @@ TEST_F(ExchangeTest, TakesTheNewestRulesAtItsFirstStart) {
   EXPECT_EQ(log.find(rules), log.rfind(rules));
 }
 
-TEST_F(ExchangeTest, RepliesCarryTheirStamps) {
+TEST_F(ExchangeTest, RepliesCarryTimestamps) {
   const auto exchange = StartExchange();
   ASSERT_NE(exchange, nullptr);
   const auto keys = ReadKeysFile(exchange->keys_path());
@@ -168,7 +168,7 @@ TEST_F(ExchangeTest, RepliesCarryTheirStamps) {
   EXPECT_LE(matched_ns, report->reply().sentNs());
 }
 
-// A sanitizer's processor time says nothing about the program's.
+// CPU time under a sanitizer is not representative.
 #if !defined(LOCKSTEP_SANITIZE_ADDRESS)
 TEST_F(ExchangeTest, IdlesBelowFivePercentOfACore) {
   const auto exchange = StartExchange();
@@ -176,7 +176,7 @@ TEST_F(ExchangeTest, IdlesBelowFivePercentOfACore) {
   const auto keys = ReadKeysFile(exchange->keys_path());
   const auto client = LogOn(*exchange, keys->maker);
   ASSERT_TRUE(client);
-  // This measures a time, so there is no event to wait for.
+  // The test measures an interval, so there is no event to wait for.
   std::this_thread::sleep_for(std::chrono::milliseconds(500));
   const double before = CpuSeconds(exchange->pid());
   std::this_thread::sleep_for(std::chrono::seconds(4));
@@ -186,7 +186,7 @@ TEST_F(ExchangeTest, IdlesBelowFivePercentOfACore) {
 }
 #endif
 
-TEST_F(ExchangeTest, RefusesSettingsThatItDoesNotKnow) {
+TEST_F(ExchangeTest, RejectsUnknownAndInvalidSettings) {
   const std::string config = directory() + "/exchange.toml";
   std::ofstream(config) << "[journal]\nsinc = \"always\"\n";
   const Finished finished = RunLockstep({"exchange", "--data", data(), "--config", config});
@@ -219,14 +219,14 @@ TEST_F(ExchangeTest, RefusesSettingsThatItDoesNotKnow) {
   EXPECT_NE(pages_by_option.output.find("'b.example' is no origin"), std::string::npos);
 }
 
-TEST_F(ExchangeTest, TakesTheExampleOfAllSettings) {
+TEST_F(ExchangeTest, AcceptsTheExampleSettingsFile) {
   const auto exchange =
       StartExchange({"--config", testing_support::SourceDirectory() + "/deploy/exchange.toml"});
   ASSERT_NE(exchange, nullptr);
   EXPECT_EQ(exchange->Terminate().value_or(-1), 0);
 }
 
-TEST_F(ExchangeTest, TakesItsDirectoryFromTheSettings) {
+TEST_F(ExchangeTest, ReadsTheDataDirectoryFromTheSettings) {
   const std::string config = directory() + "/exchange.toml";
   std::ofstream(config) << "[exchange]\nlisten = \"127.0.0.1:0\"\nsbe = \"127.0.0.1:0\"\ndata = \""
                         << data() << "\"\n";
@@ -239,10 +239,10 @@ TEST_F(ExchangeTest, TakesItsDirectoryFromTheSettings) {
   EXPECT_NE(nowhere.output.find("no data directory"), std::string::npos) << nowhere.output;
 }
 
-TEST_F(ExchangeTest, SaysWhenNobodyHasAKey) {
+TEST_F(ExchangeTest, WarnsWhenThereAreNoKeys) {
   const auto other = StartExchange();
   ASSERT_NE(other, nullptr);
-  // Its address is in use, so these processes end by themselves.
+  // The first exchange holds the address, so these processes exit on their own.
   const std::vector<std::string> keyless = {"exchange", "--data", directory() + "/keyless",
                                             "--listen", other->http_address()};
   const Finished finished = RunLockstep(keyless);
@@ -256,7 +256,7 @@ TEST_F(ExchangeTest, SaysWhenNobodyHasAKey) {
             std::string::npos);
 }
 
-TEST_F(ExchangeTest, NamesTheWordThatItDoesNotKnow) {
+TEST_F(ExchangeTest, NamesAnUnknownSubcommand) {
   const Finished command = RunLockstep({"exhange", "--data", data()});
   EXPECT_EQ(command.exit_code, 2);
   EXPECT_NE(command.output.find("'exhange'"), std::string::npos) << command.output;
@@ -265,7 +265,7 @@ TEST_F(ExchangeTest, NamesTheWordThatItDoesNotKnow) {
   EXPECT_NE(within.output.find("'hold'"), std::string::npos) << within.output;
 }
 
-TEST_F(ExchangeTest, ASecondProcessDoesNotGetTheSameDirectory) {
+TEST_F(ExchangeTest, SecondProcessCannotUseTheSameDirectory) {
   const auto first = StartExchange();
   ASSERT_NE(first, nullptr);
   const Finished second = RunLockstep(

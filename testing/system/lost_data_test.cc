@@ -1,6 +1,6 @@
-// A part of the data is lost: the store of a service, or an exchange's log, history or audit log.
-// The process must refuse to start and name it: an empty part would look like a service without
-// users, a map without clusters or a market without orders.
+// Part of the data is lost: a service's store, or an exchange's log, history or audit log. The
+// process must refuse to start and name the missing part. Otherwise the loss would look like a
+// service without users, a map without clusters or a market without orders.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -34,21 +34,22 @@ constexpr char kPassword[] = "correct horse battery\n";
 
 class LostDataTest : public SystemTest {
  protected:
-  // Starts the service and ends it.
+  // Starts the service and stops it.
   static void Run(const Arguments& arguments) {
     auto running = LocalExchange::Launch(Executable(), arguments);
     ASSERT_TRUE(running) << running.error().message();
     EXPECT_EQ((*running)->Terminate().value_or(-1), 0);
   }
   static void ExpectRefused(const Arguments& arguments, const std::string& lost) {
-    // If the service starts nevertheless, Launch ends it.
-    ASSERT_FALSE(LocalExchange::Launch(Executable(), arguments)) << "it is ready without " << lost;
+    // If the service starts anyway, the object that Launch returns kills it.
+    ASSERT_FALSE(LocalExchange::Launch(Executable(), arguments))
+        << "the process started despite: " << lost;
     const Finished refused = RunLockstep(arguments);
     EXPECT_EQ(refused.exit_code, 1);
     EXPECT_THAT(refused.output, HasSubstr(lost));
     EXPECT_THAT(refused.output, HasSubstr("--begin-anew"));
   }
-  // Also removes the additional files of SQLite.
+  // Also removes SQLite's auxiliary files.
   static void Remove(const std::string& store) {
     for (const char* const end : {"", "-wal", "-shm"}) {
       std::filesystem::remove(store + end);
@@ -60,7 +61,7 @@ class LostDataTest : public SystemTest {
   }
 };
 
-TEST_F(LostDataTest, AnAuthServiceDoesNotForgetItsUsers) {
+TEST_F(LostDataTest, AuthServiceDetectsALostUserStore) {
   const Arguments auth = {"auth", "--data", data()};
   const Arguments serve = With(auth, {"serve", "--listen", "127.0.0.1:0"});
   const Arguments list = With(auth, {"user", "list"});
@@ -71,7 +72,7 @@ TEST_F(LostDataTest, AnAuthServiceDoesNotForgetItsUsers) {
   ExpectRefused(serve, store + " is missing");
   ExpectRefused(list, store + " is missing");
   EXPECT_FALSE(std::filesystem::exists(store));
-  // A version that did not write DIR/contents has only left master.key.
+  // With data from a version that did not write DIR/contents, only master.key reveals the loss.
   std::filesystem::remove(data() + "/contents");
   ExpectRefused(serve, store + " is missing");
   std::ofstream(store).close();
@@ -88,7 +89,7 @@ TEST_F(LostDataTest, AnAuthServiceDoesNotForgetItsUsers) {
   EXPECT_THAT(RunLockstep(list).output, StartsWith("mary "));
 }
 
-TEST_F(LostDataTest, AnExchangeDoesNotForgetItsUsers) {
+TEST_F(LostDataTest, ExchangeDetectsALostUserStore) {
   const Arguments exchange = {"exchange", "--auth",      "--data", data(),
                               "--listen", "127.0.0.1:0", "--sbe",  "127.0.0.1:0"};
   Run(exchange);
@@ -99,11 +100,11 @@ TEST_F(LostDataTest, AnExchangeDoesNotForgetItsUsers) {
   Run(exchange);
 }
 
-TEST_F(LostDataTest, AnExchangeDoesNotForgetItsMap) {
+TEST_F(LostDataTest, ExchangeDetectsALostMap) {
   const Arguments before = {"exchange", "--dev",       "--data", data(),
                             "--listen", "127.0.0.1:0", "--sbe",  "127.0.0.1:0"};
   const Arguments exchange = With(before, {"--coordinator", "embedded"});
-  Run(before);  // its audit log does not show that there was a map
+  Run(before);  // an audit log alone does not imply that there was a map
   Run(exchange);
   Remove(data() + "/coordinator.db");
   ExpectRefused(exchange, data() + "/coordinator.db is missing");
@@ -111,7 +112,7 @@ TEST_F(LostDataTest, AnExchangeDoesNotForgetItsMap) {
   Run(exchange);
 }
 
-TEST_F(LostDataTest, AServiceKnowsItsEtcdFromAnEmptyOne) {
+TEST_F(LostDataTest, ServiceDetectsAnEmptyEtcd) {
   auto etcd = LocalEtcd::Start(directory() + "/etcd");
   ASSERT_TRUE(etcd) << etcd.error().message();
   const auto serve = [&](const LocalEtcd& on) {
@@ -127,13 +128,13 @@ TEST_F(LostDataTest, AServiceKnowsItsEtcdFromAnEmptyOne) {
   Run(serve(**other));
 }
 
-TEST_F(LostDataTest, ACoordinatorDoesNotForgetItsMap) {
+TEST_F(LostDataTest, CoordinatorDetectsALostMap) {
   const Arguments coordinator = {"coordinator", "--data", data(), "--listen", "127.0.0.1:0"};
   Run(coordinator);
   const std::string store = data() + "/coordinator.db";
   Remove(store);
   ExpectRefused(coordinator, store + " is missing");
-  // A version that did not write DIR/contents has left the audit log.
+  // With data from a version that did not write DIR/contents, the audit log reveals the loss.
   std::filesystem::remove(data() + "/contents");
   ExpectRefused(coordinator, store + " is missing");
   EXPECT_FALSE(std::filesystem::exists(store));
@@ -141,9 +142,9 @@ TEST_F(LostDataTest, ACoordinatorDoesNotForgetItsMap) {
   Run(coordinator);
 }
 
-TEST_F(LostDataTest, AStoreThatRootBeginsIsTheServices) {
+TEST_F(LostDataTest, StoreCreatedByRootBelongsToTheServiceUser) {
   if (geteuid() != 0) {
-    GTEST_SKIP() << "only root can give files away";
+    GTEST_SKIP() << "only root can change a file's owner";
   }
   constexpr uid_t kService = 4'321;
   std::filesystem::create_directory(data());
@@ -158,7 +159,7 @@ TEST_F(LostDataTest, AStoreThatRootBeginsIsTheServices) {
 
 class LostMarketTest : public LostDataTest {
  protected:
-  // A snapshot each second in which something happens.
+  // Takes a snapshot every second while there is activity.
   LostMarketTest() { std::ofstream(settings_) << "[snapshot]\ninterval_seconds = 1\n"; }
 
   [[nodiscard]] Arguments Exchange() const {
@@ -182,7 +183,7 @@ class LostMarketTest : public LostDataTest {
     EXPECT_TRUE(order) << order.error().message();
     return order ? order->order_id : 0;
   }
-  // Orders come and go until a snapshot was begun after this call.
+  // Places and cancels orders until a snapshot that started after this call is complete.
   void AwaitSnapshot() const {
     for (int i = 0; i < 2; ++i) {
       for (const std::string before = NewestSnapshot(); NewestSnapshot() == before;) {
@@ -203,7 +204,7 @@ class LostMarketTest : public LostDataTest {
   void Lose(const std::string& part) const {
     ASSERT_GT(std::filesystem::remove_all(data() + "/" + part), 0U);
   }
-  // An answer has at most 1,000 orders, so ask for those from this one on.
+  // A response holds at most 1,000 orders, so start the query at this order.
   [[nodiscard]] bool IsNewest(std::uint64_t order) const {
     const auto orders = api_->AllOrders("BTCUSDT", order);
     return orders && orders->size() == 1 && orders->front().order_id == order;
@@ -217,7 +218,7 @@ class LostMarketTest : public LostDataTest {
   std::unique_ptr<SpotApi> api_;
 };
 
-TEST_F(LostMarketTest, ALogIsNotReplacedByAnEmptyOne) {
+TEST_F(LostMarketTest, LostLogIsNotReplacedByAnEmptyOne) {
   Start();
   ASSERT_FALSE(HasFatalFailure());
   AwaitSnapshot();
@@ -226,7 +227,7 @@ TEST_F(LostMarketTest, ALogIsNotReplacedByAnEmptyOne) {
   Lose("journal");
   const std::string lost = "the log in " + data() + "/journal is missing";
   ExpectRefused(Exchange(), lost);
-  // Without that file, as with data of an old version, the snapshots and the history show the loss.
+  // Without `contents`, as in data from an old version, the snapshots and history reveal the loss.
   Lose("contents");
   ExpectRefused(Exchange(), lost);
   Lose("snapshots");
@@ -234,7 +235,7 @@ TEST_F(LostMarketTest, ALogIsNotReplacedByAnEmptyOne) {
   EXPECT_FALSE(std::filesystem::exists(data() + "/journal"));
 }
 
-TEST_F(LostMarketTest, AMarketGoesOnFromItsSnapshotWhereAnOperatorSaysSo) {
+TEST_F(LostMarketTest, MarketResumesFromItsSnapshotIfTheOperatorConfirms) {
   Start();
   ASSERT_FALSE(HasFatalFailure());
   const std::uint64_t order = Place();
@@ -244,25 +245,25 @@ TEST_F(LostMarketTest, AMarketGoesOnFromItsSnapshotWhereAnOperatorSaysSo) {
   Lose("journal");
   Start({"--begin-anew"});
   ASSERT_FALSE(HasFatalFailure());
-  EXPECT_TRUE(api().CancelOrder("BTCUSDT", order)) << "the snapshot has it";
+  EXPECT_TRUE(api().CancelOrder("BTCUSDT", order)) << "the snapshot must contain the order";
   const std::uint64_t next = Place();
   EXPECT_GT(next, order);
-  EXPECT_TRUE(IsNewest(next)) << "history goes on";
+  EXPECT_TRUE(IsNewest(next)) << "history must continue";
   Stop();
 
-  // This log does not reach back to the beginning.
+  // The new log does not reach back to the start of the market.
   Lose("history");
   ExpectRefused(Exchange(), data() + "/history is missing");
   Start({"--begin-anew"});
   ASSERT_FALSE(HasFatalFailure());
-  EXPECT_TRUE(IsNewest(next)) << "the log has it";
+  EXPECT_TRUE(IsNewest(next)) << "the log must contain the order";
   Stop();
   Start();
   ASSERT_FALSE(HasFatalFailure());
   EXPECT_TRUE(IsNewest(next));
 }
 
-TEST_F(LostMarketTest, HistoryComesBackFromALogThatIsWhole) {
+TEST_F(LostMarketTest, HistoryIsRebuiltFromACompleteLog) {
   Start();
   ASSERT_FALSE(HasFatalFailure());
   const std::uint64_t order = Place();
@@ -280,7 +281,7 @@ TEST_F(LostMarketTest, HistoryComesBackFromALogThatIsWhole) {
   EXPECT_EQ(all->front().order_id, order);
 }
 
-TEST_F(LostMarketTest, AnAuditLogIsNotBegunAnewInSilence) {
+TEST_F(LostMarketTest, LostAuditLogIsNotSilentlyRecreated) {
   Run(Exchange());
   Lose("audit.log");
   ExpectRefused(Exchange(), data() + "/audit.log is missing");

@@ -1,4 +1,5 @@
-// A market moves between two clusters with its open orders, while clients trade it, and while the clusters and the Coordinator are killed.
+// A symbol migrates between two clusters with its open orders, while clients trade it and while the
+// clusters and the Coordinator are killed.
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -31,7 +32,7 @@ using ::testing::HasSubstr;
 
 constexpr int kAccounts = 3;
 
-class MovesTest : public ClustersTest {
+class MigrationTest : public ClustersTest {
  protected:
   void SetUp() override {
     auto accounts = AccountFactory::MakeKeys(directory() + "/keys", kAccounts);
@@ -43,7 +44,7 @@ class MovesTest : public ClustersTest {
           AccountFactory::Fund({Binary(cluster)}, keys_.admin, kAccounts, {kSymbols[cluster]});
       ASSERT_TRUE(funded.ok()) << funded.message();
     }
-    // An order on another cluster needs money there.
+    // An order on the other cluster needs funds there.
     for (std::uint64_t i = 0; i < kAccounts; ++i) {
       const std::string account = std::to_string(AccountFactory::kFirstAccount + i);
       Administer(Http(1), KeysFile(),
@@ -51,7 +52,7 @@ class MovesTest : public ClustersTest {
     }
   }
 
-  [[nodiscard]] Finished Move(const std::string& to) const {
+  [[nodiscard]] Finished Migrate(const std::string& to) const {
     return RunLockstep({"admin", "--http", coordinators_.address(), "--keys", KeysFile(), "symbol",
                         "move", "BTCUSDT", "--to", to});
   }
@@ -59,7 +60,8 @@ class MovesTest : public ClustersTest {
   [[nodiscard]] std::string OpenOrders(std::size_t cluster, const Credentials& key) const {
     RestParameters parameters;
     parameters.Add("symbol", "BTCUSDT");
-    return Ask(Http(cluster), Signed(RestMethod::kGet, "/api/v3/openOrders", parameters, key)).body;
+    return Send(Http(cluster), Signed(RestMethod::kGet, "/api/v3/openOrders", parameters, key))
+        .body;
   }
 
   [[nodiscard]] sdk::ClientOptions OptionsOf(const Credentials& key) const {
@@ -75,23 +77,23 @@ class MovesTest : public ClustersTest {
   std::vector<Credentials> accounts_;
 };
 
-TEST_F(MovesTest, OpenOrdersGoAlongInTheirOrder) {
+TEST_F(MigrationTest, OpenOrdersMigrateAndKeepTheirPriority) {
   const Credentials& maker = accounts_[0];
   const auto order = [&](std::size_t cluster, const Credentials& key, const char* side,
                          const char* quantity) {
     RestParameters parameters;
     parameters.Add("symbol", "BTCUSDT").Add("side", side).Add("type", "LIMIT").Add("price", "100");
     parameters.Add("timeInForce", "GTC").Add("quantity", quantity);
-    return Ask(Http(cluster), Signed(RestMethod::kPost, "/api/v3/order", parameters, key));
+    return Send(Http(cluster), Signed(RestMethod::kPost, "/api/v3/order", parameters, key));
   };
   for (const char* const quantity : {"1", "2", "3"}) {
     ASSERT_EQ(order(0, maker, "BUY", quantity).status, 200U);
   }
   const std::string before = OpenOrders(0, maker);
 
-  const Finished moved = Move("B");
-  EXPECT_EQ(moved.exit_code, 0) << moved.output;
-  EXPECT_THAT(moved.output, HasSubstr("cluster B trades BTCUSDT"));
+  const Finished migrated = Migrate("B");
+  EXPECT_EQ(migrated.exit_code, 0) << migrated.output;
+  EXPECT_THAT(migrated.output, HasSubstr("cluster B trades BTCUSDT"));
   EXPECT_EQ(OpenOrders(1, maker), before);
   // The oldest order at a price trades first, as before.
   EXPECT_THAT(order(1, accounts_[1], "SELL", "1").body, HasSubstr(R"("status":"FILLED")"));
@@ -99,15 +101,15 @@ TEST_F(MovesTest, OpenOrdersGoAlongInTheirOrder) {
   const RestResponse elsewhere = order(0, maker, "BUY", "1");
   EXPECT_EQ(elsewhere.status, 307U) << elsewhere.body;
 
-  // And back, with what has changed.
+  // Migrate back, including the changes made on B.
   const std::string later = OpenOrders(1, maker);
-  EXPECT_EQ(Move("A").exit_code, 0);
+  EXPECT_EQ(Migrate("A").exit_code, 0);
   EXPECT_EQ(OpenOrders(0, maker), later);
   EXPECT_EQ(order(0, maker, "BUY", "1").status, 200U);
 }
 
-// Questions about the past get the same answers from the new cluster, and later trades continue them.
-TEST_F(MovesTest, HistoryGoesAlong) {
+// History queries get the same responses from the new cluster, and later trades extend the history.
+TEST_F(MigrationTest, HistoryMigratesWithTheSymbol) {
   const Credentials& maker = accounts_[0];
   const auto trade = [&](std::size_t cluster) {
     for (const char* const side : {"BUY", "SELL"}) {
@@ -119,19 +121,19 @@ TEST_F(MovesTest, HistoryGoesAlong) {
           .Add("price", "100");
       parameters.Add("timeInForce", "GTC").Add("quantity", "1");
       EXPECT_EQ(
-          Ask(Http(cluster), Signed(RestMethod::kPost, "/api/v3/order", parameters, key)).status,
+          Send(Http(cluster), Signed(RestMethod::kPost, "/api/v3/order", parameters, key)).status,
           200U);
     }
   };
-  // Candles up to now, however long the test takes.
+  // Request candles up to a fixed end time, however long the test takes.
   const auto now_ms = [] { return std::to_string(SystemClock().WallNs() / 1'000'000); };
-  const auto ask = [&](std::size_t cluster, const std::string& end) {
+  const auto query = [&](std::size_t cluster, const std::string& end) {
     std::vector<std::string> responses;
     for (const char* const path : {"/api/v3/allOrders", "/api/v3/myTrades"}) {
       RestParameters parameters;
       parameters.Add("symbol", "BTCUSDT");
       responses.push_back(
-          Ask(Http(cluster), Signed(RestMethod::kGet, path, parameters, maker)).body);
+          Send(Http(cluster), Signed(RestMethod::kGet, path, parameters, maker)).body);
     }
     const std::vector<std::string> public_data = {"trades?",
                                                   "aggTrades?",
@@ -142,8 +144,8 @@ TEST_F(MovesTest, HistoryGoesAlong) {
                                                   "ticker/24hr?"};
     for (const std::string& target : public_data) {
       const std::string path = "/api/v3/" + target + "symbol=BTCUSDT";
-      const std::string body = Ask(Http(cluster), MakePublicRequest(path)).body;
-      // The window of 24 hours moves.
+      const std::string body = Send(Http(cluster), MakePublicRequest(path)).body;
+      // The 24-hour window rolls, so strip its bounds.
       responses.push_back(std::regex_replace(body, std::regex(R"("(open|close)Time":\d+)"), ""));
     }
     return responses;
@@ -151,21 +153,21 @@ TEST_F(MovesTest, HistoryGoesAlong) {
   trade(0);
   trade(0);
   std::string end = now_ms();
-  const std::vector<std::string> before = ask(0, end);
+  const std::vector<std::string> before = query(0, end);
   EXPECT_THAT(before, Each(::testing::Not(AnyOf("", "[]"))));
-  ASSERT_EQ(Move("B").exit_code, 0);
-  EXPECT_THAT(ask(1, end), ElementsAreArray(before));
+  ASSERT_EQ(Migrate("B").exit_code, 0);
+  EXPECT_THAT(query(1, end), ElementsAreArray(before));
   trade(1);
   end = now_ms();
-  const std::vector<std::string> later = ask(1, end);
+  const std::vector<std::string> later = query(1, end);
   EXPECT_THAT(later[1], HasSubstr(R"("id":3,)"));
   EXPECT_THAT(later.back(), HasSubstr(R"("count":3)"));
-  ASSERT_EQ(Move("A").exit_code, 0);
-  EXPECT_THAT(ask(0, end), ElementsAreArray(later));
+  ASSERT_EQ(Migrate("A").exit_code, 0);
+  EXPECT_THAT(query(0, end), ElementsAreArray(later));
 }
 
-TEST_F(MovesTest, NoKillLosesOrDoublesAnOrder) {
-  constexpr int kMoves = 6;
+TEST_F(MigrationTest, KillsNeverLoseOrDuplicateAnOrder) {
+  constexpr int kMigrations = 6;
   OrderLoadOptions options;
   for (const Credentials& key : accounts_) {
     options.accounts.push_back(OptionsOf(key));
@@ -175,24 +177,24 @@ TEST_F(MovesTest, NoKillLosesOrDoublesAnOrder) {
   std::string error;
   const auto load = OrderLoad::Start(std::move(options), error);
   ASSERT_NE(load, nullptr) << error;
-  for (int move = 0; move < kMoves; ++move) {
-    const std::size_t to = move % 2 == 0 ? 1 : 0;
+  for (int migration = 0; migration < kMigrations; ++migration) {
+    const std::size_t to = migration % 2 == 0 ? 1 : 0;
     std::this_thread::sleep_for(std::chrono::milliseconds(500));
-    Finished moved;
-    std::thread mover([&] { moved = Move(kNames[to]); });
-    std::this_thread::sleep_for(std::chrono::milliseconds(7 * move));
-    if (move % 3 == 2) {
+    Finished migrated;
+    std::thread migrator([&] { migrated = Migrate(kNames[to]); });
+    std::this_thread::sleep_for(std::chrono::milliseconds(7 * migration));
+    if (migration % 3 == 2) {
       coordinators_.Kill();
       coordinators_.Start();
     } else {
-      const std::size_t victim = move % 3 == 0 ? to : 1 - to;
+      const std::size_t victim = migration % 3 == 0 ? to : 1 - to;
       Kill(victim);
       Start(victim);
     }
-    mover.join();
-    // The command may have lost its Coordinator: the move goes on without it, and may be asked for again.
-    const Finished again = moved.exit_code == 0 ? moved : Move(kNames[to]);
-    fmt::print("move {}: {}", move + 1, again.output);
+    migrator.join();
+    // The command fails if its Coordinator dies, but the migration continues: request it again.
+    const Finished again = migrated.exit_code == 0 ? migrated : Migrate(kNames[to]);
+    fmt::print("migration {}: {}", migration + 1, again.output);
   }
   load->Stop();
   const OrderLoadReport report = load->Report();

@@ -1,5 +1,5 @@
-// The limits of an exchange with a real process: a full exchange continues with larger settings,
-// and earlier refusals stay refused.
+// Pool limits with a real process: a full exchange continues with larger settings, and earlier
+// rejects stay rejected.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -48,7 +48,7 @@ class PoolSizesTest : public SystemTest {
   std::unique_ptr<LocalExchange> exchange_;
 };
 
-TEST_F(PoolSizesTest, AFullExchangeGoesOnWithALargerSetting) {
+TEST_F(PoolSizesTest, FullExchangeContinuesWithALargerLimit) {
   ASSERT_NO_FATAL_FAILURE(Start(5));
   EXPECT_EQ(CreateAccount(5'000), 0);
   EXPECT_NE(CreateAccount(5'001), 0);

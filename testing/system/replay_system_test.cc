@@ -1,4 +1,4 @@
-// Recorded order flow through the real gateway.
+// Replays recorded order flow through the real gateway.
 
 #include <gtest/gtest.h>
 #include <rapidjson/document.h>
@@ -50,10 +50,10 @@ class ReplaySystemTest : public SystemTest {
   }
 };
 
-TEST_F(ReplaySystemTest, LobsterFlowFindsTheVenuesMakersAndTheSameDigestTwice) {
+TEST_F(ReplaySystemTest, LobsterFlowMatchesTheVenuesMakersAndIsDeterministic) {
   const std::string tape = SharedFile("data/lobster_flow/GOOG_2012-06-21_flow_L10.csv.gz");
   if (tape.empty()) {
-    GTEST_SKIP() << "the recorded data is not there: put it at ../shared/data or set "
+    GTEST_SKIP() << "the recorded data is missing: put it at ../shared/data or set "
                     "LOCKSTEP_SHARED_DIR";
   }
   const auto first = ReplayFresh("lobster-flow", tape, "first");
@@ -70,10 +70,10 @@ TEST_F(ReplaySystemTest, LobsterFlowFindsTheVenuesMakersAndTheSameDigestTwice) {
   EXPECT_STRNE(first["digest"].GetString(), "0000000000000000");
 }
 
-TEST_F(ReplaySystemTest, BitstampEventsLeaveNoUnexpectedReject) {
+TEST_F(ReplaySystemTest, BitstampEventsCauseNoUnexpectedRejects) {
   const std::string tape = SharedFile("data/bitstamp_l3/btcusd_2015-05-01_orders.csv.gz");
   if (tape.empty()) {
-    GTEST_SKIP() << "the recorded data is not there: put it at ../shared/data or set "
+    GTEST_SKIP() << "the recorded data is missing: put it at ../shared/data or set "
                     "LOCKSTEP_SHARED_DIR";
   }
   const auto first = ReplayFresh("bitstamp-l3", tape, "first");
@@ -97,7 +97,7 @@ constexpr const char* kDay =
     "8000,A,5,B,990000,40,0\n"
     "9000,D,5,B,990000,40,0\n";
 
-TEST_F(ReplaySystemTest, EachRunInOneMarketGivesTheFirstOnesResult) {
+TEST_F(ReplaySystemTest, RepeatedRunsInOneMarketGiveTheSameResult) {
   const auto exchange = StartExchange();
   ASSERT_NE(exchange, nullptr);
   const std::string tape = directory() + "/DAY_1.csv";
@@ -110,7 +110,7 @@ TEST_F(ReplaySystemTest, EachRunInOneMarketGivesTheFirstOnesResult) {
     EXPECT_EQ(report["known_match"].GetUint64(), 2U) << run;
     EXPECT_EQ(report["unexpected_rejects"].GetUint64(), 0U) << run;
   }
-  // For this replay, the orders that earlier runs have left belong to another account.
+  // For this replay, the orders left by earlier runs belong to another account.
   const auto keys = ReadKeysFile(exchange->keys_path());
   ASSERT_TRUE(keys);
   const std::string others = directory() + "/others.json";
@@ -129,12 +129,12 @@ TEST_F(ReplaySystemTest, EachRunInOneMarketGivesTheFirstOnesResult) {
       << refused.output;
 }
 
-TEST_F(ReplaySystemTest, TapesWithoutEndShareOneQuoteAsset) {
+TEST_F(ReplaySystemTest, ManyTapesShareOneQuoteAsset) {
   const auto exchange = StartExchange();
   ASSERT_NE(exchange, nullptr);
   const std::string tape = directory() + "/DAY_1.csv";
   std::ofstream(tape) << kDay;
-  // more than twice the number of deposits of a thousand million that the largest balance can hold
+  // More than twice the number of one-billion deposits that the maximum balance can hold.
   constexpr int kMarkets = 25;
   for (int market = 0; market < kMarkets; ++market) {
     const Finished finished = RunLockstep({"replay", "--format", "lobster-flow", "--sbe",
@@ -144,7 +144,7 @@ TEST_F(ReplaySystemTest, TapesWithoutEndShareOneQuoteAsset) {
   }
 }
 
-TEST_F(ReplaySystemTest, ADamagedTapeIsRefusedBeforeItsFirstOrder) {
+TEST_F(ReplaySystemTest, DamagedTapeIsRejectedBeforeTheFirstOrder) {
   const auto exchange = StartExchange();
   ASSERT_NE(exchange, nullptr);
   const std::string tape = directory() + "/DAY_1.csv";
@@ -166,7 +166,7 @@ TEST_F(ReplaySystemTest, ADamagedTapeIsRefusedBeforeItsFirstOrder) {
   EXPECT_FALSE(listings->symbols.contains("DAYUSD"));
 }
 
-TEST_F(ReplaySystemTest, AFileThatIsNoTapeIsNamedWithItsLine) {
+TEST_F(ReplaySystemTest, MalformedTapeIsReportedWithItsLineNumber) {
   const auto exchange = StartExchange();
   ASSERT_NE(exchange, nullptr);
   const std::string tape = directory() + "/tape.csv";

@@ -1,7 +1,6 @@
-// Repeatedly kills an exchange (kill -9) at random moments under REST load, with the same data
-// directory.
-// After each restart:
-// - Repeated requests must get an answer, and the same one if there was an answer before.
+// Repeatedly kills an exchange (kill -9) under REST load at random moments, keeping the data
+// directory. After each restart:
+// - A retried request must get a response, identical to any earlier response.
 // - Orders, trades, open orders and balances from the API must exactly match the clients' ledgers.
 
 #include <fmt/format.h>
@@ -28,7 +27,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-constexpr std::uint32_t kTradersOfAccount = 3;
+constexpr std::uint32_t kTradersPerAccount = 3;
 constexpr std::uint32_t kRecvWindowMs = 59'000;  // longer than a restart takes
 constexpr std::string_view kSymbol = "BTCUSDT";
 
@@ -68,8 +67,7 @@ std::vector<Row> AllPages(ReadPage read_page, IdOf id_of) {
       ADD_FAILURE() << page.error().message();
       return rows;
     }
-    // Two rows may have the same id (a trade of an account with itself), so read the last id of a
-    // full page again.
+    // The two rows of a self-trade share an id, so read the last id of a full page again.
     while (!rows.empty() && id_of(rows.back()) >= from) {
       rows.pop_back();
     }
@@ -110,13 +108,12 @@ class RestCrashTest : public SystemTest, public ::testing::WithParamInterface<Re
     std::string name;
     Credentials credentials;
     std::deque<RestTrader> traders;
-    std::vector<SpotBalance> first_balances;
+    std::vector<SpotBalance> initial_balances;
   };
 
   void Start() {
     const std::string path = directory() + "/exchange.toml";
-    // Amendments and pages of the whole history need more requests a minute than one address may
-    // send.
+    // Amendments and paging through the whole history exceed the per-address rate limit.
     std::ofstream(path) << GetParam().settings << "[limits]\nweight_per_minute = 0\n";
     exchange_ = StartExchange({"--config", path});
     ASSERT_NE(exchange_, nullptr);
@@ -130,14 +127,14 @@ class RestCrashTest : public SystemTest, public ::testing::WithParamInterface<Re
       Account& account = accounts_.emplace_back();
       account.name = name;
       account.credentials = credentials;
-      for (std::uint32_t i = 0; i < kTradersOfAccount; ++i) {
+      for (std::uint32_t i = 0; i < kTradersPerAccount; ++i) {
         account.traders.emplace_back(name + std::to_string(i), credentials, kRecvWindowMs + i,
                                      random());
       }
       SpotApi api(exchange_->http_address(), credentials);
       const auto balances = api.Account();
       ASSERT_TRUE(balances) << balances.error().message();
-      account.first_balances = *balances;
+      account.initial_balances = *balances;
     }
   }
 
@@ -152,7 +149,7 @@ class RestCrashTest : public SystemTest, public ::testing::WithParamInterface<Re
         });
       }
     }
-    // The moment is random on purpose: any, or while a snapshot is written.
+    // The kill comes at a random moment on purpose: at any time, or during a snapshot.
     if (GetParam().takes_snapshots) {
       const DirectoryWatch snapshots(data() + "/snapshots");
       EXPECT_TRUE(snapshots.AwaitNew(std::chrono::seconds(60))) << "no snapshot is taken";
@@ -183,25 +180,25 @@ class RestCrashTest : public SystemTest, public ::testing::WithParamInterface<Re
   }
 
   void CompareAll() {
-    std::vector<AccountBooks> books;
+    std::vector<AccountRecords> records;
     for (const Account& account : accounts_) {
       SpotApi api(exchange_->http_address(), account.credentials);
-      AccountBooks& one = books.emplace_back();
+      AccountRecords& one = records.emplace_back();
       one.name = account.name;
-      one.first_balances = account.first_balances;
+      one.initial_balances = account.initial_balances;
       for (const RestTrader& trader : account.traders) {
         one.ledger.Merge(trader.ledger());
       }
       one.view = ReadAccount(api);
     }
-    ASSERT_EQ(CompareBooks(books), "");
+    ASSERT_EQ(Reconcile(records), "");
   }
 
   void PrintSummary(int rounds) const {
     std::uint64_t acknowledged = 0;
     std::uint64_t repeated = 0;
     std::uint64_t recovered = 0;
-    std::uint64_t done_before = 0;
+    std::uint64_t executed_before = 0;
     std::size_t orders = 0;
     std::size_t fills = 0;
     for (const Account& account : accounts_) {
@@ -209,17 +206,17 @@ class RestCrashTest : public SystemTest, public ::testing::WithParamInterface<Re
         acknowledged += trader.acknowledged();
         repeated += trader.repeated();
         recovered += trader.recovered();
-        done_before += trader.done_before();
-        for (const auto& [id, facts] : trader.ledger().orders()) {
-          orders += facts.is_placed ? 1 : 0;
-          fills += facts.placed.fills.size();
+        executed_before += trader.executed_before();
+        for (const auto& [id, record] : trader.ledger().orders()) {
+          orders += record.is_placed ? 1 : 0;
+          fills += record.placed.fills.size();
         }
       }
     }
     fmt::print(
-        "{} kills, {} acknowledged requests, {} orders, {} trades; repeated: {} that had an "
-        "answer, {} that had none, of which {} had been done\n",
-        rounds, acknowledged, orders, fills, repeated, recovered, done_before);
+        "{} kills, {} acknowledged requests, {} orders, {} trades; retried: {} that had a "
+        "response, {} that had none, of which {} had executed\n",
+        rounds, acknowledged, orders, fills, repeated, recovered, executed_before);
   }
 
   std::unique_ptr<LocalExchange> exchange_;

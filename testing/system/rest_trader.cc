@@ -41,11 +41,11 @@ void RestTrader::Reconnect(const std::string& address) {
     const auto response = api_->rest().Send(sent.request, kTimeoutMs);
     ++repeated_;
     if (!response) {
-      return Fault("a repeated request is not answered: " + response.error().message());
+      return Fault("a retried request got no response: " + response.error().message());
     }
     if (response->status != sent.response.status || response->body != sent.response.body) {
-      return Fault("a repeated request\n" + sent.request.target + "\nwas answered\n" +
-                   sent.response.body + "\nand now is\n" + response->body);
+      return Fault("a retried request\n" + sent.request.target + "\nfirst got\n" +
+                   sent.response.body + "\nand now gets\n" + response->body);
     }
   }
   answered_.clear();
@@ -61,12 +61,12 @@ void RestTrader::Reconnect(const std::string& address) {
   ++recovered_;
   sent.response = *response;
   last_done_ms_ = INT64_MAX;
-  TakeResponse(sent);
-  done_before_ += last_done_ms_ < restarted_ms ? 1 : 0;
-  // This answer must not change from now on.
+  HandleResponse(sent);
+  executed_before_ += last_done_ms_ < restarted_ms ? 1 : 0;
+  // The response must not change from now on.
   const auto again = api_->rest().Send(sent.request, kTimeoutMs);
   if (!again || again->body != response->body) {
-    Fault("two answers to one request: " + response->body + " and " +
+    Fault("two different responses to one request: " + response->body + " and " +
           (again ? again->body : again.error().message()));
   }
 }
@@ -80,7 +80,7 @@ bool RestTrader::Trade() {
   }
   ++acknowledged_;
   sent.response = std::move(*response);
-  TakeResponse(sent);
+  HandleResponse(sent);
   answered_.push_back(std::move(sent));
   if (answered_.size() > kRememberedResponses) {
     answered_.pop_front();
@@ -88,23 +88,23 @@ bool RestTrader::Trade() {
   return fault().empty();
 }
 
-void RestTrader::TakeResponse(const Sent& sent) {
+void RestTrader::HandleResponse(const Sent& sent) {
   const std::string& body = sent.response.body;
   if (sent.response.status == 429) {
-    return Fault("the test is over a limit: " + body);
+    return Fault("the test exceeded a rate limit: " + body);
   }
   if (sent.kind == Kind::kCancelReplace) {
     const auto halves = ParseCancelReplace(body);
     if (halves && halves->cancelled) {
-      TakeCancelled(*halves->cancelled);
+      RecordCancelled(*halves->cancelled);
     }
     if (halves && halves->placed) {
-      TakePlaced(*halves->placed);
+      RecordPlaced(*halves->placed);
     }
     return;
   }
   if (sent.response.status != 200) {
-    return;  // refused: the request had no effect
+    return;  // rejected: the request had no effect
   }
   if (sent.kind == Kind::kCancelAll) {
     const auto orders = ParseOrders(body);
@@ -112,7 +112,7 @@ void RestTrader::TakeResponse(const Sent& sent) {
       return Fault(orders.error().message());
     }
     for (const SpotOrder& order : *orders) {
-      TakeCancelled(order);
+      RecordCancelled(order);
     }
     return;
   }
@@ -122,25 +122,25 @@ void RestTrader::TakeResponse(const Sent& sent) {
   }
   switch (sent.kind) {
     case Kind::kPlace:
-      return TakePlaced(*order);
+      return RecordPlaced(*order);
     case Kind::kCancel:
-      return TakeCancelled(*order);
+      return RecordCancelled(*order);
     default:
       last_done_ms_ = order->time_ms;
-      return ledger_.TakeAmended(*order);
+      return ledger_.RecordAmended(*order);
   }
 }
 
-void RestTrader::TakePlaced(const SpotOrder& order) {
-  ledger_.TakePlaced(order);
+void RestTrader::RecordPlaced(const SpotOrder& order) {
+  ledger_.RecordPlaced(order);
   last_done_ms_ = order.time_ms;
   if (order.IsOpen()) {
     open_.insert(order.order_id);
   }
 }
 
-void RestTrader::TakeCancelled(const SpotOrder& order) {
-  ledger_.TakeCancelled(order);
+void RestTrader::RecordCancelled(const SpotOrder& order) {
+  ledger_.RecordCancelled(order);
   last_done_ms_ = order.time_ms;
   open_.erase(order.order_id);
 }
@@ -167,8 +167,8 @@ RestParameters RestTrader::RandomOrder() {
   return PlaceParameters(order);
 }
 
-// Returns an order that may still be open. It may already be complete because of amendments or
-// fills; then the request is refused, which is allowed.
+// Returns an order that may still be open. If amendments or fills have completed the order, the
+// exchange rejects the request, which is allowed.
 std::uint64_t RestTrader::RandomOpenOrder() {
   auto at = open_.begin();
   std::advance(at, static_cast<std::ptrdiff_t>(Below(open_.size())));

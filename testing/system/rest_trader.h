@@ -1,8 +1,8 @@
-// A REST client that trades at random and keeps a ledger of all acknowledged answers. After a crash
-// of the exchange, it repeats its unanswered request and some answered ones.
+// A REST client that trades at random and keeps a ledger of all acknowledged responses. After the
+// exchange crashes, the client retries its unanswered request and some answered ones.
 //
-// Shape: one connection with one request at a time. It only cancels and amends its own orders,
-// except for DELETE openOrders.
+// Shape: one connection with one request at a time. It cancels and amends only its own orders,
+// except with DELETE openOrders.
 // Threads: one caller at a time.
 #pragma once
 
@@ -22,16 +22,16 @@ namespace lockstep::testing_system {
 
 class RestTrader {
  public:
-  // `name` makes its client order ids unique. `recv_window_ms` must be different for each trader:
-  // otherwise two equal requests of one account in the same microsecond would count as one request.
+  // `name` makes the client order ids unique. `recv_window_ms` must differ between traders;
+  // otherwise two identical requests from one account in the same microsecond would count as one.
   RestTrader(std::string name, Credentials credentials, std::uint32_t recv_window_ms,
              std::uint64_t seed);
 
-  // Connects to a started or restarted exchange and repeats requests. Answered requests must get
-  // exactly the same answer, and unanswered ones must get an answer now.
+  // Connects to a started or restarted exchange and retries requests. Answered requests must get
+  // exactly the same response, and unanswered ones must get a response now.
   void Reconnect(const std::string& address);
-  // Sends a random request and reads its answer. Returns false if the exchange is gone or there is
-  // an error.
+  // Sends a random request and reads the response. Returns false if the exchange is down or an
+  // error occurred.
   bool Trade();
 
   [[nodiscard]] const RestLedger& ledger() const { return ledger_; }
@@ -41,26 +41,26 @@ class RestTrader {
   }
   [[nodiscard]] std::uint64_t acknowledged() const { return acknowledged_; }
   [[nodiscard]] std::uint64_t repeated() const { return repeated_; }
-  // The number of requests that had no answer because of a crash.
+  // The number of requests that a crash left unanswered.
   [[nodiscard]] std::uint64_t recovered() const { return recovered_; }
-  // The number of those that were executed before the crash.
-  [[nodiscard]] std::uint64_t done_before() const { return done_before_; }
+  // How many of the unanswered requests had executed before the crash.
+  [[nodiscard]] std::uint64_t executed_before() const { return executed_before_; }
 
  private:
   enum class Kind : std::uint8_t { kPlace, kCancel, kAmend, kCancelReplace, kCancelAll };
   struct Sent {
     Kind kind = Kind::kPlace;
     RestRequest request;
-    RestResponse response;  // set when the answer has arrived
+    RestResponse response;  // set when the response arrives
   };
 
   void Fault(const std::string& what);
   Sent RandomRequest();
   RestParameters RandomOrder();
   std::uint64_t RandomOpenOrder();
-  void TakeResponse(const Sent& sent);
-  void TakePlaced(const SpotOrder& order);
-  void TakeCancelled(const SpotOrder& order);
+  void HandleResponse(const Sent& sent);
+  void RecordPlaced(const SpotOrder& order);
+  void RecordCancelled(const SpotOrder& order);
   [[nodiscard]] std::uint64_t Below(std::uint64_t bound) { return random_() % bound; }
 
   std::string name_;
@@ -76,8 +76,8 @@ class RestTrader {
   std::uint64_t acknowledged_ = 0;
   std::uint64_t repeated_ = 0;
   std::uint64_t recovered_ = 0;
-  std::uint64_t done_before_ = 0;
-  std::int64_t last_done_ms_ = 0;  // from the newest answer that contains a time
+  std::uint64_t executed_before_ = 0;
+  std::int64_t last_done_ms_ = 0;  // from the newest response that contains a time
   std::string fault_;
 };
 

@@ -57,7 +57,7 @@ class SdkClustersTest : public SystemTest {
     coordinators_.Administer({"cluster", "set", "B", b_->http_address() + "/" + b_->sbe_address()});
     coordinators_.Administer({"symbol", "place", "BTCUSDT", "--id", "1", "--cluster", "A"});
     coordinators_.Administer({"symbol", "place", "ETHUSDT", "--id", "2", "--cluster", "B"});
-    // Each cluster gets the map in its own time. B may know of BTCUSDT before it knows of ETHUSDT.
+    // The map reaches each cluster separately. B may learn of BTCUSDT before it learns of ETHUSDT.
     const std::string depth = "/api/v3/depth?symbol=";
     ASSERT_EQ(AwaitHttpStatus(a_->http_address(), depth + "ETHUSDT", 307).status, 307);
     ASSERT_EQ(AwaitHttpStatus(b_->http_address(), depth + "BTCUSDT", 307).status, 307);
@@ -110,7 +110,7 @@ class SdkClustersTest : public SystemTest {
   std::unique_ptr<LocalExchange> b_;
 };
 
-TEST_F(SdkClustersTest, TradesOnBothWhateverBecomesOfTheCoordinator) {
+TEST_F(SdkClustersTest, TradesOnBothClustersAfterTheCoordinatorDies) {
   const auto client = Open();
   ASSERT_NE(client, nullptr);
   for (const char* symbol : {"BTCUSDT", "ETHUSDT"}) {
@@ -153,8 +153,8 @@ TEST_F(SdkClustersTest, TradesOnBothWhateverBecomesOfTheCoordinator) {
   EXPECT_EQ(load->Check(), "");
 }
 
-TEST_F(SdkClustersTest, OneClusterThatStopsHarmsNobodyElse) {
-  deadline_ = std::chrono::milliseconds(2'000);  // three orders wait for all of it
+TEST_F(SdkClustersTest, ClusterOutageDoesNotAffectTheOtherCluster) {
+  deadline_ = std::chrono::milliseconds(2'000);  // three orders wait for the full deadline
   const auto client = Open();
   ASSERT_NE(client, nullptr);
   ASSERT_TRUE(Place(*client, "ETHUSDT").ok());
@@ -168,7 +168,7 @@ TEST_F(SdkClustersTest, OneClusterThatStopsHarmsNobodyElse) {
   EXPECT_EQ(AwaitHttpStatus(a_->http_address(), of_b, 307).status, 307);
   EXPECT_EQ(AwaitHttpStatus((*edge)->http_address(), of_b, 200).status, 200);
   b_->Kill();
-  // The first order may have been sent before the client noticed the end of the connection.
+  // The client may have sent the first order before it noticed the disconnect.
   const sdk::OrderAnswer lost = Place(*client, "ETHUSDT");
   EXPECT_FALSE(lost.ok());
   EXPECT_FALSE(lost.reason.empty());
@@ -188,7 +188,7 @@ TEST_F(SdkClustersTest, OneClusterThatStopsHarmsNobodyElse) {
   }
 }
 
-TEST_F(SdkClustersTest, TheNodesOfOneClusterAreEnough) {
+TEST_F(SdkClustersTest, NodeAddressesOfOneClusterAreEnough) {
   for (const auto transport : {sdk::Transport::kBinary, sdk::Transport::kWebSocket}) {
     sdk::ClientOptions options = OptionsOf(keys_.maker);
     options.coordinator.clear();
@@ -207,19 +207,18 @@ TEST_F(SdkClustersTest, TheNodesOfOneClusterAreEnough) {
   }
 }
 
-// Both clusters have a market BTCUSDT, and the map gives it to one of them at a time.
-class SdkMovesTest : public SdkClustersTest {
+// Both clusters list BTCUSDT, and the map assigns it to one of them at a time.
+class SdkReassignmentTest : public SdkClustersTest {
  protected:
-  SdkMovesTest() { symbols_of_b_ = "BTCUSDT,ETHUSDT"; }
+  SdkReassignmentTest() { symbols_of_b_ = "BTCUSDT,ETHUSDT"; }
 
   void MoveTo(const std::string& cluster) const {
     coordinators_.Administer({"symbol", "displace", "BTCUSDT"});
     coordinators_.Administer({"symbol", "place", "BTCUSDT", "--id", "1", "--cluster", cluster});
   }
 
-  // Places an order, and repeats it while it is refused because the new map has not reached the
-  // nodes.
-  static void PlaceSoon(sdk::Client& client, sdk::Side side) {
+  // Places an order, retrying while the nodes reject it because the new map has not reached them.
+  static void PlaceWithRetries(sdk::Client& client, sdk::Side side) {
     sdk::NewOrder order;
     order.symbol = "BTCUSDT";
     order.side = side;
@@ -232,33 +231,33 @@ class SdkMovesTest : public SdkClustersTest {
     }
     ASSERT_TRUE(response.ok()) << response.reason;
   }
-  // Trades of the account with itself, one after the other.
+  // Makes `count` self-trades in sequence.
   static void Trade(sdk::Client& client, int count) {
     for (int i = 0; i < count; ++i) {
-      PlaceSoon(client, sdk::Side::kSell);
-      PlaceSoon(client, sdk::Side::kBuy);
+      PlaceWithRetries(client, sdk::Side::kSell);
+      PlaceWithRetries(client, sdk::Side::kBuy);
     }
   }
 };
 
-TEST_F(SdkMovesTest, SubscriptionsFollowASymbolToAnotherCluster) {
+TEST_F(SdkReassignmentTest, SubscriptionsFollowASymbolToAnotherCluster) {
   const auto trader = Open();
   ASSERT_NE(trader, nullptr);
   MoveTo("B");
   Trade(*trader, 5);
   MoveTo("A");
-  PlaceSoon(*trader, sdk::Side::kBuy);
+  PlaceWithRetries(*trader, sdk::Side::kBuy);
   ASSERT_EQ(trader->CancelAll("BTCUSDT").cancelled_count, 1U);
-  // One client learns about the moves from the Coordinator, the other from its node.
-  sdk::ClientOptions nodes_alone = OptionsOf(keys_.taker);
-  nodes_alone.coordinator.clear();
-  nodes_alone.map_file.clear();
-  nodes_alone.nodes = {{.sbe = a_->sbe_address(), .rest = a_->http_address()}};
+  // One client learns of each reassignment from the Coordinator, the other from its node.
+  sdk::ClientOptions nodes_only = OptionsOf(keys_.taker);
+  nodes_only.coordinator.clear();
+  nodes_only.map_file.clear();
+  nodes_only.nodes = {{.sbe = a_->sbe_address(), .rest = a_->http_address()}};
   std::mutex mutex;
-  std::map<int, std::vector<std::uint64_t>> told;
+  std::map<int, std::vector<std::uint64_t>> received;
   std::atomic<int> books{0};
   std::vector<std::unique_ptr<sdk::Client>> listeners;
-  for (const sdk::ClientOptions& options : {OptionsOf(keys_.taker), nodes_alone}) {
+  for (const sdk::ClientOptions& options : {OptionsOf(keys_.taker), nodes_only}) {
     std::string error;
     listeners.push_back(sdk::Client::Open(options, error));
     ASSERT_NE(listeners.back(), nullptr) << error;
@@ -266,10 +265,10 @@ TEST_F(SdkMovesTest, SubscriptionsFollowASymbolToAnotherCluster) {
     ASSERT_NE(listeners.back()->SubscribeTrades("BTCUSDT",
                                                 [&, listener](const sdk::Trade& trade) {
                                                   const std::lock_guard lock(mutex);
-                                                  told[listener].push_back(trade.trade_id);
+                                                  received[listener].push_back(trade.trade_id);
                                                 }),
               0U);
-    // The first book arrives when the trades are subscribed too.
+    // Once the first book arrives, the trade subscription is active too.
     const int before = books;
     listeners.back()->SubscribeDepth("BTCUSDT", [&](const sdk::DepthChange&) { ++books; });
     for (int i = 0; i < 10'000 && books == before; ++i) {
@@ -277,22 +276,22 @@ TEST_F(SdkMovesTest, SubscriptionsFollowASymbolToAnotherCluster) {
     }
   }
   const auto await = [&](const std::vector<std::uint64_t>& wanted) {
-    const auto is_told = [&] {
+    const auto all_received = [&] {
       const std::lock_guard lock(mutex);
-      return told[1] == wanted && told[2] == wanted;
+      return received[1] == wanted && received[2] == wanted;
     };
-    for (int i = 0; i < 10'000 && !is_told(); ++i) {
+    for (int i = 0; i < 10'000 && !all_received(); ++i) {
       std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     const std::lock_guard lock(mutex);
-    EXPECT_EQ(told[1], wanted);
-    EXPECT_EQ(told[2], wanted);
+    EXPECT_EQ(received[1], wanted);
+    EXPECT_EQ(received[2], wanted);
   };
   Trade(*trader, 3);
   await({1, 2, 3});
   MoveTo("B");
-  // Of the five trades there, two come after the last received one. The client requests these two,
-  // and then receives live trades.
+  // Two of B's five trades follow the last trade received. The client fetches these two and then
+  // receives live trades.
   await({1, 2, 3, 4, 5});
   Trade(*trader, 2);
   await({1, 2, 3, 4, 5, 6, 7});

@@ -1,4 +1,4 @@
-// One order through the public client.
+// Places one order through the SDK.
 #pragma once
 
 #include <string>
@@ -17,7 +17,7 @@ namespace lockstep::testing_system {
   }
   const sdk::OrderAnswer response =
       client->PlaceOrder({.symbol = "BTCUSDT", .price = "100", .quantity = "0.1"});
-  return response.ok() ? std::string() : "refused: " + response.reason;
+  return response.ok() ? std::string() : "rejected: " + response.reason;
 }
 
 }  // namespace lockstep::testing_system

@@ -1,4 +1,4 @@
-// The SDK with an exchange that can only be reached through the HTTP port, with TLS.
+// The SDK against an exchange that is reachable only through its HTTP port, over TLS.
 #include <gtest/gtest.h>
 
 #include <atomic>
@@ -39,7 +39,7 @@ class SdkWebSocketTest : public SystemTest {
   sdk::ClientOptions options_;
 };
 
-TEST_F(SdkWebSocketTest, OrdersEventsAndMarketDataTravelInTls) {
+TEST_F(SdkWebSocketTest, OrdersEventsAndMarketDataWorkOverTls) {
   std::atomic<int> events{0};
   std::atomic<int> books{0};
   options_.on_execution = [&](const sdk::Execution&) { ++events; };
@@ -68,7 +68,7 @@ TEST_F(SdkWebSocketTest, OrdersEventsAndMarketDataTravelInTls) {
   EXPECT_EQ(client->Statistics().websockets, 1U);
 }
 
-TEST_F(SdkWebSocketTest, AServerThatIsNotBelievedIsToldNothing) {
+TEST_F(SdkWebSocketTest, UntrustedServerReceivesNothing) {
   const std::string elsewhere = directory() + "/elsewhere";
   std::filesystem::create_directory(elsewhere);
   testing_support::WriteCertificate(elsewhere, "other");

@@ -1,6 +1,5 @@
-// After a full run of an exchange with an embedded Auth service, no written file may contain a
-// secret: no log, database, journal or page of metrics. testing/three_nodes does the same with a
-// cluster.
+// After a full run of an exchange with an embedded Auth service, no log, database, journal or
+// metrics page may contain a secret. testing/three_nodes runs the same check on a cluster.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -32,14 +31,14 @@ class SecretsTest : public SystemTest {
     exchange_ = std::move(*exchange);
     const auto ready = exchange_->AwaitLine("ready ");
     ASSERT_TRUE(ready) << ready.error().message();
-    http_ = WordBehind(*ready, "http=");
-    sbe_ = WordBehind(*ready, "sbe=");
+    http_ = WordAfter(*ready, "http=");
+    sbe_ = WordAfter(*ready, "sbe=");
   }
-  static std::string WordBehind(const std::string& line, const std::string& name) {
+  static std::string WordAfter(const std::string& line, const std::string& name) {
     const std::size_t begin = line.find(name) + name.size();
     return line.substr(begin, line.find(' ', begin) - begin);
   }
-  // Waits until the market has opened the account and accepts its key.
+  // Waits until the exchange has opened the account, and deposits to it.
   void Fund(const std::string& account) const {
     Finished done;
     do {
@@ -48,11 +47,11 @@ class SecretsTest : public SystemTest {
     } while (done.exit_code != 0 && done.output.contains("No such account"));
     ASSERT_EQ(done.exit_code, 0) << done.output;
   }
-  void KeepMetrics() const {
+  void SaveMetrics() const {
     std::ofstream(directory() + "/metrics") << HttpGet(http_, "/metrics").body;
   }
-  void End() const {
-    exchange_->process().AskToEnd();
+  void Stop() const {
+    exchange_->process().RequestStop();
     EXPECT_EQ(exchange_->process().AwaitEnd(30'000).value_or(-1), 0);
   }
 
@@ -62,25 +61,25 @@ class SecretsTest : public SystemTest {
   testing_support::SecretSearch search_;
 };
 
-TEST_F(SecretsTest, NothingThatWasWrittenShowsOne) {
+TEST_F(SecretsTest, NoWrittenFileContainsASecret) {
   ASSERT_NO_FATAL_FAILURE(Start());
   const auto keys = ReadKeysFile(data() + "/dev-keys.json");
   ASSERT_TRUE(keys);
   search_.Add("the operator's secret", keys->admin.api_secret);
   search_.Add("the maker's secret", keys->maker.api_secret);
-  SecretLife alice(http_, search_);
+  SecretUser alice(http_, search_);
   alice.Register("alice");
   ASSERT_NO_FATAL_FAILURE(Fund(alice.account()));
   alice.Trade(http_, sbe_);
   alice.ChangeEverything();
-  KeepMetrics();
-  End();
-  // Restart, so that everything from memory is on disk too.
+  SaveMetrics();
+  Stop();
+  // Restart, so that everything held in memory reaches the disk.
   ASSERT_NO_FATAL_FAILURE(Start());
-  KeepMetrics();
-  End();
+  SaveMetrics();
+  Stop();
   const auto found = search_.FindIn(directory());
-  EXPECT_FALSE(found.empty()) << "the search misses what is there";
+  EXPECT_FALSE(found.empty()) << "the search must find the dev keys";
   EXPECT_THAT(found, ::testing::Each(HasSubstr("/dev-keys.json: ")));
   EXPECT_GT(search_.counts().files, 10U);
   EXPECT_GT(search_.counts().rocksdb_entries, 0U);

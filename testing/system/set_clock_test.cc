@@ -31,7 +31,7 @@ class SetClockTest : public SystemTest {
   void SetUp() override {
     machine_ = testing_support::SettableClock::Make(directory());
     if (machine_ == nullptr) {
-      GTEST_SKIP() << "there is no compiler here";
+      GTEST_SKIP() << "no C compiler is available";
     }
   }
 
@@ -52,7 +52,7 @@ class SetClockTest : public SystemTest {
     client_ = std::move(*client);
   }
 
-  // Sends a command and returns the log's time of its entry.
+  // Sends a command and returns the log time of its entry.
   std::int64_t LogTimeOf(std::span<const std::byte> command) {
     EXPECT_TRUE(client_->Send(command).ok());
     const auto message = client_->Receive(kTimeoutMs);
@@ -66,8 +66,8 @@ class SetClockTest : public SystemTest {
     return commands_.NewOrder(
         {.symbol = 1, .side = sbe::Side::BUY, .price_ticks = 5'000'000, .quantity_lots = 1'000});
   }
-  // The log's time must advance: the second of two orders is later.
-  void ExpectTimeGoesOn(std::int64_t since_ns) {
+  // Log time must advance: each order is later than the one before.
+  void ExpectTimeAdvances(std::int64_t since_ns) {
     std::int64_t newest_ns = since_ns;
     for (int i = 0; i < 100; ++i) {
       const std::int64_t next_ns = TimeOfAnOrder();
@@ -90,41 +90,41 @@ class SetClockTest : public SystemTest {
   CommandBuilder commands_;
 };
 
-TEST_F(SetClockTest, PutBackTheMarketsTimeGoesOn) {
+TEST_F(SetClockTest, LogTimeAdvancesAfterTheClockIsSetBack) {
   Start();
   ASSERT_FALSE(HasFatalFailure());
   const std::int64_t before_ns = TimeOfAnOrder();
   machine_->SetAhead(-600);
-  ExpectTimeGoesOn(before_ns);
+  ExpectTimeAdvances(before_ns);
   EXPECT_GT(AheadSeconds(), 500);
   EXPECT_LT(AheadSeconds(), 601);
-  Connect();  // with a client whose clock is right
+  Connect();  // with a client whose clock is correct
   machine_->SetAhead(0);
-  ExpectTimeGoesOn(before_ns);
+  ExpectTimeAdvances(before_ns);
   EXPECT_LT(AheadSeconds(), 60);
 }
 
-TEST_F(SetClockTest, PutBackWhileItWasDownTheMarketsTimeGoesOn) {
+TEST_F(SetClockTest, LogTimeAdvancesAfterTheClockIsSetBackWhileDown) {
   Start();
   ASSERT_FALSE(HasFatalFailure());
   const std::int64_t before_ns = TimeOfAnOrder();
-  for (const bool in_order : {true, false}) {
-    if (in_order) {
+  for (const bool graceful : {true, false}) {
+    if (graceful) {
       EXPECT_EQ(exchange_->Terminate().value_or(-1), 0);
     } else {
       exchange_->Kill();
     }
-    // The exchange cannot know how long it was down, so the client has the machine's time too.
-    host_.ahead_seconds = in_order ? -600 : -1'200;
+    // The exchange cannot know how long it was down, so the client must use the machine's time too.
+    host_.ahead_seconds = graceful ? -600 : -1'200;
     machine_->SetAhead(host_.ahead_seconds);
     Start();
     ASSERT_FALSE(HasFatalFailure());
-    ExpectTimeGoesOn(before_ns);
+    ExpectTimeAdvances(before_ns);
     EXPECT_GT(AheadSeconds(), 500);
   }
 }
 
-TEST_F(SetClockTest, PutForwardNothingIsForgotten) {
+TEST_F(SetClockTest, RequestsAreStillDeduplicatedAfterTheClockIsSetForward) {
   Start();
   ASSERT_FALSE(HasFatalFailure());
   const auto order = Order();
@@ -135,7 +135,7 @@ TEST_F(SetClockTest, PutForwardNothingIsForgotten) {
   const RestRequest signed_before =
       api.Sign(RestMethod::kGet, "/api/v3/openOrders", RestParameters().Add("symbol", "BTCUSDT"));
   machine_->SetAhead(kHour);
-  // It is unknown which of the two times is right, so clients with either are served.
+  // The exchange cannot know which time is correct, so it serves clients with either time.
   EXPECT_EQ(api.rest().Send(signed_before, kTimeoutMs)->status, 200);
   EXPECT_EQ(api.OpenOrders("BTCUSDT")->size(), 1U);
   Connect();
@@ -145,11 +145,11 @@ TEST_F(SetClockTest, PutForwardNothingIsForgotten) {
   const std::int64_t after_ns = TimeOfAnOrder();
   EXPECT_LT(after_ns - before_ns, kHour / 2 * kNsPerSecond);
   EXPECT_LT(AheadSeconds(), -1'800);
-  ExpectTimeGoesOn(after_ns);
+  ExpectTimeAdvances(after_ns);
 }
 
-// A machine without a battery: its clock is years behind until NTP sets it.
-TEST_F(SetClockTest, SetRightWhileItRunsItServesClientsWhoseClockIsRight) {
+// A machine without a clock battery: its clock is far behind until NTP sets it.
+TEST_F(SetClockTest, ServesClientsWithCorrectClocksOnceTheClockIsCorrected) {
   machine_->SetAhead(-9'000 * kHour);
   auto exchange = LocalExchange::Start(machine_->executable(), data());
   ASSERT_TRUE(exchange) << exchange.error().message();
@@ -162,8 +162,8 @@ TEST_F(SetClockTest, SetRightWhileItRunsItServesClientsWhoseClockIsRight) {
   EXPECT_TRUE(api.OpenOrders("BTCUSDT"));
 }
 
-// The request was under way when the exchange ended, and is repeated right after the next start.
-TEST_F(SetClockTest, SetRightNothingIsForgottenByARestart) {
+// The request was in flight when the exchange died, and is retried right after the restart.
+TEST_F(SetClockTest, DeduplicationSurvivesARestartAfterTheClockIsCorrected) {
   machine_->SetAhead(-kHour);
   auto exchange = LocalExchange::Start(machine_->executable(), data());
   ASSERT_TRUE(exchange) << exchange.error().message();
@@ -176,7 +176,7 @@ TEST_F(SetClockTest, SetRightNothingIsForgottenByARestart) {
   const std::vector<std::byte> kept(order.begin(), order.end());
   const std::int64_t before_ns = LogTimeOf(kept);
   EXPECT_LT(AheadSeconds(), -1'800);
-  // The exchange notes that its clock was set, a few times a second.
+  // The exchange checks a few times a second whether its clock was set, and records the change.
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(60);
   while (!std::filesystem::exists(data() + "/clock")) {
     ASSERT_LT(std::chrono::steady_clock::now(), deadline);
@@ -188,7 +188,7 @@ TEST_F(SetClockTest, SetRightNothingIsForgottenByARestart) {
   EXPECT_TRUE(client_->Send(kept).ok());
   EXPECT_TRUE(client_->Receive(kTimeoutMs));
   SpotApi api(exchange_->http_address(), keys_.maker);
-  EXPECT_EQ(api.OpenOrders("BTCUSDT")->size(), 1U) << "the request was done twice";
+  EXPECT_EQ(api.OpenOrders("BTCUSDT")->size(), 1U) << "the request was executed twice";
   EXPECT_LT(TimeOfAnOrder() - before_ns, kHour / 2 * kNsPerSecond);
 }
 

@@ -17,18 +17,21 @@ using testing::HasSubstr;
 
 class SettingsTest : public SystemTest {
  protected:
-  [[nodiscard]] std::string Written(const std::string& text) const {
+  [[nodiscard]] std::string WriteSettings(const std::string& text) const {
     std::ofstream(path_, std::ios::binary) << text;
     return path_;
   }
-  // Starts an exchange with these settings and returns whether it used their port.
+  // Starts and stops an exchange with these settings. Returns the error; empty: success.
   [[nodiscard]] std::string StartWith(const std::string& text) const {
     const auto exchange = StartExchange(
-        {"--config", Written(text), "--listen", "127.0.0.1:0", "--sbe", "127.0.0.1:0"});
-    return exchange != nullptr && exchange->Terminate().value_or(-1) == 0 ? "" : "it did not start";
+        {"--config", WriteSettings(text), "--listen", "127.0.0.1:0", "--sbe", "127.0.0.1:0"});
+    return exchange != nullptr && exchange->Terminate().value_or(-1) == 0
+               ? ""
+               : "the exchange did not start";
   }
-  [[nodiscard]] std::string Refusal(const std::string& text) const {
-    const Finished refused = RunLockstep({"exchange", "--data", data(), "--config", Written(text)});
+  [[nodiscard]] std::string StartupError(const std::string& text) const {
+    const Finished refused =
+        RunLockstep({"exchange", "--data", data(), "--config", WriteSettings(text)});
     EXPECT_EQ(refused.exit_code, 2) << refused.output;
     return refused.output;
   }
@@ -44,7 +47,7 @@ std::string Utf16(const std::string& ascii) {
   return bytes;
 }
 
-TEST_F(SettingsTest, AreTheSameHoweverTheyWereSaved) {
+TEST_F(SettingsTest, EncodingLineEndingsAndCaseDoNotMatter) {
   const std::string plain = "[journal]\nsync = \"none\"\n";
   EXPECT_EQ(StartWith("\xEF\xBB\xBF" + plain), "");
   EXPECT_EQ(StartWith(Utf16("[journal]\r\nsync = \"none\"\r\n")), "");
@@ -53,24 +56,24 @@ TEST_F(SettingsTest, AreTheSameHoweverTheyWereSaved) {
   EXPECT_EQ(StartWith("[Journal]\nSync = \"none\"\nsegment-mib = 64\n"), "");
 }
 
-TEST_F(SettingsTest, AWrongNameIsAnsweredWithTheNearestOne) {
-  EXPECT_THAT(Refusal("[journal]\nsnyc = \"none\"\n"),
+TEST_F(SettingsTest, MisspelledNameGetsASuggestion) {
+  EXPECT_THAT(StartupError("[journal]\nsnyc = \"none\"\n"),
               HasSubstr("there is no setting journal.snyc; did you mean 'sync'?"));
-  EXPECT_THAT(Refusal("[exchnage]\nlisten = \"1\"\n"),
+  EXPECT_THAT(StartupError("[exchnage]\nlisten = \"1\"\n"),
               HasSubstr("there is no section [exchnage]; did you mean 'exchange'?"));
-  EXPECT_THAT(Refusal("[journal]\nlisten = \"1\"\n"), HasSubstr("it belongs to [exchange]"));
-  EXPECT_THAT(Refusal("listen = \"1\"\n"), HasSubstr("write [exchange] above it"));
-  EXPECT_THAT(Refusal("[journal]\nsync = \"none\"\nSync = \"always\"\n"),
+  EXPECT_THAT(StartupError("[journal]\nlisten = \"1\"\n"), HasSubstr("it belongs to [exchange]"));
+  EXPECT_THAT(StartupError("listen = \"1\"\n"), HasSubstr("write [exchange] above it"));
+  EXPECT_THAT(StartupError("[journal]\nsync = \"none\"\nSync = \"always\"\n"),
               HasSubstr("journal.sync appears twice"));
-  EXPECT_THAT(Refusal("[journal]\n\nsync = always\n"), HasSubstr("exchange.toml:3: "));
-  EXPECT_THAT(Refusal("[journal]\n# gr\xFC\xDF\x65\n"),
+  EXPECT_THAT(StartupError("[journal]\n\nsync = always\n"), HasSubstr("exchange.toml:3: "));
+  EXPECT_THAT(StartupError("[journal]\n# gr\xFC\xDF\x65\n"),
               HasSubstr("exchange.toml:2: the file contains a character in an old encoding"));
-  EXPECT_THAT(Refusal("[exchange]\nlisten = \"localhost\"\n"),
+  EXPECT_THAT(StartupError("[exchange]\nlisten = \"localhost\"\n"),
               HasSubstr("'localhost' is not an address: it names no port"));
 }
 
-TEST_F(SettingsTest, AHiddenEndingIsFound) {
-  static_cast<void>(Written("[journal]\n"));
+TEST_F(SettingsTest, HiddenFileExtensionIsDetected) {
+  static_cast<void>(WriteSettings("[journal]\n"));
   std::filesystem::rename(path_, path_ + ".txt");
   const Finished refused = RunLockstep({"exchange", "--data", data(), "--config", path_});
   EXPECT_EQ(refused.exit_code, 2);

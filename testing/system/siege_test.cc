@@ -24,9 +24,9 @@ constexpr int kOrders = 300;
 constexpr std::chrono::seconds kSlowest{5};
 
 #if defined(LOCKSTEP_SANITIZE_ADDRESS)
-constexpr bool kMemoryIsOurs = false;  // a sanitizer's memory would be counted too
+constexpr bool kCanMeasureMemory = false;  // a sanitizer's memory would be counted too
 #else
-constexpr bool kMemoryIsOurs = true;
+constexpr bool kCanMeasureMemory = true;
 #endif
 
 std::int64_t ResidentBytesOf(pid_t pid) {
@@ -37,11 +37,11 @@ std::int64_t ResidentBytesOf(pid_t pid) {
   return resident * 4'096;
 }
 
-class SiegeTest : public SystemTest, public testing::WithParamInterface<const char*> {};
+class ConnectionFloodTest : public SystemTest, public testing::WithParamInterface<const char*> {};
 
-TEST_P(SiegeTest, OrdersGoOn) {
+TEST_P(ConnectionFloodTest, OrdersKeepWorking) {
   const std::string config = directory() + "/exchange.toml";
-  // all clients have the same address
+  // All clients have the same address.
   std::ofstream(config) << "[limits]\nconnections_per_address = 10500\n";
   const auto exchange = StartExchange({"--config", config});
   ASSERT_NE(exchange, nullptr);
@@ -65,7 +65,7 @@ TEST_P(SiegeTest, OrdersGoOn) {
   {
     Crowd crowd(port, kCrowd, GetParam());
     trade();
-    if (kMemoryIsOurs) {
+    if (kCanMeasureMemory) {
       EXPECT_LT(ResidentBytesOf(exchange->pid()) - before, std::int64_t{200} << 20U);
     }
   }
@@ -75,7 +75,7 @@ TEST_P(SiegeTest, OrdersGoOn) {
   EXPECT_EQ(*code, 0);
 }
 
-INSTANTIATE_TEST_SUITE_P(Strangers, SiegeTest, testing::Values("partial", "websocket"));
+INSTANTIATE_TEST_SUITE_P(Kinds, ConnectionFloodTest, testing::Values("partial", "websocket"));
 
 }  // namespace
 }  // namespace lockstep::testing_system

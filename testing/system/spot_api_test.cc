@@ -1,4 +1,4 @@
-// Our own REST and WebSocket clients with the real executable.
+// The project's REST and WebSocket clients against the real executable.
 #include "client/rest/spot_api.h"
 
 #include <gtest/gtest.h>
@@ -53,7 +53,7 @@ class SpotApiTest : public SystemTest {
   std::unique_ptr<SpotApi> taker_;
 };
 
-TEST_F(SpotApiTest, TwoTrade) {
+TEST_F(SpotApiTest, MakerAndTakerTrade) {
   const auto symbol = maker_->Symbol("BTCUSDT");
   ASSERT_TRUE(symbol) << symbol.error().message();
   EXPECT_EQ(symbol->tick_e8, 1'000'000);
@@ -88,7 +88,7 @@ TEST_F(SpotApiTest, TwoTrade) {
   EXPECT_EQ(maker_->AllOrders("BTCUSDT", 0)->size(), 1U);
 }
 
-TEST_F(SpotApiTest, OrdersAreReplacedAndTakenBack) {
+TEST_F(SpotApiTest, OrdersAreReplacedAndCancelled) {
   const auto first = maker_->PlaceOrder(Limit("BUY"));
   ASSERT_TRUE(first) << first.error().message();
   const auto second = maker_->ReplaceOrder(first->order_id, Limit("BUY"));
@@ -105,7 +105,7 @@ TEST_F(SpotApiTest, OrdersAreReplacedAndTakenBack) {
   }
 }
 
-TEST_F(SpotApiTest, AKeyThatIsNotKnownIsRefused) {
+TEST_F(SpotApiTest, WrongSecretIsRejected) {
   Credentials wrong = keys_.maker;
   wrong.api_secret += "x";
   EXPECT_EQ(SpotApi(exchange_->http_address(), wrong).Account().error().message(),
@@ -116,7 +116,7 @@ TEST_F(SpotApiTest, AKeyThatIsNotKnownIsRefused) {
   EXPECT_TRUE(stream.error().message().contains("-1022")) << stream.error().message();
 }
 
-TEST_F(SpotApiTest, StreamsTellOfATrade) {
+TEST_F(SpotApiTest, StreamsReportATrade) {
   auto reports = OpenUserDataStream(exchange_->http_address(), keys_.maker);
   ASSERT_TRUE(reports) << reports.error().message();
   auto market = StreamClient::Open(exchange_->http_address(), "/ws");
@@ -136,7 +136,7 @@ TEST_F(SpotApiTest, StreamsTellOfATrade) {
   EXPECT_EQ((*report)->last_quantity_e8, kQuantityE8);
 }
 
-TEST_F(SpotApiTest, AStreamTellsThatTheExchangeIsGone) {
+TEST_F(SpotApiTest, StreamReportsThatTheExchangeIsDown) {
   auto market = StreamClient::Open(exchange_->http_address(), "/ws/btcusdt@trade");
   ASSERT_TRUE(market) << market.error().message();
   exchange_->Kill();
@@ -147,7 +147,7 @@ TEST_F(SpotApiTest, AStreamTellsThatTheExchangeIsGone) {
   EXPECT_EQ(again.error().code(), StatusCode::kIoError);
 }
 
-TEST_F(SpotApiTest, APathWithoutWebSocketsIsRefused) {
+TEST_F(SpotApiTest, PathWithoutWebSocketsIsRejected) {
   const auto stream = StreamClient::Open(exchange_->http_address(), "/api/v3/time");
   ASSERT_FALSE(stream);
   EXPECT_EQ(stream.error().code(), StatusCode::kInvalidArgument) << stream.error().message();

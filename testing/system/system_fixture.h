@@ -19,7 +19,7 @@
 
 namespace lockstep::testing_system {
 
-// A connection that is logged on.
+// Opens a connection and logs on.
 [[nodiscard]] Result<std::unique_ptr<SbeClient>> LogOn(const LocalExchange& exchange,
                                                        const Credentials& credentials,
                                                        const LogonOptions& options = {});

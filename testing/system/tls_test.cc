@@ -1,4 +1,4 @@
-// Our own clients and commands with an exchange that uses TLS.
+// The project's clients and commands against an exchange that uses TLS.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -45,7 +45,7 @@ class TlsTest : public SystemTest {
   std::vector<std::string> options_;
 };
 
-TEST_F(TlsTest, OrdersEventsAndOperatorsCommandsTravelInTls) {
+TEST_F(TlsTest, OrdersEventsAndAdminCommandsWorkOverTls) {
   const auto exchange = StartExchange(options_);
   ASSERT_NE(exchange, nullptr);
   const auto keys = ReadKeysFile(exchange->keys_path());
@@ -68,7 +68,7 @@ TEST_F(TlsTest, OrdersEventsAndOperatorsCommandsTravelInTls) {
   EXPECT_THAT(listed.output, HasSubstr("BTCUSDT"));
 }
 
-TEST_F(TlsTest, TheBinaryGatewaySpeaksItToo) {
+TEST_F(TlsTest, BinaryGatewaySupportsTls) {
   const auto exchange = StartExchange(options_);
   ASSERT_NE(exchange, nullptr);
   const auto keys = ReadKeysFile(exchange->keys_path());
@@ -86,7 +86,7 @@ TEST_F(TlsTest, TheBinaryGatewaySpeaksItToo) {
   EXPECT_TRUE(cluster.IsReady());
 }
 
-TEST_F(TlsTest, ACoordinatorsMapLeadsToBinaryPortsThatSpeakIt) {
+TEST_F(TlsTest, CoordinatorMapPointsToTlsBinaryPorts) {
   options_.insert(options_.end(), {"--coordinator", "embedded", "--cluster", "A"});
   const auto exchange = StartExchange(options_);
   ASSERT_NE(exchange, nullptr);
@@ -100,8 +100,8 @@ TEST_F(TlsTest, ACoordinatorsMapLeadsToBinaryPortsThatSpeakIt) {
   EXPECT_EQ(PlaceWithSdk(options), "");
 }
 
-TEST_F(TlsTest, AServerThatIsNotBelievedGetsNoRequest) {
-  // The server gets copies, because it would load the certificate that the clients trust later.
+TEST_F(TlsTest, UntrustedServerGetsNoRequest) {
+  // Give the server copies; otherwise it would reload the certificate that the clients trust later.
   options_ = {"--listen", "127.0.0.2:0"};
   for (const auto& [option, name] :
        {std::pair("--tls-cert", "/chain.pem"), std::pair("--tls-key", "/key.pem")}) {
@@ -133,7 +133,7 @@ TEST_F(TlsTest, AServerThatIsNotBelievedGetsNoRequest) {
   EXPECT_THAT(refused.output, HasSubstr("key.pem: no certificate in PEM"));
 }
 
-TEST_F(TlsTest, TheAuthServiceSpeaksItToo) {
+TEST_F(TlsTest, AuthServiceSupportsTls) {
   std::vector<std::string> serve = {"auth", "--data", data(), "serve", "--listen", "127.0.0.1:0"};
   serve.insert(serve.end(), options_.begin(), options_.end());
   const auto service = LocalExchange::Launch(Executable(), serve);

@@ -1,5 +1,5 @@
-// Money moves between two clusters while the Coordinator and the clusters' leaders are killed: none
-// is lost or doubled. And what a user sees of it behind the edge.
+// Transfers between two clusters while the Coordinator and the leaders are killed: no funds are
+// lost or duplicated. Also covers transfers as a user sees them through the edge.
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -34,7 +34,7 @@ using ::testing::HasSubstr;
 
 constexpr std::uint64_t kUser = 2'001;
 constexpr int kAccounts = 3;
-constexpr std::int64_t kPaidIn = 1'000;  // USDT of each account on each cluster
+constexpr std::int64_t kInitialUsdt = 1'000;  // USDT per account on each cluster
 constexpr int kScale = 8;
 
 class TransfersTest : public ClustersTest {
@@ -54,15 +54,15 @@ class TransfersTest : public ClustersTest {
       for (std::uint64_t account = kUser; account < kUser + kAccounts; ++account) {
         Administer(Http(cluster), KeysFile(), {"account", "create", std::to_string(account)});
         Administer(Http(cluster), KeysFile(),
-                   {"deposit", std::to_string(account), "USDT", std::to_string(kPaidIn), "--source",
-                    "7", "--number", std::to_string(account)});
+                   {"deposit", std::to_string(account), "USDT", std::to_string(kInitialUsdt),
+                    "--source", "7", "--number", std::to_string(account)});
       }
     }
   }
 
   [[nodiscard]] TransferList Transfers(std::size_t cluster) const {
     const RestResponse response =
-        Ask(Http(cluster), Signed(RestMethod::kGet, "/admin/v1/transfers", {}, keys_.admin));
+        Send(Http(cluster), Signed(RestMethod::kGet, "/admin/v1/transfers", {}, keys_.admin));
     const auto list = ParseTransferList(response.body);
     EXPECT_TRUE(list) << response.body;
     return list.value_or(TransferList());
@@ -89,7 +89,7 @@ class TransfersTest : public ClustersTest {
     RestParameters parameters;
     parameters.Add("accountId", account);
     const RestResponse response =
-        Ask(Http(cluster), Signed(RestMethod::kGet, "/admin/v1/account", parameters, keys_.admin));
+        Send(Http(cluster), Signed(RestMethod::kGet, "/admin/v1/account", parameters, keys_.admin));
     struct Balance {
       std::int64_t units = 0;
     };
@@ -105,7 +105,7 @@ class TransfersTest : public ClustersTest {
     EXPECT_TRUE(balance) << response.body;
     return balance.value_or(Balance()).units;
   }
-  [[nodiscard]] std::int64_t Everywhere(std::uint64_t account) const {
+  [[nodiscard]] std::int64_t TotalFree(std::uint64_t account) const {
     return Free(0, account) + Free(1, account);
   }
 
@@ -114,13 +114,13 @@ class TransfersTest : public ClustersTest {
   Credentials user_;
 };
 
-TEST_F(TransfersTest, NoKillLosesOrDoublesMoney) {
+TEST_F(TransfersTest, KillsNeverLoseOrDuplicateFunds) {
   constexpr int kRounds = 3;
   constexpr int kTransfers = 25;  // in each round
   std::mt19937 random(17);
   std::map<std::uint64_t, std::int64_t> sent_to_b;
   for (int round = 0; round < kRounds; ++round) {
-    // All three are killed in turn, while their transfers are open, credited or almost finished.
+    // Kill each of the three processes in turn, with transfers open, credited or almost finished.
     const auto victim = static_cast<std::size_t>(round % 3);
     const int killed_at = static_cast<int>(random() % kTransfers);
     for (int i = 0; i < kTransfers; ++i) {
@@ -130,8 +130,8 @@ TEST_F(TransfersTest, NoKillLosesOrDoublesMoney) {
       RestParameters parameters;
       parameters.Add("accountId", account).Add("asset", "USDT").Add("amount", amount);
       parameters.Add("to", kNames[1 - from]);
-      const RestResponse response =
-          Ask(Http(from), Signed(RestMethod::kPost, "/admin/v1/transfer", parameters, keys_.admin));
+      const RestResponse response = Send(
+          Http(from), Signed(RestMethod::kPost, "/admin/v1/transfer", parameters, keys_.admin));
       ASSERT_EQ(response.status, 200U) << response.body;
       sent_to_b[account] += static_cast<std::int64_t>(amount) * (from == 0 ? kUnit : -kUnit);
       if (i == killed_at) {
@@ -149,8 +149,8 @@ TEST_F(TransfersTest, NoKillLosesOrDoublesMoney) {
   }
   AwaitNoneOpen();
   for (std::uint64_t account = kUser; account < kUser + kAccounts; ++account) {
-    EXPECT_EQ(Free(0, account), kPaidIn * kUnit - sent_to_b[account]);
-    EXPECT_EQ(Free(1, account), kPaidIn * kUnit + sent_to_b[account]);
+    EXPECT_EQ(Free(0, account), kInitialUsdt * kUnit - sent_to_b[account]);
+    EXPECT_EQ(Free(1, account), kInitialUsdt * kUnit + sent_to_b[account]);
   }
   for (const std::size_t cluster : {0U, 1U}) {
     const TransferList list = Transfers(cluster);
@@ -161,10 +161,10 @@ TEST_F(TransfersTest, NoKillLosesOrDoublesMoney) {
 }
 
 // LOCKSTEP_TRANSFER_SECONDS sets the duration.
-TEST_F(TransfersTest, AThousandASecondAreRightAtEachPause) {
+TEST_F(TransfersTest, BalancesReconcileAtAThousandTransfersASecond) {
   constexpr int kSenders = 4;
   constexpr std::chrono::milliseconds kGap{4};  // between two transfers of a sender
-  constexpr std::chrono::seconds kLongestRun{10};
+  constexpr std::chrono::seconds kMaxRun{10};
   const char* const set = std::getenv("LOCKSTEP_TRANSFER_SECONDS");
   std::chrono::seconds left{set == nullptr ? 2 : std::atoi(set)};
   std::atomic<std::int64_t> sent_to_b[kAccounts] = {};
@@ -178,7 +178,7 @@ TEST_F(TransfersTest, AThousandASecondAreRightAtEachPause) {
       const std::size_t from = random() % 2;
       const std::size_t account = random() % kAccounts;
       RestParameters parameters;
-      // Each amount is another one: equal bytes in the same millisecond would be the same transfer.
+      // Vary the amount: identical requests in the same millisecond would count as one transfer.
       number = number < 9'990 ? number + kSenders : kSenders + sender;
       const std::string amount = fmt::format("0.{:04}", number);
       parameters.Add("accountId", kUser + account).Add("asset", "USDT").Add("amount", amount);
@@ -192,7 +192,7 @@ TEST_F(TransfersTest, AThousandASecondAreRightAtEachPause) {
     }
   };
   for (unsigned victim = 0; left.count() > 0;) {
-    const std::chrono::seconds length = std::min(left, kLongestRun);
+    const std::chrono::seconds length = std::min(left, kMaxRun);
     left -= length;
     const auto until = std::chrono::steady_clock::now() + length;
     std::vector<std::thread> senders;
@@ -215,68 +215,71 @@ TEST_F(TransfersTest, AThousandASecondAreRightAtEachPause) {
     }
     AwaitNoneOpen();
     for (std::size_t i = 0; i < kAccounts; ++i) {
-      ASSERT_EQ(Free(0, kUser + i), kPaidIn * kUnit - sent_to_b[i]);
-      ASSERT_EQ(Free(1, kUser + i), kPaidIn * kUnit + sent_to_b[i]);
+      ASSERT_EQ(Free(0, kUser + i), kInitialUsdt * kUnit - sent_to_b[i]);
+      ASSERT_EQ(Free(1, kUser + i), kInitialUsdt * kUnit + sent_to_b[i]);
     }
   }
   fmt::print("{} transfers\n", count.load());
 }
 
-TEST_F(TransfersTest, ARefusedTransferReturns) {
+TEST_F(TransfersTest, RejectedTransferIsRefunded) {
   Administer(Http(1), KeysFile(), {"account", "disable", std::to_string(kUser)});
   Administer(Http(0), KeysFile(), {"transfer", std::to_string(kUser), "USDT", "25", "--to", "B"});
   AwaitNoneOpen();
-  EXPECT_EQ(Free(0, kUser), kPaidIn * kUnit);
-  EXPECT_EQ(Free(1, kUser), kPaidIn * kUnit);
+  EXPECT_EQ(Free(0, kUser), kInitialUsdt * kUnit);
+  EXPECT_EQ(Free(1, kUser), kInitialUsdt * kUnit);
   const Finished shown =
       RunLockstep({"admin", "--http", Http(0), "--keys", KeysFile(), "transfers"});
   EXPECT_THAT(shown.output,
               HasSubstr("B                           1            0        0        0"));
 }
 
-TEST_F(TransfersTest, AnOrderThroughTheEdgeFindsTheMoneyOfAllWallets) {
+TEST_F(TransfersTest, OrderThroughTheEdgeUsesFundsFromAllWallets) {
   const auto edge = LocalExchange::Launch(
       Executable(), {"edge", "--coordinator", coordinators_.address(), "--listen", "127.0.0.1:0"});
   ASSERT_TRUE(edge) << edge.error().message();
   const std::string& address = (*edge)->http_address();
   ASSERT_EQ(AwaitHttpStatus(address, "/api/v3/depth?symbol=ETHUSDT", 200).status, 200);
 
-  // As ccxt's transfer(code, amount, 'A', 'B') sends it.
+  // The parameters that ccxt's transfer(code, amount, 'A', 'B') sends.
   RestParameters transfer;
   transfer.Add("asset", "USDT").Add("amount", "100.5").Add("type", "ISOLATEDMARGIN_ISOLATEDMARGIN");
   transfer.Add("fromSymbol", "A").Add("toSymbol", "B");
   const RestRequest request = Signed(RestMethod::kPost, "/sapi/v1/asset/transfer", transfer, user_);
-  const RestResponse sent = Ask(address, request);
+  const RestResponse sent = Send(address, request);
   EXPECT_EQ(sent.status, 200U) << sent.body;
   EXPECT_THAT(sent.body, HasSubstr(R"({"tranId":)"));
-  EXPECT_EQ(Ask(address, request).body, sent.body);  // the same bytes are the same transfer
+  EXPECT_EQ(Send(address, request).body, sent.body);  // an identical request is the same transfer
   AwaitNoneOpen();
-  EXPECT_EQ(Free(1, kUser), kPaidIn * kUnit + 100 * kUnit + kUnit / 2);
+  EXPECT_EQ(Free(1, kUser), kInitialUsdt * kUnit + 100 * kUnit + kUnit / 2);
 
-  RestParameters asked;
-  asked.Add("type", "ISOLATEDMARGIN_ISOLATEDMARGIN").Add("fromSymbol", "A").Add("toSymbol", "B");
-  EXPECT_THAT(Ask(address, Signed(RestMethod::kGet, "/sapi/v1/asset/transfer", asked, user_)).body,
-              HasSubstr(R"({"total":1,"rows":[{"asset":"USDT","amount":"100.50000000",)"
-                        R"("type":"ISOLATEDMARGIN_ISOLATEDMARGIN","status":"CONFIRMED",)" +
-                        sent.body.substr(1, sent.body.size() - 2) + ","));
+  RestParameters history_query;
+  history_query.Add("type", "ISOLATEDMARGIN_ISOLATEDMARGIN")
+      .Add("fromSymbol", "A")
+      .Add("toSymbol", "B");
+  EXPECT_THAT(
+      Send(address, Signed(RestMethod::kGet, "/sapi/v1/asset/transfer", history_query, user_)).body,
+      HasSubstr(R"({"total":1,"rows":[{"asset":"USDT","amount":"100.50000000",)"
+                R"("type":"ISOLATEDMARGIN_ISOLATEDMARGIN","status":"CONFIRMED",)" +
+                sent.body.substr(1, sent.body.size() - 2) + ","));
 
   const auto place = [&](const std::string& quantity) {
     RestParameters order;
     order.Add("symbol", "ETHUSDT").Add("side", "BUY").Add("type", "LIMIT").Add("price", "100");
     order.Add("timeInForce", "GTC").Add("quantity", quantity);
-    return Ask(address, Signed(RestMethod::kPost, "/api/v3/order", order, user_));
+    return Send(address, Signed(RestMethod::kPost, "/api/v3/order", order, user_));
   };
-  // B has 1,100.5 and A the rest of 2,000.
+  // Of the 2,000 USDT, B holds 1,100.5 and A holds the rest.
   const RestResponse placed = place("15");
   EXPECT_EQ(placed.status, 200U) << placed.body;
   EXPECT_THAT(placed.body, HasSubstr(R"("status":"NEW")"));
-  EXPECT_EQ(Everywhere(kUser), 500 * kUnit);
+  EXPECT_EQ(TotalFree(kUser), 500 * kUnit);
   EXPECT_EQ(Free(1, kUser), 0);
   const RestResponse refused = place("5.1");
   EXPECT_EQ(refused.status, 400U);
   EXPECT_THAT(refused.body, HasSubstr("Account has insufficient balance for requested action."));
   AwaitNoneOpen();
-  EXPECT_EQ(Everywhere(kUser), 500 * kUnit);
+  EXPECT_EQ(TotalFree(kUser), 500 * kUnit);
 }
 
 }  // namespace

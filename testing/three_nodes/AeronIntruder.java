@@ -21,16 +21,18 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Tries to connect to a node with Aeron's own clients. `archive HOST:PORT OWN-HOST` requests the
- * node's log. `ingress MEMBERS OWN-HOST` (MEMBERS: 0=HOST:PORT,1=…) requests a session that may
- * write to the log. `candidacy HOST:PORT OWN-HOST MEMBER TERM` asks a node for its vote, as this
- * member with a longer log than all others. `leadership HOST:PORT OWN-HOST MEMBER TERM` repeats to a
- * node what this member says shortly before it leads the term. With a further argument DIR, a message
- * is sent when DIR/go exists, and DIR/ready says that everything is prepared. Exit code 0: it
- * succeeded; 3: no node answered.
+ * Tries to connect to a node with Aeron's own clients.
+ *
+ * - `archive HOST:PORT OWN-HOST` requests the node's log.
+ * - `ingress MEMBERS OWN-HOST` (MEMBERS: 0=HOST:PORT,1=…) requests a session that may write to the log.
+ * - `candidacy HOST:PORT OWN-HOST MEMBER TERM` requests a node's vote as MEMBER, claiming the longest log.
+ * - `leadership HOST:PORT OWN-HOST MEMBER TERM` sends the message that MEMBER sends just before it leads TERM.
+ *
+ * With an extra argument DIR, the last two modes create DIR/ready and send only once DIR/go exists.
+ * Exit code 0: success; 3: no node responded.
  */
 final class AeronIntruder {
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final int TERM_BYTES = 64 << 10;
 
@@ -44,7 +46,7 @@ final class AeronIntruder {
                                             .dirDeleteOnShutdown(true);
     try (MediaDriver driver = MediaDriver.launchEmbedded(context)) {
       if (arguments[0].equals("archive")) {
-        askForLog(driver.aeronDirectoryName(), arguments[1], own);
+        requestLog(driver.aeronDirectoryName(), arguments[1], own);
       } else if (arguments[0].equals("candidacy")) {
         send(driver.aeronDirectoryName(), arguments[1],
             candidacy(Integer.parseInt(arguments[3]), Long.parseLong(arguments[4])), arguments);
@@ -52,22 +54,22 @@ final class AeronIntruder {
         send(driver.aeronDirectoryName(), arguments[1],
             leadership(Integer.parseInt(arguments[3]), Long.parseLong(arguments[4])), arguments);
       } else {
-        askForSession(driver.aeronDirectoryName(), arguments[1], own);
+        requestSession(driver.aeronDirectoryName(), arguments[1], own);
       }
-      System.out.println("got in");
+      System.out.println("connected");
     } catch (final TimeoutException ex) {
-      System.out.println("nobody answers: " + ex.getMessage());
+      System.out.println("no response: " + ex.getMessage());
       System.exit(3);
     }
   }
 
-  private static void askForLog(final String directory, final String node, final String own) {
+  private static void requestLog(final String directory, final String node, final String own) {
     try (AeronArchive archive = AeronArchive.connect(new AeronArchive.Context()
                  .aeronDirectoryName(directory)
                  .controlRequestChannel("aeron:udp?endpoint=" + node)
                  .controlResponseChannel(own)
                  .idleStrategy(new SleepingMillisIdleStrategy())
-                 .messageTimeoutNs(PATIENCE_NS))) {
+                 .messageTimeoutNs(TIMEOUT_NS))) {
       archive.listRecordings(0, 100,
           (session, correlation, recording, startTime, stopTime, start, stop, term, segment, length,
               mtu, logSession, stream, stripped, original,
@@ -75,7 +77,7 @@ final class AeronIntruder {
     }
   }
 
-  private static void askForSession(final String directory, final String nodes, final String own) {
+  private static void requestSession(final String directory, final String nodes, final String own) {
     AeronCluster
         .connect(new AeronCluster.Context()
                 .aeronDirectoryName(directory)
@@ -83,7 +85,7 @@ final class AeronIntruder {
                 .ingressEndpoints(nodes)
                 .egressChannel(own)
                 .idleStrategy(new SleepingMillisIdleStrategy())
-                .messageTimeoutNs(PATIENCE_NS))
+                .messageTimeoutNs(TIMEOUT_NS))
         .close();
   }
   private static DirectBuffer candidacy(final int member, final long term) {
@@ -119,7 +121,7 @@ final class AeronIntruder {
     return new UnsafeBuffer(message, 0, MessageHeaderEncoder.ENCODED_LENGTH + NewLeadershipTermEncoder.BLOCK_LENGTH);
   }
 
-  /** Again and again: a node may need the message in a certain state. */
+  /** Sends the message repeatedly, because a node may act on it only in a certain state. */
   private static void send(final String directory, final String node, final DirectBuffer message,
       final String[] arguments) throws IOException {
     try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(directory));
@@ -131,7 +133,7 @@ final class AeronIntruder {
           LockSupport.parkNanos(PAUSE_NS);
         }
       }
-      final long until = System.nanoTime() + PATIENCE_NS;
+      final long until = System.nanoTime() + TIMEOUT_NS;
       while (System.nanoTime() < until) {
         messages.offer(message);
         LockSupport.parkNanos(PAUSE_NS);

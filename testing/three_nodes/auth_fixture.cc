@@ -60,9 +60,9 @@ void AuthClusterTest::Fund(const std::string& account) const {
 }
 
 std::string AuthClusterTest::Trade(const Credentials& key) const {
-  const RestResponse response =
-      AskLeader(key, RestMethod::kPost, "/api/v3/order",
-                PlaceParameters(testing_support::LimitOrder("BUY", 10'000'00'000'000, 1'000'000)));
+  const RestResponse response = SendToLeader(
+      key, RestMethod::kPost, "/api/v3/order",
+      PlaceParameters(testing_support::LimitOrder("BUY", 10'000'00'000'000, 1'000'000)));
   const auto order = ParseOrder(response.body);
   return order ? std::string() : order.error().message();
 }
@@ -77,11 +77,11 @@ AuthClusterTest::Sessions AuthClusterTest::LogOnEverywhere(const Credentials& ke
   for (int member = 0; member < kNodes; ++member) {
     EXPECT_TRUE(Await([&] {
       auto session = SbeClient::Connect(cluster().sbe_address(member), kTimeoutMs);
-      const bool is_in = session && (*session)->Logon(key, {}, kTimeoutMs);
-      if (is_in) {
+      const bool is_logged_on = session && (*session)->Logon(key, {}, kTimeoutMs);
+      if (is_logged_on) {
         sessions[static_cast<std::size_t>(member)] = std::move(*session);
       }
-      return is_in;
+      return is_logged_on;
     })) << "node "
         << member << " does not know the key\n"
         << cluster().Tail();
@@ -89,11 +89,11 @@ AuthClusterTest::Sessions AuthClusterTest::LogOnEverywhere(const Credentials& ke
   return sessions;
 }
 
-std::chrono::milliseconds AuthClusterTest::AwaitEnds(Sessions& sessions) {
+std::chrono::milliseconds AuthClusterTest::AwaitDisconnects(Sessions& sessions) {
   const auto begin = std::chrono::steady_clock::now();
   for (auto& session : sessions) {
     Status end;
-    while (session != nullptr && end.ok()) {  // earlier events of the account arrive first
+    while (session != nullptr && end.ok()) {  // the account's earlier events arrive first
       const auto message = session->Receive(kTimeoutMs);
       end = message ? Status::Ok() : message.error();
     }

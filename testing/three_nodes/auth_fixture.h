@@ -25,7 +25,7 @@ class AuthClusterTest : public ClusterTest {
   [[nodiscard]] const std::string& auth_address() const { return auth_address_; }
   [[nodiscard]] std::string AuthData() const { return directory() + "/auth"; }
 
-  // Deposits to an account, which the market opens when the account's key has reached the leader.
+  // Deposits to an account. The exchange opens the account once its key has reached the leader.
   void Fund(const std::string& account) const;
   // Places an order on the leader. Returns the error; empty: the order was accepted.
   [[nodiscard]] std::string Trade(const Credentials& key) const;
@@ -34,8 +34,8 @@ class AuthClusterTest : public ClusterTest {
   using Sessions = std::array<std::unique_ptr<SbeClient>, kNodes>;
   [[nodiscard]] Sessions LogOnEverywhere(const Credentials& key) const;
   [[nodiscard]] bool LogsOn(int member, const Credentials& key) const;
-  // Waits until the nodes have ended all these sessions. Returns how long that took.
-  [[nodiscard]] static std::chrono::milliseconds AwaitEnds(Sessions& sessions);
+  // Waits until the nodes have closed all these sessions. Returns how long that took.
+  [[nodiscard]] static std::chrono::milliseconds AwaitDisconnects(Sessions& sessions);
 
  private:
   std::string auth_address_;

@@ -1,4 +1,4 @@
-// Users' keys on a cluster under load: creating and revoking them takes effect on all nodes, with
+// User keys on a cluster under load: creating and revoking a key takes effect on all nodes, with
 // and without the Auth service.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -19,9 +19,9 @@ namespace {
 
 using ::testing::IsEmpty;
 
-TEST_F(AuthClusterTest, ARevocationIsInForceOnEveryGatewayWithinASecondUnderLoad) {
+TEST_F(AuthClusterTest, RevocationReachesEveryGatewayWithinASecondUnderLoad) {
   StartTraders();
-  AuthVisitor alice(auth_address());
+  AuthUser alice(auth_address());
   const std::string account = alice.RegisterAndLogIn("alice");
   const Credentials key = alice.CreateKey();
   ASSERT_NO_FATAL_FAILURE(Fund(account));
@@ -29,17 +29,17 @@ TEST_F(AuthClusterTest, ARevocationIsInForceOnEveryGatewayWithinASecondUnderLoad
   Sessions sessions = LogOnEverywhere(key);
   AwaitAcknowledged(100);
   alice.Revoke(key);
-  const auto taken = AwaitEnds(sessions);
-  RecordProperty("milliseconds", static_cast<int>(taken.count()));
-  EXPECT_LT(taken, std::chrono::seconds(1));
+  const auto elapsed = AwaitDisconnects(sessions);
+  RecordProperty("milliseconds", static_cast<int>(elapsed.count()));
+  EXPECT_LT(elapsed, std::chrono::seconds(1));
   for (int member = 0; member < kNodes; ++member) {
     EXPECT_FALSE(LogsOn(member, key)) << "node " << member;
   }
   StopAndCompare();
 }
 
-TEST_F(AuthClusterTest, WithoutTheServiceTradingGoesOnAndNodesStartFromTheirCopies) {
-  AuthVisitor alice(auth_address());
+TEST_F(AuthClusterTest, WithoutTheServiceTradingContinuesAndNodesStartFromCachedKeys) {
+  AuthUser alice(auth_address());
   const std::string account = alice.RegisterAndLogIn("alice");
   const Credentials kept = alice.CreateKey();
   const Credentials revoked = alice.CreateKey();
@@ -48,12 +48,12 @@ TEST_F(AuthClusterTest, WithoutTheServiceTradingGoesOnAndNodesStartFromTheirCopi
   static_cast<void>(LogOnEverywhere(stolen));
   Sessions sessions = LogOnEverywhere(revoked);
   alice.Revoke(revoked);
-  static_cast<void>(AwaitEnds(sessions));
+  static_cast<void>(AwaitDisconnects(sessions));
   StartTraders();
   auth().Kill();
   AwaitAcknowledged(200);
   EXPECT_EQ(Trade(kept), "");
-  // Restart each node, so that the leader at the end has started without the service.
+  // Restart each node, so that the final leader has started without the service.
   for (int member = 0; member < kNodes; ++member) {
     cluster().Kill(member);
     ASSERT_TRUE(cluster().Start(member).ok());
@@ -74,7 +74,7 @@ TEST_F(AuthClusterTest, WithoutTheServiceTradingGoesOnAndNodesStartFromTheirCopi
   }
   const Finished done = RunLockstep(revoke);
   EXPECT_EQ(done.exit_code, 0) << done.output;
-  static_cast<void>(AwaitEnds(sessions));
+  static_cast<void>(AwaitDisconnects(sessions));
   cluster().Kill(0);
   ASSERT_TRUE(cluster().Start(0).ok());
   ASSERT_TRUE(cluster().AwaitReady(0).ok()) << cluster().Tail();
@@ -87,10 +87,10 @@ TEST_F(AuthClusterTest, WithoutTheServiceTradingGoesOnAndNodesStartFromTheirCopi
   StopAndCompare();
 }
 
-// The service runs but does not answer. Changes made meanwhile by the command line arrive when it
-// answers again.
-TEST_F(AuthClusterTest, AFeedThatWasCutGoesOnWhereItWas) {
-  AuthVisitor alice(auth_address());
+// The service is running but unresponsive. Changes made meanwhile from the command line arrive when
+// it responds again.
+TEST_F(AuthClusterTest, InterruptedKeyFeedResumesWhereItStopped) {
+  AuthUser alice(auth_address());
   const std::string account = alice.RegisterAndLogIn("alice");
   const Credentials old = alice.CreateKey();
   ASSERT_NO_FATAL_FAILURE(Fund(account));
@@ -102,17 +102,17 @@ TEST_F(AuthClusterTest, AFeedThatWasCutGoesOnWhereItWas) {
   EXPECT_TRUE(LogsOn(0, old)) << "the nodes have not been notified";
   AwaitAcknowledged(50);
   auth().Resume();
-  static_cast<void>(AwaitEnds(sessions));
+  static_cast<void>(AwaitDisconnects(sessions));
   static_cast<void>(LogOnEverywhere(alice.CreateKey()));
   StopAndCompare();
 }
 
-// testing/system tests the same for a single exchange with its journal.
-TEST_F(AuthClusterTest, NothingThatWasWrittenShowsASecret) {
+// testing/system runs the same check on a single exchange with its journal.
+TEST_F(AuthClusterTest, NoWrittenFileContainsASecret) {
   testing_support::SecretSearch search;
   search.Add("the operator's secret", keys().admin.api_secret);
   search.Add("the maker's secret", keys().maker.api_secret);
-  SecretLife alice(auth_address(), search);
+  SecretUser alice(auth_address(), search);
   alice.Register("alice");
   ASSERT_NO_FATAL_FAILURE(Fund(alice.account()));
   StartTraders();
@@ -127,7 +127,7 @@ TEST_F(AuthClusterTest, NothingThatWasWrittenShowsASecret) {
         << HttpGet(cluster().http_address(member), "/metrics").body;
   }
   std::ofstream(directory() + "/metrics-auth") << HttpGet(auth_address(), "/metrics").body;
-  auth().AskToEnd();
+  auth().RequestStop();
   EXPECT_EQ(auth().AwaitEnd(30'000).value_or(-1), 0);
   for (int member = 0; member < kNodes; ++member) {
     EXPECT_TRUE(cluster().Terminate(member));

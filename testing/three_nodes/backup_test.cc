@@ -23,7 +23,7 @@ namespace {
 
 class BackupTest : public OperationsTest {
  protected:
-  // Position → digest, for the positions that the node still remembers.
+  // Log position → digest, for the positions that the node still remembers.
   std::map<std::int64_t, std::uint64_t> DigestsOf(int member) {
     std::map<std::int64_t, std::uint64_t> digests;
     if (const auto status = StatusOf(member)) {
@@ -34,7 +34,7 @@ class BackupTest : public OperationsTest {
     return digests;
   }
 
-  // Reads the position up to which a backup's history goes, and that of its snapshot.
+  // These two functions return the log positions of a backup's history and of its snapshot.
   static std::int64_t HistoryOf(const std::string& backup) {
     EventRing events(1 << 16, 1'000'000'000, [] {});
     HistoryOptions options;
@@ -65,7 +65,7 @@ class BackupTest : public OperationsTest {
   }
 };
 
-TEST_F(BackupTest, BringsBackAClusterThatHasLostAllDisks) {
+TEST_F(BackupTest, RestoresAClusterThatLostAllDisks) {
   StartTraders();
   AwaitAcknowledged(100);
   TakeSnapshot(1);
@@ -75,8 +75,7 @@ TEST_F(BackupTest, BringsBackAClusterThatHasLostAllDisks) {
   ASSERT_EQ(first.exit_code, 0) << first.output << cluster().Tail();
   EXPECT_GT(Acknowledged(), before) << "the donor must continue to serve";
   StopTraders();
-  // When no orders arrive and all nodes are up to date, the backup's position is that of the
-  // ledgers.
+  // With no orders arriving and all nodes up to date, the backup matches the ledgers.
   ExpectEqualDigests();
   const std::string backup = directory() + "/backup";
   const Finished second = RunCluster("backup " + backup);
@@ -101,31 +100,31 @@ TEST_F(BackupTest, BringsBackAClusterThatHasLostAllDisks) {
   }
   EXPECT_GT(common, 0U) << "no position was seen before and after";
   StopAndCompare();
-  LetTradersGoOn();
+  ResumeTraders();
   AwaitAcknowledged(200);
   StopAndCompare();
 }
 
 // A node that starts from a snapshot never receives earlier events again, so its history must reach
 // the snapshot.
-TEST_F(BackupTest, HoldsNoSnapshotThatItsHistoryDoesNotReach) {
+TEST_F(BackupTest, HistoryAlwaysReachesTheSnapshot) {
   constexpr int kBackups = 10;
   StartTraders();
   TakeSnapshot(1);
   std::atomic<bool> done{false};
-  std::thread operator_at_work([&] {
+  std::thread snapshot_thread([&] {
     while (!done.load()) {
       Cluster("snapshot");
     }
   });
   for (int i = 0; i < kBackups; ++i) {
     const std::string backup = directory() + "/backup" + std::to_string(i);
-    const Finished made = RunCluster("backup " + backup, 1);
-    EXPECT_EQ(made.exit_code, 0) << made.output << cluster().Tail();
+    const Finished result = RunCluster("backup " + backup, 1);
+    EXPECT_EQ(result.exit_code, 0) << result.output << cluster().Tail();
     EXPECT_GE(HistoryOf(backup), SnapshotOf(backup));
   }
   done.store(true);
-  operator_at_work.join();
+  snapshot_thread.join();
   StopAndCompare();
 }
 

@@ -13,17 +13,17 @@ namespace {
 
 class ClusterClockTest : public OperationsTest {};
 
-TEST_F(ClusterClockTest, ANodeThatIsSecondsOffDoesNotLead) {
+TEST_F(ClusterClockTest, NodeWithSecondsOfSkewDoesNotLead) {
   constexpr double kAhead = 3;
   const int leader = AwaitLeader();
-  // The node that is the first candidate when this leader leaves.
+  // This node is the first candidate when the leader steps down.
   const int member = (leader + 1) % kNodes;
   ASSERT_TRUE(cluster().Terminate(member));
   cluster().SetExecutable(member, testing_support::BuildDirectory() + "/lockstep_early");
   ASSERT_TRUE(cluster().Start(member).ok());
   ASSERT_TRUE(cluster().AwaitReady(member).ok()) << cluster().Tail();
   AwaitLine("ahead of the majority's: it must not lead");
-  // The offset is 0 again whenever one of the others has not answered promptly for a second.
+  // The offset resets to 0 whenever another node has not responded promptly for a second.
   double offset = 0;
   EXPECT_TRUE(Await([&] {
     offset = MetricOf(member, "lockstep_clock_offset_seconds").value_or(0);
@@ -32,7 +32,7 @@ TEST_F(ClusterClockTest, ANodeThatIsSecondsOffDoesNotLead) {
   EXPECT_NEAR(offset, kAhead, 0.5);
   ASSERT_TRUE(cluster().AwaitAgreement().ok()) << cluster().Tail();
   StartTraders();
-  // The leaders step down until this node's turn comes, which does not last long.
+  // Make the leaders step down until this node is elected; it then steps down too.
   ASSERT_TRUE(Await([&] {
     const auto lines = cluster().Lines();
     if (std::ranges::any_of(lines, [](const NodeLine& line) {

@@ -40,8 +40,8 @@ namespace {
 constexpr std::int64_t kTimeoutMs = 10'000;
 
 template <class Number>
-Number ToNumber(std::string_view text, Number otherwise) {
-  Number value = otherwise;
+Number ToNumber(std::string_view text, Number fallback) {
+  Number value = fallback;
   std::from_chars(text.data(), text.data() + text.size(), value);
   return value;
 }
@@ -58,9 +58,9 @@ void ClusterTest::MakeCluster(LocalClusterOptions options) {
     options.executable = testing_support::BuildDirectory() + "/lockstep";
   }
   options.directory = directory();
-  auto made = LocalCluster::Make(std::move(options));
-  ASSERT_TRUE(made) << made.error().message();
-  cluster_ = std::move(*made);
+  auto created = LocalCluster::Make(std::move(options));
+  ASSERT_TRUE(created) << created.error().message();
+  cluster_ = std::move(*created);
 }
 
 void ClusterTest::StartCluster() {
@@ -78,10 +78,10 @@ void ClusterTest::ReadKeys() {
 
 bool ClusterTest::Await(const std::function<bool()>& condition) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
-  // Most conditions ask a node, so a long wait asks less often.
-  constexpr std::chrono::milliseconds kLongestPause(50);
+  // Most conditions query a node, so back off during a long wait.
+  constexpr std::chrono::milliseconds kMaxPause(50);
   for (std::chrono::milliseconds pause(5); !condition();
-       pause = std::min(pause * 5 / 4, kLongestPause)) {
+       pause = std::min(pause * 5 / 4, kMaxPause)) {
     if (std::chrono::steady_clock::now() > deadline) {
       return false;
     }
@@ -125,9 +125,9 @@ void ClusterTest::AwaitAcknowledged(std::uint64_t more) {
       << cluster_->Tail();
 }
 
-int ClusterTest::AwaitLeader(int not_this) const {
-  const auto leader = cluster_->AwaitLeader(60'000, not_this);
-  // A fatal assertion needs a function without a result.
+int ClusterTest::AwaitLeader(int excluded) const {
+  const auto leader = cluster_->AwaitLeader(60'000, excluded);
+  // A fatal assertion needs a function that returns void.
   [&] { ASSERT_TRUE(leader) << leader.error().message(); }();
   return leader.value_or(0);
 }
@@ -140,7 +140,7 @@ void ClusterTest::AwaitCaughtUp(int member) {
   })) << cluster_->Tail();
 }
 
-void ClusterTest::KillLeaderAndGoOn() {
+void ClusterTest::KillAndRestartLeader() {
   const int leader = AwaitLeader();
   cluster().Kill(leader);
   AwaitLeader(leader);
@@ -155,7 +155,7 @@ void ClusterTest::AwaitCaughtUpWithRestarts(int member) {
   ASSERT_TRUE(other);
   ASSERT_TRUE(Await([&] {
     if (!cluster_->IsRunning(member)) {
-      fmt::print("node {} has ended:\n{}", member, cluster_->Tail(5));
+      fmt::print("node {} has exited:\n{}", member, cluster_->Tail(5));
       EXPECT_TRUE(cluster_->Start(member).ok());
     }
     const auto own = StateOf(member);
@@ -163,8 +163,8 @@ void ClusterTest::AwaitCaughtUpWithRestarts(int member) {
   })) << cluster_->Tail();
 }
 
-RestResponse ClusterTest::AskLeader(const Credentials& key, RestMethod method,
-                                    std::string_view path, RestParameters parameters) const {
+RestResponse ClusterTest::SendToLeader(const Credentials& key, RestMethod method,
+                                       std::string_view path, RestParameters parameters) const {
   constexpr unsigned kRedirect = 307;
   constexpr std::uint32_t kRecvWindowMs = 60'000;
   const RestRequest request = MakeSignedRequest(method, path, std::move(parameters), key,
@@ -178,7 +178,7 @@ RestResponse ClusterTest::AskLeader(const Credentials& key, RestMethod method,
   return response.value_or(RestResponse());
 }
 
-// ---- state of the nodes ----
+// ---- node state ----
 
 void ClusterTest::AwaitLine(const std::string& text) {
   ASSERT_TRUE(Await([&] {
@@ -252,7 +252,7 @@ void ClusterTest::AbandonTraders() {
   }
 }
 
-bool ClusterTest::HasAllEventsOfLedgers(int member) {
+bool ClusterTest::HasAllLedgerEvents(int member) {
   AbandonTraders();
   EXPECT_TRUE(cluster_->AwaitReady(member).ok());
   return std::ranges::all_of(traders_, [&](const auto& trader) {
@@ -263,7 +263,7 @@ bool ClusterTest::HasAllEventsOfLedgers(int member) {
     if (logon && logon->private_sequence < trader->ledger().last_sequence()) {
       return false;
     }
-    TakeEventsOf(member, *trader);
+    ReadEventsFrom(member, *trader);
     return trader->fault().empty();
   });
 }
@@ -276,13 +276,13 @@ void ClusterTest::SetRate(double orders_per_second_each) {
 
 void ClusterTest::LetTradersCatchUp(int member) {
   for (const auto& trader : traders_) {
-    TakeEventsOf(member, *trader);
+    ReadEventsFrom(member, *trader);
   }
 }
 
-void ClusterTest::LetTradersGoOn() {
+void ClusterTest::ResumeTraders() {
   for (const auto& trader : traders_) {
-    trader->GoOn();
+    trader->Resume();
   }
 }
 
@@ -310,16 +310,16 @@ void ClusterTest::StopAndCompare() {
     CompareTradesOn(member);
   }
   fmt::print(
-      "{} commands acknowledged, {} trades, {} sent again of which {} had been executed, the "
+      "{} commands acknowledged, {} trades, {} resent of which {} had been executed, the "
       "longest wait {} ms\n",
-      Acknowledged(), TradesOfLedgers().size(), again, replayed, longest_ns / 1'000'000);
+      Acknowledged(), LedgerTrades().size(), again, replayed, longest_ns / 1'000'000);
 }
 
 void ClusterTest::CompareWithLeader(ClusterTrader& trader) {
   CommandBuilder commands;
-  std::string trouble = "no leader";
+  std::string failure = "no leader";
   Result<OpenOrders> orders = OpenOrders();
-  Result<BalancesAnswer> response = BalancesAnswer();
+  Result<BalancesResponse> response = BalancesResponse();
   // The leader may change between the two queries.
   ASSERT_TRUE(Await([&] {
     const auto leader = cluster_->Leader();
@@ -332,23 +332,23 @@ void ClusterTest::CompareWithLeader(ClusterTrader& trader) {
                                       .last_private_sequence = trader.ledger().last_sequence()})) {
       return false;
     }
-    orders = AskOpenOrders(**client, commands, trader.ledger());
-    response = AskBalances(**client, commands, trader.ledger());
-    trouble = orders ? (response ? "" : response.error().message()) : orders.error().message();
-    return trouble.empty();
-  })) << trouble
+    orders = FetchOpenOrders(**client, commands, trader.ledger());
+    response = FetchBalances(**client, commands, trader.ledger());
+    failure = orders ? (response ? "" : response.error().message()) : orders.error().message();
+    return failure.empty();
+  })) << failure
       << cluster_->Tail();
   const AccountLedger& ledger = trader.ledger();
   EXPECT_EQ(ledger.fault(), "");
   EXPECT_EQ(response->private_sequence, ledger.last_sequence());
   EXPECT_TRUE(*orders == ledger.open_orders())
-      << orders->size() << " open orders, " << ledger.open_orders().size() << " in the books";
+      << orders->size() << " open orders, " << ledger.open_orders().size() << " in the ledger";
   EXPECT_TRUE(response->balances == ledger.balances()) << "balances differ from the ledger";
 }
 
-std::uint64_t ClusterTest::TakeEventsOf(int member, ClusterTrader& trader) {
+std::uint64_t ClusterTest::ReadEventsFrom(int member, ClusterTrader& trader) {
   const std::uint64_t last = trader.ledger().last_sequence();
-  std::uint64_t told = 0;
+  std::uint64_t last_on_node = 0;
   EXPECT_TRUE(Await([&] {
     auto client = SbeClient::Connect(cluster_->sbe_address(member), kTimeoutMs);
     if (!client) {
@@ -358,7 +358,7 @@ std::uint64_t ClusterTest::TakeEventsOf(int member, ClusterTrader& trader) {
     if (!logon || logon->private_sequence < last) {
       return false;
     }
-    told = logon->private_sequence;
+    last_on_node = logon->private_sequence;
     for (;;) {
       const auto message = (*client)->Receive(kTimeoutMs);
       if (!message) {
@@ -367,18 +367,18 @@ std::uint64_t ClusterTest::TakeEventsOf(int member, ClusterTrader& trader) {
       if (As<sbe::ResendEnd>(*message)) {
         return true;
       }
-      trader.ledger().TakeNumbered(*message);
+      trader.ledger().RecordEvent(*message);
     }
   })) << "node "
       << member << " did not send its events up to " << last << "\n"
       << cluster_->Tail();
-  return told;
+  return last_on_node;
 }
 
 // Compares all private events that the node remembers with the ledger.
 void ClusterTest::CompareEventsOn(int member, ClusterTrader& trader) {
   const std::uint64_t last = trader.ledger().last_sequence();
-  EXPECT_EQ(TakeEventsOf(member, trader), last) << "node " << member;
+  EXPECT_EQ(ReadEventsFrom(member, trader), last) << "node " << member;
 }
 
 bool ClusterTest::IsInLedgers(const RequestId& id) {
@@ -386,7 +386,7 @@ bool ClusterTest::IsInLedgers(const RequestId& id) {
                              [&id](const auto& trader) { return trader->ledger().HasSeen(id); });
 }
 
-std::map<std::uint64_t, std::int64_t> ClusterTest::TradesOfLedgers() {
+std::map<std::uint64_t, std::int64_t> ClusterTest::LedgerTrades() {
   std::map<std::uint64_t, std::int64_t> trades;
   for (const auto& trader : traders_) {
     for (const auto& [ids, quantity_lots] : trader->ledger().fills()) {
@@ -397,7 +397,7 @@ std::map<std::uint64_t, std::int64_t> ClusterTest::TradesOfLedgers() {
 }
 
 void ClusterTest::CompareTradesOn(int member) {
-  const auto expected = TradesOfLedgers();
+  const auto expected = LedgerTrades();
   std::map<std::uint64_t, std::int64_t> found;
   std::uint64_t twice = 0;
   // History is stored a little later.

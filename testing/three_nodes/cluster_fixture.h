@@ -1,5 +1,5 @@
-// The base of all tests with a cluster: three nodes in a temporary directory, the load, and the
-// final comparison of all ledgers with all nodes.
+// The base of all cluster tests: three nodes in a temporary directory, the load, and the final
+// comparison of all ledgers with all nodes.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -39,14 +39,14 @@ class ClusterTest : public ::testing::Test {
   void StartCluster();
   void ReadKeys();
 
-  // Removed at the end. Node 0 has its data in node0, and so on.
+  // Removed after the test. Node 0 has its data in node0, and so on.
   [[nodiscard]] const std::string& directory() const { return directory_.path(); }
   [[nodiscard]] LocalCluster& cluster() const { return *cluster_; }
   [[nodiscard]] const KeysFile& keys() const { return *keys_; }
-  // A node that does not lead; `which` selects the first or the second one after the leader.
+  // A follower; `which` selects the first or the second node after the leader.
   [[nodiscard]] int Follower(int leader, int which = 1) const { return (leader + which) % kNodes; }
 
-  // Starts two traders on each of the two accounts and waits until each has received an answer.
+  // Starts two traders on each of the two accounts and waits until each has received a response.
   void StartTraders(double orders_per_second_each = 100);
   void SetRate(double orders_per_second_each);
   [[nodiscard]] std::uint64_t Acknowledged() const;
@@ -54,54 +54,54 @@ class ClusterTest : public ::testing::Test {
   void AwaitAcknowledged(std::uint64_t more);
   // Returns the leader. Unlike `cluster().Leader()`, this is safe during an election, which a busy
   // machine may cause at any time. Without a leader, the test fails and the result is 0.
-  int AwaitLeader(int not_this = -1) const;
+  int AwaitLeader(int excluded = -1) const;
   // Waits until the node has applied everything that another node has applied by now.
   void AwaitCaughtUp(int member);
-  // The same. If the node ends meanwhile, starts it again, as a supervisor does.
+  // Like AwaitCaughtUp, but restarts the node if it exits meanwhile, as a supervisor would.
   void AwaitCaughtUpWithRestarts(int member);
-  // Kills the leader, lets the next one acknowledge commands, and starts the killed node again.
-  void KillLeaderAndGoOn();
+  // Kills the leader, waits until the next leader acknowledges commands, and restarts the old one.
+  void KillAndRestartLeader();
 
-  // Signs a request once, and sends it to whichever node leads until one gives a definite answer.
-  [[nodiscard]] RestResponse AskLeader(const Credentials& key, RestMethod method,
-                                       std::string_view path, RestParameters parameters) const;
+  // Signs a request once, and sends it to the current leader until it gets a definite response.
+  [[nodiscard]] RestResponse SendToLeader(const Credentials& key, RestMethod method,
+                                          std::string_view path, RestParameters parameters) const;
 
   // Waits until a node has printed this text.
   void AwaitLine(const std::string& text);
 
-  // Position and digest at the same entry. Nothing: the node does not answer.
+  // Log position and digest at the same entry, or nullopt if the node does not respond.
   [[nodiscard]] std::optional<NodeState> StateOf(int member) const;
   [[nodiscard]] std::optional<double> MetricOf(int member, const std::string& name) const;
 
   void StopTraders();
-  // Stops them without waiting for answers, for a market that may not answer or may lose orders.
+  // Stops the traders without waiting for responses, for a cluster that may hang or lose orders.
   void AbandonTraders();
-  // Abandons the traders. False: this node lacks events of their ledgers, or has other ones.
-  [[nodiscard]] bool HasAllEventsOfLedgers(int member);
-  // Call this after StopTraders: each trader reads the last events of its account from this node,
-  // including those caused by the account's other trader.
+  // Abandons the traders. Returns whether this node has all the ledgers' events.
+  [[nodiscard]] bool HasAllLedgerEvents(int member);
+  // Call this after StopTraders: each trader reads its account's latest events from this node,
+  // including events caused by the account's other trader.
   void LetTradersCatchUp(int member);
-  // The stopped traders continue with the same ledgers.
-  void LetTradersGoOn();
+  // Resumes the stopped traders with the same ledgers.
+  void ResumeTraders();
   // Stops the traders and checks that every node has everything in the ledgers. All nodes must be
   // running.
   void StopAndCompare();
-  // Waits until all nodes have been seen at the same position with the same digest. Fails if two
-  // nodes have different digests at one position.
+  // Waits until all nodes have been seen at the same log position with the same digest. Fails if
+  // two nodes have different digests at one position.
   void ExpectEqualDigests();
 
-  // Call this after StopTraders: whether a trader has received an event of this command.
+  // Call this after StopTraders: whether a trader has received an event for this command.
   [[nodiscard]] bool IsInLedgers(const RequestId& id);
   // Call this after StopAndCompare: trade id → lots.
-  [[nodiscard]] std::map<std::uint64_t, std::int64_t> TradesOfLedgers();
+  [[nodiscard]] std::map<std::uint64_t, std::int64_t> LedgerTrades();
 
   // Waits for `condition` for up to a minute.
   static bool Await(const std::function<bool()>& condition);
 
  private:
-  // Adds all private events that the node remembers to the trader's ledger. Returns the number of
-  // the last one.
-  std::uint64_t TakeEventsOf(int member, ClusterTrader& trader);
+  // Adds all private events that the node remembers to the trader's ledger. Returns the last
+  // sequence number.
+  std::uint64_t ReadEventsFrom(int member, ClusterTrader& trader);
   void CompareEventsOn(int member, ClusterTrader& trader);
   void CompareWithLeader(ClusterTrader& trader);
   void CompareTradesOn(int member);

@@ -37,12 +37,11 @@ ClusterTrader::ClusterTrader(ClusterTraderOptions options)
       random_(options_.seed),
       client_(
           ClientOptions(options_),
-          {.on_event = [this](
-                           std::size_t,
-                           std::span<const std::byte> message) { ledger_.TakeNumbered(message); },
+          {.on_event = [this](std::size_t,
+                              std::span<const std::byte> message) { ledger_.RecordEvent(message); },
            .on_outcome =
                [this](const RequestId& id, Outcome outcome, std::span<const std::byte> message) {
-                 TakeOutcome(id, outcome, message);
+                 HandleOutcome(id, outcome, message);
                },
            .last_private_sequence = [this] { return ledger_.last_sequence(); }}),
       orders_per_second_(options_.orders_per_second),
@@ -62,7 +61,7 @@ void ClusterTrader::Abandon() {
   Stop();
 }
 
-void ClusterTrader::GoOn() {
+void ClusterTrader::Resume() {
   stopping_.store(false);
   thread_ = std::thread([this] { Run(); });
 }
@@ -75,13 +74,13 @@ void ClusterTrader::Fault(const std::string& what) {
 
 std::string ClusterTrader::Describe() const {
   const ClusterClientCounters& counters = client_.counters();
-  std::string text = "asks node " + std::to_string(client_.target()) + ", connected to";
+  std::string text = "sending to node " + std::to_string(client_.target()) + ", connected to";
   for (std::size_t node = 0; node < options_.addresses.size(); ++node) {
     text += client_.IsConnected(node) ? " " + std::to_string(node) : "";
   }
-  return text + ", sent again " + std::to_string(counters.sent_again) + ", redirects " +
-         std::to_string(counters.redirects) + ", reports of new leaders " +
-         std::to_string(counters.leader_events) + ", silences " +
+  return text + ", resent " + std::to_string(counters.sent_again) + ", redirects " +
+         std::to_string(counters.redirects) + ", leader events " +
+         std::to_string(counters.leader_events) + ", timeouts " +
          std::to_string(counters.timeouts) + ", connections " +
          std::to_string(counters.connections) + " of which lost " +
          std::to_string(counters.connections_lost);
@@ -117,8 +116,8 @@ void ClusterTrader::SubmitDue() {
   next_order_ns_ = std::max(next_order_ns_, now_ns);
 }
 
-void ClusterTrader::TakeOutcome(const RequestId& id, Outcome outcome,
-                                std::span<const std::byte> message) {
+void ClusterTrader::HandleOutcome(const RequestId& id, Outcome outcome,
+                                  std::span<const std::byte> message) {
   const std::int64_t waited_ns = clock_.MonotonicNs() - submitted_ns_[id.low - 1];
   longest_wait_ns_.store(std::max(longest_wait_ns_.load(), waited_ns));
   switch (outcome) {
@@ -126,7 +125,7 @@ void ClusterTrader::TakeOutcome(const RequestId& id, Outcome outcome,
       break;
     case Outcome::kRejected:
       if (ledger_.HasSeen(id)) {
-        Fault("a command that was executed is rejected");
+        Fault("an executed command was rejected");
       }
       break;
     case Outcome::kReplayed: {
@@ -146,7 +145,7 @@ void ClusterTrader::TakeOutcome(const RequestId& id, Outcome outcome,
     case Outcome::kMoved:
     case Outcome::kNeverExecuted:
     case Outcome::kUnknown:
-      Fault("a command was given up");
+      Fault("the client gave up on a command");
       break;
   }
   acknowledged_.fetch_add(1);

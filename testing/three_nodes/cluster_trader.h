@@ -1,7 +1,7 @@
-// A client that trades at random through the current leader, on a thread of its own, and keeps its
-// own ledger.
+// A client that trades at random through the current leader, on its own thread, and keeps its own
+// ledger.
 //
-// Threads: the one that constructs it, and its own. After Stop() any thread may read everything.
+// Threads: the constructing thread and its own. After Stop() any thread may read everything.
 #pragma once
 
 #include <atomic>
@@ -29,24 +29,24 @@ struct ClusterTraderOptions {
 
 class ClusterTrader {
  public:
-  // Starts to trade.
+  // Starts trading.
   explicit ClusterTrader(ClusterTraderOptions options);
   ~ClusterTrader();
   ClusterTrader(const ClusterTrader&) = delete;
   ClusterTrader& operator=(const ClusterTrader&) = delete;
 
-  // Sends no more commands, waits until all have been answered, at most for a minute, and ends the
-  // thread. The caller then checks `fault()`.
+  // Stops sending, waits up to a minute for the outstanding responses, and joins the thread. The
+  // caller then checks `fault()`.
   void Stop();
-  // Ends the thread without waiting for answers.
+  // Stops the thread without waiting for responses.
   void Abandon();
-  // Call this after Stop: continues to trade with the same ledger.
-  void GoOn();
+  // Call this after Stop: resumes trading with the same ledger.
+  void Resume();
 
   // Any thread may call this.
   void SetRate(double orders_per_second) { orders_per_second_.store(orders_per_second); }
   [[nodiscard]] std::uint64_t acknowledged() const { return acknowledged_.load(); }
-  // The longest time from sending a command to its answer.
+  // The longest time from sending a command to receiving its response.
   [[nodiscard]] std::int64_t longest_wait_ns() const { return longest_wait_ns_.load(); }
 
   // ---- call these after Stop ----
@@ -62,7 +62,7 @@ class ClusterTrader {
  private:
   void Run();
   void SubmitDue();
-  void TakeOutcome(const RequestId& id, Outcome outcome, std::span<const std::byte> message);
+  void HandleOutcome(const RequestId& id, Outcome outcome, std::span<const std::byte> message);
   void Fault(const std::string& what);
   [[nodiscard]] std::string Describe() const;
 

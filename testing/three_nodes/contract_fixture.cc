@@ -30,7 +30,7 @@ namespace {
 using testing::Bytes;
 using What = sbe::HoldingChange;
 
-// As `lockstep exchange --dev --dev-feeds` makes them.
+// The ids that `lockstep exchange --dev --dev-feeds` creates.
 constexpr std::uint32_t kDevUsdt = 1;
 constexpr std::uint32_t kDevBtc = 2;
 constexpr std::uint64_t kDevMaker = 1;
@@ -42,9 +42,9 @@ constexpr std::int64_t kWholeUsdt = 100'000'000;
 constexpr std::int64_t kQuotedLots = 100'000'000;
 
 // Appends to the journal of an exchange that is not running.
-class LogAuthor {
+class LogAppender {
  public:
-  explicit LogAuthor(const std::string& data) {
+  explicit LogAppender(const std::string& data) {
     JournalOptions options;
     options.directory = data;
     options.sync = SyncPolicy::kNone;
@@ -83,7 +83,7 @@ testing::Command Post(std::uint32_t feed, std::uint64_t number, std::int64_t pri
   return Bytes(testing::PostPrice{.feed = kFirstDevFeed + feed,
                                   .symbol = kContractId,
                                   .number = number,
-                                  .feed_time_ns = INT64_MAX,  // so its arrival counts
+                                  .feed_time_ns = INT64_MAX,  // so the arrival time applies
                                   .price = price * kWholeUsdt,
                                   .origin = {.request_high = 1, .request_low = number}});
 }
@@ -98,11 +98,11 @@ testing::Command Quote(std::uint8_t side, std::int64_t price, std::uint64_t requ
 }
 
 std::vector<testing::Command> Fund(std::uint64_t account, std::int64_t usdt) {
-  return {Bytes(testing::MoveFunds{.target = account,
-                                   .asset = kDevUsdt,
-                                   .amount = usdt * kWholeUsdt,
-                                   .source = 7,
-                                   .number = account}),
+  return {Bytes(testing::AdjustBalance{.target = account,
+                                       .asset = kDevUsdt,
+                                       .amount = usdt * kWholeUsdt,
+                                       .source = 7,
+                                       .number = account}),
           Bytes(testing::ChangeHolding{
               .account = account, .change = What::WALLET, .value = usdt * kWholeUsdt})};
 }
@@ -111,7 +111,7 @@ std::vector<testing::Command> Fund(std::uint64_t account, std::int64_t usdt) {
 
 void ContractTest::WriteLog(const std::string& data, const std::vector<CrowdMember>& crowd,
                             std::int64_t price) {
-  LogAuthor log(data);
+  LogAppender log(data);
   log.Send({Bytes(testing::CreateSymbol{.symbol = kContractId,
                                         .name = kContractName,
                                         .base_asset = kDevBtc,
@@ -168,7 +168,7 @@ void ContractTest::WriteLog(const std::string& data, const std::vector<CrowdMemb
 void ContractTest::Start(const std::vector<CrowdMember>& crowd, std::int64_t price) {
   clock_ = testing_support::SettableClock::Make(directory());
   if (clock_ == nullptr) {
-    GTEST_SKIP() << "there is no compiler here";
+    GTEST_SKIP() << "no C compiler is available";
   }
   MakeCluster({.executable = clock_->executable(), .command = {"node", "--dev", "--dev-feeds"}});
   const std::string data = directory() + "/exchange";
@@ -180,8 +180,8 @@ void ContractTest::Start(const std::vector<CrowdMember>& crowd, std::int64_t pri
   ReadKeys();
   WriteLog(data, crowd, price);
   ASSERT_FALSE(HasFailure());
-  const Finished made = RunCluster("seed --from-journal " + data + " " + directory() + "/seed");
-  ASSERT_EQ(made.exit_code, 0) << made.output;
+  const Finished result = RunCluster("seed --from-journal " + data + " " + directory() + "/seed");
+  ASSERT_EQ(result.exit_code, 0) << result.output;
   for (int member = 0; member < kNodes; ++member) {
     const Finished restored =
         RunCluster("restore " + directory() + "/seed --config " + cluster().settings_path(member));
@@ -216,7 +216,7 @@ void ContractTest::Start(const std::vector<CrowdMember>& crowd, std::int64_t pri
     feeds_.push_back(session({std::string(Between(*key, R"("apiKey":")", "\"")),
                               std::string(Between(*key, R"("secretKey":")", "\""))}));
   }
-  // The start may have taken so long that the index is stale.
+  // Startup may have taken so long that the index is stale.
   ASSERT_TRUE(Await([&] {
     MoveMarket(price, true);
     return is_quoted_;
@@ -238,7 +238,8 @@ std::unique_ptr<sdk::Client> ContractTest::Connect(const Credentials& key,
   return client;
 }
 
-// A new leader continues the time of the old one, and may need a while to reach that of its machine.
+// A new leader continues from the old leader's log time, and may need a while to reach its own
+// clock.
 void ContractTest::MoveMarket(std::int64_t price, bool has_book) {
   ASSERT_TRUE(Await([&] {
     const std::int64_t machine_ns = host_.WallNs();

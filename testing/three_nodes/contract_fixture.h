@@ -1,6 +1,6 @@
-// Three nodes with a perpetual contract in which a crowd has holdings. The crowd has no keys: its
-// commands are written into the log of one exchange, from which the cluster is seeded. The account
-// `maker` makes the market, and the test posts the prices of the three feeds.
+// Three nodes with a perpetual contract in which a crowd of accounts holds positions. The crowd has
+// no keys: the fixture writes its commands into the log of a single exchange and seeds the cluster
+// from that log. The `maker` account quotes the market, and the test posts the three feeds' prices.
 #pragma once
 
 #include <cstdint>
@@ -22,29 +22,29 @@ inline constexpr const char* kContractName = "BTCUSDT.P";
 struct CrowdMember {
   std::int64_t leverage = 20;
   bool is_isolated = false;
-  std::int64_t lots = 0;  // of 0.001 BTC; below 0: short. It has 500 USDT
+  std::int64_t lots = 0;  // in 0.001 BTC; negative: short. Each account has 500 USDT
 };
 
 class ContractTest : public OperationsTest {
  protected:
   void SetUp() override {}
-  // Starts the cluster, with an index that lives at this price in USDT.
+  // Starts the cluster with a live index at `price` USDT.
   void Start(const std::vector<CrowdMember>& crowd, std::int64_t price);
 
-  // Call it before Skip: the SDK has the real time.
+  // Call this before Skip, because the SDK uses the real time.
   [[nodiscard]] std::unique_ptr<sdk::Client> Connect(const Credentials& key,
                                                      sdk::ClientOptions options = {}) const;
-  // Waits until the feeds' prices and the maker's orders around them are acknowledged, at the present time of
-  // the machines.
+  // Posts the feeds' prices and the maker's quotes around them, and waits until they are
+  // acknowledged at the machines' current time.
   void MoveMarket(std::int64_t price, bool has_book);
-  // All machines sleep for this long, in no time.
+  // Simulates a suspend of all machines for `seconds`, without waiting.
   void Skip(std::int64_t seconds);
-  // Moves the market in each second of the exchange until the condition holds.
+  // Posts `price` once per exchange second until the condition holds.
   bool AwaitAt(std::int64_t price, bool has_book, const std::function<bool()>& condition);
-  // Starts the node that was killed before.
+  // First restarts the node that was killed before.
   void KillLeader();
   void RestartKilled();
-  // The time of the last answer.
+  // The log time of the last response.
   [[nodiscard]] std::int64_t log_ns() const { return log_ns_; }
 
  private:
@@ -55,7 +55,7 @@ class ContractTest : public OperationsTest {
   std::unique_ptr<testing_support::SettableClock> clock_;
   testing_support::ShiftedHost host_;
   std::int64_t log_ns_ = 0;
-  bool is_quoted_ = false;  // an order of the maker was accepted
+  bool is_quoted_ = false;  // the exchange has accepted a maker order
   std::unique_ptr<ClusterClient> maker_;
   std::vector<std::unique_ptr<ClusterClient>> feeds_;
   std::uint64_t last_request_ = 1'000;

@@ -1,5 +1,5 @@
-// A perpetual contract on three nodes. LOCKSTEP_CONTRACT_ACCOUNTS sets the size of the crowd; with it, the
-// prices also take their whole time.
+// A perpetual contract on three nodes. LOCKSTEP_CONTRACT_ACCOUNTS sets the size of the crowd; if it
+// is set, the price series also run at full length.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
@@ -30,7 +30,7 @@ using namespace std::chrono_literals;
 const char* CrowdSetting() { return std::getenv("LOCKSTEP_CONTRACT_ACCOUNTS"); }
 std::size_t CrowdSize() { return CrowdSetting() == nullptr ? 2'000 : std::stoul(CrowdSetting()); }
 
-TEST_F(ContractTest, JanuaryIsTheSameOnAllNodesAlthoughLeadersDie) {
+TEST_F(ContractTest, JanuaryReplayIsIdenticalOnAllNodesDespiteLeaderKills) {
   const std::vector<std::int64_t> prices = testing::JanuaryPrices();
   if (prices.empty()) {
     GTEST_SKIP() << "../shared/data/klines does not exist";
@@ -40,21 +40,22 @@ TEST_F(ContractTest, JanuaryIsTheSameOnAllNodesAlthoughLeadersDie) {
   for (CrowdMember& member : crowd) {
     member.leverage = std::uniform_int_distribution<std::int64_t>(2, 100)(random);
     member.is_isolated = random() % 2 == 0;
-    const std::int64_t most = 480 * member.leverage * 1'000 / prices.front();
-    member.lots =
-        std::uniform_int_distribution<std::int64_t>(1, most)(random) * (random() % 2 == 0 ? 1 : -1);
+    const std::int64_t max_lots = 480 * member.leverage * 1'000 / prices.front();
+    member.lots = std::uniform_int_distribution<std::int64_t>(1, max_lots)(random) *
+                  (random() % 2 == 0 ? 1 : -1);
   }
   Start(crowd, prices.front());
   if (IsSkipped() || HasFatalFailure()) {
     return;
   }
-  // A minute in each second. The book is empty in one hour of four. Most liquidations come early.
+  // Each second replays one minute. The book is empty one hour in four. Most liquidations come
+  // early.
   const std::size_t stride = CrowdSetting() == nullptr ? 30 : 1;
   const std::vector<std::size_t> kills =
       stride == 1 ? std::vector<std::size_t>{900,    1'500,  3'000,  7'200,  8'400,
                                              14'400, 30'600, 31'200, 35'100, 40'200}
                   : std::vector<std::size_t>{1'500, 8'400};
-  // A node counts only what happens while it runs. Two nodes run from one kill to the next.
+  // A node counts only what happens while it is up. Two nodes stay up from one kill to the next.
   const std::array names = {"lockstep_liquidations_total", "lockstep_holdings_taken_over_total",
                             "lockstep_holdings_deleveraged_total"};
   std::array<double, names.size()> counts{};
@@ -90,7 +91,7 @@ TEST_F(ContractTest, JanuaryIsTheSameOnAllNodesAlthoughLeadersDie) {
   EXPECT_GE(fund, 0);
 }
 
-// Places an order that cannot trade each 5 ms, whether or not the one before has its answer.
+// Places a non-marketable order every 5 ms, on a fixed schedule that late responses do not shift.
 class Bystander {
  public:
   explicit Bystander(sdk::Client& client) : thread_([this, &client] { Run(client); }) {}
@@ -98,9 +99,9 @@ class Bystander {
   Bystander(const Bystander&) = delete;
   Bystander& operator=(const Bystander&) = delete;
 
-  // How long each order has waited since it was due, sorted.
+  // Returns each order's latency from its scheduled time, sorted.
   std::vector<std::chrono::nanoseconds> Stop() {
-    stops_ = true;
+    stopping_ = true;
     if (thread_.joinable()) {
       thread_.join();
     }
@@ -110,7 +111,7 @@ class Bystander {
 
  private:
   void Run(sdk::Client& client) {
-    for (auto due = std::chrono::steady_clock::now(); !stops_; due += 5ms) {
+    for (auto due = std::chrono::steady_clock::now(); !stopping_; due += 5ms) {
       std::this_thread::sleep_until(due);
       const sdk::OrderAnswer response =
           client.PlaceOrder({.symbol = kContractName,
@@ -122,16 +123,16 @@ class Bystander {
     }
   }
 
-  std::atomic<bool> stops_ = false;
+  std::atomic<bool> stopping_ = false;
   std::vector<std::chrono::nanoseconds> waits_;
   std::thread thread_;
 };
 
-TEST_F(ContractTest, OthersAreAnsweredWhileACrashLiquidatesHalfOfAllAccounts) {
+TEST_F(ContractTest, OthersAreServedWhileACrashLiquidatesHalfOfAllAccounts) {
   constexpr std::int64_t kBefore = 60'000;
   std::vector<CrowdMember> crowd(CrowdSize());
   for (std::size_t i = 0; i < crowd.size(); ++i) {
-    // The long ones have 4 to 48 times their money.
+    // The long positions are 4 to 48 times the account's balance.
     const auto lots = static_cast<std::int64_t>(34 + i / 2 % 367);
     crowd[i] = {.leverage = 50, .is_isolated = false, .lots = i % 2 == 0 ? lots : -lots};
   }
@@ -157,29 +158,29 @@ TEST_F(ContractTest, OthersAreAnsweredWhileACrashLiquidatesHalfOfAllAccounts) {
   };
   fmt::print("{} orders of another client: median {:.1f} ms, 99 % {:.1f} ms, longest {:.1f} ms\n",
              waits.size(), ms(50), ms(99), ms(100));
-  // When the crowd's long positions are gone, only the maker and the fund are long. The fund keeps
-  // what it could sell only at a loss.
+  // When the crowd's long positions are gone, only the maker and the insurance fund are long. The
+  // fund keeps what it could sell only at a loss.
   std::int64_t sold = 0;
   for (const CrowdMember& member : crowd) {
     sold += std::max<std::int64_t>(0, -member.lots);
   }
   std::string open_interest;
-  double of_fund = 0;
+  double fund_position = 0;
   const auto is_crowd_liquidated = [&] {
     const HttpResponse response =
         HttpGet(cluster().http_address(0), "/fapi/v1/openInterest?symbol=BTCUSDT");
     open_interest = Between(response.body, R"("openInterest":")", "\"");
     const double all = std::strtod(open_interest.c_str(), nullptr);
-    of_fund = all * MetricOf(0, "lockstep_fund_position_ratio").value_or(0);
+    fund_position = all * MetricOf(0, "lockstep_fund_position_ratio").value_or(0);
     const sdk::HoldingsAnswer held = maker->Holdings();
     return held.holdings.size() == 1 &&
-           std::abs(all - of_fund - std::stod(held.holdings[0].quantity.ToString())) < 0.0005;
+           std::abs(all - fund_position - std::stod(held.holdings[0].quantity.ToString())) < 0.0005;
   };
   EXPECT_TRUE(AwaitAt(kBefore * 7 / 10, true, is_crowd_liquidated)) << open_interest;
-  // On a busy machine, the maker's bid can fall more than 1 % below the mark before the fund has
-  // sold. Then deleveraging reduces the short positions, as the rules say.
+  // On a busy machine, the maker's bid can fall more than 1 % below the mark price before the fund
+  // has sold. Auto-deleveraging then reduces the short positions, as the rules require.
   const double deleveragings = MetricOf(0, "lockstep_holdings_deleveraged_total").value_or(0);
-  fmt::print("{} deleveragings; the fund holds {:.3f} BTC\n", deleveragings, of_fund);
+  fmt::print("{} deleveragings; the fund holds {:.3f} BTC\n", deleveragings, fund_position);
   EXPECT_EQ(sdk::Decimal(open_interest) == sdk::Decimal(sold, 3), deleveragings == 0)
       << open_interest;
   ExpectEqualDigests();
@@ -203,7 +204,7 @@ class PositionEvents {
   std::vector<sdk::HoldingEvent> events_;
 };
 
-TEST_F(ContractTest, TheSdkFollowsAHoldingFromItsOpeningToItsLiquidation) {
+TEST_F(ContractTest, SdkFollowsAPositionFromOpeningToLiquidation) {
   using Type = sdk::HoldingEventType;
   Start({}, 60'000);
   if (IsSkipped() || HasFatalFailure()) {
@@ -246,7 +247,7 @@ TEST_F(ContractTest, TheSdkFollowsAHoldingFromItsOpeningToItsLiquidation) {
   EXPECT_EQ(held.holdings[0].liquidation_price, "54272.36180904");
   EXPECT_EQ(held.wallet, "396.99995");
 
-  // Each 5 s give a sample, until a funding has had enough of them.
+  // The engine takes a premium sample every 5 s; continue until there are enough for a funding.
   ASSERT_TRUE(AwaitAt(60'000, true, [&] {
     Skip(4);
     return !events.Of(Type::kFunding).empty();
@@ -255,7 +256,8 @@ TEST_F(ContractTest, TheSdkFollowsAHoldingFromItsOpeningToItsLiquidation) {
   ASSERT_TRUE(AwaitAt(54'300, true, [&] { return !events.Of(Type::kMarginCall).empty(); }));
   ASSERT_TRUE(AwaitAt(54'250, true, [&] { return !events.Of(Type::kLiquidationFee).empty(); }));
   EXPECT_EQ(events.Of(Type::kLiquidationFee)[0].quantity, "0");
-  EXPECT_EQ(events.Of(Type::kTrade).size(), 2U) << "several nodes have sent each of them";
+  EXPECT_EQ(events.Of(Type::kTrade).size(), 2U)
+      << "each trade must arrive once, although several nodes send it";
   EXPECT_TRUE(client->OpenOrders(kContractName).orders.empty());
 }
 

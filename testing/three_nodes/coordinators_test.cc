@@ -1,5 +1,5 @@
-// Clients that only know Coordinators trade on a real cluster while its leaders are killed. The
-// Coordinators are killed too, or never run.
+// Clients that know only the Coordinators trade on a real cluster while its leaders are killed. The
+// Coordinators are killed too, or are down throughout.
 
 #include "testing/support/coordinators.h"
 
@@ -23,8 +23,8 @@ class CoordinatorsTest : public ClusterSdkTest {
  protected:
   void SetUp() override {}  // each test has its own Coordinators
 
-  // `etcd`: as for the constructor of Coordinators.
-  void Begin(std::vector<std::string> etcd = {}) {
+  // `etcd`: see the Coordinators constructor.
+  void StartServices(std::vector<std::string> etcd = {}) {
     coordinators_ =
         std::make_unique<Coordinators>(directory(), directory() + "/keys", std::move(etcd));
     StartWithAccounts({.more_settings = "[coordinator]\nservice = \"" +
@@ -53,7 +53,7 @@ class CoordinatorsTest : public ClusterSdkTest {
     return options;
   }
 
-  // Kills leaders, and in between the first Coordinator, if it is running.
+  // Kills leaders and, if `kill_coordinator` is set, the first Coordinator halfway through.
   void KillLeadersAndACoordinator(bool kill_coordinator) {
     const int rounds = Rounds();
     for (int round = 0; round < rounds; ++round) {
@@ -71,17 +71,17 @@ class CoordinatorsTest : public ClusterSdkTest {
   std::unique_ptr<Coordinators> coordinators_;
 };
 
-TEST_F(CoordinatorsTest, TheOnlyOneDies) {
-  Begin();
+TEST_F(CoordinatorsTest, OnlyCoordinatorDies) {
+  StartServices();
   ASSERT_FALSE(HasFatalFailure());
   StartLoad(400);
   KillLeadersAndACoordinator(true);
 }
 
-TEST_F(CoordinatorsTest, NoneIsThereForTheWholeRun) {
-  Begin();
+TEST_F(CoordinatorsTest, NoCoordinatorRunsDuringTheLoad) {
+  StartServices();
   ASSERT_FALSE(HasFatalFailure());
-  // Only the map that nodes and clients have saved is left.
+  // Afterwards, nodes and clients have only their saved copy of the map.
   std::string error;
   ASSERT_NE(sdk::Client::Open(OptionsOf(keys().taker), error), nullptr) << error;
   coordinators_->Kill();
@@ -89,14 +89,14 @@ TEST_F(CoordinatorsTest, NoneIsThereForTheWholeRun) {
   KillLeadersAndACoordinator(false);
 }
 
-TEST_F(CoordinatorsTest, OneOfTwoOnAnEtcdDies) {
+TEST_F(CoordinatorsTest, OneOfTwoEtcdBackedCoordinatorsDies) {
   const auto etcd = LocalEtcd::Start(directory(), 3);
   ASSERT_TRUE(etcd) << etcd.error().message();
-  Begin({(*etcd)->AddressList(), (*etcd)->AddressList()});
+  StartServices({(*etcd)->AddressList(), (*etcd)->AddressList()});
   ASSERT_FALSE(HasFatalFailure());
   StartLoad(400);
   KillLeadersAndACoordinator(true);
-  // All nodes and clients ask the other Coordinator, which also sends new changes to the nodes.
+  // All nodes and clients use the other Coordinator, which also sends new changes to the nodes.
   coordinators_->Administer({"symbol", "displace", "ETHUSDT"}, 1);
   for (int member = 0; member < kNodes; ++member) {
     const std::string depth = "/api/v3/depth?symbol=ETHUSDT";

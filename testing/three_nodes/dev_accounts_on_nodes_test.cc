@@ -1,4 +1,4 @@
-// `node --dev` on the data of a cluster that ran without it.
+// `node --dev` on the data of a cluster that ran without --dev.
 
 #include <gtest/gtest.h>
 
@@ -31,11 +31,11 @@ class DevAccountsOnNodesTest : public OperationsTest {
   // Gives all nodes the data of an exchange whose operator has created this account.
   void SeedWithAccount(const std::string& account) {
     ASSERT_TRUE(MakeDirectories(key_directory()).ok());
-    const auto made = EmbeddedKeyStore::Open(key_directory())
-                          .value()
-                          ->Create(AccountId(5'000), kPermissionRead | kPermissionAdmin);
-    ASSERT_TRUE(made);
-    const Credentials key{.api_key = made->api_key, .api_secret = made->api_secret};
+    const auto new_key = EmbeddedKeyStore::Open(key_directory())
+                             .value()
+                             ->Create(AccountId(5'000), kPermissionRead | kPermissionAdmin);
+    ASSERT_TRUE(new_key);
+    const Credentials key{.api_key = new_key->api_key, .api_secret = new_key->api_secret};
     const std::string data = directory() + "/exchange";
     std::ofstream(data + ".json") << KeysFileText({key, key, key});
     std::ofstream(data + ".toml") << "[exchange]\nkeys = \"" << key_directory() << "\"\n";
@@ -58,14 +58,14 @@ class DevAccountsOnNodesTest : public OperationsTest {
   }
 };
 
-TEST_F(DevAccountsOnNodesTest, AnExistingAccountIsLeftAloneAndEveryNodeLearnsTheNewKeys) {
+TEST_F(DevAccountsOnNodesTest, ExistingAccountIsLeftAloneAndEveryNodeLearnsTheNewKeys) {
   ASSERT_NO_FATAL_FAILURE(SeedWithAccount("902"));
   ASSERT_TRUE(cluster().StartAll().ok()) << cluster().Tail();
   for (int member = 0; member < kNodes; ++member) {
     EXPECT_EQ(AwaitHttpStatus(cluster().http_address(member), "/dev/key", 200).status, 200);
   }
   ASSERT_NO_FATAL_FAILURE(ReadKeys());
-  // An empty node must not take the cluster for a new one.
+  // An empty node must not mistake the cluster for a new one.
   const int lost = Follower(AwaitLeader());
   cluster().Kill(lost);
   std::filesystem::remove_all(cluster().data_directory(lost));
@@ -73,7 +73,7 @@ TEST_F(DevAccountsOnNodesTest, AnExistingAccountIsLeftAloneAndEveryNodeLearnsThe
   AwaitLine("this node needs a reseed");
   ASSERT_TRUE(cluster().AwaitReady(lost).ok()) << cluster().Tail();
   StartTraders();
-  KillLeaderAndGoOn();
+  KillAndRestartLeader();
   StopTraders();
   EXPECT_TRUE(HasKey(901));
   EXPECT_FALSE(HasKey(902));

@@ -20,29 +20,29 @@
 namespace lockstep::testing_system {
 namespace {
 
-constexpr int kCannotGoOnExit = 4;
+constexpr int kCannotContinueExit = 4;
 constexpr std::int64_t kFillEveryMs = 100;
 
 class ClusterFullDiskTest : public ClusterTest {
  protected:
   void SetUp() override {
-    auto made =
+    auto created =
         SmallDisks::Make({directory() + "/node0", directory() + "/node1", directory() + "/node2"});
-    if (!made) {
-      GTEST_SKIP() << "disks cannot be made here: " << made.error().message();
+    if (!created) {
+      GTEST_SKIP() << "cannot create disks: " << created.error().message();
     }
-    disks_ = std::move(*made);
+    disks_ = std::move(*created);
     MakeCluster();
     StartCluster();
     StartTraders();
     AwaitLeader();
   }
 
-  // The node ends and reports why, while the other nodes continue to trade. After there is space
-  // again, a restart is sufficient.
-  void FillAndComeBack(int member) {
-    // Fill the disk repeatedly: a file that the node removes or shortens gives it space for some
-    // minutes.
+  // The node exits and reports why, while the other nodes continue to trade. Once there is free
+  // space again, a restart is sufficient.
+  void FillAndRecover(int member) {
+    // Fill the disk repeatedly: a file that the node removes or truncates frees enough space for
+    // several minutes.
     std::optional<int> code;
     ASSERT_TRUE(Await([&] {
       EXPECT_TRUE(disks_->Fill(member).ok());
@@ -50,11 +50,11 @@ class ClusterFullDiskTest : public ClusterTest {
       code = ended ? std::optional(*ended) : std::nullopt;
       return code.has_value();
     })) << cluster().Tail();
-    EXPECT_EQ(*code, kCannotGoOnExit) << cluster().Tail();
+    EXPECT_EQ(*code, kCannotContinueExit) << cluster().Tail();
     AwaitLine("No space left on device");
     AwaitLeader(member);
     AwaitAcknowledged(100);
-    ASSERT_TRUE(disks_->GiveSpace(member).ok());
+    ASSERT_TRUE(disks_->FreeSpace(member).ok());
     ASSERT_TRUE(cluster().Start(member).ok());
     AwaitCaughtUp(member);
     AwaitAcknowledged(100);
@@ -65,13 +65,13 @@ class ClusterFullDiskTest : public ClusterTest {
   std::unique_ptr<SmallDisks> disks_;
 };
 
-TEST_F(ClusterFullDiskTest, OfAFollower) { FillAndComeBack(Follower(AwaitLeader())); }
+TEST_F(ClusterFullDiskTest, FollowerExitsAndRecovers) { FillAndRecover(Follower(AwaitLeader())); }
 
-TEST_F(ClusterFullDiskTest, OfTheLeader) { FillAndComeBack(AwaitLeader()); }
+TEST_F(ClusterFullDiskTest, LeaderExitsAndRecovers) { FillAndRecover(AwaitLeader()); }
 
 class ClusterSlowDiskTest : public ClusterTest {
  protected:
-  // From its next start on, each of the node's writes to a file takes this much longer.
+  // From the node's next start, each of its file writes takes this much longer.
   void SlowDown(int member, int milliseconds) {
     const std::string path = directory() + "/slow-lockstep";
     std::ofstream script(path);
@@ -86,9 +86,9 @@ class ClusterSlowDiskTest : public ClusterTest {
   }
 };
 
-TEST_F(ClusterSlowDiskTest, OfAFollowerHoldsNobodyUp) {
+TEST_F(ClusterSlowDiskTest, SlowFollowerDoesNotStallTrading) {
   if (std::system("strace -qq -o /dev/null true") != 0) {  // NOLINT(cert-env33-c): ours, no input
-    GTEST_SKIP() << "strace is not here or may not trace: a disk cannot be made slow";
+    GTEST_SKIP() << "cannot slow down a disk: strace is missing or not permitted";
   }
   const int follower = Follower(AwaitLeader());
   ASSERT_TRUE(cluster().Terminate(follower));
@@ -100,11 +100,11 @@ TEST_F(ClusterSlowDiskTest, OfAFollowerHoldsNobodyUp) {
   StopAndCompare();
 }
 
-// One thread of a node writes to its disk and sends to the other nodes, so a slow disk of the
-// leader has more effect.
-TEST_F(ClusterSlowDiskTest, OfTheLeaderStopsNoOrders) {
+// A single thread writes to a node's disk and sends to the other nodes, so a slow disk matters more
+// on the leader.
+TEST_F(ClusterSlowDiskTest, SlowLeaderDoesNotStopTrading) {
   if (std::system("strace -qq -o /dev/null true") != 0) {  // NOLINT(cert-env33-c): ours, no input
-    GTEST_SKIP() << "strace is not here or may not trace: a disk cannot be made slow";
+    GTEST_SKIP() << "cannot slow down a disk: strace is missing or not permitted";
   }
   const int leader = AwaitLeader();
   const int next = (leader + 1) % kNodes;
@@ -131,7 +131,7 @@ class ClusterSyncedDiskTest : public ClusterTest {
   }
 };
 
-TEST_F(ClusterSyncedDiskTest, TradesOnThroughTheDeathOfAllNodes) {
+TEST_F(ClusterSyncedDiskTest, TradingResumesAfterAllNodesAreKilled) {
   StartTraders();
   AwaitAcknowledged(200);
   for (int member = 0; member < kNodes; ++member) {
@@ -144,8 +144,8 @@ TEST_F(ClusterSyncedDiskTest, TradesOnThroughTheDeathOfAllNodes) {
 
 class ClusterTornLogTest : public ClusterTest {
  protected:
-  // Finds the log as the longest recording: a node that does not join at once starts another one,
-  // and snapshots are recorded too.
+  // The log is the longest recording. A node that does not join immediately starts another
+  // recording, and snapshots are recorded too.
   [[nodiscard]] std::string LogOf(int member) {
     std::string log;
     std::int64_t longest = 0;
@@ -163,13 +163,12 @@ class ClusterTornLogTest : public ClusterTest {
   }
 };
 
-// A kill can cut a write at the border of a page. Aeron's archive does not notice that in every
-// frame.
-TEST_F(ClusterTornLogTest, IsMendedByTheStart) {
+// A kill can tear a write at a page boundary. Aeron's archive does not detect that in every frame.
+TEST_F(ClusterTornLogTest, TornWriteIsRepairedAtStartup) {
   constexpr double kFast = 2'000;
   StartTraders(kFast);
   const int follower = Follower(AwaitLeader());
-  // Such frames are only found after the first MiB of the log. A busy machine needs minutes for that.
+  // Such frames occur only after the first MiB of the log, which takes minutes on a busy machine.
   while (FramesThatAeronMisjudges(LogOf(follower)).empty()) {
     ASSERT_NO_FATAL_FAILURE(AwaitAcknowledged(1'000));
   }

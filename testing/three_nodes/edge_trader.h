@@ -1,5 +1,5 @@
-// A user behind an edge, which is killed now and then: each order is placed once and cancelled once,
-// also while its market moves to another cluster.
+// A user who trades through an edge that is killed from time to time. Each order must be placed
+// once and cancelled once, even while its symbol migrates to another cluster.
 //
 // Threads: one caller at a time. Errors fail the test.
 #pragma once
@@ -18,16 +18,16 @@ namespace lockstep::testing_system {
 
 class EdgeTrader {
  public:
-  // Starts an edge of these Coordinators and begins to trade BTCUSDT.
+  // Starts an edge that uses these Coordinators, and starts trading BTCUSDT.
   EdgeTrader(std::string coordinators, Credentials credentials);
   ~EdgeTrader();
   EdgeTrader(const EdgeTrader&) = delete;
   EdgeTrader& operator=(const EdgeTrader&) = delete;
 
   [[nodiscard]] const std::string& address() const { return address_; }
-  // Kills the edge and starts it again.
+  // Kills and restarts the edge.
   void KillEdge();
-  // Ends trading, and compares what was acknowledged with the orders that the exchange has.
+  // Stops trading, and compares the acknowledged orders with the exchange's records.
   void Stop();
 
  private:

@@ -1,4 +1,4 @@
-// A node that starts again shows no market that is older than what clients have seen before.
+// A restarted node never serves market data older than what clients have already seen.
 
 #include <gtest/gtest.h>
 
@@ -12,7 +12,7 @@ namespace {
 
 class ClusterFirstResponseTest : public ClusterTest {
  protected:
-  // Lets the traders trade for a while, and keeps the last trade.
+  // Trades for a while and saves the last trade.
   void SetUp() override {
     ClusterTest::SetUp();
     StartTraders();
@@ -22,7 +22,7 @@ class ClusterFirstResponseTest : public ClusterTest {
     ASSERT_TRUE(last_trade_.contains("price")) << last_trade_;
   }
 
-  // The last trade, as the node reports it as soon as it serves.
+  // The last trade, from the node's first successful response.
   std::string FirstResponseOf(int member) {
     HttpResponse response;
     EXPECT_TRUE(Await([&] {
@@ -38,18 +38,18 @@ class ClusterFirstResponseTest : public ClusterTest {
   std::string last_trade_;
 };
 
-TEST_F(ClusterFirstResponseTest, OfAKilledLeader) {
+TEST_F(ClusterFirstResponseTest, KilledLeaderIsUpToDate) {
   const int leader = AwaitLeader();
   cluster().Kill(leader);
   ASSERT_TRUE(cluster().Start(leader).ok());
   EXPECT_EQ(FirstResponseOf(leader), last_trade());
 }
 
-TEST_F(ClusterFirstResponseTest, OfANodeThatHasMissedTrades) {
+TEST_F(ClusterFirstResponseTest, NodeThatMissedTradesIsUpToDate) {
   const int leader = AwaitLeader();
   const int follower = Follower(leader);
   cluster().Kill(follower);
-  LetTradersGoOn();
+  ResumeTraders();
   AwaitAcknowledged(400);
   StopTraders();
   const std::string newest = FirstResponseOf(leader);
@@ -58,7 +58,7 @@ TEST_F(ClusterFirstResponseTest, OfANodeThatHasMissedTrades) {
   EXPECT_EQ(FirstResponseOf(follower), newest);
 }
 
-TEST_F(ClusterFirstResponseTest, AfterAllNodesWereKilled) {
+TEST_F(ClusterFirstResponseTest, NodeIsUpToDateAfterAllNodesWereKilled) {
   for (int member = 0; member < kNodes; ++member) {
     cluster().Kill(member);
   }

@@ -1,4 +1,4 @@
-// A cluster of five nodes works without any two of them.
+// A five-node cluster tolerates the loss of any two nodes.
 
 #include <gtest/gtest.h>
 
@@ -15,7 +15,7 @@ class FiveNodesTest : public ClusterTest {
   }
 };
 
-TEST_F(FiveNodesTest, TradeOnWithoutTwo) {
+TEST_F(FiveNodesTest, TradingContinuesWithTwoNodesDown) {
   StartTraders();
   const int first = AwaitLeader();
   cluster().Kill(first);

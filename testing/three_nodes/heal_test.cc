@@ -1,5 +1,5 @@
-// A node computes a different state than the others. The cluster detects it; the node reports the
-// difference, keeps the evidence and heals itself. If the settings forbid that, it stays down.
+// A node's state diverges from the others'. The cluster detects the divergence; the node reports
+// it, keeps the evidence and heals itself. If the settings forbid healing, the node stays down.
 
 #include <gtest/gtest.h>
 
@@ -15,7 +15,7 @@ namespace {
 
 constexpr int kDivergedExit = 5;
 
-// An environment variable for the build that forgets an order; set while a node starts.
+// Sets an environment variable for the build that drops an order, while a node starts.
 class Planted {
  public:
   Planted(const char* name, const std::string& value) : name_(name) {
@@ -34,7 +34,7 @@ class HealTest : public OperationsTest {
   // The node diverges once under load and never again.
   void PlantOnce(int member) {
     const Planted once("LOCKSTEP_PLANTED_MARK", directory() + "/planted");
-    StartWithForgetfulBuild(member);
+    StartWithDivergentBuild(member);
   }
 
   [[nodiscard]] std::string EvidenceOf(int member) const {
@@ -45,17 +45,17 @@ class HealTest : public OperationsTest {
   void ExpectHealed(int member) {
     AwaitLine("its former data are kept in");
     ASSERT_FALSE(HasFatalFailure());
-    ExpectResultsOfHealing(member);
+    ExpectHealResults(member);
   }
 
-  void ExpectResultsOfHealing(int member) {
+  void ExpectHealResults(int member) {
     ASSERT_TRUE(Await([&] { return MetricOf(member, "lockstep_heals_total") == 1; }))
         << cluster().Tail();
     EXPECT_EQ(MetricOf(member, "lockstep_healing"), 0);
     AwaitAcknowledged(100);
     StopTraders();
-    // Before it stopped, the node sent events of a wrong market, so the traders' ledgers cannot be
-    // used.
+    // The node sent events from a wrong state before it stopped, so the traders' ledgers are
+    // unusable.
     ExpectEqualDigests();
     EXPECT_EQ(Cluster("verify"), 0) << cluster().Tail();
     for (const char* part : {"archive", "cluster", "snapshots", "history", "alarm.json"}) {
@@ -65,7 +65,7 @@ class HealTest : public OperationsTest {
   }
 };
 
-TEST_F(HealTest, FollowerThatDivergesComesBackByItself) {
+TEST_F(HealTest, DivergedFollowerHealsItself) {
   const int follower = Follower(AwaitLeader());
   PlantOnce(follower);
   ASSERT_FALSE(HasFatalFailure());
@@ -74,7 +74,7 @@ TEST_F(HealTest, FollowerThatDivergesComesBackByItself) {
   ExpectHealed(follower);
 }
 
-TEST_F(HealTest, LeaderThatDivergesComesBackByItselfWhileTheMarketGoesOn) {
+TEST_F(HealTest, DivergedLeaderHealsItselfWhileTradingContinues) {
   const int member = Follower(AwaitLeader());
   PlantOnce(member);
   ASSERT_FALSE(HasFatalFailure());
@@ -87,7 +87,7 @@ TEST_F(HealTest, LeaderThatDivergesComesBackByItselfWhileTheMarketGoesOn) {
   ExpectHealed(member);
 }
 
-TEST_F(HealTest, AlarmOfALogThatDiffersSaysSo) {
+TEST_F(HealTest, AlarmReportsThatTheLogDiffers) {
   const int follower = Follower(AwaitLeader());
   {
     const Planted in_log("LOCKSTEP_PLANTED_LOG", "1");
@@ -99,17 +99,17 @@ TEST_F(HealTest, AlarmOfALogThatDiffersSaysSo) {
   ExpectHealed(follower);
 }
 
-TEST_F(HealTest, KilledInTheMiddleOfItsCureItGoesOnWithIt) {
+TEST_F(HealTest, HealingResumesAfterAKill) {
   const int follower = Follower(AwaitLeader());
   const int other =
       Follower(follower) == AwaitLeader() ? Follower(follower, 2) : Follower(follower);
-  // Every start of the node reads this, also those by the test.
+  // The variable must stay set for every start of the node, including the test's restarts.
   const Planted once("LOCKSTEP_PLANTED_MARK", directory() + "/planted");
-  StartWithForgetfulBuild(follower);
+  StartWithDivergentBuild(follower);
   ASSERT_FALSE(HasFatalFailure());
   StartTraders();
   AwaitLine("heal: this node starts again");
-  // Without a majority of the other nodes, no data are discarded.
+  // The node discards no data unless the other nodes form a majority.
   cluster().Pause(other);
   cluster().Kill(follower);
   ASSERT_TRUE(cluster().Start(follower).ok());
@@ -121,20 +121,21 @@ TEST_F(HealTest, KilledInTheMiddleOfItsCureItGoesOnWithIt) {
   ASSERT_TRUE(cluster().Start(follower).ok());
   AwaitLine("heal: copying member");
   cluster().Kill(follower);
-  // A late kill interrupts the replacement of the data. The next start finishes it in other words.
+  // A late kill interrupts the data swap. The next start finishes the swap, with other log
+  // messages.
   const bool was_copying = !std::filesystem::exists(EvidenceOf(follower));
   ASSERT_TRUE(cluster().Start(follower).ok());
   ASSERT_TRUE(cluster().AwaitReady(follower).ok()) << cluster().Tail();
   if (was_copying) {
     ExpectHealed(follower);
   } else {
-    ExpectResultsOfHealing(follower);
+    ExpectHealResults(follower);
   }
 }
 
-TEST_F(HealTest, NodeThatDivergesAgainAndAgainStaysDown) {
+TEST_F(HealTest, NodeThatDivergesRepeatedlyStaysDown) {
   const int follower = Follower(AwaitLeader());
-  StartWithForgetfulBuild(follower);
+  StartWithDivergentBuild(follower);
   ASSERT_FALSE(HasFatalFailure());
   StartTraders();
   const auto code = cluster().AwaitEnd(follower, 180'000);
@@ -144,7 +145,7 @@ TEST_F(HealTest, NodeThatDivergesAgainAndAgainStaysDown) {
   AwaitAcknowledged(100);
 }
 
-// With settings that let only an operator replace data.
+// Healing is disabled, so only an operator can replace a node's data.
 class DivergenceTest : public OperationsTest {
  protected:
   void SetUp() override {
@@ -152,8 +153,8 @@ class DivergenceTest : public OperationsTest {
     StartCluster();
   }
 
-  // The node stops and the others continue to trade. With the correct build it joins them again.
-  void StopsAndIsWellAgain(int member) {
+  // The node exits and the others continue to trade. With the correct build, the node rejoins.
+  void ExpectExitAndRecovery(int member) {
     const auto code = cluster().AwaitEnd(member);
     ASSERT_TRUE(code) << code.error().message() << cluster().Tail();
     EXPECT_EQ(*code, kDivergedExit) << cluster().Tail();
@@ -168,22 +169,22 @@ class DivergenceTest : public OperationsTest {
   }
 };
 
-TEST_F(DivergenceTest, OfAFollowerIsFound) {
+TEST_F(DivergenceTest, IsDetectedOnAFollower) {
   const int follower = Follower(AwaitLeader());
-  StartWithForgetfulBuild(follower);
+  StartWithDivergentBuild(follower);
   ASSERT_FALSE(HasFatalFailure());
   StartTraders();
-  StopsAndIsWellAgain(follower);
+  ExpectExitAndRecovery(follower);
 }
 
-TEST_F(DivergenceTest, OfTheLeaderIsFound) {
+TEST_F(DivergenceTest, IsDetectedOnTheLeader) {
   const int member = Follower(AwaitLeader());
-  StartWithForgetfulBuild(member);
+  StartWithDivergentBuild(member);
   ASSERT_FALSE(HasFatalFailure());
   LetLead(member);
   ASSERT_FALSE(HasFatalFailure());
   StartTraders();
-  StopsAndIsWellAgain(member);
+  ExpectExitAndRecovery(member);
 }
 
 }  // namespace

@@ -25,8 +25,8 @@ class ClusterIpv6Test : public ClusterTest {
     StartCluster();
   }
 
-  // The node's answer to an order that it may not execute.
-  [[nodiscard]] std::string AnswerToOrder(int member) const {
+  // The node's response to an order that it must not execute.
+  [[nodiscard]] std::string ResponseToOrder(int member) const {
     const Deadline deadline = DeadlineAfter(5'000);
     auto socket = BlockingSocket::Connect(cluster().http_address(member), deadline);
     if (!socket) {
@@ -59,10 +59,10 @@ TEST_F(ClusterIpv6Test, MembersElectALeaderAndClientsFollowIt) {
   ASSERT_TRUE(Await([&] {
     leader = AwaitLeader();
     location = "Location: http://" + cluster().http_address(leader) + "/api/v3/order";
-    return AnswerToOrder(Follower(leader)).find(location) != std::string::npos;
+    return ResponseToOrder(Follower(leader)).find(location) != std::string::npos;
   })) << location
       << "\n"
-      << AnswerToOrder(Follower(leader));
+      << ResponseToOrder(Follower(leader));
   cluster().Kill(leader);
   AwaitLeader(leader);
   AwaitAcknowledged(100);

@@ -1,5 +1,4 @@
-// An exchange on one machine becomes a cluster. Its market continues, and its clients find all
-// their data.
+// A single-machine exchange becomes a cluster. Trading continues, and clients keep their data.
 
 #include <gtest/gtest.h>
 
@@ -39,7 +38,7 @@ class JournalSeedTest : public OperationsTest {
   std::unique_ptr<LocalExchange> exchange_;
 };
 
-TEST_F(JournalSeedTest, ClusterGoesOnWhereTheExchangeEnded) {
+TEST_F(JournalSeedTest, ClusterContinuesWhereTheExchangeStopped) {
   StartExchange();
   ASSERT_FALSE(HasFatalFailure());
   StartTraders();
@@ -49,14 +48,14 @@ TEST_F(JournalSeedTest, ClusterGoesOnWhereTheExchangeEnded) {
   const Finished running = RunCluster(make);
   EXPECT_EQ(running.exit_code, 1) << running.output;
   EXPECT_TRUE(running.output.contains("another process uses this directory")) << running.output;
-  EXPECT_FALSE(std::filesystem::exists(seed)) << "nothing is left of what failed";
+  EXPECT_FALSE(std::filesystem::exists(seed)) << "a failed seed must leave no files";
   StopTraders();
   // A node only remembers events of its own log, so the traders must read the earlier ones now.
   LetTradersCatchUp(0);
-  // The exchange need not end cleanly: the log is read as after a crash.
+  // The exchange need not shut down cleanly: seeding reads the log as crash recovery does.
   exchange_->Kill();
-  const Finished made = RunCluster(make);
-  ASSERT_EQ(made.exit_code, 0) << made.output;
+  const Finished result = RunCluster(make);
+  ASSERT_EQ(result.exit_code, 0) << result.output;
   for (int member = 0; member < kNodes; ++member) {
     const Finished restored =
         RunCluster("restore " + seed + " --config " + cluster().settings_path(member));
@@ -66,9 +65,9 @@ TEST_F(JournalSeedTest, ClusterGoesOnWhereTheExchangeEnded) {
   ASSERT_FALSE(HasFatalFailure());
   StopAndCompare();
   ASSERT_FALSE(HasFailure());
-  LetTradersGoOn();
+  ResumeTraders();
   AwaitAcknowledged(200);
-  // A member without the seed would compute a different market, so it takes the data of the others.
+  // A member without the seed would compute a different state, so it copies the others' data.
   const int lost = Follower(AwaitLeader());
   cluster().Kill(lost);
   std::filesystem::remove_all(cluster().data_directory(lost));

@@ -33,21 +33,21 @@ TEST_F(ClusterKillsTest, LeaderKilledAgainAndAgain) {
   const int rounds = Rounds();
   for (int round = 0; round < rounds; ++round) {
     SCOPED_TRACE("round " + std::to_string(round));
-    KillLeaderAndGoOn();
+    KillAndRestartLeader();
     ASSERT_FALSE(HasFatalFailure());
   }
   StopAndCompare();
 }
 
-// The client received no answer, or has forgotten it, and signs the request again: only the nonce
-// is the same.
-TEST_F(ClusterKillsTest, ANonceThatComesAgainGetsTheFirstAnswerFromTheNextLeader) {
+// The client missed or lost the response and signs the request again, so only the nonce is the
+// same.
+TEST_F(ClusterKillsTest, RepeatedNonceGetsTheOriginalResponseFromTheNextLeader) {
   const auto place = [&](std::string_view nonce) {
     RestParameters parameters =
         PlaceParameters(testing_support::LimitOrder("BUY", 50'000'00'000'000, 1'000'000));
     parameters.Add("nonce", nonce);
     const RestResponse response =
-        AskLeader(keys().maker, RestMethod::kPost, "/api/v3/order", std::move(parameters));
+        SendToLeader(keys().maker, RestMethod::kPost, "/api/v3/order", std::move(parameters));
     EXPECT_EQ(response.status, 200U) << response.body << cluster().Tail();
     return response.body;
   };
@@ -64,14 +64,14 @@ TEST_F(ClusterKillsTest, ANonceThatComesAgainGetsTheFirstAnswerFromTheNextLeader
   AwaitLeader(leader);
   EXPECT_EQ(JsonMember(place("one"), "orderId"), JsonMember(first, "orderId"));
   EXPECT_NE(JsonMember(place("two"), "orderId"), JsonMember(first, "orderId"));
-  const auto open = ParseOrders(AskLeader(keys().maker, RestMethod::kGet, "/api/v3/openOrders",
-                                          RestParameters().Add("symbol", "BTCUSDT"))
+  const auto open = ParseOrders(SendToLeader(keys().maker, RestMethod::kGet, "/api/v3/openOrders",
+                                             RestParameters().Add("symbol", "BTCUSDT"))
                                     .body);
   ASSERT_TRUE(open) << open.error().message();
   EXPECT_EQ(open->size(), 2U);
 }
 
-TEST_F(ClusterKillsTest, FollowerKilledAndBack) {
+TEST_F(ClusterKillsTest, FollowerKilledAndRestarted) {
   StartTraders();
   const int follower = Follower(AwaitLeader());
   cluster().Kill(follower);
@@ -87,7 +87,7 @@ TEST_F(ClusterKillsTest, NothingIsAcknowledgedWithoutAMajority) {
   const int leader = AwaitLeader();
   cluster().Kill(Follower(leader, 1));
   cluster().Kill(Follower(leader, 2));
-  // Acknowledgements from before the second kill may still be on their way to the traders.
+  // Acknowledgements from before the second kill may still be in flight to the traders.
   std::this_thread::sleep_for(std::chrono::milliseconds(500));
   const std::uint64_t before = Acknowledged();
   std::this_thread::sleep_for(std::chrono::milliseconds(2'000));
@@ -99,8 +99,8 @@ TEST_F(ClusterKillsTest, NothingIsAcknowledgedWithoutAMajority) {
   StopAndCompare();
 }
 
-// docs/operations.md, "Exceptions", describes the faults that this test has found.
-TEST_F(ClusterKillsTest, AllKilledAndStartedAgain) {
+// Covers the Raft rules that Aeron lacks; see "Guarantees" in docs/operations.md.
+TEST_F(ClusterKillsTest, AllNodesKilledAndRestarted) {
   StartTraders();
   AwaitAcknowledged(200);
   for (int member = 0; member < kNodes; ++member) {
@@ -112,7 +112,7 @@ TEST_F(ClusterKillsTest, AllKilledAndStartedAgain) {
   StopAndCompare();
 }
 
-TEST_F(ClusterKillsTest, LeaderEndedInOrder) {
+TEST_F(ClusterKillsTest, LeaderShutDownGracefully) {
   StartTraders();
   const int leader = AwaitLeader();
   const auto exit_code = cluster().Terminate(leader);

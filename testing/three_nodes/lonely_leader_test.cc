@@ -1,6 +1,6 @@
-// A node wins an election, but its log does not reach the others, and then it is alone for a while.
-// After the network is repaired, the other nodes wait until a majority follows the new leader, and
-// the new leader waits for them.
+// A node wins an election, but its log does not reach the others, and then it is isolated for a
+// while. After the network recovers, the other nodes wait until a majority follows the new leader,
+// and the new leader waits for them.
 
 #include <gtest/gtest.h>
 
@@ -15,12 +15,12 @@ namespace {
 
 using std::chrono::milliseconds;
 
-class ClusterLonelyLeaderTest : public ClusterPartitionTest {
+class ClusterIsolatedLeaderTest : public ClusterPartitionTest {
  protected:
-  // Members no longer receive the log. They still receive votes and heartbeats.
+  // Blocks the log for all members. They still receive votes and heartbeats.
   void StopLogs() {
     for (int member = 0; member < kNodes; ++member) {
-      // The port behind consensus: aeron_options.h.
+      // The log port follows the consensus port; see aeron_options.h.
       const Status dropped = network().RunOn(
           member,
           "nft 'add table inet deaf; add chain inet deaf input { type filter hook input "
@@ -36,7 +36,7 @@ class ClusterLonelyLeaderTest : public ClusterPartitionTest {
     ASSERT_TRUE(network().Heal().ok());
   }
 
-  // The member that cannot join the log of the leader for which it has voted.
+  // Returns the member that cannot join the log of the leader it voted for.
   [[nodiscard]] int AwaitVoter(std::size_t from_line) const {
     int voter = -1;
     EXPECT_TRUE(Await([&] {
@@ -51,7 +51,7 @@ class ClusterLonelyLeaderTest : public ClusterPartitionTest {
   }
 };
 
-TEST_F(ClusterLonelyLeaderTest, GivesUpSoThatTheMarketGoesOn) {
+TEST_F(ClusterIsolatedLeaderTest, StepsDownSoThatTradingResumes) {
   StartTraders();
   const int former = AwaitLeader();
   const std::size_t first_line = cluster().LineCount();
@@ -61,7 +61,7 @@ TEST_F(ClusterLonelyLeaderTest, GivesUpSoThatTheMarketGoesOn) {
   const int voter = AwaitVoter(first_line);
   ASSERT_GE(voter, 0);
   ASSERT_TRUE(network().CutOff(voter).ok());
-  // A node that gets no answer for a second stops, and asks whether it may take part.
+  // A node that gets no response for a second stops and checks whether it may rejoin.
   std::this_thread::sleep_for(milliseconds(2'500));
   HealAll();
   ASSERT_FALSE(HasFatalFailure());

@@ -42,7 +42,7 @@ class LongLogTest : public ClusterTest {
     const auto place = [this](const Credentials& key, std::string_view side, std::int64_t price) {
       const auto order = testing_support::LimitOrder(side, price * 100'000'000, 2'000'000, kName);
       return ParseOrder(
-          AskLeader(key, RestMethod::kPost, "/api/v3/order", PlaceParameters(order)).body);
+          SendToLeader(key, RestMethod::kPost, "/api/v3/order", PlaceParameters(order)).body);
     };
     // The leader creates the market shortly after it has become the leader.
     ASSERT_TRUE(Await([&] { return place(maker, "BUY", 40'000).has_value(); })) << cluster().Tail();
@@ -54,8 +54,8 @@ class LongLogTest : public ClusterTest {
     ASSERT_TRUE(place(taker, "SELL", 40'003));
   }
 
-  // Places this many orders and cancels them at once. Each has a different name that cannot be
-  // compressed.
+  // Places this many orders and cancels them immediately. Each has a distinct, incompressible
+  // client order id.
   void Flood(int orders) {
     constexpr std::size_t kMaxUnanswered = 2'000;
     const std::vector<std::string> addresses = cluster().sbe_addresses();
@@ -100,7 +100,7 @@ class LongLogTest : public ClusterTest {
     }
   }
 
-  // What any client, and one of the accounts, sees on this node.
+  // PublicView is what any client sees on this node; PrivateView is what the maker account sees.
   [[nodiscard]] std::string PublicView(int member) const {
     std::string view;
     for (const char* path :
@@ -115,7 +115,7 @@ class LongLogTest : public ClusterTest {
     for (const char* path : {"/api/v3/openOrders", "/api/v3/myTrades", "/api/v3/account"}) {
       RestParameters parameters;
       parameters.Add("symbol", kName);
-      view += AskLeader(keys().maker, RestMethod::kGet, path, std::move(parameters)).body + "\n";
+      view += SendToLeader(keys().maker, RestMethod::kGet, path, std::move(parameters)).body + "\n";
     }
     return view;
   }
@@ -128,9 +128,9 @@ class LongLogTest : public ClusterTest {
   }
 };
 
-TEST_F(LongLogTest, ClientsSeeTheSameMarketBehindASilentReplay) {
+TEST_F(LongLogTest, ClientsSeeTheSameMarketAfterASilentReplay) {
   constexpr int kOrders = 50'000;
-  constexpr std::int64_t kMuchLongerThanWhatIsToldAgain = 2 << 20;
+  constexpr std::int64_t kWellBeyondEventReplayBytes = 2 << 20;
   const int first = AwaitLeader();
   cluster().Kill(first);
   AwaitLeader(first);
@@ -142,17 +142,17 @@ TEST_F(LongLogTest, ClientsSeeTheSameMarketBehindASilentReplay) {
   const int leader = AwaitLeader();
   const auto state = StateOf(leader);
   ASSERT_TRUE(state);
-  EXPECT_GT(state->position, kMuchLongerThanWhatIsToldAgain);
+  EXPECT_GT(state->position, kWellBeyondEventReplayBytes);
   for (int member = 0; member < kNodes; ++member) {
     AwaitStored(member, state->position);
   }
 
-  // A node that restarts within a term reports that term, although the entry that began it was
+  // A node that restarts within a term reports that term, although the term's first entry was
   // replayed without events.
   const int follower = Follower(leader);
   cluster().Kill(follower);
   ASSERT_TRUE(cluster().Start(follower).ok());
-  // The node answers only when it knows the market.
+  // The node must not serve requests before it has loaded the market.
   const std::string depth = "/api/v3/depth?symbol=BTCUSDT&limit=1";
   EXPECT_TRUE(Await([&] {
     const HttpResponse response = HttpGet(cluster().http_address(follower), depth);

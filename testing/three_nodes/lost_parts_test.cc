@@ -1,4 +1,4 @@
-// A node's log or history is lost, and the rest of its data is there.
+// A node loses its log or history but keeps the rest of its data.
 
 #include <gtest/gtest.h>
 
@@ -12,11 +12,11 @@ namespace {
 
 class LostPartsTest : public OperationsTest {
  protected:
-  // Requires that the node does not run.
+  // The node must be stopped.
   void Lose(int member, const std::string& part) {
     ASSERT_GT(std::filesystem::remove_all(cluster().data_directory(member) + "/" + part), 0U);
   }
-  void LoseAndComeBack(int member, const std::string& part) {
+  void LoseAndRecover(int member, const std::string& part) {
     cluster().Kill(member);
     Lose(member, part);
     ASSERT_TRUE(cluster().Start(member).ok());
@@ -26,17 +26,17 @@ class LostPartsTest : public OperationsTest {
   }
 };
 
-TEST_F(LostPartsTest, AreTakenFromTheOthers) {
+TEST_F(LostPartsTest, AreCopiedFromTheOtherNodes) {
   StartTraders();
   AwaitAcknowledged(100);
   const int follower = Follower(AwaitLeader());
-  LoseAndComeBack(follower, "archive");
-  LoseAndComeBack(follower, "history");
+  LoseAndRecover(follower, "archive");
+  LoseAndRecover(follower, "history");
   AwaitAcknowledged(100);
   StopAndCompare();
 }
 
-TEST_F(LostPartsTest, OfAllNodesDoNotBecomeAnEmptyMarket) {
+TEST_F(LostPartsTest, LossOnAllNodesDoesNotStartAnEmptyMarket) {
   AwaitLeader();
   for (int member = 0; member < kNodes; ++member) {
     cluster().Kill(member);

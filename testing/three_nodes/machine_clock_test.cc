@@ -1,4 +1,4 @@
-// The clocks of the machines are set while their nodes trade.
+// The machines' clocks are set while their nodes trade.
 
 #include <gtest/gtest.h>
 
@@ -23,11 +23,11 @@ class MachineClockTest : public ClusterTest {
   void SetUp() override {
     MakeCluster();
     for (int member = 0; member < kNodes; ++member) {
-      const std::string home = directory() + "/machine" + std::to_string(member);
-      std::filesystem::create_directory(home);
-      machines_.push_back(testing_support::SettableClock::Make(home));
+      const std::string machine_directory = directory() + "/machine" + std::to_string(member);
+      std::filesystem::create_directory(machine_directory);
+      machines_.push_back(testing_support::SettableClock::Make(machine_directory));
       if (machines_.back() == nullptr) {
-        GTEST_SKIP() << "there is no compiler here";
+        GTEST_SKIP() << "no C compiler is available";
       }
       cluster().SetExecutable(member, machines_.back()->executable());
     }
@@ -41,7 +41,7 @@ class MachineClockTest : public ClusterTest {
       machine->SetAhead(seconds_ahead);
     }
   }
-  // How often a node has become the leader since the cluster had printed this many lines.
+  // How often a node has become the leader since the first `lines` lines of output.
   [[nodiscard]] std::ptrdiff_t ElectionsSince(std::size_t lines) const {
     return std::ranges::count_if(cluster().Lines(lines), [](const NodeLine& line) {
       return line.text.contains("takes commands");
@@ -51,9 +51,8 @@ class MachineClockTest : public ClusterTest {
   std::vector<std::unique_ptr<testing_support::SettableClock>> machines_;
 };
 
-// A machine that stops for a moment may cause an election too, but not at every change of the
-// clock.
-TEST_F(MachineClockTest, SetOnAllMachinesNobodyIsElected) {
+// A machine that stalls briefly may cause an election too, but not at every clock change.
+TEST_F(MachineClockTest, SettingAllClocksCausesNoElections) {
   const std::size_t lines = cluster().LineCount();
   const std::vector<std::int64_t> steps = {kHour, -kHour / 6, 0, 2 * kHour, -kHour, -kHour / 6};
   for (const std::int64_t ahead : steps) {
@@ -68,7 +67,7 @@ TEST_F(MachineClockTest, SetOnAllMachinesNobodyIsElected) {
   StopAndCompare();
 }
 
-TEST_F(MachineClockTest, OfALeaderThatIsPutBackTheLogsTimeGoesOnWithTheNext) {
+TEST_F(MachineClockTest, LeaderWhoseClockIsSetBackHandsOverAndLogTimeContinues) {
   const int leader = AwaitLeader();
   SetAll(kHour / 6);
   machines_[static_cast<std::size_t>(leader)]->SetAhead(-kHour);

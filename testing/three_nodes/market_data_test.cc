@@ -1,4 +1,4 @@
-// A subscriber of trades moves between nodes while leaders are killed.
+// A trade subscriber switches between nodes while leaders are killed.
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -11,7 +11,7 @@ namespace {
 
 using ClusterMarketDataTest = ClusterTest;
 
-TEST_F(ClusterMarketDataTest, SubscriberThatMovesSeesEveryTradeOnce) {
+TEST_F(ClusterMarketDataTest, SubscriberThatSwitchesNodesSeesEveryTradeOnce) {
   TradeSubscriber subscriber(cluster(), keys().taker);
   StartTraders();
   ASSERT_TRUE(Await([&] { return subscriber.last_id() > 0; })) << cluster().Tail();
@@ -21,12 +21,12 @@ TEST_F(ClusterMarketDataTest, SubscriberThatMovesSeesEveryTradeOnce) {
   AwaitAcknowledged(100);
   ASSERT_TRUE(cluster().Start(leader).ok());
   AwaitAcknowledged(300);
-  const std::uint64_t moves = subscriber.moves();
-  // Wait until it has used every node.
-  ASSERT_TRUE(Await([&] { return subscriber.moves() >= moves + 2 * kNodes; }));
+  const std::uint64_t switches = subscriber.switches();
+  // Wait until the subscriber has used every node.
+  ASSERT_TRUE(Await([&] { return subscriber.switches() >= switches + 2 * kNodes; }));
   StopAndCompare();
   ASSERT_FALSE(HasFailure());
-  const auto trades = TradesOfLedgers();
+  const auto trades = LedgerTrades();
   ASSERT_TRUE(Await([&] { return subscriber.last_id() >= trades.rbegin()->first; }));
   subscriber.Stop();
   EXPECT_EQ(subscriber.fault(), "");
@@ -35,8 +35,8 @@ TEST_F(ClusterMarketDataTest, SubscriberThatMovesSeesEveryTradeOnce) {
     ASSERT_TRUE(known != trades.end()) << "trade " << id << " is in no ledger";
     ASSERT_EQ(known->second, trade.quantity_lots) << "trade " << id;
   }
-  fmt::print("{} trades seen, {} of them asked for, {} moves\n", subscriber.trades().size(),
-             subscriber.filled(), subscriber.moves());
+  fmt::print("{} trades seen, {} of them fetched, {} node switches\n", subscriber.trades().size(),
+             subscriber.filled(), subscriber.switches());
 }
 
 }  // namespace

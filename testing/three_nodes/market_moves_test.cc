@@ -1,6 +1,7 @@
-// A market with many open orders moves between two clusters of three nodes, back and forth, while clients trade it and processes are killed.
+// A symbol with many open orders migrates back and forth between two three-node clusters, while
+// clients trade it and processes are killed.
 //
-// LOCKSTEP_MARKET_MOVES and LOCKSTEP_OPEN_ORDERS make it longer and larger.
+// LOCKSTEP_MARKET_MOVES sets the number of migrations, and LOCKSTEP_OPEN_ORDERS the book size.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
@@ -36,13 +37,13 @@ namespace {
 
 constexpr int kNodes = 3;
 constexpr int kTraders = 3;
-constexpr int kAccounts = kTraders + 2;  // one has the open orders, one trades behind the edge
+constexpr int kAccounts = kTraders + 2;  // one holds the open orders, one trades via the edge
 constexpr std::array<const char*, 2> kNames = {"A", "B"};
 constexpr std::array<const char*, 2> kSymbols = {"BTCUSDT", "ETHUSDT"};
 
-int NumberFrom(const char* variable, int otherwise) {
+int NumberFrom(const char* variable, int fallback) {
   const char* const text = std::getenv(variable);
-  return text == nullptr ? otherwise : std::atoi(text);
+  return text == nullptr ? fallback : std::atoi(text);
 }
 
 class MarketMovesTest : public ::testing::Test {
@@ -74,14 +75,14 @@ class MarketMovesTest : public ::testing::Test {
     std::filesystem::create_directory(directory);
     // An operator's key is valid on all clusters.
     std::filesystem::create_directory_symlink(directory_.path() + "/keys", directory + "/keys");
-    auto made = LocalCluster::Make(
+    auto created = LocalCluster::Make(
         {.executable = Executable(),
          .directory = directory,
          .more_settings = fmt::format("[coordinator]\nservice = \"{}\"\ncluster = \"{}\"\n",
                                       coordinators_.AddressList(), kNames[which]),
          .command = {"node", "--dev", "--dev-symbols", kSymbols[which]}});
-    ASSERT_TRUE(made) << made.error().message();
-    clusters_[which] = std::move(*made);
+    ASSERT_TRUE(created) << created.error().message();
+    clusters_[which] = std::move(*created);
     const Status started = cluster(which).StartAll();
     ASSERT_TRUE(started.ok()) << started.message();
   }
@@ -114,7 +115,7 @@ class MarketMovesTest : public ::testing::Test {
     return options;
   }
 
-  // Orders far below the market, at many prices. Some lose their place in the queue.
+  // Places orders far below the market, at many prices. Some are amended and lose queue priority.
   void PlaceOpenOrders(int count) const {
     std::string error;
     const auto client = sdk::Client::Open(OptionsOf(accounts_[kTraders]), error);
@@ -127,8 +128,8 @@ class MarketMovesTest : public ::testing::Test {
       ++answered;
     };
     int sent = 0;
-    const auto await = [&](int most) {
-      while (sent - answered > most) {
+    const auto await = [&](int max_in_flight) {
+      while (sent - answered > max_in_flight) {
         std::this_thread::sleep_for(std::chrono::microseconds(100));
       }
     };
@@ -151,7 +152,7 @@ class MarketMovesTest : public ::testing::Test {
     EXPECT_EQ(refused, 0);
   }
 
-  // Prices and quantities that no trade reaches. Empty: the cluster does not trade it.
+  // The depth at prices that no trade reaches. Empty: the cluster does not trade the symbol.
   [[nodiscard]] std::string FarDepth(std::size_t which) const {
     const int leader = cluster(which).AwaitLeader().value_or(0);
     const HttpResponse depth =
@@ -162,20 +163,20 @@ class MarketMovesTest : public ::testing::Test {
                : depth.body.substr(begin, depth.body.find("[\"100.") - begin);
   }
 
-  // Kills a process that takes part in the move to this cluster. Returns its name.
-  std::string KillOne(int move, std::size_t to, EdgeTrader& edge) {
-    if (move % 5 == 2) {
+  // Kills a process involved in the migration to cluster `to`. Returns the process's name.
+  std::string KillOne(int migration, std::size_t to, EdgeTrader& edge) {
+    if (migration % 5 == 2) {
       edge.KillEdge();
       return "the edge";
     }
-    if (move % 5 == 4) {
+    if (migration % 5 == 4) {
       coordinators_.Kill();
       coordinators_.Start();
       return "the Coordinator";
     }
-    const std::size_t which = move % 2 == 0 ? to : 1 - to;
+    const std::size_t which = migration % 2 == 0 ? to : 1 - to;
     const int leader = cluster(which).Leader().value_or(0);
-    const bool is_leader = move % 4 < 2;
+    const bool is_leader = migration % 4 < 2;
     const int victim = is_leader ? leader : (leader + 1) % kNodes;
     cluster(which).Kill(victim);
     killed_ = {which, victim};
@@ -190,7 +191,7 @@ class MarketMovesTest : public ::testing::Test {
     }
   }
 
-  [[nodiscard]] Finished Move(std::size_t to) const {
+  [[nodiscard]] Finished Migrate(std::size_t to) const {
     return RunLockstep({"admin", "--http", coordinators_.address(), "--keys",
                         cluster(0).keys_path(), "symbol", "move", "BTCUSDT", "--to", kNames[to]});
   }
@@ -207,8 +208,8 @@ double Median(std::vector<double> values) {
   return values.empty() ? 0 : values[values.size() / 2];
 }
 
-TEST_F(MarketMovesTest, OpenOrdersGoBackAndForthWhileProcessesDie) {
-  const int moves = NumberFrom("LOCKSTEP_MARKET_MOVES", 4);
+TEST_F(MarketMovesTest, OpenOrdersMigrateBackAndForthWhileProcessesDie) {
+  const int migrations = NumberFrom("LOCKSTEP_MARKET_MOVES", 4);
   const int orders = NumberFrom("LOCKSTEP_OPEN_ORDERS", 3'000);
   ASSERT_NO_FATAL_FAILURE(PlaceOpenOrders(orders));
   const std::string far = FarDepth(0);
@@ -219,8 +220,8 @@ TEST_F(MarketMovesTest, OpenOrdersGoBackAndForthWhileProcessesDie) {
     options.accounts.push_back(OptionsOf(accounts_[static_cast<std::size_t>(i)]));
   }
   options.symbols = {"BTCUSDT"};
-  // Each move copies all history, and the load adds to it meanwhile. On a busy machine, a high rate
-  // makes each move much longer than the one before.
+  // Each migration copies all history, which the load keeps extending. On a busy machine, a high
+  // rate makes each migration much longer than the one before.
   options.requests_per_second = NumberFrom("LOCKSTEP_MOVE_RATE", 40);
   std::string error;
   const auto load = OrderLoad::Start(std::move(options), error);
@@ -229,28 +230,28 @@ TEST_F(MarketMovesTest, OpenOrdersGoBackAndForthWhileProcessesDie) {
   EdgeTrader edge(coordinators_.AddressList(), accounts_.back());
   const StreamChecker streams(edge.address());
 
-  // First without kills.
+  // The first half of the migrations runs without kills.
   std::array<std::vector<double>, 2> pauses_ms;
-  for (int i = 0; i < 2 * moves; ++i) {
+  for (int i = 0; i < 2 * migrations; ++i) {
     const std::size_t to = i % 2 == 0 ? 1 : 0;
-    const bool kills = i >= moves;
+    const bool kills = i >= migrations;
     std::this_thread::sleep_for(std::chrono::seconds(1));
     static_cast<void>(load->TakeLongestWaitNs());
-    Finished moved;
-    std::thread mover([&] { moved = Move(to); });
+    Finished migrated;
+    std::thread migrator([&] { migrated = Migrate(to); });
     std::string killed = "nobody";
     if (kills) {
       std::this_thread::sleep_for(std::chrono::milliseconds(37 * i % 500));
       killed = KillOne(i, to, edge);
     }
-    mover.join();
-    // The command may have lost its Coordinator: the move goes on, and may be asked for again.
-    const Finished again = moved.exit_code == 0 ? moved : Move(to);
+    migrator.join();
+    // The command fails if its Coordinator dies, but the migration continues: request it again.
+    const Finished again = migrated.exit_code == 0 ? migrated : Migrate(to);
     EXPECT_EQ(again.exit_code, 0) << again.output;
     std::this_thread::sleep_for(std::chrono::milliseconds(300));
     const double pause_ms = static_cast<double>(load->TakeLongestWaitNs()) / kNsPerMs;
     pauses_ms[kills ? 1 : 0].push_back(pause_ms);
-    fmt::print("move {} to cluster {}, {} dies: longest wait {:.0f} ms\n{}", i + 1, kNames[to],
+    fmt::print("migration {} to cluster {}, {} dies: longest wait {:.0f} ms\n{}", i + 1, kNames[to],
                killed, pause_ms, again.output);
     EXPECT_EQ(FarDepth(to), far);
     ASSERT_NO_FATAL_FAILURE(StartKilled());
@@ -266,7 +267,7 @@ TEST_F(MarketMovesTest, OpenOrdersGoBackAndForthWhileProcessesDie) {
   EXPECT_EQ(load->Check(), "");
   for (const auto& nodes : clusters_) {
     for (int member = 0; member < kNodes; ++member) {
-      EXPECT_TRUE(nodes->IsRunning(member)) << nodes->Tail();  // a node with another state stops
+      EXPECT_TRUE(nodes->IsRunning(member)) << nodes->Tail();  // a diverged node would exit
     }
   }
 }

@@ -1,4 +1,4 @@
-// A new cluster follows the newest rules by itself, also if its first leader dies early.
+// A new cluster activates the newest rules automatically, even if its first leader dies early.
 
 #include <gtest/gtest.h>
 
@@ -23,15 +23,15 @@ class NewClusterTest : public OperationsTest {
   }
 };
 
-// The first leader can activate no rules, because one member is not there yet. The next leader finds
-// a market that it has not created.
+// The first leader cannot activate any rules, because one member is still missing. The next leader
+// finds a market that it did not create.
 TEST_F(NewClusterTest, ReachesTheNewestRulesWithoutItsFirstLeader) {
   ASSERT_TRUE(cluster().Start(0).ok());
   ASSERT_TRUE(cluster().Start(1).ok());
   const int first = AwaitLeader();
   const int second = 1 - first;
   ASSERT_TRUE(Await([&] { return HasMarket(first) && HasMarket(second); })) << cluster().Tail();
-  EXPECT_EQ(RulesOf(first), 0U) << "a member that has not answered may have an older program";
+  EXPECT_EQ(RulesOf(first), 0U) << "a member that has not responded may run an older version";
 
   cluster().Kill(first);
   ASSERT_TRUE(cluster().Start(first).ok());

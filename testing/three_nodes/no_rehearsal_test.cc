@@ -1,5 +1,5 @@
-// The rehearsal runs a second consensus module, whose failure can end the process. Only the short-lived
-// process that writes the class archive may run it.
+// The rehearsal runs a second consensus module, whose failure can kill the process. Only the
+// short-lived process that writes the class archive may run it.
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -16,7 +16,7 @@ namespace {
 class NoRehearsalTest : public ClusterTest {
  protected:
   void SetUp() override {
-    // Each Java machine lists the classes that it initialises, in a file named after its process id.
+    // Each JVM lists the classes that it initialises, in a file named after its process id.
     const std::string option = "-Xlog:class+init:file=" + directory() + "/classes-%p";
     setenv("JAVA_TOOL_OPTIONS", option.c_str(), 1);
     ClusterTest::SetUp();
@@ -24,7 +24,7 @@ class NoRehearsalTest : public ClusterTest {
   }
 };
 
-TEST_F(NoRehearsalTest, InAServingNode) {
+TEST_F(NoRehearsalTest, ServingNodeNeverRunsIt) {
   StartTraders();
   AwaitAcknowledged(800);
   for (int member = 0; member < kNodes; ++member) {

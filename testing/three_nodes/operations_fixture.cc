@@ -25,9 +25,9 @@ constexpr std::int64_t kTimeoutMs = 10'000;
 
 }  // namespace
 
-Finished OperationsTest::RunCluster(const std::string& action, int ask) const {
-  std::vector<std::string> arguments = {"cluster", "--node", cluster().http_address(ask), "--keys",
-                                        cluster().keys_path()};
+Finished OperationsTest::RunCluster(const std::string& action, int via_member) const {
+  std::vector<std::string> arguments = {"cluster", "--node", cluster().http_address(via_member),
+                                        "--keys", cluster().keys_path()};
   std::istringstream words(action);
   for (std::string word; words >> word;) {
     arguments.push_back(word);
@@ -54,23 +54,23 @@ std::size_t OperationsTest::SnapshotsOf(int member) const {
 
 void OperationsTest::TakeSnapshot(std::size_t expected) {
   std::size_t lines = cluster().LineCount();
-  bool is_asked = false;
-  const auto ask = [&] {
+  bool is_requested = false;
+  const auto request = [&] {
     for (const NodeLine& line : cluster().Lines(lines)) {
       ++lines;
-      // A node skips a snapshot while it finishes the last one, whose file is there already.
-      is_asked = is_asked && !line.text.contains("another snapshot is not finished yet");
+      // A node skips a snapshot while it finishes the previous one, whose file already exists.
+      is_requested = is_requested && !line.text.contains("another snapshot is not finished yet");
     }
-    is_asked = is_asked || Cluster("snapshot") == 0;
-    return is_asked;
+    is_requested = is_requested || Cluster("snapshot") == 0;
+    return is_requested;
   };
   for (int member = 0; member < kNodes; ++member) {
-    ASSERT_TRUE(Await([&] { return ask() && SnapshotsOf(member) >= expected; }))
+    ASSERT_TRUE(Await([&] { return request() && SnapshotsOf(member) >= expected; }))
         << cluster().Tail();
   }
 }
 
-void OperationsTest::StartWithForgetfulBuild(int member) {
+void OperationsTest::StartWithDivergentBuild(int member) {
   ASSERT_TRUE(cluster().Terminate(member));
   cluster().SetExecutable(member, testing_support::BuildDirectory() + "/lockstep_divergent");
   ASSERT_TRUE(cluster().Start(member).ok());
@@ -89,7 +89,7 @@ int OperationsTest::LetLeaderStepDown(int distance) const {
       return member;
     }
   }
-  ADD_FAILURE() << "no node is named: " << done.output;
+  ADD_FAILURE() << "the output names no node: " << done.output;
   return 0;
 }
 

@@ -1,4 +1,4 @@
-// The base of tests of operators' commands: the command line that operators use.
+// The base of the tests that run operator commands through the command line.
 #pragma once
 
 #include <cstddef>
@@ -13,23 +13,23 @@ namespace lockstep::testing_system {
 
 class OperationsTest : public ClusterTest {
  protected:
-  // Runs `lockstep cluster … ACT` against the given node.
-  Finished RunCluster(const std::string& action, int ask = 0) const;
-  // The same, but returns only the exit code.
-  int Cluster(const std::string& action, int ask = 0) const {
-    return RunCluster(action, ask).exit_code;
+  // Runs `lockstep cluster … ACTION` against the given node.
+  Finished RunCluster(const std::string& action, int via_member = 0) const;
+  // Like RunCluster, but returns only the exit code.
+  int Cluster(const std::string& action, int via_member = 0) const {
+    return RunCluster(action, via_member).exit_code;
   }
 
-  // Returns nothing if the node does not answer.
+  // Returns nullopt if the node does not respond.
   [[nodiscard]] std::optional<NodeStatus> StatusOf(int member) const;
   [[nodiscard]] std::size_t SnapshotsOf(int member) const;
   // Takes a snapshot and waits until every node has it.
   void TakeSnapshot(std::size_t expected);
 
-  // Restarts the node with the build that forgets one order, so that it diverges under load.
-  void StartWithForgetfulBuild(int member);
+  // Restarts the node with the build that drops one order, so that it diverges under load.
+  void StartWithDivergentBuild(int member);
   // Runs `step-down` against the leader (0) or one of its followers (1, 2), and returns the node
-  // that has accepted it. That is another one if an election came in between.
+  // that stepped down. That may be a different node if an election intervened.
   int LetLeaderStepDown(int distance) const;
   // Makes other leaders step down until this node leads.
   void LetLead(int member);

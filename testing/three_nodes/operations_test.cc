@@ -1,4 +1,4 @@
-// Operators' commands on a cluster under load, through the command line.
+// Operator commands on a cluster under load, through the command line.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -36,11 +36,11 @@ TEST_F(ClusterOperationsTest, SnapshotUnderLoadThenRestartFromIt) {
   StopAndCompare();
 }
 
-// Snapshots that the nodes take without a command.
+// Snapshots that the nodes take automatically.
 class ClusterSnapshotsTest : public OperationsTest {
  protected:
   void SetUp() override {}
-  void Begin(const std::string& settings) {
+  void StartWith(const std::string& settings) {
     MakeCluster({.more_settings = "[snapshot]\n" + settings + "\n"});
     StartCluster();
   }
@@ -49,13 +49,13 @@ class ClusterSnapshotsTest : public OperationsTest {
       ASSERT_TRUE(Await([&] { return SnapshotsOf(member) >= count; })) << cluster().Tail();
     }
   }
-  double SnapshotsTold(int member) const {
+  double SnapshotsReported(int member) const {
     return MetricOf(member, "lockstep_snapshots_total").value_or(-1);
   }
 };
 
-TEST_F(ClusterSnapshotsTest, ComeByTimeAndANewLeaderDoesNotBeginWithOne) {
-  Begin("interval_seconds = 2");
+TEST_F(ClusterSnapshotsTest, AreTakenPeriodicallyButNotRightAfterAFailover) {
+  StartWith("interval_seconds = 2");
   StartTraders();
   AwaitSnapshots(1);
   auto before_failover = std::chrono::steady_clock::now();
@@ -67,29 +67,29 @@ TEST_F(ClusterSnapshotsTest, ComeByTimeAndANewLeaderDoesNotBeginWithOne) {
   }));
   cluster().Kill(*leader);
   AwaitLeader(*leader);
-  // Afterwards the survivors have executed all that the old leader asked for.
+  // After these commands, the survivors have applied everything that the old leader logged.
   AwaitAcknowledged(50);
   const int survivor = Follower(*leader);
   AwaitCaughtUp(survivor);
-  const double before = SnapshotsTold(survivor);
+  const double before = SnapshotsReported(survivor);
   EXPECT_GE(before, 1);
   ASSERT_TRUE(cluster().Start(*leader).ok());
-  // The next snapshot is due within 2 s, but a new leader lets 5 s pass.
-  ASSERT_TRUE(Await([&] { return SnapshotsTold(survivor) > before; }));
+  // The next snapshot is due within 2 s, but a new leader waits 5 s.
+  ASSERT_TRUE(Await([&] { return SnapshotsReported(survivor) > before; }));
   EXPECT_GE(std::chrono::steady_clock::now() - before_failover, std::chrono::seconds(5));
   AwaitCaughtUp(*leader);
   AwaitSnapshots(2);
   StopAndCompare();
 }
 
-TEST_F(ClusterSnapshotsTest, ComeWhenTheLogHasGrown) {
-  Begin("log_mib = 1\ninterval_seconds = 86400");
+TEST_F(ClusterSnapshotsTest, AreTakenWhenTheLogHasGrown) {
+  StartWith("log_mib = 1\ninterval_seconds = 86400");
   StartTraders(400);
   AwaitSnapshots(2);
   StopAndCompare();
 }
 
-TEST_F(ClusterOperationsTest, PurgeTakesOnlyWhatNobodyNeeds) {
+TEST_F(ClusterOperationsTest, PurgeRemovesOnlyWhatNoNodeNeeds) {
   StartTraders();
   AwaitAcknowledged(50);
   EXPECT_EQ(Cluster("purge"), 1) << "without two snapshots the whole log is needed";
@@ -114,7 +114,7 @@ TEST_F(ClusterOperationsTest, PurgeTakesOnlyWhatNobodyNeeds) {
   StopAndCompare();
 }
 
-TEST_F(ClusterOperationsTest, ANodeMayBeStoppedWhileItWaitsForTheOthers) {
+TEST_F(ClusterOperationsTest, NodeCanBeStoppedWhileWaitingForTheOthers) {
   for (int member = 0; member < kNodes; ++member) {
     cluster().Kill(member);
   }
@@ -128,7 +128,7 @@ TEST_F(ClusterOperationsTest, ANodeMayBeStoppedWhileItWaitsForTheOthers) {
   EXPECT_EQ(*exit_code, 0) << cluster().Tail();
 }
 
-TEST_F(ClusterOperationsTest, LeaderThatStepsDownComesBackAsFollower) {
+TEST_F(ClusterOperationsTest, LeaderThatStepsDownRejoinsAsFollower) {
   StartTraders();
   AwaitAcknowledged(50);
   const int leader = LetLeaderStepDown(1);

@@ -33,11 +33,11 @@ using std::chrono::steady_clock;
 }  // namespace
 
 void ClusterPartitionTest::SetUpWith(const std::string& cluster_settings) {
-  auto made = PrivateNetwork::Make(kNodes);
-  if (!made) {
-    GTEST_SKIP() << "hosts cannot be made here: " << made.error().message();
+  auto created = PrivateNetwork::Make(kNodes);
+  if (!created) {
+    GTEST_SKIP() << "cannot create hosts: " << created.error().message();
   }
-  network_ = std::move(*made);
+  network_ = std::move(*created);
   MakeCluster(
       {.cluster_settings = "mtu = 1408\n" + cluster_settings, .hosts = network_->members()});
   StartCluster();
@@ -60,14 +60,14 @@ Status ClusterPartitionTest::RunIntruder(int host, const std::string& arguments)
                              directory() + ":" + jar + " AeronIntruder " + arguments);
 }
 
-LoyalClient::LoyalClient(const std::string& address, const Credentials& credentials) {
+PinnedClient::PinnedClient(const std::string& address, const Credentials& credentials) {
   auto client = SbeClient::Connect(address);
   EXPECT_TRUE(client);
   client_ = std::move(*client);
   EXPECT_TRUE(client_->Logon(credentials));
 }
 
-void LoyalClient::PlaceOrders(int count) {
+void PinnedClient::PlaceOrders(int count) {
   for (int i = 0; i < count; ++i) {
     const auto order = commands_.NewOrder(
         {.symbol = 1, .side = sbe::Side::BUY, .price_ticks = 100'000, .quantity_lots = 1'000});
@@ -77,28 +77,28 @@ void LoyalClient::PlaceOrders(int count) {
   ASSERT_TRUE(client_->Flush().ok());
 }
 
-void LoyalClient::AskFor(milliseconds time) {
+void PinnedClient::PollBalances(milliseconds time) {
   const auto until = steady_clock::now() + time;
   while (steady_clock::now() < until) {
     ASSERT_TRUE(client_->Send(commands_.Query(QueryKind::kBalances)).ok());
-    TakeWhatComes(10);
+    Drain(10);
   }
 }
 
-void LoyalClient::AwaitOutcomes(milliseconds time) {
+void PinnedClient::AwaitOutcomes(milliseconds time) {
   const auto until = steady_clock::now() + time;
   while (acknowledged_ + unknown_ + redirected_ < orders_.size() && steady_clock::now() < until) {
-    TakeWhatComes(10);
+    Drain(10);
   }
 }
 
-void LoyalClient::TakeWhatComes(std::int64_t timeout_ms) {
+void PinnedClient::Drain(std::int64_t timeout_ms) {
   for (auto message = client_->Receive(timeout_ms); message; message = client_->Receive(0)) {
-    Take(*message);
+    HandleMessage(*message);
   }
 }
 
-void LoyalClient::Take(std::span<const std::byte> message) {
+void PinnedClient::HandleMessage(std::span<const std::byte> message) {
   const auto is_order = [this](std::uint64_t high, std::uint64_t low) {
     return std::ranges::find(orders_, RequestId{high, low}) != orders_.end();
   };

@@ -1,4 +1,4 @@
-// A cluster whose nodes have their own hosts, and a client that never changes to another node.
+// A cluster whose nodes have their own hosts, and a client that never fails over to another node.
 #pragma once
 
 #include <chrono>
@@ -23,40 +23,40 @@ class ClusterPartitionTest : public ClusterTest {
  protected:
   // Skips the test if the machine does not allow such hosts.
   void SetUp() override { SetUpWith(""); }
-  // The same with more lines of the section [cluster].
+  // Like SetUp, with extra lines for the [cluster] section.
   void SetUpWith(const std::string& cluster_settings);
 
   [[nodiscard]] PrivateNetwork& network() { return *network_; }
-  // Runs AeronIntruder.java on this host. kUnavailable: it failed; the message contains its output.
+  // Runs AeronIntruder.java on this host. Returns kUnavailable with the output if it fails.
   [[nodiscard]] Status RunIntruder(int host, const std::string& arguments);
 
  private:
   std::unique_ptr<PrivateNetwork> network_;
 };
 
-class LoyalClient {
+class PinnedClient {
  public:
-  LoyalClient(const std::string& address, const Credentials& credentials);
+  PinnedClient(const std::string& address, const Credentials& credentials);
 
   // Places orders that rest far from the market.
   void PlaceOrders(int count);
-  // Queries the account's balances regularly and counts the answers.
-  void AskFor(std::chrono::milliseconds time);
-  // Waits for up to `time` until every order has an answer of any kind.
+  // Polls the account's balances for `time` and counts the responses.
+  void PollBalances(std::chrono::milliseconds time);
+  // Waits for up to `time` until every order has a response of any kind.
   void AwaitOutcomes(std::chrono::milliseconds time);
 
   [[nodiscard]] const std::vector<RequestId>& orders() const { return orders_; }
   [[nodiscard]] std::size_t acknowledged() const { return acknowledged_; }
-  // The node had written them to its log, but cannot know whether they are committed.
+  // Orders that the node wrote to its log without learning whether they were committed.
   [[nodiscard]] std::size_t unknown() const { return unknown_; }
-  // They were not executed.
+  // Orders that the node redirected and did not execute.
   [[nodiscard]] std::size_t redirected() const { return redirected_; }
-  // To the queries.
+  // Responses to the balance queries.
   [[nodiscard]] std::size_t responses() const { return responses_; }
 
  private:
-  void TakeWhatComes(std::int64_t timeout_ms);
-  void Take(std::span<const std::byte> message);
+  void Drain(std::int64_t timeout_ms);
+  void HandleMessage(std::span<const std::byte> message);
 
   CommandBuilder commands_;
   std::unique_ptr<SbeClient> client_;

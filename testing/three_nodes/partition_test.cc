@@ -1,4 +1,4 @@
-// Nodes on their own hosts, with a network between them that fails.
+// Nodes on their own hosts, connected by a faulty network.
 
 #include <gtest/gtest.h>
 
@@ -17,19 +17,20 @@ namespace {
 
 using std::chrono::milliseconds;
 
-TEST_F(ClusterPartitionTest, LeaderThatIsCutOffSaysNothingAndLosesItsTail) {
+TEST_F(ClusterPartitionTest, PartitionedLeaderStopsRespondingAndLosesItsTail) {
   StartTraders();
   const int leader = AwaitLeader();
-  LoyalClient loyal(cluster().sbe_address(leader), keys().maker);
+  PinnedClient pinned(cluster().sbe_address(leader), keys().maker);
   ASSERT_TRUE(network().CutOff(leader).ok());
   // The leader has not noticed the cut yet and writes the orders to its log.
-  loyal.PlaceOrders(20);
+  pinned.PlaceOrders(20);
   AwaitLeader(leader);
   AwaitAcknowledged(100);
-  loyal.AskFor(milliseconds(1'500));
-  EXPECT_EQ(loyal.responses(), 0U) << "an answer from the past";
-  EXPECT_EQ(loyal.acknowledged(), 0U);
-  EXPECT_EQ(loyal.unknown() + loyal.redirected(), loyal.orders().size()) << "no definite answer";
+  pinned.PollBalances(milliseconds(1'500));
+  EXPECT_EQ(pinned.responses(), 0U) << "a stale read";
+  EXPECT_EQ(pinned.acknowledged(), 0U);
+  EXPECT_EQ(pinned.unknown() + pinned.redirected(), pinned.orders().size())
+      << "no definite response";
   SpotApi signer(cluster().http_address(leader), keys().maker);
   const auto response =
       signer.rest().Send(signer.Sign(RestMethod::kGet, "/api/v3/account", RestParameters()));
@@ -39,8 +40,8 @@ TEST_F(ClusterPartitionTest, LeaderThatIsCutOffSaysNothingAndLosesItsTail) {
   AwaitCaughtUpWithRestarts(leader);
   AwaitAcknowledged(100);
   StopAndCompare();
-  for (const RequestId& order : loyal.orders()) {
-    EXPECT_FALSE(IsInLedgers(order)) << "an order that was not acknowledged has come back";
+  for (const RequestId& order : pinned.orders()) {
+    EXPECT_FALSE(IsInLedgers(order)) << "an unacknowledged order has reappeared";
   }
 }
 
@@ -49,11 +50,11 @@ TEST_F(ClusterPartitionTest, LeaderThatIsCutOffSaysNothingAndLosesItsTail) {
 class ClusterFirewallTest : public ClusterPartitionTest {
  protected:
   // Whether a process on this host can connect with Aeron's own client.
-  bool GetsIn(int host, const std::string& what) {
+  bool CanConnect(int host, const std::string& what) {
     const std::string address =
         host == network().outsider() ? "10.0.0.99" : "10.0.0." + std::to_string(host + 1);
     const Status tried = RunIntruder(host, what + " " + address);
-    EXPECT_TRUE(tried.ok() || tried.message().find("nobody answers") != std::string::npos)
+    EXPECT_TRUE(tried.ok() || tried.message().find("no response") != std::string::npos)
         << tried.message();
     return tried.ok();
   }
@@ -64,23 +65,23 @@ TEST_F(ClusterFirewallTest, OnlyMembersReachMembers) {
   const std::string session = "ingress 0=10.0.0.1:9101,1=10.0.0.2:9101,2=10.0.0.3:9101";
   StartTraders();
   const int outsider = network().outsider();
-  EXPECT_FALSE(GetsIn(outsider, session)) << "orders may only come through the gateways";
+  EXPECT_FALSE(CanConnect(outsider, session)) << "orders may only come through the gateways";
   // Other processes on the same machine cannot connect either: no port listens on a loopback
   // address.
   for (int member = 0; member < kNodes; ++member) {
     const Status quiet = network().RunOn(member, "! ss -Huln 'src 127.0.0.0/8' | grep .");
     EXPECT_TRUE(quiet.ok()) << quiet.message();
   }
-  EXPECT_TRUE(GetsIn(outsider, log)) << "if this is closed already, the rules prove nothing";
+  EXPECT_TRUE(CanConnect(outsider, log)) << "the port must be open before the rules load";
   for (int member = 0; member < kNodes; ++member) {
     const Status loaded = network().RunOn(
         member, "nft -f " + testing_support::SourceDirectory() + "/deploy/nftables-members.conf");
     ASSERT_TRUE(loaded.ok()) << loaded.message();
   }
-  EXPECT_FALSE(GetsIn(outsider, log));
-  EXPECT_TRUE(GetsIn(1, log)) << "members pass";
+  EXPECT_FALSE(CanConnect(outsider, log));
+  EXPECT_TRUE(CanConnect(1, log)) << "members must still connect";
   // The rules allow all traffic between members: an election, and a node that catches up.
-  KillLeaderAndGoOn();
+  KillAndRestartLeader();
   StopAndCompare();
 }
 

@@ -1,4 +1,4 @@
-// Nodes that stop for a while under load.
+// Nodes are paused under load.
 
 #include <gtest/gtest.h>
 
@@ -20,9 +20,9 @@ using std::chrono::steady_clock;
 
 class ClusterPausesTest : public ClusterTest {
  protected:
-  // Every answer about the account on this connection to a node that was paused must be as of
-  // `position` or later. Repeats the query for two seconds, or until the connection ends.
-  static void ExpectNothingFromBefore(SbeClient& client, std::int64_t position) {
+  // Every query response from a node that was paused must be as of log position `position` or
+  // later. Repeats the query for two seconds, or until the connection closes.
+  static void ExpectNoStaleReads(SbeClient& client, std::int64_t position) {
     CommandBuilder commands;
     const auto until = steady_clock::now() + milliseconds(2'000);
     while (steady_clock::now() < until) {
@@ -30,16 +30,16 @@ class ClusterPausesTest : public ClusterTest {
       if (!message) {
         if (message.error().code() != StatusCode::kUnavailable ||
             !client.Send(commands.Query(QueryKind::kBalances)).ok()) {
-          return;  // the node may end the connection
+          return;  // the node may close the connection
         }
       } else if (auto end = As<sbe::QueryEnd>(*message)) {
-        ASSERT_GE(end->header().position(), position) << "an answer from the past";
+        ASSERT_GE(end->header().position(), position) << "a stale read";
       }
     }
   }
 };
 
-TEST_F(ClusterPausesTest, LeaderThatWokeUpDoesNotAnswerFromThePast) {
+TEST_F(ClusterPausesTest, ResumedLeaderServesNoStaleReads) {
   StartTraders();
   const int leader = AwaitLeader();
   auto client = SbeClient::Connect(cluster().sbe_address(leader));
@@ -58,7 +58,7 @@ TEST_F(ClusterPausesTest, LeaderThatWokeUpDoesNotAnswerFromThePast) {
   const auto now = StateOf(AwaitLeader());
   ASSERT_TRUE(now);
   cluster().Resume(leader);
-  ExpectNothingFromBefore(**client, now->position);
+  ExpectNoStaleReads(**client, now->position);
   AwaitAcknowledged(100);
   StopAndCompare();
 }
@@ -70,7 +70,7 @@ TEST_F(ClusterPausesTest, FollowerThatFellFarBehindCatchesUp) {
   std::this_thread::sleep_for(milliseconds(10'000));
   AwaitAcknowledged(100);
   cluster().Resume(follower);
-  // A node that notices that it was absent for too long may end.
+  // A node may exit when it notices that it was absent for too long.
   AwaitCaughtUpWithRestarts(follower);
   StopAndCompare();
 }

@@ -25,7 +25,7 @@ namespace {
 
 constexpr const char* kOwnAddress = "10.0.0.254";
 constexpr const char* kOutsiderAddress = "10.0.0.99";
-// Tables of firewall rules, one for each kind of fault, so that each can be removed separately.
+// One nftables table per kind of fault, so that each kind can be removed separately.
 constexpr const char* kCut = "cut";
 constexpr const char* kDeaf = "deaf";
 
@@ -39,25 +39,25 @@ Status Failed(const std::string& what) {
 
 Result<FileDescriptor> MakeNamespace() {
   if (unshare(CLONE_NEWNET) != 0) {
-    return std::unexpected(Failed("a network namespace cannot be made"));
+    return std::unexpected(Failed("cannot create a network namespace"));
   }
   return NetworkOfThisThread();
 }
 
-// The error contains all output of the command.
+// On failure, the error contains the command's full output.
 Status RunHere(const std::string& command, const FileDescriptor& network_afterwards) {
   std::FILE* output = popen(("{ " + command + "\n} 2>&1").c_str(), "re");  // NOLINT: ours, no input
   setns(network_afterwards.get(), CLONE_NEWNET);
   if (output == nullptr) {
     return Failed("popen");
   }
-  std::string said;
+  std::string printed;
   std::array<char, 4'096> buffer{};
   while (std::fgets(buffer.data(), static_cast<int>(buffer.size()), output) != nullptr) {
-    said += buffer.data();
+    printed += buffer.data();
   }
   const int outcome = pclose(output);
-  return outcome == 0 ? Status::Ok() : Status(StatusCode::kUnavailable, command + ": " + said);
+  return outcome == 0 ? Status::Ok() : Status(StatusCode::kUnavailable, command + ": " + printed);
 }
 
 }  // namespace
@@ -83,13 +83,13 @@ PrivateNetwork::~PrivateNetwork() { setns(before_.get(), CLONE_NEWNET); }
 
 Status PrivateNetwork::MakeNamespaces(int members) {
   for (int host = 0; host <= members; ++host) {
-    auto made = MakeNamespace();
-    if (!made) {
-      return made.error();
+    auto created = MakeNamespace();
+    if (!created) {
+      return created.error();
     }
     hosts_.push_back({.address = host < members ? "10.0.0." + std::to_string(host + 1)
                                                 : std::string(kOutsiderAddress),
-                      .network = std::move(*made)});
+                      .network = std::move(*created)});
   }
   auto own = MakeNamespace();
   if (!own) {
@@ -171,12 +171,12 @@ Status PrivateNetwork::CutOff(int member) {
   return status.ok() ? Drop(member, kCut, "ip saddr { " + OthersThan(member) + " }") : status;
 }
 
-Status PrivateNetwork::Deafen(int member) {
+Status PrivateNetwork::BlockInbound(int member) {
   return Drop(member, kDeaf, "ip saddr { " + OthersThan(member) + " } udp dport 9100-9105");
 }
 
 Status PrivateNetwork::DropLogEntries(int member) {
-  // Aeron's set-up frame has 40 bytes and its heartbeat 32, behind the 8 of UDP's header.
+  // Aeron's setup frame has 40 bytes and its heartbeat 32, plus the 8-byte UDP header.
   return Drop(member, kDeaf, "udp dport 9103 udp length gt 48");
 }
 

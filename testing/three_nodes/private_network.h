@@ -1,10 +1,10 @@
-// A host for each node of a cluster, and one for an outsider. The hosts are network namespaces,
-// joined by a bridge in another namespace, which the creating thread enters. The namespaces have no
-// names, so they disappear with the last process in them, however the test ends.
+// One host per cluster node, and one for an outsider. The hosts are network namespaces, joined by a
+// bridge in another namespace, which the creating thread enters. The namespaces are unnamed, so
+// they disappear with their last process, however the test ends.
 //
 // Addresses: as in deploy/node.toml, 10.0.0.1 and so on; the outsider has 10.0.0.99 and the test
 // 10.0.0.254. The MTU is 1,500, as in an ordinary network.
-// Threads: the one that created it. Threads that it starts are in its namespace.
+// Threads: only the creating thread. Threads that it starts inherit its namespace.
 #pragma once
 
 #include <cstddef>
@@ -20,9 +20,9 @@ namespace lockstep::testing_system {
 
 class PrivateNetwork {
  public:
-  // kUnavailable: this machine does not allow it; the message says which step failed.
+  // kUnavailable: this machine does not allow the namespaces; the message names the failed step.
   [[nodiscard]] static Result<std::unique_ptr<PrivateNetwork>> Make(int members);
-  // Returns the thread to its former namespace.
+  // Returns the thread to its original namespace.
   ~PrivateNetwork();
   PrivateNetwork(const PrivateNetwork&) = delete;
   PrivateNetwork& operator=(const PrivateNetwork&) = delete;
@@ -30,24 +30,24 @@ class PrivateNetwork {
   [[nodiscard]] std::vector<LocalHost> members() const;
   [[nodiscard]] int outsider() const { return static_cast<int>(hosts_.size()) - 1; }
 
-  // Drops all packets between this member and the others, in both directions and without an error.
-  // The test still reaches all of them. The packets to the member are blocked last, so a leader has
-  // just stopped receiving answers when this returns.
+  // Silently drops all packets between this member and the others, in both directions. The test
+  // still reaches all members. Packets to the member are blocked last, so a leader has only just
+  // stopped receiving responses when this returns.
   [[nodiscard]] Status CutOff(int member);
-  // Drops what the other members send to this member's ports, but not the answers to its own
-  // datagrams, nor TCP. This is a firewall that lets the member send but not listen.
-  [[nodiscard]] Status Deafen(int member);
+  // Drops what the other members send to this member's ports, but not TCP or the responses to its
+  // own datagrams. This simulates a firewall that blocks only inbound traffic.
+  [[nodiscard]] Status BlockInbound(int member);
   // Drops the entries that a leader sends to this member's live log. The member can still join that
   // log, receives its heartbeats, and can catch up.
   [[nodiscard]] Status DropLogEntries(int member);
-  // Drops the packets to this member that match this expression of nftables.
+  // Drops the packets to this member that match this nftables expression.
   [[nodiscard]] Status Drop(int member, const std::string& match);
-  // Removes the effect of CutOff, but not of the other faults.
+  // Undoes CutOff, but leaves the other faults in place.
   [[nodiscard]] Status EndCuts();
   // Removes all faults.
   [[nodiscard]] Status Heal();
 
-  // Runs a shell command on this host. kUnavailable: it failed; the message contains its output.
+  // Runs a shell command on this host. Returns kUnavailable with the output if it fails.
   [[nodiscard]] Status RunOn(int host, const std::string& command) const;
 
  private:

@@ -1,5 +1,5 @@
-// What Aeron's members must not believe of each other: src/sequencer/aeron/java, RaftRules.java.
-// The test sends what a slow member would send.
+// The Raft safety rules that RaftRules.java (src/sequencer/aeron/java) adds to Aeron. The tests
+// send the messages that a slow member would send.
 
 #include <gtest/gtest.h>
 
@@ -22,10 +22,10 @@ class ClusterRaftRulesTest : public ClusterPartitionTest {
     return static_cast<int>(MetricOf(member, "lockstep_cluster_term").value_or(-1));
   }
 
-  // Sends `what` to a node in the name of another member, for two seconds. `more`: see
+  // Sends the message `what` to a node as if from another member, for two seconds. `more`: see
   // AeronIntruder.java.
-  void Pretend(const std::string& what, int node, int member, int term,
-               const std::string& more = {}) {
+  void SendAs(const std::string& what, int node, int member, int term,
+              const std::string& more = {}) {
     const std::string address = "10.0.0." + std::to_string(node + 1) + ":9102";
     const Status sent = RunIntruder(network().outsider(), what + " " + address + " 10.0.0.99 " +
                                                               std::to_string(member) + " " +
@@ -34,9 +34,9 @@ class ClusterRaftRulesTest : public ClusterPartitionTest {
   }
 };
 
-// The member votes for a candidate that is too slow to take the lead. Meanwhile it hears the old
-// leader again. If it followed that leader, these two could commit orders, and the candidate, once it
-// has counted the vote, would remove them.
+// The member votes for a candidate that is too slow to take over, and then hears from the old
+// leader again. If the member followed that leader, the two could commit orders that the candidate
+// would truncate after counting the vote.
 TEST_F(ClusterRaftRulesTest, VoterDoesNotReturnToTheOldLeader) {
   StartTraders();
   AwaitAcknowledged(100);
@@ -44,34 +44,35 @@ TEST_F(ClusterRaftRulesTest, VoterDoesNotReturnToTheOldLeader) {
   const int voter = Follower(leader, 1);
   const int candidate = Follower(leader, 2);
   cluster().Kill(candidate);
-  // While Java starts, a chance election may take the term. Then the member rightly gives no vote.
+  // While the JVM starts, an unrelated election may use the term. The member then rightly does not
+  // vote.
   int term = 0;
   EXPECT_TRUE(Await([&] {
     term = TermAt(leader) + 1;
-    Pretend("candidacy", voter, candidate, term);
+    SendAs("candidacy", voter, candidate, term);
     AwaitAcknowledged(100);
     return TermAt(voter) != term;
   }));
-  EXPECT_GT(TermAt(voter), term) << "it trades with a leader older than its vote\n"
+  EXPECT_GT(TermAt(voter), term) << "the voter follows a leader older than its vote\n"
                                  << cluster().Tail();
   ASSERT_TRUE(cluster().Start(candidate).ok());
   AwaitCaughtUp(candidate);
   StopAndCompare();
 }
 
-// A follower already has the first orders of a term when it loses its leader and looks for one again.
-// Then an old message arrives, which the leader sent before the end of its election.
-TEST_F(ClusterRaftRulesTest, FollowerKeepsWhatItHasOfTheTerm) {
+// A follower already has the first orders of a term when it loses its leader and starts looking for
+// one. Then a stale message arrives that the leader sent before its election finished.
+TEST_F(ClusterRaftRulesTest, FollowerKeepsItsEntriesOfTheCurrentTerm) {
   StartTraders();
   AwaitAcknowledged(100);
   const int leader = AwaitLeader();
   const int follower = Follower(leader);
   const std::size_t before = cluster().LineCount();
   const int term = TermAt(leader);
-  std::thread late([&] { Pretend("leadership", follower, leader, term, directory()); });
+  std::thread late([&] { SendAs("leadership", follower, leader, term, directory()); });
   EXPECT_TRUE(Await([this] { return std::filesystem::exists(directory() + "/ready"); }));
   EXPECT_TRUE(network().CutOff(follower).ok());
-  // It looks for a leader after 150 ms, and asks the operator's ports after a second.
+  // The follower looks for a leader after 150 ms, and queries the operator ports after a second.
   std::this_thread::sleep_for(std::chrono::milliseconds(500));
   std::ofstream(directory() + "/go").put('\n');
   late.join();
@@ -88,9 +89,9 @@ TEST_F(ClusterRaftRulesTest, FollowerKeepsWhatItHasOfTheTerm) {
   StopAndCompare();
 }
 
-// The new leader's only follower joins its log but receives no entry, so not even the entry that
-// begins the term is committed. The third member returns, and must acknowledge that entry while it
-// is still catching up.
+// The new leader's only follower joins its log but receives no entries, so not even the term's
+// first entry is committed. The third member returns, and must acknowledge that entry while it is
+// still catching up.
 TEST_F(ClusterRaftRulesTest, MemberThatCatchesUpCompletesTheMajority) {
   StartTraders();
   const int former = AwaitLeader();

@@ -11,7 +11,7 @@ namespace {
 
 class ClusterReplaceTest : public OperationsTest {};
 
-TEST_F(ClusterReplaceTest, AMachineWithAnotherAddressTakesTheLostOnesPlace) {
+TEST_F(ClusterReplaceTest, MachineWithANewAddressReplacesALostOne) {
   StartTraders();
   const int leader = AwaitLeader();
   const int lost = Follower(leader);
@@ -21,7 +21,7 @@ TEST_F(ClusterReplaceTest, AMachineWithAnotherAddressTakesTheLostOnesPlace) {
   const Finished reseeded =
       RunCluster("reseed --config " + cluster().settings_path(lost), Follower(leader, 2));
   ASSERT_EQ(reseeded.exit_code, 0) << reseeded.output << cluster().Tail();
-  // As docs/backup.md describes it: the other nodes take the new address one after the other.
+  // As in docs/backup.md, restart the other nodes one at a time to pick up the new address.
   for (const int member : {Follower(leader, 2), leader}) {
     ASSERT_TRUE(cluster().Terminate(member));
     ASSERT_TRUE(cluster().Start(member).ok());

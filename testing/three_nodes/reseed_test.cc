@@ -1,5 +1,4 @@
-// The nodes remove old parts of the log. A node that was absent for too long needs a reseed to
-// return.
+// The nodes purge old parts of the log. A node that was absent for too long needs a reseed.
 
 #include <gtest/gtest.h>
 
@@ -23,15 +22,15 @@ constexpr double kSlow = 100;
 
 class ReseedTest : public OperationsTest {
  protected:
-  // Files of one megabyte, and a limit of one second for absent members.
-  void SetUp() override { Begin("heal = false\n"); }
-  void Begin(const std::string& more) {
+  // 1 MiB segments, and a one-second absence limit.
+  void SetUp() override { StartWith("heal = false\n"); }
+  void StartWith(const std::string& more) {
     MakeCluster({.cluster_settings =
                      "log_term_mib = 1\nsegment_mib = 1\nabsence_limit_seconds = 1\n" + more});
     StartCluster();
   }
 
-  // Kills a follower under load and waits until the others have removed the part of the log that it
+  // Kills a follower under load and waits until the others have purged the part of the log that it
   // lacks.
   void LoseFollower(int& lost) {
     StartTraders();
@@ -49,23 +48,23 @@ class ReseedTest : public OperationsTest {
   }
 
   // Fills the log up to the next segment.
-  std::int64_t FillSegment(int ask) {
+  std::int64_t FillSegment(int via_member) {
     SetRate(kFast);
     std::optional<NodeStatus> first;
     EXPECT_TRUE(Await([&] {
-      first = StatusOf(ask);
+      first = StatusOf(via_member);
       return first.has_value();
     })) << cluster().Tail();
     const std::int64_t wanted = ((first ? first->applied : 0) / kSegmentBytes + 1) * kSegmentBytes;
     EXPECT_TRUE(Await([&] {
-      const auto status = StatusOf(ask);
+      const auto status = StatusOf(via_member);
       return status && status->applied > wanted;
     })) << cluster().Tail();
     SetRate(kSlow);
     return wanted;
   }
 
-  // Takes snapshots until the nodes have removed everything before `position` by themselves.
+  // Takes snapshots until the nodes have automatically purged everything before `position`.
   void AwaitPurged(std::int64_t position, const std::vector<int>& members) {
     ASSERT_TRUE(Await([&] {
       Cluster("snapshot", members.front());
@@ -91,7 +90,7 @@ class ReseedTest : public OperationsTest {
   }
 };
 
-TEST_F(ReseedTest, NodeThatWasAwayForTooLongIsGivenWhatTheOthersHave) {
+TEST_F(ReseedTest, OperatorReseedsANodeThatWasAbsentTooLong) {
   int lost = 0;
   LoseFollower(lost);
   ASSERT_FALSE(HasFatalFailure());
@@ -106,7 +105,7 @@ TEST_F(ReseedTest, NodeThatWasAwayForTooLongIsGivenWhatTheOthersHave) {
   const Finished kept = RunCluster(reseed);
   EXPECT_EQ(kept.exit_code, 1) << kept.output;
   EXPECT_TRUE(kept.output.contains("--replace")) << kept.output;
-  // The same after the loss of its disk.
+  // Reseed again after the node has lost its disk.
   std::filesystem::remove_all(cluster().data_directory(lost));
   const std::uint64_t before = Acknowledged();
   const Finished reseeded = RunCluster(reseed);
@@ -114,24 +113,24 @@ TEST_F(ReseedTest, NodeThatWasAwayForTooLongIsGivenWhatTheOthersHave) {
   EXPECT_GT(Acknowledged(), before) << "the donor must continue to serve";
   ASSERT_TRUE(cluster().Start(lost).ok());
   ASSERT_TRUE(cluster().AwaitReady(lost).ok()) << cluster().Tail();
-  ASSERT_TRUE(cluster().AwaitAgreement().ok()) << "it must be able to name the leader to clients";
+  ASSERT_TRUE(cluster().AwaitAgreement().ok()) << "the node must know the leader";
   AwaitAcknowledged(100);
   StopAndCompare();
 }
 
 class HealedReseedTest : public ReseedTest {
  protected:
-  void SetUp() override { Begin(""); }
+  void SetUp() override { StartWith(""); }
 };
 
-TEST_F(HealedReseedTest, NodeThatWasAwayForTooLongTakesWhatTheOthersHaveByItself) {
+TEST_F(HealedReseedTest, NodeThatWasAbsentTooLongReseedsItself) {
   int lost = 0;
   LoseFollower(lost);
   ASSERT_FALSE(HasFatalFailure());
   ASSERT_TRUE(cluster().Start(lost).ok());
   AwaitLine("this node needs a reseed: the log here ends at position");
   ASSERT_TRUE(cluster().AwaitReady(lost).ok()) << cluster().Tail();
-  ASSERT_TRUE(cluster().AwaitAgreement().ok()) << "it must be able to name the leader to clients";
+  ASSERT_TRUE(cluster().AwaitAgreement().ok()) << "the node must know the leader";
   AwaitAcknowledged(100);
   StopAndCompare();
 }

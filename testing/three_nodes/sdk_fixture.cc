@@ -21,9 +21,9 @@
 namespace lockstep::testing_system {
 namespace {
 
-// The deadline of the clients' requests. Only a standstill exceeds it: on a busy machine, one
-// election can follow another. `lockstep bench failover` measures the pause.
-constexpr std::chrono::milliseconds kLongestPause(20'000);
+// The clients' request deadline. Only a total stall exceeds it; on a busy machine, one election can
+// follow another. `lockstep bench failover` measures the pause.
+constexpr std::chrono::milliseconds kMaxPause(20'000);
 
 }  // namespace
 
@@ -61,7 +61,7 @@ void ClusterSdkTest::StartLoad(double requests_per_second) {
   OrderLoadOptions options;
   for (const Credentials& key : accounts_) {
     options.accounts.push_back(OptionsOf(key));
-    options.accounts.back().deadline = kLongestPause;
+    options.accounts.back().deadline = kMaxPause;
   }
   options.symbols = {"BTCUSDT", "ETHUSDT"};
   options.requests_per_second = requests_per_second;
@@ -76,7 +76,7 @@ void ClusterSdkTest::AwaitResponses(std::uint64_t more) {
   ASSERT_TRUE(Await([&] { return load_->answered() >= wanted; })) << cluster().Tail();
 }
 
-void ClusterSdkTest::NotePause(const std::string& why) {
+void ClusterSdkTest::RecordPause(const std::string& why) {
   const std::int64_t pause_ns = load_->TakeLongestWaitNs();
   pauses_ns_.Record(pause_ns);
   fmt::print("{}: longest wait {:.0f} ms\n", why, static_cast<double>(pause_ns) / kNsPerMs);
@@ -88,7 +88,7 @@ void ClusterSdkTest::KillLeader() {
   cluster().Kill(leader);
   AwaitLeader(leader);
   AwaitResponses(500);
-  NotePause("leader killed");
+  RecordPause("leader killed");
   const Status started = cluster().Start(leader);
   ASSERT_TRUE(started.ok()) << started.message();
   AwaitCaughtUp(leader);
@@ -99,7 +99,7 @@ void ClusterSdkTest::StepDown() {
   static_cast<void>(load_->TakeLongestWaitNs());
   AwaitLeader(LetLeaderStepDown(0));
   AwaitResponses(500);
-  NotePause("leader stepped down");
+  RecordPause("leader stepped down");
 }
 
 void ClusterSdkTest::StopAndCheck() {
@@ -113,7 +113,7 @@ void ClusterSdkTest::StopAndCheck() {
   // There was a new leader before each deadline, so every request must have a definite result.
   EXPECT_EQ(report.unknown, 0U);
   EXPECT_EQ(report.not_executed, 0U);
-  EXPECT_LT(pauses_ns_.Max(), kLongestPause.count() * kNsPerMs);
+  EXPECT_LT(pauses_ns_.Max(), kMaxPause.count() * kNsPerMs);
   EXPECT_EQ(load_->Check(), "");
   EXPECT_GT(report.trades, 0U);
 }

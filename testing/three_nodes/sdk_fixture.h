@@ -24,27 +24,27 @@ class ClusterSdkTest : public OperationsTest {
   // Starts a cluster with funded accounts.
   void StartWithAccounts(LocalClusterOptions options = {});
 
-  // How often a leader is killed.
+  // How many times to kill a leader.
   [[nodiscard]] static int Rounds();
 
-  // How a client finds the cluster; here it knows the nodes' addresses.
+  // How a client finds the cluster; by default it knows the nodes' addresses.
   [[nodiscard]] virtual sdk::ClientOptions OptionsOf(const Credentials& key) const;
 
   void StartLoad(double requests_per_second);
   void AwaitResponses(std::uint64_t more);
 
-  // Each returns when orders are executed again and, after a kill, the node is back. They record
-  // the clients' longest waiting time.
+  // Both methods return once orders execute again and any killed node is back. They record the
+  // clients' longest wait.
   void KillLeader();
   void StepDown();
 
-  // Stops the load, compares its records with the exchange and prints the waiting times.
+  // Stops the load, compares its records with the exchange and prints the wait times.
   void StopAndCheck();
 
   sdk::Transport transport_ = sdk::Transport::kAutomatic;
 
  private:
-  void NotePause(const std::string& why);
+  void RecordPause(const std::string& why);
 
   std::vector<Credentials> accounts_;
   std::unique_ptr<OrderLoad> load_;

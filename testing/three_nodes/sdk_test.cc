@@ -18,7 +18,7 @@ namespace {
 // Checks that each trade of a symbol arrives exactly once, even if the node that sends them fails.
 class TradeWatch {
  public:
-  void Take(const sdk::Trade& trade) {
+  void OnTrade(const sdk::Trade& trade) {
     const std::uint64_t last = last_.exchange(trade.trade_id);
     faults_ += trade.missed_before != 0 || (last != 0 && trade.trade_id != last + 1) ? 1 : 0;
     ++count_;
@@ -38,7 +38,8 @@ TEST_F(ClusterSdkTest, LeadersKilledAndSteppingDownUnderLoad) {
   const auto watcher = sdk::Client::Open(OptionsOf(keys().taker), error);
   ASSERT_NE(watcher, nullptr) << error;
   ASSERT_NE(
-      watcher->SubscribeTrades("BTCUSDT", [&](const sdk::Trade& trade) { watch.Take(trade); }), 0U);
+      watcher->SubscribeTrades("BTCUSDT", [&](const sdk::Trade& trade) { watch.OnTrade(trade); }),
+      0U);
   StartLoad(400);
   const int rounds = Rounds();
   for (int round = 0; round < rounds; ++round) {
@@ -56,7 +57,7 @@ TEST_F(ClusterSdkTest, LeadersKilledAndSteppingDownUnderLoad) {
 }
 
 // The same must hold where a firewall admits only HTTP.
-TEST_F(ClusterSdkTest, ALeaderIsKilledWhileAllTradeOverWebSockets) {
+TEST_F(ClusterSdkTest, LeaderKilledWhileClientsTradeOverWebSockets) {
   transport_ = sdk::Transport::kWebSocket;
   StartLoad(400);
   KillLeader();

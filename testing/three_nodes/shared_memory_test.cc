@@ -19,7 +19,7 @@ class SharedMemoryTest : public ClusterTest {
     if (unshare(CLONE_NEWNS) != 0 ||
         mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
         mount("tmpfs", kSharedMemory, "tmpfs", 0, "size=64m") != 0) {
-      GTEST_SKIP() << "a mount namespace cannot be made here";
+      GTEST_SKIP() << "cannot create a mount namespace";
     }
     is_mounted_ = true;
     MakeCluster();
@@ -34,7 +34,7 @@ class SharedMemoryTest : public ClusterTest {
   bool is_mounted_ = false;
 };
 
-TEST_F(SharedMemoryTest, ThatIsTooSmallIsSaidAtTheStart) {
+TEST_F(SharedMemoryTest, InsufficientSpaceIsReportedAtStartup) {
   ASSERT_TRUE(cluster().Start(0).ok());
   const auto code = cluster().AwaitEnd(0);
   ASSERT_TRUE(code) << cluster().Tail();

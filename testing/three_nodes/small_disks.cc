@@ -18,7 +18,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-// an upper limit: only written data take memory
+// An upper limit: only written data uses memory.
 constexpr std::uint64_t kBytes = std::uint64_t{1} << 30;
 
 Status Failed(const std::string& what) {
@@ -37,7 +37,7 @@ Status Mount(const std::string& path, unsigned long flags, std::uint64_t bytes) 
 Result<std::unique_ptr<SmallDisks>> SmallDisks::Make(std::vector<std::string> paths) {
   if (unshare(CLONE_NEWNS) != 0 ||
       mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) {
-    return std::unexpected(Failed("a mount namespace cannot be made"));
+    return std::unexpected(Failed("cannot create a mount namespace"));
   }
   std::unique_ptr<SmallDisks> disks(new SmallDisks({}));
   for (std::string& path : paths) {
@@ -66,7 +66,7 @@ Status SmallDisks::Fill(int disk) const {
     if (statvfs(path.c_str(), &now) != 0) {
       return Failed(path + ": statvfs");
     }
-    // This fails if more data have been written meanwhile: try again.
+    // The remount fails if more data has been written meanwhile; then retry.
     const Status status = Mount(path, MS_REMOUNT, (now.f_blocks - now.f_bfree) * now.f_frsize);
     if (status.ok() || errno != EINVAL) {
       return status;
@@ -74,7 +74,7 @@ Status SmallDisks::Fill(int disk) const {
   }
 }
 
-Status SmallDisks::GiveSpace(int disk) const {
+Status SmallDisks::FreeSpace(int disk) const {
   return Mount(paths_[static_cast<std::size_t>(disk)], MS_REMOUNT, kBytes);
 }
 

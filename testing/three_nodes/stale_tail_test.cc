@@ -1,7 +1,7 @@
-// The fault that RaftRules.java and src/sequencer/members/join_gate prevent, each by itself.
-// A leader is cut off with log entries that no other node has, and dies. It returns with a network
-// that lets it send but not receive, so it keeps reporting to the new leader how long its log is.
-// Then the new leader loses its only real follower.
+// RaftRules.java and src/sequencer/members/join_gate each prevent this fault on their own. A leader
+// is cut off with log entries that no other node has, and dies. It returns on a network that lets
+// it send but not receive, so it keeps reporting its log length to the new leader. Then the new
+// leader loses its only real follower.
 
 #include <gtest/gtest.h>
 
@@ -25,46 +25,46 @@ using std::chrono::milliseconds;
 class ClusterStaleTailTest : public ClusterPartitionTest {
  protected:
   static constexpr int kOrders = 1'000;
-  // More than the new leader writes until its follower is gone: two ticks a second.
+  // More entries than the new leader writes before it loses its follower, at two ticks a second.
   static constexpr std::size_t kTail = 50;
   static constexpr int kTries = 5;
 
   void SetUp() override { SetUpWith("tick_interval_ms = 500"); }
 
-  enum class Former : std::uint8_t { kLives, kIsKilled };
+  enum class Former : std::uint8_t { kStaysAlive, kIsKilled };
 
-  // Cuts off the leader, so that it has entries of its own, and waits for another leader.
+  // Cuts off the leader so that it has unreplicated entries, and waits for another leader.
   void LeaveATail(Former former) {
     std::size_t tail = 0;
     for (int i = 0; i < kTries && tail < kTail; ++i) {
-      // On a busy machine, the leader may notice the cut before it has written anything, or be killed
-      // before its entries are in the file.
+      // On a busy machine, the leader may notice the cut before it has written anything, or be
+      // killed before its entries are in the file.
       ASSERT_TRUE(network().Heal().ok());
       ASSERT_TRUE(cluster().StartAll().ok()) << cluster().Tail();
       tail = CutOffWithOrders();
       ASSERT_FALSE(HasFatalFailure());
       if (former == Former::kIsKilled) {
         cluster().Kill(former_);
-        tail = std::min(tail, EntriesBehindTheLeader());
+        tail = std::min(tail, EntriesBeyondTheCommit());
       }
     }
     ASSERT_GE(tail, kTail) << cluster().Tail();
   }
 
   // Restarts the killed leader, unable to receive from the others.
-  void ComeBackDeaf(const std::string& executable) {
-    ASSERT_TRUE(network().Deafen(former_).ok());
+  void RestartWithInboundBlocked(const std::string& executable) {
+    ASSERT_TRUE(network().BlockInbound(former_).ok());
     ASSERT_TRUE(network().EndCuts().ok());
     cluster().SetExecutable(former_, testing_support::BuildDirectory() + "/" + executable);
     ASSERT_TRUE(cluster().Start(former_).ok());
   }
 
-  // Places an order at the leader, whose follower has just been cut off. It must not be acknowledged,
-  // and later all nodes have the same state.
+  // Cuts off the leader's follower and places an order at the leader. The order must not be
+  // acknowledged, and later all nodes must have the same state.
   void CheckOrderWithoutAFollower() {
-    LoyalClient client(cluster().sbe_address(leader_), keys().taker);
+    PinnedClient client(cluster().sbe_address(leader_), keys().taker);
     EXPECT_TRUE(network().CutOff(kNodes - former_ - leader_).ok());
-    // Longer than every timeout: a leader without followers no longer leads.
+    // Wait longer than every timeout, so that the leader without followers steps down.
     std::this_thread::sleep_for(milliseconds(1'000));
     client.PlaceOrders(1);
     client.AwaitOutcomes(milliseconds(2'000));
@@ -81,7 +81,7 @@ class ClusterStaleTailTest : public ClusterPartitionTest {
   // Returns how many orders are only in the former leader's log.
   std::size_t CutOffWithOrders() {
     former_ = AwaitLeader();
-    LoyalClient client(cluster().sbe_address(former_), keys().maker);
+    PinnedClient client(cluster().sbe_address(former_), keys().maker);
     EXPECT_TRUE(network().CutOff(former_).ok());
     client.PlaceOrders(kOrders);
     leader_ = AwaitLeader(former_);
@@ -91,8 +91,8 @@ class ClusterStaleTailTest : public ClusterPartitionTest {
   }
 
   // How many entries the killed leader has in its file beyond what the new leader has committed.
-  std::size_t EntriesBehindTheLeader() {
-    constexpr std::int64_t kOrderBytes = 128;  // at least, with the log's frame
+  std::size_t EntriesBeyondTheCommit() {
+    constexpr std::int64_t kOrderBytes = 128;  // minimum, including the log frame
     const auto end = RecordedEnd(cluster().data_directory(former_));
     const auto committed = MetricOf(leader_, "lockstep_log_committed_position");
     EXPECT_TRUE(end && committed);
@@ -104,11 +104,11 @@ class ClusterStaleTailTest : public ClusterPartitionTest {
   int leader_ = -1;
 };
 
-TEST_F(ClusterStaleTailTest, IsNoAcknowledgementEvenWithoutTheGate) {
+TEST_F(ClusterStaleTailTest, DoesNotCountAsAnAckEvenWithoutTheJoinGate) {
   LeaveATail(Former::kIsKilled);
   ASSERT_FALSE(HasFatalFailure());
-  ComeBackDeaf("lockstep_ungated");
-  // It takes part, but has no ready line: it cannot catch up.
+  RestartWithInboundBlocked("lockstep_ungated");
+  // The node joins but prints no ready line, because it cannot catch up.
   ASSERT_TRUE(Await([&] {
     return HttpGet(cluster().http_address(former()), "/cluster/v1/status")
         .body.contains(R"("phase":"serving")");
@@ -116,18 +116,18 @@ TEST_F(ClusterStaleTailTest, IsNoAcknowledgementEvenWithoutTheGate) {
   CheckOrderWithoutAFollower();
 }
 
-TEST_F(ClusterStaleTailTest, IsNotLetInByTheGate) {
+TEST_F(ClusterStaleTailTest, IsKeptOutByTheJoinGate) {
   LeaveATail(Former::kIsKilled);
   ASSERT_FALSE(HasFatalFailure());
-  ComeBackDeaf("lockstep");
+  RestartWithInboundBlocked("lockstep");
   AwaitLine("waiting to take part: the log here ends at position");
   CheckOrderWithoutAFollower();
 }
 
-TEST_F(ClusterStaleTailTest, IsNotCountedOfALeaderThatNeverDied) {
-  LeaveATail(Former::kLives);
+TEST_F(ClusterStaleTailTest, DoesNotCountIfTheOldLeaderStaysAlive) {
+  LeaveATail(Former::kStaysAlive);
   ASSERT_FALSE(HasFatalFailure());
-  ASSERT_TRUE(network().Deafen(former()).ok());
+  ASSERT_TRUE(network().BlockInbound(former()).ok());
   ASSERT_TRUE(network().EndCuts().ok());
   CheckOrderWithoutAFollower();
 }

@@ -1,4 +1,4 @@
-// What clients receive, and when, if a leader steps down.
+// What clients receive, and when, as a leader steps down.
 
 #include <gtest/gtest.h>
 
@@ -30,7 +30,7 @@ class ClusterStepDownTest : public OperationsTest {
     return client ? std::move(*client) : nullptr;
   }
 
-  // Subscribes to the leader's topic and checks that it reports `leader`.
+  // Subscribes to the leader topic and checks that it reports `leader`.
   std::unique_ptr<StreamClient> Subscribe(int member, int leader) {
     auto client = StreamClient::Open(cluster().http_address(member), "/ws");
     EXPECT_TRUE(client);
@@ -41,8 +41,7 @@ class ClusterStepDownTest : public OperationsTest {
     return std::move(*client);
   }
 
-  // The leader in the next NewLeaderEvent. Nothing: the connection ended or was silent before one
-  // arrived.
+  // The leader in the next NewLeaderEvent, or nullopt if the connection closes or times out first.
   static std::optional<int> NextLeader(SbeClient& client) {
     for (;;) {
       const auto message = client.Receive(kWaitMs);
@@ -68,7 +67,7 @@ class ClusterStepDownTest : public OperationsTest {
   }
 };
 
-TEST_F(ClusterStepDownTest, TheNextLeaderIsNamedWithItsOwnTerm) {
+TEST_F(ClusterStepDownTest, NextLeaderIsAnnouncedWithItsOwnTerm) {
   ASSERT_TRUE(cluster().AwaitAgreement().ok());
   const int leader = AwaitLeader();
   const auto term = MetricOf(leader, "lockstep_cluster_term");
@@ -89,7 +88,7 @@ TEST_F(ClusterStepDownTest, TheNextLeaderIsNamedWithItsOwnTerm) {
   }
 }
 
-TEST_F(ClusterStepDownTest, EverybodyHearsOfItBeforeTheConnectionEnds) {
+TEST_F(ClusterStepDownTest, AllClientsAreNotifiedBeforeTheConnectionCloses) {
   StartTraders();
   AwaitLeader();
   ASSERT_TRUE(cluster().AwaitAgreement().ok());
@@ -101,14 +100,14 @@ TEST_F(ClusterStepDownTest, EverybodyHearsOfItBeforeTheConnectionEnds) {
   const auto topic_at_follower = Subscribe(follower, leader);
   ASSERT_FALSE(HasFailure());
   ASSERT_EQ(Cluster("step-down", follower), 0);
-  EXPECT_EQ(NextLeader(*at_leader), -1) << "it announces its end before another node leads";
+  EXPECT_EQ(NextLeader(*at_leader), -1) << "the leader must announce the step-down first";
   EXPECT_EQ(NextLeader(*topic_at_leader), -1);
   const auto next = cluster().AwaitLeader(60'000, leader);
   ASSERT_TRUE(next) << next.error().message();
   EXPECT_EQ(NextLeader(*at_follower), *next);
   EXPECT_EQ(NextLeader(*topic_at_follower), *next);
-  EXPECT_EQ(NextLeader(*topic_at_leader), *next) << "it leaves when it can name the next leader";
-  // Then the old leader's connections end, because it restarts.
+  EXPECT_EQ(NextLeader(*topic_at_leader), *next) << "the old leader must announce its successor";
+  // Then the old leader closes its connections, because it restarts.
   EXPECT_EQ(NextLeader(*at_leader), std::nullopt);
   EXPECT_EQ(NextLeader(*topic_at_leader), std::nullopt);
   AwaitAcknowledged(100);

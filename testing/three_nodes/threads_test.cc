@@ -1,4 +1,4 @@
-// A node's threads with their own cores: [cluster] threads and cores.
+// Pinning a node's threads to cores: the `threads` and `cores` settings in [cluster].
 #include <gtest/gtest.h>
 
 #include <filesystem>
@@ -20,16 +20,17 @@ namespace {
 class ThreadsTest : public testing::Test {
  protected:
   void Make(const std::string& cluster_settings) {
-    auto made = LocalCluster::Make({.executable = testing_support::BuildDirectory() + "/lockstep",
-                                    .directory = directory_.path(),
-                                    .members = 1,
-                                    .cluster_settings = cluster_settings,
-                                    .more_settings = {}});
-    ASSERT_TRUE(made) << made.error().message();
-    cluster_ = std::move(*made);
+    auto created =
+        LocalCluster::Make({.executable = testing_support::BuildDirectory() + "/lockstep",
+                            .directory = directory_.path(),
+                            .members = 1,
+                            .cluster_settings = cluster_settings,
+                            .more_settings = {}});
+    ASSERT_TRUE(created) << created.error().message();
+    cluster_ = std::move(*created);
   }
 
-  // By the thread's name, in the kernel's format.
+  // Thread name → allowed cores, in the kernel's list format.
   [[nodiscard]] std::map<std::string, std::string> AllowedCores() const {
     std::map<std::string, std::string> cores;
     const std::string tasks = "/proc/" + std::to_string(cluster_->pid(0)) + "/task";
@@ -51,7 +52,7 @@ class ThreadsTest : public testing::Test {
   std::unique_ptr<LocalCluster> cluster_;
 };
 
-TEST_F(ThreadsTest, DedicatedOnesStayOnTheirCores) {
+TEST_F(ThreadsTest, DedicatedThreadsArePinnedToTheirCores) {
   const std::vector<int> usable = UsableCores();
   const std::string first = std::to_string(usable.front());
   const std::string last = std::to_string(usable.back());
@@ -64,7 +65,7 @@ TEST_F(ThreadsTest, DedicatedOnesStayOnTheirCores) {
   EXPECT_EQ(cores["engine"], last);
 }
 
-TEST_F(ThreadsTest, ACoreThatIsNotThereIsRefused) {
+TEST_F(ThreadsTest, NonexistentCoreIsRejected) {
   Make("threads = \"dedicated\"\ncores = [0, 1, 9999]");
   ASSERT_TRUE(cluster_->Start(0).ok());
   const auto code = cluster_->AwaitEnd(0);
@@ -74,7 +75,7 @@ TEST_F(ThreadsTest, ACoreThatIsNotThereIsRefused) {
       << cluster_->Tail();
 }
 
-TEST_F(ThreadsTest, DedicatedOnesNeedCores) {
+TEST_F(ThreadsTest, DedicatedThreadsRequireCores) {
   Make("threads = \"dedicated\"");
   ASSERT_TRUE(cluster_->Start(0).ok());
   const auto code = cluster_->AwaitEnd(0);

@@ -54,8 +54,8 @@ void TradeSubscriber::Fault(const std::string& what) {
 void TradeSubscriber::Run() {
   while (!stopping_.load()) {
     node_ = (node_ + 1) % cluster_.size();
-    if (Move(node_)) {
-      moves_.fetch_add(1);
+    if (SwitchTo(node_)) {
+      switches_.fetch_add(1);
       FillFrom(cluster_.http_address(node_), UINT64_MAX);
       Listen();
     } else {
@@ -64,7 +64,7 @@ void TradeSubscriber::Run() {
   }
 }
 
-bool TradeSubscriber::Move(int node) {
+bool TradeSubscriber::SwitchTo(int node) {
   last_on_connection_ = 0;
   auto client = SbeClient::Connect(cluster_.sbe_address(node), kConnectMs);
   if (!client || !(*client)->Logon(credentials_, {}, kConnectMs) ||
@@ -75,8 +75,8 @@ bool TradeSubscriber::Move(int node) {
   return true;
 }
 
-// Listens until it is time to move on or the connection ends. The node may be behind: then it sends
-// nothing new until it has caught up.
+// Listens until it is time to switch nodes or the connection closes. A node that lags sends nothing
+// new until it has caught up.
 void TradeSubscriber::Listen() {
   const std::int64_t until_ns = clock_.MonotonicNs() + kStayNs;
   while (!stopping_.load() && clock_.MonotonicNs() < until_ns) {
@@ -88,12 +88,12 @@ void TradeSubscriber::Listen() {
       continue;
     }
     if (auto trade = As<sbe::Trade>(*message)) {
-      TakeStreamed(trade->tradeId(), {trade->price(), trade->quantity()});
+      OnStreamedTrade(trade->tradeId(), {trade->price(), trade->quantity()});
     }
   }
 }
 
-void TradeSubscriber::TakeStreamed(std::uint64_t id, const SeenTrade& trade) {
+void TradeSubscriber::OnStreamedTrade(std::uint64_t id, const SeenTrade& trade) {
   if (last_on_connection_ != 0 && id != last_on_connection_ + 1) {
     return Fault(fmt::format("on one connection to node {} trade {} came after {}", node_, id,
                              last_on_connection_));
@@ -102,13 +102,13 @@ void TradeSubscriber::TakeStreamed(std::uint64_t id, const SeenTrade& trade) {
   if (!trades_.empty() && id > trades_.rbegin()->first + 1) {
     FillUpTo(id);
   }
-  Take(id, trade);
+  Record(id, trade);
 }
 
-void TradeSubscriber::Take(std::uint64_t id, const SeenTrade& trade) {
+void TradeSubscriber::Record(std::uint64_t id, const SeenTrade& trade) {
   const auto [known, is_new] = trades_.emplace(id, trade);
   if (!is_new && !(known->second == trade)) {
-    return Fault(fmt::format("node {} tells trade {} differently", node_, id));
+    return Fault(fmt::format("node {} reports trade {} differently", node_, id));
   }
   if (trades_.size() != trades_.rbegin()->first - trades_.begin()->first + 1) {
     return Fault(fmt::format("there is a gap before trade {} of node {}", id, node_));
@@ -139,7 +139,7 @@ bool TradeSubscriber::FillFrom(const std::string& http_address, std::uint64_t id
   }
   for (const PublicTrade& trade : *page) {
     if (trade.id < id) {
-      Take(trade.id, {trade.price_ticks, trade.quantity_lots});
+      Record(trade.id, {trade.price_ticks, trade.quantity_lots});
       ++filled_;
     }
   }

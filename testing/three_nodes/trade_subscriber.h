@@ -1,8 +1,8 @@
-// A subscriber of BTCUSDT's trades that moves from node to node: regularly, and when its connection
-// breaks. It requests the trades that it missed over REST. No trade may be missing, arrive twice on
-// one connection, or differ between nodes.
+// A BTCUSDT trade subscriber that switches nodes periodically and whenever its connection breaks.
+// It fetches missed trades over REST. No trade may be missing, arrive twice on one connection, or
+// differ between nodes.
 //
-// Threads: the one that constructs it, and its own. After Stop() any thread may read everything.
+// Threads: the constructing thread and its own. After Stop() any thread may read everything.
 #pragma once
 
 #include <atomic>
@@ -31,15 +31,15 @@ struct SeenTrade {
 
 class TradeSubscriber {
  public:
-  // Begins with the first trade that it sees. `cluster` must outlive this object.
+  // Starts from the first trade that it sees. `cluster` must outlive this object.
   TradeSubscriber(const LocalCluster& cluster, Credentials credentials);
   ~TradeSubscriber();
   TradeSubscriber(const TradeSubscriber&) = delete;
   TradeSubscriber& operator=(const TradeSubscriber&) = delete;
 
-  // Any thread: the id of the newest trade; 0: there is none yet.
+  // The id of the newest trade; 0: there is none yet. Any thread may call this.
   [[nodiscard]] std::uint64_t last_id() const { return last_id_.load(); }
-  [[nodiscard]] std::uint64_t moves() const { return moves_.load(); }
+  [[nodiscard]] std::uint64_t switches() const { return switches_.load(); }
 
   void Stop();
 
@@ -51,13 +51,13 @@ class TradeSubscriber {
  private:
   void Run();
   // Subscribes at the node. Returns false if the node cannot be reached.
-  [[nodiscard]] bool Move(int node);
+  [[nodiscard]] bool SwitchTo(int node);
   void Listen();
-  void TakeStreamed(std::uint64_t id, const SeenTrade& trade);
-  void Take(std::uint64_t id, const SeenTrade& trade);
-  // Requests all missing trades before `id` over REST from the current node.
+  void OnStreamedTrade(std::uint64_t id, const SeenTrade& trade);
+  void Record(std::uint64_t id, const SeenTrade& trade);
+  // Fetches all missing trades before `id` over REST, starting with the current node.
   void FillUpTo(std::uint64_t id);
-  // Requests one page of them. Returns false if the node has none that are missing here.
+  // Fetches one page of missing trades. Returns false if the node has none.
   bool FillFrom(const std::string& http_address, std::uint64_t id);
   void Fault(const std::string& what);
 
@@ -72,7 +72,7 @@ class TradeSubscriber {
   std::uint64_t filled_ = 0;
   std::string fault_;
   std::atomic<std::uint64_t> last_id_{0};
-  std::atomic<std::uint64_t> moves_{0};
+  std::atomic<std::uint64_t> switches_{0};
   std::atomic<bool> stopping_{false};
   std::thread thread_;
 };

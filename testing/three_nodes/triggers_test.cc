@@ -1,4 +1,4 @@
-// The leader dies while stop orders are trading: each of them trades, and trades once.
+// The leader dies while stop orders are triggering. Each stop order must trade exactly once.
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -17,7 +17,7 @@ namespace lockstep::testing_system {
 namespace {
 
 constexpr std::int64_t kLot = 20'000;  // 0.0002 BTC
-constexpr std::size_t kStops = 400;    // some entries start 64 each
+constexpr std::size_t kStops = 400;    // several entries trigger 64 each
 
 int Rounds() {
   const char* set = std::getenv("LOCKSTEP_CLUSTER_ROUNDS");
@@ -42,7 +42,8 @@ class TriggersTest : public ClusterTest {
   static sdk::NewOrder Limit(sdk::Side side, const char* price, const char* quantity) {
     return {.symbol = "BTCUSDT", .side = side, .price = price, .quantity = quantity};
   }
-  // What the account's orders from this one on have executed, as a node's history has it.
+  // The total executed quantity of the maker's orders from id `from` on, according to a node's
+  // history.
   [[nodiscard]] std::int64_t Executed(int member, std::uint64_t from) const {
     const auto orders =
         SpotApi(cluster().http_address(member), keys().maker).AllOrders("BTCUSDT", from);
@@ -55,11 +56,11 @@ class TriggersTest : public ClusterTest {
   }
 };
 
-TEST_F(TriggersTest, EachStopTradesOnceAlthoughTheLeaderDies) {
+TEST_F(TriggersTest, EachStopOrderTradesOnceDespiteALeaderKill) {
   const auto maker = Connect(keys().maker);
   const auto taker = Connect(keys().taker);
   ASSERT_TRUE(maker && taker);
-  // A new cluster has the newest rules as soon as all its nodes have answered each other.
+  // A new cluster activates the newest rules once all its nodes have heard from each other.
   ASSERT_TRUE(Await([&] {
     const RestRequest info = MakePublicRequest("/api/v3/exchangeInfo");
     const auto response =
@@ -90,7 +91,7 @@ TEST_F(TriggersTest, EachStopTradesOnceAlthoughTheLeaderDies) {
     ASSERT_FALSE(HasFatalFailure());
     cluster().Kill(leader);
     AwaitLeader(leader);
-    constexpr std::int64_t kAll = (kStops + 1) * kLot;  // and the sale that reached them
+    constexpr std::int64_t kAll = (kStops + 1) * kLot;  // plus the sell order that triggered them
     EXPECT_TRUE(Await([&] { return Executed(AwaitLeader(), first) == kAll; }))
         << Executed(AwaitLeader(), first) << cluster().Tail();
     ASSERT_TRUE(taker->CancelAll("BTCUSDT").ok());

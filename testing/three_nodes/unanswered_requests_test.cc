@@ -1,5 +1,5 @@
-// The leader is killed while a client that counts its requests has the largest allowed number of
-// unanswered ones. The next leader answers each of them with its first result.
+// The leader is killed while a client has the maximum number of sequenced requests in flight. The
+// next leader responds to each request with its original result.
 
 #include <gtest/gtest.h>
 
@@ -41,7 +41,7 @@ class UnansweredRequestsTest : public OperationsTest {
     return {commands_.last_request_id(), {command.begin(), command.end()}};
   }
 
-  // Sends the orders to the node and reads no answer.
+  // Sends the orders to the node without reading the responses.
   std::unique_ptr<SbeClient> SendTo(int member, std::span<const Order> orders) {
     auto client = SbeClient::Connect(cluster().sbe_address(member));
     EXPECT_TRUE(client && (*client)->Logon(keys().maker)) << cluster().Tail();
@@ -54,8 +54,8 @@ class UnansweredRequestsTest : public OperationsTest {
 
   [[nodiscard]] std::set<std::uint64_t> OpenOrderIds() const {
     std::set<std::uint64_t> ids;
-    const auto open = ParseOrders(AskLeader(keys().maker, RestMethod::kGet, "/api/v3/openOrders",
-                                            RestParameters().Add("symbol", "BTCUSDT"))
+    const auto open = ParseOrders(SendToLeader(keys().maker, RestMethod::kGet, "/api/v3/openOrders",
+                                               RestParameters().Add("symbol", "BTCUSDT"))
                                       .body);
     if (open) {
       for (const auto& order : *open) {
@@ -68,7 +68,7 @@ class UnansweredRequestsTest : public OperationsTest {
   CommandBuilder commands_;
 };
 
-TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
+TEST_F(UnansweredRequestsTest, EachExecutesOnceAndIsAnsweredByTheNextLeader) {
   commands_.CountRequests();
   std::vector<Order> orders;
   for (std::uint64_t i = 0; i < RequestWindow::kNumbers; ++i) {
@@ -76,8 +76,8 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
     ASSERT_EQ(orders.back().id, (RequestId{orders.front().id.high, i + 1}));
   }
 
-  // A new leader first creates the markets, funds the accounts and activates the rules by which
-  // requests count.
+  // A new leader first creates the markets, funds the accounts and activates the rules for
+  // sequenced requests.
   int leader = 0;
   ASSERT_TRUE(Await([&] {
     leader = AwaitLeader();
@@ -85,7 +85,7 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
     const auto status = StatusOf(leader);
     return balances && !balances->empty() && status && status->rules >= kRulesOfSequencedRequests;
   })) << cluster().Tail();
-  // Half of them are executed. The others reach the leader when no other node can confirm them.
+  // Half of the orders execute. The rest reach the leader when no other node can replicate them.
   const auto half = std::span<const Order>(orders).first(orders.size() / 2);
   const auto first = SendTo(leader, half);
   ASSERT_TRUE(Await([&] { return OpenOrderIds().size() == half.size(); })) << cluster().Tail();
@@ -98,7 +98,7 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
   cluster().Resume(Follower(leader, 2));
   AwaitLeader(leader);
 
-  std::map<std::uint64_t, std::uint64_t> order_ids;  // by number
+  std::map<std::uint64_t, std::uint64_t> order_ids;  // by request number
   std::size_t replayed = 0;
   ClusterClientOptions options;
   options.nodes = {cluster().sbe_address(Follower(leader, 1)),
@@ -138,9 +138,9 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
   EXPECT_EQ(all.size(), orders.size());
   EXPECT_EQ(OpenOrderIds(), all);
 
-  // The exchange counts the requests: it knows the last 128 numbers, and executes no older one.
+  // The exchange remembers the last 128 request numbers and executes no older request.
   const Order next = MakeOrder();
-  EXPECT_NE(next.id.high, orders.front().id.high) << "nobody has told the builder of the answers";
+  EXPECT_NE(next.id.high, orders.front().id.high) << "the builder has not seen the responses";
   for (const Order& order : orders) {
     commands_.NoteResponse(order.id);
   }
@@ -148,7 +148,7 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
   EXPECT_EQ(last.id, (RequestId{orders.front().id.high, RequestWindow::kNumbers + 1}));
   client.Submit(last.id, last.command);
   ASSERT_TRUE(await_responses());
-  // Another node may report the first execution now, which the client takes for the answer.
+  // Another node may report the original execution now, which the client takes as the response.
   ASSERT_TRUE(Await([&] {
     client.Submit(orders.front().id, orders.front().command);
     return await_responses() && !reasons.empty();

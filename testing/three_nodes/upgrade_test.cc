@@ -1,6 +1,6 @@
-// A running cluster of a released version becomes one of this version, node by node, under load, while
-// `lockstep cluster upgrade --follow` watches. One node goes back to the old version meanwhile. After
-// the activation of the new rules, none can.
+// A rolling upgrade from a released version to this one, under load, while
+// `lockstep cluster upgrade --follow` watches. One node rolls back to the old version meanwhile.
+// Once the new rules are activated, no node can roll back.
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -33,9 +33,9 @@ using ::testing::HasSubstr;
 
 constexpr double kOrdersPerSecond = 1'000;
 constexpr std::int64_t kEndTimeoutMs = 60'000;
-// Nodes that start on a busy machine are often silent for longer than the usual 150 ms. Each
-// election that this causes makes the test longer.
-constexpr const char* kTimes =
+// On a busy machine, starting nodes are often silent for longer than the default 150 ms. Each
+// resulting election makes the test longer.
+constexpr const char* kTimeoutSettings =
     "heartbeat_timeout_ms = 1000\nheartbeat_interval_ms = 100\nelection_timeout_ms = 200\n";
 
 class ClusterUpgradeTest : public ClusterSdkTest {
@@ -43,16 +43,16 @@ class ClusterUpgradeTest : public ClusterSdkTest {
   void SetUp() override {
     const std::string archive = SharedFile("released/7efe502/program.tar.zst");
     if (archive.empty()) {
-      GTEST_SKIP() << "the released program is not there: put it at ../shared/released or set "
+      GTEST_SKIP() << "the released binary is missing: put it at ../shared/released or set "
                       "LOCKSTEP_SHARED_DIR";
     }
     const std::string unpack = "tar --zstd -xf '" + archive + "' -C '" + directory() + "'";
     ASSERT_EQ(std::system(unpack.c_str()), 0);  // NOLINT(cert-env33-c): ours, no input
-    StartWithAccounts({.executable = released(), .cluster_settings = kTimes});
+    StartWithAccounts({.executable = released(), .cluster_settings = kTimeoutSettings});
   }
 
-  // Nodes that start need the whole machine, so an election may take longer than a client usually
-  // waits. The test must know the result of every request.
+  // Starting nodes use the whole machine, so an election may outlast the default client deadline.
+  // The test must know the result of every request.
   [[nodiscard]] sdk::ClientOptions OptionsOf(const Credentials& key) const override {
     sdk::ClientOptions options = ClusterSdkTest::OptionsOf(key);
     options.deadline = std::chrono::minutes(1);
@@ -60,11 +60,11 @@ class ClusterUpgradeTest : public ClusterSdkTest {
   }
 
   [[nodiscard]] std::string released() const { return directory() + "/program/lockstep"; }
-  [[nodiscard]] static std::string Present() {
+  [[nodiscard]] static std::string CurrentBinary() {
     return testing_support::BuildDirectory() + "/lockstep";
   }
 
-  // As an operator does it: stops the node in good order and starts the other program on its data.
+  // Stops the node gracefully and starts the other binary on its data, as an operator would.
   void Replace(int member, const std::string& program) {
     const auto exit_code = cluster().Terminate(member);
     ASSERT_TRUE(exit_code) << exit_code.error().message();
@@ -78,8 +78,8 @@ class ClusterUpgradeTest : public ClusterSdkTest {
     ExpectCommonDigest();
   }
 
-  // Waits for a node with the old program that does not lead. A leader that steps down restarts its
-  // process; asked to end meanwhile, the released program reports a failed start.
+  // Waits for a follower that runs the old binary. A leader that steps down restarts its process,
+  // and the released binary reports a failed start if it gets SIGTERM meanwhile.
   int AwaitNextToReplace() {
     int next = -1;
     EXPECT_TRUE(Await([&] {
@@ -93,9 +93,10 @@ class ClusterUpgradeTest : public ClusterSdkTest {
     return next;
   }
 
-  // The leader has the new program, and `old` has not.
+  // The leader runs the new binary, and member `old` does not.
   void ExpectNoActivationBecauseOf(int old) {
-    // On a busy machine, another member may not have answered lately; then it is named instead.
+    // On a busy machine, the output may instead name another member that has not responded
+    // recently.
     const std::string reason = fmt::format("the program of member {} at ", old);
     Finished refused;
     EXPECT_TRUE(Await([&] {
@@ -105,7 +106,7 @@ class ClusterUpgradeTest : public ClusterSdkTest {
     EXPECT_EQ(refused.exit_code, 1) << refused.output;
   }
 
-  // Waits until all nodes have reported a digest of one position, and compares them.
+  // Waits until all nodes have reported a digest for the same log position, and compares them.
   void ExpectCommonDigest() {
     ASSERT_TRUE(Await([this] {
       std::vector<std::vector<DigestAt>> trails;
@@ -130,7 +131,7 @@ class ClusterUpgradeTest : public ClusterSdkTest {
     }
   }
 
-  // The program of a release that does not know the rules of the log must end, and say why.
+  // A released binary that does not know the log's rules must exit and say why.
   void ExpectRefusal(int member, int exit_code, const std::string& reason) {
     const std::size_t before = cluster().LineCount();
     ASSERT_TRUE(cluster().Start(member).ok());
@@ -144,28 +145,28 @@ class ClusterUpgradeTest : public ClusterSdkTest {
   }
 };
 
-TEST_F(ClusterUpgradeTest, NodeByNodeUnderLoadAndBackUntilTheActivation) {
+TEST_F(ClusterUpgradeTest, RollingUpgradeUnderLoadAllowsRollbackUntilActivation) {
   StartLoad(kOrdersPerSecond);
   std::string followed;
   const auto follow = LocalNode::Start(
-      Present(),
+      CurrentBinary(),
       {"cluster", "--node", cluster().http_address(0), "--keys", cluster().keys_path(), "upgrade",
        "--follow"},
       [&followed](std::int64_t, std::string_view line) { followed.append(line) += '\n'; });
   ASSERT_TRUE(follow) << follow.error().message();
   const int first = AwaitNextToReplace();
-  Replace(first, Present());
+  Replace(first, CurrentBinary());
   ASSERT_FALSE(HasFailure());
   Replace(first, released());
-  ASSERT_FALSE(HasFailure()) << "while a node went back to the old program";
+  ASSERT_FALSE(HasFailure()) << "while a node rolled back to the old binary";
   for (int replaced = 0; replaced < kNodes; ++replaced) {
-    // The last one leads until `--follow` lets it step down.
+    // The last old node leads until `--follow` makes it step down.
     const int member = AwaitNextToReplace();
     if (replaced == kNodes - 1) {
       ExpectNoActivationBecauseOf(member);
     }
-    Replace(member, Present());
-    ASSERT_FALSE(HasFailure()) << "with the new program on node " << member;
+    Replace(member, CurrentBinary());
+    ASSERT_FALSE(HasFailure()) << "with the new binary on node " << member;
   }
   ASSERT_TRUE(Await([&] { return !(*follow)->is_running(); }));
   EXPECT_EQ((*follow)->AwaitEnd(kEndTimeoutMs).value_or(-1), 0) << followed;
@@ -178,16 +179,16 @@ TEST_F(ClusterUpgradeTest, NodeByNodeUnderLoadAndBackUntilTheActivation) {
   })) << activated.output
       << cluster().Tail();
   EXPECT_THAT(activated.output, HasSubstr("The upgrade is complete."));
-  // What keeps the old program away is written shortly after the activation.
+  // The release mark that blocks the old binary is written shortly after the activation.
   const std::string data = cluster().data_directory(2);
   ASSERT_TRUE(Await([&] { return HasReleaseMark(data); })) << cluster().Tail();
   ASSERT_TRUE(cluster().Terminate(2));
   cluster().SetExecutable(2, released());
   ExpectRefusal(2, 1, "this cluster has activated rules that this program does not know");
-  // As with a copy of another node's data: the old program finds out by the log.
+  // Without the mark, as in a copy of another node's data, the old binary fails on the log itself.
   std::filesystem::remove_all(data + "/incoming");
   ExpectRefusal(2, 4, "is not what was written");
-  cluster().SetExecutable(2, Present());
+  cluster().SetExecutable(2, CurrentBinary());
   ASSERT_TRUE(cluster().Start(2).ok());
   AwaitCaughtUp(2);
   ExpectCommonDigest();
