@@ -12,7 +12,7 @@
 #include "gateway/api/api_error.h"
 #include "gateway/api/endpoint.h"
 #include "gateway/api/symbol_list.h"
-#include "gateway/binance/websocket_request.h"
+#include "gateway/api/websocket_request.h"
 #include "protocol/text/json_writer.h"
 #include "relay/cluster_calls.h"
 

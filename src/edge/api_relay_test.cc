@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "gateway/binance/websocket_request.h"
+#include "gateway/api/websocket_request.h"
 #include "net/client/connector.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "client/rest/rest_request.h"
-#include "gateway/api/contract_requests.h"
+#include "gateway/api/cluster_routing.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/request_traces.h"
 #include "gateway/api/symbol_list.h"

@@ -10,7 +10,7 @@
 #include "base/assert.h"
 #include "gateway/api/endpoint.h"
 #include "gateway/api/signed_text.h"
-#include "gateway/binance/websocket_request.h"
+#include "gateway/api/websocket_request.h"
 
 namespace lockstep {
 namespace {

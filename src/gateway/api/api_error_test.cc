@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "gateway/binance/futures/futures_errors.h"
+#include "gateway/binance/futures/error_codes.h"
 #include "protocol/last_values.h"
 
 namespace lockstep {

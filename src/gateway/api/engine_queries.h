@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "base/strong_id.h"
-#include "gateway/binance/common/commission.h"
 #include "gateway/binance/common/order_request.h"
 #include "gateway/binance/futures/account_positions.h"
+#include "gateway/binance/spot/commission.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/gateway_counters.h"
 #include "gateway/ingress_adapter.h"

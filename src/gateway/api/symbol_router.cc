@@ -5,7 +5,7 @@
 #include <string_view>
 #include <utility>
 
-#include "gateway/api/contract_requests.h"
+#include "gateway/api/cluster_routing.h"
 #include "gateway/api/symbol_list.h"
 
 namespace lockstep {

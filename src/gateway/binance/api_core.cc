@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "auth/key_store.h"
-#include "gateway/binance/common/cross_loop_reply.h"
+#include "gateway/binance/cross_loop_reply.h"
 #include "gateway/binance/spot/exchange_info.h"
 #include "net/io_thread.h"
 #include "protocol/text/json_writer.h"

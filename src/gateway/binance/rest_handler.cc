@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "gateway/api/contract_requests.h"
+#include "gateway/api/cluster_routing.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/request_traces.h"
 #include "gateway/api/signed_text.h"

@@ -9,11 +9,11 @@
 #include <optional>
 #include <string_view>
 
+#include "gateway/api/websocket_request.h"
 #include "gateway/binance/api_core.h"
 #include "gateway/binance/common/user_streams.h"
 #include "gateway/binance/websocket_api.h"
 #include "gateway/binance/websocket_reply.h"
-#include "gateway/binance/websocket_request.h"
 #include "net/web_handler.h"
 
 namespace lockstep {

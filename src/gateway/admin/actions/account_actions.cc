@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "gateway/admin/actions/admin_requests.h"
-#include "gateway/binance/common/commission.h"
+#include "gateway/binance/spot/commission.h"
 
 namespace lockstep {
 namespace {

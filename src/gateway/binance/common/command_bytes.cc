@@ -3,8 +3,8 @@
 #include <string>
 #include <string_view>
 
-#include "gateway/binance/common/list_request.h"
 #include "gateway/binance/common/order_request.h"
+#include "gateway/binance/spot/order_parameters.h"
 #include "lockstep_sbe/Query.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"

@@ -96,7 +96,7 @@ struct CancelReplaceRequest {
 // orderId or origClientOrderId or both; kOneOfParameters if neither is given.
 [[nodiscard]] OrderName ReadOrderName(ParameterReader& reader);
 
-struct PlaceListRequest;  // list_request.h
+struct PlaceListRequest;  // order_parameters.h
 struct CancelListRequest;
 
 struct TransferRequest {

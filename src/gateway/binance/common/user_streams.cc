@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "gateway/binance/futures/futures_event_json.h"
-#include "gateway/binance/spot/user_event_json.h"
+#include "gateway/binance/futures/futures_user_events.h"
+#include "gateway/binance/spot/user_events.h"
 #include "protocol/entry.h"
 #include "protocol/text/json_writer.h"
 

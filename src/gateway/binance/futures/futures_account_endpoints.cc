@@ -11,11 +11,11 @@
 #include <vector>
 
 #include "auth/key_store.h"
-#include "gateway/binance/common/commission.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/history_range.h"
 #include "gateway/binance/futures/futures_endpoints.h"
-#include "gateway/binance/futures/futures_json.h"
+#include "gateway/binance/futures/futures_order_json.h"
+#include "gateway/binance/spot/commission.h"
 #include "protocol/contracts.h"
 #include "protocol/rules.h"
 

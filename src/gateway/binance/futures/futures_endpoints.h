@@ -63,7 +63,7 @@ class FuturesEndpoints {
   void InsuranceFunds(const ApiCall& call, ParameterReader& reader);
   void Brackets(const ApiCall& call, ParameterReader& reader);
 
-  // ---- futures_order_endpoints.cc ----
+  // ---- order_endpoints.cc ----
   // For orders with and without a trigger.
   void Submit(const ApiCall& call, const PlaceRequest& request);
   void Test(const ApiCall& call, ParameterReader& reader);
@@ -74,7 +74,7 @@ class FuturesEndpoints {
   void ForcedOrders(const ApiCall& call, ParameterReader& reader);
   void Trades(const ApiCall& call, ParameterReader& reader);
 
-  // ---- futures_algo_endpoints.cc: orders with a trigger ----
+  // ---- algo_endpoints.cc: orders with a trigger ----
   void PlaceAlgo(const ApiCall& call, ParameterReader& reader);
   void CancelAlgo(const ApiCall& call, ParameterReader& reader);
   void AlgoOrder(const ApiCall& call, ParameterReader& reader);
@@ -99,7 +99,7 @@ class FuturesEndpoints {
   void AnswerHoldings(const ApiCall& call, const SymbolInfo* one,
                       std::function<void(JsonWriter&, const QueryResponse&)> write);
 
-  // ---- futures_setting_endpoints.cc ----
+  // ---- setting_endpoints.cc ----
   void SetLeverage(const ApiCall& call, ParameterReader& reader);
   void SetMarginType(const ApiCall& call, ParameterReader& reader);
   void SetPositionMode(const ApiCall& call, ParameterReader& reader);

@@ -7,9 +7,9 @@
 
 #include "gateway/binance/common/history_range.h"
 #include "gateway/binance/common/market_json.h"
+#include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/futures_endpoints.h"
-#include "gateway/binance/futures/futures_errors.h"
-#include "gateway/binance/futures/futures_json.h"
+#include "gateway/binance/futures/futures_order_json.h"
 #include "gateway/rate_limit/rate_limit_json.h"
 #include "protocol/contracts.h"
 

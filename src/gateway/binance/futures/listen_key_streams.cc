@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "gateway/api/parameters.h"
-#include "gateway/binance/futures/futures_errors.h"
+#include "gateway/binance/futures/error_codes.h"
 #include "gateway/streams/stream_request.h"
 
 namespace lockstep {

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "auth/key_store.h"
-#include "gateway/binance/common/commission.h"
 #include "gateway/binance/common/history_range.h"
-#include "gateway/binance/common/order_json.h"
 #include "gateway/binance/common/order_request.h"
+#include "gateway/binance/spot/commission.h"
+#include "gateway/binance/spot/order_json.h"
 #include "gateway/rate_limit/rate_limit_json.h"
 #include "protocol/text/json_writer.h"
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "base/limits.h"
-#include "gateway/binance/common/commission.h"
 #include "gateway/binance/common/enum_names.h"
+#include "gateway/binance/spot/commission.h"
 #include "gateway/rate_limit/rate_limit_json.h"
 #include "protocol/order_attributes.h"
 #include "protocol/text/json_writer.h"

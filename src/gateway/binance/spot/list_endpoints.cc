@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "gateway/binance/common/history_range.h"
-#include "gateway/binance/common/order_json.h"
 #include "gateway/binance/common/order_quota_guard.h"
-#include "gateway/binance/common/order_responses.h"
+#include "gateway/binance/spot/order_json.h"
+#include "gateway/binance/spot/order_responses.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {

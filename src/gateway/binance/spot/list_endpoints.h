@@ -5,8 +5,8 @@
 #include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/gateway_state.h"
 #include "gateway/binance/common/history_access.h"
-#include "gateway/binance/common/list_request.h"
 #include "gateway/binance/common/order_submitter.h"
+#include "gateway/binance/spot/order_parameters.h"
 
 namespace lockstep {
 

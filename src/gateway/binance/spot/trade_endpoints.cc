@@ -6,12 +6,12 @@
 #include <string_view>
 #include <utility>
 
-#include "gateway/binance/common/commission.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/order_fields.h"
 #include "gateway/binance/common/order_filters.h"
 #include "gateway/binance/common/order_quota_guard.h"
-#include "gateway/binance/common/order_responses.h"
+#include "gateway/binance/spot/commission.h"
+#include "gateway/binance/spot/order_responses.h"
 #include "protocol/order_attributes.h"
 
 namespace lockstep {

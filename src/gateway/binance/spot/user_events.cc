@@ -1,4 +1,4 @@
-#include "gateway/binance/spot/user_event_json.h"
+#include "gateway/binance/spot/user_events.h"
 
 #include <algorithm>
 #include <string>

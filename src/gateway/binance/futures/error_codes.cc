@@ -1,4 +1,4 @@
-#include "gateway/binance/futures/futures_errors.h"
+#include "gateway/binance/futures/error_codes.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "gateway/api/contract_requests.h"
+#include "gateway/api/cluster_routing.h"
 
 #include <algorithm>
 #include <string_view>

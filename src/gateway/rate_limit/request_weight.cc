@@ -3,7 +3,7 @@
 #include <charconv>
 #include <string_view>
 
-#include "gateway/binance/spot/market_endpoints.h"
+#include "gateway/binance/common/market_endpoints.h"
 
 namespace lockstep {
 namespace {

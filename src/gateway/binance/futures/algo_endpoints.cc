@@ -8,10 +8,10 @@
 
 #include "gateway/binance/common/history_range.h"
 #include "gateway/binance/futures/algo_enum_names.h"
+#include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/futures_endpoints.h"
-#include "gateway/binance/futures/futures_errors.h"
-#include "gateway/binance/futures/futures_json.h"
-#include "gateway/binance/futures/futures_request.h"
+#include "gateway/binance/futures/futures_order_json.h"
+#include "gateway/binance/futures/futures_order_parameters.h"
 
 namespace lockstep {
 namespace {

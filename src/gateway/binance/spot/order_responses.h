@@ -8,8 +8,8 @@
 
 #include "gateway/api/api_call.h"
 #include "gateway/api/command_outcome.h"
-#include "gateway/binance/common/list_request.h"
 #include "gateway/binance/common/order_request.h"
+#include "gateway/binance/spot/order_parameters.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep {

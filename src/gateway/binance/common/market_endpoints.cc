@@ -1,4 +1,4 @@
-#include "gateway/binance/spot/market_endpoints.h"
+#include "gateway/binance/common/market_endpoints.h"
 
 #include <algorithm>
 #include <cstddef>

@@ -9,10 +9,10 @@
 #include "gateway/binance/common/history_range.h"
 #include "gateway/binance/common/order_filters.h"
 #include "gateway/binance/common/order_quota_guard.h"
+#include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/futures_endpoints.h"
-#include "gateway/binance/futures/futures_errors.h"
-#include "gateway/binance/futures/futures_json.h"
-#include "gateway/binance/futures/futures_request.h"
+#include "gateway/binance/futures/futures_order_json.h"
+#include "gateway/binance/futures/futures_order_parameters.h"
 
 namespace lockstep {
 namespace {

@@ -1,11 +1,11 @@
-#include "gateway/binance/futures/futures_request.h"
+#include "gateway/binance/futures/futures_order_parameters.h"
 
 #include <string_view>
 
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/order_fields.h"
 #include "gateway/binance/futures/algo_enum_names.h"
-#include "gateway/binance/futures/futures_errors.h"
+#include "gateway/binance/futures/error_codes.h"
 
 namespace lockstep {
 namespace {

@@ -1,4 +1,4 @@
-#include "gateway/binance/websocket_request.h"
+#include "gateway/api/websocket_request.h"
 
 #include <rapidjson/memorystream.h>
 #include <rapidjson/reader.h>

@@ -1,4 +1,4 @@
-#include "gateway/binance/common/list_request.h"
+#include "gateway/binance/spot/order_parameters.h"
 
 #include <string_view>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "gateway/binance/common/order_responses.h"
+#include "gateway/binance/spot/order_responses.h"
 
 #include <algorithm>
 #include <span>
@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "gateway/binance/common/generated_order_id.h"
-#include "gateway/binance/common/order_json.h"
+#include "gateway/binance/spot/order_json.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {

@@ -1,4 +1,4 @@
-#include "gateway/binance/common/commission.h"
+#include "gateway/binance/spot/commission.h"
 
 #include <algorithm>
 #include <string_view>

@@ -1,4 +1,4 @@
-#include "gateway/binance/futures/futures_event_json.h"
+#include "gateway/binance/futures/futures_user_events.h"
 
 #include <cstdlib>
 
@@ -7,7 +7,7 @@
 #include "gateway/api/command_outcome.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/futures/algo_enum_names.h"
-#include "gateway/binance/futures/futures_json.h"
+#include "gateway/binance/futures/futures_order_json.h"
 #include "history/folds/report_fields.h"
 #include "protocol/contracts.h"
 #include "protocol/order_attributes.h"

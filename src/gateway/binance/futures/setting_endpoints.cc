@@ -3,11 +3,11 @@
 #include <string_view>
 #include <utility>
 
-#include "gateway/binance/common/order_responses.h"
+#include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/futures_endpoints.h"
-#include "gateway/binance/futures/futures_errors.h"
-#include "gateway/binance/futures/futures_json.h"
-#include "gateway/binance/futures/futures_request.h"
+#include "gateway/binance/futures/futures_order_json.h"
+#include "gateway/binance/futures/futures_order_parameters.h"
+#include "gateway/binance/spot/order_responses.h"
 #include "protocol/contracts.h"
 
 namespace lockstep {

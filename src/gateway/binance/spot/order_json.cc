@@ -1,4 +1,4 @@
-#include "gateway/binance/common/order_json.h"
+#include "gateway/binance/spot/order_json.h"
 
 #include "base/assert.h"
 #include "gateway/binance/common/enum_names.h"

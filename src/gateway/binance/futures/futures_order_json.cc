@@ -1,4 +1,4 @@
-#include "gateway/binance/futures/futures_json.h"
+#include "gateway/binance/futures/futures_order_json.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -8,9 +8,9 @@
 #include "base/int128.h"
 #include "base/limits.h"
 #include "base/power_of_ten.h"
-#include "gateway/binance/common/commission.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/futures/algo_enum_names.h"
+#include "gateway/binance/spot/commission.h"
 #include "protocol/contracts.h"
 
 namespace lockstep {
