@@ -1,4 +1,4 @@
-// One request and its answer, independent of REST and the WebSocket API.
+// An API request and its response, independent of the transport (REST or the WebSocket API).
 #pragma once
 
 #include <cstdint>
@@ -11,20 +11,21 @@
 #include "gateway/api/api_error.h"
 #include "gateway/api/endpoint.h"
 #include "gateway/api/parameter_reader.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 
 struct FundsFetch;
 
-// How many orders the account has placed in the current intervals; shown in answers.
+// The number of orders that the account has placed in the current rate limit intervals.
 struct OrderCounts {
   std::uint64_t in_10_seconds = 0;
   std::uint64_t in_day = 0;
 };
 
-// When the log and the engine had the command of a request.
-struct LogStamps {
-  std::int64_t position = 0;  // 0: the request had no command, or its answer is a repetition
+// When a request's command was sequenced and matched.
+struct LogTimestamps {
+  std::int64_t position = 0;  // in the log; 0: there was no command, or the response is cached
   std::int64_t sequenced_ns = 0;
   std::int64_t matched_ns = 0;
 };
@@ -34,12 +35,12 @@ struct ApiResponse {
   std::string body;  // one JSON value: the result, or {"code":…,"msg":…}
   std::optional<OrderCounts> order_counts = std::nullopt;
   std::uint32_t retry_after_s = 0;
-  // Where the client must send the same request: "http://host:port". Empty: nowhere.
+  // Where the client must resend the request: "http://host:port". Empty if there is no redirect.
   std::string redirect_to = {};
-  // JSON members that belong to an error, without braces. REST adds them to its object, the
+  // Extra JSON members of an error, without braces. REST adds them to the error object; the
   // WebSocket API puts them into "data".
   std::string details = {};
-  LogStamps log = {};
+  LogTimestamps log = {};
 };
 
 [[nodiscard]] inline ApiResponse AnswerOf(const ApiError& error) {
@@ -48,47 +49,63 @@ struct ApiResponse {
   return response;
 }
 
-// The way of the answer to the client. If it is destroyed without an answer, the transport answers
-// 500.
+// Returns a 200 response whose body `write(json)` produces.
+[[nodiscard]] ApiResponse JsonResponse(bool microseconds, const auto& write) {
+  ApiResponse response;
+  JsonWriter json(response.body, microseconds);
+  write(json);
+  return response;
+}
+
+// Delivers a response to the client. If it is destroyed before Send, the transport responds 500.
 class ApiReply {
  public:
   virtual ~ApiReply() = default;
   virtual void Send(ApiResponse response) = 0;  // call once, on the trading loop
 };
 
-// The sender of a request, by its signature or token. Without a signature the account is none.
+// The sender of a request, as its signature or token proves. A public request has no account.
 struct Identity {
   AccountId account;
   std::uint32_t permissions = 0;
   std::string api_key;
-  RequestId request_id;  // equal for equal signed bytes, or nonces, at the same endpoint
+  RequestId request_id;  // the same for the same signed bytes (or nonce) at one endpoint
   bool by_ed25519 = false;
-  bool by_token = false;  // then api_key is the session's id
+  bool by_token = false;  // if true, api_key is the session id
 };
 
-// A request without its parameters, which are read immediately. A request that is answered later
-// keeps a copy of this.
+// A request without its parameters, which the endpoint reads immediately. An endpoint that responds
+// later keeps a copy.
 struct ApiCall {
   const Endpoint* endpoint = nullptr;
   Identity identity;
-  std::string_view peer =
-      {};  // numeric address; valid only during the call that passes the request
-  // The connection's logon and the request's own id, which tells it from a later request with the
-  // same text. Null: nobody is logged on, or it is a REST request. Valid like `peer`.
+  std::string_view peer = {};  // numeric address; valid only until the handler returns
+  // The connection's logon, and the WebSocket request id that distinguishes two requests with the
+  // same parameters. Null for REST and before a logon. Both have the lifetime of `peer`.
   const Identity* logon = nullptr;
   std::string_view id = {};
   std::int64_t received_ns = 0;  // wall clock
-  bool microseconds = false;     // unit of the times in the answer
-  // From an edge (transfer_endpoints.h); usually false and null.
+  bool microseconds = false;     // the unit of timestamps in the response
+                                 // Only an edge sets these two (cluster_routing.h).
   bool may_transfer = false;
   std::shared_ptr<const FundsFetch> fetch = nullptr;
   std::shared_ptr<ApiReply> reply;
 
   void Refuse(const ApiError& error) const { reply->Send(AnswerOf(error)); }
+  // Responds with the JSON value that `write(json)` produces.
+  void SendJson(const auto& write) const { reply->Send(JsonResponse(microseconds, write)); }
+  // Responds with an object whose members `write(json)` produces.
+  void SendObject(const auto& write) const {
+    SendJson([&](JsonWriter& json) {
+      json.BeginObject();
+      write(json);
+      json.EndObject();
+    });
+  }
 };
 
-// To be called when the endpoint has read its parameters. False: some are wrong or were not read,
-// and the request has been refused.
+// An endpoint calls this after reading its parameters. If one is invalid or was not read, rejects
+// the request and returns false.
 [[nodiscard]] inline bool IsComplete(const ApiCall& call, ParameterReader& reader) {
   reader.CheckAllRead();
   if (reader.failed()) {

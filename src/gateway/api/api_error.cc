@@ -30,7 +30,7 @@ constexpr std::array<ErrorRow<ErrorKind>, kErrorKinds> kErrors = {{
      "unknown."},
     {ErrorKind::kBusy, 503, -1008,
      "Server is currently overloaded with other requests. Please try again in a few minutes."},
-    // The code of kBusy: nothing was done, and the same request may be sent elsewhere.
+    // Shares kBusy's code: the request had no effect, and the client may resend it elsewhere.
     {ErrorKind::kNotLeader, 307, -1008,
      "Nothing was done: this node does not lead. Send it to {}."},
     // Clients retry on this code.
@@ -119,7 +119,8 @@ constexpr std::array<ErrorRow<ErrorKind>, kErrorKinds> kErrors = {{
     {ErrorKind::kHmacLogon, 400, -4056, "HMAC_SHA256 API key is not supported."},
     {ErrorKind::kTransferRefused, 400, -5010, "Asset transfer fail: {}."},
     {ErrorKind::kTransferTooLarge, 400, -5013, "Asset transfer failed: insufficient balance"},
-    // Not a final answer. Not 503 either: that would mean that another node may do it.
+    // A 5xx status keeps this response out of the cache. 503 would tell the edge to try another
+    // node.
     {ErrorKind::kFundsElsewhere, 500, -2010,
      "Account has insufficient balance for requested action."},
     {ErrorKind::kNotFound, 404, -1000, "No such endpoint."},
@@ -128,13 +129,13 @@ constexpr std::array<ErrorRow<ErrorKind>, kErrorKinds> kErrors = {{
 
 static_assert(IsIndexedByKind(kErrors), "the table is indexed by kind");
 
-ErrorKind RejectionOf(RefusedAction action) {
+ErrorKind RejectionKind(RejectedAction action) {
   switch (action) {
-    case RefusedAction::kPlace:
+    case RejectedAction::kPlace:
       return ErrorKind::kNewOrderRejected;
-    case RefusedAction::kCancel:
+    case RejectedAction::kCancel:
       return ErrorKind::kCancelRejected;
-    case RefusedAction::kAmend:
+    case RejectedAction::kAmend:
       break;
   }
   return ErrorKind::kAmendRejected;
@@ -150,9 +151,9 @@ ApiError MakeError(ErrorKind kind, std::string_view first, std::string_view seco
           .message = Sentence(row.text, {first, second})};
 }
 
-ApiError MakeError(sbe::RejectReason::Value reason, RefusedAction action) {
+ApiError MakeError(sbe::RejectReason::Value reason, RejectedAction action) {
   using Reason = sbe::RejectReason;
-  const ErrorKind rejection = RejectionOf(action);
+  const ErrorKind rejection = RejectionKind(action);
   switch (reason) {
     case Reason::UNKNOWN_ACCOUNT:
     case Reason::ACCOUNT_DISABLED:
@@ -201,7 +202,7 @@ ApiError MakeError(sbe::RejectReason::Value reason, RefusedAction action) {
       return MakeError(rejection, "IcebergQty exceeds QTY.");
     case Reason::TOO_MANY_PARTS:
       return MakeError(ErrorKind::kFilterFailure, "ICEBERG_PARTS");
-    // Binance sends these four with the code of a refused order.
+      // Binance returns these four filter failures with the code of a rejected order.
     case Reason::TOO_MANY_TRIGGER_ORDERS:
       return MakeError(rejection, "Filter failure: MAX_NUM_ALGO_ORDERS");
     case Reason::TOO_MANY_ICEBERGS:
@@ -232,7 +233,7 @@ ApiError MakeError(sbe::RejectReason::Value reason, RefusedAction action) {
     case Reason::UNKNOWN_ORDER:
     case Reason::NO_OPEN_ORDERS:
       return MakeError(
-          action == RefusedAction::kAmend ? ErrorKind::kAmendRejected : ErrorKind::kCancelRejected,
+          action == RejectedAction::kAmend ? ErrorKind::kAmendRejected : ErrorKind::kCancelRejected,
           "Unknown order sent.");
     case Reason::ORDER_ID_MISMATCH:
       return MakeError(ErrorKind::kClientOrderIdMismatch);

@@ -1,5 +1,5 @@
-// All errors of the dialect: HTTP status, code and text, exactly as clients of Binance compare
-// them. Their one table is in the .cc; docs/api.md shows it.
+// The errors of the Binance API: HTTP status, code and text, exactly as Binance clients expect
+// them. The table is in api_error.cc, and docs/api.md lists it for clients.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 
 namespace lockstep {
 
-// Each "{}" in a text stands for an argument of MakeError, in order.
+// MakeError replaces each "{}" in an error's text with its next argument.
 enum class ErrorKind : std::uint8_t {
   kUnknown,                    // -1000
   kDisconnected,               // -1001
@@ -88,17 +88,17 @@ enum class ErrorKind : std::uint8_t {
   kAmendRejected,              // -2038 {reason}
   kClientOrderIdMismatch,      // -2039
   kHmacLogon,                  // -4056
-  kTransferRefused,            // -5010 {why}
+  kTransferRefused,            // -5010 {reason}
   kTransferTooLarge,           // -5013
-  kFundsElsewhere,    // -2010, for an edge: it can fetch the money and send the order again
-  kNotFound,          // 404: no such endpoint
-  kMethodNotAllowed,  // 405: not by this method
+  kFundsElsewhere,             // -2010, for an edge, which can fetch the funds and resend the order
+  kNotFound,                   // 404: no such endpoint
+  kMethodNotAllowed,           // 405: the path exists, but not with this method
 };
 inline constexpr int kErrorKinds = static_cast<int>(ErrorKind::kMethodNotAllowed) + 1;
 
 struct ApiError {
   ErrorKind kind = ErrorKind::kUnknown;
-  unsigned status = 400;  // of HTTP, and of the WebSocket API's answer
+  unsigned status = 400;  // the HTTP status, which the WebSocket API also returns
   int code = 0;
   std::string message;
 };
@@ -109,9 +109,9 @@ using ApiResult = std::expected<T, ApiError>;
 [[nodiscard]] ApiError MakeError(ErrorKind kind, std::string_view first = {},
                                  std::string_view second = {});
 
-// For a rejection by the engine, in Binance's words. The code depends on what was requested.
-enum class RefusedAction : std::uint8_t { kPlace, kCancel, kAmend };
-[[nodiscard]] ApiError MakeError(sbe::RejectReason::Value reason, RefusedAction action);
+// Translates an engine reject reason into Binance's error. The code depends on the action.
+enum class RejectedAction : std::uint8_t { kPlace, kCancel, kAmend };
+[[nodiscard]] ApiError MakeError(sbe::RejectReason::Value reason, RejectedAction action);
 
 // {"code":…,"msg":"…"}
 void AppendErrorJson(std::string& out, const ApiError& error);

@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "gateway/binance/futures/error_codes.h"
 #include "protocol/last_values.h"
 
 namespace lockstep {
@@ -10,15 +9,15 @@ namespace {
 
 struct Case {
   sbe::RejectReason::Value reason;
-  RefusedAction action;
+  RejectedAction action;
   unsigned status;
   int code;
   std::string_view message;
 };
 
-TEST(ApiError, EveryReasonOfTheEngineHasBinancesWords) {
+TEST(ApiError, MapsEachRejectReasonToBinancesError) {
   using Reason = sbe::RejectReason;
-  using enum RefusedAction;
+  using enum RejectedAction;
   for (const Case& one : {
            Case{Reason::UNKNOWN_ACCOUNT, kPlace, 400, -2010,
                 "This action is disabled on this account."},
@@ -88,18 +87,17 @@ TEST(ApiError, EveryReasonOfTheEngineHasBinancesWords) {
   }
 }
 
-TEST(ApiError, NoRefusalIsReportedAsAnUnknownOutcome) {
+TEST(ApiError, NoRejectionIsReportedAsAnUnknownOutcome) {
   using Reason = sbe::RejectReason;
   for (std::uint16_t raw = 1; raw <= kLastRejectReason; ++raw) {
     const Reason::Value reason = Reason::get(raw);
     const bool is_unknown =
         reason == Reason::REQUEST_ID_TOO_OLD || reason == Reason::NUMBER_FORGOTTEN;
-    EXPECT_EQ(MakeError(reason, RefusedAction::kPlace).code == -1006, is_unknown) << reason;
-    EXPECT_EQ(FuturesError(reason, RefusedAction::kPlace).code == -1006, is_unknown) << reason;
+    EXPECT_EQ(MakeError(reason, RejectedAction::kPlace).code == -1006, is_unknown) << reason;
   }
 }
 
-TEST(ApiError, ArgumentsStandInTheirPlacesAndAreEscaped) {
+TEST(ApiError, SubstitutesAndEscapesArguments) {
   EXPECT_EQ(MakeError(ErrorKind::kTooManyOrders, "50", "10 SECOND").message,
             "Too many new orders; current limit is 50 orders per 10 SECOND.");
   std::string text;

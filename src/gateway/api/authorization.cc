@@ -34,12 +34,12 @@ constexpr std::string_view kRecvWindowRange = "^[0-9]{1,20}(\\.[0-9]{1,3})?$";
 
 std::span<const std::byte> Bytes(std::string_view text) { return std::as_bytes(std::span(text)); }
 
-// Decodes an Ed25519 signature from a query. '+', '/' and '=' should be percent-encoded there, but
-// plain ones are accepted.
+// Decodes an Ed25519 signature from a query string. Clients should percent-encode '+', '/' and '=',
+// but unencoded characters are accepted too.
 bool DecodeEd25519Signature(std::string_view text, Ed25519Signature& signature) {
-  constexpr std::size_t kLongest = std::size_t{3} * 88;  // each character escaped
+  constexpr std::size_t kMaxBytes = std::size_t{3} * 88;  // each character escaped
   std::string plain;
-  for (std::size_t i = 0; i < text.size() && text.size() <= kLongest; ++i) {
+  for (std::size_t i = 0; i < text.size() && text.size() <= kMaxBytes; ++i) {
     std::array<std::byte, 1> escaped{};
     if (text[i] == '%' && HexDecode(text.substr(i + 1, 2), escaped)) {
       plain.push_back(static_cast<char>(escaped[0]));
@@ -60,8 +60,8 @@ bool IsSignedBy(const Ed25519PublicKey& key, const SignedText& text,
   return VerifyEd25519(key, Bytes(message), signature);
 }
 
-// The id is made from the signature, which is as good as a hash of the signed bytes. The endpoint
-// is added, so that a query and a cancel with the same text have different ids.
+// The signature serves as a hash of the signed bytes. Mixing in the endpoint gives a query and a
+// cancel with the same parameters different ids.
 RequestId RequestIdOf(std::span<const std::byte> signature, std::uint64_t endpoint) {
   RequestId id;
   std::memcpy(&id, signature.data(), sizeof(id));
@@ -130,20 +130,37 @@ void ReadNonce(ParameterReader& reader, std::uint64_t endpoint, RequestId& id) {
   id = HashOf({"nonce", *nonce}, endpoint);
 }
 
-// For a request that is never a repetition.
+// Returns an id for a request that can never be a duplicate.
 RequestId NewRequestId() {
   RequestId id;
   randombytes_buf(&id, sizeof(id));
   return id;
 }
 
-// A signature or a key is preferred to a token.
-bool ComesByToken(const SignedText& text, const SenderHeaders& headers) {
+// A signature or an API key takes precedence over a token.
+bool UsesToken(const SignedText& text, const SenderHeaders& headers) {
   return !headers.token.empty() && headers.api_key.empty() && text.api_key.empty() &&
          text.signature.empty();
 }
 
 }  // namespace
+
+std::uint32_t RequiredPermissions(Security security) {
+  switch (security) {
+    case Security::kRead:
+    case Security::kKey:
+      return kPermissionRead;
+    case Security::kFeed:
+      return kPermissionFeed;
+    case Security::kTrade:
+      return kPermissionTrade;
+    case Security::kTransfer:
+      return kPermissionTransfer;
+    case Security::kPublic:
+      break;
+  }
+  return 0;
+}
 
 SenderHeaders HeadersOf(const HttpRequest& request) {
   constexpr std::string_view kScheme = "Bearer ";
@@ -159,7 +176,7 @@ SenderHeaders HeadersOf(const HttpRequest& request) {
 }
 
 Authorization::Authorization(const KeyStore& keys, const Clock& clock)
-    : keys_(keys), clock_(clock), nobody_(NewChallenge()) {}
+    : keys_(keys), clock_(clock), dummy_key_(NewChallenge()) {}
 
 std::int64_t Authorization::MachineNsAt(std::int64_t wall_ns) const {
   constexpr std::int64_t kSetNs = 1'000 * kNsPerMs;
@@ -176,11 +193,11 @@ void Authorization::CheckTime(std::int64_t wall_ns, ParameterReader& reader) con
   if (!timestamp_ns || reader.failed()) {
     return;
   }
-  const auto is_in_time = [window_ns](std::int64_t ahead_ns) {
+  const auto is_current = [window_ns](std::int64_t ahead_ns) {
     return ahead_ns <= kMaxAheadNs && -ahead_ns <= window_ns;
   };
   const std::int64_t ahead_ns = *timestamp_ns - wall_ns;  // both are >= 0
-  if (is_in_time(ahead_ns) || is_in_time(*timestamp_ns - MachineNsAt(wall_ns))) {
+  if (is_current(ahead_ns) || is_current(*timestamp_ns - MachineNsAt(wall_ns))) {
     return;
   }
   if (ahead_ns > kMaxAheadNs) {
@@ -200,12 +217,12 @@ std::optional<TokenBearer> Authorization::FindToken(std::string_view token,
 ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHeaders& headers,
                                          const Demand& demand, std::int64_t wall_ns,
                                          ParameterReader& reader) const {
-  const auto refuse = [](ErrorKind kind, std::string_view name = {}) {
+  const auto reject = [](ErrorKind kind, std::string_view name = {}) {
     return std::unexpected(MakeError(kind, name));
   };
-  if (ComesByToken(text, headers)) {
+  if (UsesToken(text, headers)) {
     const auto bearer = FindBearer(headers.token, wall_ns);
-    // Query and body together are the text of the request.
+    // The query string and the body together identify the request.
     return bearer ? CheckLogon(*bearer, text.parts[0], text.parts[3], demand, wall_ns, reader)
                   : std::unexpected(bearer.error());
   }
@@ -213,14 +230,14 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHea
   reader.Ignore("apiKey");
   const std::string_view key = text.api_key.empty() ? headers.api_key : text.api_key;
   if (!IsApiKeyFormat(key)) {
-    return refuse(ErrorKind::kBadApiKeyFormat);
+    return reject(ErrorKind::kBadApiKeyFormat);
   }
   if (text.signature.empty()) {
-    return refuse(ErrorKind::kMandatoryParameter, "signature");
+    return reject(ErrorKind::kMandatoryParameter, "signature");
   }
   const std::shared_ptr<const KeyRecord> found = keys_.Find(key);
-  const HmacSha256Key& hmac = found == nullptr ? nobody_ : found->hmac;
-  Ed25519Signature signature{};  // an HMAC takes only its beginning
+  const HmacSha256Key& hmac = found == nullptr ? dummy_key_ : found->hmac;
+  Ed25519Signature signature{};  // an HMAC fills only the first half
   bool is_signed = false;
   if (found != nullptr && found->ed25519 != nullptr) {
     is_signed = DecodeEd25519Signature(text.signature, signature) &&
@@ -236,14 +253,14 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHea
     std::ranges::copy(mac, signature.begin());
   }
   if (found == nullptr || !found->IsUsable(wall_ns)) {
-    return refuse(ErrorKind::kRejectedApiKey);
+    return reject(ErrorKind::kRejectedApiKey);
   }
   if (!is_signed) {
-    return refuse(ErrorKind::kInvalidSignature);
+    return reject(ErrorKind::kInvalidSignature);
   }
   if ((found->permissions & demand.permissions) != demand.permissions ||
       !found->addresses.Admits(demand.peer)) {
-    return refuse(ErrorKind::kRejectedApiKey);
+    return reject(ErrorKind::kRejectedApiKey);
   }
   CheckTime(wall_ns, reader);
   RequestId id = RequestIdOf(signature, demand.endpoint);
@@ -260,7 +277,7 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHea
 
 ApiResult<Identity> Authorization::CheckKey(std::string_view key, std::string_view peer,
                                             std::int64_t wall_ns) const {
-  // The store also finds the sessions of access tokens by their ids, which are no secrets.
+  // The store also finds token sessions by id, and a session id is not a secret.
   constexpr std::size_t kSessionIdBytes = 16;
   if (!IsApiKeyFormat(key) || key.size() == kSessionIdBytes) {
     return std::unexpected(MakeError(ErrorKind::kBadApiKeyFormat));
@@ -290,7 +307,7 @@ ApiResult<Identity> Authorization::FindBearer(std::string_view token, std::int64
 
 std::string Authorization::NameOfSender(const SignedText& text, const SenderHeaders& headers,
                                         std::int64_t wall_ns) const {
-  if (ComesByToken(text, headers)) {
+  if (UsesToken(text, headers)) {
     const auto bearer = FindToken(headers.token, wall_ns);
     return bearer ? bearer->session : std::string();
   }

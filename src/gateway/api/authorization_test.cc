@@ -1,4 +1,4 @@
-// Keys that sign with Ed25519, are bound to addresses, or expire.
+// Ed25519 keys, address whitelists and key expiry.
 // testing/binance_api/signing_test.cc tests the rest through the whole gateway.
 #include "gateway/api/authorization.h"
 
@@ -61,7 +61,7 @@ class AuthorizationTest : public testing::Test {
   static std::string SignByHmac(std::string_view text) {
     return HexEncode(HmacSha256Key(Bytes("secret")).Sign({Bytes(text)}));
   }
-  // Returns the error's code; 0: accepted.
+  // Returns the error code, or 0 if the request is accepted.
   int Check(const std::string& signature, std::string_view peer = {},
             std::int64_t wall_ns = kNowNs) {
     const std::string query = std::string(kText) + "&signature=" + signature;
@@ -96,7 +96,7 @@ std::string Escaped(const std::string& text) {
   return escaped;
 }
 
-TEST_F(AuthorizationTest, AnEd25519SignatureCountsAsItIsSent) {
+TEST_F(AuthorizationTest, AcceptsAnEd25519SignatureWithOrWithoutEscapes) {
   Put({}, KeyRecord::kNever, true);
   const std::string signature = SignByEd25519(kText);
   EXPECT_EQ(Check(Escaped(signature)), 0);
@@ -112,32 +112,32 @@ TEST_F(AuthorizationTest, AnEd25519SignatureCountsAsItIsSent) {
   }
 }
 
-TEST_F(AuthorizationTest, AKeyIsUsedFromItsAddressesAlone) {
+TEST_F(AuthorizationTest, EnforcesTheAddressWhitelist) {
   Put(AddressList({ParseAddressRange("10.0.0.0/24").value()}));
   const std::string signature = SignByHmac(kText);
   EXPECT_EQ(Check(signature, "10.0.0.9"), 0);
   EXPECT_EQ(Check(signature, "10.0.1.9"), kRejectedKey);
-  EXPECT_EQ(Check(signature), kRejectedKey) << "who is not known is in no list";
+  EXPECT_EQ(Check(signature), kRejectedKey) << "an unknown address matches no whitelist";
   EXPECT_EQ(Check(SignByHmac("other"), "10.0.1.9"), kInvalidSignature)
-      << "a stranger learns nothing of the list";
+      << "a client without the secret learns nothing about the whitelist";
   Put({});
   EXPECT_EQ(Check(signature), 0);
 }
 
-TEST_F(AuthorizationTest, ARequestIsInTimeByTheMachinesClockOrByTheProcesss) {
+TEST_F(AuthorizationTest, AcceptsATimestampThatMatchesEitherClock) {
   constexpr std::int64_t kHourNs = 3'600'000'000'000;
   Put({});
-  const std::string of_now = SignByHmac(kText);
+  const std::string signature = SignByHmac(kText);
   machine_.StepWallNs(kHourNs);
-  EXPECT_EQ(Check(of_now), 0) << "the machine's clock was put forward, and is wrong";
+  EXPECT_EQ(Check(signature), 0) << "the machine's clock was stepped forward, and is wrong";
   machine_.StepWallNs(-2 * kHourNs);
-  EXPECT_EQ(Check(of_now), 0) << "… or back";
-  EXPECT_EQ(Check(of_now, {}, kNowNs + kHourNs), 0) << "… and is right";
+  EXPECT_EQ(Check(signature), 0) << "… or back";
+  EXPECT_EQ(Check(signature, {}, kNowNs + kHourNs), 0) << "… and is right";
   machine_.StepWallNs(kHourNs / 2);
-  EXPECT_EQ(Check(of_now, {}, kNowNs + kHourNs), kOutsideWindow) << "both say that it is not";
+  EXPECT_EQ(Check(signature, {}, kNowNs + kHourNs), kOutsideWindow) << "stale by both clocks";
 }
 
-TEST_F(AuthorizationTest, AKeyEndsAtItsTime) {
+TEST_F(AuthorizationTest, RejectsAnExpiredKey) {
   Put({}, kNowNs + 1);
   EXPECT_EQ(Check(SignByHmac(kText)), 0);
   Put({}, kNowNs);

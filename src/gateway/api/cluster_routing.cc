@@ -1,48 +1,96 @@
 #include "gateway/api/cluster_routing.h"
 
 #include <algorithm>
-#include <string_view>
+#include <charconv>
+#include <cstddef>
 
 #include "protocol/contracts.h"
+#include "protocol/text/json_writer.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
 
-std::string_view ValueNamed(const Parameters& parameters, std::string_view name) {
+std::string_view FindValue(const Parameters& parameters, std::string_view name) {
   const auto named = std::ranges::find(parameters.all(), name, &Parameter::name);
   return named == parameters.all().end() ? std::string_view() : named->value;
 }
 
-bool MovesFuturesWallet(const Endpoint& endpoint, const Parameters& parameters) {
+bool IsFuturesWalletTransfer(const Endpoint& endpoint, const Parameters& parameters) {
   return endpoint.id == EndpointId::kFuturesTransfer ||
          (endpoint.id == EndpointId::kTransfer &&
-          ValueNamed(parameters, "type").contains("UMFUTURE"));
+          FindValue(parameters, "type").contains("UMFUTURE"));
 }
 
 }  // namespace
 
+std::string SymbolListOf(const std::vector<std::string>& names) {
+  std::string list;
+  JsonWriter json(list);
+  json.List(names, [&](const std::string& name) { json.Value(name); });
+  return list;
+}
+
+std::map<std::string, std::vector<std::string>> SymbolsByCluster(std::string_view list,
+                                                                 const PartitionState& state) {
+  std::map<std::string, std::vector<std::string>> by_cluster;
+  for (std::size_t at = list.find('"'); at != std::string_view::npos;) {
+    const std::size_t end = list.find('"', at + 1);
+    // Symbol names need no escapes, so the text between the quotes is the name.
+    const PlacedSymbol* const placed = end == std::string_view::npos
+                                           ? nullptr
+                                           : state.FindSymbol(list.substr(at + 1, end - at - 1));
+    if (placed == nullptr) {
+      return {};
+    }
+    by_cluster[placed->cluster].push_back(placed->symbol);
+    at = list.find('"', end + 1);
+  }
+  return by_cluster;
+}
+
 bool FillsFuturesWallet(const Endpoint& endpoint, const Parameters& parameters) {
-  return MovesFuturesWallet(endpoint, parameters) &&
-         ValueNamed(parameters, "type") ==
+  return IsFuturesWalletTransfer(endpoint, parameters) &&
+         FindValue(parameters, "type") ==
              (endpoint.id == EndpointId::kTransfer ? "MAIN_UMFUTURE" : "1");
 }
 
 std::optional<std::string> ContractOf(const Endpoint& endpoint, const Parameters& parameters,
                                       const PartitionState* state) {
-  if (!IsOfFutures(endpoint) && !MovesFuturesWallet(endpoint, parameters)) {
+  if (!IsFutures(endpoint) && !IsFuturesWalletTransfer(endpoint, parameters)) {
     return std::nullopt;
   }
-  if (const std::string_view symbol = ValueNamed(parameters, "symbol");
-      IsOfFutures(endpoint) && !symbol.empty()) {
+  if (const std::string_view symbol = FindValue(parameters, "symbol");
+      IsFutures(endpoint) && !symbol.empty()) {
     return std::string(symbol).append(kPerpetualEnding);
   }
   const PlacedSymbol* const any = state == nullptr ? nullptr : state->AnyContract();
-  // Clients of spot ask for exchangeInfo too, and must start while the cluster of the contracts is away.
+  // Spot clients also load this exchangeInfo, and must start even if the futures cluster is down.
   if (any == nullptr || endpoint.id == EndpointId::kPing || endpoint.id == EndpointId::kTime ||
       (endpoint.id == EndpointId::kFuturesInfo && state->IsAway(any->cluster))) {
     return std::nullopt;
   }
   return any->symbol;
+}
+
+std::shared_ptr<const FundsFetch> ParseFundsFetch(std::string_view text) {
+  const std::size_t first = text.find(' ');
+  const std::size_t second = text.find(' ', first == std::string_view::npos ? first : first + 1);
+  if (second == std::string_view::npos) {
+    return nullptr;
+  }
+  auto fetch = std::make_shared<FundsFetch>();
+  fetch->to = text.substr(0, first);
+  fetch->asset = text.substr(first + 1, second - first - 1);
+  const char* const end = text.data() + text.size();
+  const auto [stop, error] = std::from_chars(text.data() + second + 1, end, fetch->units);
+  return error == std::errc() && stop == end && fetch->units > 0 && IsClusterName(fetch->to)
+             ? fetch
+             : nullptr;
+}
+
+std::string ToText(const FundsFetch& fetch) {
+  return fetch.to + " " + fetch.asset + " " + std::to_string(fetch.units);
 }
 
 }  // namespace lockstep

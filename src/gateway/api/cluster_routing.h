@@ -1,8 +1,16 @@
-// Which requests belong to the cluster that has the perpetual contracts. Nodes and edges agree on this.
+// What nodes and edges must agree on when there are several clusters: which cluster serves a
+// request, and how an edge fetches the funds for an order.
+//
+// Threads: pure.
 #pragma once
 
+#include <cstdint>
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "gateway/api/endpoint.h"
 #include "gateway/api/parameters.h"
@@ -10,14 +18,38 @@
 
 namespace lockstep {
 
-// Whether the request moves money from the free balance into the futures wallet.
+// Formats the value of the `symbols` parameter: ["A","B"].
+[[nodiscard]] std::string SymbolListOf(const std::vector<std::string>& names);
+
+// Groups the names in a `symbols` list by the cluster that owns them. Empty if the list is empty or
+// no cluster owns one of the names.
+[[nodiscard]] std::map<std::string, std::vector<std::string>> SymbolsByCluster(
+    std::string_view list, const PartitionState& state);
+
+// Returns whether the request transfers funds from the spot balance into the futures wallet.
 [[nodiscard]] bool FillsFuturesWallet(const Endpoint& endpoint, const Parameters& parameters);
 
-// The name in the partition map of the contract whose cluster answers the request; if the request names
-// none, that of any contract. Nothing: it is a request of spot, or every cluster can answer it.
+// Returns the partition map's name for the contract whose cluster serves the request, or for any
+// contract if the request names none. Empty for a spot request, and if any cluster can serve it.
 // `state` may be null.
 [[nodiscard]] std::optional<std::string> ContractOf(const Endpoint& endpoint,
                                                     const Parameters& parameters,
                                                     const PartitionState* state);
+
+// Headers that an edge sends to a node. With the first, an underfunded order gets a response with
+// the missing amount, and may be resent. With the second, the node does not place the order but
+// transfers the account's funds: "B USDT 250000000" sends up to that many units to cluster B. The
+// signed order is the user's authorization for the transfer.
+inline constexpr std::string_view kMayTransferHeader = "X-Lockstep-May-Transfer";
+inline constexpr std::string_view kFetchHeader = "X-Lockstep-Fetch";
+
+struct FundsFetch {
+  std::string to;  // the target cluster
+  std::string asset;
+  std::int64_t units = 0;
+};
+// Parses kFetchHeader. Returns null if the value is malformed.
+[[nodiscard]] std::shared_ptr<const FundsFetch> ParseFundsFetch(std::string_view text);
+[[nodiscard]] std::string ToText(const FundsFetch& fetch);
 
 }  // namespace lockstep

@@ -15,7 +15,7 @@
 
 namespace lockstep {
 
-StoredOrder OrderOf(sbe::ExecutionReport& report) {
+StoredOrder ToStoredOrder(sbe::ExecutionReport& report) {
   auto& header = report.header();
   StoredOrder order;
   order.account = AccountId(header.account());
@@ -29,7 +29,7 @@ StoredOrder OrderOf(sbe::ExecutionReport& report) {
 }
 
 void CommandOutcome::AddReport(sbe::ExecutionReport& report) {
-  StoredOrder order = OrderOf(report);
+  StoredOrder order = ToStoredOrder(report);
   if (order.list_id != 0) {
     const auto place = std::ranges::lower_bound(listed, order.order_id, {}, &StoredOrder::order_id);
     if (place != listed.end() && place->order_id == order.order_id) {
@@ -53,10 +53,10 @@ void CommandOutcome::AddReport(sbe::ExecutionReport& report) {
       break;
   }
   if (amended && amended->order_id == order.order_id) {
-    amended = std::move(order);  // it has traded at its new price
+    amended = std::move(order);  // the order traded at its new price
     return;
   }
-  // If the order met a maker of the same account, the maker's reports have the same request id.
+  // If the order matched a maker of the same account, the maker's reports share the request id.
   if (!placed || placed->order_id != order.order_id) {
     return;
   }
@@ -90,9 +90,9 @@ void CommandOutcome::Add(std::uint16_t template_id, std::span<const std::byte> m
     transfer = {.number = report.number(), .amount = report.amount()};
   } else if (template_id == sbe::HoldingUpdate::sbeTemplateId()) {
     auto update = Decode<sbe::HoldingUpdate>(message);
-    holding = {.leverage = update.leverage(), .position = update.header().position()};
+    position_change = {.leverage = update.leverage(), .log_position = update.header().position()};
   } else if (template_id == sbe::PricePosted::sbeTemplateId()) {
-    has_posted = true;
+    has_posted_price = true;
   } else if (template_id == sbe::RequestReplayed::sbeTemplateId()) {
     auto event = Decode<sbe::RequestReplayed>(message);
     replayed = {.first_position = event.firstPosition(),

@@ -1,4 +1,4 @@
-// What the engine did with one command, collected from its events.
+// The result of one command, collected from the engine's events.
 #pragma once
 
 #include <cstddef>
@@ -13,10 +13,11 @@
 
 namespace lockstep {
 
-// The order as it is after a report.
-[[nodiscard]] StoredOrder OrderOf(sbe::ExecutionReport& report);
+// Returns the state of the order after the report.
+[[nodiscard]] StoredOrder ToStoredOrder(sbe::ExecutionReport& report);
 
-struct Replayed {
+// The engine's record of a request that it has already executed.
+struct ReplayedRequest {
   std::int64_t first_position = 0;
   std::uint16_t first_command_index = 0;
   std::uint16_t command_template_id = 0;
@@ -28,7 +29,7 @@ struct Replayed {
   sbe::RejectReason::Value cancel_reason = sbe::RejectReason::NONE;  // for a cancelReplace
 };
 
-// What an order needs in addition to the free balance.
+// The amount by which the free balance falls short for an order.
 struct MissingFunds {
   AssetId asset;
   std::int64_t units = 0;
@@ -39,29 +40,29 @@ struct SentTransfer {
   std::int64_t amount = 0;
 };
 
-// What a ChangeHolding has left.
+// The result of a ChangeHolding command.
 struct ChangedPosition {
   int leverage = 0;
-  std::int64_t position = 0;  // of the log entry
+  std::int64_t log_position = 0;
 };
 
 struct CommandOutcome {
-  std::optional<StoredOrderList> list;  // that the command was about
+  std::optional<StoredOrderList> list;  // the order list that the command placed or cancelled
   std::vector<StoredOrderList> ended_lists;
-  std::vector<StoredOrder> listed;  // orders of any list, by id, as the command has left them
+  std::vector<StoredOrder> listed;  // the final state of orders in any list, sorted by id
   std::optional<StoredOrder> placed;
   std::vector<StoredFill> fills;  // of `placed`
   std::vector<StoredOrder> cancelled;
   std::optional<StoredOrder> amended;
   std::uint64_t execution_id = 0;  // for an amend
   std::vector<sbe::RejectReason::Value> rejects;
-  std::optional<Replayed> replayed;
-  std::optional<MissingFunds> missing;  // then the order may come again
+  std::optional<ReplayedRequest> replayed;
+  std::optional<MissingFunds> missing;  // if set, an edge may resend the order
   std::optional<SentTransfer> transfer;
-  std::optional<ChangedPosition> holding;
-  bool has_posted = false;  // a price
+  std::optional<ChangedPosition> position_change;
+  bool has_posted_price = false;
 
-  // Adds one private event of the command. Events are added in their order.
+  // Adds one of the command's private events. Call it in event order.
   void Add(std::uint16_t template_id, std::span<const std::byte> message);
   [[nodiscard]] bool WasRejected() const { return !rejects.empty(); }
 

@@ -13,7 +13,7 @@ constexpr Security kTrade = Security::kTrade;
 using Id = EndpointId;
 
 constexpr auto kEndpoints = std::to_array<Endpoint>({
-    // Orders come first: their look-up must be fast.
+    // Order endpoints come first, because the search is linear.
     {Id::kPlaceOrder, kPost, "/api/v3/order", "order.place", kTrade, 0},
     {Id::kCancelOrder, kDelete, "/api/v3/order", "order.cancel", kTrade, 0},
     {Id::kOrderStatus, kGet, "/api/v3/order", "order.status", kRead, 4},
@@ -70,10 +70,10 @@ constexpr auto kEndpoints = std::to_array<Endpoint>({
     {Id::kFuturesCancelAll, kDelete, "/fapi/v1/allOpenOrders", "", kTrade, 1},
     {Id::kFuturesAllOrders, kGet, "/fapi/v1/allOrders", "", kRead, 5},
     {Id::kFuturesTrades, kGet, "/fapi/v1/userTrades", "", kRead, 5},
-    {Id::kPositions2, kGet, "/fapi/v2/positionRisk", "account.position", kRead, 5},
-    {Id::kPositions3, kGet, "/fapi/v3/positionRisk", "v2/account.position", kRead, 5},
-    {Id::kFuturesAccount2, kGet, "/fapi/v2/account", "account.status", kRead, 5},
-    {Id::kFuturesAccount3, kGet, "/fapi/v3/account", "v2/account.status", kRead, 5},
+    {Id::kPositionsV2, kGet, "/fapi/v2/positionRisk", "account.position", kRead, 5},
+    {Id::kPositionsV3, kGet, "/fapi/v3/positionRisk", "v2/account.position", kRead, 5},
+    {Id::kFuturesAccountV2, kGet, "/fapi/v2/account", "account.status", kRead, 5},
+    {Id::kFuturesAccountV3, kGet, "/fapi/v3/account", "v2/account.status", kRead, 5},
     {Id::kFuturesBalance, kGet, "/fapi/v2/balance", "account.balance", kRead, 5},
     {Id::kFuturesBalance, kGet, "/fapi/v3/balance", "v2/account.balance", kRead, 5},
     {Id::kPositionMode, kGet, "/fapi/v1/positionSide/dual", "", kRead, 30},
@@ -83,8 +83,8 @@ constexpr auto kEndpoints = std::to_array<Endpoint>({
     {Id::kFuturesCommission, kGet, "/fapi/v1/commissionRate", "", kRead, 20},
     {Id::kSetLeverage, kPost, "/fapi/v1/leverage", "", kTrade, 1},
     {Id::kSetMarginType, kPost, "/fapi/v1/marginType", "", kTrade, 1},
-    {Id::kMoveMargin, kPost, "/fapi/v1/positionMargin", "", kTrade, 1},
-    {Id::kPayFund, kPost, "/fapi/v1/fundPayment", "", Security::kTransfer, 1},
+    {Id::kAdjustMargin, kPost, "/fapi/v1/positionMargin", "", kTrade, 1},
+    {Id::kPayInsuranceFund, kPost, "/fapi/v1/fundPayment", "", Security::kTransfer, 1},
     {Id::kPostPrice, kPost, "/fapi/v1/feedPrice", "", Security::kFeed, 1},
     {Id::kFuturesTest, kPost, "/fapi/v1/order/test", "", kTrade, 1},
     {Id::kFuturesModify, kPut, "/fapi/v1/order", "order.modify", kTrade, 0},
@@ -123,7 +123,7 @@ constexpr auto kEndpoints = std::to_array<Endpoint>({
     {Id::kTickerPrice, kGet, "/fapi/v1/ticker/price", "", kPublic, 1},
     {Id::kTickerPrice, kGet, "/fapi/v2/ticker/price", "ticker.price", kPublic, 1},
     {Id::kBookTicker, kGet, "/fapi/v1/ticker/bookTicker", "ticker.book", kPublic, 2},
-    // Clients ask for these by default before they trade, and do not start if one fails.
+    // Client libraries call these by default on startup, and abort if one fails.
     {Id::kPing, kGet, "/fapi/v1/ping", "", kPublic, 1},
     {Id::kTime, kGet, "/fapi/v1/time", "", kPublic, 1},
     {Id::kFuturesInfo, kGet, "/fapi/v1/exchangeInfo", "", kPublic, 1},
@@ -160,13 +160,13 @@ EndpointMatch FindEndpoint(HttpMethod method, std::string_view path) {
   return match;
 }
 
-const Endpoint* FindEndpoint(std::string_view method_name, bool of_futures) {
+const Endpoint* FindEndpoint(std::string_view method_name, bool is_futures) {
   if (method_name.starts_with("v3/")) {
     method_name.remove_prefix(3);
   }
   for (const Endpoint& endpoint : kEndpoints) {
     if (!endpoint.name.empty() && endpoint.name == method_name &&
-        (IsOfFutures(endpoint) == of_futures || endpoint.id == Id::kLogon ||
+        (IsFutures(endpoint) == is_futures || endpoint.id == Id::kLogon ||
          endpoint.id == Id::kSessionStatus || endpoint.id == Id::kLogout)) {
       return &endpoint;
     }

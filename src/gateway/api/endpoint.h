@@ -1,4 +1,4 @@
-// The one table of endpoints, for REST (method and path) and the WebSocket API (name).
+// The table of endpoints, for REST (method and path) and the WebSocket API (method name).
 #pragma once
 
 #include <cstdint>
@@ -9,8 +9,9 @@
 
 namespace lockstep {
 
-// The numbers are part of request ids: nodes of two versions must agree on them, or a request that is repeated
-// during an upgrade is executed twice. So a new endpoint is added at the end.
+// Add new endpoints at the end. These numbers are part of request ids, so nodes of different
+// versions must agree on them; otherwise a request that is retried during an upgrade executes
+// twice.
 enum class EndpointId : std::uint8_t {
   kPing,
   kTime,
@@ -40,8 +41,8 @@ enum class EndpointId : std::uint8_t {
   kTradeFees,
   kTransfer,
   kTransferHistory,
-  kEmptyList,    // for what this exchange has none of, such as other markets: []
-  kEmptyMarket,  // the same: {"symbols":[]}
+  kEmptyList,    // for features that this exchange lacks, such as margin trading: []
+  kEmptyMarket,  // likewise, for a whole market: {"symbols":[]}
   kSubscribeUserData,
   kUnsubscribeUserData,
   kSubscribeBySession,
@@ -75,10 +76,10 @@ enum class EndpointId : std::uint8_t {
   kFuturesOpenOrders,
   kFuturesAllOrders,
   kFuturesTrades,
-  kPositions2,
-  kPositions3,
-  kFuturesAccount2,
-  kFuturesAccount3,
+  kPositionsV2,
+  kPositionsV3,
+  kFuturesAccountV2,
+  kFuturesAccountV3,
   kFuturesBalance,
   kPositionMode,
   kSetPositionMode,
@@ -87,8 +88,8 @@ enum class EndpointId : std::uint8_t {
   kFuturesCommission,
   kSetLeverage,
   kSetMarginType,
-  kMoveMargin,
-  kPayFund,
+  kAdjustMargin,
+  kPayInsuranceFund,
   kFuturesTransfer,
   kPostPrice,
   kFuturesTest,
@@ -129,9 +130,9 @@ enum class Security : std::uint8_t {
   kTrade,     // signed, with kPermissionTrade
   kTransfer,  // signed, with kPermissionTransfer
   kFeed,      // signed, with kPermissionFeed
-  kKey,       // not signed; names a key with kPermissionRead
+  kKey,       // unsigned, with an API key that has kPermissionRead
 };
-// Whether a request leads to a command, which is executed once however often the request comes.
+// Returns whether the endpoint submits a command. A command executes once, even if it is resent.
 [[nodiscard]] constexpr bool IsCommand(Security security) {
   return security == Security::kTrade || security == Security::kTransfer ||
          security == Security::kFeed;
@@ -139,18 +140,17 @@ enum class Security : std::uint8_t {
 
 struct Endpoint {
   EndpointId id;
-  HttpMethod method;      // kOther: not in REST
+  HttpMethod method;      // kOther: not available over REST
   std::string_view path;  // "/api/v3/order"
-  std::string_view name;  // "order.place"; empty: not in the WebSocket API
+  std::string_view name;  // "order.place"; empty: not available over the WebSocket API
   Security security;
-  std::uint32_t weight;  // RequestWeight adds what depends on the parameters
+  std::uint32_t weight;  // the base weight; RequestWeight adjusts it for the parameters
 };
 
-// All endpoints.
 [[nodiscard]] std::span<const Endpoint> Endpoints();
 
-// Whether the endpoint belongs to the market of perpetual contracts.
-[[nodiscard]] constexpr bool IsOfFutures(const Endpoint& endpoint) {
+// Returns whether the endpoint belongs to the futures API.
+[[nodiscard]] constexpr bool IsFutures(const Endpoint& endpoint) {
   return endpoint.path.starts_with("/fapi/");
 }
 
@@ -160,8 +160,8 @@ struct EndpointMatch {
 };
 [[nodiscard]] EndpointMatch FindEndpoint(HttpMethod method, std::string_view path);
 
-// Null: unknown method. A prefix "v3/" is ignored. `of_futures`: in the WebSocket API for perpetual contracts,
-// which shares only the methods of the session with that for spot.
-[[nodiscard]] const Endpoint* FindEndpoint(std::string_view method_name, bool of_futures = false);
+// Finds a WebSocket API method, ignoring a "v3/" prefix; null if it is unknown. The futures API and
+// the spot API share only the session methods.
+[[nodiscard]] const Endpoint* FindEndpoint(std::string_view method_name, bool is_futures = false);
 
 }  // namespace lockstep

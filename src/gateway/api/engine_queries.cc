@@ -1,14 +1,20 @@
 #include "gateway/api/engine_queries.h"
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
 #include "auth/crypto/hex.h"
+#include "base/limits.h"
 #include "gateway/api/command_outcome.h"
 #include "gateway/event_headers.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/BalanceRow.h"
+#include "lockstep_sbe/FuturesWalletRow.h"
+#include "lockstep_sbe/HoldingRow.h"
 #include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/SymbolPart.h"
 #include "lockstep_sbe/TransferPair.h"
@@ -17,6 +23,42 @@
 #include "protocol/symbol_parts.h"
 
 namespace lockstep {
+namespace {
+
+AccountPosition DecodePosition(std::span<const std::byte> event) {
+  auto row = Decode<sbe::HoldingRow>(event);
+  return {.symbol = SymbolId(row.header().symbol()),
+          .side = row.side(),
+          .quantity = row.quantity(),
+          .cost = row.cost(),
+          .average_price = row.averagePrice(),
+          .isolated_margin = row.isolatedMargin(),
+          .mark = row.mark(),
+          .value = row.value(),
+          .profit = row.profit(),
+          .initial_margin = row.initialMargin(),
+          .order_margin = row.orderMargin(),
+          .maintenance_margin = row.maintenanceMargin(),
+          .liquidation_price = row.liquidationPrice(),
+          .open_buys = row.openBuys(),
+          .open_sells = row.openSells(),
+          .leverage = row.leverage(),
+          .is_isolated = row.isIsolated() != 0,
+          .deleveraging_rank = row.deleveragingRank()};
+}
+
+}  // namespace
+
+SymbolFees TermsInfo::FeesOn(const SymbolInfo& symbol) const {
+  if (has_own_fees) {
+    return {maker_fee_ppm, taker_fee_ppm};
+  }
+  if (tier == 0) {
+    return {symbol.maker_fee_ppm, symbol.taker_fee_ppm};
+  }
+  return {std::min(symbol.maker_fee_ppm, maker_fee_ppm),
+          std::min(symbol.taker_fee_ppm, taker_fee_ppm)};
+}
 
 EngineQueries::EngineQueries(SessionId session, IngressAdapter& ingress, EgressPublisher& egress,
                              GatewayCounters& counters)
@@ -26,55 +68,64 @@ EngineQueries::EngineQueries(SessionId session, IngressAdapter& ingress, EgressP
 
 EngineQueries::~EngineQueries() { egress_.Remove(session_); }
 
-bool EngineQueries::Ask(AccountId account, CommandBytes query, std::int64_t received_ns,
-                        Done done) {
-  if (asked_.size() >= kMaxInFlight ||
-      !ingress_.SubmitQuery(query.bytes(), {session_, account}, received_ns)) {
+bool EngineQueries::Submit(AccountId account, const QueryFields& fields, std::int64_t received_ns,
+                           Done done) {
+  std::array<std::byte, limits::kMaxCommandBytes> buffer{};
+  auto query = Encode<sbe::Query>(buffer.data(), buffer.size());
+  query.header().requestIdLow(++last_id_);
+  query.kind(static_cast<std::uint8_t>(fields.kind)).symbol(fields.symbol.value());
+  query.orderId(fields.order_id).afterOrderId(fields.after_order_id);
+  query.putOrigClientOrderId(fields.name);
+  const auto bytes = std::span(buffer).first(kMessageHeaderBytes + query.encodedLength());
+  if (pending_.size() >= kMaxInFlight ||
+      !ingress_.SubmitQuery(bytes, {session_, account}, received_ns)) {
     Count(counters_.back_pressured);
     return false;
   }
   Count(counters_.queries_accepted);
-  asked_[last_id_].done = std::move(done);
+  pending_[last_id_].done = std::move(done);
   return true;
 }
 
 bool EngineQueries::AskBalances(AccountId account, std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::Query(QueryKind::kBalances, id), received_ns, std::move(done));
+  return Submit(account, {.kind = QueryKind::kBalances}, received_ns, std::move(done));
 }
 
-bool EngineQueries::AskOrder(AccountId account, SymbolId symbol, const OrderName& order,
+bool EngineQueries::AskOrder(AccountId account, SymbolId symbol, const OrderIds& order,
                              std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::QueryOrder(symbol, order, id), received_ns, std::move(done));
+  return Submit(account,
+                {.kind = QueryKind::kOrder,
+                 .symbol = symbol,
+                 .order_id = order.order_id.value(),
+                 .name = order.client_order_id},
+                received_ns, std::move(done));
 }
 
 bool EngineQueries::AskAccount(AccountId account, std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::Query(QueryKind::kAccount, id), received_ns, std::move(done));
+  return Submit(account, {.kind = QueryKind::kAccount}, received_ns, std::move(done));
 }
 
 bool EngineQueries::AskOpenOrderCount(AccountId account, std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::Query(QueryKind::kOpenOrders, id), received_ns,
-             std::move(done));
+  return Submit(account, {.kind = QueryKind::kOpenOrders}, received_ns, std::move(done));
 }
 
 bool EngineQueries::AskPositions(AccountId account, std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::Query(QueryKind::kPositions, id), received_ns, std::move(done));
+  return Submit(account, {.kind = QueryKind::kPositions}, received_ns, std::move(done));
 }
 
 bool EngineQueries::AskTransfers(AccountId account, std::string_view cluster,
                                  std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::Query(QueryKind::kTransfers, id, cluster), received_ns,
-             std::move(done));
+  return Submit(account, {.kind = QueryKind::kTransfers, .name = cluster}, received_ns,
+                std::move(done));
 }
 
 bool EngineQueries::AskMove(const MoveQuery& query, std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(AccountId(), CommandBytes::QueryMove(query, id), received_ns, std::move(done));
+  return Submit(AccountId(),
+                {.kind = query.kind,
+                 .symbol = query.symbol,
+                 .order_id = static_cast<std::uint64_t>(query.since),
+                 .after_order_id = query.after},
+                received_ns, std::move(done));
 }
 
 MigrationState MigrationStateOf(std::span<const std::byte> report) {
@@ -90,8 +141,8 @@ MigrationState MigrationStateOf(std::span<const std::byte> report) {
 }
 
 void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
-  const auto found = asked_.find(RequestIdOfEvent(event.message()).low);
-  if (!event.own || !event.answers_query || found == asked_.end()) {
+  const auto found = pending_.find(RequestIdOfEvent(event.message()).low);
+  if (!event.own || !event.answers_query || found == pending_.end()) {
     return;
   }
   QueryResponse& response = found->second.response;
@@ -114,11 +165,23 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
     }
     case sbe::ExecutionReport::sbeTemplateId(): {
       auto report = Decode<sbe::ExecutionReport>(event.message());
-      response.order = OrderOf(report);
+      response.order = ToStoredOrder(report);
       break;
     }
     case sbe::AccountDefinition::sbeTemplateId():
       response.account_status = Decode<sbe::AccountDefinition>(event.message()).status();
+      break;
+    case sbe::FuturesWalletRow::sbeTemplateId(): {
+      const auto row = Decode<sbe::FuturesWalletRow>(event.message());
+      response.futures.asset = AssetId(row.asset());
+      response.futures.wallet = row.wallet();
+      response.futures.available = row.available();
+      response.futures.withdrawable = row.withdrawable();
+      response.futures.is_hedged = row.isHedged() != 0;
+      break;
+    }
+    case sbe::HoldingRow::sbeTemplateId():
+      response.futures.rows.push_back(DecodePosition(event.message()));
       break;
     case sbe::TransferPair::sbeTemplateId(): {
       auto pair = Decode<sbe::TransferPair>(event.message());
@@ -166,21 +229,20 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       response.move.more = response.more;
       response.move.position = end.header().position();
       complete_.push_back(std::move(found->second));
-      asked_.erase(found);
+      pending_.erase(found);
       break;
     }
     default:
-      response.holdings.Add(event.template_id, event.message());
       break;
   }
 }
 
-// The publisher does not walk over its sessions during this call, so `done` may ask again.
+// The publisher is not iterating over its sessions during this call, so `done` may query again.
 void EngineQueries::FlushEvents() {
   const auto complete = std::move(complete_);
   complete_.clear();
-  for (const Asked& asked : complete) {
-    asked.done(asked.response);
+  for (const PendingQuery& query : complete) {
+    query.done(query.response);
   }
 }
 

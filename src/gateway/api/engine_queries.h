@@ -1,5 +1,5 @@
-// Questions to the engine, which answers from its applied state: balances, one open order, an
-// account.
+// Queries that the engine serves from its applied state: balances, open orders, positions,
+// transfers and migrations.
 //
 // Threads: the trading loop.
 #pragma once
@@ -9,25 +9,92 @@
 #include <functional>
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 #include <unordered_map>
 #include <vector>
 
 #include "base/strong_id.h"
-#include "gateway/binance/common/order_request.h"
-#include "gateway/binance/futures/account_positions.h"
-#include "gateway/binance/spot/commission.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/gateway_counters.h"
 #include "gateway/ingress_adapter.h"
 #include "history/api/history.h"
 #include "lockstep_sbe/AccountStatus.h"
+#include "lockstep_sbe/HoldingSide.h"
 #include "lockstep_sbe/RejectReason.h"
 #include "protocol/query_kind.h"
+#include "protocol/reference_data.h"
 #include "protocol/text/migration_state.h"
 #include "protocol/text/transfer_list.h"
 
 namespace lockstep {
+
+// Identifies an order by its order id, its client order id, or both.
+struct OrderIds {
+  OrderId order_id;
+  std::string client_order_id;
+};
+
+// An operator's query about a symbol that is migrating between clusters.
+struct MoveQuery {
+  SymbolId symbol;
+  QueryKind kind = QueryKind::kSymbolParts;
+  std::uint64_t after = 0;  // the cursor of the previous page
+  std::int64_t since = 0;   // selects results of commands after this log position
+};
+
+struct SymbolFees {
+  std::int32_t maker_ppm;
+  std::int32_t taker_ppm;
+};
+
+// An account's fee tier and trade group (AccountTerms in the schema).
+struct TermsInfo {
+  int tier = 0;                    // 0: none
+  std::int64_t volume = 0;         // over the 30 days before today, in whole units
+  std::int32_t maker_fee_ppm = 0;  // the tier's rate, or the account's custom rate
+  std::int32_t taker_fee_ppm = 0;
+  bool has_own_fees = false;
+  std::uint32_t trade_group = 0;  // 0: none
+
+  // Returns the rates that the account pays on `symbol`.
+  [[nodiscard]] SymbolFees FeesOn(const SymbolInfo& symbol) const;
+};
+
+// A futures position, valued at the current mark price. Amounts and prices are in 1e-8 of the quote
+// asset, and quantities in lots.
+struct AccountPosition {
+  SymbolId symbol;
+  sbe::HoldingSide::Value side = sbe::HoldingSide::BOTH;
+  std::int64_t quantity = 0;  // negative for a short position
+  std::int64_t cost = 0;
+  std::int64_t average_price = 0;
+  std::int64_t isolated_margin = 0;
+  std::int64_t mark = 0;
+  std::int64_t value = 0;   // notional at the mark price; negative for a short position
+  std::int64_t profit = 0;  // unrealised PnL
+  std::int64_t initial_margin = 0;
+  std::int64_t order_margin = 0;
+  std::int64_t maintenance_margin = 0;
+  std::int64_t liquidation_price = 0;  // 0: none
+  std::int64_t open_buys = 0;
+  std::int64_t open_sells = 0;
+  int leverage = 0;
+  bool is_isolated = false;
+  int deleveraging_rank = 0;  // 0 to 4
+
+  [[nodiscard]] bool IsUsed() const { return quantity != 0 || open_buys != 0 || open_sells != 0; }
+};
+
+// An account's futures wallet and positions.
+struct AccountPositions {
+  AssetId asset;            // the margin asset of all contracts; none if there are no contracts
+  std::int64_t wallet = 0;  // excluding isolated margin
+  std::int64_t available = 0;
+  std::int64_t withdrawable = 0;
+  bool is_hedged = false;
+  std::vector<AccountPosition> rows;
+};
 
 struct BalanceOfAsset {
   AssetId asset;
@@ -36,20 +103,20 @@ struct BalanceOfAsset {
 };
 
 struct QueryResponse {
-  std::vector<BalanceOfAsset> balances;  // except those that are 0; by asset
-  TermsInfo terms;                       // with the balances
+  std::vector<BalanceOfAsset> balances;  // sorted by asset, without zero balances
+  TermsInfo terms;                       // returned with the balances
   std::optional<StoredOrder> order;
   sbe::AccountStatus::Value account_status = sbe::AccountStatus::NONE;
   std::uint32_t rows = 0;
-  bool more = false;  // there are more rows than fit into the answer
+  bool more = false;  // more rows exist than fit in one response
   sbe::RejectReason::Value reason = sbe::RejectReason::NONE;
   std::int64_t time_ns = 0;
   TransferList transfers;
   MoveRows move;
-  AccountPositions holdings;
+  AccountPositions futures;
 };
 
-// Of a MoveReport.
+// Decodes a MoveReport.
 [[nodiscard]] MigrationState MigrationStateOf(std::span<const std::byte> report);
 
 class EngineQueries final : public EgressSession {
@@ -62,48 +129,54 @@ class EngineQueries final : public EgressSession {
   EngineQueries(const EngineQueries&) = delete;
   EngineQueries& operator=(const EngineQueries&) = delete;
 
-  // Sets `balances` and `terms`.
-  // False: the engine is too far behind; `done` will not be called.
+  // Each query returns false, and never calls `done`, if the engine is too far behind.
+
+  // Sets `balances` and `profile`.
   [[nodiscard]] bool AskBalances(AccountId account, std::int64_t received_ns, Done done);
-  [[nodiscard]] bool AskOrder(AccountId account, SymbolId symbol, const OrderName& order,
+  // Sets `order`.
+  [[nodiscard]] bool AskOrder(AccountId account, SymbolId symbol, const OrderIds& order,
                               std::int64_t received_ns, Done done);
   // Sets `account_status`.
   [[nodiscard]] bool AskAccount(AccountId account, std::int64_t received_ns, Done done);
   // Sets `rows` and `more`: the number of the account's open orders on all symbols.
   [[nodiscard]] bool AskOpenOrderCount(AccountId account, std::int64_t received_ns, Done done);
-
-  // Sets `holdings`.
+  // Sets `futures`.
   [[nodiscard]] bool AskPositions(AccountId account, std::int64_t received_ns, Done done);
-
-  // Sets `transfers`: those of one account, or of all (account 0), to and from one cluster, or all
-  // (an empty name).
+  // Sets `transfers`. Account 0 selects all accounts, and an empty `cluster` all clusters.
   [[nodiscard]] bool AskTransfers(AccountId account, std::string_view cluster,
                                   std::int64_t received_ns, Done done);
-
-  // Sets `move`.
+  // Sets `migration`.
   [[nodiscard]] bool AskMove(const MoveQuery& query, std::int64_t received_ns, Done done);
 
-  [[nodiscard]] std::size_t in_flight() const { return asked_.size(); }
+  [[nodiscard]] std::size_t in_flight() const { return pending_.size(); }
 
   void OnPrivateEvent(const PrivateEvent& event) override;
   void FlushEvents() override;
 
  private:
   static constexpr std::size_t kMaxInFlight = 4'096;
-  struct Asked {
+  struct PendingQuery {
     QueryResponse response;
     Done done;
   };
-  [[nodiscard]] bool Ask(AccountId account, CommandBytes query, std::int64_t received_ns,
-                         Done done);
+  // The fields of the schema's Query message.
+  struct QueryFields {
+    QueryKind kind;
+    SymbolId symbol = {};
+    std::uint64_t order_id = 0;
+    std::uint64_t after_order_id = 0;
+    std::string_view name = {};
+  };
+  [[nodiscard]] bool Submit(AccountId account, const QueryFields& fields, std::int64_t received_ns,
+                            Done done);
 
   SessionId session_;
   IngressAdapter& ingress_;
   EgressPublisher& egress_;
   GatewayCounters& counters_;
   std::uint64_t last_id_ = 0;
-  std::unordered_map<std::uint64_t, Asked> asked_;
-  std::vector<Asked> complete_;
+  std::unordered_map<std::uint64_t, PendingQuery> pending_;
+  std::vector<PendingQuery> complete_;
 };
 
 }  // namespace lockstep

@@ -32,7 +32,7 @@ bool LeaderRouter::Admits(Need need) const {
 }
 
 bool LeaderRouter::Redirect(const ApiCall& call) {
-  // A node that takes commands but has no lease may be the only one that leads.
+  // A node that accepts commands but has no lease may still be the only leader.
   if (cluster_ == nullptr || cluster_->TakesCommands()) {
     return false;
   }
@@ -48,7 +48,7 @@ bool LeaderRouter::Redirect(const ApiCall& call) {
   return true;
 }
 
-void LeaderRouter::RefuseWithoutLeader(const ApiCall& call) {
+void LeaderRouter::RejectWithoutLeader(const ApiCall& call) {
   Count(counters_.no_leader);
   ApiResponse response = WithHint(MakeError(ErrorKind::kNoLeader), {.term = cluster_->term()});
   response.retry_after_s = kRetryAfterS;
@@ -58,7 +58,7 @@ void LeaderRouter::RefuseWithoutLeader(const ApiCall& call) {
 void LeaderRouter::Hold(const ApiCall& call, Need need, Serve serve, std::int64_t until_ns) {
   const std::int64_t now_ns = clock_.MonotonicNs();
   if (held_.size() >= limits_.max_held) {
-    RefuseWithoutLeader(call);
+    RejectWithoutLeader(call);
     return;
   }
   Count(counters_.held);
@@ -93,7 +93,7 @@ void LeaderRouter::Review() {
         held_.push_back(std::move(held));
         continue;
       }
-      RefuseWithoutLeader(held.call);
+      RejectWithoutLeader(held.call);
     }
     counters_.held_now.fetch_sub(1, std::memory_order_relaxed);
   }

@@ -1,13 +1,13 @@
-// Signed requests at a node that may not serve them now. The gate sends them to the leader, or
-// holds them until the leader is known or this node may serve them.
+// Routes signed requests that this node cannot serve now. The router redirects them to the leader,
+// or holds them until a leader is known or this node can serve them.
 //
-//   the leader is known       307 at once
-//   no leader is known        held for up to `hold_ns`; then 503 with Retry-After
-//   the command was in        a new request, held no longer than its result would have been
-//   flight and never happened (commands_in_flight.h)
+//   the leader is known       307 immediately
+//   no leader is known        held for up to `hold_ns`, then 503 with Retry-After
+//   the command was in        treated as a new request, but held no longer than the original
+//   flight and never logged   would have been (commands_in_flight.h)
 //
-// On a node that is alone, all of this is two comparisons with null.
-// Threads: the trading loop alone.
+// On a standalone node, routing costs two null checks.
+// Threads: the trading loop.
 #pragma once
 
 #include <cstddef>
@@ -33,11 +33,11 @@ struct LeaderRouterLimits {
 
 class LeaderRouter {
  public:
-  // Commands need a node that takes them; questions need one that holds its lease too.
+  // Commands need a node that accepts commands; queries also need it to hold the leader's lease.
   enum class Need : std::uint8_t { kCommands, kLease };
   using Serve = std::function<void()>;
 
-  // `cluster` null: the node is alone.
+  // `cluster` is null on a standalone node.
   LeaderRouter(ClusterMembership* cluster, const LeaderRouterLimits& limits, const Clock& clock,
                IoThread& trading, const CommandsInFlight& in_flight, ClusterCounters& counters)
       : cluster_(cluster),
@@ -51,21 +51,21 @@ class LeaderRouter {
 
   [[nodiscard]] bool is_clustered() const { return cluster_ != nullptr; }
   [[nodiscard]] ClusterMembership* cluster() const { return cluster_; }
-  // Whether a request that needs this may be served here and now.
+  // Returns whether this node can serve a request with this need now.
   [[nodiscard]] bool Admits(Need need) const;
 
-  // Answers `call` with the leader's address. False: no other leader is known.
+  // Redirects `call` to the leader. Returns false if no other leader is known.
   [[nodiscard]] bool Redirect(const ApiCall& call);
-  // Answers `call` with the leader's address or 503, unless Admits(need) comes first: then calls
-  // `serve`, which answers it. Null: the request cannot be served here any more, and gets 503.
+  // Holds `call` until Admits(need), then calls `serve`. Redirects it instead if a leader appears
+  // first, or responds 503 on timeout. If `serve` is null, the request is never served here.
   void Hold(const ApiCall& call, Need need, Serve serve, std::int64_t until_ns = INT64_MAX);
-  // Redirect, or Hold.
+  // Redirects `call` if possible, and otherwise holds it.
   void Divert(const ApiCall& call, Need need, Serve serve, std::int64_t until_ns = INT64_MAX);
 
-  // An entry has been applied, which may have extended the lease: reviews what is held, soon.
+  // Schedules a Review, because an applied entry may have extended the lease.
   void OnApplied();
-  // Serves, redirects or refuses what is held, as things stand now. To be called when the leader
-  // changes, and a few times a second.
+  // Serves, redirects or rejects the held requests. Call it when the leader changes, and a few
+  // times a second.
   void Review();
 
  private:
@@ -76,7 +76,7 @@ class LeaderRouter {
     std::int64_t until_ns;
   };
 
-  void RefuseWithoutLeader(const ApiCall& call);
+  void RejectWithoutLeader(const ApiCall& call);
 
   ClusterMembership* const cluster_;
   const LeaderRouterLimits limits_;

@@ -14,8 +14,8 @@ namespace lockstep {
 namespace {
 
 // As milliseconds this is the year 5138, as microseconds the year 1973.
-constexpr std::int64_t kSmallestMicroseconds = 100'000'000'000'000;
-constexpr std::int64_t kLargestMicroseconds = INT64_MAX / kNsPerUs;
+constexpr std::int64_t kMinMicroseconds = 100'000'000'000'000;
+constexpr std::int64_t kMaxMicroseconds = INT64_MAX / kNsPerUs;
 
 constexpr std::string_view kIntegerRange = "^[0-9]{1,20}$";
 constexpr std::string_view kDecimalRange = "^([0-9]{1,20})(\\.[0-9]{1,20})?$";
@@ -53,7 +53,7 @@ void ParameterReader::Fail(ApiError error) {
   }
 }
 
-Parameter* ParameterReader::Take(std::string_view name) {
+Parameter* ParameterReader::Consume(std::string_view name) {
   Parameter* const found = failed() ? nullptr : parameters_.Find(name);
   if (found != nullptr) {
     found->was_read = true;
@@ -62,7 +62,7 @@ Parameter* ParameterReader::Take(std::string_view name) {
 }
 
 std::string_view ParameterReader::Mandatory(std::string_view name) {
-  const Parameter* const found = Take(name);
+  const Parameter* const found = Consume(name);
   if (found == nullptr || found->value.empty()) {
     Fail(ErrorKind::kMandatoryParameter, name);
     return {};
@@ -71,7 +71,7 @@ std::string_view ParameterReader::Mandatory(std::string_view name) {
 }
 
 std::optional<std::string_view> ParameterReader::Optional(std::string_view name) {
-  const Parameter* const found = Take(name);
+  const Parameter* const found = Consume(name);
   if (found == nullptr) {
     return std::nullopt;
   }
@@ -101,17 +101,22 @@ std::optional<std::int64_t> ParameterReader::Integer(std::string_view name) {
   return value;
 }
 
-std::uint32_t ParameterReader::Limit(std::string_view name, std::uint32_t if_not_sent,
-                                     std::uint32_t most) {
+std::int64_t ParameterReader::MandatoryInteger(std::string_view name) {
+  Mandatory(name);
+  return Integer(name).value_or(0);
+}
+
+std::uint32_t ParameterReader::Limit(std::string_view name, std::uint32_t default_value,
+                                     std::uint32_t max) {
   const auto value = Integer(name);
   if (!value) {
-    return if_not_sent;
+    return default_value;
   }
   if (*value == 0) {
     Fail(ErrorKind::kInvalidParameter, name);
-    return if_not_sent;
+    return default_value;
   }
-  return static_cast<std::uint32_t>(std::min<std::int64_t>(*value, most));
+  return static_cast<std::uint32_t>(std::min<std::int64_t>(*value, max));
 }
 
 std::optional<std::int64_t> ParameterReader::TimeNs(std::string_view name) {
@@ -119,12 +124,12 @@ std::optional<std::int64_t> ParameterReader::TimeNs(std::string_view name) {
   if (!value) {
     return std::nullopt;
   }
-  if (*value > kLargestMicroseconds) {
+  if (*value > kMaxMicroseconds) {
     Fail(ErrorKind::kInvalidParameter, name);
     return std::nullopt;
   }
-  return *value < kSmallestMicroseconds ? std::min(*value, INT64_MAX / kNsPerMs) * kNsPerMs
-                                        : *value * kNsPerUs;
+  return *value < kMinMicroseconds ? std::min(*value, INT64_MAX / kNsPerMs) * kNsPerMs
+                                   : *value * kNsPerUs;
 }
 
 std::optional<bool> ParameterReader::Boolean(std::string_view name) {
@@ -182,17 +187,17 @@ std::optional<std::string_view> ParameterReader::ClientOrderId(std::string_view 
   return text;
 }
 
-const SymbolInfo* ParameterReader::SymbolNamed(std::string_view name) {
+const SymbolInfo* ParameterReader::FindSymbol(std::string_view name) {
   if (!IsInSymbolRange(name)) {
     Fail(ErrorKind::kIllegalCharacters, "symbol", kSymbolRange);
     return nullptr;
   }
-  const bool of_futures = symbols_ == SymbolsOf::kFutures;
+  const bool is_futures = symbols_ == SymbolScope::kFutures;
   const SymbolInfo* const symbol =
-      of_futures ? reference_.FindSymbol(std::string(name).append(kPerpetualEnding))
+      is_futures ? reference_.FindSymbol(std::string(name).append(kPerpetualEnding))
                  : reference_.FindSymbol(name);
   if (symbol == nullptr ||
-      (symbols_ != SymbolsOf::kAll && symbol->perpetual.has_value() != of_futures)) {
+      (symbols_ != SymbolScope::kAll && symbol->perpetual.has_value() != is_futures)) {
     Fail(ErrorKind::kInvalidSymbol);
     return nullptr;
   }
@@ -201,12 +206,12 @@ const SymbolInfo* ParameterReader::SymbolNamed(std::string_view name) {
 
 const SymbolInfo* ParameterReader::Symbol(std::string_view parameter) {
   const std::string_view name = Mandatory(parameter);
-  return failed() ? nullptr : SymbolNamed(name);
+  return failed() ? nullptr : FindSymbol(name);
 }
 
 const SymbolInfo* ParameterReader::OptionalSymbol() {
   const auto name = Optional("symbol");
-  return name ? SymbolNamed(*name) : nullptr;
+  return name ? FindSymbol(*name) : nullptr;
 }
 
 std::vector<const SymbolInfo*> ParameterReader::Symbols() {
@@ -234,7 +239,7 @@ std::vector<const SymbolInfo*> ParameterReader::Symbols() {
       well_formed = false;
       break;
     }
-    const SymbolInfo* const symbol = SymbolNamed(text.substr(0, end));
+    const SymbolInfo* const symbol = FindSymbol(text.substr(0, end));
     text.remove_prefix(end + 1);
     if (std::ranges::find(symbols, symbol) != symbols.end()) {
       Fail(ErrorKind::kDuplicateSymbols);
@@ -260,7 +265,7 @@ void ParameterReader::Refuse(std::string_view name) {
   }
 }
 
-void ParameterReader::Ignore(std::string_view name) { Take(name); }
+void ParameterReader::Ignore(std::string_view name) { Consume(name); }
 
 void ParameterReader::IgnoreOthers() {
   for (Parameter& parameter : parameters_.all()) {

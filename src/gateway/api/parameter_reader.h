@@ -1,8 +1,8 @@
-// Reads typed values out of Parameters and remembers the first error.
+// Reads typed values from Parameters and records the first error.
 //
-// Shape: after an error, every further read returns an empty value and changes nothing. So a
-// request is read from top to bottom without a branch for each parameter, and the first read that
-// fails decides which error is reported. The caller checks error() once, before it acts.
+// Shape: after an error, every read returns an empty value and changes nothing. So an endpoint
+// reads its parameters top to bottom without branching, and the first failed read determines the
+// error. The caller checks error() once, before it acts.
 #pragma once
 
 #include <cstdint>
@@ -17,17 +17,20 @@
 
 namespace lockstep {
 
-// Which symbols a request may name. A perpetual contract is named without the ending of its symbol.
-enum class SymbolsOf : std::uint8_t { kAll, kSpot, kFutures };
+// Fee rates and multipliers are in parts per million, that is, decimals with this scale.
+inline constexpr int kPpmScale = 6;
 
-[[nodiscard]] constexpr SymbolsOf SymbolsFor(const Endpoint& endpoint) {
-  return IsOfFutures(endpoint) ? SymbolsOf::kFutures : SymbolsOf::kSpot;
+// The symbols that a request may name. Futures requests omit the perpetual contract's suffix.
+enum class SymbolScope : std::uint8_t { kAll, kSpot, kFutures };
+
+[[nodiscard]] constexpr SymbolScope SymbolScopeOf(const Endpoint& endpoint) {
+  return IsFutures(endpoint) ? SymbolScope::kFutures : SymbolScope::kSpot;
 }
 
 class ParameterReader {
  public:
   ParameterReader(Parameters& parameters, const ReferenceData& reference,
-                  SymbolsOf symbols = SymbolsOf::kAll)
+                  SymbolScope symbols = SymbolScope::kAll)
       : parameters_(parameters), reference_(reference), symbols_(symbols) {}
 
   [[nodiscard]] bool failed() const { return error_.has_value(); }
@@ -37,50 +40,52 @@ class ParameterReader {
 
   [[nodiscard]] bool Has(std::string_view name) const { return parameters_.Has(name); }
 
-  // kMandatoryParameter if it is missing or empty.
+  // Fails with kMandatoryParameter if the parameter is missing or empty.
   std::string_view Mandatory(std::string_view name);
-  // kEmptyParameter if it is sent empty.
+  // Fails with kEmptyParameter if the parameter is present but empty.
   std::optional<std::string_view> Optional(std::string_view name);
 
-  // Digits only. kIllegalCharacters; kInvalidParameter above int64.
+  // Accepts digits only (kIllegalCharacters), up to the int64 maximum (kInvalidParameter).
   std::optional<std::int64_t> Integer(std::string_view name);
-  // Like Integer. The default if it is not sent; at most `most`; 0 is kInvalidParameter.
-  std::uint32_t Limit(std::string_view name, std::uint32_t if_not_sent, std::uint32_t most);
-  // Milliseconds, or microseconds if the number is that large. Returned in ns.
+  // Like Integer, but mandatory. Returns 0 after an error.
+  std::int64_t MandatoryInteger(std::string_view name);
+  // Like Integer, but capped at `max`. A value of 0 is kInvalidParameter.
+  std::uint32_t Limit(std::string_view name, std::uint32_t default_value, std::uint32_t max);
+  // Reads milliseconds, or microseconds if the number is large enough, and returns nanoseconds.
   std::optional<std::int64_t> TimeNs(std::string_view name);
   std::optional<bool> Boolean(std::string_view name);
-  // In units of 10^-scale. Too many decimals for `scale`: `too_fine` with `filter`. More than eight
-  // decimals: kTooPrecise.
+  // Returns units of 10^-scale. More decimals than `scale` fail the symbol filter `filter`, and
+  // more than eight are kTooPrecise.
   std::optional<std::int64_t> Decimal(std::string_view name, int scale, std::string_view filter);
-  // 1 to 36 characters of the engine's set; kIllegalCharacters otherwise.
+  // Accepts 1 to 36 characters that the engine allows; otherwise kIllegalCharacters.
   std::optional<std::string_view> ClientOrderId(std::string_view name);
 
-  // The rules number of the log.
+  // The active rules number.
   [[nodiscard]] std::uint32_t rules() const { return reference_.rules(); }
 
   // Null only after an error: kMandatoryParameter, kIllegalCharacters, kInvalidSymbol.
   const SymbolInfo* Symbol(std::string_view name = "symbol");
   const SymbolInfo* OptionalSymbol();
-  // A list ["A","B"] in `symbols`. kInvalidJsonParameter, kInvalidSymbol, kDuplicateSymbols. Empty
-  // if it is not sent.
+  // Reads `symbols`, a list such as ["A","B"]; empty if it is missing. Errors:
+  // kInvalidJsonParameter, kInvalidSymbol, kDuplicateSymbols.
   std::vector<const SymbolInfo*> Symbols();
 
-  // kNotRequired if the parameter was sent.
+  // Fails with kNotRequired if the parameter is present.
   void Refuse(std::string_view name);
-  // The parameter is allowed and has no effect.
+  // Accepts the parameter without using it.
   void Ignore(std::string_view name);
-  // The same for all parameters that have not been read: other code reads them.
+  // Accepts all unread parameters.
   void IgnoreOthers();
-  // kUnreadParameters if any parameter was sent that has not been read.
+  // Fails with kUnreadParameters if a parameter has not been read.
   void CheckAllRead();
 
  private:
-  Parameter* Take(std::string_view name);
-  const SymbolInfo* SymbolNamed(std::string_view name);
+  Parameter* Consume(std::string_view name);
+  const SymbolInfo* FindSymbol(std::string_view name);
 
   Parameters& parameters_;
   const ReferenceData& reference_;
-  SymbolsOf symbols_;
+  SymbolScope symbols_;
   std::optional<ApiError> error_;
 };
 

@@ -22,7 +22,7 @@ int HexDigit(char c) {
   return -1;
 }
 
-// Always looks at the whole text, so that the compiler can check many characters at a time.
+// Has no early exit, so that the compiler can vectorise the loop.
 bool IsPlain(std::string_view text) {
   unsigned found = 0;
   for (const char c : text) {
@@ -32,7 +32,7 @@ bool IsPlain(std::string_view text) {
   return found == 0;
 }
 
-// Most names differ in length or in the first letter; this avoids a call for them.
+// Most names differ in length or in the first letter, which saves the memcmp call.
 bool IsSameName(std::string_view left, std::string_view right) {
   return left.size() == right.size() &&
          (left.empty() || (left.front() == right.front() && left == right));

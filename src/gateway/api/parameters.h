@@ -1,8 +1,8 @@
 // The parameters of one request: a short list of names and values, from REST or the WebSocket API.
 //
-// Shape: views into the request's own bytes. Texts that had to be percent-decoded, or came out of
-// JSON, lie in a buffer of the list. So the list is valid as long as the request, and moving it
-// keeps the views valid. Bounds: at most kMaxParameters.
+// Shape: names and values are views into the request's bytes, or into the list's own buffers if
+// they were percent-decoded or came from JSON. So the list is valid for as long as the request, and
+// moving it keeps the views valid. Bounds: at most kMaxParameters.
 #pragma once
 
 #include <boost/container/small_vector.hpp>
@@ -24,7 +24,7 @@ struct Parameter {
 
 class Parameters {
  public:
-  // The parameters of an order fit into the list itself.
+  // An order's parameters fit inline, without an allocation.
   using List = boost::container::small_vector<Parameter, 16>;
 
   // More than any endpoint reads.
@@ -36,21 +36,21 @@ class Parameters {
   Parameters(const Parameters&) = delete;
   Parameters& operator=(const Parameters&) = delete;
 
-  // Reads `a=1&b=%C3%A9`. Names that an earlier text has already given are left out, so the query
-  // is preferred to the body. Errors: kDuplicateParameter (a name twice in one text),
-  // kIllegalEncoding (escapes, UTF-8), kTooManyParameters.
+  // Parses `a=1&b=%C3%A9`. Skips names that an earlier call added, so the query string takes
+  // precedence over the body. Errors: kDuplicateParameter (a name occurs twice in `text`),
+  // kIllegalEncoding (bad escapes or UTF-8), kTooManyParameters.
   [[nodiscard]] std::optional<ApiError> AddUrlEncoded(std::string_view text);
-  // Those of a request: first its query, then its body.
+  // Parses a request's query string, then its body.
   [[nodiscard]] std::optional<ApiError> AddUrlEncoded(std::string_view query,
                                                       std::string_view body);
 
-  // Adds a copy of a JSON object's member. False: the name is there already, or there are too many.
+  // Adds a copy of a JSON member. Returns false if the name exists or the list is full.
   [[nodiscard]] bool AddCopy(std::string_view name, std::string_view value);
 
-  // A copy that owns its texts. It also knows which parameters have been read.
+  // Returns a deep copy, including which parameters have been read.
   [[nodiscard]] Parameters Copy() const;
 
-  // Null: it was not sent.
+  // Returns null if the parameter is missing.
   [[nodiscard]] Parameter* Find(std::string_view name);
   [[nodiscard]] bool Has(std::string_view name) const;
 
@@ -58,7 +58,7 @@ class Parameters {
   [[nodiscard]] List& all() { return list_; }
 
  private:
-  // Decodes percent escapes and '+'. Nothing: an invalid escape, or not UTF-8.
+  // Decodes percent escapes and '+'. Empty if an escape or the UTF-8 is invalid.
   [[nodiscard]] std::optional<std::string_view> Decode(std::string_view text);
 
   List list_;

@@ -29,7 +29,7 @@ TEST(Parameters, DecodesAndKeepsTheOrder) {
   EXPECT_EQ(parameters.Find("d"), nullptr);
 }
 
-TEST(Parameters, TheQueryGoesBeforeTheBodyAndDoublesAreRefused) {
+TEST(Parameters, PrefersTheQueryToTheBodyAndRejectsDuplicates) {
   Parameters parameters;
   ASSERT_FALSE(parameters.AddUrlEncoded("a=query"));
   ASSERT_FALSE(parameters.AddUrlEncoded("a=body&b=body"));
@@ -38,7 +38,7 @@ TEST(Parameters, TheQueryGoesBeforeTheBodyAndDoublesAreRefused) {
   EXPECT_EQ(Parameters().AddUrlEncoded("a=1&%61=2")->kind, ErrorKind::kDuplicateParameter);
 }
 
-TEST(Parameters, RefusesWhatIsNoEncodingAndTooMuch) {
+TEST(Parameters, RejectsBadEncodingsAndTooManyParameters) {
   for (const std::string_view bad : {"a=%", "a=%4", "a=%4g", "a=%ff", "a=\xff", "%c3=1"}) {
     const auto error = Parameters().AddUrlEncoded(bad);
     ASSERT_TRUE(error) << bad;
@@ -51,7 +51,7 @@ TEST(Parameters, RefusesWhatIsNoEncodingAndTooMuch) {
   EXPECT_EQ(Parameters().AddUrlEncoded(many)->kind, ErrorKind::kTooManyParameters);
 }
 
-TEST(Parameters, KeepItsViewsWhenMoved) {
+TEST(Parameters, KeepsItsViewsValidWhenMoved) {
   Parameters parameters;
   ASSERT_FALSE(parameters.AddUrlEncoded("a=%31"));
   ASSERT_TRUE(parameters.AddCopy("b", "2"));
@@ -60,7 +60,7 @@ TEST(Parameters, KeepItsViewsWhenMoved) {
   EXPECT_EQ(moved.all()[1].value, "2");
 }
 
-TEST(SignedText, CutsTheSignatureOutOfEveryPlace) {
+TEST(SignedText, RemovesTheSignatureAtAnyPosition) {
   struct Case {
     std::string_view query;
     std::string_view body;
@@ -91,7 +91,7 @@ TEST(SignedText, CutsTheSignatureOutOfEveryPlace) {
   }
 }
 
-TEST(SignedText, OfTheWebSocketApiIsSortedByName) {
+TEST(SignedText, SortsWebSocketParametersByName) {
   Parameters parameters;
   ASSERT_TRUE(parameters.AddCopy("timestamp", "5"));
   ASSERT_TRUE(parameters.AddCopy("signature", "S"));

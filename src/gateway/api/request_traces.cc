@@ -10,7 +10,7 @@
 
 namespace lockstep {
 
-// Notes the answer of one named request.
+// Records the response to one traced request.
 class RequestTraces::Responder final : public HttpResponder {
  public:
   Responder(RequestTraces& traces, const HttpRequest& request,
@@ -23,11 +23,11 @@ class RequestTraces::Responder final : public HttpResponder {
 
   void Send(HttpReply reply) override {
     std::string next;
-    const auto noted = std::ranges::find(reply.headers, kTraceHeader,
-                                         &std::pair<std::string_view, std::string>::first);
-    if (noted != reply.headers.end()) {
-      next = std::move(noted->second);
-      reply.headers.erase(noted);
+    const auto found_header = std::ranges::find(reply.headers, kTraceHeader,
+                                                &std::pair<std::string_view, std::string>::first);
+    if (found_header != reply.headers.end()) {
+      next = std::move(found_header->second);
+      reply.headers.erase(found_header);
     }
     std::string json = JsonObject([&](JsonWriter& writer) {
       writer.Field("id", id_);
@@ -41,7 +41,7 @@ class RequestTraces::Responder final : public HttpResponder {
       }
     });
     reply.headers.emplace_back(kTraceHeader, json);
-    traces_.Keep({.id = std::move(id_), .json = std::move(json)});
+    traces_.Store({.id = std::move(id_), .json = std::move(json)});
     responder_->Send(std::move(reply));
   }
 
@@ -53,13 +53,13 @@ class RequestTraces::Responder final : public HttpResponder {
   const std::shared_ptr<HttpResponder> responder_;
 };
 
-class RequestTraces::Front final : public HttpHandler {
+class RequestTraces::TracingHandler final : public HttpHandler {
  public:
-  Front(RequestTraces& traces, HttpHandler& next) : traces_(traces), next_(next) {}
+  TracingHandler(RequestTraces& traces, HttpHandler& next) : traces_(traces), next_(next) {}
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
     const std::string_view id = request.Header(kIdHeader);
-    if (!id.empty() && id.size() <= kLongestId) {
+    if (!id.empty() && id.size() <= kMaxIdBytes) {
       responder = std::make_shared<Responder>(traces_, request, std::move(responder));
     }
     next_.Handle(request, std::move(responder));
@@ -71,12 +71,12 @@ class RequestTraces::Front final : public HttpHandler {
 };
 
 std::unique_ptr<HttpHandler> RequestTraces::InFrontOf(HttpHandler& next) {
-  return std::make_unique<Front>(*this, next);
+  return std::make_unique<TracingHandler>(*this, next);
 }
 
-void RequestTraces::Keep(Trace trace) {
+void RequestTraces::Store(Trace trace) {
   const std::lock_guard lock(mutex_);
-  if (traces_.size() == kMax) {
+  if (traces_.size() == kMaxTraces) {
     traces_.pop_front();
   }
   traces_.push_back(std::move(trace));

@@ -1,10 +1,11 @@
-// The way of single requests, for operators who want to know where the time went: `lockstep trace`
-// (docs/operations.md, "Follow one order").
+// Traces individual requests, so that operators can see where the time went: `lockstep trace`
+// (docs/operations.md, "Follow one request").
 //
-// Shape: a client names its request in the header X-Request-Id. Each process on the way notes when
-// it got the request and when it answered, and what the next process noted. That is the answer's
-// header X-Lockstep-Trace: one JSON object, which each process also keeps for a while, in memory.
-// A request without a name costs one look at its headers.
+// Shape: a client labels its request with the header X-Request-Id. Each process on the path records
+// when it received the request, when it responded, and the next process's trace. The result is one
+// JSON object, which the process returns in the header X-Lockstep-Trace and keeps in memory for a
+// while. An unlabelled request costs one header lookup.
+//
 // Threads: any.
 #pragma once
 
@@ -22,29 +23,30 @@ namespace lockstep {
 
 class RequestTraces final : public HttpHandler {
  public:
-  static constexpr std::size_t kMax = 4'096;  // the oldest is forgotten first
-  static constexpr std::size_t kLongestId = 128;
+  static constexpr std::size_t kMaxTraces = 4'096;  // the oldest trace is evicted first
+  static constexpr std::size_t kMaxIdBytes = 128;
   static constexpr std::string_view kIdHeader = "X-Request-Id";
   static constexpr std::string_view kTraceHeader = "X-Lockstep-Trace";
 
-  // `clock`: the one of HttpRequest::received_ns.
+  // `clock` must be the clock behind HttpRequest::received_ns.
   explicit RequestTraces(const Clock& clock) : clock_(clock) {}
 
-  // A handler that notes the named requests, and passes all to `next`. Both outlive it.
+  // Returns a handler that traces labelled requests and passes every request to `next`. This object
+  // and `next` must outlive it.
   [[nodiscard]] std::unique_ptr<HttpHandler> InFrontOf(HttpHandler& next);
 
-  // GET /trace/v1?id=ID: {"traces":[…]}, the oldest first; 404: none is known.
+  // GET /trace/v1?id=ID returns {"traces":[…]}, oldest first, or 404 if there are none.
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 
  private:
-  class Front;
+  class TracingHandler;
   class Responder;
   struct Trace {
     std::string id;
     std::string json;
   };
 
-  void Keep(Trace trace);
+  void Store(Trace trace);
 
   const Clock& clock_;
   std::mutex mutex_;

@@ -25,7 +25,7 @@ class Responder final : public HttpResponder {
   HttpReply& reply_;
 };
 
-// Answers like a node: with the times of the log.
+// Responds like a node, with the log's timestamps.
 class Node final : public HttpHandler {
  public:
   void Handle(const HttpRequest& /*request*/, std::shared_ptr<HttpResponder> responder) override {
@@ -37,7 +37,7 @@ class Node final : public HttpHandler {
 
 class RequestTracesTest : public ::testing::Test {
  protected:
-  static HttpReply Ask(HttpHandler& handler, const FakeRequest& request) {
+  static HttpReply Send(HttpHandler& handler, const FakeRequest& request) {
     HttpReply reply;
     handler.Handle(request, std::make_shared<Responder>(reply));
     return reply;
@@ -49,27 +49,27 @@ class RequestTracesTest : public ::testing::Test {
   std::unique_ptr<HttpHandler> front_ = traces_.InFrontOf(node_);
 };
 
-TEST_F(RequestTracesTest, KeepsWhatEachProcessNoted) {
+TEST_F(RequestTracesTest, NestsTheTraceOfTheNextProcess) {
   const HttpReply response =
-      Ask(*front_, FakeRequest("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost, "7c\"1e"));
+      Send(*front_, FakeRequest("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost, "7c\"1e"));
   ASSERT_EQ(response.headers.size(), 1U);
   const std::string& trace = response.headers.front().second;
   EXPECT_THAT(trace,
               ContainsRegex(R"(^\{"id":"7c\\"1e","request":"POST /api/v3/order","status":200,)"
                             R"("receivedNs":[0-9]+,"sentNs":[0-9]+,"next":\{"position":96\}\}$)"));
-  EXPECT_EQ(Ask(traces_, FakeRequest("/trace/v1?id=7c%221e")).body,
+  EXPECT_EQ(Send(traces_, FakeRequest("/trace/v1?id=7c%221e")).body,
             R"({"traces":[)" + trace + "]}");
 }
 
-TEST_F(RequestTracesTest, ForgetsTheOldestAndKeepsNothingWithoutAName) {
-  EXPECT_EQ(Ask(*front_, FakeRequest("/api/v3/order")).headers.front().second,
+TEST_F(RequestTracesTest, EvictsTheOldestAndSkipsUnlabelledRequests) {
+  EXPECT_EQ(Send(*front_, FakeRequest("/api/v3/order")).headers.front().second,
             R"({"position":96})");
-  for (std::size_t i = 0; i <= RequestTraces::kMax; ++i) {
-    Ask(*front_, FakeRequest("/api/v3/order", HttpMethod::kPost, std::to_string(i)));
+  for (std::size_t i = 0; i <= RequestTraces::kMaxTraces; ++i) {
+    Send(*front_, FakeRequest("/api/v3/order", HttpMethod::kPost, std::to_string(i)));
   }
-  EXPECT_EQ(Ask(traces_, FakeRequest("/trace/v1?id=0")).status, 404U);
-  EXPECT_EQ(Ask(traces_, FakeRequest("/trace/v1?id=1")).status, 200U);
-  EXPECT_EQ(Ask(traces_, FakeRequest("/trace/v1")).status, 404U);
+  EXPECT_EQ(Send(traces_, FakeRequest("/trace/v1?id=0")).status, 404U);
+  EXPECT_EQ(Send(traces_, FakeRequest("/trace/v1?id=1")).status, 200U);
+  EXPECT_EQ(Send(traces_, FakeRequest("/trace/v1")).status, 404U);
 }
 
 }  // namespace

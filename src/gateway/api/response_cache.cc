@@ -18,12 +18,12 @@
 
 namespace lockstep {
 
-// The answer's text follows the record.
+// The response body follows the record.
 struct ResponseCache::Record {
   RequestKey key;
   std::int64_t until_ns;
   OrderCounts order_counts;
-  std::uint32_t bytes;  // of record and text together, a multiple of 8
+  std::uint32_t bytes;  // record plus body, a multiple of 8
   std::uint32_t text_bytes;
   std::uint32_t retry_after_s;
   std::uint16_t status;
@@ -34,7 +34,7 @@ namespace {
 
 constexpr std::size_t kAlignment = 8;
 
-// Request ids are parts of a MAC, so their bits are as good as a hash.
+// Request ids come from a MAC, so they need no further hashing.
 std::uint32_t HashOf(RequestId id) { return static_cast<std::uint32_t>(id.high); }
 
 std::uint64_t SlotOf(const RequestKey& key, std::size_t offset) {
@@ -80,8 +80,8 @@ std::optional<ApiResponse> ResponseCache::Find(const RequestKey& key) const {
   return std::nullopt;
 }
 
-void ResponseCache::Keep(const RequestKey& key, const ApiResponse& response,
-                         std::int64_t until_ns) {
+void ResponseCache::Store(const RequestKey& key, const ApiResponse& response,
+                          std::int64_t until_ns) {
   const std::size_t needed =
       (sizeof(Record) + response.body.size() + kAlignment - 1) & ~(kAlignment - 1);
   const std::size_t bytes = std::max(needed, kMinRecordBytes);
@@ -121,7 +121,7 @@ std::size_t ResponseCache::MakeRoom(std::size_t bytes) {
     if (oldest_ - end_ >= bytes) {
       return end_;
     }
-    ForgetOldest();
+    EvictOldest();
   }
 }
 
@@ -129,7 +129,7 @@ void ResponseCache::Prefetch(RequestId id) const {
   __builtin_prefetch(&slots_[HashOf(id) & slot_mask_], 1);
 }
 
-void ResponseCache::ForgetOldest() {
+void ResponseCache::EvictOldest() {
   const Record& record = At(oldest_);
   Erase(SlotOf(record.key, oldest_));
   oldest_ += record.bytes;
@@ -138,38 +138,37 @@ void ResponseCache::ForgetOldest() {
     oldest_ = 0;
   }
   if (size_ > 0) {
-    // The next record to be forgotten has left the caches long ago: fetch its slot, then the record
-    // after it.
+    // The next record to evict left the CPU caches long ago: prefetch its slot and the record after
+    // it.
     const Record& next = At(oldest_);
     Prefetch(next.key.id);
     __builtin_prefetch(reinterpret_cast<const std::byte*>(&next) + next.bytes);
   }
 }
 
-void ResponseCache::ForgetUntil(std::int64_t now_ns) {
+void ResponseCache::EvictExpired(std::int64_t now_ns) {
   while (size_ > 0 && At(oldest_).until_ns <= now_ns) {
-    ForgetOldest();
+    EvictOldest();
   }
 }
 
 void ResponseCache::Insert(Slot slot) {
-  std::size_t i = HomeOf(slot);
+  std::size_t i = IdealIndex(slot);
   while (slots_[i] != 0) {
     i = (i + 1) & slot_mask_;
   }
   slots_[i] = slot;
 }
 
-// Moves back the slots that the erased one had displaced, so that probing never ends too early at a
-// gap.
+// Shifts back the slots that the erased one displaced, so that a probe never stops early at a gap.
 void ResponseCache::Erase(Slot slot) {
-  std::size_t hole = HomeOf(slot);
+  std::size_t hole = IdealIndex(slot);
   while (slots_[hole] != slot) {
     LOCKSTEP_ASSERT(slots_[hole] != 0);
     hole = (hole + 1) & slot_mask_;
   }
   for (std::size_t i = (hole + 1) & slot_mask_; slots_[i] != 0; i = (i + 1) & slot_mask_) {
-    const std::size_t pushed = (i - HomeOf(slots_[i])) & slot_mask_;
+    const std::size_t pushed = (i - IdealIndex(slots_[i])) & slot_mask_;
     if (pushed >= ((i - hole) & slot_mask_)) {
       slots_[hole] = slots_[i];
       hole = i;

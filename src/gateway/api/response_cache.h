@@ -1,10 +1,10 @@
-// Keeps given answers for requests that are sent again; the oldest answer is forgotten first.
+// Caches responses for duplicate requests, and evicts the oldest first.
 //
-// Shape: records one after the other in one block of memory that is used as a ring, and a table of
-// 64-bit slots (open addressing, linear probing) that finds them. Adding an answer, finding one and
-// forgetting the oldest each touch one line of the table and the record itself, even with millions
-// of records. Bounds: `bytes` for records. Each counts as at least kMinRecordBytes, which also
-// limits the table. Memory is touched only when it is used.
+// Shape: records are stored back to back in one ring buffer, and indexed by a table of 64-bit slots
+// (open addressing, linear probing). An insert, a lookup and an eviction each touch one cache line
+// of the table plus the record, even with millions of records. Bounds: `bytes` for the records.
+// Each takes at least kMinRecordBytes, which also bounds the table. Memory is not touched until it
+// is used.
 //
 // Threads: one.
 #pragma once
@@ -21,7 +21,7 @@
 
 namespace lockstep {
 
-// A request: who sent it, and its id.
+// Identifies a request by its account and request id.
 struct RequestKey {
   std::uint64_t account;
   RequestId id;
@@ -34,34 +34,34 @@ class ResponseCache {
 
   explicit ResponseCache(std::size_t bytes);
 
-  // Nothing: there is no answer, or it has been forgotten.
+  // Empty if the response was never stored or has been evicted.
   [[nodiscard]] std::optional<ApiResponse> Find(const RequestKey& key) const;
 
-  // Announces a Find for this request, so that the memory is in the cache by then.
+  // Loads the request's slot into the CPU cache ahead of a Find.
   void Prefetch(RequestId id) const;
 
-  // Forgets the oldest answers until there is room. Requires that the key has no answer yet. An
-  // answer larger than the whole memory is not kept.
-  void Keep(const RequestKey& key, const ApiResponse& response, std::int64_t until_ns);
+  // Evicts the oldest responses to make room. The key must not be cached yet. A response larger
+  // than the whole cache is dropped.
+  void Store(const RequestKey& key, const ApiResponse& response, std::int64_t until_ns);
 
-  // Forgets the answers whose time ends at `now_ns` or earlier.
-  void ForgetUntil(std::int64_t now_ns);
+  // Evicts the responses that expire at or before `now_ns`.
+  void EvictExpired(std::int64_t now_ns);
 
   [[nodiscard]] std::size_t size() const { return size_; }
 
  private:
   struct Record;
 
-  // 0: empty. Otherwise the low half is the record's offset in units of 8 bytes, counted from 1.
-  // The high half has 32 bits of the key's hash, which also say where probing began.
+  // 0: empty. Otherwise the low half is the record's offset in units of 8 bytes, plus 1. The high
+  // half is 32 bits of the key's hash, which also give the first slot to probe.
   using Slot = std::uint64_t;
 
   [[nodiscard]] Record& At(std::size_t offset) const;
-  [[nodiscard]] std::size_t HomeOf(Slot slot) const { return (slot >> 32U) & slot_mask_; }
+  [[nodiscard]] std::size_t IdealIndex(Slot slot) const { return (slot >> 32U) & slot_mask_; }
   void Insert(Slot slot);
   void Erase(Slot slot);
-  void ForgetOldest();
-  // Returns where a record of this size begins, after the newest one; forgets the records there.
+  void EvictOldest();
+  // Returns the offset for a new record of this size, and evicts the records that it overwrites.
   [[nodiscard]] std::size_t MakeRoom(std::size_t bytes);
 
   std::size_t capacity_;

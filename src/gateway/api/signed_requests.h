@@ -1,11 +1,11 @@
-// Signed requests and their answers: one answer for each request, however often it is sent.
+// Deduplicates signed requests: each request has one response, however often it is sent.
 //
-// Shape: a request is known by its account and request id. While its commands are in flight, copies
-// of the request wait for the same answer. A final answer is kept for limits::kRequestMemoryNs;
-// when there is no room for all of them, the oldest is forgotten first. The engine remembers
-// requests too, so one that is forgotten here is still executed only once.
+// Shape: a request is identified by its account and request id. While its commands are in flight,
+// duplicates wait for the same response. A final response is cached for limits::kRequestMemoryNs,
+// or until the cache is full. The engine deduplicates too, so an evicted request still executes
+// only once.
 //
-// Threads: the trading loop alone.
+// Threads: the trading loop.
 #pragma once
 
 #include <cstddef>
@@ -35,10 +35,10 @@ inline void SendToAll(const Waiters& waiters, ApiResponse response) {
   }
 }
 
-// Records of SignedRequests derive from this.
+// The base of the `Request` type of SignedRequests.
 struct SignedRequest : WrittenCommand {
   RequestKey key{};
-  Waiters waiters;  // for the answer
+  Waiters waiters;  // the clients that are waiting for the response
 };
 
 template <class Request>
@@ -47,18 +47,19 @@ class SignedRequests {
   using Table = CommandTable<Request>;
   using Place = Table::Place;
 
-  // Answers are kept in up to `response_bytes`.
+  // `response_bytes` is the size of the response cache.
   SignedRequests(CommandsInFlight& in_flight, Table::User& user, std::size_t response_bytes,
                  const Clock& clock)
       : clock_(clock), requests_(in_flight, user), responses_(response_bytes) {}
 
-  // A request with this id is about to be checked, and AnswerKnown then asked.
-  void Expect(const RequestId& id) const { responses_.Prefetch(id); }
+  // Prefetches the cache slot for a request that is about to be authorized.
+  void Prefetch(const RequestId& id) const { responses_.Prefetch(id); }
 
-  // Answers a request that is known here: at once, or together with the first. False: it is new.
+  // Responds to a duplicate from the cache, or together with the original if that is in flight.
+  // Returns false if the request is new.
   [[nodiscard]] bool AnswerKnown(const ApiCall& call) {
     const RequestKey key = KeyOf(call);
-    if (const auto found = places_.find(key); found != places_.end()) {
+    if (const auto found = by_key_.find(key); found != by_key_.end()) {
       found->second->waiters.push_back(call.reply);
       return true;
     }
@@ -70,58 +71,57 @@ class SignedRequests {
     return true;
   }
 
-  // Requires !AnswerKnown(call).
+  // The request must be new.
   Place Add(const ApiCall& call) {
     const Place request = requests_.Add();
     request->key = KeyOf(call);
     request->waiters.push_back(call.reply);
-    places_.emplace(request->key, request);
+    by_key_.emplace(request->key, request);
     return request;
   }
 
-  // end(): it is not in flight.
+  // Returns end() if the request is not in flight.
   [[nodiscard]] Place Find(const RequestKey& key) {
-    const auto found = places_.find(key);
-    return found == places_.end() ? requests_.end() : found->second;
+    const auto found = by_key_.find(key);
+    return found == by_key_.end() ? requests_.end() : found->second;
   }
   [[nodiscard]] Place end() { return requests_.end(); }
 
-  // Removes the request and sends the answer to all who wait for it.
+  // Removes the request and sends the response to all its waiters.
   void Answer(Place request, ApiResponse response) {
     const RequestKey key = request->key;
     const Waiters waiters = Release(*request);
     requests_.Remove(request);
     if (IsFinal(response)) {
-      Keep(key, response);
+      Store(key, response);
     }
     SendToAll(waiters, std::move(response));
   }
 
-  // The same for a request that never was in flight. Requires a final answer and
-  // !AnswerKnown(call).
-  void Settle(const ApiCall& call, const ApiResponse& response) {
+  // Caches and sends a final response to a new request that was never in flight.
+  void RespondLocally(const ApiCall& call, const ApiResponse& response) {
     LOCKSTEP_ASSERT(IsFinal(response));
-    Keep(KeyOf(call), response);
+    Store(KeyOf(call), response);
     call.reply->Send(response);
   }
 
-  // For requests that OnResolution has received: the clients that wait for the answer. When the
-  // request is sent again, it is a new one.
+  // Detaches and returns the request's waiters, for example in OnResolution. If the client resends
+  // the request, it is treated as new.
   [[nodiscard]] Waiters Release(Request& request) {
-    places_.erase(request.key);
+    by_key_.erase(request.key);
     return std::move(request.waiters);
   }
 
-  // Removes the request without an answer; the caller has released it.
+  // Removes a released request without responding.
   void Remove(Place request) { requests_.Remove(request); }
 
-  // A few times a second.
-  void ForgetOldResponses() { responses_.ForgetUntil(clock_.MonotonicNs()); }
+  // Call a few times a second.
+  void ForgetOldResponses() { responses_.EvictExpired(clock_.MonotonicNs()); }
 
   [[nodiscard]] std::size_t in_flight() const { return requests_.size(); }
 
  private:
-  // Request ids are parts of a MAC: as good as any hash.
+  // Request ids come from a MAC, so they need no further hashing.
   struct KeyHash {
     std::size_t operator()(const RequestKey& key) const { return key.id.high ^ key.account; }
   };
@@ -129,15 +129,15 @@ class SignedRequests {
   static RequestKey KeyOf(const ApiCall& call) {
     return {.account = call.identity.account.value(), .id = call.identity.request_id};
   }
-  // An error of the gateway itself says nothing about the request: it may be tried again.
+  // A 5xx error says nothing about the request itself, so the client may retry it.
   static bool IsFinal(const ApiResponse& response) { return response.status < 500; }
-  void Keep(const RequestKey& key, const ApiResponse& response) {
-    responses_.Keep(key, response, clock_.MonotonicNs() + limits::kRequestMemoryNs);
+  void Store(const RequestKey& key, const ApiResponse& response) {
+    responses_.Store(key, response, clock_.MonotonicNs() + limits::kRequestMemoryNs);
   }
 
   const Clock& clock_;
   Table requests_;
-  std::unordered_map<RequestKey, Place, KeyHash> places_;
+  std::unordered_map<RequestKey, Place, KeyHash> by_key_;
   ResponseCache responses_;
 };
 

@@ -9,7 +9,7 @@ namespace {
 constexpr std::string_view kSignature = "signature";
 constexpr std::string_view kApiKey = "apiKey";
 
-// One pair of a text like a=1&b=2, with its position.
+// One pair in a string such as a=1&b=2, with its offsets.
 struct Pair {
   std::size_t begin;
   std::size_t end;  // end of the value: at '&' or at the end of the text
@@ -28,20 +28,20 @@ std::optional<Pair> FindPair(std::string_view text, std::string_view name, std::
   return std::nullopt;
 }
 
-// Cuts the pair out of the text: what is left before and after it, without one '&'.
+// The text before and after a removed pair. One adjoining '&' is removed with the pair.
 struct Halves {
   std::string_view before;
-  std::string_view behind;
+  std::string_view after;
 };
 
 Halves Cut(std::string_view text, const Pair& pair) {
   if (pair.begin > 0) {
-    return {.before = text.substr(0, pair.begin - 1), .behind = text.substr(pair.end)};
+    return {.before = text.substr(0, pair.begin - 1), .after = text.substr(pair.end)};
   }
-  return {.before = {}, .behind = text.substr(std::min(pair.end + 1, text.size()))};
+  return {.before = {}, .after = text.substr(std::min(pair.end + 1, text.size()))};
 }
 
-// Fills three parts. False: there is no signature in this text.
+// Fills three parts, starting at `part`. Returns false if `text` has no signature.
 bool CutOut(std::string_view text, SignedText& result, std::size_t part) {
   const auto signature = FindPair(text, kSignature, 0);
   if (!signature) {
@@ -51,18 +51,18 @@ bool CutOut(std::string_view text, SignedText& result, std::size_t part) {
   const Halves halves = Cut(text, *signature);
   result.signature = signature->value;
   result.parts[part] = halves.before;
-  std::string_view behind = halves.behind;
-  const std::size_t first_pair = behind.starts_with('&') ? 1 : 0;
-  if (const auto key = FindPair(behind, kApiKey, first_pair)) {
+  std::string_view after = halves.after;
+  const std::size_t first_pair = after.starts_with('&') ? 1 : 0;
+  if (const auto key = FindPair(after, kApiKey, first_pair)) {
     result.api_key = key->value;
     if (key->begin == 0) {
-      behind.remove_prefix(std::min(key->end + 1, behind.size()));
+      after.remove_prefix(std::min(key->end + 1, after.size()));
     } else {
-      result.parts[part + 1] = behind.substr(0, key->begin - 1);
-      behind.remove_prefix(key->end);
+      result.parts[part + 1] = after.substr(0, key->begin - 1);
+      after.remove_prefix(key->end);
     }
   }
-  result.parts[part + 2] = behind;
+  result.parts[part + 2] = after;
   return true;
 }
 

@@ -1,4 +1,4 @@
-// Finds the bytes that a client has signed in the request as it was sent.
+// Extracts the bytes that a client signed from the raw request.
 //
 //   REST           query string, then body, raw, without the `signature` pair, and without an
 //                  `apiKey` pair that follows it in the same text
@@ -16,18 +16,18 @@
 namespace lockstep {
 
 struct SignedText {
-  // The signed text is these parts one after the other; they are views into the request.
+  // The signed text is the concatenation of these views into the request.
   static constexpr std::size_t kMaxParts = 6;
   std::array<std::string_view, kMaxParts> parts;
   std::string_view signature;  // as sent, undecoded; empty: none
-  std::string_view api_key;    // of the pair after the signature; empty: none
+  std::string_view api_key;    // from an `apiKey` pair after the signature; empty: none
 };
 
-// Uses the first `signature` pair; one in the query is preferred to one in the body.
+// Uses the first `signature` pair. The query string takes precedence over the body.
 [[nodiscard]] SignedText FindSignedText(std::string_view query, std::string_view body);
 
-// Writes the signed text of a WebSocket API request into `payload`, which must live as long as the
-// result. Sorts `parameters`.
+// Writes the signed text of a WebSocket API request into `payload`, which must outlive the result.
+// Sorts `parameters`.
 [[nodiscard]] SignedText MakeSignedText(Parameters& parameters, std::string& payload);
 
 }  // namespace lockstep

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "gateway/api/cluster_routing.h"
-#include "gateway/api/symbol_list.h"
 
 namespace lockstep {
 namespace {
@@ -14,7 +13,7 @@ namespace {
 // A new map reaches all nodes within this time.
 constexpr std::uint32_t kRetryAfterS = 1;
 
-void RefuseForNow(const ApiCall& call, const ApiError& error) {
+void RejectWithRetry(const ApiCall& call, const ApiError& error) {
   ApiResponse response = AnswerOf(error);
   response.retry_after_s = kRetryAfterS;
   call.reply->Send(std::move(response));
@@ -28,7 +27,7 @@ bool SymbolRouter::AdmitsNamed(const ApiCall& call, const Parameters& parameters
     return named == parameters.all().end() ? std::string_view() : named->value;
   };
   const std::string_view symbol = value_of("symbol");
-  if (!symbol.empty() && !IsOfFutures(*call.endpoint)) {
+  if (!symbol.empty() && !IsFutures(*call.endpoint)) {
     return AdmitsSymbol(call, symbol);
   }
   if (const auto contract = ContractOf(*call.endpoint, parameters, partition_->state().get())) {
@@ -49,7 +48,7 @@ bool SymbolRouter::AdmitsList(const ApiCall& call, std::string_view list) {
                           by_cluster.rbegin()->second.front()));
     return false;
   }
-  // Names that no cluster has are refused where the list is read.
+  // The endpoint rejects unknown symbols when it reads the list.
   return by_cluster.empty() || AdmitsSymbol(call, by_cluster.begin()->second.front());
 }
 
@@ -59,9 +58,9 @@ bool SymbolRouter::AdmitsSymbol(const ApiCall& call, std::string_view symbol) {
     case PartitionView::Place::kHere:
       return true;
     case PartitionView::Place::kElsewhere:
-      // A client that is redirected to a host that is gone would get no answer at all.
+      // A client that is redirected to a dead host would get no response at all.
       if (found.state->IsAway(found.cluster->name)) {
-        RefuseForNow(call, MakeError(ErrorKind::kClusterAway, found.cluster->name));
+        RejectWithRetry(call, MakeError(ErrorKind::kClusterAway, found.cluster->name));
       } else {
         Redirect(call, symbol, found);
       }
@@ -70,7 +69,7 @@ bool SymbolRouter::AdmitsSymbol(const ApiCall& call, std::string_view symbol) {
       call.Refuse(MakeError(ErrorKind::kInvalidSymbol));
       break;
     case PartitionView::Place::kNotKnown:
-      RefuseForNow(call, MakeError(ErrorKind::kOwnerNotKnown));
+      RejectWithRetry(call, MakeError(ErrorKind::kOwnerNotKnown));
       break;
   }
   return false;
@@ -84,11 +83,11 @@ bool SymbolRouter::Admits(const ApiCall& call, SymbolId symbol) {
 
 void SymbolRouter::Redirect(const ApiCall& call, std::string_view symbol,
                             const PartitionView::Found& found) {
-  // Two nodes may name each other while one of them has an old map.
+  // Two nodes may redirect to each other while one of them has a stale map.
   if (call.endpoint->security != Security::kPublic &&
       !redirected_.Count(call.identity.account, call.identity.request_id, found.node->node,
                          clock_.MonotonicNs())) {
-    return RefuseForNow(call, MakeError(ErrorKind::kOwnerNotKnown));
+    return RejectWithRetry(call, MakeError(ErrorKind::kOwnerNotKnown));
   }
   Count(counters_.redirected);
   ApiResponse response = AnswerOf(MakeError(ErrorKind::kOtherCluster, symbol, found.node->rest));

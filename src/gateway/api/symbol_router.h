@@ -1,8 +1,8 @@
-// Redirects requests about a symbol that is traded on another cluster, public requests too.
+// Redirects requests, including public ones, for a symbol that trades on another cluster.
 //
-// The answer is 307 with the owner's address, cluster and nodes and the map's epoch, so that a
-// client with an old map learns about the new one. If none of the owner's nodes answers, it is 503.
-// On a node without a Coordinator this costs a comparison with null.
+// The response is 307 with the owner's address, cluster and nodes and the map's epoch, so that a
+// client with a stale map can update it. If all the owner's nodes are down, the response is 503. On
+// a node without a Coordinator, routing costs one null check.
 //
 // Threads: the trading loop.
 #pragma once
@@ -18,28 +18,28 @@ namespace lockstep {
 
 class SymbolRouter {
  public:
-  // `partition` null: all symbols belong to this node.
+  // `partition` is null if this node has all symbols.
   SymbolRouter(const PartitionView* partition, const Clock& clock, ClusterCounters& counters)
       : partition_(partition), clock_(clock), counters_(counters) {}
 
   [[nodiscard]] const PartitionView* partition() const { return partition_; }
 
-  // False: the symbol that the request names belongs to another cluster, and `call` has been
-  // answered. Requires the identity of a signed request.
+  // Returns false, after responding to `call`, if the request's symbol belongs to another cluster.
+  // A signed request must already be authorized.
   [[nodiscard]] bool Admits(const ApiCall& call, const Parameters& parameters) {
     return partition_ == nullptr || AdmitsNamed(call, parameters);
   }
 
-  // The same for a request that has waited because its symbol was moving. Requires a partition.
+  // The same for a request that was held during its symbol's migration. Requires a partition.
   [[nodiscard]] bool Admits(const ApiCall& call, SymbolId symbol);
-  // Whether the symbol is frozen here: it will soon be open here or on another cluster.
+  // Returns whether the symbol is frozen here, and will soon reopen here or on another cluster.
   [[nodiscard]] bool IsMigrating(SymbolId symbol) const {
     return partition_ != nullptr && partition_->Find(symbol.value()).is_moving;
   }
 
  private:
   [[nodiscard]] bool AdmitsNamed(const ApiCall& call, const Parameters& parameters);
-  // For the parameter `symbols`: all must belong to this cluster, or all to one other cluster.
+  // All names in `symbols` must belong to one cluster.
   [[nodiscard]] bool AdmitsList(const ApiCall& call, std::string_view list);
   [[nodiscard]] bool AdmitsSymbol(const ApiCall& call, std::string_view symbol);
   void Redirect(const ApiCall& call, std::string_view symbol, const PartitionView::Found& found);
@@ -47,7 +47,7 @@ class SymbolRouter {
   const PartitionView* partition_;
   const Clock& clock_;
   ClusterCounters& counters_;
-  RedirectCache redirected_;  // for signed requests; public ones are often identical
+  RedirectCache redirected_;  // signed requests only: public requests are often identical
 };
 
 }  // namespace lockstep

@@ -10,10 +10,10 @@
 namespace lockstep {
 namespace {
 
-// Longest id that an answer repeats; Binance's own limit is 36.
+// The longest id that a response echoes. Binance's own limit is 36.
 constexpr std::size_t kMaxIdBytes = 256;
 
-// Receives the parser's events. Returning false ends the parser, and the request is refused.
+// Receives the parser's events. Returning false stops the parser and rejects the request.
 class RequestHandler {
  public:
   explicit RequestHandler(WebSocketRequest& request) : request_(request) {}

@@ -1,6 +1,6 @@
-// One request of the WebSocket API: {"id":…,"method":"…","params":{…}}.
+// One WebSocket API request: {"id":…,"method":"…","params":{…}}.
 //
-// Numbers and booleans keep the text that was sent, since the client has signed that text.
+// Numbers and booleans keep their original text, because the client signed that text.
 #pragma once
 
 #include <string>
@@ -11,13 +11,13 @@
 namespace lockstep {
 
 struct WebSocketRequest {
-  std::string id = "null";  // the JSON token as it was sent; the answer repeats it
+  std::string id = "null";  // the original JSON token, which the response echoes
   std::string method;
   Parameters parameters;
 };
 
-// Reads `text`, which is valid UTF-8, into an empty request. False: it is not JSON, or not a
-// request. The id is set if it stands before the error.
+// Parses `text`, which must be valid UTF-8, into an empty request. Returns false if it is not a
+// valid JSON request. The id is still set if it precedes the error.
 [[nodiscard]] bool ReadWebSocketRequest(std::string_view text, WebSocketRequest& request);
 
 }  // namespace lockstep

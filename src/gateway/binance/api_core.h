@@ -1,28 +1,20 @@
-// The dialect's core: takes each request, from REST or the WebSocket API, through limits and
-// authorization to its endpoint. Each trading loop has one; see owner_loops.h.
+// Takes each REST or WebSocket API request through authorization, deduplication and routing to its
+// handler. Each trading loop has one ApiCore; see owner_loops.h.
 //
 // Threads: its trading loop.
 #pragma once
 
-#include <cstdint>
 #include <optional>
-#include <string_view>
 
 #include "gateway/api/api_call.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/leader_router.h"
 #include "gateway/api/signed_text.h"
 #include "gateway/api/symbol_router.h"
-#include "gateway/binance/batch_endpoints.h"
 #include "gateway/binance/common/gateway_state.h"
-#include "gateway/binance/common/market_endpoints.h"
 #include "gateway/binance/common/order_submitter.h"
-#include "gateway/binance/futures/futures_endpoints.h"
+#include "gateway/binance/endpoint_handlers.h"
 #include "gateway/binance/owner_loops.h"
-#include "gateway/binance/spot/account_endpoints.h"
-#include "gateway/binance/spot/list_endpoints.h"
-#include "gateway/binance/spot/trade_endpoints.h"
-#include "gateway/binance/spot/transfer_endpoints.h"
 #include "gateway/rate_limit/address_guard.h"
 
 namespace lockstep {
@@ -32,51 +24,40 @@ class ApiCore {
   struct Parts {
     GatewayState& state;
     const Authorization& authorization;
-    OrderSubmitter& desk;
-    TradeEndpoints& trade;
-    BatchEndpoints& batch;
-    AccountEndpoints& account;
-    FuturesEndpoints& futures;
-    ListEndpoints& lists;
-    TransferEndpoints& transfer;
-    MarketEndpoints& market;
-    LeaderRouter& gate;
+    OrderSubmitter& submitter;
+    EndpointHandlers& handlers;
+    LeaderRouter& leader_router;
     SymbolRouter& symbol_router;
     AddressGuard& guard;
-    const OwnerLoops& homes;
+    const OwnerLoops& owner_loops;
     IoThread& loop;
   };
   explicit ApiCore(const Parts& parts) : parts_(parts) {}
 
-  // Fills in call.identity, or returns the error. A refused key, signature or token counts against
-  // the address.
+  // Sets call.identity, or returns the error. A rejected key, signature or token counts against the
+  // address's rate limit.
   [[nodiscard]] std::optional<ApiError> Authorize(ApiCall& call, ParameterReader& reader,
                                                   const SignedText& text,
                                                   const SenderHeaders& headers);
 
-  // Answers `call`, now or later. Not for the WebSocket API's own endpoints.
+  // Responds to `call`, now or later. The WebSocket session handles its own methods.
   void Run(ApiCall& call, Parameters& parameters, const SignedText& text,
            const SenderHeaders& headers);
 
   [[nodiscard]] AddressGuard& guard() { return parts_.guard; }
-  [[nodiscard]] LeaderRouter& gate() { return parts_.gate; }
+  [[nodiscard]] LeaderRouter& leader_router() { return parts_.leader_router; }
   [[nodiscard]] const SymbolRouter& symbol_router() const { return parts_.symbol_router; }
   [[nodiscard]] GatewayState& state() { return parts_.state; }
   [[nodiscard]] const Authorization& authorization() const { return parts_.authorization; }
 
  private:
-  // The rest of Run, for an authorized request. On the account's home.
+  // Continues Run after authorization. A command runs on the account's owner loop.
   void RunAuthorized(const ApiCall& call, Parameters& parameters);
-  // Passes an authorized request to its home.
-  void Carry(const ApiCall& call, const Parameters& parameters, const OwnerLoops::Home& home);
-  // Sends `call` to the leader, or handles it later.
+  // Passes an authorized request to the account's owner loop.
+  void Forward(const ApiCall& call, const Parameters& parameters, const OwnerLoops::Owner& owner);
+  // Redirects `call` to the leader, or holds it until this node can serve it.
   void Divert(const ApiCall& call, LeaderRouter::Need need, const Parameters& parameters);
-  void Dispatch(const ApiCall& call, ParameterReader& reader);
-  void DispatchSpot(const ApiCall& call, ParameterReader& reader);
-  void DispatchFutures(const ApiCall& call, ParameterReader& reader);
-  void MoveWallet(const ApiCall& call, ParameterReader& reader);
-  void AnswerPlain(const ApiCall& call, ParameterReader& reader, std::string_view body) const;
-  void AnswerTime(const ApiCall& call, ParameterReader& reader) const;
+  void Dispatch(const ApiCall& call, Parameters& parameters) const;
 
   Parts parts_;
 };

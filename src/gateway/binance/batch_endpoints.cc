@@ -13,7 +13,7 @@
 namespace lockstep {
 namespace {
 
-// The answers to the orders of one batch, until the last one is there.
+// Collects the responses to the orders of one batch.
 struct BatchResponses {
   ApiCall call;
   std::vector<ApiResponse> parts;
@@ -21,8 +21,8 @@ struct BatchResponses {
 };
 
 void SendAll(BatchResponses& batch) {
-  const auto leads_elsewhere = [](const ApiResponse& part) { return !part.redirect_to.empty(); };
-  if (std::ranges::all_of(batch.parts, leads_elsewhere)) {
+  const auto is_redirect = [](const ApiResponse& part) { return !part.redirect_to.empty(); };
+  if (std::ranges::all_of(batch.parts, is_redirect)) {
     batch.call.reply->Send(std::move(batch.parts.front()));
     return;
   }
@@ -38,8 +38,8 @@ void SendAll(BatchResponses& batch) {
 
 class PartReply final : public ApiReply {
  public:
-  PartReply(std::shared_ptr<BatchResponses> batch, std::size_t place)
-      : batch_(std::move(batch)), place_(place) {}
+  PartReply(std::shared_ptr<BatchResponses> batch, std::size_t index)
+      : batch_(std::move(batch)), index_(index) {}
   ~PartReply() override {
     if (batch_ != nullptr) {
       Send(AnswerOf(MakeError(ErrorKind::kTimeout)));
@@ -50,7 +50,7 @@ class PartReply final : public ApiReply {
 
   void Send(ApiResponse response) override {
     const auto batch = std::exchange(batch_, nullptr);
-    batch->parts[place_] = std::move(response);
+    batch->parts[index_] = std::move(response);
     if (--batch->missing == 0) {
       SendAll(*batch);
     }
@@ -58,14 +58,14 @@ class PartReply final : public ApiReply {
 
  private:
   std::shared_ptr<BatchResponses> batch_;
-  std::size_t place_;
+  std::size_t index_;
 };
 
 using Json = rapidjson::Value;
 
 std::string_view TextOf(const Json& value) { return {value.GetString(), value.GetStringLength()}; }
 
-// Numbers stay as they were written. The depth of the text costs no stack.
+// Numbers keep their original text. The parser is iterative, so deep nesting uses no stack.
 rapidjson::Document ReadList(ParameterReader& reader, std::string_view name,
                              std::string_view text) {
   rapidjson::Document list;
@@ -79,7 +79,7 @@ rapidjson::Document ReadList(ParameterReader& reader, std::string_view name,
   return list;
 }
 
-// False: the object has a member that no parameter can be, or another symbol.
+// Returns false if a member is not a valid parameter, or names a different symbol.
 bool AddMembers(const Json& order, std::string_view symbol, Parameters& to) {
   if (!order.IsObject()) {
     return false;
@@ -98,27 +98,29 @@ bool AddMembers(const Json& order, std::string_view symbol, Parameters& to) {
 
 }  // namespace
 
-void BatchEndpoints::Run(const ApiCall& call, std::vector<Parameters> orders, const Serve& serve) {
+void BatchEndpoints::Run(const ApiCall& call, std::vector<Parameters> orders,
+                         const EndpointHandler& handler) {
   auto batch = std::make_shared<BatchResponses>();
   batch->call = call;
   batch->parts.resize(orders.size());
   batch->missing = orders.size();
-  for (std::size_t place = 0; place < orders.size(); ++place) {
+  for (std::size_t index = 0; index < orders.size(); ++index) {
     ApiCall part = call;
-    // The whole request has the id before these.
-    part.identity.request_id.low += place + 1;
+    // The batch itself has the id that precedes these.
+    part.identity.request_id.low += index + 1;
     part.may_transfer = false;
-    part.reply = std::make_shared<PartReply>(batch, place);
-    if (!trade_.AnswerKnown(part)) {
-      ParameterReader reader(orders[place], reference_, SymbolsFor(*call.endpoint));
-      serve(part, reader);
+    part.reply = std::make_shared<PartReply>(batch, index);
+    if (!submitter_.AnswerKnown(part)) {
+      ParameterReader reader(orders[index], state_.reference, SymbolScopeOf(*call.endpoint));
+      handler(part, reader);
     }
   }
 }
 
-void BatchEndpoints::ServeEach(const ApiCall& call, ParameterReader& reader, const Serve& serve) {
+void BatchEndpoints::SubmitEach(const ApiCall& call, ParameterReader& reader,
+                                const EndpointHandler& handler) {
   constexpr std::string_view kOrders = "batchOrders";
-  const SymbolInfo* const common = IsOfFutures(*call.endpoint) ? nullptr : reader.Symbol();
+  const SymbolInfo* const common = IsFutures(*call.endpoint) ? nullptr : reader.Symbol();
   const std::string_view symbol = common == nullptr ? std::string_view() : common->name;
   const rapidjson::Document list = ReadList(reader, kOrders, reader.Mandatory(kOrders));
   std::vector<Parameters> orders;
@@ -130,13 +132,14 @@ void BatchEndpoints::ServeEach(const ApiCall& call, ParameterReader& reader, con
     }
   }
   if (IsComplete(call, reader)) {
-    Run(call, std::move(orders), serve);
+    Run(call, std::move(orders), handler);
   }
 }
 
-void BatchEndpoints::CancelEach(const ApiCall& call, ParameterReader& reader, const Serve& serve) {
+void BatchEndpoints::CancelEach(const ApiCall& call, ParameterReader& reader,
+                                const EndpointHandler& handler) {
   const SymbolInfo* const symbol = reader.Symbol();
-  // ccxt and python-binance write the names of futures in lower case.
+  // For futures, ccxt and python-binance send these names in lower case.
   constexpr std::array<std::string_view, 4> kNames = {
       "origClientOrderIdList", "origclientorderidlist", "orderidlist", "orderIdList"};
   const std::string_view name = *std::find_if(
@@ -154,7 +157,7 @@ void BatchEndpoints::CancelEach(const ApiCall& call, ParameterReader& reader, co
     }
   }
   if (IsComplete(call, reader)) {
-    Run(call, std::move(orders), serve);
+    Run(call, std::move(orders), handler);
   }
 }
 

@@ -1,40 +1,36 @@
-// Several orders in one request: placed, changed, or cancelled.
+// Places, modifies or cancels several orders in one request.
 //
-// Shape: each order is a request of its own, with an id that follows from that of the whole. So it has the
-// answer that it would have alone, and a repeated request places none twice. One that fails does not stop the
-// others. The commands reach the log together.
+// Shape: each order becomes a separate request, with an id derived from the batch's id. So each
+// gets the response that it would get alone, and a resent batch places no order twice. A failed
+// order does not stop the others. The commands reach the log together.
+//
 // Threads: the trading loop.
 #pragma once
 
-#include <functional>
+#include <cstddef>
 #include <vector>
 
 #include "gateway/api/api_call.h"
 #include "gateway/api/parameters.h"
-#include "gateway/binance/spot/trade_endpoints.h"
+#include "gateway/binance/common/endpoint_group.h"
 
 namespace lockstep {
 
-class BatchEndpoints {
+class BatchEndpoints : public EndpointGroup {
  public:
   static constexpr std::size_t kMaxOrders = 20;
 
-  BatchEndpoints(TradeEndpoints& trade, const ReferenceData& reference)
-      : trade_(trade), reference_(reference) {}
+  using EndpointGroup::EndpointGroup;
 
-  // The endpoint of a single order.
-  using Serve = std::function<void(const ApiCall&, ParameterReader&)>;
-  // batchOrders: a JSON list of objects with the parameters of `serve`. In spot also symbol, the same for all.
-  void ServeEach(const ApiCall& call, ParameterReader& reader, const Serve& serve);
-  // symbol, and orderIdList or origClientOrderIdList.
-  void CancelEach(const ApiCall& call, ParameterReader& reader, const Serve& serve);
+  // Reads batchOrders, a JSON array of parameter objects, and passes each to `handler`. A spot
+  // batch has one `symbol` for all its orders.
+  void SubmitEach(const ApiCall& call, ParameterReader& reader, const EndpointHandler& handler);
+  // Reads symbol, and orderIdList or origClientOrderIdList, and passes each id to `handler`.
+  void CancelEach(const ApiCall& call, ParameterReader& reader, const EndpointHandler& handler);
 
  private:
-  // Answers `call` with the list of all answers.
-  void Run(const ApiCall& call, std::vector<Parameters> orders, const Serve& serve);
-
-  TradeEndpoints& trade_;
-  const ReferenceData& reference_;
+  // Responds to `call` with the array of all responses.
+  void Run(const ApiCall& call, std::vector<Parameters> orders, const EndpointHandler& handler);
 };
 
 }  // namespace lockstep

@@ -11,10 +11,10 @@
 namespace lockstep {
 namespace {
 
-// The binary gateway also counts its session ids up from the time, below this bit. So no reply to
-// one of its sessions finds a session here, and the other way round.
-constexpr std::uint64_t kOurSessions = std::uint64_t{1} << 63U;
-constexpr std::uint64_t kLastingSessions = 16;  // of each loop
+// The binary gateway also numbers its sessions from the clock, but with this bit clear. So the two
+// gateways' session ids never collide.
+constexpr std::uint64_t kSessionBit = std::uint64_t{1} << 63U;
+constexpr std::uint64_t kFixedSessions = 16;  // per loop
 
 }  // namespace
 
@@ -24,12 +24,12 @@ class BinanceGateway::Impl {
       : shared_{.addresses =
                     std::make_shared<AddressLimits>(config.rate_limits.refusals_before_ban)} {
     const std::uint64_t first_session =
-        kOurSessions | static_cast<std::uint64_t>(around.clock.WallNs());
+        kSessionBit | static_cast<std::uint64_t>(around.clock.WallNs());
     std::vector<Loop> loops = {{.reader = around.reader, .trading = around.trading}};
     for (const Loop& loop : around.more_loops) {
       loops.push_back(loop);
     }
-    // All loops together remember as many answers as the settings allow.
+    // The loops split the configured response cache between them.
     config.orders.response_bytes /= loops.size();
     std::vector<HttpHandler*> rest;
     std::vector<WebSocketHandler*> websocket_api;
@@ -39,8 +39,8 @@ class BinanceGateway::Impl {
       loops_.push_back(std::make_unique<GatewayLoop>(
           config, around, loop,
           GatewayLoop::SessionIds{
-              .first_lasting = first_session + number * kLastingSessions,
-              .first_stream = first_session + loops.size() * kLastingSessions + number,
+              .first_fixed = first_session + number * kFixedSessions,
+              .first_stream = first_session + loops.size() * kFixedSessions + number,
               .stream_step = loops.size()},
           shared_));
       rest.push_back(&loops_.back()->rest());
@@ -81,7 +81,7 @@ BinanceGateway::BinanceGateway(const BinanceGatewayConfig& config, const Surroun
 
 BinanceGateway::~BinanceGateway() = default;
 
-BinanceGateway::Shared BinanceGateway::shared() { return impl_->loops_.front()->ForOthers(); }
+SharedLoop BinanceGateway::shared() { return impl_->loops_.front()->shared(); }
 std::optional<HttpReply> BinanceGateway::Refuse(const HttpRequest& request) {
   return impl_->loops_[request.loop()]->guard().Refuse(request);
 }

@@ -1,12 +1,12 @@
-// The gateway in Binance's spot dialect: REST and the WebSocket API over the rings, independent of
-// any transport. docs/api.md describes it for clients.
+// The Binance-compatible spot and futures APIs: REST and the WebSocket API over the rings,
+// independent of any transport. docs/api.md describes them for clients.
 //
 // Shape: there are one or more trading loops, each with its own connections and its own reader of
-// the event ring. A reply leaves when the events of its command come, and only committed commands
-// have events. The transport calls rest() and websocket_api() on the loop of the connection (routes
+// the event ring. A response is sent when its command's events arrive, and only committed commands
+// have events. The transport calls rest() and websocket_api() on the connection's loop (routes
 // /api/, /sapi/, /fapi/, /dapi/, /ws-api and /ws-fapi).
 //
-// Lifetime: made before the loops start. Destroyed after they have stopped and after every
+// Lifetime: create it before the loops start. Destroy it after they have stopped and after every
 // WebSocketSession that it has opened.
 //
 // Threads: SetRefusal, Drain and counters() from any thread.
@@ -26,6 +26,7 @@
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
 #include "gateway/api/leader_router.h"
+#include "gateway/api/shared_loop.h"
 #include "gateway/binance/common/order_submitter.h"
 #include "gateway/cluster_counters.h"
 #include "gateway/cluster_membership.h"
@@ -41,32 +42,12 @@
 
 namespace lockstep {
 
-class EgressPublisher;
-class IngressAdapter;
-class ReferenceData;
-
 struct BinanceGatewayConfig {
   NodeId node = NodeId(1);
   RateLimitSettings rate_limits;
   OrderSubmitterLimits orders;
-  LeaderRouterLimits gate;
+  LeaderRouterLimits leader_routing;
 };
-
-// Why no commands are accepted.
-enum class TradingRefusal : std::uint8_t { kNone, kStorageFailed, kShuttingDown };
-
-// The error that commands get. Nothing: they are accepted.
-[[nodiscard]] constexpr std::optional<ErrorKind> ErrorOf(TradingRefusal refusal) {
-  switch (refusal) {
-    case TradingRefusal::kNone:
-      break;
-    case TradingRefusal::kStorageFailed:
-      return ErrorKind::kBusy;
-    case TradingRefusal::kShuttingDown:
-      return ErrorKind::kShuttingDown;
-  }
-  return std::nullopt;
-}
 
 class BinanceGateway {
  public:
@@ -83,12 +64,12 @@ class BinanceGateway {
     StreamFeed& feed;
     History& history;
     IoThread& trading;
-    ClusterMembership* cluster = nullptr;  // null: the node is alone, and always leads
-    // The position that the engine has applied, from any thread; see GatewayState.
+    ClusterMembership* cluster = nullptr;  // null on a standalone node, which always leads
+    // Returns the log position that the engine has applied, on any thread; see GatewayState.
     std::function<std::int64_t()> engine_position = nullptr;
-    // Null: all symbols belong to this node. Otherwise it outlives the gateway.
+    // Null if this node has all symbols. Otherwise it must outlive the gateway.
     PartitionView* partition = nullptr;
-    // Besides the first, which has `reader` and `trading`.
+    // The loops besides the first, which uses `reader` and `trading`.
     std::vector<Loop> more_loops = {};
   };
 
@@ -97,38 +78,28 @@ class BinanceGateway {
   BinanceGateway(const BinanceGateway&) = delete;
   BinanceGateway& operator=(const BinanceGateway&) = delete;
 
-  // What another gateway on the first loop uses too, since an event ring has few readers: the ways
-  // to and from the rings, the definitions that the ring has told, and session ids from
-  // `first_session` on.
-  struct Shared {
-    IngressAdapter& ingress;
-    EgressPublisher& egress;
-    const ReferenceData& reference;
-    CommandsInFlight& in_flight;
-    LeaderRouter& gate;
-    std::uint64_t first_session;
-  };
-  [[nodiscard]] Shared shared();
+  // The parts of the first loop that the admin gateway borrows.
+  [[nodiscard]] SharedLoop shared();
 
-  // To be asked before any request on this gateway's port is handled. Returns the answer to a
-  // request whose address has sent too many, or is banned. On the loop of the request.
+  // Call on the request's loop before routing any request on this port. Returns the error response
+  // if the address is over its rate limit or banned.
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request);
   [[nodiscard]] HttpHandler& rest();
   [[nodiscard]] WebSocketHandler& websocket_api();
-  // The user data streams of perpetual contracts.
+  // The futures user data streams.
   [[nodiscard]] WebSocketHandler& listeners();
 
-  // From now on commands are answered with 503; kNone: they are accepted again. Queries and market
-  // data continue. With kStorageFailed, commands in flight are answered as unknown unless their
-  // result comes within CommandsInFlight::kHoldNs.
+  // Rejects new commands with 503, until it is called with kNone. Queries and market data continue.
+  // With kStorageFailed, commands in flight are reported as unknown unless their result arrives
+  // within CommandsInFlight::kHoldNs.
   void SetRefusal(TradingRefusal refusal);
 
-  // Accepts no new commands and waits until those in flight are answered. The loop, the sequencer
-  // and the engine must still run. False: `timeout_ns` passed first.
+  // Stops accepting commands and waits for the responses to those in flight. The loops, the
+  // sequencer and the engine must still be running. Returns false on timeout.
   bool Drain(std::int64_t timeout_ns);
 
   [[nodiscard]] const GatewayCounters& counters() const;
-  // Counts everything that comes over HTTP, including operators' requests.
+  // Counts all HTTP traffic, including admin requests.
   [[nodiscard]] const ClusterCounters& cluster_counters() const;
   // One for each loop.
   [[nodiscard]] std::vector<const OrderLatencies*> latencies() const;

@@ -1,6 +1,6 @@
-// The way of an answer back to the loop of its connection, from another loop.
+// Returns a response from another loop to the loop of its connection.
 //
-// Threads: one at a time. The wrapped reply is used, and ends, on its own loop alone.
+// Threads: one at a time. The wrapped reply is used and destroyed only on its own loop.
 #pragma once
 
 #include <memory>
@@ -13,7 +13,7 @@ namespace lockstep {
 
 class CrossLoopReply final : public ApiReply {
  public:
-  // `loop`: that of `reply`. Outlives this.
+  // `loop` is the loop of `reply`, and must outlive this object.
   CrossLoopReply(std::shared_ptr<ApiReply> reply, IoThread& loop)
       : reply_(std::move(reply)), loop_(loop) {}
   ~CrossLoopReply() override {

@@ -18,7 +18,7 @@
 namespace lockstep {
 namespace {
 
-// Lasting sessions that are this gateway's own; the others are for gateways that share its loop.
+// This gateway's fixed sessions. The remaining ids are for gateways that share its loop.
 constexpr std::uint64_t kOwnSessions = 2;
 
 }  // namespace
@@ -41,42 +41,32 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       egress_(reader_, nullptr, around.clock, config.node, this),
       history_(state_, around.history, trading_),
       in_flight_(around.cluster, around.clock, shared.cluster_counters),
-      gate_(around.cluster, config.gate, around.clock, trading_, in_flight_,
-            shared.cluster_counters),
+      leader_router_(around.cluster, config.leader_routing, around.clock, trading_, in_flight_,
+                     shared.cluster_counters),
       symbol_router_(around.partition, around.clock, shared.cluster_counters),
-      desk_(SessionId(sessions.first_lasting), config.orders, ingress_, egress_, history_,
-            around.clock, shared.counters, in_flight_, gate_, symbol_router_),
-      queries_(SessionId(sessions.first_lasting + 1), ingress_, egress_, shared.counters),
-      streams_(SessionId(sessions.first_stream), sessions.stream_step, state_, egress_, trading_,
+      submitter_(SessionId(sessions.first_fixed), config.orders, ingress_, egress_, history_,
+                 around.clock, shared.counters, in_flight_, leader_router_, symbol_router_),
+      queries_(SessionId(sessions.first_fixed + 1), ingress_, egress_, shared.counters),
+      streams_(SessionId(sessions.first_stream), sessions.stream_step, egress_, trading_,
                shared.counters),
       authorization_(around.keys, around.clock),
       guard_(state_.limits, shared.counters.addresses_banned),
-      trade_(state_, desk_, queries_),
-      batch_(trade_, state_.reference),
-      account_(state_, history_, queries_),
-      futures_({state_, desk_, history_, queries_}),
-      lists_(state_, desk_, history_),
-      transfer_(state_, desk_, history_),
-      market_(state_, history_, around.feed, trading_),
+      handlers_(
+          {.state = state_, .submitter = submitter_, .history = history_, .queries = queries_},
+          around.feed, trading_),
       core_({.state = state_,
              .authorization = authorization_,
-             .desk = desk_,
-             .trade = trade_,
-             .batch = batch_,
-             .account = account_,
-             .futures = futures_,
-             .lists = lists_,
-             .transfer = transfer_,
-             .market = market_,
-             .gate = gate_,
+             .submitter = submitter_,
+             .handlers = handlers_,
+             .leader_router = leader_router_,
              .symbol_router = symbol_router_,
              .guard = guard_,
-             .homes = shared.homes,
+             .owner_loops = shared.owner_loops,
              .loop = trading_}),
       rest_(core_),
       websocket_(core_, streams_, in_flight_),
-      listeners_(authorization_, guard_, streams_) {
-  shared.homes.Add({.loop = &trading_, .core = &core_});
+      listeners_(state_, authorization_, guard_, streams_) {
+  shared.owner_loops.Add({.loop = &trading_, .core = &core_});
   trading_.Watch(
       reader_.waker(), [this] { egress_.Poll(kEventsAtATime); },
       [this] { return reader_.Empty(); });
@@ -91,15 +81,15 @@ void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::by
   switch (template_id) {
     case sbe::BatchEnd::sbeTemplateId(): {
       auto end = Decode<sbe::BatchEnd>(message);
-      state_.position = end.position();
+      state_.log_position = end.position();
       state_.applied_ns = end.timestampNs();
-      gate_.OnApplied();
+      leader_router_.OnApplied();
       break;
     }
     case sbe::LeadershipTerm::sbeTemplateId(): {
       auto term = Decode<sbe::LeadershipTerm>(message);
       in_flight_.OnLeadershipTerm(term.term(), term.endedTenure());
-      gate_.OnApplied();
+      leader_router_.OnApplied();
       break;
     }
     case sbe::RulesActivated::sbeTemplateId():
@@ -113,14 +103,14 @@ void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::by
       break;
     case sbe::SymbolDefinition::sbeTemplateId():
       state_.reference.Apply(message);
-      // After a loaded snapshot there is no BatchEnd.
-      state_.position =
-          std::max(state_.position, Decode<sbe::SymbolDefinition>(message).header().position());
+      // No BatchEnd follows a loaded snapshot.
+      state_.log_position =
+          std::max(state_.log_position, Decode<sbe::SymbolDefinition>(message).header().position());
       break;
     case sbe::MoveReport::sbeTemplateId():
       if (partition_ != nullptr) {
         partition_->OnMoveReport(message);
-        desk_.ReviewMigrating();
+        submitter_.ReviewMigrating();
       }
       break;
     default:
@@ -130,7 +120,7 @@ void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::by
 
 void GatewayLoop::SetRefusal(TradingRefusal refusal) {
   trading_.Post([this, refusal] {
-    desk_.SetRefusal(ErrorOf(refusal));
+    submitter_.SetRefusal(ErrorOf(refusal));
     in_flight_.OnStorage(refusal == TradingRefusal::kStorageFailed);
   });
 }
@@ -139,10 +129,10 @@ std::future<void> GatewayLoop::BeginDrain() {
   auto drained = std::make_shared<std::promise<void>>();
   auto done = drained->get_future();
   trading_.Post([this, drained] {
-    if (gate_.is_clustered()) {
+    if (leader_router_.is_clustered()) {
       in_flight_.Resign();
-    } else if (!desk_.refusal()) {
-      desk_.SetRefusal(ErrorKind::kShuttingDown);
+    } else if (!submitter_.refusal()) {
+      submitter_.SetRefusal(ErrorKind::kShuttingDown);
     }
     drained_ = drained;
     OnTick();
@@ -150,28 +140,28 @@ std::future<void> GatewayLoop::BeginDrain() {
   return done;
 }
 
-BinanceGateway::Shared GatewayLoop::ForOthers() {
+SharedLoop GatewayLoop::shared() {
   return {.ingress = ingress_,
           .egress = egress_,
           .reference = state_.reference,
           .in_flight = in_flight_,
-          .gate = gate_,
-          .first_session = sessions_.first_lasting + kOwnSessions};
+          .gate = leader_router_,
+          .first_session = sessions_.first_fixed + kOwnSessions};
 }
 
 void GatewayLoop::OnLeadership() {
   in_flight_.OnLeadership();
-  websocket_.EndSessionsNotLed();
-  gate_.Review();
+  websocket_.CloseStaleSessions();
+  leader_router_.Review();
 }
 
 void GatewayLoop::OnTick() {
   in_flight_.OnTick();
-  gate_.Review();
-  desk_.OnTick();
+  leader_router_.Review();
+  submitter_.OnTick();
   websocket_.OnTick();
   listeners_.OnTick();
-  if (drained_ != nullptr && desk_.in_flight() == 0 && queries_.in_flight() == 0) {
+  if (drained_ != nullptr && submitter_.in_flight() == 0 && queries_.in_flight() == 0) {
     std::exchange(drained_, nullptr)->set_value();
   }
 }

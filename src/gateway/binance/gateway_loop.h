@@ -1,8 +1,8 @@
-// One loop of the gateway: everything that serves its connections, from the endpoints to the ways
-// to the engine. The loops of a gateway share what GatewayShared has, and nothing else.
+// One trading loop of the gateway: everything that serves its connections, from the handlers to the
+// rings. The loops share only GatewayShared.
 //
-// Lifetime: as BinanceGateway.
-// Threads: the loop's, unless a method says otherwise.
+// Lifetime: the same as BinanceGateway.
+// Threads: the loop's thread, unless a method says otherwise.
 #pragma once
 
 #include <cstddef>
@@ -20,17 +20,12 @@
 #include "gateway/binance/binance_gateway.h"
 #include "gateway/binance/common/gateway_state.h"
 #include "gateway/binance/common/history_access.h"
-#include "gateway/binance/common/market_endpoints.h"
 #include "gateway/binance/common/order_submitter.h"
 #include "gateway/binance/common/user_streams.h"
-#include "gateway/binance/futures/futures_endpoints.h"
+#include "gateway/binance/endpoint_handlers.h"
 #include "gateway/binance/futures/listen_key_streams.h"
 #include "gateway/binance/owner_loops.h"
 #include "gateway/binance/rest_handler.h"
-#include "gateway/binance/spot/account_endpoints.h"
-#include "gateway/binance/spot/list_endpoints.h"
-#include "gateway/binance/spot/trade_endpoints.h"
-#include "gateway/binance/spot/transfer_endpoints.h"
 #include "gateway/binance/websocket_api.h"
 #include "gateway/cluster_counters.h"
 #include "gateway/commands_in_flight.h"
@@ -46,20 +41,19 @@ struct GatewayShared {
   std::shared_ptr<AddressLimits> addresses;
   GatewayCounters counters = {};
   ClusterCounters cluster_counters = {};
-  OwnerLoops homes = {};
+  OwnerLoops owner_loops = {};
 };
 
 class GatewayLoop final : public EventObserver {
  public:
-  // The ids of its sessions: some that exist from the start, and those of user data streams, which
-  // come and go.
+  // The loop's session ids. Fixed sessions exist from the start; user data streams come and go.
   struct SessionIds {
-    std::uint64_t first_lasting;
+    std::uint64_t first_fixed;
     std::uint64_t first_stream;
     std::uint64_t stream_step;
   };
 
-  // Uses `loop` in place of the first loop in `around`.
+  // Runs on `loop`, and ignores the loops in `around`.
   GatewayLoop(const BinanceGatewayConfig& config, const BinanceGateway::Surroundings& around,
               const BinanceGateway::Loop& loop, const SessionIds& sessions, GatewayShared& shared);
   GatewayLoop(const GatewayLoop&) = delete;
@@ -69,11 +63,11 @@ class GatewayLoop final : public EventObserver {
 
   // Threads: any.
   void SetRefusal(TradingRefusal refusal);
-  // Accepts no new commands. The future is ready when those in flight are answered.
+  // Stops accepting commands. The future is ready when all commands in flight have a response.
   // Threads: any.
   [[nodiscard]] std::future<void> BeginDrain();
 
-  [[nodiscard]] BinanceGateway::Shared ForOthers();
+  [[nodiscard]] SharedLoop shared();
   [[nodiscard]] const OrderLatencies& latencies() const { return egress_.latencies(); }
   [[nodiscard]] AddressGuard& guard() { return guard_; }
   [[nodiscard]] HttpHandler& rest() { return rest_; }
@@ -93,20 +87,14 @@ class GatewayLoop final : public EventObserver {
   EgressPublisher egress_;
   HistoryAccess history_;
   CommandsInFlight in_flight_;
-  LeaderRouter gate_;
+  LeaderRouter leader_router_;
   SymbolRouter symbol_router_;
-  OrderSubmitter desk_;
+  OrderSubmitter submitter_;
   EngineQueries queries_;
   UserStreams streams_;
   Authorization authorization_;
   AddressGuard guard_;
-  TradeEndpoints trade_;
-  BatchEndpoints batch_;
-  AccountEndpoints account_;
-  FuturesEndpoints futures_;
-  ListEndpoints lists_;
-  TransferEndpoints transfer_;
-  MarketEndpoints market_;
+  EndpointHandlers handlers_;
   ApiCore core_;
   RestHandler rest_;
   WebSocketApi websocket_;

@@ -1,13 +1,12 @@
-// The home of an account: the trading loop that decides what must be decided once for it. These are
-// its repeated requests, with the commands in flight and the answers that were given, and the
-// number of its orders.
+// Assigns each account to an owner loop: the trading loop that holds the account's commands in
+// flight, cached responses and order counts.
 //
-// A request is read, authorized and answered on the loop of its connection. If that is not the
-// account's home, the request visits the home in between (ApiCore::Run). Questions and private
-// streams need no home: each loop has its own way to the engine and reads all events.
+// A request is parsed, authorized and responded to on the loop of its connection. If that is not
+// the owner loop, ApiCore::Run forwards the request there in between. Queries and user data streams
+// need no owner loop, because each loop queries the engine and reads all events itself.
 //
-// Lifetime: outlives the loops' work.
-// Threads: Add before the loops start; Of any.
+// Lifetime: outlives all work on the loops.
+// Threads: call Add before the loops start, and Of from any thread.
 #pragma once
 
 #include <cstddef>
@@ -23,23 +22,23 @@ class IoThread;
 
 class OwnerLoops {
  public:
-  struct Home {
+  struct Owner {
     IoThread* loop;
     ApiCore* core;
   };
 
   // Call once for each trading loop.
-  void Add(const Home& home) { homes_.push_back(home); }
+  void Add(const Owner& owner) { owners_.push_back(owner); }
 
-  [[nodiscard]] const Home& Of(AccountId account) const {
-    // Accounts may be numbered in steps. Multiplying by the golden ratio spreads those as well.
+  [[nodiscard]] const Owner& Of(AccountId account) const {
+    // Account ids may have a regular stride. Fibonacci hashing still spreads them evenly.
     constexpr std::uint64_t kGoldenRatio = 0x9e37'79b9'7f4a'7c15;
     const std::uint64_t hash = (account.value() * kGoldenRatio) >> 32U;
-    return homes_[(hash * homes_.size()) >> 32U];
+    return owners_[(hash * owners_.size()) >> 32U];
   }
 
  private:
-  std::vector<Home> homes_;
+  std::vector<Owner> owners_;
 };
 
 }  // namespace lockstep

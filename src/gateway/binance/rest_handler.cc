@@ -12,8 +12,8 @@
 #include "gateway/api/request_traces.h"
 #include "gateway/api/signed_text.h"
 #include "gateway/binance/common/gateway_state.h"
-#include "gateway/binance/spot/transfer_endpoints.h"
 #include "gateway/rate_limit/address_guard.h"
+#include "gateway/rate_limit/request_weight.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -24,14 +24,13 @@ class RestReply final : public ApiReply {
   RestReply(std::shared_ptr<HttpResponder> responder, std::uint64_t used_weight)
       : responder_(std::move(responder)), used_weight_(used_weight) {}
 
-  // Path and query of the request, for a redirect.
+  // Saves the request's path and query string for a redirect.
   void SetTarget(const HttpRequest& request) { target_ = TargetOf(request); }
-  // The answer names this cluster, since it does not include what the account has on other
-  // clusters.
+  // Names this cluster in the response, which omits the account's data on other clusters.
   void SetPartition(const PartitionView* partition) { partition_ = partition; }
-  // The answer says when the log and the engine had the request.
+  // Adds the sequencing and matching times to the response.
   void SetTraced() { is_traced_ = true; }
-  // The answer says how old its data is.
+  // Adds the age of the data to the response.
   void SetFreshness(const GatewayState& state) { freshness_ = &state; }
 
   void Send(ApiResponse response) override {
@@ -74,12 +73,11 @@ class RestReply final : public ApiReply {
   }
 
  private:
-  // A node that does not lead is always a little behind the leader. These headers show how old its
-  // data are.
+  // A follower always lags the leader a little. These headers show by how much.
   void AddFreshness(HttpReply& reply) const {
     const std::int64_t age_ns =
         std::max<std::int64_t>(0, freshness_->clock.WallNs() - freshness_->applied_ns);
-    reply.headers.emplace_back("X-Lockstep-Position", std::to_string(freshness_->position));
+    reply.headers.emplace_back("X-Lockstep-Position", std::to_string(freshness_->log_position));
     reply.headers.emplace_back("X-Lockstep-Age-Ms", std::to_string(age_ns / 1'000'000));
   }
 
@@ -91,7 +89,7 @@ class RestReply final : public ApiReply {
   bool is_traced_ = false;
 };
 
-// Nothing: the unit is valid, and `microseconds` is set.
+// Sets `microseconds`, or returns the error if the unit is invalid.
 std::optional<ApiError> ReadTimeUnit(const HttpRequest& request, bool& microseconds) {
   const std::string_view unit = request.Header("X-MBX-TIME-UNIT");
   microseconds = unit == "MICROSECOND" || unit == "microsecond";
@@ -113,17 +111,17 @@ void RestHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
   std::optional<ApiError> error = parameters.AddUrlEncoded(request.query(), request.body());
   const std::uint32_t weight =
       match.endpoint == nullptr || error ? 1 : RequestWeight(*match.endpoint, parameters);
-  auto over_limit = core_.guard().TakeWeight(request.peer_address(), weight, call.received_ns);
+  auto over_limit = core_.guard().ChargeWeight(request.peer_address(), weight, call.received_ns);
   auto reply = std::make_shared<RestReply>(
       std::move(responder),
       core_.state().limits.UsedWeight(request.peer_address(), call.received_ns));
   if (match.endpoint != nullptr) {
     const bool is_public = match.endpoint->security == Security::kPublic;
-    if (core_.gate().is_clustered() && is_public) {
+    if (core_.leader_router().is_clustered() && is_public) {
       reply->SetFreshness(core_.state());
     }
     if (const PartitionView* const partition = core_.symbol_router().partition();
-        partition != nullptr || (core_.gate().is_clustered() && !is_public)) {
+        partition != nullptr || (core_.leader_router().is_clustered() && !is_public)) {
       reply->SetTarget(request);
       reply->SetPartition(partition);
       if (match.endpoint->id == EndpointId::kPlaceOrder ||

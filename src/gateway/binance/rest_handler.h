@@ -1,4 +1,4 @@
-// REST: turns an HTTP request into a call of the core, and its answer into an HTTP reply.
+// The REST transport: converts an HTTP request to an ApiCall, and its response to an HTTP reply.
 //
 // Threads: the trading loop.
 #pragma once

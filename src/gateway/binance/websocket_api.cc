@@ -10,10 +10,10 @@ namespace lockstep {
 
 std::unique_ptr<WebSocketSession> WebSocketApi::Open(const HttpRequest& request,
                                                      WebSocketChannel& channel) {
-  WebSocketApiSession::Options options{.of_futures = request.path().starts_with("/ws-fapi"),
+  WebSocketApiSession::Options options{.is_futures = request.path().starts_with("/ws-fapi"),
                                        .opened_ns = request.received_ns()};
   Parameters parameters;
-  // If the address is malformed, the connection is accepted without options.
+  // If the query string is malformed, the connection uses the default options.
   if (!parameters.AddUrlEncoded(request.query())) {
     const Parameter* const unit = parameters.Find("timeUnit");
     const Parameter* const limits = parameters.Find("returnRateLimits");
@@ -31,24 +31,25 @@ std::unique_ptr<WebSocketSession> WebSocketApi::Open(const HttpRequest& request,
 }
 
 std::optional<HttpReply> WebSocketApi::Refuse(const HttpRequest& request) {
-  if (auto banned = core_.guard().RefuseBanned(request)) {
+  if (auto banned = core_.guard().RejectIfBanned(request)) {
     return banned;
   }
   if (const SenderHeaders headers = HeadersOf(request); !headers.token.empty()) {
     const auto bearer = core_.authorization().FindBearer(headers.token, request.received_ns());
     if (!bearer) {
-      static_cast<void>(core_.guard().TakeWeight(request.peer_address(), 1, request.received_ns()));
+      static_cast<void>(
+          core_.guard().ChargeWeight(request.peer_address(), 1, request.received_ns()));
       HttpReply reply;
       reply.status = bearer.error().status;
       AppendErrorJson(reply.body, bearer.error());
       return reply;
     }
   }
-  const LeaderRouter& gate = core_.gate();
-  if (gate.Admits(LeaderRouter::Need::kCommands)) {
+  const LeaderRouter& router = core_.leader_router();
+  if (router.Admits(LeaderRouter::Need::kCommands)) {
     return std::nullopt;
   }
-  const LeaderHint hint = gate.cluster()->Hint();
+  const LeaderHint hint = router.cluster()->Hint();
   const ApiError error = hint.address == nullptr
                              ? MakeError(ErrorKind::kNoLeader)
                              : MakeError(ErrorKind::kNotLeader, hint.address->RestUrl());
@@ -64,20 +65,20 @@ std::optional<HttpReply> WebSocketApi::Refuse(const HttpRequest& request) {
   return reply;
 }
 
-void WebSocketApi::EndSessionsNotLed() {
-  if (!core_.gate().is_clustered()) {
+void WebSocketApi::CloseStaleSessions() {
+  if (!core_.leader_router().is_clustered()) {
     return;
   }
   // A channel may destroy its session during this call.
   for (WebSocketApiSession* session : std::vector(sessions_.begin(), sessions_.end())) {
     if (sessions_.contains(session)) {
-      session->EndIfNotLed(in_flight_.ingress_epoch());
+      session->CloseIfStale(in_flight_.ingress_epoch());
     }
   }
 }
 
 void WebSocketApi::OnTick() {
-  EndSessionsNotLed();
+  CloseStaleSessions();
   const std::uint64_t generation = core_.authorization().generation();
   if (generation == checked_generation_) {
     return;

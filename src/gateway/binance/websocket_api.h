@@ -1,4 +1,5 @@
-// The WebSocket API (/ws-api/v3, and /ws-fapi/v1 for perpetual contracts): requests, answers and user data streams on one socket.
+// The WebSocket API (/ws-api/v3 for spot, /ws-fapi/v1 for futures): requests, responses and user
+// data streams on one socket.
 //
 // Threads: the trading loop.
 #pragma once
@@ -22,20 +23,20 @@ class WebSocketApi final : public WebSocketHandler {
   WebSocketApi(ApiCore& core, UserStreams& streams, const CommandsInFlight& in_flight)
       : core_(core), streams_(streams), in_flight_(in_flight) {}
 
-  // Options in the address: timeUnit=MICROSECOND, returnRateLimits=false.
+  // Options in the URL: timeUnit=MICROSECOND, returnRateLimits=false.
   [[nodiscard]] std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,
                                                        WebSocketChannel& channel) override;
 
-  // 401 for an invalid token. 503 at a node that takes no commands: a handshake does not follow
-  // redirects, but its client reconnects.
+  // Returns 401 for an invalid token. Returns 503 if this node accepts no commands, because clients
+  // do not follow a handshake's redirect, but do reconnect.
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request) override;
 
-  // Ends the streams of keys that are no longer valid, and sessions as below. A few times a second.
+  // Closes stale sessions and the streams of revoked keys. Call a few times a second.
   void OnTick();
 
-  // Ends the sessions that were opened in a tenure that is over (close code 1012), each as soon as
-  // all of its requests are answered. Their clients then reconnect to a node that leads.
-  void EndSessionsNotLed();
+  // Closes the sessions of an earlier ingress epoch (close code 1012), each once it has no request
+  // in flight. Their clients then reconnect to the leader.
+  void CloseStaleSessions();
 
  private:
   friend class WebSocketApiSession;

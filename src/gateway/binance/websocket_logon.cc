@@ -1,4 +1,4 @@
-// session.logon, by a signature or an access token. Later requests of the connection need neither.
+// session.logon with a signature or an access token. Later requests on the connection need neither.
 #include <cstdint>
 #include <memory>
 #include <utility>
@@ -16,7 +16,7 @@ void WebSocketApiSession::LogOn(ApiCall& call, ParameterReader& reader, const Si
     LogOnByToken(call, reader);
     return;
   }
-  call.logon = nullptr;  // a logon must be signed itself, also the second one
+  call.logon = nullptr;  // every logon needs its own signature, even on a logged-on connection
   if (const auto error = owner_.core_.Authorize(call, reader, text, {})) {
     call.Refuse(*error);
     return;
@@ -25,11 +25,11 @@ void WebSocketApiSession::LogOn(ApiCall& call, ParameterReader& reader, const Si
     return;
   }
   if (!call.identity.by_ed25519) {
-    // A client with an HMAC key must sign each request, as with Binance.
+    // As on Binance, a client with an HMAC key must sign each request.
     call.Refuse(MakeError(ErrorKind::kHmacLogon));
     return;
   }
-  TakeLogon(call, call.identity);
+  AcceptLogon(call, call.identity);
 }
 
 void WebSocketApiSession::LogOnByToken(ApiCall& call, ParameterReader& reader) {
@@ -42,19 +42,19 @@ void WebSocketApiSession::LogOnByToken(ApiCall& call, ParameterReader& reader) {
     call.Refuse(bearer.error());
     return;
   }
-  TakeLogon(call, *bearer);
+  AcceptLogon(call, *bearer);
 }
 
-void WebSocketApiSession::TakeLogon(const ApiCall& call, const Identity& identity) {
+void WebSocketApiSession::AcceptLogon(const ApiCall& call, const Identity& identity) {
   const bool is_other = logon_ && logon_->account != identity.account;
-  std::unique_ptr<UserStream> ended = is_other ? ForgetLogon() : nullptr;
+  std::unique_ptr<UserStream> ended = is_other ? ClearLogon() : nullptr;
   logon_ = identity;
   logon_ns_ = call.received_ns;
-  AnswerStatus(call);
+  SendStatus(call);
   EndStream(std::move(ended));
 }
 
-std::unique_ptr<UserStream> WebSocketApiSession::ForgetLogon() {
+std::unique_ptr<UserStream> WebSocketApiSession::ClearLogon() {
   logon_.reset();
   if (!logon_subscription_) {
     return nullptr;
@@ -71,8 +71,8 @@ void WebSocketApiSession::EndStream(std::unique_ptr<UserStream> stream) {
 }
 
 void WebSocketApiSession::LogOut(const ApiCall& call) {
-  std::unique_ptr<UserStream> ended = ForgetLogon();
-  AnswerStatus(call);
+  std::unique_ptr<UserStream> ended = ClearLogon();
+  SendStatus(call);
   EndStream(std::move(ended));
 }
 
@@ -87,25 +87,22 @@ void WebSocketApiSession::SubscribeByLogon(const ApiCall& call, ParameterReader&
   }
 }
 
-void WebSocketApiSession::AnswerStatus(const ApiCall& call) const {
-  ApiResponse response;
-  JsonWriter json(response.body, options_.microseconds);
-  json.BeginObject();
-  if (logon_) {
-    json.Field("apiKey", logon_->api_key);
-    json.TimeField("authorizedSince", logon_ns_);
-  } else {
-    json.Key("apiKey");
-    json.Null();
-    json.Key("authorizedSince");
-    json.Null();
-  }
-  json.TimeField("connectedSince", options_.opened_ns);
-  json.Field("returnRateLimits", options_.return_rate_limits);
-  json.TimeField("serverTime", owner_.core_.state().clock.WallNs());
-  json.Field("userDataStream", logon_subscription_ && streams_.contains(*logon_subscription_));
-  json.EndObject();
-  call.reply->Send(std::move(response));
+void WebSocketApiSession::SendStatus(const ApiCall& call) const {
+  call.SendObject([&](JsonWriter& json) {
+    if (logon_) {
+      json.Field("apiKey", logon_->api_key);
+      json.TimeField("authorizedSince", logon_ns_);
+    } else {
+      json.Key("apiKey");
+      json.Null();
+      json.Key("authorizedSince");
+      json.Null();
+    }
+    json.TimeField("connectedSince", options_.opened_ns);
+    json.Field("returnRateLimits", options_.return_rate_limits);
+    json.TimeField("serverTime", owner_.core_.state().clock.WallNs());
+    json.Field("userDataStream", logon_subscription_ && streams_.contains(*logon_subscription_));
+  });
 }
 
 }  // namespace lockstep

@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t kEnvelopeBytes = 512;
 constexpr unsigned kUnavailable = 503;
 
-// {"code":…,"msg":…} with the time after which the client may try again.
+// Adds the earliest retry time to an error object.
 std::string WithRetryAfter(std::string_view error, std::int64_t now_ns, std::uint32_t wait_s) {
   std::string text(error.substr(0, error.size() - 1));
   text.append(",\"data\":");

@@ -1,4 +1,4 @@
-// The answer to one request of the WebSocket API:
+// The response to one WebSocket API request:
 // {"id":…,"status":200,"result":…,"rateLimits":[…]}, or "error" in place of "result".
 #pragma once
 

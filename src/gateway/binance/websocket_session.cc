@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include "gateway/binance/spot/user_events.h"
+#include "gateway/rate_limit/request_weight.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -35,8 +37,8 @@ void WebSocketApiSession::EndStreams() {
   }
 }
 
-void WebSocketApiSession::EndIfNotLed(std::uint64_t ingress_epoch) {
-  // Each answer that is still to come holds the link.
+void WebSocketApiSession::CloseIfStale(std::uint64_t ingress_epoch) {
+  // Each pending reply holds a reference to the link.
   if (ingress_epoch == options_.ingress_epoch || is_ending_ || link_.use_count() > 1) {
     return;
   }
@@ -47,7 +49,7 @@ void WebSocketApiSession::EndIfNotLed(std::uint64_t ingress_epoch) {
 void WebSocketApiSession::CheckKeys() {
   const std::string_view peer = channel_.peer_address();
   if (logon_ && !owner_.core_.authorization().StillValid(*logon_, peer)) {
-    EndStream(ForgetLogon());
+    EndStream(ClearLogon());
     WebSocketReply(link_, owner_.core_.state().limits.settings(),
                    {.id = "null", .return_rate_limits = false})
         .Send(AnswerOf(MakeError(ErrorKind::kRejectedApiKey)));
@@ -62,8 +64,7 @@ void WebSocketApiSession::CheckKeys() {
     }
   }
   for (auto& stream : ended) {
-    stream->SendTerminated();
-    owner_.streams_.Close(std::move(stream));
+    EndStream(std::move(stream));
   }
 }
 
@@ -73,10 +74,10 @@ void WebSocketApiSession::OnText(std::string_view text, std::int64_t received_ns
   WebSocketRequest request;
   const bool is_request = ReadWebSocketRequest(text, request);
   const Endpoint* const endpoint =
-      is_request ? FindEndpoint(request.method, options_.of_futures) : nullptr;
+      is_request ? FindEndpoint(request.method, options_.is_futures) : nullptr;
   const std::uint32_t weight =
       endpoint == nullptr ? 1 : RequestWeight(*endpoint, request.parameters);
-  auto over_limit = core.guard().TakeWeight(channel_.peer_address(), weight, received_ns);
+  auto over_limit = core.guard().ChargeWeight(channel_.peer_address(), weight, received_ns);
 
   ApiCall call;
   call.endpoint = endpoint;
@@ -110,13 +111,14 @@ void WebSocketApiSession::OnText(std::string_view text, std::int64_t received_ns
     const SignedText signed_text = endpoint->security == Security::kPublic
                                        ? SignedText()
                                        : MakeSignedText(parameters, payload);
-    if (!RunOwn(call, parameters, signed_text)) {
+    if (!RunSessionMethod(call, parameters, signed_text)) {
       core.Run(call, parameters, signed_text, {});
     }
   }
 }
 
-bool WebSocketApiSession::RunOwn(ApiCall& call, Parameters& parameters, const SignedText& text) {
+bool WebSocketApiSession::RunSessionMethod(ApiCall& call, Parameters& parameters,
+                                           const SignedText& text) {
   ParameterReader reader(parameters, owner_.core_.state().reference);
   switch (call.endpoint->id) {
     case EndpointId::kSubscribeUserData:
@@ -138,7 +140,7 @@ bool WebSocketApiSession::RunOwn(ApiCall& call, Parameters& parameters, const Si
       LogOut(call);
       return true;
     case EndpointId::kSessionStatus:
-      AnswerStatus(call);
+      SendStatus(call);
       return true;
     default:
       return false;
@@ -151,12 +153,9 @@ void WebSocketApiSession::Subscribe(ApiCall& call, ParameterReader& reader,
     call.Refuse(*error);
     return;
   }
-  reader.CheckAllRead();
-  if (reader.failed()) {
-    call.Refuse(*reader.error());
-    return;
+  if (IsComplete(call, reader)) {
+    OpenStream(call, call.identity);
   }
-  OpenStream(call, call.identity);
 }
 
 bool WebSocketApiSession::OpenStream(const ApiCall& call, const Identity& identity) {
@@ -167,26 +166,19 @@ bool WebSocketApiSession::OpenStream(const ApiCall& call, const Identity& identi
     }
   }
   const std::uint32_t id = next_subscription_++;
-  ApiResponse response;
-  JsonWriter json(response.body);
-  json.BeginObject();
-  json.Field("subscriptionId", id);
-  json.EndObject();
-  // Clients take the first message for the answer, so it must be sent before any event.
-  call.reply->Send(std::move(response));
+  // Clients treat the first message as the response, so it must precede any event.
+  call.SendObject([id](JsonWriter& json) { json.Field("subscriptionId", id); });
   if (link_->channel != nullptr) {
-    streams_.emplace(id, owner_.streams_.Open(identity, {.channel = &channel_,
-                                                         .subscription_id = id,
-                                                         .microseconds = options_.microseconds}));
+    streams_.emplace(id, owner_.streams_.Open(
+                             identity, channel_,
+                             NewSpotEventWriter(owner_.core_.state(), id, options_.microseconds)));
   }
   return true;
 }
 
 void WebSocketApiSession::Unsubscribe(const ApiCall& call, ParameterReader& reader) {
   const auto wanted = reader.Integer("subscriptionId");
-  reader.CheckAllRead();
-  if (reader.failed()) {
-    call.Refuse(*reader.error());
+  if (!IsComplete(call, reader)) {
     return;
   }
   auto ended = std::exchange(streams_, {});
@@ -203,16 +195,14 @@ void WebSocketApiSession::Unsubscribe(const ApiCall& call, ParameterReader& read
   }
   call.reply->Send({.status = 200, .body = "{}"});
   for (auto& [id, stream] : ended) {
-    stream->SendTerminated();
-    owner_.streams_.Close(std::move(stream));
+    EndStream(std::move(stream));
   }
 }
 
 void WebSocketApiSession::ListSubscriptions(const ApiCall& call) const {
-  ApiResponse response;
-  JsonWriter json(response.body);
-  json.Objects(streams_, [&](const auto& one) { json.Field("subscriptionId", one.first); });
-  call.reply->Send(std::move(response));
+  call.SendJson([&](JsonWriter& json) {
+    json.Objects(streams_, [&](const auto& one) { json.Field("subscriptionId", one.first); });
+  });
 }
 
 }  // namespace lockstep

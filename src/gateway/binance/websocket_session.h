@@ -23,9 +23,9 @@ class WebSocketApiSession final : public WebSocketSession {
   struct Options {
     bool microseconds = false;
     bool return_rate_limits = true;
-    bool of_futures = false;
+    bool is_futures = false;
     std::int64_t opened_ns = 0;
-    std::uint64_t ingress_epoch = 0;  // the one in which it was opened; 0 on a node that is alone
+    std::uint64_t ingress_epoch = 0;  // when the session opened; 0 on a standalone node
     std::optional<Identity> logon = std::nullopt;  // from a token in the handshake
   };
 
@@ -37,18 +37,17 @@ class WebSocketApiSession final : public WebSocketSession {
   void OnText(std::string_view text, std::int64_t received_ns) override;
   void OnClosed() override;
 
-  // Ends the session if the open tenure, `tenure`, is not its own and all of its requests are
-  // answered.
-  void EndIfNotLed(std::uint64_t ingress_epoch);
+  // Closes the session if `ingress_epoch` is not the session's and no request is in flight.
+  void CloseIfStale(std::uint64_t ingress_epoch);
 
-  // Checks again whether the keys of the logon and of all streams are valid.
+  // Revalidates the keys of the logon and of all streams.
   void CheckKeys();
 
  private:
-  // Handles endpoints of the connection itself. False: the request is for the core.
-  bool RunOwn(ApiCall& call, Parameters& parameters, const SignedText& text);
+  // Handles the methods that act on the session itself. Returns false for all other methods.
+  bool RunSessionMethod(ApiCall& call, Parameters& parameters, const SignedText& text);
   void Subscribe(ApiCall& call, ParameterReader& reader, const SignedText& text);
-  // Opens the stream of `identity` and answers. False: it was refused.
+  // Opens the user data stream of `identity` and responds. Returns false if it is already open.
   bool OpenStream(const ApiCall& call, const Identity& identity);
   void Unsubscribe(const ApiCall& call, ParameterReader& reader);
   void ListSubscriptions(const ApiCall& call) const;
@@ -58,19 +57,19 @@ class WebSocketApiSession final : public WebSocketSession {
   void LogOn(ApiCall& call, ParameterReader& reader, const SignedText& text);
   void LogOnByToken(ApiCall& call, ParameterReader& reader);
   // Replaces the previous logon.
-  void TakeLogon(const ApiCall& call, const Identity& identity);
+  void AcceptLogon(const ApiCall& call, const Identity& identity);
   void LogOut(const ApiCall& call);
   void SubscribeByLogon(const ApiCall& call, ParameterReader& reader);
-  void AnswerStatus(const ApiCall& call) const;
+  void SendStatus(const ApiCall& call) const;
   // Removes the logon. Returns its stream, if it has one, for EndStream.
-  [[nodiscard]] std::unique_ptr<UserStream> ForgetLogon();
-  // `stream` may be null.
+  [[nodiscard]] std::unique_ptr<UserStream> ClearLogon();
+  // Notifies the client and closes `stream`, which may be null.
   void EndStream(std::unique_ptr<UserStream> stream);
 
   WebSocketApi& owner_;
   WebSocketChannel& channel_;
   Options options_;
-  // Shared with the answers that are still to come. Null channel: the connection is closed.
+  // Shared with pending replies. Its channel is null once the connection has closed.
   std::shared_ptr<WebSocketLink> link_;
   std::map<std::uint32_t, std::unique_ptr<UserStream>> streams_;
   std::uint32_t next_subscription_ = 0;

@@ -12,20 +12,20 @@ namespace {
 constexpr std::int64_t kMinuteNs = 60 * kNsPerSecond;
 constexpr std::int64_t kDayNs = 24 * std::int64_t{60} * kMinuteNs;
 constexpr std::int64_t kFirstBanNs = 2 * kMinuteNs;
-constexpr std::int64_t kLongestBanNs = 3 * kDayNs;
+constexpr std::int64_t kMaxBanNs = 3 * kDayNs;
 constexpr std::int64_t kGrowth = 4;
 
-std::int64_t LengthOf(std::uint32_t bans_before) {
+std::int64_t BanLengthNs(std::uint32_t bans_before) {
   std::int64_t length_ns = kFirstBanNs;
-  for (std::uint32_t i = 0; i < bans_before && length_ns < kLongestBanNs; ++i) {
+  for (std::uint32_t i = 0; i < bans_before && length_ns < kMaxBanNs; ++i) {
     length_ns *= kGrowth;
   }
-  return std::min(length_ns, kLongestBanNs);
+  return std::min(length_ns, kMaxBanNs);
 }
 
 }  // namespace
 
-bool AddressBans::IsForgiven(const Offender& offender, std::int64_t wall_ns) {
+bool AddressBans::IsExpired(const Offender& offender, std::int64_t wall_ns) {
   return wall_ns - offender.last_ns > (offender.bans == 0 ? kMinuteNs : kDayNs);
 }
 
@@ -34,39 +34,39 @@ std::int64_t AddressBans::BannedUntil(const std::string& customer, std::int64_t 
   return found != offenders_.end() && wall_ns < found->second.until_ns ? found->second.until_ns : 0;
 }
 
-bool AddressBans::HasPlace(std::int64_t wall_ns) {
+bool AddressBans::HasCapacity(std::int64_t wall_ns) {
   if (offenders_.size() >= kMaxTracked && wall_ns - swept_ns_ >= kNsPerSecond) {
     swept_ns_ = wall_ns;
     std::erase_if(offenders_,
-                  [wall_ns](const auto& entry) { return IsForgiven(entry.second, wall_ns); });
+                  [wall_ns](const auto& entry) { return IsExpired(entry.second, wall_ns); });
   }
   return offenders_.size() < kMaxTracked;
 }
 
-bool AddressBans::NoteRefusal(const std::string& customer, std::int64_t wall_ns) {
-  if (patience_ == 0) {
+bool AddressBans::RecordRejection(const std::string& customer, std::int64_t wall_ns) {
+  if (max_rejections_ == 0) {
     return false;
   }
   auto found = offenders_.find(customer);
   if (found == offenders_.end()) {
-    if (!HasPlace(wall_ns)) {
+    if (!HasCapacity(wall_ns)) {
       return false;
     }
     found = offenders_.try_emplace(customer).first;
   }
   Offender& offender = found->second;
-  if (IsForgiven(offender, wall_ns)) {
+  if (IsExpired(offender, wall_ns)) {
     offender = {};
   } else if (wall_ns - offender.last_ns > kMinuteNs) {
-    offender.refusals = 0;
+    offender.rejections = 0;
   }
   offender.last_ns = wall_ns;
-  if (++offender.refusals < patience_) {
+  if (++offender.rejections < max_rejections_) {
     return false;
   }
-  offender.until_ns = wall_ns + LengthOf(offender.bans++);
+  offender.until_ns = wall_ns + BanLengthNs(offender.bans++);
   offender.last_ns = offender.until_ns;
-  offender.refusals = 0;
+  offender.rejections = 0;
   return true;
 }
 

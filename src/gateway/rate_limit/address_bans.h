@@ -1,10 +1,9 @@
-// Bans addresses that go on sending requests after a 429. They get 418 for a while, as from
-// Binance.
+// Bans addresses that keep sending requests after a 429. Like Binance, it responds 418 for a while.
 //
-// Shape: an address that is refused (429) `patience` times without a quiet minute in between is
-// banned. The first ban lasts two minutes, each further one four times as long, at most three days.
-// A day without a ban resets this. Bounds: kMaxTracked addresses. When the table is full of
-// addresses that still count, further addresses are refused but not banned.
+// Shape: an address is banned after `max_rejections` 429 responses without a quiet minute in
+// between. The first ban lasts two minutes, and each further ban four times as long, up to three
+// days. A day without a ban resets the length. Bounds: kMaxTracked addresses. When the table is
+// full of active entries, new addresses are rate limited but not banned.
 //
 // Threads: the trading loop.
 #pragma once
@@ -20,31 +19,31 @@ class AddressBans {
  public:
   static constexpr std::size_t kMaxTracked = 65'536;
 
-  // `patience` 0: no address is ever banned.
-  explicit AddressBans(std::uint64_t patience) : patience_(patience) {}
+  // If `max_rejections` is 0, no address is ever banned.
+  explicit AddressBans(std::uint64_t max_rejections) : max_rejections_(max_rejections) {}
 
-  // When the customer's ban ends, by the wall clock; 0: there is no ban.
+  // Returns the wall clock time at which the customer's ban ends; 0 if there is no ban.
   [[nodiscard]] std::int64_t BannedUntil(const std::string& customer, std::int64_t wall_ns) const;
 
-  // No address has been refused lately, so a look-up is not needed.
+  // True if no address has been rejected recently, so the caller can skip the lookup.
   [[nodiscard]] bool empty() const { return offenders_.empty(); }
 
-  // Another request of the customer was answered with 429. True: this begins a ban.
-  bool NoteRefusal(const std::string& customer, std::int64_t wall_ns);
+  // Records a 429 response to the customer. Returns true if this starts a ban.
+  bool RecordRejection(const std::string& customer, std::int64_t wall_ns);
 
  private:
   struct Offender {
-    std::uint64_t refusals = 0;  // since the last quiet minute or ban
+    std::uint64_t rejections = 0;  // since the last quiet minute or ban
     std::uint32_t bans = 0;
-    std::int64_t last_ns = 0;  // of the last refusal, or the end of the ban
+    std::int64_t last_ns = 0;  // the last rejection, or the end of the ban
     std::int64_t until_ns = 0;
   };
 
-  [[nodiscard]] static bool IsForgiven(const Offender& offender, std::int64_t wall_ns);
+  [[nodiscard]] static bool IsExpired(const Offender& offender, std::int64_t wall_ns);
   // Removes expired entries, at most once a second. Returns whether there is room.
-  [[nodiscard]] bool HasPlace(std::int64_t wall_ns);
+  [[nodiscard]] bool HasCapacity(std::int64_t wall_ns);
 
-  std::uint64_t patience_;
+  std::uint64_t max_rejections_;
   std::unordered_map<std::string, Offender> offenders_;
   std::int64_t swept_ns_ = 0;
 };

@@ -11,14 +11,14 @@
 namespace lockstep {
 namespace {
 
-// Nodes, edges and Coordinators use these paths. They keep working when one of them shares its
-// address with a banned client. The requests are cheap to answer, and all but the status are sealed
-// or signed.
-constexpr std::array<std::string_view, 5> kMembers = {"/cluster", "/coordinator", "/auth/v1/feed",
-                                                      "/admin/v1/moves", "/admin/v1/transfers"};
-constexpr std::array<std::string_view, 6> kCountForThemselves = {"/api",  "/sapi",   "/fapi",
-                                                                 "/dapi", "/ws-api", "/ws-fapi"};
-constexpr std::array<std::string_view, 7> kWeightless = {
+// Nodes, edges and Coordinators use these paths, and must keep working when they share an address
+// with a banned client. The requests are cheap to serve, and all except the status are sealed or
+// signed.
+constexpr std::array<std::string_view, 5> kInternalPaths = {
+    "/cluster", "/coordinator", "/auth/v1/feed", "/admin/v1/moves", "/admin/v1/transfers"};
+constexpr std::array<std::string_view, 6> kSelfChargingPaths = {"/api",  "/sapi",   "/fapi",
+                                                                "/dapi", "/ws-api", "/ws-fapi"};
+constexpr std::array<std::string_view, 7> kWeightlessPaths = {
     "/ws", "/stream", "/fstream", "/public", "/market", "/sbe", "/metrics"};
 
 template <std::size_t kCount>
@@ -28,7 +28,7 @@ bool IsOneOf(const std::array<std::string_view, kCount>& roots, std::string_view
   });
 }
 
-ApiResponse BannedResponse(const RateLimits::Refusal& ban) {
+ApiResponse BannedResponse(const RateLimits::Rejection& ban) {
   ApiResponse response =
       AnswerOf(MakeError(ErrorKind::kBanned, std::to_string(ban.banned_until_ns / kNsPerMs)));
   response.retry_after_s = ban.wait_s;
@@ -44,46 +44,46 @@ void AddUsedWeight(HttpReply& reply, std::uint64_t weight) {
 
 std::optional<HttpReply> AddressGuard::Refuse(const HttpRequest& request) {
   const std::string_view path = request.path();
-  if (IsOneOf(kMembers, path)) {
+  if (IsOneOf(kInternalPaths, path)) {
     return std::nullopt;
   }
-  if (IsOneOf(kCountForThemselves, path)) {
-    return RefuseBanned(request);
+  if (IsOneOf(kSelfChargingPaths, path)) {
+    return RejectIfBanned(request);
   }
-  auto refused =
-      TakeWeight(request.peer_address(), IsOneOf(kWeightless, path) ? 0 : 1, request.received_ns());
-  return refused ? std::optional(ReplyTo(request, std::move(*refused))) : std::nullopt;
+  auto rejected = ChargeWeight(request.peer_address(), IsOneOf(kWeightlessPaths, path) ? 0 : 1,
+                               request.received_ns());
+  return rejected ? std::optional(ReplyTo(request, std::move(*rejected))) : std::nullopt;
 }
 
-std::optional<HttpReply> AddressGuard::RefuseBanned(const HttpRequest& request) const {
+std::optional<HttpReply> AddressGuard::RejectIfBanned(const HttpRequest& request) const {
   const auto ban = limits_.FindBan(request.peer_address(), request.received_ns());
   return ban ? std::optional(ReplyTo(request, BannedResponse(*ban))) : std::nullopt;
 }
 
-HttpReply AddressGuard::ReplyTo(const HttpRequest& request, ApiResponse refusal) const {
+HttpReply AddressGuard::ReplyTo(const HttpRequest& request, ApiResponse rejection) const {
   HttpReply reply;
-  reply.status = refusal.status;
-  reply.body = std::move(refusal.body);
+  reply.status = rejection.status;
+  reply.body = std::move(rejection.body);
   AddUsedWeight(reply, limits_.UsedWeight(request.peer_address(), request.received_ns()));
-  reply.headers.emplace_back("Retry-After", std::to_string(refusal.retry_after_s));
+  reply.headers.emplace_back("Retry-After", std::to_string(rejection.retry_after_s));
   return reply;
 }
 
-std::optional<ApiResponse> AddressGuard::TakeWeight(std::string_view address, std::uint32_t weight,
-                                                    std::int64_t wall_ns) {
-  const auto refusal = limits_.TakeWeight(address, weight, wall_ns);
-  if (!refusal) {
+std::optional<ApiResponse> AddressGuard::ChargeWeight(std::string_view address,
+                                                      std::uint32_t weight, std::int64_t wall_ns) {
+  const auto rejection = limits_.ChargeWeight(address, weight, wall_ns);
+  if (!rejection) {
     return std::nullopt;
   }
-  if (refusal->begins_ban) {
+  if (rejection->starts_ban) {
     Count(banned_);
   }
-  if (refusal->banned_until_ns != 0) {
-    return BannedResponse(*refusal);
+  if (rejection->banned_until_ns != 0) {
+    return BannedResponse(*rejection);
   }
   ApiResponse response = AnswerOf(
       MakeError(ErrorKind::kTooMuchWeight, std::to_string(limits_.settings().weight_per_minute)));
-  response.retry_after_s = refusal->wait_s;
+  response.retry_after_s = rejection->wait_s;
   return response;
 }
 

@@ -1,10 +1,10 @@
-// Limits each address on the HTTP port: counts its requests to all routes, and refuses an address
-// that sends too many (429) or is banned (418).
+// Rate limits each address on the HTTP port: counts its requests to all routes, and rejects an
+// address that is over a limit (429) or banned (418).
 //
-// A ban holds for every path except those that the exchange's own nodes use (kMembers in the .cc)
-// and the health probes, which do not come here. REST and the WebSocket API count their published
-// weights themselves. Every other request has weight 1. For /metrics and stream handshakes only raw
-// requests count, so that many clients that reconnect at once are not taken for an attack.
+// A ban covers every path except the exchange's internal ones (kInternalPaths in the .cc) and the
+// health probes, which bypass this class. REST and the WebSocket API charge their published weights
+// themselves. /metrics and stream handshakes count only as raw requests, so that a mass reconnect
+// is not mistaken for an attack. Every other request has weight 1.
 //
 // Threads: the trading loop.
 #pragma once
@@ -20,26 +20,26 @@
 
 namespace lockstep {
 
-// Writes the weight that the client's address has used in the current minute, under both names that
-// clients read.
+// Adds the weight that the address has used in this minute, under both header names that clients
+// read.
 void AddUsedWeight(HttpReply& reply, std::uint64_t weight);
 
 class AddressGuard {
  public:
-  // Both outlive this.
+  // `limits` and `banned` must outlive this object.
   AddressGuard(RateLimits& limits, Counter& banned) : limits_(limits), banned_(banned) {}
 
-  // To be called before a request reaches its route. Returns the answer if the request is refused.
+  // Call before routing a request. Returns the error response if the request is rejected.
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request);
-  // The same for bans only; counts nothing.
-  [[nodiscard]] std::optional<HttpReply> RefuseBanned(const HttpRequest& request) const;
+  // Like Refuse, but checks only for a ban and counts nothing.
+  [[nodiscard]] std::optional<HttpReply> RejectIfBanned(const HttpRequest& request) const;
 
-  // Counts a request. Returns the answer if a limit is exceeded.
-  [[nodiscard]] std::optional<ApiResponse> TakeWeight(std::string_view address,
-                                                      std::uint32_t weight, std::int64_t wall_ns);
+  // Counts a request. Returns the error response if a limit is exceeded.
+  [[nodiscard]] std::optional<ApiResponse> ChargeWeight(std::string_view address,
+                                                        std::uint32_t weight, std::int64_t wall_ns);
 
  private:
-  [[nodiscard]] HttpReply ReplyTo(const HttpRequest& request, ApiResponse refusal) const;
+  [[nodiscard]] HttpReply ReplyTo(const HttpRequest& request, ApiResponse rejection) const;
 
   RateLimits& limits_;
   Counter& banned_;  // banned addresses

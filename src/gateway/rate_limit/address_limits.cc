@@ -7,7 +7,7 @@ namespace lockstep {
 std::shared_ptr<AddressCounts::Count> AddressCounts::Find(const std::string& customer,
                                                           std::int64_t interval) {
   const std::lock_guard lock(mutex_);
-  // Near the end of an interval another loop may already count in the next one.
+  // Near the end of an interval, another loop may already be counting in the next one.
   if (interval != interval_ && interval + 1 != interval_) {
     interval_ = interval;
     counts_.clear();
@@ -22,15 +22,15 @@ std::shared_ptr<AddressCounts::Count> AddressCounts::Find(const std::string& cus
              : overflow_;
 }
 
-AddressCounts::Count& MetAddresses::At(const std::string& customer, std::int64_t wall_ns) {
+AddressCounts::Count& LocalAddressCounts::At(const std::string& customer, std::int64_t wall_ns) {
   const std::int64_t interval = wall_ns / interval_ns_;
-  if (interval != interval_ || met_.size() >= AddressCounts::kMaxTracked) {
+  if (interval != interval_ || cached_.size() >= AddressCounts::kMaxTracked) {
     interval_ = interval;
-    met_.clear();
+    cached_.clear();
   }
-  const auto found = met_.find(customer);
-  return *(found != met_.end() ? found
-                               : met_.emplace(customer, all_.Find(customer, interval)).first)
+  const auto found = cached_.find(customer);
+  return *(found != cached_.end() ? found
+                                  : cached_.emplace(customer, all_.Find(customer, interval)).first)
               ->second;
 }
 
@@ -42,9 +42,9 @@ std::int64_t SharedBans::BannedUntil(std::string_view address, std::int64_t wall
   return bans_.BannedUntil(CustomerOf(address), wall_ns);
 }
 
-bool SharedBans::NoteRefusal(const std::string& customer, std::int64_t wall_ns) {
+bool SharedBans::RecordRejection(const std::string& customer, std::int64_t wall_ns) {
   const std::lock_guard lock(mutex_);
-  const bool begins = bans_.NoteRefusal(customer, wall_ns);
+  const bool begins = bans_.RecordRejection(customer, wall_ns);
   any_.store(!bans_.empty(), std::memory_order_relaxed);
   return begins;
 }

@@ -1,10 +1,9 @@
-// What the addresses of clients have used, in fixed intervals of the wall clock, and which of them
-// are banned. The gateway's loops share one AddressLimits, since an address may have connections on
-// each of them.
+// Per-address usage in fixed wall clock intervals, and the list of banned addresses. The gateway's
+// loops share one AddressLimits, because an address may have connections on each of them.
 //
-// Shape: each loop remembers the counts of the addresses that it has met in this interval, so it
-// takes the lock once for each address and interval. A request adds to an atomic number.
-// Bounds: AddressCounts::kMaxTracked addresses; when they are too many, newcomers share one count.
+// Shape: each loop caches the counters of the addresses that it has seen in this interval, so it
+// takes the lock once per address and interval. A request increments an atomic counter.
+// Bounds: AddressCounts::kMaxTracked addresses; beyond that, new addresses share one counter.
 #pragma once
 
 #include <atomic>
@@ -26,7 +25,7 @@ class AddressCounts {
   static constexpr std::size_t kMaxTracked = 65'536;
   using Count = std::atomic<std::uint64_t>;
 
-  // The customer's count (CustomerOf) in the interval with this number.
+  // Returns the counter of a customer (CustomerOf) for the interval with this number.
   [[nodiscard]] std::shared_ptr<Count> Find(const std::string& customer, std::int64_t interval);
 
  private:
@@ -36,12 +35,12 @@ class AddressCounts {
   std::shared_ptr<Count> overflow_;
 };
 
-// The counts that one loop has met.
-// Threads: that loop's.
-class MetAddresses {
+// One loop's cache of the shared counters.
+// Threads: that loop.
+class LocalAddressCounts {
  public:
-  // `all` outlives this.
-  MetAddresses(AddressCounts& all, std::int64_t interval_ns)
+  // `all` must outlive this object.
+  LocalAddressCounts(AddressCounts& all, std::int64_t interval_ns)
       : all_(all), interval_ns_(interval_ns) {}
 
   [[nodiscard]] AddressCounts::Count& At(const std::string& customer, std::int64_t wall_ns);
@@ -50,18 +49,18 @@ class MetAddresses {
   AddressCounts& all_;
   const std::int64_t interval_ns_;
   std::int64_t interval_ = -1;
-  std::unordered_map<std::string, std::shared_ptr<AddressCounts::Count>> met_;
+  std::unordered_map<std::string, std::shared_ptr<AddressCounts::Count>> cached_;
 };
 
-// AddressBans for several loops.
+// A thread-safe AddressBans.
 // Threads: any.
 class SharedBans {
  public:
-  explicit SharedBans(std::uint64_t patience) : bans_(patience) {}
+  explicit SharedBans(std::uint64_t max_rejections) : bans_(max_rejections) {}
 
-  // See AddressBans. Without a lock while no address has been refused.
+  // See AddressBans. Takes no lock while no address has been rejected.
   [[nodiscard]] std::int64_t BannedUntil(std::string_view address, std::int64_t wall_ns) const;
-  bool NoteRefusal(const std::string& customer, std::int64_t wall_ns);
+  bool RecordRejection(const std::string& customer, std::int64_t wall_ns);
 
  private:
   mutable std::mutex mutex_;

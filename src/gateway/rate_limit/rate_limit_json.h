@@ -1,5 +1,5 @@
-// Rate limits in the dialect's JSON: without counts in exchangeInfo, with counts in answers. Limits
-// that are off (0) are left out.
+// Rate limits as Binance JSON: without counts in exchangeInfo, with counts in responses. Disabled
+// limits (0) are omitted.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 
 namespace lockstep {
 
-// Elements of an array that the caller has begun.
+// Each function appends elements to an array that the caller has opened.
 void WriteOrderLimits(JsonWriter& json, const RateLimitSettings& settings,
                       const std::optional<OrderCounts>& counts);
 void WriteWeightLimit(JsonWriter& json, const RateLimitSettings& settings,

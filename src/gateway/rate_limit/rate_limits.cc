@@ -34,9 +34,9 @@ std::optional<std::uint32_t> RateLimits::SecondsToWait(const std::string& custom
   return std::nullopt;
 }
 
-std::optional<RateLimits::Refusal> RateLimits::TakeWeight(std::string_view address,
-                                                          std::uint32_t weight,
-                                                          std::int64_t wall_ns) {
+std::optional<RateLimits::Rejection> RateLimits::ChargeWeight(std::string_view address,
+                                                              std::uint32_t weight,
+                                                              std::int64_t wall_ns) {
   if (const auto ban = FindBan(address, wall_ns)) {
     return ban;
   }
@@ -45,21 +45,21 @@ std::optional<RateLimits::Refusal> RateLimits::TakeWeight(std::string_view addre
   if (!wait_s) {
     return std::nullopt;
   }
-  if (!addresses_->bans.NoteRefusal(customer, wall_ns)) {
-    return Refusal{.wait_s = *wait_s};
+  if (!addresses_->bans.RecordRejection(customer, wall_ns)) {
+    return Rejection{.wait_s = *wait_s};
   }
   auto ban = FindBan(address, wall_ns);
-  ban->begins_ban = true;
+  ban->starts_ban = true;
   return ban;
 }
 
-std::optional<RateLimits::Refusal> RateLimits::FindBan(std::string_view address,
-                                                       std::int64_t wall_ns) const {
+std::optional<RateLimits::Rejection> RateLimits::FindBan(std::string_view address,
+                                                         std::int64_t wall_ns) const {
   const std::int64_t until_ns = addresses_->bans.BannedUntil(address, wall_ns);
   if (until_ns == 0) {
     return std::nullopt;
   }
-  return Refusal{
+  return Rejection{
       .wait_s = static_cast<std::uint32_t>((until_ns - wall_ns + kNsPerSecond - 1) / kNsPerSecond),
       .banned_until_ns = until_ns};
 }
@@ -68,7 +68,7 @@ std::uint64_t RateLimits::UsedWeight(std::string_view address, std::int64_t wall
   return weight_.At(CustomerOf(address), wall_ns);
 }
 
-std::optional<ApiResponse> RateLimits::TakeOrder(AccountId account, std::int64_t wall_ns) {
+std::optional<ApiResponse> RateLimits::CountOrder(AccountId account, std::int64_t wall_ns) {
   std::uint64_t& in_10s = orders_10s_.At(account.value(), wall_ns);
   std::uint64_t& in_day = orders_day_.At(account.value(), wall_ns);
   if (IsOver(in_10s + 1, settings_.orders_per_10_seconds)) {
@@ -83,16 +83,16 @@ std::optional<ApiResponse> RateLimits::TakeOrder(AccountId account, std::int64_t
   return std::nullopt;
 }
 
-void RateLimits::GiveBackOrder(AccountId account, std::int64_t taken_wall_ns,
-                               std::int64_t wall_ns) {
-  const auto give_back = [&](auto& counts, std::int64_t interval_ns) {
-    if (taken_wall_ns / interval_ns == wall_ns / interval_ns) {
+void RateLimits::UncountOrder(AccountId account, std::int64_t counted_wall_ns,
+                              std::int64_t wall_ns) {
+  const auto uncount = [&](auto& counts, std::int64_t interval_ns) {
+    if (counted_wall_ns / interval_ns == wall_ns / interval_ns) {
       std::uint64_t& count = counts.At(account.value(), wall_ns);
       count -= std::min<std::uint64_t>(count, 1);
     }
   };
-  give_back(orders_10s_, kTenSecondsNs);
-  give_back(orders_day_, kDayNs);
+  uncount(orders_10s_, kTenSecondsNs);
+  uncount(orders_day_, kDayNs);
 }
 
 OrderCounts RateLimits::Orders(AccountId account, std::int64_t wall_ns) {

@@ -1,9 +1,7 @@
-// Weights that depend on parameters, as Binance publishes them.
+#include "gateway/rate_limit/request_weight.h"
+
 #include <algorithm>
 #include <charconv>
-#include <string_view>
-
-#include "gateway/binance/common/market_endpoints.h"
 
 namespace lockstep {
 namespace {
@@ -16,7 +14,7 @@ std::uint32_t LimitOf(Parameters& parameters) {
   return limit;
 }
 
-// In `symbols`; 1 without it.
+// Counts the names in `symbols`; 1 if the parameter is missing.
 std::uint32_t SymbolCount(Parameters& parameters) {
   const Parameter* const symbols = parameters.Find("symbols");
   return symbols == nullptr

@@ -1,11 +1,7 @@
-// The SBE commands of order requests. The ingress adapter fills in their header, except the request
-// id.
-#include <string>
-#include <string_view>
+#include "gateway/binance/common/command_bytes.h"
 
-#include "gateway/binance/common/order_request.h"
-#include "gateway/binance/spot/order_parameters.h"
-#include "lockstep_sbe/Query.h"
+#include <string>
+
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
@@ -15,32 +11,20 @@ namespace lockstep {
 namespace {
 
 template <class Codec>
-void PutTerms(const PlaceRequest& request, Codec& codec) {
-  if (request.stop_price != 0 || request.trailing_delta != 0 || request.display_quantity != 0 ||
-      request.peg != 0 || request.holding_side != sbe::HoldingSide::BOTH || request.reduce_only) {
-    const OrderAttributes terms{
-        .stop_price = request.stop_price,
-        .working_ns = 0,
-        .trailing_ns = 0,
-        .trailing_delta = request.trailing_delta,
-        .peg = request.peg,
-        .reserved = {},
-        .list_id = 0,
-        .display_quantity = request.display_quantity,
-        .named_price = 0,
-        .holding_side = static_cast<std::uint8_t>(request.holding_side),
-        .reduce_only = request.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
-        .on_mark = request.on_mark ? std::uint8_t{1} : std::uint8_t{0}};
-    codec.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
+void PutAttributes(const OrderAttributes& attributes, Codec& codec) {
+  // The shortest encoding has only the stop price. A plain order needs no attributes at all.
+  const std::uint8_t bytes = attributes.BytesInCommand();
+  if (attributes.stop_price != 0 || bytes > sizeof(attributes.stop_price)) {
+    codec.putTerms(reinterpret_cast<const char*>(&attributes), bytes);
   }
 }
 
 void PutListed(const PlaceRequest& request, sbe::ListedOrder& order) {
   order.price(request.price)
       .quantity(request.quantity)
-      .stopPrice(request.stop_price)
-      .displayQuantity(request.display_quantity)
-      .trailingDelta(request.trailing_delta)
+      .stopPrice(request.attributes.stop_price)
+      .displayQuantity(request.attributes.display_quantity)
+      .trailingDelta(request.attributes.trailing_delta)
       .side(static_cast<std::uint8_t>(request.side))
       .orderType(static_cast<std::uint8_t>(request.type))
       .timeInForce(static_cast<std::uint8_t>(request.time_in_force))
@@ -51,7 +35,7 @@ void PutListed(const PlaceRequest& request, sbe::ListedOrder& order) {
 
 template <class Codec>
 Codec CommandBytes::Begin(const RequestId& id) {
-  // The buffer is zero, and so are reserved fields and fields that are not set.
+  // The buffer is zeroed, so reserved and unset fields are 0.
   Codec codec = Encode<Codec>(buffer_.data(), buffer_.size());
   codec.header().requestIdHigh(id.high).requestIdLow(id.low);
   return codec;
@@ -69,7 +53,7 @@ CommandBytes CommandBytes::Place(const PlaceRequest& request, const RequestId& i
   codec.symbol(request.symbol->id.value()).side(request.side).orderType(request.type);
   codec.timeInForce(request.time_in_force).selfTradePrevention(request.self_trade_prevention);
   codec.putClientOrderId(request.client_order_id);
-  PutTerms(request, codec);
+  PutAttributes(request.attributes, codec);
   command.End(codec);
   return command;
 }
@@ -136,7 +120,7 @@ CommandBytes CommandBytes::CancelReplace(const CancelReplaceRequest& request, co
   codec.mode(request.mode);
   codec.putCancelClientOrderId(request.cancel.order.client_order_id);
   codec.putClientOrderId(place.client_order_id);
-  PutTerms(place, codec);
+  PutAttributes(place.attributes, codec);
   command.End(codec);
   return command;
 }
@@ -149,14 +133,14 @@ CommandBytes CommandBytes::PlaceList(const PlaceListRequest& request, const Requ
   std::string second_id;
   if (request.working) {
     PutListed(*request.working, codec.working());
-    codec.workingPeg(request.working->peg);
+    codec.workingPeg(request.working->attributes.peg);
     working_id = request.working->client_order_id;
   }
   PutListed(request.legs.front(), codec.first());
-  codec.firstPeg(request.legs.front().peg);
+  codec.firstPeg(request.legs.front().attributes.peg);
   if (request.legs.size() > 1) {
     PutListed(request.legs.back(), codec.second());
-    codec.secondPeg(request.legs.back().peg);
+    codec.secondPeg(request.legs.back().attributes.peg);
     second_id = request.legs.back().client_order_id;
   }
   codec.putListClientOrderId(request.client_id)
@@ -200,36 +184,6 @@ CommandBytes CommandBytes::ChangeHolding(const PositionRequest& request, const R
   auto codec = command.Begin<sbe::ChangeHolding>(id);
   codec.value(request.value).symbol(request.symbol.value()).change(request.change);
   codec.side(request.side);
-  command.End(codec);
-  return command;
-}
-
-CommandBytes CommandBytes::Query(QueryKind kind, const RequestId& id, std::string_view name) {
-  CommandBytes command;
-  auto codec = command.Begin<sbe::Query>(id);
-  codec.kind(static_cast<std::uint8_t>(kind));
-  codec.putOrigClientOrderId(name);
-  command.End(codec);
-  return command;
-}
-
-CommandBytes CommandBytes::QueryMove(const MoveQuery& query, const RequestId& id) {
-  CommandBytes command;
-  auto codec = command.Begin<sbe::Query>(id);
-  codec.kind(static_cast<std::uint8_t>(query.kind)).symbol(query.symbol.value());
-  codec.afterOrderId(query.after).orderId(static_cast<std::uint64_t>(query.since));
-  codec.putOrigClientOrderId("", 0);
-  command.End(codec);
-  return command;
-}
-
-CommandBytes CommandBytes::QueryOrder(SymbolId symbol, const OrderName& order,
-                                      const RequestId& id) {
-  CommandBytes command;
-  auto codec = command.Begin<sbe::Query>(id);
-  codec.kind(static_cast<std::uint8_t>(QueryKind::kOrder));
-  codec.orderId(order.order_id.value()).symbol(symbol.value());
-  codec.putOrigClientOrderId(order.client_order_id);
   command.End(codec);
   return command;
 }

@@ -2,16 +2,20 @@
 
 #include <array>
 #include <cstddef>
-#include <utility>
 
 namespace lockstep {
 namespace {
 
+template <class Value>
+struct EnumName {
+  std::string_view name;
+  Value value;
+};
+
 template <class Value, std::size_t N>
-std::optional<Value> Find(const std::array<std::pair<std::string_view, Value>, N>& words,
-                          std::string_view word) {
-  for (const auto& [name, value] : words) {
-    if (name == word) {
+std::optional<Value> Find(const std::array<EnumName<Value>, N>& names, std::string_view text) {
+  for (const auto& [name, value] : names) {
+    if (name == text) {
       return value;
     }
   }
@@ -19,9 +23,8 @@ std::optional<Value> Find(const std::array<std::pair<std::string_view, Value>, N
 }
 
 template <class Value, std::size_t N>
-std::string_view NameOf(const std::array<std::pair<std::string_view, Value>, N>& words,
-                        Value value) {
-  for (const auto& [name, candidate] : words) {
+std::string_view NameOf(const std::array<EnumName<Value>, N>& names, Value value) {
+  for (const auto& [name, candidate] : names) {
     if (candidate == value) {
       return name;
     }
@@ -29,83 +32,80 @@ std::string_view NameOf(const std::array<std::pair<std::string_view, Value>, N>&
   return "NONE";
 }
 
-using Words = std::string_view;
-
-constexpr std::array kSides = {std::pair(Words("BUY"), sbe::Side::BUY),
-                               std::pair(Words("SELL"), sbe::Side::SELL)};
-constexpr std::array kOrderTypes = {
-    std::pair(Words("LIMIT"), sbe::OrderType::LIMIT),
-    std::pair(Words("MARKET"), sbe::OrderType::MARKET),
-    std::pair(Words("LIMIT_MAKER"), sbe::OrderType::LIMIT_MAKER),
-    std::pair(Words("STOP_LOSS"), sbe::OrderType::STOP_LOSS),
-    std::pair(Words("STOP_LOSS_LIMIT"), sbe::OrderType::STOP_LOSS_LIMIT),
-    std::pair(Words("TAKE_PROFIT"), sbe::OrderType::TAKE_PROFIT),
-    std::pair(Words("TAKE_PROFIT_LIMIT"), sbe::OrderType::TAKE_PROFIT_LIMIT)};
-constexpr std::array kTimesInForce = {std::pair(Words("GTC"), sbe::TimeInForce::GTC),
-                                      std::pair(Words("IOC"), sbe::TimeInForce::IOC),
-                                      std::pair(Words("FOK"), sbe::TimeInForce::FOK)};
-constexpr std::array kSelfTradePreventions = {
-    std::pair(Words("NONE"), sbe::SelfTradePrevention::NONE),
-    std::pair(Words("EXPIRE_TAKER"), sbe::SelfTradePrevention::EXPIRE_TAKER),
-    std::pair(Words("EXPIRE_MAKER"), sbe::SelfTradePrevention::EXPIRE_MAKER),
-    std::pair(Words("EXPIRE_BOTH"), sbe::SelfTradePrevention::EXPIRE_BOTH),
-    std::pair(Words("DECREMENT"), sbe::SelfTradePrevention::DECREMENT),
-    std::pair(Words("TRANSFER"), sbe::SelfTradePrevention::TRANSFER)};
-constexpr std::array kStatuses = {
-    std::pair(Words("NEW"), sbe::OrderStatus::NEW),
-    std::pair(Words("PARTIALLY_FILLED"), sbe::OrderStatus::PARTIALLY_FILLED),
-    std::pair(Words("FILLED"), sbe::OrderStatus::FILLED),
-    std::pair(Words("CANCELED"), sbe::OrderStatus::CANCELED),
-    std::pair(Words("EXPIRED"), sbe::OrderStatus::EXPIRED),
-    std::pair(Words("EXPIRED_IN_MATCH"), sbe::OrderStatus::EXPIRED_IN_MATCH),
-    std::pair(Words("REJECTED"), sbe::OrderStatus::REJECTED),
-    std::pair(Words("PENDING_NEW"), sbe::OrderStatus::PENDING_NEW)};
-constexpr std::array kUnsupportedTypes = {
-    std::pair(Words("STOP_LOSS"), Words("Stop loss orders are not supported for this symbol.")),
-    std::pair(Words("STOP_LOSS_LIMIT"),
-              Words("Stop loss limit orders are not supported for this symbol.")),
-    std::pair(Words("TAKE_PROFIT"), Words("Take profit orders are not supported for this symbol.")),
-    std::pair(Words("TAKE_PROFIT_LIMIT"),
-              Words("Take profit limit orders are not supported for this symbol."))};
+constexpr auto kSides =
+    std::to_array<EnumName<sbe::Side::Value>>({{"BUY", sbe::Side::BUY}, {"SELL", sbe::Side::SELL}});
+constexpr auto kOrderTypes = std::to_array<EnumName<sbe::OrderType::Value>>(
+    {{"LIMIT", sbe::OrderType::LIMIT},
+     {"MARKET", sbe::OrderType::MARKET},
+     {"LIMIT_MAKER", sbe::OrderType::LIMIT_MAKER},
+     {"STOP_LOSS", sbe::OrderType::STOP_LOSS},
+     {"STOP_LOSS_LIMIT", sbe::OrderType::STOP_LOSS_LIMIT},
+     {"TAKE_PROFIT", sbe::OrderType::TAKE_PROFIT},
+     {"TAKE_PROFIT_LIMIT", sbe::OrderType::TAKE_PROFIT_LIMIT}});
+constexpr auto kTimesInForce =
+    std::to_array<EnumName<sbe::TimeInForce::Value>>({{"GTC", sbe::TimeInForce::GTC},
+                                                      {"IOC", sbe::TimeInForce::IOC},
+                                                      {"FOK", sbe::TimeInForce::FOK}});
+constexpr auto kSelfTradePreventions = std::to_array<EnumName<sbe::SelfTradePrevention::Value>>(
+    {{"NONE", sbe::SelfTradePrevention::NONE},
+     {"EXPIRE_TAKER", sbe::SelfTradePrevention::EXPIRE_TAKER},
+     {"EXPIRE_MAKER", sbe::SelfTradePrevention::EXPIRE_MAKER},
+     {"EXPIRE_BOTH", sbe::SelfTradePrevention::EXPIRE_BOTH},
+     {"DECREMENT", sbe::SelfTradePrevention::DECREMENT},
+     {"TRANSFER", sbe::SelfTradePrevention::TRANSFER}});
+constexpr auto kStatuses = std::to_array<EnumName<sbe::OrderStatus::Value>>(
+    {{"NEW", sbe::OrderStatus::NEW},
+     {"PARTIALLY_FILLED", sbe::OrderStatus::PARTIALLY_FILLED},
+     {"FILLED", sbe::OrderStatus::FILLED},
+     {"CANCELED", sbe::OrderStatus::CANCELED},
+     {"EXPIRED", sbe::OrderStatus::EXPIRED},
+     {"EXPIRED_IN_MATCH", sbe::OrderStatus::EXPIRED_IN_MATCH},
+     {"REJECTED", sbe::OrderStatus::REJECTED},
+     {"PENDING_NEW", sbe::OrderStatus::PENDING_NEW}});
+constexpr auto kUnsupportedTypes = std::to_array<EnumName<std::string_view>>(
+    {{"STOP_LOSS", "Stop loss orders are not supported for this symbol."},
+     {"STOP_LOSS_LIMIT", "Stop loss limit orders are not supported for this symbol."},
+     {"TAKE_PROFIT", "Take profit orders are not supported for this symbol."},
+     {"TAKE_PROFIT_LIMIT", "Take profit limit orders are not supported for this symbol."}});
 
 }  // namespace
 
-std::optional<sbe::Side::Value> ParseSide(std::string_view word) { return Find(kSides, word); }
-std::optional<sbe::OrderType::Value> ParseOrderType(std::string_view word) {
-  return Find(kOrderTypes, word);
+std::optional<sbe::Side::Value> ParseSide(std::string_view text) { return Find(kSides, text); }
+std::optional<sbe::OrderType::Value> ParseOrderType(std::string_view text) {
+  return Find(kOrderTypes, text);
 }
-std::optional<sbe::TimeInForce::Value> ParseTimeInForce(std::string_view word) {
-  return Find(kTimesInForce, word);
+std::optional<sbe::TimeInForce::Value> ParseTimeInForce(std::string_view text) {
+  return Find(kTimesInForce, text);
 }
-std::optional<sbe::SelfTradePrevention::Value> ParseSelfTradePrevention(std::string_view word) {
-  return Find(kSelfTradePreventions, word);
+std::optional<sbe::SelfTradePrevention::Value> ParseSelfTradePrevention(std::string_view text) {
+  return Find(kSelfTradePreventions, text);
 }
-std::string_view UnsupportedOrderType(std::string_view word) {
-  return Find(kUnsupportedTypes, word).value_or(std::string_view());
+std::string_view UnsupportedOrderType(std::string_view text) {
+  return Find(kUnsupportedTypes, text).value_or(std::string_view());
 }
 
-std::string_view WordOf(const Peg& peg) { return peg.is_opposite ? "MARKET_PEG" : "PRIMARY_PEG"; }
-std::string_view WordOf(sbe::Side::Value side) { return NameOf(kSides, side); }
-std::string_view WordOf(sbe::OrderType::Value type) { return NameOf(kOrderTypes, type); }
-std::string_view WordOf(sbe::TimeInForce::Value time_in_force, sbe::OrderType::Value type) {
+std::string_view ApiName(const Peg& peg) { return peg.is_opposite ? "MARKET_PEG" : "PRIMARY_PEG"; }
+std::string_view ApiName(sbe::Side::Value side) { return NameOf(kSides, side); }
+std::string_view ApiName(sbe::OrderType::Value type) { return NameOf(kOrderTypes, type); }
+std::string_view ApiName(sbe::TimeInForce::Value time_in_force, sbe::OrderType::Value type) {
   return type == sbe::OrderType::MARKET ? "GTC" : NameOf(kTimesInForce, time_in_force);
 }
-std::string_view WordOf(sbe::SelfTradePrevention::Value mode) {
+std::string_view ApiName(sbe::SelfTradePrevention::Value mode) {
   return NameOf(kSelfTradePreventions, mode);
 }
-std::string_view WordOf(sbe::OrderStatus::Value status) { return NameOf(kStatuses, status); }
+std::string_view ApiName(sbe::OrderStatus::Value status) { return NameOf(kStatuses, status); }
 
-std::string_view WordOf(sbe::ContingencyType::Value type) {
+std::string_view ApiName(sbe::ContingencyType::Value type) {
   return type == sbe::ContingencyType::OTO ? "OTO" : "OCO";
 }
 
-std::string_view WordOf(sbe::HoldingSide::Value side) {
+std::string_view ApiName(sbe::HoldingSide::Value side) {
   return side == sbe::HoldingSide::BOTH   ? "BOTH"
          : side == sbe::HoldingSide::LONG ? "LONG"
                                           : "SHORT";
 }
 
-std::string_view WordOf(sbe::TradingStatus::Value status) {
+std::string_view ApiName(sbe::TradingStatus::Value status) {
   switch (status) {
     case sbe::TradingStatus::TRADING:
     case sbe::TradingStatus::POST_ONLY:
@@ -143,6 +143,6 @@ std::string_view ExpiryReason(sbe::OrderStatus::Value status, sbe::EndReason::Va
   }
 }
 
-std::string_view WordOf(sbe::ExecType::Value type) { return sbe::ExecType::c_str(type); }
+std::string_view ApiName(sbe::ExecType::Value type) { return sbe::ExecType::c_str(type); }
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// State that all endpoints of the dialect share.
+// The state that all endpoints of one loop share.
 //
 // Threads: the trading loop.
 #pragma once
@@ -19,13 +19,13 @@ namespace lockstep {
 
 struct GatewayState {
   const Clock& clock;
-  ReferenceData reference;    // from the events of the ring
-  std::int64_t position = 0;  // of the newest log entry whose events have all come
+  ReferenceData reference;        // built from the event ring
+  std::int64_t log_position = 0;  // the newest entry whose events have all arrived
   RateLimits limits;
   std::int64_t applied_ns = 0;  // when that entry was sequenced
-  // The engine's position, which may be ahead of what this loop has seen. Null: it is not.
+  // Returns the engine's log position, which may be ahead of this loop. Null if it never is.
   std::function<std::int64_t()> engine_position = nullptr;
-  std::map<SymbolId, ContractMark> marks = {};  // the last one of each perpetual contract
+  std::map<SymbolId, ContractMark> marks = {};  // the latest mark of each contract
   const PartitionView* partition = nullptr;     // null: there are no other clusters
 
   [[nodiscard]] ContractMark MarkOf(SymbolId symbol) const {
@@ -33,11 +33,16 @@ struct GatewayState {
     return known == marks.end() ? ContractMark() : known->second;
   }
 
-  // The position up to which history must have recorded before it answers, so that it includes
-  // everything that a client can know. The client may have learned it from another gateway, which
-  // has read the events before this loop.
+  // Returns whether this node's cluster trades the symbol.
+  [[nodiscard]] bool IsTradedHere(const SymbolInfo& symbol) const {
+    return partition == nullptr ||
+           partition->Find(symbol.name).place == PartitionView::Place::kHere;
+  }
+
+  // Returns the log position that history must reach before a read, so that the result includes
+  // everything the client may have seen. Another gateway may have read the events before this loop.
   [[nodiscard]] std::int64_t PositionToRead() const {
-    return engine_position == nullptr ? position : std::max(position, engine_position());
+    return engine_position == nullptr ? log_position : std::max(log_position, engine_position());
   }
 };
 

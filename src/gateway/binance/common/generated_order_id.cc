@@ -7,19 +7,19 @@ namespace lockstep {
 namespace {
 
 // Eleven digits of base 62 hold 64 bits.
-constexpr std::size_t kDigitsOfHalf = 11;
+constexpr std::size_t kDigitsPerHalf = 11;
 constexpr std::uint64_t kGoldenRatio =
     0x9E37'79B9'7F4A'7C15;  // odd, so different salts give different ids
 
 }  // namespace
 
-std::string MakeClientOrderId(const RequestId& id, std::uint64_t salt) {
+std::string GenerateClientOrderId(const RequestId& id, std::uint64_t salt) {
   constexpr std::string_view kAlphabet =
       "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
   std::string text;
-  text.reserve(2 * kDigitsOfHalf);
+  text.reserve(2 * kDigitsPerHalf);
   for (std::uint64_t half : {id.high, id.low ^ salt * kGoldenRatio}) {
-    for (std::size_t i = 0; i < kDigitsOfHalf; ++i) {
+    for (std::size_t i = 0; i < kDigitsPerHalf; ++i) {
       text.push_back(kAlphabet[half % kAlphabet.size()]);
       half /= kAlphabet.size();
     }

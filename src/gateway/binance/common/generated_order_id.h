@@ -1,6 +1,6 @@
-// Client order ids for orders without one from the client: 22 letters and digits that look random.
-// They are computed from the request id and `salt` only, so a repeated request and the user data
-// stream show the same id.
+// Generates a client order id when the client sends none: 22 random-looking letters and digits. The
+// id depends only on the request id and `salt`, so a duplicate request and the user data stream
+// show the same id.
 #pragma once
 
 #include <cstdint>
@@ -10,10 +10,9 @@
 
 namespace lockstep {
 
-// For the cancel that is part of a cancelReplace. A cancel of many orders uses each order's id, all
-// other commands 0.
+// The salt for the cancel half of a cancelReplace. A mass cancel uses each order's id as the salt.
 inline constexpr std::uint64_t kCancelReplaceSalt = UINT64_MAX;
 
-[[nodiscard]] std::string MakeClientOrderId(const RequestId& id, std::uint64_t salt);
+[[nodiscard]] std::string GenerateClientOrderId(const RequestId& id, std::uint64_t salt);
 
 }  // namespace lockstep

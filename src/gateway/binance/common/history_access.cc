@@ -17,10 +17,9 @@ bool IsOpen(sbe::OrderStatus::Value status) {
   return status == sbe::OrderStatus::NEW || status == sbe::OrderStatus::PARTIALLY_FILLED;
 }
 
-// Restores the order as it was when its command was done. If it rested in the book, it may have
-// changed since.
+// Restores the order's state at the end of its command. A resting order may have changed since.
 void RebuildPlaced(const HistoryView& view, AccountId account, SymbolId symbol,
-                   const Replayed& replayed, CommandOutcome& outcome) {
+                   const ReplayedRequest& replayed, CommandOutcome& outcome) {
   outcome.placed = view.Order(account, symbol, replayed.order_id);
   if (!outcome.placed) {
     return;
@@ -31,7 +30,7 @@ void RebuildPlaced(const HistoryView& view, AccountId account, SymbolId symbol,
   order.cumulative_quote = replayed.cumulative_quote;
   if (IsOpen(replayed.status) &&
       order.self_trade_prevention < sbe::SelfTradePrevention::DECREMENT) {
-    order.prevented_quantity = 0;  // other orders' modes have reduced it since
+    order.prevented_quantity = 0;  // later takers have prevented this quantity
   }
   HistoryRange all;
   all.from_id = 0;
@@ -45,11 +44,11 @@ void RebuildPlaced(const HistoryView& view, AccountId account, SymbolId symbol,
 }
 
 void RebuildCancelReplace(const HistoryView& view, AccountId account, SymbolId symbol,
-                          const Replayed& replayed, CommandOutcome& outcome) {
+                          const ReplayedRequest& replayed, CommandOutcome& outcome) {
   if (replayed.cancel_reason != sbe::RejectReason::NONE) {
     outcome.rejects.push_back(replayed.cancel_reason);
   }
-  // With STOP_ON_FAILURE, the reason of the first half is that of the whole command.
+  // With STOP_ON_FAILURE, the cancel's reject reason is also the whole command's.
   if (replayed.reason == sbe::RejectReason::NONE) {
     RebuildPlaced(view, account, symbol, replayed, outcome);
   } else if (replayed.reason != replayed.cancel_reason) {
@@ -57,26 +56,26 @@ void RebuildCancelReplace(const HistoryView& view, AccountId account, SymbolId s
   }
 }
 
-// `replayed` has the first order of the list.
+// `replayed` refers to the first order of the list.
 void RebuildList(const HistoryView& view, AccountId account, SymbolId symbol,
-                 const Replayed& replayed, CommandOutcome& outcome) {
+                 const ReplayedRequest& replayed, CommandOutcome& outcome) {
   const auto first = view.Order(account, symbol, replayed.order_id);
   outcome.list = first ? view.OrderList(account, first->list_id) : std::nullopt;
   const std::size_t orders = outcome.list ? outcome.list->order_client_ids.size() : 0;
-  for (std::size_t place = 0; place < orders; ++place) {
-    if (auto order = view.Order(account, symbol, OrderId(replayed.order_id.value() + place))) {
+  for (std::size_t index = 0; index < orders; ++index) {
+    if (auto order = view.Order(account, symbol, OrderId(replayed.order_id.value() + index))) {
       outcome.listed.push_back(std::move(*order));
     }
   }
 }
 
 void RebuildFrom(const HistoryView& view, AccountId account, SymbolId symbol,
-                 const Replayed& replayed, CommandOutcome& outcome) {
+                 const ReplayedRequest& replayed, CommandOutcome& outcome) {
   switch (replayed.command_template_id) {
     case sbe::NewOrder::sbeTemplateId():
       return RebuildPlaced(view, account, symbol, replayed, outcome);
     case sbe::CancelOrder::sbeTemplateId():
-      // Nothing happens to an order after its cancel.
+      // An order never changes after it is cancelled.
       if (auto order = view.Order(account, symbol, replayed.order_id)) {
         outcome.cancelled.push_back(std::move(*order));
       }
@@ -92,9 +91,9 @@ void RebuildFrom(const HistoryView& view, AccountId account, SymbolId symbol,
   }
   for (StoredChange& change :
        view.Changes(account, symbol, replayed.first_position, replayed.first_command_index)) {
-    const bool is_of_list = change.order.list_id != 0;
-    if (IsOpen(change.order.status) && is_of_list && change.order.order_id != replayed.order_id) {
-      continue;  // the other order of a pair, which was amended too
+    const bool is_in_list = change.order.list_id != 0;
+    if (IsOpen(change.order.status) && is_in_list && change.order.order_id != replayed.order_id) {
+      continue;  // the other leg of an OCO, which was amended too
     }
     if (IsOpen(change.order.status)) {
       outcome.amended = std::move(change.order);
@@ -114,9 +113,9 @@ void RebuildFrom(const HistoryView& view, AccountId account, SymbolId symbol,
   }
 }
 
-// Leaves out what history cannot read now, since half an outcome would be wrong.
+// Returns an empty outcome if history is incomplete, because a partial one would be wrong.
 CommandOutcome OutcomeFrom(const HistoryView& view, AccountId account, SymbolId symbol,
-                           const Replayed& replayed) {
+                           const ReplayedRequest& replayed) {
   CommandOutcome outcome;
   RebuildFrom(view, account, symbol, replayed, outcome);
   if (!view.status().ok()) {
@@ -128,10 +127,10 @@ CommandOutcome OutcomeFrom(const HistoryView& view, AccountId account, SymbolId 
 
 }  // namespace
 
-void HistoryAccess::Rebuild(AccountId account, SymbolId symbol, const Replayed& replayed,
+void HistoryAccess::Rebuild(AccountId account, SymbolId symbol, const ReplayedRequest& replayed,
                             std::function<void(CommandOutcome)> done) {
-  history_.Ask(state_.position, [&trading = trading_, account, symbol, replayed,
-                                 done = std::move(done)](const HistoryView& view) {
+  history_.Ask(state_.log_position, [&trading = trading_, account, symbol, replayed,
+                                     done = std::move(done)](const HistoryView& view) {
     trading.Post([outcome = OutcomeFrom(view, account, symbol, replayed), done] { done(outcome); });
   });
 }

@@ -1,4 +1,4 @@
-// Asks history, and brings its answers back to the trading loop.
+// Runs lookups on the history thread, and returns their results to the trading loop.
 #pragma once
 
 #include <functional>
@@ -18,19 +18,19 @@ class HistoryAccess final : public OutcomeRebuilder {
   HistoryAccess(const GatewayState& state, History& history, IoThread& trading)
       : state_(state), history_(history), trading_(trading) {}
 
-  // Calls `question(view)` on history's thread once the view includes everything that a client can
-  // know, then `then(result)` on the loop. If history lacks something, `call` is refused: a client
-  // would mistake half a list for the whole one.
-  template <class Question, class Then>
-  void Ask(const ApiCall& call, Question question, Then then) {
+  // Calls `lookup(view)` on the history thread once the view includes everything the client may
+  // have seen, and then `then(call, result)` on the loop. If history is incomplete, rejects `call`
+  // instead, because a client would mistake a partial list for the whole.
+  template <class Lookup, class Then>
+  void Read(const ApiCall& original, Lookup lookup, Then then) {
     history_.Ask(state_.PositionToRead(),
-                 [&trading = trading_, call = ApiCall(call), question = std::move(question),
+                 [&trading = trading_, call = ApiCall(original), lookup = std::move(lookup),
                   then = std::move(then)](const HistoryView& view) mutable {
-                   auto rows = question(view);
-                   // Moved, so that it is destroyed on the loop.
+                   auto result = lookup(view);
+                   // The captures are moved, so that the loop destroys them.
                    if (view.status().ok()) {
-                     trading.Post([rows = std::move(rows), call = std::move(call),
-                                   then = std::move(then)] { then(rows); });
+                     trading.Post([result = std::move(result), call = std::move(call),
+                                   then = std::move(then)] { then(call, result); });
                    } else {
                      trading.Post([call = std::move(call), then = std::move(then)] {
                        call.Refuse(MakeError(ErrorKind::kDisconnected));
@@ -39,7 +39,30 @@ class HistoryAccess final : public OutcomeRebuilder {
                  });
   }
 
-  void Rebuild(AccountId account, SymbolId symbol, const Replayed& replayed,
+  // Responds with an array of the rows that `lookup` returns. `write(json, row)` writes one.
+  template <class Lookup, class Write>
+  void RespondWithRows(const ApiCall& original, Lookup lookup, Write write) {
+    Read(original, std::move(lookup),
+         [write = std::move(write)](const ApiCall& call, const auto& rows) {
+           call.SendJson([&](JsonWriter& json) {
+             json.List(rows, [&](const auto& row) { write(json, row); });
+           });
+         });
+  }
+
+  // The same for a lookup that returns an optional order or order list. Empty is kNoSuchOrder.
+  template <class Lookup, class Write>
+  void RespondWithOrder(const ApiCall& original, Lookup lookup, Write write) {
+    Read(original, std::move(lookup),
+         [write = std::move(write)](const ApiCall& call, const auto& order) {
+           if (!order) {
+             return call.Refuse(MakeError(ErrorKind::kNoSuchOrder));
+           }
+           call.SendJson([&](JsonWriter& json) { write(json, *order); });
+         });
+  }
+
+  void Rebuild(AccountId account, SymbolId symbol, const ReplayedRequest& replayed,
                std::function<void(CommandOutcome)> done) override;
 
  private:

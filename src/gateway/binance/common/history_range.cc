@@ -27,15 +27,12 @@ HistoryRange ReadRange(ParameterReader& reader, const RangeParameters& parameter
   if (range.start_ns && range.end_ns && *range.end_ns < *range.start_ns) {
     reader.Fail(ErrorKind::kInvalidParameter, "startTime");
   }
-  range.limit = reader.Limit("limit", parameters.if_not_sent, parameters.most);
-  return range;
-}
-
-void CheckLookup(ParameterReader& reader, const HistoryRange& range, int longest_hours) {
-  if (range.start_ns && range.end_ns &&
-      *range.end_ns - *range.start_ns > longest_hours * kNsPerHour + kNsPerMs) {
-    reader.Fail(ErrorKind::kLookupTooBig, std::to_string(longest_hours));
+  range.limit = reader.Limit("limit", parameters.default_limit, parameters.max_limit);
+  if (parameters.max_hours != 0 && range.start_ns && range.end_ns &&
+      *range.end_ns - *range.start_ns > parameters.max_hours * kNsPerHour + kNsPerMs) {
+    reader.Fail(ErrorKind::kLookupTooBig, std::to_string(parameters.max_hours));
   }
+  return range;
 }
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// The parameters that select a page of a list: the id to begin at, startTime, endTime, limit.
+// The paging parameters of history queries: the first id, startTime, endTime and limit.
 #pragma once
 
 #include <algorithm>
@@ -13,24 +13,22 @@
 
 namespace lockstep {
 
-// Rows of a list, by default and at most.
+// The default and the maximum number of rows in a response.
 inline constexpr std::uint32_t kDefaultRows = 500;
 inline constexpr std::uint32_t kMaxRows = 1'000;
 
 struct RangeParameters {
-  std::string_view from_id_name;  // empty: the list has no such parameter
-  std::uint32_t if_not_sent = kDefaultRows;
-  std::uint32_t most = kMaxRows;
+  std::string_view from_id_name = {};  // empty: the endpoint has no such parameter
+  std::uint32_t default_limit = kDefaultRows;
+  std::uint32_t max_limit = kMaxRows;
+  int max_hours = 0;  // between startTime and endTime; 0: unlimited
 };
 
-// kInvalidParameter when endTime is before startTime.
+// Errors: kInvalidParameter if endTime is before startTime, kLookupTooBig beyond `max_hours`.
 [[nodiscard]] HistoryRange ReadRange(ParameterReader& reader, const RangeParameters& parameters);
 
-// kLookupTooBig when both times are given and are further apart than `longest_hours`.
-void CheckLookup(ParameterReader& reader, const HistoryRange& range, int longest_hours);
-
-// Adds `more` to `rows`, both sorted by time, and keeps those that one question with `range` would have
-// returned.
+// Merges `more` into `rows`, both sorted by time, and keeps the rows that a single query with
+// `range` would have returned.
 template <class Row>
 void MergeRange(std::vector<Row>& rows, const std::vector<Row>& more, const HistoryRange& range,
                 std::int64_t Row::* time_ns) {

@@ -22,32 +22,25 @@ namespace {
 
 constexpr std::uint32_t kDefaultDepth = 100;
 constexpr std::uint32_t kMaxDepth = 5'000;
-constexpr std::size_t kMaxTickers = 100;  // of windows, in one request
+constexpr std::size_t kMaxTickers = 100;  // per window ticker request
 
-template <class Row>
-void SendRows(const ApiCall& call, const ReferenceData& reference, SymbolId symbol_id,
-              const std::vector<Row>& rows) {
-  const SymbolInfo& symbol = *reference.FindSymbol(symbol_id);
-  ApiResponse response;
-  JsonWriter json(response.body, call.microseconds);
-  json.List(rows, [&](const Row& row) { WriteMarketRow(json, row, symbol); });
-  call.reply->Send(std::move(response));
+auto MarketRowWriter(const SymbolInfo* symbol) {
+  return [symbol](JsonWriter& json, const auto& row) { WriteMarketRow(json, row, *symbol); };
 }
 
-// The status that shown symbols must have, if one was sent. If the request names one symbol, that
-// symbol must have it.
+// Reads the optional status filter. If the request names one symbol, that symbol must match it.
 std::optional<std::string_view> ReadSymbolStatus(ParameterReader& reader, const SymbolInfo* one) {
   const auto status = reader.Optional("symbolStatus");
   if (status && *status != "TRADING" && *status != "HALT" && *status != "BREAK") {
     reader.Fail(ErrorKind::kInvalidSymbolStatus);
   }
-  if (status && one != nullptr && *status != WordOf(one->status)) {
+  if (status && one != nullptr && *status != ApiName(one->status)) {
     reader.Fail(ErrorKind::kSymbolStatusMismatch);
   }
   return status;
 }
 
-// The parameter `type` of tickers.
+// Reads a ticker's `type` parameter.
 bool ReadIsMini(ParameterReader& reader) {
   const std::string_view type = reader.Optional("type").value_or("FULL");
   if (type != "MINI" && type != "FULL") {
@@ -58,7 +51,19 @@ bool ReadIsMini(ParameterReader& reader) {
 
 }  // namespace
 
-void MarketEndpoints::AskFeed(const ApiCall& call, ParameterReader& reader, MarketQuery query) {
+void MarketEndpoints::Ping(const ApiCall& call, ParameterReader& reader) {
+  if (IsComplete(call, reader)) {
+    call.reply->Send({.body = "{}"});
+  }
+}
+
+void MarketEndpoints::Time(const ApiCall& call, ParameterReader& reader) {
+  if (IsComplete(call, reader)) {
+    call.SendObject([&](JsonWriter& json) { json.TimeField("serverTime", state_.clock.WallNs()); });
+  }
+}
+
+void MarketEndpoints::QueryFeed(const ApiCall& call, ParameterReader& reader, MarketQuery query) {
   if (!IsComplete(call, reader)) {
     return;
   }
@@ -70,44 +75,43 @@ void MarketEndpoints::AskFeed(const ApiCall& call, ParameterReader& reader, Mark
   });
 }
 
-void MarketEndpoints::AskTickers(const ApiCall& call, ParameterReader& reader, MarketQuery query) {
+void MarketEndpoints::QueryTickers(const ApiCall& call, ParameterReader& reader,
+                                   MarketQuery query) {
   const SymbolInfo* const one = reader.OptionalSymbol();
   std::vector<const SymbolInfo*> named = reader.Symbols();
   if (one != nullptr && reader.Has("symbols")) {
     reader.Fail(ErrorKind::kBadCombination);
   }
   const auto status = ReadSymbolStatus(reader, one);
-  const bool of_futures = IsOfFutures(*call.endpoint);
-  const auto is_other = [of_futures](const auto& entry) {
-    return entry.second.perpetual.has_value() != of_futures;
+  const bool is_futures = IsFutures(*call.endpoint);
+  const auto is_other = [is_futures](const auto& entry) {
+    return entry.second.perpetual.has_value() != is_futures;
   };
-  // The answer may leave out symbols that the feed has.
-  const bool chooses = status || state_.partition != nullptr ||
-                       std::ranges::any_of(state_.reference.symbols(), is_other);
+  // The response may have to omit symbols that the feed has.
+  const bool is_filtered = status || state_.partition != nullptr ||
+                           std::ranges::any_of(state_.reference.symbols(), is_other);
   query.as_array = one == nullptr;
   if (one != nullptr) {
     named = {one};
-  } else if (chooses && named.empty()) {
+  } else if (is_filtered && named.empty()) {
     for (const auto& [id, symbol] : state_.reference.symbols()) {
-      if (symbol.perpetual.has_value() == of_futures &&
-          (state_.partition == nullptr ||
-           state_.partition->Find(symbol.name).place == PartitionView::Place::kHere)) {
+      if (symbol.perpetual.has_value() == is_futures && state_.IsTradedHere(symbol)) {
         named.push_back(&symbol);
       }
     }
   }
   for (const SymbolInfo* symbol : named) {
-    if (!status || *status == WordOf(symbol->status)) {
+    if (!status || *status == ApiName(symbol->status)) {
       query.symbols.push_back(symbol->id);
     }
   }
-  if (chooses && query.symbols.empty()) {  // the feed takes an empty list for all symbols
+  if (is_filtered && query.symbols.empty()) {  // to the feed, an empty list means all symbols
     if (IsComplete(call, reader)) {
       call.reply->Send({.status = 200, .body = "[]"});
     }
     return;
   }
-  AskFeed(call, reader, std::move(query));
+  QueryFeed(call, reader, std::move(query));
 }
 
 void MarketEndpoints::Depth(const ApiCall& call, ParameterReader& reader) {
@@ -120,7 +124,7 @@ void MarketEndpoints::Depth(const ApiCall& call, ParameterReader& reader) {
   if (symbol != nullptr) {
     query.symbols = {symbol->id};
   }
-  AskFeed(call, reader, std::move(query));
+  QueryFeed(call, reader, std::move(query));
 }
 
 void MarketEndpoints::AveragePrice(const ApiCall& call, ParameterReader& reader) {
@@ -128,21 +132,21 @@ void MarketEndpoints::AveragePrice(const ApiCall& call, ParameterReader& reader)
   if (const SymbolInfo* const symbol = reader.Symbol()) {
     query.symbols = {symbol->id};
   }
-  AskFeed(call, reader, std::move(query));
+  QueryFeed(call, reader, std::move(query));
 }
 
 void MarketEndpoints::Ticker24h(const ApiCall& call, ParameterReader& reader) {
   const bool is_mini = ReadIsMini(reader);
-  AskTickers(call, reader,
-             {.kind = is_mini ? MarketQueryKind::kMiniTicker : MarketQueryKind::kTicker24h,
-              .symbols = {}});
+  QueryTickers(call, reader,
+               {.kind = is_mini ? MarketQueryKind::kMiniTicker : MarketQueryKind::kTicker24h,
+                .symbols = {}});
 }
 
 void MarketEndpoints::Ticker(const ApiCall& call, ParameterReader& reader, MarketQueryKind kind) {
-  AskTickers(call, reader, {.kind = kind, .symbols = {}});
+  QueryTickers(call, reader, {.kind = kind, .symbols = {}});
 }
 
-void MarketEndpoints::WindowTicker(const ApiCall& call, ParameterReader& reader, bool of_day) {
+void MarketEndpoints::WindowTicker(const ApiCall& call, ParameterReader& reader, bool trading_day) {
   const SymbolInfo* const one = reader.OptionalSymbol();
   std::vector<const SymbolInfo*> symbols = reader.Symbols();
   if (one != nullptr) {
@@ -156,10 +160,10 @@ void MarketEndpoints::WindowTicker(const ApiCall& call, ParameterReader& reader,
   }
   const auto status = ReadSymbolStatus(reader, one);
   const bool is_mini = ReadIsMini(reader);
-  const std::string_view name = of_day ? "timeZone" : "windowSize";
-  const std::string_view size = reader.Optional(name).value_or(of_day ? "0" : "1d");
+  const std::string_view name = trading_day ? "timeZone" : "windowSize";
+  const std::string_view size = reader.Optional(name).value_or(trading_day ? "0" : "1d");
   const std::int64_t now_ns = state_.clock.WallNs();
-  const auto window = of_day ? DayAround(now_ns, size) : WindowUntil(now_ns, size);
+  const auto window = trading_day ? DayAround(now_ns, size) : WindowUntil(now_ns, size);
   if (!window) {
     reader.Fail(ErrorKind::kInvalidParameter, name);
   }
@@ -169,12 +173,12 @@ void MarketEndpoints::WindowTicker(const ApiCall& call, ParameterReader& reader,
   std::vector<SymbolText> texts;
   std::vector<SymbolId> ids;
   for (const SymbolInfo* symbol : symbols) {
-    if (!status || *status == WordOf(symbol->status)) {
+    if (!status || *status == ApiName(symbol->status)) {
       texts.emplace_back(symbol->name, symbol->price_scale, symbol->quantity_scale);
       ids.push_back(symbol->id);
     }
   }
-  history_.Ask(
+  history_.Read(
       call,
       [ids = std::move(ids), texts = std::move(texts), window = *window, is_mini,
        as_array = one == nullptr, microseconds = call.microseconds](const HistoryView& view) {
@@ -187,7 +191,9 @@ void MarketEndpoints::WindowTicker(const ApiCall& call, ParameterReader& reader,
         json += as_array ? "]" : "";
         return json;
       },
-      [kept = call](const std::string& json) { kept.reply->Send({.status = 200, .body = json}); });
+      [](const ApiCall& original, const std::string& json) {
+        original.reply->Send({.body = json});
+      });
 }
 
 void MarketEndpoints::Trades(const ApiCall& call, ParameterReader& reader, bool historical) {
@@ -202,27 +208,21 @@ void MarketEndpoints::Trades(const ApiCall& call, ParameterReader& reader, bool 
   if (!IsComplete(call, reader)) {
     return;
   }
-  const SymbolId id = symbol->id;
-  history_.Ask(
-      call, [id, range](const HistoryView& view) { return view.Trades(id, range); },
-      [this, kept = call, id](const std::vector<StoredTrade>& rows) {
-        SendRows(kept, state_.reference, id, rows);
-      });
+  history_.RespondWithRows(
+      call, [id = symbol->id, range](const HistoryView& view) { return view.Trades(id, range); },
+      MarketRowWriter(symbol));
 }
 
 void MarketEndpoints::AggregateTrades(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  const HistoryRange range =
-      ReadRange(reader, {.from_id_name = "fromId", .if_not_sent = kDefaultRows, .most = kMaxRows});
+  const HistoryRange range = ReadRange(reader, {.from_id_name = "fromId"});
   if (!IsComplete(call, reader)) {
     return;
   }
-  const SymbolId id = symbol->id;
-  history_.Ask(
-      call, [id, range](const HistoryView& view) { return view.AggregateTrades(id, range); },
-      [this, kept = call, id](const std::vector<StoredAggregateTrade>& rows) {
-        SendRows(kept, state_.reference, id, rows);
-      });
+  history_.RespondWithRows(
+      call,
+      [id = symbol->id, range](const HistoryView& view) { return view.AggregateTrades(id, range); },
+      MarketRowWriter(symbol));
 }
 
 void MarketEndpoints::Klines(const ApiCall& call, ParameterReader& reader) {
@@ -231,18 +231,17 @@ void MarketEndpoints::Klines(const ApiCall& call, ParameterReader& reader) {
   if (!interval) {
     reader.Fail(ErrorKind::kInvalidInterval);
   }
-  const HistoryRange range =
-      ReadRange(reader, {.from_id_name = {}, .if_not_sent = kDefaultRows, .most = kMaxRows});
+  const HistoryRange range = ReadRange(reader, {});
   if (const auto zone = reader.Optional("timeZone"); zone && *zone != "0" && *zone != "0:00") {
     reader.Fail(ErrorKind::kInvalidParameter, "timeZone");
   }
   if (!IsComplete(call, reader)) {
     return;
   }
-  const SymbolId id = symbol->id;
-  history_.Ask(
+  history_.RespondWithRows(
       call,
-      [id, interval = *interval, range, now_ns = call.received_ns](const HistoryView& view) {
+      [id = symbol->id, interval = *interval, range,
+       now_ns = call.received_ns](const HistoryView& view) {
         std::vector<KlineRow> rows;
         for (const Candle& candle : view.Candles(id, interval, range, now_ns)) {
           rows.push_back(
@@ -250,9 +249,7 @@ void MarketEndpoints::Klines(const ApiCall& call, ParameterReader& reader) {
         }
         return rows;
       },
-      [this, kept = call, id](const std::vector<KlineRow>& rows) {
-        SendRows(kept, state_.reference, id, rows);
-      });
+      MarketRowWriter(symbol));
 }
 
 }  // namespace lockstep

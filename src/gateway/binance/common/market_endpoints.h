@@ -1,45 +1,37 @@
-// The public endpoints for books, prices, trades and candles.
+// The public endpoints that spot and futures share: books, prices, trades and candles.
 #pragma once
 
-#include "gateway/api/api_call.h"
-#include "gateway/api/parameter_reader.h"
-#include "gateway/binance/common/gateway_state.h"
-#include "gateway/binance/common/history_access.h"
+#include "gateway/binance/common/endpoint_group.h"
 #include "market_data/stream_feed.h"
 #include "net/io_thread.h"
 
 namespace lockstep {
 
-class MarketEndpoints {
+class MarketEndpoints : public EndpointGroup {
  public:
-  MarketEndpoints(const GatewayState& state, HistoryAccess& history, StreamFeed& feed,
-                  IoThread& trading)
-      : state_(state), history_(history), feed_(feed), trading_(trading) {}
+  MarketEndpoints(const EndpointContext& context, StreamFeed& feed, IoThread& trading)
+      : EndpointGroup(context), feed_(feed), trading_(trading) {}
 
-  // Each answers `call`, now or later.
+  void Ping(const ApiCall& call, ParameterReader& reader);
+  void Time(const ApiCall& call, ParameterReader& reader);
   void Depth(const ApiCall& call, ParameterReader& reader);
   void AveragePrice(const ApiCall& call, ParameterReader& reader);
   void Ticker24h(const ApiCall& call, ParameterReader& reader);
-  // kTickerPrice or kBookTicker.
+  // `kind` is kTickerPrice or kBookTicker.
   void Ticker(const ApiCall& call, ParameterReader& reader, MarketQueryKind kind);
-  // Over a window of the client's choice, or over the present day.
-  void WindowTicker(const ApiCall& call, ParameterReader& reader, bool of_day);
+  // Covers a rolling window, or the current trading day.
+  void WindowTicker(const ApiCall& call, ParameterReader& reader, bool trading_day);
   void Trades(const ApiCall& call, ParameterReader& reader, bool historical);
   void AggregateTrades(const ApiCall& call, ParameterReader& reader);
   void Klines(const ApiCall& call, ParameterReader& reader);
 
  private:
-  void AskFeed(const ApiCall& call, ParameterReader& reader, MarketQuery query);
-  // Reads symbol or symbols, or neither, and the required status. `query` already has the rest.
-  void AskTickers(const ApiCall& call, ParameterReader& reader, MarketQuery query);
+  void QueryFeed(const ApiCall& call, ParameterReader& reader, MarketQuery query);
+  // Adds the symbols that symbol, symbols and symbolStatus select to `query`, and runs it.
+  void QueryTickers(const ApiCall& call, ParameterReader& reader, MarketQuery query);
 
-  const GatewayState& state_;
-  HistoryAccess& history_;
   StreamFeed& feed_;
   IoThread& trading_;
 };
-
-// The request's weight: that of the endpoint, changed by the parameters.
-[[nodiscard]] std::uint32_t RequestWeight(const Endpoint& endpoint, Parameters& parameters);
 
 }  // namespace lockstep

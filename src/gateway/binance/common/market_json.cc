@@ -1,15 +1,16 @@
 #include "gateway/binance/common/market_json.h"
 
 #include <algorithm>
+#include <string_view>
 
 #include "base/int128.h"
+#include "base/limits.h"
 #include "protocol/decimal.h"
 
 namespace lockstep {
 namespace {
 
-// price × quantity, rounded down to eight decimals, or to fewer if the number is too large for
-// eight.
+// Writes price × quantity, rounded down to eight decimals, or to fewer if it would overflow.
 void WriteQuote(JsonWriter& json, Int128 product, const SymbolInfo& symbol) {
   constexpr auto kLargest = static_cast<Int128>(INT64_MAX);
   int scale = symbol.price_scale + symbol.quantity_scale;
@@ -18,6 +19,9 @@ void WriteQuote(JsonWriter& json, Int128 product, const SymbolInfo& symbol) {
   }
   json.Decimal(static_cast<std::int64_t>(std::min(product, kLargest)), scale);
 }
+
+// Returns the lower bound or step to publish: one unit if it is disabled (0).
+std::int64_t PublishedMin(std::int64_t bound) { return std::max<std::int64_t>(bound, 1); }
 
 }  // namespace
 
@@ -63,6 +67,26 @@ void WriteMarketRow(JsonWriter& json, const KlineRow& row, const SymbolInfo& sym
   WriteQuote(json, candle.taker_buy_quote_volume, symbol);
   json.Value("0");
   json.EndArray();
+}
+
+std::int64_t PublishedMax(std::int64_t bound) { return bound == 0 ? limits::kMaxAmount : bound; }
+
+void WritePriceAndLotFilters(JsonWriter& json, const SymbolInfo& symbol) {
+  const FilterInfo& filters = symbol.filters;
+  json.BeginObject();
+  json.Field("filterType", "PRICE_FILTER");
+  json.DecimalField("minPrice", PublishedMin(filters.min_price), symbol.price_scale);
+  json.DecimalField("maxPrice", PublishedMax(filters.max_price), symbol.price_scale);
+  json.DecimalField("tickSize", PublishedMin(filters.tick_multiple), symbol.price_scale);
+  json.EndObject();
+  for (const std::string_view type : {"LOT_SIZE", "MARKET_LOT_SIZE"}) {
+    json.BeginObject();
+    json.Field("filterType", type);
+    json.DecimalField("minQty", PublishedMin(filters.min_quantity), symbol.quantity_scale);
+    json.DecimalField("maxQty", PublishedMax(filters.max_quantity), symbol.quantity_scale);
+    json.DecimalField("stepSize", PublishedMin(filters.lot_multiple), symbol.quantity_scale);
+    json.EndObject();
+  }
 }
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// Rows of public lists in the dialect's JSON.
+// Public market data that spot and futures share, as Binance JSON.
 #pragma once
 
 #include <cstdint>
@@ -12,11 +12,17 @@ namespace lockstep {
 
 struct KlineRow {
   Candle candle;
-  std::int64_t close_ns = 0;  // when the next candle begins
+  std::int64_t close_ns = 0;  // the open time of the next candle
 };
 
 void WriteMarketRow(JsonWriter& json, const StoredTrade& trade, const SymbolInfo& symbol);
 void WriteMarketRow(JsonWriter& json, const StoredAggregateTrade& trade, const SymbolInfo& symbol);
 void WriteMarketRow(JsonWriter& json, const KlineRow& row, const SymbolInfo& symbol);
+
+// Appends PRICE_FILTER, LOT_SIZE and MARKET_LOT_SIZE to an open array.
+void WritePriceAndLotFilters(JsonWriter& json, const SymbolInfo& symbol);
+
+// Returns the upper bound to publish: the largest valid value if the bound is disabled (0).
+[[nodiscard]] std::int64_t PublishedMax(std::int64_t bound);
 
 }  // namespace lockstep

@@ -6,10 +6,26 @@
 
 namespace lockstep {
 
-std::string ReadOrMakeId(ParameterReader& reader, std::string_view name, const RequestId& id,
-                         std::uint64_t salt) {
+std::string ReadOrGenerateId(ParameterReader& reader, std::string_view name, const RequestId& id,
+                             std::uint64_t salt) {
   const auto sent = reader.ClientOrderId(name);
-  return sent ? std::string(*sent) : MakeClientOrderId(id, salt);
+  return sent ? std::string(*sent) : GenerateClientOrderId(id, salt);
+}
+
+OrderIds ReadOrderIds(ParameterReader& reader, std::string_view id_name,
+                      std::string_view client_id_name) {
+  OrderIds order;
+  if (!reader.Has(id_name) && !reader.Has(client_id_name)) {
+    reader.Fail(ErrorKind::kOneOfParameters, client_id_name, id_name);
+    return order;
+  }
+  if (const auto id = reader.Integer(id_name)) {
+    order.order_id = OrderId(static_cast<std::uint64_t>(*id));
+  }
+  if (const auto id = reader.ClientOrderId(client_id_name)) {
+    order.client_order_id = *id;
+  }
+  return order;
 }
 
 std::int64_t ReadAmount(ParameterReader& reader, std::string_view name, int scale,
@@ -38,106 +54,21 @@ sbe::SelfTradePrevention::Value ReadSelfTradePrevention(ParameterReader& reader)
   return value.value_or(sbe::SelfTradePrevention::NONE);
 }
 
-ResponseType ReadResponseType(ParameterReader& reader, ResponseType if_not_sent) {
-  const auto word = reader.Optional("newOrderRespType");
-  if (!word) {
-    return if_not_sent;
+ResponseType ReadResponseType(ParameterReader& reader, ResponseType default_value) {
+  const auto text = reader.Optional("newOrderRespType");
+  if (!text) {
+    return default_value;
   }
-  if (*word == "ACK") {
+  if (*text == "ACK") {
     return ResponseType::kAck;
   }
-  if (*word == "RESULT") {
+  if (*text == "RESULT") {
     return ResponseType::kResult;
   }
-  if (*word != "FULL") {
+  if (*text != "FULL") {
     reader.Fail(ErrorKind::kInvalidParameter, "newOrderRespType");
   }
   return ResponseType::kFull;
-}
-
-std::uint32_t ReadTrailingDelta(ParameterReader& reader, std::string_view name) {
-  const auto delta = reader.Integer(name);
-  if (!delta) {
-    return 0;
-  }
-  if (*delta < kMinTrailingDelta || *delta > kMaxTrailingDelta) {
-    reader.Fail(ErrorKind::kFilterFailure, "TRAILING_DELTA");
-    return 0;
-  }
-  return static_cast<std::uint32_t>(*delta);
-}
-
-std::int64_t ReadDisplayQuantity(ParameterReader& reader, std::string_view name,
-                                 const PlaceRequest& request) {
-  if (!reader.Has(name)) {
-    return 0;
-  }
-  if (reader.rules() < kRulesOfIcebergs) {
-    reader.Fail(ErrorKind::kNewOrderRejected, "Iceberg orders are not supported for this symbol.");
-    return 0;
-  }
-  if (request.type == sbe::OrderType::MARKET || request.type == sbe::OrderType::STOP_LOSS ||
-      request.type == sbe::OrderType::TAKE_PROFIT) {
-    reader.Refuse(name);
-    return 0;
-  }
-  if (request.time_in_force != sbe::TimeInForce::GTC) {
-    reader.Fail(ErrorKind::kNewOrderRejected, "Unsupported order combination");
-    return 0;
-  }
-  return ReadAmount(reader, name, request.symbol->quantity_scale, kLotSize);
-}
-
-std::int64_t ReadLimit(ParameterReader& reader, std::string_view name, int scale,
-                       const PegNames& names) {
-  return !reader.Has(name) && reader.Has(names.price_type)
-             ? 0
-             : ReadAmount(reader, name, scale, kPriceFilter);
-}
-
-std::uint8_t ReadPeg(ParameterReader& reader, const PegNames& names, const PlaceRequest& request) {
-  using Type = sbe::OrderType;
-  const auto word = reader.Optional(names.price_type);
-  if (!word) {
-    reader.Refuse(names.offset_type);
-    reader.Refuse(names.offset_value);
-    return 0;
-  }
-  const auto refuse = [&](std::string_view why) {
-    reader.Fail(ErrorKind::kNewOrderRejected, why);
-    return std::uint8_t{0};
-  };
-  if (reader.rules() < kRulesOfPegs) {
-    return refuse("Pegged orders are not supported for this symbol.");
-  }
-  if (request.type == Type::MARKET || request.type == Type::STOP_LOSS ||
-      request.type == Type::TAKE_PROFIT) {
-    return refuse("This order type may not use pegged price.");
-  }
-  Peg peg{.is_opposite = *word == "MARKET_PEG", .offset = 0};
-  if (!peg.is_opposite && *word != "PRIMARY_PEG") {
-    reader.Fail(ErrorKind::kInvalidPegPriceType);
-    return 0;
-  }
-  const bool fits = request.type == Type::LIMIT_MAKER
-                        ? !peg.is_opposite
-                        : request.type != Type::LIMIT || peg.is_opposite ||
-                              request.time_in_force == sbe::TimeInForce::GTC;
-  if (!fits) {
-    return refuse("This price peg cannot be used with this order type.");
-  }
-  const auto type = reader.Optional(names.offset_type);
-  const auto offset = reader.Integer(names.offset_value);
-  if (type && *type != "PRICE_LEVEL") {
-    reader.Fail(ErrorKind::kInvalidPegOffsetType);
-  } else if (type.has_value() != offset.has_value()) {
-    reader.Fail(ErrorKind::kMandatoryParameter, type ? names.offset_value : names.offset_type);
-  } else if (offset && (*offset < 1 || *offset > Peg::kMaxOffset)) {
-    reader.Fail(ErrorKind::kInvalidParameter, names.offset_value);
-  } else if (offset) {
-    peg.offset = static_cast<std::uint8_t>(*offset);
-  }
-  return peg.Byte();
 }
 
 }  // namespace lockstep

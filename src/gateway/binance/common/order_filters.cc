@@ -1,6 +1,7 @@
 #include "gateway/binance/common/order_filters.h"
 
 #include "base/int128.h"
+#include "base/power_of_ten.h"
 #include "protocol/order_attributes.h"
 
 namespace lockstep {
@@ -8,20 +9,12 @@ namespace {
 
 using Reason = sbe::RejectReason;
 
-// A bound of 0 is off.
+// A bound of 0 is disabled.
 bool IsBelow(std::int64_t value, std::int64_t bound) { return bound != 0 && value < bound; }
 bool IsAbove(std::int64_t value, std::int64_t bound) { return bound != 0 && value > bound; }
-bool IsOffGrid(std::int64_t value, std::int64_t step) { return step > 1 && value % step != 0; }
+bool IsOffStep(std::int64_t value, std::int64_t step) { return step > 1 && value % step != 0; }
 
-Int128 PowerOfTen(int exponent) {
-  Int128 power = 1;
-  for (int i = 0; i < exponent; ++i) {
-    power *= 10;
-  }
-  return power;
-}
-
-// In units of the quote asset, rounded down.
+// Returns units of the quote asset, rounded down.
 Int128 NotionalOf(const PlaceRequest& request) {
   if (request.quote_quantity != 0) {
     return request.quote_quantity;
@@ -46,7 +39,7 @@ Reason::Value FirstFailure(const PlaceRequest& request) {
     if (IsAbove(request.price, filters.max_price)) {
       return Reason::PRICE_TOO_HIGH;
     }
-    if (IsOffGrid(request.price, filters.tick_multiple)) {
+    if (IsOffStep(request.price, filters.tick_multiple)) {
       return Reason::PRICE_NOT_ON_TICK;
     }
   }
@@ -57,11 +50,11 @@ Reason::Value FirstFailure(const PlaceRequest& request) {
     if (IsAbove(request.quantity, filters.max_quantity)) {
       return Reason::QUANTITY_TOO_LARGE;
     }
-    if (IsOffGrid(request.quantity, filters.lot_multiple)) {
+    if (IsOffStep(request.quantity, filters.lot_multiple)) {
       return Reason::QUANTITY_NOT_ON_LOT;
     }
   }
-  // The engine checks the notional of a MARKET order by quantity against the book.
+  // The engine checks the notional of a quantity-based MARKET order against the book.
   if (request.price != 0 || request.quote_quantity != 0) {
     const Int128 notional = NotionalOf(request);
     if (filters.min_notional != 0 && notional < filters.min_notional) {
@@ -71,11 +64,11 @@ Reason::Value FirstFailure(const PlaceRequest& request) {
       return Reason::NOTIONAL_TOO_LARGE;
     }
   }
-  if (request.display_quantity > request.quantity) {
+  const std::int64_t display_quantity = request.attributes.display_quantity;
+  if (display_quantity > request.quantity) {
     return Reason::INVALID_DISPLAY_QUANTITY;
   }
-  if (request.display_quantity != 0 &&
-      (request.quantity - 1) / request.display_quantity >= kMaxParts) {
+  if (display_quantity != 0 && (request.quantity - 1) / display_quantity >= kMaxParts) {
     return Reason::TOO_MANY_PARTS;
   }
   return Reason::NONE;
@@ -88,7 +81,7 @@ std::optional<ApiError> CheckFilters(const PlaceRequest& request) {
   if (reason == Reason::NONE) {
     return std::nullopt;
   }
-  return MakeError(reason, RefusedAction::kPlace);
+  return MakeError(reason, RejectedAction::kPlace);
 }
 
 }  // namespace lockstep

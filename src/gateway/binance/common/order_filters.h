@@ -1,5 +1,5 @@
-// The symbol's filters for a test order: everything that the engine would refuse without looking at
-// the book or balances, in the engine's order.
+// Applies the symbol's filters to a test order: every check that needs neither the book nor
+// balances, in the engine's order.
 #pragma once
 
 #include <optional>

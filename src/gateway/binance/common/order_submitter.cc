@@ -12,7 +12,7 @@
 namespace lockstep {
 namespace {
 
-// As for a change of leader: some clients give up after 1 s.
+// The same as for a leader change: some clients time out after 1 s.
 constexpr std::int64_t kHoldMigratingNs = 800'000'000;
 
 }  // namespace
@@ -29,7 +29,7 @@ OrderSubmitter::OrderSubmitter(SessionId session, const OrderSubmitterLimits& li
       rebuilder_(rebuilder),
       counters_(counters),
       in_flight_(in_flight),
-      gate_(gate),
+      leader_router_(gate),
       symbol_router_(symbol_router),
       clock_(clock),
       orders_(in_flight, *this, limits.response_bytes, clock) {
@@ -38,19 +38,18 @@ OrderSubmitter::OrderSubmitter(SessionId session, const OrderSubmitterLimits& li
 
 OrderSubmitter::~OrderSubmitter() { egress_.Remove(session_); }
 
-void OrderSubmitter::Expect(std::string_view signature) const {
+void OrderSubmitter::Prefetch(std::string_view signature) const {
   RequestId id;
   const auto start = std::as_writable_bytes(std::span(&id.high, 1));
   if (HexDecode(signature.substr(0, 2 * start.size()), start)) {
-    orders_.Expect(id);
+    orders_.Prefetch(id);
   }
 }
 
-bool OrderSubmitter::Submit(const ApiCall& call, SymbolId symbol, CommandBytes command,
+void OrderSubmitter::Submit(const ApiCall& call, SymbolId symbol, CommandBytes command,
                             ResponseBuilder build_response) {
   if (refusal_) {
-    call.Refuse(MakeError(*refusal_));
-    return false;
+    return call.Refuse(MakeError(*refusal_));
   }
   WrittenCommand written;
   const auto was_written = in_flight_.Send(written, [&] {
@@ -63,23 +62,22 @@ bool OrderSubmitter::Submit(const ApiCall& call, SymbolId symbol, CommandBytes c
   switch (was_written) {
     case CommandsInFlight::Written::kYes:
       break;
-    case CommandsInFlight::Written::kNotLeading:  // since the gate let the request pass
+    case CommandsInFlight::Written::kNotLeading:  // leadership was lost after the router's check
       PassToLeaderRouter(call, symbol, command, std::move(build_response), INT64_MAX);
-      return false;
+      return;
     case CommandsInFlight::Written::kRingFull:
       Count(counters_.back_pressured);
       call.Refuse(MakeError(ErrorKind::kBusy));
-      return false;
+      return;
   }
   Count(counters_.commands_accepted);
   OrderInFlight& order = *orders_.Add(call);
   static_cast<WrittenCommand&>(order) = written;
   order.build_response = std::move(build_response);
   order.symbol = symbol;
-  if (gate_.is_clustered() || symbol_router_.partition() != nullptr) {
-    order.again = std::make_unique<OrderAgain>(OrderAgain{.call = call, .command = command});
+  if (leader_router_.is_clustered() || symbol_router_.partition() != nullptr) {
+    order.retry = std::make_unique<OrderRetry>(OrderRetry{.call = call, .command = command});
   }
-  return true;
 }
 
 void OrderSubmitter::OnPrivateEvent(const PrivateEvent& event) {
@@ -88,7 +86,7 @@ void OrderSubmitter::OnPrivateEvent(const PrivateEvent& event) {
   }
   const auto order = orders_.Find({event.account.value(), RequestIdOfEvent(event.message())});
   if (order == orders_.end()) {
-    return;  // it was answered as unknown
+    return;  // the outcome was already reported as unknown
   }
   order->outcome.Add(event.template_id, event.message());
   if (order->result == WrittenCommand::Result::kNone) {
@@ -100,7 +98,7 @@ void OrderSubmitter::OnPrivateEvent(const PrivateEvent& event) {
   }
 }
 
-// All events of a command come in one log entry, and those of one entry are handed over together.
+// A command's events all belong to one log entry, and the publisher delivers them together.
 void OrderSubmitter::FlushEvents() {
   for (const Orders::Place order : touched_) {
     Complete(order);
@@ -111,7 +109,7 @@ void OrderSubmitter::FlushEvents() {
 void OrderSubmitter::Complete(Orders::Place order) {
   CommandOutcome& outcome = order->outcome;
   if (outcome.replayed) {
-    const Replayed replayed = *outcome.replayed;
+    const ReplayedRequest replayed = *outcome.replayed;
     const bool was_rejected = replayed.reason != sbe::RejectReason::NONE &&
                               replayed.status == sbe::OrderStatus::NONE &&
                               replayed.cancel_reason == sbe::RejectReason::NONE;
@@ -121,9 +119,10 @@ void OrderSubmitter::Complete(Orders::Place order) {
       outcome.transfer = {.number = replayed.order_id.value(),
                           .amount = replayed.cumulative_quantity};
     } else if (replayed.command_template_id == sbe::ChangeHolding::sbeTemplateId()) {
-      outcome.holding = ChangedPosition{.leverage = 0, .position = replayed.first_position};
+      outcome.position_change =
+          ChangedPosition{.leverage = 0, .log_position = replayed.first_position};
     } else if (replayed.command_template_id == sbe::PostPrice::sbeTemplateId()) {
-      outcome.has_posted = true;
+      outcome.has_posted_price = true;
     } else if (replayed.command_template_id != sbe::CancelAllAfter::sbeTemplateId()) {
       rebuilder_.Rebuild(AccountId(order->key.account), order->symbol, replayed,
                          [this, key = order->key](const CommandOutcome& rebuilt) {
@@ -134,7 +133,7 @@ void OrderSubmitter::Complete(Orders::Place order) {
       return;
     }
   }
-  if (order->again != nullptr && !outcome.rejects.empty() &&
+  if (order->retry != nullptr && !outcome.rejects.empty() &&
       outcome.rejects.front() == sbe::RejectReason::SYMBOL_MOVES) {
     return HoldMigrating(order);
   }
@@ -147,24 +146,24 @@ void OrderSubmitter::Answer(Orders::Place order, const CommandOutcome& outcome) 
   orders_.Answer(order, std::move(response));
 }
 
-// ---- when the symbol is moving to another cluster ----
+// ---- symbol migration ----
 
 void OrderSubmitter::HoldMigrating(Orders::Place order) {
   const std::int64_t until_ns = clock_.MonotonicNs() + kHoldMigratingNs;
   for (const auto& waiter : orders_.Release(*order)) {
-    ApiCall call = order->again->call;
+    ApiCall call = order->retry->call;
     call.reply = waiter;
-    moving_.push_back({.call = std::move(call),
-                       .symbol = order->symbol,
-                       .command = order->again->command,
-                       .build_response = order->build_response,
-                       .until_ns = until_ns});
+    migrating_.push_back({.call = std::move(call),
+                          .symbol = order->symbol,
+                          .command = order->retry->command,
+                          .build_response = order->build_response,
+                          .until_ns = until_ns});
   }
   orders_.Remove(order);
 }
 
 void OrderSubmitter::ReviewMigrating() {
-  for (Moving& one : std::exchange(moving_, {})) {
+  for (MigratingOrder& one : std::exchange(migrating_, {})) {
     if (!symbol_router_.Admits(one.call, one.symbol)) {
       continue;
     }
@@ -173,14 +172,14 @@ void OrderSubmitter::ReviewMigrating() {
         Submit(one.call, one.symbol, one.command, std::move(one.build_response));
       }
     } else if (clock_.MonotonicNs() < one.until_ns) {
-      moving_.push_back(std::move(one));
+      migrating_.push_back(std::move(one));
     } else {
       one.call.Refuse(MakeError(ErrorKind::kOwnerNotKnown));
     }
   }
 }
 
-// ---- when this node has stopped leading, or its storage has failed ----
+// ---- lost leadership or failed storage ----
 
 void OrderSubmitter::OnResolution(Resolution resolution, Orders::Table::Commands& orders) {
   for (OrderInFlight& order : orders) {
@@ -191,9 +190,9 @@ void OrderSubmitter::OnResolution(Resolution resolution, Orders::Table::Commands
     }
     const std::int64_t until_ns = in_flight_.HeldUntil(order);
     for (const auto& waiter : waiters) {
-      ApiCall call = order.again->call;
+      ApiCall call = order.retry->call;
       call.reply = waiter;
-      PassToLeaderRouter(call, order.symbol, order.again->command, order.build_response, until_ns);
+      PassToLeaderRouter(call, order.symbol, order.retry->command, order.build_response, until_ns);
     }
   }
 }
@@ -201,7 +200,7 @@ void OrderSubmitter::OnResolution(Resolution resolution, Orders::Table::Commands
 void OrderSubmitter::PassToLeaderRouter(const ApiCall& call, SymbolId symbol,
                                         const CommandBytes& command, ResponseBuilder build_response,
                                         std::int64_t until_ns) {
-  gate_.Divert(
+  leader_router_.Divert(
       call, LeaderRouter::Need::kCommands,
       [this, call, symbol, command, build_response = std::move(build_response)] {
         if (!AnswerKnown(call)) {

@@ -1,12 +1,12 @@
-// Orders, cancels and amends on their way to the engine, and the answers made of its events.
+// Submits commands to the engine, and builds each response from the command's events.
 //
-// Shape: one answer for each request, however often it is sent (signed_requests.h). The engine does
-// nothing twice: when it says that it has seen the command before, the answer is made again from
-// history. A command that has no events when this node stops leading or its storage fails meets one
-// of the fates of commands_in_flight.h: if it never happened, it is a new request at a node that
-// does not lead (leader_router.h); if its outcome is unknown, the answer is kTimeout.
+// Shape: each request has one response, however often it is sent (signed_requests.h). The engine
+// executes nothing twice: when it reports a duplicate, the response is rebuilt from history. If
+// this node loses leadership or its storage fails, a command without events gets a resolution
+// (commands_in_flight.h). One that was never logged goes to leader_router.h as a new request; one
+// with an unknown outcome gets kTimeout.
 //
-// Threads: the trading loop alone.
+// Threads: the trading loop.
 #pragma once
 
 #include <cstddef>
@@ -24,7 +24,7 @@
 #include "gateway/api/leader_router.h"
 #include "gateway/api/signed_requests.h"
 #include "gateway/api/symbol_router.h"
-#include "gateway/binance/common/order_request.h"
+#include "gateway/binance/common/command_bytes.h"
 #include "gateway/commands_in_flight.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/gateway_counters.h"
@@ -32,14 +32,14 @@
 
 namespace lockstep {
 
-// Turns what the engine did into the answer. Called once, on the trading loop.
+// Builds the response from the command's outcome. Called once, on the trading loop.
 using ResponseBuilder = std::function<ApiResponse(const CommandOutcome&)>;
 
-// Finds the outcome of a command whose events came in an earlier life of this process.
+// Rebuilds the outcome of a command that executed earlier, for example before a restart.
 class OutcomeRebuilder {
  public:
   virtual ~OutcomeRebuilder() = default;
-  virtual void Rebuild(AccountId account, SymbolId symbol, const Replayed& replayed,
+  virtual void Rebuild(AccountId account, SymbolId symbol, const ReplayedRequest& replayed,
                        std::function<void(CommandOutcome)> done) = 0;
 };
 
@@ -48,8 +48,8 @@ struct OrderSubmitterLimits {
   std::size_t max_in_flight = 65'536;
 };
 
-// Everything that is needed to send a request again.
-struct OrderAgain {
+// Everything needed to resubmit a request.
+struct OrderRetry {
   ApiCall call;
   CommandBytes command;
 };
@@ -58,8 +58,8 @@ struct OrderInFlight : SignedRequest {
   ResponseBuilder build_response;
   CommandOutcome outcome;
   SymbolId symbol;
-  LogStamps log;
-  std::unique_ptr<OrderAgain> again;  // null on a node that is alone in the only cluster
+  LogTimestamps log;
+  std::unique_ptr<OrderRetry> retry;  // null on a standalone node without a Coordinator
 };
 
 class OrderSubmitter final : public EgressSession, private CommandTable<OrderInFlight>::User {
@@ -72,32 +72,33 @@ class OrderSubmitter final : public EgressSession, private CommandTable<OrderInF
   OrderSubmitter(const OrderSubmitter&) = delete;
   OrderSubmitter& operator=(const OrderSubmitter&) = delete;
 
-  // A request with this signature is about to be checked, and AnswerKnown then asked.
-  void Expect(std::string_view signature) const;
+  // Prefetches the cache slot for a request that is about to be authorized.
+  void Prefetch(std::string_view signature) const;
 
-  // Answers a request that is known here: at once, or together with the first. False: it is new.
+  // See SignedRequests. Returns false if the request is new.
   [[nodiscard]] bool AnswerKnown(const ApiCall& call) { return orders_.AnswerKnown(call); }
 
-  // Sends a new request to the engine. False: that was not possible, so the request has been
-  // answered (kBusy, kShuttingDown) or left to the gate. Requires !AnswerKnown(call).
-  bool Submit(const ApiCall& call, SymbolId symbol, CommandBytes command,
+  // Sends a new request's command to the engine. If that is not possible, rejects the request
+  // (kBusy, kShuttingDown) or passes it to the leader router.
+  void Submit(const ApiCall& call, SymbolId symbol, CommandBytes command,
               ResponseBuilder build_response);
 
-  // Answers a new request that the engine need not see; repeats get the same answer. Requires
-  // !AnswerKnown(call) and a final answer.
-  void Settle(const ApiCall& call, const ApiResponse& response) { orders_.Settle(call, response); }
+  // Sends a final response to a new request without involving the engine, and caches it.
+  void RespondLocally(const ApiCall& call, const ApiResponse& response) {
+    orders_.RespondLocally(call, response);
+  }
 
-  // From now on new requests are answered with `error`. Nothing: they are accepted again.
+  // Rejects new requests with `error`, or accepts them again if it is empty.
   void SetRefusal(std::optional<ErrorKind> error) { refusal_ = error; }
   [[nodiscard]] const std::optional<ErrorKind>& refusal() const { return refusal_; }
 
-  // A few times a second.
+  // Call a few times a second.
   void OnTick() {
     orders_.ForgetOldResponses();
     ReviewMigrating();
   }
-  // Serves, redirects or refuses the requests whose symbol was moving, as things stand now. To be
-  // called when a symbol has been opened or has left.
+  // Serves, redirects or rejects the requests that are held for a migration. Call it when a symbol
+  // reopens here or leaves this cluster.
   void ReviewMigrating();
 
   [[nodiscard]] std::size_t in_flight() const { return orders_.in_flight(); }
@@ -110,8 +111,8 @@ class OrderSubmitter final : public EgressSession, private CommandTable<OrderInF
 
   void Complete(Orders::Place order);
   void Answer(Orders::Place order, const CommandOutcome& outcome);
-  // The engine has refused the order because its symbol is moving: it is held, and then is a new
-  // request, here or at the other cluster.
+  // Holds an order that the engine rejected because its symbol is migrating. The order later
+  // becomes a new request, here or on the other cluster.
   void HoldMigrating(Orders::Place order);
   void OnResolution(Resolution resolution, Orders::Table::Commands& orders) override;
   void PassToLeaderRouter(const ApiCall& call, SymbolId symbol, const CommandBytes& command,
@@ -124,20 +125,20 @@ class OrderSubmitter final : public EgressSession, private CommandTable<OrderInF
   OutcomeRebuilder& rebuilder_;
   GatewayCounters& counters_;
   CommandsInFlight& in_flight_;
-  LeaderRouter& gate_;
+  LeaderRouter& leader_router_;
   SymbolRouter& symbol_router_;
   const Clock& clock_;
-  struct Moving {
+  struct MigratingOrder {
     ApiCall call;
     SymbolId symbol;
     CommandBytes command;
     ResponseBuilder build_response;
     std::int64_t until_ns;
   };
-  std::vector<Moving> moving_;
+  std::vector<MigratingOrder> migrating_;
   std::optional<ErrorKind> refusal_;
   Orders orders_;
-  std::vector<Orders::Place> touched_;  // got their events since the last flush
+  std::vector<Orders::Place> touched_;  // received events since the last flush
 };
 
 }  // namespace lockstep

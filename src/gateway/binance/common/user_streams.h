@@ -1,101 +1,120 @@
-// User data streams: the events of one account, as JSON, on one WebSocket.
+// User data streams: one account's events, as JSON, on one WebSocket.
 //
-// Shape: a stream is a session of the egress publisher that has joined its account. Changed
-// balances are sent once for each turn of the loop, after the reports that changed them.
+// Shape: a stream is a session of the egress publisher that has joined its account. A
+// UserEventWriter, from spot/ or futures/, decides which events it sends and how they look.
 //
 // Threads: the trading loop.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
-#include <map>
 #include <memory>
-#include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/strong_id.h"
 #include "gateway/api/api_call.h"
-#include "gateway/binance/common/gateway_state.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/gateway_counters.h"
-#include "lockstep_sbe/BalanceUpdate.h"
-#include "lockstep_sbe/ExecutionReport.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 
+class UserStream;
+
+// Converts the events of one stream to messages, and sends them with UserStream::Send.
+class UserEventWriter {
+ public:
+  // `envelope` opens an object around each message, as in `{"event":`. It may be empty.
+  UserEventWriter(std::string envelope, bool microseconds)
+      : envelope_(std::move(envelope)), microseconds_(microseconds) {}
+  virtual ~UserEventWriter() = default;
+
+  virtual void OnEvent(const PrivateEvent& event, UserStream& stream) = 0;
+  // Called after the events of one loop iteration.
+  virtual void Flush(UserStream& /*stream*/) {}
+  // Sends the message that ends the stream.
+  virtual void SendTerminated(UserStream& stream) = 0;
+
+  [[nodiscard]] const std::string& envelope() const { return envelope_; }
+  [[nodiscard]] bool microseconds() const { return microseconds_; }
+
+ private:
+  std::string envelope_;
+  bool microseconds_;
+};
+
 class UserStream final : public EgressSession {
  public:
-  struct Target {
-    WebSocketChannel* channel;  // null once the stream has ended
-    std::uint32_t subscription_id;
-    bool microseconds;
-    bool of_futures = false;  // the events of perpetual contracts instead of those of spot
-    std::string name = {};    // of futures: of the stream, if messages are wrapped with it
-  };
-
-  // Registers with the publisher and joins the account: events follow from now on.
-  UserStream(SessionId session, Identity identity, const Target& target, const GatewayState& state,
-             EgressPublisher& egress, GatewayCounters& counters);
+  // Registers with the publisher and joins the account, so events start immediately.
+  UserStream(SessionId session, Identity identity, WebSocketChannel& channel,
+             std::unique_ptr<UserEventWriter> writer, EgressPublisher& egress,
+             GatewayCounters& counters);
   ~UserStream() override;
   UserStream(const UserStream&) = delete;
   UserStream& operator=(const UserStream&) = delete;
 
   [[nodiscard]] const Identity& identity() const { return identity_; }
-  // Tells the client that the stream has ended, if it is still connected.
-  void SendTerminated();
-  // From now on nothing is sent.
-  void Detach() { target_.channel = nullptr; }
+  // Notifies the client, if it is still connected, that the stream has ended.
+  void SendTerminated() { writer_->SendTerminated(*this); }
+  // Stops all further messages.
+  void Detach() { channel_ = nullptr; }
+
+  // Sends the JSON value that `write(json)` produces, inside the writer's envelope.
+  void Send(const auto& write) {
+    if (channel_ == nullptr) {
+      return;
+    }
+    std::string text;
+    text.reserve(kTypicalEventBytes);
+    text.append(writer_->envelope());
+    JsonWriter json(text, writer_->microseconds());
+    write(json);
+    if (!writer_->envelope().empty()) {
+      text.push_back('}');
+    }
+    Count(counters_.private_events_sent);
+    channel_->SendText(std::move(text));
+  }
 
   void OnPrivateEvent(const PrivateEvent& event) override;
-  void FlushEvents() override;
+  void FlushEvents() override { writer_->Flush(*this); }
 
  private:
-  struct Balance {
-    std::int64_t free;
-    std::int64_t locked;
-  };
-
-  void OnReport(sbe::ExecutionReport& report);
-  void OnFuturesEvent(const PrivateEvent& event);
-  void OnBalanceUpdate(sbe::BalanceUpdate& update);
-  // Sends the JSON that `write` writes, in the stream's envelope.
-  template <class Write>
-  void Send(Write&& write);
+  static constexpr std::size_t kTypicalEventBytes = 768;
 
   SessionId session_;
   Identity identity_;
-  Target target_;
-  const GatewayState& state_;
+  WebSocketChannel* channel_;  // null once the stream has ended
+  std::unique_ptr<UserEventWriter> writer_;
   EgressPublisher& egress_;
   GatewayCounters& counters_;
-  std::map<AssetId, Balance> changed_;  // since the last flush
-  std::int64_t changed_at_ns_ = 0;
 };
 
 class UserStreams {
  public:
-  // The streams have every `step`-th session id from `first_session` on.
-  UserStreams(SessionId first_session, std::uint64_t step, const GatewayState& state,
-              EgressPublisher& egress, IoThread& trading, GatewayCounters& counters)
+  // The streams use every `step`-th session id, starting at `first_session`.
+  UserStreams(SessionId first_session, std::uint64_t step, EgressPublisher& egress,
+              IoThread& trading, GatewayCounters& counters)
       : next_session_(first_session.value()),
         step_(step),
-        state_(state),
         egress_(egress),
         trading_(trading),
         counters_(counters) {}
 
   [[nodiscard]] std::unique_ptr<UserStream> Open(const Identity& identity,
-                                                 const UserStream::Target& target);
+                                                 WebSocketChannel& channel,
+                                                 std::unique_ptr<UserEventWriter> writer);
 
-  // Ends a stream. It leaves the publisher later, since the publisher may be calling this function.
+  // Detaches the stream now and destroys it later, because the publisher may be the caller.
   void Close(std::unique_ptr<UserStream> stream);
 
  private:
   std::uint64_t next_session_;
   const std::uint64_t step_;
-  const GatewayState& state_;
   EgressPublisher& egress_;
   IoThread& trading_;
   GatewayCounters& counters_;

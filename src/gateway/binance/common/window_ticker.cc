@@ -13,7 +13,7 @@ constexpr std::int64_t kMinuteNs = 60'000'000'000;
 constexpr std::int64_t kHourNs = 60 * kMinuteNs;
 constexpr std::int64_t kDayNs = 24 * kHourNs;
 
-// Digits only, and nothing else.
+// Accepts digits only.
 std::optional<std::int64_t> NumberOf(std::string_view text) {
   std::int64_t number = 0;
   const char* const end = text.data() + text.size();
@@ -29,7 +29,7 @@ std::optional<TimeWindow> WindowUntil(std::int64_t now_ns, std::string_view size
   struct Unit {
     char letter;
     std::int64_t ns;
-    std::int64_t most;
+    std::int64_t max;
   };
   constexpr std::array<Unit, 3> kUnits = {
       {{'m', kMinuteNs, 59}, {'h', kHourNs, 23}, {'d', kDayNs, 7}}};
@@ -38,7 +38,7 @@ std::optional<TimeWindow> WindowUntil(std::int64_t now_ns, std::string_view size
   }
   const auto* const unit = std::ranges::find(kUnits, size.back(), &Unit::letter);
   const auto count = NumberOf(size.substr(0, size.size() - 1));
-  if (unit == kUnits.end() || !count || *count < 1 || *count > unit->most) {
+  if (unit == kUnits.end() || !count || *count < 1 || *count > unit->max) {
     return std::nullopt;
   }
   const std::int64_t open_ns = now_ns - *count * unit->ns;

@@ -25,7 +25,7 @@ constexpr std::int64_t kHour = 60 * kMinute;
 constexpr std::int64_t kDay = 24 * kHour;
 constexpr std::int64_t kNow = 1'700'000'000 * kSecond;  // 22:13:20 UTC
 
-TEST(WindowTicker, WindowsBeginAtAMinute) {
+TEST(WindowTicker, WindowsStartOnAWholeMinute) {
   const auto opens = [](std::string_view size) {
     const auto window = WindowUntil(kNow, size);
     return window ? (kNow - window->open_ns) / kSecond : -1;
@@ -40,7 +40,7 @@ TEST(WindowTicker, WindowsBeginAtAMinute) {
   }
 }
 
-TEST(WindowTicker, DaysBeginWhereTheClientLives) {
+TEST(WindowTicker, DaysStartInTheClientsTimeZone) {
   const auto opens = [](std::string_view zone) {
     const auto day = DayAround(kNow, zone);
     if (!day) {
@@ -61,8 +61,8 @@ TEST(WindowTicker, DaysBeginWhereTheClientLives) {
   }
 }
 
-// The store has candles of four lengths. However they are put together, the result must be that of
-// the single trades.
+// The store has candles of four intervals. However they are combined, the result must match the
+// individual trades.
 TEST(WindowTicker, HasExactlyTheTradesOfItsWindow) {
   constexpr SymbolId kSymbol(1);
   const TemporaryDirectory directory;
@@ -97,30 +97,30 @@ TEST(WindowTicker, HasExactlyTheTradesOfItsWindow) {
   const StoreView view(**store, open, Status::Ok());
 
   const auto check = [&](const TimeWindow& window) {
-    const TickerStatistics told = WindowStatistics(view, kSymbol, window, 2);
+    const TickerStatistics result = WindowStatistics(view, kSymbol, window, 2);
     const auto first = trades.lower_bound(window.open_ns);
     const auto end = trades.upper_bound(window.close_ns);
     const auto count = static_cast<std::uint64_t>(std::distance(first, end));
-    ASSERT_EQ(told.trade_count, count);
+    ASSERT_EQ(result.trade_count, count);
     const auto last = end == trades.begin() ? end : std::prev(end);
-    ASSERT_EQ(told.last, last == trades.end() ? 0 : last->second);
+    ASSERT_EQ(result.last, last == trades.end() ? 0 : last->second);
     if (count == 0) {
-      ASSERT_EQ(told.first_trade_id, -1);
-      ASSERT_EQ(told.open, told.last);
+      ASSERT_EQ(result.first_trade_id, -1);
+      ASSERT_EQ(result.open, result.last);
       return;
     }
     const auto by_price = [](const auto& a, const auto& b) { return a.second < b.second; };
-    ASSERT_EQ(told.open, first->second);
-    ASSERT_EQ(told.high, std::max_element(first, end, by_price)->second);
-    ASSERT_EQ(told.low, std::min_element(first, end, by_price)->second);
-    ASSERT_EQ(told.volume, static_cast<std::int64_t>(count));
-    ASSERT_EQ(told.last_trade_id - told.first_trade_id + 1, static_cast<std::int64_t>(count));
-    ASSERT_EQ(told.change, told.last - told.open);
+    ASSERT_EQ(result.open, first->second);
+    ASSERT_EQ(result.high, std::max_element(first, end, by_price)->second);
+    ASSERT_EQ(result.low, std::min_element(first, end, by_price)->second);
+    ASSERT_EQ(result.volume, static_cast<std::int64_t>(count));
+    ASSERT_EQ(result.last_trade_id - result.first_trade_id + 1, static_cast<std::int64_t>(count));
+    ASSERT_EQ(result.change, result.last - result.open);
   };
   for (const char unit : {'m', 'h', 'd'}) {
     for (int count = 1; count < (unit == 'm' ? 60 : unit == 'h' ? 24 : 8); ++count) {
-      // At the end of a minute: the window ends in the middle of one only at the present, which has
-      // no later trades.
+      // End on a whole minute. A real window ends mid-minute only at the current time, after which
+      // there are no trades.
       const std::int64_t back_ns = static_cast<std::int64_t>(random() % 1'440) * kMinute;
       const std::int64_t now_ns = (kNow - back_ns) / kMinute * kMinute - 1;
       check(*WindowUntil(now_ns, std::to_string(count) + unit));

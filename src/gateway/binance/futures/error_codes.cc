@@ -63,9 +63,14 @@ ApiError FuturesError(int code, std::string_view text) {
           .message = std::string(text)};
 }
 
-ApiError FuturesError(Reason::Value reason, RefusedAction action) {
+ApiError FuturesError(Reason::Value reason, RejectedAction action) {
   const auto* const row = std::ranges::find(kRows, reason, &Row::reason);
   return row == kRows.end() ? MakeError(reason, action) : FuturesError(row->code, row->text);
+}
+
+ApiResponse FuturesFailure(const CommandOutcome& outcome, RejectedAction action) {
+  return AnswerOf(outcome.WasRejected() ? FuturesError(outcome.rejects.back(), action)
+                                        : MakeError(ErrorKind::kUnexpectedResponse));
 }
 
 }  // namespace lockstep

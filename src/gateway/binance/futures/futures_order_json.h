@@ -1,50 +1,44 @@
-// The answers of /fapi, as clients of Binance's USD-M futures read them.
-//
-// Units: as in AccountPositions and in StoredOrder.
+// Futures orders and trades as Binance JSON, for responses and stream events. Units are those of
+// StoredOrder.
 #pragma once
 
 #include <cstdint>
-#include <string>
 #include <string_view>
 
-#include "gateway/binance/futures/account_positions.h"
+#include "gateway/binance/common/gateway_state.h"
 #include "history/api/history.h"
-#include "protocol/reference_data.h"
+#include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
 
-// In 1e-8; 0 without lots.
+// Returns units of 1e-8; 0 if `lots` is 0.
 [[nodiscard]] std::int64_t AveragePriceOf(std::int64_t notional, std::int64_t lots,
                                           const SymbolInfo& symbol);
-// Type and time in force of an order without a trigger.
-[[nodiscard]] std::string_view FuturesTypeWord(const StoredOrder& order);
-[[nodiscard]] std::string_view FuturesTimeWord(const StoredOrder& order);
 
-// An order with a trigger. `placed`: the order that it has become; null: none.
-void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrder* placed,
-                    const SymbolInfo& symbol);
-// A closing without an order, shown as a filled one with the id 0.
-[[nodiscard]] StoredOrder OrderOf(const StoredClosing& closing, std::string_view client_order_id);
-inline constexpr std::string_view kTakeoverName = "autoclose-";
-inline constexpr std::string_view kDeleveragingName = "adl_autoclose";
-// `with_time`: queries show when the order was placed.
+// Presents a position that was closed without an order as a filled order with id 0. Binance clients
+// recognise such orders by the client order ids below.
+[[nodiscard]] StoredOrder ClosingAsOrder(const StoredClosing& closing,
+                                         std::string_view client_order_id);
+inline constexpr std::string_view kTakeoverClientId = "autoclose-";
+inline constexpr std::string_view kDeleveragingClientId = "adl_autoclose";
+
+// Queries set `with_time`, which adds the order's creation time.
 void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol,
                        bool with_time);
+// `placed` is the order that the trigger created; null if there is none.
+void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrder* placed,
+                    const SymbolInfo& symbol);
 void WriteFuturesTrade(JsonWriter& json, const StoredFill& fill, const SymbolInfo& symbol);
 
-// What positionRisk and account show of one holding. Version 2 shows all contracts, and more members.
-void WritePositionRisk(JsonWriter& json, const AccountPosition& holding, const SymbolInfo& symbol,
-                       int version, std::int64_t time_ns);
-void WriteFuturesAccount(JsonWriter& json, const AccountPositions& account,
-                         const ReferenceData& reference, int version, std::int64_t time_ns);
-void WriteFuturesBalance(JsonWriter& json, const AccountPositions& account,
-                         const ReferenceData& reference, std::int64_t time_ns);
-
-void WriteBrackets(JsonWriter& json, const SymbolInfo& symbol);
-void WriteFuturesSymbol(JsonWriter& json, const SymbolInfo& symbol);
-
-// The largest notional of a holding with this leverage, as text: clients take it for a number.
-[[nodiscard]] std::string LargestNotional(const SymbolInfo& symbol, int leverage);
+// Opens a stream event's object. `now_ns` is the event time ("E"), `time_ns` the engine's ("T").
+void BeginFuturesEvent(JsonWriter& json, std::string_view name, std::int64_t now_ns,
+                       std::int64_t time_ns);
+// ORDER_TRADE_UPDATE, or ALGO_UPDATE for a conditional order.
+void WriteOrderUpdate(JsonWriter& json, sbe::ExecutionReport& report, const SymbolInfo& symbol,
+                      std::int64_t now_ns);
+// ORDER_TRADE_UPDATE for a position that was closed without an order.
+void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewayState& state);
 
 }  // namespace lockstep

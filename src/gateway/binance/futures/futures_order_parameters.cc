@@ -1,11 +1,13 @@
 #include "gateway/binance/futures/futures_order_parameters.h"
 
+#include <cstdint>
 #include <string_view>
 
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/order_fields.h"
 #include "gateway/binance/futures/algo_enum_names.h"
 #include "gateway/binance/futures/error_codes.h"
+#include "protocol/contracts.h"
 
 namespace lockstep {
 namespace {
@@ -23,10 +25,10 @@ void ReadTimeInForce(ParameterReader& reader, PlaceRequest& request) {
     return;
   }
   request.time_in_force =
-      ReadWord(reader, "timeInForce", &ParseTimeInForce, ErrorKind::kInvalidTimeInForce);
+      ReadEnum(reader, "timeInForce", &ParseTimeInForce, ErrorKind::kInvalidTimeInForce);
 }
 
-void RefuseIfTrue(ParameterReader& reader, std::string_view name) {
+void ForbidIfTrue(ParameterReader& reader, std::string_view name) {
   if (reader.Boolean(name).value_or(false)) {
     reader.Fail(ErrorKind::kNotRequired, name);
   }
@@ -40,17 +42,19 @@ void ReadPrice(ParameterReader& reader, bool has_limit, PlaceRequest& request) {
   }
 }
 
-// What orders with and without a trigger have in common.
+// Reads the parameters that plain and conditional orders share.
 PlaceRequest ReadCommon(ParameterReader& reader, const RequestId& id, std::string_view id_name) {
   PlaceRequest request;
   request.symbol = reader.Symbol();
-  request.side = ReadWord(reader, "side", &ParseSide, ErrorKind::kInvalidSide);
-  request.holding_side = ReadPositionSide(reader);
-  request.reduce_only = reader.Boolean("reduceOnly").value_or(false);
-  if (request.reduce_only && request.holding_side != sbe::HoldingSide::BOTH) {
-    reader.Refuse("reduceOnly");  // the side says it
+  request.side = ReadEnum(reader, "side", &ParseSide, ErrorKind::kInvalidSide);
+  const sbe::HoldingSide::Value side = ReadPositionSide(reader);
+  const bool reduce_only = reader.Boolean("reduceOnly").value_or(false);
+  if (reduce_only && side != sbe::HoldingSide::BOTH) {
+    reader.Refuse("reduceOnly");  // in hedge mode, side and positionSide imply it
   }
-  request.client_order_id = ReadOrMakeId(reader, id_name, id, 0);
+  request.attributes.holding_side = static_cast<std::uint8_t>(side);
+  request.attributes.reduce_only = reduce_only ? 1 : 0;
+  request.client_order_id = ReadOrGenerateId(reader, id_name, id, 0);
   request.self_trade_prevention = reader.Has("selfTradePreventionMode")
                                       ? ReadSelfTradePrevention(reader)
                                       : sbe::SelfTradePrevention::EXPIRE_MAKER;
@@ -58,19 +62,19 @@ PlaceRequest ReadCommon(ParameterReader& reader, const RequestId& id, std::strin
   if (reader.Optional("priceMatch").value_or("NONE") != "NONE") {
     reader.Fail(ErrorKind::kInvalidParameter, "priceMatch");
   }
-  RefuseIfTrue(reader, "priceProtect");
+  ForbidIfTrue(reader, "priceProtect");
   return request;
 }
 
 }  // namespace
 
 sbe::HoldingSide::Value ReadPositionSide(ParameterReader& reader) {
-  const std::string_view word = reader.Optional("positionSide").value_or("BOTH");
-  if (word != "BOTH" && word != "LONG" && word != "SHORT") {
+  const std::string_view text = reader.Optional("positionSide").value_or("BOTH");
+  if (text != "BOTH" && text != "LONG" && text != "SHORT") {
     reader.Fail(ErrorKind::kInvalidParameter, "positionSide");
   }
-  return word == "LONG"    ? sbe::HoldingSide::LONG
-         : word == "SHORT" ? sbe::HoldingSide::SHORT
+  return text == "LONG"    ? sbe::HoldingSide::LONG
+         : text == "SHORT" ? sbe::HoldingSide::SHORT
                            : sbe::HoldingSide::BOTH;
 }
 
@@ -93,7 +97,7 @@ PlaceRequest ReadFuturesOrder(ParameterReader& reader, const RequestId& id) {
   ReadPrice(reader,
             request.type == sbe::OrderType::LIMIT || request.type == sbe::OrderType::LIMIT_MAKER,
             request);
-  RefuseIfTrue(reader, "closePosition");
+  ForbidIfTrue(reader, "closePosition");
   reader.Ignore("workingType");
   return request;
 }
@@ -103,54 +107,54 @@ PlaceRequest ReadAlgoOrder(ParameterReader& reader, const RequestId& id) {
   if (reader.Mandatory("algoType") != "CONDITIONAL") {
     reader.Fail(ErrorKind::kInvalidParameter, "algoType");
   }
-  request.type = ReadWord(reader, "type", &ParseAlgoType, ErrorKind::kInvalidOrderType);
+  request.type = ReadEnum(reader, "type", &ParseAlgoType, ErrorKind::kInvalidOrderType);
   if (reader.failed()) {
     return request;
   }
-  const bool has_limit = NamesLimit(request.type);
+  const bool has_limit = HasLimitPrice(request.type);
   ReadPrice(reader, has_limit, request);
   request.time_in_force =
       has_limit && reader.Has("timeInForce")
-          ? ReadWord(reader, "timeInForce", &ParseTimeInForce, ErrorKind::kInvalidTimeInForce)
+          ? ReadEnum(reader, "timeInForce", &ParseTimeInForce, ErrorKind::kInvalidTimeInForce)
           : sbe::TimeInForce::GTC;
   reader.Ignore("timeInForce");  // clients send it with every order
-  request.stop_price =
+  request.attributes.stop_price =
       ReadAmount(reader, "triggerPrice", request.symbol->price_scale, kPriceFilter);
   const std::string_view watched = reader.Optional("workingType").value_or("CONTRACT_PRICE");
   if (watched != "CONTRACT_PRICE" && watched != "MARK_PRICE") {
     reader.Fail(ErrorKind::kInvalidParameter, "workingType");
   }
-  request.on_mark = watched == "MARK_PRICE";
+  request.attributes.on_mark = watched == "MARK_PRICE" ? 1 : 0;
   if (!reader.Boolean("closePosition").value_or(false)) {
     request.quantity = ReadAmount(reader, "quantity", request.symbol->quantity_scale, kLotSize);
     return request;
   }
+  const auto side = static_cast<sbe::HoldingSide::Value>(request.attributes.holding_side);
   const bool opens =
-      request.holding_side ==
-      (request.side == sbe::Side::BUY ? sbe::HoldingSide::LONG : sbe::HoldingSide::SHORT);
+      side == (request.side == sbe::Side::BUY ? sbe::HoldingSide::LONG : sbe::HoldingSide::SHORT);
   if (has_limit || opens) {
     reader.Fail(ErrorKind::kInvalidParameter, "closePosition");
   }
   reader.Ignore("quantity");
   request.quantity = kWholePosition;
-  request.reduce_only = request.holding_side == sbe::HoldingSide::BOTH;
+  request.attributes.reduce_only = side == sbe::HoldingSide::BOTH ? 1 : 0;
   return request;
 }
 
 ReplaceRequest ReadModification(ParameterReader& reader) {
   ReplaceRequest request;
   request.symbol = reader.Symbol();
-  request.order = ReadOrderName(reader);
-  static_cast<void>(ReadWord(reader, "side", &ParseSide, ErrorKind::kInvalidSide));
+  request.order = ReadOrderIds(reader);
+  static_cast<void>(ReadEnum(reader, "side", &ParseSide, ErrorKind::kInvalidSide));
   if (!reader.failed()) {
     request.quantity = ReadAmount(reader, "quantity", request.symbol->quantity_scale, kLotSize);
     request.price = ReadAmount(reader, "price", request.symbol->price_scale, kPriceFilter);
   }
-  // The engine would leave a value of 0 as it is.
+  // The engine would read 0 as "unchanged".
   if (request.quantity == 0 || request.price == 0) {
     reader.Fail(ErrorKind::kInvalidParameter, request.quantity == 0 ? "quantity" : "price");
   }
-  // ccxt sends the parameters of a new order.
+  // ccxt also sends the parameters of a new order.
   for (const std::string_view name : {"type", "timeInForce", "newClientOrderId", "newOrderRespType",
                                       "reduceOnly", "positionSide"}) {
     reader.Ignore(name);

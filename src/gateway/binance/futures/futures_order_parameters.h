@@ -1,15 +1,16 @@
-// Reads the order requests of /fapi, as order_request.h does for spot.
+// Reads the parameters of futures orders. Errors are reported in the reader.
 #pragma once
 
+#include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/order_request.h"
 
 namespace lockstep {
 
 [[nodiscard]] PlaceRequest ReadFuturesOrder(ParameterReader& reader, const RequestId& id);
-// BOTH if the parameter was not sent.
-[[nodiscard]] sbe::HoldingSide::Value ReadPositionSide(ParameterReader& reader);
-// The same for an order with a trigger.
+// Reads a conditional order.
 [[nodiscard]] PlaceRequest ReadAlgoOrder(ParameterReader& reader, const RequestId& id);
 [[nodiscard]] ReplaceRequest ReadModification(ParameterReader& reader);
+// Returns BOTH if the parameter is missing.
+[[nodiscard]] sbe::HoldingSide::Value ReadPositionSide(ParameterReader& reader);
 
 }  // namespace lockstep

@@ -1,158 +1,22 @@
 #include "gateway/binance/futures/futures_user_events.h"
 
-#include <cstdlib>
+#include <cstdint>
+#include <string>
+#include <utility>
 
 #include "base/int128.h"
 #include "base/power_of_ten.h"
-#include "gateway/api/command_outcome.h"
 #include "gateway/binance/common/enum_names.h"
-#include "gateway/binance/futures/algo_enum_names.h"
 #include "gateway/binance/futures/futures_order_json.h"
-#include "history/folds/report_fields.h"
+#include "lockstep_sbe/MarginCall.h"
 #include "protocol/contracts.h"
-#include "protocol/order_attributes.h"
+#include "protocol/entry.h"
 #include "protocol/position_totals.h"
 
 namespace lockstep {
 namespace {
 
 using PositionChangeKind = sbe::HoldingChange;
-
-void BeginFuturesEvent(JsonWriter& json, std::string_view name, std::int64_t now_ns,
-                       std::int64_t time_ns) {
-  json.BeginObject();
-  json.Field("e", name);
-  json.TimeField("E", now_ns);
-  json.TimeField("T", time_ns);
-}
-
-// Binance's numbers for why an order has ended by itself.
-std::string_view ExpiryNumber(const StoredOrder& order) {
-  switch (order.end_reason) {
-    case sbe::EndReason::SELF_TRADE:
-      return "1";
-    case sbe::EndReason::IMMEDIATE_REMAINDER:
-      return "2";
-    case sbe::EndReason::HOLDING_REDUCED:
-      return "4";
-    case sbe::EndReason::LIQUIDATION:
-    case sbe::EndReason::NO_EQUITY:
-      return "5";
-    case sbe::EndReason::DELISTED:
-      return "7";
-    case sbe::EndReason::NO_LIQUIDITY:
-      return "9";
-    default:
-      return "0";
-  }
-}
-
-std::string_view FuturesExecWord(sbe::ExecType::Value type, const StoredOrder& order) {
-  if (type == sbe::ExecType::REPLACED ||
-      (type == sbe::ExecType::TRADE_PREVENTION && order.is_open)) {
-    return "AMENDMENT";
-  }
-  return type == sbe::ExecType::TRADE_PREVENTION ? "EXPIRED" : WordOf(type);
-}
-
-// Of an account's orders in a contract that may open a holding.
-struct OpenNotional {
-  std::int64_t buys = 0;
-  std::int64_t sells = 0;
-};
-
-// Clients expect that the order of the event counts, also while it is coming in.
-OpenNotional OpenNotionalOf(sbe::ExecutionReport& report, const StoredOrder& order,
-                            const SymbolInfo& symbol) {
-  const OrderAttributes terms = TermsOf(report, 2);
-  OpenNotional open{.buys = terms.open_buys, .sells = terms.open_sells};
-  const bool is_buy = order.side == sbe::Side::BUY;
-  const bool is_coming_in =
-      report.execType() == sbe::ExecType::NEW || report.liquidity() == sbe::Liquidity::TAKER ||
-      (report.execType() == sbe::ExecType::REPLACED && report.endReason() != sbe::EndReason::AMEND);
-  const bool may_open =
-      !order.reduce_only &&
-      order.holding_side != (is_buy ? sbe::HoldingSide::SHORT : sbe::HoldingSide::LONG);
-  if (is_coming_in && may_open && report.timeInForce() == sbe::TimeInForce::GTC) {
-    (is_buy ? open.buys : open.sells) +=
-        report.leavesQuantity() * order.price *
-        PowerOfTen(kContractScale - symbol.price_scale - symbol.quantity_scale);
-  }
-  return open;
-}
-
-// `fill`: all zeros if the event is no trade.
-void WriteOrderMembers(JsonWriter& json, const StoredOrder& order, std::string_view type,
-                       const StoredFill& fill, const OpenNotional& open, const SymbolInfo& symbol) {
-  json.Key("o");
-  json.BeginObject();
-  json.Field("s", ShownName(symbol.name));
-  json.Field("c", order.client_order_id);
-  json.Field("S", WordOf(order.side));
-  json.Field("o", order.is_forced ? "LIQUIDATION" : FuturesTypeWord(order));
-  json.Field("f", FuturesTimeWord(order));
-  json.DecimalField("q", order.quantity, symbol.quantity_scale);
-  json.DecimalField("p", order.price, symbol.price_scale);
-  json.DecimalField("ap", AveragePriceOf(order.cumulative_quote, order.cumulative_quantity, symbol),
-                    kContractScale);
-  json.Field("sp", "0");
-  json.Field("x", type);
-  json.Field("X", WordOf(order.status));
-  json.Field("i", order.order_id.value());
-  json.DecimalField("l", fill.quantity, symbol.quantity_scale);
-  json.DecimalField("z", order.cumulative_quantity, symbol.quantity_scale);
-  json.DecimalField("L", AveragePriceOf(fill.quote, fill.quantity, symbol), kContractScale);
-  json.Field("N", symbol.quote.name);
-  json.DecimalField("n", fill.fee, kContractScale);
-  json.TimeField("T", order.updated_ns);
-  json.Field("t", fill.trade_id.value());
-  json.DecimalField("b", open.buys, kContractScale);
-  json.DecimalField("a", open.sells, kContractScale);
-  json.Field("m", fill.is_maker);
-  json.Field("R", order.reduce_only);
-  json.Field("wt", "CONTRACT_PRICE");
-  json.Field("ot", FuturesTypeWord(order));
-  json.Field("ps", WordOf(order.holding_side));
-  json.Field("cp", false);
-  json.DecimalField("rp", fill.profit, kContractScale);
-  json.Field("pP", false);
-  json.Field("si", 0);
-  json.Field("ss", 0);
-  json.Field("V", WordOf(order.self_trade_prevention));
-  json.Field("pm", "NONE");
-  json.Field("gtd", 0);
-  json.Field("er", ExpiryNumber(order));
-  json.EndObject();
-}
-
-void WriteAlgoMembers(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol) {
-  const bool closes = order.quantity == kWholePosition;
-  json.Key("o");
-  json.BeginObject();
-  json.Field("caid", order.client_order_id);
-  json.Field("aid", AlgoIdOf(order));
-  json.Field("at", "CONDITIONAL");
-  json.Field("o", AlgoTypeWord(order.type));
-  json.Field("s", ShownName(symbol.name));
-  json.Field("S", WordOf(order.side));
-  json.Field("ps", WordOf(order.holding_side));
-  json.Field("f", FuturesTimeWord(order));
-  json.DecimalField("q", closes ? 0 : order.quantity, symbol.quantity_scale);
-  json.Field("X", AlgoStatusWord(order, nullptr));
-  json.Field("ai", order.other_order_id.IsNone() ? std::string()
-                                                 : std::to_string(order.other_order_id.value()));
-  json.DecimalField("tp", order.stop_price, symbol.price_scale);
-  json.DecimalField("p", NamesLimit(order.type) ? order.price : 0, symbol.price_scale);
-  json.Field("V", WordOf(order.self_trade_prevention));
-  json.Field("wt", order.on_mark ? "MARK_PRICE" : "CONTRACT_PRICE");
-  json.Field("pm", "NONE");
-  json.Field("cp", closes);
-  json.Field("pP", false);
-  json.Field("R", order.reduce_only);
-  json.TimeField("tt", order.status == sbe::OrderStatus::EXPIRED ? order.updated_ns : 0);
-  json.Field("gtd", 0);
-  json.EndObject();
-}
 
 std::string_view AccountUpdateReason(const sbe::HoldingUpdate& update) {
   switch (update.change()) {
@@ -173,7 +37,7 @@ std::string_view AccountUpdateReason(const sbe::HoldingUpdate& update) {
   }
 }
 
-// What came in or went out besides profits and fees of trades.
+// Returns the balance change, excluding realised PnL and trading fees.
 std::int64_t BalanceChange(const sbe::HoldingUpdate& update) {
   switch (update.change()) {
     case PositionChangeKind::WALLET:
@@ -200,48 +64,11 @@ void WritePositionMembers(JsonWriter& json, sbe::HoldingUpdate& update, const Sy
   json.DecimalField("up", mark == 0 ? 0 : value - update.cost(), kContractScale);
   json.Field("mt", update.isIsolated() != 0 ? "isolated" : "cross");
   json.DecimalField("iw", update.isolatedMargin(), kContractScale);
-  json.Field("ps", WordOf(update.side()));
+  json.Field("ps", ApiName(update.side()));
   json.EndObject();
 }
 
-}  // namespace
-
-void WriteOrderUpdate(JsonWriter& json, sbe::ExecutionReport& report, const SymbolInfo& symbol,
-                      std::int64_t now_ns) {
-  const StoredOrder order = OrderOf(report);
-  BeginFuturesEvent(json, order.HasTrigger() ? "ALGO_UPDATE" : "ORDER_TRADE_UPDATE", now_ns,
-                    order.updated_ns);
-  if (order.HasTrigger()) {
-    WriteAlgoMembers(json, order, symbol);
-  } else {
-    WriteOrderMembers(json, order, FuturesExecWord(report.execType(), order),
-                      report.execType() == sbe::ExecType::TRADE ? FillOf(report) : StoredFill(),
-                      OpenNotionalOf(report, order, symbol), symbol);
-  }
-  json.EndObject();
-}
-
-void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewayState& state) {
-  StoredFill fill;
-  fill.quantity = std::abs(update.closedQuantity());
-  fill.quote = update.closedNotional();
-  fill.profit = update.profit();
-  StoredOrder order =
-      OrderOf({.symbol = SymbolId(update.header().symbol()),
-               .holding_side = update.side(),
-               .quantity = update.closedQuantity(),
-               .notional = update.closedNotional(),
-               .time_ns = update.header().timestampNs()},
-              update.change() == PositionChangeKind::DELEVERAGING ? kDeleveragingName
-              : update.change() == PositionChangeKind::DELISTING  ? "settlement_autoclose-"
-                                                                  : kTakeoverName);
-  order.is_forced = update.change() == PositionChangeKind::TAKEOVER;
-  BeginFuturesEvent(json, "ORDER_TRADE_UPDATE", state.clock.WallNs(), order.updated_ns);
-  WriteOrderMembers(json, order, "CALCULATED", fill, {},
-                    *state.reference.FindSymbol(SymbolId(update.header().symbol())));
-  json.EndObject();
-}
-
+// Writes ACCOUNT_UPDATE, or ACCOUNT_CONFIG_UPDATE for a leverage change.
 void WriteAccountUpdate(JsonWriter& json, sbe::HoldingUpdate& update, const GatewayState& state) {
   const SymbolInfo* const symbol = state.reference.FindSymbol(SymbolId(update.header().symbol()));
   const bool is_leverage = update.change() == PositionChangeKind::LEVERAGE && symbol != nullptr;
@@ -253,12 +80,12 @@ void WriteAccountUpdate(JsonWriter& json, sbe::HoldingUpdate& update, const Gate
     json.Field("s", ShownName(symbol->name));
     json.Field("l", update.leverage());
   } else {
-    const AssetInfo* const money = state.reference.FindContractMoney();
+    const AssetInfo* const margin_asset = state.reference.FindContractMoney();
     json.Field("m", AccountUpdateReason(update));
     json.Key("B");
     json.BeginArray();
     json.BeginObject();
-    json.Field("a", money == nullptr ? std::string_view() : money->name);
+    json.Field("a", margin_asset == nullptr ? std::string_view() : margin_asset->name);
     json.DecimalField("wb", update.wallet() + update.allIsolated(), kContractScale);
     json.DecimalField("cw", update.wallet(), kContractScale);
     json.DecimalField("bc", BalanceChange(update), kContractScale);
@@ -275,6 +102,7 @@ void WriteAccountUpdate(JsonWriter& json, sbe::HoldingUpdate& update, const Gate
   json.EndObject();
 }
 
+// Writes MARGIN_CALL for one position.
 void WriteMarginCall(JsonWriter& json, sbe::MarginCall& call, const GatewayState& state) {
   const SymbolInfo& symbol = *state.reference.FindSymbol(SymbolId(call.header().symbol()));
   json.BeginObject();
@@ -285,7 +113,7 @@ void WriteMarginCall(JsonWriter& json, sbe::MarginCall& call, const GatewayState
   json.BeginArray();
   json.BeginObject();
   json.Field("s", ShownName(symbol.name));
-  json.Field("ps", WordOf(call.side()));
+  json.Field("ps", ApiName(call.side()));
   json.DecimalField("pa", call.quantity(), symbol.quantity_scale);
   json.Field("mt", call.isIsolated() != 0 ? "ISOLATED" : "CROSSED");
   json.DecimalField("iw", call.isolatedMargin(), kContractScale);
@@ -297,12 +125,61 @@ void WriteMarginCall(JsonWriter& json, sbe::MarginCall& call, const GatewayState
   json.EndObject();
 }
 
-void WriteListenKeyExpired(JsonWriter& json, std::string_view key, std::int64_t now_ns) {
-  json.BeginObject();
-  json.Field("e", "listenKeyExpired");
-  json.TimeField("E", now_ns);
-  json.Field("listenKey", key);
-  json.EndObject();
+class FuturesEventWriter final : public UserEventWriter {
+ public:
+  FuturesEventWriter(const GatewayState& state, std::string envelope)
+      : UserEventWriter(std::move(envelope), /*microseconds=*/false), state_(state) {}
+
+  void OnEvent(const PrivateEvent& event, UserStream& stream) override {
+    if (event.template_id == sbe::ExecutionReport::sbeTemplateId()) {
+      auto report = Decode<sbe::ExecutionReport>(event.message());
+      const SymbolInfo* const symbol =
+          state_.reference.FindSymbol(SymbolId(report.header().symbol()));
+      if (symbol != nullptr && symbol->perpetual) {
+        stream.Send([&](JsonWriter& json) {
+          WriteOrderUpdate(json, report, *symbol, state_.clock.WallNs());
+        });
+      }
+    } else if (event.template_id == sbe::HoldingUpdate::sbeTemplateId()) {
+      auto update = Decode<sbe::HoldingUpdate>(event.message());
+      if (update.closedQuantity() != 0) {
+        stream.Send([&](JsonWriter& json) { WriteClosing(json, update, state_); });
+      }
+      // Binance has no event for a position mode change.
+      if (update.change() != PositionChangeKind::POSITION_MODE) {
+        stream.Send([&](JsonWriter& json) { WriteAccountUpdate(json, update, state_); });
+      }
+    } else if (event.template_id == sbe::MarginCall::sbeTemplateId()) {
+      auto call = Decode<sbe::MarginCall>(event.message());
+      stream.Send([&](JsonWriter& json) { WriteMarginCall(json, call, state_); });
+    }
+  }
+
+  void SendTerminated(UserStream& stream) override {
+    stream.Send([&](JsonWriter& json) {
+      json.BeginObject();
+      json.Field("e", "listenKeyExpired");
+      json.TimeField("E", state_.clock.WallNs());
+      json.Field("listenKey", stream.identity().api_key);
+      json.EndObject();
+    });
+  }
+
+ private:
+  const GatewayState& state_;
+};
+
+}  // namespace
+
+std::unique_ptr<UserEventWriter> NewFuturesEventWriter(const GatewayState& state,
+                                                       std::string_view stream_name) {
+  std::string envelope;
+  if (!stream_name.empty()) {
+    envelope = R"({"stream":)";
+    JsonWriter::AppendQuoted(envelope, stream_name);
+    envelope += R"(,"data":)";
+  }
+  return std::make_unique<FuturesEventWriter>(state, std::move(envelope));
 }
 
 }  // namespace lockstep

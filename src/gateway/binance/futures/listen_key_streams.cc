@@ -7,6 +7,7 @@
 
 #include "gateway/api/parameters.h"
 #include "gateway/binance/futures/error_codes.h"
+#include "gateway/binance/futures/futures_user_events.h"
 #include "gateway/streams/stream_request.h"
 
 namespace lockstep {
@@ -14,7 +15,7 @@ namespace {
 
 bool IsWrapped(const HttpRequest& request) { return request.path().contains("/private/stream"); }
 
-// Empty: the client will name it later.
+// Empty if the client will send the key later.
 std::string ListenKeyOf(const HttpRequest& request) {
   Parameters parameters;
   if (!parameters.AddUrlEncoded(request.query())) {
@@ -38,15 +39,13 @@ class ListenKeyStreams::Listener final : public WebSocketSession {
   Listener(const Listener&) = delete;
   Listener& operator=(const Listener&) = delete;
 
-  // Returns false if the key is not valid. Requires that there is no stream.
+  // Returns false if the key is invalid. No stream may be open.
   bool Listen(const std::string& key, std::int64_t now_ns) {
     const auto identity = owner_.IdentityOf(key, channel_.peer_address(), now_ns);
     if (identity) {
-      stream_ = owner_.streams_.Open(*identity, {.channel = &channel_,
-                                                 .subscription_id = 0,
-                                                 .microseconds = false,
-                                                 .of_futures = true,
-                                                 .name = is_wrapped_ ? key : std::string()});
+      stream_ = owner_.streams_.Open(
+          *identity, channel_,
+          NewFuturesEventWriter(owner_.state_, is_wrapped_ ? key : std::string()));
       owner_.listeners_.insert(this);
     }
     return identity.has_value();
@@ -84,7 +83,7 @@ class ListenKeyStreams::Listener final : public WebSocketSession {
       return;
     }
     stream_->SendTerminated();
-    // A client that reads too slowly is closed by now.
+    // Sending may have closed the connection of a slow client.
     if (stream_ != nullptr) {
       OnClosed();
       channel_.Close(kPolicyViolation, "the key is not valid any more");
@@ -97,7 +96,7 @@ class ListenKeyStreams::Listener final : public WebSocketSession {
   ListenKeyStreams& owner_;
   WebSocketChannel& channel_;
   const bool is_wrapped_;
-  std::unique_ptr<UserStream> stream_;  // null: not yet, or it has ended
+  std::unique_ptr<UserStream> stream_;  // null before the subscription and after it ends
 };
 
 std::optional<Identity> ListenKeyStreams::IdentityOf(std::string_view key, std::string_view address,
@@ -106,8 +105,8 @@ std::optional<Identity> ListenKeyStreams::IdentityOf(std::string_view key, std::
   if (identity) {
     return std::move(*identity);
   }
-  // Clients that try keys must reach a limit.
-  static_cast<void>(guard_.TakeWeight(address, 1, now_ns));
+  // A client that guesses keys must hit a rate limit.
+  static_cast<void>(guard_.ChargeWeight(address, 1, now_ns));
   return std::nullopt;
 }
 
@@ -135,7 +134,7 @@ void ListenKeyStreams::OnTick() {
   if (std::exchange(checked_generation_, generation) == generation) {
     return;
   }
-  // A listener may end meanwhile.
+  // A listener may be destroyed during the loop.
   for (Listener* listener : std::vector(listeners_.begin(), listeners_.end())) {
     if (listeners_.contains(listener)) {
       listener->CheckKey();

@@ -1,10 +1,11 @@
-// The user data stream of perpetual contracts: /private/ws?listenKey=…, /private/ws/<key> and
-// /private/stream?listenKey=…. A connection to /private/stream without a key names it by SUBSCRIBE.
+// The futures user data stream: /private/ws?listenKey=…, /private/ws/<key> and
+// /private/stream?listenKey=…. A client may also connect to /private/stream without a key, and send
+// the key with SUBSCRIBE.
 //
-// A listenKey is the API key itself. Binance gives one to everybody who knows the API key, so it protects
-// no more there. But every node knows this one, also after a restart, so a client that connects again
-// after a change of leader finds its stream. It is valid as long as the API key. Every node serves it,
-// because every node has the events.
+// The listenKey is the API key itself, and is valid for as long as that key. That is as safe as
+// Binance, which issues a listenKey to anyone who knows the API key. Every node knows the key, even
+// after a restart, and every node has the events. So a client that reconnects after a leader change
+// finds its stream on any node.
 //
 // Threads: the trading loop.
 #pragma once
@@ -16,6 +17,7 @@
 #include <string_view>
 
 #include "gateway/api/authorization.h"
+#include "gateway/binance/common/gateway_state.h"
 #include "gateway/binance/common/user_streams.h"
 #include "gateway/rate_limit/address_guard.h"
 #include "net/web_handler.h"
@@ -24,25 +26,27 @@ namespace lockstep {
 
 class ListenKeyStreams final : public WebSocketHandler {
  public:
-  // All outlive this object.
-  ListenKeyStreams(const Authorization& authorization, AddressGuard& guard, UserStreams& streams)
-      : authorization_(authorization), guard_(guard), streams_(streams) {}
+  // All arguments must outlive this object.
+  ListenKeyStreams(const GatewayState& state, const Authorization& authorization,
+                   AddressGuard& guard, UserStreams& streams)
+      : state_(state), authorization_(authorization), guard_(guard), streams_(streams) {}
 
-  // 400 with -1125 for a key that is not valid.
+  // Returns 400 with -1125 for an invalid key.
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request) override;
   [[nodiscard]] std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,
                                                        WebSocketChannel& channel) override;
 
-  // Ends the streams of keys that are no longer valid. A few times a second.
+  // Closes the streams of revoked keys. Call a few times a second.
   void OnTick();
 
  private:
   class Listener;
 
-  // Null: the key is not valid.
+  // Empty if the key is invalid.
   [[nodiscard]] std::optional<Identity> IdentityOf(std::string_view key, std::string_view address,
                                                    std::int64_t now_ns);
 
+  const GatewayState& state_;
   const Authorization& authorization_;
   AddressGuard& guard_;
   UserStreams& streams_;

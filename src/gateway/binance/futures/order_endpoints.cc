@@ -1,77 +1,77 @@
-// Orders of perpetual contracts without a trigger, and their trades.
-#include <cstdint>
-#include <memory>
+#include "gateway/binance/futures/order_endpoints.h"
+
 #include <optional>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "gateway/binance/common/history_range.h"
+#include "gateway/binance/common/order_fields.h"
 #include "gateway/binance/common/order_filters.h"
-#include "gateway/binance/common/order_quota_guard.h"
+#include "gateway/binance/futures/contract_list.h"
 #include "gateway/binance/futures/error_codes.h"
-#include "gateway/binance/futures/futures_endpoints.h"
 #include "gateway/binance/futures/futures_order_json.h"
 #include "gateway/binance/futures/futures_order_parameters.h"
 
 namespace lockstep {
 namespace {
 
-ApiResponse AnswerOrder(const ApiCall& call, const SymbolInfo& symbol,
-                        const std::optional<StoredOrder>& order, const CommandOutcome& outcome,
-                        RefusedAction action) {
-  if (!order) {
-    return AnswerOf(outcome.WasRejected() ? FuturesError(outcome.rejects.back(), action)
-                                          : MakeError(ErrorKind::kUnexpectedResponse));
-  }
-  ApiResponse response;
-  JsonWriter json(response.body, call.microseconds);
-  order->HasTrigger() ? WriteAlgoOrder(json, *order, nullptr, symbol)
-                      : WriteFuturesOrder(json, *order, symbol, false);
-  return response;
+ApiResponse OrderResponse(const StoredOrder& order, const SymbolInfo& symbol, bool microseconds) {
+  return JsonResponse(microseconds, [&](JsonWriter& json) {
+    order.HasTrigger() ? WriteAlgoOrder(json, order, nullptr, symbol)
+                       : WriteFuturesOrder(json, order, symbol, false);
+  });
 }
 
-// The engine has one reason for all prices outside the band.
-ApiError BandError(const PlaceRequest& request) {
-  if (request.type == sbe::OrderType::MARKET) {
+auto FuturesOrderWriter(const ReferenceData& reference) {
+  return [&reference](JsonWriter& json, const StoredOrder& order) {
+    WriteFuturesOrder(json, order, *reference.FindSymbol(order.symbol), true);
+  };
+}
+
+bool WasRejectedFor(const CommandOutcome& outcome, sbe::RejectReason::Value reason) {
+  return outcome.WasRejected() && outcome.rejects.back() == reason;
+}
+
+// The engine has one reject reason for all prices outside the band, but Binance has three errors.
+ApiError BandError(sbe::OrderType::Value type, sbe::Side::Value side) {
+  if (type == sbe::OrderType::MARKET) {
     return FuturesError(
         -4131, "The counterparty's best price does not meet the PERCENT_PRICE filter limit.");
   }
-  return request.side == sbe::Side::BUY
+  return side == sbe::Side::BUY
              ? FuturesError(-4016, "Limit price can't be higher than the price band.")
-             : FuturesError(sbe::RejectReason::PRICE_OUTSIDE_BAND, RefusedAction::kPlace);
+             : FuturesError(sbe::RejectReason::PRICE_OUTSIDE_BAND, RejectedAction::kPlace);
 }
 
 }  // namespace
 
-void FuturesEndpoints::Place(const ApiCall& call, ParameterReader& reader) {
+void FuturesOrderEndpoints::Place(const ApiCall& call, ParameterReader& reader) {
   const PlaceRequest request = ReadFuturesOrder(reader, call.identity.request_id);
   if (IsComplete(call, reader)) {
     Submit(call, request);
   }
 }
 
-void FuturesEndpoints::Submit(const ApiCall& call, const PlaceRequest& request) {
-  if (auto over_limit = parts_.state.limits.TakeOrder(call.identity.account, call.received_ns)) {
-    call.reply->Send(std::move(*over_limit));
-    return;
+void FuturesOrderEndpoints::PlaceAlgo(const ApiCall& call, ParameterReader& reader) {
+  const PlaceRequest request = ReadAlgoOrder(reader, call.identity.request_id);
+  if (IsComplete(call, reader)) {
+    Submit(call, request);
   }
-  parts_.desk.Submit(
-      call, request.symbol->id, CommandBytes::Place(request, call.identity.request_id),
-      [kept = call, request, counted = std::make_shared<OrderQuotaGuard>(parts_.state, call)](
-          const CommandOutcome& outcome) {
-        if (outcome.WasRejected() &&
-            outcome.rejects.back() == sbe::RejectReason::PRICE_OUTSIDE_BAND) {
-          return AnswerOf(BandError(request));
-        }
-        ApiResponse response =
-            AnswerOrder(kept, *request.symbol, outcome.placed, outcome, RefusedAction::kPlace);
-        counted->Settle(outcome.placed.has_value(), response);
-        return response;
-      });
 }
 
-void FuturesEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
+void FuturesOrderEndpoints::Submit(const ApiCall& call, const PlaceRequest& request) {
+  SubmitOrders(call, request.symbol->id, CommandBytes::Place(request, call.identity.request_id), 1,
+               [symbol = request.symbol, type = request.type, side = request.side,
+                microseconds = call.microseconds](const CommandOutcome& outcome) {
+                 if (WasRejectedFor(outcome, sbe::RejectReason::PRICE_OUTSIDE_BAND)) {
+                   return AnswerOf(BandError(type, side));
+                 }
+                 return outcome.placed ? OrderResponse(*outcome.placed, *symbol, microseconds)
+                                       : FuturesFailure(outcome, RejectedAction::kPlace);
+               });
+}
+
+void FuturesOrderEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
   const PlaceRequest request = ReadFuturesOrder(reader, call.identity.request_id);
   if (IsComplete(call, reader)) {
     const auto error = CheckFilters(request);
@@ -79,149 +79,125 @@ void FuturesEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
   }
 }
 
-void FuturesEndpoints::Modify(const ApiCall& call, ParameterReader& reader) {
+void FuturesOrderEndpoints::Modify(const ApiCall& call, ParameterReader& reader) {
   const ReplaceRequest request = ReadModification(reader);
   if (!IsComplete(call, reader)) {
     return;
   }
-  parts_.desk.Submit(
+  submitter_.Submit(
       call, request.symbol->id, CommandBytes::Replace(request, call.identity.request_id),
-      [kept = call, symbol = request.symbol](const CommandOutcome& outcome) {
-        if (outcome.WasRejected() && outcome.rejects.back() == sbe::RejectReason::UNKNOWN_ORDER) {
+      [symbol = request.symbol, microseconds = call.microseconds](const CommandOutcome& outcome) {
+        if (WasRejectedFor(outcome, sbe::RejectReason::UNKNOWN_ORDER)) {
           return AnswerOf(MakeError(ErrorKind::kNoSuchOrder));
         }
-        return AnswerOrder(kept, *symbol, outcome.amended, outcome, RefusedAction::kPlace);
+        return outcome.amended ? OrderResponse(*outcome.amended, *symbol, microseconds)
+                               : FuturesFailure(outcome, RejectedAction::kPlace);
       });
 }
 
-void FuturesEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
+void FuturesOrderEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
   CancelRequest request;
   request.symbol = reader.Symbol();
-  request.order = ReadOrderName(reader);
+  request.order = ReadOrderIds(reader);
   if (!IsComplete(call, reader)) {
     return;
   }
-  parts_.desk.Submit(
+  submitter_.Submit(
       call, request.symbol->id, CommandBytes::Cancel(request, call.identity.request_id),
-      [kept = call, symbol = request.symbol](const CommandOutcome& outcome) {
-        return AnswerOrder(
-            kept, *symbol,
-            outcome.cancelled.empty() ? std::nullopt : std::optional(outcome.cancelled.front()),
-            outcome, RefusedAction::kCancel);
+      [symbol = request.symbol, microseconds = call.microseconds](const CommandOutcome& outcome) {
+        return outcome.cancelled.empty()
+                   ? FuturesFailure(outcome, RejectedAction::kCancel)
+                   : OrderResponse(outcome.cancelled.front(), *symbol, microseconds);
       });
 }
 
-void FuturesEndpoints::CancelAll(const ApiCall& call, ParameterReader& reader) {
+void FuturesOrderEndpoints::CancelAll(const ApiCall& call, ParameterReader& reader,
+                                      OrderGroup group) {
   const SymbolInfo* const symbol = reader.Symbol();
   if (!IsComplete(call, reader)) {
     return;
   }
-  parts_.desk.Submit(
+  submitter_.Submit(
       call, symbol->id,
-      CommandBytes::CancelAll(symbol->id, sbe::Side::NONE, call.identity.request_id,
-                              call.endpoint->id == EndpointId::kCancelAlgoOrders
-                                  ? OrderGroup::kWithTrigger
-                                  : OrderGroup::kInBook),
+      CommandBytes::CancelAll(symbol->id, sbe::Side::NONE, call.identity.request_id, group),
       [](const CommandOutcome& outcome) {
         return outcome.WasRejected()
-                   ? AnswerOf(FuturesError(outcome.rejects.front(), RefusedAction::kCancel))
+                   ? AnswerOf(FuturesError(outcome.rejects.front(), RejectedAction::kCancel))
                    : ApiResponse{.body = R"({"code":200,"msg":"The operation of cancel all open )"
                                          R"(order is done."})"};
       });
 }
 
-void FuturesEndpoints::OrderStatus(const ApiCall& call, ParameterReader& reader) {
+void FuturesOrderEndpoints::OrderStatus(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  const OrderName name = ReadOrderName(reader);
+  const OrderIds ids = ReadOrderIds(reader);
   if (!IsComplete(call, reader)) {
     return;
   }
-  parts_.history.Ask(
+  history_.RespondWithOrder(
       call,
-      [account = call.identity.account, id = symbol->id, name](const HistoryView& view) {
-        return name.order_id.IsNone() ? view.OrderByClientId(account, id, name.client_order_id)
-                                      : view.Order(account, id, name.order_id);
+      [account = call.identity.account, id = symbol->id, ids](const HistoryView& view) {
+        const auto order = ids.order_id.IsNone()
+                               ? view.OrderByClientId(account, id, ids.client_order_id)
+                               : view.Order(account, id, ids.order_id);
+        return order && order->HasTrigger() ? std::nullopt : order;
       },
-      [kept = call, symbol](const std::optional<StoredOrder>& order) {
-        if (!order || order->HasTrigger()) {
-          kept.Refuse(MakeError(ErrorKind::kNoSuchOrder));
-          return;
-        }
-        ApiResponse response;
-        JsonWriter json(response.body, kept.microseconds);
-        WriteFuturesOrder(json, *order, *symbol, true);
-        kept.reply->Send(std::move(response));
-      });
+      FuturesOrderWriter(state_.reference));
 }
 
-void FuturesEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {
+void FuturesOrderEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.OptionalSymbol();
   if (!IsComplete(call, reader)) {
     return;
   }
-  const auto of_symbol = symbol == nullptr ? std::nullopt : std::optional(symbol->id);
-  parts_.history.Ask(
+  const auto only_symbol = symbol == nullptr ? std::nullopt : std::optional(symbol->id);
+  history_.RespondWithRows(
       call,
-      [account = call.identity.account, of_symbol](const HistoryView& view) {
-        return view.OpenOrders(account, of_symbol);
+      [account = call.identity.account, only_symbol](const HistoryView& view) {
+        std::vector<StoredOrder> orders = view.OpenOrders(account, only_symbol);
+        std::erase_if(orders, [](const StoredOrder& order) {
+          return !order.in_contract || order.HasTrigger();
+        });
+        return orders;
       },
-      [kept = call, &reference = parts_.state.reference](const std::vector<StoredOrder>& orders) {
-        ApiResponse response;
-        JsonWriter json(response.body, kept.microseconds);
-        json.BeginArray();
-        for (const StoredOrder& order : orders) {
-          if (order.in_contract && !order.HasTrigger()) {
-            WriteFuturesOrder(json, order, *reference.FindSymbol(order.symbol), true);
-          }
-        }
-        json.EndArray();
-        kept.reply->Send(std::move(response));
-      });
+      FuturesOrderWriter(state_.reference));
 }
 
-void FuturesEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
+void FuturesOrderEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const HistoryRange range =
-      ReadRange(reader, {.from_id_name = "orderId", .if_not_sent = kDefaultRows, .most = kMaxRows});
-  CheckLookup(reader, range, kLongestLookupHours);
+      ReadRange(reader, {.from_id_name = "orderId", .max_hours = kMaxFuturesRangeHours});
   if (!IsComplete(call, reader)) {
     return;
   }
-  parts_.history.Ask(
+  history_.RespondWithRows(
       call,
       [account = call.identity.account, id = symbol->id, range](const HistoryView& view) {
         return view.OrdersIn(ContractOrders::kPlain, account, id, range);
       },
-      [kept = call, symbol](const std::vector<StoredOrder>& orders) {
-        ApiResponse response;
-        JsonWriter json(response.body, kept.microseconds);
-        json.List(orders,
-                  [&](const StoredOrder& order) { WriteFuturesOrder(json, order, *symbol, true); });
-        kept.reply->Send(std::move(response));
-      });
+      FuturesOrderWriter(state_.reference));
 }
 
-void FuturesEndpoints::ForcedOrders(const ApiCall& call, ParameterReader& reader) {
+void FuturesOrderEndpoints::ForcedOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
   const auto kind = reader.Optional("autoCloseType");
   if (kind && kind != "LIQUIDATION" && kind != "ADL") {
     reader.Fail(ErrorKind::kInvalidParameter, "autoCloseType");
   }
-  const HistoryRange range =
-      ReadRange(reader, {.from_id_name = {}, .if_not_sent = 50, .most = 100});
+  const HistoryRange range = ReadRange(reader, {.default_limit = 50, .max_limit = 100});
   if (!IsComplete(call, reader)) {
     return;
   }
-  parts_.history.Ask(
+  history_.RespondWithRows(
       call,
-      [account = call.identity.account, ids = ContractIds(one), range,
+      [account = call.identity.account, ids = ListContractIds(state_.reference, one), range,
        has_liquidations = kind != "ADL",
        has_deleveragings = kind != "LIQUIDATION"](const HistoryView& view) {
         std::vector<StoredOrder> orders;
         const auto add_closings = [&](SymbolId id, ClosingKind closed, std::string_view name) {
           std::vector<StoredOrder> shown;
           for (const StoredClosing& closing : view.Closings(account, id, closed, range)) {
-            shown.push_back(OrderOf(closing, name));
+            shown.push_back(ClosingAsOrder(closing, name));
           }
           MergeRange(orders, shown, range, &StoredOrder::created_ns);
         };
@@ -229,45 +205,22 @@ void FuturesEndpoints::ForcedOrders(const ApiCall& call, ParameterReader& reader
           if (has_liquidations) {
             MergeRange(orders, view.OrdersIn(ContractOrders::kForced, account, id, range), range,
                        &StoredOrder::created_ns);
-            add_closings(id, ClosingKind::kTakeover, kTakeoverName);
+            add_closings(id, ClosingKind::kTakeover, kTakeoverClientId);
           }
           if (has_deleveragings) {
-            add_closings(id, ClosingKind::kDeleveraging, kDeleveragingName);
+            add_closings(id, ClosingKind::kDeleveraging, kDeleveragingClientId);
           }
         }
         return orders;
       },
-      [this, kept = call](const std::vector<StoredOrder>& orders) {
-        kept.reply->Send(AnswerWith(kept, [&](JsonWriter& json) {
-          json.List(orders, [&](const StoredOrder& order) {
-            WriteFuturesOrder(json, order, ContractWith(order.symbol), true);
-          });
-        }));
-      });
+      FuturesOrderWriter(state_.reference));
 }
 
-void FuturesEndpoints::Trades(const ApiCall& call, ParameterReader& reader) {
-  const SymbolInfo* const symbol = reader.Symbol();
-  const auto order_id = reader.Integer("orderId");
-  const HistoryRange range =
-      ReadRange(reader, {.from_id_name = "fromId", .if_not_sent = kDefaultRows, .most = kMaxRows});
-  CheckLookup(reader, range, kLongestLookupHours);
-  if (!IsComplete(call, reader)) {
-    return;
-  }
-  const auto of_order =
-      order_id ? std::optional(OrderId(static_cast<std::uint64_t>(*order_id))) : std::nullopt;
-  parts_.history.Ask(
-      call,
-      [account = call.identity.account, id = symbol->id, of_order, range](const HistoryView& view) {
-        return view.Fills(account, id, of_order, range);
-      },
-      [kept = call, symbol](const std::vector<StoredFill>& fills) {
-        ApiResponse response;
-        JsonWriter json(response.body, kept.microseconds);
-        json.List(fills, [&](const StoredFill& fill) { WriteFuturesTrade(json, fill, *symbol); });
-        kept.reply->Send(std::move(response));
-      });
+void FuturesOrderEndpoints::Trades(const ApiCall& call, ParameterReader& reader) {
+  RespondWithTrades(call, reader, kMaxFuturesRangeHours,
+                    [this](JsonWriter& json, const StoredFill& fill) {
+                      WriteFuturesTrade(json, fill, SymbolById(fill.symbol));
+                    });
 }
 
 }  // namespace lockstep

@@ -1,36 +1,47 @@
-// How an account holds perpetual contracts: leverage, margin, position mode, and its futures wallet.
+#include "gateway/binance/futures/setting_endpoints.h"
+
 #include <cstdint>
 #include <string_view>
 #include <utility>
 
+#include "gateway/binance/futures/contract_json.h"
 #include "gateway/binance/futures/error_codes.h"
-#include "gateway/binance/futures/futures_endpoints.h"
-#include "gateway/binance/futures/futures_order_json.h"
 #include "gateway/binance/futures/futures_order_parameters.h"
-#include "gateway/binance/spot/order_responses.h"
 #include "protocol/contracts.h"
 
 namespace lockstep {
 namespace {
 
-// Binance's answer to changes that have no value.
+// Binance's response to a change that returns no data.
 void WriteSuccess(JsonWriter& json, const ChangedPosition& /*changed*/) {
-  json.BeginObject();
   json.Field("code", 200);
   json.Field("msg", "success");
-  json.EndObject();
+}
+
+std::int64_t ReadMarginAmount(ParameterReader& reader) {
+  reader.Mandatory("amount");
+  return reader.Decimal("amount", kContractScale, "LOT_SIZE").value_or(0);
+}
+
+// Reads `type`: 1 adds funds to the position or the futures wallet, and 2 removes them.
+bool ReadIsDeposit(ParameterReader& reader) {
+  const std::int64_t type = reader.MandatoryInteger("type");
+  if (type != 1 && type != 2) {
+    reader.Fail(ErrorKind::kInvalidParameter, "type");
+  }
+  return type == 1;
 }
 
 }  // namespace
 
-void FuturesEndpoints::Change(const ApiCall& call, const PositionRequest& request,
-                              Responses responses) {
-  parts_.desk.Submit(
+void SettingEndpoints::Change(const ApiCall& call, const PositionRequest& request,
+                              ChangeResponses responses) {
+  submitter_.Submit(
       call, request.symbol, CommandBytes::ChangeHolding(request, call.identity.request_id),
       [responses = std::move(responses),
-       &reference = parts_.state.reference](const CommandOutcome& outcome) {
+       &reference = state_.reference](const CommandOutcome& outcome) {
         if (outcome.missing) {
-          return AskingForFunds({.reference = reference}, *outcome.missing);
+          return MissingFundsResponse(reference, *outcome.missing);
         }
         if (outcome.WasRejected()) {
           const sbe::RejectReason::Value reason = outcome.rejects.front();
@@ -39,36 +50,32 @@ void FuturesEndpoints::Change(const ApiCall& call, const PositionRequest& reques
                                     ? responses.has_orders
                                 : reason == sbe::RejectReason::HAS_HOLDING ? responses.has_position
                                                                            : ApiError{};
-          return AnswerOf(own.code != 0 ? own : FuturesError(reason, RefusedAction::kPlace));
+          return AnswerOf(own.code != 0 ? own : FuturesError(reason, RejectedAction::kPlace));
         }
-        if (!outcome.holding) {
+        if (!outcome.position_change) {
           return AnswerOf(MakeError(ErrorKind::kUnexpectedResponse));
         }
-        ApiResponse response;
-        JsonWriter json(response.body);
-        responses.done(json, *outcome.holding);
-        return response;
+        return ApiResponse{.body = JsonObject([&](JsonWriter& json) {
+                             responses.done(json, *outcome.position_change);
+                           })};
       });
 }
 
-void FuturesEndpoints::SetLeverage(const ApiCall& call, ParameterReader& reader) {
+void SettingEndpoints::SetLeverage(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  static_cast<void>(reader.Mandatory("leverage"));
-  const std::int64_t leverage = reader.Integer("leverage").value_or(0);
+  const std::int64_t leverage = reader.MandatoryInteger("leverage");
   if (!IsComplete(call, reader)) {
     return;
   }
   Change(call, {.symbol = symbol->id, .change = sbe::HoldingChange::LEVERAGE, .value = leverage},
          {.done = [symbol, leverage](JsonWriter& json, const ChangedPosition&) {
-           json.BeginObject();
            json.Field("leverage", leverage);
-           json.Field("maxNotionalValue", LargestNotional(*symbol, static_cast<int>(leverage)));
+           json.Field("maxNotionalValue", MaxNotional(*symbol, static_cast<int>(leverage)));
            json.Field("symbol", ShownName(symbol->name));
-           json.EndObject();
          }});
 }
 
-void FuturesEndpoints::SetMarginType(const ApiCall& call, ParameterReader& reader) {
+void SettingEndpoints::SetMarginType(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const std::string_view type = reader.Mandatory("marginType");
   if (type != "ISOLATED" && type != "CROSSED" && type != "CROSS") {
@@ -85,7 +92,7 @@ void FuturesEndpoints::SetMarginType(const ApiCall& call, ParameterReader& reade
       {.done = WriteSuccess, .no_change = FuturesError(-4046, "No need to change margin type.")});
 }
 
-void FuturesEndpoints::SetPositionMode(const ApiCall& call, ParameterReader& reader) {
+void SettingEndpoints::SetPositionMode(const ApiCall& call, ParameterReader& reader) {
   static_cast<void>(reader.Mandatory("dualSidePosition"));
   const bool is_hedged = reader.Boolean("dualSidePosition").value_or(false);
   if (!IsComplete(call, reader)) {
@@ -103,52 +110,48 @@ void FuturesEndpoints::SetPositionMode(const ApiCall& call, ParameterReader& rea
               FuturesError(-4068, "Position side cannot be changed if there exists position.")});
 }
 
-void FuturesEndpoints::MoveMargin(const ApiCall& call, ParameterReader& reader) {
+void SettingEndpoints::AdjustMargin(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const sbe::HoldingSide::Value side = ReadPositionSide(reader);
-  static_cast<void>(reader.Mandatory("amount"));
-  const std::int64_t amount = reader.Decimal("amount", kContractScale, "LOT_SIZE").value_or(0);
-  static_cast<void>(reader.Mandatory("type"));
-  const std::int64_t type = reader.Integer("type").value_or(0);
-  if (type != 1 && type != 2) {
-    reader.Fail(ErrorKind::kInvalidParameter, "type");
-  }
+  const std::int64_t amount = ReadMarginAmount(reader);
+  const bool is_deposit = ReadIsDeposit(reader);
   if (!IsComplete(call, reader)) {
     return;
   }
   Change(call,
          {.symbol = symbol->id,
           .change = sbe::HoldingChange::MARGIN,
-          .value = type == 1 ? amount : -amount,
+          .value = is_deposit ? amount : -amount,
           .side = side},
-         {.done = [amount, type](JsonWriter& json, const ChangedPosition&) {
-           json.BeginObject();
+         {.done = [amount, is_deposit](JsonWriter& json, const ChangedPosition&) {
            json.DecimalField("amount", amount, kContractScale);
            json.Field("code", 200);
            json.Field("msg", "Successfully modify position margin.");
-           json.Field("type", type);
-           json.EndObject();
+           json.Field("type", is_deposit ? 1 : 2);
          }});
 }
 
-void FuturesEndpoints::PayFund(const ApiCall& call, ParameterReader& reader) {
+void SettingEndpoints::PayInsuranceFund(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  static_cast<void>(reader.Mandatory("amount"));
-  const std::int64_t amount = reader.Decimal("amount", kContractScale, "LOT_SIZE").value_or(0);
+  const std::int64_t amount = ReadMarginAmount(reader);
   if (IsComplete(call, reader)) {
     Change(call, {.symbol = symbol->id, .change = sbe::HoldingChange::FUND, .value = amount},
            {.done = WriteSuccess});
   }
 }
 
-void FuturesEndpoints::MoveWallet(const ApiCall& call, ParameterReader& reader, bool into) {
+void SettingEndpoints::FuturesTransfer(const ApiCall& call, ParameterReader& reader) {
+  TransferWallet(call, reader, ReadIsDeposit(reader));
+}
+
+void SettingEndpoints::TransferWallet(const ApiCall& call, ParameterReader& reader,
+                                      bool is_deposit) {
   const std::string_view name = reader.Mandatory("asset");
-  const AssetInfo* const asset = parts_.state.reference.FindAsset(name);
-  if (asset == nullptr || asset != parts_.state.reference.FindContractMoney()) {
+  const AssetInfo* const asset = state_.reference.FindAsset(name);
+  if (asset == nullptr || asset != state_.reference.FindContractMoney()) {
     reader.Fail(ErrorKind::kInvalidParameter, "asset");
   }
-  static_cast<void>(reader.Mandatory("amount"));
-  const std::int64_t amount = reader.Decimal("amount", kContractScale, "LOT_SIZE").value_or(0);
+  const std::int64_t amount = ReadMarginAmount(reader);
   if (amount == 0) {
     reader.Fail(ErrorKind::kInvalidParameter, "amount");
   }
@@ -158,11 +161,9 @@ void FuturesEndpoints::MoveWallet(const ApiCall& call, ParameterReader& reader, 
   Change(call,
          {.symbol = SymbolId(),
           .change = sbe::HoldingChange::WALLET,
-          .value = into ? amount : -amount},
+          .value = is_deposit ? amount : -amount},
          {.done = [](JsonWriter& json, const ChangedPosition& changed) {
-           json.BeginObject();
-           json.Field("tranId", changed.position);
-           json.EndObject();
+           json.Field("tranId", changed.log_position);
          }});
 }
 

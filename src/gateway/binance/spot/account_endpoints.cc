@@ -2,13 +2,11 @@
 
 #include <cstdint>
 #include <optional>
-#include <string>
-#include <utility>
 #include <vector>
 
 #include "auth/key_store.h"
 #include "gateway/binance/common/history_range.h"
-#include "gateway/binance/common/order_request.h"
+#include "gateway/binance/common/order_fields.h"
 #include "gateway/binance/spot/commission.h"
 #include "gateway/binance/spot/order_json.h"
 #include "gateway/rate_limit/rate_limit_json.h"
@@ -17,26 +15,24 @@
 namespace lockstep {
 namespace {
 
-// The longest time between startTime and endTime of the account's own lists.
-constexpr int kLongestLookupHours = 24;
-// Binance's old unit for fees is the basis point.
+// The maximum time between startTime and endTime.
+constexpr int kMaxRangeHours = 24;
+// Binance's legacy fee fields are in basis points.
 constexpr std::int32_t kPpmPerBasisPoint = 100;
 
-void SendOrders(const ApiCall& call, const ReferenceData& reference,
-                const std::vector<StoredOrder>& orders) {
-  ApiResponse response;
-  JsonWriter json(response.body, call.microseconds);
-  json.List(orders, [&](const StoredOrder& order) { WriteStored(json, order, reference); });
-  call.reply->Send(std::move(response));
+auto OrderWriter(const ReferenceData& reference) {
+  return [&reference](JsonWriter& json, const StoredOrder& order) {
+    WriteQueriedOrder(json, order, reference);
+  };
 }
 
 void WriteAccount(JsonWriter& json, const ApiCall& call, const GatewayState& state,
                   const QueryResponse& balances, bool omit_zero) {
-  // Fees also depend on the symbol. For an account Binance's answer shows one rate: that on the first
+  // Fees also depend on the symbol, but this response has only one rate, so it uses the first
   // symbol.
   const auto& symbols = state.reference.symbols();
   const auto [maker_ppm, taker_ppm] =
-      FeesOf(symbols.empty() ? SymbolInfo() : symbols.begin()->second, balances.terms);
+      balances.terms.FeesOn(symbols.empty() ? SymbolInfo() : symbols.begin()->second);
   json.BeginObject();
   json.Field("makerCommission", maker_ppm / kPpmPerBasisPoint);
   json.Field("takerCommission", taker_ppm / kPpmPerBasisPoint);
@@ -89,31 +85,21 @@ void WriteAccount(JsonWriter& json, const ApiCall& call, const GatewayState& sta
 
 void AccountEndpoints::OrderStatus(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  const OrderName name = ReadOrderName(reader);
+  const OrderIds ids = ReadOrderIds(reader);
   if (!IsComplete(call, reader)) {
     return;
   }
-  const AccountId account = call.identity.account;
-  history_.Ask(
+  history_.RespondWithOrder(
       call,
-      [account, symbol = symbol->id, name](const HistoryView& view) {
+      [account = call.identity.account, symbol = symbol->id, ids](const HistoryView& view) {
         std::optional<StoredOrder> order =
-            name.order_id.IsNone() ? view.OrderByClientId(account, symbol, name.client_order_id)
-                                   : view.Order(account, symbol, name.order_id);
-        const bool is_other = order && !name.client_order_id.empty() &&
-                              order->client_order_id != name.client_order_id;
+            ids.order_id.IsNone() ? view.OrderByClientId(account, symbol, ids.client_order_id)
+                                  : view.Order(account, symbol, ids.order_id);
+        const bool is_other =
+            order && !ids.client_order_id.empty() && order->client_order_id != ids.client_order_id;
         return is_other ? std::nullopt : order;
       },
-      [this, kept = call](const std::optional<StoredOrder>& order) {
-        if (!order) {
-          kept.Refuse(MakeError(ErrorKind::kNoSuchOrder));
-          return;
-        }
-        ApiResponse response;
-        JsonWriter json(response.body, kept.microseconds);
-        WriteStored(json, *order, state_.reference);
-        kept.reply->Send(std::move(response));
-      });
+      OrderWriter(state_.reference));
 }
 
 void AccountEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {
@@ -121,60 +107,48 @@ void AccountEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) 
   if (!IsComplete(call, reader)) {
     return;
   }
-  const auto of_symbol = symbol == nullptr ? std::nullopt : std::optional(symbol->id);
-  history_.Ask(
+  const auto only_symbol = symbol == nullptr ? std::nullopt : std::optional(symbol->id);
+  history_.RespondWithRows(
       call,
-      [account = call.identity.account, of_symbol](const HistoryView& view) {
-        std::vector<StoredOrder> orders = view.OpenOrders(account, of_symbol);
+      [account = call.identity.account, only_symbol](const HistoryView& view) {
+        std::vector<StoredOrder> orders = view.OpenOrders(account, only_symbol);
         std::erase_if(orders, [](const StoredOrder& order) { return order.in_contract; });
         return orders;
       },
-      [this, kept = call](const std::vector<StoredOrder>& orders) {
-        SendOrders(kept, state_.reference, orders);
-      });
+      OrderWriter(state_.reference));
 }
 
 void AccountEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const HistoryRange range =
-      ReadRange(reader, {.from_id_name = "orderId", .if_not_sent = kDefaultRows, .most = kMaxRows});
-  CheckLookup(reader, range, kLongestLookupHours);
+      ReadRange(reader, {.from_id_name = "orderId", .max_hours = kMaxRangeHours});
   if (!IsComplete(call, reader)) {
     return;
   }
-  history_.Ask(
+  history_.RespondWithRows(
       call,
       [account = call.identity.account, symbol = symbol->id, range](const HistoryView& view) {
         return view.Orders(account, symbol, range);
       },
-      [this, kept = call](const std::vector<StoredOrder>& orders) {
-        SendOrders(kept, state_.reference, orders);
-      });
+      OrderWriter(state_.reference));
 }
 
 void AccountEndpoints::Amendments(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  reader.Mandatory("orderId");
-  const OrderId order_id(static_cast<std::uint64_t>(reader.Integer("orderId").value_or(0)));
+  const OrderId order_id(static_cast<std::uint64_t>(reader.MandatoryInteger("orderId")));
   HistoryRange range;
   range.limit = reader.Limit("limit", kDefaultRows, kMaxRows);
-  // Without a first one, the oldest.
+  // By default the list starts at the oldest amendment.
   range.from_id = static_cast<std::uint64_t>(reader.Integer("fromExecutionId").value_or(0));
   if (!IsComplete(call, reader)) {
     return;
   }
-  history_.Ask(
+  history_.RespondWithRows(
       call,
       [account = call.identity.account, symbol = symbol->id, order_id, range](
           const HistoryView& view) { return view.Amendments(account, symbol, order_id, range); },
-      [this, kept = call, id = symbol->id,
-       order_id](const std::vector<StoredAmendment>& amendments) {
-        ApiResponse response;
-        JsonWriter json(response.body, kept.microseconds);
-        json.List(amendments, [&](const StoredAmendment& amendment) {
-          WriteAmendment(json, amendment, order_id, *state_.reference.FindSymbol(id));
-        });
-        kept.reply->Send(std::move(response));
+      [symbol, order_id](JsonWriter& json, const StoredAmendment& amendment) {
+        WriteAmendment(json, amendment, order_id, *symbol);
       });
 }
 
@@ -192,45 +166,22 @@ void AccountEndpoints::PreventedMatches(const ApiCall& call, ParameterReader& re
   if (!IsComplete(call, reader)) {
     return;
   }
-  const auto of_order =
+  const auto only_order =
       match ? std::nullopt : std::optional(OrderId(static_cast<std::uint64_t>(*order_id)));
-  history_.Ask(
+  history_.Read(
       call,
-      [account = call.identity.account, symbol = symbol->id, of_order, range](
-          const HistoryView& view) { return view.Preventions(account, symbol, of_order, range); },
-      [this, kept = call, id = symbol->id](const std::vector<StoredPrevention>& preventions) {
-        ApiResponse response;
-        JsonWriter json(response.body, kept.microseconds);
-        WritePreventedMatches(json, preventions, *state_.reference.FindSymbol(id));
-        kept.reply->Send(std::move(response));
+      [account = call.identity.account, symbol = symbol->id, only_order, range](
+          const HistoryView& view) { return view.Preventions(account, symbol, only_order, range); },
+      [symbol](const ApiCall& original, const std::vector<StoredPrevention>& preventions) {
+        original.SendJson(
+            [&](JsonWriter& json) { WritePreventedMatches(json, preventions, *symbol); });
       });
 }
 
 void AccountEndpoints::MyTrades(const ApiCall& call, ParameterReader& reader) {
-  const SymbolInfo* const symbol = reader.Symbol();
-  const auto order_id = reader.Integer("orderId");
-  const HistoryRange range =
-      ReadRange(reader, {.from_id_name = "fromId", .if_not_sent = kDefaultRows, .most = kMaxRows});
-  CheckLookup(reader, range, kLongestLookupHours);
-  if (!IsComplete(call, reader)) {
-    return;
-  }
-  const auto of_order =
-      order_id ? std::optional(OrderId(static_cast<std::uint64_t>(*order_id))) : std::nullopt;
-  history_.Ask(
-      call,
-      [account = call.identity.account, symbol = symbol->id, of_order,
-       range](const HistoryView& view) { return view.Fills(account, symbol, of_order, range); },
-      [this, kept = call](const std::vector<StoredFill>& fills) {
-        ApiResponse response;
-        JsonWriter json(response.body, kept.microseconds);
-        json.BeginArray();
-        for (const StoredFill& fill : fills) {
-          WriteMyTrade(json, fill, state_.reference);
-        }
-        json.EndArray();
-        kept.reply->Send(std::move(response));
-      });
+  RespondWithTrades(call, reader, kMaxRangeHours, [this](JsonWriter& json, const StoredFill& fill) {
+    WriteMyTrade(json, fill, state_.reference);
+  });
 }
 
 void AccountEndpoints::Account(const ApiCall& call, ParameterReader& reader) {
@@ -238,19 +189,13 @@ void AccountEndpoints::Account(const ApiCall& call, ParameterReader& reader) {
   if (!IsComplete(call, reader)) {
     return;
   }
-  const bool asked =
-      queries_.AskBalances(call.identity.account, call.received_ns,
-                           [this, kept = call, omit_zero](const QueryResponse& balances) {
-                             if (balances.reason != sbe::RejectReason::NONE) {
-                               kept.Refuse(MakeError(ErrorKind::kRejectedApiKey));
-                               return;
-                             }
-                             ApiResponse response;
-                             JsonWriter json(response.body, kept.microseconds);
-                             WriteAccount(json, kept, state_, balances, omit_zero);
-                             kept.reply->Send(std::move(response));
-                           });
-  if (!asked) {
+  const auto respond = [this, call, omit_zero](const QueryResponse& result) {
+    if (result.reason != sbe::RejectReason::NONE) {
+      return call.Refuse(MakeError(ErrorKind::kRejectedApiKey));
+    }
+    call.SendJson([&](JsonWriter& json) { WriteAccount(json, call, state_, result, omit_zero); });
+  };
+  if (!queries_.AskBalances(call.identity.account, call.received_ns, respond)) {
     call.Refuse(MakeError(ErrorKind::kBusy));
   }
 }
@@ -259,13 +204,12 @@ void AccountEndpoints::OrderRateLimit(const ApiCall& call, ParameterReader& read
   if (!IsComplete(call, reader)) {
     return;
   }
-  ApiResponse response;
-  JsonWriter json(response.body);
-  json.BeginArray();
-  WriteOrderLimits(json, state_.limits.settings(),
-                   state_.limits.Orders(call.identity.account, call.received_ns));
-  json.EndArray();
-  call.reply->Send(std::move(response));
+  call.SendJson([&](JsonWriter& json) {
+    json.BeginArray();
+    WriteOrderLimits(json, state_.limits.settings(),
+                     state_.limits.Orders(call.identity.account, call.received_ns));
+    json.EndArray();
+  });
 }
 
 void AccountEndpoints::Commission(const ApiCall& call, ParameterReader& reader) {
@@ -273,14 +217,9 @@ void AccountEndpoints::Commission(const ApiCall& call, ParameterReader& reader) 
   if (!IsComplete(call, reader)) {
     return;
   }
-  if (!queries_.AskBalances(call.identity.account, call.received_ns,
-                            [symbol, kept = call](const QueryResponse& told) {
-                              ApiResponse response;
-                              WriteCommission(response.body, *symbol, told.terms);
-                              kept.reply->Send(std::move(response));
-                            })) {
-    call.Refuse(MakeError(ErrorKind::kBusy));
-  }
+  RespondWithProfile(call, [symbol](JsonWriter& json, const TermsInfo& profile) {
+    WriteCommission(json, *symbol, profile);
+  });
 }
 
 void AccountEndpoints::TradeFees(const ApiCall& call, ParameterReader& reader) {
@@ -288,30 +227,15 @@ void AccountEndpoints::TradeFees(const ApiCall& call, ParameterReader& reader) {
   if (!IsComplete(call, reader)) {
     return;
   }
-  if (!queries_.AskBalances(call.identity.account, call.received_ns,
-                            [this, one, kept = call](const QueryResponse& told) {
-                              SendTradeFees(kept, one, told.terms);
-                            })) {
-    call.Refuse(MakeError(ErrorKind::kBusy));
-  }
-}
-
-void AccountEndpoints::SendTradeFees(const ApiCall& call, const SymbolInfo* one,
-                                     const TermsInfo& terms) const {
-  const auto is_here = [this](const SymbolInfo& symbol) {
-    return state_.partition == nullptr ||
-           state_.partition->Find(symbol.name).place == PartitionView::Place::kHere;
-  };
-  ApiResponse response;
-  JsonWriter json(response.body);
-  json.BeginArray();
-  for (const auto& [id, symbol] : state_.reference.symbols()) {
-    if (one == nullptr ? is_here(symbol) : one == &symbol) {
-      WriteTradeFee(json, symbol, terms);
+  RespondWithProfile(call, [this, one](JsonWriter& json, const TermsInfo& profile) {
+    json.BeginArray();
+    for (const auto& [id, symbol] : state_.reference.symbols()) {
+      if (one == nullptr ? state_.IsTradedHere(symbol) : one == &symbol) {
+        WriteTradeFee(json, symbol, profile);
+      }
     }
-  }
-  json.EndArray();
-  call.reply->Send(std::move(response));
+    json.EndArray();
+  });
 }
 
 }  // namespace lockstep

@@ -1,14 +1,13 @@
 #include "gateway/binance/spot/commission.h"
 
-#include <algorithm>
 #include <string_view>
 
-#include "protocol/text/json_writer.h"
+#include "gateway/api/parameter_reader.h"
 
 namespace lockstep {
 namespace {
 
-void WriteRates(JsonWriter& json, std::string_view key, const FeesOnSymbol& fees, bool by_side) {
+void WriteRates(JsonWriter& json, std::string_view key, const SymbolFees& fees, bool by_side) {
   json.Key(key);
   json.BeginObject();
   json.DecimalField("maker", fees.maker_ppm, kPpmScale);
@@ -32,30 +31,18 @@ void WriteDiscount(JsonWriter& json) {
 
 }  // namespace
 
-FeesOnSymbol FeesOf(const SymbolInfo& symbol, const TermsInfo& terms) {
-  if (terms.has_own_fees) {
-    return {terms.maker_fee_ppm, terms.taker_fee_ppm};
-  }
-  if (terms.tier == 0) {
-    return {symbol.maker_fee_ppm, symbol.taker_fee_ppm};
-  }
-  return {std::min(symbol.maker_fee_ppm, terms.maker_fee_ppm),
-          std::min(symbol.taker_fee_ppm, terms.taker_fee_ppm)};
-}
-
-void WriteCommission(std::string& out, const SymbolInfo& symbol, const TermsInfo& terms) {
-  JsonWriter json(out);
+void WriteCommission(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& profile) {
   json.BeginObject();
   json.Field("symbol", symbol.name);
-  WriteRates(json, "standardCommission", FeesOf(symbol, terms), true);
+  WriteRates(json, "standardCommission", profile.FeesOn(symbol), true);
   WriteRates(json, "specialCommission", {}, true);
   WriteRates(json, "taxCommission", {}, true);
   WriteDiscount(json);
   json.EndObject();
 }
 
-void WriteTradeFee(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& terms) {
-  const FeesOnSymbol fees = FeesOf(symbol, terms);
+void WriteTradeFee(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& profile) {
+  const SymbolFees fees = profile.FeesOn(symbol);
   json.BeginObject();
   json.Field("symbol", symbol.name);
   json.DecimalField("makerCommission", fees.maker_ppm, kPpmScale);
@@ -63,10 +50,9 @@ void WriteTradeFee(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& 
   json.EndObject();
 }
 
-void WriteOrderCommission(std::string& out, const SymbolInfo& symbol, const TermsInfo& terms) {
-  JsonWriter json(out);
+void WriteOrderCommission(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& profile) {
   json.BeginObject();
-  WriteRates(json, "standardCommissionForOrder", FeesOf(symbol, terms), false);
+  WriteRates(json, "standardCommissionForOrder", profile.FeesOn(symbol), false);
   WriteRates(json, "specialCommissionForOrder", {}, false);
   WriteRates(json, "taxCommissionForOrder", {}, false);
   WriteDiscount(json);

@@ -1,6 +1,5 @@
 #include "gateway/binance/spot/exchange_info.h"
 
-#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -8,9 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/limits.h"
 #include "gateway/binance/common/enum_names.h"
-#include "gateway/binance/spot/commission.h"
+#include "gateway/binance/common/market_json.h"
 #include "gateway/rate_limit/rate_limit_json.h"
 #include "protocol/order_attributes.h"
 #include "protocol/text/json_writer.h"
@@ -18,36 +16,9 @@
 namespace lockstep {
 namespace {
 
-// A lower limit that is off is published as the smallest value that can be sent.
-constexpr std::int64_t kSmallestUnit = 1;
-
 void WriteStrings(JsonWriter& json, std::string_view key,
                   std::initializer_list<std::string_view> values) {
   json.ListField(key, values);
-}
-
-// An upper limit that is off is published as the largest value that can be sent.
-std::int64_t OrLargest(std::int64_t bound) { return bound == 0 ? limits::kMaxAmount : bound; }
-std::int64_t OrSmallest(std::int64_t bound) { return std::max(bound, kSmallestUnit); }
-
-void WritePriceFilter(JsonWriter& json, const SymbolInfo& symbol) {
-  const FilterInfo& filters = symbol.filters;
-  json.BeginObject();
-  json.Field("filterType", "PRICE_FILTER");
-  json.DecimalField("minPrice", OrSmallest(filters.min_price), symbol.price_scale);
-  json.DecimalField("maxPrice", OrLargest(filters.max_price), symbol.price_scale);
-  json.DecimalField("tickSize", OrSmallest(filters.tick_multiple), symbol.price_scale);
-  json.EndObject();
-}
-
-void WriteLotSize(JsonWriter& json, const SymbolInfo& symbol, std::string_view type) {
-  const FilterInfo& filters = symbol.filters;
-  json.BeginObject();
-  json.Field("filterType", type);
-  json.DecimalField("minQty", OrSmallest(filters.min_quantity), symbol.quantity_scale);
-  json.DecimalField("maxQty", OrLargest(filters.max_quantity), symbol.quantity_scale);
-  json.DecimalField("stepSize", OrSmallest(filters.lot_multiple), symbol.quantity_scale);
-  json.EndObject();
 }
 
 void WriteNotional(JsonWriter& json, const SymbolInfo& symbol) {
@@ -56,7 +27,7 @@ void WriteNotional(JsonWriter& json, const SymbolInfo& symbol) {
   json.Field("filterType", "NOTIONAL");
   json.DecimalField("minNotional", filters.min_notional, symbol.quote.scale);
   json.Field("applyMinToMarket", true);
-  json.DecimalField("maxNotional", OrLargest(filters.max_notional), symbol.quote.scale);
+  json.DecimalField("maxNotional", PublishedMax(filters.max_notional), symbol.quote.scale);
   json.Field("applyMaxToMarket", true);
   json.Field("avgPriceMins", 0);  // the filter uses the last trade's price
   json.EndObject();
@@ -95,15 +66,15 @@ void WriteTrailingDelta(JsonWriter& json) {
   json.EndObject();
 }
 
-// What one account may have open. 0: the filter is off.
+// Writes a per-account limit on open orders, unless it is disabled (0).
 void WriteMaxNum(JsonWriter& json, std::string_view type, std::string_view name,
-                 std::uint32_t most) {
-  if (most == 0) {
+                 std::uint32_t max) {
+  if (max == 0) {
     return;
   }
   json.BeginObject();
   json.Field("filterType", type);
-  json.Field(name, most);
+  json.Field(name, max);
   json.EndObject();
 }
 
@@ -125,7 +96,7 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
                  bool with_permission_sets) {
   json.BeginObject();
   json.Field("symbol", symbol.name);
-  json.Field("status", WordOf(symbol.status));
+  json.Field("status", ApiName(symbol.status));
   json.Field("baseAsset", symbol.base.name);
   json.Field("baseAssetPrecision", kTextDecimals);
   json.Field("quoteAsset", symbol.quote.name);
@@ -135,16 +106,14 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   json.Field("quoteCommissionPrecision", kTextDecimals);
   if (symbol.status == sbe::TradingStatus::POST_ONLY) {
     WriteStrings(json, "orderTypes", {"LIMIT_MAKER"});
+  } else if (rules < kRulesOfTriggers) {
+    WriteStrings(json, "orderTypes", {"LIMIT", "LIMIT_MAKER", "MARKET"});
   } else {
-    if (rules < kRulesOfTriggers) {
-      WriteStrings(json, "orderTypes", {"LIMIT", "LIMIT_MAKER", "MARKET"});
-    } else {
-      WriteStrings(json, "orderTypes",
-                   {"LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "STOP_LOSS_LIMIT", "TAKE_PROFIT",
-                    "TAKE_PROFIT_LIMIT"});
-    }
+    WriteStrings(json, "orderTypes",
+                 {"LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "STOP_LOSS_LIMIT", "TAKE_PROFIT",
+                  "TAKE_PROFIT_LIMIT"});
   }
-  // Lists have the same condition.
+  // Order lists are allowed under the same condition as trailing stops.
   static_assert(kRulesOfLists == kRulesOfTrails);
   const bool may_trail = rules >= kRulesOfTrails && symbol.status != sbe::TradingStatus::POST_ONLY;
   json.Field("icebergAllowed", rules >= kRulesOfIcebergs);
@@ -160,9 +129,7 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   json.Field("isMarginTradingAllowed", false);
   json.Key("filters");
   json.BeginArray();
-  WritePriceFilter(json, symbol);
-  WriteLotSize(json, symbol, "LOT_SIZE");
-  WriteLotSize(json, symbol, "MARKET_LOT_SIZE");
+  WritePriceAndLotFilters(json, symbol);
   WriteNotional(json, symbol);
   WritePercentPrice(json, symbol.filters);
   if (rules >= kRulesOfIcebergs) {
@@ -198,8 +165,8 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
 
 struct Selection {
   std::vector<const SymbolInfo*> symbols;
-  bool has_all = false;     // show all symbols instead
-  std::string_view status;  // only those with this status; empty: any
+  bool has_all = false;     // list all symbols instead of `symbols`
+  std::string_view status;  // the status filter; empty: any
   bool with_permission_sets = true;
 };
 
@@ -231,8 +198,7 @@ bool IsWanted(const Selection& selection, std::string_view status) {
   return selection.status.empty() || selection.status == status;
 }
 
-// Symbols of this node's cluster as they are now, those of other clusters as they were last
-// reported.
+// Writes this cluster's symbols as they are now, and other clusters' symbols as last reported.
 void WriteAll(JsonWriter& json, const Selection& selection, const GatewayState& state) {
   const auto partition = state.partition == nullptr ? nullptr : state.partition->state();
   const auto is_here = [&](const SymbolInfo& symbol) {
@@ -242,7 +208,7 @@ void WriteAll(JsonWriter& json, const Selection& selection, const GatewayState& 
            (placed != nullptr && placed->cluster == state.partition->own());
   };
   for (const auto& [id, symbol] : state.reference.symbols()) {
-    if (is_here(symbol) && !symbol.perpetual && IsWanted(selection, WordOf(symbol.status))) {
+    if (is_here(symbol) && !symbol.perpetual && IsWanted(selection, ApiName(symbol.status))) {
       WriteSymbol(json, symbol, state.reference.rules(), selection.with_permission_sets);
     }
   }
@@ -260,7 +226,7 @@ void WriteAll(JsonWriter& json, const Selection& selection, const GatewayState& 
 
 }  // namespace
 
-void AnswerExchangeInfo(const ApiCall& call, ParameterReader& reader, const GatewayState& state) {
+void HandleExchangeInfo(const ApiCall& call, ParameterReader& reader, const GatewayState& state) {
   const Selection selection = ReadSelection(reader);
   if (!IsComplete(call, reader)) {
     return;

@@ -1,4 +1,4 @@
-// The exchange's symbols and limits: GET exchangeInfo.
+// GET /api/v3/exchangeInfo: the spot symbols, their filters, and the rate limits.
 #pragma once
 
 #include "gateway/api/api_call.h"
@@ -7,6 +7,6 @@
 
 namespace lockstep {
 
-void AnswerExchangeInfo(const ApiCall& call, ParameterReader& reader, const GatewayState& state);
+void HandleExchangeInfo(const ApiCall& call, ParameterReader& reader, const GatewayState& state);
 
 }  // namespace lockstep

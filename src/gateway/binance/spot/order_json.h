@@ -1,4 +1,5 @@
-// Orders and fills in the dialect's JSON. The order of keys is Binance's.
+// Spot orders, order lists and fills as Binance JSON, for responses and stream events. The key
+// order matches Binance's.
 #pragma once
 
 #include <cstdint>
@@ -8,34 +9,39 @@
 
 #include "gateway/binance/common/order_request.h"
 #include "history/api/history.h"
+#include "lockstep_sbe/ExecutionReport.h"
 #include "protocol/reference_data.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
 
-// The answer to a new order: ACK, RESULT or FULL.
+// The response to a new order: ACK, RESULT or FULL.
 void WritePlaced(JsonWriter& json, const StoredOrder& order, std::span<const StoredFill> fills,
                  const ReferenceData& reference, ResponseType response_type);
 
-// The answer to a cancel. `cancel_id` is the cancel's own client order id.
+// The response to a cancel. `cancel_id` is the cancel's own client order id.
 void WriteCancelled(JsonWriter& json, const StoredOrder& order, std::string_view cancel_id,
                     const ReferenceData& reference);
 
-// The answer to an amend. `old_client_order_id`: the order's id before the amend.
+// The response to an amend. `old_client_order_id` is the order's id before the amend.
 void WriteAmended(JsonWriter& json, const StoredOrder& order, std::uint64_t execution_id,
                   std::string_view old_client_order_id, const ReferenceData& reference);
 
-// An order in the answer to a query.
-void WriteStored(JsonWriter& json, const StoredOrder& order, const ReferenceData& reference);
+// An order in a query response.
+void WriteQueriedOrder(JsonWriter& json, const StoredOrder& order, const ReferenceData& reference);
 
-// A list of orders. `write_reports` writes what orderReports has; null: this answer has none.
+// The stream event executionReport. `now_ns` is the event time ("E").
+void WriteExecutionReport(JsonWriter& json, sbe::ExecutionReport& report, const SymbolInfo& symbol,
+                          const ReferenceData& reference, std::int64_t now_ns);
+
+// An order list. `write_reports` writes the elements of orderReports; null omits that member.
 void WriteOrderList(JsonWriter& json, const StoredOrderList& list, const ReferenceData& reference,
                     const std::function<void()>& write_reports = nullptr);
 
 // A row of myTrades.
 void WriteMyTrade(JsonWriter& json, const StoredFill& fill, const ReferenceData& reference);
 
-// The answer of myPreventedMatches. What both orders report of a match is one row.
+// The response of myPreventedMatches. The two orders' reports of one match form one row.
 void WritePreventedMatches(JsonWriter& json, std::span<const StoredPrevention> preventions,
                            const SymbolInfo& symbol);
 

@@ -1,12 +1,11 @@
-// Reads the requests for lists of orders: which parameters they have, and what the gateway can check.
+// Reads the parameters of spot orders and order lists, and checks what the gateway can check.
 //
-// As in order_request.h, errors are reported in the reader, and texts are owned.
+// Errors are reported in the reader; after an error, the request must not be used. A missing client
+// order id is generated from the request id, so that a duplicate request names the same order.
 #pragma once
 
 #include <cstdint>
-#include <optional>
-#include <string>
-#include <vector>
+#include <string_view>
 
 #include "base/strong_id.h"
 #include "gateway/api/parameter_reader.h"
@@ -15,38 +14,23 @@
 namespace lockstep {
 
 enum class ListKind : std::uint8_t {
-  kOldOco,  // order/oco
+  kOldOco,  // the deprecated endpoint order/oco
   kOco,
   kOto,
   kOtoco,
-  kOpo,  // as the two before, but the others sell what the working order has bought
+  kOpo,  // like kOto and kOtoco, but the pending orders sell what the working order bought
   kOpoco,
 };
 
-struct PlaceListRequest {
-  const SymbolInfo* symbol = nullptr;
-  std::optional<PlaceRequest> working;  // the others come in when it is filled
-  std::vector<PlaceRequest> legs;       // of two, the first is the stop
-  std::string client_id;                // of the list
-  ResponseType response_type = ResponseType::kResult;
-};
-
-// A list, named by either id or by both.
-struct ListName {
-  std::uint64_t list_id = 0;
-  std::string client_id;
-};
-
-struct CancelListRequest {
-  const SymbolInfo* symbol = nullptr;
-  ListName list;
-  std::string client_order_id;  // of the cancel itself
-};
-
+[[nodiscard]] PlaceRequest ReadPlace(ParameterReader& reader, const RequestId& id);
+[[nodiscard]] CancelRequest ReadCancel(ParameterReader& reader, const RequestId& id);
+[[nodiscard]] AmendRequest ReadAmend(ParameterReader& reader, const RequestId& id);
+[[nodiscard]] CancelReplaceRequest ReadCancelReplace(ParameterReader& reader, const RequestId& id);
 [[nodiscard]] PlaceListRequest ReadPlaceList(ParameterReader& reader, ListKind kind,
                                              const RequestId& id);
 [[nodiscard]] CancelListRequest ReadCancelList(ParameterReader& reader, const RequestId& id);
-// orderListId or `client_id_name` or both; kOneOfParameters if neither is given.
-[[nodiscard]] ListName ReadListName(ParameterReader& reader, std::string_view client_id_name);
+// Reads orderListId, `client_id_name` or both; kOneOfParameters if neither is present.
+[[nodiscard]] OrderListIds ReadOrderListIds(ParameterReader& reader,
+                                            std::string_view client_id_name);
 
 }  // namespace lockstep

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "gateway/binance/common/endpoint_group.h"
 #include "gateway/binance/common/generated_order_id.h"
 #include "gateway/binance/spot/order_json.h"
 #include "protocol/text/json_writer.h"
@@ -15,40 +16,49 @@ namespace {
 
 using Reason = sbe::RejectReason;
 
-constexpr std::size_t kUsualResponseBytes = 768;
+constexpr std::size_t kTypicalResponseBytes = 768;
 
 bool IsOk(const ApiResponse& response) { return response.status == 200; }
 
-bool IsAboutTheCancelledOrder(Reason::Value reason) {
+bool IsCancelRejection(Reason::Value reason) {
   return reason == Reason::UNKNOWN_ORDER || reason == Reason::ORDER_ID_MISMATCH;
 }
 
-ApiResponse Refused(Reason::Value reason, RefusedAction action) {
+ApiResponse RejectionResponse(Reason::Value reason, RejectedAction action) {
   return AnswerOf(MakeError(reason, action));
 }
 
-// For a request that was executed in an earlier life of the process, if too little of its outcome
-// is left.
+// The response to a duplicate request if too little of the original outcome can be rebuilt.
 ApiResponse Unexpected() { return AnswerOf(MakeError(ErrorKind::kUnexpectedResponse)); }
 
-// Whether history lacks one half of a cancelReplace that was executed.
+// The response to a command that did not produce the expected order or order list.
+ApiResponse FailureResponse(const CommandOutcome& outcome, RejectedAction action) {
+  if (!outcome.WasRejected()) {
+    return Unexpected();
+  }
+  // A cancelReplace rejects its cancel first and its new order last.
+  return RejectionResponse(
+      action == RejectedAction::kPlace ? outcome.rejects.back() : outcome.rejects.front(), action);
+}
+
+// Returns whether history lacks one half of an executed cancelReplace.
 bool IsIncomplete(const CommandOutcome& outcome) {
   if (!outcome.replayed) {
     return false;
   }
-  const Replayed& replayed = *outcome.replayed;
+  const ReplayedRequest& replayed = *outcome.replayed;
   const bool lacks_cancel =
       replayed.status == sbe::OrderStatus::CANCELED && outcome.cancelled.empty();
   return lacks_cancel || (replayed.reason == Reason::NONE && !outcome.placed);
 }
 
-ApiResponse WithRoom() {
+ApiResponse PreallocatedResponse() {
   ApiResponse response;
-  response.body.reserve(kUsualResponseBytes);
+  response.body.reserve(kTypicalResponseBytes);
   return response;
 }
 
-std::string_view ResultWord(const ApiResponse* response) {
+std::string_view ResultName(const ApiResponse* response) {
   if (response == nullptr) {
     return "NOT_ATTEMPTED";
   }
@@ -57,8 +67,8 @@ std::string_view ResultWord(const ApiResponse* response) {
 
 void WriteHalves(JsonWriter& json, const ApiResponse& cancel, const ApiResponse* place) {
   json.BeginObject();
-  json.Field("cancelResult", ResultWord(&cancel));
-  json.Field("newOrderResult", ResultWord(place));
+  json.Field("cancelResult", ResultName(&cancel));
+  json.Field("newOrderResult", ResultName(place));
   json.Key("cancelResponse");
   json.Raw(cancel.body);
   json.Key("newOrderResponse");
@@ -66,41 +76,32 @@ void WriteHalves(JsonWriter& json, const ApiResponse& cancel, const ApiResponse*
   json.EndObject();
 }
 
-// The order that the request named: others of its list are cancelled with it.
-const StoredOrder& NamedBy(const OrderName& name, const std::vector<StoredOrder>& orders) {
+// Finds the order that the request named. The other orders of its list are cancelled with it.
+const StoredOrder& FindRequested(const OrderIds& ids, const std::vector<StoredOrder>& orders) {
   const auto named = std::ranges::find_if(orders, [&](const StoredOrder& order) {
-    return name.order_id.IsNone() ? order.client_order_id == name.client_order_id
-                                  : order.order_id == name.order_id;
+    return ids.order_id.IsNone() ? order.client_order_id == ids.client_order_id
+                                 : order.order_id == ids.order_id;
   });
   return named == orders.end() ? orders.front() : *named;
 }
 
 }  // namespace
 
-ApiResponse AskingForFunds(const ResponseStyle& style, const MissingFunds& missing) {
-  ApiResponse response = AnswerOf(MakeError(ErrorKind::kFundsElsewhere));
-  const AssetInfo* const asset = style.reference.FindAsset(missing.asset);
-  response.details = R"("missing":{"asset":")" + (asset == nullptr ? std::string() : asset->name) +
-                     R"(","units":)" + std::to_string(missing.units) + "}";
-  return response;
-}
-
-ApiResponse AnswerPlace(const ResponseStyle& style, const PlaceRequest& request,
-                        const CommandOutcome& outcome) {
+ApiResponse PlaceResponse(const ResponseStyle& style, const PlaceRequest& request,
+                          const CommandOutcome& outcome) {
   if (outcome.missing) {
-    return AskingForFunds(style, *outcome.missing);
+    return MissingFundsResponse(style.reference, *outcome.missing);
   }
   if (!outcome.placed) {
-    return outcome.WasRejected() ? Refused(outcome.rejects.back(), RefusedAction::kPlace)
-                                 : Unexpected();
+    return FailureResponse(outcome, RejectedAction::kPlace);
   }
-  ApiResponse response = WithRoom();
+  ApiResponse response = PreallocatedResponse();
   JsonWriter json(response.body, style.microseconds);
   if (!outcome.replayed) {
     WritePlaced(json, *outcome.placed, outcome.fills, style.reference, request.response_type);
     return response;
   }
-  // History shows the order as it is now. It may have been amended since.
+  // History has the order's current state, which may include later amends.
   StoredOrder order = *outcome.placed;
   order.client_order_id = request.client_order_id;
   if (request.quantity != 0) {
@@ -110,44 +111,41 @@ ApiResponse AnswerPlace(const ResponseStyle& style, const PlaceRequest& request,
   return response;
 }
 
-ApiResponse AnswerCancel(const ResponseStyle& style, const CancelRequest& request,
-                         const CommandOutcome& outcome) {
+ApiResponse CancelResponse(const ResponseStyle& style, const CancelRequest& request,
+                           const CommandOutcome& outcome) {
   if (outcome.cancelled.empty()) {
-    return outcome.WasRejected() ? Refused(outcome.rejects.front(), RefusedAction::kCancel)
-                                 : Unexpected();
+    return FailureResponse(outcome, RejectedAction::kCancel);
   }
-  ApiResponse response = WithRoom();
+  ApiResponse response = PreallocatedResponse();
   JsonWriter json(response.body, style.microseconds);
-  WriteCancelled(json, NamedBy(request.order, outcome.cancelled), request.client_order_id,
+  WriteCancelled(json, FindRequested(request.order, outcome.cancelled), request.client_order_id,
                  style.reference);
   return response;
 }
 
-ApiResponse AnswerCancelAllAfter(std::int64_t countdown_ms, const CommandOutcome& outcome) {
+ApiResponse CancelAllAfterResponse(std::int64_t countdown_ms, const CommandOutcome& outcome) {
   if (outcome.WasRejected()) {
-    return Refused(outcome.rejects.front(), RefusedAction::kCancel);
+    return RejectionResponse(outcome.rejects.front(), RejectedAction::kCancel);
   }
-  ApiResponse response = WithRoom();
-  response.body = R"({"countdownTime":")" + std::to_string(countdown_ms) + "\"}";
-  return response;
+  return {.body = R"({"countdownTime":")" + std::to_string(countdown_ms) + "\"}"};
 }
 
-ApiResponse AnswerCancelAll(const ResponseStyle& style, const RequestId& id,
-                            const CommandOutcome& outcome) {
+ApiResponse CancelAllResponse(const ResponseStyle& style, const RequestId& id,
+                              const CommandOutcome& outcome) {
   if (outcome.WasRejected()) {
-    return Refused(outcome.rejects.front(), RefusedAction::kCancel);
+    return RejectionResponse(outcome.rejects.front(), RejectedAction::kCancel);
   }
   if (outcome.replayed && outcome.replayed->cumulative_quantity !=
                               static_cast<std::int64_t>(outcome.cancelled.size())) {
     return Unexpected();
   }
   if (outcome.cancelled.empty()) {
-    return Refused(Reason::NO_OPEN_ORDERS, RefusedAction::kCancel);
+    return RejectionResponse(Reason::NO_OPEN_ORDERS, RejectedAction::kCancel);
   }
-  ApiResponse response = WithRoom();
+  ApiResponse response = PreallocatedResponse();
   JsonWriter json(response.body, style.microseconds);
   const auto write = [&](const StoredOrder& order) {
-    WriteCancelled(json, order, MakeClientOrderId(id, order.order_id.value()), style.reference);
+    WriteCancelled(json, order, GenerateClientOrderId(id, order.order_id.value()), style.reference);
   };
   json.BeginArray();
   for (const StoredOrder& order : outcome.cancelled) {
@@ -168,47 +166,46 @@ ApiResponse AnswerCancelAll(const ResponseStyle& style, const RequestId& id,
   return response;
 }
 
-ApiResponse AnswerAmend(const ResponseStyle& style, const CommandOutcome& outcome) {
+ApiResponse AmendResponse(const ResponseStyle& style, const CommandOutcome& outcome) {
   if (!outcome.amended) {
-    return outcome.WasRejected() ? Refused(outcome.rejects.front(), RefusedAction::kAmend)
-                                 : Unexpected();
+    return FailureResponse(outcome, RejectedAction::kAmend);
   }
   const StoredOrder& order = *outcome.amended;
   const std::string_view old_id =
       order.cancel_client_order_id.empty() ? order.client_order_id : order.cancel_client_order_id;
-  ApiResponse response = WithRoom();
+  ApiResponse response = PreallocatedResponse();
   JsonWriter json(response.body, style.microseconds);
   WriteAmended(json, order, outcome.execution_id, old_id, style.reference);
   return response;
 }
 
-ApiResponse AnswerCancelReplace(const ResponseStyle& style, const CancelReplaceRequest& request,
-                                const CommandOutcome& outcome) {
+ApiResponse CancelReplaceResponse(const ResponseStyle& style, const CancelReplaceRequest& request,
+                                  const CommandOutcome& outcome) {
   const bool cancelled = !outcome.cancelled.empty();
   if ((!cancelled && !outcome.WasRejected()) || IsIncomplete(outcome)) {
     return Unexpected();
   }
-  if (!cancelled && !IsAboutTheCancelledOrder(outcome.rejects.front())) {
-    // Refused before either half was attempted.
-    return Refused(outcome.rejects.front(), RefusedAction::kPlace);
+  if (!cancelled && !IsCancelRejection(outcome.rejects.front())) {
+    // The engine rejected the command before attempting either half.
+    return RejectionResponse(outcome.rejects.front(), RejectedAction::kPlace);
   }
-  const ApiResponse cancel = cancelled ? AnswerCancel(style, request.cancel, outcome)
-                                       : Refused(outcome.rejects.front(), RefusedAction::kCancel);
+  const ApiResponse cancel =
+      cancelled ? CancelResponse(style, request.cancel, outcome)
+                : RejectionResponse(outcome.rejects.front(), RejectedAction::kCancel);
   const bool attempted = cancelled || outcome.placed || outcome.rejects.size() > 1;
   if (!attempted) {
     return CombineHalves(cancel, nullptr);
   }
-  const ApiResponse place = AnswerPlace(style, request.place, outcome);
+  const ApiResponse place = PlaceResponse(style, request.place, outcome);
   return CombineHalves(cancel, &place);
 }
 
-ApiResponse AnswerPlaceList(const ResponseStyle& style, const CommandOutcome& outcome,
-                            ResponseType response_type) {
+ApiResponse PlaceListResponse(const ResponseStyle& style, const CommandOutcome& outcome,
+                              ResponseType response_type) {
   if (!outcome.list) {
-    return outcome.WasRejected() ? Refused(outcome.rejects.back(), RefusedAction::kPlace)
-                                 : Unexpected();
+    return FailureResponse(outcome, RejectedAction::kPlace);
   }
-  ApiResponse response = WithRoom();
+  ApiResponse response = PreallocatedResponse();
   JsonWriter json(response.body, style.microseconds);
   WriteOrderList(json, *outcome.list, style.reference, [&] {
     for (const StoredOrder& order : outcome.listed) {
@@ -223,13 +220,12 @@ ApiResponse AnswerPlaceList(const ResponseStyle& style, const CommandOutcome& ou
   return response;
 }
 
-ApiResponse AnswerCancelList(const ResponseStyle& style, const CancelListRequest& request,
-                             const CommandOutcome& outcome) {
+ApiResponse CancelListResponse(const ResponseStyle& style, const CancelListRequest& request,
+                               const CommandOutcome& outcome) {
   if (!outcome.list) {
-    return outcome.WasRejected() ? Refused(outcome.rejects.front(), RefusedAction::kCancel)
-                                 : Unexpected();
+    return FailureResponse(outcome, RejectedAction::kCancel);
   }
-  ApiResponse response = WithRoom();
+  ApiResponse response = PreallocatedResponse();
   JsonWriter json(response.body, style.microseconds);
   WriteOrderList(json, *outcome.list, style.reference, [&] {
     for (const StoredOrder& order : outcome.listed) {
@@ -242,7 +238,7 @@ ApiResponse AnswerCancelList(const ResponseStyle& style, const CancelListRequest
 }
 
 ApiResponse CombineHalves(const ApiResponse& cancel, const ApiResponse* place) {
-  ApiResponse response = WithRoom();
+  ApiResponse response = PreallocatedResponse();
   JsonWriter json(response.body);
   const bool placed = place != nullptr && IsOk(*place);
   if (IsOk(cancel) && placed) {

@@ -2,15 +2,14 @@
 
 #include <cstdint>
 #include <functional>
-#include <memory>
 #include <string_view>
 #include <utility>
 
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/order_fields.h"
 #include "gateway/binance/common/order_filters.h"
-#include "gateway/binance/common/order_quota_guard.h"
 #include "gateway/binance/spot/commission.h"
+#include "gateway/binance/spot/order_parameters.h"
 #include "gateway/binance/spot/order_responses.h"
 #include "protocol/order_attributes.h"
 
@@ -23,31 +22,17 @@ ApiResponse NotAllowed() { return AnswerOf(MakeError(ErrorKind::kCancelRejected,
 
 }  // namespace
 
-std::shared_ptr<OrderQuotaGuard> TradeEndpoints::Count(const ApiCall& call) {
-  return std::make_shared<OrderQuotaGuard>(state_, call);
-}
-
 void TradeEndpoints::Place(const ApiCall& call, ParameterReader& reader) {
   PlaceRequest request = ReadPlace(reader, call.identity.request_id);
-  if (IsComplete(call, reader)) {
-    SubmitPlace(call, std::move(request));
-  }
-}
-
-void TradeEndpoints::SubmitPlace(const ApiCall& call, PlaceRequest request) {
-  if (auto over_limit = state_.limits.TakeOrder(call.identity.account, call.received_ns)) {
-    call.reply->Send(std::move(*over_limit));
+  if (!IsComplete(call, reader)) {
     return;
   }
   const SymbolId symbol = request.symbol->id;
   const CommandBytes command = CommandBytes::Place(request, call.identity.request_id);
-  desk_.Submit(call, symbol, command,
-               [style = ResponseStyle{state_.reference, call.microseconds}, counted = Count(call),
-                request = std::move(request)](const CommandOutcome& outcome) {
-                 ApiResponse response = AnswerPlace(style, request, outcome);
-                 counted->Settle(outcome.placed.has_value(), response);
-                 return response;
-               });
+  SubmitOrders(
+      call, symbol, command, 1,
+      [style = ResponseStyle{state_.reference, call.microseconds}, request = std::move(request)](
+          const CommandOutcome& outcome) { return PlaceResponse(style, request, outcome); });
 }
 
 void TradeEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
@@ -64,14 +49,9 @@ void TradeEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
     call.reply->Send({.status = 200, .body = "{}"});
     return;
   }
-  if (!queries_.AskBalances(call.identity.account, call.received_ns,
-                            [symbol = request.symbol, kept = call](const QueryResponse& told) {
-                              ApiResponse response;
-                              WriteOrderCommission(response.body, *symbol, told.terms);
-                              kept.reply->Send(std::move(response));
-                            })) {
-    call.Refuse(MakeError(ErrorKind::kBusy));
-  }
+  RespondWithProfile(call, [symbol = request.symbol](JsonWriter& json, const TermsInfo& profile) {
+    WriteOrderCommission(json, *symbol, profile);
+  });
 }
 
 void TradeEndpoints::CheckRestrictions(const ApiCall& call, const CancelRequest& request,
@@ -81,12 +61,12 @@ void TradeEndpoints::CheckRestrictions(const ApiCall& call, const CancelRequest&
     return;
   }
   // If the order does not exist, the cancel itself reports that.
-  const bool asked = queries_.AskOrder(
+  const bool accepted = queries_.AskOrder(
       call.identity.account, request.symbol->id, request.order, call.received_ns,
       [wanted = request.only_in_status, then = std::move(then)](const QueryResponse& response) {
         then(!response.order || response.order->status == wanted);
       });
-  if (!asked) {
+  if (!accepted) {
     call.Refuse(MakeError(ErrorKind::kBusy));
   }
 }
@@ -96,37 +76,33 @@ void TradeEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
   if (!IsComplete(call, reader)) {
     return;
   }
-  CheckRestrictions(call, request, [this, kept = call, request](bool is_allowed) {
-    if (desk_.AnswerKnown(kept)) {
-      return;  // the same request came again meanwhile
+  CheckRestrictions(call, request, [this, call = ApiCall(call), request](bool is_allowed) {
+    if (submitter_.AnswerKnown(call)) {
+      return;  // a duplicate was served in the meantime
     }
-    if (is_allowed) {
-      SubmitCancel(kept, request);
-    } else {
-      desk_.Settle(kept, NotAllowed());
+    if (!is_allowed) {
+      return submitter_.RespondLocally(call, NotAllowed());
     }
+    submitter_.Submit(
+        call, request.symbol->id, CommandBytes::Cancel(request, call.identity.request_id),
+        [style = ResponseStyle{state_.reference, call.microseconds}, request](
+            const CommandOutcome& outcome) { return CancelResponse(style, request, outcome); });
   });
-}
-
-void TradeEndpoints::SubmitCancel(const ApiCall& call, const CancelRequest& request) {
-  desk_.Submit(
-      call, request.symbol->id, CommandBytes::Cancel(request, call.identity.request_id),
-      [style = ResponseStyle{state_.reference, call.microseconds},
-       request](const CommandOutcome& outcome) { return AnswerCancel(style, request, outcome); });
 }
 
 void TradeEndpoints::CancelOpenOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const sbe::Side::Value side = reader.rules() >= kRulesOfSides && reader.Has("side")
-                                    ? ReadWord(reader, "side", &ParseSide, ErrorKind::kInvalidSide)
+                                    ? ReadEnum(reader, "side", &ParseSide, ErrorKind::kInvalidSide)
                                     : sbe::Side::NONE;
   if (!IsComplete(call, reader)) {
     return;
   }
   const RequestId id = call.identity.request_id;
-  desk_.Submit(call, symbol->id, CommandBytes::CancelAll(symbol->id, side, id),
-               [style = ResponseStyle{state_.reference, call.microseconds},
-                id](const CommandOutcome& outcome) { return AnswerCancelAll(style, id, outcome); });
+  submitter_.Submit(
+      call, symbol->id, CommandBytes::CancelAll(symbol->id, side, id),
+      [style = ResponseStyle{state_.reference, call.microseconds},
+       id](const CommandOutcome& outcome) { return CancelAllResponse(style, id, outcome); });
 }
 
 void TradeEndpoints::CancelAllAfter(const ApiCall& call, ParameterReader& reader) {
@@ -134,20 +110,19 @@ void TradeEndpoints::CancelAllAfter(const ApiCall& call, ParameterReader& reader
   if (reader.rules() < kRulesOfCountdowns) {
     reader.Fail(ErrorKind::kUnsupportedOperation);
   }
-  reader.Mandatory(kCountdown);
-  const std::int64_t countdown_ms = reader.Integer(kCountdown).value_or(0);
+  const std::int64_t countdown_ms = reader.MandatoryInteger(kCountdown);
   if (countdown_ms > UINT32_MAX) {
     reader.Fail(ErrorKind::kInvalidParameter, kCountdown);
   }
   if (!IsComplete(call, reader)) {
     return;
   }
-  desk_.Submit(call, SymbolId(0),
-               CommandBytes::CancelAllAfter(static_cast<std::uint32_t>(countdown_ms),
-                                            call.identity.request_id),
-               [countdown_ms](const CommandOutcome& outcome) {
-                 return AnswerCancelAllAfter(countdown_ms, outcome);
-               });
+  submitter_.Submit(call, SymbolId(0),
+                    CommandBytes::CancelAllAfter(static_cast<std::uint32_t>(countdown_ms),
+                                                 call.identity.request_id),
+                    [countdown_ms](const CommandOutcome& outcome) {
+                      return CancelAllAfterResponse(countdown_ms, outcome);
+                    });
 }
 
 void TradeEndpoints::Amend(const ApiCall& call, ParameterReader& reader) {
@@ -155,9 +130,11 @@ void TradeEndpoints::Amend(const ApiCall& call, ParameterReader& reader) {
   if (!IsComplete(call, reader)) {
     return;
   }
-  desk_.Submit(call, request.symbol->id, CommandBytes::Amend(request, call.identity.request_id),
-               [style = ResponseStyle{state_.reference, call.microseconds}](
-                   const CommandOutcome& outcome) { return AnswerAmend(style, outcome); });
+  submitter_.Submit(
+      call, request.symbol->id, CommandBytes::Amend(request, call.identity.request_id),
+      [style = ResponseStyle{state_.reference, call.microseconds}](const CommandOutcome& outcome) {
+        return AmendResponse(style, outcome);
+      });
 }
 
 void TradeEndpoints::CancelReplace(const ApiCall& call, ParameterReader& reader) {
@@ -165,73 +142,62 @@ void TradeEndpoints::CancelReplace(const ApiCall& call, ParameterReader& reader)
   if (!IsComplete(call, reader)) {
     return;
   }
-  CheckRestrictions(call, request.cancel, [this, kept = call, request](bool is_allowed) {
-    if (desk_.AnswerKnown(kept)) {
+  CheckRestrictions(call, request.cancel, [this, call = ApiCall(call), request](bool is_allowed) {
+    if (submitter_.AnswerKnown(call)) {
       return;
     }
     if (is_allowed) {
-      SubmitCancelReplace(kept, request);
+      SubmitCancelReplace(call, request);
     } else {
-      AnswerCancelNotAllowed(kept, request);
+      ReplaceWithoutCancel(call, request);
     }
   });
 }
 
 void TradeEndpoints::SubmitCancelReplace(const ApiCall& call, const CancelReplaceRequest& request) {
-  if (auto over_limit = state_.limits.TakeOrder(call.identity.account, call.received_ns)) {
-    if (request.cancel_only_over_limit) {
-      CancelOnly(call, request, std::move(*over_limit));
-    } else {
-      call.reply->Send(std::move(*over_limit));
-    }
-    return;
+  auto over_limit =
+      TrySubmitOrders(call, request.place.symbol->id,
+                      CommandBytes::CancelReplace(request, call.identity.request_id), 1,
+                      [style = ResponseStyle{state_.reference, call.microseconds},
+                       request](const CommandOutcome& outcome) {
+                        return CancelReplaceResponse(style, request, outcome);
+                      });
+  if (over_limit && request.cancel_only_over_limit) {
+    CancelOnly(call, request, std::move(*over_limit));
+  } else if (over_limit) {
+    call.reply->Send(std::move(*over_limit));
   }
-  desk_.Submit(call, request.place.symbol->id,
-               CommandBytes::CancelReplace(request, call.identity.request_id),
-               [style = ResponseStyle{state_.reference, call.microseconds}, counted = Count(call),
-                request](const CommandOutcome& outcome) {
-                 ApiResponse response = AnswerCancelReplace(style, request, outcome);
-                 counted->Settle(outcome.placed.has_value(), response);
-                 return response;
-               });
 }
 
-// The cancel has failed. The new order is still placed if the request allows that.
-void TradeEndpoints::AnswerCancelNotAllowed(const ApiCall& call,
-                                            const CancelReplaceRequest& request) {
+void TradeEndpoints::ReplaceWithoutCancel(const ApiCall& call,
+                                          const CancelReplaceRequest& request) {
   if (request.mode == sbe::CancelReplaceMode::STOP_ON_FAILURE) {
-    desk_.Settle(call, CombineHalves(NotAllowed(), nullptr));
-    return;
+    return submitter_.RespondLocally(call, CombineHalves(NotAllowed(), nullptr));
   }
-  if (auto over_limit = state_.limits.TakeOrder(call.identity.account, call.received_ns)) {
-    call.reply->Send(std::move(*over_limit));
-    return;
-  }
-  desk_.Submit(call, request.place.symbol->id,
-               CommandBytes::Place(request.place, call.identity.request_id),
-               [style = ResponseStyle{state_.reference, call.microseconds}, counted = Count(call),
+  SubmitOrders(call, request.place.symbol->id,
+               CommandBytes::Place(request.place, call.identity.request_id), 1,
+               [style = ResponseStyle{state_.reference, call.microseconds},
                 place = request.place](const CommandOutcome& outcome) {
-                 const ApiResponse placed = AnswerPlace(style, place, outcome);
-                 ApiResponse response = CombineHalves(NotAllowed(), &placed);
-                 counted->Settle(outcome.placed.has_value(), response);
-                 return response;
+                 const ApiResponse placed = PlaceResponse(style, place, outcome);
+                 return CombineHalves(NotAllowed(), &placed);
                });
 }
 
 void TradeEndpoints::CancelOnly(const ApiCall& call, const CancelReplaceRequest& request,
                                 ApiResponse over_limit) {
   const unsigned status = over_limit.status;
-  desk_.Submit(call, request.cancel.symbol->id,
-               CommandBytes::Cancel(request.cancel, call.identity.request_id),
-               [style = ResponseStyle{state_.reference, call.microseconds}, cancel = request.cancel,
-                over_limit = std::move(over_limit), status](const CommandOutcome& outcome) {
-                 const ApiResponse cancelled = AnswerCancel(style, cancel, outcome);
-                 ApiResponse response =
-                     CombineHalves(cancelled, cancelled.status == 200 ? &over_limit : nullptr);
-                 response.status = status;
-                 response.retry_after_s = over_limit.retry_after_s;
-                 return response;
-               });
+  submitter_.Submit(
+      call, request.cancel.symbol->id,
+      CommandBytes::Cancel(request.cancel, call.identity.request_id),
+      [style = ResponseStyle{state_.reference, call.microseconds}, cancel = request.cancel,
+       over_limit = std::move(over_limit), status](const CommandOutcome& outcome) {
+        const ApiResponse cancelled = CancelResponse(style, cancel, outcome);
+        ApiResponse response =
+            CombineHalves(cancelled, cancelled.status == 200 ? &over_limit : nullptr);
+        response.status = status;
+        response.retry_after_s = over_limit.retry_after_s;
+        return response;
+      });
 }
 
 }  // namespace lockstep

@@ -1,21 +1,17 @@
-// Events of the user data stream in the dialect's JSON.
+// The events of the spot user data stream, which the WebSocket API delivers.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 
-#include "lockstep_sbe/ExecutionReport.h"
-#include "lockstep_sbe/OrderListReport.h"
-#include "protocol/reference_data.h"
-#include "protocol/text/json_writer.h"
+#include "gateway/binance/common/gateway_state.h"
+#include "gateway/binance/common/user_streams.h"
 
 namespace lockstep {
 
-// `now_ns`: the time of sending ("E").
-void WriteExecutionReport(JsonWriter& json, sbe::ExecutionReport& report, const SymbolInfo& symbol,
-                          const ReferenceData& reference, std::int64_t now_ns);
-
-void WriteListStatus(JsonWriter& json, sbe::OrderListReport& report, const SymbolInfo& symbol,
-                     std::int64_t now_ns);
-void WriteStreamTerminated(JsonWriter& json, std::int64_t now_ns);
+// The writer sends changed balances once per loop iteration, after the reports that changed them.
+[[nodiscard]] std::unique_ptr<UserEventWriter> NewSpotEventWriter(const GatewayState& state,
+                                                                  std::uint32_t subscription_id,
+                                                                  bool microseconds);
 
 }  // namespace lockstep

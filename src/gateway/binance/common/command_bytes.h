@@ -1,0 +1,45 @@
+// Encodes requests as SBE commands. The ingress adapter fills in the header, except the request id.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+
+#include "base/limits.h"
+#include "gateway/binance/common/order_request.h"
+#include "protocol/contracts.h"
+
+namespace lockstep {
+
+class CommandBytes {
+ public:
+  CommandBytes() = default;
+  [[nodiscard]] std::span<std::byte> bytes() { return std::span(buffer_).first(size_); }
+
+  static CommandBytes Place(const PlaceRequest& request, const RequestId& id);
+  static CommandBytes Cancel(const CancelRequest& request, const RequestId& id);
+  // `side` selects only buy or only sell orders; NONE selects both.
+  static CommandBytes CancelAll(SymbolId symbol, sbe::Side::Value side, const RequestId& id,
+                                OrderGroup group = OrderGroup::kAll);
+  static CommandBytes Replace(const ReplaceRequest& request, const RequestId& id);
+  static CommandBytes CancelAllAfter(std::uint32_t countdown_ms, const RequestId& id);
+  static CommandBytes Amend(const AmendRequest& request, const RequestId& id);
+  static CommandBytes CancelReplace(const CancelReplaceRequest& request, const RequestId& id);
+  static CommandBytes PlaceList(const PlaceListRequest& request, const RequestId& id);
+  static CommandBytes CancelList(const CancelListRequest& request, const RequestId& id);
+  static CommandBytes TransferOut(const TransferRequest& request, const RequestId& id);
+  static CommandBytes PostPrice(const PriceRequest& request, const RequestId& id);
+  static CommandBytes ChangeHolding(const PositionRequest& request, const RequestId& id);
+
+ private:
+  template <class Codec>
+  Codec Begin(const RequestId& id);
+  template <class Codec>
+  void End(const Codec& codec);
+
+  std::array<std::byte, limits::kMaxCommandBytes> buffer_{};
+  std::size_t size_ = 0;
+};
+
+}  // namespace lockstep

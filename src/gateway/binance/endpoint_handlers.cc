@@ -1,0 +1,192 @@
+#include "gateway/binance/endpoint_handlers.h"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "gateway/binance/spot/exchange_info.h"
+
+namespace lockstep {
+namespace {
+
+// Returns a handler that calls `(group.*method)(call, reader, arguments...)`.
+template <class Group, class Method, class... Arguments>
+EndpointHandler Bind(Group& group, Method method, Arguments... arguments) {
+  return [&group, method, arguments...](const ApiCall& call, ParameterReader& reader) {
+    (group.*method)(call, reader, arguments...);
+  };
+}
+
+// Returns a handler that ignores its parameters and always responds with `body`.
+EndpointHandler FixedResponse(std::string_view body) {
+  return [body](const ApiCall& call, ParameterReader& /*reader*/) {
+    call.reply->Send({.body = std::string(body)});
+  };
+}
+
+}  // namespace
+
+EndpointHandlers::EndpointHandlers(const EndpointContext& context, StreamFeed& feed,
+                                   IoThread& trading)
+    : context_(context), market_(context, feed, trading) {
+  // The WebSocket session handles its own methods, so they have no row.
+  handlers_.fill([](const ApiCall& call, ParameterReader& /*reader*/) {
+    call.Refuse(MakeError(ErrorKind::kUnsupportedOperation));
+  });
+  for (const std::vector<Row>& table : {MarketTable(), SpotTable(), FuturesTable()}) {
+    for (const Row& row : table) {
+      handlers_[static_cast<std::uint8_t>(row.id)] = row.handler;
+    }
+  }
+}
+
+void EndpointHandlers::Dispatch(const ApiCall& call, ParameterReader& reader) {
+  if (call.fetch != nullptr) {
+    return transfer_.Fetch(call);
+  }
+  handlers_[static_cast<std::uint8_t>(call.endpoint->id)](call, reader);
+}
+
+std::vector<EndpointHandlers::Row> EndpointHandlers::MarketTable() {
+  using enum EndpointId;
+  using Market = MarketEndpoints;
+  return {
+      {kPing, Bind(market_, &Market::Ping)},
+      {kTime, Bind(market_, &Market::Time)},
+      {kDepth, Bind(market_, &Market::Depth)},
+      {kTrades, Bind(market_, &Market::Trades, /*historical=*/false)},
+      {kHistoricalTrades, Bind(market_, &Market::Trades, /*historical=*/true)},
+      {kAggregateTrades, Bind(market_, &Market::AggregateTrades)},
+      {kKlines, Bind(market_, &Market::Klines)},
+      {kAveragePrice, Bind(market_, &Market::AveragePrice)},
+      {kTicker24h, Bind(market_, &Market::Ticker24h)},
+      {kTickerPrice, Bind(market_, &Market::Ticker, MarketQueryKind::kTickerPrice)},
+      {kBookTicker, Bind(market_, &Market::Ticker, MarketQueryKind::kBookTicker)},
+      {kWindowTicker, Bind(market_, &Market::WindowTicker, /*trading_day=*/false)},
+      {kDayTicker, Bind(market_, &Market::WindowTicker, /*trading_day=*/true)},
+      {kEmptyList, FixedResponse("[]")},
+      {kEmptyMarket, FixedResponse(R"({"timezone":"UTC","rateLimits":[],"exchangeFilters":[],)"
+                                   R"("assets":[],"symbols":[]})")},
+  };
+}
+
+std::vector<EndpointHandlers::Row> EndpointHandlers::SpotTable() {
+  using enum EndpointId;
+  const EndpointHandler place = Bind(trade_, &TradeEndpoints::Place);
+  const EndpointHandler cancel = Bind(trade_, &TradeEndpoints::Cancel);
+  return {
+      {kPlaceOrder, place},
+      {kCancelOrder, cancel},
+      {kPlaceBatch, Bind(batch_, &BatchEndpoints::SubmitEach, place)},
+      {kCancelBatch, Bind(batch_, &BatchEndpoints::CancelEach, cancel)},
+      {kTestOrder, Bind(trade_, &TradeEndpoints::Test)},
+      {kCancelReplace, Bind(trade_, &TradeEndpoints::CancelReplace)},
+      {kAmendOrder, Bind(trade_, &TradeEndpoints::Amend)},
+      {kCancelOpenOrders, Bind(trade_, &TradeEndpoints::CancelOpenOrders)},
+      {kCancelAllAfter, Bind(trade_, &TradeEndpoints::CancelAllAfter)},
+      {kPlaceOldOco, Bind(lists_, &ListEndpoints::Place, ListKind::kOldOco)},
+      {kPlaceOco, Bind(lists_, &ListEndpoints::Place, ListKind::kOco)},
+      {kPlaceOto, Bind(lists_, &ListEndpoints::Place, ListKind::kOto)},
+      {kPlaceOtoco, Bind(lists_, &ListEndpoints::Place, ListKind::kOtoco)},
+      {kPlaceOpo, Bind(lists_, &ListEndpoints::Place, ListKind::kOpo)},
+      {kPlaceOpoco, Bind(lists_, &ListEndpoints::Place, ListKind::kOpoco)},
+      {kCancelOrderList, Bind(lists_, &ListEndpoints::Cancel)},
+      {kOrderList, Bind(lists_, &ListEndpoints::Status)},
+      {kOpenOrderLists, Bind(lists_, &ListEndpoints::Open)},
+      {kAllOrderLists, Bind(lists_, &ListEndpoints::All)},
+      {kOrderStatus, Bind(account_, &AccountEndpoints::OrderStatus)},
+      {kOpenOrders, Bind(account_, &AccountEndpoints::OpenOrders)},
+      {kAllOrders, Bind(account_, &AccountEndpoints::AllOrders)},
+      {kAmendments, Bind(account_, &AccountEndpoints::Amendments)},
+      {kPreventedMatches, Bind(account_, &AccountEndpoints::PreventedMatches)},
+      {kMyTrades, Bind(account_, &AccountEndpoints::MyTrades)},
+      {kAccount, Bind(account_, &AccountEndpoints::Account)},
+      {kOrderRateLimit, Bind(account_, &AccountEndpoints::OrderRateLimit)},
+      {kCommission, Bind(account_, &AccountEndpoints::Commission)},
+      {kTradeFees, Bind(account_, &AccountEndpoints::TradeFees)},
+      {kTransfer, Bind(*this, &EndpointHandlers::UniversalTransfer)},
+      {kTransferHistory, Bind(transfer_, &TransferEndpoints::History)},
+      {kExchangeInfo,
+       [this](const ApiCall& call, ParameterReader& reader) {
+         HandleExchangeInfo(call, reader, context_.state);
+       }},
+  };
+}
+
+std::vector<EndpointHandlers::Row> EndpointHandlers::FuturesTable() {
+  using enum EndpointId;
+  using Orders = FuturesOrderEndpoints;
+  using Accounts = FuturesAccountEndpoints;
+  using Market = FuturesMarketEndpoints;
+  const EndpointHandler place = Bind(futures_orders_, &Orders::Place);
+  const EndpointHandler modify = Bind(futures_orders_, &Orders::Modify);
+  const EndpointHandler cancel = Bind(futures_orders_, &Orders::Cancel);
+  return {
+      {kFuturesPlace, place},
+      {kFuturesModify, modify},
+      {kFuturesCancel, cancel},
+      {kFuturesPlaceBatch, Bind(batch_, &BatchEndpoints::SubmitEach, place)},
+      {kFuturesModifyBatch, Bind(batch_, &BatchEndpoints::SubmitEach, modify)},
+      {kFuturesCancelBatch, Bind(batch_, &BatchEndpoints::CancelEach, cancel)},
+      {kFuturesTest, Bind(futures_orders_, &Orders::Test)},
+      {kFuturesCancelAll, Bind(futures_orders_, &Orders::CancelAll, OrderGroup::kInBook)},
+      {kFuturesCountdown, Bind(*this, &EndpointHandlers::FuturesCountdown)},
+      {kFuturesOrder, Bind(futures_orders_, &Orders::OrderStatus)},
+      {kFuturesOpenOrders, Bind(futures_orders_, &Orders::OpenOrders)},
+      {kFuturesAllOrders, Bind(futures_orders_, &Orders::AllOrders)},
+      {kForcedOrders, Bind(futures_orders_, &Orders::ForcedOrders)},
+      {kFuturesTrades, Bind(futures_orders_, &Orders::Trades)},
+      {kPlaceAlgo, Bind(futures_orders_, &Orders::PlaceAlgo)},
+      {kCancelAlgoOrders, Bind(futures_orders_, &Orders::CancelAll, OrderGroup::kWithTrigger)},
+      {kCancelAlgo, Bind(algo_, &AlgoEndpoints::Cancel)},
+      {kAlgoOrder, Bind(algo_, &AlgoEndpoints::OrderStatus)},
+      {kOpenAlgoOrders, Bind(algo_, &AlgoEndpoints::OpenOrders)},
+      {kAllAlgoOrders, Bind(algo_, &AlgoEndpoints::AllOrders)},
+      {kPositionsV2, Bind(futures_account_, &Accounts::Positions, /*version=*/2)},
+      {kPositionsV3, Bind(futures_account_, &Accounts::Positions, /*version=*/3)},
+      {kFuturesAccountV2, Bind(futures_account_, &Accounts::Account, /*version=*/2)},
+      {kFuturesAccountV3, Bind(futures_account_, &Accounts::Account, /*version=*/3)},
+      {kFuturesBalance, Bind(futures_account_, &Accounts::Balance)},
+      {kPositionMode, Bind(futures_account_, &Accounts::PositionMode)},
+      {kAssetsMode, Bind(futures_account_, &Accounts::AssetsMode)},
+      {kSymbolConfig, Bind(futures_account_, &Accounts::SymbolConfig)},
+      {kAccountConfig, Bind(futures_account_, &Accounts::AccountConfig)},
+      {kDeleveragingRanks, Bind(futures_account_, &Accounts::DeleveragingRanks)},
+      {kFuturesCommission, Bind(futures_account_, &Accounts::Commission)},
+      {kIncome, Bind(futures_account_, &Accounts::Income)},
+      {kListenKey, Bind(futures_account_, &Accounts::ListenKey)},
+      {kCloseListenKey, Bind(futures_account_, &Accounts::ListenKey)},
+      {kSetLeverage, Bind(settings_, &SettingEndpoints::SetLeverage)},
+      {kSetMarginType, Bind(settings_, &SettingEndpoints::SetMarginType)},
+      {kSetPositionMode, Bind(settings_, &SettingEndpoints::SetPositionMode)},
+      {kAdjustMargin, Bind(settings_, &SettingEndpoints::AdjustMargin)},
+      {kPayInsuranceFund, Bind(settings_, &SettingEndpoints::PayInsuranceFund)},
+      {kFuturesTransfer, Bind(settings_, &SettingEndpoints::FuturesTransfer)},
+      {kFuturesInfo, Bind(futures_market_, &Market::ExchangeInfo)},
+      {kPremiumIndex, Bind(futures_market_, &Market::PremiumIndex)},
+      {kPostPrice, Bind(futures_market_, &Market::PostPrice)},
+      {kFundingRates, Bind(futures_market_, &Market::FundingRates)},
+      {kFundingInfo, Bind(futures_market_, &Market::FundingInfo)},
+      {kMarkKlines, Bind(futures_market_, &Market::Klines, PriceSeries::kMark)},
+      {kIndexKlines, Bind(futures_market_, &Market::Klines, PriceSeries::kIndex)},
+      {kPremiumKlines, Bind(futures_market_, &Market::Klines, PriceSeries::kPremium)},
+      {kOpenInterest, Bind(futures_market_, &Market::OpenInterest)},
+      {kInsuranceFunds, Bind(futures_market_, &Market::InsuranceFunds)},
+      {kBrackets, Bind(futures_market_, &Market::Brackets)},
+  };
+}
+
+void EndpointHandlers::UniversalTransfer(const ApiCall& call, ParameterReader& reader) {
+  const auto type = reader.Optional("type");
+  if (type == "MAIN_UMFUTURE" || type == "UMFUTURE_MAIN") {
+    return settings_.TransferWallet(call, reader, type == "MAIN_UMFUTURE");
+  }
+  transfer_.Transfer(call, reader);
+}
+
+void EndpointHandlers::FuturesCountdown(const ApiCall& call, ParameterReader& reader) {
+  static_cast<void>(reader.OptionalSymbol());  // the countdown covers all symbols
+  trade_.CancelAllAfter(call, reader);
+}
+
+}  // namespace lockstep
