@@ -10,8 +10,8 @@
 
 #include "edge/response_merge.h"
 #include "gateway/api/api_error.h"
+#include "gateway/api/cluster_routing.h"
 #include "gateway/api/endpoint.h"
-#include "gateway/api/symbol_list.h"
 #include "gateway/api/websocket_request.h"
 #include "protocol/text/json_writer.h"
 #include "relay/cluster_calls.h"

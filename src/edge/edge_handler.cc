@@ -12,7 +12,6 @@
 #include "gateway/api/cluster_routing.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/request_traces.h"
-#include "gateway/api/symbol_list.h"
 #include "gateway/rate_limit/address_guard.h"
 
 namespace lockstep {

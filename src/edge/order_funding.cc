@@ -7,7 +7,8 @@
 #include <vector>
 
 #include "base/time_units.h"
-#include "gateway/binance/spot/transfer_endpoints.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/cluster_routing.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {

@@ -12,7 +12,7 @@
 #include "gateway/api/parameter_reader.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/signed_text.h"
-#include "gateway/binance/common/order_request.h"
+#include "gateway/binance/spot/order_parameters.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep {

@@ -20,7 +20,7 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/strong_id.h"
-#include "gateway/binance/binance_gateway.h"
+#include "gateway/api/shared_loop.h"
 #include "gateway/gateway_counters.h"
 #include "history/api/history_page.h"
 #include "net/io_thread.h"
@@ -39,7 +39,7 @@ class AdminGateway {
     const Clock& clock;
     const KeyStore& keys;
     AuditLog& audit;
-    BinanceGateway::Shared shared;
+    SharedLoop shared;
     IoThread& trading;
     HistoryReader history{};
     const PartitionView* partition = nullptr;  // null: there are no other clusters

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "gateway/admin/actions/admin_requests.h"
-#include "gateway/binance/spot/commission.h"
+#include "gateway/api/parameter_reader.h"
 
 namespace lockstep {
 namespace {

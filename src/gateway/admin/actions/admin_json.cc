@@ -3,7 +3,7 @@
 #include <string_view>
 
 #include "gateway/admin/actions/admin_enum_names.h"
-#include "gateway/binance/spot/commission.h"
+#include "gateway/api/parameter_reader.h"
 
 namespace lockstep {
 namespace {

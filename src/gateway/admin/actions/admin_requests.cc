@@ -10,7 +10,7 @@
 #include "gateway/admin/actions/admin_enum_names.h"
 #include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/actions/safe_defaults.h"
-#include "gateway/binance/spot/commission.h"
+#include "gateway/api/parameter_reader.h"
 #include "protocol/decimal.h"
 #include "protocol/default_bounds.h"
 #include "protocol/order_attributes.h"

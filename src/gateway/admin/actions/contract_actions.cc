@@ -10,7 +10,7 @@
 
 #include "gateway/admin/actions/admin_requests.h"
 #include "gateway/admin/actions/safe_defaults.h"
-#include "gateway/binance/spot/commission.h"
+#include "gateway/api/parameter_reader.h"
 #include "protocol/decimal.h"
 
 namespace lockstep {
