@@ -1,4 +1,5 @@
-// Fees by volume and by account, and trade groups: what an operator sets and a client sees.
+// Volume-based fees, custom account fees and trade groups, as operators set them and clients see
+// them.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -20,32 +21,32 @@ using enum HttpMethod;
 class BinanceAccountFees : public ::testing::Test {
  protected:
   void SetUp() override {
-    world_.Apply(testing::Bytes(
+    fixture_.Apply(testing::Bytes(
         testing::ActivateRules{.rules = kNewestRules, .known_by_all = kNewestRules}));
   }
-  // Each request needs its own time: the same bytes would be the same request.
+  // Each request needs a new timestamp, because identical bytes would be a duplicate.
   std::string Action(HttpMethod method, std::string_view path, const std::string& query) {
-    world_.clock.AdvanceNs(kNsPerMs);
-    return world_.Signed(method, path, query, world_.admin).body;
+    fixture_.clock.AdvanceNs(kNsPerMs);
+    return fixture_.Signed(method, path, query, fixture_.admin).body;
   }
   std::string Place(const TestKey& key, const std::string& order) {
-    world_.clock.AdvanceNs(kNsPerMs);
-    return world_.Signed(kPost, "/api/v3/order", order, key).body;
+    fixture_.clock.AdvanceNs(kNsPerMs);
+    return fixture_.Signed(kPost, "/api/v3/order", order, key).body;
   }
   std::string Read(std::string_view path, const std::string& query = {}) {
-    world_.clock.AdvanceNs(kNsPerMs);
-    return world_.Signed(kGet, path, query, world_.taker).body;
+    fixture_.clock.AdvanceNs(kNsPerMs);
+    return fixture_.Signed(kGet, path, query, fixture_.taker).body;
   }
-  // The taker buys 10 for 1,000 USDT. Returns the answer.
+  // The taker buys 10 BTC for 1,000 USDT. Returns the response.
   std::string Trade() {
-    Place(world_.maker, LimitParameters("SELL", "10", "100"));
-    return Place(world_.taker, LimitParameters("BUY", "10", "100", "&newOrderRespType=FULL"));
+    Place(fixture_.maker, LimitParameters("SELL", "10", "100"));
+    return Place(fixture_.taker, LimitParameters("BUY", "10", "100", "&newOrderRespType=FULL"));
   }
 
-  World world_;
+  BinanceFixture fixture_;
 };
 
-TEST_F(BinanceAccountFees, FollowTheVolumeOfThirtyDays) {
+TEST_F(BinanceAccountFees, FollowTheThirtyDayVolume) {
   EXPECT_THAT(Action(kPut, "/admin/v1/fees/tier",
                      "tier=2&asset=USDT&volume=1000&makerFee=0.0009&takerFee=0.0005"),
               HasSubstr(R"("act":"SET_FEE_TIER","tier":2,"asset":"USDT","volume":1000,)"
@@ -55,7 +56,7 @@ TEST_F(BinanceAccountFees, FollowTheVolumeOfThirtyDays) {
             R"("takerFee":"0.00050000"}])");
   EXPECT_THAT(Trade(), HasSubstr(R"("commission":"0.01000000","commissionAsset":"BTC")"));
   constexpr std::int64_t kDay = 86'400 * kNsPerSecond;
-  world_.clock.AdvanceNs(kDay);
+  fixture_.clock.AdvanceNs(kDay);
   EXPECT_THAT(Trade(), HasSubstr(R"("commission":"0.00500000","commissionAsset":"BTC")"));
   EXPECT_THAT(Read("/api/v3/account/commission", "symbol=BTCUSDT"),
               HasSubstr(R"("standardCommission":{"maker":"0.00090000","taker":"0.00050000")"));
@@ -64,13 +65,13 @@ TEST_F(BinanceAccountFees, FollowTheVolumeOfThirtyDays) {
             R"("takerCommission":"0.00050000"}])");
   EXPECT_THAT(Read("/api/v3/account"),
               HasSubstr(R"("commissionRates":{"maker":"0.00090000","taker":"0.00050000")"));
-  world_.clock.AdvanceNs(kNsPerMs);
-  EXPECT_THAT(
-      world_
-          .Signed(kPost, "/api/v3/order/test",
-                  LimitParameters("BUY", "1", "100", "&computeCommissionRates=true"), world_.taker)
-          .body,
-      HasSubstr(R"("taker":"0.00050000")"));
+  fixture_.clock.AdvanceNs(kNsPerMs);
+  EXPECT_THAT(fixture_
+                  .Signed(kPost, "/api/v3/order/test",
+                          LimitParameters("BUY", "1", "100", "&computeCommissionRates=true"),
+                          fixture_.taker)
+                  .body,
+              HasSubstr(R"("taker":"0.00050000")"));
   EXPECT_THAT(Action(kGet, "/admin/v1/account", "accountId=2"),
               HasSubstr(R"("feeTier":2,"volume":1000,"tradeGroupId":0)"));
   EXPECT_THAT(Action(kPut, "/admin/v1/fees/tier", "tier=2&asset=USDT&volume=0"),
@@ -78,7 +79,7 @@ TEST_F(BinanceAccountFees, FollowTheVolumeOfThirtyDays) {
   EXPECT_EQ(Action(kGet, "/admin/v1/fees", ""), "[]");
 }
 
-TEST_F(BinanceAccountFees, AnAccountMayHaveItsOwn) {
+TEST_F(BinanceAccountFees, AnAccountMayHaveCustomFees) {
   EXPECT_THAT(
       Action(kPut, "/admin/v1/account/fees", "accountId=2&makerFee=-0.0001&takerFee=0.0003"),
       HasSubstr(R"("accountId":2,"makerFee":"-0.00010000","takerFee":"0.00030000")"));
@@ -90,7 +91,7 @@ TEST_F(BinanceAccountFees, AnAccountMayHaveItsOwn) {
   EXPECT_THAT(Trade(), HasSubstr(R"("commission":"0.01000000")"));
 }
 
-TEST_F(BinanceAccountFees, SaysWhatIsWrong) {
+TEST_F(BinanceAccountFees, RejectsInvalidParameters) {
   EXPECT_THAT(Action(kPut, "/admin/v1/fees/tier", "tier=10&asset=USDT&volume=1"),
               HasSubstr("'tier'"));
   EXPECT_THAT(Action(kPut, "/admin/v1/fees/tier", "tier=1&asset=XYZ&volume=1"), HasSubstr("XYZ"));
@@ -102,17 +103,17 @@ TEST_F(BinanceAccountFees, SaysWhatIsWrong) {
               HasSubstr(R"("code":)"));
 }
 
-TEST_F(BinanceAccountFees, AccountsOfOneGroupExchangeInsteadOfTrading) {
+TEST_F(BinanceAccountFees, AccountsInOneTradeGroupTransferInsteadOfTrading) {
   EXPECT_THAT(Read("/api/v3/account"), Not(HasSubstr("tradeGroupId")));
   Action(kPut, "/admin/v1/account/group", "accountId=1&tradeGroupId=7");
   EXPECT_THAT(Action(kPut, "/admin/v1/account/group", "accountId=2&tradeGroupId=7"),
               HasSubstr(R"("act":"SET_TRADE_GROUP","accountId":2,"tradeGroupId":7)"));
   EXPECT_THAT(Read("/api/v3/account"), HasSubstr(R"("tradeGroupId":7)"));
-  EXPECT_THAT(world_.Send(kGet, "/api/v3/exchangeInfo", "").body,
+  EXPECT_THAT(fixture_.Send(kGet, "/api/v3/exchangeInfo", "").body,
               HasSubstr(R"("DECREMENT","TRANSFER"])"));
   constexpr const char* kTransfer = "&selfTradePreventionMode=TRANSFER";
-  Place(world_.maker, LimitParameters("SELL", "1", "100", kTransfer));
-  EXPECT_THAT(Place(world_.taker, LimitParameters("BUY", "3", "101", kTransfer)),
+  Place(fixture_.maker, LimitParameters("SELL", "1", "100", kTransfer));
+  EXPECT_THAT(Place(fixture_.taker, LimitParameters("BUY", "3", "101", kTransfer)),
               HasSubstr(R"("status":"NEW")"));
   EXPECT_THAT(Read("/api/v3/myPreventedMatches", "symbol=BTCUSDT&orderId=2"),
               HasSubstr(R"("makerOrderId":1,"tradeGroupId":7,"selfTradePreventionMode":"TRANSFER",)"

@@ -1,4 +1,4 @@
-// What one account may have open on a symbol, as operators set it and clients see it.
+// Per-account limits on a symbol, as operators set them and clients see them.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -16,25 +16,25 @@ constexpr std::string_view kFilters = "/admin/v1/symbol/filters";
 class BinanceAccountLimits : public ::testing::Test {
  protected:
   std::string SetFilters(const std::string& filters) {
-    world_.clock.AdvanceNs(1'000'000);
-    return world_.Signed(kPut, kFilters, "symbol=BTCUSDT&" + filters, world_.admin).body;
+    fixture_.clock.AdvanceNs(1'000'000);
+    return fixture_.Signed(kPut, kFilters, "symbol=BTCUSDT&" + filters, fixture_.admin).body;
   }
   std::string Place(const std::string& order) {
-    world_.clock.AdvanceNs(1'000'000);
-    return world_.Signed(kPost, "/api/v3/order", order, world_.maker).body;
+    fixture_.clock.AdvanceNs(1'000'000);
+    return fixture_.Signed(kPost, "/api/v3/order", order, fixture_.maker).body;
   }
-  std::string Info() { return world_.Send(kGet, "/api/v3/exchangeInfo", "").body; }
+  std::string Info() { return fixture_.Send(kGet, "/api/v3/exchangeInfo", "").body; }
 
-  World world_;
+  BinanceFixture fixture_;
 };
 
-TEST_F(BinanceAccountLimits, OlderRulesHaveNone) {
+TEST_F(BinanceAccountLimits, AreUnavailableUnderOlderRules) {
   EXPECT_TRUE(SetFilters("maxNumAlgoOrders=1").contains(R"("code":-1130)"));
   EXPECT_FALSE(Info().contains("MAX_NUM_ALGO_ORDERS"));
 }
 
-TEST_F(BinanceAccountLimits, ExchangeInfoShowsWhatIsInForce) {
-  world_.Apply(testing::Bytes(
+TEST_F(BinanceAccountLimits, ExchangeInfoShowsTheActiveLimits) {
+  fixture_.Apply(testing::Bytes(
       testing::ActivateRules{.rules = kRulesOfLimits, .known_by_all = kRulesOfLimits}));
   EXPECT_FALSE(Info().contains("MAX_NUM_ICEBERG_ORDERS"));
   EXPECT_TRUE(SetFilters("maxNumAlgoOrders=5&maxNumIcebergOrders=1&maxNumOrderLists=20&"
@@ -50,7 +50,7 @@ TEST_F(BinanceAccountLimits, ExchangeInfoShowsWhatIsInForce) {
       "symbol=BTCUSDT&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=200&icebergQty=0.5";
   EXPECT_TRUE(Place(iceberg).contains(R"("status":"NEW")"));
   EXPECT_EQ(Place(iceberg), R"({"code":-2010,"msg":"Filter failure: MAX_NUM_ICEBERG_ORDERS"})");
-  // Other changes leave them as they are.
+  // Changing one limit leaves the others unchanged.
   EXPECT_TRUE(SetFilters("maxNumAlgoOrders=0").contains(R"("maxNumIcebergOrders":1,)"));
   EXPECT_FALSE(Info().contains("MAX_NUM_ALGO_ORDERS"));
 }

@@ -1,5 +1,4 @@
-// Operators' commands with the real engine: for each one its answer, its effect and its lines in
-// the audit log.
+// Admin actions against the real engine: the response, the effect and the audit lines of each.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -28,14 +27,14 @@ std::string Limit(const std::string& side, const std::string& price,
 
 class AdminActions : public ::testing::Test {
  protected:
-  // Each request needs its own time: the same bytes would be the same request.
-  Answer Action(HttpMethod method, std::string_view path, const std::string& query) {
-    world_.clock.AdvanceNs(kNsPerMs);
-    return world_.Signed(method, path, query, world_.admin);
+  // Each request needs a new timestamp, because identical bytes would be a duplicate.
+  TestResponse Action(HttpMethod method, std::string_view path, const std::string& query) {
+    fixture_.clock.AdvanceNs(kNsPerMs);
+    return fixture_.Signed(method, path, query, fixture_.admin);
   }
-  Answer Place(const std::string& query) {
-    world_.clock.AdvanceNs(kNsPerMs);
-    return world_.Signed(kPost, "/api/v3/order", query, world_.maker);
+  TestResponse Place(const std::string& query) {
+    fixture_.clock.AdvanceNs(kNsPerMs);
+    return fixture_.Signed(kPost, "/api/v3/order", query, fixture_.maker);
   }
   std::string Read(std::string_view path, const std::string& query) {
     return Action(kGet, path, query).body;
@@ -48,11 +47,11 @@ class AdminActions : public ::testing::Test {
               200U);
   }
 
-  World world_;
+  BinanceFixture fixture_;
 };
 
-TEST_F(AdminActions, AnAssetAndASymbolThatTradesAtOnce) {
-  const Answer asset = Action(kPost, "/admin/v1/asset", "asset=ETH&scale=8");
+TEST_F(AdminActions, ANewSymbolTradesImmediately) {
+  const TestResponse asset = Action(kPost, "/admin/v1/asset", "asset=ETH&scale=8");
   EXPECT_EQ(asset.status, 200U);
   EXPECT_THAT(asset.body,
               HasSubstr(R"({"act":"CREATE_ASSET","asset":"ETH","assetId":3,"scale":8,)"));
@@ -60,7 +59,7 @@ TEST_F(AdminActions, AnAssetAndASymbolThatTradesAtOnce) {
             R"([{"asset":"USDT","assetId":1,"scale":8},{"asset":"BTC","assetId":2,"scale":8},)"
             R"({"asset":"ETH","assetId":3,"scale":8}])");
 
-  const Answer symbol = Action(
+  const TestResponse symbol = Action(
       kPost, "/admin/v1/symbol",
       "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&quantityScale=4&tickSize=0.05&"
       "minPrice=1&maxPrice=100000&stepSize=0.01&minQty=0.02&maxQty=500&minNotional=10&"
@@ -84,19 +83,19 @@ TEST_F(AdminActions, AnAssetAndASymbolThatTradesAtOnce) {
             R"({"code":-1013,"msg":"Filter failure: PRICE_FILTER"})");
 }
 
-TEST_F(AdminActions, ASymbolMayBeginInAnyStatus) {
+TEST_F(AdminActions, ASymbolMayStartInAnyStatus) {
   ASSERT_EQ(Action(kPost, "/admin/v1/asset", "asset=ETH&scale=8&assetId=77").status, 200U);
-  const Answer made = Action(kPost, "/admin/v1/symbol",
-                             "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&"
-                             "quantityScale=4&status=HALT&symbolId=9");
-  EXPECT_THAT(made.body, HasSubstr(R"("symbolId":9,"status":"HALT")"));
+  const TestResponse created = Action(kPost, "/admin/v1/symbol",
+                                      "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&"
+                                      "quantityScale=4&status=HALT&symbolId=9");
+  EXPECT_THAT(created.body, HasSubstr(R"("symbolId":9,"status":"HALT")"));
   EXPECT_EQ(Place(Limit("BUY", "100", "ETHUSDT")).body, kClosed);
 }
 
-TEST_F(AdminActions, EachStatusHasItsMeaning) {
+TEST_F(AdminActions, EachStatusRestrictsTrading) {
   ASSERT_EQ(Place(Limit("BUY", "100") + "&newClientOrderId=early").status, 200U);
   const auto set = [&](const std::string& status) {
-    const Answer response =
+    const TestResponse response =
         Action(kPut, "/admin/v1/symbol/status", "symbol=BTCUSDT&status=" + status);
     EXPECT_EQ(response.status, 200U) << response.body;
     EXPECT_THAT(response.body, HasSubstr(R"({"act":"SET_SYMBOL_STATUS","status":")" + status +
@@ -107,11 +106,11 @@ TEST_F(AdminActions, EachStatusHasItsMeaning) {
   EXPECT_EQ(Place("symbol=BTCUSDT&side=BUY&type=LIMIT_MAKER&quantity=1&price=90").status, 200U);
   set("CANCEL_ONLY");
   EXPECT_EQ(Place(Limit("BUY", "99")).body, kClosed);
-  EXPECT_EQ(
-      world_
-          .Signed(kDelete, "/api/v3/order", "symbol=BTCUSDT&origClientOrderId=early", world_.maker)
-          .status,
-      200U);
+  EXPECT_EQ(fixture_
+                .Signed(kDelete, "/api/v3/order", "symbol=BTCUSDT&origClientOrderId=early",
+                        fixture_.maker)
+                .status,
+            200U);
   set("HALT");
   EXPECT_EQ(Place(Limit("BUY", "99")).body, kClosed);
   set("TRADING");
@@ -144,7 +143,7 @@ TEST_F(AdminActions, HaltAllAndResumeLeaveClosedMarketsClosed) {
 // NautilusTrader skips a symbol that has a limit above 9,223,372,036.
 TEST_F(AdminActions, ANewSymbolHasUpperLimitsThatClientsCanRead) {
   AddEther();
-  const std::string info = world_.Send(kGet, "/api/v3/exchangeInfo", "symbol=ETHUSDT").body;
+  const std::string info = fixture_.Send(kGet, "/api/v3/exchangeInfo", "symbol=ETHUSDT").body;
   for (const std::string name : {"maxPrice", "maxQty", "maxNotional"}) {
     EXPECT_THAT(info, HasSubstr("\"" + name + R"(":"9000000000.00000000")"));
   }
@@ -165,7 +164,7 @@ TEST_F(AdminActions, ANewSymbolHasUpperLimitsThatClientsCanRead) {
   EXPECT_THAT(Read("/admin/v1/symbols", "symbol=ETHBTC"), HasSubstr(R"("maxQty":"0.00000000")"));
 }
 
-TEST_F(AdminActions, FiltersAndFeesChangeWithoutTheOtherHalf) {
+TEST_F(AdminActions, FiltersAndFeesChangeIndependently) {
   EXPECT_EQ(Action(kPut, "/admin/v1/symbol/filters", "symbol=BTCUSDT&maxQty=2&tickSize=0.5").status,
             200U);
   EXPECT_EQ(Action(kPut, "/admin/v1/symbol/fees", "symbol=BTCUSDT&takerFee=0.002").status, 200U);
@@ -182,36 +181,38 @@ TEST_F(AdminActions, FiltersAndFeesChangeWithoutTheOtherHalf) {
             200U);
 }
 
-TEST_F(AdminActions, TwoChangesOfOneSymbolsRulesAtOnceDoNotUndoEachOther) {
-  const std::string filters = world_.Sign("symbol=BTCUSDT&maxQty=2", world_.admin);
-  const std::string fees = world_.Sign("symbol=BTCUSDT&takerFee=0.002", world_.admin);
+TEST_F(AdminActions, ConcurrentChangesToASymbolDoNotOverwriteEachOther) {
+  const std::string filters = fixture_.Sign("symbol=BTCUSDT&maxQty=2", fixture_.admin);
+  const std::string fees = fixture_.Sign("symbol=BTCUSDT&takerFee=0.002", fixture_.admin);
   const auto first =
-      world_.Start(kPut, "/admin/v1/symbol/filters", {}, filters, world_.admin.api_key);
-  const auto second = world_.Start(kPut, "/admin/v1/symbol/fees", {}, fees, world_.admin.api_key);
-  world_.RunUntilAnswered(*first);
+      fixture_.Start(kPut, "/admin/v1/symbol/filters", {}, filters, fixture_.admin.api_key);
+  const auto second =
+      fixture_.Start(kPut, "/admin/v1/symbol/fees", {}, fees, fixture_.admin.api_key);
+  fixture_.RunUntilResponse(*first);
   EXPECT_EQ(first->status, 200U);
   EXPECT_EQ(second->status, 409U);
   EXPECT_THAT(second->body, HasSubstr("-9009"));
-  // The refused request was not executed, so its bytes may be sent again.
-  EXPECT_EQ(world_.Send(kPut, "/admin/v1/symbol/fees", {}, fees, world_.admin.api_key).status,
+  // The rejected request was not executed, so it may be resent unchanged.
+  EXPECT_EQ(fixture_.Send(kPut, "/admin/v1/symbol/fees", {}, fees, fixture_.admin.api_key).status,
             200U);
   const std::string rules = Read("/admin/v1/symbols", "symbol=BTCUSDT");
   EXPECT_THAT(rules, HasSubstr(R"("takerFee":"0.00200000")"));
   EXPECT_THAT(rules, HasSubstr(R"("maxQty":"2.00000000")"));
 }
 
-TEST_F(AdminActions, AnAccountFromItsOpeningToItsEnd) {
-  const Answer made = Action(kPost, "/admin/v1/account", "accountId=50");
-  EXPECT_EQ(made.status, 200U);
-  EXPECT_THAT(made.body, HasSubstr(R"({"act":"CREATE_ACCOUNT","accountId":50,"status":"ACTIVE",)"));
-  const Answer deposit =
+TEST_F(AdminActions, AccountLifecycle) {
+  const TestResponse created = Action(kPost, "/admin/v1/account", "accountId=50");
+  EXPECT_EQ(created.status, 200U);
+  EXPECT_THAT(created.body,
+              HasSubstr(R"({"act":"CREATE_ACCOUNT","accountId":50,"status":"ACTIVE",)"));
+  const TestResponse deposit =
       Action(kPost, "/admin/v1/deposit", "accountId=50&asset=USDT&amount=12.5&source=3&number=1");
   EXPECT_THAT(
       deposit.body,
       HasSubstr(
           R"({"act":"DEPOSIT","accountId":50,"asset":"USDT","amount":"12.50000000","source":3,)"
           R"("number":1,"alreadyApplied":false,"free":"12.50000000","locked":"0.00000000",)"));
-  const Answer withdrawal =
+  const TestResponse withdrawal =
       Action(kPost, "/admin/v1/withdrawal", "accountId=50&asset=USDT&amount=2.5&source=3&number=2");
   EXPECT_THAT(withdrawal.body,
               HasSubstr(R"("alreadyApplied":false,"free":"10.00000000","locked":"0.00000000",)"));
@@ -238,7 +239,7 @@ TEST_F(AdminActions, DepositsAndWithdrawalsAreAppliedOnceForEachNumber) {
               HasSubstr(R"("alreadyApplied":false,"free":"1000000.00000000")"));
   EXPECT_THAT(Action(kPost, "/admin/v1/withdrawal", withdrawal).body,
               HasSubstr(R"("alreadyApplied":true,"free":"1000000.00000000")"));
-  EXPECT_THAT(world_.AuditLines().back(), HasSubstr(R"("alreadyApplied":true)"));
+  EXPECT_THAT(fixture_.AuditLines().back(), HasSubstr(R"("alreadyApplied":true)"));
 }
 
 TEST_F(AdminActions, ADisabledAccountLosesItsOrdersAndMayOnlyCancel) {
@@ -248,29 +249,32 @@ TEST_F(AdminActions, ADisabledAccountLosesItsOrdersAndMayOnlyCancel) {
   }
   ASSERT_EQ(Place(Limit("BUY", "5", "ETHUSDT")).status, 200U);
   EXPECT_THAT(Read("/admin/v1/account", "accountId=1"), HasSubstr(R"("openOrders":4)"));
-  const Answer disabled = Action(kPut, "/admin/v1/account/status", "accountId=1&status=DISABLED");
+  const TestResponse disabled =
+      Action(kPut, "/admin/v1/account/status", "accountId=1&status=DISABLED");
   EXPECT_THAT(disabled.body, HasSubstr(R"("cancelledOrders":4)"));
   EXPECT_THAT(Read("/admin/v1/account", "accountId=1"),
               HasSubstr(R"("status":"DISABLED","openOrders":0)"));
   EXPECT_EQ(Place(Limit("BUY", "90")).body, kDisabled);
-  EXPECT_EQ(world_.Signed(kGet, "/api/v3/openOrders", "symbol=BTCUSDT", world_.maker).body, "[]");
-  EXPECT_EQ(world_.Signed(kDelete, "/api/v3/openOrders", "symbol=BTCUSDT", world_.maker).body,
+  EXPECT_EQ(fixture_.Signed(kGet, "/api/v3/openOrders", "symbol=BTCUSDT", fixture_.maker).body,
+            "[]");
+  EXPECT_EQ(fixture_.Signed(kDelete, "/api/v3/openOrders", "symbol=BTCUSDT", fixture_.maker).body,
             R"({"code":-2011,"msg":"Unknown order sent."})")
       << "a cancel is allowed, but there is no open order";
   // The other account continues to trade.
-  EXPECT_EQ(world_.Signed(kPost, "/api/v3/order", Limit("BUY", "90"), world_.taker).status, 200U);
+  EXPECT_EQ(fixture_.Signed(kPost, "/api/v3/order", Limit("BUY", "90"), fixture_.taker).status,
+            200U);
   EXPECT_THAT(Action(kPut, "/admin/v1/account/status", "accountId=1&status=ACTIVE").body,
               Not(HasSubstr("cancelledOrders")));
   EXPECT_EQ(Place(Limit("BUY", "90")).status, 200U);
 }
 
-TEST_F(AdminActions, EveryActHasItsIntentAndItsOutcome) {
+TEST_F(AdminActions, EveryActionLogsItsIntentAndOutcome) {
   ASSERT_EQ(Action(kPost, "/admin/v1/account", "accountId=50").status, 200U);
   ASSERT_EQ(Action(kPost, "/admin/v1/account", "accountId=50").status, 409U);
-  const std::vector<std::string> lines = world_.AuditLines();
+  const std::vector<std::string> lines = fixture_.AuditLines();
   ASSERT_EQ(lines.size(), 4U);
   EXPECT_THAT(lines[0],
-              HasSubstr(R"("kind":"INTENT","by":"HTTP","apiKey":")" + world_.admin.api_key +
+              HasSubstr(R"("kind":"INTENT","by":"HTTP","apiKey":")" + fixture_.admin.api_key +
                         R"(","account":9,"peer":"10.0.0.1","act":"CREATE_ACCOUNT",)"
                         R"("parameters":{"accountId":"50"},"hash":)"));
   EXPECT_THAT(lines[1], HasSubstr(R"("kind":"DONE","intent":1,"position":)"));
@@ -279,7 +283,7 @@ TEST_F(AdminActions, EveryActHasItsIntentAndItsOutcome) {
   EXPECT_THAT(lines[3], HasSubstr(R"("code":-9003,"reason":"There is one already, by id or by )"
                                   R"(name: account 50.")"));
   for (const std::string& line : lines) {
-    EXPECT_THAT(line, Not(HasSubstr(world_.admin.secret)));
+    EXPECT_THAT(line, Not(HasSubstr(fixture_.admin.secret)));
     EXPECT_THAT(line, Not(HasSubstr("signature")));
   }
 }
@@ -289,7 +293,7 @@ TEST_F(AdminActions, TheAuditLogIsReadInPages) {
     ASSERT_EQ(Action(kPost, "/admin/v1/account", "accountId=" + std::to_string(100 + i)).status,
               200U);
   }
-  const std::vector<std::string> lines = world_.AuditLines();
+  const std::vector<std::string> lines = fixture_.AuditLines();
   ASSERT_EQ(lines.size(), 60U);
   EXPECT_EQ(Read("/admin/v1/audit", "from=7&limit=2"), "[" + lines[6] + "," + lines[7] + "]");
   EXPECT_EQ(Read("/admin/v1/audit", "limit=1"), "[" + lines[59] + "]");
@@ -297,43 +301,43 @@ TEST_F(AdminActions, TheAuditLogIsReadInPages) {
   EXPECT_THAT(Read("/admin/v1/audit", ""), HasSubstr(lines[0]));
 }
 
-TEST_F(AdminActions, TheSameBytesAgainGetTheFirstAnswerAndNoLine) {
-  const std::string text = world_.Sign("accountId=50", world_.admin);
+TEST_F(AdminActions, ADuplicateGetsTheOriginalResponseAndNoAuditLine) {
+  const std::string text = fixture_.Sign("accountId=50", fixture_.admin);
   const auto send = [&] {
-    return world_.Send(kPost, "/admin/v1/account", {}, text, world_.admin.api_key);
+    return fixture_.Send(kPost, "/admin/v1/account", {}, text, fixture_.admin.api_key);
   };
-  const Answer first = send();
+  const TestResponse first = send();
   ASSERT_EQ(first.status, 200U);
-  const Answer second = send();
+  const TestResponse second = send();
   EXPECT_EQ(second.status, 200U);
   EXPECT_EQ(second.body, first.body);
-  EXPECT_EQ(world_.AuditLines().size(), 2U);
-  // The second is sent before the first is answered.
-  const std::string other = world_.Sign("accountId=51", world_.admin);
-  const auto one = world_.Start(kPost, "/admin/v1/account", {}, other, world_.admin.api_key);
-  const auto two = world_.Start(kPost, "/admin/v1/account", {}, other, world_.admin.api_key);
-  world_.RunUntilAnswered(*one);
+  EXPECT_EQ(fixture_.AuditLines().size(), 2U);
+  // The duplicate arrives while the original is in flight.
+  const std::string other = fixture_.Sign("accountId=51", fixture_.admin);
+  const auto one = fixture_.Start(kPost, "/admin/v1/account", {}, other, fixture_.admin.api_key);
+  const auto two = fixture_.Start(kPost, "/admin/v1/account", {}, other, fixture_.admin.api_key);
+  fixture_.RunUntilResponse(*one);
   EXPECT_EQ(one->status, 200U);
   EXPECT_EQ(two->body, one->body);
-  EXPECT_EQ(world_.AuditLines().size(), 4U);
+  EXPECT_EQ(fixture_.AuditLines().size(), 4U);
 }
 
-TEST_F(AdminActions, TheSameBytesAgainAfterARestartDoNothingTwice) {
+TEST_F(AdminActions, ADuplicateAfterARestartDoesNotExecuteTwice) {
   ASSERT_EQ(Place(Limit("BUY", "90")).status, 200U);
-  const std::string disable = world_.Sign("accountId=1&status=DISABLED", world_.admin);
+  const std::string disable = fixture_.Sign("accountId=1&status=DISABLED", fixture_.admin);
   const std::string deposit =
-      world_.Sign("accountId=2&asset=USDT&amount=5&source=4&number=1", world_.admin);
-  const std::string& key = world_.admin.api_key;
-  EXPECT_THAT(world_.Send(kPut, "/admin/v1/account/status", {}, disable, key).body,
+      fixture_.Sign("accountId=2&asset=USDT&amount=5&source=4&number=1", fixture_.admin);
+  const std::string& key = fixture_.admin.api_key;
+  EXPECT_THAT(fixture_.Send(kPut, "/admin/v1/account/status", {}, disable, key).body,
               HasSubstr(R"("cancelledOrders":1)"));
-  ASSERT_EQ(world_.Send(kPost, "/admin/v1/deposit", {}, deposit, key).status, 200U);
+  ASSERT_EQ(fixture_.Send(kPost, "/admin/v1/deposit", {}, deposit, key).status, 200U);
   ASSERT_EQ(Action(kPut, "/admin/v1/account/status", "accountId=1&status=ACTIVE").status, 200U);
-  world_.RestartGateway();
-  EXPECT_THAT(world_.Send(kPut, "/admin/v1/account/status", {}, disable, key).body,
+  fixture_.RestartGateway();
+  EXPECT_THAT(fixture_.Send(kPut, "/admin/v1/account/status", {}, disable, key).body,
               HasSubstr(R"("cancelledOrders":1)"));
   EXPECT_THAT(Read("/admin/v1/account", "accountId=1"), HasSubstr(R"("status":"ACTIVE")"))
       << "an old request must not disable the account again";
-  const Answer again = world_.Send(kPost, "/admin/v1/deposit", {}, deposit, key);
+  const TestResponse again = fixture_.Send(kPost, "/admin/v1/deposit", {}, deposit, key);
   EXPECT_EQ(again.status, 200U);
   EXPECT_THAT(again.body, HasSubstr(R"("alreadyApplied":true)"));
   EXPECT_THAT(Read("/admin/v1/account", "accountId=2"),

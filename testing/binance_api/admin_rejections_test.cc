@@ -1,4 +1,4 @@
-// Refused requests of operators: exact status, code and text. A refusal changes nothing.
+// Rejected admin requests: the exact status, code and text. A rejection changes nothing.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/mount.h>
@@ -50,7 +50,7 @@ std::string Mandatory(const std::string& name) {
   return "Mandatory parameter '" + name + "' was not sent, was empty/null, or malformed.";
 }
 
-TEST(AdminRefusals, OfEveryParameter) {
+TEST(AdminRejections, InvalidParameters) {
   const std::string eth =
       "symbol=ETHUSDT&baseAsset=BTC&quoteAsset=USDT&priceScale=2&quantityScale=5";
   const std::string funds = "accountId=1&asset=USDT&source=3";
@@ -148,126 +148,129 @@ TEST(AdminRefusals, OfEveryParameter) {
       {kGet, "/admin/v1/audit", "from=-1", 400, -1100,
        "Illegal characters found in parameter 'from'; legal range is '^[0-9]{1,20}$'."},
   };
-  World world;
-  const std::string symbols = world.Signed(kGet, "/admin/v1/symbols", "", world.admin).body;
-  const std::string assets = world.Signed(kGet, "/admin/v1/assets", "", world.admin).body;
-  const std::string account = world.Signed(kGet, kAccount, "accountId=1", world.admin).body;
+  BinanceFixture fixture;
+  const std::string symbols = fixture.Signed(kGet, "/admin/v1/symbols", "", fixture.admin).body;
+  const std::string assets = fixture.Signed(kGet, "/admin/v1/assets", "", fixture.admin).body;
+  const std::string account = fixture.Signed(kGet, kAccount, "accountId=1", fixture.admin).body;
   for (const Case& one : cases) {
-    world.clock.AdvanceNs(100'000'000);  // no two requests may have the same bytes
-    const Answer response = world.Signed(one.method, one.path, one.query, world.admin);
+    fixture.clock.AdvanceNs(100'000'000);  // no two requests may have the same bytes
+    const TestResponse response = fixture.Signed(one.method, one.path, one.query, fixture.admin);
     EXPECT_EQ(response.status, one.status) << one.path << "?" << one.query;
     EXPECT_EQ(response.body, Error(one.code, one.text)) << one.path << "?" << one.query;
   }
-  EXPECT_EQ(world.Signed(kGet, "/admin/v1/symbols", "", world.admin).body, symbols);
-  EXPECT_EQ(world.Signed(kGet, "/admin/v1/assets", "", world.admin).body, assets);
-  EXPECT_EQ(world.Signed(kGet, kAccount, "accountId=1", world.admin).body, account);
+  EXPECT_EQ(fixture.Signed(kGet, "/admin/v1/symbols", "", fixture.admin).body, symbols);
+  EXPECT_EQ(fixture.Signed(kGet, "/admin/v1/assets", "", fixture.admin).body, assets);
+  EXPECT_EQ(fixture.Signed(kGet, kAccount, "accountId=1", fixture.admin).body, account);
 }
 
-TEST(AdminRefusals, OfWhoIsNoOperator) {
-  World world;
+TEST(AdminRejections, NonAdminCredentials) {
+  BinanceFixture fixture;
   const std::string rejected = Error(-2015, "Invalid API-key, IP, or permissions for action.");
   for (const AdminEndpoint& endpoint : AdminEndpoints()) {
-    const Answer trader = world.Signed(endpoint.method, endpoint.path, "a=1", world.maker);
+    const TestResponse trader =
+        fixture.Signed(endpoint.method, endpoint.path, "a=1", fixture.maker);
     EXPECT_EQ(trader.status, 401U) << endpoint.path;
     EXPECT_EQ(trader.body, rejected);
-    EXPECT_EQ(world.Signed(endpoint.method, endpoint.path, "a=1", world.unknown).body, rejected);
-    EXPECT_EQ(world.Signed(endpoint.method, endpoint.path, "a=1", world.disabled).body, rejected);
-    TestKey wrong = world.admin;
+    EXPECT_EQ(fixture.Signed(endpoint.method, endpoint.path, "a=1", fixture.unknown).body,
+              rejected);
+    EXPECT_EQ(fixture.Signed(endpoint.method, endpoint.path, "a=1", fixture.disabled).body,
+              rejected);
+    TestKey wrong = fixture.admin;
     wrong.secret += "x";
-    const Answer unsigned_one = world.Signed(endpoint.method, endpoint.path, "a=1", wrong);
+    const TestResponse unsigned_one = fixture.Signed(endpoint.method, endpoint.path, "a=1", wrong);
     EXPECT_EQ(unsigned_one.status, 400U);
     EXPECT_EQ(unsigned_one.body, Error(-1022, "Signature for this request is not valid."));
-    EXPECT_EQ(world.Send(endpoint.method, endpoint.path, "a=1").body,
+    EXPECT_EQ(fixture.Send(endpoint.method, endpoint.path, "a=1").body,
               Error(-2014, "API-key format invalid."));
-    EXPECT_EQ(world.Send(endpoint.method, endpoint.path, "a=1", {}, world.admin.api_key).body,
+    EXPECT_EQ(fixture.Send(endpoint.method, endpoint.path, "a=1", {}, fixture.admin.api_key).body,
               Error(-1102, Mandatory("signature")));
-    world.clock.AdvanceNs(1'000'000'000);  // until all lines are written
+    fixture.clock.AdvanceNs(1'000'000'000);  // until all lines are written
   }
   std::size_t by_traders = 0;
   std::size_t by_operators = 0;
-  for (const std::string& line : world.AuditLines()) {
+  for (const std::string& line : fixture.AuditLines()) {
     EXPECT_THAT(line, HasSubstr(R"("kind":"ATTEMPT")"));
     by_traders += line.contains("-2015") ? 1U : 0U;
-    by_operators += line.contains(world.admin.api_key) ? 1U : 0U;
+    by_operators += line.contains(fixture.admin.api_key) ? 1U : 0U;
   }
   EXPECT_EQ(by_traders, 2 * AdminEndpoints().size()) << "trader's and disabled key";
   EXPECT_EQ(by_operators, 2 * AdminEndpoints().size()) << "wrong and missing signature";
 }
 
-TEST(AdminRefusals, OfTheTime) {
-  World world;
-  const std::string stale =
-      World::SignAt(world.clock.WallNs() / 1'000'000 - 5'001, "accountId=50", world.admin);
-  EXPECT_EQ(world.Send(kPost, kAccount, {}, stale, world.admin.api_key).body,
+TEST(AdminRejections, TimestampOutsideTheWindow) {
+  BinanceFixture fixture;
+  const std::string stale = BinanceFixture::SignAt(fixture.clock.WallNs() / 1'000'000 - 5'001,
+                                                   "accountId=50", fixture.admin);
+  EXPECT_EQ(fixture.Send(kPost, kAccount, {}, stale, fixture.admin.api_key).body,
             Error(-1021, "Timestamp for this request is outside of the recvWindow."));
-  const std::string early =
-      World::SignAt(world.clock.WallNs() / 1'000'000 + 6'000, "accountId=50", world.admin);
-  EXPECT_EQ(world.Send(kPost, kAccount, {}, early, world.admin.api_key).body,
+  const std::string early = BinanceFixture::SignAt(fixture.clock.WallNs() / 1'000'000 + 6'000,
+                                                   "accountId=50", fixture.admin);
+  EXPECT_EQ(fixture.Send(kPost, kAccount, {}, early, fixture.admin.api_key).body,
             Error(-1021, "Timestamp for this request was 6000ms ahead of the server's time."));
 }
 
-TEST(AdminRefusals, OfPathsAndMethods) {
-  World world;
-  EXPECT_EQ(world.Signed(kGet, "/admin/v1/nothing", "", world.admin).status, 404U);
-  EXPECT_EQ(world.Signed(kGet, kDeposit, "", world.admin).status, 405U);
-  EXPECT_EQ(world.Signed(HttpMethod::kDelete, kAccount, "", world.admin).status, 405U);
-  EXPECT_TRUE(world.AuditLines().empty());
+TEST(AdminRejections, UnknownPathsAndMethods) {
+  BinanceFixture fixture;
+  EXPECT_EQ(fixture.Signed(kGet, "/admin/v1/nothing", "", fixture.admin).status, 404U);
+  EXPECT_EQ(fixture.Signed(kGet, kDeposit, "", fixture.admin).status, 405U);
+  EXPECT_EQ(fixture.Signed(HttpMethod::kDelete, kAccount, "", fixture.admin).status, 405U);
+  EXPECT_TRUE(fixture.AuditLines().empty());
 }
 
-TEST(AdminRefusals, WhatIsSentCannotForgeALine) {
-  World world;
+TEST(AdminRejections, ParametersCannotForgeAnAuditLine) {
+  BinanceFixture fixture;
   const std::string forged = "%22%7D%0A%7B%22number%22%3A2%2C%22kind%22%3A%22DONE%22%7D%0A%00";
-  EXPECT_EQ(world.Signed(kPost, kAccount, "accountId=" + forged, world.admin).status, 400U);
-  EXPECT_EQ(world.Signed(kPost, kAccount, forged + "=1", world.maker).status, 401U);
-  const std::vector<std::string> lines = world.AuditLines();
+  EXPECT_EQ(fixture.Signed(kPost, kAccount, "accountId=" + forged, fixture.admin).status, 400U);
+  EXPECT_EQ(fixture.Signed(kPost, kAccount, forged + "=1", fixture.maker).status, 401U);
+  const std::vector<std::string> lines = fixture.AuditLines();
   ASSERT_EQ(lines.size(), 2U);
   EXPECT_THAT(lines[0], HasSubstr(R"("parameters":{"accountId":"\"}\u000a{\"number\")"));
   EXPECT_THAT(lines[1], HasSubstr(R"("parameters":{"\"}\u000a{\"number\")"));
-  world.RestartGateway();  // the file is opened and its chain checked again
-  EXPECT_EQ(world.AuditLines(), lines);
+  fixture.RestartGateway();  // the file is opened and its chain checked again
+  EXPECT_EQ(fixture.AuditLines(), lines);
 }
 
-TEST(AdminRefusals, AreNotWrittenFasterThanABound) {
-  World world;
+TEST(AdminRejections, AuditLinesAreRateLimited) {
+  BinanceFixture fixture;
   constexpr int kSent = 500;
   for (int i = 0; i < kSent; ++i) {
-    world.Signed(kPost, kAccount, "accountId=" + std::to_string(i), world.maker);
+    fixture.Signed(kPost, kAccount, "accountId=" + std::to_string(i), fixture.maker);
   }
-  EXPECT_EQ(world.AuditLines().size(), AdminAudit::kRefusalsPerSecond);
-  world.clock.AdvanceNs(1'000'000'000);
-  world.Signed(kPost, kAccount, "accountId=1000", world.maker);
-  EXPECT_THAT(world.AuditLines().back(),
+  EXPECT_EQ(fixture.AuditLines().size(), AdminAudit::kRefusalsPerSecond);
+  fixture.clock.AdvanceNs(1'000'000'000);
+  fixture.Signed(kPost, kAccount, "accountId=1000", fixture.maker);
+  EXPECT_THAT(fixture.AuditLines().back(),
               HasSubstr("\"notWritten\":" +
                         std::to_string(kSent - static_cast<int>(AdminAudit::kRefusalsPerSecond))));
 }
 
-TEST(AdminRefusals, WhenStorageFailsNothingIsDoneAndWhatIsInFlightIsToldOf) {
-  World world;
-  world.HoldCommands(true);
-  const std::string text = world.Sign("accountId=50", world.admin);
-  const auto in_flight = world.Start(kPost, kAccount, {}, text, world.admin.api_key);
-  while (world.AuditLines().empty()) {
-    world.Run();
+TEST(AdminRejections, AStorageFailureRejectsNewActionsAndResolvesThoseInFlight) {
+  BinanceFixture fixture;
+  fixture.HoldCommands(true);
+  const std::string text = fixture.Sign("accountId=50", fixture.admin);
+  const auto in_flight = fixture.Start(kPost, kAccount, {}, text, fixture.admin.api_key);
+  while (fixture.AuditLines().empty()) {
+    fixture.Run();
   }
-  world.WaitForTimer();
-  world.Run();
-  world.admin_gateway->SetRefusal(TradingRefusal::kStorageFailed);
-  world.Run();
-  const Answer refused = world.Signed(kPost, kAccount, "accountId=51", world.admin);
-  EXPECT_EQ(refused.status, 503U);
-  EXPECT_THAT(refused.body, HasSubstr("-1008"));
-  EXPECT_EQ(in_flight->status, 0U) << "held for its real result";
-  world.clock.AdvanceNs(901'000'000);
-  world.RunUntilAnswered(*in_flight);
+  fixture.WaitForTimer();
+  fixture.Run();
+  fixture.admin_gateway->SetRefusal(TradingRefusal::kStorageFailed);
+  fixture.Run();
+  const TestResponse rejected = fixture.Signed(kPost, kAccount, "accountId=51", fixture.admin);
+  EXPECT_EQ(rejected.status, 503U);
+  EXPECT_THAT(rejected.body, HasSubstr("-1008"));
+  EXPECT_EQ(in_flight->status, 0U) << "held until the result is known";
+  fixture.clock.AdvanceNs(901'000'000);
+  fixture.RunUntilResponse(*in_flight);
   EXPECT_EQ(in_flight->status, 503U);
   EXPECT_THAT(in_flight->body, HasSubstr("-1007"));
-  EXPECT_THAT(world.AuditLines().back(), HasSubstr(R"("kind":"UNKNOWN","intent":1,)"));
-  // It was executed after all. The client sends the same bytes again and learns the result.
-  world.HoldCommands(false);
-  world.admin_gateway->SetRefusal(TradingRefusal::kNone);
-  world.Run();
-  EXPECT_EQ(world.Send(kPost, kAccount, {}, text, world.admin.api_key).status, 200U);
-  EXPECT_EQ(world.Signed(kGet, kAccount, "accountId=50", world.admin).status, 200U);
+  EXPECT_THAT(fixture.AuditLines().back(), HasSubstr(R"("kind":"UNKNOWN","intent":1,)"));
+  // The command executed after all. The client resends the request and gets the result.
+  fixture.HoldCommands(false);
+  fixture.admin_gateway->SetRefusal(TradingRefusal::kNone);
+  fixture.Run();
+  EXPECT_EQ(fixture.Send(kPost, kAccount, {}, text, fixture.admin.api_key).status, 200U);
+  EXPECT_EQ(fixture.Signed(kGet, kAccount, "accountId=50", fixture.admin).status, 200U);
 }
 
 // A gateway whose commands stay in the ring until it is full.
@@ -279,9 +282,9 @@ class AdminFullRing {
                      "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&quantityScale=4")
                   .status,
               200U);
-    world.HoldCommands(true);
+    fixture.HoldCommands(true);
   }
-  // Puts one command into the ring. Returns false if it was refused.
+  // Puts one command into the ring. Returns false if it was rejected.
   bool FillOne() {
     const std::uint64_t before = Accepted();
     const auto response = Start("symbol=BTCUSDT&status=TRADING");
@@ -290,37 +293,38 @@ class AdminFullRing {
     }
     return response->status == 0;
   }
-  std::shared_ptr<Answer> Start(const std::string& query) {
-    world.clock.AdvanceNs(1'000'000);
-    return world.Start(kPut, kStatus, {}, world.Sign(query, world.admin), world.admin.api_key);
+  std::shared_ptr<TestResponse> Start(const std::string& query) {
+    fixture.clock.AdvanceNs(1'000'000);
+    return fixture.Start(kPut, kStatus, {}, fixture.Sign(query, fixture.admin),
+                         fixture.admin.api_key);
   }
-  Answer Action(HttpMethod method, std::string_view path, const std::string& query) {
-    world.clock.AdvanceNs(1'000'000);
-    return world.Signed(method, path, query, world.admin);
+  TestResponse Action(HttpMethod method, std::string_view path, const std::string& query) {
+    fixture.clock.AdvanceNs(1'000'000);
+    return fixture.Signed(method, path, query, fixture.admin);
   }
   void Wait() {
-    world.WaitForTimer();
-    world.Run();
+    fixture.WaitForTimer();
+    fixture.Run();
   }
   [[nodiscard]] std::uint64_t Accepted() const {
-    return world.admin_gateway->counters().commands_accepted.load();
+    return fixture.admin_gateway->counters().commands_accepted.load();
   }
 
-  World world;
+  BinanceFixture fixture;
 };
 
-TEST(AdminRefusals, AnActThatFindsTheRingFullIsRefusedAndOneThatHasBegunIsFinished) {
-  int room = 0;
+TEST(AdminRejections, AFullRingRejectsANewActionButFinishesAStartedOne) {
+  int capacity = 0;
   {
     AdminFullRing full;
     while (full.FillOne()) {
-      ++room;
+      ++capacity;
     }
-    EXPECT_THAT(full.world.AuditLines().back(), HasSubstr(R"("kind":"REFUSED")"));
-    EXPECT_THAT(full.world.AuditLines().back(), HasSubstr("-1008"));
+    EXPECT_THAT(full.fixture.AuditLines().back(), HasSubstr(R"("kind":"REFUSED")"));
+    EXPECT_THAT(full.fixture.AuditLines().back(), HasSubstr("-1008"));
   }
   AdminFullRing full;
-  for (int i = 0; i + 1 < room; ++i) {
+  for (int i = 0; i + 1 < capacity; ++i) {
     ASSERT_TRUE(full.FillOne());
   }
   // Two markets, but room for only one command.
@@ -331,8 +335,8 @@ TEST(AdminRefusals, AnActThatFindsTheRingFullIsRefusedAndOneThatHasBegunIsFinish
   }
   EXPECT_EQ(full.Accepted(), before + 1);
   EXPECT_EQ(halted->status, 0U);
-  full.world.HoldCommands(false);
-  full.world.RunUntilAnswered(*halted);
+  full.fixture.HoldCommands(false);
+  full.fixture.RunUntilResponse(*halted);
   EXPECT_EQ(halted->status, 200U);
   EXPECT_EQ(full.Accepted(), before + 2);
   for (const char* symbol : {"BTCUSDT", "ETHUSDT"}) {
@@ -353,11 +357,11 @@ class AdminFullDisk : public ::testing::Test {
   const bool mounted_ = mount("tmpfs", directory_.path().c_str(), "tmpfs", 0, "size=256k") == 0;
 };
 
-TEST_F(AdminFullDisk, RefusesAnActBeforeItIsDone) {
+TEST_F(AdminFullDisk, RejectsAnActionBeforeExecutingIt) {
   if (!mounted_) {
-    GTEST_SKIP() << "only root may mount the small file system that is to be filled";
+    GTEST_SKIP() << "mounting the small file system requires root";
   }
-  World world({}, directory_.path());
+  BinanceFixture fixture({}, directory_.path());
   {
     std::ofstream file(directory_.Path("filler"), std::ios::binary);
     const std::vector<char> block(4'096);
@@ -365,9 +369,10 @@ TEST_F(AdminFullDisk, RefusesAnActBeforeItIsDone) {
     }
   }
   std::uint64_t account = 100;
-  Answer response;
+  TestResponse response;
   do {
-    response = world.Signed(kPost, kAccount, "accountId=" + std::to_string(++account), world.admin);
+    response =
+        fixture.Signed(kPost, kAccount, "accountId=" + std::to_string(++account), fixture.admin);
   } while (response.status == 200 && account < 10'000);
   EXPECT_EQ(response.status, 503U);
   EXPECT_THAT(response.body,
@@ -375,11 +380,11 @@ TEST_F(AdminFullDisk, RefusesAnActBeforeItIsDone) {
                         "log cannot be written: "));
   EXPECT_THAT(response.body, HasSubstr("No space left on device"));
   EXPECT_EQ(
-      world.Signed(kGet, kAccount, "accountId=" + std::to_string(account), world.admin).status,
+      fixture.Signed(kGet, kAccount, "accountId=" + std::to_string(account), fixture.admin).status,
       404U);
   std::filesystem::remove(directory_.Path("filler"));
   EXPECT_EQ(
-      world.Signed(kPost, kAccount, "accountId=" + std::to_string(account), world.admin).status,
+      fixture.Signed(kPost, kAccount, "accountId=" + std::to_string(account), fixture.admin).status,
       200U);
 }
 

@@ -31,24 +31,24 @@ std::string Encoded(std::string_view text) {
 class BinanceBatches : public ::testing::Test {
  protected:
   std::string Place(const std::string& orders) {
-    return world_
-        .Signed(kPost, kPath, "symbol=BTCUSDT&batchOrders=" + Encoded(orders), world_.maker)
+    return fixture_
+        .Signed(kPost, kPath, "symbol=BTCUSDT&batchOrders=" + Encoded(orders), fixture_.maker)
         .body;
   }
   std::string Cancel(const std::string& name, const std::string& ids) {
-    return world_
-        .Signed(kDelete, kPath, "symbol=BTCUSDT&" + name + "=" + Encoded(ids), world_.maker)
+    return fixture_
+        .Signed(kDelete, kPath, "symbol=BTCUSDT&" + name + "=" + Encoded(ids), fixture_.maker)
         .body;
   }
   std::string OpenOrders() {
-    world_.clock.AdvanceNs(kNsPerMs);
-    return world_.Signed(kGet, "/api/v3/openOrders", "symbol=BTCUSDT", world_.maker).body;
+    fixture_.clock.AdvanceNs(kNsPerMs);
+    return fixture_.Signed(kGet, "/api/v3/openOrders", "symbol=BTCUSDT", fixture_.maker).body;
   }
 
-  World world_;
+  BinanceFixture fixture_;
 };
 
-TEST_F(BinanceBatches, EachOrderHasItsOwnAnswer) {
+TEST_F(BinanceBatches, EachOrderHasItsOwnResponse) {
   const std::string orders =
       R"([{"side":"SELL","type":"LIMIT","timeInForce":"GTC","quantity":"1","price":101,)"
       R"("newClientOrderId":"one","newOrderRespType":"ACK"},)"
@@ -70,7 +70,7 @@ TEST_F(BinanceBatches, EachOrderHasItsOwnAnswer) {
   EXPECT_EQ(OpenOrders(), "[]");
 }
 
-TEST_F(BinanceBatches, SaysWhatIsWrong) {
+TEST_F(BinanceBatches, RejectsInvalidParameters) {
   EXPECT_THAT(Place("[{"),
               HasSubstr(R"("code":-1135,"msg":"JSON sent for parameter 'batchOrders')"));
   EXPECT_THAT(Place("{}"), HasSubstr(R"("code":-1135)"));

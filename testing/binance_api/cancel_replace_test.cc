@@ -1,4 +1,4 @@
-// cancelReplace: how the failure of one half affects the other, and how the answer reports it.
+// cancelReplace: how the failure of one half affects the other, and how the response reports it.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -24,25 +24,25 @@ constexpr std::string_view kUnknownOrder = R"({"code":-2011,"msg":"Unknown order
 class BinanceCancelReplace : public ::testing::Test {
  protected:
   BinanceCancelReplace() {
-    world_.Signed(kPost, "/api/v3/order",
-                  "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=80",
-                  world_.taker);
-    world_.Signed(kPost, "/api/v3/order",
-                  "symbol=BTCUSDT&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=150",
-                  world_.maker);
+    fixture_.Signed(kPost, "/api/v3/order",
+                    "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=80",
+                    fixture_.taker);
+    fixture_.Signed(kPost, "/api/v3/order",
+                    "symbol=BTCUSDT&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=150",
+                    fixture_.maker);
   }
-  Answer Send(const std::string& request) {
-    return world_.Signed(kPost, kPath, request, world_.taker);
+  TestResponse Send(const std::string& request) {
+    return fixture_.Signed(kPost, kPath, request, fixture_.taker);
   }
   bool IsOpen(int order) {
-    return world_.Signed(kGet, "/api/v3/openOrders", "", world_.taker)
+    return fixture_.Signed(kGet, "/api/v3/openOrders", "", fixture_.taker)
         .body.contains("\"orderId\":" + std::to_string(order) + ",");
   }
-  World world_;
+  BinanceFixture fixture_;
 };
 
 TEST_F(BinanceCancelReplace, BothSucceed) {
-  const Answer response = Send(Request("1", "STOP_ON_FAILURE", kGood));
+  const TestResponse response = Send(Request("1", "STOP_ON_FAILURE", kGood));
   EXPECT_EQ(response.status, 200U);
   EXPECT_TRUE(response.body.starts_with(
       R"({"cancelResult":"SUCCESS","newOrderResult":"SUCCESS","cancelResponse":{"symbol":"BTCUSDT",)"
@@ -54,8 +54,8 @@ TEST_F(BinanceCancelReplace, BothSucceed) {
   EXPECT_TRUE(IsOpen(3));
 }
 
-TEST_F(BinanceCancelReplace, StopOnFailureAttemptsNothingMore) {
-  const Answer response = Send(Request("99", "STOP_ON_FAILURE", kGood));
+TEST_F(BinanceCancelReplace, StopOnFailureSkipsTheNewOrder) {
+  const TestResponse response = Send(Request("99", "STOP_ON_FAILURE", kGood));
   EXPECT_EQ(response.status, 400U);
   EXPECT_EQ(
       response.body,
@@ -64,8 +64,8 @@ TEST_F(BinanceCancelReplace, StopOnFailureAttemptsNothingMore) {
           std::string(kUnknownOrder) + R"(,"newOrderResponse":null}})");
 }
 
-TEST_F(BinanceCancelReplace, AllowFailurePlacesAllTheSame) {
-  const Answer response = Send(Request("99", "ALLOW_FAILURE", kGood));
+TEST_F(BinanceCancelReplace, AllowFailureStillPlacesTheNewOrder) {
+  const TestResponse response = Send(Request("99", "ALLOW_FAILURE", kGood));
   EXPECT_EQ(response.status, 409U);
   EXPECT_TRUE(response.body.starts_with(
       R"({"code":-2021,"msg":"Order cancel-replace partially failed.","data":{)"
@@ -75,8 +75,8 @@ TEST_F(BinanceCancelReplace, AllowFailurePlacesAllTheSame) {
   EXPECT_TRUE(IsOpen(3));
 }
 
-TEST_F(BinanceCancelReplace, ACancelStaysDoneWhenTheNewOrderFails) {
-  const Answer response = Send(Request("1", "STOP_ON_FAILURE", kTaking));
+TEST_F(BinanceCancelReplace, TheCancelStandsWhenTheNewOrderFails) {
+  const TestResponse response = Send(Request("1", "STOP_ON_FAILURE", kTaking));
   EXPECT_EQ(response.status, 409U);
   EXPECT_TRUE(response.body.contains(R"("cancelResult":"SUCCESS","newOrderResult":"FAILURE")"));
   EXPECT_TRUE(response.body.ends_with(
@@ -86,44 +86,44 @@ TEST_F(BinanceCancelReplace, ACancelStaysDoneWhenTheNewOrderFails) {
 }
 
 TEST_F(BinanceCancelReplace, BothFail) {
-  const Answer response = Send(Request("99", "ALLOW_FAILURE", kTaking));
+  const TestResponse response = Send(Request("99", "ALLOW_FAILURE", kTaking));
   EXPECT_EQ(response.status, 400U);
   EXPECT_TRUE(response.body.contains(R"("cancelResult":"FAILURE","newOrderResult":"FAILURE")"))
       << response.body;
 }
 
-TEST_F(BinanceCancelReplace, FiltersAreJudgedBeforeTheCancel) {
-  const Answer response = Send(Request("1", "ALLOW_FAILURE", kTooSmall));
+TEST_F(BinanceCancelReplace, FiltersAreCheckedBeforeTheCancel) {
+  const TestResponse response = Send(Request("1", "ALLOW_FAILURE", kTooSmall));
   EXPECT_EQ(response.body, R"({"code":-1013,"msg":"Filter failure: NOTIONAL"})");
   EXPECT_TRUE(IsOpen(1));
 }
 
-TEST_F(BinanceCancelReplace, RestrictionsAreAFailureOfTheCancel) {
+TEST_F(BinanceCancelReplace, CancelRestrictionsFailTheCancel) {
   const std::string only = "&cancelRestrictions=ONLY_PARTIALLY_FILLED";
-  const Answer stop = Send(Request("1", "STOP_ON_FAILURE", kGood + only));
+  const TestResponse stop = Send(Request("1", "STOP_ON_FAILURE", kGood + only));
   EXPECT_TRUE(stop.body.contains("NOT_ATTEMPTED") &&
               stop.body.contains("Order was not canceled due to cancel restrictions."))
       << stop.body;
-  const Answer allow = Send(Request("1", "ALLOW_FAILURE", kGood + only));
+  const TestResponse allow = Send(Request("1", "ALLOW_FAILURE", kGood + only));
   EXPECT_EQ(allow.status, 409U);
   EXPECT_TRUE(IsOpen(1));
   EXPECT_TRUE(IsOpen(3));
 }
 
-TEST(BinanceCancelReplaceLimits, OverTheOrderLimitTheCancelAloneMayBeWanted) {
+TEST(BinanceCancelReplaceLimits, CancelOnlyModeCancelsOverTheOrderLimit) {
   BinanceGatewayConfig config;
   config.rate_limits.orders_per_10_seconds = 1;
-  World world(config);
-  world.Signed(kPost, "/api/v3/order",
-               "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=80",
-               world.taker);
-  const Answer nothing =
-      world.Signed(kPost, kPath, Request("1", "STOP_ON_FAILURE", kGood), world.taker);
+  BinanceFixture fixture(config);
+  fixture.Signed(kPost, "/api/v3/order",
+                 "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=80",
+                 fixture.taker);
+  const TestResponse nothing =
+      fixture.Signed(kPost, kPath, Request("1", "STOP_ON_FAILURE", kGood), fixture.taker);
   EXPECT_EQ(nothing.status, 429U);
-  const Answer cancelled = world.Signed(
+  const TestResponse cancelled = fixture.Signed(
       kPost, kPath,
       Request("1", "STOP_ON_FAILURE", kGood + "&orderRateLimitExceededMode=CANCEL_ONLY"),
-      world.taker);
+      fixture.taker);
   EXPECT_EQ(cancelled.status, 429U);
   EXPECT_TRUE(cancelled.body.contains(R"("cancelResult":"SUCCESS","newOrderResult":"FAILURE")"))
       << cancelled.body;

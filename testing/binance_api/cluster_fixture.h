@@ -1,5 +1,5 @@
-// A World that is member 1 of a cluster of three. The test takes the sequencer's part and reports
-// the leadership.
+// A gateway on member 1 of a three-node cluster. The test plays the sequencer and sets the
+// leadership.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -16,11 +16,11 @@
 namespace lockstep {
 
 inline ClusterAddresses ThreeMembers() {
-  auto made = ClusterAddresses::Make(
+  auto created = ClusterAddresses::Make(
       {{.member = 1, .host = "node-a", .rest_port = 8081, .sbe_port = 9091},
        {.member = 2, .host = "node-b", .rest_port = 8082, .sbe_port = 9092},
        {.member = 3, .scheme = "https", .host = "::1", .rest_port = 8083, .sbe_port = 9093}});
-  return made ? *made : ClusterAddresses();
+  return created ? *created : ClusterAddresses();
 }
 
 class ClusterTest : public ::testing::Test {
@@ -33,43 +33,42 @@ class ClusterTest : public ::testing::Test {
     return "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=" + price;
   }
 
-  // This node becomes the leader and may answer queries for a minute.
+  // Makes this node the leader, with a lease of one minute.
   std::uint64_t Lead(std::int64_t term = 1) {
     leadership.SetLeader(1);
     const std::uint64_t ingress_epoch = leadership.Open(term);
-    testing_support::GrantLease(leadership, world.clock.MonotonicNs() + 60'000 * kNsPerMs);
-    world.Run();
+    testing_support::GrantLease(leadership, fixture.clock.MonotonicNs() + 60'000 * kNsPerMs);
+    fixture.Run();
     return ingress_epoch;
   }
-  // This node loses the leadership to `leader`, or to kNoLeader.
+  // Passes the leadership to `leader`, or to kNoLeader.
   void Lose(std::int32_t leader = Leadership::kNoLeader) {
     leadership.Close();
     leadership.SetLeader(leader);
-    world.Run();
+    fixture.Run();
   }
-  // Sends a signed request without running the loop, so that other things can happen before its
-  // answer.
-  std::shared_ptr<Answer> Begin(HttpMethod method, std::string_view path, const std::string& query,
-                                const TestKey& key) {
-    const std::string text = world.Sign(query, key);
-    return method == kPost ? world.Start(method, path, {}, text, key.api_key)
-                           : world.Start(method, path, text, {}, key.api_key);
+  // Sends a signed request without running the loop, so that the test can act before the response.
+  std::shared_ptr<TestResponse> Begin(HttpMethod method, std::string_view path,
+                                      const std::string& query, const TestKey& key) {
+    const std::string text = fixture.Sign(query, key);
+    return method == kPost ? fixture.Start(method, path, {}, text, key.api_key)
+                           : fixture.Start(method, path, text, {}, key.api_key);
   }
   // Sends an order that stays in the ring.
-  std::shared_ptr<Answer> InFlight(const std::string& price) {
-    world.HoldCommands(true);
-    auto response = Begin(kPost, kOrder, Limit(price), world.maker);
-    world.Run();
+  std::shared_ptr<TestResponse> InFlight(const std::string& price) {
+    fixture.HoldCommands(true);
+    auto response = Begin(kPost, kOrder, Limit(price), fixture.maker);
+    fixture.Run();
     EXPECT_EQ(response->status, 0U);
     return response;
   }
   [[nodiscard]] const ClusterCounters& counters() const {
-    return world.gateway->cluster_counters();
+    return fixture.gateway->cluster_counters();
   }
 
   Leadership leadership;
   ClusterMembership cluster{leadership, ThreeMembers(), 1};
-  World world{{}, {}, &cluster};
+  BinanceFixture fixture{{}, {}, &cluster};
 };
 
 }  // namespace lockstep

@@ -16,25 +16,25 @@ using enum HttpMethod;
 class BinanceCountdown : public ::testing::Test {
  protected:
   std::string Set(const std::string& countdown) {
-    return world_.Signed(kPost, "/api/v3/countdownCancelAll", countdown, world_.maker).body;
+    return fixture_.Signed(kPost, "/api/v3/countdownCancelAll", countdown, fixture_.maker).body;
   }
   std::string OpenOrders() {
-    return world_.Signed(kGet, "/api/v3/openOrders", "", world_.maker).body;
+    return fixture_.Signed(kGet, "/api/v3/openOrders", "", fixture_.maker).body;
   }
   void Pass(std::int64_t ns) {
-    world_.clock.AdvanceNs(ns);
-    world_.Apply(testing::Bytes(testing::Tick{}));
+    fixture_.clock.AdvanceNs(ns);
+    fixture_.Apply(testing::Bytes(testing::Tick{}));
   }
 
-  World world_;
+  BinanceFixture fixture_;
 };
 
-TEST_F(BinanceCountdown, CancelsTheOrdersOfWhoIsSilent) {
+TEST_F(BinanceCountdown, CancelsTheOrdersOfASilentClient) {
   EXPECT_EQ(Set("countdownTime=5000"),
             R"({"code":-1020,"msg":"This operation is not supported."})");
-  world_.Apply(
+  fixture_.Apply(
       testing::Bytes(testing::ActivateRules{.rules = kNewestRules, .known_by_all = kNewestRules}));
-  world_.Signed(kPost, "/api/v3/order", LimitParameters("BUY", "1", "90"), world_.maker);
+  fixture_.Signed(kPost, "/api/v3/order", LimitParameters("BUY", "1", "90"), fixture_.maker);
   EXPECT_EQ(Set("countdownTime=5000"), R"({"countdownTime":"5000"})");
   Pass(4 * kNsPerSecond);
   EXPECT_EQ(Set("countdownTime=5000"), R"({"countdownTime":"5000"})");
@@ -44,8 +44,8 @@ TEST_F(BinanceCountdown, CancelsTheOrdersOfWhoIsSilent) {
   EXPECT_EQ(OpenOrders(), "[]");
 }
 
-TEST_F(BinanceCountdown, RefusesWhatIsNoTime) {
-  world_.Apply(
+TEST_F(BinanceCountdown, RejectsAnInvalidCountdown) {
+  fixture_.Apply(
       testing::Bytes(testing::ActivateRules{.rules = kNewestRules, .known_by_all = kNewestRules}));
   EXPECT_TRUE(Set("").contains("-1102"));
   EXPECT_TRUE(Set("countdownTime=-1").contains("-1100"));

@@ -1,4 +1,4 @@
-// For each refusal, the exact status, code and text.
+// The exact status, code and text of each rejection.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -27,7 +27,7 @@ Case Order(const std::string& query, int code, const std::string& message, unsig
   return {HttpMethod::kPost, kOrder, query, status, Error(code, message)};
 }
 
-TEST(BinanceErrors, OfPlacingAnOrder) {
+TEST(BinanceErrors, NewOrderErrors) {
   const std::string limit = "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC";
   const std::string market = "symbol=BTCUSDT&side=BUY&type=MARKET";
   const std::string no_balance = "Account has insufficient balance for requested action.";
@@ -98,20 +98,20 @@ TEST(BinanceErrors, OfPlacingAnOrder) {
       Order(limit + "&quantity=%zz&price=50", -1100, "Illegal characters found in a parameter."),
       Order(limit + "&quantity=%ff&price=50", -1100, "Illegal characters found in a parameter."),
   };
-  World world;
-  world.Signed(HttpMethod::kPost, kOrder, limit + "&quantity=1&price=60&newClientOrderId=taken",
-               world.taker);
-  world.Signed(HttpMethod::kPost, kOrder,
-               "symbol=BTCUSDT&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=150",
-               world.maker);
+  BinanceFixture fixture;
+  fixture.Signed(HttpMethod::kPost, kOrder, limit + "&quantity=1&price=60&newClientOrderId=taken",
+                 fixture.taker);
+  fixture.Signed(HttpMethod::kPost, kOrder,
+                 "symbol=BTCUSDT&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=150",
+                 fixture.maker);
   for (const Case& one : cases) {
-    const Answer response = world.Signed(one.method, one.path, one.query, world.taker);
+    const TestResponse response = fixture.Signed(one.method, one.path, one.query, fixture.taker);
     EXPECT_EQ(response.status, one.status) << one.query;
     EXPECT_EQ(response.body, one.body) << one.query;
   }
 }
 
-TEST(BinanceErrors, OfOtherEndpoints) {
+TEST(BinanceErrors, OtherEndpointErrors) {
   using enum HttpMethod;
   const std::string unknown_order = Error(-2011, "Unknown order sent.");
   const std::vector<Case> cases = {
@@ -143,23 +143,24 @@ TEST(BinanceErrors, OfOtherEndpoints) {
        Error(-1122, "Invalid symbolStatus.")},
       {kGet, "/api/v3/ticker/24hr", "type=TINY", 400, Error(-1139, "Invalid ticker type.")},
   };
-  World world;
+  BinanceFixture fixture;
   for (const Case& one : cases) {
     const bool is_public = one.path.contains("klines") || one.path.contains("exchangeInfo") ||
                            one.path.contains("ticker");
-    const Answer response = is_public ? world.Send(one.method, one.path, one.query)
-                                      : world.Signed(one.method, one.path, one.query, world.taker);
+    const TestResponse response =
+        is_public ? fixture.Send(one.method, one.path, one.query)
+                  : fixture.Signed(one.method, one.path, one.query, fixture.taker);
     EXPECT_EQ(response.status, one.status) << one.path << '?' << one.query;
     EXPECT_EQ(response.body, one.body) << one.path << '?' << one.query;
   }
 }
 
-TEST(BinanceErrors, AClosedMarketAndADisabledAccount) {
-  World world;
-  world.Apply(world.commands.CreateAccount(3));
+TEST(BinanceErrors, AnUnknownAccountIsReportedAsDisabled) {
+  BinanceFixture fixture;
+  fixture.Apply(fixture.commands.CreateAccount(3));
   const TestKey nobody{std::string(64, 'n'), "s"};
-  world.keys.Add(nobody, AccountId(77), kPermissionRead | kPermissionTrade);
-  const Answer response = world.Signed(
+  fixture.keys.Add(nobody, AccountId(77), kPermissionRead | kPermissionTrade);
+  const TestResponse response = fixture.Signed(
       HttpMethod::kPost, kOrder,
       "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100", nobody);
   EXPECT_EQ(response.body, Error(-2010, "This action is disabled on this account."));

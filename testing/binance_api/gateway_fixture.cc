@@ -59,9 +59,9 @@ class TestRequest final : public HttpRequest {
 
 class TestResponder final : public HttpResponder {
  public:
-  explicit TestResponder(std::shared_ptr<Answer> response) : response_(std::move(response)) {}
+  explicit TestResponder(std::shared_ptr<TestResponse> response) : response_(std::move(response)) {}
   void Send(HttpReply reply) override {
-    EXPECT_EQ(response_->status, 0U) << "answered twice";
+    EXPECT_EQ(response_->status, 0U) << "responded twice";
     response_->status = reply.status;
     response_->body = std::move(reply.body);
     for (auto& [name, value] : reply.headers) {
@@ -70,7 +70,7 @@ class TestResponder final : public HttpResponder {
   }
 
  private:
-  std::shared_ptr<Answer> response_;
+  std::shared_ptr<TestResponse> response_;
 };
 
 struct Ed25519Pair {
@@ -136,7 +136,7 @@ void EchoFeed::Ask(MarketQuery query, std::function<void(std::string)> response)
   response(text);
 }
 
-std::string Answer::Header(std::string_view name) const {
+std::string TestResponse::Header(std::string_view name) const {
   for (const auto& [key, value] : headers) {
     if (key == name) {
       return value;
@@ -154,8 +154,9 @@ std::string TestSocket::Take() {
   return text;
 }
 
-World::World(const BinanceGatewayConfig& config, std::string audit_directory,
-             ClusterMembership* cluster, PartitionView* partition, std::size_t loops)
+BinanceFixture::BinanceFixture(const BinanceGatewayConfig& config, std::string audit_directory,
+                               ClusterMembership* cluster, PartitionView* partition,
+                               std::size_t loops)
     : config_(config),
       cluster_(cluster),
       partition_(partition),
@@ -178,7 +179,7 @@ World::World(const BinanceGatewayConfig& config, std::string audit_directory,
   if (audit_directory_.empty()) {
     audit_directory_ = own_directory_.emplace().path();
   }
-  MakeGateway();
+  CreateGateway();
   driver_.OnLeadership(1, 0);
   CreateBitcoinMarket(
       commands, [this](auto command) { Apply(command); },
@@ -191,10 +192,10 @@ World::World(const BinanceGatewayConfig& config, std::string audit_directory,
   }
 }
 
-World::~World() { EndGateway(); }
+BinanceFixture::~BinanceFixture() { StopGateway(); }
 
 // The audit log posts its last results to the loop, so the loop must still exist.
-void World::EndGateway() {
+void BinanceFixture::StopGateway() {
   for (const auto& loop : trading_) {
     loop->Stop();
   }
@@ -203,7 +204,7 @@ void World::EndGateway() {
   gateway.reset();
 }
 
-std::vector<IoThread*> World::StartLoops() {
+std::vector<IoThread*> BinanceFixture::StartLoops() {
   started_ = true;
   std::vector<IoThread*> loops;
   for (const auto& loop : trading_) {
@@ -213,8 +214,8 @@ std::vector<IoThread*> World::StartLoops() {
   return loops;
 }
 
-void World::MakeGateway() {
-  EndGateway();
+void BinanceFixture::CreateGateway() {
+  StopGateway();
   trading_.clear();
   std::vector<BinanceGateway::Loop> loops;
   for (EventRing::Reader* const reader : gateway_readers_) {
@@ -246,15 +247,15 @@ void World::MakeGateway() {
                                                                 .trading = *trading_.front()});
 }
 
-void World::RestartGateway() {
-  MakeGateway();
+void BinanceFixture::RestartGateway() {
+  CreateGateway();
   // In production, replaying the log delivers the definitions. Here they are queried.
   engine_.Query(commands.Query(QueryKind::kReference));
   events_.Publish();
   Run();
 }
 
-void World::Apply(std::span<const std::byte> command, std::uint64_t account) {
+void BinanceFixture::Apply(std::span<const std::byte> command, std::uint64_t account) {
   std::array<std::byte, limits::kMaxBatchBytes> buffer{};
   EntryBuilder builder(buffer.data(), buffer.size());
   builder.Begin(1, 1, static_cast<std::uint64_t>(position_ + 1));
@@ -267,7 +268,7 @@ void World::Apply(std::span<const std::byte> command, std::uint64_t account) {
   Run();
 }
 
-std::size_t World::ApplyWithoutRunning() {
+std::size_t BinanceFixture::ApplyWithoutRunning() {
   std::vector<std::vector<std::byte>> taken;
   command_ring_.Read(
       [&](std::span<const std::byte> message) {
@@ -286,7 +287,7 @@ std::size_t World::ApplyWithoutRunning() {
   return taken.size();
 }
 
-bool World::Step() {
+bool BinanceFixture::Step() {
   const std::size_t taken = hold_ ? 0 : ApplyWithoutRunning();
   const std::size_t queries = query_ring_.Read(
       [&](std::span<const std::byte> message) {
@@ -303,11 +304,11 @@ bool World::Step() {
   return taken != 0 || queries != 0 || any_events || handlers != 0;
 }
 
-std::size_t World::DropCommands() {
+std::size_t BinanceFixture::DropCommands() {
   return command_ring_.Read([](std::span<const std::byte>) { return true; }, SIZE_MAX);
 }
 
-void World::BeginTerm(std::int64_t term, std::uint64_t ended_epoch, std::int32_t leader) {
+void BinanceFixture::BeginTerm(std::int64_t term, std::uint64_t ended_epoch, std::int32_t leader) {
   std::byte* at = events_.Claim(limits::kMaxEventBytes);
   auto event = Encode<sbe::LeadershipTerm>(at, limits::kMaxEventBytes);
   event.position(position_).term(term).endedTenure(ended_epoch).leader(leader).reserved(0);
@@ -316,20 +317,20 @@ void World::BeginTerm(std::int64_t term, std::uint64_t ended_epoch, std::int32_t
   Run();
 }
 
-void World::Run() {
+void BinanceFixture::Run() {
   while (Step()) {
   }
 }
 
-// The loop always has a timer that fires soon, so waiting for the audit log's writer ends.
-void World::RunUntilAnswered(const Answer& response) {
+// The loop always has a timer due soon, so waiting for the audit log's writer cannot block.
+void BinanceFixture::RunUntilResponse(const TestResponse& response) {
   for (int i = 0; i < 10'000 && response.status == 0; ++i) {
     WaitForTimer();
     Run();
   }
 }
 
-std::vector<std::string> World::AuditLines() {
+std::vector<std::string> BinanceFixture::AuditLines() {
   std::promise<std::vector<std::string>> read;
   audit->Read(1, SIZE_MAX, [&](const Result<std::vector<std::string>>& lines) {
     read.set_value(lines.value_or(std::vector<std::string>{}));
@@ -337,7 +338,7 @@ std::vector<std::string> World::AuditLines() {
   return read.get_future().get();
 }
 
-void World::WaitForTimer() {
+void BinanceFixture::WaitForTimer() {
   trading_.front()->Turn(true);
   // Each loop has the same timers.
   for (std::size_t i = 1; i < trading_.size(); ++i) {
@@ -345,27 +346,29 @@ void World::WaitForTimer() {
   }
 }
 
-std::string World::Sign(const std::string& query, const TestKey& key) const {
+std::string BinanceFixture::Sign(const std::string& query, const TestKey& key) const {
   return SignAt(clock.WallNs() / 1'000'000, query, key);
 }
 
-std::string World::SignAt(std::int64_t timestamp, const std::string& query, const TestKey& key) {
+std::string BinanceFixture::SignAt(std::int64_t timestamp, const std::string& query,
+                                   const TestKey& key) {
   const std::string text =
       query + (query.empty() ? "" : "&") + "timestamp=" + std::to_string(timestamp);
   return text + "&signature=" + Signature(text, key);
 }
 
-Answer World::Signed(HttpMethod method, std::string_view path, const std::string& query,
-                     const TestKey& key) {
+TestResponse BinanceFixture::Signed(HttpMethod method, std::string_view path,
+                                    const std::string& query, const TestKey& key) {
   const std::string text = Sign(query, key);
   return InQuery(method) ? Send(method, path, text, {}, key.api_key)
                          : Send(method, path, {}, text, key.api_key);
 }
 
-std::shared_ptr<Answer> World::Start(HttpMethod method, std::string_view path,
-                                     std::string_view query, std::string_view body,
-                                     std::string_view api_key, std::string_view time_unit) {
-  auto response = std::make_shared<Answer>();
+std::shared_ptr<TestResponse> BinanceFixture::Start(HttpMethod method, std::string_view path,
+                                                    std::string_view query, std::string_view body,
+                                                    std::string_view api_key,
+                                                    std::string_view time_unit) {
+  auto response = std::make_shared<TestResponse>();
   const TestRequest request({.method = method,
                              .path = path,
                              .query = query,
@@ -375,13 +378,13 @@ std::shared_ptr<Answer> World::Start(HttpMethod method, std::string_view path,
                              .received_ns = clock.WallNs(),
                              .loop = path.starts_with("/admin") ? 0 : NextLoop()});
   const auto responder = std::make_shared<TestResponder>(response);
-  if (auto refused = gateway->Refuse(request)) {
-    responder->Send(std::move(*refused));
+  if (auto rejected = gateway->Refuse(request)) {
+    responder->Send(std::move(*rejected));
     return response;
   }
   HttpHandler& handler = path.starts_with("/admin") ? admin_gateway->handler() : gateway->rest();
   handler.Handle(request, responder);
-  // If the account has its home on another loop, the request goes there and back.
+  // If another loop owns the account, the request travels there and back.
   if (trading_.size() > 1) {
     for (const auto& loop : trading_) {
       loop->Turn();
@@ -391,20 +394,22 @@ std::shared_ptr<Answer> World::Start(HttpMethod method, std::string_view path,
   return response;
 }
 
-Answer World::Send(HttpMethod method, std::string_view path, std::string_view query,
-                   std::string_view body, std::string_view api_key, std::string_view time_unit) {
+TestResponse BinanceFixture::Send(HttpMethod method, std::string_view path, std::string_view query,
+                                  std::string_view body, std::string_view api_key,
+                                  std::string_view time_unit) {
   const auto response = Start(method, path, query, body, api_key, time_unit);
   Run();
   if (path.starts_with("/admin")) {
-    RunUntilAnswered(*response);
+    RunUntilResponse(*response);
   }
   return *response;
 }
 
-std::unique_ptr<TestSocket> World::Connect(std::string_view query, std::string_view api_key,
-                                           std::string_view path) {
+std::unique_ptr<TestSocket> BinanceFixture::Connect(std::string_view query,
+                                                    std::string_view api_key,
+                                                    std::string_view path) {
   auto socket = std::make_unique<TestSocket>();
-  socket->its_loop = NextLoop();
+  socket->loop_index = NextLoop();
   const TestRequest request({.method = HttpMethod::kGet,
                              .path = path,
                              .query = query,
@@ -412,22 +417,22 @@ std::unique_ptr<TestSocket> World::Connect(std::string_view query, std::string_v
                              .api_key = api_key,
                              .time_unit = {},
                              .received_ns = clock.WallNs(),
-                             .loop = socket->its_loop});
-  if (const auto refusal = gateway->websocket_api().Refuse(request)) {
-    socket->refused_with = refusal->status;
+                             .loop = socket->loop_index});
+  if (const auto rejection = gateway->websocket_api().Refuse(request)) {
+    socket->rejected_with = rejection->status;
     return socket;
   }
   socket->session = gateway->websocket_api().Open(request, *socket);
   return socket;
 }
 
-void World::Say(TestSocket& socket, const std::string& text) {
+void BinanceFixture::SendText(TestSocket& socket, const std::string& text) {
   socket.session->OnText(text, clock.WallNs());
   Run();
 }
 
-std::string World::SignedParams(std::vector<std::pair<std::string, std::string>> members,
-                                const TestKey& key) const {
+std::string BinanceFixture::SignedParams(std::vector<std::pair<std::string, std::string>> members,
+                                         const TestKey& key) const {
   members.emplace_back("apiKey", '"' + key.api_key + '"');
   members.emplace_back("timestamp", std::to_string(clock.WallNs() / 1'000'000));
   std::ranges::sort(members);

@@ -1,9 +1,9 @@
-// The Binance gateway and the operators' gateway with their real neighbours: the matching engine
-// behind the rings, a history in memory, an audit log on disk, a feed that returns its questions,
-// and requests in the form in which a transport delivers them.
+// The Binance gateway and the admin gateway with their real dependencies: the matching engine
+// behind the rings, an in-memory history, an audit log on disk, and a feed that echoes its queries.
+// Requests arrive in the form in which a transport delivers them.
 //
-// Threads: everything runs on the test's own thread, and only during Run(); except for the writer
-// of the audit log.
+// Threads: everything except the audit log's writer runs on the test's thread, and only during
+// Run().
 #pragma once
 
 #include <cstdint>
@@ -60,7 +60,7 @@ class FixedKeys final : public KeyStore {
   std::uint64_t generation_ = 1;
 };
 
-// Returns each question as its answer.
+// Responds to each query with a description of the query.
 class EchoFeed final : public StreamFeed {
  public:
   void SubscribeStream(SubscriberId, StreamSink&, std::string) override {}
@@ -69,22 +69,22 @@ class EchoFeed final : public StreamFeed {
   void Ask(MarketQuery query, std::function<void(std::string)> response) override;
 };
 
-// The parameters of a LIMIT order of BTCUSDT.
+// The parameters of a BTCUSDT LIMIT order.
 inline std::string LimitParameters(const std::string& side, const std::string& quantity,
                                    const std::string& price, const std::string& more = {}) {
   return "symbol=BTCUSDT&side=" + side + "&type=LIMIT&timeInForce=GTC&quantity=" + quantity +
          "&price=" + price + more;
 }
 
-struct Answer {
-  unsigned status = 0;  // 0: there is no answer yet
+struct TestResponse {
+  unsigned status = 0;  // 0: no response yet
   std::string body;
   std::vector<std::pair<std::string, std::string>> headers;
 
   [[nodiscard]] std::string Header(std::string_view name) const;
 };
 
-// A connection of the WebSocket API, as a client sees it.
+// The client's side of a WebSocket API connection.
 class TestSocket final : public WebSocketChannel {
  public:
   void Send(WebSocketText message) override {
@@ -93,65 +93,64 @@ class TestSocket final : public WebSocketChannel {
   void Close(std::uint16_t code, std::string_view) override { closed_with = code; }
   [[nodiscard]] std::size_t queued_bytes() const override { return 0; }
   [[nodiscard]] std::string_view peer_address() const override { return "10.0.0.2"; }
-  [[nodiscard]] std::size_t loop() const override { return its_loop; }
+  [[nodiscard]] std::size_t loop() const override { return loop_index; }
 
-  // Removes and returns the oldest message; empty: there is none.
+  // Removes and returns the oldest message; empty if there is none.
   std::string Take();
 
   std::deque<std::string> texts;
   std::uint16_t closed_with = 0;
-  unsigned refused_with = 0;                  // HTTP status with which the handshake was refused
-  std::unique_ptr<WebSocketSession> session;  // null: refused
-  std::size_t its_loop = 0;
+  unsigned rejected_with = 0;                 // the HTTP status of a rejected handshake
+  std::unique_ptr<WebSocketSession> session;  // null if the handshake was rejected
+  std::size_t loop_index = 0;
 };
 
-class World {
+class BinanceFixture {
  public:
   static constexpr std::int64_t kStartNs = 1'700'000'000'000'000'000;
 
-  // `audit_directory` must exist; empty: the object creates its own. `cluster` null: the node runs
-  // without a cluster. `partition` null: there are no other clusters.
-  explicit World(const BinanceGatewayConfig& config = {}, std::string audit_directory = {},
-                 ClusterMembership* cluster = nullptr, PartitionView* partition = nullptr,
-                 std::size_t loops = testing_support::TestLoops());
-  ~World();
-  World(const World&) = delete;
-  World& operator=(const World&) = delete;
+  // `audit_directory` must exist; if it is empty, the fixture creates one. `cluster` is null for a
+  // standalone node, and `partition` is null if there are no other clusters.
+  explicit BinanceFixture(const BinanceGatewayConfig& config = {}, std::string audit_directory = {},
+                          ClusterMembership* cluster = nullptr, PartitionView* partition = nullptr,
+                          std::size_t loops = testing_support::TestLoops());
+  ~BinanceFixture();
+  BinanceFixture(const BinanceFixture&) = delete;
+  BinanceFixture& operator=(const BinanceFixture&) = delete;
 
-  // Signs `query` and a timestamp with the key and sends them: in the query for GET and DELETE, in
-  // the body for POST and PUT. Runs until there is an answer.
-  Answer Signed(HttpMethod method, std::string_view path, const std::string& query,
-                const TestKey& key);
-  // Sends a request unchanged. `api_key` may also be "Bearer " and an access token. Runs the loop;
-  // for /admin until the answer is there, which is never while commands are held.
-  Answer Send(HttpMethod method, std::string_view path, std::string_view query,
-              std::string_view body = {}, std::string_view api_key = {},
-              std::string_view time_unit = {});
-  // The same without running the loop. The returned object receives the answer.
-  std::shared_ptr<Answer> Start(HttpMethod method, std::string_view path, std::string_view query,
-                                std::string_view body, std::string_view api_key,
-                                std::string_view time_unit = {});
+  // Signs `query` plus a timestamp and sends them: in the query string for GET and DELETE, in the
+  // body for POST and PUT. Runs until there is a response.
+  TestResponse Signed(HttpMethod method, std::string_view path, const std::string& query,
+                      const TestKey& key);
+  // Sends a request unchanged and runs the loop. `api_key` may also be "Bearer " and an access
+  // token. For /admin it waits for the response, which never comes while commands are held.
+  TestResponse Send(HttpMethod method, std::string_view path, std::string_view query,
+                    std::string_view body = {}, std::string_view api_key = {},
+                    std::string_view time_unit = {});
+  // The same without running the loop. The returned object receives the response.
+  std::shared_ptr<TestResponse> Start(HttpMethod method, std::string_view path,
+                                      std::string_view query, std::string_view body,
+                                      std::string_view api_key, std::string_view time_unit = {});
   // query&timestamp=…&signature=…
   std::string Sign(const std::string& query, const TestKey& key) const;
   static std::string SignAt(std::int64_t timestamp, const std::string& query, const TestKey& key);
 
   std::unique_ptr<TestSocket> Connect(std::string_view query = {}, std::string_view api_key = {},
                                       std::string_view path = "/ws-api/v3");
-  // Sends one text and runs the loop.
-  void Say(TestSocket& socket, const std::string& text);
-  // The params of a signed request: `members` (name, JSON value) with apiKey, timestamp and
+  // Sends one text message and runs the loop.
+  void SendText(TestSocket& socket, const std::string& text);
+  // Returns the params of a signed request: `members` (name, JSON value) plus apiKey, timestamp and
   // signature.
   std::string SignedParams(std::vector<std::pair<std::string, std::string>> members,
                            const TestKey& key) const;
 
-  // From now on the gateway's loops run on threads of their own, and Run does the rest. Returns
-  // them.
+  // Starts the gateway's loops on their own threads and returns them. Run still drives the engine.
   std::vector<IoThread*> StartLoops();
 
   // Passes commands to the engine and events to all readers until nothing is left.
   void Run();
-  // Runs and waits until there is an answer.
-  void RunUntilAnswered(const Answer& response);
+  // Runs until `response` has arrived.
+  void RunUntilResponse(const TestResponse& response);
   // All lines of the audit log, oldest first.
   std::vector<std::string> AuditLines();
   // While true, Run takes no commands from the ring.
@@ -166,9 +165,9 @@ class World {
   // Waits until a timer of the loop is due. The timers use the real clock.
   void WaitForTimer();
   void Apply(std::span<const std::byte> command, std::uint64_t account = 0);
-  // History reports from now on that its answers are incomplete.
+  // Makes history report from now on that its results are incomplete.
   void FailHistory() { history_.SetStatus({StatusCode::kUnavailable, "the disk is full"}); }
-  // Simulates a restart of the process: a new gateway, which has forgotten all answers.
+  // Simulates a process restart: the new gateway has an empty response cache.
   void RestartGateway();
 
   TestKey maker{std::string(64, 'm'), "maker-secret"};
@@ -186,15 +185,15 @@ class World {
   CommandBuilder commands{1};
 
  private:
-  void MakeGateway();
-  void EndGateway();
+  void CreateGateway();
+  void StopGateway();
   bool Step();
   [[nodiscard]] std::size_t NextLoop() { return next_loop_++ % trading_.size(); }
 
   BinanceGatewayConfig config_;
   ClusterMembership* cluster_;
   PartitionView* partition_;
-  std::optional<TemporaryDirectory> own_directory_;  // none: the test has given one
+  std::optional<TemporaryDirectory> own_directory_;  // empty if the test provides a directory
   std::string audit_directory_;
   IngressRing command_ring_;
   IngressRing query_ring_;
@@ -203,7 +202,7 @@ class World {
   StateMachineDriver driver_;
   MemoryHistory history_;
   EchoFeed feed_;
-  // One for each loop of the gateway. Without StartLoops the test itself runs their work.
+  // One per gateway loop. Without StartLoops, the test's thread runs the loops.
   std::vector<EventRing::Reader*> gateway_readers_;
   std::vector<std::unique_ptr<IoThread>> trading_;
   std::size_t next_loop_ = 0;  // for the next request or connection

@@ -26,22 +26,22 @@ using ::testing::StartsWith;
 using testing_support::RawConnection;
 
 constexpr std::size_t kLoops = 3;
-constexpr int kOrders = 60;  // of each client
+constexpr int kOrders = 60;  // per client
 
 class LoopsTest : public ::testing::Test {
  protected:
   LoopsTest() {
-    const std::vector<IoThread*> trading = world_.StartLoops();
+    const std::vector<IoThread*> trading = fixture_.StartLoops();
     auto started = WebServer::Start(
         {.port = 0},
-        {.clock = world_.clock,
+        {.clock = fixture_.clock,
          .trading = *trading.front(),
          .stream = stream_,
          .metrics = metrics_,
          .trouble = [] { return std::optional<std::string>(); },
-         .refuse = [this](const HttpRequest& request) { return world_.gateway->Refuse(request); },
+         .refuse = [this](const HttpRequest& request) { return fixture_.gateway->Refuse(request); },
          .more_trading = {trading.begin() + 1, trading.end()}},
-        {{.path = "/api", .http = &world_.gateway->rest(), .on_each_loop = true}});
+        {{.path = "/api", .http = &fixture_.gateway->rest(), .on_each_loop = true}});
     EXPECT_TRUE(started.has_value());
     server_ = std::move(*started);
     server_->SetServing(true);
@@ -57,17 +57,17 @@ class LoopsTest : public ::testing::Test {
   }
 
   std::string Order(const TestKey& key, int number) const {
-    const std::string body = world_.Sign(
+    const std::string body = fixture_.Sign(
         "symbol=BTCUSDT&side=BUY&type=LIMIT_MAKER&quantity=1&price=90&newClientOrderId=" +
             std::to_string(number),
         key);
     return "POST /api/v3/order HTTP/1.1\r\nHost: x\r\nX-MBX-APIKEY: " + key.api_key +
            "\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
   }
-  // Runs the engine until all clients have ended.
+  // Runs the engine until all clients have finished.
   void RunEngineFor(std::vector<std::thread> clients) {
     while (running_ != 0) {
-      world_.Run();
+      fixture_.Run();
       std::this_thread::yield();
     }
     for (std::thread& client : clients) {
@@ -75,7 +75,7 @@ class LoopsTest : public ::testing::Test {
     }
   }
 
-  World world_{{}, {}, nullptr, nullptr, kLoops};
+  BinanceFixture fixture_{{}, {}, nullptr, nullptr, kLoops};
   Metrics metrics_;
   IoThread stream_;
   std::unique_ptr<WebServer> server_;
@@ -87,7 +87,7 @@ std::string BodyOf(const std::string& response) {
   return response.substr(response.find("\r\n\r\n"));
 }
 
-// The number of orders that the account has placed, as the answer says.
+// Returns the order count in the response's headers.
 int CountIn(const std::string& response) {
   constexpr std::string_view kField = "X-MBX-ORDER-COUNT-10S: ";
   const std::size_t at = response.find(kField);
@@ -95,9 +95,9 @@ int CountIn(const std::string& response) {
 }
 
 // Each client has a connection on every loop and sends each order on all of them.
-TEST_F(LoopsTest, AnAccountIsCountedOnceAndARepeatGetsTheFirstAnswer) {
+TEST_F(LoopsTest, DuplicatesAcrossLoopsCountOnceAndShareOneResponse) {
   std::vector<std::thread> clients;
-  for (const TestKey* const key : {&world_.maker, &world_.taker}) {
+  for (const TestKey* const key : {&fixture_.maker, &fixture_.taker}) {
     ++running_;
     clients.emplace_back([this, key] {
       std::vector<std::unique_ptr<RawConnection>> connections;
@@ -118,7 +118,7 @@ TEST_F(LoopsTest, AnAccountIsCountedOnceAndARepeatGetsTheFirstAnswer) {
           responses.insert(BodyOf(response));
           counts.insert(CountIn(response));
         }
-        EXPECT_EQ(responses.size(), 1U) << "one order, one answer";
+        EXPECT_EQ(responses.size(), 1U) << "one order, one response";
       }
       EXPECT_EQ(counts.size(), static_cast<std::size_t>(kOrders));
       EXPECT_EQ(*counts.rbegin(), kOrders);
@@ -126,7 +126,7 @@ TEST_F(LoopsTest, AnAccountIsCountedOnceAndARepeatGetsTheFirstAnswer) {
     });
   }
   RunEngineFor(std::move(clients));
-  EXPECT_EQ(world_.gateway->counters().commands_accepted.load(), 2U * kOrders);
+  EXPECT_EQ(fixture_.gateway->counters().commands_accepted.load(), 2U * kOrders);
 }
 
 }  // namespace

@@ -40,9 +40,9 @@ bool MemoryHistory::Poll() {
          0;
 }
 
-void MemoryHistory::Ask(std::int64_t, std::function<void(const HistoryView&)> question) {
+void MemoryHistory::Ask(std::int64_t, std::function<void(const HistoryView&)> lookup) {
   Poll();
-  question(*this);
+  lookup(*this);
 }
 
 void MemoryHistory::OnEvent(std::span<const std::byte> message) {
@@ -52,7 +52,7 @@ void MemoryHistory::OnEvent(std::span<const std::byte> message) {
     if (report.execType() == sbe::ExecType::STATUS) {
       return;
     }
-    StoredOrder order = OrderOf(report);
+    StoredOrder order = ToStoredOrder(report);
     if (report.execType() == sbe::ExecType::TRADE) {
       fills_.push_back(FillOf(report));
     }
@@ -85,7 +85,7 @@ void MemoryHistory::OnEvent(std::span<const std::byte> message) {
     lists_[list.list_id] = list;
   } else if (template_id == sbe::TransferReport::sbeTemplateId()) {
     auto report = Decode<sbe::TransferReport>(message);
-    if (report.sentTimeNs() != 0) {  // otherwise it came in
+    if (report.sentTimeNs() != 0) {  // otherwise the transfer is incoming
       transfers_[{report.header().account(), report.getClusterAsString(), report.number()}] = {
           .number = report.number(),
           .asset = AssetId(report.asset()),
@@ -246,8 +246,8 @@ std::vector<StoredTransfer> MemoryHistory::Transfers(AccountId account, std::str
 
 std::vector<StoredTrade> MemoryHistory::Trades(SymbolId symbol, const HistoryRange& range) const {
   std::vector<StoredTrade> rows;
-  for (const auto& [of_symbol, trade] : trades_) {
-    if (of_symbol == symbol) {
+  for (const auto& [only_symbol, trade] : trades_) {
+    if (only_symbol == symbol) {
       rows.push_back(trade);
     }
   }
@@ -259,8 +259,8 @@ std::vector<StoredTrade> MemoryHistory::Trades(SymbolId symbol, const HistoryRan
 std::vector<StoredAggregateTrade> MemoryHistory::AggregateTrades(SymbolId symbol,
                                                                  const HistoryRange& range) const {
   std::vector<StoredAggregateTrade> rows;
-  for (const auto& [of_symbol, trade] : trades_) {
-    if (of_symbol == symbol) {
+  for (const auto& [only_symbol, trade] : trades_) {
+    if (only_symbol == symbol) {
       testing_support::AddToAggregates(trade, rows);
     }
   }
@@ -273,8 +273,8 @@ std::vector<StoredAggregateTrade> MemoryHistory::AggregateTrades(SymbolId symbol
 std::vector<Candle> MemoryHistory::Candles(SymbolId symbol, CandleInterval interval,
                                            const HistoryRange& range, std::int64_t) const {
   std::vector<Candle> candles;
-  for (const auto& [of_symbol, trade] : trades_) {
-    if (of_symbol != symbol) {
+  for (const auto& [only_symbol, trade] : trades_) {
+    if (only_symbol != symbol) {
       continue;
     }
     const std::int64_t open_ns = CandleOpenNs(interval, trade.time_ns);

@@ -1,4 +1,4 @@
-// The simplest possible history: it keeps all events in maps and answers at once.
+// The simplest possible history: it keeps all events in maps and responds synchronously.
 #pragma once
 
 #include <cstdint>
@@ -24,9 +24,9 @@ class MemoryHistory final : public History, private HistoryView {
 
   // Reads new events from the ring. Returns whether there were any.
   bool Poll();
-  // Marks all later answers as incomplete, with this reason.
+  // Marks all later results as incomplete, with this reason.
   void SetStatus(Status status) { status_ = std::move(status); }
-  void Ask(std::int64_t position, std::function<void(const HistoryView&)> question) override;
+  void Ask(std::int64_t position, std::function<void(const HistoryView&)> lookup) override;
 
  private:
   using OrderKey = std::tuple<std::uint64_t, std::uint32_t, std::uint64_t>;

@@ -29,110 +29,112 @@ std::string Bid(const std::string& symbol) {
 class OtherClusters : public ::testing::Test {
  protected:
   PartitionView view_{"A"};
-  World world_{{}, {}, nullptr, &view_};
+  BinanceFixture fixture_{{}, {}, nullptr, &view_};
 };
 
-TEST_F(OtherClusters, AnOrderForAnotherIsSentToItsLeaderWithTheMapsEpoch) {
+TEST_F(OtherClusters, AnOrderIsRedirectedToTheOwnersLeaderWithTheMapEpoch) {
   view_.Set(testing_support::TwoClusters());
-  const std::string text = world_.Sign(Bid("ETHUSDT"), world_.maker);
-  const Answer response = world_.Send(kPost, kOrder, "", text, world_.maker.api_key);
+  const std::string text = fixture_.Sign(Bid("ETHUSDT"), fixture_.maker);
+  const TestResponse response = fixture_.Send(kPost, kOrder, "", text, fixture_.maker.api_key);
   EXPECT_EQ(response.status, 307U);
   EXPECT_EQ(response.Header("Location"), "http://b-1:8080/api/v3/order");
   EXPECT_EQ(response.body,
             std::string(R"({"code":-1008,"msg":"Nothing was done: ETHUSDT is traded on another )") +
                 R"(cluster. Send it to http://b-1:8080.",)" + kNodesOfB + "}");
-  const Answer own = world_.Signed(kPost, kOrder, Bid("BTCUSDT"), world_.maker);
+  const TestResponse own = fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker);
   EXPECT_EQ(own.status, 200U) << own.body;
   EXPECT_EQ(own.Header("X-Lockstep-Cluster"), "A");
 }
 
-TEST_F(OtherClusters, SoAreQuestionsPublicOnesToo) {
+TEST_F(OtherClusters, SignedAndPublicQueriesAreRedirected) {
   view_.Set(testing_support::TwoClusters());
-  EXPECT_EQ(world_.Send(kGet, "/api/v3/depth", "symbol=ETHUSDT&limit=5").Header("Location"),
+  EXPECT_EQ(fixture_.Send(kGet, "/api/v3/depth", "symbol=ETHUSDT&limit=5").Header("Location"),
             "http://b-1:8080/api/v3/depth?symbol=ETHUSDT&limit=5");
-  EXPECT_EQ(world_.Signed(kGet, "/api/v3/openOrders", "symbol=ETHUSDT", world_.maker).status, 307U);
-  EXPECT_EQ(world_.Signed(kGet, "/api/v3/openOrders", "", world_.maker).status, 200U);
-  EXPECT_THAT(world_.Send(kGet, "/api/v3/depth", "symbol=XRPUSDT").body, HasSubstr("-1121"));
+  EXPECT_EQ(fixture_.Signed(kGet, "/api/v3/openOrders", "symbol=ETHUSDT", fixture_.maker).status,
+            307U);
+  EXPECT_EQ(fixture_.Signed(kGet, "/api/v3/openOrders", "", fixture_.maker).status, 200U);
+  EXPECT_THAT(fixture_.Send(kGet, "/api/v3/depth", "symbol=XRPUSDT").body, HasSubstr("-1121"));
 }
 
-TEST_F(OtherClusters, AListGoesWhereAllOfItIsTraded) {
+TEST_F(OtherClusters, ASymbolListMustBelongToOneCluster) {
   view_.Set(testing_support::TwoClusters());
-  const auto ask = [this](const std::string& symbols) {
-    return world_.Send(kGet, "/api/v3/ticker/price", "symbols=" + symbols);
+  const auto send = [this](const std::string& symbols) {
+    return fixture_.Send(kGet, "/api/v3/ticker/price", "symbols=" + symbols);
   };
-  EXPECT_EQ(ask("%5B%22BTCUSDT%22%5D").status, 200U);
-  const Answer other = ask("%5B%22ETHUSDT%22%5D");
+  EXPECT_EQ(send("%5B%22BTCUSDT%22%5D").status, 200U);
+  const TestResponse other = send("%5B%22ETHUSDT%22%5D");
   EXPECT_EQ(other.status, 307U);
   EXPECT_EQ(other.Header("Location"),
             "http://b-1:8080/api/v3/ticker/price?symbols=%5B%22ETHUSDT%22%5D");
-  const Answer both = ask("%5B%22ETHUSDT%22,%22BTCUSDT%22%5D");
+  const TestResponse both = send("%5B%22ETHUSDT%22,%22BTCUSDT%22%5D");
   EXPECT_EQ(both.status, 400U);
   EXPECT_EQ(both.body,
             R"({"code":-1128,"msg":"BTCUSDT and ETHUSDT are traded on different clusters: ask for )"
             R"(each in a request of its own, or ask an edge for both."})");
-  EXPECT_THAT(ask("%5B%22XRPUSDT%22%5D").body, HasSubstr("-1121"));
+  EXPECT_THAT(send("%5B%22XRPUSDT%22%5D").body, HasSubstr("-1121"));
 }
 
 // Otherwise a simple client would wait for an unreachable host until its own timeout.
-TEST_F(OtherClusters, AClusterThatIsAwayIsAnsweredFor) {
+TEST_F(OtherClusters, AnUnreachableClusterGives503) {
   PartitionState::Parts parts = testing_support::TwoClusters()->parts();
   for (NodeReport& node : parts.nodes) {
     node.role = NodeRole::kUnreachable;
   }
   view_.Set(std::make_shared<const PartitionState>(std::move(parts)));
-  const Answer response = world_.Signed(kPost, kOrder, Bid("ETHUSDT"), world_.maker);
+  const TestResponse response = fixture_.Signed(kPost, kOrder, Bid("ETHUSDT"), fixture_.maker);
   EXPECT_EQ(response.status, 503U);
   EXPECT_EQ(response.Header("Retry-After"), "1");
   EXPECT_EQ(response.body,
             R"({"code":-1001,"msg":"Cluster B does not answer at present: nothing was done. )"
             R"(Send the same request again."})");
-  EXPECT_EQ(world_.Signed(kPost, kOrder, Bid("BTCUSDT"), world_.maker).status, 200U);
+  EXPECT_EQ(fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker).status, 200U);
 }
 
-TEST_F(OtherClusters, WithoutASignatureAnOrderIsRefusedHere) {
+TEST_F(OtherClusters, AnUnsignedOrderIsRejectedWithoutARedirect) {
   view_.Set(testing_support::TwoClusters());
-  EXPECT_EQ(world_.Send(kPost, kOrder, "", Bid("ETHUSDT"), world_.maker.api_key).status, 400U);
+  EXPECT_EQ(fixture_.Send(kPost, kOrder, "", Bid("ETHUSDT"), fixture_.maker.api_key).status, 400U);
 }
 
-TEST_F(OtherClusters, TwoNodesThatNameEachOtherEndIn503) {
+TEST_F(OtherClusters, ARedirectLoopEndsWith503) {
   view_.Set(testing_support::TwoClusters());
-  const std::string text = world_.Sign(Bid("ETHUSDT"), world_.maker);
+  const std::string text = fixture_.Sign(Bid("ETHUSDT"), fixture_.maker);
   std::string statuses;
   for (int i = 0; i < 4; ++i) {
     statuses +=
-        std::to_string(world_.Send(kPost, kOrder, "", text, world_.maker.api_key).status) + " ";
+        std::to_string(fixture_.Send(kPost, kOrder, "", text, fixture_.maker.api_key).status) + " ";
   }
   EXPECT_EQ(statuses, "307 307 503 503 ");
 }
 
-TEST_F(OtherClusters, UntilThereIsAMapNoOrderIsTaken) {
-  const Answer early = world_.Signed(kPost, kOrder, Bid("BTCUSDT"), world_.maker);
+TEST_F(OtherClusters, OrdersAreRejectedUntilThereIsAMap) {
+  const TestResponse early = fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker);
   EXPECT_EQ(early.status, 503U);
   EXPECT_EQ(early.Header("Retry-After"), "1");
   view_.Set(testing_support::TwoClusters());
-  EXPECT_EQ(world_.Signed(kPost, kOrder, Bid("BTCUSDT"), world_.maker).status, 200U);
+  EXPECT_EQ(fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker).status, 200U);
 }
 
 TEST_F(OtherClusters, ASymbolThatIsNotPlacedHereIsNotServedEvenIfTheEngineHasIt) {
   auto parts = testing_support::TwoClusters()->parts();
   parts.map.symbols.erase(parts.map.symbols.begin());
   view_.Set(std::make_shared<const PartitionState>(parts));
-  EXPECT_THAT(world_.Signed(kPost, kOrder, Bid("BTCUSDT"), world_.maker).body, HasSubstr("-1121"));
+  EXPECT_THAT(fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker).body,
+              HasSubstr("-1121"));
 }
 
-TEST_F(OtherClusters, ExchangeInfoHasTheSymbolsOfAll) {
+TEST_F(OtherClusters, ExchangeInfoListsTheSymbolsOfAllClusters) {
   view_.Set(testing_support::TwoClusters());
-  const std::string all = world_.Send(kGet, "/api/v3/exchangeInfo", "").body;
+  const std::string all = fixture_.Send(kGet, "/api/v3/exchangeInfo", "").body;
   EXPECT_THAT(all, HasSubstr(R"({"symbol":"BTCUSDT","status":"TRADING","baseAsset":"BTC")"));
   EXPECT_THAT(all, HasSubstr(R"({"symbol":"ETHUSDT","status":"TRADING"}])"));
-  EXPECT_THAT(world_.Send(kGet, "/api/v3/exchangeInfo", "symbolStatus=HALT").body,
+  EXPECT_THAT(fixture_.Send(kGet, "/api/v3/exchangeInfo", "symbolStatus=HALT").body,
               Not(HasSubstr("USDT\"")));
 }
 
-TEST_F(OtherClusters, OnASocketTheOwnerIsTheErrorsData) {
+TEST_F(OtherClusters, AWebSocketErrorNamesTheOwnerInItsData) {
   view_.Set(testing_support::TwoClusters());
-  const auto socket = world_.Connect("returnRateLimits=false");
-  world_.Say(*socket, R"({"id":1,"method":"depth","params":{"symbol":"ETHUSDT"}})");
+  const auto socket = fixture_.Connect("returnRateLimits=false");
+  fixture_.SendText(*socket, R"({"id":1,"method":"depth","params":{"symbol":"ETHUSDT"}})");
   EXPECT_EQ(socket->Take(),
             std::string(R"({"id":1,"status":503,"error":{"code":-1008,"msg":"Nothing was done: )") +
                 R"(ETHUSDT is traded on another cluster. Send it to http://b-1:8080.","data":{)" +

@@ -1,4 +1,4 @@
-// Orders that take their price from the book, and MARKET orders of lists, over REST.
+// Pegged orders, and MARKET orders in order lists, over REST.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -16,27 +16,27 @@ const std::string kLimit = "symbol=BTCUSDT&type=LIMIT&timeInForce=GTC&quantity=0
 class BinancePeggedOrders : public ::testing::Test {
  protected:
   void UseNewRules() {
-    world_.Apply(testing::Bytes(
+    fixture_.Apply(testing::Bytes(
         testing::ActivateRules{.rules = kRulesOfPegs, .known_by_all = kRulesOfPegs}));
   }
   std::string Place(const std::string& order, std::string_view path = "/api/v3/order") {
-    world_.clock.AdvanceNs(1'000'000);
-    return world_.Signed(kPost, path, order, world_.maker).body;
+    fixture_.clock.AdvanceNs(1'000'000);
+    return fixture_.Signed(kPost, path, order, fixture_.maker).body;
   }
   std::string Order(const std::string& id) {
-    return world_
-        .Signed(kGet, "/api/v3/order", "symbol=BTCUSDT&origClientOrderId=" + id, world_.maker)
+    return fixture_
+        .Signed(kGet, "/api/v3/order", "symbol=BTCUSDT&origClientOrderId=" + id, fixture_.maker)
         .body;
   }
 
-  World world_;
+  BinanceFixture fixture_;
 };
 
-TEST_F(BinancePeggedOrders, TheAnswerNamesThePriceThatWasFound) {
+TEST_F(BinancePeggedOrders, TheResponseShowsThePeggedPrice) {
   EXPECT_TRUE(Place(kLimit + "side=SELL&pegPriceType=PRIMARY_PEG")
                   .contains("Pegged orders are not supported for this symbol."));
   UseNewRules();
-  EXPECT_TRUE(world_.Send(kGet, "/api/v3/exchangeInfo", "")
+  EXPECT_TRUE(fixture_.Send(kGet, "/api/v3/exchangeInfo", "")
                   .body.contains(R"("pegInstructionsAllowed":true)"));
   EXPECT_EQ(Place(kLimit + "side=SELL&pegPriceType=PRIMARY_PEG"),
             R"({"code":-2010,"msg":"Order book liquidity is too low for this pegged order."})");
@@ -56,24 +56,24 @@ TEST_F(BinancePeggedOrders, TheAnswerNamesThePriceThatWasFound) {
       << Order("b");
 }
 
-TEST_F(BinancePeggedOrders, TheReasonsAreBinances) {
+TEST_F(BinancePeggedOrders, ErrorsMatchBinance) {
   UseNewRules();
-  const std::string sale = kLimit + "side=SELL&";
-  EXPECT_EQ(Place(sale + "pegPriceType=BEST"), R"({"code":-1210,"msg":"Invalid pegPriceType."})");
-  EXPECT_EQ(Place(sale + "pegPriceType=MARKET_PEG&pegOffsetType=TICK&pegOffsetValue=1"),
+  const std::string sell = kLimit + "side=SELL&";
+  EXPECT_EQ(Place(sell + "pegPriceType=BEST"), R"({"code":-1210,"msg":"Invalid pegPriceType."})");
+  EXPECT_EQ(Place(sell + "pegPriceType=MARKET_PEG&pegOffsetType=TICK&pegOffsetValue=1"),
             R"({"code":-1211,"msg":"Invalid pegOffsetType."})");
-  EXPECT_TRUE(Place(sale + "pegPriceType=MARKET_PEG&pegOffsetValue=1").contains("'pegOffsetType'"));
+  EXPECT_TRUE(Place(sell + "pegPriceType=MARKET_PEG&pegOffsetValue=1").contains("'pegOffsetType'"));
   EXPECT_TRUE(Place("symbol=BTCUSDT&side=SELL&type=MARKET&quantity=1&pegPriceType=MARKET_PEG")
                   .contains("This order type may not use pegged price."));
   EXPECT_TRUE(Place("symbol=BTCUSDT&side=SELL&type=LIMIT_MAKER&quantity=1&pegPriceType=MARKET_PEG")
                   .contains("This price peg cannot be used with this order type."));
-  EXPECT_TRUE(Place(sale + "price=1&pegOffsetValue=1").contains(R"("code":-1106)"));
+  EXPECT_TRUE(Place(sell + "price=1&pegOffsetValue=1").contains(R"("code":-1106)"));
 }
 
 TEST_F(BinancePeggedOrders, AListMayEndWithAMarketOrder) {
   UseNewRules();
   const auto trade_at = [&](const std::string& price) {
-    world_.Signed(kPost, "/api/v3/order", LimitParameters("SELL", "0.1", price), world_.taker);
+    fixture_.Signed(kPost, "/api/v3/order", LimitParameters("SELL", "0.1", price), fixture_.taker);
     Place(LimitParameters("BUY", "0.1", price));
   };
   trade_at("100");
@@ -85,7 +85,7 @@ TEST_F(BinancePeggedOrders, AListMayEndWithAMarketOrder) {
   EXPECT_TRUE(list.contains(R"("listOrderStatus":"EXECUTING")")) << list;
   EXPECT_TRUE(Order("exit").contains(R"("price":"0.00000000")")) << Order("exit");
   EXPECT_TRUE(Order("exit").contains(R"("status":"PENDING_NEW")")) << Order("exit");
-  world_.Signed(kPost, "/api/v3/order", LimitParameters("SELL", "0.1", "100"), world_.taker);
+  fixture_.Signed(kPost, "/api/v3/order", LimitParameters("SELL", "0.1", "100"), fixture_.taker);
   EXPECT_TRUE(Order("exit").contains(R"("status":"EXPIRED")")) << Order("exit");
 }
 

@@ -1,4 +1,4 @@
-// A follower on real sockets, and how simple HTTP clients handle its answers.
+// A follower on real sockets, and how simple HTTP clients handle its responses.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -26,7 +26,7 @@ using ::testing::HasSubstr;
 using ::testing::StartsWith;
 using testing_support::RawConnection;
 
-// Stands for the leader and returns the request that it received.
+// Stands in for the leader, and echoes the request that it received.
 class Mirror final : public HttpHandler {
  public:
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
@@ -90,7 +90,7 @@ class FollowerOverHttp : public ::testing::Test {
         .value_or(ClusterAddresses());
   }
   std::string Signed(const std::string& query) const {
-    return World::SignAt(clock.WallNs() / 1'000'000, query, key);
+    return BinanceFixture::SignAt(clock.WallNs() / 1'000'000, query, key);
   }
   // The output of curl with `arguments` and a target on the follower.
   std::string Curl(const std::string& arguments, const std::string& target) const {
@@ -153,17 +153,17 @@ TEST_F(FollowerOverHttp, APlainClientFollowsWithMethodBodyAndKey) {
                               std::to_string(leader.server->port()) + "/api/v3/order\r\n"));
 }
 
-TEST_F(FollowerOverHttp, ProbesAndHandshakesSayWhoLeads) {
+TEST_F(FollowerOverHttp, ProbesAndHandshakesReportTheFollowerRole) {
   EXPECT_THAT(Curl("-i", "/leaderz"),
               ::testing::AllOf(StartsWith("HTTP/1.1 503 "), HasSubstr("\r\n\r\nfollower of 2\n")));
   EXPECT_THAT(Curl("-i", "/healthz"), StartsWith("HTTP/1.1 200 "));
-  const std::string refused = RawConnection(follower.server->port()).Upgrade("/ws-api/v3");
-  EXPECT_THAT(refused, StartsWith("HTTP/1.1 503 "));
-  EXPECT_THAT(refused, HasSubstr("\r\nRetry-After: 1\r\n"));
+  const std::string rejected = RawConnection(follower.server->port()).Upgrade("/ws-api/v3");
+  EXPECT_THAT(rejected, StartsWith("HTTP/1.1 503 "));
+  EXPECT_THAT(rejected, HasSubstr("\r\nRetry-After: 1\r\n"));
 }
 
-// Two nodes name each other as the leader: the client still gets a final answer.
-TEST_F(FollowerOverHttp, ARoundOfRedirectsEndsWith503) {
+// When two nodes redirect to each other, the client still gets a final response.
+TEST_F(FollowerOverHttp, ARedirectLoopEndsWith503) {
   const std::string body = Signed("symbol=BTCUSDT");
   const std::string order = "-o /dev/null -w '%{http_code} ' --data '" + body + "'";
   EXPECT_EQ(Curl(order, "/api/v3/order"), "307 ");

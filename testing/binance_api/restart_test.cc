@@ -1,5 +1,5 @@
-// A request that is repeated after a restart gets exactly the first answer, whether it was executed
-// completely, in part or not at all, and even if its orders have changed since.
+// A request that is resent after a restart gets exactly the original response, whether it executed
+// fully, partly or not at all, and even if its orders have changed since.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -19,91 +19,92 @@ constexpr std::string_view kOpenOrders = "/api/v3/openOrders";
 
 class BinanceRestart : public ::testing::Test {
  protected:
-  // Sends requests of the taker and remembers them with their answers.
-  Answer Send(HttpMethod method, std::string_view path, const std::string& parameters) {
+  // Sends a request as the taker, and records it with its response.
+  TestResponse Send(HttpMethod method, std::string_view path, const std::string& parameters) {
     Sent& sent = sent_.emplace_back();
     sent.method = method;
     sent.path = path;
-    sent.query = world_.Sign(parameters, world_.taker);
-    sent.first = world_.Send(method, path, sent.query, {}, world_.taker.api_key);
+    sent.query = fixture_.Sign(parameters, fixture_.taker);
+    sent.first = fixture_.Send(method, path, sent.query, {}, fixture_.taker.api_key);
     return sent.first;
   }
-  Answer Place(const std::string& parameters) {
+  TestResponse Place(const std::string& parameters) {
     return Send(kPost, kOrder, "symbol=BTCUSDT&type=LIMIT&timeInForce=GTC&" + parameters);
   }
-  Answer Replace(const std::string& cancel, const std::string& order) {
+  TestResponse Replace(const std::string& cancel, const std::string& order) {
     return Send(kPost, kCancelReplace, "symbol=BTCUSDT&side=BUY&" + cancel + "&" + order);
   }
-  void OfMaker(const std::string& parameters) {
-    world_.Signed(kPost, kOrder, "symbol=BTCUSDT&timeInForce=GTC&type=LIMIT&" + parameters,
-                  world_.maker);
+  void PlaceAsMaker(const std::string& parameters) {
+    fixture_.Signed(kPost, kOrder, "symbol=BTCUSDT&timeInForce=GTC&type=LIMIT&" + parameters,
+                    fixture_.maker);
   }
 
   void ExpectTheSameAfterARestart() {
-    const std::string open = world_.Signed(kGet, kOpenOrders, {}, world_.taker).body;
-    world_.RestartGateway();
+    const std::string open = fixture_.Signed(kGet, kOpenOrders, {}, fixture_.taker).body;
+    fixture_.RestartGateway();
     for (const Sent& sent : sent_) {
-      const Answer again =
-          world_.Send(sent.method, sent.path, sent.query, {}, world_.taker.api_key);
+      const TestResponse again =
+          fixture_.Send(sent.method, sent.path, sent.query, {}, fixture_.taker.api_key);
       EXPECT_EQ(again.status, sent.first.status) << sent.query;
       EXPECT_EQ(again.body, sent.first.body) << sent.query;
     }
-    EXPECT_EQ(world_.Signed(kGet, kOpenOrders, {}, world_.taker).body, open);
+    EXPECT_EQ(fixture_.Signed(kGet, kOpenOrders, {}, fixture_.taker).body, open);
   }
 
-  World world_;
+  BinanceFixture fixture_;
 
  private:
   struct Sent {
     HttpMethod method;
     std::string_view path;
     std::string query;
-    Answer first;
+    TestResponse first;
   };
   std::vector<Sent> sent_;
 };
 
 TEST_F(BinanceRestart, Amends) {
   Place("side=BUY&quantity=5&price=80&newClientOrderId=a");
-  OfMaker("side=SELL&quantity=1&price=80");
-  const Answer named = Send(kPut, kAmend, "symbol=BTCUSDT&orderId=1&newQty=4&newClientOrderId=b");
+  PlaceAsMaker("side=SELL&quantity=1&price=80");
+  const TestResponse named =
+      Send(kPut, kAmend, "symbol=BTCUSDT&orderId=1&newQty=4&newClientOrderId=b");
   EXPECT_TRUE(named.body.contains("executionId")) << named.body;
   EXPECT_TRUE(named.body.contains(R"("origClientOrderId":"a")")) << named.body;
   EXPECT_TRUE(Send(kPut, kAmend, "symbol=BTCUSDT&orderId=1&newQty=3")
                   .body.contains(R"("status":"PARTIALLY_FILLED")"));
   EXPECT_EQ(Send(kPut, kAmend, "symbol=BTCUSDT&orderId=1&newQty=9").status, 400U);
-  // The order changes until its end.
-  OfMaker("side=SELL&quantity=1&price=80");
+  // The order trades again and is then cancelled.
+  PlaceAsMaker("side=SELL&quantity=1&price=80");
   Send(kDelete, kOrder, "symbol=BTCUSDT&orderId=1");
   ExpectTheSameAfterARestart();
 }
 
-TEST_F(BinanceRestart, CancelsOfMany) {
+TEST_F(BinanceRestart, MassCancels) {
   Place("side=BUY&quantity=5&price=80");
   Place("side=BUY&quantity=5&price=81");
-  OfMaker("side=SELL&quantity=1&price=81");
+  PlaceAsMaker("side=SELL&quantity=1&price=81");
   EXPECT_EQ(Send(kDelete, kOpenOrders, "symbol=BTCUSDT").status, 200U);
   EXPECT_EQ(Send(kDelete, kOpenOrders, "symbol=BTCUSDT&recvWindow=5001").status, 400U);
   ExpectTheSameAfterARestart();
 }
 
-TEST_F(BinanceRestart, CancelReplacesDone) {
+TEST_F(BinanceRestart, SuccessfulCancelReplaces) {
   Place("side=BUY&quantity=5&price=80");
-  OfMaker("side=SELL&quantity=1&price=80");
+  PlaceAsMaker("side=SELL&quantity=1&price=80");
   const std::string rests = "type=LIMIT&timeInForce=GTC&quantity=2&price=79&newClientOrderId=n";
   EXPECT_EQ(Replace("cancelReplaceMode=STOP_ON_FAILURE&cancelOrderId=1", rests).status, 200U);
-  // It has the same name as the order that it cancels, and it trades at once.
-  OfMaker("side=SELL&quantity=1&price=82");
+  // The new order reuses the cancelled order's client id, and trades immediately.
+  PlaceAsMaker("side=SELL&quantity=1&price=82");
   EXPECT_TRUE(Replace("cancelReplaceMode=STOP_ON_FAILURE&cancelOrigClientOrderId=n",
                       "type=LIMIT&timeInForce=GTC&quantity=3&price=82&newClientOrderId=n")
                   .body.contains("tradeId"));
-  OfMaker("side=SELL&quantity=1&price=82");
+  PlaceAsMaker("side=SELL&quantity=1&price=82");
   ExpectTheSameAfterARestart();
 }
 
-TEST_F(BinanceRestart, CancelReplacesHalfDone) {
+TEST_F(BinanceRestart, PartiallyFailedCancelReplaces) {
   Place("side=BUY&quantity=5&price=80");
-  OfMaker("side=SELL&quantity=1&price=150");
+  PlaceAsMaker("side=SELL&quantity=1&price=150");
   const std::string good = "type=LIMIT&timeInForce=GTC&quantity=1&price=70";
   EXPECT_EQ(Replace("cancelReplaceMode=ALLOW_FAILURE&cancelOrderId=99", good).status, 409U);
   EXPECT_EQ(Replace("cancelReplaceMode=STOP_ON_FAILURE&cancelOrderId=1",
@@ -113,10 +114,10 @@ TEST_F(BinanceRestart, CancelReplacesHalfDone) {
   ExpectTheSameAfterARestart();
 }
 
-TEST_F(BinanceRestart, CancelReplacesRefused) {
+TEST_F(BinanceRestart, RejectedCancelReplaces) {
   Place("side=BUY&quantity=5&price=80&newClientOrderId=a");
   Place("side=BUY&quantity=5&price=80&newClientOrderId=b");
-  OfMaker("side=SELL&quantity=1&price=150");
+  PlaceAsMaker("side=SELL&quantity=1&price=150");
   const std::string good = "type=LIMIT&timeInForce=GTC&quantity=1&price=70";
   const std::string taking = "type=LIMIT_MAKER&quantity=1&price=200";
   const std::string small = "type=LIMIT&timeInForce=GTC&quantity=0.00001&price=90";
@@ -133,7 +134,7 @@ TEST_F(BinanceRestart, CancelReplacesRefused) {
 }
 
 TEST_F(BinanceRestart, OrdersByQuoteQuantity) {
-  OfMaker("side=SELL&quantity=1&price=100");
+  PlaceAsMaker("side=SELL&quantity=1&price=100");
   EXPECT_EQ(Send(kPost, kOrder, "symbol=BTCUSDT&side=BUY&type=MARKET&quoteOrderQty=20").status,
             200U);
   ExpectTheSameAfterARestart();

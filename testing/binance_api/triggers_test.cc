@@ -1,4 +1,4 @@
-// Orders with a trigger over REST, once the rules that know them are in force.
+// Conditional (stop) orders over REST, under the rules that introduce them.
 #include <gtest/gtest.h>
 
 #include <string>
@@ -19,25 +19,26 @@ const std::string kStop =
 class BinanceTriggers : public ::testing::Test {
  protected:
   BinanceTriggers() {
-    world_.Apply(testing::Bytes(
+    fixture_.Apply(testing::Bytes(
         testing::ActivateRules{.rules = kRulesOfTrails, .known_by_all = kRulesOfTrails}));
   }
   void TradeAt(const std::string& price) {
-    world_.Signed(kPost, kOrder, LimitParameters("SELL", "0.1", price), world_.maker);
-    world_.Signed(kPost, kOrder, LimitParameters("BUY", "0.1", price), world_.taker);
+    fixture_.Signed(kPost, kOrder, LimitParameters("SELL", "0.1", price), fixture_.maker);
+    fixture_.Signed(kPost, kOrder, LimitParameters("BUY", "0.1", price), fixture_.taker);
   }
   std::string Place(const std::string& order) {
-    return world_.Signed(kPost, kOrder, order, world_.maker).body;
+    return fixture_.Signed(kPost, kOrder, order, fixture_.maker).body;
   }
   std::string StopNow() {
-    return world_.Signed(kGet, kOrder, "symbol=BTCUSDT&origClientOrderId=stop", world_.maker).body;
+    return fixture_.Signed(kGet, kOrder, "symbol=BTCUSDT&origClientOrderId=stop", fixture_.maker)
+        .body;
   }
 
-  World world_;
+  BinanceFixture fixture_;
 };
 
-TEST_F(BinanceTriggers, AStopWaitsUntilItsTriggerIsReached) {
-  EXPECT_TRUE(world_.Send(kGet, "/api/v3/exchangeInfo", "")
+TEST_F(BinanceTriggers, AStopOrderStartsWorkingWhenItTriggers) {
+  EXPECT_TRUE(fixture_.Send(kGet, "/api/v3/exchangeInfo", "")
                   .body.contains(R"("MARKET","STOP_LOSS","STOP_LOSS_LIMIT","TAKE_PROFIT",)"));
   TradeAt("100");
   EXPECT_EQ(Place(kStop + "stop&newOrderRespType=RESULT"),
@@ -50,16 +51,16 @@ TEST_F(BinanceTriggers, AStopWaitsUntilItsTriggerIsReached) {
   EXPECT_TRUE(StopNow().contains(R"("isWorking":false,"workingTime":-1)")) << StopNow();
   TradeAt("95");
   EXPECT_TRUE(StopNow().contains(R"("isWorking":true,"workingTime":1700000000000)")) << StopNow();
-  EXPECT_TRUE(world_.Send(kGet, "/api/v3/depth", "symbol=BTCUSDT").status == 200U);
+  EXPECT_TRUE(fixture_.Send(kGet, "/api/v3/depth", "symbol=BTCUSDT").status == 200U);
 }
 
-TEST_F(BinanceTriggers, ATriggerFollowsThePrice) {
-  const std::string info = world_.Send(kGet, "/api/v3/exchangeInfo", "").body;
+TEST_F(BinanceTriggers, ATrailingStopFollowsThePrice) {
+  const std::string info = fixture_.Send(kGet, "/api/v3/exchangeInfo", "").body;
   EXPECT_TRUE(info.contains(R"("allowTrailingStop":true)"));
   EXPECT_TRUE(info.contains(R"({"filterType":"TRAILING_DELTA","minTrailingAboveDelta":10,)"));
   TradeAt("100");
-  const std::string sale = "symbol=BTCUSDT&side=SELL&type=STOP_LOSS&quantity=0.5&trailingDelta=";
-  EXPECT_TRUE(Place(sale + "500&newClientOrderId=stop&newOrderRespType=RESULT")
+  const std::string sell = "symbol=BTCUSDT&side=SELL&type=STOP_LOSS&quantity=0.5&trailingDelta=";
+  EXPECT_TRUE(Place(sell + "500&newClientOrderId=stop&newOrderRespType=RESULT")
                   .contains(R"("side":"SELL","trailingDelta":500,"trailingTime":1700000000000,)"));
   TradeAt("110");
   TradeAt("104.51");
@@ -67,13 +68,13 @@ TEST_F(BinanceTriggers, ATriggerFollowsThePrice) {
   TradeAt("104.5");
   EXPECT_TRUE(StopNow().contains(R"("trailingDelta":500,"trailingTime":-1)")) << StopNow();
   EXPECT_TRUE(StopNow().contains(R"("isWorking":true)")) << StopNow();
-  EXPECT_EQ(Place(sale + "9"), R"({"code":-1013,"msg":"Filter failure: TRAILING_DELTA"})");
+  EXPECT_EQ(Place(sell + "9"), R"({"code":-1013,"msg":"Filter failure: TRAILING_DELTA"})");
   EXPECT_TRUE(Place("symbol=BTCUSDT&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=200&"
                     "trailingDelta=100")
                   .contains(R"("code":-1106)"));
 }
 
-TEST_F(BinanceTriggers, TheReasonsAreBinances) {
+TEST_F(BinanceTriggers, ErrorsMatchBinance) {
   EXPECT_TRUE(
       Place(kStop + "early").contains("This order type is not possible in this trading phase."));
   TradeAt("95");

@@ -18,79 +18,79 @@ std::string Call(const std::string& id, const std::string& method, const std::st
   return "{\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":" + params + "}";
 }
 
-TEST(BinanceWebSocket, EveryKindOfIdComesBackAsItWas) {
-  World world;
-  const auto socket = world.Connect("returnRateLimits=false");
+TEST(BinanceWebSocket, EchoesEveryKindOfId) {
+  BinanceFixture fixture;
+  const auto socket = fixture.Connect("returnRateLimits=false");
   for (const std::string id : {"1", "\"abc\"", "null", "18446744073709551615", "\"q\\\"q\""}) {
-    world.Say(*socket, Call(id, "ping", "{}"));
+    fixture.SendText(*socket, Call(id, "ping", "{}"));
     EXPECT_EQ(socket->Take(), "{\"id\":" + id + ",\"status\":200,\"result\":{}}");
   }
-  world.Say(*socket, R"({"id":7,"method":"v3/time"})");
+  fixture.SendText(*socket, R"({"id":7,"method":"v3/time"})");
   EXPECT_EQ(socket->Take(), R"({"id":7,"status":200,"result":{"serverTime":1700000000000}})");
 }
 
-TEST(BinanceWebSocket, LimitsAreToldUnlessNotWanted) {
-  World world;
-  const auto socket = world.Connect();
-  world.Say(*socket, Call("1", "ping", "{}"));
+TEST(BinanceWebSocket, ReturnsRateLimitsUnlessDisabled) {
+  BinanceFixture fixture;
+  const auto socket = fixture.Connect();
+  fixture.SendText(*socket, Call("1", "ping", "{}"));
   EXPECT_EQ(socket->Take(),
             R"({"id":1,"status":200,"result":{},"rateLimits":[{"rateLimitType":"REQUEST_WEIGHT",)"
             R"("interval":"MINUTE","intervalNum":1,"limit":6000,"count":1}]})");
-  world.Say(*socket, Call("2", "ping", R"({"returnRateLimits":false})"));
+  fixture.SendText(*socket, Call("2", "ping", R"({"returnRateLimits":false})"));
   EXPECT_EQ(socket->Take(), R"({"id":2,"status":200,"result":{}})");
 }
 
-TEST(BinanceWebSocket, WhatIsNoRequestIsAnErrorAndNotTheEnd) {
-  World world;
-  const auto socket = world.Connect("returnRateLimits=false");
+TEST(BinanceWebSocket, AnInvalidRequestGetsAnErrorAndKeepsTheConnection) {
+  BinanceFixture fixture;
+  const auto socket = fixture.Connect("returnRateLimits=false");
   const std::string invalid =
       R"("status":400,"error":{"code":-1135,"msg":"Invalid JSON Request"}})";
   for (const std::string text :
        {"", "no", "{", "[]", "{}", R"({"id":{},"method":"ping"})",
         R"({"method":"ping","params":[]})", R"({"method":"ping","params":{"a":{"b":1}}})",
         R"({"method":"ping","params":{"a":1,"a":2}})", R"({"method":5})"}) {
-    world.Say(*socket, text);
+    fixture.SendText(*socket, text);
     EXPECT_EQ(socket->Take(), "{\"id\":null," + invalid) << text;
   }
-  world.Say(*socket, R"({"id":3,"method":"order.guess"})");
+  fixture.SendText(*socket, R"({"id":3,"method":"order.guess"})");
   EXPECT_EQ(
       socket->Take(),
       R"({"id":3,"status":400,"error":{"code":-1020,"msg":"This operation is not supported."}})");
-  world.Say(*socket, std::string(100'000, '['));
+  fixture.SendText(*socket, std::string(100'000, '['));
   EXPECT_EQ(socket->Take(), "{\"id\":null," + invalid);
 }
 
-TEST(BinanceWebSocket, OrdersArePlacedAndCancelledAsByRest) {
-  World world;
-  const auto socket = world.Connect("returnRateLimits=false");
+TEST(BinanceWebSocket, PlacesAndCancelsOrdersLikeRest) {
+  BinanceFixture fixture;
+  const auto socket = fixture.Connect("returnRateLimits=false");
   // Numbers and booleans are signed exactly as they are written.
-  world.Say(*socket, Call("\"o\"", "order.place",
-                          world.SignedParams({{"symbol", "\"BTCUSDT\""},
-                                              {"side", "\"BUY\""},
-                                              {"type", "\"LIMIT\""},
-                                              {"timeInForce", "\"GTC\""},
-                                              {"quantity", "0.50"},
-                                              {"price", "\"100.25\""},
-                                              {"newClientOrderId", "\"ws\""},
-                                              {"newOrderRespType", "\"ACK\""},
-                                              {"returnRateLimits", "false"},
-                                              {"recvWindow", "10000"}},
-                                             world.maker)));
+  fixture.SendText(*socket, Call("\"o\"", "order.place",
+                                 fixture.SignedParams({{"symbol", "\"BTCUSDT\""},
+                                                       {"side", "\"BUY\""},
+                                                       {"type", "\"LIMIT\""},
+                                                       {"timeInForce", "\"GTC\""},
+                                                       {"quantity", "0.50"},
+                                                       {"price", "\"100.25\""},
+                                                       {"newClientOrderId", "\"ws\""},
+                                                       {"newOrderRespType", "\"ACK\""},
+                                                       {"returnRateLimits", "false"},
+                                                       {"recvWindow", "10000"}},
+                                                      fixture.maker)));
   EXPECT_EQ(socket->Take(),
             R"({"id":"o","status":200,"result":{"symbol":"BTCUSDT","orderId":1,"orderListId":-1,)"
             R"("clientOrderId":"ws","transactTime":1700000000000}})");
-  world.Say(*socket,
-            Call("2", "order.status",
-                 world.SignedParams({{"symbol", "\"BTCUSDT\""}, {"orderId", "1"}}, world.maker)));
+  fixture.SendText(*socket, Call("2", "order.status",
+                                 fixture.SignedParams({{"symbol", "\"BTCUSDT\""}, {"orderId", "1"}},
+                                                      fixture.maker)));
   EXPECT_TRUE(socket->Take().contains(R"("status":"NEW")"));
-  world.Say(*socket,
-            Call("3", "order.cancel",
-                 world.SignedParams({{"symbol", "\"BTCUSDT\""}, {"orderId", "1"}}, world.maker)));
+  fixture.SendText(*socket, Call("3", "order.cancel",
+                                 fixture.SignedParams({{"symbol", "\"BTCUSDT\""}, {"orderId", "1"}},
+                                                      fixture.maker)));
   EXPECT_TRUE(socket->Take().contains(R"("status":"CANCELED")"));
-  world.Say(*socket, Call("4", "account.status", world.SignedParams({}, world.maker)));
+  fixture.SendText(*socket, Call("4", "account.status", fixture.SignedParams({}, fixture.maker)));
   EXPECT_TRUE(socket->Take().contains(R"("asset":"BTC")"));
-  const TestKey wrong{world.maker.api_key, "wrong"};
-  world.Say(*socket, Call("5", "account.status", world.SignedParams({}, wrong)));
+  const TestKey wrong{fixture.maker.api_key, "wrong"};
+  fixture.SendText(*socket, Call("5", "account.status", fixture.SignedParams({}, wrong)));
   EXPECT_EQ(
       socket->Take(),
       R"({"id":5,"status":400,"error":{"code":-1022,"msg":"Signature for this request is not )"
@@ -98,18 +98,18 @@ TEST(BinanceWebSocket, OrdersArePlacedAndCancelledAsByRest) {
 }
 
 // The text of each value is signed, not its meaning.
-TEST(BinanceWebSocket, NothingOfWhatIsSignedCanBeChanged) {
-  World world;
-  const auto socket = world.Connect("returnRateLimits=false");
-  const std::string params = world.SignedParams({{"symbol", "\"BTCUSDT\""},
-                                                 {"side", "\"BUY\""},
-                                                 {"type", "\"LIMIT\""},
-                                                 {"timeInForce", "\"GTC\""},
-                                                 {"quantity", "0.50"},
-                                                 {"price", "\"100.25\""}},
-                                                world.maker);
+TEST(BinanceWebSocket, AnyChangeInvalidatesTheSignature) {
+  BinanceFixture fixture;
+  const auto socket = fixture.Connect("returnRateLimits=false");
+  const std::string params = fixture.SignedParams({{"symbol", "\"BTCUSDT\""},
+                                                   {"side", "\"BUY\""},
+                                                   {"type", "\"LIMIT\""},
+                                                   {"timeInForce", "\"GTC\""},
+                                                   {"quantity", "0.50"},
+                                                   {"price", "\"100.25\""}},
+                                                  fixture.maker);
   const auto place = [&](const std::string& sent) {
-    world.Say(*socket, Call("1", "order.place", sent));
+    fixture.SendText(*socket, Call("1", "order.place", sent));
     return socket->Take();
   };
   const struct {
@@ -118,12 +118,12 @@ TEST(BinanceWebSocket, NothingOfWhatIsSignedCanBeChanged) {
     std::string to;
   } changes[] = {
       {"a value changed", "100.25", "100.26"},
-      {"a number written otherwise, to the same meaning", "0.50", "0.5"},
-      {"a text that was a number, to the same meaning", "\"100.25\"", "100.250"},
+      {"an equivalent number", "0.50", "0.5"},
+      {"a string sent as an equivalent number", "\"100.25\"", "100.250"},
       {"a name changed", "\"price\"", "\"stopPrice\""},
       {"something left out", R"("timeInForce":"GTC",)", ""},
       {"something added", "{", R"({"newClientOrderId":"a",)"},
-      {"another account's key", world.maker.api_key, world.taker.api_key},
+      {"another account's key", fixture.maker.api_key, fixture.taker.api_key},
   };
   for (const auto& [what, from, to] : changes) {
     std::string changed = params;
@@ -132,41 +132,42 @@ TEST(BinanceWebSocket, NothingOfWhatIsSignedCanBeChanged) {
     EXPECT_TRUE(place(changed).contains(R"("code":-1022)")) << what;
   }
   EXPECT_TRUE(place(params).contains(R"("orderId":1,)"))
-      << "none of the refused requests may have an effect";
+      << "no rejected request may have an effect";
 }
 
-TEST(BinanceWebSocket, AnswersForAClosedConnectionAreDropped) {
-  World world;
-  auto socket = world.Connect();
-  world.HoldCommands(true);
-  world.Say(*socket, Call("1", "order.place",
-                          world.SignedParams({{"symbol", "\"BTCUSDT\""},
-                                              {"side", "\"BUY\""},
-                                              {"type", "\"LIMIT\""},
-                                              {"timeInForce", "\"GTC\""},
-                                              {"quantity", "1"},
-                                              {"price", "100"}},
-                                             world.maker)));
+TEST(BinanceWebSocket, DropsResponsesForAClosedConnection) {
+  BinanceFixture fixture;
+  auto socket = fixture.Connect();
+  fixture.HoldCommands(true);
+  fixture.SendText(*socket, Call("1", "order.place",
+                                 fixture.SignedParams({{"symbol", "\"BTCUSDT\""},
+                                                       {"side", "\"BUY\""},
+                                                       {"type", "\"LIMIT\""},
+                                                       {"timeInForce", "\"GTC\""},
+                                                       {"quantity", "1"},
+                                                       {"price", "100"}},
+                                                      fixture.maker)));
   socket->session->OnClosed();
   socket.reset();
-  world.HoldCommands(false);
-  world.Run();
-  EXPECT_TRUE(world.Signed(HttpMethod::kGet, "/api/v3/openOrders", "", world.maker)
+  fixture.HoldCommands(false);
+  fixture.Run();
+  EXPECT_TRUE(fixture.Signed(HttpMethod::kGet, "/api/v3/openOrders", "", fixture.maker)
                   .body.contains(R"("orderId":1)"));
 }
 
-std::unique_ptr<TestSocket> Subscribed(World& world, const TestKey& key) {
-  auto socket = world.Connect("returnRateLimits=false");
-  world.Say(*socket, Call("1", "userDataStream.subscribe.signature", world.SignedParams({}, key)));
+std::unique_ptr<TestSocket> Subscribed(BinanceFixture& fixture, const TestKey& key) {
+  auto socket = fixture.Connect("returnRateLimits=false");
+  fixture.SendText(*socket,
+                   Call("1", "userDataStream.subscribe.signature", fixture.SignedParams({}, key)));
   EXPECT_EQ(socket->Take(), R"({"id":1,"status":200,"result":{"subscriptionId":0}})");
   return socket;
 }
 
-TEST(BinanceUserStream, AnOrderFromItsStartToItsEnd) {
-  World world;
-  const auto socket = Subscribed(world, world.maker);
-  world.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100", "&newClientOrderId=mine"),
-               world.maker);
+TEST(BinanceUserStream, OrderLifecycle) {
+  BinanceFixture fixture;
+  const auto socket = Subscribed(fixture, fixture.maker);
+  fixture.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100", "&newClientOrderId=mine"),
+                 fixture.maker);
   EXPECT_EQ(socket->Take(),
             R"({"subscriptionId":0,"event":{"e":"executionReport","E":1700000000000,"s":"BTCUSDT",)"
             R"("c":"mine","S":"SELL","o":"LIMIT","f":"GTC","q":"0.50000000","p":"100.00000000",)"
@@ -178,7 +179,7 @@ TEST(BinanceUserStream, AnOrderFromItsStartToItsEnd) {
             R"({"subscriptionId":0,"event":{"e":"outboundAccountPosition","E":1700000000000,)"
             R"("u":1700000000000,"B":[{"a":"USDT","f":"1000000.00000000","l":"0.00000000"},)"
             R"({"a":"BTC","f":"99.50000000","l":"0.50000000"}]}})");
-  world.Signed(kPost, kOrder, LimitParameters("BUY", "0.2", "100"), world.taker);
+  fixture.Signed(kPost, kOrder, LimitParameters("BUY", "0.2", "100"), fixture.taker);
   const std::string trade = socket->Take();
   EXPECT_TRUE(trade.contains(R"("x":"TRADE","X":"PARTIALLY_FILLED")")) << trade;
   EXPECT_TRUE(trade.contains(R"("l":"0.20000000","z":"0.20000000","L":"100.00000000",)"
@@ -186,7 +187,7 @@ TEST(BinanceUserStream, AnOrderFromItsStartToItsEnd) {
       << trade;
   EXPECT_TRUE(trade.contains(R"("t":1,)") && trade.contains(R"("m":true)")) << trade;
   EXPECT_TRUE(socket->Take().contains("outboundAccountPosition"));
-  world.Signed(kDelete, kOrder, "symbol=BTCUSDT&orderId=1&newClientOrderId=bye", world.maker);
+  fixture.Signed(kDelete, kOrder, "symbol=BTCUSDT&orderId=1&newClientOrderId=bye", fixture.maker);
   const std::string cancel = socket->Take();
   EXPECT_TRUE(cancel.contains(R"("c":"bye",)") && cancel.contains(R"("C":"mine","x":"CANCELED")"))
       << cancel;
@@ -194,13 +195,13 @@ TEST(BinanceUserStream, AnOrderFromItsStartToItsEnd) {
   EXPECT_EQ(socket->Take(), "");
 }
 
-TEST(BinanceUserStream, PreventedQuantityStandsInItsOwnFields) {
-  World world;
-  world.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100"), world.maker);
-  const auto socket = Subscribed(world, world.maker);
-  world.Signed(kPost, kOrder,
-               LimitParameters("BUY", "0.3", "100", "&selfTradePreventionMode=EXPIRE_TAKER"),
-               world.maker);
+TEST(BinanceUserStream, PreventedQuantityHasItsOwnFields) {
+  BinanceFixture fixture;
+  fixture.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100"), fixture.maker);
+  const auto socket = Subscribed(fixture, fixture.maker);
+  fixture.Signed(kPost, kOrder,
+                 LimitParameters("BUY", "0.3", "100", "&selfTradePreventionMode=EXPIRE_TAKER"),
+                 fixture.maker);
   EXPECT_TRUE(socket->Take().contains(R"("x":"NEW")"));
   const std::string prevented = socket->Take();
   EXPECT_TRUE(prevented.contains(R"("x":"TRADE_PREVENTION","X":"EXPIRED_IN_MATCH")")) << prevented;
@@ -212,83 +213,83 @@ TEST(BinanceUserStream, PreventedQuantityStandsInItsOwnFields) {
 }
 
 TEST(BinanceUserStream, DepositsAreBalanceUpdates) {
-  World world;
-  const auto socket = Subscribed(world, world.maker);
-  world.Apply(world.commands.Deposit(1, 1, 150'000'000, 1, 100));
+  BinanceFixture fixture;
+  const auto socket = Subscribed(fixture, fixture.maker);
+  fixture.Apply(fixture.commands.Deposit(1, 1, 150'000'000, 1, 100));
   EXPECT_EQ(socket->Take(),
             R"({"subscriptionId":0,"event":{"e":"balanceUpdate","E":1700000000000,"a":"USDT",)"
             R"("d":"1.50000000","T":1700000000000}})");
   EXPECT_TRUE(socket->Take().contains("outboundAccountPosition"));
 }
 
-TEST(BinanceUserStream, OneOfAnAccountOnAConnectionAndItCanBeEnded) {
-  World world;
-  const auto socket = Subscribed(world, world.maker);
-  world.Say(*socket,
-            Call("2", "userDataStream.subscribe.signature", world.SignedParams({}, world.maker)));
+TEST(BinanceUserStream, AllowsOneSubscriptionPerAccountUntilUnsubscribe) {
+  BinanceFixture fixture;
+  const auto socket = Subscribed(fixture, fixture.maker);
+  fixture.SendText(*socket, Call("2", "userDataStream.subscribe.signature",
+                                 fixture.SignedParams({}, fixture.maker)));
   EXPECT_EQ(socket->Take(),
             R"({"id":2,"status":400,"error":{"code":-2035,"msg":"User Data Stream subscription )"
             R"(already active."}})");
-  world.Say(*socket,
-            Call("3", "userDataStream.subscribe.signature", world.SignedParams({}, world.taker)));
+  fixture.SendText(*socket, Call("3", "userDataStream.subscribe.signature",
+                                 fixture.SignedParams({}, fixture.taker)));
   EXPECT_EQ(socket->Take(), R"({"id":3,"status":200,"result":{"subscriptionId":1}})");
-  world.Say(*socket, Call("4", "session.subscriptions", "{}"));
+  fixture.SendText(*socket, Call("4", "session.subscriptions", "{}"));
   EXPECT_EQ(socket->Take(),
             R"({"id":4,"status":200,"result":[{"subscriptionId":0},{"subscriptionId":1}]})");
-  world.Say(*socket, Call("5", "userDataStream.unsubscribe", R"({"subscriptionId":9})"));
+  fixture.SendText(*socket, Call("5", "userDataStream.unsubscribe", R"({"subscriptionId":9})"));
   EXPECT_TRUE(socket->Take().contains("-2036"));
-  world.Say(*socket, Call("6", "userDataStream.unsubscribe", R"({"subscriptionId":0})"));
+  fixture.SendText(*socket, Call("6", "userDataStream.unsubscribe", R"({"subscriptionId":0})"));
   EXPECT_EQ(socket->Take(), R"({"id":6,"status":200,"result":{}})");
   EXPECT_TRUE(
       socket->Take().contains(R"({"subscriptionId":0,"event":{"e":"eventStreamTerminated")"));
-  world.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100"), world.maker);
+  fixture.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100"), fixture.maker);
   EXPECT_EQ(socket->Take(), "");
-  world.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100"), world.taker);
+  fixture.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100"), fixture.taker);
   EXPECT_TRUE(socket->Take().starts_with(R"({"subscriptionId":1,)"));
 }
 
-TEST(BinanceUserStream, OperatorsAreAnsweredWhileCustomersComeAndGo) {
-  World world;
-  const auto expect_responses = [&world](const std::string& when) {
+TEST(BinanceUserStream, AdminRequestsWorkWhileStreamsOpenAndClose) {
+  BinanceFixture fixture;
+  const auto expect_responses = [&fixture](const std::string& when) {
     for (const auto& [method, path, parameters] :
          {std::tuple(kPost, "/admin/v1/deposit",
                      "accountId=2&asset=USDT&amount=1&source=1&number=9"),
           std::tuple(HttpMethod::kGet, "/admin/v1/account", "accountId=2")}) {
-      world.clock.AdvanceNs(1'000'000);  // a different request
-      const std::string text = world.Sign(parameters, world.admin);
+      fixture.clock.AdvanceNs(1'000'000);  // a different request
+      const std::string text = fixture.Sign(parameters, fixture.admin);
       const bool is_action = method == kPost;
-      const auto response = world.Start(method, path, is_action ? "" : text, is_action ? text : "",
-                                        world.admin.api_key);
+      const auto response = fixture.Start(method, path, is_action ? "" : text,
+                                          is_action ? text : "", fixture.admin.api_key);
       for (int i = 0; i < 100 && response->status == 0; ++i) {
-        world.Run();
-        world.WaitForTimer();
+        fixture.Run();
+        fixture.WaitForTimer();
       }
       EXPECT_EQ(response->status, 200U) << path << " " << when;
     }
   };
   std::vector<std::unique_ptr<TestSocket>> sockets;
   for (int i = 0; i < 3; ++i) {
-    sockets.push_back(Subscribed(world, world.maker));
-    sockets.push_back(Subscribed(world, world.taker));
+    sockets.push_back(Subscribed(fixture, fixture.maker));
+    sockets.push_back(Subscribed(fixture, fixture.taker));
   }
-  expect_responses("while they are there");
+  expect_responses("while the streams are open");
   for (const auto& socket : sockets) {
     socket->session->OnClosed();
   }
   sockets.clear();
-  world.Run();
-  expect_responses("when they have gone");
+  fixture.Run();
+  expect_responses("after the streams have closed");
 }
 
 TEST(BinanceUserStream, ARevokedKeyEndsItsStream) {
-  World world;
-  const auto socket = Subscribed(world, world.maker);
-  world.keys.Add(world.maker, AccountId(1), kPermissionRead | kPermissionTrade, false);
+  BinanceFixture fixture;
+  const auto socket = Subscribed(fixture, fixture.maker);
+  fixture.keys.Add(fixture.maker, AccountId(1), kPermissionRead | kPermissionTrade, false);
   for (int i = 0; i < 100 && socket->texts.empty(); ++i) {
-    world.WaitForTimer();
+    fixture.WaitForTimer();
   }
   EXPECT_TRUE(socket->Take().contains("eventStreamTerminated"));
-  world.Apply(world.commands.Deposit(1, 1, 1, 1, 100));
+  fixture.Apply(fixture.commands.Deposit(1, 1, 1, 1, 100));
   EXPECT_EQ(socket->Take(), "");
 }
 
