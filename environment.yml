@@ -30,7 +30,6 @@ dependencies:
   - prometheus-cpp
   - rapidjson
   - rocksdb
-  - simdjson
   - tomlplusplus
   - zlib
   - zstd

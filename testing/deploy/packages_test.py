@@ -74,7 +74,7 @@ class Packages(unittest.TestCase):
         """Installs as the first release's instructions said: the program under /usr/local, and a unit and settings in /etc."""
         unpack(RELEASED / "program.tar.zst", self.directory)
         unpack(RELEASED / "data/exchange-stopped.tar.zst", self.directory)
-        self.debian.run("apt-get", "install", "--yes", "--no-install-recommends", "librocksdb7.8", "libprometheus-cpp-core1.0", "libsodium23", "libsimdjson14",
+        self.debian.run("apt-get", "install", "--yes", "--no-install-recommends", "librocksdb7.8", "libprometheus-cpp-core1.0", "libsodium23",
                         "libsqlite3-0", "libfmt9", "libtomlplusplus3", "libssl3")
         self.debian.run("useradd", "--system", "--home-dir", DATA, "--shell", "/usr/sbin/nologin", "lockstep")
         for file in (self.directory / "program").iterdir():

@@ -1,10 +1,10 @@
 #include "gateway/api/parameters.h"
 
-#include <simdjson.h>
-
 #include <algorithm>
 #include <cstddef>
 #include <utility>
+
+#include "base/os/text_encoding.h"
 
 namespace lockstep {
 namespace {
@@ -58,7 +58,7 @@ std::optional<std::string_view> Parameters::Decode(std::string_view text) {
       i += 2;
     }
   }
-  if (!simdjson::validate_utf8(decoded.data(), decoded.size())) {
+  if (FindInvalidUtf8(decoded) != std::string_view::npos) {
     return std::nullopt;
   }
   return buffers_.emplace_back(std::move(decoded));
