@@ -39,6 +39,7 @@
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/Reject.h"
 #include "node/config/exchange_config.h"
+#include "node/recovery/node_heal.h"
 #include "node/services/exchange_dev.h"
 #include "protocol/entry.h"
 #include "sequencer/aeron/aeron_echo.h"
@@ -77,7 +78,7 @@ class EngineMember {
         engine_(config.engine, events_),
         driver_(engine_, events_, clock_,
                 {.node = Node(config), .boot_id = boot_id_, .leadership = &leadership_}),
-        sequencer_(AeronOptionsOf(config, clock_), leadership_,
+        sequencer_(HealingAeronOptions(config, clock_), leadership_,
                    [this] { driver_.OnIngressClosed(); }),
         batcher_({.origin_node = Node(config),
                   .boot_id = boot_id_,
@@ -98,13 +99,13 @@ class EngineMember {
 
   Status Run(const MemberLoad& load) {
     // Same thread kind as a gateway: threads that yield to each other need equal scheduling.
-    DescribeThread("gateway", ThreadKind::kPrompt);
+    ConfigureThread("gateway", ThreadKind::kLowLatency);
     if (Status status = sequencer_.Recover(driver_); !status.ok()) {
       return status;
     }
     engine_thread_.Start();
     sequencer_thread_.Start();
-    while (engine_.TakeMemoryAhead()) {  // a real node does this soon after startup
+    while (engine_.PrefaultMemory()) {  // a real node does this soon after startup
     }
     while (leadership_.ingress_epoch() == Leadership::kNoIngressEpoch) {
       PollEvents();
@@ -285,7 +286,7 @@ Status RunMember(const MemberArguments& arguments) {
   std::filesystem::create_directories(config.data_directory, ignored);
   CommandBuilder builder;
   const std::size_t bytes = kCommandPrefixBytes + builder.NewOrder(LoadOrder()).size();
-  return RunAeronEcho(AeronOptionsOf(config, clock),
+  return RunAeronEcho(HealingAeronOptions(config, clock),
                       {.command_bytes = (bytes + 7) & ~std::size_t{7},
                        .rate = load.rate,
                        .seconds = load.seconds,

@@ -110,7 +110,7 @@ class CrowdedContract final : public StandaloneEngine {
       command.status(sbe::TradingStatus::TRADING).filters().tickMultiple(1).lotMultiple(1);
     });
     Send<sbe::SetContract>([](auto& command) {
-      const TierRows tiers = {{{.floor = 0, .highest_leverage = 100, .maintenance_ppm = 5'000}}};
+      const TierRows tiers = {{{.floor = 0, .max_leverage = 100, .maintenance_ppm = 5'000}}};
       FeedRows feeds{};
       for (std::uint32_t i = 0; i < 3; ++i) {
         feeds[i] = {.account = kFirstFeed + i, .weight = 1, .is_own_market = 0};

@@ -62,7 +62,7 @@ std::string EnduranceLoad::Finish() {
 void EnduranceLoad::Run() {
   AwaitMarket();
   const std::uint64_t before = last_sequence_;
-  commands_.CountRequests();
+  commands_.UseSequencedIds();
   last_response_ns_ = clock_.MonotonicNs();
   // The last command is a cancel, so that the book is left as it was.
   while (!stopping_.load() || submitted_ % 2 != 0 || client_.in_flight() != 0) {
@@ -149,7 +149,7 @@ void EnduranceLoad::HandleOutcome(const RequestId& id, Outcome outcome,
     }
     CompareResult(*repetition, outcome, message);
     repetitions_.erase(repetition);
-    commands_.NoteResponse(id);
+    commands_.RecordResponse(id);
     return;
   }
   auto replayed = As<sbe::RequestReplayed>(message);
@@ -161,7 +161,7 @@ void EnduranceLoad::HandleOutcome(const RequestId& id, Outcome outcome,
   executed_.fetch_add(1);
   const std::uint64_t order_id = report ? report->orderId() : replayed ? replayed->orderId() : 0;
   if (repetition == repetitions_.end() || order_id == 0) {
-    commands_.NoteResponse(id);
+    commands_.RecordResponse(id);
     return;
   }
   repetition->order_id = order_id;

@@ -167,7 +167,7 @@ Result<std::unique_ptr<Nginx>> Nginx::Start(const std::string& directory) {
 
 Nginx::~Nginx() {
   process_.Signal(SIGTERM);
-  if (!process_.AwaitEnd(10'000)) {
+  if (!process_.AwaitExit(10'000)) {
     process_.Kill();
   }
 }

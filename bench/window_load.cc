@@ -37,7 +37,7 @@ class WindowLoad {
   WindowLoad(std::span<SbeClient* const> clients, std::uint32_t symbol) : symbol_(symbol) {
     for (SbeClient* client : clients) {
       traders_.push_back({.client = client, .commands = {}, .in_flight = {}});
-      traders_.back().commands.CountRequests();
+      traders_.back().commands.UseSequencedIds();
     }
   }
 
@@ -137,7 +137,7 @@ class WindowLoad {
     }
     figures_.round_trip_ns.Record(now_ns - trader.in_flight.front().at_ns);
     trader.in_flight.pop_front();
-    trader.commands.NoteResponse(id);
+    trader.commands.RecordResponse(id);
     ++answered_;
     return true;
   }

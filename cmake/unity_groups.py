@@ -9,8 +9,8 @@ import re
 import sys
 
 # A full group compiles in about 20 s, which is the rebuild time after a change to any of its files.
-MOST_IN_GROUP = 17
-MOST_TESTS_IN_GROUP = 8
+MAX_IN_GROUP = 17
+MAX_TESTS_IN_GROUP = 8
 UNNAMED = re.compile(r"^namespace \{\n(.*?)^\}  // namespace$", re.DOTALL | re.MULTILINE)
 TYPE = re.compile(r"(?:template\s*<.*>\s*)?(?:struct|class|enum class|enum|union|concept)\s+(\w+)")
 ALIAS = re.compile(r"(?:using|namespace)\s+(\w+)\s*=")
@@ -38,9 +38,9 @@ def groups(paths: list[str]) -> list[int]:
     for path in paths:
         with open(path, encoding="utf-8") as file:
             own = names(file.read())
-        most = MOST_TESTS_IN_GROUP if path.endswith("_test.cc") else MOST_IN_GROUP
+        limit = MAX_TESTS_IN_GROUP if path.endswith("_test.cc") else MAX_IN_GROUP
         fitting = (number for number, others in enumerate(taken)
-                   if numbers.count(number) < most and all(line is not None and others[name] == line for name, line in own.items() if name in others))
+                   if numbers.count(number) < limit and all(line is not None and others[name] == line for name, line in own.items() if name in others))
         numbers.append(next(fitting, len(taken)))
         if numbers[-1] == len(taken):
             taken.append({})

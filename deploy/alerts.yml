@@ -52,7 +52,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} lags its cluster by {{ $value | humanize1024 }}B of log."
           runbook: "If the node has just started, wait. Otherwise its disk or CPU is too slow for the load, or other workloads compete with it."
-          docs: docs/operations.md#watch
+          docs: docs/operations.md#monitoring
       - alert: LockstepEngineBehind
         expr: lockstep_log_committed_position - lockstep_log_applied_position > 8388608
         for: 5s

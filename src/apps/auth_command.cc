@@ -163,7 +163,7 @@ int SetDisabled(const AuthArguments& arguments, bool disabled) {
 }
 
 int CreateKey(const AuthArguments& arguments) {
-  KeyTerms terms;
+  KeyAttributes terms;
   if (!arguments.label.empty()) {
     terms.label = arguments.label;
   }

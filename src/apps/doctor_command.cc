@@ -62,21 +62,22 @@ int CheckBeforeStart(const DoctorArguments& arguments) {
     return kExitBadInput;
   }
   std::vector<MachineCheck> checks = CheckMachine(config);
-  std::vector<SeenNode> others;
+  std::vector<SurveyedNode> others;
   for (const MemberAddresses& member : MembersOf(config, false)) {
-    others.push_back(AskNode(member));
+    others.push_back(QueryNode(member));
   }
   // The other members may be started later.
-  if (std::ranges::any_of(others, [](const SeenNode& seen) { return seen.status.has_value(); })) {
+  if (std::ranges::any_of(others,
+                          [](const SurveyedNode& seen) { return seen.status.has_value(); })) {
     std::ranges::move(CheckCluster(others, false), std::back_inserter(checks));
   }
   return ReportChecks(checks);
 }
 
 int CheckRunningCluster(const std::string& node) {
-  std::vector<SeenNode> nodes = AskAllNodes(node);
+  std::vector<SurveyedNode> nodes = QueryAllNodes(node);
   if (nodes.empty()) {  // a standalone exchange lists no members
-    SeenNode standalone = AskNode({.id = 0, .rest = node, .sbe = {}});
+    SurveyedNode standalone = QueryNode({.id = 0, .rest = node, .sbe = {}});
     if (standalone.status) {
       nodes.push_back(std::move(standalone));
     }

@@ -129,7 +129,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   if (Status prepared = kind == Kind::kNode ? PrepareNode(config) : CheckExchangeParts(config);
       !prepared.ok()) {
     std::fprintf(stderr, "%s: %s\n", name, prepared.message().c_str());
-    return StopSignalWaits() ? 0 : 1;
+    return IsStopSignalPending() ? 0 : 1;
   }
   if (kind == Kind::kNode) {
     config.aeron.mtu = ChooseMtu(config);
@@ -137,12 +137,12 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   auto process = ExchangeProcess::Start(config);
   if (!process) {
     std::fprintf(stderr, "%s: %s\n", name, process.error().message().c_str());
-    if (StopSignalWaits()) {
+    if (IsStopSignalPending()) {
       return 0;  // startup was interrupted by a stop signal
     }
     return process.error().code() == StatusCode::kInvalidArgument ? 2 : 1;
   }
-  NoteParts(config);
+  RecordParts(config);
   if (kind == Kind::kNode) {
     (*process)->Watch();  // with --dev, a leader creates the market before it reports ready
   }

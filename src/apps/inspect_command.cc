@@ -76,7 +76,8 @@ Result<std::vector<Segment>> SegmentsAt(const std::string& path, std::int64_t& e
   if (!segments) {
     return segments;
   }
-  const std::int64_t base = PositionOfFileName(fs::path(path).filename().string(), kSegmentEnding);
+  const std::int64_t base =
+      ParsePositionFileName(fs::path(path).filename().string(), kSegmentEnding);
   std::erase_if(*segments, [base](const Segment& segment) { return segment.base < base; });
   if (base < 0 || segments->empty() || segments->front().base != base) {
     return Error(StatusCode::kNotFound, path + ": not a segment of a log");

@@ -101,6 +101,9 @@ Result<bool> ShowTracesAt(const std::string& address, const std::string& id) {
             trace.request = recorded.Text("request");
             trace.status = recorded.Number("status");
             Read(entry, trace);
+            if (trace.processes.empty()) {
+              return Status(StatusCode::kCorruption, "a trace has no receivedNs");
+            }
           }
         }
         return Status::Ok();
@@ -123,7 +126,7 @@ int ShowTrace(const TraceArguments& arguments) {
   }
   bool found = *known;
   if (!found) {  // another node of the cluster may have served the request
-    const SeenNode queried = AskNode({.id = -1, .rest = arguments.http, .sbe = {}});
+    const SurveyedNode queried = QueryNode({.id = -1, .rest = arguments.http, .sbe = {}});
     for (const MemberAddresses& member :
          queried.status ? queried.status->members : std::vector<MemberAddresses>()) {
       found = ShowTracesAt(member.rest, arguments.id).value_or(false) || found;

@@ -35,7 +35,7 @@ AuditLog::AuditLog(AuditFile file, const Clock& clock)
 
 AuditLog::~AuditLog() { Stop(); }
 
-void AuditLog::Stop() { EndThread(thread_, mutex_, stop_, wake_); }
+void AuditLog::Stop() { StopThread(thread_, mutex_, stop_, wake_); }
 
 void AuditLog::Append(Kind kind, std::string members, Done done) {
   QueueItem line{

@@ -19,7 +19,7 @@ std::optional<std::uint32_t> AttemptLimits::CountLogin(std::string_view address,
       wait_s = std::max(wait_s, counts.SecondsLeft(wall_ns));
     }
   };
-  take(by_address_, CustomerOf(address), settings_.by_address_per_minute);
+  take(by_address_, CustomerKey(address), settings_.by_address_per_minute);
   if (wait_s == 0) {  // a blocked address must not use up a user name's attempts
     take(by_name_minute_, user, settings_.by_name_per_minute);
     take(by_name_hour_, user, settings_.by_name_per_hour);
@@ -50,7 +50,7 @@ void AttemptLimits::RecordWrongCode(std::string_view name, std::int64_t wall_ns)
 std::optional<std::uint32_t> AttemptLimits::CountRegistration(std::string_view address,
                                                               std::int64_t wall_ns) {
   const std::lock_guard lock(mutex_);
-  if (++registrations_.At(CustomerOf(address), wall_ns) > settings_.registrations_per_hour) {
+  if (++registrations_.At(CustomerKey(address), wall_ns) > settings_.registrations_per_hour) {
     return registrations_.SecondsLeft(wall_ns);
   }
   return std::nullopt;

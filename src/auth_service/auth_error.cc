@@ -43,7 +43,7 @@ AuthError MakeAuthError(AuthErrorKind kind, std::string_view argument) {
   return {.kind = kind,
           .status = row.status,
           .code = row.code,
-          .message = Sentence(row.text, {argument})};
+          .message = FormatErrorText(row.text, {argument})};
 }
 
 AuthError TooManyAttempts(std::uint32_t retry_after_s) {

@@ -21,7 +21,7 @@ constexpr char kKeyFile[] = "master.key";
 std::string KeyPath(const std::string& directory) { return directory + "/" + kKeyFile; }
 std::string NextKeyPath(const std::string& directory) { return directory + "/master.key.next"; }
 
-StorePlace StorePlaceOf(const AuthPlace& place) {
+StoreLocation StorePlaceOf(const AuthPlace& place) {
   return {.directory = place.directory,
           .file = kStoreFile,
           .etcd = place.etcd,
@@ -110,7 +110,7 @@ Result<std::unique_ptr<AuthService>> AuthService::Open(const AuthPlace& place,
   if (!begun) {
     return std::unexpected(service->vault_.Problem());
   }
-  if (Status noted = NoteRecordStore(StorePlaceOf(place), *service->store_); !noted.ok()) {
+  if (Status noted = RegisterRecordStore(StorePlaceOf(place), *service->store_); !noted.ok()) {
     return std::unexpected(noted);
   }
   return service;

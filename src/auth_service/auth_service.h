@@ -25,7 +25,7 @@ namespace lockstep {
 
 struct AuthPlace {
   std::string directory;
-  EtcdPlace etcd = {.prefix = "lockstep/auth/"};  // if it has members, etcd stores the records
+  EtcdLocation etcd = {.prefix = "lockstep/auth/"};  // if it has members, etcd stores the records
   bool begin_anew = false;  // whether an empty store may replace one that was lost
 };
 

@@ -71,7 +71,7 @@ AuthResult<KeyService::Owned> KeyService::ReadOwned(Transaction& transaction,
   return Owned{.user = std::move(*owner), .key = text ? ApiKeyFromJson(*text) : ApiKey()};
 }
 
-AuthResult<bool> KeyService::Apply(const KeyTerms& attributes, const User& user,
+AuthResult<bool> KeyService::Apply(const KeyAttributes& attributes, const User& user,
                                    ApiKey& key) const {
   if (attributes.label) {
     auto label = Label(*attributes.label);
@@ -151,8 +151,8 @@ AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, User& user, Ap
 }
 
 AuthResult<NewApiKey> KeyService::Create(const Caller& caller, const std::string& user_name,
-                                         const KeyTerms& attributes, std::string_view public_key,
-                                         std::string_view code) {
+                                         const KeyAttributes& attributes,
+                                         std::string_view public_key, std::string_view code) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<NewApiKey> {
     const auto refuse = [&](const AuthError& error) {
       return LogRefused(transaction, caller, "CREATE_KEY", user_name, error);
@@ -202,7 +202,7 @@ AuthResult<ApiKey> KeyService::Find(const std::string& api_key) {
 }
 
 AuthResult<ApiKey> KeyService::Change(const Caller& caller, const std::string& user_name,
-                                      const std::string& api_key, const KeyTerms& attributes,
+                                      const std::string& api_key, const KeyAttributes& attributes,
                                       std::string_view code) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<ApiKey> {
     const auto refuse = [&](const AuthError& error) {

@@ -22,7 +22,7 @@ namespace lockstep {
 
 // An unset member keeps the value of an existing key. For a new key it means the default given
 // here.
-struct KeyTerms {
+struct KeyAttributes {
   std::optional<std::string> label = {};
   std::optional<std::uint64_t> account = {};      // one of the user's accounts; default: the first
   std::optional<std::uint32_t> permissions = {};  // default: READ
@@ -46,12 +46,12 @@ class KeyService {
 
   // `public_key`: an Ed25519 key in PEM, or its base64; empty: the service creates an HMAC secret.
   [[nodiscard]] AuthResult<NewApiKey> Create(const Caller& caller, const std::string& user,
-                                             const KeyTerms& attributes,
+                                             const KeyAttributes& attributes,
                                              std::string_view public_key, std::string_view code);
   [[nodiscard]] AuthResult<std::vector<ApiKey>> List(const std::string& user);
   [[nodiscard]] AuthResult<ApiKey> Change(const Caller& caller, const std::string& user,
-                                          const std::string& api_key, const KeyTerms& attributes,
-                                          std::string_view code);
+                                          const std::string& api_key,
+                                          const KeyAttributes& attributes, std::string_view code);
   // Creates a key with the same attributes and lifetime as the old one. The old key expires after
   // `overlap_s`.
   [[nodiscard]] AuthResult<NewApiKey> Rotate(const Caller& caller, const std::string& user,
@@ -72,7 +72,7 @@ class KeyService {
   [[nodiscard]] AuthResult<Owned> ReadOwned(Vault::Transaction& transaction,
                                             const std::string& user,
                                             const std::string& api_key) const;
-  [[nodiscard]] AuthResult<bool> Apply(const KeyTerms& attributes, const User& user,
+  [[nodiscard]] AuthResult<bool> Apply(const KeyAttributes& attributes, const User& user,
                                        ApiKey& key) const;
   [[nodiscard]] AuthResult<NewApiKey> Issue(Vault::Transaction& transaction, User& user, ApiKey key,
                                             std::string_view public_key) const;

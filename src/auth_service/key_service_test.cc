@@ -23,13 +23,13 @@ class KeyServiceTest : public ServiceTest {
  protected:
   KeyServiceTest() { Register(); }
 
-  [[nodiscard]] NewApiKey Create(const KeyTerms& attributes = {},
+  [[nodiscard]] NewApiKey Create(const KeyAttributes& attributes = {},
                                  const std::string& public_key = "") {
     const auto created = keys().Create(caller_, "alice", attributes, public_key, "");
     EXPECT_TRUE(created) << created.error().message;
     return created.value_or(NewApiKey());
   }
-  int CreateCode(const KeyTerms& attributes, const std::string& public_key = "") {
+  int CreateCode(const KeyAttributes& attributes, const std::string& public_key = "") {
     return Code(keys().Create(caller_, "alice", attributes, public_key, ""));
   }
   // The changes since the last call.

@@ -75,7 +75,7 @@ std::string ToJson(const BackupManifest& manifest) {
   return JsonObject([&](JsonWriter& json) {
     json.Field("version", kVersion);
     json.Field("position", manifest.position);
-    json.Field("madeNs", manifest.made_ns);
+    json.Field("madeNs", manifest.created_ns);
     json.Field("origin", manifest.origin);
     if (manifest.keeps_old) {
       json.Field("keepsOld", true);
@@ -96,7 +96,7 @@ Result<BackupManifest> ParseBackupManifest(std::string_view json) {
                                                     " of backups is unknown to this program");
     }
     manifest.position = reader.Number("position");
-    manifest.made_ns = reader.Number("madeNs");
+    manifest.created_ns = reader.Number("madeNs");
     manifest.origin = reader.Text("origin");
     reader.Take("keepsOld", manifest.keeps_old);
     reader.ForEach("files", [&](JsonReader& file) {

@@ -24,9 +24,9 @@ struct BackupFile {
 };
 
 struct BackupManifest {
-  std::int64_t position = 0;  // the backup covers the log up to this position
-  std::int64_t made_ns = 0;   // wall clock
-  std::string origin{};       // human-readable description of the source
+  std::int64_t position = 0;    // the backup covers the log up to this position
+  std::int64_t created_ns = 0;  // wall clock
+  std::string origin{};         // human-readable description of the source
   // Used during a restore: if true, the replaced data is moved to DATA/evidence, not deleted.
   bool keeps_old = false;
   std::vector<BackupFile> files{};

@@ -58,7 +58,7 @@ class BackupDirectoryTest : public ::testing::Test {
     Write(backup() + "/history/CURRENT", "rows");
     Write(backup() + "/snapshots/1.snapshot", "state");
     Write(backup() + "/log-base", "7\n");
-    BackupManifest manifest{.position = 7, .made_ns = 1, .origin = "a test"};
+    BackupManifest manifest{.position = 7, .created_ns = 1, .origin = "a test"};
     manifest.files = *ListBackupFiles(backup());
     EXPECT_TRUE(WriteBackupManifest(backup(), manifest).ok());
     return manifest;
@@ -124,11 +124,11 @@ TEST_F(BackupDirectoryTest, DetectsCorruptionAndReplacesNothing) {
   const BackupManifest manifest = MakeBackup();
   FillData();
   Write(backup() + "/snapshots/1.snapshot", "stale");
-  const Status restored = TakeInCopy(backup(), manifest, data(), true);
+  const Status restored = RestoreFromCopy(backup(), manifest, data(), true);
   EXPECT_EQ(restored.code(), StatusCode::kCorruption);
   EXPECT_TRUE(restored.message().contains("snapshots/1.snapshot")) << restored.message();
   EXPECT_EQ(Read(data() + "/archive/0-0.rec"), "old log");
-  const auto finished = FinishTakingIn(data());
+  const auto finished = FinishRestore(data());
   ASSERT_TRUE(finished);
   EXPECT_FALSE(*finished) << "there is no complete backup to restore";
 }
@@ -136,9 +136,9 @@ TEST_F(BackupDirectoryTest, DetectsCorruptionAndReplacesNothing) {
 TEST_F(BackupDirectoryTest, ReplacesAnExistingLogOnlyOnRequest) {
   const BackupManifest manifest = MakeBackup();
   FillData();
-  EXPECT_EQ(TakeInCopy(backup(), manifest, data(), false).code(), StatusCode::kAlreadyExists);
+  EXPECT_EQ(RestoreFromCopy(backup(), manifest, data(), false).code(), StatusCode::kAlreadyExists);
   EXPECT_EQ(Read(data() + "/archive/0-0.rec"), "old log");
-  const Status restored = TakeInCopy(backup(), manifest, data(), true);
+  const Status restored = RestoreFromCopy(backup(), manifest, data(), true);
   EXPECT_TRUE(restored.ok()) << restored.message();
   ExpectRestored();
 }
@@ -146,19 +146,19 @@ TEST_F(BackupDirectoryTest, ReplacesAnExistingLogOnlyOnRequest) {
 TEST_F(BackupDirectoryTest, NeverReplacesAStandaloneExchange) {
   const BackupManifest manifest = MakeBackup();
   Write(data() + "/journal/0.log", "trades");
-  EXPECT_EQ(TakeInCopy(backup(), manifest, data(), true).code(), StatusCode::kInvalidArgument);
+  EXPECT_EQ(RestoreFromCopy(backup(), manifest, data(), true).code(), StatusCode::kInvalidArgument);
   EXPECT_EQ(Read(data() + "/journal/0.log"), "trades");
 }
 
 TEST_F(BackupDirectoryTest, PartialDownloadChangesNothing) {
   FillData();
   Write(data() + "/incoming/history/CURRENT", "ro");
-  const auto finished = FinishTakingIn(data());
+  const auto finished = FinishRestore(data());
   ASSERT_TRUE(finished) << finished.error().message();
   EXPECT_FALSE(*finished);
   EXPECT_EQ(Read(data() + "/archive/0-0.rec"), "old log");
   const BackupManifest manifest = MakeBackup();
-  EXPECT_TRUE(TakeInCopy(backup(), manifest, data(), true).ok());
+  EXPECT_TRUE(RestoreFromCopy(backup(), manifest, data(), true).ok());
   ExpectRestored();
 }
 
@@ -186,7 +186,7 @@ TEST_F(BackupDirectoryTest, InterruptedReplacementIsFinished) {
   for (int steps = 0; steps <= 4; ++steps) {
     SCOPED_TRACE(steps);
     interrupted_after(steps);
-    const auto finished = FinishTakingIn(data());
+    const auto finished = FinishRestore(data());
     ASSERT_TRUE(finished) << finished.error().message();
     EXPECT_TRUE(*finished);
     ExpectRestored();
@@ -221,7 +221,7 @@ TEST_F(BackupDirectoryTest, ReplacedDataIsKeptAsEvidence) {
       fs::remove_all(data() + "/history");
       fs::rename(incoming + "/history", data() + "/history");
     }
-    const auto finished = FinishTakingIn(data());
+    const auto finished = FinishRestore(data());
     ASSERT_TRUE(finished) << finished.error().message();
     EXPECT_TRUE(*finished);
     ExpectRestored();
@@ -236,12 +236,12 @@ TEST_F(BackupDirectoryTest, NewEvidenceReplacesOldEvidence) {
   for (const char* log : {"first", "second"}) {
     FillData();
     Write(data() + "/archive/0-0.rec", log);
-    ASSERT_TRUE(NoteHealDue(data(), "it differs", "all statuses", 0).ok());
+    ASSERT_TRUE(RecordHealDue(data(), "it differs", "all statuses", 0).ok());
     ASSERT_TRUE(PrepareIncoming(data(), true));
     fs::copy(backup(), data() + "/incoming",
              fs::copy_options::recursive | fs::copy_options::overwrite_existing);
     fs::remove(data() + "/incoming/backup.json");
-    const Status restored = TakeIn(data(), manifest, OldData::kKeepAsEvidence);
+    const Status restored = InstallBackup(data(), manifest, OldData::kKeepAsEvidence);
     ASSERT_TRUE(restored.ok()) << restored.message();
     ExpectRestored();
     EXPECT_EQ(Read(data() + "/evidence/archive/0-0.rec"), log);
@@ -256,7 +256,7 @@ TEST_F(BackupDirectoryTest, NewEvidenceReplacesOldEvidence) {
 TEST_F(BackupDirectoryTest, RemainingDataCanBeSetAside) {
   FillData();
   Write(data() + "/cluster/recording.log", "terms");
-  ASSERT_TRUE(NoteHealDue(data(), "archive is missing", "", 0).ok());
+  ASSERT_TRUE(RecordHealDue(data(), "archive is missing", "", 0).ok());
   const Status aside = SetAside(data());
   ASSERT_TRUE(aside.ok()) << aside.message();
   for (const char* part : {"archive", "cluster", "snapshots"}) {
@@ -270,7 +270,7 @@ TEST_F(BackupDirectoryTest, RemainingDataCanBeSetAside) {
 TEST_F(BackupDirectoryTest, RepeatedHealsRequireAnOperator) {
   constexpr std::int64_t kMinuteNs = 60'000'000'000;
   const auto is_recorded = [this](std::int64_t minute) {
-    return NoteHealDue(data(), "it differs", "", minute * kMinuteNs).ok();
+    return RecordHealDue(data(), "it differs", "", minute * kMinuteNs).ok();
   };
   EXPECT_TRUE(is_recorded(0));
   EXPECT_TRUE(is_recorded(20));
@@ -307,11 +307,11 @@ TEST_F(BackupDirectoryTest, ReleaseMarkIsNotMistakenForAnInterruptedReseed) {
   ASSERT_FALSE(rejected);
   EXPECT_NE(rejected.error().message().find("start the newer program again"), std::string::npos)
       << rejected.error().message();
-  EXPECT_FALSE(FinishTakingIn(data()).value_or(true));
+  EXPECT_FALSE(FinishRestore(data()).value_or(true));
   EXPECT_EQ(Read(data() + "/snapshots/0.snapshot"), "old state");
 
   const BackupManifest manifest = MakeBackup();
-  const Status restored = TakeInCopy(backup(), manifest, data(), true);
+  const Status restored = RestoreFromCopy(backup(), manifest, data(), true);
   ASSERT_TRUE(restored.ok()) << restored.message();
   ExpectRestored();
   EXPECT_FALSE(HasReleaseMark(data())) << "the node writes it again when it runs";

@@ -54,8 +54,8 @@ Status WriteHealRecord(const std::string& data_directory, const HealRecord& reco
   return ReplaceTextFile(PathIn(data_directory), text);
 }
 
-Status NoteHealDue(const std::string& data_directory, std::string why, std::string seen,
-                   std::int64_t wall_ns) {
+Status RecordHealDue(const std::string& data_directory, std::string why, std::string seen,
+                     std::int64_t wall_ns) {
   // A record that cannot be read is replaced.
   HealRecord record = ReadHealRecord(data_directory).value_or(HealRecord());
   std::erase_if(record.begun_ns,

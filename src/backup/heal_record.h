@@ -33,8 +33,8 @@ struct HealRecord {
 [[nodiscard]] Status WriteHealRecord(const std::string& data_directory, const HealRecord& record);
 
 // Records that a heal is due. kUnavailable: the hourly limit is reached, and nothing was written.
-[[nodiscard]] Status NoteHealDue(const std::string& data_directory, std::string why,
-                                 std::string seen, std::int64_t wall_ns);
+[[nodiscard]] Status RecordHealDue(const std::string& data_directory, std::string why,
+                                   std::string seen, std::int64_t wall_ns);
 // Records that the node's data has been replaced. Does nothing if no heal was due.
 [[nodiscard]] Status RecordHealed(const std::string& data_directory);
 

@@ -100,7 +100,7 @@ Result<std::string> PrepareIncoming(const std::string& data_directory, bool repl
         data_directory + " is the data directory of an exchange that runs without a cluster");
   }
   // An interrupted restore may have left a mix of old and new parts, so finish it first.
-  if (const auto finished = FinishTakingIn(data_directory); !finished) {
+  if (const auto finished = FinishRestore(data_directory); !finished) {
     return std::unexpected(finished.error());
   }
   const auto is_present = [&](std::string_view part) {
@@ -150,7 +150,7 @@ Status SetAside(const std::string& data_directory) {
   return WriteHealRecord(data_directory, *record);
 }
 
-Status TakeIn(const std::string& data_directory, BackupManifest manifest, OldData old_data) {
+Status InstallBackup(const std::string& data_directory, BackupManifest manifest, OldData old_data) {
   manifest.keeps_old = old_data == OldData::kKeepAsEvidence;
   Status status = manifest.keeps_old ? BeginEvidence(data_directory) : Status::Ok();
   if (status.ok()) {
@@ -159,11 +159,11 @@ Status TakeIn(const std::string& data_directory, BackupManifest manifest, OldDat
   if (!status.ok()) {
     return status;
   }
-  const auto finished = FinishTakingIn(data_directory);
+  const auto finished = FinishRestore(data_directory);
   return finished ? Status::Ok() : finished.error();
 }
 
-Result<bool> FinishTakingIn(const std::string& data_directory) {
+Result<bool> FinishRestore(const std::string& data_directory) {
   if (HasReleaseMark(data_directory)) {
     return false;
   }
@@ -198,8 +198,8 @@ Result<bool> FinishTakingIn(const std::string& data_directory) {
   return status.ok() ? Result<bool>(true) : std::unexpected(status);
 }
 
-Status TakeInCopy(const std::string& directory, const BackupManifest& manifest,
-                  const std::string& data_directory, bool replace) {
+Status RestoreFromCopy(const std::string& directory, const BackupManifest& manifest,
+                       const std::string& data_directory, bool replace) {
   const auto incoming = PrepareIncoming(data_directory, replace);
   if (!incoming) {
     return incoming.error();
@@ -209,7 +209,7 @@ Status TakeInCopy(const std::string& directory, const BackupManifest& manifest,
     status = CheckBackupFiles(*incoming, manifest);
   }
   if (status.ok()) {
-    status = TakeIn(data_directory, manifest);
+    status = InstallBackup(data_directory, manifest);
   }
   if (!status.ok()) {
     DropIncoming(data_directory);

@@ -35,14 +35,14 @@ inline constexpr const char* kEvidenceName = "evidence";
 enum class OldData : std::uint8_t { kRemove, kKeepAsEvidence };
 
 // Replaces the old data with the files in `manifest`, which must be staged and verified.
-[[nodiscard]] Status TakeIn(const std::string& data_directory, BackupManifest manifest,
-                            OldData old_data = OldData::kRemove);
+[[nodiscard]] Status InstallBackup(const std::string& data_directory, BackupManifest manifest,
+                                   OldData old_data = OldData::kRemove);
 
 // Finishes an interrupted InstallBackup. Returns true if there was one.
-[[nodiscard]] Result<bool> FinishTakingIn(const std::string& data_directory);
+[[nodiscard]] Result<bool> FinishRestore(const std::string& data_directory);
 
 // Stages, verifies and installs a copy of the backup in `directory`.
-[[nodiscard]] Status TakeInCopy(const std::string& directory, const BackupManifest& manifest,
-                                const std::string& data_directory, bool replace);
+[[nodiscard]] Status RestoreFromCopy(const std::string& directory, const BackupManifest& manifest,
+                                     const std::string& data_directory, bool replace);
 
 }  // namespace lockstep

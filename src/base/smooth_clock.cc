@@ -52,7 +52,7 @@ SmoothClock::SmoothClock(const Clock& machine, SinceBoot since_boot, std::string
                     : Slew{.from_ns = offset_ns, .to_ns = offset_ns, .since_ns = boot_ns});
 }
 
-std::string SmoothClock::CourseText() const {
+std::string SmoothClock::SlewText() const {
   const Slew slew = ReadSlew();
   if (slew.At(SinceBootNs()) == slew.to_ns) {
     return {};

@@ -54,7 +54,7 @@ class SmoothClock final : public FollowingClock {
   [[nodiscard]] std::int64_t MonotonicNs() const override { return machine_.MonotonicNs(); }
 
   // Serializes the slew in progress as one line. Empty if this clock agrees with the system clock.
-  [[nodiscard]] std::string CourseText() const;
+  [[nodiscard]] std::string SlewText() const;
 
  private:
   // A gradual change of the offset (wall time minus time since boot), from its value at the last

@@ -77,12 +77,12 @@ TEST_F(SmoothClockTest, HidesAStepThatIsSoonReverted) {
 }
 
 TEST_F(SmoothClockTest, RestartedProcessResumesTheSlew) {
-  EXPECT_EQ(clock_.CourseText(), "");
+  EXPECT_EQ(clock_.SlewText(), "");
   machine_.StepWallNs(kHour / 2);
   machine_.AdvanceNs(kForwardStepDelay + 60 * kNsPerSecond);
   const std::int64_t before = clock_.WallNs();
   EXPECT_LT(before, machine_.WallNs());
-  const std::string slew = clock_.CourseText();
+  const std::string slew = clock_.SlewText();
   const SmoothClock next(machine_, nullptr, slew);
   EXPECT_EQ(next.WallNs(), before);
   machine_.AdvanceNs(60 * kNsPerSecond);
@@ -96,7 +96,7 @@ TEST_F(SmoothClockTest, RestartedProcessResumesTheSlew) {
   machine_.StepWallNs(kHour / 2);
   machine_.AdvanceNs(kHour);
   EXPECT_EQ(clock_.WallNs(), machine_.WallNs());
-  EXPECT_EQ(clock_.CourseText(), "");
+  EXPECT_EQ(clock_.SlewText(), "");
 }
 
 TEST_F(SmoothClockTest, FollowsSmallStepsImmediately) {

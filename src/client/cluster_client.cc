@@ -34,8 +34,8 @@ constexpr std::int64_t kSilentRetryNs = 1'000 * kNsPerMs;
 void SetBeginsAgain(std::span<std::byte> message, bool begins_again) {
   sbe::CommandHeader header(SbeBuffer(message.data()), kMessageHeaderBytes, message.size(),
                             sbe::CommandHeader::sbeSchemaVersion());
-  const unsigned others = header.flags() & ~unsigned{kCommandBeginsAgain};
-  header.flags(static_cast<std::uint16_t>(others | (begins_again ? kCommandBeginsAgain : 0U)));
+  const unsigned others = header.flags() & ~unsigned{kCommandResumes};
+  header.flags(static_cast<std::uint16_t>(others | (begins_again ? kCommandResumes : 0U)));
 }
 
 }  // namespace

@@ -317,7 +317,7 @@ void ClusterClient::Finish(std::size_t node, const RequestId& id, Outcome outcom
                            std::span<const std::byte> message) {
   if (node == target_) {
     last_heard_ns_ = clock_.MonotonicNs();
-    retry_.NoteResponse();
+    retry_.RecordResponse();
   }
   const RequestInFlight finished = in_flight_.Take(id);
   if (handlers_.on_outcome) {

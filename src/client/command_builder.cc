@@ -53,11 +53,11 @@ CommandBuilder CommandBuilder::WithoutRequestIds() {
   return builder;
 }
 
-void CommandBuilder::CountRequests() {
+void CommandBuilder::UseSequencedIds() {
   sequenced_ids_.emplace(ClientHost::ThisMachine().RandomNumber());
 }
 
-void CommandBuilder::NoteResponse(const RequestId& id) {
+void CommandBuilder::RecordResponse(const RequestId& id) {
   if (sequenced_ids_) {
     sequenced_ids_->Close(id);
   }

@@ -89,8 +89,8 @@ class CommandBuilder {
   [[nodiscard]] RequestId last_request_id() const { return request_id_; }
   // From now on, order commands are sequenced requests (docs/protocol.md, "Exactly once"). The
   // caller reports the end of each one: RecordResponse, or RecordUnknown if it gives up waiting.
-  void CountRequests();
-  void NoteResponse(const RequestId& id);
+  void UseSequencedIds();
+  void RecordResponse(const RequestId& id);
   void RecordUnknown(const RequestId& id);
 
   // The next command gets this id. Later commands get new ids again.

@@ -12,7 +12,7 @@ void RetryPolicy::Reset() {
   pause_ns_ = rules_.first_pause_ns;
 }
 
-void RetryPolicy::NoteResponse() { Reset(); }
+void RetryPolicy::RecordResponse() { Reset(); }
 
 bool RetryPolicy::FollowsHint(std::int64_t term) {
   if (term > newest_term_) {

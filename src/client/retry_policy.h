@@ -26,7 +26,7 @@ class RetryPolicy {
   RetryPolicy(const RetryRules& rules, std::uint64_t seed)
       : rules_(rules), random_(seed), pause_ns_(rules.first_pause_ns) {}
 
-  void NoteResponse();
+  void RecordResponse();
   // Call this when a node names the leader of `term`. Returns whether to try that leader
   // immediately.
   [[nodiscard]] bool FollowsHint(std::int64_t term);

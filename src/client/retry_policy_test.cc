@@ -16,7 +16,7 @@ TEST(RetryPolicyTest, BackoffDoublesAndHasJitter) {
     EXPECT_GE(pause_ns, whole_ms * kNsPerMs / 2);
     EXPECT_LE(pause_ns, whole_ms * kNsPerMs);
   }
-  policy.NoteResponse();
+  policy.RecordResponse();
   EXPECT_LE(policy.NextPauseNs(), 10 * kNsPerMs);
 }
 
@@ -35,7 +35,7 @@ TEST(RetryPolicyTest, AHintIsFollowedThreeTimesForEachTerm) {
     EXPECT_FALSE(policy.FollowsHint(term));
   }
   EXPECT_FALSE(policy.FollowsHint(5)) << "a lagging node names a former leader";
-  policy.NoteResponse();
+  policy.RecordResponse();
   EXPECT_TRUE(policy.FollowsHint(6));
 }
 

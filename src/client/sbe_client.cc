@@ -107,7 +107,7 @@ Status SbeClient::Impl::SendLogon(const Credentials& credentials, const LogonOpt
   auto codec = Encode<sbe::Logon>(buffer.data(), buffer.size());
   codec.timestampNs(timestamp_ns).lastPrivateSequence(options.last_private_sequence);
   codec.cancelOnDisconnect(options.cancel_on_disconnect ? 1 : 0).resend(options.resend ? 1 : 0);
-  codec.countsRequests(options.begins_again ? kCountsAndBeginsAgain : 1).reserved8(0);
+  codec.countsRequests(options.begins_again ? kSequencedWithResume : 1).reserved8(0);
   codec.reserved32(0);
   const auto proof = ProveLogon(credentials, challenge_, timestamp_ns);
   if (!proof) {

@@ -48,7 +48,7 @@ Status SocketStream::Ended() const {
 Result<bool> SocketStream::IsConnected() {
   while (!is_connected_) {
     const Progress progress = socket_.Connect();
-    if (progress == Progress::kWaits) {
+    if (progress == Progress::kWouldBlock) {
       return false;
     }
     if (progress == Progress::kFailed && !socket_.TryNextAddress()) {

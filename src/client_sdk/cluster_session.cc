@@ -40,7 +40,7 @@ ClusterSession::ClusterSession(ClusterClientOptions options, Handlers handlers, 
       always_listens_(always_listens),
       wake_(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)) {
   LOCKSTEP_ASSERT(wake_ >= 0);
-  commands_.CountRequests();
+  commands_.UseSequencedIds();
   listener_ = std::thread([this] { Listen(); });
 }
 
@@ -99,7 +99,7 @@ void ClusterSession::OnOutcome(const RequestId& id, Outcome outcome,
   if (outcome == Outcome::kUnknown) {
     commands_.RecordUnknown(id);
   } else {
-    commands_.NoteResponse(id);
+    commands_.RecordResponse(id);
   }
   const auto found = std::ranges::find(entries_, id, &Entry::id);
   if (found == entries_.end()) {

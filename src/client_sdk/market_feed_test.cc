@@ -190,7 +190,7 @@ TEST_F(SdkMarketFeedTest, SubscriptionsLeaveAClusterThatIsRemovedFromTheMap) {
   client_->SubscribeTrades("BTCUSDT", [&](const sdk::Trade& trade) { last = trade.trade_id; });
   ASSERT_TRUE(Await([&] { return a.subscriptions() == 1; }));
   newest = 1;
-  coordinator.AnswerWaiting({.body = reports()});
+  coordinator.RespondToPending({.body = reports()});
   ASSERT_TRUE(Await([&] { return b.subscriptions() == 1; }));
   b.PublishTrade(3);
   EXPECT_TRUE(Await([&] { return last == 3; }));

@@ -260,7 +260,7 @@ sdk::Execution ToExecution(sbe::ExecutionReport& report, const SymbolInfo& symbo
     execution.is_maker = report.liquidityRaw() == sbe::Liquidity::MAKER;
   }
   execution.time_ns = report.header().timestampNs();
-  const OrderAttributes attributes = TermsOf(report, 2);
+  const OrderAttributes attributes = AttributesOf(report, 2);
   execution.trigger = {attributes.stop_price, price_scale};
   execution.is_waiting = IsWaiting(report, attributes);
   execution.list_id = attributes.list_id;
@@ -280,7 +280,7 @@ sdk::OpenOrder ToOpenOrder(sbe::ExecutionReport& report, const SymbolInfo& symbo
   order.price = {report.price(), symbol.price_scale};
   order.quantity = {report.quantity(), symbol.quantity_scale};
   order.executed_quantity = {report.cumulativeQuantity(), symbol.quantity_scale};
-  const OrderAttributes attributes = TermsOf(report, 2);
+  const OrderAttributes attributes = AttributesOf(report, 2);
   order.trigger = {attributes.stop_price, symbol.price_scale};
   order.is_waiting = IsWaiting(report, attributes);
   order.list_id = attributes.list_id;

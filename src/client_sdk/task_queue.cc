@@ -21,7 +21,7 @@ void TaskQueue::Run(std::function<void()> task, std::chrono::milliseconds pause)
   changed_.notify_all();
 }
 
-void TaskQueue::Stop() { EndThread(thread_, mutex_, stopping_, changed_); }
+void TaskQueue::Stop() { StopThread(thread_, mutex_, stopping_, changed_); }
 
 void TaskQueue::Work() {
   std::unique_lock lock(mutex_);

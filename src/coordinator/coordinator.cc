@@ -74,7 +74,7 @@ HttpReply ToReply(HttpResult response) {
 
 class Coordinator::Impl final : public HttpHandler {
  public:
-  explicit Impl(const Surroundings& deps)
+  explicit Impl(const Dependencies& deps)
       : client_(deps.loop),
         keeper_(deps.store, deps.loop, [this] { OnMap(); }),
         registry_(deps.loop, client_, deps.clock, [this] { OnReports(); }),
@@ -161,7 +161,7 @@ class Coordinator::Impl final : public HttpHandler {
 
   [[nodiscard]] std::string MigrationsJson() const {
     return JsonObject([&](JsonWriter& json) {
-      json.ObjectsField("moves", keeper_.map().migrations, [&](const ListedMove& migration) {
+      json.ObjectsField("moves", keeper_.map().migrations, [&](const ListedMigration& migration) {
         WriteMigration(json, migration);
         json.Field("waitsFor", migrations_.StallReason(migration.symbol));
       });
@@ -309,7 +309,7 @@ class Coordinator::Impl final : public HttpHandler {
   const Clock& clock_;
 };
 
-Coordinator::Coordinator(const Surroundings& deps) : impl_(std::make_unique<Impl>(deps)) {}
+Coordinator::Coordinator(const Dependencies& deps) : impl_(std::make_unique<Impl>(deps)) {}
 
 Coordinator::~Coordinator() = default;
 

@@ -25,7 +25,7 @@ namespace lockstep {
 
 class Coordinator {
  public:
-  struct Surroundings {
+  struct Dependencies {
     const Clock& clock;
     const KeyStore& keys;
     AuditLog& audit;
@@ -34,7 +34,7 @@ class Coordinator {
     // The key for driving transfers and migrations between clusters. Empty: both are disabled.
     OperatorCalls::Key operator_key = {};
   };
-  explicit Coordinator(const Surroundings& deps);
+  explicit Coordinator(const Dependencies& deps);
   ~Coordinator();
   Coordinator(const Coordinator&) = delete;
   Coordinator& operator=(const Coordinator&) = delete;

@@ -16,8 +16,8 @@ Status Adopt(PartitionMap& map, PartitionMap changed) {
 }
 
 // Returns null unless the map lists this migration in this phase.
-ListedMove* Find(PartitionMap& map, const ListedMove& migration, MigrationPhase phase) {
-  const auto known = std::ranges::find(map.migrations, migration.symbol, &ListedMove::symbol);
+ListedMigration* Find(PartitionMap& map, const ListedMigration& migration, MigrationPhase phase) {
+  const auto known = std::ranges::find(map.migrations, migration.symbol, &ListedMigration::symbol);
   return known != map.migrations.end() && known->number == migration.number && known->phase == phase
              ? &*known
              : nullptr;
@@ -62,7 +62,7 @@ Status PlaceSymbol(PartitionMap& map, const PlacedSymbol& symbol) {
 }
 
 Status RemoveSymbol(PartitionMap& map, std::string_view symbol) {
-  if (const ListedMove* const migration = map.FindMove(symbol);
+  if (const ListedMigration* const migration = map.FindMigration(symbol);
       migration != nullptr && migration->phase != MigrationPhase::kSettled) {
     return {StatusCode::kAlreadyExists,
             std::string(symbol) + " is moving to cluster " + migration->to};
@@ -83,7 +83,7 @@ Status BeginMigration(PartitionMap& map, std::string_view symbol, std::string_vi
     return {StatusCode::kInvalidArgument,
             std::string(symbol) + " cannot move: it shares its margin with the other contracts"};
   }
-  const ListedMove* const last = map.FindMove(symbol);
+  const ListedMigration* const last = map.FindMigration(symbol);
   if (last != nullptr && last->phase != MigrationPhase::kSettled) {
     return last->to == to ? Status::Ok()
                           : Status(StatusCode::kAlreadyExists,
@@ -95,57 +95,58 @@ Status BeginMigration(PartitionMap& map, std::string_view symbol, std::string_vi
                 ? "there is no cluster " + std::string(to)
                 : std::string(symbol) + " is in cluster " + std::string(to)};
   }
-  ListedMove next{.symbol = placed->symbol,
-                  .number = last == nullptr ? 1 : last->number + 1,
-                  .from = placed->cluster,
-                  .to = std::string(to),
-                  .phase = MigrationPhase::kMoving,
-                  .is_called_off = false,
-                  .reason = {}};
+  ListedMigration next{.symbol = placed->symbol,
+                       .number = last == nullptr ? 1 : last->number + 1,
+                       .from = placed->cluster,
+                       .to = std::string(to),
+                       .phase = MigrationPhase::kMigrating,
+                       .is_aborted = false,
+                       .reason = {}};
   std::erase_if(map.migrations,
-                [&](const ListedMove& migration) { return migration.symbol == symbol; });
+                [&](const ListedMigration& migration) { return migration.symbol == symbol; });
   map.migrations.push_back(std::move(next));
   return Status::Ok();
 }
 
 Status AbortMigration(PartitionMap& map, std::string_view symbol, std::string_view reason) {
-  const auto migration = std::ranges::find(map.migrations, symbol, &ListedMove::symbol);
+  const auto migration = std::ranges::find(map.migrations, symbol, &ListedMigration::symbol);
   if (migration == map.migrations.end() || migration->phase == MigrationPhase::kSettled) {
     return {StatusCode::kNotFound, std::string(symbol) + " is not moving"};
   }
-  if (migration->phase != MigrationPhase::kMoving) {
+  if (migration->phase != MigrationPhase::kMigrating) {
     return {StatusCode::kAlreadyExists,
             "too late: cluster " + migration->to + " trades " + std::string(symbol)};
   }
-  if (!migration->is_called_off) {
-    migration->is_called_off = true;
+  if (!migration->is_aborted) {
+    migration->is_aborted = true;
     migration->reason = reason;
   }
   return Status::Ok();
 }
 
-Status AssignToTarget(PartitionMap& map, const ListedMove& migration) {
-  ListedMove* const known = Find(map, migration, MigrationPhase::kMoving);
+Status AssignToTarget(PartitionMap& map, const ListedMigration& migration) {
+  ListedMigration* const known = Find(map, migration, MigrationPhase::kMigrating);
   const auto placed = std::ranges::find(map.symbols, migration.symbol, &PlacedSymbol::symbol);
   if (known != nullptr && placed != map.symbols.end()) {
     placed->cluster = migration.to;
-    known->phase = MigrationPhase::kNamed;
+    known->phase = MigrationPhase::kAssigned;
     // An abort may have been requested too late.
-    known->is_called_off = false;
+    known->is_aborted = false;
     known->reason.clear();
   }
   return Status::Ok();
 }
 
-Status SettleMigration(PartitionMap& map, const ListedMove& migration) {
-  if (ListedMove* const known = Find(map, migration, migration.phase)) {
+Status SettleMigration(PartitionMap& map, const ListedMigration& migration) {
+  if (ListedMigration* const known = Find(map, migration, migration.phase)) {
     known->phase = MigrationPhase::kSettled;
   }
   return Status::Ok();
 }
 
-Status RenumberMigration(PartitionMap& map, const ListedMove& migration, std::uint64_t number) {
-  if (ListedMove* const known = Find(map, migration, MigrationPhase::kMoving)) {
+Status RenumberMigration(PartitionMap& map, const ListedMigration& migration,
+                         std::uint64_t number) {
+  if (ListedMigration* const known = Find(map, migration, MigrationPhase::kMigrating)) {
     known->number = number;
   }
   return Status::Ok();

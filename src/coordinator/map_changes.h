@@ -34,9 +34,9 @@ namespace lockstep {
                                     std::string_view reason);
 // The steps of a migration in progress. Each does nothing unless the map lists this exact migration
 // in the preceding phase, since another Coordinator may have been faster.
-[[nodiscard]] Status AssignToTarget(PartitionMap& map, const ListedMove& migration);
-[[nodiscard]] Status SettleMigration(PartitionMap& map, const ListedMove& migration);
-[[nodiscard]] Status RenumberMigration(PartitionMap& map, const ListedMove& migration,
+[[nodiscard]] Status AssignToTarget(PartitionMap& map, const ListedMigration& migration);
+[[nodiscard]] Status SettleMigration(PartitionMap& map, const ListedMigration& migration);
+[[nodiscard]] Status RenumberMigration(PartitionMap& map, const ListedMigration& migration,
                                        std::uint64_t number);
 
 }  // namespace lockstep

@@ -45,7 +45,7 @@ Status MapKeeper::Start() {
   return Status::Ok();
 }
 
-void MapKeeper::Stop() { EndThread(thread_, mutex_, stop_, wake_); }
+void MapKeeper::Stop() { StopThread(thread_, mutex_, stop_, wake_); }
 
 void MapKeeper::Apply(Change change, Done done) {
   {
@@ -68,7 +68,7 @@ Status MapKeeper::Problem() const {
 }
 
 void MapKeeper::Run() {
-  DescribeThread("map-keeper", ThreadKind::kPatient);
+  ConfigureThread("map-keeper", ThreadKind::kBackground);
   std::unique_lock lock(mutex_);
   while (!stop_) {
     wake_.wait_for(lock, kPollInterval, [this] { return stop_ || !pending_.empty(); });

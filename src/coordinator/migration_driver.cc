@@ -40,14 +40,14 @@ constexpr std::string_view kAway = "AWAY";
 
 bool MigratesWithSymbol(const std::string& row) {
   MigratedRequest request{};
-  return HexDecode(row, std::as_writable_bytes(std::span(&request, 1))) && GoesWithSymbol(request);
+  return HexDecode(row, std::as_writable_bytes(std::span(&request, 1))) && MustMigrate(request);
 }
 
 // Whether this is a whole row, or the last piece of one.
 bool EndsRow(const std::string& row) {
-  MovedHistory piece{};
+  MigratedHistory piece{};
   return !HexDecode(row, std::as_writable_bytes(std::span(&piece, 1))) ||
-         piece.kind != MovedHistory::kKind || piece.is_last != 0;
+         piece.kind != MigratedHistory::kKind || piece.is_last != 0;
 }
 
 // Adds the copy's progress to the symbol definition, for the target.
@@ -57,7 +57,7 @@ std::string WithProgress(const std::string& definition, std::int64_t copied, boo
     return definition;  // the target will reject it
   }
   symbol.copied = copied;
-  symbol.is_anew = is_full_copy ? std::uint8_t{1} : std::uint8_t{0};
+  symbol.is_full_copy = is_full_copy ? std::uint8_t{1} : std::uint8_t{0};
   return HexEncode(BytesOfPart(symbol));
 }
 
@@ -71,8 +71,8 @@ MigrationDriver::MigrationDriver(IoThread& loop, OperatorCalls& calls, MapKeeper
 }
 
 void MigrationDriver::Follow(const PartitionMap& map) {
-  for (const ListedMove& migration : map.migrations) {
-    const ListedMove* const known = map_.FindMove(migration.symbol);
+  for (const ListedMigration& migration : map.migrations) {
+    const ListedMigration* const known = map_.FindMigration(migration.symbol);
     if (map_.epoch != 0 && (known == nullptr || known->number != migration.number)) {
       pauses_[migration.symbol] = kTicksForEdges;
     }
@@ -81,7 +81,7 @@ void MigrationDriver::Follow(const PartitionMap& map) {
 }
 
 void MigrationDriver::Advance() {
-  for (const ListedMove& migration : map_.migrations) {
+  for (const ListedMigration& migration : map_.migrations) {
     if (int& pause = pauses_[migration.symbol]; pause > 0) {
       --pause;
       continue;
@@ -95,7 +95,7 @@ void MigrationDriver::Advance() {
 }
 
 // Queries the source's state, then the target's.
-void MigrationDriver::Begin(const ListedMove& migration, std::uint32_t symbol_id) {
+void MigrationDriver::Begin(const ListedMigration& migration, std::uint32_t symbol_id) {
   const auto job = std::make_shared<Job>();
   job->migration = migration;
   job->symbol_id = symbol_id;
@@ -104,7 +104,7 @@ void MigrationDriver::Begin(const ListedMove& migration, std::uint32_t symbol_id
 }
 
 void MigrationDriver::Decide(const JobPtr& job) {
-  const ListedMove& migration = job->migration;
+  const ListedMigration& migration = job->migration;
   const MigrationState& source = job->source;
   const MigrationState& target = job->target;
   const auto settle = [this, job] {
@@ -117,7 +117,7 @@ void MigrationDriver::Decide(const JobPtr& job) {
     if (source.number == migration.number && source.role == kFrozen) {
       RunStep(job, migration.from, "EXPORT_DONE",
               [this, job] { job->source.role == kAway ? Decide(job) : End(job); });
-    } else if (migration.phase == MigrationPhase::kMoving) {
+    } else if (migration.phase == MigrationPhase::kMigrating) {
       Change(job, [migration](PartitionMap& map) { return AssignToTarget(map, migration); });
     } else if (source.number == migration.number && source.parts != 0) {
       // Each repeat of this step removes some orders from the source.
@@ -138,7 +138,7 @@ void MigrationDriver::Decide(const JobPtr& job) {
     Change(job, [migration, next](PartitionMap& map) {
       return RenumberMigration(map, migration, next);
     });
-  } else if (migration.is_called_off) {
+  } else if (migration.is_aborted) {
     RunStep(job, migration.to, "IMPORT_BACK", [this, job] { End(job); });
   } else {
     Copy(job);
@@ -207,7 +207,7 @@ void MigrationDriver::Copy(const JobPtr& job) {
 void MigrationDriver::CopyRest(const JobPtr& job, const Next& next) {
   ReadAll(
       job, "REST", 0,
-      [this, job](const MoveRows& rows) {
+      [this, job](const MigrationRows& rows) {
         if (!job->has_definition && !rows.rows.empty()) {
           job->has_definition = true;
           job->position = rows.position;
@@ -227,7 +227,7 @@ void MigrationDriver::CopyRequests(const JobPtr& job, std::uint64_t after, const
   parameters.Add("since", static_cast<std::uint64_t>(ProgressOf(job).position));
   // The analyzer loses track of the nested lambdas.
   // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
-  Read(job, std::move(parameters), [this, job, next](const MoveRows& page) {
+  Read(job, std::move(parameters), [this, job, next](const MigrationRows& page) {
     const std::size_t before = job->rows.size();
     std::ranges::copy_if(page.rows, std::back_inserter(job->rows), MigratesWithSymbol);
     job->count += job->rows.size() - before;
@@ -243,7 +243,7 @@ void MigrationDriver::CopyHistory(const JobPtr& job, const Next& next) {
   if (const std::string& place = ProgressOf(job).place; !place.empty()) {
     parameters.Add("place", place);
   }
-  Read(job, std::move(parameters), [this, job, next](const MoveRows& page) {
+  Read(job, std::move(parameters), [this, job, next](const MigrationRows& page) {
     if (page.state.role != job->source.role) {
       return End(job);
     }
@@ -296,7 +296,7 @@ void MigrationDriver::Open(const JobPtr& job) {
 
 void MigrationDriver::CopyWhole(const JobPtr& job) {
   job->is_whole = true;
-  const auto on_rows = [job](const MoveRows& rows) {
+  const auto on_rows = [job](const MigrationRows& rows) {
     job->rows.insert(job->rows.end(), rows.rows.begin(), rows.rows.end());
   };
   ReadAll(job, "PARTS", 0, on_rows, [this, job, on_rows] {
@@ -313,7 +313,7 @@ void MigrationDriver::Read(const JobPtr& job, RestParameters parameters, const O
   calls_.Send(
       job->migration.from, HttpMethod::kGet, "/admin/v1/moves", std::move(parameters),
       [this, job, on_rows](const std::string& body) {
-        auto rows = ParseMoveRows(body);
+        auto rows = ParseMigrationRows(body);
         rows ? on_rows(std::move(*rows)) : Fail(job, rows.error().message());
       },
       [this, job](const std::string& reason) { Fail(job, reason); });
@@ -323,7 +323,7 @@ void MigrationDriver::ReadAll(const JobPtr& job, std::string_view what, std::uin
                               const OnRows& on_rows, const Next& next) {
   RestParameters parameters;
   parameters.Add("what", what).Add("after", after);
-  Read(job, std::move(parameters), [this, job, what, on_rows, next](const MoveRows& rows) {
+  Read(job, std::move(parameters), [this, job, what, on_rows, next](const MigrationRows& rows) {
     on_rows(rows);
     rows.more ? ReadAll(job, what, rows.after, on_rows, next) : next();
   });

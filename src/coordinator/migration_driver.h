@@ -40,7 +40,7 @@ class MigrationDriver {
 
  private:
   struct Job {
-    ListedMove migration;
+    ListedMigration migration;
     std::uint32_t symbol_id = 0;
     MigrationState source;          // the state in the source's log
     MigrationState target;          // the state in the target's log
@@ -70,7 +70,7 @@ class MigrationDriver {
   };
 
   void Advance();
-  void Begin(const ListedMove& migration, std::uint32_t symbol_id);
+  void Begin(const ListedMigration& migration, std::uint32_t symbol_id);
   void Decide(const JobPtr& job);
 
   // Runs one round: copies the changes since the last round, then freezes or opens the symbol.
@@ -86,7 +86,7 @@ class MigrationDriver {
   // Whether another Coordinator is copying the symbol and making progress.
   [[nodiscard]] bool IsAnotherCopierActive(const JobPtr& job);
 
-  using OnRows = std::function<void(MoveRows)>;
+  using OnRows = std::function<void(MigrationRows)>;
   // Reads one page of rows from the source.
   void Read(const JobPtr& job, RestParameters parameters, const OnRows& on_rows);
   // Reads all rows of one kind.

@@ -76,7 +76,7 @@ std::string WithSymbols(const WebSocketRequest& request, const std::vector<std::
   std::string text(kId);
   text.append(request.id).append(R"(,"method":)");
   JsonWriter::AppendQuoted(text, request.method);
-  text.append(R"(,"params":{"symbols":)").append(SymbolListOf(symbols));
+  text.append(R"(,"params":{"symbols":)").append(FormatSymbolList(symbols));
   for (const Parameter& parameter : request.parameters.all()) {
     if (parameter.name != "symbols") {
       text.push_back(',');
@@ -148,7 +148,7 @@ class ApiRelay::Client final : public WebSocketSession {
       return;
     }
     for (const PartitionCluster& cluster : state->map().clusters) {
-      if (!subscribed_at_.contains(cluster.name) && !state->IsAway(cluster.name)) {
+      if (!subscribed_at_.contains(cluster.name) && !state->IsDown(cluster.name)) {
         owner_.Await(cluster.name);
       }
     }
@@ -203,7 +203,7 @@ class ApiRelay::Client final : public WebSocketSession {
       }
     }
     for (const PartitionCluster& cluster : state->map().clusters) {
-      if (!state->IsAway(cluster.name) && !owner_.awaited_.contains(cluster.name)) {
+      if (!state->IsDown(cluster.name) && !owner_.awaited_.contains(cluster.name)) {
         parts.push_back({.cluster = cluster.name, .text = std::string(text)});
       } else if (endpoint != nullptr && NeedsAllClusters(endpoint->id)) {
         return {};

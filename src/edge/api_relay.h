@@ -51,7 +51,7 @@ class ApiRelay final : public WebSocketHandler {
   void Await(const std::string& cluster);
   void OnClusterRecovered(const std::string& cluster);
 
-  const ClusterSocket::Surroundings deps_;
+  const ClusterSocket::Dependencies deps_;
   std::set<Client*> clients_;
   std::map<std::string, std::shared_ptr<ClusterSocket>> awaited_;  // by cluster
 };

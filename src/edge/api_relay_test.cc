@@ -126,14 +126,14 @@ TEST_F(ApiRelayTest, TickerRequestIsSplitByCluster) {
   EXPECT_EQ(Request(R"({"id":3,"method":"ticker.24hr","params":{"type":"MI\"NI",)"
                     R"("symbols":["ETHUSDT","BTCUSDT"]}})"),
             R"({"id":3,"status":200,"result":[{"symbol":"A"},{"symbol":"B"}]})");
-  EXPECT_THAT(a_->asked(),
+  EXPECT_THAT(a_->received(),
               ElementsAre(R"({"id":3,"method":"ticker.24hr","params":{"symbols":["BTCUSDT"],)"
                           R"("type":"MI\"NI"}})"));
-  EXPECT_THAT(b_->asked(), SizeIs(1));
+  EXPECT_THAT(b_->received(), SizeIs(1));
   const std::string one = R"({"id":4,"method":"ticker.24hr","params":{"symbols":["ETHUSDT"]}})";
   EXPECT_EQ(Request(one), R"({"id":4,"status":200,"result":[{"symbol":"B"}]})");
-  EXPECT_THAT(a_->asked(), SizeIs(1));
-  EXPECT_EQ(b_->asked().back(), one);
+  EXPECT_THAT(a_->received(), SizeIs(1));
+  EXPECT_EQ(b_->received().back(), one);
 }
 
 TEST_F(ApiRelayTest, RequestFailsWithoutAMap) {

@@ -11,7 +11,7 @@ constexpr auto kRetry = std::chrono::milliseconds(50);
 
 }  // namespace
 
-ClusterSocket::ClusterSocket(const Surroundings& deps, std::string cluster, std::string path,
+ClusterSocket::ClusterSocket(const Dependencies& deps, std::string cluster, std::string path,
                              std::string client, std::int64_t timeout_ns, Events events)
     : deps_(deps),
       cluster_(std::move(cluster)),

@@ -23,7 +23,7 @@ namespace lockstep {
 
 class ClusterSocket : public std::enable_shared_from_this<ClusterSocket> {
  public:
-  struct Surroundings {
+  struct Dependencies {
     IoThread& trading;
     Connector& upstream;  // its loop owns the WebSockets to the nodes
     const Clock& clock;
@@ -42,7 +42,7 @@ class ClusterSocket : public std::enable_shared_from_this<ClusterSocket> {
   static constexpr std::int64_t kNoTimeout = INT64_MAX;
 
   // `path` includes the client's query string. `client` is the client's address, or empty if none.
-  ClusterSocket(const Surroundings& deps, std::string cluster, std::string path, std::string client,
+  ClusterSocket(const Dependencies& deps, std::string cluster, std::string path, std::string client,
                 std::int64_t timeout_ns, Events events);
 
   void Connect();
@@ -56,7 +56,7 @@ class ClusterSocket : public std::enable_shared_from_this<ClusterSocket> {
   void OnEnd();
   void End();
 
-  const Surroundings& deps_;
+  const Dependencies& deps_;
   const std::string cluster_;
   const std::string path_;
   const std::string client_;

@@ -23,7 +23,7 @@ namespace lockstep {
 
 class ClusterStreams {
  public:
-  struct Surroundings {
+  struct Dependencies {
     Connector& connector;
     const Clock& clock;
     // Returns the current WebSocket addresses of the cluster's nodes: ws:// or wss://host:port.
@@ -36,7 +36,7 @@ class ClusterStreams {
     // Receives the backup line's messages. May be null.
     std::function<void(const std::string& name, std::string_view payload)> deliver_spare = nullptr;
   };
-  explicit ClusterStreams(Surroundings deps) : deps_(std::move(deps)) {}
+  explicit ClusterStreams(Dependencies deps) : deps_(std::move(deps)) {}
 
   void Add(const std::string& name);
   void Remove(const std::string& name);
@@ -69,7 +69,7 @@ class ClusterStreams {
   void SyncSubscriptions(Bundle& bundle, Line& line);
   [[nodiscard]] bool IsStalled(const Bundle& bundle) const;
 
-  Surroundings deps_;
+  Dependencies deps_;
   std::vector<std::unique_ptr<Bundle>> bundles_;
   std::size_t rotation_ = 0;
 };

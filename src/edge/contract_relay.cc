@@ -9,7 +9,7 @@ namespace {
 
 class RelayedContractSession final : public WebSocketSession {
  public:
-  RelayedContractSession(const ClusterSocket::Surroundings& deps, const std::string& cluster,
+  RelayedContractSession(const ClusterSocket::Dependencies& deps, const std::string& cluster,
                          std::string path, WebSocketChannel& channel)
       : upstream_loop_(deps.upstream.loop()),
         client_(std::make_shared<WebSocketChannel*>(&channel)) {

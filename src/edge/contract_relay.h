@@ -18,14 +18,14 @@ namespace lockstep {
 
 class ContractRelay final : public WebSocketHandler {
  public:
-  explicit ContractRelay(ClusterSocket::Surroundings deps) : deps_(std::move(deps)) {}
+  explicit ContractRelay(ClusterSocket::Dependencies deps) : deps_(std::move(deps)) {}
 
   // Returns null if there are no contracts.
   [[nodiscard]] std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,
                                                        WebSocketChannel& channel) override;
 
  private:
-  const ClusterSocket::Surroundings deps_;
+  const ClusterSocket::Dependencies deps_;
 };
 
 }  // namespace lockstep

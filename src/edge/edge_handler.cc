@@ -65,7 +65,7 @@ std::string TargetWithSymbols(std::string_view path, const Parameters& parameter
       changed.Add(parameter.name, parameter.value);
     }
   }
-  return MakePublicRequest(path, changed.Add("symbols", SymbolListOf(names))).target;
+  return MakePublicRequest(path, changed.Add("symbols", FormatSymbolList(names))).target;
 }
 
 }  // namespace
@@ -73,7 +73,7 @@ std::string TargetWithSymbols(std::string_view path, const Parameters& parameter
 void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
   const auto state = state_();
   if (state == nullptr || state->map().clusters.empty()) {
-    return Reject(*responder, MakeError(ErrorKind::kOwnerNotKnown));
+    return Reject(*responder, MakeError(ErrorKind::kOwnerUnknown));
   }
   Parameters parameters;
   if (const auto error = parameters.AddUrlEncoded(request.query(), request.body())) {
@@ -86,14 +86,14 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
 
   const auto contract = match.endpoint == nullptr
                             ? std::nullopt
-                            : ContractOf(*match.endpoint, parameters, state.get());
+                            : FindRoutingContract(*match.endpoint, parameters, state.get());
   if (const Parameter* const symbol = parameters.Find("symbol"); contract || symbol != nullptr) {
     // Any cluster rejects an unknown symbol with the standard error.
     const PlacedSymbol* const placed =
         state->FindSymbol(contract ? std::string_view(*contract) : symbol->value);
     if (placed != nullptr && funding_ != nullptr && match.endpoint != nullptr &&
         (match.endpoint->id == EndpointId::kPlaceOrder ||
-         FillsFuturesWallet(*match.endpoint, parameters))) {
+         FundsFuturesWallet(*match.endpoint, parameters))) {
       return funding_->Place(placed->cluster, relayed, [responder](HttpResult response) {
         responder->Send(ToReply(std::move(response)));
       });
@@ -148,7 +148,7 @@ std::string EdgeHandler::AnyCluster() const {
   }
   const auto& clusters = state->map().clusters;
   const auto reachable = std::ranges::find_if(clusters, [&](const PartitionCluster& cluster) {
-    return !state->IsAway(cluster.name) && !calls_.IsSilent(cluster.name);
+    return !state->IsDown(cluster.name) && !calls_.IsSilent(cluster.name);
   });
   return (reachable == clusters.end() ? clusters.front() : *reachable).name;
 }

@@ -84,7 +84,7 @@ TEST_F(EdgeHandlerTest, RequestGoesToTheOwnerOfItsSymbol) {
   EXPECT_EQ(Request("/api/v3/depth?symbol=ETHUSDT").body, R"([{"symbol":"B"}])");
   EXPECT_EQ(Request("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost).body, R"([{"symbol":"A"}])");
   EXPECT_EQ(Request(R"(/api/v3/ticker/price?symbols=["ETHUSDT"])").body, R"([{"symbol":"B"}])");
-  EXPECT_THAT(a_.asked(), ElementsAre("/api/v3/order?symbol=BTCUSDT"));
+  EXPECT_THAT(a_.received(), ElementsAre("/api/v3/order?symbol=BTCUSDT"));
 }
 
 TEST_F(EdgeHandlerTest, SplitRequestCannotSmuggleAnotherRequest) {
@@ -94,12 +94,12 @@ TEST_F(EdgeHandlerTest, SplitRequestCannotSmuggleAnotherRequest) {
       "%0d%0a%0d%0aGET%20/api/v3/forged%20HTTP/1.1%0d%0aX:%20&a%26b%0d%0a=%26c");
   EXPECT_EQ(reply.status, 200U);
   EXPECT_EQ(reply.body, R"([{"symbol":"A"},{"symbol":"B"}])");
-  ASSERT_THAT(a_.asked(), SizeIs(1));
-  ASSERT_THAT(b_->asked(), SizeIs(1));
-  EXPECT_EQ(ParameterValue(a_.asked()[0], "symbols"), R"(["BTCUSDT"])");
-  EXPECT_EQ(ParameterValue(b_->asked()[0], "symbols"), R"(["ETHUSDT"])");
-  EXPECT_EQ(ParameterValue(a_.asked()[0], "x"), smuggled);
-  EXPECT_EQ(ParameterValue(a_.asked()[0], "a&b\r\n"), "&c");
+  ASSERT_THAT(a_.received(), SizeIs(1));
+  ASSERT_THAT(b_->received(), SizeIs(1));
+  EXPECT_EQ(ParameterValue(a_.received()[0], "symbols"), R"(["BTCUSDT"])");
+  EXPECT_EQ(ParameterValue(b_->received()[0], "symbols"), R"(["ETHUSDT"])");
+  EXPECT_EQ(ParameterValue(a_.received()[0], "x"), smuggled);
+  EXPECT_EQ(ParameterValue(a_.received()[0], "a&b\r\n"), "&c");
 }
 
 TEST_F(EdgeHandlerTest, RequestForAnyClusterSkipsOneThatIsDown) {
@@ -144,7 +144,7 @@ TEST_F(EdgeHandlerTest, UsedWeightIsForwarded) {
 TEST_F(EdgeHandlerTest, NothingIsSentWithoutAMap) {
   state_ = nullptr;
   EXPECT_EQ(Request("/api/v3/time").status, 503U);
-  EXPECT_THAT(a_.asked(), IsEmpty());
+  EXPECT_THAT(a_.received(), IsEmpty());
 }
 
 }  // namespace

@@ -87,7 +87,7 @@ void OrderFunding::Place(const std::string& owner,
   placed->until_ns = clock_.MonotonicNs() + kTimeoutNs;
   if (const auto state = state_()) {
     for (const PartitionCluster& cluster : state->map().clusters) {
-      if (cluster.name != owner && !state->IsAway(cluster.name)) {
+      if (cluster.name != owner && !state->IsDown(cluster.name)) {
         placed->sources.push_back(cluster.name);
       }
     }

@@ -144,7 +144,7 @@ class UpstreamFeed::Impl {
         owners.insert(symbol->cluster);
         // During a migration, either cluster may have the next event. Values come only from the
         // owner.
-        const ListedMove* const migration = state->map().FindMove(symbol->symbol);
+        const ListedMigration* const migration = state->map().FindMigration(symbol->symbol);
         if (migration != nullptr && migration->phase != MigrationPhase::kSettled &&
             !RedundantStream(name).has_current_value()) {
           owners.insert({migration->from, migration->to});
@@ -181,7 +181,7 @@ class UpstreamFeed::Impl {
   ClusterStreams& ClusterAt(const std::string& name) {
     auto& cluster = clusters_[name];
     if (cluster == nullptr) {
-      cluster = std::make_unique<ClusterStreams>(ClusterStreams::Surroundings{
+      cluster = std::make_unique<ClusterStreams>(ClusterStreams::Dependencies{
           .connector = connector_,
           .clock = clock_,
           .nodes = [this, name] { return NodesOf(name); },

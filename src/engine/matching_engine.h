@@ -5,7 +5,7 @@
 // engine allocates only if the log names larger pools.
 // Determinism: no clock, randomness, I/O, floating point, pointer order or unordered iteration. The
 // same entries give the same events, the same snapshot bytes and the same digest on every machine.
-// Threads: one at a time. WriteSnapshot may also be called in a forked child, TakeMemoryAhead on
+// Threads: one at a time. WriteSnapshot may also be called in a forked child, PrefaultMemory on
 // another thread.
 #pragma once
 
@@ -99,7 +99,7 @@ class MatchingEngine final : public StateMachine {
 
   // Reserves part of the memory for the next million commands, so that they do not wait for it.
   // False: all of it is reserved. May run on one other thread while the engine works.
-  bool TakeMemoryAhead();
+  bool PrefaultMemory();
 
   // Walks through the whole state and checks every invariant: conservation of each asset, locks
   // against orders, levels against orders, and the digest against a newly calculated one.
@@ -117,7 +117,7 @@ class MatchingEngine final : public StateMachine {
   const EngineLimits settings_;
   EventSink& sink_;
   std::unique_ptr<Impl> impl_;
-  const std::span<const std::byte> needed_soon_;  // the memory for TakeMemoryAhead
+  const std::span<const std::byte> needed_soon_;  // the memory for PrefaultMemory
   std::size_t taken_ahead_ = 0;
 };
 

@@ -71,7 +71,7 @@ Result<std::string> EtcdClient::Post(std::string_view path, const std::string& b
     }
     Status problem;
     if (response) {
-      const EtcdRefusal error = ParseEtcdRefusal(response->body);
+      const EtcdError error = ParseEtcdError(response->body);
       switch (ClassifyError(error, response->status)) {
         case EtcdErrorKind::kMissing:
           return Error(StatusCode::kNotFound, "etcd: " + error.message);

@@ -264,7 +264,7 @@ Result<EtcdWatchLine> ParseWatchLine(std::string_view json) {
   });
 }
 
-EtcdRefusal ParseEtcdRefusal(std::string_view json) {
+EtcdError ParseEtcdError(std::string_view json) {
   rapidjson::Document document;
   document.Parse(json.data(), json.size());
   if (document.HasParseError() || !document.IsObject()) {

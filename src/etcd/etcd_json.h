@@ -50,6 +50,6 @@ struct EtcdWatchLine {
 };
 [[nodiscard]] Result<EtcdWatchLine> ParseWatchLine(std::string_view json);
 
-[[nodiscard]] EtcdRefusal ParseEtcdRefusal(std::string_view json);
+[[nodiscard]] EtcdError ParseEtcdError(std::string_view json);
 
 }  // namespace lockstep

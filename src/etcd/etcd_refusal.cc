@@ -30,7 +30,7 @@ EtcdErrorKind TransientIf(bool is_transient) {
 
 }  // namespace
 
-EtcdErrorKind ClassifyError(const EtcdRefusal& error, unsigned http_status) {
+EtcdErrorKind ClassifyError(const EtcdError& error, unsigned http_status) {
   const auto mentions = [&](std::string_view text) {
     return error.message.find(text) != std::string::npos;
   };

@@ -11,7 +11,7 @@
 
 namespace lockstep {
 
-struct EtcdRefusal {
+struct EtcdError {
   int code = 0;  // gRPC code; 0: the response is not from etcd's gateway
   std::string message;
 };
@@ -26,6 +26,6 @@ enum class EtcdErrorKind : std::uint8_t {
   kPermanent,
 };
 
-[[nodiscard]] EtcdErrorKind ClassifyError(const EtcdRefusal& error, unsigned http_status);
+[[nodiscard]] EtcdErrorKind ClassifyError(const EtcdError& error, unsigned http_status);
 
 }  // namespace lockstep

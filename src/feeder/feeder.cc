@@ -79,7 +79,7 @@ class Feed {
     // Sequence numbers must increase, even across restarts.
     number_ = std::max(number_ + 1, static_cast<std::uint64_t>(now_ns));
     RestParameters parameters;
-    parameters.Add("symbol", ShownName(options_.symbol)).AddAmount("price", price.price);
+    parameters.Add("symbol", DisplayName(options_.symbol)).AddAmount("price", price.price);
     parameters.Add("number", number_);
     if (price.time_ns != 0) {
       parameters.Add("feedTime", static_cast<std::uint64_t>(price.time_ns / kNsPerMs));
@@ -134,7 +134,7 @@ Result<std::uint64_t> RunFeeder(const FeederOptions& options, const std::atomic<
     if (!key) {
       return std::unexpected(key.error());
     }
-    auto source = OpenPriceSource(name, ShownName(options.symbol), clock);
+    auto source = OpenPriceSource(name, DisplayName(options.symbol), clock);
     if (!source) {
       return std::unexpected(source.error());
     }

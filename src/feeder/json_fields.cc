@@ -14,7 +14,7 @@ Status ParseJsonObject(std::string_view text, rapidjson::Document& document) {
   document.Parse<kFlags>(text.data(), text.size());
   return document.HasParseError() || !document.IsObject()
              ? Status(StatusCode::kInvalidArgument,
-                      "'" + ShownText(text) + "' is not a complete JSON object")
+                      "'" + PrintableText(text) + "' is not a complete JSON object")
              : Status::Ok();
 }
 
@@ -29,10 +29,10 @@ const rapidjson::Value* FindMember(const rapidjson::Value& value, const char* na
 void JsonFields::Fail(const char* name, std::string_view why) {
   if (status_.ok()) {
     const std::string_view text = Find(name);
-    status_ =
-        Status(StatusCode::kInvalidArgument,
-               text.empty() ? "the message has no " + std::string(name)
-                            : std::string(name) + " '" + ShownText(text) + "' " + std::string(why));
+    status_ = Status(
+        StatusCode::kInvalidArgument,
+        text.empty() ? "the message has no " + std::string(name)
+                     : std::string(name) + " '" + PrintableText(text) + "' " + std::string(why));
   }
 }
 

@@ -89,7 +89,7 @@ Result<bool> PriceFile::NextRow(VenuePrice& price) {
   for (const std::string_view field : {time, amount}) {
     if (field.find_first_of("eE") != std::string_view::npos) {
       return std::unexpected(
-          lines_->LineError("'" + ShownText(field) +
+          lines_->LineError("'" + PrintableText(field) +
                             "' is in scientific notation, which may have lost digits: show the "
                             "column as plain numbers, and save again"));
     }
@@ -97,7 +97,7 @@ Result<bool> PriceFile::NextRow(VenuePrice& price) {
   if (time.find_first_of("-:") != std::string_view::npos) {
     const auto time_ns = ParseUtcTime(time);
     if (!time_ns) {
-      return std::unexpected(lines_->LineError("time '" + ShownText(time) +
+      return std::unexpected(lines_->LineError("time '" + PrintableText(time) +
                                                "' is not a time such as 2026-05-01T12:00:00Z"));
     }
     price.time_ns = *time_ns;

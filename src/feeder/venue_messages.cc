@@ -31,7 +31,7 @@ Result<Prices> SinglePrice(const JsonFields& fields, std::string_view symbol, st
 }
 
 Result<Prices> VenueError(std::string_view reason) {
-  return Error(StatusCode::kUnavailable, "the venue reports '" + ShownText(reason) + "'");
+  return Error(StatusCode::kUnavailable, "the venue reports '" + PrintableText(reason) + "'");
 }
 
 // Reads each object in the message's `data` array.

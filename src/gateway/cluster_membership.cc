@@ -14,14 +14,14 @@ LeaderHint ClusterMembership::Hint() const {
 }
 
 std::optional<std::string> ClusterMembership::WhyNotLeading(std::int64_t now_ns) const {
-  if (!TakesCommands()) {
+  if (!AcceptsCommands()) {
     const std::int32_t leader = leadership_.leader();
     return leader == Leadership::kNoLeader || leader == self_
                ? "no leader"
                : "follower of " + std::to_string(leader);
   }
-  return MayResponseQueries(now_ns) ? std::nullopt
-                                    : std::optional<std::string>("leader without a lease");
+  return MayServeQueries(now_ns) ? std::nullopt
+                                 : std::optional<std::string>("leader without a lease");
 }
 
 void ClusterMembership::RecordTerm(std::int64_t term) {

@@ -37,11 +37,11 @@ class ClusterMembership {
   [[nodiscard]] std::int32_t self() const { return self_; }
   [[nodiscard]] const ClusterAddresses& addresses() const { return addresses_; }
 
-  [[nodiscard]] bool TakesCommands() const {
+  [[nodiscard]] bool AcceptsCommands() const {
     return leadership_.ingress_epoch() != Leadership::kNoIngressEpoch;
   }
   // `now_ns`: monotonic clock.
-  [[nodiscard]] bool MayResponseQueries(std::int64_t now_ns) const {
+  [[nodiscard]] bool MayServeQueries(std::int64_t now_ns) const {
     return leadership_.HoldsLease(now_ns);
   }
 

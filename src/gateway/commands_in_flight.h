@@ -111,7 +111,7 @@ class CommandsInFlight {
 
   // Null on a standalone node.
   [[nodiscard]] ClusterMembership* cluster() const { return cluster_; }
-  [[nodiscard]] bool TakesCommands() const {
+  [[nodiscard]] bool AcceptsCommands() const {
     return cluster_ == nullptr || ingress_epoch() != Leadership::kNoIngressEpoch;
   }
   // kNoIngressEpoch if this node accepts no commands or is standalone.

@@ -10,7 +10,7 @@
 
 namespace lockstep {
 
-std::string CustomerOf(std::string_view address) {
+std::string CustomerKey(std::string_view address) {
   std::string text(address.substr(0, address.find('%')));
   constexpr std::string_view kMapped = "::ffff:";
   if (!text.contains(':') || text.starts_with(kMapped)) {

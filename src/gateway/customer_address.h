@@ -8,6 +8,6 @@
 namespace lockstep {
 
 // Returns the customer's look-up key. `address` is numeric.
-[[nodiscard]] std::string CustomerOf(std::string_view address);
+[[nodiscard]] std::string CustomerKey(std::string_view address);
 
 }  // namespace lockstep

@@ -155,7 +155,7 @@ void EgressPublisher::Hold(std::uint16_t template_id, std::span<const std::byte>
   std::memcpy(&held_bytes_[offset + kFrameHeaderBytes], message.data(), message.size());
   held_.push_back({.event = {.template_id = template_id,
                              .command_index = header.commandIndex(),
-                             .answers_query = false,
+                             .is_query_response = false,
                              .own = false,
                              .position = header.position(),
                              .account = AccountId(header.account()),
@@ -166,14 +166,14 @@ void EgressPublisher::Hold(std::uint16_t template_id, std::span<const std::byte>
                    .length = kFrameHeaderBytes + message.size()});
 }
 
-void EgressPublisher::Release(const EntryLatencies::Stamps& stamps, bool answers_query,
+void EgressPublisher::Release(const EntryLatencies::Stamps& stamps, bool is_query_response,
                               bool replaying) {
   EntryLatencies answered(latencies_, stamps);
   for (Pending& pending : held_) {
     PrivateEvent& event = pending.event;
-    if (answers_query) {
+    if (is_query_response) {
       // QueryEnd reports the account's last private sequence and has none of its own.
-      event.answers_query = true;
+      event.is_query_response = true;
       event.private_sequence = 0;
     }
     event.framed = std::span(held_bytes_).subspan(pending.offset, pending.length);
@@ -185,7 +185,7 @@ void EgressPublisher::Release(const EntryLatencies::Stamps& stamps, bool answers
     }
     if (!replaying) {
       Route(event, pending.origin_session);
-      if (event.own && !answers_query) {
+      if (event.own && !is_query_response) {
         answered.OnEvent(event.command_index, reply.receivedNs());
       }
     }

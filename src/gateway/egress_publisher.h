@@ -35,8 +35,8 @@ namespace lockstep {
 struct PrivateEvent {
   std::uint16_t template_id;
   std::uint16_t command_index;
-  bool answers_query;  // part of a query response, so never numbered
-  bool own;            // caused by the receiving session
+  bool is_query_response;  // part of a query response, so never numbered
+  bool own;                // caused by the receiving session
   std::int64_t position;
   AccountId account;
   std::uint64_t private_sequence;  // 0: not numbered
@@ -99,7 +99,7 @@ class EgressPublisher {
 
   void OnEvent(std::span<const std::byte> message);
   void Hold(std::uint16_t template_id, std::span<const std::byte> message);
-  void Release(const EntryLatencies::Stamps& stamps, bool answers_query, bool replaying);
+  void Release(const EntryLatencies::Stamps& stamps, bool is_query_response, bool replaying);
   void Route(PrivateEvent& event, std::uint64_t origin_session);
   void Deliver(Registered& to, const PrivateEvent& event);
 

@@ -28,8 +28,8 @@ consteval bool IsIndexedByKind(const Rows& rows) {
   return true;
 }
 
-[[nodiscard]] inline std::string Sentence(std::string_view text,
-                                          std::initializer_list<std::string_view> arguments) {
+[[nodiscard]] inline std::string FormatErrorText(
+    std::string_view text, std::initializer_list<std::string_view> arguments) {
   std::string message;
   for (const std::string_view argument : arguments) {
     const std::size_t placeholder = text.find("{}");

@@ -12,7 +12,7 @@
 namespace lockstep {
 
 // The loop serves its sockets after this many ring events, so that a burst cannot starve them.
-inline constexpr std::size_t kEventsAtATime = 1'024;
+inline constexpr std::size_t kMaxEventsPerPoll = 1'024;
 // How often a gateway checks its timeouts. They are all longer, and idle wake-ups cost CPU.
 inline constexpr std::chrono::milliseconds kGatewayTick{50};
 

@@ -42,8 +42,8 @@ bool IngressAdapter::Write(IngressRing& ring, std::span<const std::byte> message
 
 void IngressAdapter::WakeReaders() {
   if (std::exchange(unsignalled_, 0) != 0) {
-    commands_.Tell();
-    queries_.Tell();
+    commands_.NotifyReader();
+    queries_.NotifyReader();
   }
 }
 

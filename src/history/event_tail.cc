@@ -49,12 +49,12 @@ EventTail::EventTail(EventRing::Reader& reader, Backlog& backlog, std::int64_t s
 void EventTail::Start() {
   LOCKSTEP_ASSERT(!thread_.joinable());
   thread_ = std::thread([this] {
-    DescribeThread("history-tail", ThreadKind::kPrompt);
+    ConfigureThread("history-tail", ThreadKind::kLowLatency);
     Run();
   });
 }
 
-void EventTail::Stop() { EndThread(thread_, stopping_, reader_.waker()); }
+void EventTail::Stop() { StopThread(thread_, stopping_, reader_.waker()); }
 
 void EventTail::Recovered(std::int64_t log_position) {
   LOCKSTEP_ASSERT(thread_.joinable() && log_position >= 0);

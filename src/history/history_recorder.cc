@@ -86,7 +86,7 @@ HistoryRecorder::Summary HistoryRecorder::GetSummary() const {
           .spooled_bytes = backlog_->spooled_bytes(),
           .rows = writer_.rows_stored(),
           .write_errors = writer_.write_errors(),
-          .questions = writer_.pending_queries()};
+          .pending_queries = writer_.pending_queries()};
 }
 
 }  // namespace lockstep

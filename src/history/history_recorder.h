@@ -68,7 +68,7 @@ class HistoryRecorder final : public History {
     std::uint64_t spooled_bytes = 0;  // total that went through the spool
     std::uint64_t rows = 0;           // stored
     std::uint64_t write_errors = 0;
-    std::size_t questions = 0;  // pending queries
+    std::size_t pending_queries = 0;  // pending queries
   };
 
   // Errors: kIoError, kCorruption, kUnimplemented (rows of a newer build), kAlreadyExists (another
@@ -97,7 +97,7 @@ class HistoryRecorder final : public History {
   void Ask(std::int64_t log_position, std::function<void(const HistoryView&)> query) override;
 
   // Exports the rows of a migrating symbol: see HistoryWriter::QueryRows.
-  void QueryRows(std::int64_t log_position, SymbolId symbol, RowsPlace after,
+  void QueryRows(std::int64_t log_position, SymbolId symbol, ExportCursor after,
                  std::function<void(Result<HistoryPage>)> done) {
     writer_.QueryRows(log_position, symbol, std::move(after), std::move(done));
   }

@@ -36,7 +36,7 @@ HistoryWriter::HistoryWriter(HistoryStore& store, Backlog& backlog, std::size_t 
 void HistoryWriter::Start() {
   LOCKSTEP_ASSERT(!thread_.joinable() && !stopping_);
   thread_ = std::thread([this] {
-    DescribeThread("history", ThreadKind::kPatient);
+    ConfigureThread("history", ThreadKind::kBackground);
     Run();
   });
 }
@@ -58,7 +58,7 @@ void HistoryWriter::Ask(std::int64_t log_position, PendingQueries::Callback quer
   }
 }
 
-void HistoryWriter::QueryRows(std::int64_t log_position, SymbolId symbol, RowsPlace after,
+void HistoryWriter::QueryRows(std::int64_t log_position, SymbolId symbol, ExportCursor after,
                               std::function<void(Result<HistoryPage>)> done) {
   Ask(log_position,
       [this, symbol, after = std::move(after), done = std::move(done)](const HistoryView& view) {
@@ -124,7 +124,7 @@ void HistoryWriter::ChoosePriority() {
   const bool needs_boost =
       backlog_.commands() > commands() + kBoostBacklogCommands || row_writer_.HasMigration();
   if (needs_boost != is_boosted_) {
-    DescribeThread("history", needs_boost ? ThreadKind::kPrompt : ThreadKind::kPatient);
+    ConfigureThread("history", needs_boost ? ThreadKind::kLowLatency : ThreadKind::kBackground);
     is_boosted_ = needs_boost;
   }
 }
@@ -316,7 +316,7 @@ void HistoryWriter::OnWriteSuccess() {
     has_write_failure_ = false;
   }
   if (!has_hole_) {
-    warn_("stores again");
+    warn_("writes have resumed");
   }
 }
 

@@ -68,7 +68,7 @@ class HistoryWriter {
   void Ask(std::int64_t log_position, PendingQueries::Callback query);
   // Reads a page of a migrating symbol's rows: see SymbolExport::Next. `done` runs on the history
   // thread, or on the caller's thread after Stop.
-  void QueryRows(std::int64_t log_position, SymbolId symbol, RowsPlace after,
+  void QueryRows(std::int64_t log_position, SymbolId symbol, ExportCursor after,
                  std::function<void(Result<HistoryPage>)> done);
   // Signals that the backlog has more events.
   void NotifyPushed();

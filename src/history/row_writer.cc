@@ -151,7 +151,7 @@ Status RowWriter::OnEvent(std::span<const std::byte> event) {
       in_entry_ = true;
       Status taken = imports_.Take(
           SymbolId(part.header().symbol()),
-          PartAs<MovedHistory>(std::as_bytes(std::span(part.part(), kSymbolPartBytes))), rows_);
+          PartAs<MigratedHistory>(std::as_bytes(std::span(part.part(), kSymbolPartBytes))), rows_);
       if (taken.code() != StatusCode::kCorruption) {
         return taken;
       }

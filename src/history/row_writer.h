@@ -58,7 +58,7 @@ class RowWriter {
   // Drops the batch and reloads the open orders from a store that ends at `log_position`.
   [[nodiscard]] Status RollBackTo(std::int64_t log_position);
   // See SymbolExport::Next.
-  [[nodiscard]] Result<HistoryPage> ExportRows(SymbolId symbol, const RowsPlace& after) {
+  [[nodiscard]] Result<HistoryPage> ExportRows(SymbolId symbol, const ExportCursor& after) {
     return exports_.Next(symbol, after, stored_position_.load());
   }
 

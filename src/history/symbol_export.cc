@@ -10,7 +10,7 @@
 namespace lockstep {
 namespace {
 
-using Reads = RowsPlace::Reads;
+using Reads = ExportCursor::Reads;
 
 constexpr std::array kTables = {HistoryTable::kAggregateTrades,
                                 HistoryTable::kClientIds,
@@ -39,14 +39,14 @@ void AddRow(std::string_view key, std::string_view value, HistoryPage& page) {
   std::string row(1, static_cast<char>(key.size()));
   row += key;
   row += value;
-  for (std::size_t at = 0; at < row.size(); at += MovedHistory::kMaxBytes) {
-    const std::size_t length = std::min(row.size() - at, MovedHistory::kMaxBytes);
-    MovedHistory piece{.kind = MovedHistory::kKind,
-                       .is_first = at == 0 ? std::uint8_t{1} : std::uint8_t{0},
-                       .is_last = at + length == row.size() ? std::uint8_t{1} : std::uint8_t{0},
-                       .length = static_cast<std::uint8_t>(length),
-                       .reserved = {},
-                       .bytes = {}};
+  for (std::size_t at = 0; at < row.size(); at += MigratedHistory::kMaxBytes) {
+    const std::size_t length = std::min(row.size() - at, MigratedHistory::kMaxBytes);
+    MigratedHistory piece{.kind = MigratedHistory::kKind,
+                          .is_first = at == 0 ? std::uint8_t{1} : std::uint8_t{0},
+                          .is_last = at + length == row.size() ? std::uint8_t{1} : std::uint8_t{0},
+                          .length = static_cast<std::uint8_t>(length),
+                          .reserved = {},
+                          .bytes = {}};
     row.copy(piece.bytes, length, at);
     Add(piece, page);
   }
@@ -78,7 +78,7 @@ MigratedOrder PartOf(AccountId account, OrderId id, const StoredOrder& order) {
       .working_ns = order.working_ns,
       .stage = order.IsWorking() ? std::uint8_t{0} : std::uint8_t{1},
       .is_listed = 0,
-      .has_rest = 0,
+      .has_iceberg = 0,
       .reserved = 0,
       .trailing_delta = order.trailing_delta,
       .extreme_ticks = 0};
@@ -177,7 +177,7 @@ bool SymbolExport::ListChanges(std::int64_t log_position, RowBatch& rows) const 
   return number != 0;
 }
 
-Result<HistoryPage> SymbolExport::Next(SymbolId symbol, const RowsPlace& after,
+Result<HistoryPage> SymbolExport::Next(SymbolId symbol, const ExportCursor& after,
                                        std::int64_t stored) {
   const auto known = exports_.find(symbol);
   if (known == exports_.end()) {
@@ -240,8 +240,8 @@ Status SymbolExport::AddOrder(const HistoryKey& key, HistoryPage& page) const {
   StoredOrder order;
   Status status = DecodeOrder(value, order);
   // Open icebergs, pegged orders and members of order lists follow once the symbol is frozen.
-  const bool has_rest = order.display_quantity != 0 || order.peg != 0;
-  if (status.ok() && !(order.is_open && (order.list_id != 0 || has_rest))) {
+  const bool has_iceberg = order.display_quantity != 0 || order.peg != 0;
+  if (status.ok() && !(order.is_open && (order.list_id != 0 || has_iceberg))) {
     Add(PartOf(AccountId(KeyNumber64(key.view(), 1)), OrderId(KeyNumber64(key.view(), 1 + 8 + 4)),
                order),
         page);

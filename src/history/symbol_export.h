@@ -41,7 +41,7 @@ class SymbolExport {
 
   // All rows up to log position `stored` are in the store. Returns kUnavailable if the symbol is
   // not migrating out.
-  [[nodiscard]] Result<HistoryPage> Next(SymbolId symbol, const RowsPlace& after,
+  [[nodiscard]] Result<HistoryPage> Next(SymbolId symbol, const ExportCursor& after,
                                          std::int64_t stored);
 
  private:

@@ -71,7 +71,7 @@ class Node {
     std::size_t rows = 0;
     bool more = false;
   };
-  Read ReadPage(RowsPlace& cursor) {
+  Read ReadPage(ExportCursor& cursor) {
     Read read;
     const auto page = exports_->Next(kSymbol, cursor, log_position_);
     EXPECT_TRUE(page) << page.error().message();
@@ -83,7 +83,7 @@ class Node {
         const auto order = PartAs<MigratedOrder>(part);
         read.orders.emplace_back(order.id, order.leaves_lots);
       } else {
-        read.rows += PartAs<MovedHistory>(part).is_last;
+        read.rows += PartAs<MigratedHistory>(part).is_last;
       }
     }
     cursor = page->after;
@@ -91,7 +91,7 @@ class Node {
     return read;
   }
   // All pages from `place` on.
-  Read ReadFrom(RowsPlace& cursor) {
+  Read ReadFrom(ExportCursor& cursor) {
     Read all;
     do {
       const Read page = ReadPage(cursor);
@@ -124,7 +124,7 @@ TEST(SymbolExportTest, ExportsOpenOrdersByIdThenAllRowsThenChanges) {
   EXPECT_FALSE(node.IsLeaving());
   node.Begin();
   node.Store(110);
-  RowsPlace cursor;
+  ExportCursor cursor;
   const Node::Read all = node.ReadFrom(cursor);
   EXPECT_EQ(all.orders.size(), 200U);
   EXPECT_TRUE(std::ranges::is_sorted(all.orders));
@@ -156,10 +156,10 @@ TEST(SymbolExportTest, FinishesRowsEvenIfWritesOutpaceReads) {
   trade(100);
   node.Begin();
   node.Store(110);
-  RowsPlace cursor;
+  ExportCursor cursor;
   std::size_t rows = 0;
   int pages = 0;
-  for (; cursor.reads != RowsPlace::Reads::kChanges; ++pages) {
+  for (; cursor.reads != ExportCursor::Reads::kChanges; ++pages) {
     ASSERT_LT(pages, 6);
     rows += node.ReadPage(cursor).rows;
     trade(111 + pages);
@@ -178,7 +178,7 @@ TEST(SymbolExportTest, AnotherNodeResumesTheExport) {
     node->Begin();
     node->Store(100);
   }
-  RowsPlace cursor;
+  ExportCursor cursor;
   EXPECT_EQ(first.ReadFrom(cursor).orders, (Orders{{1, 5}}));
   EXPECT_EQ(cursor.position, 100);
   for (std::uint64_t id = 2; id <= 300; ++id) {
@@ -192,15 +192,15 @@ TEST(SymbolExportTest, AnotherNodeResumesTheExport) {
   second.Store(300);
   second.Restart();
   // The first node dies in the middle of a batch. Rows that it exported may be repeated.
-  RowsPlace interrupted = {
-      .position = cursor.position, .reads = RowsPlace::Reads::kChanges, .last = {}};
+  ExportCursor interrupted = {
+      .position = cursor.position, .reads = ExportCursor::Reads::kChanges, .last = {}};
   const Node::Read rest = second.ReadFrom(interrupted);
   EXPECT_EQ(rest.orders.size(), 299U);
   EXPECT_EQ(rest.orders.front().first, 2U);
   EXPECT_EQ(interrupted.position, 300);
 
   // The change list starts after this log position, so the export starts over.
-  RowsPlace old = {.position = 50, .reads = RowsPlace::Reads::kChanges, .last = {}};
+  ExportCursor old = {.position = 50, .reads = ExportCursor::Reads::kChanges, .last = {}};
   EXPECT_EQ(second.ReadFrom(old).orders.size(), 300U);
 }
 

@@ -35,7 +35,7 @@ Status SymbolImport::Load() {
   return cursor.status();
 }
 
-Status SymbolImport::Take(SymbolId symbol, const MovedHistory& piece, RowBatch& rows) {
+Status SymbolImport::Take(SymbolId symbol, const MigratedHistory& piece, RowBatch& rows) {
   std::string& row = rows_[symbol];
   const HistoryKey unfinished = UnfinishedKey(symbol);
   if (piece.is_first != 0) {
@@ -45,7 +45,7 @@ Status SymbolImport::Take(SymbolId symbol, const MovedHistory& piece, RowBatch& 
       return found.error();
     }
   }
-  row.append(piece.bytes, std::min<std::size_t>(piece.length, MovedHistory::kMaxBytes));
+  row.append(piece.bytes, std::min<std::size_t>(piece.length, MigratedHistory::kMaxBytes));
   if (piece.is_last == 0) {
     rows.Put(unfinished, row);
     return Status::Ok();

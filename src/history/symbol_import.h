@@ -32,7 +32,7 @@ class SymbolImport {
   // Reads the staged open orders.
   [[nodiscard]] Status Load();
   // Returns kCorruption and skips the row if it is malformed.
-  [[nodiscard]] Status Take(SymbolId symbol, const MovedHistory& piece, RowBatch& rows);
+  [[nodiscard]] Status Take(SymbolId symbol, const MigratedHistory& piece, RowBatch& rows);
   // The symbol trades here from now on. Returns false if it already did.
   bool Open(SymbolId symbol, RowBatch& rows);
   // The symbol trades elsewhere from now on. Returns false if it had no open orders here.

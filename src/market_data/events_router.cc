@@ -42,12 +42,12 @@ SymbolId SymbolOf(std::span<const std::byte> message) {
 void EventsRouter::Start() {
   LOCKSTEP_ASSERT(!thread_.joinable() && !stopping_);
   thread_ = std::thread([this] {
-    DescribeThread("router", ThreadKind::kPrompt);
+    ConfigureThread("router", ThreadKind::kLowLatency);
     Run();
   });
 }
 
-void EventsRouter::Stop() { EndThread(thread_, stopping_, reader_.waker()); }
+void EventsRouter::Stop() { StopThread(thread_, stopping_, reader_.waker()); }
 
 void EventsRouter::Run() {
   for (;;) {
@@ -68,7 +68,7 @@ void EventsRouter::Run() {
 void EventsRouter::Sleep(bool dozing) {
   std::int64_t sleep_ns = dozing ? kDozeNs : kMaxSleepNs;
   if (observer_ != nullptr) {
-    sleep_ns = std::min(sleep_ns, observer_->LongestSleepNs());
+    sleep_ns = std::min(sleep_ns, observer_->MaxSleepNs());
   }
   Waker& waker = reader_.waker();
   reader_.Doze(dozing);
@@ -247,7 +247,7 @@ void EventsRouter::OnEvent(std::span<const std::byte> message) {
       Known(SymbolOf(message)).ApplyContractEvent(message);
       break;
     case sbe::ExecutionReport::sbeTemplateId():
-      if (has_contracts_ && TermsOf(message, 2).is_forced != 0) {
+      if (has_contracts_ && AttributesOf(message, 2).is_forced != 0) {
         Known(SymbolOf(message)).ApplyContractEvent(message);
       }
       break;

@@ -73,7 +73,7 @@ class MarketObserver {
 
   // The router checks this before it sleeps, and sleeps for at most MaxSleepNs.
   [[nodiscard]] virtual bool RequestsWaiting() const = 0;
-  [[nodiscard]] virtual std::int64_t LongestSleepNs() const = 0;
+  [[nodiscard]] virtual std::int64_t MaxSleepNs() const = 0;
 };
 
 }  // namespace lockstep

@@ -14,7 +14,7 @@ constexpr std::size_t kUnreadBytes = std::size_t{64} << 10U;
 
 }  // namespace
 
-void EndWith(AcceptedSocket connection, std::string_view message) {
+void CloseWithMessage(AcceptedSocket connection, std::string_view message) {
   const int socket = connection.socket.get();
   TlsSession* const tls = connection.tls.get();
   // Closing a socket with unread bytes resets the connection, and the peer would lose the message.

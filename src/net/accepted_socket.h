@@ -13,13 +13,13 @@ namespace lockstep {
 
 struct AcceptedSocket {
   FileDescriptor socket;            // non-blocking
-  ConnectionSlot place;             // not granted if the port is over a limit
+  ConnectionSlot slot;              // not granted if the port is over a limit
   std::string peer_address;         // numeric; IPv4-mapped addresses appear as plain IPv4
   std::unique_ptr<TlsSession> tls;  // null for plaintext
 };
 
 // Sends `message` and closes the connection. The peer misses the message only if it has sent more
 // than 64 KiB of unread data, or is not reading.
-void EndWith(AcceptedSocket connection, std::string_view message);
+void CloseWithMessage(AcceptedSocket connection, std::string_view message);
 
 }  // namespace lockstep

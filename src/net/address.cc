@@ -72,7 +72,7 @@ std::string CheckHost(const std::string& host) {
 
 std::unexpected<Status> InvalidAddress(std::string_view text, const std::string& why) {
   return Error(StatusCode::kInvalidArgument,
-               "'" + ShownText(text) + "' is not an address: " + why +
+               "'" + PrintableText(text) + "' is not an address: " + why +
                    "; write HOST:PORT, such as 127.0.0.1:8080 or [::1]:8080");
 }
 
@@ -83,7 +83,7 @@ std::string ParsePort(std::string_view text, Use use, std::uint16_t& port) {
     return "it names no port";
   }
   if (!std::ranges::all_of(text, IsDigit)) {
-    return "'" + ShownText(text) + "' is not a port number from " + range;
+    return "'" + PrintableText(text) + "' is not a port number from " + range;
   }
   int value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
@@ -149,7 +149,7 @@ Result<Address> Parse(std::string_view whole, Use use) {
   if (const std::size_t slash = text.find_first_of("/?#"); slash != std::string_view::npos) {
     if (text.substr(slash) != "/") {
       return InvalidAddress(whole,
-                            "'" + ShownText(text.substr(slash)) + "' must not follow the port");
+                            "'" + PrintableText(text.substr(slash)) + "' must not follow the port");
     }
     text.remove_suffix(1);
   }
@@ -231,7 +231,7 @@ Result<std::string> ParseHost(std::string_view text) {
   }
   if (const std::string problem = CheckHost(host); !problem.empty()) {
     return Error(StatusCode::kInvalidArgument,
-                 "'" + ShownText(text) + "' is not a host: " + problem +
+                 "'" + PrintableText(text) + "' is not a host: " + problem +
                      "; write a name or an address, such as 10.0.0.1 or 2001:db8::1");
   }
   return host;

@@ -36,10 +36,10 @@ ConnectionLimits::Slot ConnectionLimits::Acquire(std::string_view peer) {
   const ClientKey key = ToClientKey(peer).value_or(ClientKey{});
   const std::lock_guard lock(mutex_);
   if (total_ >= max_total_) {
-    return Slot(Bound::kInAll);
+    return Slot(Limit::kTotal);
   }
   if (!Charge(key)) {
-    return Slot(Bound::kPerAddress);
+    return Slot(Limit::kPerAddress);
   }
   ++total_;
   return {shared_from_this(), key};
@@ -48,7 +48,7 @@ ConnectionLimits::Slot ConnectionLimits::Acquire(std::string_view peer) {
 ConnectionLimits::Slot ConnectionLimits::AcquireForProxy() {
   const std::lock_guard lock(mutex_);
   if (total_ >= max_total_) {
-    return Slot(Bound::kInAll);
+    return Slot(Limit::kTotal);
   }
   ++total_;
   return {shared_from_this(), std::nullopt};

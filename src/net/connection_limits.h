@@ -23,7 +23,7 @@ class ConnectionLimits : public std::enable_shared_from_this<ConnectionLimits> {
  public:
   // An IPv4 address, or the /64 prefix of an IPv6 address.
   using ClientKey = std::array<std::byte, 16>;
-  enum class Bound : std::uint8_t { kNone, kInAll, kPerAddress };
+  enum class Limit : std::uint8_t { kNone, kTotal, kPerAddress };
 
   class Slot {
    public:
@@ -42,7 +42,7 @@ class ConnectionLimits : public std::enable_shared_from_this<ConnectionLimits> {
 
     [[nodiscard]] bool granted() const { return limits_ != nullptr; }
     // The limit that prevented the slot from being granted.
-    [[nodiscard]] Bound reached() const { return reached_; }
+    [[nodiscard]] Limit reached() const { return reached_; }
     void Release() {
       if (const auto limits = std::exchange(limits_, nullptr)) {
         limits->Return(key_);
@@ -54,13 +54,13 @@ class ConnectionLimits : public std::enable_shared_from_this<ConnectionLimits> {
 
    private:
     friend class ConnectionLimits;
-    explicit Slot(Bound reached) : reached_(reached) {}
+    explicit Slot(Limit reached) : reached_(reached) {}
     Slot(std::shared_ptr<ConnectionLimits> limits, std::optional<ClientKey> key)
         : limits_(std::move(limits)), key_(key) {}
 
     std::shared_ptr<ConnectionLimits> limits_;  // null: not granted, or released
     std::optional<ClientKey> key_;              // nullopt: a proxy's connection
-    Bound reached_ = Bound::kNone;
+    Limit reached_ = Limit::kNone;
   };
 
   ConnectionLimits(std::size_t max_total, std::size_t max_per_address)

@@ -49,7 +49,7 @@ IoThread::~IoThread() { Stop(); }
 void IoThread::Start() {
   LOCKSTEP_ASSERT(!thread_.joinable());
   thread_ = std::thread([this] {
-    DescribeThread(name_, ThreadKind::kPrompt);
+    ConfigureThread(name_, ThreadKind::kLowLatency);
     while (!stopping_.load(std::memory_order_acquire)) {
       Turn(true);
     }
@@ -107,7 +107,7 @@ void IoThread::Post(std::function<void()> work) {
   waker_.Notify();
 }
 
-void IoThread::AtPause(std::function<void()> work) {
+void IoThread::WhenIdle(std::function<void()> work) {
   if (on_idle_.empty()) {
     idle_due_ns_ = NowNs() + kMaxIdleDelayNs;
   }

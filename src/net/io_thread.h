@@ -62,7 +62,7 @@ class IoThread {
 
   // Runs `work` once, when the loop next has nothing ready, or after kMaxIdleDelayNs at the latest.
   // Use it to wake another thread once for everything that an iteration has produced.
-  void AtPause(std::function<void()> work);
+  void WhenIdle(std::function<void()> work);
 
   // Calls `work` on the loop once, after `delay`.
   void After(std::chrono::milliseconds delay, std::function<void()> work);

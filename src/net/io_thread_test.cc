@@ -96,7 +96,7 @@ TEST(IoThreadTest, IdleWorkRunsWhenNothingIsReady) {
   std::string order;
   recorder.on_event = [&] {
     order += 's';
-    loop.AtPause([&] { order += '.'; });
+    loop.WhenIdle([&] { order += '.'; });
     loop.Post([&] { order += 'p'; });
   };
   ASSERT_TRUE(loop.Add(pair.ours.get(), recorder));
@@ -115,7 +115,7 @@ TEST(IoThreadTest, BusyLoopDoesNotStarveIdleWork) {
   IoThread loop;
   bool idle_ran = false;
   int posts = 0;
-  loop.AtPause([&] { idle_ran = true; });
+  loop.WhenIdle([&] { idle_ran = true; });
   const std::function<void()> repost = [&] {
     ++posts;
     if (!idle_ran) {

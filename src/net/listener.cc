@@ -80,7 +80,7 @@ Result<std::unique_ptr<Listener>> Listener::Open(ListenerOptions options, IoThre
   }
   if (certificate != nullptr) {
     listener->handshaker_ = std::make_unique<TlsHandshaker>(
-        std::move(certificate), listener->options_.door, counters,
+        std::move(certificate), listener->options_.handshaker, counters,
         [&listener = *listener](AcceptedSocket connection) {
           listener.loop_.Post(
               [&listener, shared = std::make_shared<AcceptedSocket>(std::move(connection))] {
@@ -181,7 +181,7 @@ void Listener::OnAccepted(FileDescriptor socket, std::string peer_address) {
   const bool is_proxy = options_.is_proxy && options_.is_proxy(peer_address);
   AcceptedSocket connection{
       .socket = std::move(socket),
-      .place = is_proxy ? limits_->AcquireForProxy() : limits_->Acquire(peer_address),
+      .slot = is_proxy ? limits_->AcquireForProxy() : limits_->Acquire(peer_address),
       .peer_address = std::move(peer_address),
       .tls = nullptr};
   handshaker_ == nullptr ? on_accept_(std::move(connection))
@@ -189,9 +189,9 @@ void Listener::OnAccepted(FileDescriptor socket, std::string peer_address) {
 }
 
 void Listener::Admit(FileDescriptor socket, std::string peer_address) {
-  ConnectionSlot place = limits_->Acquire(peer_address);
+  ConnectionSlot slot = limits_->Acquire(peer_address);
   on_accept_({.socket = std::move(socket),
-              .place = std::move(place),
+              .slot = std::move(slot),
               .peer_address = std::move(peer_address),
               .tls = nullptr});
 }

@@ -35,7 +35,7 @@ struct ListenerOptions {
   std::function<bool(std::string_view peer_address)> is_proxy = nullptr;
   // If set, the port accepts only TLS 1.3.
   CertificateFiles certificate = {};
-  TlsHandshakerOptions door = {};
+  TlsHandshakerOptions handshaker = {};
 };
 
 class Listener final : private ReadyHandler {

@@ -18,7 +18,7 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing_support::RawConnection;
-using Bound = ConnectionLimits::Bound;
+using Limit = ConnectionLimits::Limit;
 
 // The tests step the port's loop manually, so that nothing depends on timing.
 class ListenerTest : public testing::Test {
@@ -36,11 +36,11 @@ class ListenerTest : public testing::Test {
       loop_.Turn(true);
     }
   }
-  [[nodiscard]] std::vector<Bound> Reached() const {
-    std::vector<Bound> reached;
+  [[nodiscard]] std::vector<Limit> Reached() const {
+    std::vector<Limit> reached;
     reached.reserve(accepted_.size());
     for (const AcceptedSocket& accepted : accepted_) {
-      reached.push_back(accepted.place.reached());
+      reached.push_back(accepted.slot.reached());
     }
     return reached;
   }
@@ -57,16 +57,16 @@ TEST_F(ListenerTest, ConnectionOverALimitGetsNoSlot) {
                                              RawConnection(listener_->port()),
                                              RawConnection(listener_->port())};
   AwaitAccepted(3);
-  EXPECT_THAT(Reached(), ElementsAre(Bound::kNone, Bound::kNone, Bound::kPerAddress));
-  EXPECT_FALSE(accepted_[2].place.granted());
+  EXPECT_THAT(Reached(), ElementsAre(Limit::kNone, Limit::kNone, Limit::kPerAddress));
+  EXPECT_FALSE(accepted_[2].slot.granted());
   // The same limits apply to connections that the process admits itself.
   listener_->Admit(FileDescriptor(), "192.0.2.1");
   listener_->Admit(FileDescriptor(), "192.0.2.2");
-  EXPECT_EQ(accepted_[3].place.reached(), Bound::kNone);
-  EXPECT_EQ(accepted_[4].place.reached(), Bound::kInAll);
+  EXPECT_EQ(accepted_[3].slot.reached(), Limit::kNone);
+  EXPECT_EQ(accepted_[4].slot.reached(), Limit::kTotal);
   accepted_.clear();
   listener_->Admit(FileDescriptor(), "192.0.2.2");
-  EXPECT_TRUE(accepted_[0].place.granted());
+  EXPECT_TRUE(accepted_[0].slot.granted());
 }
 
 TEST_F(ListenerTest, ProxyIsExemptFromThePerAddressLimit) {
@@ -75,10 +75,10 @@ TEST_F(ListenerTest, ProxyIsExemptFromThePerAddressLimit) {
   const std::array<RawConnection, 2> clients{RawConnection(listener_->port()),
                                              RawConnection(listener_->port())};
   AwaitAccepted(2);
-  EXPECT_TRUE(accepted_[0].place.ChargeTo("192.0.2.1"));
-  EXPECT_FALSE(accepted_[1].place.ChargeTo("192.0.2.1"));
-  EXPECT_FALSE(accepted_[1].place.ChargeTo("no address"));
-  EXPECT_TRUE(accepted_[1].place.ChargeTo("192.0.2.2"));
+  EXPECT_TRUE(accepted_[0].slot.ChargeTo("192.0.2.1"));
+  EXPECT_FALSE(accepted_[1].slot.ChargeTo("192.0.2.1"));
+  EXPECT_FALSE(accepted_[1].slot.ChargeTo("no address"));
+  EXPECT_TRUE(accepted_[1].slot.ChargeTo("192.0.2.2"));
 }
 
 TEST_F(ListenerTest, LimitsIpv6ByNetworkAndIpv4ByAddress) {
@@ -87,8 +87,8 @@ TEST_F(ListenerTest, LimitsIpv6ByNetworkAndIpv4ByAddress) {
                                  "192.0.2.1", "192.0.2.2", "192.0.2.1"}) {
     listener_->Admit(FileDescriptor(), peer);
   }
-  EXPECT_THAT(Reached(), ElementsAre(Bound::kNone, Bound::kPerAddress, Bound::kNone, Bound::kNone,
-                                     Bound::kNone, Bound::kPerAddress));
+  EXPECT_THAT(Reached(), ElementsAre(Limit::kNone, Limit::kPerAddress, Limit::kNone, Limit::kNone,
+                                     Limit::kNone, Limit::kPerAddress));
 }
 
 TEST_F(ListenerTest, ReportsPlainIpv4AddressOnADualStackPort) {

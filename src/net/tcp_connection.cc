@@ -14,7 +14,7 @@ TcpConnection::TcpConnection(AcceptedSocket accepted, ConnectionTable& table)
     : table_(table),
       socket_(std::move(accepted.socket)),
       peer_address_(std::move(accepted.peer_address)),
-      slot_(std::move(accepted.place)),
+      slot_(std::move(accepted.slot)),
       tls_(std::move(accepted.tls)),
       // The TLS session may have buffered bytes on another loop.
       may_read_(tls_ != nullptr) {
@@ -51,7 +51,7 @@ AcceptedSocket TcpConnection::Release() {
   open_ = false;
   table_.thread().Remove(socket_.get(), *this);
   AcceptedSocket released{.socket = std::move(socket_),
-                          .place = std::move(slot_),
+                          .slot = std::move(slot_),
                           .peer_address = std::move(peer_address_),
                           .tls = std::move(tls_)};
   Decrement(table_.traffic().connections_open);
@@ -159,7 +159,7 @@ TcpConnection::ReadResult TcpConnection::ReadSecure(std::span<char> into) {
     return {.state = ReadState::kBytes, .bytes = read.bytes};
   }
   may_read_ = false;
-  const bool would_block = read.progress == TlsSession::Progress::kWaits;
+  const bool would_block = read.progress == TlsSession::Progress::kWouldBlock;
   return {.state = would_block ? ReadState::kNothing : ReadState::kEnded, .bytes = 0};
 }
 

@@ -26,7 +26,7 @@ class TlsHandshaker::Handshake final : public TcpConnection {
 
   void OnReadable() override {
     switch (ContinueHandshake()) {
-      case TlsSession::Progress::kWaits:
+      case TlsSession::Progress::kWouldBlock:
         AwaitReadable();
         return;
       case TlsSession::Progress::kDone:
@@ -54,7 +54,7 @@ class TlsHandshaker::Handshake final : public TcpConnection {
     }
     AcceptedSocket connection = Release();
     connection.tls.reset();
-    EndWith(std::move(connection), handshaker_.options_.plaintext_response());
+    CloseWithMessage(std::move(connection), handshaker_.options_.plaintext_response());
   }
 
   TlsHandshaker& handshaker_;
@@ -82,7 +82,7 @@ TlsHandshaker::~TlsHandshaker() {
 }
 
 void TlsHandshaker::Start() {
-  thread_.Post([this] { DescribeThread(options_.thread_name, ThreadKind::kPatient); });
+  thread_.Post([this] { ConfigureThread(options_.thread_name, ThreadKind::kBackground); });
   table_.CheckDeadlinesEvery(kDeadlineInterval);
   thread_.Every(kReloadInterval, [this] { CheckFiles(); });
   thread_.Start();

@@ -37,10 +37,10 @@ class WebSocketReader {
 
   enum class Sender : std::uint8_t { kClient, kServer };
 
-  // Accepts text messages only, or with `takes_bytes` binary messages only.
-  explicit WebSocketReader(std::size_t max_message_bytes, bool takes_bytes = false,
+  // Accepts text messages only, or with `is_binary` binary messages only.
+  explicit WebSocketReader(std::size_t max_message_bytes, bool is_binary = false,
                            Sender sender = Sender::kClient)
-      : max_message_bytes_(max_message_bytes), is_binary_(takes_bytes), sender_(sender) {}
+      : max_message_bytes_(max_message_bytes), is_binary_(is_binary), sender_(sender) {}
 
   // Reads the first frame of `bytes`, and removes a client's mask in place.
   [[nodiscard]] Result Next(std::span<char> bytes);

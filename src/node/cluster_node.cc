@@ -95,7 +95,7 @@ void ClusterNode::Start() {
 void ClusterNode::BeginStop() {
   SetPhase("stopping");
   backup_.Stop();
-  peers_.Hurry();
+  peers_.PollFaster();
 }
 
 void ClusterNode::Stop() {
@@ -174,7 +174,7 @@ std::optional<std::string> ClusterNode::Trouble() const {
 Admission ClusterNode::AwaitAdmission(std::int64_t recorded_position) {
   recorded_at_start_ = recorded_position;
   std::int64_t reported_ns = parts_.clock.MonotonicNs();
-  while (!StopSignalWaits()) {
+  while (!IsStopSignalPending()) {
     ExitIfForeign();
     parts_.sequencer.SetRoundTrip(peers_.LongestRoundTripNs(kFreshNs));
     const JoinResponse response = MayTakePart(recorded_position);
@@ -197,7 +197,7 @@ Admission ClusterNode::AwaitAdmission(std::int64_t recorded_position) {
 void ClusterNode::AwaitCatchUp(std::int64_t give_up_ns) {
   std::optional<NodeStatus> leader;
   std::int64_t watched_ns = parts_.clock.MonotonicNs();
-  while (parts_.clock.MonotonicNs() < give_up_ns && !StopSignalWaits()) {
+  while (parts_.clock.MonotonicNs() < give_up_ns && !IsStopSignalPending()) {
     if (!leader) {
       leader = OtherLeader();
     }
@@ -229,8 +229,8 @@ void ClusterNode::HealOrExit(const std::string& why, std::span<const NodeStatus>
 }
 
 std::vector<NodeStatus> ClusterNode::Peers() const {
-  return OfSameCluster(recovery_.cluster_id(), peers_.Fresh(kFreshNs),
-                       parts_.config.members.size());
+  return FilterSameCluster(recovery_.cluster_id(), peers_.Fresh(kFreshNs),
+                           parts_.config.members.size());
 }
 
 // A node from another cluster does not heal, because it may hold the only copy of some orders.
@@ -301,7 +301,7 @@ void ClusterNode::Watch() {
   CheckDigests();
   CheckClock();
   const std::vector<NodeStatus> others = Peers();
-  if (const std::string why = WhyReseed(AsNewcomer(), others); !why.empty()) {
+  if (const std::string why = ReseedReason(AsNewcomer(), others); !why.empty()) {
     HealOrExit(why, others);
   }
   if (parts_.leadership.leader() >= 0) {
@@ -336,7 +336,7 @@ void ClusterNode::CheckDigests() {
     trails.push_back(std::move(peer.digests));
   }
   const auto own = parts_.driver.digest_trail().Recent();
-  const DivergenceFinding finding = JudgeDigests(own, trails, parts_.config.members.size());
+  const DivergenceFinding finding = CompareDigests(own, trails, parts_.config.members.size());
   const bool must_stop =
       finding.verdict == Verdict::kMinority || finding.verdict == Verdict::kNoMajority;
   if (finding.verdict != last_verdict_ && finding.verdict != Verdict::kAgrees) {
@@ -369,11 +369,10 @@ void ClusterNode::CheckClock() {
   }
   const bool leads = RequireLeader().ok();
   if (leads || !std::exchange(is_clock_reported_, true)) {
-    std::fprintf(stderr,
-                 "cluster: this node's clock is %.3f s %s the majority's: %s. Correct it (NTP)\n",
-                 std::abs(static_cast<double>(offset_ns)) / static_cast<double>(kNsPerSecond),
-                 offset_ns > 0 ? "ahead of" : "behind",
-                 leads ? "it leaves the lead to another" : "it must not lead");
+    std::fprintf(
+        stderr, "cluster: this node's clock is %.3f s %s the majority's: %s. Correct it (NTP)\n",
+        std::abs(static_cast<double>(offset_ns)) / static_cast<double>(kNsPerSecond),
+        offset_ns > 0 ? "ahead of" : "behind", leads ? "it is stepping down" : "it must not lead");
   }
   if (leads) {
     wants_restart_.store(true);
@@ -392,7 +391,7 @@ void ClusterNode::AddMetrics(Metrics& metrics) const {
   metrics.AddGauge(
       "lockstep_cluster_socket_buffer_bytes",
       "Buffer size that the kernel gives each socket between members; it should be 2 MiB", {},
-      [given = GivenSocketBytes(kWantedSocketBytes)] { return given; });
+      [given = GrantedSocketBytes(kRequestedSocketBytes)] { return given; });
   metrics.AddGauge(
       "lockstep_clock_offset_seconds",
       "This node's clock minus the majority's; beyond 1 s it cannot be the leader", {}, [this] {
@@ -496,7 +495,7 @@ Status ClusterNode::RequestPurge(std::int64_t position) {
   return Status::Ok();
 }
 
-const KeyStore& ClusterNode::BelievedKeys(const KeyStore& operators) {
+const KeyStore& ClusterNode::TrustedKeys(const KeyStore& operators) {
   keys_ = std::make_unique<const LayeredKeyStore>(member_keys_, operators);
   return *keys_;
 }

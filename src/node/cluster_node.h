@@ -100,7 +100,7 @@ class ClusterNode final : public ClusterControl {
                                      const std::string& cluster_id) override {
     return recovery_.GiveUp(std::move(members), cluster_id);
   }
-  [[nodiscard]] const KeyStore& BelievedKeys(const KeyStore& operators) override;
+  [[nodiscard]] const KeyStore& TrustedKeys(const KeyStore& operators) override;
   [[nodiscard]] Status BeginBackup() override;
   [[nodiscard]] std::string BackupJson() const override { return backup_.Json(); }
   void ReadBackup(std::string file, std::int64_t offset, BytesDone done) override {

@@ -27,7 +27,7 @@ bool BeginsNewMarket(const ExchangeConfig& config) {
            std::filesystem::is_empty(path, error);
   };
   const auto has_log = [](const MemberAddresses& member) {
-    const SeenNode seen = AskNode(member);
+    const SurveyedNode seen = QueryNode(member);
     return seen.status && (seen.status->committed > 0 || seen.status->log_base > 0);
   };
   return std::ranges::all_of(parts, holds_nothing) &&

@@ -126,7 +126,7 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
       router_(router_reader_, &streams_),
       sbe_(sbe_config, log_clock_, keys_->store(), commands_, queries_, sbe_readers_, &router_,
            audit_.get(), membership_.get(), partition_.view()),
-      sequencer_thread_({.kind = IsInCluster() ? ThreadKind::kUrgent : ThreadKind::kPrompt,
+      sequencer_thread_({.kind = IsInCluster() ? ThreadKind::kUrgent : ThreadKind::kLowLatency,
                          .core = config_.aeron.cores.consensus,
                          .idle_ns = IsInCluster() ? config_.aeron.idle_ns : kIdleNs},
                         batcher_, *sequencer_, commands_, clock_),
@@ -232,7 +232,7 @@ std::string ExchangeProcess::ReadyLine() const {
 void ExchangeProcess::Watch() {
   for (int step = 0; step < kMemorySteps && is_prefaulting_; ++step) {
     // On a standalone exchange the disk is the bottleneck, not the engine.
-    is_prefaulting_ = events_.TakeMemoryAhead() || (IsInCluster() && engine_.TakeMemoryAhead());
+    is_prefaulting_ = events_.PrefaultMemory() || (IsInCluster() && engine_.PrefaultMemory());
   }
   log_time_watch_.Watch();
   if (cluster_ != nullptr) {
@@ -318,7 +318,7 @@ bool ExchangeProcess::Stop() {
   if (cluster_ != nullptr) {
     cluster_->BeginStop();
   }
-  if (membership_ != nullptr && membership_->TakesCommands()) {
+  if (membership_ != nullptr && membership_->AcceptsCommands()) {
     sbe_.AnnounceLeader(Leadership::kNoLeader);
     for (const auto& sessions : stream_sessions_) {
       sessions->AnnounceLeader(Leadership::kNoLeader);

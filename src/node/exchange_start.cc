@@ -289,7 +289,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
 void ExchangeProcess::AwaitMarket() {
   const std::int64_t give_up_ns = clock_.MonotonicNs() + kMaxCatchUpNs;
   const auto is_silent = [&] {
-    return driver_.is_silent() && clock_.MonotonicNs() < give_up_ns && !StopSignalWaits();
+    return driver_.is_silent() && clock_.MonotonicNs() < give_up_ns && !IsStopSignalPending();
   };
   while (is_silent()) {
     const timespec pause = {0, 10 * kNsPerMs};  // the replay needs the cores
@@ -314,7 +314,7 @@ void ExchangeProcess::MakeBinanceGateway() {
     more_loops.push_back({.reader = *trading_readers_[i], .trading = *trading_loops_[i]});
   }
   binance_ = std::make_unique<BinanceGateway>(
-      config, BinanceGateway::Surroundings{
+      config, BinanceGateway::Dependencies{
                   .clock = log_clock_,
                   .keys = keys_->store(),
                   .commands = commands_,
@@ -332,7 +332,7 @@ void ExchangeProcess::MakeBinanceGateway() {
 
 void ExchangeProcess::MakeStreamSessions() {
   StreamLimits limits;
-  limits.max_streams_in_all /= stream_loops_.size();
+  limits.max_total_streams /= stream_loops_.size();
   std::vector<WebSocketHandler*> handlers;
   for (const auto& loop : stream_loops_) {
     auto& sessions =
@@ -349,20 +349,21 @@ void ExchangeProcess::MakeStreamSessions() {
 }
 
 void ExchangeProcess::MakeAdminGateway() {
-  admin_ = std::make_unique<AdminGateway>(AdminGateway::Surroundings{
-      .clock = log_clock_,
-      .keys = keys_->store(),
-      .audit = *audit_,
-      .shared = binance_->shared(),
-      .trading = first_trading_loop(),
-      .history =
-          [this](SymbolId symbol, RowsPlace after, std::function<void(Result<HistoryPage>)> done) {
-            history_->QueryRows(driver_.applied_position(), symbol, std::move(after),
-                                std::move(done));
-          },
-      .partition = partition_.view()});
+  admin_ = std::make_unique<AdminGateway>(
+      AdminGateway::Dependencies{.clock = log_clock_,
+                                 .keys = keys_->store(),
+                                 .audit = *audit_,
+                                 .shared = binance_->shared(),
+                                 .trading = first_trading_loop(),
+                                 .history =
+                                     [this](SymbolId symbol, ExportCursor after,
+                                            std::function<void(Result<HistoryPage>)> done) {
+                                       history_->QueryRows(driver_.applied_position(), symbol,
+                                                           std::move(after), std::move(done));
+                                     },
+                                 .partition = partition_.view()});
   revocations_ = std::make_unique<RevocationHandler>(
-      RevocationHandler::Surroundings{.clock = log_clock_,
+      RevocationHandler::Dependencies{.clock = log_clock_,
                                       .keys = keys_->store(),
                                       .audit = *audit_,
                                       .loop = first_trading_loop(),
@@ -385,7 +386,7 @@ void ExchangeProcess::MakeClusterNode() {
                            return commands_.TryWrite(command);
                          }});
   cluster_handler_ =
-      std::make_unique<ClusterHandler>(ClusterHandler::Surroundings{.clock = log_clock_,
+      std::make_unique<ClusterHandler>(ClusterHandler::Dependencies{.clock = log_clock_,
                                                                     .keys = keys_->store(),
                                                                     .audit = *audit_,
                                                                     .trading = first_trading_loop(),
@@ -435,7 +436,7 @@ Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
   routes.push_back({.path = "/sbe",
                     .websocket = &sbe_websocket_,
                     .max_messages_per_second = GatewayLimits().max_messages_per_second,
-                    .takes_bytes = true});
+                    .is_binary = true});
   for (const char* path : kStreamRoots) {
     routes.push_back({.path = path,
                       .websocket = stream_handler_.get(),
@@ -461,7 +462,7 @@ Status ExchangeProcess::Recover() {
   const SnapshotStore snapshots(SnapshotDirectoryOf(config_.data_directory), nullptr);
   if (const auto newest =
           SnapshotFileReader::Open(snapshots.PathOf(sequencer_->snapshot_position()))) {
-    log_clock_.Observe(newest->facts().written_ns);
+    log_clock_.Observe(newest->metadata().written_ns);
   }
   if (!IsInCluster()) {
     driver_.EndSilence();  // history may belong to a longer log

@@ -90,7 +90,7 @@ void CheckDisk(const ExchangeConfig& config, Checks& checks) {
   }
   const bool is_slow = sync_ns.Percentile(50) > kSlowSyncNs;
   checks.Add(is_slow ? CheckOutcome::kAdvice : CheckOutcome::kGood, "disk",
-             fmt::format("a write with its sync takes {:.2f} ms, 99 % at most {:.2f} ms{}",
+             fmt::format("a synced write takes {:.2f} ms, 99 % at most {:.2f} ms{}",
                          static_cast<double>(sync_ns.Percentile(50)) / kNsPerMs,
                          static_cast<double>(sync_ns.Percentile(99)) / kNsPerMs,
                          is_slow ? ": each order waits for it; use a faster disk" : ""));
@@ -173,7 +173,7 @@ void CheckPort(const std::string& address, int kind, int count, Checks& checks) 
     const auto port = static_cast<std::uint16_t>(place->port + i);
     if (const std::string why = WhyNotFree(place->host, port, kind); !why.empty()) {
       checks.Add(CheckOutcome::kFault, "ports",
-                 fmt::format("{} {}:{}: {}. Does the exchange run already? Otherwise stop the "
+                 fmt::format("{} {}:{}: {}. Is the exchange already running? Otherwise stop the "
                              "other program, or change the setting",
                              protocol, place->host, port, why));
       return;
@@ -205,7 +205,7 @@ void CheckPriority(Checks& checks) {
   bool is_urgent = false;
   std::thread([&is_urgent] {
     const int usual = getpriority(PRIO_PROCESS, 0);
-    DescribeThread("doctor", ThreadKind::kUrgent);
+    ConfigureThread("doctor", ThreadKind::kUrgent);
     is_urgent = getpriority(PRIO_PROCESS, 0) < usual;
   }).join();
   checks.Add(is_urgent ? CheckOutcome::kGood : CheckOutcome::kAdvice, "priorities",
@@ -247,10 +247,10 @@ void CheckDatagrams(const ExchangeConfig& config, Checks& checks) {
 
 // The nodes measure the round trip and adapt their timeouts
 // (sequencer/aeron/election/election_pacer.h).
-void CheckRoundTrip(const std::vector<SeenNode>& nodes, Checks& checks) {
+void CheckRoundTrip(const std::vector<SurveyedNode>& nodes, Checks& checks) {
   constexpr std::int64_t kMaxForFailoverNs = 30 * kNsPerMs;
   std::int64_t longest_ns = 0;
-  for (const SeenNode& seen : nodes) {
+  for (const SurveyedNode& seen : nodes) {
     longest_ns = std::max(longest_ns, seen.status ? seen.status->round_trip_ns : 0);
   }
   if (longest_ns == 0) {
@@ -264,7 +264,7 @@ void CheckRoundTrip(const std::vector<SeenNode>& nodes, Checks& checks) {
           is_near ? "" : ": a failover takes more than half a second. Place them closer together"));
 }
 
-void CheckOneNode(const SeenNode& seen, std::int64_t middle_offset_ns, Checks& checks) {
+void CheckOneNode(const SurveyedNode& seen, std::int64_t middle_offset_ns, Checks& checks) {
   const std::string name = fmt::format("member {}", seen.addresses.id);
   const std::int64_t offset_ns = seen.clock_offset_ns - middle_offset_ns;
   if (std::abs(offset_ns) > kClockOffNs) {
@@ -297,12 +297,12 @@ std::vector<MachineCheck> CheckMachine(const ExchangeConfig& config) {
   return checks.Take();
 }
 
-std::vector<MachineCheck> CheckCluster(const std::vector<SeenNode>& nodes, bool runs) {
+std::vector<MachineCheck> CheckCluster(const std::vector<SurveyedNode>& nodes, bool runs) {
   Checks checks;
   std::vector<std::int64_t> offsets_ns;
   std::vector<std::vector<DigestAt>> digests;
   std::set<std::string> versions;
-  for (const SeenNode& seen : nodes) {
+  for (const SurveyedNode& seen : nodes) {
     if (seen.status) {
       offsets_ns.push_back(seen.clock_offset_ns);
       digests.push_back(seen.status->digests);
@@ -319,13 +319,13 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SeenNode>& nodes, bool 
     return checks.Take();
   }
   std::ranges::sort(offsets_ns);
-  for (const SeenNode& seen : nodes) {
+  for (const SurveyedNode& seen : nodes) {
     if (seen.status) {
       CheckOneNode(seen, offsets_ns[offsets_ns.size() / 2], checks);
     }
   }
   CheckRoundTrip(nodes, checks);
-  const SeenNode* const leader = LeaderOf(nodes);
+  const SurveyedNode* const leader = LeaderOf(nodes);
   checks.Add(leader != nullptr ? CheckOutcome::kGood : CheckOutcome::kFault, "leader",
              leader != nullptr
                  ? fmt::format("member {} accepts orders", leader->addresses.id)
@@ -343,7 +343,7 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SeenNode>& nodes, bool 
   }
   const std::vector<DigestAt> own = digests.back();
   digests.pop_back();
-  const bool agree = JudgeDigests(own, digests, nodes.size()).verdict == Verdict::kAgrees;
+  const bool agree = CompareDigests(own, digests, nodes.size()).verdict == Verdict::kAgrees;
   checks.Add(agree ? CheckOutcome::kGood : CheckOutcome::kFault, "digests",
              agree ? "all members that respond have the same state"
                    : "members have different states: `lockstep cluster verify` names them");

@@ -31,6 +31,7 @@ struct MachineCheck {
 
 // `nodes` are all members of a cluster. `runs` says whether the cluster should be running; if not,
 // an unreachable node is not a fault.
-[[nodiscard]] std::vector<MachineCheck> CheckCluster(const std::vector<SeenNode>& nodes, bool runs);
+[[nodiscard]] std::vector<MachineCheck> CheckCluster(const std::vector<SurveyedNode>& nodes,
+                                                     bool runs);
 
 }  // namespace lockstep

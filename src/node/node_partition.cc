@@ -19,18 +19,18 @@ Result<std::vector<WebRoute>> NodePartition::MakeCoordinator(const Host& host) {
   if (config_.service != CoordinatorConfig::kEmbedded) {
     return std::vector<WebRoute>();
   }
-  const StorePlace place{
+  const StoreLocation place{
       .directory = directory_, .file = "coordinator.db", .begin_anew = begin_anew_};
   auto store = OpenRecordStore(place, clock_);
   if (!store) {
     return std::unexpected(store.error());
   }
   store_ = std::move(*store);
-  if (Status noted = NoteRecordStore(place, *store_); !noted.ok()) {
+  if (Status noted = RegisterRecordStore(place, *store_); !noted.ok()) {
     return std::unexpected(noted);
   }
   coordinator_ =
-      std::make_unique<Coordinator>(Coordinator::Surroundings{.clock = clock_,
+      std::make_unique<Coordinator>(Coordinator::Dependencies{.clock = clock_,
                                                               .keys = host.keys,
                                                               .audit = host.audit,
                                                               .loop = host.loop,
@@ -53,7 +53,8 @@ Status NodePartition::Follow(const std::string& own_http) {
   PartitionFollower::Options options{
       .coordinators = std::move(*coordinators),
       .copy_path = directory_ + "/partition-map",
-      .tell = [](const std::string& line) { std::fprintf(stderr, "clusters: %s\n", line.c_str()); },
+      .log_line =
+          [](const std::string& line) { std::fprintf(stderr, "clusters: %s\n", line.c_str()); },
       .on_change =
           [this](std::shared_ptr<const PartitionState> state) { view_->Set(std::move(state)); }};
   auto follower = PartitionFollower::Start(std::move(options), clock_);

@@ -66,7 +66,7 @@ constexpr bool IsListCommand(std::uint16_t template_id) {
          template_id == sbe::CancelOrderList::sbeTemplateId();
 }
 
-constexpr bool IsTermsCommand(std::uint16_t template_id) {
+constexpr bool IsAccountProfileCommand(std::uint16_t template_id) {
   return template_id == sbe::SetFeeTier::sbeTemplateId() ||
          template_id == sbe::SetAccountTerms::sbeTemplateId();
 }

@@ -36,7 +36,7 @@ constexpr std::int64_t MaxFundingRateOf(std::int32_t maintenance_ppm) {
 
 // Clients identify a conditional order by one number that combines the contract id and the order
 // id, and must fit in 53 bits.
-inline constexpr std::uint32_t kHighestContractId = 9'000;
+inline constexpr std::uint32_t kMaxContractId = 9'000;
 
 // Selects which of an account's orders in a contract CancelAll cancels.
 enum class OrderGroup : std::uint8_t { kAll, kInBook, kWithTrigger };
@@ -49,8 +49,8 @@ constexpr bool IsContractCommand(std::uint16_t template_id) {
 // A margin tier: the max leverage and maintenance margin rate for a position notional of at least
 // `floor`.
 struct TierRow {
-  std::int64_t floor;             // in the quote asset's smallest unit
-  std::int32_t highest_leverage;  // 0: unused row
+  std::int64_t floor;         // in the quote asset's smallest unit
+  std::int32_t max_leverage;  // 0: unused row
   std::int32_t maintenance_ppm;
 
   friend bool operator==(const TierRow&, const TierRow&) = default;
@@ -72,10 +72,10 @@ using FeedRows = std::array<FeedRow, 9>;
 
 // A contract's symbol is the name of its pair plus this suffix, because a spot market may trade the
 // same pair. Clients of /fapi do not see the suffix.
-inline constexpr std::string_view kPerpetualEnding = ".P";
-constexpr bool IsContractName(std::string_view name) { return name.ends_with(kPerpetualEnding); }
-constexpr std::string_view ShownName(std::string_view name) {
-  return IsContractName(name) ? name.substr(0, name.size() - kPerpetualEnding.size()) : name;
+inline constexpr std::string_view kPerpetualSuffix = ".P";
+constexpr bool IsContractName(std::string_view name) { return name.ends_with(kPerpetualSuffix); }
+constexpr std::string_view DisplayName(std::string_view name) {
+  return IsContractName(name) ? name.substr(0, name.size() - kPerpetualSuffix.size()) : name;
 }
 
 // Copies a table out of a message.

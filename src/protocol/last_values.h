@@ -12,7 +12,7 @@ inline constexpr sbe::EndReason::Value kLastEndReason = sbe::EndReason::NO_EQUIT
 
 // Whether a command rejected for this reason definitely had no effect. A request that is too old to
 // be remembered may have been executed earlier.
-constexpr bool IsDefiniteRefusal(sbe::RejectReason::Value reason) {
+constexpr bool IsDefiniteReject(sbe::RejectReason::Value reason) {
   return reason != sbe::RejectReason::NONE && reason <= kLastRejectReason &&
          reason != sbe::RejectReason::REQUEST_ID_TOO_OLD &&
          reason != sbe::RejectReason::NUMBER_FORGOTTEN;

@@ -111,15 +111,15 @@ static_assert(sizeof(OrderAttributes) == 96);
 
 // Returns the attributes that follow `data_fields` other data fields. Requires a well-formed
 // message.
-inline OrderAttributes TermsOf(std::span<const std::byte> message, int data_fields) {
+inline OrderAttributes AttributesOf(std::span<const std::byte> message, int data_fields) {
   return TrailingRecord<OrderAttributes>(message, data_fields);
 }
 
 // Overload for the message that a codec wraps.
 template <class Codec>
   requires requires(Codec codec) { codec.buffer(); }
-OrderAttributes TermsOf(Codec& codec, int data_fields) {
-  return TermsOf(std::as_bytes(std::span(codec.buffer(), codec.bufferLength())), data_fields);
+OrderAttributes AttributesOf(Codec& codec, int data_fields) {
+  return AttributesOf(std::as_bytes(std::span(codec.buffer(), codec.bufferLength())), data_fields);
 }
 
 }  // namespace lockstep

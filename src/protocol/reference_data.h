@@ -94,7 +94,7 @@ class ReferenceData {
   [[nodiscard]] const AssetInfo* FindAsset(std::string_view name) const;
 
   // Returns the quote asset shared by all perpetual contracts, or null if there is no contract.
-  [[nodiscard]] const AssetInfo* FindContractMoney() const { return FindAsset(margin_asset_); }
+  [[nodiscard]] const AssetInfo* FindMarginAsset() const { return FindAsset(margin_asset_); }
 
   // The rules number of the log (protocol/rules.h).
   [[nodiscard]] std::uint32_t rules() const { return rules_; }

@@ -18,8 +18,8 @@ inline constexpr std::uint16_t kCommandIsSequenced = 1;
 // redirected or chose this node. A client announces its use of the flag with countsRequests = 2 in
 // Logon. After rejecting a sequenced request, the gateway accepts no more until it sees this flag,
 // because a later request would execute out of order.
-inline constexpr std::uint16_t kCommandBeginsAgain = 4;
-inline constexpr std::uint8_t kCountsAndBeginsAgain = 2;
+inline constexpr std::uint16_t kCommandResumes = 4;
+inline constexpr std::uint8_t kSequencedWithResume = 2;
 
 // The engine knows counted requests since this rules number (protocol/rules.h).
 inline constexpr std::uint32_t kRulesOfSequencedRequests = 1;

@@ -58,7 +58,7 @@ struct MigratedSymbol {
   std::uint64_t history_hash;
   // In transit only: the source's log position that the parts received so far reflect.
   std::int64_t copied;
-  std::uint8_t is_anew;  // in transit only; 1: all orders follow, so discard earlier ones
+  std::uint8_t is_full_copy;  // in transit only; 1: all orders follow, so discard earlier ones
   std::uint8_t reserved[15];
 };
 static_assert(sizeof(MigratedSymbol) == kSymbolPartBytes);
@@ -121,7 +121,7 @@ struct MigratedOrder {
   std::uint8_t stage;
   std::uint8_t is_listed;  // 1: part of an order list, whose record follows all orders
   // 1: a MigratedIceberg follows, and the amounts here cover only the visible part.
-  std::uint8_t has_rest;
+  std::uint8_t has_iceberg;
   std::uint8_t reserved;
   // ---- trailing stops only ----
   std::uint32_t trailing_delta;  // in basis points
@@ -178,7 +178,7 @@ static_assert(sizeof(MigratedList) == kSymbolPartBytes);
 struct MigratedRequest {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kRequest;
   SymbolPartKind kind;
-  std::uint8_t is_counted;  // 1: request_id_low is a sequence number
+  std::uint8_t is_sequenced;  // 1: request_id_low is a sequence number
   std::uint8_t order_status;
   std::uint8_t cancel_reason;
   std::uint16_t reason;
@@ -197,7 +197,7 @@ static_assert(sizeof(MigratedRequest) == kSymbolPartBytes);
 
 // A fragment of a history row (docs/formats/history.md). A row's fragments are consecutive. Joined,
 // they hold the length of the row's name (1 byte), the name and the record.
-struct MovedHistory {
+struct MigratedHistory {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kHistory;
   static constexpr std::size_t kMaxBytes = 152;
   SymbolPartKind kind;
@@ -207,12 +207,12 @@ struct MovedHistory {
   std::uint8_t reserved[4];
   char bytes[kMaxBytes];
 };
-static_assert(sizeof(MovedHistory) == kSymbolPartBytes);
+static_assert(sizeof(MigratedHistory) == kSymbolPartBytes);
 
 // Whether the result must migrate with the symbol. Results of non-order commands stay on the
 // cluster that executed them. The two excluded rejects are not final: the request may still execute
 // elsewhere.
-constexpr bool GoesWithSymbol(const MigratedRequest& request) {
+constexpr bool MustMigrate(const MigratedRequest& request) {
   return request.template_id >= sbe::NewOrder::sbeTemplateId() &&
          request.template_id <= sbe::CancelOrderList::sbeTemplateId() &&
          request.reason != sbe::RejectReason::FUNDS_MISSING &&

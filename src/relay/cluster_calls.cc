@@ -82,7 +82,7 @@ ClusterCalls::ClusterCalls(IoThread& loop, HttpClient& client, const Clock& cloc
     : loop_(loop), client_(client), clock_(clock), state_(std::move(state)), limits_(limits) {}
 
 HttpResult ClusterCalls::UnavailableResponse(const std::string& cluster, bool may_have_executed) {
-  ApiError error = MakeError(ErrorKind::kClusterAway, cluster);
+  ApiError error = MakeError(ErrorKind::kClusterUnreachable, cluster);
   if (may_have_executed) {
     error = MakeError(ErrorKind::kTimeout);
     error.message = "Cluster " + cluster +
@@ -102,7 +102,7 @@ void ClusterCalls::Send(const std::string& cluster, Recipient recipient,
   call->request = std::move(request);
   call->done = std::move(done);
   const auto state = state_();
-  const bool is_down = IsSilent(cluster) || (state != nullptr && state->IsAway(cluster));
+  const bool is_down = IsSilent(cluster) || (state != nullptr && state->IsDown(cluster));
   call->until_ns = clock_.MonotonicNs() +
                    (is_down ? limits_.down_deadline : limits_.deadline).count() * kNsPerMs;
   Attempt(call);

@@ -67,7 +67,7 @@ TEST_F(ClusterCallsTest, RetriesTheSameRequestUntilItIsServed) {
   const HttpResult response = PlaceOrder("A");
   EXPECT_EQ(response.status, 200U);
   EXPECT_EQ(response.body, "done");
-  EXPECT_EQ(node.asked().size(), 3U);
+  EXPECT_EQ(node.received().size(), 3U);
 }
 
 TEST_F(ClusterCallsTest, ReportsNotExecutedOnlyWhenThatIsCertain) {
@@ -89,7 +89,7 @@ TEST_F(ClusterCallsTest, NodeThatTimesOutMayHaveExecutedTheRequest) {
   const HttpResult response = PlaceOrder("A");
   EXPECT_EQ(response.status, 503U);
   EXPECT_THAT(response.body, HasSubstr(R"({"code":-1007,)"));
-  EXPECT_GT(node.asked().size(), 1U);
+  EXPECT_GT(node.received().size(), 1U);
 }
 
 TEST_F(ClusterCallsTest, NodeThatReportsUnknownMayHaveExecutedTheRequest) {
@@ -100,7 +100,7 @@ TEST_F(ClusterCallsTest, NodeThatReportsUnknownMayHaveExecutedTheRequest) {
   });
   state_ = TwoWebNodes(node.port(), 1);
   EXPECT_THAT(PlaceOrder("A").body, HasSubstr(R"({"code":-1007,)"));
-  EXPECT_GT(node.asked().size(), 1U);
+  EXPECT_GT(node.received().size(), 1U);
 }
 
 TEST_F(ClusterCallsTest, FollowsRedirectsOnlyToNodesInTheMap) {
@@ -116,7 +116,7 @@ TEST_F(ClusterCallsTest, FollowsRedirectsOnlyToNodesInTheMap) {
   });
   state_ = TwoWebNodes(follower.port(), leader.port());
   EXPECT_EQ(PlaceOrder("A").body, "done");
-  EXPECT_TRUE(stranger.asked().empty());
+  EXPECT_TRUE(stranger.received().empty());
 }
 
 }  // namespace

@@ -52,7 +52,7 @@ Result<std::unique_ptr<PartitionFollower>> PartitionFollower::Start(Options opti
   return follower;
 }
 
-void PartitionFollower::Stop() { EndThread(thread_, mutex_, stop_, wake_); }
+void PartitionFollower::Stop() { StopThread(thread_, mutex_, stop_, wake_); }
 
 bool PartitionFollower::Pause(std::chrono::milliseconds time) {
   std::unique_lock lock(mutex_);
@@ -101,8 +101,8 @@ void PartitionFollower::WriteCopy() {
   if (written.ok()) {
     written = RenameFile(temp_path, options_.copy_path);
   }
-  if (!written.ok() && options_.tell) {
-    options_.tell("the partition map could not be saved to disk: " + written.message());
+  if (!written.ok() && options_.log_line) {
+    options_.log_line("the partition map could not be saved to disk: " + written.message());
   }
 }
 
@@ -111,7 +111,7 @@ void PartitionFollower::Publish() {
 }
 
 void PartitionFollower::Run() {
-  DescribeThread("partition-map", ThreadKind::kPatient);
+  ConfigureThread("partition-map", ThreadKind::kBackground);
   std::vector<std::unique_ptr<RestClient>> clients;
   clients.reserve(options_.coordinators.size());
   for (const std::string& address : options_.coordinators) {
@@ -152,8 +152,8 @@ Status PartitionFollower::Poll(RestClient& client) {
   }
   last_response_ns_.store(clock_.MonotonicNs());
   may_be_stale_ = reports->map_may_be_old;
-  if (std::exchange(is_disconnected_, false) && options_.tell) {
-    options_.tell("a Coordinator is reachable again");
+  if (std::exchange(is_disconnected_, false) && options_.log_line) {
+    options_.log_line("a Coordinator is reachable again");
   }
   if (reports->version == version_) {
     return Status::Ok();
@@ -225,8 +225,9 @@ void PartitionFollower::OnFailure(const Status& error) {
     is_disconnected_ = true;
     known_.nodes.clear();
     Publish();
-    if (options_.tell) {
-      options_.tell("no Coordinator is reachable; the last map remains valid: " + error.message());
+    if (options_.log_line) {
+      options_.log_line("no Coordinator is reachable; the last map remains valid: " +
+                        error.message());
     }
   }
 }

@@ -35,7 +35,7 @@ class PartitionFollower {
     std::vector<std::string> coordinators;  // host:port
     std::string copy_path;                  // empty: no copy is kept
     // Receives log lines for the operator. May be null.
-    std::function<void(const std::string&)> tell;
+    std::function<void(const std::string&)> log_line;
     std::function<void(std::shared_ptr<const PartitionState>)> on_change;
   };
 

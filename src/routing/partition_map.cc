@@ -121,8 +121,8 @@ const PlacedSymbol* PartitionMap::FindSymbol(std::string_view symbol) const {
   return found == symbols.end() ? nullptr : &*found;
 }
 
-const ListedMove* PartitionMap::FindMove(std::string_view symbol) const {
-  const auto found = std::ranges::find(migrations, symbol, &ListedMove::symbol);
+const ListedMigration* PartitionMap::FindMigration(std::string_view symbol) const {
+  const auto found = std::ranges::find(migrations, symbol, &ListedMigration::symbol);
   return found == migrations.end() ? nullptr : &*found;
 }
 
@@ -166,7 +166,7 @@ std::string ValidationError(const PartitionMap& map) {
       return "symbol " + symbol.symbol + ": there is no cluster " + symbol.cluster;
     }
   }
-  for (const ListedMove& migration : map.migrations) {
+  for (const ListedMigration& migration : map.migrations) {
     const bool is_settled = migration.phase == MigrationPhase::kSettled;
     if (!is_settled && (!names.contains(migration.symbol) || !clusters.contains(migration.from) ||
                         !clusters.contains(migration.to))) {
@@ -184,13 +184,13 @@ std::string ToJson(const std::vector<PartitionNode>& nodes) {
   return text;
 }
 
-void WriteMigration(JsonWriter& json, const ListedMove& migration) {
+void WriteMigration(JsonWriter& json, const ListedMigration& migration) {
   json.Field("symbol", migration.symbol);
   json.Field("number", migration.number);
   json.Field("from", migration.from);
   json.Field("to", migration.to);
   json.Field("phase", kPhases[static_cast<std::size_t>(migration.phase)]);
-  json.Field("calledOff", migration.is_called_off);
+  json.Field("calledOff", migration.is_aborted);
   json.Field("reason", migration.reason);
 }
 
@@ -210,7 +210,7 @@ std::string ToJson(const PartitionMap& map) {
     });
     if (!map.migrations.empty()) {
       json.ObjectsField("moves", map.migrations,
-                        [&](const ListedMove& migration) { WriteMigration(json, migration); });
+                        [&](const ListedMigration& migration) { WriteMigration(json, migration); });
     }
   });
 }
@@ -252,14 +252,14 @@ Result<PartitionMap> ParsePartitionMap(std::string_view json) {
         });
         Status status = Status::Ok();
         reader.TakeEach("moves", [&](const JsonReader& from) {
-          ListedMove& migration = read.migrations.emplace_back();
+          ListedMigration& migration = read.migrations.emplace_back();
           std::string phase;
           from.Take("symbol", migration.symbol);
           from.Take("number", migration.number);
           from.Take("from", migration.from);
           from.Take("to", migration.to);
           from.Take("phase", phase);
-          from.Take("calledOff", migration.is_called_off);
+          from.Take("calledOff", migration.is_aborted);
           from.Take("reason", migration.reason);
           const auto known = std::ranges::find(kPhases, phase);
           if (known == kPhases.end()) {

@@ -47,25 +47,25 @@ struct PlacedSymbol {
 // The phase of a symbol's migration to another cluster (docs/clusters.md). The map keeps each
 // symbol's last migration, because the next one needs a higher number.
 enum class MigrationPhase : std::uint8_t {
-  kMoving,   // the map lists the source as owner
-  kNamed,    // the target has opened the symbol, and the map lists the target as owner
-  kSettled,  // the migration is over
+  kMigrating,  // the map lists the source as owner
+  kAssigned,   // the target has opened the symbol, and the map lists the target as owner
+  kSettled,    // the migration is over
 };
-struct ListedMove {
+struct ListedMigration {
   std::string symbol;
   std::uint64_t number = 0;
   std::string from;
   std::string to;
-  MigrationPhase phase = MigrationPhase::kMoving;
-  bool is_called_off = false;
+  MigrationPhase phase = MigrationPhase::kMigrating;
+  bool is_aborted = false;
   std::string reason;  // why it was aborted
 
-  friend bool operator==(const ListedMove&, const ListedMove&) = default;
+  friend bool operator==(const ListedMigration&, const ListedMigration&) = default;
 };
 
 // WriteMigration adds members to an open object.
 class JsonWriter;
-void WriteMigration(JsonWriter& json, const ListedMove& migration);
+void WriteMigration(JsonWriter& json, const ListedMigration& migration);
 
 struct PartitionMap {
   static constexpr std::size_t kMaxClusters = 1'000;
@@ -75,12 +75,12 @@ struct PartitionMap {
   std::uint64_t epoch = 0;  // 0: no map exists yet
   std::vector<PartitionCluster> clusters;
   std::vector<PlacedSymbol> symbols;
-  std::vector<ListedMove> migrations{};
+  std::vector<ListedMigration> migrations{};
 
   // Each returns null if the name is unknown.
   [[nodiscard]] const PartitionCluster* FindCluster(std::string_view name) const;
   [[nodiscard]] const PlacedSymbol* FindSymbol(std::string_view symbol) const;
-  [[nodiscard]] const ListedMove* FindMove(std::string_view symbol) const;
+  [[nodiscard]] const ListedMigration* FindMigration(std::string_view symbol) const;
 
   friend bool operator==(const PartitionMap&, const PartitionMap&) = default;
 };

@@ -23,7 +23,7 @@ const PlacedSymbol* PartitionState::FindSymbol(std::uint32_t id) const {
   return found == by_id_.end() ? nullptr : found->second;
 }
 
-bool PartitionState::IsAway(std::string_view cluster) const {
+bool PartitionState::IsDown(std::string_view cluster) const {
   const PartitionCluster* const found = parts_.map.FindCluster(cluster);
   const auto unreachable = std::ranges::count_if(parts_.nodes, [cluster](const NodeReport& report) {
     return report.cluster == cluster && report.role == NodeRole::kUnreachable;

@@ -40,7 +40,7 @@ class PartitionState {
   [[nodiscard]] const PartitionNode* BestNode(std::string_view cluster, std::size_t rotation) const;
 
   // Whether every node of the cluster was polled and none responded.
-  [[nodiscard]] bool IsAway(std::string_view cluster) const;
+  [[nodiscard]] bool IsDown(std::string_view cluster) const;
 
  private:
   struct TextHash {

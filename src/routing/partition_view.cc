@@ -54,7 +54,7 @@ PartitionView::Found PartitionView::FindBy(const Key& key) const {
     return found;
   }
   const InLog in_log = FindInLog(symbol->id);
-  found.is_moving = in_log.is_frozen;
+  found.is_migrating = in_log.is_frozen;
   // If the migration's target has since been removed from the map, the map is newer than the log.
   const bool log_decides =
       !in_log.owner.empty() &&

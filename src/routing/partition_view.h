@@ -27,12 +27,12 @@ class PartitionView {
   enum class Place : std::uint8_t {
     kHere,
     kElsewhere,
-    kNowhere,   // no cluster owns the symbol
-    kNotKnown,  // there is no map yet
+    kNowhere,  // no cluster owns the symbol
+    kNoMap,    // there is no map yet
   };
   struct Found {
-    Place place = Place::kNotKnown;
-    bool is_moving = false;  // kHere, but frozen: the symbol will soon open here or elsewhere
+    Place place = Place::kNoMap;
+    bool is_migrating = false;  // kHere, but frozen: the symbol will soon open here or elsewhere
     // Set for kElsewhere, and valid while `state` is held: the owning cluster, and its leader if
     // known, otherwise another of its nodes.
     const PartitionCluster* cluster = nullptr;

@@ -32,12 +32,12 @@ void EngineThread::Start(std::int64_t replayed_ns) {
   applying_ns_ = replayed_ns;
   snapshots_.OnSnapshot(sequencer_.snapshot_position(), 0, clock_.MonotonicNs());
   thread_ = std::thread([this] {
-    DescribeThread("engine", ThreadKind::kPrompt);
+    ConfigureThread("engine", ThreadKind::kLowLatency);
     Run();
   });
 }
 
-void EngineThread::Stop() { EndThread(thread_, stopping_, queries_.waker()); }
+void EngineThread::Stop() { StopThread(thread_, stopping_, queries_.waker()); }
 
 void EngineThread::RequestSnapshot() {
   snapshot_requested_.store(true, std::memory_order_release);

@@ -12,13 +12,13 @@ SequencerThread::SequencerThread(const SequencerThreadOptions& options, Batcher&
 
 void SequencerThread::Start() {
   thread_ = std::thread([this] {
-    DescribeThread("sequencer", options_.kind);
-    StayOnCore(options_.core);
+    ConfigureThread("sequencer", options_.kind);
+    PinToCore(options_.core);
     Run();
   });
 }
 
-void SequencerThread::Stop() { EndThread(thread_, stopping_, ring_.waker()); }
+void SequencerThread::Stop() { StopThread(thread_, stopping_, ring_.waker()); }
 
 std::size_t SequencerThread::DoWork() {
   const std::size_t appended =
@@ -34,7 +34,7 @@ std::size_t SequencerThread::DoWork() {
 // While this node accepts no commands, the ring must be drained even without a notification:
 // otherwise its commands would be logged in the next ingress epoch.
 bool SequencerThread::MayAppend() {
-  return ring_.TakeTold() || left_waiting_ || IsSlowed() || batcher_.Drops() ||
+  return ring_.ConsumeNotification() || left_waiting_ || IsSlowed() || batcher_.Drops() ||
          stopping_.load(std::memory_order_acquire) || batcher_.TickDueInNs() <= 0;
 }
 
@@ -56,7 +56,7 @@ void SequencerThread::Run() {
     }
     if (options_.core != kNoCore) {
       if (!worked) {
-        Relax();
+        YieldCore();
       }
     } else if (!worked && (IsSlowed() || now_ns - last_work_ns >= options_.spin_ns)) {
       Sleep();
@@ -79,13 +79,13 @@ void SequencerThread::Sleep() {
     sleep_ns = batcher_.IsPaced() ? std::min(sleep_ns, options_.paced_ns) : sleep_ns;
   }
   if (sleep_ns <= 0) {
-    Relax();  // the next entry is due sooner than a sleep would end
+    YieldCore();  // the next entry is due sooner than a sleep would end
     return;
   }
   Waker& waker = ring_.waker();
   waker.Arm();
   // Commands that must wait in the ring are no reason to stay awake.
-  if ((IsSlowed() || !ring_.IsTold()) && !sequencer_.HasWork() &&
+  if ((IsSlowed() || !ring_.IsNotified()) && !sequencer_.HasWork() &&
       !stopping_.load(std::memory_order_acquire)) {
     waker.Wait(sleep_ns);
   }

@@ -20,7 +20,7 @@ namespace lockstep {
 
 struct SequencerThreadOptions {
   // kUrgent in a cluster, because this thread sends the cluster's heartbeats.
-  ThreadKind kind = ThreadKind::kPrompt;
+  ThreadKind kind = ThreadKind::kLowLatency;
   // Pins the thread to this core; it then never sleeps.
   int core = kNoCore;
   // Max entries per commit. Limits how long the first entry waits for the others.

@@ -25,7 +25,7 @@ TEST_F(SequencerThreadTest, AppendsOnlyAfterANotification) {
   EXPECT_EQ(thread_.DoWork(), 0U);
   WriteQuietly("second");
   EXPECT_EQ(thread_.DoWork(), 0U);
-  ingress_.Tell();
+  ingress_.NotifyReader();
   EXPECT_NE(thread_.DoWork(), 0U);
   EXPECT_EQ(thread_.commits(), 1U);
   EXPECT_EQ(batcher_.commands_appended(), 2U);
@@ -40,7 +40,7 @@ TEST_F(SequencerThreadTest, ContinuesUntilTheRingIsDrained) {
   for (std::uint64_t i = 0; i < kCommands; ++i) {
     WriteQuietly(large);
   }
-  ingress_.Tell();
+  ingress_.NotifyReader();
   while (thread_.DoWork() != 0) {
   }
   EXPECT_EQ(batcher_.commands_appended(), kCommands);
@@ -61,7 +61,7 @@ TEST_F(SequencerThreadTest, DropsUnnotifiedCommandsWhenTheIngressEpochEnds) {
   leadership.Close();
   thread.DoWork();
   leadership.Open(2);
-  ingress_.Tell();
+  ingress_.NotifyReader();
   thread.DoWork();
   EXPECT_EQ(batcher.commands_dropped(), 1U);
   EXPECT_EQ(batcher.commands_appended(), 0U);

@@ -164,8 +164,8 @@ Status SnapshotFileReader::ReadHeader() {
     return {StatusCode::kUnimplemented, path_ + ": version " + std::to_string(header.version) +
                                             " of snapshots cannot be read by this program"};
   }
-  facts_.position = header.position;
-  facts_.written_ns = header.written_ns;
+  metadata_.position = header.position;
+  metadata_.written_ns = header.written_ns;
   offset_ = sizeof(header);
   return Status::Ok();
 }
@@ -188,11 +188,11 @@ Status SnapshotFileReader::NextChunk() {
     }
     std::memcpy(&trailer, chunk_.data(), sizeof(trailer));
     if (trailer.crc32c != TrailerCrc(trailer) ||
-        trailer.total_payload_bytes != facts_.payload_bytes ||
+        trailer.total_payload_bytes != metadata_.payload_bytes ||
         trailer.chunk_count != chunk_count_) {
       return Corrupt("invalid trailer");
     }
-    facts_.digest = trailer.digest;
+    metadata_.digest = trailer.digest;
     offset_ += static_cast<std::int64_t>(sizeof(trailer));
     ended_ = true;
     chunk_.clear();
@@ -214,7 +214,7 @@ Status SnapshotFileReader::NextChunk() {
     return Corrupt("wrong chunk checksum");
   }
   offset_ += static_cast<std::int64_t>(sizeof(header) + chunk_.size());
-  facts_.payload_bytes += chunk_.size();
+  metadata_.payload_bytes += chunk_.size();
   ++chunk_count_;
   chunk_at_ = 0;
   return Status::Ok();
@@ -272,7 +272,7 @@ Status SnapshotFileReader::SkipAll() {
   return Finish();
 }
 
-Result<SnapshotFacts> VerifySnapshotFile(const std::string& path) {
+Result<SnapshotMetadata> VerifySnapshotFile(const std::string& path) {
   auto reader = SnapshotFileReader::Open(path);
   if (!reader) {
     return std::unexpected(reader.error());
@@ -281,7 +281,7 @@ Result<SnapshotFacts> VerifySnapshotFile(const std::string& path) {
   if (!finished.ok()) {
     return std::unexpected(finished);
   }
-  return reader->facts();
+  return reader->metadata();
 }
 
 }  // namespace lockstep

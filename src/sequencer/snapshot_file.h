@@ -51,7 +51,7 @@ class SnapshotFileWriter final : public SnapshotWriter {
   std::array<std::byte, kSnapshotChunkHeaderBytes + kSnapshotChunkBytes> chunk_{};
 };
 
-struct SnapshotFacts {
+struct SnapshotMetadata {
   // The state includes all entries up to this log position.
   std::int64_t position = 0;
   std::int64_t written_ns = 0;  // wall clock at the fork
@@ -73,7 +73,7 @@ class SnapshotFileReader final : public SnapshotReader {
   [[nodiscard]] Status SkipAll();
 
   // position and written_ns are valid from the start, the other members after Finish.
-  [[nodiscard]] const SnapshotFacts& facts() const { return facts_; }
+  [[nodiscard]] const SnapshotMetadata& metadata() const { return metadata_; }
 
  private:
   SnapshotFileReader(FileDescriptor file, std::string path)
@@ -84,7 +84,7 @@ class SnapshotFileReader final : public SnapshotReader {
 
   FileDescriptor file_;
   std::string path_;
-  SnapshotFacts facts_;
+  SnapshotMetadata metadata_;
   std::int64_t offset_ = 0;  // of the next read
   std::vector<std::byte> chunk_;
   std::size_t chunk_at_ = 0;
@@ -93,6 +93,6 @@ class SnapshotFileReader final : public SnapshotReader {
 };
 
 // Reads the whole file and checks every checksum.
-Result<SnapshotFacts> VerifySnapshotFile(const std::string& path);
+Result<SnapshotMetadata> VerifySnapshotFile(const std::string& path);
 
 }  // namespace lockstep

@@ -20,7 +20,7 @@ std::string PositionFileName(std::int64_t position, std::string_view suffix) {
   return std::string(kPositionDigits - digits.size(), '0') + digits + std::string(suffix);
 }
 
-std::int64_t PositionOfFileName(std::string_view name, std::string_view suffix) {
+std::int64_t ParsePositionFileName(std::string_view name, std::string_view suffix) {
   if (name.size() != kPositionDigits + suffix.size() || !name.ends_with(suffix)) {
     return -1;
   }
@@ -36,7 +36,7 @@ Status RemovePositionFiles(const std::string& directory, std::string_view suffix
     return names.error();
   }
   for (const std::string& name : *names) {
-    if (PositionOfFileName(name, suffix) >= 0) {
+    if (ParsePositionFileName(name, suffix) >= 0) {
       Status removed = RemoveFile(directory + "/" + name);
       if (!removed.ok()) {
         return removed;
@@ -69,7 +69,7 @@ Result<std::vector<std::int64_t>> SnapshotStore::Positions() const {
   }
   std::vector<std::int64_t> positions;
   for (const std::string& name : *names) {
-    const std::int64_t position = PositionOfFileName(name, kSuffix);
+    const std::int64_t position = ParsePositionFileName(name, kSuffix);
     if (position >= 0) {
       positions.push_back(position);
     }
@@ -79,7 +79,7 @@ Result<std::vector<std::int64_t>> SnapshotStore::Positions() const {
 }
 
 Status SnapshotStore::Load(const std::string& path, StateMachine& state,
-                           SnapshotFacts& facts) const {
+                           SnapshotMetadata& metadata) const {
   auto reader = SnapshotFileReader::Open(path);
   if (!reader) {
     return reader.error();
@@ -91,8 +91,8 @@ Status SnapshotStore::Load(const std::string& path, StateMachine& state,
   if (!loaded.ok()) {
     return {loaded.code(), path + ": " + loaded.message()};
   }
-  facts = reader->facts();
-  if (state.Digest() != facts.digest) {
+  metadata = reader->metadata();
+  if (state.Digest() != metadata.digest) {
     return {StatusCode::kCorruption,
             path + ": the digest of the loaded state differs from the snapshot's"};
   }
@@ -112,19 +112,19 @@ Status SnapshotStore::VerifyOne(std::int64_t position) const {
   return Status::Ok();
 }
 
-Result<SnapshotFacts> SnapshotStore::LoadOne(std::int64_t position, StateMachine& state) const {
-  SnapshotFacts facts;
+Result<SnapshotMetadata> SnapshotStore::LoadOne(std::int64_t position, StateMachine& state) const {
+  SnapshotMetadata metadata;
   Status outcome = VerifyOne(position);
   if (outcome.ok()) {
-    outcome = Load(PathOf(position), state, facts);
+    outcome = Load(PathOf(position), state, metadata);
   }
   if (!outcome.ok()) {
     return std::unexpected(outcome);
   }
-  return facts;
+  return metadata;
 }
 
-Result<SnapshotFacts> SnapshotStore::LoadNewest(StateMachine& state) const {
+Result<SnapshotMetadata> SnapshotStore::LoadNewest(StateMachine& state) const {
   const auto positions = Positions();
   if (!positions) {
     return std::unexpected(positions.error());
@@ -132,12 +132,12 @@ Result<SnapshotFacts> SnapshotStore::LoadNewest(StateMachine& state) const {
   Status load_error;  // why a snapshot failed after `state` was changed
   for (const std::int64_t position : *positions) {
     const std::string path = PathOf(position);
-    SnapshotFacts facts;
+    SnapshotMetadata metadata;
     Status outcome = VerifyOne(position);
     if (outcome.ok()) {
-      outcome = Load(path, state, facts);
+      outcome = Load(path, state, metadata);
       if (outcome.ok()) {
-        return facts;
+        return metadata;
       }
       load_error = outcome;
     }
@@ -147,7 +147,7 @@ Result<SnapshotFacts> SnapshotStore::LoadNewest(StateMachine& state) const {
     return std::unexpected(
         Status(load_error.code(), "no snapshot could be loaded: " + load_error.message()));
   }
-  return SnapshotFacts{};
+  return SnapshotMetadata{};
 }
 
 Status SnapshotStore::Verify(std::int64_t position) const {

@@ -35,10 +35,10 @@ class SnapshotStore {
   // Loads the newest valid snapshot into `state` and returns its metadata. Position 0 means that
   // there is none, and the state is unchanged. Skips a bad snapshot with a warning. Fails if a file
   // with correct checksums could not be loaded and there is no older one.
-  Result<SnapshotFacts> LoadNewest(StateMachine& state) const;
+  Result<SnapshotMetadata> LoadNewest(StateMachine& state) const;
 
   // Loads the snapshot at this position. After an error the state is undefined.
-  Result<SnapshotFacts> LoadOne(std::int64_t position, StateMachine& state) const;
+  Result<SnapshotMetadata> LoadOne(std::int64_t position, StateMachine& state) const;
 
   // Verify reads back and checks the finished temporary file for `position`. Accept gives the file
   // its final name.
@@ -52,7 +52,7 @@ class SnapshotStore {
 
  private:
   Status VerifyOne(std::int64_t position) const;
-  Status Load(const std::string& path, StateMachine& state, SnapshotFacts& facts) const;
+  Status Load(const std::string& path, StateMachine& state, SnapshotMetadata& metadata) const;
 
   std::string directory_;
   WarningHandler warn_;
@@ -61,7 +61,7 @@ class SnapshotStore {
 // The file name for a position: 20 digits and a suffix.
 [[nodiscard]] std::string PositionFileName(std::int64_t position, std::string_view suffix);
 // The position in such a name; -1: the name does not match.
-[[nodiscard]] std::int64_t PositionOfFileName(std::string_view name, std::string_view suffix);
+[[nodiscard]] std::int64_t ParsePositionFileName(std::string_view name, std::string_view suffix);
 // Removes the files with such names from a directory.
 Status RemovePositionFiles(const std::string& directory, std::string_view suffix);
 

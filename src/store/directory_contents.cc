@@ -17,7 +17,7 @@ std::string ContentsPath(const std::string& directory) { return directory + "/co
 
 }  // namespace
 
-bool HasHeld(const std::string& directory, std::string_view name) {
+bool IsListedInContents(const std::string& directory, std::string_view name) {
   std::ifstream contents(ContentsPath(directory));
   for (std::string line; std::getline(contents, line);) {
     if (line == name) {
@@ -27,8 +27,8 @@ bool HasHeld(const std::string& directory, std::string_view name) {
   return false;
 }
 
-Status NoteContents(const std::string& directory, const std::string& name) {
-  if (HasHeld(directory, name)) {
+Status AddToContents(const std::string& directory, const std::string& name) {
+  if (IsListedInContents(directory, name)) {
     return Status::Ok();
   }
   const std::string path = ContentsPath(directory);

@@ -14,9 +14,9 @@ namespace lockstep {
 
 // Whether the inventory lists `name`. Returns false if DIR/contents cannot be read; AddToContents
 // then reports the error.
-[[nodiscard]] bool HasHeld(const std::string& directory, std::string_view name);
+[[nodiscard]] bool IsListedInContents(const std::string& directory, std::string_view name);
 
 // Adds `name` durably, unless it is already listed. Errors: kIoError.
-[[nodiscard]] Status NoteContents(const std::string& directory, const std::string& name);
+[[nodiscard]] Status AddToContents(const std::string& directory, const std::string& name);
 
 }  // namespace lockstep

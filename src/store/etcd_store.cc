@@ -38,7 +38,7 @@ std::vector<std::byte> Bytes(std::string_view text) {
 
 }  // namespace
 
-EtcdStore::EtcdStore(const EtcdPlace& place, const Clock& clock)
+EtcdStore::EtcdStore(const EtcdLocation& place, const Clock& clock)
     : prefix_(place.prefix),
       records_(place.prefix + "records/"),
       last_(place.prefix + "last"),

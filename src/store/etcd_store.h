@@ -22,7 +22,7 @@
 
 namespace lockstep {
 
-struct EtcdPlace {
+struct EtcdLocation {
   std::vector<std::string> members = {};  // host:port; empty: etcd is not used
   std::string prefix = {};                // prefix of all keys; each service has its own
 };
@@ -30,7 +30,7 @@ struct EtcdPlace {
 class EtcdStore final : public RecordStore {
  public:
   // Does not connect yet.
-  EtcdStore(const EtcdPlace& place, const Clock& clock);
+  EtcdStore(const EtcdLocation& place, const Clock& clock);
 
   [[nodiscard]] Result<std::optional<StoredRecord>> Read(const std::string& name) override;
   [[nodiscard]] Result<std::vector<StoredRecord>> List(const std::string& prefix,

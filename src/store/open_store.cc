@@ -24,9 +24,9 @@ Status LostStoreError(const std::string& what, const std::string& evidence) {
           kBeginAnewOption};
 }
 
-Status CheckFile(const StorePlace& location) {
+Status CheckFile(const StoreLocation& location) {
   // Check the inventory before the store, because another process may be creating both.
-  const bool is_listed = HasHeld(location.directory, location.file);
+  const bool is_listed = IsListedInContents(location.directory, location.file);
   const std::string later = location.directory + "/" + location.later_file;
   if (!is_listed && (location.later_file.empty() || !Exists(later))) {
     return Status::Ok();
@@ -42,8 +42,8 @@ Status CheckFile(const StorePlace& location) {
                                   : later + " exists, which is created after it");
 }
 
-Status CheckEtcd(const StorePlace& location, RecordStore& store) {
-  if (!HasHeld(location.directory, location.file)) {
+Status CheckEtcd(const StoreLocation& location, RecordStore& store) {
+  if (!IsListedInContents(location.directory, location.file)) {
     return Status::Ok();
   }
   const auto last = store.Last();
@@ -58,7 +58,7 @@ Status CheckEtcd(const StorePlace& location, RecordStore& store) {
 
 }  // namespace
 
-Result<std::unique_ptr<RecordStore>> OpenRecordStore(const StorePlace& location,
+Result<std::unique_ptr<RecordStore>> OpenRecordStore(const StoreLocation& location,
                                                      const Clock& clock) {
   if (!location.etcd.members.empty()) {
     auto store = std::make_unique<EtcdStore>(location.etcd, clock);
@@ -74,14 +74,14 @@ Result<std::unique_ptr<RecordStore>> OpenRecordStore(const StorePlace& location,
   return SqliteStore::Open(location.directory + "/" + location.file);
 }
 
-Status NoteRecordStore(const StorePlace& location, RecordStore& store) {
+Status RegisterRecordStore(const StoreLocation& location, RecordStore& store) {
   if (!location.etcd.members.empty()) {
     const auto last = store.Last();
     if (!last || last->version == 0) {
       return last ? Status::Ok() : last.error();
     }
   }
-  return NoteContents(location.directory, location.file);
+  return AddToContents(location.directory, location.file);
 }
 
 }  // namespace lockstep

@@ -20,21 +20,21 @@ inline constexpr char kBeginAnewOption[] = "--begin-anew";
 inline constexpr char kBeginAnewHelp[] =
     "If the store is lost, start with an empty one; has no effect if the store exists";
 
-struct StorePlace {
+struct StoreLocation {
   std::string directory;  // the service's directory, which must exist
   std::string file;       // the store's file name, unless etcd is used
-  EtcdPlace etcd = {};
+  EtcdLocation etcd = {};
   std::string later_file = {};  // a file in `directory` that is created after `file`; empty: none
   bool begin_anew = false;      // whether an empty store may replace one that was lost
 };
 
 // kNotFound: the store is lost and no new one was created; the message names it. Also returns
 // errors from SqliteStore::Open, and read errors from an etcd that this directory has used before.
-[[nodiscard]] Result<std::unique_ptr<RecordStore>> OpenRecordStore(const StorePlace& location,
+[[nodiscard]] Result<std::unique_ptr<RecordStore>> OpenRecordStore(const StoreLocation& location,
                                                                    const Clock& clock);
 
 // Adds the store to the directory's inventory. Call it on every start, because an etcd store is
 // listed only once it has records. Returns errors from RecordStore::Last and AddToContents.
-[[nodiscard]] Status NoteRecordStore(const StorePlace& location, RecordStore& store);
+[[nodiscard]] Status RegisterRecordStore(const StoreLocation& location, RecordStore& store);
 
 }  // namespace lockstep

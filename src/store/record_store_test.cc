@@ -51,7 +51,7 @@ class RecordStoreTest : public ::testing::TestWithParam<std::string> {
   // A second store on the same data, as another process would open it.
   [[nodiscard]] std::unique_ptr<RecordStore> Open() const {
     if (etcd_ != nullptr) {
-      return std::make_unique<EtcdStore>(EtcdPlace{.members = etcd_->addresses()}, clock_);
+      return std::make_unique<EtcdStore>(EtcdLocation{.members = etcd_->addresses()}, clock_);
     }
     return std::move(SqliteStore::Open(directory_.Path("auth.db")).value());
   }

@@ -82,8 +82,8 @@ class Operator {
 
 }  // namespace
 
-Result<std::vector<Credentials>> AccountFactory::MakeKeys(const std::string& key_directory,
-                                                          int count) {
+Result<std::vector<Credentials>> AccountFactory::CreateKeys(const std::string& key_directory,
+                                                            int count) {
   if (Status created = MakeDirectories(key_directory); !created.ok()) {
     return std::unexpected(created);
   }

@@ -21,8 +21,8 @@ class AccountFactory {
 
   // Creates `count` keys with read and trade permission, and the directory if it is missing.
   // Errors: see EmbeddedKeyStore.
-  [[nodiscard]] static Result<std::vector<Credentials>> MakeKeys(const std::string& key_directory,
-                                                                 int count);
+  [[nodiscard]] static Result<std::vector<Credentials>> CreateKeys(const std::string& key_directory,
+                                                                   int count);
 
   // Waits until `symbols` are listed, creates the accounts for those keys, and deposits 100 million
   // units of each of the symbols' assets into every account. Idempotent. `admin` is an operator's

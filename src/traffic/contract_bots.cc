@@ -52,7 +52,7 @@ class ContractBots {
  public:
   explicit ContractBots(const BotsOptions& options)
       : options_(options),
-        symbol_(ShownName(options.symbol)),
+        symbol_(DisplayName(options.symbol)),
         maker_(options.http_address, options.keys.maker),
         taker_(options.http_address, options.keys.taker),
         random_(options.seed) {}
@@ -98,7 +98,7 @@ class ContractBots {
       return FapiResponse();
     }
     summary_.commands += request.method == RestMethod::kGet ? 0U : 1U;
-    const auto response = api.rest().SendUntilAnswered(request);
+    const auto response = api.rest().SendWithRetries(request);
     if (!response || response->status == 401) {
       status_ = response ? Status(StatusCode::kInvalidArgument, response->body) : response.error();
       return FapiResponse();

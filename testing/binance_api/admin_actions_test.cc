@@ -280,7 +280,7 @@ TEST_F(AdminActions, EveryActionLogsItsIntentAndOutcome) {
   EXPECT_THAT(lines[1], HasSubstr(R"("kind":"DONE","intent":1,"position":)"));
   EXPECT_THAT(lines[2], HasSubstr(R"("kind":"INTENT")"));
   EXPECT_THAT(lines[3], HasSubstr(R"("kind":"REFUSED","intent":3,"position":)"));
-  EXPECT_THAT(lines[3], HasSubstr(R"("code":-9003,"reason":"There is one already, by id or by )"
+  EXPECT_THAT(lines[3], HasSubstr(R"("code":-9003,"reason":"Already exists, by id or by )"
                                   R"(name: account 50.")"));
   for (const std::string& line : lines) {
     EXPECT_THAT(line, Not(HasSubstr(fixture_.admin.secret)));

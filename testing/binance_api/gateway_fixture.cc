@@ -224,7 +224,7 @@ void BinanceFixture::CreateGateway() {
   }
   gateway = std::make_unique<BinanceGateway>(
       config_,
-      BinanceGateway::Surroundings{.clock = clock,
+      BinanceGateway::Dependencies{.clock = clock,
                                    .keys = keys,
                                    .commands = command_ring_,
                                    .queries = query_ring_,
@@ -240,7 +240,7 @@ void BinanceFixture::CreateGateway() {
   ASSERT_TRUE(opened) << opened.error().message();
   audit = std::move(*opened);
   admin_gateway =
-      std::make_unique<AdminGateway>(AdminGateway::Surroundings{.clock = clock,
+      std::make_unique<AdminGateway>(AdminGateway::Dependencies{.clock = clock,
                                                                 .keys = keys,
                                                                 .audit = *audit,
                                                                 .shared = gateway->shared(),

@@ -88,7 +88,7 @@ def main():
             output_of(directory, "capacity", "--dir", directory, "--save", figures)
         known = json.loads(figures.read_text())
         plan = output_of(directory, "capacity", "--figures", figures, "--orders", ORDERS_PER_SECOND, "--average", 100, "--failures", 0)
-        day = float(re.search(r"(\S+) GiB +of log for a day", plan)[1])
+        day = float(re.search(r"(\S+) GiB +of log per day", plan)[1])
         rows = [("orders a second over REST", known["restMostPerSecond"], rest),
                 ("orders a second over the binary protocol", known["sbeMostPerSecond"], sbe),
                 ("MiB for a million more open orders", known["memoryOfOpenOrder"] * MORE_ORDERS / 2**20, lambda at: memory(at) / 2**20),

@@ -27,7 +27,7 @@ class Capacity(unittest.TestCase):
         self.assertEqual(process.running.returncode, 0, process.tail())
         self.assertEqual([name for name, value in json.loads(figures.read_text()).items() if value <= 0], [], "each figure is measured")
         self.assertEqual([path.name for path in self.directory.iterdir() if path.is_dir()], [], "the command cleans up its folders")
-        self.assertIn("What gives out first", process.log.read_text())
+        self.assertIn("Bottlenecks, the multiple", process.log.read_text())
 
     def test_forecasts_from_recorded_growth(self):
         exporter = f"127.0.0.1:{free_ports(1)}"
@@ -48,7 +48,7 @@ class Capacity(unittest.TestCase):
             code, output = lockstep("capacity", "forecast", "--prometheus", f"http://{monitoring.prometheus}/", "--days", "0.001")
             return code == 0 and output
 
-        rows = ("pool of assets +cluster A +[0-9.]+% +[+][0-9.]+% +in [0-9.]+ hours", "disk of the data directory ", "disk /", "memory ", "processors at the day's peak ")
+        rows = ("pool of assets +cluster A +[0-9.]+% +[+][0-9.]+% +in [0-9.]+ hours", "disk of the data directory ", "disk /", "memory ", "CPU at the daily peak ")
         wait_until(lambda: (output := forecast()) and all(re.search(row, output) for row in rows), lambda: str(forecast()))
 
 

@@ -398,7 +398,7 @@ Message ContractGenerator::InvalidCommand() {
     case 6:
       return Bytes(SetSymbolRules{.symbol = market.id, .rules = {.price_range_ppm = 1}});
     case 7:
-      spec.tiers.push_back({.floor = odd, .highest_leverage = 1, .maintenance_ppm = 100'000});
+      spec.tiers.push_back({.floor = odd, .max_leverage = 1, .maintenance_ppm = 100'000});
       return Bytes(spec);
     case 8:
       spec.feeds.push_back({.account = kFirstFeedAccount + As<std::uint32_t>(random_.Between(3, 4)),

@@ -77,7 +77,7 @@ TEST_F(DamageTest, HistoryThatDiffersFromTheMajorityIsHealed) {
   Start(kNode);
   AwaitCompleteLogs();
   StartTraders();
-  AwaitLine("history differs from that of a majority");
+  AwaitLine("history differs from the majority's");
   AwaitLine("heal: this node now has the data of member");
   AwaitCompleteLogs();
   StopAndCompare();

@@ -136,8 +136,8 @@ TEST_F(DataLossTest, OperatorAcceptsTheLossOfAMember) {
   AwaitLeader();
   // The old leader's log is longer, but the node must neither win with that log nor discard it.
   Start(leader_);
-  EXPECT_EQ(cluster().AwaitEnd(leader_).value_or(-1), 6);
-  AwaitLine("its data belong to cluster");
+  EXPECT_EQ(cluster().AwaitExit(leader_).value_or(-1), 6);
+  AwaitLine("its data belongs to cluster");
   EXPECT_TRUE(cluster().Leader());
 }
 

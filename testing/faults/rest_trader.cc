@@ -26,7 +26,7 @@ void RestTrader::Trade(const std::stop_token& stop) {
   constexpr std::int64_t kUnit = 100'000'000;
   for (std::size_t number = 0; !stop.stop_requested(); ++number) {
     SpotApi writer(addresses_[number % addresses_.size()], credentials_,
-                   {.patience_ms = kRestRetryMs});
+                   {.retry_for_ms = kRestRetryMs});
     const std::string name = fmt::format("{}{}", kRestOrderPrefix, number);
     const auto placed = writer.PlaceOrder({.symbol = "BTCUSDT",
                                            .side = "BUY",
@@ -54,10 +54,10 @@ void RestTrader::ExpectKnown(SpotApi& api, std::uint64_t order_id) {
   constexpr int kNoSuchOrder = -2013;
   RestParameters parameters;
   parameters.Add("symbol", "BTCUSDT").Add("orderId", order_id);
-  const auto response = api.rest().SendUntilAnswered(
+  const auto response = api.rest().SendWithRetries(
       api.Sign(RestMethod::kGet, "/api/v3/order", parameters), kRestRetryMs / 4);
   if (response) {
-    EXPECT_NE(ParseRefusal(response->body).value_or(ApiRefusal()).code, kNoSuchOrder)
+    EXPECT_NE(ParseRejection(response->body).value_or(ApiRejection()).code, kNoSuchOrder)
         << "a stale read of order " << order_id;
     reads_ += ParseOrder(response->body) ? 1 : 0;
   }

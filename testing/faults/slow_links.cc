@@ -85,7 +85,7 @@ void SlowLinks::SetDelay(std::chrono::microseconds one_way, std::chrono::microse
 }
 
 void SlowLinks::Run() {
-  DescribeThread("slow-links", ThreadKind::kUrgent);
+  ConfigureThread("slow-links", ThreadKind::kUrgent);
   std::vector<pollfd> waits;
   waits.reserve(devices_.size());
   for (const FileDescriptor& device : devices_) {

@@ -27,7 +27,7 @@ std::string Describe(const ParsedRequest& request) {
   LOCKSTEP_ASSERT(request.path().find('?') == std::string_view::npos);
   const StreamPath streams = ParseStreamPath(request.path(), request.query());
   LOCKSTEP_ASSERT(streams.names.size() <= kMaxHeaderBytes);
-  if (AsksForWebSocket(request)) {
+  if (IsWebSocketUpgrade(request)) {
     const auto accepted = AcceptWebSocket(request, kDate);
     LOCKSTEP_ASSERT(!accepted || accepted->starts_with("HTTP/1.1 101 "));
   }
@@ -62,7 +62,7 @@ Parsed Parse(std::string_view bytes, std::size_t piece) {
         parsed.too_large = parser.bad_status() == 431;
         return parsed;
       }
-      static_cast<void>(parser.TakeExpectation());
+      static_cast<void>(parser.ConsumeExpectContinue());
       if (parser.state() == RequestParser::State::kNeedsMore) {
         break;
       }

@@ -146,7 +146,7 @@ void FullDiskTest::FillAndMakeSpace(HistoryOptions options) {
   Await([&] { return recorder->Problem().ok(); });
   QueryAndWait(*recorder, market.position(),
                [&](const HistoryView& view) { ExpectSameRows(view, market.naive()); });
-  EXPECT_THAT(Warnings(), HasSubstr("stores again"));
+  EXPECT_THAT(Warnings(), HasSubstr("writes have resumed"));
   Await([&] { return recorder->MakeDurable(market.position()).value_or(false); });
 }
 

@@ -178,7 +178,7 @@ TEST_F(RecorderTest, ABlockedWriterDoesNotStallTheEngineAndTheSpoolKeepsOrder) {
   for (int round = 0; round < 3; ++round) {
     std::promise<void> resume;
     recorder->Ask(0, [&](const HistoryView&) { resume.get_future().wait(); });
-    while (recorder->GetSummary().questions != 0) {
+    while (recorder->GetSummary().pending_queries != 0) {
       sched_yield();
     }
     for (int i = 0; i < 200; ++i) {

@@ -53,7 +53,7 @@ class RecordingFixture : public ::testing::Test {
 
  private:
   const TemporaryDirectory directory_;
-  testing_support::KeptWarnings warnings_;
+  testing_support::WarningCollector warnings_;
 };
 
 }  // namespace lockstep

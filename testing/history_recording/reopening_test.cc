@@ -78,7 +78,7 @@ TEST_F(ReopeningTest, ResumesWhenTheLimitIsLifted) {
     ExpectAll(*recorder, market);
     Await([&] { return recorder->MakeDurable(market.position()).value_or(false); });
   }
-  EXPECT_THAT(Warnings(), HasSubstr("stores again"));
+  EXPECT_THAT(Warnings(), HasSubstr("writes have resumed"));
 }
 
 // An empty list would tell users that their trades never happened.

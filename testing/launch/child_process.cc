@@ -53,7 +53,7 @@ void ChildProcess::Signal(int signal) const {
   }
 }
 
-Result<int> ChildProcess::AwaitEnd(std::int64_t timeout_ms) {
+Result<int> ChildProcess::AwaitExit(std::int64_t timeout_ms) {
   const SystemClock clock;
   const std::int64_t deadline_ns = clock.MonotonicNs() + timeout_ms * kNsPerMs;
   while (pid_ > 0) {

@@ -39,7 +39,7 @@ class ChildProcess {
   void Signal(int signal) const;
   // Returns the exit code, or 128 + the signal that killed the process. kUnavailable: the process
   // is still running after `timeout_ms`.
-  [[nodiscard]] Result<int> AwaitEnd(std::int64_t timeout_ms);
+  [[nodiscard]] Result<int> AwaitExit(std::int64_t timeout_ms);
   // Sends SIGKILL and waits for the process to exit. Does nothing if it has already exited.
   void Kill();
 

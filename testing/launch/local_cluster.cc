@@ -300,11 +300,11 @@ void LocalCluster::RequestStop(int member) const { At(member).node->RequestStop(
 
 Result<int> LocalCluster::Terminate(int member, std::int64_t timeout_ms) {
   RequestStop(member);
-  return AwaitEnd(member, timeout_ms);
+  return AwaitExit(member, timeout_ms);
 }
 
-Result<int> LocalCluster::AwaitEnd(int member, std::int64_t timeout_ms) {
-  auto code = At(member).node->AwaitEnd(timeout_ms);
+Result<int> LocalCluster::AwaitExit(int member, std::int64_t timeout_ms) {
+  auto code = At(member).node->AwaitExit(timeout_ms);
   if (code) {
     ResetMember(member);
   }

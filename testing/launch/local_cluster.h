@@ -87,7 +87,7 @@ class LocalCluster {
   [[nodiscard]] Result<int> Terminate(int member, std::int64_t timeout_ms = 60'000);
 
   // Waits for the node to exit on its own and returns its exit code.
-  [[nodiscard]] Result<int> AwaitEnd(int member, std::int64_t timeout_ms = 60'000);
+  [[nodiscard]] Result<int> AwaitExit(int member, std::int64_t timeout_ms = 60'000);
 
   [[nodiscard]] int size() const { return options_.members; }
   // Whether the node was started and has not exited or been killed.

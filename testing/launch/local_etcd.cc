@@ -82,7 +82,7 @@ Status LocalEtcd::AwaitServing(std::size_t member) {
 Status LocalEtcd::Stop(std::size_t member) {
   LocalNode& process = members_[member].running->process();
   process.RequestStop();
-  const auto ended = process.AwaitEnd(kStopTimeoutMs);
+  const auto ended = process.AwaitExit(kStopTimeoutMs);
   return ended ? Status::Ok() : ended.error();
 }
 

@@ -93,7 +93,7 @@ Status LocalExchange::AwaitReady(std::int64_t timeout_ms) {
 
 Result<int> LocalExchange::Terminate(std::int64_t timeout_ms) {
   child_.Signal(SIGTERM);
-  return child_.AwaitEnd(timeout_ms);
+  return child_.AwaitExit(timeout_ms);
 }
 
 }  // namespace lockstep

@@ -45,8 +45,8 @@ class LocalNode {
   void RequestStop() const;
   // Returns the exit code, or 128 + the signal that killed the process. kUnavailable: the process
   // is still running after `timeout_ms`.
-  [[nodiscard]] Result<int> AwaitEnd(std::int64_t timeout_ms) {
-    return child_.AwaitEnd(timeout_ms);
+  [[nodiscard]] Result<int> AwaitExit(std::int64_t timeout_ms) {
+    return child_.AwaitExit(timeout_ms);
   }
   // Sends SIGKILL and waits for the process to exit. Does nothing if it has already exited.
   void Kill() { child_.Kill(); }

@@ -80,7 +80,7 @@ TEST_F(JsonStreams, UnsubscribedAndForgottenGetNothing) {
   Pass(kNsPerSecond);
   EXPECT_THAT(sink_.Take(kAnna), IsEmpty());
   EXPECT_THAT(sink_.Take(kBert), IsEmpty());
-  EXPECT_EQ(streams_.LongestSleepNs(), INT64_MAX) << "nothing is left to wake for";
+  EXPECT_EQ(streams_.MaxSleepNs(), INT64_MAX) << "nothing is left to wake for";
 }
 
 TEST_F(JsonStreams, TheRouterSleepsWhileNothingIsPending) {
@@ -90,16 +90,16 @@ TEST_F(JsonStreams, TheRouterSleepsWhileNothingIsPending) {
     Subscribe(kAnna, name);
   }
   sink_.Take(kAnna);
-  EXPECT_EQ(streams_.LongestSleepNs(), INT64_MAX);
+  EXPECT_EQ(streams_.MaxSleepNs(), INT64_MAX);
   Ask(100'100, 10);
   End();
-  EXPECT_LE(streams_.LongestSleepNs(), kNsPerSecond);
+  EXPECT_LE(streams_.MaxSleepNs(), kNsPerSecond);
   Pass(kNsPerSecond);
-  EXPECT_EQ(streams_.LongestSleepNs(), INT64_MAX) << "no trade can leave the window";
+  EXPECT_EQ(streams_.MaxSleepNs(), INT64_MAX) << "no trade can leave the window";
   Buy(5);
   End();
   Pass(2 * kNsPerSecond);
-  const std::int64_t sleep_ns = streams_.LongestSleepNs();
+  const std::int64_t sleep_ns = streams_.MaxSleepNs();
   EXPECT_GT(sleep_ns, 50 * kNsPerSecond) << "the end of the minute's candle";
   EXPECT_LE(sleep_ns, kMinute);
 }

@@ -15,10 +15,10 @@ using enum sbe::RejectReason::Value;
 namespace {
 
 bool AreValidTiers(const std::vector<TierRow>& tiers) {
-  TierRow before{.floor = -1, .highest_leverage = 1'001, .maintenance_ppm = 0};
+  TierRow before{.floor = -1, .max_leverage = 1'001, .maintenance_ppm = 0};
   for (const TierRow& tier : tiers) {
     if (tier.floor <= before.floor || tier.floor > limits::kMaxAmount ||
-        tier.highest_leverage >= before.highest_leverage || tier.highest_leverage < 1 ||
+        tier.max_leverage >= before.max_leverage || tier.max_leverage < 1 ||
         tier.maintenance_ppm <= before.maintenance_ppm || tier.maintenance_ppm > limits::kPpm) {
       return false;
     }
@@ -46,11 +46,11 @@ void ReadSpec(sbe::SetContract& codec, Contract& contract) {
   contract.tier_rows = RowsFrom<TierRows>(codec.tiers());
   contract.feed_rows = RowsFrom<FeedRows>(codec.feeds());
   contract.tiers.assign(contract.tier_rows.begin(),
-                        std::ranges::find(contract.tier_rows, 0, &TierRow::highest_leverage));
+                        std::ranges::find(contract.tier_rows, 0, &TierRow::max_leverage));
   contract.feeds.assign(contract.feed_rows.begin(),
                         std::ranges::find(contract.feed_rows, 0U, &FeedRow::account));
   contract.funding = {codec.fundingHours(), codec.fundingInterest(), codec.fundingCap(),
-                      contract.tier_rows.front().highest_leverage};
+                      contract.tier_rows.front().max_leverage};
   contract.liquidation_ppm = codec.liquidationFeePpm();
   std::erase_if(contract.prices.posted, [&](const auto& posted) {
     return std::ranges::count(contract.feeds, posted.first, &FeedRow::account) == 0;
@@ -259,7 +259,7 @@ void Contracts::ForgetEmpty(Holder holder, std::uint32_t contract) {
 }
 
 Reason Contracts::SetLeverage(const PositionKey& key, std::int64_t value) {
-  if (value < 1 || value > ledger_.TierOf(key.contract, 0).highest_leverage) {
+  if (value < 1 || value > ledger_.TierOf(key.contract, 0).max_leverage) {
     return INVALID_LEVERAGE;
   }
   if (!HasCapacity(key)) {
@@ -271,8 +271,7 @@ Reason Contracts::SetLeverage(const PositionKey& key, std::int64_t value) {
   for (const bool is_short : {false, true}) {
     const PositionKey one{key.holder, key.contract, is_short};
     const OpenNotional open = ledger_.OpenOf(one);
-    if (ledger_.TierOf(key.contract, ledger_.InitialMargin(one, open, 1)).highest_leverage <
-        leverage) {
+    if (ledger_.TierOf(key.contract, ledger_.InitialMargin(one, open, 1)).max_leverage < leverage) {
       return HOLDING_TOO_LARGE;
     }
     if (ledger_.IsIsolated(one) && ledger_.PositionOf(one).lots != 0 && leverage < before) {

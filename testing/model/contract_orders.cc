@@ -179,7 +179,7 @@ Reason Contracts::CheckKToL(const Order& order, Wide lots, Wide notional) const 
   if (rise <= 0) {
     return NONE;
   }
-  if (ledger_.TierOf(key.contract, exposure).highest_leverage < leverage) {
+  if (ledger_.TierOf(key.contract, exposure).max_leverage < leverage) {
     return HOLDING_TOO_LARGE;
   }
   const Wide above_mark = notional - ledger_.Value(key.contract, lots);

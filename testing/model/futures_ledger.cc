@@ -36,7 +36,7 @@ const Position& FuturesLedger::PositionOf(const PositionKey& key) const {
 std::int32_t FuturesLedger::LeverageOf(Holder holder, std::uint32_t contract) const {
   const ContractAccount* contract_account = FindContractAccount(holder, contract);
   return contract_account != nullptr ? contract_account->leverage
-                                     : std::min(20, TierOf(contract, 0).highest_leverage);
+                                     : std::min(20, TierOf(contract, 0).max_leverage);
 }
 
 bool FuturesLedger::IsIsolated(const PositionKey& key) const {
@@ -55,7 +55,7 @@ bool FuturesLedger::IsEmpty(Holder holder, const ContractAccount& contract_accou
     }
   }
   return contract_account.leverage ==
-         std::min(20, TierOf(contract_account.contract, 0).highest_leverage);
+         std::min(20, TierOf(contract_account.contract, 0).max_leverage);
 }
 
 MarginGroup FuturesLedger::MarginGroupOf(const PositionKey& key) const {

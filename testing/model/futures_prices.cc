@@ -56,7 +56,7 @@ Wide InQuoteUnits(const Symbol& symbol, std::int64_t ticks) {
 // The impact price, or 0 if this side of the book is too thin.
 Wide ImpactOf(const Contract& contract, const Symbol& symbol, bool bids,
               const PriceSafeguards& safeguards) {
-  const Wide wanted = 200 * contract.prices.period.highest_leverage *
+  const Wide wanted = 200 * contract.prices.period.max_leverage *
                       PowerOfTen(symbol.price_scale + symbol.quantity_scale);
   Wide left = wanted;
   Wide lots = 0;

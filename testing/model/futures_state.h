@@ -71,7 +71,7 @@ struct FundingSpec {
   std::int64_t hours = 0;
   std::int64_t interest = 0;
   std::int64_t cap = 0;
-  std::int64_t highest_leverage = 0;
+  std::int64_t max_leverage = 0;
 };
 
 // §5.

@@ -154,7 +154,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   if (IsMigrationCommand(context_.template_id) ||  // the model does not implement §12
       (rules_ < 6 && IsContractCommand(context_.template_id)) ||
       (rules_ < 4 && IsListCommand(context_.template_id)) ||
-      (rules_ < 6 && IsTermsCommand(context_.template_id)) ||
+      (rules_ < 6 && IsAccountProfileCommand(context_.template_id)) ||
       (rules_ < 5 && context_.template_id == sbe::CancelAllAfter::SBE_TEMPLATE_ID)) {
     return Reject(UNKNOWN_COMMAND);
   }

@@ -35,7 +35,7 @@ void ModelEngine::NewOrder(std::span<const std::byte> command) {
   auto codec = Decode<sbe::NewOrder>(command);
   OrderRequest request = ReadRequest(codec);
   request.client_order_id = codec.getClientOrderIdAsString();
-  ReadAttributes(TermsOf(command, 1), request);
+  ReadAttributes(AttributesOf(command, 1), request);
   if (futures_.contracts.contains(request.symbol)) {
     const Reason reason = CheckAccountAndSymbol(false);
     return reason == kPass || reason == MARKET_CLOSED
@@ -427,7 +427,7 @@ void ModelEngine::CancelReplace(std::span<const std::byte> command) {
   OrderRequest request = ReadRequest(codec);
   const std::string named_client_id = codec.getCancelClientOrderIdAsString();
   request.client_order_id = codec.getClientOrderIdAsString();
-  ReadAttributes(TermsOf(command, 2), request);
+  ReadAttributes(AttributesOf(command, 2), request);
   const bool allow_failure = static_cast<sbe::CancelReplaceMode::Value>(codec.modeRaw()) ==
                              sbe::CancelReplaceMode::ALLOW_FAILURE;
   // (a)

@@ -142,8 +142,8 @@ std::vector<SampleMessage> SampleEvents() {
         m.fundAccount(2'000).fundingInterest(10'000).fundingCap(300'000).closesNs(0).symbol(3);
         m.liquidationFeePpm(5'000).fundingHours(8).reserved16(0).reserved32(0);
         const TierRows tiers{
-            {{.floor = 0, .highest_leverage = 125, .maintenance_ppm = 4'000},
-             {.floor = 5'000'000'000'000, .highest_leverage = 100, .maintenance_ppm = 5'000}}};
+            {{.floor = 0, .max_leverage = 125, .maintenance_ppm = 4'000},
+             {.floor = 5'000'000'000'000, .max_leverage = 100, .maintenance_ppm = 5'000}}};
         const FeedRows feeds{{{.account = 1'001, .weight = 1, .is_own_market = 0},
                               {.account = 1'002, .weight = 1, .is_own_market = 0},
                               {.account = 1'003, .weight = 1, .is_own_market = 1}}};

@@ -59,7 +59,7 @@ SimulatedCluster::SimulatedCluster(ClusterSetup setup, const KeyStore& keys, Tim
 
 void SimulatedCluster::Submit(std::span<const std::byte> command) {
   const auto leader = std::ranges::find_if(machines_, [](const auto& known) {
-    return known->node != nullptr && known->node->TakesCommands();
+    return known->node != nullptr && known->node->AcceptsCommands();
   });
   if (leader != machines_.end()) {
     (*leader)->node->Submit(command);
@@ -298,7 +298,7 @@ void SimulatedCluster::InjectFault() {
           timeline_.Between(-setup_.pace.max_clock_step_ns, setup_.pace.max_clock_step_ns));
       break;
     case 8:
-      if (at.node != nullptr && at.node->TakesCommands()) {
+      if (at.node != nullptr && at.node->AcceptsCommands()) {
         Submit(NewRules());
       }
       break;

@@ -154,7 +154,7 @@ void SimulatedGateway::DoWork() {
     arrivals_.pop_front();
     work();
   }
-  services_.egress.Poll(kEventsAtATime);
+  services_.egress.Poll(kMaxEventsPerPoll);
   RemoveEnded();
 }
 
@@ -176,7 +176,7 @@ void SimulatedGateway::OnLeadership() {
   }
   for (const auto& [id, connection] : connections_) {
     if (!connection->has_ended()) {
-      connection->session().TellLeader(*leader);
+      connection->session().NotifyLeader(*leader);
       connection->Flush();
     }
   }

@@ -160,7 +160,7 @@ void SimulatedNode::SetMap(std::shared_ptr<const PartitionState> map) {
 bool SimulatedNode::HasWork(Thread thread) const {
   switch (thread) {
     case kSequencer:
-      return commands_.IsTold() || sequencer_.HasWork();
+      return commands_.IsNotified() || sequencer_.HasWork();
     case kEngine:
       return sequencer_.applied_position() < sequencer_.committed_position() || !queries_.Empty();
     case kGateway:

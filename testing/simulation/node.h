@@ -72,7 +72,7 @@ class SimulatedNode {
   void RequestSnapshot() { engine_thread_.RequestSnapshot(); }
 
   [[nodiscard]] SimulatedSequencer& sequencer() { return sequencer_; }
-  [[nodiscard]] bool TakesCommands() const { return membership_.TakesCommands(); }
+  [[nodiscard]] bool AcceptsCommands() const { return membership_.AcceptsCommands(); }
   // The number of chronicle entries that this replica has applied.
   [[nodiscard]] std::size_t applied() const { return cursor_.next; }
   [[nodiscard]] const MatchingEngine& engine() const { return engine_; }

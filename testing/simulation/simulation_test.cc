@@ -32,7 +32,7 @@ constexpr std::uint64_t kFixedSeeds = 128;
 
 std::string HowToRepeat(std::uint64_t seed) {
   return "repeat: LOCKSTEP_SEED=" + std::to_string(seed) +
-         " build/release/simulation_test --gtest_filter=Simulation.Worlds\n";
+         " build/release/simulation_test --gtest_filter=Simulation.RandomRuns\n";
 }
 
 // The command that reproduces the run, printed even if an assertion aborts the process.
@@ -87,7 +87,7 @@ SimulationOptions OptionsForSeed(std::uint64_t seed) {
   return options;
 }
 
-TEST(Simulation, Worlds) {
+TEST(Simulation, RandomRuns) {
   const std::uint64_t one = NumberFrom("LOCKSTEP_SEED", 0);
   std::uint64_t first = 1;
   std::uint64_t wanted = kFixedSeeds;

@@ -244,7 +244,7 @@ void SymbolMigrator::TakeCopy(const SimulatedCluster& from, std::uint64_t number
   copy_.rest = scratch.Read(QueryKind::kSymbolRest);
   copy_.requests = scratch.Read(QueryKind::kSymbolRequests);
   std::erase_if(copy_.requests, [](const std::vector<char>& part) {
-    return !GoesWithSymbol(PartAs<MigratedRequest>(BytesOf(part)));
+    return !MustMigrate(PartAs<MigratedRequest>(BytesOf(part)));
   });
 }
 

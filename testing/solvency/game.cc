@@ -224,7 +224,7 @@ std::int64_t Game::LotsOf(std::uint64_t account, std::size_t contract, int side,
   const std::int64_t leverage = trader.leverage[contract];
   const std::int64_t mark = MarkOf(contract);
   const auto* const too_high = std::ranges::find_if(
-      kTiers, [&](const TierRow& tier) { return tier.highest_leverage < leverage; });
+      kTiers, [&](const TierRow& tier) { return tier.max_leverage < leverage; });
   switch (size) {
     case Size::kOneLot:
       return 1;

@@ -206,7 +206,7 @@ void Referee::HandleReport(sbe::ExecutionReport& report) {
   if (report.execType() == sbe::ExecType::TRADE) {
     HandleFee(report);
   }
-  const OrderAttributes attributes = TermsOf(report, 2);
+  const OrderAttributes attributes = AttributesOf(report, 2);
   if (attributes.in_contract == 0) {
     return;
   }

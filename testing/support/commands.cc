@@ -269,7 +269,7 @@ Command Bytes(const SetContract& command) {
   codec.liquidationFeePpm(command.liquidation_fee_ppm);
   TierRows tiers{};
   tiers[0] = {
-      .floor = 0, .highest_leverage = command.leverage, .maintenance_ppm = command.maintenance_ppm};
+      .floor = 0, .max_leverage = command.leverage, .maintenance_ppm = command.maintenance_ppm};
   FeedRows feeds{};
   for (std::uint32_t i = 0; i < 3; ++i) {
     feeds[i] = {.account = command.first_feed + i, .weight = 1, .is_own_market = 0};

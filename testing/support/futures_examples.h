@@ -43,7 +43,7 @@ inline Fields FieldsOf(const Json& object) {
   return fields;
 }
 
-inline ContractSpec TermsOf(const Json& contract) {
+inline ContractSpec ParseContractSpec(const Json& contract) {
   ContractSpec spec{.price_scale = contract["priceScale"].GetInt(),
                     .quantity_scale = contract["quantityScale"].GetInt(),
                     .maker_ppm = contract["makerPpm"].GetInt(),
@@ -56,7 +56,7 @@ inline ContractSpec TermsOf(const Json& contract) {
   for (const Json& tier : contract["tiers"].GetArray()) {
     tiers.push_back({.floor = Units(tier["floor"].GetString()),
                      .deduction = 0,
-                     .highest_leverage = tier["leverage"].GetInt(),
+                     .max_leverage = tier["leverage"].GetInt(),
                      .rate_ppm = tier["ppm"].GetInt()});
   }
   EXPECT_TRUE(spec.SetTiers(tiers));

@@ -95,7 +95,7 @@ class FuturesMarket final : public FuturesHost {
 };
 
 // A contract spec like those in the worked examples: tick size 0.01 USDT, lot size 0.001.
-inline ContractSpec SmallTerms() {
+inline ContractSpec SmallContractSpec() {
   ContractSpec spec{.price_scale = 2,
                     .quantity_scale = 3,
                     .maker_ppm = 200,

@@ -8,7 +8,7 @@
 
 namespace lockstep::testing_support {
 
-class KeptWarnings {
+class WarningCollector {
  public:
   void Add(std::string_view warning) {
     const std::scoped_lock lock(mutex_);

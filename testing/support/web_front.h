@@ -34,7 +34,7 @@ class WebFront final : public HttpHandler {
     port_.Start({{.path = "/sbe",
                   .websocket = &transport_,
                   .max_messages_per_second = 1'000'000,
-                  .takes_bytes = true},
+                  .is_binary = true},
                  {.path = "/api", .http = this}});
   }
   ~WebFront() override { port_.Stop(); }

@@ -57,13 +57,13 @@ class WebNode final : public HttpHandler, public WebSocketHandler {
   }
 
   // Everything received so far: each request's path?query, and each WebSocket message.
-  [[nodiscard]] std::vector<std::string> asked() const {
+  [[nodiscard]] std::vector<std::string> received() const {
     const std::lock_guard lock(mutex_);
     return received_;
   }
 
   // Sends `reply` to all pending requests.
-  void AnswerWaiting(const HttpReply& reply) {
+  void RespondToPending(const HttpReply& reply) {
     port_.trading().Post([this, reply] {
       for (const auto& responder : std::exchange(pending_, {})) {
         responder->Send(reply);

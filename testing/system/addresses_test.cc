@@ -100,7 +100,7 @@ TEST_F(AddressesTest, InvalidAddressIsRejectedWithAnExplanation) {
   for (const Case& one : std::vector<Case>{
            {{"--listen", "localhost"}, "'localhost' is not an address: it names no port"},
            {{"--listen", "localhost:70000"}, "ports are 0 to 65535"},
-           {{"--sbe", "localhost:9001/x"}, "'/x' must not stand behind the port"},
+           {{"--sbe", "localhost:9001/x"}, "'/x' must not follow the port"},
            {{"--listen", "nobody.invalid:8080"}, "'nobody.invalid'"},
            {{"--listen", "https://127.0.0.1:0"}, "needs a certificate and its key (--tls-cert"},
            {{"--sbe", "tls://127.0.0.1:0"}, "needs a certificate and its key (--tls-cert"},

@@ -51,7 +51,7 @@ RestRequest ClustersTest::Signed(RestMethod method, const std::string& path,
 }
 
 RestResponse ClustersTest::Send(const std::string& address, const RestRequest& request) {
-  const auto response = RestClient(address).SendUntilAnswered(request);
+  const auto response = RestClient(address).SendWithRetries(request);
   EXPECT_TRUE(response) << response.error().message();
   return response.value_or(RestResponse());
 }

@@ -58,7 +58,7 @@ class CoordinatorEtcdTest : public SystemTest {
     }
     coordinators_ =
         std::make_unique<Coordinators>(directory(), directory() + "/keys", std::move(lists));
-    auto accounts = AccountFactory::MakeKeys(directory() + "/keys", kAccounts);
+    auto accounts = AccountFactory::CreateKeys(directory() + "/keys", kAccounts);
     ASSERT_TRUE(accounts) << accounts.error().message();
     accounts_ = std::move(*accounts);
     StartTrading();

@@ -40,7 +40,7 @@ class DoctorTest : public SystemTest {
 TEST_F(DoctorTest, ReportsWhetherAnExchangeCanStart) {
   const Finished before = RunLockstep({"doctor", "--config", settings_});
   EXPECT_EQ(before.exit_code, 0) << before.output;
-  EXPECT_THAT(before.output, AllOf(HasSubstr("a write with its sync takes"), HasSubstr("is free"),
+  EXPECT_THAT(before.output, AllOf(HasSubstr("a synced write takes"), HasSubstr("is free"),
                                    Not(HasSubstr("FAULT"))));
 
   const auto exchange = StartExchange({"--listen", http_, "--sbe", sbe_});
@@ -48,7 +48,7 @@ TEST_F(DoctorTest, ReportsWhetherAnExchangeCanStart) {
   const Finished meanwhile = RunLockstep({"doctor", "--config", settings_});
   EXPECT_EQ(meanwhile.exit_code, 1);
   EXPECT_THAT(meanwhile.output, ContainsRegex("FAULT +ports +TCP 127.0.0.1:[0-9]+: Address "
-                                              "already in use. Does the exchange run already"));
+                                              "already in use. Is the exchange already running"));
 }
 
 TEST_F(DoctorTest, ReportsCertificateErrors) {

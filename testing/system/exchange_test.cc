@@ -202,21 +202,22 @@ TEST_F(ExchangeTest, RejectsUnknownAndInvalidSettings) {
   const Finished trusting = RunLockstep({"exchange", "--data", data(), "--config", config});
   EXPECT_EQ(trusting.exit_code, 2);
   EXPECT_NE(trusting.output.find("exchange.trusted_proxies must be"), std::string::npos);
-  EXPECT_NE(trusting.output.find("'everybody' is no IPv4"), std::string::npos) << trusting.output;
+  EXPECT_NE(trusting.output.find("'everybody' is not an IPv4"), std::string::npos)
+      << trusting.output;
   const Finished by_option =
       RunLockstep({"exchange", "--data", data(), "--trusted-proxies", "everybody"});
   EXPECT_NE(by_option.exit_code, 0);
-  EXPECT_NE(by_option.output.find("'everybody' is no IPv4"), std::string::npos);
+  EXPECT_NE(by_option.output.find("'everybody' is not an IPv4"), std::string::npos);
 
   std::ofstream(config) << "[exchange]\nallowed_origins = \"https://a.example,b.example\"\n";
   const Finished pages = RunLockstep({"exchange", "--data", data(), "--config", config});
   EXPECT_EQ(pages.exit_code, 2);
   EXPECT_NE(pages.output.find("exchange.allowed_origins must be"), std::string::npos);
-  EXPECT_NE(pages.output.find("'b.example' is no origin"), std::string::npos) << pages.output;
+  EXPECT_NE(pages.output.find("'b.example' is not an origin"), std::string::npos) << pages.output;
   const Finished pages_by_option =
       RunLockstep({"exchange", "--data", data(), "--allowed-origins", "b.example"});
   EXPECT_NE(pages_by_option.exit_code, 0);
-  EXPECT_NE(pages_by_option.output.find("'b.example' is no origin"), std::string::npos);
+  EXPECT_NE(pages_by_option.output.find("'b.example' is not an origin"), std::string::npos);
 }
 
 TEST_F(ExchangeTest, AcceptsTheExampleSettingsFile) {

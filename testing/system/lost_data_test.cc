@@ -123,7 +123,7 @@ TEST_F(LostDataTest, ServiceDetectsAnEmptyEtcd) {
   Run(serve(**etcd));
   auto other = LocalEtcd::Start(directory() + "/other");
   ASSERT_TRUE(other) << other.error().message();
-  ExpectRefused(serve(**other), "the etcd has no records below lockstep/auth/");
+  ExpectRefused(serve(**other), "etcd has no records under lockstep/auth/");
   Run(With(serve(**other), {"--begin-anew"}));
   Run(serve(**other));
 }

@@ -35,7 +35,7 @@ constexpr int kAccounts = 3;
 class MigrationTest : public ClustersTest {
  protected:
   void SetUp() override {
-    auto accounts = AccountFactory::MakeKeys(directory() + "/keys", kAccounts);
+    auto accounts = AccountFactory::CreateKeys(directory() + "/keys", kAccounts);
     ASSERT_TRUE(accounts) << accounts.error().message();
     accounts_ = std::move(*accounts);
     ClustersTest::SetUp();

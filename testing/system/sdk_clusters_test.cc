@@ -37,7 +37,7 @@ class SdkClustersTest : public SystemTest {
  protected:
   // A has BTCUSDT, B has ETHUSDT.
   void SetUp() override {
-    auto accounts = AccountFactory::MakeKeys(directory() + "/keys", kAccounts);
+    auto accounts = AccountFactory::CreateKeys(directory() + "/keys", kAccounts);
     ASSERT_TRUE(accounts) << accounts.error().message();
     accounts_ = std::move(*accounts);
     a_ = StartCluster("A", "BTCUSDT");

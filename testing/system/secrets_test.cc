@@ -52,7 +52,7 @@ class SecretsTest : public SystemTest {
   }
   void Stop() const {
     exchange_->process().RequestStop();
-    EXPECT_EQ(exchange_->process().AwaitEnd(30'000).value_or(-1), 0);
+    EXPECT_EQ(exchange_->process().AwaitExit(30'000).value_or(-1), 0);
   }
 
   std::unique_ptr<LoggedProcess> exchange_;

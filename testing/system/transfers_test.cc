@@ -183,7 +183,7 @@ TEST_F(TransfersTest, BalancesReconcileAtAThousandTransfersASecond) {
       const std::string amount = fmt::format("0.{:04}", number);
       parameters.Add("accountId", kUser + account).Add("asset", "USDT").Add("amount", amount);
       parameters.Add("to", kNames[1 - from]);
-      const auto response = clients[from].SendUntilAnswered(
+      const auto response = clients[from].SendWithRetries(
           Signed(RestMethod::kPost, "/admin/v1/transfer", parameters, keys_.admin));
       ASSERT_TRUE(response) << response.error().message();
       ASSERT_EQ(response->status, 200U) << response->body;

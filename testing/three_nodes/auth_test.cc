@@ -128,7 +128,7 @@ TEST_F(AuthClusterTest, NoWrittenFileContainsASecret) {
   }
   std::ofstream(directory() + "/metrics-auth") << HttpGet(auth_address(), "/metrics").body;
   auth().RequestStop();
-  EXPECT_EQ(auth().AwaitEnd(30'000).value_or(-1), 0);
+  EXPECT_EQ(auth().AwaitExit(30'000).value_or(-1), 0);
   for (int member = 0; member < kNodes; ++member) {
     EXPECT_TRUE(cluster().Terminate(member));
   }

@@ -36,7 +36,7 @@ TEST_F(ClusterClockTest, NodeWithSecondsOfSkewDoesNotLead) {
   ASSERT_TRUE(Await([&] {
     const auto lines = cluster().Lines();
     if (std::ranges::any_of(lines, [](const NodeLine& line) {
-          return line.text.contains("it leaves the lead to another");
+          return line.text.contains("it is stepping down");
         })) {
       return true;
     }
@@ -45,7 +45,7 @@ TEST_F(ClusterClockTest, NodeWithSecondsOfSkewDoesNotLead) {
     }
     return false;
   })) << cluster().Tail();
-  AwaitLine("ahead of the majority's: it leaves the lead to another");
+  AwaitLine("ahead of the majority's: it is stepping down");
   AwaitLeader(member);
   AwaitAcknowledged(100);
   ASSERT_TRUE(cluster().Terminate(member));

@@ -46,7 +46,7 @@ class ClusterFullDiskTest : public ClusterTest {
     std::optional<int> code;
     ASSERT_TRUE(Await([&] {
       EXPECT_TRUE(disks_->Fill(member).ok());
-      const auto ended = cluster().AwaitEnd(member, kFillEveryMs);
+      const auto ended = cluster().AwaitExit(member, kFillEveryMs);
       code = ended ? std::optional(*ended) : std::nullopt;
       return code.has_value();
     })) << cluster().Tail();

@@ -43,7 +43,7 @@ class HealTest : public OperationsTest {
 
   // The node has replaced its data and computes the same state as the others.
   void ExpectHealed(int member) {
-    AwaitLine("its former data are kept in");
+    AwaitLine("its old data is kept in");
     ASSERT_FALSE(HasFatalFailure());
     ExpectHealResults(member);
   }
@@ -108,7 +108,7 @@ TEST_F(HealTest, HealingResumesAfterAKill) {
   StartWithDivergentBuild(follower);
   ASSERT_FALSE(HasFatalFailure());
   StartTraders();
-  AwaitLine("heal: this node starts again");
+  AwaitLine("heal: this node is restarting");
   // The node discards no data unless the other nodes form a majority.
   cluster().Pause(other);
   cluster().Kill(follower);
@@ -138,10 +138,10 @@ TEST_F(HealTest, NodeThatDivergesRepeatedlyStaysDown) {
   StartWithDivergentBuild(follower);
   ASSERT_FALSE(HasFatalFailure());
   StartTraders();
-  const auto code = cluster().AwaitEnd(follower, 180'000);
+  const auto code = cluster().AwaitExit(follower, 180'000);
   ASSERT_TRUE(code) << code.error().message() << cluster().Tail();
   EXPECT_EQ(*code, kDivergedExit);
-  AwaitLine("this node does not heal by itself: it has healed 2 times within an hour");
+  AwaitLine("this node cannot heal automatically: it has healed 2 times within an hour");
   AwaitAcknowledged(100);
 }
 
@@ -155,7 +155,7 @@ class DivergenceTest : public OperationsTest {
 
   // The node exits and the others continue to trade. With the correct build, the node rejoins.
   void ExpectExitAndRecovery(int member) {
-    const auto code = cluster().AwaitEnd(member);
+    const auto code = cluster().AwaitExit(member);
     ASSERT_TRUE(code) << code.error().message() << cluster().Tail();
     EXPECT_EQ(*code, kDivergedExit) << cluster().Tail();
     AwaitLine("ALARM: divergence at position");

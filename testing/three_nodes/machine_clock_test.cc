@@ -71,7 +71,7 @@ TEST_F(MachineClockTest, LeaderWhoseClockIsSetBackHandsOverAndLogTimeContinues) 
   const int leader = AwaitLeader();
   SetAll(kHour / 6);
   machines_[static_cast<std::size_t>(leader)]->SetAhead(-kHour);
-  AwaitLine("it leaves the lead to another");
+  AwaitLine("it is stepping down");
   AwaitLeader(leader);
   AwaitAcknowledged(500);
   StopAndCompare();

@@ -46,11 +46,11 @@ int NumberFrom(const char* variable, int fallback) {
   return text == nullptr ? fallback : std::atoi(text);
 }
 
-class MarketMovesTest : public ::testing::Test {
+class MarketMigrationTest : public ::testing::Test {
  protected:
   void SetUp() override {
     const std::string keys = directory_.path() + "/keys";
-    auto accounts = AccountFactory::MakeKeys(keys, kAccounts);
+    auto accounts = AccountFactory::CreateKeys(keys, kAccounts);
     ASSERT_TRUE(accounts) << accounts.error().message();
     accounts_ = std::move(*accounts);
     for (const std::size_t which : {0U, 1U}) {
@@ -208,7 +208,7 @@ double Median(std::vector<double> values) {
   return values.empty() ? 0 : values[values.size() / 2];
 }
 
-TEST_F(MarketMovesTest, OpenOrdersMigrateBackAndForthWhileProcessesDie) {
+TEST_F(MarketMigrationTest, OpenOrdersMigrateBackAndForthWhileProcessesDie) {
   const int migrations = NumberFrom("LOCKSTEP_MARKET_MOVES", 4);
   const int orders = NumberFrom("LOCKSTEP_OPEN_ORDERS", 3'000);
   ASSERT_NO_FATAL_FAILURE(PlaceOpenOrders(orders));

@@ -96,7 +96,7 @@ TEST_F(ReseedTest, OperatorReseedsANodeThatWasAbsentTooLong) {
   ASSERT_FALSE(HasFatalFailure());
 
   ASSERT_TRUE(cluster().Start(lost).ok());
-  const auto code = cluster().AwaitEnd(lost);
+  const auto code = cluster().AwaitExit(lost);
   ASSERT_TRUE(code) << code.error().message() << cluster().Tail();
   EXPECT_EQ(*code, kReseedExit) << cluster().Tail();
   AwaitLine("this node needs a reseed: the log here ends at position");

@@ -31,7 +31,7 @@ void ClusterSdkTest::StartWithAccounts(LocalClusterOptions options) {
   MakeCluster(std::move(options));
   const std::string key_directory =
       std::filesystem::path(cluster().keys_path()).parent_path().string();
-  auto keys_of_accounts = AccountFactory::MakeKeys(key_directory, kAccounts);
+  auto keys_of_accounts = AccountFactory::CreateKeys(key_directory, kAccounts);
   ASSERT_TRUE(keys_of_accounts) << keys_of_accounts.error().message();
   accounts_ = std::move(*keys_of_accounts);
   StartCluster();

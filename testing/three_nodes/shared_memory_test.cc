@@ -36,7 +36,7 @@ class SharedMemoryTest : public ClusterTest {
 
 TEST_F(SharedMemoryTest, InsufficientSpaceIsReportedAtStartup) {
   ASSERT_TRUE(cluster().Start(0).ok());
-  const auto code = cluster().AwaitEnd(0);
+  const auto code = cluster().AwaitExit(0);
   ASSERT_TRUE(code) << cluster().Tail();
   EXPECT_EQ(*code, 1);
   AwaitLine("/dev/shm: 64 MiB of shared memory are free, and a node needs 232");

@@ -68,7 +68,7 @@ TEST_F(ThreadsTest, DedicatedThreadsArePinnedToTheirCores) {
 TEST_F(ThreadsTest, NonexistentCoreIsRejected) {
   Make("threads = \"dedicated\"\ncores = [0, 1, 9999]");
   ASSERT_TRUE(cluster_->Start(0).ok());
-  const auto code = cluster_->AwaitEnd(0);
+  const auto code = cluster_->AwaitExit(0);
   ASSERT_TRUE(code) << code.error().message();
   EXPECT_EQ(*code, 2);
   EXPECT_NE(cluster_->Tail().find("cluster.cores must be three cores"), std::string::npos)
@@ -78,7 +78,7 @@ TEST_F(ThreadsTest, NonexistentCoreIsRejected) {
 TEST_F(ThreadsTest, DedicatedThreadsRequireCores) {
   Make("threads = \"dedicated\"");
   ASSERT_TRUE(cluster_->Start(0).ok());
-  const auto code = cluster_->AwaitEnd(0);
+  const auto code = cluster_->AwaitExit(0);
   ASSERT_TRUE(code) << code.error().message();
   EXPECT_EQ(*code, 2);
   EXPECT_NE(cluster_->Tail().find("belong together"), std::string::npos) << cluster_->Tail();

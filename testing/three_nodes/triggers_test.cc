@@ -64,7 +64,7 @@ TEST_F(TriggersTest, EachStopOrderTradesOnceDespiteALeaderKill) {
   ASSERT_TRUE(Await([&] {
     const RestRequest info = MakePublicRequest("/api/v3/exchangeInfo");
     const auto response =
-        SpotApi(cluster().http_address(0), keys().maker).rest().SendUntilAnswered(info);
+        SpotApi(cluster().http_address(0), keys().maker).rest().SendWithRetries(info);
     return response && response->body.contains("STOP_LOSS_LIMIT");
   }));
   for (int round = 0; round < Rounds(); ++round) {

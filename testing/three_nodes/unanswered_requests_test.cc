@@ -69,7 +69,7 @@ class UnansweredRequestsTest : public OperationsTest {
 };
 
 TEST_F(UnansweredRequestsTest, EachExecutesOnceAndIsAnsweredByTheNextLeader) {
-  commands_.CountRequests();
+  commands_.UseSequencedIds();
   std::vector<Order> orders;
   for (std::uint64_t i = 0; i < RequestWindow::kNumbers; ++i) {
     orders.push_back(MakeOrder());
@@ -142,7 +142,7 @@ TEST_F(UnansweredRequestsTest, EachExecutesOnceAndIsAnsweredByTheNextLeader) {
   const Order next = MakeOrder();
   EXPECT_NE(next.id.high, orders.front().id.high) << "the builder has not seen the responses";
   for (const Order& order : orders) {
-    commands_.NoteResponse(order.id);
+    commands_.RecordResponse(order.id);
   }
   const Order last = MakeOrder();
   EXPECT_EQ(last.id, (RequestId{orders.front().id.high, RequestWindow::kNumbers + 1}));

@@ -135,7 +135,7 @@ class ClusterUpgradeTest : public ClusterSdkTest {
   void ExpectRefusal(int member, int exit_code, const std::string& reason) {
     const std::size_t before = cluster().LineCount();
     ASSERT_TRUE(cluster().Start(member).ok());
-    const auto ended = cluster().AwaitEnd(member);
+    const auto ended = cluster().AwaitExit(member);
     ASSERT_TRUE(ended) << ended.error().message();
     EXPECT_EQ(*ended, exit_code);
     const auto lines = cluster().Lines(before);
@@ -169,7 +169,7 @@ TEST_F(ClusterUpgradeTest, RollingUpgradeUnderLoadAllowsRollbackUntilActivation)
     ASSERT_FALSE(HasFailure()) << "with the new binary on node " << member;
   }
   ASSERT_TRUE(Await([&] { return !(*follow)->is_running(); }));
-  EXPECT_EQ((*follow)->AwaitEnd(kEndTimeoutMs).value_or(-1), 0) << followed;
+  EXPECT_EQ((*follow)->AwaitExit(kEndTimeoutMs).value_or(-1), 0) << followed;
   EXPECT_THAT(followed, HasSubstr("Next: activate rules"));
 
   Finished activated;

@@ -213,7 +213,7 @@ class Market {
           const auto codec = Decode<sbe::ExecutionReport>(event);
           const std::uint64_t order = codec.orderId() - before_;
           if (codec.execType() == sbe::ExecType::NEW) {
-            const OrderAttributes attributes = TermsOf(event, 2);
+            const OrderAttributes attributes = AttributesOf(event, 2);
             const bool is_conditional =
                 codec.orderType() > sbe::OrderType::LIMIT_MAKER || attributes.list_id != 0;
             const bool works = !is_conditional || attributes.working_ns != 0;

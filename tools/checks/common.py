@@ -63,7 +63,7 @@ def finish(name, findings, checked):
     for finding in findings:
         print(finding)
     if not checked:
-        print(f"{name}: found nothing to look at")
+        print(f"{name}: found nothing to check")
         sys.exit(1)
     if findings:
         print(f"{name}: {len(findings)} finding(s)")

@@ -134,7 +134,7 @@ class Sources(Gate):
         rules = os.path.join(self.root, "deploy/alerts.yml")
         with open(rules, encoding="utf-8") as file:
             good = file.read()
-        for there, planted, said in (("runbook: ", "advice: ", "lacks runbook"), ("docs/operations.md#watch", "docs/operations.md#wach", "has no heading #wach"),
+        for there, planted, said in (("runbook: ", "advice: ", "lacks runbook"), ("docs/operations.md#monitoring", "docs/operations.md#wach", "has no heading #wach"),
                                      ("- alert: LockstepHealed", "- alert: LockstepCured", "LockstepCured fires in no test"),
                                      ("== 0", "== (0", "promtool check rules"), ("> 0.25", "> 0.5", "promtool test rules")):
             with self.subTest(planted=planted):
@@ -235,12 +235,12 @@ class Objects(Gate):
         self.fires("holds no machine code", check, self.library(copy, "-flto", "-fno-fat-lto-objects"), allowed)
         if os.uname().machine == "x86_64":
             self.write("allowed.txt", "part.cc.o memcpy\npart.cc.o memmove\n")
-            self.fires("allows what nothing needs any more", check, self.library(copy), allowed)
+            self.fires("unused allowlist entry", check, self.library(copy), allowed)
 
     def test_gates_that_look_at_nothing_fail(self):
         for check in ("dependencies.py", "folders.py", "one_definition.py", "plain_english.py", "purity_source.py"):
             with self.subTest(check=check):
-                self.fires("nothing to look at", os.path.join(HERE, check), self.root)
+                self.fires("nothing to check", os.path.join(HERE, check), self.root)
 
 
 if __name__ == "__main__":

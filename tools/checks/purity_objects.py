@@ -128,7 +128,7 @@ def check_plain(library, allowed_path):
     file_format = format_of(library)
     for number, pattern, rule in rules:
         if number not in used and file_format == "elf64-x86-64":
-            findings.append(f"{allowed_path}:{number}: allows what nothing needs any more: {pattern} {rule}")
+            findings.append(f"{allowed_path}:{number}: unused allowlist entry: {pattern} {rule}")
     findings += float_instructions(library, file_format)
     return findings, len(objects)
 

@@ -151,7 +151,7 @@ def main():
     commands = Commands(root, args.build)
     wanted = sorted(set(args.files) & set(commands.of) if args.files else commands.of)
     if not wanted:
-        print("tidy: found nothing to look at")
+        print("tidy: found nothing to check")
         return 1
 
     key = Key(root, args.build)

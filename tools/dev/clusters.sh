@@ -76,7 +76,7 @@ clusters() {  # [3]
   start_perpetual "$edge" "$data" "$data/keys" "file:$data/prices.csv"
   cat <<TEXT
 
-Three clusters run: A trades BTCUSDT, B trades ETHUSDT, and on C bots trade the perpetual BTCUSDT.P.
+Three clusters are running: A trades BTCUSDT, B trades ETHUSDT, and bots trade the perpetual BTCUSDT.P on C.
    trade in your browser http://127.0.0.1:$edge
    one address for all   http://127.0.0.1:$edge/api/v3   http://127.0.0.1:$edge/fapi/v1   ws://127.0.0.1:$edge/stream?streams=btcusdt@trade/ethusdt@trade
    A, B, C               http://127.0.0.1:$first   http://127.0.0.1:$((first + 30))   http://127.0.0.1:$((first + 60))   (each redirects requests for the others' symbols)

@@ -6,7 +6,7 @@ rounds=${SOAK_ROUNDS:-200}
 
 soak_simulation() {
   compile release simulation_test
-  LOCKSTEP_SEEDS=$((rounds * 100)) stage simulation build/release/simulation_test --gtest_filter=Simulation.Worlds
+  LOCKSTEP_SEEDS=$((rounds * 100)) stage simulation build/release/simulation_test --gtest_filter=Simulation.RandomRuns
 }
 
 soak_solvency() {
@@ -23,7 +23,7 @@ soak_crashes() {
 soak_clusters() {
   compile release three_nodes_test
   LOCKSTEP_CLUSTER_ROUNDS=$rounds stage leaders build/release/three_nodes_test --gtest_filter='*LeaderKilledAgainAndAgain'
-  LOCKSTEP_OPEN_ORDERS=100000 LOCKSTEP_MARKET_MOVES=10 LOCKSTEP_MOVE_RATE=300 stage moves build/release/three_nodes_test --gtest_filter='MarketMoves*'
+  LOCKSTEP_OPEN_ORDERS=100000 LOCKSTEP_MARKET_MOVES=10 LOCKSTEP_MOVE_RATE=300 stage moves build/release/three_nodes_test --gtest_filter='MarketMigration*'
   stage clusters build/release/three_nodes_test --gtest_filter='-*LeaderKilledAgainAndAgain' --gtest_repeat=$((rounds / 10 + 1)) --gtest_break_on_failure
 }
 

@@ -20,18 +20,18 @@ constexpr std::int64_t kTimeoutMs = 10'000;
 constexpr std::uint32_t kMapWaitMs = 2'000;
 constexpr unsigned kNotModified = 304;
 
-std::string ProgressText(const ListedMove& migration) {
+std::string ProgressText(const ListedMigration& migration) {
   const std::string prefix = "migration " + std::to_string(migration.number) + ": ";
-  if (migration.is_called_off) {
+  if (migration.is_aborted) {
     return prefix +
            (migration.phase == MigrationPhase::kSettled ? "aborted, cluster "
                                                         : "returns to cluster ") +
            migration.from + " trades " + migration.symbol + " (" + migration.reason + ")";
   }
   switch (migration.phase) {
-    case MigrationPhase::kMoving:
+    case MigrationPhase::kMigrating:
       return prefix + "from cluster " + migration.from + " to cluster " + migration.to;
-    case MigrationPhase::kNamed:
+    case MigrationPhase::kAssigned:
       return prefix + "cluster " + migration.to + " trades " + migration.symbol;
     case MigrationPhase::kSettled:
       break;
@@ -90,7 +90,7 @@ int MigrateSymbol(const MigrationContext& context, const std::string& symbol,
                    context.coordinator.c_str(), map.error().message().c_str());
       return kExitFailed;
     }
-    const ListedMove* const migration = map->FindMove(symbol);
+    const ListedMigration* const migration = map->FindMigration(symbol);
     std::string progress =
         migration == nullptr ? FetchBlocker(client, symbol) : ProgressText(*migration);
     if (!context.is_quiet && !progress.empty() && progress != last_printed) {
@@ -105,7 +105,7 @@ int MigrateSymbol(const MigrationContext& context, const std::string& symbol,
     }
     epoch = map->epoch;
     if (migration->phase == MigrationPhase::kSettled) {
-      return migration->is_called_off ? kExitFailed : 0;
+      return migration->is_aborted ? kExitFailed : 0;
     }
   }
 }

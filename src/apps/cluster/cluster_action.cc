@@ -24,7 +24,7 @@ int SendNodeAction(const ClusterArguments& arguments, const std::string& address
                    std::string_view path, RestParameters parameters) {
   const auto credentials = FindOperatorKey(arguments.keys);
   if (!credentials) {
-    ComplainOfCluster(credentials.error().message());
+    PrintClusterError(credentials.error().message());
     return kExitBadInput;
   }
   RestClient client(address);
@@ -33,11 +33,11 @@ int SendNodeAction(const ClusterArguments& arguments, const std::string& address
                                     SystemClock().WallNs() / kNsPerUs, kRecvWindowMs),
                   kActionTimeoutMs);
   if (!response) {
-    ComplainOfCluster(address + ": " + response.error().message());
+    PrintClusterError(address + ": " + response.error().message());
     return kExitFailed;
   }
   if (response->status != 200) {
-    ComplainOfCluster(address + ": " +
+    PrintClusterError(address + ": " +
                       AdminErrorText(static_cast<int>(response->status), response->body));
     return kExitFailed;
   }

@@ -46,7 +46,7 @@ struct BackupArguments {
 };
 
 int FailBackup(const Status& status) {
-  ComplainOfCluster(status.message());
+  PrintClusterError(status.message());
   return status.code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
 }
 
@@ -57,8 +57,8 @@ std::string Describe(const BackupManifest& manifest) {
 
 // Picks the most up-to-date serving follower, so that the leader is not disturbed. Falls back to
 // the leader.
-const SeenNode* ChooseDonor(const std::vector<SeenNode>& all) {
-  const auto score = [](const SeenNode& seen) -> std::int64_t {
+const SurveyedNode* ChooseDonor(const std::vector<SurveyedNode>& all) {
+  const auto score = [](const SurveyedNode& seen) -> std::int64_t {
     if (!seen.status || seen.status->phase != "serving") {
       return -1;
     }
@@ -69,13 +69,13 @@ const SeenNode* ChooseDonor(const std::vector<SeenNode>& all) {
 }
 
 // Copies the best donor's data into `directory`, and prints which node that is.
-Result<BackupManifest> FetchFromDonor(const std::vector<SeenNode>& all, const std::string& keys,
+Result<BackupManifest> FetchFromDonor(const std::vector<SurveyedNode>& all, const std::string& keys,
                                       const std::string& directory) {
   auto credentials = FindOperatorKey(keys);
   if (!credentials) {
     return std::unexpected(credentials.error());
   }
-  const SeenNode* const donor = ChooseDonor(all);
+  const SurveyedNode* const donor = ChooseDonor(all);
   if (donor == nullptr) {
     return Error(StatusCode::kUnavailable, "no node is serving now");
   }
@@ -97,7 +97,7 @@ int CreateBackup(const std::string& directory,
                  const std::function<Result<BackupManifest>(const std::string&)>& fill) {
   std::error_code error;
   if (fs::exists(directory, error) && !fs::is_empty(directory, error)) {
-    ComplainOfCluster(directory + " exists and is not empty");
+    PrintClusterError(directory + " exists and is not empty");
     return kExitBadInput;
   }
   if (Status created = MakeDirectories(directory); !created.ok()) {
@@ -115,7 +115,7 @@ int CreateBackup(const std::string& directory,
 
 int BackUp(const ClusterArguments& cluster, const BackupArguments& arguments) {
   return CreateBackup(arguments.directory, [&](const std::string& directory) {
-    return FetchFromDonor(AskAllNodes(cluster.node), cluster.keys, directory);
+    return FetchFromDonor(QueryAllNodes(cluster.node), cluster.keys, directory);
   });
 }
 
@@ -183,8 +183,8 @@ int Restore(const BackupArguments& arguments) {
   if (!node) {
     return FailBackup(node.error());
   }
-  const Status restored =
-      TakeInCopy(arguments.directory, *manifest, node->config.data_directory, arguments.replace);
+  const Status restored = RestoreFromCopy(arguments.directory, *manifest,
+                                          node->config.data_directory, arguments.replace);
   return restored.ok() ? PrintRestored(node->config, *manifest) : FailBackup(restored);
 }
 
@@ -198,14 +198,14 @@ int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
   if (!incoming) {
     return FailBackup(incoming.error());
   }
-  std::vector<SeenNode> others;
+  std::vector<SurveyedNode> others;
   for (const ClusterMember& member : node->config.members) {
     if (member.id != node->config.member) {
-      others.push_back(AskNode({.id = member.id, .rest = member.rest, .sbe = member.sbe}));
+      others.push_back(QueryNode({.id = member.id, .rest = member.rest, .sbe = member.sbe}));
     }
   }
   const auto manifest = FetchFromDonor(others, cluster.keys, *incoming);
-  const Status restored = manifest ? TakeIn(data, *manifest) : manifest.error();
+  const Status restored = manifest ? InstallBackup(data, *manifest) : manifest.error();
   if (!restored.ok()) {
     DropIncoming(data);
   }

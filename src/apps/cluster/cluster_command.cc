@@ -35,15 +35,15 @@ namespace {
 
 using Arguments = ClusterArguments;
 
-std::int64_t HighestCommitted(const std::vector<SeenNode>& all) {
+std::int64_t HighestCommitted(const std::vector<SurveyedNode>& all) {
   std::int64_t highest = 0;
-  for (const SeenNode& seen : all) {
+  for (const SurveyedNode& seen : all) {
     highest = std::max(highest, seen.status ? seen.status->committed : 0);
   }
   return highest;
 }
 
-void PrintRow(const SeenNode& seen, std::int64_t highest) {
+void PrintRow(const SurveyedNode& seen, std::int64_t highest) {
   if (!seen.status) {
     fmt::print("{:>6}  {:<21}  {}\n", seen.addresses.id, seen.addresses.rest, seen.trouble);
     return;
@@ -55,7 +55,7 @@ void PrintRow(const SeenNode& seen, std::int64_t highest) {
              static_cast<double>(seen.clock_offset_ns) / kNsPerMs);
 }
 
-void PrintProblems(const SeenNode& seen) {
+void PrintProblems(const SurveyedNode& seen) {
   if (!seen.status) {
     return;
   }
@@ -69,14 +69,14 @@ void PrintProblems(const SeenNode& seen) {
 }
 
 int ShowStatus(const Arguments& arguments) {
-  const std::vector<SeenNode> all = AskAllNodes(arguments.node);
+  const std::vector<SurveyedNode> all = QueryAllNodes(arguments.node);
   if (all.empty()) {
     return kExitFailed;
   }
-  const SeenNode* const leader = LeaderOf(all);
+  const SurveyedNode* const leader = LeaderOf(all);
   if (arguments.json) {
     std::string list;
-    for (const SeenNode& seen : all) {
+    for (const SurveyedNode& seen : all) {
       list += list.empty() ? "" : ",";
       list += seen.status ? fmt::format("{{\"clockOffsetNs\":{},\"status\":{}}}",
                                         seen.clock_offset_ns, seen.json)
@@ -89,10 +89,10 @@ int ShowStatus(const Arguments& arguments) {
         "member  address                role        term       position        lag"
         "       snapshot  digest            clock ms\n");
     const std::int64_t highest = HighestCommitted(all);
-    for (const SeenNode& seen : all) {
+    for (const SurveyedNode& seen : all) {
       PrintRow(seen, highest);
     }
-    for (const SeenNode& seen : all) {
+    for (const SurveyedNode& seen : all) {
       PrintProblems(seen);
     }
   }
@@ -100,12 +100,12 @@ int ShowStatus(const Arguments& arguments) {
 }
 
 int Verify(const Arguments& arguments) {
-  const std::vector<SeenNode> all = AskAllNodes(arguments.node);
+  const std::vector<SurveyedNode> all = QueryAllNodes(arguments.node);
   if (all.empty()) {
     return kExitFailed;
   }
   int outcome = 0;
-  for (const SeenNode& seen : all) {
+  for (const SurveyedNode& seen : all) {
     if (!seen.status) {
       fmt::print("member {}: {}\n", seen.addresses.id, seen.trouble);
       outcome = kExitFailed;
@@ -117,20 +117,20 @@ int Verify(const Arguments& arguments) {
     }
     std::vector<std::vector<DigestAt>> others;
     std::vector<std::vector<DigestAt>> histories;
-    for (const SeenNode& other : all) {
+    for (const SurveyedNode& other : all) {
       if (other.status && &other != &seen) {
         others.push_back(other.status->digests);
         histories.push_back(other.status->history_sums);
       }
     }
     if (const DivergenceFinding history =
-            JudgeSums(seen.status->history_sums, histories, all.size());
+            CompareSums(seen.status->history_sums, histories, all.size());
         history.verdict != Verdict::kAgrees && history.verdict != Verdict::kOthers) {
       fmt::print("member {}: its history DIFFERS near position {}\n", seen.addresses.id,
                  history.position);
       outcome = kExitFailed;
     }
-    const DivergenceFinding finding = JudgeDigests(seen.status->digests, others, all.size());
+    const DivergenceFinding finding = CompareDigests(seen.status->digests, others, all.size());
     if (finding.verdict == Verdict::kAgrees) {
       fmt::print("member {}: agrees at every position that can be compared\n", seen.status->member);
     } else {
@@ -145,13 +145,13 @@ int Verify(const Arguments& arguments) {
 
 // Only the leader can take a snapshot or step down.
 int SendLeaderAction(const Arguments& arguments, std::string_view path) {
-  const std::vector<SeenNode> all = AskAllNodes(arguments.node);
+  const std::vector<SurveyedNode> all = QueryAllNodes(arguments.node);
   if (all.empty()) {
     return kExitFailed;
   }
-  const SeenNode* const leader = LeaderOf(all);
+  const SurveyedNode* const leader = LeaderOf(all);
   if (leader == nullptr) {
-    ComplainOfCluster("no node accepts commands now");
+    PrintClusterError("no node accepts commands now");
     return kExitFailed;
   }
   return SendNodeAction(arguments, leader->addresses.rest, path, {});
@@ -159,11 +159,11 @@ int SendLeaderAction(const Arguments& arguments, std::string_view path) {
 
 // Purges the part of the log that no node needs. An unreachable node may need the whole log.
 int Purge(const Arguments& arguments) {
-  const std::vector<SeenNode> all = AskAllNodes(arguments.node);
+  const std::vector<SurveyedNode> all = QueryAllNodes(arguments.node);
   std::vector<LogNeed> needs;
-  for (const SeenNode& seen : all) {
+  for (const SurveyedNode& seen : all) {
     if (!seen.status) {
-      ComplainOfCluster(fmt::format("member {}: {}; it is unknown which part of the log it needs",
+      PrintClusterError(fmt::format("member {}: {}; it is unknown which part of the log it needs",
                                     seen.addresses.id, seen.trouble));
       return kExitFailed;
     }
@@ -174,11 +174,11 @@ int Purge(const Arguments& arguments) {
   }
   const std::int64_t position = PurgeablePosition(needs, INT64_MAX);
   if (position == 0) {
-    ComplainOfCluster("a node has fewer than two snapshots: it needs the whole log");
+    PrintClusterError("a node has fewer than two snapshots: it needs the whole log");
     return kExitFailed;
   }
   int outcome = 0;
-  for (const SeenNode& seen : all) {
+  for (const SurveyedNode& seen : all) {
     RestParameters parameters;
     parameters.Add("position", static_cast<std::uint64_t>(position));
     outcome = std::max(outcome, SendNodeAction(arguments, seen.addresses.rest, "/cluster/v1/purge",
@@ -193,7 +193,7 @@ int CreateClassArchive() {
   java.jars = AeronJars();
   const std::string path = AeronClassArchive();
   if (const Status written = WriteClassArchive(java, path); !written.ok()) {
-    ComplainOfCluster(written.message());
+    PrintClusterError(written.message());
     return kExitFailed;
   }
   fmt::print("{}\n", path);

@@ -20,16 +20,16 @@ namespace lockstep {
 namespace {
 
 struct RecoverySurvey {
-  std::vector<const SeenNode*> present;
+  std::vector<const SurveyedNode*> present;
   std::vector<std::int32_t> missing;
   bool has_doubt = false;
   LastEntry best{};
 };
 
-RecoverySurvey PrintLogs(const std::vector<SeenNode>& all) {
+RecoverySurvey PrintLogs(const std::vector<SurveyedNode>& all) {
   RecoverySurvey survey;
   fmt::print("member  address                 term     log ends at\n");
-  for (const SeenNode& seen : all) {
+  for (const SurveyedNode& seen : all) {
     fmt::print("{:>6}  {:<21}  ", seen.addresses.id, seen.addresses.rest);
     if (!seen.status || !seen.status->log) {
       fmt::print("{}\n", seen.status ? "does not report its log" : seen.trouble);
@@ -48,13 +48,13 @@ RecoverySurvey PrintLogs(const std::vector<SeenNode>& all) {
 }
 
 int RecoverCluster(const ClusterArguments& arguments, bool accepts_loss) {
-  const std::vector<SeenNode> all = AskAllNodes(arguments.node);
+  const std::vector<SurveyedNode> all = QueryAllNodes(arguments.node);
   if (all.empty()) {
     return kExitFailed;
   }
   const RecoverySurvey survey = PrintLogs(all);
   if (survey.present.size() <= all.size() / 2) {
-    ComplainOfCluster(
+    PrintClusterError(
         "a majority of nodes must run: start the lost ones, with empty disks if necessary");
     return kExitFailed;
   }
@@ -77,7 +77,7 @@ int RecoverCluster(const ClusterArguments& arguments, bool accepts_loss) {
   }
   const std::string id = NewClusterId();
   int outcome = 0;
-  for (const SeenNode* seen : survey.present) {
+  for (const SurveyedNode* seen : survey.present) {
     RestParameters parameters;
     parameters.Add("without", fmt::format("{}", fmt::join(survey.missing, ",")));
     parameters.Add("clusterId", id);

@@ -33,14 +33,14 @@ struct UpgradeArguments {
   bool activate = false;
 };
 
-bool FollowsNewestRules(const SeenNode& seen) {
+bool FollowsNewestRules(const SurveyedNode& seen) {
   return seen.status && seen.status->rules >= kNewestRules;
 }
 
-UpgradePlan BuildPlan(const std::vector<SeenNode>& all) {
+UpgradePlan BuildPlan(const std::vector<SurveyedNode>& all) {
   std::vector<UpgradingMember> members;
   members.reserve(all.size());
-  for (const SeenNode& seen : all) {
+  for (const SurveyedNode& seen : all) {
     members.push_back({.id = seen.addresses.id, .status = seen.status ? &*seen.status : nullptr});
   }
   return PlanUpgrade(members, kThisProgram);
@@ -48,9 +48,9 @@ UpgradePlan BuildPlan(const std::vector<SeenNode>& all) {
 
 // ---- text ----
 
-std::string MemberTable(const std::vector<SeenNode>& all) {
+std::string MemberTable(const std::vector<SurveyedNode>& all) {
   std::string text = "member  address                role       version  knows rules  in force\n";
-  for (const SeenNode& seen : all) {
+  for (const SurveyedNode& seen : all) {
     if (!seen.status) {
       text +=
           fmt::format("{:>6}  {:<21}  {}\n", seen.addresses.id, seen.addresses.rest, seen.trouble);
@@ -66,9 +66,9 @@ std::string MemberTable(const std::vector<SeenNode>& all) {
   return text;
 }
 
-std::string StepText(const UpgradePlan& plan, const std::vector<SeenNode>& all) {
+std::string StepText(const UpgradePlan& plan, const std::vector<SurveyedNode>& all) {
   const auto seen = std::ranges::find_if(
-      all, [&plan](const SeenNode& node) { return node.addresses.id == plan.member; });
+      all, [&plan](const SurveyedNode& node) { return node.addresses.id == plan.member; });
   const std::string address = seen == all.end() ? std::string() : seen->addresses.rest;
   const std::string name = fmt::format("member {} at {}", plan.member, address);
   switch (plan.step) {
@@ -100,7 +100,7 @@ std::string StepText(const UpgradePlan& plan, const std::vector<SeenNode>& all) 
   return "The upgrade is complete.\n";
 }
 
-std::string RollbackText(const std::vector<SeenNode>& all) {
+std::string RollbackText(const std::vector<SurveyedNode>& all) {
   return std::ranges::any_of(all, FollowsNewestRules)
              ? fmt::format("Rollback: none, because rules {} are in force.\n", kNewestRules)
              : fmt::format(
@@ -109,13 +109,13 @@ std::string RollbackText(const std::vector<SeenNode>& all) {
                    kNewestRules);
 }
 
-std::string PlanText(const UpgradePlan& plan, const std::vector<SeenNode>& all) {
+std::string PlanText(const UpgradePlan& plan, const std::vector<SurveyedNode>& all) {
   return fmt::format("{}\n{} of {} members have this program: version {}, rules 0 to {}.\n{}{}",
                      MemberTable(all), plan.replaced, all.size(), kProgramVersion, kNewestRules,
                      StepText(plan, all), RollbackText(all));
 }
 
-std::string PlanJson(const UpgradePlan& plan, const std::vector<SeenNode>& all) {
+std::string PlanJson(const UpgradePlan& plan, const std::vector<SurveyedNode>& all) {
   constexpr const char* kSteps[] = {"AWAIT_MEMBER", "AWAIT_LEADER", "REPLACE",
                                     "STEP_DOWN",    "ACTIVATE",     "DONE"};
   return fmt::format(
@@ -127,13 +127,13 @@ std::string PlanJson(const UpgradePlan& plan, const std::vector<SeenNode>& all) 
 // ---- actions ----
 
 // Asks the leader to activate the rules, and waits until they are in force on all members.
-int Activate(const ClusterArguments& arguments, const SeenNode* leader) {
+int Activate(const ClusterArguments& arguments, const SurveyedNode* leader) {
   if (leader == nullptr) {
-    ComplainOfCluster("no node accepts commands now");
+    PrintClusterError("no node accepts commands now");
     return kExitFailed;
   }
   if (!HasProgram(*leader->status, kThisProgram)) {
-    ComplainOfCluster(fmt::format(
+    PrintClusterError(fmt::format(
         "the rules cannot be activated yet: member {} at {} leads and has another program",
         leader->addresses.id, leader->addresses.rest));
     return kExitFailed;
@@ -143,19 +143,19 @@ int Activate(const ClusterArguments& arguments, const SeenNode* leader) {
   const int exit_code =
       SendNodeAction(arguments, leader->addresses.rest, "/cluster/v1/rules", std::move(parameters));
   for (int polls = 0; exit_code == 0 && polls < kPollsAfterActivation; ++polls) {
-    if (std::ranges::all_of(AskAllNodes(leader->addresses.rest), FollowsNewestRules)) {
+    if (std::ranges::all_of(QueryAllNodes(leader->addresses.rest), FollowsNewestRules)) {
       return 0;
     }
     std::this_thread::sleep_for(kPollInterval);
   }
   if (exit_code == 0) {
-    ComplainOfCluster("not all members have reported the new rules yet: check again");
+    PrintClusterError("not all members have reported the new rules yet: check again");
   }
   return exit_code == 0 ? kExitFailed : exit_code;
 }
 
 void Show(const ClusterArguments& arguments, const UpgradePlan& plan,
-          const std::vector<SeenNode>& all) {
+          const std::vector<SurveyedNode>& all) {
   const std::string text = arguments.json ? PlanJson(plan, all) : PlanText(plan, all);
   std::fputs(text.c_str(), stdout);
   std::fflush(stdout);
@@ -163,7 +163,7 @@ void Show(const ClusterArguments& arguments, const UpgradePlan& plan,
 
 // Prints each change until all members run this version. Makes the leader step down when it is the
 // last member left to upgrade.
-int Follow(const ClusterArguments& arguments, std::vector<SeenNode>& all) {
+int Follow(const ClusterArguments& arguments, std::vector<SurveyedNode>& all) {
   std::string shown;
   for (bool failed_before = false;;) {
     const UpgradePlan plan = BuildPlan(all);
@@ -186,14 +186,14 @@ int Follow(const ClusterArguments& arguments, std::vector<SeenNode>& all) {
     }
     std::this_thread::sleep_for(kPollInterval);
     // Query each node directly, because any of them may be down.
-    for (SeenNode& seen : all) {
-      seen = AskNode(seen.addresses);
+    for (SurveyedNode& seen : all) {
+      seen = QueryNode(seen.addresses);
     }
   }
 }
 
 int Upgrade(const ClusterArguments& arguments, const UpgradeArguments& options) {
-  std::vector<SeenNode> all = AskAllNodes(arguments.node);
+  std::vector<SurveyedNode> all = QueryAllNodes(arguments.node);
   if (all.empty()) {
     return kExitFailed;
   }
@@ -206,7 +206,7 @@ int Upgrade(const ClusterArguments& arguments, const UpgradeArguments& options) 
     if (const int failed = Activate(arguments, LeaderOf(all)); failed != 0) {
       return failed;
     }
-    all = AskAllNodes(arguments.node);
+    all = QueryAllNodes(arguments.node);
   }
   if (options.activate || !options.follow) {
     Show(arguments, BuildPlan(all), all);

@@ -10,7 +10,7 @@ namespace lockstep {
 
 // `variable` names the environment variable that stands in for --etcd. The same name with the
 // suffix _PREFIX stands in for --etcd-prefix.
-inline void AddEtcdOptions(CLI::App& command, const std::string& variable, EtcdPlace& place) {
+inline void AddEtcdOptions(CLI::App& command, const std::string& variable, EtcdLocation& place) {
   command
       .add_option("--etcd", place.members,
                   "address:port of each etcd member. etcd then stores the records, which other "

@@ -51,7 +51,7 @@ void AddClientOptions(CLI::App& command, CertificateFiles& tls, TrustedProxies& 
       "https://trade.example.com; other pages may only read public data; default: *");
 }
 
-inline void AddHttpOptions(CLI::App& command, HttpPlace& place) {
+inline void AddHttpOptions(CLI::App& command, HttpPortOptions& place) {
   command.add_option("--listen", place.address, "HTTP address:port (port 0: any)")
       ->capture_default_str();
   AddClientOptions(command, place.tls, place.trusted_proxies, place.allowed_origins);

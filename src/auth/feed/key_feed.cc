@@ -52,11 +52,11 @@ KeyFeed::KeyFeed(Options options, MasterKey key, std::unique_ptr<KeySource> sour
 
 KeyFeed::~KeyFeed() { Stop(); }
 
-void KeyFeed::Stop() { EndThread(thread_, mutex_, stop_, changed_); }
+void KeyFeed::Stop() { StopThread(thread_, mutex_, stop_, changed_); }
 
 void KeyFeed::Log(const std::string& text) const {
-  if (options_.tell) {
-    options_.tell(text);
+  if (options_.log_line) {
+    options_.log_line(text);
   }
 }
 
@@ -126,7 +126,7 @@ void KeyFeed::LoadCopy() {
 }
 
 void KeyFeed::Run() {
-  DescribeThread("key feed", ThreadKind::kPrompt);
+  ConfigureThread("key feed", ThreadKind::kLowLatency);
   for (;;) {
     {
       const std::lock_guard lock(mutex_);

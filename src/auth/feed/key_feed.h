@@ -43,7 +43,7 @@ class KeyFeed {
     // The long-poll timeout. A shorter one lets the thread stop sooner.
     std::int64_t wait_ms = 500;
     // Receives log lines for the operator.
-    std::function<void(const std::string&)> tell;
+    std::function<void(const std::string&)> log_line;
     // Receives each change from the service, but not the changes read from the copy. May be null.
     std::function<void(const KeyChange&)> on_change;
     // The constructor calls this for each account in the copy whose change arrived shortly before

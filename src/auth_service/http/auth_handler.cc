@@ -48,8 +48,8 @@ AuthHandler::AuthHandler(AuthService& service, IoThread& loop, std::optional<Mas
     : service_(service),
       loop_(loop),
       await_effect_(std::move(await_effect)),
-      passwords_("passwords", ThreadKind::kPatient, kMaxQueuedPasswords),
-      others_("auth", ThreadKind::kPatient, kMaxQueuedOthers) {
+      passwords_("passwords", ThreadKind::kBackground, kMaxQueuedPasswords),
+      others_("auth", ThreadKind::kBackground, kMaxQueuedOthers) {
   // Create the signing key now if there is none, so that gateways have it before the first token.
   // An error does not matter here: without the store, no tokens are issued.
   const auto key_set = service.tokens().KeySetJson();

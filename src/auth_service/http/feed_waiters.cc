@@ -26,7 +26,7 @@ FeedWaiters::FeedWaiters(FeedService& feed, MasterKey secret, IoThread& loop)
 
 FeedWaiters::~FeedWaiters() { Stop(); }
 
-void FeedWaiters::Stop() { EndThread(thread_, mutex_, stop_, wake_); }
+void FeedWaiters::Stop() { StopThread(thread_, mutex_, stop_, wake_); }
 
 void FeedWaiters::Handle(std::string_view query, std::shared_ptr<HttpResponder> responder) {
   const auto request = query.starts_with(kParameter)
@@ -76,7 +76,7 @@ bool FeedWaiters::Serve(Waiter& waiter, std::uint64_t version) {
 }
 
 void FeedWaiters::Run() {
-  DescribeThread("key feed out", ThreadKind::kPrompt);
+  ConfigureThread("key feed out", ThreadKind::kLowLatency);
   std::vector<Waiter> waiters;
   std::unique_lock lock(mutex_);
   for (;;) {

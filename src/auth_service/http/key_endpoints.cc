@@ -36,7 +36,7 @@ std::string NewKeyResponse(const NewApiKey& created) {
 
 struct KeyFields {
   std::string api_key;  // empty for a key that is to be created
-  KeyTerms attributes;
+  KeyAttributes attributes;
   std::string public_key;
   std::string code;
   std::int64_t overlap_s = 0;

@@ -20,7 +20,7 @@ LargeBuffer MakeLargeBuffer(std::size_t bytes) {
   return {static_cast<std::byte*>(memory), LargeBufferDeleter{bytes}};
 }
 
-bool TakeMemoryAhead(std::span<const std::byte> memory, std::size_t& prefaulted) {
+bool PrefaultMemory(std::span<const std::byte> memory, std::size_t& prefaulted) {
   // madvise blocks other threads that change the process's mappings. This step size keeps the wait
   // under a millisecond, even at 18 µs per page.
   constexpr std::size_t kStep = std::size_t{128} << 10U;

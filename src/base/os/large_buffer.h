@@ -21,6 +21,6 @@ using LargeBuffer = std::unique_ptr<std::byte[], LargeBufferDeleter>;
 // Faults in the next pages of `memory`, so that no thread stalls on them later, and adds their size
 // to `prefaulted`, which starts at 0. Returns false once all pages are done. Leaves the contents
 // unchanged and may run on any thread.
-bool TakeMemoryAhead(std::span<const std::byte> memory, std::size_t& prefaulted);
+bool PrefaultMemory(std::span<const std::byte> memory, std::size_t& prefaulted);
 
 }  // namespace lockstep

@@ -54,13 +54,13 @@ std::string DecodeText(std::string_view bytes, const TextStart& start) {
 }  // namespace
 
 std::string PlainLine(std::string_view line) {
-  std::string text = DecodeText(line, LookAtStart(line.substr(0, kTextStartBytes)));
+  std::string text = DecodeText(line, DetectEncoding(line.substr(0, kTextStartBytes)));
   text.resize(std::min(text.find_first_of("\r\n"), text.size()));
   return text;
 }
 
 Result<std::string> PlainText(std::string_view bytes, const std::string& name) {
-  const TextStart start = LookAtStart(bytes.substr(0, kTextStartBytes));
+  const TextStart start = DetectEncoding(bytes.substr(0, kTextStartBytes));
   if (!start.other_kind.empty()) {
     return Error(StatusCode::kInvalidArgument, name + " is " + std::string(start.other_kind));
   }

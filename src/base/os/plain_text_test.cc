@@ -94,8 +94,8 @@ TEST(TextEncodingTest, FindsInvalidUtf8) {
   for (const char* bad : {"\xC0\x80", "\xED\xA0\x80", "\xF5\x80\x80\x80", "\xE2\x82", "\x80"}) {
     EXPECT_EQ(FindInvalidUtf8(bad), 0U) << bad;
   }
-  EXPECT_EQ(ShownText("a\x1B[2J\xE9"), "a?[2J?");
-  EXPECT_EQ(ShownText(std::string(100, 'x')), std::string(60, 'x') + "…");
+  EXPECT_EQ(PrintableText("a\x1B[2J\xE9"), "a?[2J?");
+  EXPECT_EQ(PrintableText(std::string(100, 'x')), std::string(60, 'x') + "…");
 }
 
 }  // namespace

@@ -80,7 +80,7 @@ std::size_t CharacterBytes(std::string_view text) {
 
 }  // namespace
 
-TextStart LookAtStart(std::string_view first) {
+TextStart DetectEncoding(std::string_view first) {
   for (const OtherKind& kind : kOtherKinds) {
     if (first.starts_with(kind.bytes)) {
       return {.other_kind = kind.name};
@@ -149,7 +149,7 @@ std::size_t FindInvalidUtf8(std::string_view text) {
   return std::string_view::npos;
 }
 
-std::string ShownText(std::string_view text) {
+std::string PrintableText(std::string_view text) {
   constexpr std::size_t kMaxShownBytes = 60;
   std::string shown;
   while (!text.empty() && shown.size() < kMaxShownBytes) {

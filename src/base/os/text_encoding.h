@@ -25,7 +25,7 @@ struct TextStart {
 inline constexpr std::size_t kTextStartBytes = 8;
 
 // `first`: the first bytes of a file. UTF-16 is recognized without its byte-order mark too.
-[[nodiscard]] TextStart LookAtStart(std::string_view first);
+[[nodiscard]] TextStart DetectEncoding(std::string_view first);
 
 // Converts `bytes` to UTF-8 and appends the result. Returns the number of bytes consumed; any
 // remainder is an incomplete character.
@@ -35,6 +35,6 @@ std::size_t AppendUtf16(std::string_view bytes, TextEncoding encoding, std::stri
 [[nodiscard]] std::size_t FindInvalidUtf8(std::string_view text);
 
 // Makes user input safe to quote in a message: truncates it and replaces control characters.
-[[nodiscard]] std::string ShownText(std::string_view text);
+[[nodiscard]] std::string PrintableText(std::string_view text);
 
 }  // namespace lockstep

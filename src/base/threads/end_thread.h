@@ -12,8 +12,8 @@
 namespace lockstep {
 
 // `mutex` guards `stop`, and the thread waits on `wake`.
-inline void EndThread(std::thread& thread, std::mutex& mutex, bool& stop,
-                      std::condition_variable& wake) {
+inline void StopThread(std::thread& thread, std::mutex& mutex, bool& stop,
+                       std::condition_variable& wake) {
   {
     const std::lock_guard lock(mutex);
     stop = true;
@@ -25,7 +25,7 @@ inline void EndThread(std::thread& thread, std::mutex& mutex, bool& stop,
 }
 
 // For a thread that sleeps on a waker.
-inline void EndThread(std::thread& thread, std::atomic<bool>& stop, Waker& waker) {
+inline void StopThread(std::thread& thread, std::atomic<bool>& stop, Waker& waker) {
   if (thread.joinable()) {
     stop.store(true, std::memory_order_release);
     waker.Notify();

@@ -79,8 +79,8 @@ class EventRing final : public EventSink {
 
   // Faults in the next pages of the ring in advance (large_buffer.h). May run on one other thread
   // while the ring is in use.
-  bool TakeMemoryAhead() {
-    return lockstep::TakeMemoryAhead({buffer_.get(), mask_ + 1}, prefaulted_);
+  bool PrefaultMemory() {
+    return lockstep::PrefaultMemory({buffer_.get(), mask_ + 1}, prefaulted_);
   }
 
  private:

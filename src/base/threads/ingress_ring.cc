@@ -19,7 +19,7 @@ IngressRing::IngressRing(std::size_t capacity_bytes)
 bool IngressRing::TryWrite(std::span<const std::byte> message) {
   const bool written = TryWriteQuietly(message);
   if (written) {
-    Tell();
+    NotifyReader();
   }
   return written;
 }

@@ -34,16 +34,16 @@ class IngressRing {
   // Like TryWrite, but does not wake the reader. Call NotifyReader after the last message.
   [[nodiscard]] bool TryWriteQuietly(std::span<const std::byte> message);
   // Notifies the reader that there are messages to read, and wakes it.
-  void Tell() {
+  void NotifyReader() {
     notified_.store(true, std::memory_order_release);
     waker_.Notify();
   }
 
   // Whether a notification is pending. The ring may hold messages even if none is.
-  [[nodiscard]] bool IsTold() const { return notified_.load(std::memory_order_acquire); }
+  [[nodiscard]] bool IsNotified() const { return notified_.load(std::memory_order_acquire); }
   // Like IsNotified, but also clears the flag. Call it before draining the ring.
-  [[nodiscard]] bool TakeTold() {
-    return IsTold() && notified_.exchange(false, std::memory_order_acq_rel);
+  [[nodiscard]] bool ConsumeNotification() {
+    return IsNotified() && notified_.exchange(false, std::memory_order_acq_rel);
   }
 
   // Passes up to `limit` messages, oldest first, to `handler(std::span<const std::byte>) -> bool`.

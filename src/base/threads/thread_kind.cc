@@ -35,12 +35,12 @@ const int kProcessNice = getpriority(PRIO_PROCESS, 0);
 
 }  // namespace
 
-void DescribeThread(const char* name, ThreadKind kind) {
+void ConfigureThread(const char* name, ThreadKind kind) {
   pthread_setname_np(pthread_self(), name);
   SchedulingAttributes attributes;
   attributes.nice = kProcessNice;
   attributes.runtime_ns = kLowLatencySliceNs;
-  if (kind == ThreadKind::kPatient) {
+  if (kind == ThreadKind::kBackground) {
     attributes.nice += kBackgroundNice;
     attributes.runtime_ns = kBackgroundSliceNs;
   }
@@ -54,7 +54,7 @@ void DescribeThread(const char* name, ThreadKind kind) {
   }
 }
 
-void StayOnCore(int core) {
+void PinToCore(int core) {
   if (core == kNoCore) {
     return;
   }
@@ -64,7 +64,7 @@ void StayOnCore(int core) {
   pthread_setaffinity_np(pthread_self(), sizeof(mask), &mask);
 }
 
-void Relax() { sched_yield(); }
+void YieldCore() { sched_yield(); }
 
 std::vector<int> UsableCores() {
   cpu_set_t usable;

@@ -12,9 +12,9 @@ enum class ThreadKind : std::uint8_t {
   // other threads if the process has CAP_SYS_NICE; otherwise behaves like kLowLatency.
   kUrgent,
   // Handles orders: runs in short bursts and should be scheduled as soon as it wakes.
-  kPrompt,
+  kLowLatency,
   // Background work: can catch up later, from memory or disk.
-  kPatient,
+  kBackground,
 };
 
 // Added to the process's nice value for kUrgent.
@@ -22,16 +22,16 @@ inline constexpr int kUrgentNice = -15;
 
 // Sets the calling thread's name and priority. `name` appears in top and perf and has at most 15
 // characters. Settings that the system denies are skipped, because they affect only latency.
-void DescribeThread(const char* name, ThreadKind kind);
+void ConfigureThread(const char* name, ThreadKind kind);
 
 // No dedicated core. A thread that has one is pinned to it and busy-polls instead of sleeping.
 inline constexpr int kNoCore = -1;
 
 // Pins the calling thread to `core`. Does nothing for kNoCore.
-void StayOnCore(int core);
+void PinToCore(int core);
 // Call between polls. Lets other runnable threads use the core, and returns immediately if there
 // are none.
-void Relax();
+void YieldCore();
 // The cores that this process may run on.
 [[nodiscard]] std::vector<int> UsableCores();
 

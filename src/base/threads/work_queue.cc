@@ -15,7 +15,7 @@ WorkQueue::WorkQueue(const char* name, ThreadKind kind, std::size_t max_waiting)
 WorkQueue::~WorkQueue() { Stop(); }
 
 std::deque<std::function<void()>> WorkQueue::Stop() {
-  EndThread(thread_, mutex_, stop_, wake_);
+  StopThread(thread_, mutex_, stop_, wake_);
   return std::exchange(waiting_, {});
 }
 
@@ -32,7 +32,7 @@ bool WorkQueue::TryPost(std::function<void()> work) {
 }
 
 void WorkQueue::Run(const char* name, ThreadKind kind) {
-  DescribeThread(name, kind);
+  ConfigureThread(name, kind);
   std::unique_lock lock(mutex_);
   for (;;) {
     wake_.wait(lock, [this] { return stop_ || !waiting_.empty(); });

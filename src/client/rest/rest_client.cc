@@ -127,10 +127,10 @@ Result<RestResponse> RestClient::Send(const RestRequest& request, std::int64_t t
   return impl_->Send(request, timeout_ms);
 }
 
-Result<RestResponse> RestClient::SendUntilAnswered(const RestRequest& request,
-                                                   std::int64_t patience_ms) {
+Result<RestResponse> RestClient::SendWithRetries(const RestRequest& request,
+                                                 std::int64_t retry_for_ms) {
   const SystemClock clock;
-  const std::int64_t deadline_ns = clock.MonotonicNs() + patience_ms * kNsPerMs;
+  const std::int64_t deadline_ns = clock.MonotonicNs() + retry_for_ms * kNsPerMs;
   auto pause = kFirstPause;
   for (;;) {
     const std::int64_t left_ms = (deadline_ns - clock.MonotonicNs()) / kNsPerMs;

@@ -40,8 +40,8 @@ class RestClient {
 
   // Resends the same bytes until a response is definite, for at most `retry_for_ms`. Then returns
   // the last error, or kUnavailable with the body of a 5xx.
-  [[nodiscard]] Result<RestResponse> SendUntilAnswered(const RestRequest& request,
-                                                       std::int64_t patience_ms = 30'000);
+  [[nodiscard]] Result<RestResponse> SendWithRetries(const RestRequest& request,
+                                                     std::int64_t retry_for_ms = 30'000);
 
  private:
   class Impl;

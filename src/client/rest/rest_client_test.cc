@@ -137,7 +137,7 @@ TEST(RestClient, ResendsTheSameBytesUntilTheResponseIsDefinite) {
   ScriptedServer server(
       {{Http("503 Service Unavailable", "unknown"), "HTTP/1.1 200"}, {Http("200 OK", "done")}});
   RestClient client(server.address());
-  const auto response = client.SendUntilAnswered(SomeOrder());
+  const auto response = client.SendWithRetries(SomeOrder());
   ASSERT_TRUE(response) << response.error().message();
   EXPECT_EQ(response->body, "done");
   const auto requests = server.Requests();
@@ -157,7 +157,7 @@ TEST(RestClient, SendTimesOut) {
 TEST(RestClient, RetriesTimeOut) {
   ScriptedServer server({{Http("503 Service Unavailable", "unknown"), ""}});
   RestClient client(server.address());
-  const auto response = client.SendUntilAnswered(SomeOrder(), 200);
+  const auto response = client.SendWithRetries(SomeOrder(), 200);
   ASSERT_FALSE(response);
   EXPECT_EQ(response.error().code(), StatusCode::kUnavailable) << response.error().message();
 }

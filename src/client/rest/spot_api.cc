@@ -51,7 +51,7 @@ RestRequest SpotApi::Sign(RestMethod method, std::string_view path, RestParamete
 }
 
 Result<std::string> SpotApi::Call(const RestRequest& request) {
-  auto response = rest_.SendUntilAnswered(request, options_.patience_ms);
+  auto response = rest_.SendWithRetries(request, options_.retry_for_ms);
   if (!response) {
     return std::unexpected(response.error());
   }
@@ -83,7 +83,7 @@ Result<std::vector<SpotOrder>> SpotApi::CancelOpenOrders(std::string_view symbol
   if (!body) {
     return std::unexpected(body.error());
   }
-  const auto rejection = ParseRefusal(*body);
+  const auto rejection = ParseRejection(*body);
   return rejection && rejection->code == kNothingOpen ? std::vector<SpotOrder>()
                                                       : ParseOrders(*body);
 }

@@ -23,7 +23,7 @@ namespace lockstep {
 
 struct SpotApiOptions {
   std::uint32_t recv_window_ms = 60'000;  // requests can be resent for this long
-  std::int64_t patience_ms = 30'000;
+  std::int64_t retry_for_ms = 30'000;
 };
 
 struct OrderFields {

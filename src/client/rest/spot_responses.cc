@@ -98,7 +98,7 @@ class Reader {
   std::string bad_field_;
 };
 
-std::optional<ApiRefusal> ToRejection(const Json& json) {
+std::optional<ApiRejection> ToRejection(const Json& json) {
   if (!json.IsObject()) {
     return std::nullopt;
   }
@@ -108,7 +108,7 @@ std::optional<ApiRefusal> ToRejection(const Json& json) {
       !message->value.IsString()) {
     return std::nullopt;
   }
-  return ApiRefusal{.code = code->value.GetInt(), .message = message->value.GetString()};
+  return ApiRejection{.code = code->value.GetInt(), .message = message->value.GetString()};
 }
 
 // Parses the response. Returns a rejection as an error, and reads anything else with `read(json,
@@ -213,7 +213,7 @@ SpotReport ReadReport(const Json& event, Reader& reader) {
 
 }  // namespace
 
-std::optional<ApiRefusal> ParseRefusal(std::string_view body) {
+std::optional<ApiRejection> ParseRejection(std::string_view body) {
   rapidjson::Document document;
   document.Parse(body.data(), body.size());
   return document.HasParseError() ? std::nullopt : ToRejection(document);

@@ -18,7 +18,7 @@
 namespace lockstep {
 
 // {"code":-2011,"msg":"Unknown order sent."}
-struct ApiRefusal {
+struct ApiRejection {
   int code = 0;
   std::string message;
 };
@@ -91,7 +91,7 @@ struct SpotSymbol {
 };
 
 // Returns nullopt if the body is not a rejection.
-[[nodiscard]] std::optional<ApiRefusal> ParseRefusal(std::string_view body);
+[[nodiscard]] std::optional<ApiRejection> ParseRejection(std::string_view body);
 
 [[nodiscard]] Result<SpotOrder> ParseOrder(std::string_view body);
 [[nodiscard]] Result<std::vector<SpotOrder>> ParseOrders(std::string_view body);

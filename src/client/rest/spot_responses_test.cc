@@ -43,10 +43,10 @@ TEST(SpotResponses, RejectionsHaveCodeAndText) {
   ASSERT_FALSE(order);
   EXPECT_EQ(order.error().code(), StatusCode::kInvalidArgument);
   EXPECT_EQ(order.error().message(), "-2011 Unknown order sent.");
-  const auto rejection = ParseRefusal(body);
+  const auto rejection = ParseRejection(body);
   ASSERT_TRUE(rejection);
   EXPECT_EQ(rejection->code, -2011);
-  EXPECT_FALSE(ParseRefusal(kPlaced));
+  EXPECT_FALSE(ParseRejection(kPlaced));
 }
 
 TEST(SpotResponses, MissingOrMalformedFieldsAreCorruption) {

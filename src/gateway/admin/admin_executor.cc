@@ -43,7 +43,7 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
     case sbe::BalanceUpdate::sbeTemplateId(): {
       auto update = Decode<sbe::BalanceUpdate>(event.message());
       outcome.already_applied = update.alreadyApplied() != 0;
-      outcome.balance = BalanceOfAsset{
+      outcome.balance = AssetBalance{
           .asset = AssetId(update.asset()), .free = update.free(), .locked = update.locked()};
       return outcome;
     }
@@ -57,7 +57,7 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
       return outcome;
     }
     case sbe::MoveReport::sbeTemplateId():
-      outcome.migration = MigrationStateOf(event.message());
+      outcome.migration = DecodeMigrationState(event.message());
       return outcome;
     case sbe::Reject::sbeTemplateId():
       outcome.reason = Decode<sbe::Reject>(event.message()).reason();
@@ -98,7 +98,7 @@ void AdminExecutor::Execute(const ApiCall& call, AdminAction action, const Audit
   }
   if (error) {
     parts_.audit.RecordRejection(intent, *error);
-    call.Refuse(*error);
+    call.Reject(*error);
     return;
   }
   ActionInFlight& entry = *actions_.Add(call);
@@ -128,8 +128,8 @@ void AdminExecutor::OnIntent(const RequestKey& key, const Result<std::uint64_t>&
     return;
   }
   if (!number) {
-    Finish(action,
-           AnswerOf(MakeAdminError(AdminErrorKind::kAuditUnavailable, number.error().message())));
+    Finish(action, ErrorResponse(MakeAdminError(AdminErrorKind::kAuditUnavailable,
+                                                number.error().message())));
     return;
   }
   action->intent = *number;
@@ -220,7 +220,7 @@ void AdminExecutor::Complete(Actions::Place action) {
     audit_outcome.code = error.code;
     audit_outcome.reason = error.message;
     parts_.audit.Conclude(audit_outcome);
-    Finish(action, AnswerOf(error));
+    Finish(action, ErrorResponse(error));
     return;
   }
   parts_.audit.Conclude(audit_outcome);
@@ -240,12 +240,12 @@ void AdminExecutor::Complete(Actions::Place action) {
 void AdminExecutor::Reject(Actions::Place action, const ApiError& error) {
   parts_.audit.Conclude(
       {.intent = action->intent, .result = "REFUSED", .code = error.code, .reason = error.message});
-  Finish(action, AnswerOf(error));
+  Finish(action, ErrorResponse(error));
 }
 
 void AdminExecutor::Finish(Actions::Place action, ApiResponse response) {
   rules_changing_.erase(action->action.rules_of.value());
-  actions_.Answer(action, std::move(response));
+  actions_.Respond(action, std::move(response));
 }
 
 void AdminExecutor::OnTick() {
@@ -255,7 +255,7 @@ void AdminExecutor::OnTick() {
       unsent_.push_back(key);
     }
   }
-  actions_.ForgetOldResponses();
+  actions_.EvictExpiredResponses();
 }
 
 // ---- after loss of leadership or a storage failure ----
@@ -298,7 +298,7 @@ void AdminExecutor::RespondUnknown(ActionInFlight& action) {
                            .reason = error.message});
   }
   rules_changing_.erase(action.action.rules_of.value());
-  SendToAll(actions_.Release(action), AnswerOf(error));
+  SendToAll(actions_.Release(action), ErrorResponse(error));
 }
 
 }  // namespace lockstep

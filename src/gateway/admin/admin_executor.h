@@ -70,7 +70,9 @@ class AdminExecutor final : public EgressSession, private CommandTable<ActionInF
   AdminExecutor& operator=(const AdminExecutor&) = delete;
 
   // Responds to a duplicate request, immediately or together with the original. False: it is new.
-  [[nodiscard]] bool AnswerKnown(const ApiCall& call) { return actions_.AnswerKnown(call); }
+  [[nodiscard]] bool RespondIfDuplicate(const ApiCall& call) {
+    return actions_.RespondIfDuplicate(call);
+  }
 
   // Executes the action and responds to `call`, immediately if the action is rejected. `intent`
   // describes the action for the audit log. `call` must not be a duplicate.

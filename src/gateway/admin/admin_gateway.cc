@@ -57,14 +57,14 @@ struct HeldRequest {
 
 class AdminGateway::Impl final : public HttpHandler {
  public:
-  explicit Impl(const Surroundings& deps)
+  explicit Impl(const Dependencies& deps)
       : reference_(deps.shared.reference),
         keys_(deps.keys),
         trading_(deps.trading),
         partition_(deps.partition),
         authorization_(deps.keys, deps.clock),
         in_flight_(deps.shared.in_flight),
-        router_(deps.shared.gate),
+        router_(deps.shared.leader_router),
         audit_(deps.audit, deps.trading, deps.clock),
         executor_(SessionId(deps.shared.first_session), {.ingress = deps.shared.ingress,
                                                          .egress = deps.shared.egress,
@@ -87,7 +87,7 @@ class AdminGateway::Impl final : public HttpHandler {
     call.reply = std::make_shared<HttpApiReply>(
         std::move(responder), router_.is_clustered() ? TargetOf(request) : std::string());
     if (match.endpoint == nullptr) {
-      call.Refuse(
+      call.Reject(
           MakeError(match.path_known ? ErrorKind::kMethodNotAllowed : ErrorKind::kNotFound));
       return;
     }
@@ -126,7 +126,7 @@ class AdminGateway::Impl final : public HttpHandler {
       return;
     }
     call.identity = *received.identity();
-    if (!endpoint.action.empty() && executor_.AnswerKnown(call)) {
+    if (!endpoint.action.empty() && executor_.RespondIfDuplicate(call)) {
       return;
     }
     if (router_.Admits(NeedOf(endpoint))) {
@@ -161,7 +161,7 @@ class AdminGateway::Impl final : public HttpHandler {
   }
 
   void Resume(HeldRequest& held) {
-    if (!held.endpoint.action.empty() && executor_.AnswerKnown(held.call)) {
+    if (!held.endpoint.action.empty() && executor_.RespondIfDuplicate(held.call)) {
       return;  // a duplicate arrived in the meantime
     }
     const AuditAttempt attempt{.by = "HTTP",
@@ -213,7 +213,7 @@ class AdminGateway::Impl final : public HttpHandler {
       attempt.account = key->account;
       audit_.RecordRejection(attempt, error);
     }
-    call.Refuse(error);
+    call.Reject(error);
   }
 
   void OnTick() {
@@ -238,7 +238,7 @@ class AdminGateway::Impl final : public HttpHandler {
   std::shared_ptr<std::promise<void>> drained_;  // set while draining
 };
 
-AdminGateway::AdminGateway(const Surroundings& deps) : impl_(std::make_unique<Impl>(deps)) {}
+AdminGateway::AdminGateway(const Dependencies& deps) : impl_(std::make_unique<Impl>(deps)) {}
 
 AdminGateway::~AdminGateway() = default;
 

@@ -31,9 +31,9 @@ namespace lockstep {
 class AdminGateway {
  public:
   // Reads a page of a symbol's history from the HistoryRecorder, and calls `done` on any thread.
-  using HistoryReader = std::function<void(SymbolId symbol, RowsPlace after,
+  using HistoryReader = std::function<void(SymbolId symbol, ExportCursor after,
                                            std::function<void(Result<HistoryPage>)> done)>;
-  struct Surroundings {
+  struct Dependencies {
     const Clock& clock;
     const KeyStore& keys;
     AuditLog& audit;
@@ -42,7 +42,7 @@ class AdminGateway {
     HistoryReader history{};
     const PartitionView* partition = nullptr;  // null: there are no other clusters
   };
-  explicit AdminGateway(const Surroundings& deps);
+  explicit AdminGateway(const Dependencies& deps);
   ~AdminGateway();
   AdminGateway(const AdminGateway&) = delete;
   AdminGateway& operator=(const AdminGateway&) = delete;

@@ -42,17 +42,17 @@ void WriteAccount(const AccountResponse& from, const ReferenceData& reference) {
   json.Field("status", ToAdminName(from.status.account_status));
   json.Field("openOrders", from.orders.rows);
   json.Field("moreOpenOrders", from.orders.more);
-  const TermsInfo& terms = from.balances.terms;
-  json.Field("feeTier", terms.tier);
-  json.Field("volume", terms.volume);
-  if (terms.has_own_fees) {
-    json.DecimalField("makerFee", terms.maker_fee_ppm, kPpmScale);
-    json.DecimalField("takerFee", terms.taker_fee_ppm, kPpmScale);
+  const AccountProfileInfo& profile = from.balances.profile;
+  json.Field("feeTier", profile.tier);
+  json.Field("volume", profile.volume);
+  if (profile.has_own_fees) {
+    json.DecimalField("makerFee", profile.maker_fee_ppm, kPpmScale);
+    json.DecimalField("takerFee", profile.taker_fee_ppm, kPpmScale);
   }
-  json.Field("tradeGroupId", terms.trade_group);
+  json.Field("tradeGroupId", profile.trade_group);
   json.Key("balances");
   json.BeginArray();
-  for (const BalanceOfAsset& row : from.balances.balances) {
+  for (const AssetBalance& row : from.balances.balances) {
     const AssetInfo* const asset = reference.FindAsset(row.asset);
     if (asset != nullptr) {
       json.BeginObject();
@@ -72,7 +72,7 @@ void OnAccountPart(AccountResponse& response, const ReferenceData& reference) {
     return;
   }
   if (response.status.reason != sbe::RejectReason::NONE) {
-    response.call.Refuse(MakeAdminError(response.status.reason, "account"));
+    response.call.Reject(MakeAdminError(response.status.reason, "account"));
   } else {
     WriteAccount(response, reference);
   }
@@ -99,11 +99,11 @@ void AdminReads::Handle(AdminEndpointId endpoint, const ApiCall& call, Parameter
     default:
       break;
   }
-  call.Refuse(MakeError(ErrorKind::kUnsupportedOperation));
+  call.Reject(MakeError(ErrorKind::kUnsupportedOperation));
 }
 
 void AdminReads::Assets(const ApiCall& call, ParameterReader& reader) const {
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   ApiResponse response;
@@ -113,7 +113,7 @@ void AdminReads::Assets(const ApiCall& call, ParameterReader& reader) const {
 }
 
 void AdminReads::FeeTiers(const ApiCall& call, ParameterReader& reader) const {
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   ApiResponse response;
@@ -125,7 +125,7 @@ void AdminReads::FeeTiers(const ApiCall& call, ParameterReader& reader) const {
 
 void AdminReads::Symbols(const ApiCall& call, ParameterReader& reader) const {
   const SymbolInfo* const one = reader.OptionalSymbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   ApiResponse response;
@@ -144,7 +144,7 @@ void AdminReads::Symbols(const ApiCall& call, ParameterReader& reader) const {
 
 void AdminReads::Account(const ApiCall& call, ParameterReader& reader) {
   const AccountId account = ReadAccountId(reader);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   auto response = std::make_shared<AccountResponse>();
@@ -158,23 +158,23 @@ void AdminReads::Account(const ApiCall& call, ParameterReader& reader) {
   };
   // If the engine is too busy for any one query, reject the request here, because the other queries
   // cannot complete it.
-  if (!queries_.AskAccount(account, call.received_ns, into(&AccountResponse::status)) ||
-      !queries_.AskBalances(account, call.received_ns, into(&AccountResponse::balances)) ||
-      !queries_.AskOpenOrderCount(account, call.received_ns, into(&AccountResponse::orders))) {
-    call.Refuse(MakeError(ErrorKind::kBusy));
+  if (!queries_.QueryAccount(account, call.received_ns, into(&AccountResponse::status)) ||
+      !queries_.QueryBalances(account, call.received_ns, into(&AccountResponse::balances)) ||
+      !queries_.QueryOpenOrderCount(account, call.received_ns, into(&AccountResponse::orders))) {
+    call.Reject(MakeError(ErrorKind::kBusy));
   }
 }
 
 void AdminReads::Transfers(const ApiCall& call, ParameterReader& reader) {
   const std::string cluster(reader.Optional("cluster").value_or(""));
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
-  if (!queries_.AskTransfers(AccountId(), cluster, call.received_ns,
-                             [call](const QueryResponse& result) {
-                               call.reply->Send({.status = 200, .body = ToJson(result.transfers)});
-                             })) {
-    call.Refuse(MakeError(ErrorKind::kBusy));
+  if (!queries_.QueryTransfers(
+          AccountId(), cluster, call.received_ns, [call](const QueryResponse& result) {
+            call.reply->Send({.status = 200, .body = ToJson(result.transfers)});
+          })) {
+    call.Reject(MakeError(ErrorKind::kBusy));
   }
 }
 
@@ -183,8 +183,8 @@ void AdminReads::Migrations(const ApiCall& call, ParameterReader& reader) {
       {{"PARTS", QueryKind::kSymbolParts},
        {"REST", QueryKind::kSymbolRest},
        {"REQUESTS", QueryKind::kSymbolRequests}}};
-  MoveQuery query{.symbol =
-                      SymbolId(static_cast<std::uint32_t>(reader.Integer("symbolId").value_or(0)))};
+  MigrationQuery query{
+      .symbol = SymbolId(static_cast<std::uint32_t>(reader.Integer("symbolId").value_or(0)))};
   const std::string_view what = reader.Optional("what").value_or("STATE");
   query.since = reader.Integer("since").value_or(0);
   const std::string_view after = reader.Optional("after").value_or("0");
@@ -200,39 +200,39 @@ void AdminReads::Migrations(const ApiCall& call, ParameterReader& reader) {
   if (!is_history && !needs_rows && what != "STATE") {
     reader.Fail(ErrorKind::kInvalidParameter, "what");
   }
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   query.kind = needs_rows ? kind->second : QueryKind::kSymbolParts;
   query.after = needs_rows ? query.after : UINT64_MAX;
-  if (!queries_.AskMove(
+  if (!queries_.QueryMigration(
           query, call.received_ns,
           [this, call, is_history, place, symbol = query.symbol](const QueryResponse& result) {
-            MoveRows rows = result.move;
+            MigrationRows rows = result.migration;
             rows.process = process_;
             if (is_history) {
               return History(call, symbol, place, std::move(rows));
             }
             call.reply->Send({.status = 200, .body = ToJson(rows)});
           })) {
-    call.Refuse(MakeError(ErrorKind::kBusy));
+    call.Reject(MakeError(ErrorKind::kBusy));
   }
 }
 
 void AdminReads::History(const ApiCall& call, SymbolId symbol, std::string_view place,
-                         MoveRows rows) {
+                         MigrationRows rows) {
   history_(symbol, ParseRowsPlace(place, process_),
            [this, call, rows = std::move(rows)](Result<HistoryPage> page) mutable {
              loop_.Post([call, rows = std::move(rows), page = std::move(page)]() mutable {
                if (!page) {
-                 call.Refuse(MakeError(ErrorKind::kDisconnected));
+                 call.Reject(MakeError(ErrorKind::kDisconnected));
                  return;
                }
                for (const HistoryPage::Part& part : page->parts) {
                  rows.rows.push_back(HexEncode(part));
                }
                rows.position =
-                   page->after.reads == RowsPlace::Reads::kChanges ? page->after.position : 0;
+                   page->after.reads == ExportCursor::Reads::kChanges ? page->after.position : 0;
                rows.place = ToText(page->after, rows.process);
                rows.more = page->more;
                call.reply->Send({.status = 200, .body = ToJson(rows)});
@@ -242,7 +242,7 @@ void AdminReads::History(const ApiCall& call, SymbolId symbol, std::string_view 
 
 void AdminReads::Audit(const ApiCall& call, ParameterReader& reader) {
   const AuditRange range = ReadAuditRange(reader);
-  if (IsComplete(call, reader)) {
+  if (ValidateParameters(call, reader)) {
     ReadAuditLines(audit_, loop_, range,
                    [call](ApiResponse response) { call.reply->Send(std::move(response)); });
   }

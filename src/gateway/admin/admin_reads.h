@@ -42,7 +42,7 @@ class AdminReads {
   void Transfers(const ApiCall& call, ParameterReader& reader);
   void Migrations(const ApiCall& call, ParameterReader& reader);
   // `rows` holds the engine's migration state for the symbol.
-  void History(const ApiCall& call, SymbolId symbol, std::string_view place, MoveRows rows);
+  void History(const ApiCall& call, SymbolId symbol, std::string_view place, MigrationRows rows);
 
   const ReferenceData& reference_;
   EngineQueries& queries_;

@@ -26,7 +26,7 @@ void ReadAuditLines(AuditLog& audit, IoThread& loop, const AuditRange& range,
              [&loop, done = std::move(done)](const Result<std::vector<std::string>>& read) {
                ApiResponse lines;
                if (!read) {
-                 lines = AnswerOf(MakeError(ErrorKind::kUnknown));
+                 lines = ErrorResponse(MakeError(ErrorKind::kUnknown));
                } else {
                  JsonWriter json(lines.body);
                  json.List(*read, [&](const std::string& line) { json.Raw(line); });

@@ -8,7 +8,7 @@
 
 namespace lockstep {
 
-AuditedActions::AuditedActions(const Surroundings& deps)
+AuditedActions::AuditedActions(const Dependencies& deps)
     : keys_(deps.keys),
       endpoint_(deps.endpoint),
       authorization_(deps.keys, deps.clock),

@@ -25,14 +25,14 @@ namespace lockstep {
 
 class AuditedActions {
  public:
-  struct Surroundings {
+  struct Dependencies {
     const Clock& clock;
     const KeyStore& keys;
     AuditLog& audit;
     IoThread& loop;
     std::uint64_t endpoint;  // part of the request id; unique to each handler
   };
-  explicit AuditedActions(const Surroundings& deps);
+  explicit AuditedActions(const Dependencies& deps);
 
   // Called once, on the loop, with the outcome. The string holds the response's JSON members,
   // without braces, and may be empty.

@@ -44,7 +44,7 @@ class ClusterControl {
 
   // The keys that may sign requests: the operators' keys, and the keys that other members use to
   // fetch a backup. `operators` outlives this object.
-  [[nodiscard]] virtual const KeyStore& BelievedKeys(const KeyStore& operators) = 0;
+  [[nodiscard]] virtual const KeyStore& TrustedKeys(const KeyStore& operators) = 0;
 
   // ---- backups of this node's data (docs/formats/backup.md) ----
   // Starts a backup. kUnavailable: another backup is being fetched.

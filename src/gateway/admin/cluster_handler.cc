@@ -111,11 +111,11 @@ void SendBackupData(ClusterControl& control, IoThread& trading, ParameterReader&
 
 }  // namespace
 
-ClusterHandler::ClusterHandler(const Surroundings& deps)
+ClusterHandler::ClusterHandler(const Dependencies& deps)
     : trading_(deps.trading),
       control_(deps.control),
       actions_({.clock = deps.clock,
-                .keys = deps.control.BelievedKeys(deps.keys),
+                .keys = deps.control.TrustedKeys(deps.keys),
                 .audit = deps.audit,
                 .loop = deps.trading,
                 .endpoint = kEndpoint}) {}

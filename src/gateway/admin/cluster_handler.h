@@ -31,14 +31,14 @@ namespace lockstep {
 
 class ClusterHandler final : public HttpHandler {
  public:
-  struct Surroundings {
+  struct Dependencies {
     const Clock& clock;
     const KeyStore& keys;
     AuditLog& audit;
     IoThread& trading;
     ClusterControl& control;
   };
-  explicit ClusterHandler(const Surroundings& deps);
+  explicit ClusterHandler(const Dependencies& deps);
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 

@@ -16,10 +16,10 @@ OperatorRequest::OperatorRequest(const HttpRequest& request, std::string_view ac
     reader_.Fail(std::move(*error));
   }
   const SignedText text = FindSignedText(request.query(), request.body());
-  const SenderHeaders headers = HeadersOf(request);
-  sender_ = authorization.NameOfSender(text, headers, request.received_ns());
+  const CredentialHeaders headers = ReadCredentialHeaders(request);
+  sender_ = authorization.SenderName(text, headers, request.received_ns());
   json_ = ParametersJson(parameters_);
-  const Demand demand{
+  const AccessRequirements demand{
       .permissions = kPermissionAdmin, .endpoint = endpoint, .peer = request.peer_address()};
   identity_ = authorization.Check(text, headers, demand, request.received_ns(), reader_);
   attempt_ = {.by = "HTTP",

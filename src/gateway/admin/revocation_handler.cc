@@ -22,7 +22,7 @@ constexpr std::size_t kMaxQueued = 1'000;
 
 }  // namespace
 
-RevocationHandler::RevocationHandler(const Surroundings& deps)
+RevocationHandler::RevocationHandler(const Dependencies& deps)
     : loop_(deps.loop),
       revoked_(deps.revoked),
       actions_({.clock = deps.clock,
@@ -50,7 +50,7 @@ void RevocationHandler::Handle(const HttpRequest& request,
 
 void RevocationHandler::Revoke(const std::string& key, const AuditedActions::Finish& finish) {
   if (!disk_) {
-    disk_.emplace("revocations", ThreadKind::kPrompt, kMaxQueued);
+    disk_.emplace("revocations", ThreadKind::kLowLatency, kMaxQueued);
   }
   // `finish` is moved back to the loop, because only the loop may destroy it.
   const bool queued = disk_->TryPost([this, key, callback = finish]() mutable {

@@ -24,14 +24,14 @@ namespace lockstep {
 
 class RevocationHandler final : public HttpHandler {
  public:
-  struct Surroundings {
+  struct Dependencies {
     const Clock& clock;
     const KeyStore& keys;
     AuditLog& audit;
     IoThread& loop;
     RevokedKeys& revoked;
   };
-  explicit RevocationHandler(const Surroundings& deps);
+  explicit RevocationHandler(const Dependencies& deps);
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 

@@ -31,20 +31,20 @@ std::optional<Number> ParseField(std::string_view field) {
 
 }  // namespace
 
-std::string ToText(const RowsPlace& place, std::uint64_t process) {
+std::string ToText(const ExportCursor& place, std::uint64_t process) {
   return std::to_string(place.position) + "." + static_cast<char>(place.reads) + "." +
          std::to_string(process) + "." + HexEncode(std::as_bytes(std::span(place.last)));
 }
 
-RowsPlace ParseRowsPlace(std::string_view text, std::uint64_t process) {
-  using Reads = RowsPlace::Reads;
+ExportCursor ParseRowsPlace(std::string_view text, std::uint64_t process) {
+  using Reads = ExportCursor::Reads;
   const auto position = ParseField<std::int64_t>(PopField(text));
   const std::string_view reads = PopField(text);
   const auto reader = ParseField<std::uint64_t>(PopField(text));
   if (!position) {
     return {};
   }
-  RowsPlace place{.position = *position, .reads = Reads::kChanges, .last = {}};
+  ExportCursor place{.position = *position, .reads = Reads::kChanges, .last = {}};
   if (reads == "o" || reads == "r") {
     place.reads = static_cast<Reads>(reads.front());
   }

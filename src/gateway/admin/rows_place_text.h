@@ -10,8 +10,8 @@
 namespace lockstep {
 
 // `process` identifies the reading node. A key among the changes is valid only in that process.
-[[nodiscard]] std::string ToText(const RowsPlace& place, std::uint64_t process);
+[[nodiscard]] std::string ToText(const ExportCursor& place, std::uint64_t process);
 // Accepts the output of ToText or a bare log position. Any other text starts at the first row.
-[[nodiscard]] RowsPlace ParseRowsPlace(std::string_view text, std::uint64_t process);
+[[nodiscard]] ExportCursor ParseRowsPlace(std::string_view text, std::uint64_t process);
 
 }  // namespace lockstep

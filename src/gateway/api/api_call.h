@@ -43,7 +43,7 @@ struct ApiResponse {
   LogTimestamps log = {};
 };
 
-[[nodiscard]] inline ApiResponse AnswerOf(const ApiError& error) {
+[[nodiscard]] inline ApiResponse ErrorResponse(const ApiError& error) {
   ApiResponse response{.status = error.status, .body = {}};
   AppendErrorJson(response.body, error);
   return response;
@@ -91,7 +91,7 @@ struct ApiCall {
   std::shared_ptr<const FundsFetch> fetch = nullptr;
   std::shared_ptr<ApiReply> reply;
 
-  void Refuse(const ApiError& error) const { reply->Send(AnswerOf(error)); }
+  void Reject(const ApiError& error) const { reply->Send(ErrorResponse(error)); }
   // Responds with the JSON value that `write(json)` produces.
   void SendJson(const auto& write) const { reply->Send(JsonResponse(microseconds, write)); }
   // Responds with an object whose members `write(json)` produces.
@@ -106,10 +106,10 @@ struct ApiCall {
 
 // An endpoint calls this after reading its parameters. If one is invalid or was not read, rejects
 // the request and returns false.
-[[nodiscard]] inline bool IsComplete(const ApiCall& call, ParameterReader& reader) {
+[[nodiscard]] inline bool ValidateParameters(const ApiCall& call, ParameterReader& reader) {
   reader.CheckAllRead();
   if (reader.failed()) {
-    call.Refuse(*reader.error());
+    call.Reject(*reader.error());
     return false;
   }
   return true;

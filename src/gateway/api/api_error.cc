@@ -41,10 +41,10 @@ constexpr std::array<ErrorRow<ErrorKind>, kErrorKinds> kErrors = {{
     {ErrorKind::kSeveralClusters, 400, -1128,
      "{} and {} are traded on different clusters: ask for each in a request of its own, or ask an "
      "edge for both."},
-    {ErrorKind::kOwnerNotKnown, 503, -1001,
+    {ErrorKind::kOwnerUnknown, 503, -1001,
      "Nothing was done: it is not known at present which cluster trades this symbol. Send the same "
      "request again."},
-    {ErrorKind::kClusterAway, 503, -1001,
+    {ErrorKind::kClusterUnreachable, 503, -1001,
      "Cluster {} does not answer at present: nothing was done. Send the same request again."},
     {ErrorKind::kFilterFailure, 400, -1013, "Filter failure: {}"},
     {ErrorKind::kInvalidPrice, 400, -1013, "Invalid price."},
@@ -117,7 +117,7 @@ constexpr std::array<ErrorRow<ErrorKind>, kErrorKinds> kErrors = {{
     {ErrorKind::kClientOrderIdMismatch, 400, -2039,
      "Client order ID is not correct for this order ID"},
     {ErrorKind::kHmacLogon, 400, -4056, "HMAC_SHA256 API key is not supported."},
-    {ErrorKind::kTransferRefused, 400, -5010, "Asset transfer fail: {}."},
+    {ErrorKind::kTransferRejected, 400, -5010, "Asset transfer fail: {}."},
     {ErrorKind::kTransferTooLarge, 400, -5013, "Asset transfer failed: insufficient balance"},
     // A 5xx status keeps this response out of the cache. 503 would tell the edge to try another
     // node.
@@ -148,7 +148,7 @@ ApiError MakeError(ErrorKind kind, std::string_view first, std::string_view seco
   return {.kind = kind,
           .status = row.status,
           .code = row.code,
-          .message = Sentence(row.text, {first, second})};
+          .message = FormatErrorText(row.text, {first, second})};
 }
 
 ApiError MakeError(sbe::RejectReason::Value reason, RejectedAction action) {
@@ -247,11 +247,11 @@ ApiError MakeError(sbe::RejectReason::Value reason, RejectedAction action) {
     case Reason::UNKNOWN_COMMAND:
       return MakeError(ErrorKind::kUnsupportedOperation);
     case Reason::SYMBOL_MOVES:
-      return MakeError(ErrorKind::kOwnerNotKnown);
+      return MakeError(ErrorKind::kOwnerUnknown);
     default:
       break;
   }
-  return IsDefiniteRefusal(reason)
+  return IsDefiniteReject(reason)
              ? MakeError(rejection, std::string("Refused: ") + Reason::c_str(reason) + ".")
              : MakeError(ErrorKind::kUnexpectedResponse);
 }

@@ -26,8 +26,8 @@ enum class ErrorKind : std::uint8_t {
   kNoLeader,                   // -1001
   kOtherCluster,               // -1008 {symbol} {its owner's address}
   kSeveralClusters,            // -1128 {symbol} {symbol}
-  kOwnerNotKnown,              // -1001
-  kClusterAway,                // -1001 {cluster}
+  kOwnerUnknown,               // -1001
+  kClusterUnreachable,         // -1001 {cluster}
   kFilterFailure,              // -1013 {filter}
   kInvalidPrice,               // -1013
   kInvalidQuantity,            // -1013
@@ -88,7 +88,7 @@ enum class ErrorKind : std::uint8_t {
   kAmendRejected,              // -2038 {reason}
   kClientOrderIdMismatch,      // -2039
   kHmacLogon,                  // -4056
-  kTransferRefused,            // -5010 {reason}
+  kTransferRejected,           // -5010 {reason}
   kTransferTooLarge,           // -5013
   kFundsElsewhere,             // -2010, for an edge, which can fetch the funds and resend the order
   kNotFound,                   // 404: no such endpoint

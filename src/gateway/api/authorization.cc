@@ -138,7 +138,7 @@ RequestId NewRequestId() {
 }
 
 // A signature or an API key takes precedence over a token.
-bool UsesToken(const SignedText& text, const SenderHeaders& headers) {
+bool UsesToken(const SignedText& text, const CredentialHeaders& headers) {
   return !headers.token.empty() && headers.api_key.empty() && text.api_key.empty() &&
          text.signature.empty();
 }
@@ -162,9 +162,9 @@ std::uint32_t RequiredPermissions(Security security) {
   return 0;
 }
 
-SenderHeaders HeadersOf(const HttpRequest& request) {
+CredentialHeaders ReadCredentialHeaders(const HttpRequest& request) {
   constexpr std::string_view kScheme = "Bearer ";
-  SenderHeaders headers{.api_key = request.Header("X-MBX-APIKEY")};
+  CredentialHeaders headers{.api_key = request.Header("X-MBX-APIKEY")};
   if (headers.api_key.empty()) {
     const std::string_view authorization = request.Header("Authorization");
     if (authorization.size() > kScheme.size() &&
@@ -214,8 +214,8 @@ std::optional<TokenBearer> Authorization::FindToken(std::string_view token,
   return bearer || machine_ns == wall_ns ? bearer : keys_.FindBearer(token, machine_ns);
 }
 
-ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHeaders& headers,
-                                         const Demand& demand, std::int64_t wall_ns,
+ApiResult<Identity> Authorization::Check(const SignedText& text, const CredentialHeaders& headers,
+                                         const AccessRequirements& required, std::int64_t wall_ns,
                                          ParameterReader& reader) const {
   const auto reject = [](ErrorKind kind, std::string_view name = {}) {
     return std::unexpected(MakeError(kind, name));
@@ -223,7 +223,7 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHea
   if (UsesToken(text, headers)) {
     const auto bearer = FindBearer(headers.token, wall_ns);
     // The query string and the body together identify the request.
-    return bearer ? CheckLogon(*bearer, text.parts[0], text.parts[3], demand, wall_ns, reader)
+    return bearer ? CheckLogon(*bearer, text.parts[0], text.parts[3], required, wall_ns, reader)
                   : std::unexpected(bearer.error());
   }
   reader.Ignore("signature");
@@ -258,13 +258,13 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHea
   if (!is_signed) {
     return reject(ErrorKind::kInvalidSignature);
   }
-  if ((found->permissions & demand.permissions) != demand.permissions ||
-      !found->addresses.Admits(demand.peer)) {
+  if ((found->permissions & required.permissions) != required.permissions ||
+      !found->addresses.Admits(required.peer)) {
     return reject(ErrorKind::kRejectedApiKey);
   }
   CheckTime(wall_ns, reader);
-  RequestId id = RequestIdOf(signature, demand.endpoint);
-  ReadNonce(reader, demand.endpoint, id);
+  RequestId id = RequestIdOf(signature, required.endpoint);
+  ReadNonce(reader, required.endpoint, id);
   if (reader.failed()) {
     return std::unexpected(*reader.error());
   }
@@ -305,8 +305,8 @@ ApiResult<Identity> Authorization::FindBearer(std::string_view token, std::int64
                   .by_token = true};
 }
 
-std::string Authorization::NameOfSender(const SignedText& text, const SenderHeaders& headers,
-                                        std::int64_t wall_ns) const {
+std::string Authorization::SenderName(const SignedText& text, const CredentialHeaders& headers,
+                                      std::int64_t wall_ns) const {
   if (UsesToken(text, headers)) {
     const auto bearer = FindToken(headers.token, wall_ns);
     return bearer ? bearer->session : std::string();
@@ -315,12 +315,13 @@ std::string Authorization::NameOfSender(const SignedText& text, const SenderHead
 }
 
 ApiResult<Identity> Authorization::CheckLogon(const Identity& logon, std::string_view payload,
-                                              std::string_view id, const Demand& demand,
+                                              std::string_view id,
+                                              const AccessRequirements& required,
                                               std::int64_t wall_ns, ParameterReader& reader) const {
   const auto found = keys_.Find(logon.api_key);
   if (found == nullptr || !found->IsUsable(wall_ns) || found->account != logon.account ||
-      (found->permissions & demand.permissions) != demand.permissions ||
-      !found->addresses.Admits(demand.peer)) {
+      (found->permissions & required.permissions) != required.permissions ||
+      !found->addresses.Admits(required.peer)) {
     return std::unexpected(MakeError(ErrorKind::kRejectedApiKey));
   }
   const bool has_time = !logon.by_token || reader.Has("timestamp");
@@ -332,8 +333,8 @@ ApiResult<Identity> Authorization::CheckLogon(const Identity& logon, std::string
   Identity identity = logon;
   identity.permissions = found->permissions;
   identity.request_id =
-      has_time ? HashOf({"logon", logon.api_key, id, payload}, demand.endpoint) : NewRequestId();
-  ReadNonce(reader, demand.endpoint, identity.request_id);
+      has_time ? HashOf({"logon", logon.api_key, id, payload}, required.endpoint) : NewRequestId();
+  ReadNonce(reader, required.endpoint, identity.request_id);
   if (reader.failed()) {
     return std::unexpected(*reader.error());
   }

@@ -47,7 +47,7 @@ namespace lockstep {
 [[nodiscard]] std::uint32_t RequiredPermissions(Security security);
 
 // The permissions that a request needs, and its endpoint, which is part of the request id.
-struct Demand {
+struct AccessRequirements {
   std::uint32_t permissions = 0;
   std::uint64_t endpoint = 0;
   // The sender's numeric address. If it is unknown, a key with an address whitelist is rejected.
@@ -55,11 +55,11 @@ struct Demand {
 };
 
 // The credentials in a request's headers.
-struct SenderHeaders {
+struct CredentialHeaders {
   std::string_view api_key = {};  // X-MBX-APIKEY
   std::string_view token = {};    // the Authorization header after "Bearer "
 };
-[[nodiscard]] SenderHeaders HeadersOf(const HttpRequest& request);
+[[nodiscard]] CredentialHeaders ReadCredentialHeaders(const HttpRequest& request);
 
 class Authorization {
  public:
@@ -68,8 +68,8 @@ class Authorization {
 
   // An API key in the signed text takes precedence over the header. Reads timestamp and recvWindow
   // from `reader`. `wall_ns` is the request's arrival time.
-  [[nodiscard]] ApiResult<Identity> Check(const SignedText& text, const SenderHeaders& headers,
-                                          const Demand& demand, std::int64_t wall_ns,
+  [[nodiscard]] ApiResult<Identity> Check(const SignedText& text, const CredentialHeaders& headers,
+                                          const AccessRequirements& required, std::int64_t wall_ns,
                                           ParameterReader& reader) const;
 
   // Returns the identity of a key that has READ permission from `peer`, for endpoints that need no
@@ -81,14 +81,15 @@ class Authorization {
   [[nodiscard]] ApiResult<Identity> FindBearer(std::string_view token, std::int64_t wall_ns) const;
 
   // Returns the request's API key or session id for logging, even if the request is rejected.
-  [[nodiscard]] std::string NameOfSender(const SignedText& text, const SenderHeaders& headers,
-                                         std::int64_t wall_ns) const;
+  [[nodiscard]] std::string SenderName(const SignedText& text, const CredentialHeaders& headers,
+                                       std::int64_t wall_ns) const;
 
   // Checks an unsigned request on a logged-on connection. `payload` is the text that a signature
   // would cover, and `id` is the WebSocket request id. Errors: -2015, and the timestamp errors
   // above.
   [[nodiscard]] ApiResult<Identity> CheckLogon(const Identity& logon, std::string_view payload,
-                                               std::string_view id, const Demand& demand,
+                                               std::string_view id,
+                                               const AccessRequirements& required,
                                                std::int64_t wall_ns, ParameterReader& reader) const;
 
   // Whether the key still exists, is enabled, belongs to the same account, and may READ from

@@ -24,7 +24,7 @@ bool IsFuturesWalletTransfer(const Endpoint& endpoint, const Parameters& paramet
 
 }  // namespace
 
-std::string SymbolListOf(const std::vector<std::string>& names) {
+std::string FormatSymbolList(const std::vector<std::string>& names) {
   std::string list;
   JsonWriter json(list);
   json.List(names, [&](const std::string& name) { json.Value(name); });
@@ -49,25 +49,26 @@ std::map<std::string, std::vector<std::string>> SymbolsByCluster(std::string_vie
   return by_cluster;
 }
 
-bool FillsFuturesWallet(const Endpoint& endpoint, const Parameters& parameters) {
+bool FundsFuturesWallet(const Endpoint& endpoint, const Parameters& parameters) {
   return IsFuturesWalletTransfer(endpoint, parameters) &&
          FindValue(parameters, "type") ==
              (endpoint.id == EndpointId::kTransfer ? "MAIN_UMFUTURE" : "1");
 }
 
-std::optional<std::string> ContractOf(const Endpoint& endpoint, const Parameters& parameters,
-                                      const PartitionState* state) {
+std::optional<std::string> FindRoutingContract(const Endpoint& endpoint,
+                                               const Parameters& parameters,
+                                               const PartitionState* state) {
   if (!IsFutures(endpoint) && !IsFuturesWalletTransfer(endpoint, parameters)) {
     return std::nullopt;
   }
   if (const std::string_view symbol = FindValue(parameters, "symbol");
       IsFutures(endpoint) && !symbol.empty()) {
-    return std::string(symbol).append(kPerpetualEnding);
+    return std::string(symbol).append(kPerpetualSuffix);
   }
   const PlacedSymbol* const any = state == nullptr ? nullptr : state->AnyContract();
   // Spot clients also load this exchangeInfo, and must start even if the futures cluster is down.
   if (any == nullptr || endpoint.id == EndpointId::kPing || endpoint.id == EndpointId::kTime ||
-      (endpoint.id == EndpointId::kFuturesInfo && state->IsAway(any->cluster))) {
+      (endpoint.id == EndpointId::kFuturesInfo && state->IsDown(any->cluster))) {
     return std::nullopt;
   }
   return any->symbol;

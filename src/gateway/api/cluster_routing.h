@@ -19,7 +19,7 @@
 namespace lockstep {
 
 // Formats the value of the `symbols` parameter: ["A","B"].
-[[nodiscard]] std::string SymbolListOf(const std::vector<std::string>& names);
+[[nodiscard]] std::string FormatSymbolList(const std::vector<std::string>& names);
 
 // Groups the names in a `symbols` list by the cluster that owns them. Empty if the list is empty or
 // no cluster owns one of the names.
@@ -27,14 +27,14 @@ namespace lockstep {
     std::string_view list, const PartitionState& state);
 
 // Returns whether the request transfers funds from the spot balance into the futures wallet.
-[[nodiscard]] bool FillsFuturesWallet(const Endpoint& endpoint, const Parameters& parameters);
+[[nodiscard]] bool FundsFuturesWallet(const Endpoint& endpoint, const Parameters& parameters);
 
 // Returns the partition map's name for the contract whose cluster serves the request, or for any
 // contract if the request names none. Empty for a spot request, and if any cluster can serve it.
 // `state` may be null.
-[[nodiscard]] std::optional<std::string> ContractOf(const Endpoint& endpoint,
-                                                    const Parameters& parameters,
-                                                    const PartitionState* state);
+[[nodiscard]] std::optional<std::string> FindRoutingContract(const Endpoint& endpoint,
+                                                             const Parameters& parameters,
+                                                             const PartitionState* state);
 
 // Headers that an edge sends to a node. With the first, an underfunded order gets a response with
 // the missing amount, and may be resent. With the second, the node does not place the order but

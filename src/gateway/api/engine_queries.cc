@@ -49,7 +49,7 @@ AccountPosition DecodePosition(std::span<const std::byte> event) {
 
 }  // namespace
 
-SymbolFees TermsInfo::FeesOn(const SymbolInfo& symbol) const {
+SymbolFees AccountProfileInfo::FeesOn(const SymbolInfo& symbol) const {
   if (has_own_fees) {
     return {maker_fee_ppm, taker_fee_ppm};
   }
@@ -87,12 +87,12 @@ bool EngineQueries::Submit(AccountId account, const QueryFields& fields, std::in
   return true;
 }
 
-bool EngineQueries::AskBalances(AccountId account, std::int64_t received_ns, Done done) {
+bool EngineQueries::QueryBalances(AccountId account, std::int64_t received_ns, Done done) {
   return Submit(account, {.kind = QueryKind::kBalances}, received_ns, std::move(done));
 }
 
-bool EngineQueries::AskOrder(AccountId account, SymbolId symbol, const OrderIds& order,
-                             std::int64_t received_ns, Done done) {
+bool EngineQueries::QueryOrder(AccountId account, SymbolId symbol, const OrderIds& order,
+                               std::int64_t received_ns, Done done) {
   return Submit(account,
                 {.kind = QueryKind::kOrder,
                  .symbol = symbol,
@@ -101,25 +101,26 @@ bool EngineQueries::AskOrder(AccountId account, SymbolId symbol, const OrderIds&
                 received_ns, std::move(done));
 }
 
-bool EngineQueries::AskAccount(AccountId account, std::int64_t received_ns, Done done) {
+bool EngineQueries::QueryAccount(AccountId account, std::int64_t received_ns, Done done) {
   return Submit(account, {.kind = QueryKind::kAccount}, received_ns, std::move(done));
 }
 
-bool EngineQueries::AskOpenOrderCount(AccountId account, std::int64_t received_ns, Done done) {
+bool EngineQueries::QueryOpenOrderCount(AccountId account, std::int64_t received_ns, Done done) {
   return Submit(account, {.kind = QueryKind::kOpenOrders}, received_ns, std::move(done));
 }
 
-bool EngineQueries::AskPositions(AccountId account, std::int64_t received_ns, Done done) {
+bool EngineQueries::QueryPositions(AccountId account, std::int64_t received_ns, Done done) {
   return Submit(account, {.kind = QueryKind::kPositions}, received_ns, std::move(done));
 }
 
-bool EngineQueries::AskTransfers(AccountId account, std::string_view cluster,
-                                 std::int64_t received_ns, Done done) {
+bool EngineQueries::QueryTransfers(AccountId account, std::string_view cluster,
+                                   std::int64_t received_ns, Done done) {
   return Submit(account, {.kind = QueryKind::kTransfers, .name = cluster}, received_ns,
                 std::move(done));
 }
 
-bool EngineQueries::AskMove(const MoveQuery& query, std::int64_t received_ns, Done done) {
+bool EngineQueries::QueryMigration(const MigrationQuery& query, std::int64_t received_ns,
+                                   Done done) {
   return Submit(AccountId(),
                 {.kind = query.kind,
                  .symbol = query.symbol,
@@ -128,7 +129,7 @@ bool EngineQueries::AskMove(const MoveQuery& query, std::int64_t received_ns, Do
                 received_ns, std::move(done));
 }
 
-MigrationState MigrationStateOf(std::span<const std::byte> report) {
+MigrationState DecodeMigrationState(std::span<const std::byte> report) {
   auto codec = Decode<sbe::MoveReport>(report);
   return {.role = sbe::SymbolRole::c_str(codec.role()),
           .number = codec.number(),
@@ -142,7 +143,7 @@ MigrationState MigrationStateOf(std::span<const std::byte> report) {
 
 void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
   const auto found = pending_.find(RequestIdOfEvent(event.message()).low);
-  if (!event.own || !event.answers_query || found == pending_.end()) {
+  if (!event.own || !event.is_query_response || found == pending_.end()) {
     return;
   }
   QueryResponse& response = found->second.response;
@@ -154,13 +155,13 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       break;
     }
     case sbe::AccountTerms::sbeTemplateId(): {
-      const auto terms = Decode<sbe::AccountTerms>(event.message());
-      response.terms = {.tier = terms.tier(),
-                        .volume = terms.volume(),
-                        .maker_fee_ppm = terms.makerFeePpm(),
-                        .taker_fee_ppm = terms.takerFeePpm(),
-                        .has_own_fees = terms.hasOwnFees() != 0,
-                        .trade_group = terms.tradeGroup()};
+      const auto profile = Decode<sbe::AccountTerms>(event.message());
+      response.profile = {.tier = profile.tier(),
+                          .volume = profile.volume(),
+                          .maker_fee_ppm = profile.makerFeePpm(),
+                          .taker_fee_ppm = profile.takerFeePpm(),
+                          .has_own_fees = profile.hasOwnFees() != 0,
+                          .trade_group = profile.tradeGroup()};
       break;
     }
     case sbe::ExecutionReport::sbeTemplateId(): {
@@ -210,13 +211,13 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       break;
     }
     case sbe::MoveReport::sbeTemplateId():
-      response.move.state = MigrationStateOf(event.message());
+      response.migration.state = DecodeMigrationState(event.message());
       break;
     case sbe::SymbolPart::sbeTemplateId(): {
       auto row = Decode<sbe::SymbolPart>(event.message());
-      response.move.rows.push_back(
+      response.migration.rows.push_back(
           HexEncode(std::as_bytes(std::span(std::as_const(row).part(), kSymbolPartBytes))));
-      response.move.after = row.place();
+      response.migration.after = row.place();
       break;
     }
     case sbe::QueryEnd::sbeTemplateId(): {
@@ -226,8 +227,8 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       response.more = end.more() != 0;
       response.time_ns = end.header().timestampNs();
       response.transfers.more = response.more;
-      response.move.more = response.more;
-      response.move.position = end.header().position();
+      response.migration.more = response.more;
+      response.migration.position = end.header().position();
       complete_.push_back(std::move(found->second));
       pending_.erase(found);
       break;

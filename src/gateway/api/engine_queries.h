@@ -36,7 +36,7 @@ struct OrderIds {
 };
 
 // An operator's query about a symbol that is migrating between clusters.
-struct MoveQuery {
+struct MigrationQuery {
   SymbolId symbol;
   QueryKind kind = QueryKind::kSymbolParts;
   std::uint64_t after = 0;  // the cursor of the previous page
@@ -49,7 +49,7 @@ struct SymbolFees {
 };
 
 // An account's fee tier and trade group (AccountTerms in the schema).
-struct TermsInfo {
+struct AccountProfileInfo {
   int tier = 0;                    // 0: none
   std::int64_t volume = 0;         // over the 30 days before today, in whole units
   std::int32_t maker_fee_ppm = 0;  // the tier's rate, or the account's custom rate
@@ -96,15 +96,15 @@ struct AccountPositions {
   std::vector<AccountPosition> rows;
 };
 
-struct BalanceOfAsset {
+struct AssetBalance {
   AssetId asset;
   std::int64_t free = 0;
   std::int64_t locked = 0;
 };
 
 struct QueryResponse {
-  std::vector<BalanceOfAsset> balances;  // sorted by asset, without zero balances
-  TermsInfo terms;                       // returned with the balances
+  std::vector<AssetBalance> balances;  // sorted by asset, without zero balances
+  AccountProfileInfo profile;          // returned with the balances
   std::optional<StoredOrder> order;
   sbe::AccountStatus::Value account_status = sbe::AccountStatus::NONE;
   std::uint32_t rows = 0;
@@ -112,12 +112,12 @@ struct QueryResponse {
   sbe::RejectReason::Value reason = sbe::RejectReason::NONE;
   std::int64_t time_ns = 0;
   TransferList transfers;
-  MoveRows move;
+  MigrationRows migration;
   AccountPositions futures;
 };
 
 // Decodes a MoveReport.
-[[nodiscard]] MigrationState MigrationStateOf(std::span<const std::byte> report);
+[[nodiscard]] MigrationState DecodeMigrationState(std::span<const std::byte> report);
 
 class EngineQueries final : public EgressSession {
  public:
@@ -132,21 +132,22 @@ class EngineQueries final : public EgressSession {
   // Each query returns false, and never calls `done`, if the engine is too far behind.
 
   // Sets `balances` and `profile`.
-  [[nodiscard]] bool AskBalances(AccountId account, std::int64_t received_ns, Done done);
+  [[nodiscard]] bool QueryBalances(AccountId account, std::int64_t received_ns, Done done);
   // Sets `order`.
-  [[nodiscard]] bool AskOrder(AccountId account, SymbolId symbol, const OrderIds& order,
-                              std::int64_t received_ns, Done done);
+  [[nodiscard]] bool QueryOrder(AccountId account, SymbolId symbol, const OrderIds& order,
+                                std::int64_t received_ns, Done done);
   // Sets `account_status`.
-  [[nodiscard]] bool AskAccount(AccountId account, std::int64_t received_ns, Done done);
+  [[nodiscard]] bool QueryAccount(AccountId account, std::int64_t received_ns, Done done);
   // Sets `rows` and `more`: the number of the account's open orders on all symbols.
-  [[nodiscard]] bool AskOpenOrderCount(AccountId account, std::int64_t received_ns, Done done);
+  [[nodiscard]] bool QueryOpenOrderCount(AccountId account, std::int64_t received_ns, Done done);
   // Sets `futures`.
-  [[nodiscard]] bool AskPositions(AccountId account, std::int64_t received_ns, Done done);
+  [[nodiscard]] bool QueryPositions(AccountId account, std::int64_t received_ns, Done done);
   // Sets `transfers`. Account 0 selects all accounts, and an empty `cluster` all clusters.
-  [[nodiscard]] bool AskTransfers(AccountId account, std::string_view cluster,
-                                  std::int64_t received_ns, Done done);
+  [[nodiscard]] bool QueryTransfers(AccountId account, std::string_view cluster,
+                                    std::int64_t received_ns, Done done);
   // Sets `migration`.
-  [[nodiscard]] bool AskMove(const MoveQuery& query, std::int64_t received_ns, Done done);
+  [[nodiscard]] bool QueryMigration(const MigrationQuery& query, std::int64_t received_ns,
+                                    Done done);
 
   [[nodiscard]] std::size_t in_flight() const { return pending_.size(); }
 

@@ -12,7 +12,7 @@ constexpr std::uint32_t kRetryAfterS = 1;
 
 // {"code":…,"msg":…,"leader":…,…}
 ApiResponse WithHint(const ApiError& error, const LeaderHint& hint) {
-  ApiResponse response = AnswerOf(error);
+  ApiResponse response = ErrorResponse(error);
   response.body.back() = ',';
   response.body += LeaderJsonMembers(hint) + "}";
   return response;
@@ -27,13 +27,13 @@ bool LeaderRouter::Admits(Need need) const {
   if (in_flight_.has_resigned()) {
     return false;
   }
-  return need == Need::kCommands ? cluster_->TakesCommands()
-                                 : cluster_->MayResponseQueries(clock_.MonotonicNs());
+  return need == Need::kCommands ? cluster_->AcceptsCommands()
+                                 : cluster_->MayServeQueries(clock_.MonotonicNs());
 }
 
 bool LeaderRouter::Redirect(const ApiCall& call) {
   // A node that accepts commands but has no lease may still be the only leader.
-  if (cluster_ == nullptr || cluster_->TakesCommands()) {
+  if (cluster_ == nullptr || cluster_->AcceptsCommands()) {
     return false;
   }
   const LeaderHint hint = cluster_->Hint();

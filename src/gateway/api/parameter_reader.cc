@@ -194,7 +194,7 @@ const SymbolInfo* ParameterReader::FindSymbol(std::string_view name) {
   }
   const bool is_futures = symbols_ == SymbolScope::kFutures;
   const SymbolInfo* const symbol =
-      is_futures ? reference_.FindSymbol(std::string(name).append(kPerpetualEnding))
+      is_futures ? reference_.FindSymbol(std::string(name).append(kPerpetualSuffix))
                  : reference_.FindSymbol(name);
   if (symbol == nullptr ||
       (symbols_ != SymbolScope::kAll && symbol->perpetual.has_value() != is_futures)) {
@@ -259,7 +259,7 @@ std::vector<const SymbolInfo*> ParameterReader::Symbols() {
   return failed() ? std::vector<const SymbolInfo*>() : symbols;
 }
 
-void ParameterReader::Refuse(std::string_view name) {
+void ParameterReader::Forbid(std::string_view name) {
   if (Has(name)) {
     Fail(ErrorKind::kNotRequired, name);
   }

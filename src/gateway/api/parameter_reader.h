@@ -71,7 +71,7 @@ class ParameterReader {
   std::vector<const SymbolInfo*> Symbols();
 
   // Fails with kNotRequired if the parameter is present.
-  void Refuse(std::string_view name);
+  void Forbid(std::string_view name);
   // Accepts the parameter without using it.
   void Ignore(std::string_view name);
   // Accepts all unread parameters.

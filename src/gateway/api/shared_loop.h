@@ -20,7 +20,7 @@ struct SharedLoop {
   EgressPublisher& egress;
   const ReferenceData& reference;
   CommandsInFlight& in_flight;
-  LeaderRouter& gate;
+  LeaderRouter& leader_router;
   std::uint64_t first_session;  // the first session id that the second gateway may use
 };
 

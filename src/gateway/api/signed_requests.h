@@ -57,7 +57,7 @@ class SignedRequests {
 
   // Responds to a duplicate from the cache, or together with the original if that is in flight.
   // Returns false if the request is new.
-  [[nodiscard]] bool AnswerKnown(const ApiCall& call) {
+  [[nodiscard]] bool RespondIfDuplicate(const ApiCall& call) {
     const RequestKey key = KeyOf(call);
     if (const auto found = by_key_.find(key); found != by_key_.end()) {
       found->second->waiters.push_back(call.reply);
@@ -88,7 +88,7 @@ class SignedRequests {
   [[nodiscard]] Place end() { return requests_.end(); }
 
   // Removes the request and sends the response to all its waiters.
-  void Answer(Place request, ApiResponse response) {
+  void Respond(Place request, ApiResponse response) {
     const RequestKey key = request->key;
     const Waiters waiters = Release(*request);
     requests_.Remove(request);
@@ -116,7 +116,7 @@ class SignedRequests {
   void Remove(Place request) { requests_.Remove(request); }
 
   // Call a few times a second.
-  void ForgetOldResponses() { responses_.EvictExpired(clock_.MonotonicNs()); }
+  void EvictExpiredResponses() { responses_.EvictExpired(clock_.MonotonicNs()); }
 
   [[nodiscard]] std::size_t in_flight() const { return requests_.size(); }
 

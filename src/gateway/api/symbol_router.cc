@@ -14,7 +14,7 @@ namespace {
 constexpr std::uint32_t kRetryAfterS = 1;
 
 void RejectWithRetry(const ApiCall& call, const ApiError& error) {
-  ApiResponse response = AnswerOf(error);
+  ApiResponse response = ErrorResponse(error);
   response.retry_after_s = kRetryAfterS;
   call.reply->Send(std::move(response));
 }
@@ -30,7 +30,8 @@ bool SymbolRouter::AdmitsNamed(const ApiCall& call, const Parameters& parameters
   if (!symbol.empty() && !IsFutures(*call.endpoint)) {
     return AdmitsSymbol(call, symbol);
   }
-  if (const auto contract = ContractOf(*call.endpoint, parameters, partition_->state().get())) {
+  if (const auto contract =
+          FindRoutingContract(*call.endpoint, parameters, partition_->state().get())) {
     return AdmitsSymbol(call, *contract);
   }
   const std::string_view list = value_of("symbols");
@@ -44,7 +45,7 @@ bool SymbolRouter::AdmitsList(const ApiCall& call, std::string_view list) {
   }
   const auto by_cluster = SymbolsByCluster(list, *state);
   if (by_cluster.size() > 1) {
-    call.Refuse(MakeError(ErrorKind::kSeveralClusters, by_cluster.begin()->second.front(),
+    call.Reject(MakeError(ErrorKind::kSeveralClusters, by_cluster.begin()->second.front(),
                           by_cluster.rbegin()->second.front()));
     return false;
   }
@@ -59,17 +60,17 @@ bool SymbolRouter::AdmitsSymbol(const ApiCall& call, std::string_view symbol) {
       return true;
     case PartitionView::Place::kElsewhere:
       // A client that is redirected to a dead host would get no response at all.
-      if (found.state->IsAway(found.cluster->name)) {
-        RejectWithRetry(call, MakeError(ErrorKind::kClusterAway, found.cluster->name));
+      if (found.state->IsDown(found.cluster->name)) {
+        RejectWithRetry(call, MakeError(ErrorKind::kClusterUnreachable, found.cluster->name));
       } else {
         Redirect(call, symbol, found);
       }
       break;
     case PartitionView::Place::kNowhere:
-      call.Refuse(MakeError(ErrorKind::kInvalidSymbol));
+      call.Reject(MakeError(ErrorKind::kInvalidSymbol));
       break;
-    case PartitionView::Place::kNotKnown:
-      RejectWithRetry(call, MakeError(ErrorKind::kOwnerNotKnown));
+    case PartitionView::Place::kNoMap:
+      RejectWithRetry(call, MakeError(ErrorKind::kOwnerUnknown));
       break;
   }
   return false;
@@ -87,10 +88,11 @@ void SymbolRouter::Redirect(const ApiCall& call, std::string_view symbol,
   if (call.endpoint->security != Security::kPublic &&
       !redirected_.Count(call.identity.account, call.identity.request_id, found.node->node,
                          clock_.MonotonicNs())) {
-    return RejectWithRetry(call, MakeError(ErrorKind::kOwnerNotKnown));
+    return RejectWithRetry(call, MakeError(ErrorKind::kOwnerUnknown));
   }
   Count(counters_.redirected);
-  ApiResponse response = AnswerOf(MakeError(ErrorKind::kOtherCluster, symbol, found.node->rest));
+  ApiResponse response =
+      ErrorResponse(MakeError(ErrorKind::kOtherCluster, symbol, found.node->rest));
   response.details = OwnerJsonMembers(found);
   response.redirect_to = found.node->rest;
   call.reply->Send(std::move(response));

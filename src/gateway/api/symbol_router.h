@@ -34,7 +34,7 @@ class SymbolRouter {
   [[nodiscard]] bool Admits(const ApiCall& call, SymbolId symbol);
   // Returns whether the symbol is frozen here, and will soon reopen here or on another cluster.
   [[nodiscard]] bool IsMigrating(SymbolId symbol) const {
-    return partition_ != nullptr && partition_->Find(symbol.value()).is_moving;
+    return partition_ != nullptr && partition_->Find(symbol.value()).is_migrating;
   }
 
  private:

@@ -35,18 +35,19 @@ bool NeedsOwnerLoop(const Endpoint& endpoint) {
 }  // namespace
 
 std::optional<ApiError> ApiCore::Authorize(ApiCall& call, ParameterReader& reader,
-                                           const SignedText& text, const SenderHeaders& headers) {
-  const Demand demand{.permissions = RequiredPermissions(call.endpoint->security),
-                      .endpoint = static_cast<std::uint64_t>(call.endpoint->id),
-                      .peer = call.peer};
+                                           const SignedText& text,
+                                           const CredentialHeaders& headers) {
+  const AccessRequirements required{.permissions = RequiredPermissions(call.endpoint->security),
+                                    .endpoint = static_cast<std::uint64_t>(call.endpoint->id),
+                                    .peer = call.peer};
   const bool by_logon = call.logon != nullptr && text.signature.empty() && text.api_key.empty();
   auto identity =
       call.endpoint->security == Security::kKey && !by_logon
           ? parts_.authorization.CheckKey(text.api_key.empty() ? headers.api_key : text.api_key,
                                           call.peer, call.received_ns)
-      : by_logon ? parts_.authorization.CheckLogon(*call.logon, text.parts[0], call.id, demand,
+      : by_logon ? parts_.authorization.CheckLogon(*call.logon, text.parts[0], call.id, required,
                                                    call.received_ns, reader)
-                 : parts_.authorization.Check(text, headers, demand, call.received_ns, reader);
+                 : parts_.authorization.Check(text, headers, required, call.received_ns, reader);
   if (!identity) {
     if (IsCredentialError(identity.error().kind)) {
       // Orders have no weight, but a client that guesses keys or tokens must still hit a limit.
@@ -59,14 +60,14 @@ std::optional<ApiError> ApiCore::Authorize(ApiCall& call, ParameterReader& reade
 }
 
 void ApiCore::Run(ApiCall& call, Parameters& parameters, const SignedText& text,
-                  const SenderHeaders& headers) {
+                  const CredentialHeaders& headers) {
   if (call.endpoint->security != Security::kPublic) {
     if (IsCommand(call.endpoint->security)) {
       parts_.submitter.Prefetch(text.signature);
     }
     ParameterReader reader(parameters, parts_.state.reference);
     if (const auto error = Authorize(call, reader, text, headers)) {
-      call.Refuse(*error);
+      call.Reject(*error);
       return;
     }
     if (call.fetch != nullptr) {
@@ -106,7 +107,7 @@ void ApiCore::Forward(const ApiCall& call, const Parameters& parameters,
 }
 
 void ApiCore::RunAuthorized(const ApiCall& call, Parameters& parameters) {
-  if (IsCommand(call.endpoint->security) && parts_.submitter.AnswerKnown(call)) {
+  if (IsCommand(call.endpoint->security) && parts_.submitter.RespondIfDuplicate(call)) {
     return;
   }
   if (call.fetch == nullptr && !parts_.symbol_router.Admits(call, parameters)) {
@@ -128,7 +129,7 @@ void ApiCore::Divert(const ApiCall& call, LeaderRouter::Need need, const Paramet
   }
   auto kept = std::make_shared<Parameters>(parameters.Copy());
   parts_.leader_router.Hold(call, need, [this, call, kept] {
-    if (IsCommand(call.endpoint->security) && parts_.submitter.AnswerKnown(call)) {
+    if (IsCommand(call.endpoint->security) && parts_.submitter.RespondIfDuplicate(call)) {
       return;  // a duplicate was served in the meantime
     }
     Dispatch(call, *kept);

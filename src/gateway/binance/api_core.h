@@ -38,11 +38,11 @@ class ApiCore {
   // address's rate limit.
   [[nodiscard]] std::optional<ApiError> Authorize(ApiCall& call, ParameterReader& reader,
                                                   const SignedText& text,
-                                                  const SenderHeaders& headers);
+                                                  const CredentialHeaders& headers);
 
   // Responds to `call`, now or later. The WebSocket session handles its own methods.
   void Run(ApiCall& call, Parameters& parameters, const SignedText& text,
-           const SenderHeaders& headers);
+           const CredentialHeaders& headers);
 
   [[nodiscard]] AddressGuard& guard() { return parts_.guard; }
   [[nodiscard]] LeaderRouter& leader_router() { return parts_.leader_router; }

@@ -42,7 +42,7 @@ class PartReply final : public ApiReply {
       : batch_(std::move(batch)), index_(index) {}
   ~PartReply() override {
     if (batch_ != nullptr) {
-      Send(AnswerOf(MakeError(ErrorKind::kTimeout)));
+      Send(ErrorResponse(MakeError(ErrorKind::kTimeout)));
     }
   }
   PartReply(const PartReply&) = delete;
@@ -110,7 +110,7 @@ void BatchEndpoints::Run(const ApiCall& call, std::vector<Parameters> orders,
     part.identity.request_id.low += index + 1;
     part.may_transfer = false;
     part.reply = std::make_shared<PartReply>(batch, index);
-    if (!submitter_.AnswerKnown(part)) {
+    if (!submitter_.RespondIfDuplicate(part)) {
       ParameterReader reader(orders[index], state_.reference, SymbolScopeOf(*call.endpoint));
       handler(part, reader);
     }
@@ -131,7 +131,7 @@ void BatchEndpoints::SubmitEach(const ApiCall& call, ParameterReader& reader,
       reader.Fail(ErrorKind::kInvalidJsonParameter, kOrders);
     }
   }
-  if (IsComplete(call, reader)) {
+  if (ValidateParameters(call, reader)) {
     Run(call, std::move(orders), handler);
   }
 }
@@ -151,12 +151,12 @@ void BatchEndpoints::CancelEach(const ApiCall& call, ParameterReader& reader,
     const Json& id = list[static_cast<rapidjson::SizeType>(i)];
     Parameters& order = orders.emplace_back();
     if (!id.IsString() ||
-        !order.AddCopy("symbol", symbol->perpetual ? ShownName(symbol->name) : symbol->name) ||
+        !order.AddCopy("symbol", symbol->perpetual ? DisplayName(symbol->name) : symbol->name) ||
         !order.AddCopy(by_client_id ? "origClientOrderId" : "orderId", TextOf(id))) {
       reader.Fail(ErrorKind::kInvalidJsonParameter, name);
     }
   }
-  if (IsComplete(call, reader)) {
+  if (ValidateParameters(call, reader)) {
     Run(call, std::move(orders), handler);
   }
 }

@@ -20,7 +20,7 @@ constexpr std::uint64_t kFixedSessions = 16;  // per loop
 
 class BinanceGateway::Impl {
  public:
-  Impl(BinanceGatewayConfig config, const Surroundings& around)
+  Impl(BinanceGatewayConfig config, const Dependencies& around)
       : shared_{.addresses =
                     std::make_shared<AddressLimits>(config.rate_limits.refusals_before_ban)} {
     const std::uint64_t first_session =
@@ -76,7 +76,7 @@ class BinanceGateway::Impl {
   std::unique_ptr<WebSocketHandlersByLoop> listeners_;
 };
 
-BinanceGateway::BinanceGateway(const BinanceGatewayConfig& config, const Surroundings& surroundings)
+BinanceGateway::BinanceGateway(const BinanceGatewayConfig& config, const Dependencies& surroundings)
     : impl_(std::make_unique<Impl>(config, surroundings)) {}
 
 BinanceGateway::~BinanceGateway() = default;

@@ -55,7 +55,7 @@ class BinanceGateway {
     EventRing::Reader& reader;  // only this loop reads it
     IoThread& trading;
   };
-  struct Surroundings {
+  struct Dependencies {
     const Clock& clock;
     const KeyStore& keys;
     IngressRing& commands;
@@ -73,7 +73,7 @@ class BinanceGateway {
     std::vector<Loop> more_loops = {};
   };
 
-  BinanceGateway(const BinanceGatewayConfig& config, const Surroundings& surroundings);
+  BinanceGateway(const BinanceGatewayConfig& config, const Dependencies& surroundings);
   ~BinanceGateway();
   BinanceGateway(const BinanceGateway&) = delete;
   BinanceGateway& operator=(const BinanceGateway&) = delete;

@@ -31,7 +31,7 @@ EndpointHandlers::EndpointHandlers(const EndpointContext& context, StreamFeed& f
     : context_(context), market_(context, feed, trading) {
   // The WebSocket session handles its own methods, so they have no row.
   handlers_.fill([](const ApiCall& call, ParameterReader& /*reader*/) {
-    call.Refuse(MakeError(ErrorKind::kUnsupportedOperation));
+    call.Reject(MakeError(ErrorKind::kUnsupportedOperation));
   });
   for (const std::vector<Row>& table : {MarketTable(), SpotTable(), FuturesTable()}) {
     for (const Row& row : table) {

@@ -24,7 +24,7 @@ constexpr std::uint64_t kOwnSessions = 2;
 }  // namespace
 
 GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
-                         const BinanceGateway::Surroundings& around,
+                         const BinanceGateway::Dependencies& around,
                          const BinanceGateway::Loop& loop, const SessionIds& sessions,
                          GatewayShared& shared)
     : state_{.clock = around.clock,
@@ -37,7 +37,7 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       trading_(loop.trading),
       sessions_(sessions),
       ingress_(around.commands, around.queries, config.node,
-               [this](std::function<void()> wake) { trading_.AtPause(std::move(wake)); }),
+               [this](std::function<void()> wake) { trading_.WhenIdle(std::move(wake)); }),
       egress_(reader_, nullptr, around.clock, config.node, this),
       history_(state_, around.history, trading_),
       in_flight_(around.cluster, around.clock, shared.cluster_counters),
@@ -68,7 +68,7 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       listeners_(state_, authorization_, guard_, streams_) {
   shared.owner_loops.Add({.loop = &trading_, .core = &core_});
   trading_.Watch(
-      reader_.waker(), [this] { egress_.Poll(kEventsAtATime); },
+      reader_.waker(), [this] { egress_.Poll(kMaxEventsPerPoll); },
       [this] { return reader_.Empty(); });
   trading_.Every(kGatewayTick, [this] { OnTick(); });
   if (around.cluster != nullptr) {
@@ -145,7 +145,7 @@ SharedLoop GatewayLoop::shared() {
           .egress = egress_,
           .reference = state_.reference,
           .in_flight = in_flight_,
-          .gate = leader_router_,
+          .leader_router = leader_router_,
           .first_session = sessions_.first_fixed + kOwnSessions};
 }
 

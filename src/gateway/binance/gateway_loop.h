@@ -54,7 +54,7 @@ class GatewayLoop final : public EventObserver {
   };
 
   // Runs on `loop`, and ignores the loops in `around`.
-  GatewayLoop(const BinanceGatewayConfig& config, const BinanceGateway::Surroundings& around,
+  GatewayLoop(const BinanceGatewayConfig& config, const BinanceGateway::Dependencies& around,
               const BinanceGateway::Loop& loop, const SessionIds& sessions, GatewayShared& shared);
   GatewayLoop(const GatewayLoop&) = delete;
   GatewayLoop& operator=(const GatewayLoop&) = delete;

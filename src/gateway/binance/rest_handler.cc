@@ -125,7 +125,7 @@ void RestHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
       reply->SetTarget(request);
       reply->SetPartition(partition);
       if (match.endpoint->id == EndpointId::kPlaceOrder ||
-          FillsFuturesWallet(*match.endpoint, parameters)) {
+          FundsFuturesWallet(*match.endpoint, parameters)) {
         call.may_transfer = !request.Header(kMayTransferHeader).empty();
         call.fetch = ParseFundsFetch(request.Header(kFetchHeader));
       }
@@ -140,20 +140,21 @@ void RestHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
     return;
   }
   if (match.endpoint == nullptr) {
-    call.Refuse(MakeError(match.path_known ? ErrorKind::kMethodNotAllowed : ErrorKind::kNotFound));
+    call.Reject(MakeError(match.path_known ? ErrorKind::kMethodNotAllowed : ErrorKind::kNotFound));
     return;
   }
   if (!error) {
     error = ReadTimeUnit(request, call.microseconds);
   }
   if (error) {
-    call.Refuse(*error);
+    call.Reject(*error);
     return;
   }
   const bool is_public = call.endpoint->security == Security::kPublic;
   const SignedText text =
       is_public ? SignedText() : FindSignedText(request.query(), request.body());
-  core_.Run(call, parameters, text, is_public ? SenderHeaders() : HeadersOf(request));
+  core_.Run(call, parameters, text,
+            is_public ? CredentialHeaders() : ReadCredentialHeaders(request));
 }
 
 }  // namespace lockstep

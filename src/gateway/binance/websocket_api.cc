@@ -22,7 +22,7 @@ std::unique_ptr<WebSocketSession> WebSocketApi::Open(const HttpRequest& request,
     options.return_rate_limits = limits == nullptr || limits->value != "false";
   }
   options.ingress_epoch = in_flight_.ingress_epoch();
-  if (const SenderHeaders headers = HeadersOf(request); !headers.token.empty()) {
+  if (const CredentialHeaders headers = ReadCredentialHeaders(request); !headers.token.empty()) {
     // Refuse has already checked the token.
     const auto bearer = core_.authorization().FindBearer(headers.token, request.received_ns());
     options.logon = bearer ? std::optional(*bearer) : std::nullopt;
@@ -34,7 +34,7 @@ std::optional<HttpReply> WebSocketApi::Refuse(const HttpRequest& request) {
   if (auto banned = core_.guard().RejectIfBanned(request)) {
     return banned;
   }
-  if (const SenderHeaders headers = HeadersOf(request); !headers.token.empty()) {
+  if (const CredentialHeaders headers = ReadCredentialHeaders(request); !headers.token.empty()) {
     const auto bearer = core_.authorization().FindBearer(headers.token, request.received_ns());
     if (!bearer) {
       static_cast<void>(

@@ -18,15 +18,15 @@ void WebSocketApiSession::LogOn(ApiCall& call, ParameterReader& reader, const Si
   }
   call.logon = nullptr;  // every logon needs its own signature, even on a logged-on connection
   if (const auto error = owner_.core_.Authorize(call, reader, text, {})) {
-    call.Refuse(*error);
+    call.Reject(*error);
     return;
   }
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   if (!call.identity.by_ed25519) {
     // As on Binance, a client with an HMAC key must sign each request.
-    call.Refuse(MakeError(ErrorKind::kHmacLogon));
+    call.Reject(MakeError(ErrorKind::kHmacLogon));
     return;
   }
   AcceptLogon(call, call.identity);
@@ -34,12 +34,12 @@ void WebSocketApiSession::LogOn(ApiCall& call, ParameterReader& reader, const Si
 
 void WebSocketApiSession::LogOnByToken(ApiCall& call, ParameterReader& reader) {
   const auto token = reader.Optional("accessToken");
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   const auto bearer = owner_.core_.authorization().FindBearer(*token, call.received_ns);
   if (!bearer) {
-    call.Refuse(bearer.error());
+    call.Reject(bearer.error());
     return;
   }
   AcceptLogon(call, *bearer);
@@ -78,11 +78,11 @@ void WebSocketApiSession::LogOut(const ApiCall& call) {
 
 void WebSocketApiSession::SubscribeByLogon(const ApiCall& call, ParameterReader& reader) {
   if (!logon_) {
-    call.Refuse(MakeError(ErrorKind::kUnauthorized));
+    call.Reject(MakeError(ErrorKind::kUnauthorized));
     return;
   }
   const std::uint32_t id = next_subscription_;
-  if (IsComplete(call, reader) && OpenStream(call, *logon_)) {
+  if (ValidateParameters(call, reader) && OpenStream(call, *logon_)) {
     logon_subscription_ = id;
   }
 }

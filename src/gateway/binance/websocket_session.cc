@@ -52,7 +52,7 @@ void WebSocketApiSession::CheckKeys() {
     EndStream(ClearLogon());
     WebSocketReply(link_, owner_.core_.state().limits.settings(),
                    {.id = "null", .return_rate_limits = false})
-        .Send(AnswerOf(MakeError(ErrorKind::kRejectedApiKey)));
+        .Send(ErrorResponse(MakeError(ErrorKind::kRejectedApiKey)));
   }
   std::vector<std::unique_ptr<UserStream>> ended;
   for (auto entry = streams_.begin(); entry != streams_.end();) {
@@ -103,9 +103,9 @@ void WebSocketApiSession::OnText(std::string_view text, std::int64_t received_ns
   if (over_limit) {
     call.reply->Send(std::move(*over_limit));
   } else if (!is_request) {
-    call.Refuse(MakeError(ErrorKind::kInvalidJson));
+    call.Reject(MakeError(ErrorKind::kInvalidJson));
   } else if (endpoint == nullptr) {
-    call.Refuse(MakeError(ErrorKind::kUnsupportedOperation));
+    call.Reject(MakeError(ErrorKind::kUnsupportedOperation));
   } else {
     std::string payload;
     const SignedText signed_text = endpoint->security == Security::kPublic
@@ -150,10 +150,10 @@ bool WebSocketApiSession::RunSessionMethod(ApiCall& call, Parameters& parameters
 void WebSocketApiSession::Subscribe(ApiCall& call, ParameterReader& reader,
                                     const SignedText& text) {
   if (const auto error = owner_.core_.Authorize(call, reader, text, {})) {
-    call.Refuse(*error);
+    call.Reject(*error);
     return;
   }
-  if (IsComplete(call, reader)) {
+  if (ValidateParameters(call, reader)) {
     OpenStream(call, call.identity);
   }
 }
@@ -161,7 +161,7 @@ void WebSocketApiSession::Subscribe(ApiCall& call, ParameterReader& reader,
 bool WebSocketApiSession::OpenStream(const ApiCall& call, const Identity& identity) {
   for (const auto& [id, stream] : streams_) {
     if (stream->identity().account == identity.account) {
-      call.Refuse(MakeError(ErrorKind::kSubscriptionActive));
+      call.Reject(MakeError(ErrorKind::kSubscriptionActive));
       return false;
     }
   }
@@ -178,7 +178,7 @@ bool WebSocketApiSession::OpenStream(const ApiCall& call, const Identity& identi
 
 void WebSocketApiSession::Unsubscribe(const ApiCall& call, ParameterReader& reader) {
   const auto wanted = reader.Integer("subscriptionId");
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   auto ended = std::exchange(streams_, {});
@@ -186,7 +186,7 @@ void WebSocketApiSession::Unsubscribe(const ApiCall& call, ParameterReader& read
     const auto found = ended.find(static_cast<std::uint32_t>(*wanted));
     if (*wanted > UINT32_MAX || found == ended.end()) {
       streams_ = std::move(ended);
-      call.Refuse(MakeError(ErrorKind::kSubscriptionInactive));
+      call.Reject(MakeError(ErrorKind::kSubscriptionInactive));
       return;
     }
     auto one = ended.extract(found);

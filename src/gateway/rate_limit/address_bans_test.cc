@@ -62,11 +62,11 @@ TEST_F(AddressBansTest, TheTableIsBoundedAndEvictsExpiredEntries) {
 }
 
 TEST(CustomerAddress, AnIpv6CustomerIsAWholeSubnet) {
-  EXPECT_EQ(CustomerOf("2001:db8:1:2::1"), CustomerOf("2001:db8:1:2:ffff::9"));
-  EXPECT_NE(CustomerOf("2001:db8:1:2::1"), CustomerOf("2001:db8:1:3::1"));
-  EXPECT_EQ(CustomerOf("fe80::1%eth0"), CustomerOf("fe80::2"));
-  EXPECT_EQ(CustomerOf("10.0.0.1"), "10.0.0.1");
-  EXPECT_NE(CustomerOf("::ffff:10.0.0.1"), CustomerOf("::ffff:10.0.0.2"));
+  EXPECT_EQ(CustomerKey("2001:db8:1:2::1"), CustomerKey("2001:db8:1:2:ffff::9"));
+  EXPECT_NE(CustomerKey("2001:db8:1:2::1"), CustomerKey("2001:db8:1:3::1"));
+  EXPECT_EQ(CustomerKey("fe80::1%eth0"), CustomerKey("fe80::2"));
+  EXPECT_EQ(CustomerKey("10.0.0.1"), "10.0.0.1");
+  EXPECT_NE(CustomerKey("::ffff:10.0.0.1"), CustomerKey("::ffff:10.0.0.2"));
 }
 
 }  // namespace

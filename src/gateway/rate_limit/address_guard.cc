@@ -30,7 +30,7 @@ bool IsOneOf(const std::array<std::string_view, kCount>& roots, std::string_view
 
 ApiResponse BannedResponse(const RateLimits::Rejection& ban) {
   ApiResponse response =
-      AnswerOf(MakeError(ErrorKind::kBanned, std::to_string(ban.banned_until_ns / kNsPerMs)));
+      ErrorResponse(MakeError(ErrorKind::kBanned, std::to_string(ban.banned_until_ns / kNsPerMs)));
   response.retry_after_s = ban.wait_s;
   return response;
 }
@@ -81,7 +81,7 @@ std::optional<ApiResponse> AddressGuard::ChargeWeight(std::string_view address,
   if (rejection->banned_until_ns != 0) {
     return BannedResponse(*rejection);
   }
-  ApiResponse response = AnswerOf(
+  ApiResponse response = ErrorResponse(
       MakeError(ErrorKind::kTooMuchWeight, std::to_string(limits_.settings().weight_per_minute)));
   response.retry_after_s = rejection->wait_s;
   return response;

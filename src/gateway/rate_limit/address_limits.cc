@@ -39,7 +39,7 @@ std::int64_t SharedBans::BannedUntil(std::string_view address, std::int64_t wall
     return 0;
   }
   const std::lock_guard lock(mutex_);
-  return bans_.BannedUntil(CustomerOf(address), wall_ns);
+  return bans_.BannedUntil(CustomerKey(address), wall_ns);
 }
 
 bool SharedBans::RecordRejection(const std::string& customer, std::int64_t wall_ns) {

@@ -25,7 +25,7 @@ class AddressCounts {
   static constexpr std::size_t kMaxTracked = 65'536;
   using Count = std::atomic<std::uint64_t>;
 
-  // Returns the counter of a customer (CustomerOf) for the interval with this number.
+  // Returns the counter of a customer (CustomerKey) for the interval with this number.
   [[nodiscard]] std::shared_ptr<Count> Find(const std::string& customer, std::int64_t interval);
 
  private:

@@ -14,7 +14,7 @@ bool IsOver(std::uint64_t count, std::uint64_t bound) { return bound != 0 && cou
 
 ApiResponse TooManyOrders(std::uint64_t bound, std::string_view interval, std::uint32_t wait_s) {
   ApiResponse response =
-      AnswerOf(MakeError(ErrorKind::kTooManyOrders, std::to_string(bound), interval));
+      ErrorResponse(MakeError(ErrorKind::kTooManyOrders, std::to_string(bound), interval));
   response.retry_after_s = wait_s;
   return response;
 }
@@ -40,7 +40,7 @@ std::optional<RateLimits::Rejection> RateLimits::ChargeWeight(std::string_view a
   if (const auto ban = FindBan(address, wall_ns)) {
     return ban;
   }
-  const std::string customer = CustomerOf(address);
+  const std::string customer = CustomerKey(address);
   const auto wait_s = SecondsToWait(customer, weight, wall_ns);
   if (!wait_s) {
     return std::nullopt;
@@ -65,7 +65,7 @@ std::optional<RateLimits::Rejection> RateLimits::FindBan(std::string_view addres
 }
 
 std::uint64_t RateLimits::UsedWeight(std::string_view address, std::int64_t wall_ns) {
-  return weight_.At(CustomerOf(address), wall_ns);
+  return weight_.At(CustomerKey(address), wall_ns);
 }
 
 std::optional<ApiResponse> RateLimits::CountOrder(AccountId account, std::int64_t wall_ns) {

@@ -1,5 +1,5 @@
 // Binance-style rate limits over fixed wall clock intervals: request weight and raw requests per
-// address (CustomerOf), and orders per account. An address that ignores 429 responses is banned for
+// address (CustomerKey), and orders per account. An address that ignores 429 responses is banned for
 // a while (AddressBans).
 //
 // Shape: one table per interval, cleared when the next interval starts. Orders are counted on the

@@ -180,7 +180,7 @@ TEST_F(SbeClusterTest, NoSequencedRequestOvertakesADroppedOne) {
   client.SendMessage(SequencedOrder(4));
   ExpectRedirect(client.Receive(), 4, Leadership::kNoLeader);
   fixture_.engine->HoldCommands(false);
-  client.SendMessage(SequencedOrder(1, kCommandBeginsAgain));
+  client.SendMessage(SequencedOrder(1, kCommandResumes));
   for (const std::uint64_t number : {2U, 3U, 4U}) {
     client.SendMessage(SequencedOrder(number));
   }

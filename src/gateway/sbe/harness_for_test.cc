@@ -366,7 +366,7 @@ Bytes GatewayFixture::LogonMessage(const Bytes& challenge, const ApiCredentials&
     logon.timestampNs(timestamp_ns).lastPrivateSequence(options.resend_after.value_or(0));
     logon.cancelOnDisconnect(options.cancel_on_disconnect ? 1 : 0);
     logon.resend(options.resend_after.has_value() ? 1 : 0)
-        .countsRequests(options.flags_resends        ? kCountsAndBeginsAgain
+        .countsRequests(options.flags_resends        ? kSequencedWithResume
                         : options.sequences_requests ? std::uint8_t{1}
                                                      : std::uint8_t{0});
     logon.reserved8(0).reserved32(0);

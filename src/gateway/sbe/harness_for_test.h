@@ -109,7 +109,7 @@ struct WireLogon {
   std::optional<std::uint64_t> resend_after = std::nullopt;
   std::int64_t timestamp_offset_ns = 0;
   bool sequences_requests = false;
-  bool flags_resends = false;  // sets kCommandBeginsAgain
+  bool flags_resends = false;  // sets kCommandResumes
 };
 
 class GatewayFixture {

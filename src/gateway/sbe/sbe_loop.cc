@@ -49,7 +49,7 @@ SbeLoop::SbeLoop(const SbeLoopServices& shared, EventRing::Reader& reader, Sessi
     shared.cluster->leadership().Listen(alive_, [this] {
       thread_.Post([this] {
         if (const auto leader = services_.OnLeadership()) {
-          TellLeader(*leader);
+          NotifyLeader(*leader);
         }
       });
     });
@@ -68,8 +68,8 @@ void SbeLoop::Start() {
 }
 
 void SbeLoop::PumpEvents() {
-  const std::size_t handled = services_.egress.Poll(kEventsAtATime);
-  if (handled < kEventsAtATime && connections_.empty()) {
+  const std::size_t handled = services_.egress.Poll(kMaxEventsPerPoll);
+  if (handled < kMaxEventsPerPoll && connections_.empty()) {
     Doze();
   }
 }
@@ -124,12 +124,12 @@ void SbeLoop::SetRefusal(GatewayRefusal refusal, const std::string& text) {
 }
 
 void SbeLoop::AnnounceLeader(std::int32_t member) {
-  thread_.Post([this, member] { TellLeader(services_.Announce(member)); });
+  thread_.Post([this, member] { NotifyLeader(services_.Announce(member)); });
 }
 
-void SbeLoop::TellLeader(const LeaderHint& leader) {
+void SbeLoop::NotifyLeader(const LeaderHint& leader) {
   for (const auto& [id, connection] : connections_) {
-    connection->session().TellLeader(leader);
+    connection->session().NotifyLeader(leader);
     connection->Flush();
   }
 }
@@ -170,7 +170,7 @@ void SbeLoop::AdvanceDrain() {
     bool all_sent = true;
     for (const auto& [id, connection] : connections_) {
       Session& session = connection->session();
-      if (session.cancel_on_disconnect() && services_.in_flight.TakesCommands() &&
+      if (session.cancel_on_disconnect() && services_.in_flight.AcceptsCommands() &&
           !session.SubmitDisconnectCancel()) {
         all_sent = false;
         break;

@@ -100,7 +100,7 @@ class SbeLoop final : public MarketDataSink, public ConnectionOwner {
   void DeliverPending();
   void OnTick();
   void OnAnnounced(SessionId session, const Result<std::uint64_t>& intent);
-  void TellLeader(const LeaderHint& leader);
+  void NotifyLeader(const LeaderHint& leader);
   void AdvanceDrain();
   [[nodiscard]] bool AnythingInFlight() const;
   [[nodiscard]] Connection* Find(std::uint64_t session) const;

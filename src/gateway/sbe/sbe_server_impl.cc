@@ -50,15 +50,15 @@ SbeServer::Impl::Impl(const SbeServerConfig& config, const Clock& clock, const K
 
 Status SbeServer::Impl::Listen() {
   const GatewayLimits& limits = config_.limits;
-  auto listener =
-      Listener::Open({.address = config_.address,
-                      .port = config_.port,
-                      .max_connections = limits.max_connections,
-                      .max_connections_per_address = limits.max_connections_per_address,
-                      .certificate = config_.tls,
-                      .door = {.thread_name = "sbe tls", .timeout_ns = limits.logon_timeout_ns}},
-                     port_thread(), port_counters_,
-                     [this](AcceptedSocket accepted) { OnAccepted(std::move(accepted)); });
+  auto listener = Listener::Open(
+      {.address = config_.address,
+       .port = config_.port,
+       .max_connections = limits.max_connections,
+       .max_connections_per_address = limits.max_connections_per_address,
+       .certificate = config_.tls,
+       .handshaker = {.thread_name = "sbe tls", .timeout_ns = limits.logon_timeout_ns}},
+      port_thread(), port_counters_,
+      [this](AcceptedSocket accepted) { OnAccepted(std::move(accepted)); });
   if (!listener) {
     return listener.error();
   }
@@ -100,7 +100,7 @@ void SbeServer::Impl::OnAccepted(AcceptedSocket accepted) {
   if (!is_listening_) {
     return;  // its TLS handshake finished after the port was closed
   }
-  if (!accepted.place.granted()) {
+  if (!accepted.slot.granted()) {
     RejectConnection(std::move(accepted));
     return;
   }
@@ -111,7 +111,7 @@ void SbeServer::Impl::OnAccepted(AcceptedSocket accepted) {
 
 void SbeServer::Impl::RejectConnection(AcceptedSocket accepted) {
   Count(counters_.connections_refused);
-  const bool is_full = accepted.place.reached() == ConnectionLimits::Bound::kInAll;
+  const bool is_full = accepted.slot.reached() == ConnectionLimits::Limit::kTotal;
   const FramedMessage reject =
       MakeSessionReject({.request_id = {},
                          .error = sbe::SessionError::TOO_MANY_CONNECTIONS,
@@ -121,7 +121,8 @@ void SbeServer::Impl::RejectConnection(AcceptedSocket accepted) {
                          .text = is_full ? "too many connections to this gateway"
                                          : "too many connections from this address"});
   const std::span<const std::byte> bytes = reject.bytes();
-  EndWith(std::move(accepted), {reinterpret_cast<const char*>(bytes.data()), bytes.size()});
+  CloseWithMessage(std::move(accepted),
+                   {reinterpret_cast<const char*>(bytes.data()), bytes.size()});
 }
 
 bool SbeServer::Impl::Drain(std::int64_t timeout_ns) {

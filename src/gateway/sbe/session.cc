@@ -202,7 +202,7 @@ void Session::OnLogon(std::span<const std::byte> message) {
   api_key_ = claim.api_key;
   cancel_requested_ = logon.cancelOnDisconnect() != 0;
   resend_requested_ = logon.resend() != 0;
-  commands_.OnLogon(logon.countsRequests() != 0, logon.countsRequests() == kCountsAndBeginsAgain);
+  commands_.OnLogon(logon.countsRequests() != 0, logon.countsRequests() == kSequencedWithResume);
   resend_after_ = logon.lastPrivateSequence();
   state_ = State::kLoggingOn;
   // The engine's response marks a definite point in its event stream: events up to the account's
@@ -286,7 +286,7 @@ void Session::OnSubscribe(std::span<const std::byte> message) {
 }
 
 void Session::OnPrivateEvent(const PrivateEvent& event) {
-  if (event.own && !event.answers_query) {
+  if (event.own && !event.is_query_response) {
     commands_.OnCommandEvent(event);
   }
   if (state_ == State::kLoggingOn) {
@@ -450,7 +450,7 @@ AuditedCommands::Sender Session::sender() const {
       .session = id_, .account = account_, .api_key = api_key_, .peer = transport_.PeerAddress()};
 }
 
-void Session::TellLeader(const LeaderHint& hint) {
+void Session::NotifyLeader(const LeaderHint& hint) {
   if (state_ == State::kActive) {
     Send(MakeNewLeaderEvent(hint).bytes());
   }
@@ -492,7 +492,7 @@ bool Session::IsServedHere(std::span<const std::byte> message) {
     case PartitionView::Place::kNowhere:
       RejectMessage(message, Error::UNKNOWN_SYMBOL, "no cluster has this symbol");
       break;
-    case PartitionView::Place::kNotKnown:
+    case PartitionView::Place::kNoMap:
       RejectMessage(message, Error::BACK_PRESSURED, "the partition map is not available yet",
                     kNoMapRetryMs);
       break;

@@ -89,7 +89,7 @@ class Session final : public EgressSession {
   void Close(sbe::SessionError::Value error, std::string_view text);
 
   // Sends a NewLeaderEvent if the session is logged on.
-  void TellLeader(const LeaderHint& hint);
+  void NotifyLeader(const LeaderHint& hint);
 
   // Whether the end of this session must cancel the account's orders. Returns true only once, and
   // only if the session was logged on and requested cancel on disconnect.

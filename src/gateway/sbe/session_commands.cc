@@ -32,7 +32,7 @@ void SessionCommands::OnQuery(std::span<std::byte> message) {
   } else if (!session_.IsServedHere(message)) {
     return;
   } else if (const auto* const cluster = services_.in_flight.cluster();
-             cluster != nullptr && !cluster->MayResponseQueries(services_.clock.MonotonicNs())) {
+             cluster != nullptr && !cluster->MayServeQueries(services_.clock.MonotonicNs())) {
     const std::uint16_t template_id = ReadMessageHeader(message).template_id;
     RedirectToLeader(RequestIdOf(message, template_id), template_id);
   } else if (InFlightCount() >= services_.limits.max_in_flight) {
@@ -68,7 +68,7 @@ void SessionCommands::OnCommand(std::span<std::byte> message) {
     session_.RejectMessage(message, services_.stop.error, services_.stop.text);
   } else if (!session_.IsServedHere(message)) {
     return;
-  } else if (!services_.in_flight.TakesCommands()) {
+  } else if (!services_.in_flight.AcceptsCommands()) {
     RedirectToLeader(RequestIdOf(message, template_id), template_id);
   } else if (InFlightCount() >= services_.limits.max_in_flight) {
     session_.RejectMessage(message, Error::TOO_MANY_REQUESTS, "too many outstanding requests");
@@ -122,7 +122,7 @@ void SessionCommands::SendHeld() {
     if (sent == SendResult::kRejected && held.intent != 0) {
       services_.audited->Rejected(
           held.intent,
-          services_.in_flight.TakesCommands() ? Error::BACK_PRESSURED : Error::NOT_LEADER,
+          services_.in_flight.AcceptsCommands() ? Error::BACK_PRESSURED : Error::NOT_LEADER,
           "the gateway takes none now");
     }
   }
@@ -185,7 +185,7 @@ SessionCommands::SendResult SessionCommands::SendCommand(std::span<std::byte> me
 void SessionCommands::HandleResendFlag(std::span<const std::byte> message) {
   const sbe::CommandHeader header(SbeBuffer(message.data()), kMessageHeaderBytes, message.size(),
                                   sbe::CommandHeader::sbeSchemaVersion());
-  if (!flags_resends_ || (header.flags() & kCommandBeginsAgain) == 0) {
+  if (!flags_resends_ || (header.flags() & kCommandResumes) == 0) {
     return;
   }
   // The client also resends the commands that are held here.
@@ -291,7 +291,7 @@ void SessionCommands::RedirectToLeader(const RequestId& request_id, std::uint16_
   // A node that accepts commands but holds no lease may still be the only leader.
   const ClusterMembership& cluster = *services_.in_flight.cluster();
   const LeaderHint hint =
-      cluster.TakesCommands() ? LeaderHint{.term = cluster.term()} : cluster.Hint();
+      cluster.AcceptsCommands() ? LeaderHint{.term = cluster.term()} : cluster.Hint();
   Count(hint.address != nullptr ? services_.cluster_counters.redirected
                                 : services_.cluster_counters.no_leader);
   session_.Send(MakeRedirect({.request_id = request_id,

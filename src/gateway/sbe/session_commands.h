@@ -90,7 +90,7 @@ class SessionCommands final : private CommandTable<SentCommand>::User {
   // Whether the message is a sequenced request. Under older rules the engine deduplicates it like
   // any other request, but the gateway still keeps it in order.
   [[nodiscard]] bool IsSequenced(std::span<const std::byte> message) const;
-  // Handles kCommandBeginsAgain: the client resends all outstanding requests, starting here.
+  // Handles kCommandResumes: the client resends all outstanding requests, starting here.
   void HandleResendFlag(std::span<const std::byte> message);
   // Whether no earlier command can still be dropped or resent, so the next cannot overtake one.
   [[nodiscard]] bool KeepsOrder();
@@ -115,7 +115,7 @@ class SessionCommands final : private CommandTable<SentCommand>::User {
   std::size_t queries_ = 0;
 
   bool sequences_requests_ = false;
-  bool flags_resends_ = false;   // the client flags its resends (kCommandBeginsAgain)
+  bool flags_resends_ = false;   // the client flags its resends (kCommandResumes)
   bool was_redirected_ = false;  // redirected, and the client has not resent since
   // The ingress epoch in which the sequenced requests are known to be in order.
   std::uint64_t ordered_epoch_ = Leadership::kNoIngressEpoch;

@@ -40,7 +40,7 @@ void SessionServices::OnRingEvent(std::uint16_t template_id, std::span<const std
 
 std::optional<LeaderHint> SessionServices::OnLeadership() {
   in_flight.OnLeadership();
-  if (!in_flight.TakesCommands()) {
+  if (!in_flight.AcceptsCommands()) {
     // If these cancels were sent once this node leads again, they would hit orders placed in the
     // meantime.
     cancels.Clear();
@@ -60,7 +60,7 @@ LeaderHint SessionServices::Announce(std::int32_t member) {
 void SessionServices::OnSessionEnded(Session& session) {
   // Only the leader can honour cancel on disconnect.
   if (session.TakeCancelOnDisconnect() && stop.error != sbe::SessionError::STORAGE_FAILED &&
-      in_flight.TakesCommands()) {
+      in_flight.AcceptsCommands()) {
     Count(counters.cancels_on_disconnect);
     cancels.Add(session.origin());
     cancels.Retry(clock.WallNs());

@@ -20,7 +20,7 @@
 
 namespace lockstep {
 
-// Requires a route with `takes_bytes`.
+// Requires a route with `is_binary`.
 class SbeWebSocketTransport final : public WebSocketHandler {
  public:
   // Returns a non-blocking socket connected to the gateway, for a client with this numeric address.

@@ -34,7 +34,7 @@ class SbeWebSocketTransportTest : public testing::Test {
     port_.Start({{.path = "/sbe",
                   .websocket = &transport_,
                   .max_messages_per_second = 1'000'000,
-                  .takes_bytes = true}});
+                  .is_binary = true}});
   }
   ~SbeWebSocketTransportTest() override { port_.Stop(); }
 

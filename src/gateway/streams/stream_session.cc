@@ -125,7 +125,7 @@ std::string StreamSession::SubscriptionError(const std::vector<std::string>& nam
   if (names_.size() + added.size() > services_.limits.max_streams_per_connection) {
     return "Invalid request: too many streams on this connection";
   }
-  if (services_.total_streams + added.size() > services_.limits.max_streams_in_all) {
+  if (services_.total_streams + added.size() > services_.limits.max_total_streams) {
     return "Invalid request: too many streams on this server";
   }
   return {};

@@ -35,7 +35,7 @@ struct StreamLimits {
   std::size_t max_streams_per_connection = 1'024;
   // Across all connections: enough for ten thousand clients. Each stream costs one entry here and
   // one in the feed.
-  std::size_t max_streams_in_all = 1'000'000;
+  std::size_t max_total_streams = 1'000'000;
   // Lockstep's own topics have the longest names.
   std::size_t max_name_bytes = 64;
 };

@@ -28,7 +28,7 @@ std::optional<HttpReply> StreamSessions::Refuse(const HttpRequest& request) {
     }
     owner = found;
   }
-  if (owner.cluster == nullptr || owner.state->IsAway(owner.cluster->name)) {
+  if (owner.cluster == nullptr || owner.state->IsDown(owner.cluster->name)) {
     return std::nullopt;
   }
   return HttpReply{.status = 307,

@@ -182,7 +182,7 @@ TEST_F(StreamSessionsTest, TopicsKeepTheirNames) {
 
 TEST_F(StreamSessionsTest, StreamsAreBounded) {
   sessions_ = std::make_unique<StreamSessions>(
-      loop_, &feed_, StreamLimits{.max_streams_per_connection = 3, .max_streams_in_all = 4});
+      loop_, &feed_, StreamLimits{.max_streams_per_connection = 3, .max_total_streams = 4});
   Client& first = Open("/ws/a/b");
   EXPECT_THAT(first.Request(R"({"method":"SUBSCRIBE","params":["c","d"],"id":1})"),
               testing::HasSubstr("too many streams on this connection"));

@@ -12,7 +12,7 @@
 namespace lockstep {
 
 // How far the export has got. Any node of the cluster can resume from here.
-struct RowsPlace {
+struct ExportCursor {
   enum class Reads : char { kOpenOrders = 'o', kRows = 'r', kChanges = 'c' };
 
   // Everything up to this log position has been or is being exported; 0: nothing.
@@ -26,8 +26,8 @@ struct RowsPlace {
 struct HistoryPage {
   using Part = std::array<std::byte, kSymbolPartBytes>;
 
-  std::vector<Part> parts;  // pieces of rows (MovedHistory), and open orders (MigratedOrder)
-  RowsPlace after;          // pass this to get the next page
+  std::vector<Part> parts;  // pieces of rows (MigratedHistory), and open orders (MigratedOrder)
+  ExportCursor after;       // pass this to get the next page
   bool more = false;        // more rows are available now
 };
 

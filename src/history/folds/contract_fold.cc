@@ -20,7 +20,7 @@ void ContractFold::OnReport(std::span<const std::byte> event, RowBatch& rows) {
   if (report.execType() != sbe::ExecType::NEW) {
     return;
   }
-  const OrderAttributes attributes = TermsOf(event, 2);
+  const OrderAttributes attributes = AttributesOf(event, 2);
   if (attributes.in_contract == 0) {
     return;
   }

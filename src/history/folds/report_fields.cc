@@ -23,7 +23,7 @@ void ReadState(sbe::ExecutionReport& report, StoredOrder& order) {
   order.cumulative_quantity = report.cumulativeQuantity();
   order.cumulative_quote = report.cumulativeQuote();
   order.prevented_quantity = report.preventedQuantity();
-  ApplyAttributes(TermsOf(report, 2), order);
+  ApplyAttributes(AttributesOf(report, 2), order);
   order.created_ns = report.createdNs();
   order.updated_ns = report.header().timestampNs();
 }
@@ -85,7 +85,7 @@ std::optional<StoredPrevention> PreventionOf(sbe::ExecutionReport& report) {
 
 StoredFill FillOf(sbe::ExecutionReport& report) {
   auto& header = report.header();
-  const OrderAttributes attributes = TermsOf(report, 2);
+  const OrderAttributes attributes = AttributesOf(report, 2);
   return {.account = AccountId(header.account()),
           .symbol = SymbolId(header.symbol()),
           .order_id = OrderId(report.orderId()),

@@ -41,7 +41,7 @@ struct OrderRecord {
 };
 static_assert(sizeof(OrderRecord) == 88);
 
-OrderAttributes TermsOf(const StoredOrder& order) {
+OrderAttributes AttributesOf(const StoredOrder& order) {
   return {.stop_price = order.stop_price,
           .working_ns = order.working_ns,
           .trailing_ns = order.trailing_ns,
@@ -288,7 +288,7 @@ void ApplyAttributes(const OrderAttributes& attributes, StoredOrder& order) {
 void EncodeOrder(const StoredOrder& order, std::string& out) {
   LOCKSTEP_ASSERT(order.client_order_id.size() <= UINT8_MAX &&
                   order.cancel_client_order_id.size() <= UINT8_MAX);
-  const OrderAttributes attributes = TermsOf(order);
+  const OrderAttributes attributes = AttributesOf(order);
   const std::size_t attribute_bytes = order.IsExtended() ? attributes.Bytes() : 0;
   Put(
       OrderRecord{

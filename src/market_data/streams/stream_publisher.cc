@@ -261,7 +261,7 @@ void StreamPublisher::OnDefinition(std::span<const std::byte> message) {
     auto contract = Decode<sbe::ContractDefinition>(message);
     const SymbolInfo& info = *reference_.FindSymbol(SymbolId(contract.symbol()));
     SymbolMarket& market = symbols_.at(info.id)->market();
-    market.SetText(SymbolText(ShownName(info.name), info.price_scale, info.quantity_scale));
+    market.SetText(SymbolText(DisplayName(info.name), info.price_scale, info.quantity_scale));
     market.MakeContract(AccountId(contract.fundAccount()));
     ListMarkets();
   }
@@ -325,7 +325,7 @@ std::size_t StreamPublisher::RunTimers() {
   return count;
 }
 
-std::int64_t StreamPublisher::LongestSleepNs() const {
+std::int64_t StreamPublisher::MaxSleepNs() const {
   const std::int64_t due_ns = context_.timers.NextDueNs();
   return due_ns == INT64_MAX ? INT64_MAX : std::max<std::int64_t>(0, due_ns - clock_.MonotonicNs());
 }

@@ -69,7 +69,7 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   std::size_t Work() override;
   [[nodiscard]] bool HasSubscribers() const override { return !subscriptions_.empty(); }
   [[nodiscard]] bool RequestsWaiting() const override;
-  [[nodiscard]] std::int64_t LongestSleepNs() const override;
+  [[nodiscard]] std::int64_t MaxSleepNs() const override;
 
  private:
   enum class RequestType : std::uint8_t { kSubscribe, kUnsubscribe, kForget, kQuery, kContinue };

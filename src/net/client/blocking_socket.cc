@@ -34,7 +34,7 @@ Status BlockingSocket::FinishConnecting(Deadline deadline) {
       return {socket_.is_untrusted() ? StatusCode::kInvalidArgument : StatusCode::kIoError,
               socket_.WhyNotConnected()};
     }
-    if (progress == Progress::kWaits && !Wait(POLLIN, deadline)) {
+    if (progress == Progress::kWouldBlock && !Wait(POLLIN, deadline)) {
       return {StatusCode::kUnavailable, "connect to " + authority_ + ": no answer in time"};
     }
   }

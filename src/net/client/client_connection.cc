@@ -72,7 +72,7 @@ void ClientConnection::OnReady(Readiness ready) {
 
 bool ClientConnection::Connect() {
   switch (socket_->Connect()) {
-    case Progress::kWaits:
+    case Progress::kWouldBlock:
       return false;
     case Progress::kFailed:
       loop().Remove(socket_->descriptor(), *this);
@@ -123,7 +123,7 @@ void ClientConnection::Read() {
   std::array<char, kReadBytes> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
   for (int i = 0; i < kMaxReadsPerBatch && is_open_; ++i) {
     const auto [progress, got] = socket_->Read(bytes);
-    if (progress == Progress::kWaits) {
+    if (progress == Progress::kWouldBlock) {
       return;
     }
     if (progress == Progress::kFailed) {

@@ -72,7 +72,7 @@ ClientSocket::Progress ClientSocket::ConnectTcp() {
   }
   pollfd ready{.fd = socket_.get(), .events = POLLOUT, .revents = 0};
   if (poll(&ready, 1, 0) <= 0) {
-    return Progress::kWaits;
+    return Progress::kWouldBlock;
   }
   int error = 0;
   socklen_t length = sizeof(error);
@@ -101,8 +101,8 @@ ClientSocket::Progress ClientSocket::Connect() {
   switch (tls_->ContinueHandshake()) {
     case TlsSession::Progress::kDone:
       return Progress::kDone;
-    case TlsSession::Progress::kWaits:
-      return tls_->Flush() ? Progress::kWaits : Fail(kClosedByServer);
+    case TlsSession::Progress::kWouldBlock:
+      return tls_->Flush() ? Progress::kWouldBlock : Fail(kClosedByServer);
     case TlsSession::Progress::kFailed:
       break;
   }
@@ -124,8 +124,8 @@ ClientSocket::IoResult ClientSocket::Read(std::span<char> into) {
       return {.progress = Fail(tls_->error().empty() ? kClosedByServer : tls_->error()),
               .bytes = 0};
     }
-    return {.progress =
-                read.progress == TlsSession::Progress::kDone ? Progress::kDone : Progress::kWaits,
+    return {.progress = read.progress == TlsSession::Progress::kDone ? Progress::kDone
+                                                                     : Progress::kWouldBlock,
             .bytes = read.bytes};
   }
   for (;;) {
@@ -134,7 +134,7 @@ ClientSocket::IoResult ClientSocket::Read(std::span<char> into) {
       return {.progress = Progress::kDone, .bytes = static_cast<std::size_t>(got)};
     }
     if (got < 0 && errno == EAGAIN) {
-      return {.progress = Progress::kWaits, .bytes = 0};
+      return {.progress = Progress::kWouldBlock, .bytes = 0};
     }
     if (got == 0 || errno != EINTR) {
       return {.progress = Fail(got == 0 ? kClosedByServer : std::strerror(errno)), .bytes = 0};
@@ -149,7 +149,7 @@ ClientSocket::IoResult ClientSocket::Write(std::string_view bytes) {
     if (written.failed) {
       return {.progress = Fail(kClosedByServer), .bytes = 0};
     }
-    return {.progress = written.bytes == bytes.size() ? Progress::kDone : Progress::kWaits,
+    return {.progress = written.bytes == bytes.size() ? Progress::kDone : Progress::kWouldBlock,
             .bytes = written.bytes};
   }
   std::size_t total = 0;
@@ -159,7 +159,7 @@ ClientSocket::IoResult ClientSocket::Write(std::string_view bytes) {
     if (sent >= 0) {
       total += static_cast<std::size_t>(sent);
     } else if (errno == EAGAIN) {
-      return {.progress = Progress::kWaits, .bytes = total};
+      return {.progress = Progress::kWouldBlock, .bytes = total};
     } else if (errno != EINTR) {
       return {.progress = Fail(std::strerror(errno)), .bytes = total};
     }

@@ -26,7 +26,7 @@ namespace lockstep {
 
 class ClientSocket {
  public:
-  enum class Progress : std::uint8_t { kDone, kWaits, kFailed };
+  enum class Progress : std::uint8_t { kDone, kWouldBlock, kFailed };
   struct IoResult {
     Progress progress;  // kWouldBlock: the socket cannot transfer more now
     std::size_t bytes;

@@ -30,7 +30,7 @@ Progress Connect(ClientSocket& socket) {
         (progress == Progress::kFailed && !socket.TryNextAddress())) {
       return progress;
     }
-    if (progress == Progress::kWaits) {
+    if (progress == Progress::kWouldBlock) {
       EXPECT_TRUE(socket.Wait(POLLIN, 10'000));
     }
   }
@@ -49,7 +49,7 @@ TEST(ClientSocketTest, TriesAllAddressesOfAHost) {
   EXPECT_EQ(recv(peer.get(), bytes.data(), bytes.size(), 0), 5);
   EXPECT_EQ(std::string_view(bytes.data()), "hello");
   EXPECT_FALSE(socket->TryNextAddress()) << "already connected";
-  EXPECT_EQ(socket->Read(bytes).progress, Progress::kWaits);
+  EXPECT_EQ(socket->Read(bytes).progress, Progress::kWouldBlock);
 }
 
 TEST(ClientSocketTest, ReportsTheErrorWhenAllAddressesFail) {

@@ -34,7 +34,7 @@ void Connector::Begin(const Address& server, Callback callback) {
 
 void Connector::LookUp(const std::string& name, const Address& server) {
   if (!resolver_) {
-    resolver_.emplace("names", ThreadKind::kPatient, kMaxLookups);
+    resolver_.emplace("names", ThreadKind::kBackground, kMaxLookups);
   }
   const bool is_posted = resolver_->TryPost([this, name, server] {
     loop_.Post([this, name, found = ResolveAll(server)] { OnResolved(name, found); });

@@ -64,7 +64,7 @@ class HttpClient::Impl {
     Connect(std::move(request));
   }
 
-  [[nodiscard]] std::size_t under_way() const { return in_flight_; }
+  [[nodiscard]] std::size_t in_flight() const { return in_flight_; }
 
  private:
   struct PendingRequest {
@@ -235,6 +235,6 @@ HttpClient::HttpClient(IoThread& loop) : impl_(std::make_unique<Impl>(loop)) {}
 HttpClient::~HttpClient() = default;
 
 void HttpClient::Send(HttpCall call, Done done) { impl_->Send(std::move(call), std::move(done)); }
-std::size_t HttpClient::under_way() const { return impl_->under_way(); }
+std::size_t HttpClient::in_flight() const { return impl_->in_flight(); }
 
 }  // namespace lockstep

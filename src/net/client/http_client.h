@@ -59,7 +59,7 @@ class HttpClient {
   // Calls `done` once, never before Send has returned.
   void Send(HttpCall call, Done done);
 
-  [[nodiscard]] std::size_t under_way() const;
+  [[nodiscard]] std::size_t in_flight() const;
 
  private:
   class Impl;

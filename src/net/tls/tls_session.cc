@@ -113,7 +113,7 @@ TlsSession::~TlsSession() = default;
 TlsSession::Progress TlsSession::ClassifyError(int result) {
   const int kind = SSL_get_error(ssl_.get(), result);
   if (kind == SSL_ERROR_WANT_READ && !broken_) {
-    return Progress::kWaits;
+    return Progress::kWouldBlock;
   }
   if (kind == SSL_ERROR_SSL) {
     const unsigned long why = ERR_peek_last_error();

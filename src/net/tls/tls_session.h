@@ -20,7 +20,7 @@ namespace lockstep {
 class TlsSession {
  public:
   enum class Side : std::uint8_t { kServer, kClient };
-  enum class Progress : std::uint8_t { kDone, kWaits, kFailed };
+  enum class Progress : std::uint8_t { kDone, kWouldBlock, kFailed };
   struct ReadResult {
     Progress progress;  // kWouldBlock: no data yet; kFailed: closed, cleanly or not
     std::size_t bytes;

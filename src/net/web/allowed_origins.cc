@@ -59,7 +59,7 @@ Result<AllowedOrigins> AllowedOrigins::Parse(std::string_view list) {
     auto origin = ParseOrigin(entry);
     if (!origin) {
       return Error(StatusCode::kInvalidArgument,
-                   "'" + ShownText(entry) +
+                   "'" + PrintableText(entry) +
                        "' is not an origin; write https://HOST or http://HOST:PORT, or just *");
     }
     allowed.origins_->insert(std::move(*origin));

@@ -227,7 +227,7 @@ std::size_t HttpConnection::ParseRequest(std::string_view bytes) {
       if (is_first_part) {
         SetDeadline(loop().NowNs() + loop().limits().request_timeout_ns);
       }
-      if (parser_->TakeExpectation()) {
+      if (parser_->ConsumeExpectContinue()) {
         iovec part{.iov_base = const_cast<char*>(kContinue.data()), .iov_len = kContinue.size()};
         if (Write(std::span(&part, 1)).bytes != kContinue.size()) {
           Close();  // the peer has not read earlier responses
@@ -305,7 +305,7 @@ void HttpConnection::Dispatch(std::string_view rest) {
                        : TooManyConnections());
   } else if (route == nullptr) {
     Respond(MakeErrorReply(404, kCodeUnknown, "There is nothing at this path."));
-  } else if (route->websocket != nullptr && AsksForWebSocket(request)) {
+  } else if (route->websocket != nullptr && IsWebSocketUpgrade(request)) {
     UpgradeTo(*route, request, rest);
   } else if (route->http != nullptr) {
     Handle(*route);
@@ -391,7 +391,7 @@ void HttpConnection::HandOver(const WebRoute& route, std::string response, std::
                                  .response = std::move(response),
                                  .received = std::string(rest),
                                  .handler = route.websocket,
-                                 .takes_bytes = route.takes_bytes,
+                                 .is_binary = route.is_binary,
                                  .max_messages_per_second = route.max_messages_per_second});
 }
 

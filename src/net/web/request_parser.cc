@@ -155,7 +155,7 @@ std::size_t RequestParser::Feed(std::string_view bytes) {
   return consumed;
 }
 
-bool RequestParser::TakeExpectation() {
+bool RequestParser::ConsumeExpectContinue() {
   const bool waits = expects_continue_ && state_ == State::kNeedsMore && beast_->is_header_done() &&
                      request_.is_http_1_1() && request_.body_.empty();
   if (waits) {

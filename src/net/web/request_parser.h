@@ -84,7 +84,7 @@ class RequestParser {
   // Valid in state kBad: 400, 413, 431 or 505.
   [[nodiscard]] unsigned bad_status() const { return bad_status_; }
   // Returns true once for a request whose client is waiting for 100 Continue.
-  [[nodiscard]] bool TakeExpectation();
+  [[nodiscard]] bool ConsumeExpectContinue();
 
   // Valid in state kComplete.
   [[nodiscard]] const ParsedRequest& request() const { return request_; }

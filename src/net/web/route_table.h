@@ -30,7 +30,7 @@ struct WebRoute {
   // With 0, only the frame rate limit applies.
   std::uint32_t max_messages_per_second = 0;
   // Messages are binary in both directions.
-  bool takes_bytes = false;
+  bool is_binary = false;
   // Requests are handled even before SetServing.
   bool always_serves = false;
   // If true, the handlers may be called on any trading loop. Otherwise they run on the first loop,

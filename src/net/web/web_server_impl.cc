@@ -93,10 +93,10 @@ Status WebServer::Impl::Listen() {
        .max_connections_per_address = limits.max_connections_per_address,
        .is_proxy = [this](std::string_view peer) { return proxies().Trusts(peer); },
        .certificate = options_.tls,
-       .door = {.timeout_ns = limits.request_timeout_ns,
-                .reserved_connections = limits.reserved_connections,
-                .plaintext_response =
-                    [&clock = services_.clock] { return TlsRequiredResponse(clock); }}},
+       .handshaker = {.timeout_ns = limits.request_timeout_ns,
+                      .reserved_connections = limits.reserved_connections,
+                      .plaintext_response =
+                          [&clock = services_.clock] { return TlsRequiredResponse(clock); }}},
       services_.trading, counters_,
       [this](AcceptedSocket accepted) { OnAccepted(std::move(accepted)); });
   if (!listener) {
@@ -131,7 +131,7 @@ std::optional<std::string> WebServer::Impl::WhyNotLeading() const {
 
 void WebServer::Impl::OnAccepted(AcceptedSocket accepted) {
   WebLoop& loop =
-      accepted.place.granted() ? *trading_[next_trading_++ % trading_.size()] : first_loop();
+      accepted.slot.granted() ? *trading_[next_trading_++ % trading_.size()] : first_loop();
   if (&loop == &first_loop()) {
     Serve(std::move(accepted), loop);
     return;

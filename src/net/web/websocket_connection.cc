@@ -43,8 +43,8 @@ void WebSocketConnection::Open(WebLoop& loop, UpgradedConnection upgraded) {
 WebSocketConnection::WebSocketConnection(UpgradedConnection& upgraded, WebLoop& loop)
     : TcpConnection(std::move(upgraded.connection), loop),
       loop_(loop),
-      message_opcode_(upgraded.takes_bytes ? WebSocketOpcode::kBinary : WebSocketOpcode::kText),
-      reader_(loop.limits().max_message_bytes, upgraded.takes_bytes),
+      message_opcode_(upgraded.is_binary ? WebSocketOpcode::kBinary : WebSocketOpcode::kText),
+      reader_(loop.limits().max_message_bytes, upgraded.is_binary),
       messages_(upgraded.max_messages_per_second),
       // A route's message limit may exceed the frame limit. Allow two fragments per message.
       frames_(std::max(loop.limits().max_frames_per_second, 2 * upgraded.max_messages_per_second)),

@@ -32,7 +32,7 @@ struct UpgradedConnection {
   std::string response;  // the handshake response
   std::string received;  // bytes that followed the request
   WebSocketHandler* handler = nullptr;
-  bool takes_bytes = false;
+  bool is_binary = false;
   std::uint32_t max_messages_per_second = 0;
 };
 

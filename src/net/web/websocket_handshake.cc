@@ -23,7 +23,7 @@ bool IsKey(std::string_view key) {
 
 }  // namespace
 
-bool AsksForWebSocket(const ParsedRequest& request) {
+bool IsWebSocketUpgrade(const ParsedRequest& request) {
   return request.asks_for_upgrade() && ListsToken(request.Header("Upgrade"), "websocket");
 }
 

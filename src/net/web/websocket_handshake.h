@@ -10,7 +10,7 @@
 namespace lockstep {
 
 // True for any WebSocket upgrade request, even an invalid one.
-[[nodiscard]] bool AsksForWebSocket(const ParsedRequest& request);
+[[nodiscard]] bool IsWebSocketUpgrade(const ParsedRequest& request);
 
 // Builds the 101 response; `date` comes from HttpDate. kUnimplemented: a version other than 13.
 // kInvalidArgument: the request violates the RFC.

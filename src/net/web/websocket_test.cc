@@ -248,7 +248,7 @@ TEST_F(WebSocketTest, ClosesAtTheMaxLifetime) {
 }
 
 TEST_F(WebSocketTest, BinaryRouteAcceptsOnlyBinaryMessages) {
-  Start({}, {{.path = "/bytes", .websocket = &echo_, .takes_bytes = true}});
+  Start({}, {{.path = "/bytes", .websocket = &echo_, .is_binary = true}});
   Connection connection(port());
   EXPECT_THAT(connection.Upgrade("/bytes"), StartsWith("HTTP/1.1 101 "));
   EXPECT_EQ(connection.ReadFrame()->opcode, 2U);

@@ -43,13 +43,13 @@ std::vector<MemberAddresses> MembersOf(const ExchangeConfig& config, bool with_o
   return addresses;
 }
 
-void ComplainOfCluster(const std::string& text) {
+void PrintClusterError(const std::string& text) {
   std::fprintf(stderr, "cluster: %s\n", text.c_str());
 }
 
-SeenNode AskNode(const MemberAddresses& addresses) {
+SurveyedNode QueryNode(const MemberAddresses& addresses) {
   const SystemClock clock;
-  SeenNode seen{.addresses = addresses, .status = {}, .json = {}, .trouble = {}};
+  SurveyedNode seen{.addresses = addresses, .status = {}, .json = {}, .trouble = {}};
   RestClient client(addresses.rest);
   const std::int64_t sent_ns = clock.WallNs();
   auto response = client.Send(MakePublicRequest("/cluster/v1/status"), kTimeoutMs);
@@ -73,22 +73,22 @@ SeenNode AskNode(const MemberAddresses& addresses) {
   return seen;
 }
 
-std::vector<SeenNode> AskAllNodes(const std::string& address) {
-  const SeenNode first = AskNode({.id = -1, .rest = address, .sbe = {}});
+std::vector<SurveyedNode> QueryAllNodes(const std::string& address) {
+  const SurveyedNode first = QueryNode({.id = -1, .rest = address, .sbe = {}});
   if (!first.status) {
-    ComplainOfCluster(address + ": " + first.trouble);
+    PrintClusterError(address + ": " + first.trouble);
     return {};
   }
-  std::vector<SeenNode> all;
+  std::vector<SurveyedNode> all;
   for (const MemberAddresses& member : first.status->members) {
-    all.push_back(AskNode(member));
+    all.push_back(QueryNode(member));
   }
   return all;
 }
 
-const SeenNode* LeaderOf(const std::vector<SeenNode>& all) {
+const SurveyedNode* LeaderOf(const std::vector<SurveyedNode>& all) {
   const auto leader = std::ranges::find_if(
-      all, [](const SeenNode& seen) { return seen.status && seen.status->takes_commands; });
+      all, [](const SurveyedNode& seen) { return seen.status && seen.status->takes_commands; });
   return leader == all.end() ? nullptr : &*leader;
 }
 

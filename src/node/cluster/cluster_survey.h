@@ -18,7 +18,7 @@ struct ClusterArguments {
   bool json = false;
 };
 
-struct SeenNode {
+struct SurveyedNode {
   MemberAddresses addresses;
   std::optional<NodeStatus> status;
   std::string json;
@@ -29,13 +29,13 @@ struct SeenNode {
 // The members in the settings, without this node unless `with_own`.
 [[nodiscard]] std::vector<MemberAddresses> MembersOf(const ExchangeConfig& config, bool with_own);
 
-void ComplainOfCluster(const std::string& text);
+void PrintClusterError(const std::string& text);
 
-[[nodiscard]] SeenNode AskNode(const MemberAddresses& addresses);
+[[nodiscard]] SurveyedNode QueryNode(const MemberAddresses& addresses);
 // Queries all members that the node at `address` lists. If that node does not respond, prints the
 // error to stderr and returns nothing.
-[[nodiscard]] std::vector<SeenNode> AskAllNodes(const std::string& address);
+[[nodiscard]] std::vector<SurveyedNode> QueryAllNodes(const std::string& address);
 // Returns null if no node accepts commands.
-[[nodiscard]] const SeenNode* LeaderOf(const std::vector<SeenNode>& all);
+[[nodiscard]] const SurveyedNode* LeaderOf(const std::vector<SurveyedNode>& all);
 
 }  // namespace lockstep

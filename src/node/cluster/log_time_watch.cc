@@ -24,7 +24,7 @@ std::string LogTimeWatch::ReadCourse(const std::string& data_directory) {
 
 // A failed write affects only the next run, whose clock then jumps at startup.
 void LogTimeWatch::SaveCourse() {
-  std::string course = own_.CourseText();
+  std::string course = own_.SlewText();
   if (course == kept_) {
     return;
   }

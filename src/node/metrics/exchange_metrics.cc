@@ -125,7 +125,7 @@ void AddHistoryMetrics(Metrics& metrics, const HistoryRecorder& history) {
         &Summary::durable_position);
   gauge("backlog_bytes", "Bytes of events in memory, not yet stored", &Summary::backlog_bytes);
   gauge("spool_bytes", "Bytes of events in the spool file, not yet stored", &Summary::spool_bytes);
-  gauge("questions", "Queries waiting for their log position", &Summary::questions);
+  gauge("questions", "Queries waiting for their log position", &Summary::pending_queries);
   counter("spooled_bytes", "Bytes that went through the spool file", &Summary::spooled_bytes);
   counter("rows", "Rows written", &Summary::rows);
   counter("write_errors", "Failed write attempts", &Summary::write_errors);

@@ -33,10 +33,10 @@ void AddDiverted(Metrics& metrics, const char* gateway, const ClusterCounters& c
 void AddClusterMetrics(Metrics& metrics, const ClusterMetricsSources& sources) {
   const ClusterMembership& cluster = sources.cluster;
   metrics.AddGauge("lockstep_cluster_takes_commands", "1: this node accepts commands", {},
-                   [&cluster] { return cluster.TakesCommands() ? 1.0 : 0.0; });
+                   [&cluster] { return cluster.AcceptsCommands() ? 1.0 : 0.0; });
   metrics.AddGauge("lockstep_cluster_holds_lease", "1: this node may serve signed queries", {},
                    [&cluster, &clock = sources.clock] {
-                     return cluster.MayResponseQueries(clock.MonotonicNs()) ? 1.0 : 0.0;
+                     return cluster.MayServeQueries(clock.MonotonicNs()) ? 1.0 : 0.0;
                    });
   metrics.AddGauge("lockstep_cluster_leader", "Member id of the leader; -1: unknown", {},
                    [&cluster] { return static_cast<double>(cluster.leadership().leader()); });

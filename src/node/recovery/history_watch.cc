@@ -25,7 +25,7 @@ std::string HistoryWatch::Describe() const {
     return "history is damaged: " + damage.message();
   }
   if (const std::int64_t position = differs_at_.load(); position != 0) {
-    return fmt::format("history differs from that of a majority near position {}", position);
+    return fmt::format("history differs from the majority's near position {}", position);
   }
   const auto gap = history_.first_gap();
   return gap ? fmt::format("history lacks the positions after {} up to {}", gap->after, gap->up_to)
@@ -36,7 +36,7 @@ void HistoryWatch::Compare(std::span<const NodeStatus> others) {
   std::vector<std::vector<DigestAt>> sums;
   std::ranges::transform(others, std::back_inserter(sums), &NodeStatus::history_sums);
   const DivergenceFinding finding =
-      JudgeSums(history_.trail().Recent(), sums, config_.members.size());
+      CompareSums(history_.trail().Recent(), sums, config_.members.size());
   if (finding.verdict == Verdict::kMinority) {
     differs_at_.store(finding.position);
   }
@@ -60,7 +60,7 @@ void HistoryWatch::Step(const Newcomer& own, std::span<const NodeStatus> others)
         config_.members.size() / 2) {
       history_.RejectQueriesAfterGap(false);
     }
-  } else if (!WhoCanHeal(own, others, config_.members.size()).donors.empty() &&
+  } else if (!FindHealDonors(own, others, config_.members.size()).donors.empty() &&
              !std::exchange(has_tried_, true)) {
     std::fprintf(stderr, "cluster: %s\n", fault.c_str());
     HealByRestart(config_, fault, {});

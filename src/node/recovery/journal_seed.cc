@@ -129,7 +129,7 @@ Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
     return std::unexpected(files.error());
   }
   return BackupManifest{.position = position,
-                        .made_ns = exchange->clock.WallNs(),
+                        .created_ns = exchange->clock.WallNs(),
                         .origin = "the exchange in " + data_directory,
                         .files = std::move(*files)};
 }

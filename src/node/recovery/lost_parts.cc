@@ -71,7 +71,7 @@ Status Lost(const std::string& part, const std::string& advice) {
 
 Status CheckAuditLog(const ExchangeConfig& config) {
   const std::string path = config.data_directory + "/" + kAuditLog;
-  if (config.begin_anew || Exists(path) || !HasHeld(config.data_directory, kAuditLog)) {
+  if (config.begin_anew || Exists(path) || !IsListedInContents(config.data_directory, kAuditLog)) {
     return Status::Ok();
   }
   return Lost(path, std::string("Put it back, or restore it from a backup; or, to begin a new "
@@ -92,7 +92,7 @@ Result<std::int64_t> EndOfHistory(const std::string& data) {
 }
 
 // The newest intact snapshot. Its position is 0 if there is none.
-SnapshotFacts NewestSnapshot(const std::string& data) {
+SnapshotMetadata NewestSnapshot(const std::string& data) {
   const SnapshotStore snapshots(SnapshotDirectoryOf(data), nullptr);
   for (const std::int64_t position : snapshots.Positions().value_or(std::vector<std::int64_t>())) {
     if (const auto facts = VerifySnapshotFile(snapshots.PathOf(position))) {
@@ -138,13 +138,13 @@ Status CheckWithoutLog(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   const std::string directory = LogDirectoryOf(data);
   const bool has_snapshot = ContainsFile(SnapshotDirectoryOf(data), ".snapshot");
-  if (!HasHeld(data, kJournal) && !has_snapshot && !HistoryHasRows(data)) {
+  if (!IsListedInContents(data, kJournal) && !has_snapshot && !HistoryHasRows(data)) {
     return Status::Ok();
   }
   if (config.begin_anew) {
     return StartNewLog(config);
   }
-  const SnapshotFacts newest = NewestSnapshot(data);
+  const SnapshotMetadata newest = NewestSnapshot(data);
   const std::string left =
       newest.position == 0
           ? std::string("with an empty market")
@@ -189,7 +189,7 @@ Status SetSnapshotsAside(const std::string& data, std::int64_t log_begin) {
 
 Status CheckHistory(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
-  if (HasHistory(data) || !HasHeld(data, kHistory)) {
+  if (HasHistory(data) || !IsListedInContents(data, kHistory)) {
     return Status::Ok();
   }
   const auto log = ListSegments(LogDirectoryOf(data));
@@ -215,10 +215,12 @@ Status CheckHistory(const ExchangeConfig& config) {
 std::string LostPartOf(const std::string& data) {
   // A cluster that was seeded from another log starts without an archive.
   const bool is_seeded = Exists(data + "/" + kLogBaseName) && !Exists(data + "/cluster");
-  if (HasHeld(data, kArchive) && !Exists(data + "/archive/archive.catalog") && !is_seeded) {
+  if (IsListedInContents(data, kArchive) && !Exists(data + "/archive/archive.catalog") &&
+      !is_seeded) {
     return data + "/" + kArchive;
   }
-  return HasHeld(data, kHistory) && !HasHistory(data) ? data + "/" + kHistory : std::string();
+  return IsListedInContents(data, kHistory) && !HasHistory(data) ? data + "/" + kHistory
+                                                                 : std::string();
 }
 
 }  // namespace
@@ -254,13 +256,13 @@ Status CheckNodeParts(const ExchangeConfig& config) {
     return Status::Ok();
   }
   std::fprintf(stderr, "heal: %s is missing. %s\n", lost.c_str(), advice.c_str());
-  return NoteHealDue(data, lost + " is missing", {}, SystemClock().WallNs());
+  return RecordHealDue(data, lost + " is missing", {}, SystemClock().WallNs());
 }
 
-void NoteParts(const ExchangeConfig& config) {
+void RecordParts(const ExchangeConfig& config) {
   for (const char* const part :
        {config.members.empty() ? kJournal : kArchive, kHistory, kAuditLog}) {
-    if (const Status noted = NoteContents(config.data_directory, part); !noted.ok()) {
+    if (const Status noted = AddToContents(config.data_directory, part); !noted.ok()) {
       std::fprintf(stderr, "a loss of %s would not be noticed: %s\n", part,
                    noted.message().c_str());
     }

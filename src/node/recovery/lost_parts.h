@@ -39,6 +39,6 @@ namespace lockstep {
 
 // Records that all parts exist, so that later starts detect a loss. Call once the process is
 // serving. If the record cannot be written, warns on stderr that a later loss may go undetected.
-void NoteParts(const ExchangeConfig& config);
+void RecordParts(const ExchangeConfig& config);
 
 }  // namespace lockstep

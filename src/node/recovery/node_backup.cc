@@ -46,13 +46,13 @@ NodeBackup::NodeBackup(const Parts& parts)
 
 void NodeBackup::Start() {
   thread_ = std::thread([this] {
-    DescribeThread("backup", ThreadKind::kPatient);
+    ConfigureThread("backup", ThreadKind::kBackground);
     Run();
   });
   Enqueue([this] { [[maybe_unused]] const Status ignored = Clear(); });
 }
 
-void NodeBackup::Stop() { EndThread(thread_, mutex_, stopping_, changed_); }
+void NodeBackup::Stop() { StopThread(thread_, mutex_, stopping_, changed_); }
 
 void NodeBackup::Run() {
   std::unique_lock lock(mutex_);
@@ -140,7 +140,7 @@ Result<BackupManifest> NodeBackup::TryToMake() const {
     return std::unexpected(status);
   }
   const auto position = parts_.sequencer.CopyTo(
-      directory_, {.holds = held, .not_behind = parts_.history.stored_position()});
+      directory_, {.complete_up_to = held, .upper_bound = parts_.history.stored_position()});
   if (!position) {
     return std::unexpected(position.error());
   }
@@ -152,7 +152,7 @@ Result<BackupManifest> NodeBackup::TryToMake() const {
     return std::unexpected(files.error());
   }
   return BackupManifest{.position = *position,
-                        .made_ns = parts_.clock.WallNs(),
+                        .created_ns = parts_.clock.WallNs(),
                         .origin = parts_.origin,
                         .files = std::move(*files)};
 }

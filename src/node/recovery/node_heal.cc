@@ -59,9 +59,9 @@ class Healer {
   }
 
   [[nodiscard]] Status Run() {
-    for (std::size_t failed = 0; !StopSignalWaits();) {
+    for (std::size_t failed = 0; !IsStopSignalPending();) {
       const HealResponse response =
-          WhoCanHeal(own_, others_.Fresh(kFreshStatusNs), config_.members.size());
+          FindHealDonors(own_, others_.Fresh(kFreshStatusNs), config_.members.size());
       if (response.donors.empty()) {
         Wait("no majority can do without this node's data yet: " + response.why_not,
              kPollIntervalNs);
@@ -130,7 +130,7 @@ class Healer {
 
   // A copy may take minutes and is worthless if incomplete, so exit immediately.
   static void ExitOnStopSignal() {
-    if (StopSignalWaits()) {
+    if (IsStopSignalPending()) {
       ReportHeal("stopped before this node had healed; the next start continues");
       std::_Exit(EXIT_FAILURE);
     }
@@ -147,9 +147,9 @@ class Healer {
     const bool may_store_evidence = is_evidence_ || !std::filesystem::exists(evidence, error);
     const bool keeps = has_space && may_store_evidence && own_.recorded > own_.log_base;
     const Status taken =
-        TakeIn(data, manifest, keeps ? OldData::kKeepAsEvidence : OldData::kRemove);
+        InstallBackup(data, manifest, keeps ? OldData::kKeepAsEvidence : OldData::kRemove);
     if (taken.ok() && keeps) {
-      ReportHeal("its former data are kept in " + evidence + "; remove it after inspection");
+      ReportHeal("its old data is kept in " + evidence + "; remove it after inspection");
     } else if (taken.ok()) {
       ReportHeal(fmt::format("its old data was removed; the disk has {:.1f} MiB free",
                              static_cast<double>(free) / kBytesPerMib));
@@ -196,7 +196,7 @@ Status HealIfDue(const ExchangeConfig& config) {
 
 }  // namespace
 
-bool StopSignalWaits() {
+bool IsStopSignalPending() {
   sigset_t pending;
   sigemptyset(&pending);
   sigpending(&pending);
@@ -208,7 +208,7 @@ Status FinishReseed(const std::string& data_directory) {
   if (!lock) {
     return lock.error();
   }
-  const auto finished = FinishTakingIn(data_directory);
+  const auto finished = FinishRestore(data_directory);
   if (finished && *finished) {
     std::fprintf(stderr, "cluster: finished an interrupted restore or reseed\n");
   }
@@ -236,12 +236,12 @@ void HealByRestart(const ExchangeConfig& config, const std::string& why, const s
   if (!config.heals || config.members.size() == 1) {
     return;
   }
-  const Status noted = NoteHealDue(config.data_directory, why, seen, SystemClock().WallNs());
+  const Status noted = RecordHealDue(config.data_directory, why, seen, SystemClock().WallNs());
   if (!noted.ok()) {
-    ReportHeal("this node does not heal by itself: " + noted.message() + ". See docs/healing.md");
+    ReportHeal("this node cannot heal automatically: " + noted.message() + ". See docs/healing.md");
     return;
   }
-  ReportHeal("this node starts again, and then heals");
+  ReportHeal("this node is restarting to heal");
   RestartProcess();
 }
 

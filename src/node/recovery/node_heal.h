@@ -39,6 +39,6 @@ void HealByRestart(const ExchangeConfig& config, const std::string& why, const s
 [[nodiscard]] AeronOptions HealingAeronOptions(const ExchangeConfig& config, const Clock& clock);
 
 // Whether SIGTERM or SIGINT is pending. The process blocks these signals and handles them later.
-[[nodiscard]] bool StopSignalWaits();
+[[nodiscard]] bool IsStopSignalPending();
 
 }  // namespace lockstep

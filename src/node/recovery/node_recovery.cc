@@ -63,12 +63,12 @@ std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
 
 std::string NodeRecovery::WhyForeign(std::span<const NodeStatus> all) const {
   const std::string own = identity_.id();
-  const std::string theirs = IdOfMajority(all, config_.members.size());
+  const std::string theirs = MajorityClusterId(all, config_.members.size());
   if (own.empty() || theirs.empty() || own == theirs) {
     return {};
   }
   return fmt::format(
-      "its data belong to cluster {}, and the other members are cluster {}. It may contain "
+      "its data belongs to cluster {}, and the other members are cluster {}. It may contain "
       "orders that the others lack, so keep a copy",
       own, theirs);
 }

@@ -22,7 +22,7 @@ namespace lockstep {
 
 struct AuthServerConfig {
   AuthPlace place;
-  HttpPlace http = {.address = "127.0.0.1:8070"};
+  HttpPortOptions http = {.address = "127.0.0.1:8070"};
   // The secret file shared with the gateways. Empty if no gateway runs in another process.
   std::string feed_secret;
   UserSettings users;

@@ -40,17 +40,17 @@ Status CoordinatorServer::Run() {
   }
   keys_ = std::move(*keys);
   // All versions create the audit log after the store.
-  const StorePlace place{.directory = config_.data_directory,
-                         .file = "coordinator.db",
-                         .etcd = config_.etcd,
-                         .later_file = "audit.log",
-                         .begin_anew = config_.begin_anew};
+  const StoreLocation place{.directory = config_.data_directory,
+                            .file = "coordinator.db",
+                            .etcd = config_.etcd,
+                            .later_file = "audit.log",
+                            .begin_anew = config_.begin_anew};
   auto store = OpenRecordStore(place, clock_);
   if (!store) {
     return store.error();
   }
   store_ = std::move(*store);
-  if (Status noted = NoteRecordStore(place, *store_); !noted.ok()) {
+  if (Status noted = RegisterRecordStore(place, *store_); !noted.ok()) {
     return noted;
   }
   auto audit = AuditLog::Open(config_.data_directory + "/audit.log", clock_);
@@ -59,7 +59,7 @@ Status CoordinatorServer::Run() {
   }
   audit_ = std::move(*audit);
   coordinator_ = std::make_unique<Coordinator>(
-      Coordinator::Surroundings{.clock = clock_,
+      Coordinator::Dependencies{.clock = clock_,
                                 .keys = keys_->store(),
                                 .audit = *audit_,
                                 .loop = loop_,

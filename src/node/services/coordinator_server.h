@@ -24,8 +24,8 @@ namespace lockstep {
 
 struct CoordinatorServerConfig {
   std::string data_directory = "coordinator";
-  EtcdPlace etcd = {.prefix = "lockstep/coordinator/"};  // stores the map, if configured
-  HttpPlace http = {.address = "127.0.0.1:8060"};
+  EtcdLocation etcd = {.prefix = "lockstep/coordinator/"};  // stores the map, if configured
+  HttpPortOptions http = {.address = "127.0.0.1:8060"};
   std::string key_directory;  // holds the operators' keys; empty: the data directory
   AuthConfig auth;            // additional keys from the Auth service
   bool begin_anew = false;    // whether an empty map may replace one that was lost

@@ -52,7 +52,8 @@ Status EdgeServer::Run() {
   auto follower = PartitionFollower::Start(
       {.coordinators = std::move(*coordinators),
        .copy_path = config_.map_path,
-       .tell = [](const std::string& line) { std::fprintf(stderr, "edge: %s\n", line.c_str()); },
+       .log_line =
+           [](const std::string& line) { std::fprintf(stderr, "edge: %s\n", line.c_str()); },
        .on_change =
            [this](std::shared_ptr<const PartitionState> state) { view_.Set(std::move(state)); }},
       clock_);
@@ -77,7 +78,7 @@ Status EdgeServer::Run() {
   }
   metrics_.AddGauge("lockstep_edge_requests",
                     "Requests forwarded to a cluster and awaiting a response", {},
-                    [this] { return static_cast<double>(client_.under_way()); });
+                    [this] { return static_cast<double>(client_.in_flight()); });
   metrics_.AddGauge("lockstep_partition_map_age_seconds", "Time since a Coordinator last responded",
                     {}, [this] { return static_cast<double>(follower_->AgeNs()) * 1e-9; });
   auto web = WebServer::Start(*options,

@@ -34,7 +34,7 @@ namespace lockstep {
 
 struct EdgeServerConfig {
   std::string coordinators;  // address:port, or several separated by commas
-  HttpPlace http = {.address = "127.0.0.1:8000"};
+  HttpPortOptions http = {.address = "127.0.0.1:8000"};
   std::string map_path;  // file for the last map; empty: the map is not saved
 };
 

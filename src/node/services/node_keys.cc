@@ -167,7 +167,7 @@ Status NodeKeys::Connect(const ExchangeConfig& config) {
   KeyFeed::Options options;
   options.copy_path = config.data_directory + "/keys.copy";
   options.max_age_ns = config.auth.max_age_ns;
-  options.tell = [](const std::string& line) { std::fprintf(stderr, "%s\n", line.c_str()); };
+  options.log_line = [](const std::string& line) { std::fprintf(stderr, "%s\n", line.c_str()); };
   options.on_late_account = [this](AccountId account) {
     if (!account.IsNone()) {
       new_accounts_.Add(account);

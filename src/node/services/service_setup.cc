@@ -27,7 +27,7 @@ void ForbidCoreFiles() {
   setrlimit(RLIMIT_CORE, &no_core);
 }
 
-Result<WebServerOptions> ToWebOptions(const HttpPlace& place) {
+Result<WebServerOptions> ToWebOptions(const HttpPortOptions& place) {
   const auto parsed = ParseHostPort(place.address, !place.tls.empty());
   if (!parsed) {
     return std::unexpected(parsed.error());

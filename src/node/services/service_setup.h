@@ -25,7 +25,7 @@ namespace lockstep {
 void ForbidCoreFiles();
 
 // The options of a service's HTTP port.
-struct HttpPlace {
+struct HttpPortOptions {
   std::string address = {};             // address:port
   CertificateFiles tls = {};            // empty: no TLS
   TrustedProxies trusted_proxies = {};  // proxies that may forward the client's address
@@ -34,7 +34,7 @@ struct HttpPlace {
 };
 
 // May fail with kInvalidArgument.
-[[nodiscard]] Result<WebServerOptions> ToWebOptions(const HttpPlace& place);
+[[nodiscard]] Result<WebServerOptions> ToWebOptions(const HttpPortOptions& place);
 
 // Adds the metrics of an Auth service in any process. The service must outlive the last scrape.
 void AddAuthMetrics(Metrics& metrics, const AuthService& service);

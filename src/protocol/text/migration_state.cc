@@ -32,7 +32,7 @@ void WriteMigrationState(JsonWriter& json, const MigrationState& state) {
   json.Field("cluster", state.cluster);
 }
 
-std::string ToJson(const MoveRows& rows) {
+std::string ToJson(const MigrationRows& rows) {
   return JsonObject([&](JsonWriter& json) {
     WriteMigrationState(json, rows.state);
     json.Field("position", rows.position);
@@ -52,8 +52,8 @@ Result<MigrationState> ParseMigrationState(std::string_view json) {
                                   });
 }
 
-Result<MoveRows> ParseMoveRows(std::string_view json) {
-  return ReadJson<MoveRows>(json, "the response", [](JsonReader& from, MoveRows& rows) {
+Result<MigrationRows> ParseMigrationRows(std::string_view json) {
+  return ReadJson<MigrationRows>(json, "the response", [](JsonReader& from, MigrationRows& rows) {
     rows.state = ReadState(from);
     from.Take("position", rows.position);
     from.Take("rows", rows.rows);

@@ -25,7 +25,7 @@ struct MigrationState {
 };
 
 // A page of symbol parts, cached request results or history rows.
-struct MoveRows {
+struct MigrationRows {
   MigrationState state;  // not set for request results
   // The log position of this page. For history: the rows so far cover everything before it.
   std::int64_t position = 0;
@@ -39,10 +39,10 @@ struct MoveRows {
 // Writes the state as members of an open JSON object.
 class JsonWriter;
 void WriteMigrationState(JsonWriter& json, const MigrationState& state);
-[[nodiscard]] std::string ToJson(const MoveRows& rows);
+[[nodiscard]] std::string ToJson(const MigrationRows& rows);
 
 // The parsers ignore unknown members.
 [[nodiscard]] Result<MigrationState> ParseMigrationState(std::string_view json);
-[[nodiscard]] Result<MoveRows> ParseMoveRows(std::string_view json);
+[[nodiscard]] Result<MigrationRows> ParseMigrationRows(std::string_view json);
 
 }  // namespace lockstep

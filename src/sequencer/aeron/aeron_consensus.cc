@@ -92,7 +92,7 @@ std::size_t AeronConsensus::Commit() {
     }
     return 0;
   }
-  FollowBlock();
+  PublishModuleState();
   const std::int64_t now_ns = options_.clock->MonotonicNs();
   hold_.OnDutyCycle(block_, now_ns);
   pacer_.OnDutyCycle(block_, now_ns - turn.uncounted_ns);
@@ -142,7 +142,7 @@ bool AeronConsensus::IsAheadInReplay() {
   return false;
 }
 
-void AeronConsensus::FollowBlock() {
+void AeronConsensus::PublishModuleState() {
   const bool in_election = block_.election != kAeronElectionClosed;
   threads_.SetInElection(in_election);
   PublishLogState({.end = {.term = block_.log_term, .position = block_.log_position},

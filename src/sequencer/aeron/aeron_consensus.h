@@ -64,7 +64,7 @@ class AeronConsensus final : public AeronConsensusHost {
   // Whether the consensus module must skip this duty cycle: see CanvassHold and ElectionPacer.
   [[nodiscard]] bool MustSkipCycle();
   [[nodiscard]] bool IsAheadInReplay();
-  void FollowBlock();
+  void PublishModuleState();
   void SnapshotIfDue();
 
   const AeronOptions& options_;

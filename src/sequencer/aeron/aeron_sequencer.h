@@ -106,8 +106,8 @@ class AeronSequencer final : public Sequencer {
   // Bounds of the history that is copied with the log: it contains everything up to
   // `complete_up_to`, and nothing after `upper_bound`.
   struct HistoryBounds {
-    std::int64_t holds = 0;
-    std::int64_t not_behind = 0;
+    std::int64_t complete_up_to = 0;
+    std::int64_t upper_bound = 0;
   };
   // Copies a snapshot and the log to an empty `directory`, laid out as a data directory, so that
   // another node can start from it. The copy contains:

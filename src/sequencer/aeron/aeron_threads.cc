@@ -7,7 +7,7 @@ namespace lockstep {
 void AeronThreads::SetUrgency(const char* thread, bool& is_urgent) const {
   if (traffic_.IsDense(options_.clock->MonotonicNs()) == is_urgent) {
     is_urgent = !is_urgent;
-    DescribeThread(thread, is_urgent ? ThreadKind::kUrgent : ThreadKind::kPrompt);
+    ConfigureThread(thread, is_urgent ? ThreadKind::kUrgent : ThreadKind::kLowLatency);
   }
 }
 
@@ -26,14 +26,14 @@ bool AeronThreads::HasConsensusWork() const {
 
 void AeronThreads::OnIoThread() {
   SetUrgency("aeron-io", io_is_urgent_);
-  StayOnCore(options_.cores.driver);
+  PinToCore(options_.cores.driver);
   sockets_.Add(io_waker_.fd());
 }
 
 void AeronThreads::WaitForIo() {
   SetUrgency("aeron-io", io_is_urgent_);
   if (options_.cores.driver != kNoCore || StaysAwake()) {
-    Relax();
+    YieldCore();
     return;
   }
   FindNewSockets();
@@ -60,13 +60,13 @@ void AeronThreads::FindNewSockets() {
 // ---- service thread ----
 
 void AeronThreads::OnServiceThread() {
-  DescribeThread("engine", ThreadKind::kPrompt);
-  StayOnCore(options_.cores.engine);
+  ConfigureThread("engine", ThreadKind::kLowLatency);
+  PinToCore(options_.cores.engine);
 }
 
 void AeronThreads::WaitForCommits() {
   if (options_.cores.engine != kNoCore || StaysAwake()) {
-    Relax();
+    YieldCore();
     return;
   }
   engine_waker_->Arm();

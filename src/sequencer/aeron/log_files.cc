@@ -48,8 +48,8 @@ Result<std::int64_t> AeronSequencer::CopyTo(const std::string& directory,
   const std::scoped_lock lock(log_files_mutex_);
   // The engine may be ahead of the committed position that the sequencer thread knows.
   const std::int64_t until =
-      std::max({history.not_behind, committed_position(), applied_position()});
-  const auto snapshot = AeronNode::CopyLog(directory, until, history.holds);
+      std::max({history.upper_bound, committed_position(), applied_position()});
+  const auto snapshot = AeronNode::CopyLog(directory, until, history.complete_up_to);
   if (!snapshot) {
     return std::unexpected(snapshot.error());
   }

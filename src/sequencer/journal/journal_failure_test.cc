@@ -165,7 +165,7 @@ TEST_P(FailedCallTest, NothingIsAcceptedAfterTheFailure) {
         RunDisabledTest("NoSuchTest", kDirectoryVariable, directory_.path(),
                         {"strace", "-E", kNoLeakCheck, "-f", "-qq", "-o", "/dev/null"});
     OutputToEnd(probe);
-    if (probe.AwaitEnd(60'000).value_or(-1) != 0) {
+    if (probe.AwaitExit(60'000).value_or(-1) != 0) {
       GTEST_SKIP() << "strace is missing or not permitted, so no failure can be injected";
     }
   }

@@ -113,7 +113,7 @@ class JournalTest : public testing::Test {
   const TemporaryDirectory directory_;
 
  private:
-  testing_support::KeptWarnings warnings_;
+  testing_support::WarningCollector warnings_;
 };
 
 // Appends the entries from `first` to `last`, commits and applies each one separately, and waits

@@ -20,7 +20,7 @@ namespace lockstep {
 [[nodiscard]] std::string SnapshotDirectoryOf(const std::string& directory);
 
 struct ReadOnlyReplay {
-  SnapshotFacts snapshot;  // position 0: no snapshot was used
+  SnapshotMetadata snapshot;  // position 0: no snapshot was used
   LogEnd end;
   std::int64_t replay_ns = 0;
 };

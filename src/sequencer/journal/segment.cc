@@ -74,7 +74,7 @@ Result<Segment> ReadSegmentHeader(const std::string& directory, const std::strin
     return Error(StatusCode::kUnimplemented, path + ": version " + std::to_string(header.version) +
                                                  " of the log cannot be read by this program");
   }
-  if (header.base != PositionOfFileName(name, kSegmentEnding)) {
+  if (header.base != ParsePositionFileName(name, kSegmentEnding)) {
     return Error(StatusCode::kCorruption,
                  path + ": offset 0: the segment is for position " + std::to_string(header.base));
   }
@@ -142,7 +142,7 @@ Result<std::vector<Segment>> ListSegments(const std::string& directory) {
   }
   std::vector<Segment> segments;
   for (const std::string& name : *names) {
-    if (PositionOfFileName(name, kSegmentEnding) < 0) {
+    if (ParsePositionFileName(name, kSegmentEnding) < 0) {
       continue;
     }
     auto segment = ReadSegmentHeader(directory, name);
@@ -168,7 +168,7 @@ Status RemoveSegmentsBefore(const std::string& directory, std::int64_t position)
   }
   std::vector<std::int64_t> bases;
   for (const std::string& name : *names) {
-    const std::int64_t base = PositionOfFileName(name, kSegmentEnding);
+    const std::int64_t base = ParsePositionFileName(name, kSegmentEnding);
     if (base >= 0) {
       bases.push_back(base);
     }

@@ -24,48 +24,49 @@ using Trail = std::vector<DigestAt>;
 
 TEST(Divergence, EqualDigestsAtAllCommonPositionsAgree) {
   const Trail own = {{100, 1}, {200, 2}, {300, 3}};
-  EXPECT_EQ(
-      JudgeDigests(own, std::vector<Trail>{{{100, 1}, {200, 2}}, {{300, 3}, {400, 9}}}, 3).verdict,
-      Verdict::kAgrees);
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{}, 3).verdict, Verdict::kAgrees);
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{150, 7}}}, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{100, 1}, {200, 2}}, {{300, 3}, {400, 9}}}, 3)
+                .verdict,
+            Verdict::kAgrees);
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{}, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{150, 7}}}, 3).verdict, Verdict::kAgrees);
 }
 
 TEST(Divergence, TheMinorityStops) {
   const Trail own = {{100, 1}, {200, 2}, {300, 3}};
   const auto minority =
-      JudgeDigests(own, std::vector<Trail>{{{200, 7}, {300, 8}}, {{200, 7}, {300, 8}}}, 3);
+      CompareDigests(own, std::vector<Trail>{{{200, 7}, {300, 8}}, {{200, 7}, {300, 8}}}, 3);
   EXPECT_EQ(minority.verdict, Verdict::kMinority);
   EXPECT_EQ(minority.position, 200) << "the first differing position is reported";
   EXPECT_EQ(minority.own, 2U);
   EXPECT_EQ(minority.other, 7U);
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{200, 2}}, {{200, 7}}}, 3).verdict,
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{200, 2}}, {{200, 7}}}, 3).verdict,
             Verdict::kOthers);
 }
 
 TEST(Divergence, WithoutAMajorityNoDigestWins) {
   const Trail own = {{100, 1}};
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{100, 2}}}, 3).verdict, Verdict::kOpen);
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 3}}}, 3).verdict,
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{100, 2}}}, 3).verdict, Verdict::kOpen);
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 3}}}, 3).verdict,
             Verdict::kNoMajority);
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 2}}, {}}, 5).verdict,
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 2}}, {}}, 5).verdict,
             Verdict::kOpen);
 }
 
 TEST(Divergence, TheFindingReportsTheMajorityDigest) {
   const Trail own = {{100, 1}};
   const auto finding =
-      JudgeDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 2}}, {{100, 2}}, {{100, 3}}}, 5);
+      CompareDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 2}}, {{100, 2}}, {{100, 3}}}, 5);
   EXPECT_EQ(finding.verdict, Verdict::kMinority);
   EXPECT_EQ(finding.other, 2U);
 }
 
 TEST(Divergence, SumsAreComparedByTheirIncrease) {
   const std::vector<Trail> others = {{{100, 50}, {200, 55}, {300, 62}}, {{200, 0}, {300, 7}}};
-  EXPECT_EQ(JudgeSums(Trail{{100, 1}, {200, 6}, {300, 13}}, others, 3).verdict, Verdict::kAgrees);
-  EXPECT_EQ(JudgeSums(Trail{{100, 1}, {200, 6}, {300, 12}}, others, 3).verdict, Verdict::kMinority);
-  EXPECT_EQ(JudgeSums(Trail{{150, 1}, {250, 6}}, others, 3).verdict, Verdict::kAgrees);
-  EXPECT_EQ(JudgeSums({}, others, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(CompareSums(Trail{{100, 1}, {200, 6}, {300, 13}}, others, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(CompareSums(Trail{{100, 1}, {200, 6}, {300, 12}}, others, 3).verdict,
+            Verdict::kMinority);
+  EXPECT_EQ(CompareSums(Trail{{150, 1}, {250, 6}}, others, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(CompareSums({}, others, 3).verdict, Verdict::kAgrees);
 }
 
 // A node that loaded a snapshot at some position and then applied entries.
@@ -111,7 +112,7 @@ LogFinding FindingOf(const Fault& fault, bool others_send_hashes = true) {
       at.log = others_send_hashes ? at.log : 0;
     }
   }
-  const DivergenceFinding finding = JudgeDigests(own.trail(), trails, 3);
+  const DivergenceFinding finding = CompareDigests(own.trail(), trails, 3);
   EXPECT_EQ(finding.verdict, Verdict::kMinority);
   return finding.log;
 }
@@ -168,7 +169,7 @@ TEST(DigestTrail, KeepsTheSamePositionsRegardlessOfWhereItStarted) {
   }
   const auto whole = trail.Recent();
   const Trail part = from_the_middle.Recent();
-  const auto judged = JudgeDigests(whole, std::vector<Trail>{part, part}, 3);
+  const auto judged = CompareDigests(whole, std::vector<Trail>{part, part}, 3);
   EXPECT_EQ(judged.verdict, Verdict::kAgrees);
   std::size_t common = 0;
   for (const DigestAt& at : whole) {
@@ -231,22 +232,22 @@ TEST(JoinGate, WithoutALeaderAMajorityMustRespond) {
 TEST(JoinGate, ALogThatEndsBeforeTheLeadersStartsNeedsAReseed) {
   NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
   leader.log_start = 9'000;
-  EXPECT_EQ(WhyReseed(kNewcomer, std::vector{leader}), "");
+  EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
   leader.log_start = 9'001;
-  EXPECT_NE(WhyReseed(kNewcomer, std::vector{leader}), "");
+  EXPECT_NE(ReseedReason(kNewcomer, std::vector{leader}), "");
   leader.role = "follower";  // this node may itself have come back late
-  EXPECT_EQ(WhyReseed(kNewcomer, std::vector{leader}), "");
-  EXPECT_EQ(WhyReseed(kNewcomer, {}), "");
+  EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
+  EXPECT_EQ(ReseedReason(kNewcomer, {}), "");
 }
 
 TEST(JoinGate, ALogWithADifferentBaseNeedsAReseed) {
   NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
   leader.log_base = 100;
   EXPECT_TRUE(MayJoin(kNewcomer, std::vector{leader}, 3).needs_reseed);
-  EXPECT_NE(WhyReseed(kNewcomer, std::vector{leader}), "");
+  EXPECT_NE(ReseedReason(kNewcomer, std::vector{leader}), "");
   // A node that joins a running cluster does not make any member leave.
   leader.role = "candidate";
-  EXPECT_EQ(WhyReseed(kNewcomer, std::vector{leader}), "");
+  EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
 }
 
 TEST(JoinGate, WhenAllNodesStartTheUnseededOneMustReseed) {
@@ -274,7 +275,7 @@ std::vector<NodeStatus> Majority() {
 }
 
 std::vector<std::int32_t> DonorsAmong(const std::vector<NodeStatus>& others, std::size_t size = 3) {
-  const HealResponse response = WhoCanHeal(kNewcomer, others, size);
+  const HealResponse response = FindHealDonors(kNewcomer, others, size);
   EXPECT_EQ(response.donors.empty(), !response.why_not.empty());
   return response.donors;
 }
@@ -312,7 +313,7 @@ TEST(HealRule, KeepsEntriesThatMayExistOnlyOnThisNode) {
   EXPECT_FALSE(DonorsAmong(nodes).empty());
   nodes.front().log_base = 1;
   EXPECT_TRUE(DonorsAmong(nodes).empty()) << "the log of another cluster";
-  EXPECT_FALSE(WhoCanHeal({.member = 0}, nodes, 3).donors.empty()) << "there is no log here";
+  EXPECT_FALSE(FindHealDonors({.member = 0}, nodes, 3).donors.empty()) << "there is no log here";
 }
 
 constexpr std::int64_t kDayNs = 86'400 * kNsPerSecond;

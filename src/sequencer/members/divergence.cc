@@ -71,9 +71,9 @@ DivergenceFinding CompareAtPosition(const DigestAt& own,
 
 }  // namespace
 
-DivergenceFinding JudgeDigests(std::span<const DigestAt> own,
-                               std::span<const std::vector<DigestAt>> peers,
-                               std::size_t cluster_size) {
+DivergenceFinding CompareDigests(std::span<const DigestAt> own,
+                                 std::span<const std::vector<DigestAt>> peers,
+                                 std::size_t cluster_size) {
   DivergenceFinding worst;
   for (const DigestAt& at : own) {
     const DivergenceFinding finding = CompareAtPosition(at, peers, cluster_size);
@@ -91,9 +91,9 @@ DivergenceFinding JudgeDigests(std::span<const DigestAt> own,
   return worst;
 }
 
-DivergenceFinding JudgeSums(std::span<const DigestAt> own,
-                            std::span<const std::vector<DigestAt>> peers,
-                            std::size_t cluster_size) {
+DivergenceFinding CompareSums(std::span<const DigestAt> own,
+                              std::span<const std::vector<DigestAt>> peers,
+                              std::size_t cluster_size) {
   // The earliest of the positions that most nodes have.
   const auto base = std::ranges::max_element(own, {}, [&](const DigestAt& at) {
     return std::pair(
@@ -115,7 +115,7 @@ DivergenceFinding JudgeSums(std::span<const DigestAt> own,
   };
   std::vector<std::vector<DigestAt>> others;
   std::ranges::transform(peers, std::back_inserter(others), increases_of);
-  return JudgeDigests(increases_of(own), others, cluster_size);
+  return CompareDigests(increases_of(own), others, cluster_size);
 }
 
 const char* Describe(LogFinding log) {

@@ -35,16 +35,16 @@ struct DivergenceFinding {
 };
 
 // The worst verdict at any position. `peers` holds the digest trails of the nodes that respond.
-[[nodiscard]] DivergenceFinding JudgeDigests(std::span<const DigestAt> own,
-                                             std::span<const std::vector<DigestAt>> peers,
-                                             std::size_t cluster_size);
+[[nodiscard]] DivergenceFinding CompareDigests(std::span<const DigestAt> own,
+                                               std::span<const std::vector<DigestAt>> peers,
+                                               std::size_t cluster_size);
 
-// Like JudgeDigests, but for sums that each node started at a different position, such as
+// Like CompareDigests, but for sums that each node started at a different position, such as
 // history's. Compares their increase since a position that most nodes have, and ignores the other
 // nodes.
-[[nodiscard]] DivergenceFinding JudgeSums(std::span<const DigestAt> own,
-                                          std::span<const std::vector<DigestAt>> peers,
-                                          std::size_t cluster_size);
+[[nodiscard]] DivergenceFinding CompareSums(std::span<const DigestAt> own,
+                                            std::span<const std::vector<DigestAt>> peers,
+                                            std::size_t cluster_size);
 
 // The text for an alert: "the log differs: …", "the state differs: …", or that this is unknown.
 [[nodiscard]] const char* Describe(LogFinding log);

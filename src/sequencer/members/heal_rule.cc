@@ -25,8 +25,8 @@ bool HasSameDigests(const NodeStatus& one, const NodeStatus& other) {
 
 }  // namespace
 
-HealResponse WhoCanHeal(const Newcomer& own, std::span<const NodeStatus> others,
-                        std::size_t cluster_size) {
+HealResponse FindHealDonors(const Newcomer& own, std::span<const NodeStatus> others,
+                            std::size_t cluster_size) {
   const auto leader = std::ranges::max_element(others, {}, [](const NodeStatus& node) {
     return node.role == "leader" ? node.term : INT64_MIN;
   });

@@ -24,7 +24,7 @@ struct HealResponse {
 };
 
 // `others` holds the status of each other node that has responded.
-[[nodiscard]] HealResponse WhoCanHeal(const Newcomer& own, std::span<const NodeStatus> others,
-                                      std::size_t cluster_size);
+[[nodiscard]] HealResponse FindHealDonors(const Newcomer& own, std::span<const NodeStatus> others,
+                                          std::size_t cluster_size);
 
 }  // namespace lockstep

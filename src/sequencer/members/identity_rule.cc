@@ -5,10 +5,10 @@
 
 namespace lockstep {
 
-std::vector<NodeStatus> OfSameCluster(std::string own_id, std::vector<NodeStatus> others,
-                                      std::size_t cluster_size) {
+std::vector<NodeStatus> FilterSameCluster(std::string own_id, std::vector<NodeStatus> others,
+                                          std::size_t cluster_size) {
   if (own_id.empty()) {
-    own_id = IdOfMajority(others, cluster_size);
+    own_id = MajorityClusterId(others, cluster_size);
   }
   std::erase_if(others, [&](const NodeStatus& other) {
     return !own_id.empty() && !other.cluster_id.empty() && other.cluster_id != own_id;
@@ -16,7 +16,7 @@ std::vector<NodeStatus> OfSameCluster(std::string own_id, std::vector<NodeStatus
   return others;
 }
 
-std::string IdOfMajority(std::span<const NodeStatus> others, std::size_t cluster_size) {
+std::string MajorityClusterId(std::span<const NodeStatus> others, std::size_t cluster_size) {
   for (const std::string& id : ClusterIdsOf(others)) {
     if (static_cast<std::size_t>(std::ranges::count(others, id, &NodeStatus::cluster_id)) >
         cluster_size / 2) {

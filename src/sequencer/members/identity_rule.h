@@ -16,13 +16,13 @@ namespace lockstep {
 
 // The statuses of the members that do not belong to another cluster. A node without an id adopts
 // the majority's id.
-[[nodiscard]] std::vector<NodeStatus> OfSameCluster(std::string own_id,
-                                                    std::vector<NodeStatus> others,
-                                                    std::size_t cluster_size);
+[[nodiscard]] std::vector<NodeStatus> FilterSameCluster(std::string own_id,
+                                                        std::vector<NodeStatus> others,
+                                                        std::size_t cluster_size);
 
 // The id that a majority of all members reports; empty: there is none.
-[[nodiscard]] std::string IdOfMajority(std::span<const NodeStatus> others,
-                                       std::size_t cluster_size);
+[[nodiscard]] std::string MajorityClusterId(std::span<const NodeStatus> others,
+                                            std::size_t cluster_size);
 
 // The distinct ids that these members report, sorted.
 [[nodiscard]] std::vector<std::string> ClusterIdsOf(std::span<const NodeStatus> others);

@@ -34,7 +34,7 @@ JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> other
   // A test builds with this flag to show why the gate is needed.
   return {.may_join = true};
 #endif
-  if (std::string why = WhyReseed(newcomer, others); !why.empty()) {
+  if (std::string why = ReseedReason(newcomer, others); !why.empty()) {
     return {.needs_reseed = true, .why_not = std::move(why)};
   }
   const std::size_t majority = cluster_size / 2 + 1;
@@ -67,7 +67,7 @@ JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> other
   return {.may_join = true, .is_led = true};
 }
 
-std::string WhyReseed(const Newcomer& newcomer, std::span<const NodeStatus> others) {
+std::string ReseedReason(const Newcomer& newcomer, std::span<const NodeStatus> others) {
   const auto leader = std::ranges::find(others, "leader", &NodeStatus::role);
   if (leader == others.end()) {
     return {};

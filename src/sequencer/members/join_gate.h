@@ -42,6 +42,7 @@ struct Newcomer {
 // A human-readable reason why this node cannot follow the current leader with its log. Empty: it
 // can, or there is no leader. Also used for nodes that have already joined: only the leader's
 // status counts, so that a newcomer cannot drive out existing members.
-[[nodiscard]] std::string WhyReseed(const Newcomer& newcomer, std::span<const NodeStatus> others);
+[[nodiscard]] std::string ReseedReason(const Newcomer& newcomer,
+                                       std::span<const NodeStatus> others);
 
 }  // namespace lockstep

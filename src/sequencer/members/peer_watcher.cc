@@ -34,7 +34,7 @@ void PeerWatcher::Start() {
   for (Peer& peer : peers_) {
     peer.heard_ns = clock_.MonotonicNs();
     peer.thread = std::thread([this, &peer] {
-      DescribeThread("peer-watch", ThreadKind::kPatient);
+      ConfigureThread("peer-watch", ThreadKind::kBackground);
       Watch(peer);
     });
   }
@@ -53,7 +53,7 @@ void PeerWatcher::Stop() {
   }
 }
 
-void PeerWatcher::Hurry() {
+void PeerWatcher::PollFaster() {
   {
     const std::scoped_lock lock(mutex_);
     is_hurried_ = true;

@@ -31,7 +31,7 @@ class PeerWatcher {
   void Start();
   void Stop();
   // Polls many times a second from now on, because this node is waiting for the next leader.
-  void Hurry();
+  void PollFaster();
 
   // The status of each node that has responded within `max_age_ns`.
   [[nodiscard]] std::vector<NodeStatus> Fresh(std::int64_t max_age_ns) const;

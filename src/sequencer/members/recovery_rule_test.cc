@@ -99,14 +99,14 @@ TEST(RecoveryRule, TheStatusCarriesEverythingTheRuleNeeds) {
 
 TEST(IdentityRule, MembersOfAnotherClusterDoNotCount) {
   const std::vector others = {OfCluster(1, "a"), OfCluster(2, "b")};
-  EXPECT_EQ(OfSameCluster("a", others, 3).size(), 1U);
-  EXPECT_EQ(OfSameCluster("a", {OfCluster(1, "")}, 3).size(), 1U);
-  EXPECT_EQ(ClusterIdsOf(OfSameCluster("", others, 3)).size(), 2U) << "no id has a majority";
-  EXPECT_EQ(IdOfMajority(others, 3), "");
+  EXPECT_EQ(FilterSameCluster("a", others, 3).size(), 1U);
+  EXPECT_EQ(FilterSameCluster("a", {OfCluster(1, "")}, 3).size(), 1U);
+  EXPECT_EQ(ClusterIdsOf(FilterSameCluster("", others, 3)).size(), 2U) << "no id has a majority";
+  EXPECT_EQ(MajorityClusterId(others, 3), "");
   const std::vector five = {OfCluster(1, "a"), OfCluster(2, "b"), OfCluster(3, "b"),
                             OfCluster(4, "b")};
-  EXPECT_EQ(IdOfMajority(five, 5), "b");
-  EXPECT_EQ(ClusterIdsOf(OfSameCluster("", five, 5)), std::vector<std::string>{"b"});
+  EXPECT_EQ(MajorityClusterId(five, 5), "b");
+  EXPECT_EQ(ClusterIdsOf(FilterSameCluster("", five, 5)), std::vector<std::string>{"b"});
 }
 
 }  // namespace

@@ -44,7 +44,7 @@ std::string_view MemberText(const rapidjson::Value& object, const char* name) {
 }
 
 std::string FieldErrorText(const char* name, std::string_view text, std::string_view why) {
-  return std::string(name) + " '" + ShownText(text) + "' " + std::string(why);
+  return std::string(name) + " '" + PrintableText(text) + "' " + std::string(why);
 }
 
 std::string ReadNumber(const rapidjson::Value& object, const char* name, int scale,
@@ -163,7 +163,7 @@ std::string BitstampReader::ParseLine(std::string_view line, TapeEvent& event, b
   const std::string_view json = line.substr(brace);
   document.Parse<rapidjson::kParseNumbersAsStringsFlag>(json.data(), json.size());
   if (document.HasParseError() || !document.IsObject()) {
-    return "'" + ShownText(line) +
+    return "'" + PrintableText(line) +
            "' is not a line of bitstamp-l3: it contains no complete JSON object";
   }
   const rapidjson::Value* order = &document;
@@ -178,7 +178,7 @@ std::string BitstampReader::ParseLine(std::string_view line, TapeEvent& event, b
   const auto word = std::ranges::find(
       kActionWords, prefix.name.substr(std::min(kOrderEvent.size(), prefix.name.size())));
   if (!prefix.name.starts_with(kOrderEvent) || word == kActionWords.end() || !order->IsObject()) {
-    return "the event '" + ShownText(prefix.name) +
+    return "the event '" + PrintableText(prefix.name) +
            "' is not one of order_created, order_changed, order_deleted";
   }
   event.action = kActions[static_cast<std::size_t>(word - kActionWords.begin())];

@@ -90,7 +90,7 @@ Status LineReader::Fill() {
       more = *count != 0;
     }
     first.resize(size);
-    const TextStart start = LookAtStart(first);
+    const TextStart start = DetectEncoding(first);
     if (!start.other_kind.empty()) {
       return {StatusCode::kCorruption, path_ + " is " + std::string(start.other_kind)};
     }

@@ -255,7 +255,7 @@ std::string TableReader::CheckField(std::string_view field, std::size_t column) 
                         : std::ranges::any_of(expected.words, [field](std::string_view word) {
                             return EqualsIgnoringCase(field, word);
                           });
-  return fits ? std::string() : std::string(expected.name) + " is '" + ShownText(field) + "'";
+  return fits ? std::string() : std::string(expected.name) + " is '" + PrintableText(field) + "'";
 }
 
 Status TableReader::ReadNumber(std::size_t column, int scale, std::int64_t& value) const {
@@ -290,9 +290,9 @@ Status TableReader::ReadWord(std::size_t column, std::size_t& word) const {
 
 Status TableReader::FieldError(std::size_t column, std::string_view why) const {
   const std::string name(columns_[column].name);
-  return lines_.LineError(Field(column).empty()
-                              ? "the row has no " + name + "; expected " + Names()
-                              : name + " '" + ShownText(Field(column)) + "' " + std::string(why));
+  return lines_.LineError(Field(column).empty() ? "the row has no " + name + "; expected " + Names()
+                                                : name + " '" + PrintableText(Field(column)) +
+                                                      "' " + std::string(why));
 }
 
 std::string TableReader::Names() const {

@@ -68,7 +68,7 @@ FuturesRefusal SetLeverage(FuturesState& state, std::uint32_t account, std::uint
     for (const Holding& one : contract_account.holdings) {
       const std::int64_t value = terms_of.terms.Value(one.lots, terms_of.mark);
       const std::int64_t notional = InitialMargin(value, one.open_buys, one.open_sells, 1);
-      if (terms_of.terms.TierOf(notional).highest_leverage < leverage) {
+      if (terms_of.terms.TierOf(notional).max_leverage < leverage) {
         return FuturesRefusal::kTooLarge;
       }
       if (contract_account.is_isolated && one.lots != 0 && leverage < old) {

@@ -47,7 +47,7 @@ FuturesRefusal CheckMargin(const FuturesState& state, const FuturesOrder& order,
   if (rise <= 0) {
     return FuturesRefusal::kNone;
   }
-  if (contract.terms.TierOf(std::abs(ToAmount(reached))).highest_leverage < leverage) {
+  if (contract.terms.TierOf(std::abs(ToAmount(reached))).max_leverage < leverage) {
     return FuturesRefusal::kTooLarge;
   }
   const std::int64_t at_mark = contract.terms.Value(order.lots, contract.mark);

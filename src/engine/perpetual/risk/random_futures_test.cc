@@ -52,7 +52,8 @@ class RandomFutures {
 
   void Open() {
     for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
-      market_.Open(contract, testing_futures::SmallTerms(), Pick({60'000, 3'000, 10}) * kUsdt);
+      market_.Open(contract, testing_futures::SmallContractSpec(),
+                   Pick({60'000, 3'000, 10}) * kUsdt);
       Deposit(state_, FuturesState::FundOf(contract), 2'000 * kUsdt);
     }
     for (std::uint32_t account = 1; account <= kAccounts; ++account) {

@@ -152,7 +152,7 @@ class FuturesReader {
     for (std::uint32_t i = 0; i < saved.tier_count; ++i) {
       tiers[i] = {.floor = saved.tiers[i].floor,
                   .deduction = 0,
-                  .highest_leverage = saved.tiers[i].highest_leverage,
+                  .max_leverage = saved.tiers[i].max_leverage,
                   .rate_ppm = saved.tiers[i].rate_ppm};
     }
     if (!terms.SetTiers(std::span(tiers).first(saved.tier_count)) || !terms.IsValid() ||

@@ -55,7 +55,7 @@ bool WriteContract(const FuturesState& state, std::uint32_t number, SnapshotWrit
                       .funding_index = Halves(contract.funding_index)};
   for (std::uint32_t i = 0; i < terms.tier_count; ++i) {
     saved.tiers[i] = {.floor = terms.tiers[i].floor,
-                      .highest_leverage = terms.tiers[i].highest_leverage,
+                      .max_leverage = terms.tiers[i].max_leverage,
                       .rate_ppm = terms.tiers[i].rate_ppm};
   }
   return Write(writer, saved) &&

@@ -31,7 +31,7 @@ using testing_futures::FieldsOf;
 using testing_futures::FuturesMarket;
 using testing_futures::Json;
 using testing_futures::Money;
-using testing_futures::TermsOf;
+using testing_futures::ParseContractSpec;
 using testing_futures::Units;
 
 HoldingSide SideNamed(std::string_view name) {
@@ -50,7 +50,7 @@ class Example {
   Example(const Json& contracts, const Json& example)
       : market_({.accounts = 40, .contracts = 2, .contract_accounts = 100}) {
     for (const auto& mark : example["marks"].GetObject()) {
-      ContractSpec terms = TermsOf(contracts[mark.name.GetString()]);
+      ContractSpec terms = ParseContractSpec(contracts[mark.name.GetString()]);
       if (example.HasMember("takerFee")) {
         terms.taker_ppm = example["takerFee"].GetInt();
       }

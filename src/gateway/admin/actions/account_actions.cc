@@ -52,8 +52,8 @@ AdminAction MakeAccountFees(const ActionRequest& request, ParameterReader& reade
   const bool is_standard = reader.Boolean("standard").value_or(false);
   AccountFees fees;
   if (is_standard) {
-    reader.Refuse("makerFee");
-    reader.Refuse("takerFee");
+    reader.Forbid("makerFee");
+    reader.Forbid("takerFee");
   } else {
     static_cast<void>(reader.Mandatory("makerFee"));
     static_cast<void>(reader.Mandatory("takerFee"));

@@ -31,9 +31,9 @@ struct StepOutcome {
   std::int64_t position = 0;
   // An earlier copy of the same request already executed the command; only `count` is known.
   bool replayed = false;
-  bool already_applied = false;           // for Deposit and Withdraw
-  std::optional<BalanceOfAsset> balance;  // for Deposit and Withdraw
-  std::uint64_t count = 0;                // for CancelAll: the cancelled orders
+  bool already_applied = false;         // for Deposit and Withdraw
+  std::optional<AssetBalance> balance;  // for Deposit and Withdraw
+  std::uint64_t count = 0;              // for CancelAll: the cancelled orders
   struct Transfer {
     std::uint64_t number = 0;
     std::uint64_t next = 0;  // the number that the target expects next

@@ -14,13 +14,13 @@ using Row = ErrorRow<AdminErrorKind>;
 constexpr std::array kRows = {
     Row{AdminErrorKind::kUnknownAccount, 404, -9001, "No such account."},
     Row{AdminErrorKind::kUnknownAsset, 404, -9002, "No such asset: {}."},
-    Row{AdminErrorKind::kAlreadyExists, 409, -9003, "There is one already, by id or by name: {}."},
+    Row{AdminErrorKind::kAlreadyExists, 409, -9003, "Already exists, by id or by name: {}."},
     Row{AdminErrorKind::kExchangeFull, 409, -9004,
         "The exchange has reached its capacity for this kind of object."},
     Row{AdminErrorKind::kInvalidDefinition, 400, -9005,
         "The definition violates an engine rule: {}."},
     Row{AdminErrorKind::kInvalidAmount, 400, -9006,
-        "With this amount the deposits of the asset would exceed what can be held."},
+        "This amount would take the asset's total deposits above the maximum."},
     Row{AdminErrorKind::kInsufficientBalance, 400, -9007,
         "The account's free balance is smaller than the amount."},
     Row{AdminErrorKind::kTooManySources, 409, -9008, "Too many deposit sources."},
@@ -28,7 +28,7 @@ constexpr std::array kRows = {
         "Another change to this symbol's rules is in progress; retry this request."},
     Row{AdminErrorKind::kAuditUnavailable, 503, -9010,
         "Nothing was done, because the audit log cannot be written: {}"},
-    Row{AdminErrorKind::kNothingToChange, 400, -9011, "Nothing is given that could be changed."},
+    Row{AdminErrorKind::kNothingToChange, 400, -9011, "The request specifies nothing to change."},
     Row{AdminErrorKind::kUnderOlderRules, 409, -9012,
         "The active rules do not support this command. Activate newer rules: lockstep cluster "
         "upgrade."},
@@ -50,7 +50,7 @@ ApiError MakeAdminError(AdminErrorKind kind, std::string_view argument) {
   return {.kind = ErrorKind::kUnknown,
           .status = row.status,
           .code = row.code,
-          .message = Sentence(row.text, {argument})};
+          .message = FormatErrorText(row.text, {argument})};
 }
 
 ApiError MakeAdminError(sbe::RejectReason::Value reason, std::string_view what) {
@@ -85,12 +85,12 @@ ApiError MakeAdminError(sbe::RejectReason::Value reason, std::string_view what) 
     case Reason::NUMBER_FORGOTTEN:
       return MakeAdminError(AdminErrorKind::kNumberForgotten);
     case Reason::SYMBOL_MOVES:
-      return MakeError(ErrorKind::kOwnerNotKnown);
+      return MakeError(ErrorKind::kOwnerUnknown);
     default:
       break;
   }
-  return IsDefiniteRefusal(reason) ? MakeAdminError(AdminErrorKind::kRefused, Reason::c_str(reason))
-                                   : MakeError(ErrorKind::kUnexpectedResponse);
+  return IsDefiniteReject(reason) ? MakeAdminError(AdminErrorKind::kRefused, Reason::c_str(reason))
+                                  : MakeError(ErrorKind::kUnexpectedResponse);
 }
 
 }  // namespace lockstep

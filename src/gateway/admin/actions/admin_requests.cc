@@ -261,9 +261,9 @@ StatusRequest ReadSymbolStatus(ParameterReader& reader, const ReferenceData& ref
   StatusRequest request;
   const bool all = reader.Boolean("all").value_or(false);
   if (all) {
-    reader.Refuse("symbol");
+    reader.Forbid("symbol");
   } else {
-    reader.Refuse("from");
+    reader.Forbid("from");
   }
   const SymbolInfo* const one = all ? nullptr : reader.Symbol();
   static_cast<void>(reader.Mandatory("status"));

@@ -64,7 +64,7 @@ std::optional<TierRows> ParseTiers(std::string_view text) {
     if (!leverage || *leverage < 1) {
       return std::nullopt;
     }
-    tiers[i].highest_leverage = *leverage;
+    tiers[i].max_leverage = *leverage;
     tiers[i].maintenance_ppm = static_cast<std::int32_t>(rate);
   }
   return tiers;

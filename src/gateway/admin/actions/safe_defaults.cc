@@ -49,8 +49,8 @@ void CheckSafeTiers(ParameterReader& reader, const TierRows& tiers, std::int32_t
            "the fees must be below the first tier's maintenance rate, or a healthy position may be "
            "unable to pay its closing fee");
   for (const TierRow& tier : tiers) {
-    RejectIf(std::int64_t{tier.highest_leverage} * tier.maintenance_ppm >= limits::kPpm, reader,
-             "at a leverage of " + std::to_string(tier.highest_leverage) +
+    RejectIf(std::int64_t{tier.max_leverage} * tier.maintenance_ppm >= limits::kPpm, reader,
+             "at a leverage of " + std::to_string(tier.max_leverage) +
                  ", the initial margin is not above the tier's maintenance rate");
   }
 }

@@ -8,7 +8,7 @@
 namespace lockstep {
 
 ApiResponse MissingFundsResponse(const ReferenceData& reference, const MissingFunds& missing) {
-  ApiResponse response = AnswerOf(MakeError(ErrorKind::kFundsElsewhere));
+  ApiResponse response = ErrorResponse(MakeError(ErrorKind::kFundsElsewhere));
   const AssetInfo* const asset = reference.FindAsset(missing.asset);
   response.details = R"("missing":{"asset":")" + (asset == nullptr ? std::string() : asset->name) +
                      R"(","units":)" + std::to_string(missing.units) + "}";
@@ -20,7 +20,7 @@ void EndpointGroup::RespondWithTrades(const ApiCall& call, ParameterReader& read
   const SymbolInfo* const symbol = reader.Symbol();
   const auto order_id = reader.Integer("orderId");
   const HistoryRange range = ReadRange(reader, {.from_id_name = "fromId", .max_hours = max_hours});
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   const auto only_order =
@@ -32,13 +32,13 @@ void EndpointGroup::RespondWithTrades(const ApiCall& call, ParameterReader& read
       std::move(write));
 }
 
-void EndpointGroup::RespondWithProfile(const ApiCall& call,
-                                       std::function<void(JsonWriter&, const TermsInfo&)> write) {
+void EndpointGroup::RespondWithProfile(
+    const ApiCall& call, std::function<void(JsonWriter&, const AccountProfileInfo&)> write) {
   auto respond = [call = ApiCall(call), write = std::move(write)](const QueryResponse& result) {
-    call.SendJson([&](JsonWriter& json) { write(json, result.terms); });
+    call.SendJson([&](JsonWriter& json) { write(json, result.profile); });
   };
-  if (!queries_.AskBalances(call.identity.account, call.received_ns, std::move(respond))) {
-    call.Refuse(MakeError(ErrorKind::kBusy));
+  if (!queries_.QueryBalances(call.identity.account, call.received_ns, std::move(respond))) {
+    call.Reject(MakeError(ErrorKind::kBusy));
   }
 }
 

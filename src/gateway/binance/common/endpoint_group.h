@@ -82,7 +82,7 @@ class EndpointGroup {
 
   // Queries the account's profile, and responds with the JSON that `write` produces from it.
   void RespondWithProfile(const ApiCall& call,
-                          std::function<void(JsonWriter&, const TermsInfo&)> write);
+                          std::function<void(JsonWriter&, const AccountProfileInfo&)> write);
 
   // The symbol must exist.
   [[nodiscard]] const SymbolInfo& SymbolById(SymbolId id) const {

@@ -33,7 +33,7 @@ class HistoryAccess final : public OutcomeRebuilder {
                                    then = std::move(then)] { then(call, result); });
                    } else {
                      trading.Post([call = std::move(call), then = std::move(then)] {
-                       call.Refuse(MakeError(ErrorKind::kDisconnected));
+                       call.Reject(MakeError(ErrorKind::kDisconnected));
                      });
                    }
                  });
@@ -56,7 +56,7 @@ class HistoryAccess final : public OutcomeRebuilder {
     Read(original, std::move(lookup),
          [write = std::move(write)](const ApiCall& call, const auto& order) {
            if (!order) {
-             return call.Refuse(MakeError(ErrorKind::kNoSuchOrder));
+             return call.Reject(MakeError(ErrorKind::kNoSuchOrder));
            }
            call.SendJson([&](JsonWriter& json) { write(json, *order); });
          });

@@ -52,19 +52,19 @@ bool ReadIsMini(ParameterReader& reader) {
 }  // namespace
 
 void MarketEndpoints::Ping(const ApiCall& call, ParameterReader& reader) {
-  if (IsComplete(call, reader)) {
+  if (ValidateParameters(call, reader)) {
     call.reply->Send({.body = "{}"});
   }
 }
 
 void MarketEndpoints::Time(const ApiCall& call, ParameterReader& reader) {
-  if (IsComplete(call, reader)) {
+  if (ValidateParameters(call, reader)) {
     call.SendObject([&](JsonWriter& json) { json.TimeField("serverTime", state_.clock.WallNs()); });
   }
 }
 
 void MarketEndpoints::QueryFeed(const ApiCall& call, ParameterReader& reader, MarketQuery query) {
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   query.microseconds = call.microseconds;
@@ -106,7 +106,7 @@ void MarketEndpoints::QueryTickers(const ApiCall& call, ParameterReader& reader,
     }
   }
   if (is_filtered && query.symbols.empty()) {  // to the feed, an empty list means all symbols
-    if (IsComplete(call, reader)) {
+    if (ValidateParameters(call, reader)) {
       call.reply->Send({.status = 200, .body = "[]"});
     }
     return;
@@ -167,7 +167,7 @@ void MarketEndpoints::WindowTicker(const ApiCall& call, ParameterReader& reader,
   if (!window) {
     reader.Fail(ErrorKind::kInvalidParameter, name);
   }
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   std::vector<SymbolText> texts;
@@ -205,7 +205,7 @@ void MarketEndpoints::Trades(const ApiCall& call, ParameterReader& reader, bool 
     }
   }
   range.limit = reader.Limit("limit", kDefaultRows, kMaxRows);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(
@@ -216,7 +216,7 @@ void MarketEndpoints::Trades(const ApiCall& call, ParameterReader& reader, bool 
 void MarketEndpoints::AggregateTrades(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const HistoryRange range = ReadRange(reader, {.from_id_name = "fromId"});
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(
@@ -235,7 +235,7 @@ void MarketEndpoints::Klines(const ApiCall& call, ParameterReader& reader) {
   if (const auto zone = reader.Optional("timeZone"); zone && *zone != "0" && *zone != "0:00") {
     reader.Fail(ErrorKind::kInvalidParameter, "timeZone");
   }
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(

@@ -49,7 +49,7 @@ void OrderSubmitter::Prefetch(std::string_view signature) const {
 void OrderSubmitter::Submit(const ApiCall& call, SymbolId symbol, CommandBytes command,
                             ResponseBuilder build_response) {
   if (refusal_) {
-    return call.Refuse(MakeError(*refusal_));
+    return call.Reject(MakeError(*refusal_));
   }
   WrittenCommand written;
   const auto was_written = in_flight_.Send(written, [&] {
@@ -67,7 +67,7 @@ void OrderSubmitter::Submit(const ApiCall& call, SymbolId symbol, CommandBytes c
       return;
     case CommandsInFlight::Written::kRingFull:
       Count(counters_.back_pressured);
-      call.Refuse(MakeError(ErrorKind::kBusy));
+      call.Reject(MakeError(ErrorKind::kBusy));
       return;
   }
   Count(counters_.commands_accepted);
@@ -127,7 +127,7 @@ void OrderSubmitter::Complete(Orders::Place order) {
       rebuilder_.Rebuild(AccountId(order->key.account), order->symbol, replayed,
                          [this, key = order->key](const CommandOutcome& rebuilt) {
                            if (const auto waiting = orders_.Find(key); waiting != orders_.end()) {
-                             Answer(waiting, rebuilt);
+                             Respond(waiting, rebuilt);
                            }
                          });
       return;
@@ -137,13 +137,13 @@ void OrderSubmitter::Complete(Orders::Place order) {
       outcome.rejects.front() == sbe::RejectReason::SYMBOL_MOVES) {
     return HoldMigrating(order);
   }
-  Answer(order, outcome);
+  Respond(order, outcome);
 }
 
-void OrderSubmitter::Answer(Orders::Place order, const CommandOutcome& outcome) {
+void OrderSubmitter::Respond(Orders::Place order, const CommandOutcome& outcome) {
   ApiResponse response = order->build_response(outcome);
   response.log = order->log;
-  orders_.Answer(order, std::move(response));
+  orders_.Respond(order, std::move(response));
 }
 
 // ---- symbol migration ----
@@ -168,13 +168,13 @@ void OrderSubmitter::ReviewMigrating() {
       continue;
     }
     if (!symbol_router_.IsMigrating(one.symbol)) {
-      if (!AnswerKnown(one.call)) {
+      if (!RespondIfDuplicate(one.call)) {
         Submit(one.call, one.symbol, one.command, std::move(one.build_response));
       }
     } else if (clock_.MonotonicNs() < one.until_ns) {
       migrating_.push_back(std::move(one));
     } else {
-      one.call.Refuse(MakeError(ErrorKind::kOwnerNotKnown));
+      one.call.Reject(MakeError(ErrorKind::kOwnerUnknown));
     }
   }
 }
@@ -185,7 +185,7 @@ void OrderSubmitter::OnResolution(Resolution resolution, Orders::Table::Commands
   for (OrderInFlight& order : orders) {
     const Waiters waiters = orders_.Release(order);
     if (resolution != Resolution::kNeverHappened) {
-      SendToAll(waiters, AnswerOf(MakeError(ErrorKind::kTimeout)));
+      SendToAll(waiters, ErrorResponse(MakeError(ErrorKind::kTimeout)));
       continue;
     }
     const std::int64_t until_ns = in_flight_.HeldUntil(order);
@@ -203,7 +203,7 @@ void OrderSubmitter::PassToLeaderRouter(const ApiCall& call, SymbolId symbol,
   leader_router_.Divert(
       call, LeaderRouter::Need::kCommands,
       [this, call, symbol, command, build_response = std::move(build_response)] {
-        if (!AnswerKnown(call)) {
+        if (!RespondIfDuplicate(call)) {
           Submit(call, symbol, command, build_response);
         }
       },

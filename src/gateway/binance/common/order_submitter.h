@@ -76,7 +76,9 @@ class OrderSubmitter final : public EgressSession, private CommandTable<OrderInF
   void Prefetch(std::string_view signature) const;
 
   // See SignedRequests. Returns false if the request is new.
-  [[nodiscard]] bool AnswerKnown(const ApiCall& call) { return orders_.AnswerKnown(call); }
+  [[nodiscard]] bool RespondIfDuplicate(const ApiCall& call) {
+    return orders_.RespondIfDuplicate(call);
+  }
 
   // Sends a new request's command to the engine. If that is not possible, rejects the request
   // (kBusy, kShuttingDown) or passes it to the leader router.
@@ -94,7 +96,7 @@ class OrderSubmitter final : public EgressSession, private CommandTable<OrderInF
 
   // Call a few times a second.
   void OnTick() {
-    orders_.ForgetOldResponses();
+    orders_.EvictExpiredResponses();
     ReviewMigrating();
   }
   // Serves, redirects or rejects the requests that are held for a migration. Call it when a symbol
@@ -110,7 +112,7 @@ class OrderSubmitter final : public EgressSession, private CommandTable<OrderInF
   using Orders = SignedRequests<OrderInFlight>;
 
   void Complete(Orders::Place order);
-  void Answer(Orders::Place order, const CommandOutcome& outcome);
+  void Respond(Orders::Place order, const CommandOutcome& outcome);
   // Holds an order that the engine rejected because its symbol is migrating. The order later
   // becomes a new request, here or on the other cluster.
   void HoldMigrating(Orders::Place order);

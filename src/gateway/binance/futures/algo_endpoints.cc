@@ -87,13 +87,13 @@ ApiError UnknownAlgo() {
 void AlgoEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
   const AlgoIds wanted = ReadAlgoIds(reader);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   if (wanted.client_id.empty()) {
     const SymbolInfo* const symbol = state_.reference.FindSymbol(wanted.symbol);
     return symbol != nullptr && symbol->perpetual ? SubmitCancel(call, *symbol, wanted.order_id)
-                                                  : call.Refuse(UnknownAlgo());
+                                                  : call.Reject(UnknownAlgo());
   }
   history_.Read(
       call,
@@ -107,8 +107,9 @@ void AlgoEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
 
 void AlgoEndpoints::CancelFound(const ApiCall& call, const std::optional<StoredOrder>& order) {
   if (!order) {
-    call.Refuse(UnknownAlgo());
-  } else if (!submitter_.AnswerKnown(call)) {  // a duplicate may have arrived in the meantime
+    call.Reject(UnknownAlgo());
+  } else if (!submitter_.RespondIfDuplicate(
+                 call)) {  // a duplicate may have arrived in the meantime
     SubmitCancel(call, SymbolById(order->symbol), order->order_id);
   }
 }
@@ -136,7 +137,7 @@ void AlgoEndpoints::SubmitCancel(const ApiCall& call, const SymbolInfo& symbol, 
 void AlgoEndpoints::OrderStatus(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
   const AlgoIds wanted = ReadAlgoIds(reader);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithOrder(
@@ -152,7 +153,7 @@ void AlgoEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
   const auto only = static_cast<std::uint64_t>(reader.Integer("algoId").value_or(0));
   reader.Ignore("algoType");  // CONDITIONAL is the only type
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(
@@ -176,7 +177,7 @@ void AlgoEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   HistoryRange range =
       ReadRange(reader, {.from_id_name = "algoId", .max_hours = kMaxFuturesRangeHours});
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   if (range.from_id) {

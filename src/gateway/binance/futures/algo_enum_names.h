@@ -15,7 +15,7 @@ namespace lockstep {
 
 // Requests identify an algo order without its symbol, so the algo id encodes symbol and order id.
 inline constexpr std::uint64_t kAlgoIdsPerContract = 1'000'000'000'000;
-static_assert((kHighestContractId + 1) * kAlgoIdsPerContract < std::uint64_t{1} << 53U);
+static_assert((kMaxContractId + 1) * kAlgoIdsPerContract < std::uint64_t{1} << 53U);
 inline std::uint64_t AlgoIdOf(const StoredOrder& order) {
   return order.symbol.value() * kAlgoIdsPerContract + order.order_id.value();
 }

@@ -25,11 +25,11 @@ void WriteBrackets(JsonWriter& json, const SymbolInfo& symbol) {
   const std::int64_t unit = PowerOfTen(kContractScale);
   std::int64_t deduction = 0;
   json.BeginObject();
-  json.Field("symbol", ShownName(symbol.name));
+  json.Field("symbol", DisplayName(symbol.name));
   json.Key("brackets");
   json.BeginArray();
-  for (std::size_t i = 0; i < tiers.size() && tiers[i].highest_leverage != 0; ++i) {
-    const bool is_last = i + 1 == tiers.size() || tiers[i + 1].highest_leverage == 0;
+  for (std::size_t i = 0; i < tiers.size() && tiers[i].max_leverage != 0; ++i) {
+    const bool is_last = i + 1 == tiers.size() || tiers[i + 1].max_leverage == 0;
     if (i != 0) {
       deduction += static_cast<std::int64_t>(
           static_cast<Int128>(tiers[i].floor) *
@@ -37,7 +37,7 @@ void WriteBrackets(JsonWriter& json, const SymbolInfo& symbol) {
     }
     json.BeginObject();
     json.Field("bracket", i + 1);
-    json.Field("initialLeverage", tiers[i].highest_leverage);
+    json.Field("initialLeverage", tiers[i].max_leverage);
     json.Field("notionalCap", (is_last ? limits::kMaxAmount : tiers[i + 1].floor) / unit);
     json.Field("notionalFloor", tiers[i].floor / unit);
     // Clients expect these two as JSON numbers.
@@ -53,7 +53,7 @@ void WriteBrackets(JsonWriter& json, const SymbolInfo& symbol) {
 
 std::string MaxNotional(const SymbolInfo& symbol, int leverage) {
   for (const TierRow& tier : symbol.perpetual->tiers) {
-    if (tier.highest_leverage != 0 && tier.highest_leverage < leverage) {
+    if (tier.max_leverage != 0 && tier.max_leverage < leverage) {
       return std::to_string(tier.floor / PowerOfTen(kContractScale));
     }
   }
@@ -63,8 +63,8 @@ std::string MaxNotional(const SymbolInfo& symbol, int leverage) {
 void WriteFuturesSymbol(JsonWriter& json, const SymbolInfo& symbol) {
   const FilterInfo& filters = symbol.filters;
   json.BeginObject();
-  json.Field("symbol", ShownName(symbol.name));
-  json.Field("pair", ShownName(symbol.name));
+  json.Field("symbol", DisplayName(symbol.name));
+  json.Field("pair", DisplayName(symbol.name));
   json.Field("contractType", "PERPETUAL");
   json.Field("deliveryDate", symbol.perpetual->closes_ns == 0
                                  ? kNoDeliveryMs
@@ -73,8 +73,7 @@ void WriteFuturesSymbol(JsonWriter& json, const SymbolInfo& symbol) {
   json.Field("status", ApiName(symbol.status));
   json.DecimalField("maintMarginPercent", symbol.perpetual->tiers.front().maintenance_ppm, 4);
   json.DecimalField("requiredMarginPercent",
-                    limits::kPpm / std::max(1, symbol.perpetual->tiers.front().highest_leverage),
-                    4);
+                    limits::kPpm / std::max(1, symbol.perpetual->tiers.front().max_leverage), 4);
   json.Field("baseAsset", symbol.base.name);
   json.Field("quoteAsset", symbol.quote.name);
   json.Field("marginAsset", symbol.quote.name);

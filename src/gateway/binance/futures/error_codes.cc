@@ -69,8 +69,8 @@ ApiError FuturesError(Reason::Value reason, RejectedAction action) {
 }
 
 ApiResponse FuturesFailure(const CommandOutcome& outcome, RejectedAction action) {
-  return AnswerOf(outcome.WasRejected() ? FuturesError(outcome.rejects.back(), action)
-                                        : MakeError(ErrorKind::kUnexpectedResponse));
+  return ErrorResponse(outcome.WasRejected() ? FuturesError(outcome.rejects.back(), action)
+                                             : MakeError(ErrorKind::kUnexpectedResponse));
 }
 
 }  // namespace lockstep

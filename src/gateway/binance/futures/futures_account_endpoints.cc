@@ -51,7 +51,7 @@ std::vector<AccountPosition> RowsOf(const SymbolInfo& symbol, const AccountPosit
   empty.symbol = symbol.id;
   empty.side = account.is_hedged ? sbe::HoldingSide::LONG : sbe::HoldingSide::BOTH;
   empty.mark = mark;
-  empty.leverage = std::min(kDefaultLeverage, symbol.perpetual->tiers.front().highest_leverage);
+  empty.leverage = std::min(kDefaultLeverage, symbol.perpetual->tiers.front().max_leverage);
   rows.assign(account.is_hedged ? 2 : 1, empty);
   rows.back().side = account.is_hedged ? sbe::HoldingSide::SHORT : sbe::HoldingSide::BOTH;
   return rows;
@@ -64,7 +64,7 @@ void FuturesAccountEndpoints::RespondWithPositions(
     std::function<void(JsonWriter&, const QueryResponse&)> write) {
   const auto respond = [this, call, one, write = std::move(write)](const QueryResponse& result) {
     if (result.reason != sbe::RejectReason::NONE) {
-      return call.Refuse(MakeError(ErrorKind::kUnsupportedOperation));
+      return call.Reject(MakeError(ErrorKind::kUnsupportedOperation));
     }
     QueryResponse padded = result;
     padded.futures.rows.clear();
@@ -74,14 +74,14 @@ void FuturesAccountEndpoints::RespondWithPositions(
     }
     call.SendJson([&](JsonWriter& json) { write(json, padded); });
   };
-  if (!queries_.AskPositions(call.identity.account, call.received_ns, respond)) {
-    call.Refuse(MakeError(ErrorKind::kBusy));
+  if (!queries_.QueryPositions(call.identity.account, call.received_ns, respond)) {
+    call.Reject(MakeError(ErrorKind::kBusy));
   }
 }
 
 void FuturesAccountEndpoints::Positions(const ApiCall& call, ParameterReader& reader, int version) {
   const SymbolInfo* const one = reader.OptionalSymbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   RespondWithPositions(call, one, [this, version](JsonWriter& json, const QueryResponse& result) {
@@ -94,7 +94,7 @@ void FuturesAccountEndpoints::Positions(const ApiCall& call, ParameterReader& re
 }
 
 void FuturesAccountEndpoints::Account(const ApiCall& call, ParameterReader& reader, int version) {
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   RespondWithPositions(
@@ -104,7 +104,7 @@ void FuturesAccountEndpoints::Account(const ApiCall& call, ParameterReader& read
 }
 
 void FuturesAccountEndpoints::Balance(const ApiCall& call, ParameterReader& reader) {
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   RespondWithPositions(call, nullptr, [this](JsonWriter& json, const QueryResponse& result) {
@@ -113,7 +113,7 @@ void FuturesAccountEndpoints::Balance(const ApiCall& call, ParameterReader& read
 }
 
 void FuturesAccountEndpoints::PositionMode(const ApiCall& call, ParameterReader& reader) {
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   RespondWithPositions(call, nullptr, [](JsonWriter& json, const QueryResponse& result) {
@@ -124,14 +124,14 @@ void FuturesAccountEndpoints::PositionMode(const ApiCall& call, ParameterReader&
 }
 
 void FuturesAccountEndpoints::AssetsMode(const ApiCall& call, ParameterReader& reader) {
-  if (IsComplete(call, reader)) {
+  if (ValidateParameters(call, reader)) {
     call.reply->Send({.body = R"({"multiAssetsMargin":false})"});
   }
 }
 
 void FuturesAccountEndpoints::SymbolConfig(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   RespondWithPositions(call, one, [this](JsonWriter& json, const QueryResponse& result) {
@@ -141,7 +141,7 @@ void FuturesAccountEndpoints::SymbolConfig(const ApiCall& call, ParameterReader&
       }
       const SymbolInfo& symbol = SymbolById(position.symbol);
       json.BeginObject();
-      json.Field("symbol", ShownName(symbol.name));
+      json.Field("symbol", DisplayName(symbol.name));
       json.Field("marginType", position.is_isolated ? "ISOLATED" : "CROSSED");
       json.Field("isAutoAddMargin", false);
       json.Field("leverage", position.leverage);
@@ -152,7 +152,7 @@ void FuturesAccountEndpoints::SymbolConfig(const ApiCall& call, ParameterReader&
 }
 
 void FuturesAccountEndpoints::AccountConfig(const ApiCall& call, ParameterReader& reader) {
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   RespondWithPositions(
@@ -171,7 +171,7 @@ void FuturesAccountEndpoints::AccountConfig(const ApiCall& call, ParameterReader
 
 void FuturesAccountEndpoints::DeleveragingRanks(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   RespondWithPositions(call, one, [this](JsonWriter& json, const QueryResponse& result) {
@@ -184,7 +184,7 @@ void FuturesAccountEndpoints::DeleveragingRanks(const ApiCall& call, ParameterRe
         continue;
       }
       json.BeginObject();
-      json.Field("symbol", ShownName(SymbolById(positions.front().symbol).name));
+      json.Field("symbol", DisplayName(SymbolById(positions.front().symbol).name));
       json.Key("adlQuantile");
       json.BeginObject();
       for (const AccountPosition& position : positions) {
@@ -199,18 +199,19 @@ void FuturesAccountEndpoints::DeleveragingRanks(const ApiCall& call, ParameterRe
 
 void FuturesAccountEndpoints::Commission(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   const bool has_own_fees = reader.rules() >= kRulesOfSolvency;
-  RespondWithProfile(call, [symbol, has_own_fees](JsonWriter& json, const TermsInfo& profile) {
-    const SymbolFees fees = (has_own_fees ? profile : TermsInfo{}).FeesOn(*symbol);
-    json.BeginObject();
-    json.Field("symbol", ShownName(symbol->name));
-    json.DecimalField("makerCommissionRate", fees.maker_ppm, kPpmScale);
-    json.DecimalField("takerCommissionRate", fees.taker_ppm, kPpmScale);
-    json.EndObject();
-  });
+  RespondWithProfile(
+      call, [symbol, has_own_fees](JsonWriter& json, const AccountProfileInfo& profile) {
+        const SymbolFees fees = (has_own_fees ? profile : AccountProfileInfo{}).FeesOn(*symbol);
+        json.BeginObject();
+        json.Field("symbol", DisplayName(symbol->name));
+        json.DecimalField("makerCommissionRate", fees.maker_ppm, kPpmScale);
+        json.DecimalField("takerCommissionRate", fees.taker_ppm, kPpmScale);
+        json.EndObject();
+      });
 }
 
 void FuturesAccountEndpoints::Income(const ApiCall& call, ParameterReader& reader) {
@@ -218,7 +219,7 @@ void FuturesAccountEndpoints::Income(const ApiCall& call, ParameterReader& reade
   // Binance has more income types. Asking for one of those returns an empty list.
   const std::string text(reader.Optional("incomeType").value_or(""));
   const HistoryRange range = ReadRange(reader, {.default_limit = 100});
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   std::vector<SymbolId> ids = ListContractIds(state_.reference, one);
@@ -240,11 +241,11 @@ void FuturesAccountEndpoints::Income(const ApiCall& call, ParameterReader& reade
         return rows;
       },
       [this](JsonWriter& json, const StoredIncome& row) {
-        const AssetInfo* const margin_asset = state_.reference.FindContractMoney();
+        const AssetInfo* const margin_asset = state_.reference.FindMarginAsset();
         json.BeginObject();
         const bool is_trade = !row.trade_id.IsNone();
         json.Field("symbol", row.symbol.IsNone() ? std::string_view()
-                                                 : ShownName(SymbolById(row.symbol).name));
+                                                 : DisplayName(SymbolById(row.symbol).name));
         json.Field("incomeType", IncomeTypeName(row.kind));
         json.DecimalField("income", row.amount, kContractScale);
         json.Field("asset", margin_asset == nullptr ? std::string_view() : margin_asset->name);
@@ -261,7 +262,7 @@ void FuturesAccountEndpoints::Income(const ApiCall& call, ParameterReader& reade
 void FuturesAccountEndpoints::ListenKey(const ApiCall& call, ParameterReader& reader) {
   reader.IgnoreOthers();  // some clients sign these requests, or send the listenKey
   if (call.identity.by_token) {
-    return call.Refuse(MakeError(ErrorKind::kBadApiKeyFormat));
+    return call.Reject(MakeError(ErrorKind::kBadApiKeyFormat));
   }
   call.SendObject([&](JsonWriter& json) {
     if (call.endpoint->id == EndpointId::kListenKey) {

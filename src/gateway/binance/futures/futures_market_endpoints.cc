@@ -17,7 +17,7 @@
 namespace lockstep {
 
 void FuturesMarketEndpoints::ExchangeInfo(const ApiCall& call, ParameterReader& reader) {
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   ApiResponse response;
@@ -36,7 +36,7 @@ void FuturesMarketEndpoints::ExchangeInfo(const ApiCall& call, ParameterReader& 
   json.EndArray();
   json.Key("assets");
   json.BeginArray();
-  if (const AssetInfo* const margin_asset = state_.reference.FindContractMoney()) {
+  if (const AssetInfo* const margin_asset = state_.reference.FindMarginAsset()) {
     json.BeginObject();
     json.Field("asset", margin_asset->name);
     json.Field("marginAvailable", true);
@@ -52,14 +52,14 @@ void FuturesMarketEndpoints::ExchangeInfo(const ApiCall& call, ParameterReader& 
 
 void FuturesMarketEndpoints::PremiumIndex(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   call.SendJson([&](JsonWriter& json) {
     const auto write = [&](const SymbolInfo* symbol) {
       const ContractMark mark = state_.MarkOf(symbol->id);
       json.BeginObject();
-      json.Field("symbol", ShownName(symbol->name));
+      json.Field("symbol", DisplayName(symbol->name));
       json.DecimalField("markPrice", mark.mark, kContractScale);
       json.DecimalField("indexPrice", mark.index, kContractScale);
       json.DecimalField("estimatedSettlePrice", mark.index, kContractScale);
@@ -82,7 +82,7 @@ void FuturesMarketEndpoints::PostPrice(const ApiCall& call, ParameterReader& rea
   request.feed_time_ns = reader.TimeNs("feedTime").value_or(call.received_ns);
   request.number = static_cast<std::uint64_t>(
       reader.Has("number") ? reader.Integer("number").value_or(0) : request.feed_time_ns);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   request.symbol = symbol->id;
@@ -104,7 +104,7 @@ void FuturesMarketEndpoints::FundingRates(const ApiCall& call, ParameterReader& 
   };
   const SymbolInfo* const one = reader.OptionalSymbol();
   const HistoryRange range = ReadRange(reader, {.default_limit = 100});
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(
@@ -122,7 +122,7 @@ void FuturesMarketEndpoints::FundingRates(const ApiCall& call, ParameterReader& 
       },
       [this](JsonWriter& json, const Row& row) {
         json.BeginObject();
-        json.Field("symbol", ShownName(SymbolById(row.symbol).name));
+        json.Field("symbol", DisplayName(SymbolById(row.symbol).name));
         json.DecimalField("fundingRate", row.funding.rate, kContractScale);
         json.TimeField("fundingTime", row.time_ns);
         json.DecimalField("markPrice", row.funding.mark, kContractScale);
@@ -131,12 +131,12 @@ void FuturesMarketEndpoints::FundingRates(const ApiCall& call, ParameterReader& 
 }
 
 void FuturesMarketEndpoints::FundingInfo(const ApiCall& call, ParameterReader& reader) {
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   call.SendJson([&](JsonWriter& json) {
     json.Objects(ListContracts(state_.reference), [&](const SymbolInfo* symbol) {
-      json.Field("symbol", ShownName(symbol->name));
+      json.Field("symbol", DisplayName(symbol->name));
       json.DecimalField("adjustedFundingRateCap", symbol->perpetual->funding_cap, kContractScale);
       json.DecimalField("adjustedFundingRateFloor", -symbol->perpetual->funding_cap,
                         kContractScale);
@@ -155,7 +155,7 @@ void FuturesMarketEndpoints::Klines(const ApiCall& call, ParameterReader& reader
     reader.Fail(ErrorKind::kInvalidInterval);
   }
   const HistoryRange range = ReadRange(reader, {.max_limit = 1'500});
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(
@@ -171,27 +171,27 @@ void FuturesMarketEndpoints::Klines(const ApiCall& call, ParameterReader& reader
 
 void FuturesMarketEndpoints::OpenInterest(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   const ContractMark mark = state_.MarkOf(symbol->id);
   call.SendObject([&](JsonWriter& json) {
     json.DecimalField("openInterest", mark.open_interest, symbol->quantity_scale);
-    json.Field("symbol", ShownName(symbol->name));
+    json.Field("symbol", DisplayName(symbol->name));
     json.TimeField("time", mark.time_ns);
   });
 }
 
 void FuturesMarketEndpoints::InsuranceFunds(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   call.SendJson([&](JsonWriter& json) {
     const auto write = [&](const SymbolInfo* symbol) {
       const ContractMark mark = state_.MarkOf(symbol->id);
       json.BeginObject();
-      json.ListField("symbols", std::array{ShownName(symbol->name)});
+      json.ListField("symbols", std::array{DisplayName(symbol->name)});
       json.ObjectsField("assets", std::array{&symbol->quote}, [&](const AssetInfo* margin_asset) {
         json.Field("asset", margin_asset->name);
         json.DecimalField("marginBalance", mark.fund_equity, kContractScale);
@@ -205,7 +205,7 @@ void FuturesMarketEndpoints::InsuranceFunds(const ApiCall& call, ParameterReader
 
 void FuturesMarketEndpoints::Brackets(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   call.SendJson([&](JsonWriter& json) {

@@ -64,7 +64,7 @@ struct OpenNotional {
 // The engine's totals exclude an incoming order, but clients expect the event's own order in them.
 OpenNotional OpenNotionalOf(sbe::ExecutionReport& report, const StoredOrder& order,
                             const SymbolInfo& symbol) {
-  const OrderAttributes attributes = TermsOf(report, 2);
+  const OrderAttributes attributes = AttributesOf(report, 2);
   OpenNotional open{.buys = attributes.open_buys, .sells = attributes.open_sells};
   const bool is_buy = order.side == sbe::Side::BUY;
   const bool is_incoming =
@@ -86,7 +86,7 @@ void WriteOrderMembers(JsonWriter& json, const StoredOrder& order, std::string_v
                        const StoredFill& fill, const OpenNotional& open, const SymbolInfo& symbol) {
   json.Key("o");
   json.BeginObject();
-  json.Field("s", ShownName(symbol.name));
+  json.Field("s", DisplayName(symbol.name));
   json.Field("c", order.client_order_id);
   json.Field("S", ApiName(order.side));
   json.Field("o", order.is_forced ? "LIQUIDATION" : FuturesTypeName(order));
@@ -133,7 +133,7 @@ void WriteAlgoMembers(JsonWriter& json, const StoredOrder& order, const SymbolIn
   json.Field("aid", AlgoIdOf(order));
   json.Field("at", "CONDITIONAL");
   json.Field("o", AlgoTypeName(order.type));
-  json.Field("s", ShownName(symbol.name));
+  json.Field("s", DisplayName(symbol.name));
   json.Field("S", ApiName(order.side));
   json.Field("ps", ApiName(order.holding_side));
   json.Field("f", FuturesTimeInForceName(order));
@@ -170,7 +170,7 @@ void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrde
   json.Field("clientAlgoId", order.client_order_id);
   json.Field("algoType", "CONDITIONAL");
   json.Field("orderType", AlgoTypeName(order.type));
-  json.Field("symbol", ShownName(symbol.name));
+  json.Field("symbol", DisplayName(symbol.name));
   json.Field("side", ApiName(order.side));
   json.Field("positionSide", ApiName(order.holding_side));
   json.Field("timeInForce", FuturesTimeInForceName(order));
@@ -218,7 +218,7 @@ void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolI
   const std::string_view type = FuturesTypeName(order);
   json.BeginObject();
   json.Field("orderId", order.order_id.value());
-  json.Field("symbol", ShownName(symbol.name));
+  json.Field("symbol", DisplayName(symbol.name));
   json.Field("status", ApiName(order.status));
   json.Field("clientOrderId", order.client_order_id);
   json.DecimalField("price", order.price, symbol.price_scale);
@@ -251,7 +251,7 @@ void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolI
 
 void WriteFuturesTrade(JsonWriter& json, const StoredFill& fill, const SymbolInfo& symbol) {
   json.BeginObject();
-  json.Field("symbol", ShownName(symbol.name));
+  json.Field("symbol", DisplayName(symbol.name));
   json.Field("id", fill.trade_id.value());
   json.Field("orderId", fill.order_id.value());
   json.Field("side", fill.is_buyer ? "BUY" : "SELL");

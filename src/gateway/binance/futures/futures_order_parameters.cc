@@ -38,7 +38,7 @@ void ReadPrice(ParameterReader& reader, bool has_limit, PlaceRequest& request) {
   if (has_limit) {
     request.price = ReadAmount(reader, "price", request.symbol->price_scale, kPriceFilter);
   } else {
-    reader.Refuse("price");
+    reader.Forbid("price");
   }
 }
 
@@ -50,7 +50,7 @@ PlaceRequest ReadCommon(ParameterReader& reader, const RequestId& id, std::strin
   const sbe::HoldingSide::Value side = ReadPositionSide(reader);
   const bool reduce_only = reader.Boolean("reduceOnly").value_or(false);
   if (reduce_only && side != sbe::HoldingSide::BOTH) {
-    reader.Refuse("reduceOnly");  // in hedge mode, side and positionSide imply it
+    reader.Forbid("reduceOnly");  // in hedge mode, side and positionSide imply it
   }
   request.attributes.holding_side = static_cast<std::uint8_t>(side);
   request.attributes.reduce_only = reduce_only ? 1 : 0;

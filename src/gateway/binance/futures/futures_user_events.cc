@@ -56,7 +56,7 @@ void WritePositionMembers(JsonWriter& json, sbe::HoldingUpdate& update, const Sy
   const auto value = static_cast<std::int64_t>(Int128{update.quantity()} * mark /
                                                PowerOfTen(symbol.quantity_scale));
   json.BeginObject();
-  json.Field("s", ShownName(symbol.name));
+  json.Field("s", DisplayName(symbol.name));
   json.DecimalField("pa", update.quantity(), symbol.quantity_scale);
   json.DecimalField("ep", average, kContractScale);
   json.DecimalField("bep", average, kContractScale);
@@ -77,10 +77,10 @@ void WriteAccountUpdate(JsonWriter& json, sbe::HoldingUpdate& update, const Gate
   json.Key(is_leverage ? "ac" : "a");
   json.BeginObject();
   if (is_leverage) {
-    json.Field("s", ShownName(symbol->name));
+    json.Field("s", DisplayName(symbol->name));
     json.Field("l", update.leverage());
   } else {
-    const AssetInfo* const margin_asset = state.reference.FindContractMoney();
+    const AssetInfo* const margin_asset = state.reference.FindMarginAsset();
     json.Field("m", AccountUpdateReason(update));
     json.Key("B");
     json.BeginArray();
@@ -112,7 +112,7 @@ void WriteMarginCall(JsonWriter& json, sbe::MarginCall& call, const GatewayState
   json.Key("p");
   json.BeginArray();
   json.BeginObject();
-  json.Field("s", ShownName(symbol.name));
+  json.Field("s", DisplayName(symbol.name));
   json.Field("ps", ApiName(call.side()));
   json.DecimalField("pa", call.quantity(), symbol.quantity_scale);
   json.Field("mt", call.isIsolated() != 0 ? "ISOLATED" : "CROSSED");

@@ -47,14 +47,14 @@ ApiError BandError(sbe::OrderType::Value type, sbe::Side::Value side) {
 
 void FuturesOrderEndpoints::Place(const ApiCall& call, ParameterReader& reader) {
   const PlaceRequest request = ReadFuturesOrder(reader, call.identity.request_id);
-  if (IsComplete(call, reader)) {
+  if (ValidateParameters(call, reader)) {
     Submit(call, request);
   }
 }
 
 void FuturesOrderEndpoints::PlaceAlgo(const ApiCall& call, ParameterReader& reader) {
   const PlaceRequest request = ReadAlgoOrder(reader, call.identity.request_id);
-  if (IsComplete(call, reader)) {
+  if (ValidateParameters(call, reader)) {
     Submit(call, request);
   }
 }
@@ -64,7 +64,7 @@ void FuturesOrderEndpoints::Submit(const ApiCall& call, const PlaceRequest& requ
                [symbol = request.symbol, type = request.type, side = request.side,
                 microseconds = call.microseconds](const CommandOutcome& outcome) {
                  if (WasRejectedFor(outcome, sbe::RejectReason::PRICE_OUTSIDE_BAND)) {
-                   return AnswerOf(BandError(type, side));
+                   return ErrorResponse(BandError(type, side));
                  }
                  return outcome.placed ? OrderResponse(*outcome.placed, *symbol, microseconds)
                                        : FuturesFailure(outcome, RejectedAction::kPlace);
@@ -73,22 +73,22 @@ void FuturesOrderEndpoints::Submit(const ApiCall& call, const PlaceRequest& requ
 
 void FuturesOrderEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
   const PlaceRequest request = ReadFuturesOrder(reader, call.identity.request_id);
-  if (IsComplete(call, reader)) {
+  if (ValidateParameters(call, reader)) {
     const auto error = CheckFilters(request);
-    call.reply->Send(error ? AnswerOf(*error) : ApiResponse{.body = "{}"});
+    call.reply->Send(error ? ErrorResponse(*error) : ApiResponse{.body = "{}"});
   }
 }
 
 void FuturesOrderEndpoints::Modify(const ApiCall& call, ParameterReader& reader) {
   const ReplaceRequest request = ReadModification(reader);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   submitter_.Submit(
       call, request.symbol->id, CommandBytes::Replace(request, call.identity.request_id),
       [symbol = request.symbol, microseconds = call.microseconds](const CommandOutcome& outcome) {
         if (WasRejectedFor(outcome, sbe::RejectReason::UNKNOWN_ORDER)) {
-          return AnswerOf(MakeError(ErrorKind::kNoSuchOrder));
+          return ErrorResponse(MakeError(ErrorKind::kNoSuchOrder));
         }
         return outcome.amended ? OrderResponse(*outcome.amended, *symbol, microseconds)
                                : FuturesFailure(outcome, RejectedAction::kPlace);
@@ -99,7 +99,7 @@ void FuturesOrderEndpoints::Cancel(const ApiCall& call, ParameterReader& reader)
   CancelRequest request;
   request.symbol = reader.Symbol();
   request.order = ReadOrderIds(reader);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   submitter_.Submit(
@@ -114,7 +114,7 @@ void FuturesOrderEndpoints::Cancel(const ApiCall& call, ParameterReader& reader)
 void FuturesOrderEndpoints::CancelAll(const ApiCall& call, ParameterReader& reader,
                                       OrderGroup group) {
   const SymbolInfo* const symbol = reader.Symbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   submitter_.Submit(
@@ -122,7 +122,7 @@ void FuturesOrderEndpoints::CancelAll(const ApiCall& call, ParameterReader& read
       CommandBytes::CancelAll(symbol->id, sbe::Side::NONE, call.identity.request_id, group),
       [](const CommandOutcome& outcome) {
         return outcome.WasRejected()
-                   ? AnswerOf(FuturesError(outcome.rejects.front(), RejectedAction::kCancel))
+                   ? ErrorResponse(FuturesError(outcome.rejects.front(), RejectedAction::kCancel))
                    : ApiResponse{.body = R"({"code":200,"msg":"The operation of cancel all open )"
                                          R"(order is done."})"};
       });
@@ -131,7 +131,7 @@ void FuturesOrderEndpoints::CancelAll(const ApiCall& call, ParameterReader& read
 void FuturesOrderEndpoints::OrderStatus(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const OrderIds ids = ReadOrderIds(reader);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithOrder(
@@ -147,7 +147,7 @@ void FuturesOrderEndpoints::OrderStatus(const ApiCall& call, ParameterReader& re
 
 void FuturesOrderEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.OptionalSymbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   const auto only_symbol = symbol == nullptr ? std::nullopt : std::optional(symbol->id);
@@ -167,7 +167,7 @@ void FuturesOrderEndpoints::AllOrders(const ApiCall& call, ParameterReader& read
   const SymbolInfo* const symbol = reader.Symbol();
   const HistoryRange range =
       ReadRange(reader, {.from_id_name = "orderId", .max_hours = kMaxFuturesRangeHours});
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(
@@ -185,7 +185,7 @@ void FuturesOrderEndpoints::ForcedOrders(const ApiCall& call, ParameterReader& r
     reader.Fail(ErrorKind::kInvalidParameter, "autoCloseType");
   }
   const HistoryRange range = ReadRange(reader, {.default_limit = 50, .max_limit = 100});
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(

@@ -67,7 +67,7 @@ std::string NameOf(const AccountPositions& account, const ReferenceData& referen
 void WriteAccountPosition(JsonWriter& json, const AccountPosition& position,
                           const SymbolInfo& symbol, int version, std::int64_t time_ns) {
   json.BeginObject();
-  json.Field("symbol", ShownName(symbol.name));
+  json.Field("symbol", DisplayName(symbol.name));
   json.Field("positionSide", ApiName(position.side));
   json.DecimalField("positionAmt", position.quantity, symbol.quantity_scale);
   json.DecimalField("unrealizedProfit", position.profit, kContractScale);
@@ -100,7 +100,7 @@ void WritePositionRisk(JsonWriter& json, const AccountPosition& position, const 
   const std::int64_t isolated =
       position.is_isolated ? position.isolated_margin + position.profit : 0;
   json.BeginObject();
-  json.Field("symbol", ShownName(symbol.name));
+  json.Field("symbol", DisplayName(symbol.name));
   json.Field("positionSide", ApiName(position.side));
   json.DecimalField("positionAmt", position.quantity, symbol.quantity_scale);
   json.DecimalField("entryPrice", position.average_price, kContractScale);

@@ -50,10 +50,10 @@ void SettingEndpoints::Change(const ApiCall& call, const PositionRequest& reques
                                     ? responses.has_orders
                                 : reason == sbe::RejectReason::HAS_HOLDING ? responses.has_position
                                                                            : ApiError{};
-          return AnswerOf(own.code != 0 ? own : FuturesError(reason, RejectedAction::kPlace));
+          return ErrorResponse(own.code != 0 ? own : FuturesError(reason, RejectedAction::kPlace));
         }
         if (!outcome.position_change) {
-          return AnswerOf(MakeError(ErrorKind::kUnexpectedResponse));
+          return ErrorResponse(MakeError(ErrorKind::kUnexpectedResponse));
         }
         return ApiResponse{.body = JsonObject([&](JsonWriter& json) {
                              responses.done(json, *outcome.position_change);
@@ -64,14 +64,14 @@ void SettingEndpoints::Change(const ApiCall& call, const PositionRequest& reques
 void SettingEndpoints::SetLeverage(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const std::int64_t leverage = reader.MandatoryInteger("leverage");
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   Change(call, {.symbol = symbol->id, .change = sbe::HoldingChange::LEVERAGE, .value = leverage},
          {.done = [symbol, leverage](JsonWriter& json, const ChangedPosition&) {
            json.Field("leverage", leverage);
            json.Field("maxNotionalValue", MaxNotional(*symbol, static_cast<int>(leverage)));
-           json.Field("symbol", ShownName(symbol->name));
+           json.Field("symbol", DisplayName(symbol->name));
          }});
 }
 
@@ -81,7 +81,7 @@ void SettingEndpoints::SetMarginType(const ApiCall& call, ParameterReader& reade
   if (type != "ISOLATED" && type != "CROSSED" && type != "CROSS") {
     reader.Fail(ErrorKind::kInvalidParameter, "marginType");
   }
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   Change(
@@ -95,7 +95,7 @@ void SettingEndpoints::SetMarginType(const ApiCall& call, ParameterReader& reade
 void SettingEndpoints::SetPositionMode(const ApiCall& call, ParameterReader& reader) {
   static_cast<void>(reader.Mandatory("dualSidePosition"));
   const bool is_hedged = reader.Boolean("dualSidePosition").value_or(false);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   Change(call,
@@ -115,7 +115,7 @@ void SettingEndpoints::AdjustMargin(const ApiCall& call, ParameterReader& reader
   const sbe::HoldingSide::Value side = ReadPositionSide(reader);
   const std::int64_t amount = ReadMarginAmount(reader);
   const bool is_deposit = ReadIsDeposit(reader);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   Change(call,
@@ -134,7 +134,7 @@ void SettingEndpoints::AdjustMargin(const ApiCall& call, ParameterReader& reader
 void SettingEndpoints::PayInsuranceFund(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const std::int64_t amount = ReadMarginAmount(reader);
-  if (IsComplete(call, reader)) {
+  if (ValidateParameters(call, reader)) {
     Change(call, {.symbol = symbol->id, .change = sbe::HoldingChange::FUND, .value = amount},
            {.done = WriteSuccess});
   }
@@ -148,14 +148,14 @@ void SettingEndpoints::TransferWallet(const ApiCall& call, ParameterReader& read
                                       bool is_deposit) {
   const std::string_view name = reader.Mandatory("asset");
   const AssetInfo* const asset = state_.reference.FindAsset(name);
-  if (asset == nullptr || asset != state_.reference.FindContractMoney()) {
+  if (asset == nullptr || asset != state_.reference.FindMarginAsset()) {
     reader.Fail(ErrorKind::kInvalidParameter, "asset");
   }
   const std::int64_t amount = ReadMarginAmount(reader);
   if (amount == 0) {
     reader.Fail(ErrorKind::kInvalidParameter, "amount");
   }
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   Change(call,

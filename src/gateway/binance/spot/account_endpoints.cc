@@ -32,7 +32,7 @@ void WriteAccount(JsonWriter& json, const ApiCall& call, const GatewayState& sta
   // symbol.
   const auto& symbols = state.reference.symbols();
   const auto [maker_ppm, taker_ppm] =
-      balances.terms.FeesOn(symbols.empty() ? SymbolInfo() : symbols.begin()->second);
+      balances.profile.FeesOn(symbols.empty() ? SymbolInfo() : symbols.begin()->second);
   json.BeginObject();
   json.Field("makerCommission", maker_ppm / kPpmPerBasisPoint);
   json.Field("takerCommission", taker_ppm / kPpmPerBasisPoint);
@@ -75,8 +75,8 @@ void WriteAccount(JsonWriter& json, const ApiCall& call, const GatewayState& sta
   json.Value("SPOT");
   json.EndArray();
   json.Field("uid", call.identity.account.value());
-  if (balances.terms.trade_group != 0) {
-    json.Field("tradeGroupId", balances.terms.trade_group);
+  if (balances.profile.trade_group != 0) {
+    json.Field("tradeGroupId", balances.profile.trade_group);
   }
   json.EndObject();
 }
@@ -86,7 +86,7 @@ void WriteAccount(JsonWriter& json, const ApiCall& call, const GatewayState& sta
 void AccountEndpoints::OrderStatus(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const OrderIds ids = ReadOrderIds(reader);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithOrder(
@@ -104,7 +104,7 @@ void AccountEndpoints::OrderStatus(const ApiCall& call, ParameterReader& reader)
 
 void AccountEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.OptionalSymbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   const auto only_symbol = symbol == nullptr ? std::nullopt : std::optional(symbol->id);
@@ -122,7 +122,7 @@ void AccountEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const HistoryRange range =
       ReadRange(reader, {.from_id_name = "orderId", .max_hours = kMaxRangeHours});
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(
@@ -140,7 +140,7 @@ void AccountEndpoints::Amendments(const ApiCall& call, ParameterReader& reader) 
   range.limit = reader.Limit("limit", kDefaultRows, kMaxRows);
   // By default the list starts at the oldest amendment.
   range.from_id = static_cast<std::uint64_t>(reader.Integer("fromExecutionId").value_or(0));
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(
@@ -163,7 +163,7 @@ void AccountEndpoints::PreventedMatches(const ApiCall& call, ParameterReader& re
   range.limit = reader.Limit("limit", kDefaultRows, kMaxRows);
   const auto from = reader.Integer("fromPreventedMatchId");
   range.from_id = static_cast<std::uint64_t>(match ? *match : from.value_or(0));
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   const auto only_order =
@@ -186,22 +186,22 @@ void AccountEndpoints::MyTrades(const ApiCall& call, ParameterReader& reader) {
 
 void AccountEndpoints::Account(const ApiCall& call, ParameterReader& reader) {
   const bool omit_zero = reader.Boolean("omitZeroBalances").value_or(false);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   const auto respond = [this, call, omit_zero](const QueryResponse& result) {
     if (result.reason != sbe::RejectReason::NONE) {
-      return call.Refuse(MakeError(ErrorKind::kRejectedApiKey));
+      return call.Reject(MakeError(ErrorKind::kRejectedApiKey));
     }
     call.SendJson([&](JsonWriter& json) { WriteAccount(json, call, state_, result, omit_zero); });
   };
-  if (!queries_.AskBalances(call.identity.account, call.received_ns, respond)) {
-    call.Refuse(MakeError(ErrorKind::kBusy));
+  if (!queries_.QueryBalances(call.identity.account, call.received_ns, respond)) {
+    call.Reject(MakeError(ErrorKind::kBusy));
   }
 }
 
 void AccountEndpoints::OrderRateLimit(const ApiCall& call, ParameterReader& reader) {
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   call.SendJson([&](JsonWriter& json) {
@@ -214,20 +214,20 @@ void AccountEndpoints::OrderRateLimit(const ApiCall& call, ParameterReader& read
 
 void AccountEndpoints::Commission(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
-  RespondWithProfile(call, [symbol](JsonWriter& json, const TermsInfo& profile) {
+  RespondWithProfile(call, [symbol](JsonWriter& json, const AccountProfileInfo& profile) {
     WriteCommission(json, *symbol, profile);
   });
 }
 
 void AccountEndpoints::TradeFees(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
-  RespondWithProfile(call, [this, one](JsonWriter& json, const TermsInfo& profile) {
+  RespondWithProfile(call, [this, one](JsonWriter& json, const AccountProfileInfo& profile) {
     json.BeginArray();
     for (const auto& [id, symbol] : state_.reference.symbols()) {
       if (one == nullptr ? state_.IsTradedHere(symbol) : one == &symbol) {

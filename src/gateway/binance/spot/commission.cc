@@ -31,7 +31,8 @@ void WriteDiscount(JsonWriter& json) {
 
 }  // namespace
 
-void WriteCommission(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& profile) {
+void WriteCommission(JsonWriter& json, const SymbolInfo& symbol,
+                     const AccountProfileInfo& profile) {
   json.BeginObject();
   json.Field("symbol", symbol.name);
   WriteRates(json, "standardCommission", profile.FeesOn(symbol), true);
@@ -41,7 +42,7 @@ void WriteCommission(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo
   json.EndObject();
 }
 
-void WriteTradeFee(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& profile) {
+void WriteTradeFee(JsonWriter& json, const SymbolInfo& symbol, const AccountProfileInfo& profile) {
   const SymbolFees fees = profile.FeesOn(symbol);
   json.BeginObject();
   json.Field("symbol", symbol.name);
@@ -50,7 +51,8 @@ void WriteTradeFee(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& 
   json.EndObject();
 }
 
-void WriteOrderCommission(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& profile) {
+void WriteOrderCommission(JsonWriter& json, const SymbolInfo& symbol,
+                          const AccountProfileInfo& profile) {
   json.BeginObject();
   WriteRates(json, "standardCommissionForOrder", profile.FeesOn(symbol), false);
   WriteRates(json, "specialCommissionForOrder", {}, false);

@@ -8,12 +8,13 @@
 namespace lockstep {
 
 // The response of account/commission.
-void WriteCommission(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& profile);
+void WriteCommission(JsonWriter& json, const SymbolInfo& symbol, const AccountProfileInfo& profile);
 
 // One element of asset/tradeFee, with the same rates.
-void WriteTradeFee(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& profile);
+void WriteTradeFee(JsonWriter& json, const SymbolInfo& symbol, const AccountProfileInfo& profile);
 
 // The response of order/test with computeCommissionRates.
-void WriteOrderCommission(JsonWriter& json, const SymbolInfo& symbol, const TermsInfo& profile);
+void WriteOrderCommission(JsonWriter& json, const SymbolInfo& symbol,
+                          const AccountProfileInfo& profile);
 
 }  // namespace lockstep

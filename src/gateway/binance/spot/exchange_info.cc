@@ -228,7 +228,7 @@ void WriteAll(JsonWriter& json, const Selection& selection, const GatewayState& 
 
 void HandleExchangeInfo(const ApiCall& call, ParameterReader& reader, const GatewayState& state) {
   const Selection selection = ReadSelection(reader);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   ApiResponse response;

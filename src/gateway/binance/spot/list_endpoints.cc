@@ -23,7 +23,7 @@ auto ListWriter(const ReferenceData& reference) {
 
 void ListEndpoints::Place(const ApiCall& call, ParameterReader& reader, ListKind kind) {
   const PlaceListRequest request = ReadPlaceList(reader, kind, call.identity.request_id);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   SubmitOrders(call, request.symbol->id, CommandBytes::PlaceList(request, call.identity.request_id),
@@ -36,7 +36,7 @@ void ListEndpoints::Place(const ApiCall& call, ParameterReader& reader, ListKind
 
 void ListEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
   const CancelListRequest request = ReadCancelList(reader, call.identity.request_id);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   submitter_.Submit(
@@ -47,7 +47,7 @@ void ListEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
 
 void ListEndpoints::Status(const ApiCall& call, ParameterReader& reader) {
   const OrderListIds ids = ReadOrderListIds(reader, "origClientOrderId");
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithOrder(
@@ -62,7 +62,7 @@ void ListEndpoints::Status(const ApiCall& call, ParameterReader& reader) {
 }
 
 void ListEndpoints::Open(const ApiCall& call, ParameterReader& reader) {
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(
@@ -76,7 +76,7 @@ void ListEndpoints::Open(const ApiCall& call, ParameterReader& reader) {
 void ListEndpoints::All(const ApiCall& call, ParameterReader& reader) {
   const HistoryRange range =
       ReadRange(reader, {.from_id_name = "fromId", .max_hours = kMaxRangeHours});
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.RespondWithRows(

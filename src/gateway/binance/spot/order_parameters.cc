@@ -63,7 +63,7 @@ void ReadTimeInForce(ParameterReader& reader, std::string_view name, PlaceReques
 // A pegged order may omit its limit price.
 void ReadLimitPrice(ParameterReader& reader, const ParameterNames& names, PlaceRequest& request) {
   if (!HasLimit(request.type)) {
-    reader.Refuse(names.price);
+    reader.Forbid(names.price);
   } else if (reader.Has(names.price) || !reader.Has(names.peg_price_type)) {
     request.price = ReadAmount(reader, names.price, request.symbol->price_scale, kPriceFilter);
   }
@@ -104,7 +104,7 @@ std::int64_t ReadDisplayQuantity(ParameterReader& reader, std::string_view name,
     return 0;
   }
   if (!HasLimit(request.type)) {
-    reader.Refuse(name);
+    reader.Forbid(name);
     return 0;
   }
   if (request.time_in_force != sbe::TimeInForce::GTC) {
@@ -119,8 +119,8 @@ std::uint8_t ReadPeg(ParameterReader& reader, const ParameterNames& names,
                      const PlaceRequest& request) {
   const auto text = reader.Optional(names.peg_price_type);
   if (!text) {
-    reader.Refuse(names.peg_offset_type);
-    reader.Refuse(names.peg_offset_value);
+    reader.Forbid(names.peg_offset_type);
+    reader.Forbid(names.peg_offset_value);
     return 0;
   }
   const auto reject = [&](std::string_view why) {
@@ -185,12 +185,12 @@ void ReadAmounts(ParameterReader& reader, PlaceRequest& request) {
     if (HasTrigger(request.type)) {
       ReadTrigger(reader, kUnprefixed, request);
     }
-    reader.Refuse("quoteOrderQty");
+    reader.Forbid("quoteOrderQty");
     return;
   }
-  reader.Refuse("price");
+  reader.Forbid("price");
   if (reader.Has("quoteOrderQty")) {
-    reader.Refuse("quantity");
+    reader.Forbid("quantity");
     request.quote_quantity = ReadAmount(reader, "quoteOrderQty", symbol.quote.scale, kNotional);
   } else {
     request.quantity = ReadAmount(reader, "quantity", symbol.quantity_scale, kLotSize);
@@ -226,8 +226,8 @@ PlaceRequest ReadListOrder(ParameterReader& reader, const ParameterNames& names,
   if (HasTrigger(request.type)) {
     ReadTrigger(reader, names, request);
   } else {
-    reader.Refuse(names.stop_price);
-    reader.Refuse(names.trailing_delta);
+    reader.Forbid(names.stop_price);
+    reader.Forbid(names.trailing_delta);
   }
   ReadTimeInForce(reader, names.time_in_force, request);
   request.client_order_id = ReadOrGenerateId(reader, names.Prefixed("clientOrderId"), id, salt);
@@ -317,10 +317,10 @@ PlaceRequest ReadPlace(ParameterReader& reader, const RequestId& id) {
                                                                            : ResponseType::kFull);
   ReadOptionalFields(reader, kUnprefixed, request);
   if (!HasTrigger(request.type)) {
-    reader.Refuse("stopPrice");
+    reader.Forbid("stopPrice");
   }
   if (!HasTrigger(request.type) || reader.rules() < kRulesOfTrails) {
-    reader.Refuse("trailingDelta");
+    reader.Forbid("trailingDelta");
   }
   return request;
 }
@@ -406,7 +406,7 @@ PlaceListRequest ReadPlaceList(ParameterReader& reader, ListKind kind, const Req
   request.working = ReadListOrder(reader, {.prefix = "working"}, shared, id, 0);
   shared.side = read_side("pendingSide");
   if (is_opo) {
-    reader.Refuse("pendingQuantity");
+    reader.Forbid("pendingQuantity");
     shared.quantity = 0;  // the engine uses the quantity that the working order bought
   } else {
     shared.quantity = read_quantity("pendingQuantity");

@@ -25,11 +25,11 @@ bool IsCancelRejection(Reason::Value reason) {
 }
 
 ApiResponse RejectionResponse(Reason::Value reason, RejectedAction action) {
-  return AnswerOf(MakeError(reason, action));
+  return ErrorResponse(MakeError(reason, action));
 }
 
 // The response to a duplicate request if too little of the original outcome can be rebuilt.
-ApiResponse Unexpected() { return AnswerOf(MakeError(ErrorKind::kUnexpectedResponse)); }
+ApiResponse Unexpected() { return ErrorResponse(MakeError(ErrorKind::kUnexpectedResponse)); }
 
 // The response to a command that did not produce the expected order or order list.
 ApiResponse FailureResponse(const CommandOutcome& outcome, RejectedAction action) {

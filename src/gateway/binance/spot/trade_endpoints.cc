@@ -18,13 +18,15 @@ namespace {
 
 constexpr std::string_view kRestricted = "Order was not canceled due to cancel restrictions.";
 
-ApiResponse NotAllowed() { return AnswerOf(MakeError(ErrorKind::kCancelRejected, kRestricted)); }
+ApiResponse NotAllowed() {
+  return ErrorResponse(MakeError(ErrorKind::kCancelRejected, kRestricted));
+}
 
 }  // namespace
 
 void TradeEndpoints::Place(const ApiCall& call, ParameterReader& reader) {
   PlaceRequest request = ReadPlace(reader, call.identity.request_id);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   const SymbolId symbol = request.symbol->id;
@@ -38,20 +40,21 @@ void TradeEndpoints::Place(const ApiCall& call, ParameterReader& reader) {
 void TradeEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
   const PlaceRequest request = ReadPlace(reader, call.identity.request_id);
   const bool with_commission = reader.Boolean("computeCommissionRates").value_or(false);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   if (const auto error = CheckFilters(request)) {
-    call.Refuse(*error);
+    call.Reject(*error);
     return;
   }
   if (!with_commission) {
     call.reply->Send({.status = 200, .body = "{}"});
     return;
   }
-  RespondWithProfile(call, [symbol = request.symbol](JsonWriter& json, const TermsInfo& profile) {
-    WriteOrderCommission(json, *symbol, profile);
-  });
+  RespondWithProfile(
+      call, [symbol = request.symbol](JsonWriter& json, const AccountProfileInfo& profile) {
+        WriteOrderCommission(json, *symbol, profile);
+      });
 }
 
 void TradeEndpoints::CheckRestrictions(const ApiCall& call, const CancelRequest& request,
@@ -61,23 +64,23 @@ void TradeEndpoints::CheckRestrictions(const ApiCall& call, const CancelRequest&
     return;
   }
   // If the order does not exist, the cancel itself reports that.
-  const bool accepted = queries_.AskOrder(
+  const bool accepted = queries_.QueryOrder(
       call.identity.account, request.symbol->id, request.order, call.received_ns,
       [wanted = request.only_in_status, then = std::move(then)](const QueryResponse& response) {
         then(!response.order || response.order->status == wanted);
       });
   if (!accepted) {
-    call.Refuse(MakeError(ErrorKind::kBusy));
+    call.Reject(MakeError(ErrorKind::kBusy));
   }
 }
 
 void TradeEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
   const CancelRequest request = ReadCancel(reader, call.identity.request_id);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   CheckRestrictions(call, request, [this, call = ApiCall(call), request](bool is_allowed) {
-    if (submitter_.AnswerKnown(call)) {
+    if (submitter_.RespondIfDuplicate(call)) {
       return;  // a duplicate was served in the meantime
     }
     if (!is_allowed) {
@@ -95,7 +98,7 @@ void TradeEndpoints::CancelOpenOrders(const ApiCall& call, ParameterReader& read
   const sbe::Side::Value side = reader.rules() >= kRulesOfSides && reader.Has("side")
                                     ? ReadEnum(reader, "side", &ParseSide, ErrorKind::kInvalidSide)
                                     : sbe::Side::NONE;
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   const RequestId id = call.identity.request_id;
@@ -114,7 +117,7 @@ void TradeEndpoints::CancelAllAfter(const ApiCall& call, ParameterReader& reader
   if (countdown_ms > UINT32_MAX) {
     reader.Fail(ErrorKind::kInvalidParameter, kCountdown);
   }
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   submitter_.Submit(call, SymbolId(0),
@@ -127,7 +130,7 @@ void TradeEndpoints::CancelAllAfter(const ApiCall& call, ParameterReader& reader
 
 void TradeEndpoints::Amend(const ApiCall& call, ParameterReader& reader) {
   const AmendRequest request = ReadAmend(reader, call.identity.request_id);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   submitter_.Submit(
@@ -139,11 +142,11 @@ void TradeEndpoints::Amend(const ApiCall& call, ParameterReader& reader) {
 
 void TradeEndpoints::CancelReplace(const ApiCall& call, ParameterReader& reader) {
   const CancelReplaceRequest request = ReadCancelReplace(reader, call.identity.request_id);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   CheckRestrictions(call, request.cancel, [this, call = ApiCall(call), request](bool is_allowed) {
-    if (submitter_.AnswerKnown(call)) {
+    if (submitter_.RespondIfDuplicate(call)) {
       return;
     }
     if (is_allowed) {

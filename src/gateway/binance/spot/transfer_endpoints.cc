@@ -24,7 +24,7 @@ ApiError ErrorOf(Reason::Value reason) {
       return MakeError(ErrorKind::kTransferTooLarge);
     case Reason::UNKNOWN_ACCOUNT:
     case Reason::ACCOUNT_DISABLED:
-      return MakeError(ErrorKind::kTransferRefused, "this action is disabled on this account");
+      return MakeError(ErrorKind::kTransferRejected, "this action is disabled on this account");
     case Reason::NONE:
     case Reason::TOO_MANY_SOURCES:
       return MakeError(ErrorKind::kBusy);
@@ -49,7 +49,7 @@ std::uint64_t TransferId(std::string_view from, std::string_view to, std::uint64
 template <class Write>
 ApiResponse TransferResponse(const CommandOutcome& outcome, const Write& write) {
   if (!outcome.transfer) {
-    return AnswerOf(ErrorOf(outcome.rejects.empty() ? Reason::NONE : outcome.rejects.back()));
+    return ErrorResponse(ErrorOf(outcome.rejects.empty() ? Reason::NONE : outcome.rejects.back()));
   }
   return {.body = JsonObject([&](JsonWriter& json) { write(json, *outcome.transfer); })};
 }
@@ -85,7 +85,7 @@ void TransferEndpoints::Transfer(const ApiCall& call, ParameterReader& reader) {
     reader.Fail(ErrorKind::kInvalidParameter, "amount");
   }
   // If the asset or the partition is missing, the reader has failed and the request was rejected.
-  if (!IsComplete(call, reader) || asset == nullptr || state_.partition == nullptr) {
+  if (!ValidateParameters(call, reader) || asset == nullptr || state_.partition == nullptr) {
     return;
   }
   submitter_.Submit(call, SymbolId(),
@@ -105,7 +105,7 @@ void TransferEndpoints::History(const ApiCall& call, ParameterReader& reader) {
   const std::uint32_t size = reader.Limit("size", 10, 100);
   // Without `limit`, reads the newest kMaxRows; with startTime, the oldest from that time on.
   const HistoryRange range = ReadRange(reader, {.default_limit = kMaxRows});
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
   history_.Read(
@@ -147,7 +147,7 @@ void TransferEndpoints::WriteTransfer(JsonWriter& json, const StoredTransfer& tr
 void TransferEndpoints::Fetch(const ApiCall& call) {
   const AssetInfo* const asset = state_.reference.FindAsset(call.fetch->asset);
   if (asset == nullptr) {
-    return call.Refuse(MakeError(ErrorKind::kInvalidParameter, "asset"));
+    return call.Reject(MakeError(ErrorKind::kInvalidParameter, "asset"));
   }
   submitter_.Submit(call, SymbolId(),
                     CommandBytes::TransferOut({.asset = asset->id,

@@ -34,7 +34,7 @@ std::string MembersText(const std::vector<AeronMember>& members) {
 // for a slow reader.
 int SocketBytesOf(const AeronOptions& options) {
   const int min_bytes = static_cast<int>(2 * options.mtu);
-  return std::max(GivenSocketBytes(kWantedSocketBytes), min_bytes);
+  return std::max(GrantedSocketBytes(kRequestedSocketBytes), min_bytes);
 }
 
 }  // namespace

@@ -22,19 +22,19 @@ int GrantedBytes(int socket, int which, int wanted_bytes) {
 
 }  // namespace
 
-int GivenSocketBytes(int wanted_bytes) {
+int GrantedSocketBytes(int wanted_bytes) {
   const FileDescriptor socket(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
   return std::min(GrantedBytes(socket.get(), SO_RCVBUF, wanted_bytes),
                   GrantedBytes(socket.get(), SO_SNDBUF, wanted_bytes));
 }
 
 Status CheckSocketBuffers() {
-  const int given = GivenSocketBytes(kWantedSocketBytes);
-  return given >= kWantedSocketBytes
+  const int given = GrantedSocketBytes(kRequestedSocketBytes);
+  return given >= kRequestedSocketBytes
              ? Status::Ok()
              : Status(StatusCode::kUnavailable, "the kernel gives the sockets between members " +
                                                     std::to_string(given) + " of " +
-                                                    std::to_string(kWantedSocketBytes) +
+                                                    std::to_string(kRequestedSocketBytes) +
                                                     " bytes: set net.core.rmem_max and wmem_max "
                                                     "(deploy/sysctl-lockstep.conf)");
 }

@@ -10,13 +10,13 @@ namespace lockstep {
 
 // The requested size for each socket between members, in both directions. It holds a few
 // milliseconds of orders at the peak rate.
-inline constexpr int kWantedSocketBytes = 2 << 20;
+inline constexpr int kRequestedSocketBytes = 2 << 20;
 
 // Requests a receive buffer and a send buffer of `wanted_bytes`, and returns the smaller granted
 // size. 0: no socket can be opened.
-[[nodiscard]] int GivenSocketBytes(int wanted_bytes);
+[[nodiscard]] int GrantedSocketBytes(int wanted_bytes);
 
-// kUnavailable: the kernel grants less than kWantedSocketBytes; the message says what to change.
+// kUnavailable: the kernel grants less than kRequestedSocketBytes; the message says what to change.
 [[nodiscard]] Status CheckSocketBuffers();
 
 }  // namespace lockstep

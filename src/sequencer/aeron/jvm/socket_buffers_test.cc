@@ -20,9 +20,9 @@ TEST(SocketBuffers, AreCappedByTheKernelLimit) {
   if (limit == 0) {
     GTEST_SKIP() << "the kernel does not expose its limits here";
   }
-  EXPECT_EQ(GivenSocketBytes(limit), limit);
-  EXPECT_EQ(GivenSocketBytes(2 * limit), limit);
-  EXPECT_EQ(GivenSocketBytes(limit / 2), limit / 2);
+  EXPECT_EQ(GrantedSocketBytes(limit), limit);
+  EXPECT_EQ(GrantedSocketBytes(2 * limit), limit);
+  EXPECT_EQ(GrantedSocketBytes(limit / 2), limit / 2);
 }
 
 }  // namespace
