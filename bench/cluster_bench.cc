@@ -18,9 +18,9 @@
 
 #include "base/histogram.h"
 #include "base/status.h"
+#include "bench/bench_callback.h"
 #include "bench/cluster_member.h"
 #include "bench/cluster_orders.h"
-#include "bench/measure_on_call.h"
 
 namespace lockstep {
 namespace {

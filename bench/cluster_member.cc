@@ -31,7 +31,7 @@
 #include "base/threads/ingress_ring.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
-#include "bench/measure_on_call.h"
+#include "bench/bench_callback.h"
 #include "client/command_builder.h"
 #include "client/wire.h"
 #include "engine/matching_engine.h"

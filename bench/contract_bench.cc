@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "base/time_units.h"
-#include "bench/engine_alone.h"
+#include "bench/standalone_engine.h"
 #include "lockstep_sbe/ActivateRules.h"
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/ChangeHolding.h"

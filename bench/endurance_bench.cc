@@ -17,8 +17,8 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/time_units.h"
+#include "bench/bench_cluster.h"
 #include "bench/endurance_load.h"
-#include "bench/own_cluster.h"
 #include "client/credentials.h"
 #include "testing/launch/local_cluster.h"
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/strong_id.h"
-#include "bench/patient_client.h"
+#include "bench/no_deadline_options.h"
 #include "client/cluster_client.h"
 #include "client/command_builder.h"
 #include "client/credentials.h"

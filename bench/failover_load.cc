@@ -13,7 +13,7 @@
 #include "base/status.h"
 #include "base/strong_id.h"
 #include "base/time_units.h"
-#include "bench/patient_client.h"
+#include "bench/no_deadline_options.h"
 #include "client/cluster_client.h"
 #include "client/command_builder.h"
 #include "client/credentials.h"

@@ -18,8 +18,8 @@
 #include "base/histogram.h"
 #include "base/status.h"
 #include "base/time_units.h"
+#include "bench/bench_callback.h"
 #include "bench/bench_socket.h"
-#include "bench/measure_on_call.h"
 #include "bench/web_bench_server.h"
 
 namespace lockstep {

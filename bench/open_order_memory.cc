@@ -13,7 +13,7 @@
 #include "base/clock.h"
 #include "base/limits.h"
 #include "base/threads/event_ring.h"
-#include "bench/processor_time.h"
+#include "bench/cpu_time.h"
 #include "client/command_builder.h"
 #include "engine/matching_engine.h"
 #include "history/store/open_order_index.h"

@@ -15,7 +15,7 @@
 #include "base/clock.h"
 #include "base/os/program_folder.h"
 #include "base/time_units.h"
-#include "bench/measure_on_call.h"
+#include "bench/bench_callback.h"
 #include "bench/open_loop.h"
 #include "client/credentials.h"
 #include "client/sbe_client.h"

@@ -20,7 +20,7 @@
 #include "base/os/posix_file.h"
 #include "base/os/program_folder.h"
 #include "base/os/sync_probe.h"
-#include "bench/measure_on_call.h"
+#include "bench/bench_callback.h"
 #include "bench/open_loop.h"
 #include "bench/window_load.h"
 #include "client/credentials.h"

@@ -25,7 +25,7 @@
 #include "base/histogram.h"
 #include "base/os/program_folder.h"
 #include "base/status.h"
-#include "bench/measure_on_call.h"
+#include "bench/bench_callback.h"
 #include "client/command_builder.h"
 #include "client/credentials.h"
 #include "client/sbe_client.h"

@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <memory>
 
-#include "bench/engine_alone.h"
+#include "bench/standalone_engine.h"
 #include "bench/standard_flow.h"
 #include "lockstep_sbe/NewOrder.h"
 #include "protocol/order_attributes.h"

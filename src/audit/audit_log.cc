@@ -5,7 +5,7 @@
 #include <iterator>
 #include <utility>
 
-#include "base/threads/end_thread.h"
+#include "base/threads/stop_thread.h"
 
 namespace lockstep {
 namespace {

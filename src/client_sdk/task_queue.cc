@@ -6,7 +6,7 @@
 #include <thread>
 #include <utility>
 
-#include "base/threads/end_thread.h"
+#include "base/threads/stop_thread.h"
 
 namespace lockstep {
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/threads/end_thread.h"
+#include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 
 namespace lockstep {

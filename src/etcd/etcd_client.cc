@@ -17,8 +17,8 @@
 #include "base/assert.h"
 #include "base/status.h"
 #include "base/time_units.h"
+#include "etcd/etcd_error.h"
 #include "etcd/etcd_json.h"
-#include "etcd/etcd_refusal.h"
 
 namespace lockstep {
 namespace {

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "base/status.h"
+#include "etcd/etcd_error.h"
 #include "etcd/etcd_records.h"
-#include "etcd/etcd_refusal.h"
 
 namespace lockstep {
 

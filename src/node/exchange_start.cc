@@ -26,7 +26,7 @@
 #include "node/config/member_addresses.h"
 #include "node/dev_setup.h"
 #include "node/exchange_process.h"
-#include "node/market_seed_of_history.h"
+#include "node/market_seed_loader.h"
 #include "node/metrics/exchange_metrics.h"
 #include "node/metrics/gateway_metrics.h"
 #include "node/metrics/web_metrics.h"

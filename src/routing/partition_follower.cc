@@ -13,7 +13,7 @@
 #include <utility>
 
 #include "base/os/posix_file.h"
-#include "base/threads/end_thread.h"
+#include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 #include "client/rest/rest_request.h"
 

@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "base/threads/end_thread.h"
+#include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 
 namespace lockstep {

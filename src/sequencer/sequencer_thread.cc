@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/threads/end_thread.h"
+#include "base/threads/stop_thread.h"
 
 namespace lockstep {
 

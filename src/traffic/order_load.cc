@@ -14,7 +14,7 @@
 #include "base/time_units.h"
 #include "lockstep/decimal.h"
 #include "lockstep/orders.h"
-#include "traffic/account_book.h"
+#include "traffic/account_tracker.h"
 
 namespace lockstep {
 namespace {

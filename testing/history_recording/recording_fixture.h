@@ -12,8 +12,8 @@
 
 #include "history/history_recorder.h"
 #include "testing/history_recording/history_market.h"
-#include "testing/support/kept_warnings.h"
 #include "testing/support/temporary_directory.h"
+#include "testing/support/warning_collector.h"
 
 namespace lockstep {
 

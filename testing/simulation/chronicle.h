@@ -21,9 +21,9 @@
 #include "base/threads/event_ring.h"
 #include "client/cluster_client.h"
 #include "testing/simulation/migration_book.h"
-#include "testing/simulation/money_book.h"
 #include "testing/simulation/position_book.h"
 #include "testing/simulation/request_book.h"
+#include "testing/simulation/transfer_book.h"
 #include "testing/simulation/verdict.h"
 
 namespace lockstep::simulation {

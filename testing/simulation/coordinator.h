@@ -7,9 +7,9 @@
 #pragma once
 
 #include "testing/simulation/cluster.h"
-#include "testing/simulation/money_book.h"
 #include "testing/simulation/planted.h"
 #include "testing/simulation/timeline.h"
+#include "testing/simulation/transfer_book.h"
 #include "testing/simulation/transfer_commands.h"
 
 namespace lockstep::simulation {

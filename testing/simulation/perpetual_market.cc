@@ -8,7 +8,7 @@
 #include "lockstep_sbe/PostPrice.h"
 #include "protocol/contracts.h"
 #include "protocol/rules.h"
-#include "testing/simulation/made_command.h"
+#include "testing/simulation/command_factory.h"
 #include "testing/simulation/transfer_commands.h"
 
 namespace lockstep::simulation {

@@ -5,7 +5,7 @@
 
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MarkPrice.h"
-#include "testing/simulation/made_command.h"
+#include "testing/simulation/command_factory.h"
 
 namespace lockstep::simulation {
 namespace {

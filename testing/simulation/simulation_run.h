@@ -19,13 +19,13 @@
 #include "testing/simulation/cluster.h"
 #include "testing/simulation/coordinator.h"
 #include "testing/simulation/migration_book.h"
-#include "testing/simulation/money_book.h"
 #include "testing/simulation/network.h"
 #include "testing/simulation/pace.h"
 #include "testing/simulation/perpetual_market.h"
 #include "testing/simulation/planted.h"
 #include "testing/simulation/symbol_migrator.h"
 #include "testing/simulation/timeline.h"
+#include "testing/simulation/transfer_book.h"
 #include "testing/simulation/verdict.h"
 
 namespace lockstep::simulation {

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string>
 
-#include "testing/simulation/made_command.h"
-#include "testing/simulation/money_book.h"
+#include "testing/simulation/command_factory.h"
+#include "testing/simulation/transfer_book.h"
 
 namespace lockstep::simulation {
 

@@ -11,7 +11,7 @@
 
 #include "client/rest/spot_api.h"
 #include "testing/launch/local_etcd.h"
-#include "testing/support/auth_visitor.h"
+#include "testing/support/auth_user.h"
 #include "testing/system/system_fixture.h"
 
 namespace lockstep::testing_system {

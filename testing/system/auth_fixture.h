@@ -12,7 +12,7 @@
 #include <string>
 
 #include "client/rest/spot_api.h"
-#include "testing/support/auth_visitor.h"
+#include "testing/support/auth_user.h"
 #include "testing/support/limit_order.h"
 #include "testing/system/system_fixture.h"
 

@@ -11,7 +11,7 @@
 
 #include "client/rest/spot_api.h"
 #include "lockstep/client.h"
-#include "testing/support/auth_visitor.h"
+#include "testing/support/auth_user.h"
 #include "testing/support/await_account.h"
 #include "testing/system/auth_fixture.h"
 #include "testing/system/sdk_order.h"

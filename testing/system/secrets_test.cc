@@ -11,8 +11,8 @@
 
 #include "client/credentials.h"
 #include "testing/launch/logged_process.h"
-#include "testing/support/secret_life.h"
 #include "testing/support/secret_search.h"
+#include "testing/support/secret_user.h"
 #include "testing/system/system_fixture.h"
 
 namespace lockstep::testing_system {

@@ -8,7 +8,7 @@
 #include <string>
 #include <thread>
 
-#include "testing/support/auth_visitor.h"
+#include "testing/support/auth_user.h"
 #include "testing/support/http_get.h"
 #include "testing/support/raw_connection.h"
 #include "testing/system/auth_fixture.h"

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "testing/support/auth_visitor.h"
+#include "testing/support/auth_user.h"
 #include "testing/support/http_get.h"
-#include "testing/support/secret_life.h"
 #include "testing/support/secret_search.h"
+#include "testing/support/secret_user.h"
 #include "testing/three_nodes/auth_fixture.h"
 
 namespace lockstep::testing_system {

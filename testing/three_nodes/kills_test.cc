@@ -14,7 +14,7 @@
 #include "client/rest/rest_request.h"
 #include "client/rest/spot_api.h"
 #include "client/rest/spot_responses.h"
-#include "testing/support/auth_visitor.h"
+#include "testing/support/auth_user.h"
 #include "testing/support/limit_order.h"
 #include "testing/three_nodes/cluster_fixture.h"
 

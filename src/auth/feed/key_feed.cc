@@ -8,7 +8,7 @@
 
 #include "auth/crypto/plain_bytes.h"
 #include "auth/crypto/seal.h"
-#include "base/threads/end_thread.h"
+#include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 

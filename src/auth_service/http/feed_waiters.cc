@@ -7,7 +7,7 @@
 
 #include "auth_service/auth_error.h"
 #include "base/clock.h"
-#include "base/threads/end_thread.h"
+#include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 

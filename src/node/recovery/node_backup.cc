@@ -20,7 +20,7 @@
 #include "backup/backup_manifest.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
-#include "base/threads/end_thread.h"
+#include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "node/cluster/initial_rules.h"

@@ -21,8 +21,8 @@
 #include "base/state_machine.h"
 #include "protocol/entry.h"
 #include "sequencer/journal/journal_sequencer.h"
-#include "testing/support/kept_warnings.h"
 #include "testing/support/temporary_directory.h"
+#include "testing/support/warning_collector.h"
 
 namespace lockstep {
 

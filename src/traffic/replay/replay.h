@@ -6,7 +6,7 @@
 #include <string>
 
 #include "base/status.h"
-#include "traffic/order_line.h"
+#include "traffic/order_session.h"
 #include "traffic/replay/numbers.h"
 #include "traffic/replay/tape.h"
 #include "traffic/tape_market.h"

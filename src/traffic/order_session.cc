@@ -1,4 +1,4 @@
-#include "traffic/order_line.h"
+#include "traffic/order_session.h"
 
 #include <utility>
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "client/credentials.h"
-#include "testing/support/auth_visitor.h"
+#include "testing/support/auth_user.h"
 #include "testing/support/secret_search.h"
 
 namespace lockstep::testing_system {

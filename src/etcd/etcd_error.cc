@@ -1,4 +1,4 @@
-#include "etcd/etcd_refusal.h"
+#include "etcd/etcd_error.h"
 
 #include <string_view>
 

@@ -1,4 +1,4 @@
-#include "node/market_seed_of_history.h"
+#include "node/market_seed_loader.h"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "testing/support/auth_visitor.h"
+#include "testing/support/auth_user.h"
 
 #include <gtest/gtest.h>
 

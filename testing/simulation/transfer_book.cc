@@ -1,4 +1,4 @@
-#include "testing/simulation/money_book.h"
+#include "testing/simulation/transfer_book.h"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "traffic/account_book.h"
+#include "traffic/account_tracker.h"
 
 #include <algorithm>
 #include <cstddef>

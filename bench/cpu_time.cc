@@ -1,4 +1,4 @@
-#include "bench/processor_time.h"
+#include "bench/cpu_time.h"
 
 #include <sys/types.h>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-#include "testing/support/secret_life.h"
+#include "testing/support/secret_user.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Covers errors that etcd 3.4 returns only under overload or during a leader change.
-#include "etcd/etcd_refusal.h"
+#include "etcd/etcd_error.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "bench/own_cluster.h"
+#include "bench/bench_cluster.h"
 
 #include <time.h>
 
