@@ -14,11 +14,6 @@
 
 namespace lockstep {
 
-inline constexpr std::uint32_t kRulesOfContracts = 6;
-inline constexpr std::uint32_t kRulesOfEquity = 7;  // no trade leaves equity below 0
-inline constexpr std::uint32_t kRulesOfMarginCalls = 7;
-inline constexpr std::uint32_t kRulesOfOpenNotional = 7;  // in the terms of reports
-
 // Order quantity that makes a reduce-only conditional order close the whole position when it
 // triggers.
 inline constexpr std::int64_t kWholePosition = limits::kMaxAmount;

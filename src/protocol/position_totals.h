@@ -9,8 +9,6 @@
 
 namespace lockstep {
 
-inline constexpr std::uint32_t kRulesOfPositionTotals = 7;
-
 struct PositionTotals {
   std::int64_t realised;  // realised PnL since the position opened, before fees and funding
 

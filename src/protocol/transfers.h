@@ -13,9 +13,6 @@
 
 namespace lockstep {
 
-// The engine knows transfers since this rules number (protocol/rules.h).
-inline constexpr std::uint32_t kRulesOfTransfers = 2;
-
 // CommandHeader flag in a NewOrder: if the free balance is insufficient, the sender may transfer
 // funds from the account's other clusters and resend the same request.
 inline constexpr std::uint16_t kCommandMayTransfer = 2;

@@ -12,6 +12,7 @@
 #include "lockstep_sbe/PostPrice.h"
 #include "protocol/entry.h"
 #include "protocol/request_window.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
