@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./dev check [NAME…]: the gates. tools/checks/README.md describes them.
+# ./dev check [NAME…]: runs the static checks. tools/checks/README.md describes them.
 source tools/dev/lib/lint.sh
 source tools/dev/lib/clients.sh
 source tools/dev/lib/stages.sh
@@ -7,7 +7,7 @@ source tools/dev/lib/stages.sh
 unformatted_files() {
   local bad
   bad=$(our_files 'h|cc' | xargs -P "$(nproc)" -n 200 clang-format-19 --dry-run 2>&1 |
-    sed -n 's/^\([^ :]*\):[0-9]*:[0-9]*: .*/\1: not as clang-format-19 writes it/p' | sort -u)
+    sed -n 's/^\([^ :]*\):[0-9]*:[0-9]*: .*/\1: differs from the output of clang-format-19/p' | sort -u)
   [ -z "$bad" ] || { echo "$bad"; return 1; }
 }
 lint_shell() { { echo dev; echo .ci/run; our_files sh; } | xargs shellcheck --external-sources; }
@@ -17,6 +17,7 @@ lint_python() { build/python-tools/bin/ruff check --quiet --no-cache --output-fo
 check_format() { stage format unformatted_files; }
 check_shell() { stage shell lint_shell; }
 check_web() { stage web lint_page; }
+check_site() { stage site ./dev docs; }
 
 check_python() {
   provide_python_packages "ruff and mypy" build/python-tools python3 tools/checks/requirements.txt
@@ -44,7 +45,7 @@ check_released() {
   local released sdk=$PWD/build/release/installed-sdk
   released=$(shared_directory)/released
   if [ ! -d "$released" ]; then
-    skip_stage released "$released (the data and the interface of earlier releases) does not exist"
+    skip_stage released "$released (the data and interfaces of earlier releases) does not exist"
     return
   fi
   compile release programs lockstep_class_archive lockstep_sdk
@@ -63,4 +64,4 @@ check_tidy() {
 
 setup check
 say "checking"
-run_chosen check "format shell web python structure planted objects released tidy" "$@"
+run_chosen check "format shell web python structure site planted objects released tidy" "$@"

@@ -1,0 +1,120 @@
+# The documentation site, built by `./dev docs`. Paths in `nav` are relative to the repository root: see tools/site/hooks.py.
+site_name: Lockstep
+site_description: A distributed exchange for spot and perpetual futures, with the Binance API
+docs_dir: docs
+site_dir: build/site
+use_directory_urls: false
+hooks:
+  - tools/site/hooks.py
+
+theme:
+  name: material
+  font: false
+  features:
+    - content.code.copy
+    - navigation.footer
+    - navigation.sections
+    - navigation.tabs
+    - search.highlight
+  palette:
+    - media: "(prefers-color-scheme: light)"
+      scheme: default
+    - media: "(prefers-color-scheme: dark)"
+      scheme: slate
+
+plugins:
+  - search
+
+markdown_extensions:
+  - sane_lists
+  - tables
+  - toc:
+      permalink: true
+      # Generates the same anchors as GitHub.
+      slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}
+  - pymdownx.highlight
+  - pymdownx.superfences:
+      custom_fences:
+        - name: mermaid
+          class: mermaid
+          format: !!python/name:pymdownx.superfences.fence_code_format
+
+# A strict build fails on any of these warnings.
+validation:
+  absolute_links: warn
+  anchors: warn
+  omitted_files: warn
+  unrecognized_links: warn
+
+nav:
+  - Overview:
+      - Introduction: README.md
+      - docs/first-steps.md
+      - docs/concepts.md
+      - docs/glossary.md
+      - CHANGELOG.md
+  - Trade:
+      - Web UI: docs/web.md
+      - API: docs/api.md
+      - docs/futures.md
+      - docs/auth.md
+      - C++ client: examples/README.md
+  - Operate:
+      - docs/exchange.md
+      - Deployment: deploy/README.md
+      - Administration: docs/admin.md
+      - docs/operations.md
+      - docs/backup.md
+      - docs/healing.md
+      - docs/recovery.md
+      - docs/clusters.md
+      - Network: docs/network.md
+      - docs/capacity.md
+      - docs/security.md
+  - Reference:
+      - Matching rules: docs/matching.md
+      - Futures rules: docs/futures-rules.md
+      - docs/solvency.md
+      - Binary protocol: docs/protocol.md
+      - docs/benchmarks.md
+      - Specifications:
+          - Spot REST (YAML): docs/openapi.yaml
+          - Spot streams (YAML): docs/asyncapi.yaml
+          - Futures REST (YAML): docs/openapi-futures.yaml
+          - Futures streams (YAML): docs/asyncapi-futures.yaml
+          - Admin (YAML): docs/openapi-admin.yaml
+          - Auth service (YAML): docs/openapi-auth.yaml
+          - Coordinator (YAML): docs/openapi-coordinator.yaml
+      - File formats:
+          - Overview: docs/formats/README.md
+          - docs/formats/audit.md
+          - docs/formats/backup.md
+          - docs/formats/clock.md
+          - docs/formats/cluster-log.md
+          - docs/formats/contents.md
+          - docs/formats/history.md
+          - docs/formats/journal.md
+          - docs/formats/keys.md
+          - docs/formats/snapshot.md
+          - docs/formats/tapes.md
+  - Develop:
+      - ARCHITECTURE.md
+      - CONTRIBUTING.md
+      - docs/building.md
+      - docs/simulation.md
+      - docs/third-party.md
+      - Design decisions:
+          - Overview: docs/adr/README.md
+          - docs/adr/0001-one-schema-for-log-and-wire.md
+          - docs/adr/0002-engine-memory-in-pools-and-forked-snapshots.md
+          - docs/adr/0003-group-commit-and-torn-tail-versus-corruption.md
+          - docs/adr/0004-adaptive-radix-tree-as-price-index.md
+          - docs/adr/0005-rounding-of-money.md
+          - docs/adr/0006-aeron-cluster-inside-the-process.md
+          - docs/adr/0007-a-backup-is-a-data-directory.md
+          - docs/adr/0008-entries-carry-their-own-checksum.md
+          - docs/adr/0009-threads-sleep-and-memory-comes-with-use.md
+          - docs/adr/0010-a-node-in-doubt-has-a-vote-floor.md
+  - 中文:
+      - 简介: README.zh-CN.md
+      - docs/first-steps.zh-CN.md
