@@ -1,13 +1,13 @@
 asyncapi: 3.0.0
 info:
-  title: Lockstep, streams and WebSocket API of perpetual contracts
+  title: Lockstep futures streams and WebSocket API
   version: '1'
   description: |
-    The dialect of Binance's USD-M futures. docs/futures.md is for people. testing/clients/test_asyncapi_futures.py subscribes to
-    every stream and calls every method on a running exchange, and checks each message against its schema.
+    Compatible with Binance's USD-M futures API. docs/futures.md is the user guide. testing/clients/test_asyncapi_futures.py
+    subscribes to every stream and calls every method on a running exchange, and checks each message against its schema.
 
-    Subscriptions, `/fstream/stream` and pings work as asyncapi.yaml says for spot. `/fstream/public` and `/fstream/market` may
-    stand for `/fstream`.
+    Subscriptions, `/fstream/stream` and pings work as described for spot in asyncapi.yaml. `/fstream/public` and
+    `/fstream/market` are aliases of `/fstream`.
 defaultContentType: application/json
 servers:
   exchange: {host: '127.0.0.1:8080', protocol: ws}
@@ -28,7 +28,7 @@ channels:
       aggTrade: {$ref: '#/components/messages/aggTrade'}
   depth:
     address: '/fstream/ws/{symbol}@depth{speed}'
-    title: Changes of the book, once in each period with a change
+    title: Book updates, once per period in which the book changes
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
       speed: {$ref: '#/components/parameters/speed'}
@@ -36,7 +36,7 @@ channels:
       depthUpdate: {$ref: '#/components/messages/depthUpdate'}
   partialDepth:
     address: '/fstream/ws/{symbol}@depth{levels}{speed}'
-    title: The best levels of the book
+    title: The top levels of the book
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
       levels: {$ref: '#/components/parameters/levels'}
@@ -45,7 +45,7 @@ channels:
       depthUpdate: {$ref: '#/components/messages/depthUpdate'}
   bookTicker:
     address: '/fstream/ws/{symbol}@bookTicker'
-    title: Best bid and ask, at each change
+    title: Best bid and ask, on every change
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
     messages:
@@ -60,26 +60,26 @@ channels:
       kline: {$ref: '#/components/messages/kline'}
   ticker:
     address: '/fstream/ws/{symbol}@ticker'
-    title: Statistics of the last 24 hours
+    title: 24-hour statistics
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
     messages:
       ticker: {$ref: '#/components/messages/ticker'}
   miniTicker:
     address: '/fstream/ws/{symbol}@miniTicker'
-    title: Short statistics of the last 24 hours
+    title: 24-hour mini ticker
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
     messages:
       miniTicker: {$ref: '#/components/messages/miniTicker'}
   allMiniTickers:
     address: '/fstream/ws/!miniTicker@arr'
-    title: Short statistics of all contracts that have changed
+    title: Mini tickers for all contracts that have changed
     messages:
       allMiniTickers: {$ref: '#/components/messages/allMiniTickers'}
   markPrice:
     address: '/fstream/ws/{symbol}@markPrice{markSpeed}'
-    title: Mark, index and the next funding
+    title: Mark price, index price and next funding
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
       markSpeed: {$ref: '#/components/parameters/markSpeed'}
@@ -87,35 +87,35 @@ channels:
       markPrice: {$ref: '#/components/messages/markPrice'}
   allMarkPrices:
     address: '/fstream/ws/!markPrice@arr{markSpeed}'
-    title: The same for all contracts
+    title: Mark price, index price and next funding for all contracts
     parameters:
       markSpeed: {$ref: '#/components/parameters/markSpeed'}
     messages:
       allMarkPrices: {$ref: '#/components/messages/allMarkPrices'}
   forceOrder:
     address: '/fstream/ws/{symbol}@forceOrder'
-    title: The largest liquidation of each second
+    title: The largest liquidation in each second
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
     messages:
       forceOrder: {$ref: '#/components/messages/forceOrder'}
   allForceOrders:
     address: '/fstream/ws/!forceOrder@arr'
-    title: The same for all contracts, a message for each
+    title: The largest liquidation in each second for all contracts, with one message per contract
     messages:
       forceOrder: {$ref: '#/components/messages/forceOrder'}
   userData:
     address: '/fstream/private/ws/{listenKey}'
-    title: The events of one account
-    description: '`/fstream/private/ws?listenKey=…` is the same. Only the node that leads serves it.'
+    title: One account's user data events
+    description: '`/fstream/private/ws?listenKey=…` is equivalent. Only the leader serves this stream.'
     parameters:
-      listenKey: {description: Of POST /fapi/v1/listenKey.}
+      listenKey: {description: The listenKey from POST /fapi/v1/listenKey.}
     messages:
       userEvent: {$ref: '#/components/messages/userEvent'}
   websocketApi:
     address: /ws-fapi/v1
     title: The WebSocket API
-    description: Requests are signed as asyncapi.yaml says. Their parameters are those of openapi-futures.yaml.
+    description: Requests are signed as described in asyncapi.yaml, and take the parameters in openapi-futures.yaml.
     messages:
       request: {$ref: '#/components/messages/apiRequest'}
       answer: {$ref: '#/components/messages/apiAnswer'}
@@ -145,8 +145,8 @@ operations:
 components:
   parameters:
     symbol: {description: 'In lower case, without ".p".', examples: [btcusdt]}
-    speed: {description: 'The shortest time between two messages. Default 250 ms: the same stream, of which a connection has one name.', enum: ['', '@100ms', '@250ms', '@500ms'], default: ''}
-    levels: {description: 'Levels on each side.', enum: ['5', '10', '20']}
+    speed: {description: 'The minimum time between messages. Default: 250 ms. Omitting it and specifying 250 ms select the same stream, which keeps one name per connection.', enum: ['', '@100ms', '@250ms', '@500ms'], default: ''}
+    levels: {description: 'Levels per side.', enum: ['5', '10', '20']}
     markSpeed: {description: 'Default: every 3 s.', enum: ['', '@1s'], default: ''}
     interval: {enum: [1s, 1m, 3m, 5m, 15m, 30m, 1h, 2h, 4h, 6h, 8h, 12h, 1d, 3d, 1w, 1M]}
   messages:
@@ -220,7 +220,7 @@ components:
         s: {type: string}
         U: {$ref: '#/components/schemas/Id'}
         u: {$ref: '#/components/schemas/Id'}
-        pu: {description: 'u of the previous message.', $ref: '#/components/schemas/Id'}
+        pu: {description: 'The previous message''s u.', $ref: '#/components/schemas/Id'}
         b: {$ref: '#/components/schemas/Levels'}
         a: {$ref: '#/components/schemas/Levels'}
     BookTicker:
@@ -245,12 +245,12 @@ components:
         e: {const: markPriceUpdate}
         E: {$ref: '#/components/schemas/Time'}
         s: {type: string}
-        p: {description: 'The mark.', $ref: '#/components/schemas/Decimal'}
-        ap: {description: 'The same.', $ref: '#/components/schemas/Decimal'}
-        i: {description: 'The index.', $ref: '#/components/schemas/Decimal'}
-        P: {description: 'The same.', $ref: '#/components/schemas/Decimal'}
-        r: {description: 'The estimated rate of the next funding.', $ref: '#/components/schemas/Signed'}
-        T: {description: 'When that is due.', $ref: '#/components/schemas/Time'}
+        p: {description: 'The mark price.', $ref: '#/components/schemas/Decimal'}
+        ap: {description: 'The mark price again.', $ref: '#/components/schemas/Decimal'}
+        i: {description: 'The index price.', $ref: '#/components/schemas/Decimal'}
+        P: {description: 'The mark price again.', $ref: '#/components/schemas/Decimal'}
+        r: {description: 'The estimated next funding rate.', $ref: '#/components/schemas/Signed'}
+        T: {description: 'The next funding time.', $ref: '#/components/schemas/Time'}
     ForceOrder:
       type: object
       additionalProperties: false
@@ -298,7 +298,7 @@ components:
       required: [s, c, S, o, f, q, p, ap, sp, x, X, i, l, z, L, N, n, T, t, b, a, m, R, wt, ot, ps, cp, rp, pP, si, ss, V, pm, gtd, er]
       properties:
         s: {type: string}
-        c: {description: 'Begins with autoclose-, adl_autoclose or settlement_autoclose- if the exchange has closed the holding.', type: string}
+        c: {description: 'Starts with autoclose-, adl_autoclose or settlement_autoclose- if the exchange closed the position.', type: string}
         S: {$ref: '#/components/schemas/Side'}
         o: {enum: [LIMIT, MARKET, LIQUIDATION]}
         f: {$ref: '#/components/schemas/TimeInForce'}
@@ -308,30 +308,30 @@ components:
         sp: {const: '0'}
         x: {enum: [NEW, TRADE, AMENDMENT, CANCELED, EXPIRED, CALCULATED]}
         X: {enum: [NEW, PARTIALLY_FILLED, FILLED, CANCELED, EXPIRED, EXPIRED_IN_MATCH]}
-        i: {description: '0: closed without an order.', $ref: '#/components/schemas/Id'}
+        i: {description: '0 if the position was closed without an order.', $ref: '#/components/schemas/Id'}
         l: {$ref: '#/components/schemas/Decimal'}
         z: {$ref: '#/components/schemas/Decimal'}
         L: {$ref: '#/components/schemas/Decimal'}
         N: {type: string}
-        n: {description: 'The fee. Below 0: a rebate.', $ref: '#/components/schemas/Signed'}
+        n: {description: 'The fee; negative for a rebate.', $ref: '#/components/schemas/Signed'}
         T: {$ref: '#/components/schemas/Time'}
-        t: {description: '0: no trade.', $ref: '#/components/schemas/Id'}
-        b: {description: 'The notional of open purchases that may open a holding.', $ref: '#/components/schemas/Decimal'}
-        a: {description: 'That of such sales.', $ref: '#/components/schemas/Decimal'}
+        t: {description: '0 if the event is not a trade.', $ref: '#/components/schemas/Id'}
+        b: {description: 'The notional of open buy orders that may open a position.', $ref: '#/components/schemas/Decimal'}
+        a: {description: 'The notional of open sell orders that may open a position.', $ref: '#/components/schemas/Decimal'}
         m: {type: boolean}
-        R: {description: 'It may only reduce.', type: boolean}
+        R: {description: 'Whether the order is reduce-only.', type: boolean}
         wt: {const: CONTRACT_PRICE}
         ot: {type: string}
         ps: {$ref: '#/components/schemas/PositionSide'}
         cp: {const: false}
-        rp: {description: 'The profit that this trade has realised.', $ref: '#/components/schemas/Signed'}
+        rp: {description: 'The PnL realised by this trade.', $ref: '#/components/schemas/Signed'}
         pP: {const: false}
         si: {const: 0}
         ss: {const: 0}
         V: {type: string}
         pm: {const: NONE}
         gtd: {const: 0}
-        er: {description: 'Why it has ended. 1: self-trade; 2: the rest of an IOC; 4: the holding is smaller; 5: liquidation, or no equity; 7: delisted; 9: no liquidity.', enum: ['0', '1', '2', '4', '5', '7', '9']}
+        er: {description: 'Why the order ended. 1: self-trade; 2: IOC remainder; 4: the position was reduced; 5: liquidation, or insufficient equity; 7: delisted; 9: no liquidity.', enum: ['0', '1', '2', '4', '5', '7', '9']}
     AlgoUpdate:
       type: object
       additionalProperties: false
@@ -356,16 +356,16 @@ components:
         f: {$ref: '#/components/schemas/TimeInForce'}
         q: {$ref: '#/components/schemas/Decimal'}
         X: {type: string}
-        ai: {description: 'The id of the order that it has become; empty before that.', type: string}
-        tp: {description: 'The trigger.', $ref: '#/components/schemas/Decimal'}
+        ai: {description: 'The id of the order that was placed on triggering; empty before that.', type: string}
+        tp: {description: 'The trigger price.', $ref: '#/components/schemas/Decimal'}
         p: {$ref: '#/components/schemas/Decimal'}
         V: {type: string}
         wt: {enum: [MARK_PRICE, CONTRACT_PRICE]}
         pm: {const: NONE}
-        cp: {description: 'It closes the whole holding.', type: boolean}
+        cp: {description: 'Whether the order closes the whole position.', type: boolean}
         pP: {const: false}
         R: {type: boolean}
-        tt: {description: 'When it was triggered, or 0.', type: integer}
+        tt: {description: 'When the order triggered, or 0.', type: integer}
         gtd: {const: 0}
     AccountUpdate:
       type: object
@@ -390,20 +390,20 @@ components:
       required: [a, wb, cw, bc]
       properties:
         a: {type: string}
-        wb: {description: 'With isolated margins.', $ref: '#/components/schemas/Signed'}
-        cw: {description: 'Without them.', $ref: '#/components/schemas/Signed'}
-        bc: {description: 'The change, besides profits and fees of trades.', $ref: '#/components/schemas/Signed'}
+        wb: {description: 'The wallet balance, including isolated margins.', $ref: '#/components/schemas/Signed'}
+        cw: {description: 'The wallet balance, excluding isolated margins.', $ref: '#/components/schemas/Signed'}
+        bc: {description: 'The balance change, excluding PnL and trading fees.', $ref: '#/components/schemas/Signed'}
     Position:
       type: object
       additionalProperties: false
       required: [s, pa, ep, bep, cr, up, mt, iw, ps]
       properties:
         s: {type: string}
-        pa: {description: 'Below 0: short.', $ref: '#/components/schemas/Signed'}
+        pa: {description: 'Negative for a short position.', $ref: '#/components/schemas/Signed'}
         ep: {$ref: '#/components/schemas/Decimal'}
         bep: {description: 'The same as ep.', $ref: '#/components/schemas/Decimal'}
-        cr: {description: 'Realised since the holding was opened, without fees and funding. 0 before rules 7.', $ref: '#/components/schemas/Signed'}
-        up: {description: 'The profit at the mark.', $ref: '#/components/schemas/Signed'}
+        cr: {description: 'Realised PnL since the position was opened, excluding fees and funding. 0 before rules 7.', $ref: '#/components/schemas/Signed'}
+        up: {description: 'Unrealised PnL at the mark price.', $ref: '#/components/schemas/Signed'}
         mt: {enum: [cross, isolated]}
         iw: {description: 'The isolated margin.', $ref: '#/components/schemas/Signed'}
         ps: {$ref: '#/components/schemas/PositionSide'}
@@ -442,11 +442,11 @@ components:
         pa: {$ref: '#/components/schemas/Signed'}
         mt: {enum: [CROSSED, ISOLATED]}
         iw: {$ref: '#/components/schemas/Signed'}
-        mp: {description: 'The mark.', $ref: '#/components/schemas/Decimal'}
+        mp: {description: 'The mark price.', $ref: '#/components/schemas/Decimal'}
         up: {$ref: '#/components/schemas/Signed'}
         mm: {description: 'The maintenance margin.', $ref: '#/components/schemas/Decimal'}
     ListenKeyExpired:
-      description: The API key was revoked. The connection ends.
+      description: The API key was revoked, and the connection closes.
       type: object
       additionalProperties: false
       required: [e, E, listenKey]

@@ -1,34 +1,35 @@
 asyncapi: 3.0.0
 info:
-  title: Lockstep, streams and WebSocket API
+  title: Lockstep streams and WebSocket API
   version: '3'
   description: |
-    Market streams, the WebSocket API, and the user's own events on it, in Binance's dialect. docs/api.md is for people.
+    Binance-compatible market streams, WebSocket API and user data events. docs/api.md is the user guide.
     testing/clients/test_asyncapi.py subscribes to every stream and calls every method on a running exchange, and checks each
     message against its schema.
 
-    There are two ways to get a market stream. Open its address, as it is here; `/ws/a/b` has several streams. Or send its name
-    with SUBSCRIBE: the name is the address without `/ws/`. On `/ws` messages come as they are, on `/stream` wrapped with the
-    name. `/stream?streams=a/b` subscribes at once. Names that begin with `/topic/` work with SUBSCRIBE only. A message leaves
-    after the log entry that caused it is durable. Streams with a value (best prices, tickers, candles, the top of the book) begin
-    with the present one.
+    There are two ways to receive a market stream. You can connect to its address as listed here (`/ws/a/b` opens several
+    streams), or send SUBSCRIBE with its name, which is the address without `/ws/`. Names that start with `/topic/` work only with
+    SUBSCRIBE. `/ws` sends raw messages, and `/stream` wraps them with the stream name; `/stream?streams=a/b` subscribes on
+    connect.
 
-    The server pings every 20 s and closes a connection that has not answered for 60 s. It also closes a connection that reads too
-    slowly.
+    A message is sent only after the log entry that caused it is durable. Streams that have a current value (best prices, tickers,
+    candles, partial depth) start with that value.
+
+    The server pings every 20 s, and closes a connection that has not replied for 60 s. It also disconnects slow consumers.
 defaultContentType: application/json
 servers:
   exchange: {host: '127.0.0.1:8080', protocol: ws}
 channels:
   raw:
     address: /ws
-    title: Market streams, messages without a name
+    title: Raw market streams
     messages:
       request: {$ref: '#/components/messages/streamRequest'}
       result: {$ref: '#/components/messages/streamResult'}
       error: {$ref: '#/components/messages/streamError'}
   combined:
     address: /stream
-    title: Market streams, messages wrapped with the stream's name
+    title: Combined market streams, with each message wrapped with its stream name
     messages:
       request: {$ref: '#/components/messages/streamRequest'}
       result: {$ref: '#/components/messages/streamResult'}
@@ -43,21 +44,21 @@ channels:
       trade: {$ref: '#/components/messages/trade'}
   tradeTopic:
     address: '/topic/market/trade/{symbol}'
-    title: Each trade (another name)
+    title: Each trade (alias)
     parameters:
       symbol: {$ref: '#/components/parameters/topicSymbol'}
     messages:
       trade: {$ref: '#/components/messages/trade'}
   aggTrade:
     address: '/ws/{symbol}@aggTrade'
-    title: 'Aggregated trades: all fills of one taker order at one price'
+    title: 'Aggregate trades: all fills of one taker order at one price'
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
     messages:
       aggTrade: {$ref: '#/components/messages/aggTrade'}
   depth:
     address: '/ws/{symbol}@depth{speed}'
-    title: Changes of the book, once in each period with a change
+    title: Book updates, once per period in which the book changes
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
       speed: {$ref: '#/components/parameters/speed'}
@@ -65,21 +66,21 @@ channels:
       depthUpdate: {$ref: '#/components/messages/depthUpdate'}
   depthTopic:
     address: '/topic/market/depth/{symbol}'
-    title: Changes of the book every 100 ms (another name)
+    title: Book updates every 100 ms (alias)
     parameters:
       symbol: {$ref: '#/components/parameters/topicSymbol'}
     messages:
       depthUpdate: {$ref: '#/components/messages/depthUpdate'}
   auctionTopic:
     address: '/topic/market/auction/{symbol}'
-    title: How an auction goes on, in each second and at its end
+    title: Auction status, every second and at the end of the auction
     parameters:
       symbol: {$ref: '#/components/parameters/topicSymbol'}
     messages:
       auction: {$ref: '#/components/messages/auction'}
   partialDepth:
     address: '/ws/{symbol}@depth{levels}{speed}'
-    title: The best levels of the book
+    title: The top levels of the book
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
       levels: {$ref: '#/components/parameters/levels'}
@@ -88,14 +89,14 @@ channels:
       partialDepth: {$ref: '#/components/messages/partialDepth'}
   bookTicker:
     address: '/ws/{symbol}@bookTicker'
-    title: Best bid and ask, at each change
+    title: Best bid and ask, on every change
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
     messages:
       bookTicker: {$ref: '#/components/messages/bookTicker'}
   kline:
     address: '/ws/{symbol}@kline_{interval}'
-    title: 'The current candle, every 2 s while it changes (1s: every 1 s), and when it ends'
+    title: 'The current candle, every 2 s while it changes (every 1 s for the 1s interval), and when it closes'
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
       interval: {$ref: '#/components/parameters/interval'}
@@ -103,28 +104,28 @@ channels:
       kline: {$ref: '#/components/messages/kline'}
   ticker:
     address: '/ws/{symbol}@ticker'
-    title: Statistics of the last 24 hours, every 1 s while they change
+    title: 24-hour statistics, every 1 s while they change
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
     messages:
       ticker: {$ref: '#/components/messages/ticker'}
   miniTicker:
     address: '/ws/{symbol}@miniTicker'
-    title: Short statistics of the last 24 hours, every 1 s while they change
+    title: 24-hour mini ticker, every 1 s while it changes
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
     messages:
       miniTicker: {$ref: '#/components/messages/miniTicker'}
   allMiniTickers:
     address: '/ws/!miniTicker@arr{arraySpeed}'
-    title: Short statistics of all symbols that have changed, every 1 s
+    title: Mini tickers for all symbols that have changed, every 1 s
     parameters:
       arraySpeed: {$ref: '#/components/parameters/arraySpeed'}
     messages:
       allMiniTickers: {$ref: '#/components/messages/allMiniTickers'}
   avgPrice:
     address: '/ws/{symbol}@avgPrice'
-    title: The mean price of five minutes, every 1 s while it changes
+    title: The five-minute average price, every 1 s while it changes
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
     messages:
@@ -133,12 +134,12 @@ channels:
     address: /ws-api/v3
     title: The WebSocket API
     description: |
-      Answers come in the order in which the requests are done. The query may have `returnRateLimits=false` and
-      `timeUnit=MICROSECOND`. A signed request has apiKey, timestamp and signature: an HMAC-SHA256 over its other parameters,
-      sorted by name and joined as k=v with &, numbers and booleans as they were written.
+      Responses arrive in the order in which the requests complete. The query string may include `returnRateLimits=false` and
+      `timeUnit=MICROSECOND`. A signed request has apiKey, timestamp and signature. The signature is an HMAC-SHA256 of the other
+      parameters, sorted by name and joined as k=v with &, with numbers and booleans exactly as written.
 
-      With an Ed25519 key, or an access token (as accessToken), a client may log on once, with session.logon. Later requests of
-      the connection then need only timestamp, and userDataStream.subscribe opens the stream of the user's events.
+      With an Ed25519 key or an access token (as accessToken), a client can log on once with session.logon. Later requests on the
+      connection then need only timestamp, and userDataStream.subscribe opens the user data stream.
     messages:
       request: {$ref: '#/components/messages/apiRequest'}
       answer: {$ref: '#/components/messages/apiAnswer'}
@@ -147,7 +148,7 @@ channels:
 operations:
   control:
     action: receive
-    summary: SUBSCRIBE, UNSUBSCRIBE, LIST_SUBSCRIPTIONS, SET_PROPERTY and GET_PROPERTY. The answer has the id of the request, with the same type.
+    summary: SUBSCRIBE, UNSUBSCRIBE, LIST_SUBSCRIPTIONS, SET_PROPERTY and GET_PROPERTY. The response echoes the request's id, with the same type.
     channel: {$ref: '#/channels/raw'}
     messages: [{$ref: '#/channels/raw/messages/request'}]
     reply:
@@ -186,16 +187,16 @@ operations:
       messages: [{$ref: '#/channels/websocketApi/messages/answer'}, {$ref: '#/channels/websocketApi/messages/error'}]
   sendUserEvent:
     action: send
-    summary: Events of the account, after userDataStream.subscribe.signature.
+    summary: The account's events, after userDataStream.subscribe.signature.
     channel: {$ref: '#/channels/websocketApi'}
     messages: [{$ref: '#/channels/websocketApi/messages/userEvent'}]
 components:
   parameters:
     symbol: {description: In lower case., examples: [btcusdt]}
     topicSymbol: {description: 'In upper or lower case.', examples: [BTCUSDT]}
-    speed: {description: 'The shortest time between two messages. Default 1000 ms.', enum: ['', '@1000ms', '@100ms'], default: ''}
-    levels: {description: 'Levels on each side.', enum: ['5', '10', '20']}
-    arraySpeed: {description: 'Changes nothing; 1000 ms is the only speed.', enum: ['', '@1000ms'], default: ''}
+    speed: {description: 'The minimum time between messages. Default: 1000 ms.', enum: ['', '@1000ms', '@100ms'], default: ''}
+    levels: {description: 'Levels per side.', enum: ['5', '10', '20']}
+    arraySpeed: {description: 'Has no effect; 1000 ms is the only speed.', enum: ['', '@1000ms'], default: ''}
     interval: {enum: [1s, 1m, 3m, 5m, 15m, 30m, 1h, 2h, 4h, 6h, 8h, 12h, 1d, 3d, 1w, 1M]}
   messages:
     trade:
@@ -221,7 +222,7 @@ components:
     avgPrice:
       payload: {$ref: '#/components/schemas/AvgPrice'}
     wrapped:
-      summary: Any of the messages above, with the stream's name.
+      summary: Any of the messages above, wrapped with its stream name.
       payload: {$ref: '#/components/schemas/Wrapped'}
     streamRequest:
       payload: {$ref: '#/components/schemas/StreamRequest'}
@@ -282,7 +283,7 @@ components:
         session.subscriptions: {type: array, items: {$ref: '#/components/schemas/Subscription'}}
         session.status: {$ref: '#/components/schemas/SessionStatus'}
         session.logout: {$ref: '#/components/schemas/SessionStatus'}
-      x-refused: [userDataStream.subscribe, session.logon]  # to who has an HMAC key
+      x-refused: [userDataStream.subscribe, session.logon]  # rejected for an HMAC key
     apiError:
       payload: {$ref: '#/components/schemas/ApiError'}
     userEvent:
@@ -380,7 +381,7 @@ components:
         T: {$ref: '#/components/schemas/Time'}
         s: {type: string}
         i: {$ref: '#/components/schemas/Interval'}
-        f: {description: '-1 while the candle has no trade.', type: integer, minimum: -1}
+        f: {description: '-1 if the candle has no trades.', type: integer, minimum: -1}
         L: {type: integer, minimum: -1}
         o: {$ref: '#/components/schemas/Decimal'}
         c: {$ref: '#/components/schemas/Decimal'}
@@ -456,10 +457,10 @@ components:
         E: {$ref: '#/components/schemas/Time'}
         s: {type: string}
         x: {enum: [STARTED, COLLECTING, EXTENDED, DONE]}
-        p: {description: 'The price at which most would trade now; 0 if nothing would.', $ref: '#/components/schemas/Decimal'}
+        p: {description: 'The indicative auction price, or 0 if nothing would trade.', $ref: '#/components/schemas/Decimal'}
         q: {description: 'The quantity that would trade.', $ref: '#/components/schemas/Decimal'}
-        d: {description: 'What is left over at this price; below 0 if sales are left.', $ref: '#/components/schemas/Decimal'}
-        T: {description: 'It ends at this time or later.', $ref: '#/components/schemas/Time'}
+        d: {description: 'The surplus at this price; negative if it is on the sell side.', $ref: '#/components/schemas/Decimal'}
+        T: {description: 'The earliest time at which the auction ends.', $ref: '#/components/schemas/Time'}
     MarketMessage:
       oneOf:
         - $ref: '#/components/schemas/Trade'
@@ -480,14 +481,14 @@ components:
       properties:
         stream: {type: string}
         data: {$ref: '#/components/schemas/MarketMessage'}
-    RequestId: {description: 'The answer has the same id.', type: [integer, string, 'null']}
+    RequestId: {description: 'The response echoes this id.', type: [integer, string, 'null']}
     StreamRequest:
       type: object
       additionalProperties: false
       required: [method]
       properties:
         method: {enum: [SUBSCRIBE, UNSUBSCRIBE, LIST_SUBSCRIPTIONS, SET_PROPERTY, GET_PROPERTY]}
-        params: {description: 'Stream names; for the properties, "combined" and its value.', type: array, items: {type: [string, boolean]}}
+        params: {description: 'Stream names or, for the property methods, "combined" and its value.', type: array, items: {type: [string, boolean]}}
         id: {$ref: '#/components/schemas/RequestId'}
     StreamResult:
       type: object
@@ -508,7 +509,7 @@ components:
       additionalProperties: false
       required: [code, msg]
       properties:
-        code: {description: '0: unknown property; 1: wrong value; 2: wrong request; 3: not JSON', enum: [0, 1, 2, 3]}
+        code: {description: '0: unknown property; 1: invalid value; 2: invalid request; 3: invalid JSON', enum: [0, 1, 2, 3]}
         msg: {type: string}
     ApiRequest:
       type: object
@@ -525,7 +526,7 @@ components:
       properties:
         id: {$ref: '#/components/schemas/RequestId'}
         status: {const: 200}
-        result: {description: 'Depends on the method, see x-results.'}
+        result: {description: 'Depends on the method; see x-results.'}
         rateLimits: {type: array, items: {$ref: '#/components/schemas/RateLimit'}}
     RateLimit: {$ref: './openapi.yaml#/components/schemas/CountedRateLimit'}
     ApiError:
@@ -559,7 +560,7 @@ components:
       properties:
         subscriptionId: {type: integer, minimum: 0}
     SessionStatus:
-      description: Requests are signed one by one; there is no logon.
+      description: Each request is signed individually; there is no logon.
       type: object
       additionalProperties: false
       required: [apiKey, authorizedSince, connectedSince, returnRateLimits, serverTime, userDataStream]
@@ -599,9 +600,9 @@ components:
         q: {$ref: '#/components/schemas/Decimal'}
         p: {$ref: '#/components/schemas/Decimal'}
         P: {$ref: '#/components/schemas/Decimal'}
-        F: {description: 'The part of an iceberg that is shown at a time; else 0.', $ref: '#/components/schemas/Decimal'}
-        g: {description: 'The id of its list; -1: it belongs to none.', type: integer, minimum: -1}
-        C: {description: 'The client id of the order that was cancelled or amended; else empty.', type: string}
+        F: {description: 'The visible quantity of an iceberg; otherwise 0.', $ref: '#/components/schemas/Decimal'}
+        g: {description: 'The id of the order''s list, or -1 if it is not in a list.', type: integer, minimum: -1}
+        C: {description: 'The client id of the cancelled or amended order; otherwise empty.', type: string}
         x: {enum: [NEW, TRADE, CANCELED, REPLACED, EXPIRED, TRADE_PREVENTION]}
         X: {$ref: '#/components/schemas/OrderStatus'}
         r: {const: NONE}
@@ -609,10 +610,10 @@ components:
         l: {$ref: '#/components/schemas/Decimal'}
         z: {$ref: '#/components/schemas/Decimal'}
         L: {$ref: '#/components/schemas/Decimal'}
-        n: {description: 'The fee; 0 if the event is no trade.', type: string, pattern: '^(0|-?[0-9]+\.[0-9]{8})$'}
+        n: {description: 'The fee, or 0 if the event is not a trade.', type: string, pattern: '^(0|-?[0-9]+\.[0-9]{8})$'}
         N: {type: [string, 'null']}
         T: {$ref: '#/components/schemas/Time'}
-        t: {description: '-1 if the event is no trade.', type: integer, minimum: -1}
+        t: {description: '-1 if the event is not a trade.', type: integer, minimum: -1}
         I: {$ref: '#/components/schemas/Id'}
         w: {type: boolean}
         m: {type: boolean}
@@ -624,11 +625,11 @@ components:
         V: {$ref: '#/components/schemas/SelfTradePrevention'}
         W: {$ref: '#/components/schemas/Time'}
         d: {description: 'The trailing delta, in basis points.', type: integer, minimum: 1}
-        D: {description: 'Since when the trigger follows the price.', $ref: '#/components/schemas/Time'}
-        gP: {description: 'Only of pegged orders, like the next three.', enum: [PRIMARY_PEG, MARKET_PEG]}
+        D: {description: 'When the order started trailing.', $ref: '#/components/schemas/Time'}
+        gP: {description: 'Only for pegged orders, as are the next three fields.', enum: [PRIMARY_PEG, MARKET_PEG]}
         gOT: {const: PRICE_LEVEL}
         gOV: {type: integer, minimum: 1, maximum: 100}
-        gp: {description: 'The price that the order has taken from the book.', $ref: '#/components/schemas/Decimal'}
+        gp: {description: 'The price that the order took from the book.', $ref: '#/components/schemas/Decimal'}
         eR: {$ref: '#/components/schemas/ExpiryReason'}
         A: {$ref: '#/components/schemas/Decimal'}
         B: {$ref: '#/components/schemas/Decimal'}
@@ -639,7 +640,7 @@ components:
         pL: {$ref: '#/components/schemas/Decimal'}
         pY: {$ref: '#/components/schemas/Decimal'}
     ListStatus:
-      description: A list of orders has begun or ended.
+      description: An order list has started or ended.
       type: object
       additionalProperties: false
       required: [e, E, s, g, c, l, L, r, C, T, O]

@@ -1,11 +1,11 @@
-# The operators' API; docs/admin.md is for people. Tests compare this file with src/gateway/admin/actions/admin_endpoint.cc and with a running exchange.
+# The admin API; docs/admin.md is the user guide. Tests compare this file with src/gateway/admin/actions/admin_endpoint.cc and with a running exchange.
 openapi: 3.1.0
 info:
-  title: Lockstep, for operators
+  title: Lockstep admin API
   version: 0.1.0
   description: >-
-    Requests are signed as for Binance's spot API: HMAC-SHA256 over the raw query string and body. The key needs the permission
-    ADMIN. The same bytes are the same request.
+    Requests are signed as in Binance's spot API, with an HMAC-SHA256 of the raw query string and body. The key needs the ADMIN
+    permission. Identical bytes are the same request, and execute only once.
 servers:
   - url: http://127.0.0.1:8080
 security:
@@ -14,7 +14,7 @@ security:
 paths:
   /admin/v1/asset:
     post:
-      summary: Define an asset
+      summary: Create an asset
       parameters:
         - name: asset
           in: query
@@ -33,7 +33,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AssetAct'}
@@ -43,7 +43,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/symbol:
     post:
-      summary: Open a market
+      summary: Create a market
       parameters:
         - name: symbol
           in: query
@@ -73,7 +73,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
         - name: tickSize
           in: query
-          description: Prices are multiples of this. 0 switches a filter off
+          description: Prices must be multiples of this. 0 disables a filter
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: minPrice
           in: query
@@ -83,7 +83,7 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: stepSize
           in: query
-          description: Quantities are multiples of this
+          description: Quantities must be multiples of this
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: minQty
           in: query
@@ -100,7 +100,7 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: bidMultiplierUp
           in: query
-          description: Factor of the last price
+          description: A multiplier on the last price
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: bidMultiplierDown
           in: query
@@ -113,31 +113,31 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: maxNumOrders
           in: query
-          description: How many open orders one account may have
+          description: Maximum open orders per account
           schema: {type: integer, format: int64, minimum: 0}
         - name: maxNumAlgoOrders
           in: query
-          description: How many open orders with a trigger one account may have
+          description: Maximum open conditional orders per account
           schema: {type: integer, format: int64, minimum: 0}
         - name: maxNumIcebergOrders
           in: query
-          description: How many open icebergs one account may have
+          description: Maximum open icebergs per account
           schema: {type: integer, format: int64, minimum: 0}
         - name: maxNumOrderLists
           in: query
-          description: How many open order lists one account may have
+          description: Maximum open order lists per account
           schema: {type: integer, format: int64, minimum: 0}
         - name: maxPosition
           in: query
-          description: How much of the base asset one account may have, with its open purchases
+          description: Maximum base asset balance per account, including its open buy orders
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: priceRange
           in: query
-          description: How far one order may move the price, as a part of it. Beyond that an auction begins
+          description: How far one order may move the price, as a fraction of the price. Exceeding this starts an auction
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: makerFee
           in: query
-          description: Part of the traded amount. A negative fee is a rebate
+          description: A fraction of the traded amount. A negative fee is a rebate
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: takerFee
           in: query
@@ -147,7 +147,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SymbolAct'}
@@ -158,18 +158,18 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/symbol/status:
     put:
-      summary: Set the state of one market or of all
+      summary: Set the status of one market, or of all markets
       parameters:
         - name: symbol
           in: query
           schema: {type: string}
         - name: all
           in: query
-          description: 'Instead of symbol: all markets that are not CLOSED'
+          description: 'Instead of symbol, selects all markets that are not CLOSED'
           schema: {type: boolean}
         - name: from
           in: query
-          description: 'Together with all: only markets in this state'
+          description: 'With all, selects only the markets in this status'
           schema: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
         - name: status
           in: query
@@ -180,7 +180,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StatusAct'}
@@ -189,7 +189,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/symbol/filters:
     put:
-      summary: Change filters. Other filters and the fees stay as they are
+      summary: Change filters. The other filters and the fees are unchanged
       parameters:
         - name: symbol
           in: query
@@ -197,7 +197,7 @@ paths:
           schema: {type: string}
         - name: tickSize
           in: query
-          description: Prices are multiples of this. 0 switches a filter off
+          description: Prices must be multiples of this. 0 disables a filter
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: minPrice
           in: query
@@ -207,7 +207,7 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: stepSize
           in: query
-          description: Quantities are multiples of this
+          description: Quantities must be multiples of this
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: minQty
           in: query
@@ -224,7 +224,7 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: bidMultiplierUp
           in: query
-          description: Factor of the last price
+          description: A multiplier on the last price
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: bidMultiplierDown
           in: query
@@ -237,34 +237,34 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: maxNumOrders
           in: query
-          description: How many open orders one account may have
+          description: Maximum open orders per account
           schema: {type: integer, format: int64, minimum: 0}
         - name: maxNumAlgoOrders
           in: query
-          description: How many open orders with a trigger one account may have
+          description: Maximum open conditional orders per account
           schema: {type: integer, format: int64, minimum: 0}
         - name: maxNumIcebergOrders
           in: query
-          description: How many open icebergs one account may have
+          description: Maximum open icebergs per account
           schema: {type: integer, format: int64, minimum: 0}
         - name: maxNumOrderLists
           in: query
-          description: How many open order lists one account may have
+          description: Maximum open order lists per account
           schema: {type: integer, format: int64, minimum: 0}
         - name: maxPosition
           in: query
-          description: How much of the base asset one account may have, with its open purchases
+          description: Maximum base asset balance per account, including its open buy orders
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: priceRange
           in: query
-          description: How far one order may move the price, as a part of it. Beyond that an auction begins
+          description: How far one order may move the price, as a fraction of the price. Exceeding this starts an auction
           schema: {$ref: '#/components/schemas/Decimal'}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SymbolAct'}
@@ -274,7 +274,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/symbol/fees:
     put:
-      summary: Change fees. The filters stay as they are
+      summary: Change fees. The filters are unchanged
       parameters:
         - name: symbol
           in: query
@@ -282,7 +282,7 @@ paths:
           schema: {type: string}
         - name: makerFee
           in: query
-          description: Part of the traded amount. A negative fee is a rebate
+          description: A fraction of the traded amount. A negative fee is a rebate
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: takerFee
           in: query
@@ -292,7 +292,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SymbolAct'}
@@ -302,7 +302,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account:
     post:
-      summary: Open an account
+      summary: Create an account
       parameters:
         - name: accountId
           in: query
@@ -313,7 +313,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AccountAct'}
@@ -322,7 +322,7 @@ paths:
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
     get:
-      summary: State, open orders and balances of any account
+      summary: Any account's status, open orders and balances
       parameters:
         - name: accountId
           in: query
@@ -333,7 +333,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: The present state
+          description: The current state
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Account'}
@@ -358,7 +358,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AccountAct'}
@@ -368,7 +368,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account/fees:
     put:
-      summary: Give an account fees of its own, or let it pay what others pay
+      summary: Give an account custom fees, or return it to the standard fees
       parameters:
         - name: accountId
           in: query
@@ -376,7 +376,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
         - name: makerFee
           in: query
-          description: Part of the traded amount. Required without standard
+          description: A fraction of the traded amount. Required unless standard is set
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: takerFee
           in: query
@@ -389,7 +389,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AccountTermsAct'}
@@ -399,7 +399,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account/group:
     put:
-      summary: Put an account into a trade group, whose accounts are one for self-trade prevention
+      summary: Put an account in a trade group. Self-trade prevention treats a group as one account
       parameters:
         - name: accountId
           in: query
@@ -415,7 +415,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AccountTermsAct'}
@@ -425,11 +425,11 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/contract:
     put:
-      summary: Make a symbol without orders a perpetual contract, or give a contract new terms
+      summary: Turn a symbol that has no orders into a perpetual contract, or change a contract's spec
       parameters:
         - name: symbol
           in: query
-          description: With its ending, as BTCUSDT.P
+          description: Including the suffix, such as BTCUSDT.P
           required: true
           schema: {type: string}
         - name: feeds
@@ -439,15 +439,15 @@ paths:
           schema: {type: string}
         - name: tiers
           in: query
-          description: 'From this notional on, the highest leverage and the maintenance margin: 0:125:0.004,50000:100:0.005'
+          description: 'Each tier''s notional floor, maximum leverage and maintenance margin rate: 0:125:0.004,50000:100:0.005'
           schema: {type: string}
         - name: fundAccountId
           in: query
-          description: Of a new account. Required for a new contract, and refused for others
+          description: The id of a new account. Required for a new contract, and rejected for an existing one
           schema: {type: integer, format: int64, minimum: 1}
         - name: firstMark
           in: query
-          description: Required for a new contract, and refused for others
+          description: Required for a new contract, and rejected for an existing one
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: fundingHours
           in: query
@@ -466,7 +466,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ContractAct'}
@@ -475,7 +475,7 @@ paths:
         '404': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
     delete:
-      summary: Close a contract for ever, after 30 minutes in which orders only reduce holdings
+      summary: Close a contract permanently, after a 30-minute reduce-only period
       parameters:
         - name: symbol
           in: query
@@ -486,7 +486,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DelistingAct'}
@@ -496,7 +496,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/fees/tier:
     put:
-      summary: Set the fees of accounts that have traded so much in 30 days
+      summary: Set the fees for accounts that reach a 30-day volume
       parameters:
         - name: tier
           in: query
@@ -504,7 +504,7 @@ paths:
           schema: {type: integer, minimum: 1, maximum: 9}
         - name: asset
           in: query
-          description: In which volume counts. Another one than before removes all other tiers
+          description: The asset in which volume is measured. Changing it removes all other tiers
           required: true
           schema: {type: string}
         - name: volume
@@ -514,7 +514,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
         - name: makerFee
           in: query
-          description: Part of the traded amount. Required if the volume is not 0
+          description: A fraction of the traded amount. Required unless the volume is 0
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: takerFee
           in: query
@@ -524,7 +524,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FeeTierAct'}
@@ -550,7 +550,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/deposit:
     post:
-      summary: Add to a balance, once for each source and number
+      summary: Credit a balance, once per source and number
       parameters:
         - name: accountId
           in: query
@@ -567,19 +567,19 @@ paths:
         - name: source
           in: query
           required: true
-          description: Who gives the numbers; each source has its own
+          description: The system that assigns the numbers; each source has its own sequence
           schema: {type: integer, format: int64, minimum: 0}
         - name: number
           in: query
           required: true
-          description: Must grow with each deposit or withdrawal of the source. Each number is applied once
+          description: Must increase with each deposit or withdrawal from the source. Each number is applied once
           schema: {type: integer, format: int64, minimum: 0}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FundsAct'}
@@ -590,7 +590,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/withdrawal:
     post:
-      summary: Take from a balance, once for each source and number
+      summary: Debit a balance, once per source and number
       parameters:
         - name: accountId
           in: query
@@ -607,19 +607,19 @@ paths:
         - name: source
           in: query
           required: true
-          description: Who gives the numbers; each source has its own
+          description: The system that assigns the numbers; each source has its own sequence
           schema: {type: integer, format: int64, minimum: 0}
         - name: number
           in: query
           required: true
-          description: Must grow with each deposit or withdrawal of the source. Each number is applied once
+          description: Must increase with each deposit or withdrawal from the source. Each number is applied once
           schema: {type: integer, format: int64, minimum: 0}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: Done
+          description: Success
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FundsAct'}
@@ -637,7 +637,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: The present state
+          description: The current state
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/Asset'}}
@@ -656,7 +656,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: The present state
+          description: The current state
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/Symbol'}}
@@ -669,7 +669,7 @@ paths:
       parameters:
         - name: from
           in: query
-          description: 'Number of the first line. Default: the newest lines'
+          description: 'The number of the first line. Default: the latest lines'
           schema: {type: integer, format: int64, minimum: 0}
         - name: limit
           in: query
@@ -680,7 +680,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: The present state
+          description: The current state
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/AuditLine'}}
@@ -689,7 +689,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/transfer:
     post:
-      summary: Move money of an account to its wallet on another cluster
+      summary: Transfer an account's funds to its wallet on another cluster
       parameters:
         - name: accountId
           in: query
@@ -699,7 +699,7 @@ paths:
         - name: asset
           in: query
           required: true
-          description: As USDT
+          description: For example, USDT
           schema: {type: string}
         - name: amount
           in: query
@@ -716,7 +716,7 @@ paths:
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: The transfer is on its way
+          description: The transfer is in transit
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TransferAct'}
@@ -727,18 +727,18 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/transfers:
     get:
-      summary: Transfers that are open or were refused here, and the numbers of each other cluster
+      summary: Open and refused transfers on this cluster, and the transfer numbers for each remote cluster
       parameters:
         - name: cluster
           in: query
-          description: Only those to and from this cluster
+          description: Only transfers to and from this cluster
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: The present state
+          description: The current state
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Transfers'}
@@ -747,7 +747,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/transfers/in:
     post:
-      summary: 'For Coordinators: credit transfers of another cluster'
+      summary: 'For Coordinators: credit transfers from another cluster'
       parameters:
         - name: source
           in: query
@@ -761,14 +761,14 @@ paths:
         - name: list
           in: query
           required: true
-          description: The source's answer to GET /admin/v1/transfers, with up to 500 transfers
+          description: The source's response to GET /admin/v1/transfers, with up to 500 transfers
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: What the log has answered
+          description: The results from the log
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TransferResults'}
@@ -779,7 +779,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/transfers/end:
     post:
-      summary: 'For Coordinators: what another cluster has made of transfers from here'
+      summary: 'For Coordinators: report the outcome of this cluster''s outgoing transfers'
       parameters:
         - name: target
           in: query
@@ -788,18 +788,18 @@ paths:
           schema: {type: string}
         - name: credited
           in: query
-          description: Numbers, with commas between them
+          description: Comma-separated transfer numbers
           schema: {type: string}
         - name: refused
           in: query
-          description: The same; the money returns to the accounts
+          description: Comma-separated numbers of the transfers to refund
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: What the log has answered
+          description: The results from the log
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TransferResults'}
@@ -810,7 +810,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/moves:
     get:
-      summary: 'For Coordinators: a symbol that moves to another cluster'
+      summary: 'For Coordinators: read a migrating symbol'
       parameters:
         - name: symbolId
           in: query
@@ -818,26 +818,26 @@ paths:
           schema: {type: integer, minimum: 1}
         - name: what
           in: query
-          description: 'Only what the log says of the symbol, or also rows: all its parts if it is frozen; what does not follow from its history; results of requests; history and open orders'
+          description: 'What to return: only the migration state, or rows as well. The rows are all parts of a frozen symbol; the parts that do not follow from its history; request results; or history and open orders'
           schema: {type: string, enum: [STATE, PARTS, REST, REQUESTS, HISTORY], default: STATE}
         - name: after
           in: query
-          description: 'Not for HISTORY: the `after` of the answer before'
+          description: 'Except for HISTORY: the `after` of the previous response'
           schema: {type: integer, format: int64, minimum: 0}
         - name: place
           in: query
-          description: 'HISTORY: the `place` of the answer before. A position of the log: only what has changed since then'
+          description: 'For HISTORY: the `place` of the previous response. A log position selects only the changes since that position'
           schema: {type: string}
         - name: since
           in: query
-          description: 'REQUESTS: only those that were executed behind this position of the log'
+          description: 'For REQUESTS: only requests executed after this log position'
           schema: {type: integer, format: int64, minimum: 0}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: What the log says of the symbol
+          description: The symbol's migration state, according to the log
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MoveRows'}
@@ -846,7 +846,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/moves/step:
     post:
-      summary: 'For Coordinators: a step of a move'
+      summary: 'For Coordinators: run one step of a migration'
       parameters:
         - name: symbolId
           in: query
@@ -855,7 +855,7 @@ paths:
         - name: number
           in: query
           required: true
-          description: Of the move
+          description: The migration's number
           schema: {type: integer, format: int64, minimum: 1}
         - name: step
           in: query
@@ -868,18 +868,18 @@ paths:
           schema: {type: string}
         - name: parts
           in: query
-          description: 'OPEN_IMPORTED: how many parts there are'
+          description: 'For OPEN_IMPORTED: the number of parts'
           schema: {type: integer}
         - name: hash
           in: query
-          description: 'OPEN_IMPORTED: of all parts'
+          description: 'For OPEN_IMPORTED: the hash of all parts'
           schema: {type: integer, format: int64}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: What the log says of the symbol
+          description: The symbol's migration state, according to the log
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MoveAnswer'}
@@ -890,7 +890,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/moves/import:
     post:
-      summary: 'For Coordinators: rows of a symbol that comes from another cluster'
+      summary: 'For Coordinators: import rows of a symbol that is migrating in'
       parameters:
         - name: symbolId
           in: query
@@ -899,23 +899,23 @@ paths:
         - name: number
           in: query
           required: true
-          description: Of the move
+          description: The migration's number
           schema: {type: integer, format: int64, minimum: 1}
         - name: copier
           in: query
-          description: 'Who copies the symbol. Only the last one that has sent a definition may send other rows'
+          description: 'Identifies the copier. Only the copier that sent the latest definition may send other rows'
           schema: {type: integer, minimum: 0}
         - name: list
           in: query
           required: true
-          description: Up to 200 rows of GET /admin/v1/moves, one behind the other
+          description: Up to 200 rows from GET /admin/v1/moves, concatenated
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
-          description: What the log says of the symbol
+          description: The symbol's migration state, according to the log
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MoveAnswer'}
@@ -927,7 +927,7 @@ paths:
 components:
   securitySchemes:
     apiKey: {type: apiKey, in: header, name: X-MBX-APIKEY}
-    token: {type: http, scheme: bearer, bearerFormat: JWT, description: 'An access token of an operator who asked for ADMIN at the login. It needs no signature'}
+    token: {type: http, scheme: bearer, bearerFormat: JWT, description: 'The access token of an operator who requested ADMIN at login. The request needs no signature'}
   parameters:
     timestamp:
       name: timestamp
@@ -938,17 +938,17 @@ components:
     recvWindow:
       name: recvWindow
       in: query
-      description: Greatest age of the request in milliseconds. Default 5000, at most 60000
+      description: Maximum age of the request in milliseconds. Default 5000, at most 60000
       schema: {type: number, maximum: 60000}
     signature:
       name: signature
       in: query
       required: true
-      description: HMAC-SHA256 of the query string and body without this pair, hexadecimal
+      description: Hexadecimal HMAC-SHA256 of the query string and body, excluding this parameter
       schema: {type: string, pattern: '^[0-9A-Fa-f]{64}$'}
   responses:
     Refused:
-      description: Nothing was changed. Only after -1007 the outcome is unknown
+      description: Nothing was changed, except after -1007, when the outcome is unknown
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Error'}
@@ -975,8 +975,8 @@ components:
       required: [act, position, audit, asset, assetId, scale]
       properties:
         act: {type: string}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
         asset: {type: string}
         assetId: {type: integer}
         scale: {type: integer}
@@ -1018,8 +1018,8 @@ components:
       required: [act, position, audit, symbol, symbolId, status, baseAsset, quoteAsset, priceScale, quantityScale, makerFee, takerFee, tickSize, minPrice, maxPrice, stepSize, minQty, maxQty, minNotional, maxNotional, bidMultiplierUp, bidMultiplierDown, askMultiplierUp, askMultiplierDown, maxNumOrders, priceRange, maxNumAlgoOrders, maxNumIcebergOrders, maxNumOrderLists, maxPosition]
       properties:
         act: {type: string}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
         symbol: {type: string}
         symbolId: {type: integer}
         status: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
@@ -1053,8 +1053,8 @@ components:
       required: [act, status, symbols, audit]
       properties:
         act: {type: string}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
         status: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
         symbols: {type: array, items: {type: string}}
     AccountAct:
@@ -1063,8 +1063,8 @@ components:
       required: [act, accountId, status, position, audit]
       properties:
         act: {type: string}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
         accountId: {type: integer}
         status: {type: string, enum: [ACTIVE, DISABLED]}
         cancelledOrders: {type: integer, description: 'Only if the account was disabled'}
@@ -1074,8 +1074,8 @@ components:
       required: [act, accountId, position, audit]
       properties:
         act: {type: string}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
         accountId: {type: integer}
         standard: {type: boolean}
         makerFee: {$ref: '#/components/schemas/Decimal'}
@@ -1097,8 +1097,8 @@ components:
       required: [act, symbol, contractType, position, audit]
       properties:
         act: {type: string}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
         symbol: {type: string}
         contractType: {type: string, enum: [PERPETUAL]}
     DelistingAct:
@@ -1107,8 +1107,8 @@ components:
       required: [act, symbol, position, audit]
       properties:
         act: {type: string}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
         symbol: {type: string}
     FeeTierAct:
       type: object
@@ -1116,8 +1116,8 @@ components:
       required: [act, tier, asset, volume, makerFee, takerFee, position, audit]
       properties:
         act: {type: string}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
         tier: {type: integer}
         asset: {type: string}
         volume: {type: integer, format: int64}
@@ -1129,8 +1129,8 @@ components:
       required: [act, accountId, asset, amount, source, number, alreadyApplied, position, audit]
       properties:
         act: {type: string}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
         accountId: {type: integer}
         asset: {type: string}
         amount: {$ref: '#/components/schemas/Decimal'}
@@ -1145,21 +1145,21 @@ components:
       required: [act, accountId, asset, amount, to, number, position, audit]
       properties:
         act: {type: string}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
         accountId: {type: integer}
         asset: {type: string}
         amount: {$ref: '#/components/schemas/Decimal'}
         to: {type: string}
-        number: {type: integer, description: Of the transfers to this cluster}
+        number: {type: integer, description: Counts the transfers to that cluster}
     TransferResults:
       type: object
       additionalProperties: false
       required: [act, results, audit]
       properties:
         act: {type: string}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
         results:
           type: array
           items:
@@ -1175,7 +1175,7 @@ components:
       additionalProperties: false
       required: [clusters, transfers, more]
       properties:
-        more: {type: boolean, description: There are others}
+        more: {type: boolean, description: More rows are available}
         clusters:
           type: array
           items:
@@ -1185,7 +1185,7 @@ components:
             properties:
               cluster: {type: string}
               lastSent: {type: integer}
-              settledSent: {type: integer, description: All transfers to it up to this number are finished}
+              settledSent: {type: integer, description: All transfers to that cluster up to this number are finished}
               lastReceived: {type: integer}
               settledReceived: {type: integer}
               open: {type: integer}
@@ -1213,16 +1213,16 @@ components:
       required: [act, role, move, hash, parts, copied, copier, reason, cluster, audit]
       properties:
         act: {type: string}
-        role: {type: string, description: 'Empty: the same request was answered before'}
-        move: {type: integer, description: Number of the last move}
+        role: {type: string, description: 'Empty if this is a repeat of an earlier request'}
+        move: {type: integer, description: The number of the last migration}
         hash: {type: integer}
         parts: {type: integer}
-        copied: {type: integer, description: 'COMING: what the source had at this position of its log has arrived'}
-        copier: {type: integer, description: 'COMING: who copies it'}
-        reason: {type: string, description: Why a part was refused}
-        cluster: {type: string, description: The other one}
-        position: {type: integer, description: Place in the log of commands}
-        audit: {type: integer, description: Number of the line in the audit log}
+        copied: {type: integer, description: 'COMING: the source''s state up to this position of its log has arrived'}
+        copier: {type: integer, description: 'COMING: the current copier'}
+        reason: {type: string, description: Why a part was rejected}
+        cluster: {type: string, description: The other cluster}
+        position: {type: integer, description: The position in the command log}
+        audit: {type: integer, description: The line number in the audit log}
     MoveRows:
       type: object
       additionalProperties: false
@@ -1236,12 +1236,12 @@ components:
         copier: {type: integer}
         reason: {type: string}
         cluster: {type: string}
-        position: {type: integer, description: 'Of the log, when this was so. HISTORY: the rows up to here contain everything before it'}
+        position: {type: integer, description: 'The log position of this state. HISTORY: the rows so far include everything before this position'}
         rows: {type: array, items: {type: string, description: 160 bytes as hexadecimal text}}
-        after: {type: integer, description: The next rows follow this place}
-        place: {type: string, description: The same for history}
-        more: {type: boolean, description: There are others}
-        process: {type: integer, description: '`after` is valid in this process only'}
+        after: {type: integer, description: The cursor for the next rows}
+        place: {type: string, description: The cursor for the next history rows}
+        more: {type: boolean, description: More rows are available}
+        process: {type: integer, description: '`after` is valid only within this process'}
     Account:
       type: object
       additionalProperties: false
@@ -1252,7 +1252,7 @@ components:
         openOrders: {type: integer}
         moreOpenOrders: {type: boolean}
         feeTier: {type: integer, description: '0: none'}
-        volume: {type: integer, format: int64, description: Traded in the 30 days before today, in whole units}
+        volume: {type: integer, format: int64, description: The volume traded in the 30 days before today, in whole units}
         makerFee: {$ref: '#/components/schemas/Decimal'}
         takerFee: {$ref: '#/components/schemas/Decimal'}
         tradeGroupId: {type: integer, format: int64, description: '0: none'}
@@ -1278,7 +1278,7 @@ components:
         account: {type: integer}
         peer: {type: string}
         act: {type: string}
-        parameters: {type: object, description: 'The parameters as they were sent', additionalProperties: {type: string}}
+        parameters: {type: object, description: 'The parameters as sent', additionalProperties: {type: string}}
         intent: {type: integer}
         position: {type: integer}
         alreadyApplied: {type: boolean}

@@ -1,11 +1,11 @@
-# Users, sessions and API keys; docs/auth.md is for people. A test compares this file with the running service.
+# Users, sessions and API keys; docs/auth.md is the user guide. A test compares this file with the running service.
 openapi: 3.1.0
 info:
-  title: Lockstep, users and keys
+  title: Lockstep Auth API
   version: 0.1.0
   description: >-
-    Each body is one JSON object. After the login, send the access token as `Authorization: Bearer`. Times are ms since 1970; 0 is
-    never.
+    Each body is one JSON object. After logging in, send the access token as `Authorization: Bearer`. Times are in ms since 1970,
+    and 0 means never.
 servers:
   - url: http://127.0.0.1:8070
 security:
@@ -36,7 +36,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
     get:
       operationId: showUser
-      summary: The user who is logged in, with accounts
+      summary: The logged-in user and their accounts
       responses:
         '200': {$ref: '#/components/responses/User'}
         '401': {$ref: '#/components/responses/Refused'}
@@ -57,7 +57,7 @@ paths:
                 name: {type: string}
                 password: {type: string}
                 code: {$ref: '#/components/schemas/Code'}
-                accountId: {type: integer, minimum: 1, description: 'The account for which the access token is good. Default: the first'}
+                accountId: {type: integer, minimum: 1, description: 'The account for which the access token is valid. Default: the first account'}
                 permissions: {$ref: '#/components/schemas/Permissions'}
       responses:
         '200': {$ref: '#/components/responses/Tokens'}
@@ -69,7 +69,7 @@ paths:
   /auth/v1/refresh:
     post:
       operationId: refresh
-      summary: Get new tokens for a session. A refresh token works once
+      summary: Get new tokens for a session. A refresh token can be used only once
       security: []
       requestBody:
         required: true
@@ -88,10 +88,10 @@ paths:
   /auth/v1/sessions:
     get:
       operationId: showSessions
-      summary: Sessions of the user
+      summary: The user's sessions
       responses:
         '200':
-          description: The oldest first
+          description: The list, oldest first
           content:
             application/json:
               schema:
@@ -112,12 +112,12 @@ paths:
                         usedAt: {$ref: '#/components/schemas/Time'}
                         expiresAt: {$ref: '#/components/schemas/Time'}
                         address: {type: string}
-                        client: {type: string, description: 'The name that the client gave'}
+                        client: {type: string, description: 'The name supplied by the client'}
         '401': {$ref: '#/components/responses/Refused'}
   /auth/v1/session:
     delete:
       operationId: endSession
-      summary: 'End a session. Default: this one'
+      summary: 'End a session. Default: the current session'
       parameters:
         - name: id
           in: query
@@ -151,7 +151,7 @@ paths:
   /auth/v1/authenticator:
     post:
       operationId: offerAuthenticator
-      summary: Get a secret for an authenticator app. It is in force after the first code
+      summary: Get a secret for an authenticator app. It takes effect once the first code is confirmed
       requestBody:
         required: true
         content:
@@ -173,12 +173,12 @@ paths:
                 required: [secret, uri]
                 properties:
                   secret: {type: string, pattern: '^[A-Z2-7]{32}$'}
-                  uri: {type: string, pattern: '^otpauth://totp/', description: 'The text of the QR code for the app'}
+                  uri: {type: string, pattern: '^otpauth://totp/', description: 'The contents of the QR code for the app'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
     put:
       operationId: confirmAuthenticator
-      summary: Send the first code. From now on each login needs a code
+      summary: Confirm the first code. Every later login requires a code
       requestBody:
         required: true
         content:
@@ -191,7 +191,7 @@ paths:
                 code: {$ref: '#/components/schemas/Code'}
       responses:
         '200':
-          description: Recovery codes. Each works once instead of a code
+          description: Recovery codes. Each can be used once instead of an authenticator code
           content:
             application/json:
               schema:
@@ -228,7 +228,7 @@ paths:
   /auth/v1/account:
     post:
       operationId: addAccount
-      summary: Open a sub-account
+      summary: Create a sub-account
       requestBody:
         required: true
         content:
@@ -241,7 +241,7 @@ paths:
                 label: {$ref: '#/components/schemas/Label'}
       responses:
         '200':
-          description: The account. The market opens it with its first key
+          description: The account. The exchange creates it when it gets its first key
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Account'}
@@ -251,10 +251,10 @@ paths:
   /auth/v1/keys:
     get:
       operationId: showKeys
-      summary: API keys of the user that are not revoked
+      summary: The user's API keys, excluding revoked keys
       responses:
         '200':
-          description: The oldest first
+          description: The list, oldest first
           content:
             application/json:
               schema:
@@ -269,7 +269,7 @@ paths:
   /auth/v1/key:
     post:
       operationId: createKey
-      summary: Make an API key
+      summary: Create an API key
       requestBody:
         required: true
         content:
@@ -283,7 +283,7 @@ paths:
                 permissions: {$ref: '#/components/schemas/Permissions'}
                 addresses: {$ref: '#/components/schemas/Addresses'}
                 expiresAt: {$ref: '#/components/schemas/Time'}
-                publicKey: {type: string, description: 'An Ed25519 key, PEM. Without it the service makes a secret'}
+                publicKey: {type: string, description: 'An Ed25519 public key in PEM format. If it is omitted, the service generates a secret'}
                 code: {$ref: '#/components/schemas/Code'}
       responses:
         '200': {$ref: '#/components/responses/NewKey'}
@@ -294,7 +294,7 @@ paths:
         '409': {$ref: '#/components/responses/Refused'}
     put:
       operationId: changeKey
-      summary: Change an API key. What you do not send stays as it is
+      summary: Update an API key. Omitted fields are unchanged
       requestBody:
         required: true
         content:
@@ -313,7 +313,7 @@ paths:
                 code: {$ref: '#/components/schemas/Code'}
       responses:
         '200':
-          description: The key after the change
+          description: The updated key
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Key'}
@@ -337,7 +337,7 @@ paths:
   /auth/v1/key/rotation:
     post:
       operationId: rotateKey
-      summary: Make a new key with the terms and the lifetime of an old one. The old one ends
+      summary: Rotate an API key. The new key has the same settings and lifetime, and the old key expires
       requestBody:
         required: true
         content:
@@ -348,7 +348,7 @@ paths:
               required: [apiKey]
               properties:
                 apiKey: {$ref: '#/components/schemas/ApiKey'}
-                overlapSeconds: {type: integer, minimum: 0, maximum: 604800, description: 'How long the old key still works'}
+                overlapSeconds: {type: integer, minimum: 0, maximum: 604800, description: 'How long the old key remains valid'}
                 publicKey: {type: string, description: 'The new public key, if the old key had one'}
                 code: {$ref: '#/components/schemas/Code'}
       responses:
@@ -364,7 +364,7 @@ paths:
       security: []
       responses:
         '200':
-          description: The keys. A new one is here 10 minutes before it signs
+          description: The keys. A new key is published 10 minutes before it is used for signing
           content:
             application/json:
               schema:
@@ -392,7 +392,7 @@ components:
   schemas:
     Name: {type: string, minLength: 3, maxLength: 64, pattern: '^[A-Za-z0-9._+@-]+$'}
     Password: {type: string, minLength: 12, maxLength: 1024}
-    Code: {type: string, description: '6 digits of the authenticator, or a recovery code. Needed if the user has an authenticator'}
+    Code: {type: string, description: 'A 6-digit authenticator code, or a recovery code. Required if the user has an authenticator'}
     Label: {type: string, minLength: 1, maxLength: 64}
     Time: {type: integer, minimum: 0}
     ApiKey: {type: string, pattern: '^[A-Za-z0-9]{64}$'}
@@ -403,7 +403,7 @@ components:
     Addresses:
       type: array
       maxItems: 50
-      description: Addresses from which the key may be used. An empty list allows all
+      description: The IP addresses from which the key may be used. An empty list allows all addresses
       items: {type: string, description: 'IPv4 or IPv6, with or without a prefix'}
     Account:
       type: object
@@ -441,7 +441,7 @@ components:
         msg: {type: string}
   responses:
     Done:
-      description: Done
+      description: Success
       content:
         application/json:
           schema: {type: object, additionalProperties: false}
@@ -474,7 +474,7 @@ components:
             properties:
               name: {$ref: '#/components/schemas/Name'}
               tokenType: {const: Bearer}
-              accessToken: {type: string, description: 'JWT, for 15 minutes'}
+              accessToken: {type: string, description: 'A JWT, valid for 15 minutes'}
               expiresIn: {type: integer, description: Seconds}
               refreshToken: {type: string}
     NewKey:

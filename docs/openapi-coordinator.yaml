@@ -1,11 +1,12 @@
-# Which cluster trades which symbol; docs/clusters.md says how to run it. A test compares this file with the running Coordinator.
+# The Coordinator's API; docs/clusters.md is the user guide. A test compares this file with the running Coordinator.
 openapi: 3.1.0
 info:
-  title: Lockstep, the Coordinator
+  title: Lockstep Coordinator API
   version: 0.1.0
   description: >-
-    Reading needs no key. Changes are signed as for Binance's spot API, need a key with the permission ADMIN, and are in the audit
-    log before they are done. Trading does not need the Coordinator: nodes and clients keep the last map.
+    Reads need no key. Changes are signed as in Binance's spot API, require a key with the ADMIN permission, and are written to
+    the audit log before they take effect. Trading does not depend on the Coordinator, because nodes and clients keep the last
+    map.
 servers:
   - url: http://127.0.0.1:8060
 paths:
@@ -13,20 +14,20 @@ paths:
     get:
       operationId: readMap
       summary: Which cluster owns which symbol, and where its nodes are
-      description: Of two maps, the one with the higher epoch counts. It has only placements and addresses, so it changes seldom.
+      description: The map with the higher epoch wins. A map holds only placements and addresses, so it rarely changes.
       parameters:
         - name: epoch
           in: query
-          description: The epoch that the client has. The answer comes when there is another map, or after waitMs with 304
+          description: The client's current epoch. The response arrives when the map changes, or with 304 after waitMs
           schema: {type: integer, minimum: 0}
         - $ref: '#/components/parameters/waitMs'
         - name: If-None-Match
           in: header
-          description: An ETag of this operation
+          description: An ETag from an earlier response
           schema: {type: string}
       responses:
         '200':
-          description: The newest map; its ETag is its epoch in quotes
+          description: The latest map. Its ETag is its epoch in quotes
           headers:
             ETag: {schema: {type: string}}
           content:
@@ -36,24 +37,24 @@ paths:
   /coordinator/v1/map/stream:
     get:
       operationId: watchMap
-      summary: A WebSocket that sends the map at once, and then each new map, in the form of readMap
+      summary: A WebSocket that sends the current map and then each new map, in the same format as readMap
       responses:
         '101': {description: The WebSocket}
         '426': {description: 'The request was not a WebSocket handshake'}
   /coordinator/v1/nodes:
     get:
       operationId: readNodes
-      summary: Which nodes lead, as far as is known
-      description: These are hints and decide nothing. The Coordinator asks each node of the map several times a second.
+      summary: The known leaders
+      description: The response is only a hint. The Coordinator polls each node in the map several times per second.
       parameters:
         - name: version
           in: query
-          description: The version that the client has. The answer comes when a role, a term, the map or a symbol has changed, or after waitMs
+          description: The client's current version. The response arrives when a role, a term, the map or a symbol changes, or after waitMs
           schema: {type: integer, minimum: 0}
         - $ref: '#/components/parameters/waitMs'
       responses:
         '200':
-          description: One entry for each node of the map that was asked
+          description: One entry for each node in the map that has been polled
           content:
             application/json:
               schema:
@@ -62,29 +63,29 @@ paths:
                 required: [version, epoch, mapMayBeOld, exchangeInfoVersion, nodes]
                 properties:
                   version: {type: integer}
-                  epoch: {type: integer, description: 'Epoch of the newest map'}
-                  mapMayBeOld: {type: boolean, description: 'This Coordinator cannot reach its store. Another one may have a newer map'}
-                  exchangeInfoVersion: {type: integer, description: 'When this number changes, readExchangeInfo has a new answer'}
+                  epoch: {type: integer, description: 'The epoch of the latest map'}
+                  mapMayBeOld: {type: boolean, description: 'This Coordinator cannot reach its store, so another Coordinator may have a newer map'}
+                  exchangeInfoVersion: {type: integer, description: 'Changes whenever the response of readExchangeInfo changes'}
                   nodes:
                     type: array
                     items: {$ref: '#/components/schemas/Report'}
   /coordinator/v1/exchangeInfo:
     get:
       operationId: readExchangeInfo
-      summary: The symbols of all clusters, each as its owner describes it, in the form of GET /api/v3/exchangeInfo
+      summary: The symbols of all clusters, as their owners describe them, in the format of GET /api/v3/exchangeInfo
       responses:
         '200':
-          description: The answer as in openapi.yaml
+          description: The same response as in openapi.yaml
           content:
             application/json:
               schema: {$ref: './openapi.yaml#/components/schemas/ExchangeInfo'}
   /coordinator/v1/moves:
     get:
       operationId: readMoves
-      summary: The last move of each symbol that has ever moved, and why it does not go on
+      summary: Each symbol's last migration, and what is blocking it
       responses:
         '200':
-          description: As in the map, with one more member
+          description: The migrations as in the map, with one extra field
           content:
             application/json:
               schema:
@@ -105,16 +106,16 @@ paths:
                         phase: {enum: [MOVING, NAMED, SETTLED]}
                         calledOff: {type: boolean}
                         reason: {type: string}
-                        waitsFor: {type: string, description: 'What this Coordinator waits for, such as a cluster that does not answer. Empty: the move goes on'}
+                        waitsFor: {type: string, description: 'What this Coordinator is waiting for, such as an unresponsive cluster. Empty if the migration is progressing'}
   /coordinator/v1/audit:
     get:
       operationId: readAudit
-      summary: Lines of this Coordinator's audit log, as GET /admin/v1/audit of a node (openapi-admin.yaml)
+      summary: Lines of this Coordinator's audit log, like a node's GET /admin/v1/audit (openapi-admin.yaml)
       parameters:
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200': {description: 'The answer as in openapi-admin.yaml'}
+        '200': {description: 'The same response as in openapi-admin.yaml'}
         '401': {$ref: '#/components/responses/Refused'}
   /coordinator/v1/cluster:
     put:
@@ -125,7 +126,7 @@ paths:
         - name: nodes
           in: query
           required: true
-          description: The nodes as JSON, in the form of the map
+          description: The nodes as JSON, in the same format as in the map
           schema: {type: string}
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
@@ -136,7 +137,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
     delete:
       operationId: removeCluster
-      summary: Remove a cluster without symbols
+      summary: Remove a cluster that has no symbols
       parameters:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/timestamp'
@@ -148,7 +149,7 @@ paths:
   /coordinator/v1/placement:
     put:
       operationId: placeSymbol
-      summary: Place a symbol that no cluster owns yet on the cluster that has its market
+      summary: Assign an unowned symbol to the cluster that has its market
       parameters:
         - $ref: '#/components/parameters/symbol'
         - $ref: '#/components/parameters/symbolId'
@@ -164,7 +165,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
     delete:
       operationId: removePlacement
-      summary: Remove a symbol from the map. No node serves it from then on; its cluster keeps orders and balances
+      summary: Remove a symbol from the map. No node serves it afterwards, but its cluster keeps the orders and balances
       parameters:
         - $ref: '#/components/parameters/symbol'
         - $ref: '#/components/parameters/timestamp'
@@ -176,8 +177,8 @@ paths:
   /coordinator/v1/move:
     post:
       operationId: moveSymbol
-      summary: Move a symbol with its open orders to another cluster
-      description: The answer comes at once. The map lists the move, and shows how far it is.
+      summary: Migrate a symbol and its open orders to another cluster
+      description: The request returns immediately. The map lists the migration and shows its progress.
       parameters:
         - $ref: '#/components/parameters/symbol'
         - name: to
@@ -193,7 +194,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
     delete:
       operationId: callOffMove
-      summary: Call a move off. Refused once the other cluster trades the symbol
+      summary: Abort a migration. Rejected once the target cluster trades the symbol
       parameters:
         - $ref: '#/components/parameters/symbol'
         - $ref: '#/components/parameters/timestamp'
@@ -205,10 +206,10 @@ paths:
   /coordinator/v1/symbol:
     post:
       operationId: listSymbol
-      summary: Open a market on a cluster, then place it
+      summary: Create a market on a cluster, then add it to the map
       description: >-
-        Has the parameters of POST /admin/v1/symbol (openapi-admin.yaml), and also needs `cluster` and `symbolId`. The signed
-        request goes to that cluster unchanged. Nobody can trade the symbol until the map has it.
+        Takes the parameters of POST /admin/v1/symbol (openapi-admin.yaml), and also requires `cluster` and `symbolId`. The signed
+        request is forwarded unchanged to that cluster. The symbol cannot be traded until it is in the map.
       parameters:
         - $ref: '#/components/parameters/symbol'
         - $ref: '#/components/parameters/symbolId'
@@ -222,7 +223,7 @@ paths:
   /coordinator/v1/symbol/{act}:
     put:
       operationId: changeSymbol
-      summary: Does PUT /admin/v1/symbol/status, …/filters or …/fees at the cluster that owns the symbol. The answer and the audit log are that cluster's
+      summary: Forward PUT /admin/v1/symbol/status, …/filters or …/fees to the cluster that owns the symbol. That cluster responds and writes the audit log
       parameters:
         - name: act
           in: path
@@ -232,7 +233,7 @@ paths:
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
       responses:
-        '200': {description: 'The answer as in openapi-admin.yaml'}
+        '200': {description: 'The same response as in openapi-admin.yaml'}
         '400': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
 components:
@@ -261,7 +262,7 @@ components:
       name: timestamp
       in: query
       required: true
-      description: The present time, in ms since 1970
+      description: The current time, in ms since 1970
       schema: {type: integer}
     signature:
       name: signature
@@ -298,7 +299,7 @@ components:
               cluster: {$ref: '#/components/schemas/Name'}
         moves:
           type: array
-          description: The last move of each symbol that has ever moved
+          description: The last migration of each symbol that has ever migrated
           items:
             type: object
             additionalProperties: false
@@ -310,7 +311,7 @@ components:
               to: {$ref: '#/components/schemas/Name'}
               phase: {enum: [MOVING, NAMED, SETTLED], description: 'NAMED: the target trades the symbol'}
               calledOff: {type: boolean}
-              reason: {type: string, description: Why it was called off}
+              reason: {type: string, description: Why the migration was aborted}
     Nodes:
       type: array
       minItems: 1
@@ -320,7 +321,7 @@ components:
         additionalProperties: false
         required: [node, rest, webSocket, sbe]
         properties:
-          node: {type: integer, minimum: 0, description: Its member id within the cluster}
+          node: {type: integer, minimum: 0, description: The node's member id within the cluster}
           rest: {type: string, pattern: '^https?://[^/]+:[0-9]+$'}
           webSocket: {type: string, pattern: '^wss?://[^/]+:[0-9]+$'}
           sbe: {type: string, pattern: '^(tls://)?[^/]+:[0-9]+$'}
@@ -332,23 +333,23 @@ components:
         cluster: {$ref: '#/components/schemas/Name'}
         node: {type: integer, minimum: 0}
         role: {enum: [LEADER, FOLLOWER, CANDIDATE, UNREACHABLE]}
-        term: {type: integer, description: 'Term of its log. 0: an exchange on one machine'}
+        term: {type: integer, description: 'The term of the node''s log, or 0 for a standalone exchange'}
         appliedPosition: {type: integer}
-        ageMs: {type: integer, description: 'Milliseconds since its last answer. -1: it has never answered'}
+        ageMs: {type: integer, description: 'Milliseconds since the node''s last response, or -1 if it has never responded'}
     Redirect:
       type: object
-      description: A node's answer, with 307, to a request for a symbol of another cluster
+      description: A node's 307 response to a request for another cluster's symbol
       additionalProperties: false
       required: [code, msg, cluster, epoch, nodes]
       properties:
         code: {const: -1008}
         msg: {type: string}
         cluster: {$ref: '#/components/schemas/Name'}
-        epoch: {type: integer, description: 'Epoch of the map that says so. A client with an older map asks for the newest'}
+        epoch: {type: integer, description: 'The epoch of the map that assigns the symbol. A client with an older map should fetch the latest'}
         nodes: {$ref: '#/components/schemas/Nodes'}
   responses:
     Done:
-      description: Done. The map of this epoch has the change
+      description: Success. The map with this epoch includes the change
       content:
         application/json:
           schema:
@@ -357,10 +358,10 @@ components:
             required: [act, audit, epoch]
             properties:
               act: {type: string}
-              audit: {type: integer, description: 'Number of the line in the audit log'}
+              audit: {type: integer, description: 'The line number in the audit log'}
               epoch: {type: integer}
     Refused:
-      description: Nothing was done
+      description: The request had no effect
       content:
         application/json:
           schema:

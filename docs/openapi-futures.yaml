@@ -1,18 +1,18 @@
 openapi: 3.1.0
 info:
-  title: Lockstep, perpetual contracts
+  title: Lockstep futures REST API
   version: '1'
-  summary: Perpetual futures in the dialect of Binance's USD-M futures.
+  summary: Perpetual futures, compatible with Binance's USD-M futures API.
   description: |
-    docs/futures.md is for people. Requests are signed as openapi.yaml says. testing/clients/test_openapi_futures.py calls every
-    operation on a running exchange and checks each answer against its schema.
+    docs/futures.md is the user guide. Requests are signed as described in openapi.yaml. testing/clients/test_openapi_futures.py
+    calls every operation on a running exchange and checks each response against its schema.
 servers:
   - url: http://127.0.0.1:8080
 tags:
-  - {name: orders, description: 'Orders and own trades.'}
+  - {name: orders, description: 'Orders and account trades.'}
   - {name: account, description: 'Positions, margin and settings.'}
   - {name: market, description: 'Public market data.'}
-  - {name: feeds, description: 'Prices for the index.'}
+  - {name: feeds, description: 'Price feeds for the index.'}
 paths:
   /fapi/v1/order:
     post:
@@ -42,7 +42,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -69,7 +69,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -82,7 +82,7 @@ paths:
     get:
       operationId: futuresOrder
       tags: [orders]
-      summary: One order, open or not.
+      summary: Query an order, open or closed.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -94,7 +94,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -107,7 +107,7 @@ paths:
     put:
       operationId: modifyFuturesOrder
       tags: [orders]
-      summary: Change price and quantity. The order keeps its place only if it merely shrinks.
+      summary: Modify an order's price and quantity. It keeps its queue position only if the sole change is a smaller quantity.
       x-weight: 0
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -122,7 +122,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -136,7 +136,7 @@ paths:
     post:
       operationId: testFuturesOrder
       tags: [orders]
-      summary: Check the form and the filters of an order, which has the parameters of POST order.
+      summary: Validate an order's format and filters without placing it. The parameters are the same as for POST order.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -151,7 +151,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -165,7 +165,7 @@ paths:
     post:
       operationId: placeFuturesBatch
       tags: [orders]
-      summary: Place several orders. Each has an answer of its own.
+      summary: Place several orders. Each order gets its own response.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -175,7 +175,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -188,7 +188,7 @@ paths:
     put:
       operationId: modifyFuturesBatch
       tags: [orders]
-      summary: Change several orders.
+      summary: Modify several orders.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -198,7 +198,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -223,7 +223,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -237,7 +237,7 @@ paths:
     post:
       operationId: futuresCountdown
       tags: [orders]
-      summary: Cancel all orders of the account on this cluster, unless this is called again in time.
+      summary: Cancel all of the account's orders on this cluster, unless this request is repeated in time.
       x-weight: 10
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -248,7 +248,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -262,7 +262,7 @@ paths:
     post:
       operationId: placeAlgoOrder
       tags: [orders]
-      summary: Place an order that waits for a price.
+      summary: Place a conditional order.
       x-weight: 0
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -285,7 +285,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -298,7 +298,7 @@ paths:
     delete:
       operationId: cancelAlgoOrder
       tags: [orders]
-      summary: Cancel an order that waits for a price.
+      summary: Cancel a conditional order.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -310,7 +310,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -323,7 +323,7 @@ paths:
     get:
       operationId: algoOrder
       tags: [orders]
-      summary: One order with a trigger. actualOrderId names the order that it has placed.
+      summary: Query a conditional order. actualOrderId identifies the order that it placed when it triggered.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -335,7 +335,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -349,7 +349,7 @@ paths:
     get:
       operationId: openAlgoOrders
       tags: [orders]
-      summary: The orders that wait for a price.
+      summary: Open conditional orders.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -360,7 +360,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -374,7 +374,7 @@ paths:
     get:
       operationId: allAlgoOrders
       tags: [orders]
-      summary: Orders with a trigger, open or not.
+      summary: All conditional orders, open or closed.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -388,7 +388,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -402,7 +402,7 @@ paths:
     delete:
       operationId: cancelAlgoOrders
       tags: [orders]
-      summary: Cancel all orders of a contract that wait for a price.
+      summary: Cancel all conditional orders on a contract.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -412,7 +412,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -426,7 +426,7 @@ paths:
     get:
       operationId: forceOrders
       tags: [orders]
-      summary: The liquidations and deleveragings of the account. Those without an order have the id 0.
+      summary: The account's liquidations and auto-deleveraging events. Events without an order have id 0.
       x-weight: 20
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -440,7 +440,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -454,7 +454,7 @@ paths:
     get:
       operationId: futuresOpenOrders
       tags: [orders]
-      summary: Open orders of one contract, or of all.
+      summary: Open orders on one contract, or on all contracts.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -464,7 +464,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -478,7 +478,7 @@ paths:
     delete:
       operationId: cancelFuturesOrders
       tags: [orders]
-      summary: Cancel all orders in the book of a contract.
+      summary: Cancel all resting orders on a contract.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -488,7 +488,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -502,7 +502,7 @@ paths:
     get:
       operationId: futuresOrders
       tags: [orders]
-      summary: Orders of a contract, open or not.
+      summary: All orders on a contract, open or closed.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -516,7 +516,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -530,7 +530,7 @@ paths:
     get:
       operationId: futuresUserTrades
       tags: [orders]
-      summary: The account's own trades.
+      summary: The account's trades.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -545,7 +545,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -559,7 +559,7 @@ paths:
     get:
       operationId: positionRisk2
       tags: [account]
-      summary: What the account holds of each contract that it uses, with its settings.
+      summary: The account's position and settings in each contract that it uses.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -569,7 +569,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -583,7 +583,7 @@ paths:
     get:
       operationId: positionRisk3
       tags: [account]
-      summary: The same for contracts with a position or open orders.
+      summary: Positions in the contracts that have a position or open orders.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -593,7 +593,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -616,7 +616,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -630,7 +630,7 @@ paths:
     get:
       operationId: futuresAccount3
       tags: [account]
-      summary: The same with fewer members.
+      summary: Margin, balances and positions, with fewer fields.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -639,7 +639,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -653,7 +653,7 @@ paths:
     get:
       operationId: futuresBalance2
       tags: [account]
-      summary: The futures wallet.
+      summary: The futures wallet balance.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -662,7 +662,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -676,7 +676,7 @@ paths:
     get:
       operationId: futuresBalance3
       tags: [account]
-      summary: The futures wallet.
+      summary: The futures wallet balance.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -685,7 +685,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -699,7 +699,7 @@ paths:
     get:
       operationId: positionMode
       tags: [account]
-      summary: Whether the account may hold both sides of a contract (hedge mode).
+      summary: Whether the account is in hedge mode, and can hold both sides of a contract.
       x-weight: 30
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -708,7 +708,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -721,7 +721,7 @@ paths:
     post:
       operationId: setPositionMode
       tags: [account]
-      summary: Change it. Only without positions and open orders.
+      summary: Change the position mode. The account must have no positions or open orders.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -731,7 +731,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -745,7 +745,7 @@ paths:
     get:
       operationId: assetsMode
       tags: [account]
-      summary: 'Always false: only the quote asset is margin.'
+      summary: 'Always false: only the quote asset counts as margin.'
       x-weight: 30
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -754,7 +754,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -768,7 +768,7 @@ paths:
     get:
       operationId: leverageBrackets
       tags: [account]
-      summary: The highest leverage and the maintenance margin, by the notional of a position.
+      summary: The maximum leverage and the maintenance margin for each notional bracket.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -778,7 +778,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -792,7 +792,7 @@ paths:
     get:
       operationId: futuresCommission
       tags: [account]
-      summary: Fees of a contract.
+      summary: A contract's fee rates.
       x-weight: 20
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -802,7 +802,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -827,7 +827,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -841,7 +841,7 @@ paths:
     post:
       operationId: setMarginType
       tags: [account]
-      summary: Isolated or cross margin. Only without a position and open orders.
+      summary: Select isolated or cross margin. The account must have no position or open orders in the contract.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -852,7 +852,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -866,7 +866,7 @@ paths:
     post:
       operationId: fundPayment
       tags: [account]
-      summary: Give money of the futures wallet to the insurance fund of a contract, for good. Needs TRANSFER.
+      summary: Pay funds from the futures wallet into a contract's insurance fund. This is irreversible, and requires TRANSFER.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -877,7 +877,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -891,7 +891,7 @@ paths:
     post:
       operationId: positionMargin
       tags: [account]
-      summary: Add margin to an isolated position, or take it back.
+      summary: Add margin to an isolated position, or remove it.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -904,7 +904,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -918,7 +918,7 @@ paths:
     get:
       operationId: income
       tags: [account]
-      summary: Everything that has changed the futures wallet.
+      summary: All changes to the futures wallet.
       x-weight: 30
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -932,7 +932,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -956,7 +956,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -970,7 +970,7 @@ paths:
     get:
       operationId: accountConfig
       tags: [account]
-      summary: What the key may do, and the position mode.
+      summary: The key's permissions, and the position mode.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -979,7 +979,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -993,7 +993,7 @@ paths:
     get:
       operationId: adlQuantile
       tags: [account]
-      summary: How soon each position would be deleveraged, from 0 to 4 (first).
+      summary: Each position's rank in the auto-deleveraging queue, from 0 to 4 (first).
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1003,7 +1003,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1017,12 +1017,12 @@ paths:
     post:
       operationId: openListenKey
       tags: [account]
-      summary: The name of the user data stream. Needs no signature.
+      summary: Get the listenKey for the user data stream. No signature is required.
       x-weight: 1
       security: [{ApiKey: []}]
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1035,12 +1035,12 @@ paths:
     put:
       operationId: keepListenKey
       tags: [account]
-      summary: The same. A listenKey lives as long as its API key.
+      summary: Returns the same listenKey, which is valid as long as its API key.
       x-weight: 1
       security: [{ApiKey: []}]
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1058,7 +1058,7 @@ paths:
       security: [{ApiKey: []}]
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1072,7 +1072,7 @@ paths:
     post:
       operationId: futuresTransfer
       tags: [account]
-      summary: Move money between the spot and the futures wallet.
+      summary: Transfer funds between the spot and futures wallets.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1084,7 +1084,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1098,7 +1098,7 @@ paths:
     post:
       operationId: feedPrice
       tags: [feeds]
-      summary: "Post a price of the contract's index. Not of Binance: docs/futures.md describes feeds."
+      summary: "Post a price for a contract's index. This is an extension to Binance's API; docs/futures.md describes feeds."
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1111,7 +1111,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1125,13 +1125,13 @@ paths:
     get:
       operationId: premiumIndex
       tags: [market]
-      summary: Mark price, index and funding rate.
+      summary: Mark price, index price and funding rate.
       x-weight: 1
       parameters:
         - $ref: '#/components/parameters/symbol'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1144,7 +1144,7 @@ paths:
     get:
       operationId: fundingRates
       tags: [market]
-      summary: Past fundings.
+      summary: Funding rate history.
       x-weight: 1
       parameters:
         - $ref: '#/components/parameters/symbol'
@@ -1153,7 +1153,7 @@ paths:
         - $ref: '#/components/parameters/limit'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1166,11 +1166,11 @@ paths:
     get:
       operationId: fundingInfo
       tags: [market]
-      summary: Caps and intervals of funding.
+      summary: Funding rate caps and funding intervals.
       x-weight: 1
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1183,7 +1183,7 @@ paths:
     get:
       operationId: markPriceKlines
       tags: [market]
-      summary: Candles of the mark, from 1m on.
+      summary: Mark price candles, for intervals of 1m and above.
       x-weight: 2
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
@@ -1193,7 +1193,7 @@ paths:
         - $ref: '#/components/parameters/limit'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1206,7 +1206,7 @@ paths:
     get:
       operationId: indexPriceKlines
       tags: [market]
-      summary: Candles of the index, from 1m on.
+      summary: Index price candles, for intervals of 1m and above.
       x-weight: 2
       parameters:
         - $ref: '#/components/parameters/pairRequired'
@@ -1216,7 +1216,7 @@ paths:
         - $ref: '#/components/parameters/limit'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1229,7 +1229,7 @@ paths:
     get:
       operationId: premiumIndexKlines
       tags: [market]
-      summary: Candles of the premium, from 1m on.
+      summary: Premium index candles, for intervals of 1m and above.
       x-weight: 2
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
@@ -1239,7 +1239,7 @@ paths:
         - $ref: '#/components/parameters/limit'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1252,13 +1252,13 @@ paths:
     get:
       operationId: openInterest
       tags: [market]
-      summary: How much is held long.
+      summary: Open interest.
       x-weight: 1
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1277,7 +1277,7 @@ paths:
         - $ref: '#/components/parameters/symbol'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1297,7 +1297,7 @@ paths:
         - $ref: '#/components/parameters/limit'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1310,14 +1310,14 @@ paths:
     get:
       operationId: futuresTrades
       tags: [market]
-      summary: The newest trades.
+      summary: The most recent trades.
       x-weight: 5
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
         - $ref: '#/components/parameters/limit'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1330,7 +1330,7 @@ paths:
     get:
       operationId: futuresAggregateTrades
       tags: [market]
-      summary: Trades at one price by one taker are one row.
+      summary: Aggregate trades, with one row per taker order and price.
       x-weight: 20
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
@@ -1340,7 +1340,7 @@ paths:
         - $ref: '#/components/parameters/limit'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1363,7 +1363,7 @@ paths:
         - $ref: '#/components/parameters/limit'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1376,13 +1376,13 @@ paths:
     get:
       operationId: futuresTicker24h
       tags: [market]
-      summary: Statistics of the last 24 hours.
+      summary: 24-hour statistics.
       x-weight: 1
       parameters:
         - $ref: '#/components/parameters/symbol'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1401,7 +1401,7 @@ paths:
         - $ref: '#/components/parameters/symbol'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1420,7 +1420,7 @@ paths:
         - $ref: '#/components/parameters/symbol'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1433,13 +1433,13 @@ paths:
     get:
       operationId: futuresBookTicker
       tags: [market]
-      summary: The best prices of the book.
+      summary: The best bid and ask.
       x-weight: 2
       parameters:
         - $ref: '#/components/parameters/symbol'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1452,11 +1452,11 @@ paths:
     get:
       operationId: futuresPing
       tags: [market]
-      summary: Answers {}.
+      summary: 'Test the connection. Returns {}.'
       x-weight: 1
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1469,11 +1469,11 @@ paths:
     get:
       operationId: futuresTime
       tags: [market]
-      summary: The server's time.
+      summary: The server time.
       x-weight: 1
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1490,7 +1490,7 @@ paths:
       x-weight: 1
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1502,38 +1502,38 @@ paths:
 components:
   securitySchemes:
     ApiKey: {type: apiKey, in: header, name: X-MBX-APIKEY}
-    Token: {type: http, scheme: bearer, bearerFormat: JWT, description: 'An access token of the Auth service. It needs no signature and no timestamp.'}
+    Token: {type: http, scheme: bearer, bearerFormat: JWT, description: 'An access token from the Auth service. The request needs no signature or timestamp.'}
   headers:
-    UsedWeight: {description: Request weight of this address in the running minute., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
-    OrderCount: {description: Orders of this account in the running interval., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
+    UsedWeight: {description: The request weight that this IP address has used in the current minute., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
+    OrderCount: {description: The account's order count in the current interval., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
     RetryAfter: {description: Seconds to wait., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
   responses:
     Refused:
-      description: The request is wrong, or the market refuses it.
+      description: The request is invalid, or the engine rejected it.
       content: {application/json: {schema: {$ref: './openapi.yaml#/components/schemas/Error'}}}
     Unauthorized:
-      description: The form of the key is wrong, the key is unknown, or it may not do this.
+      description: The key is malformed or unknown, or lacks the permission.
       content: {application/json: {schema: {$ref: './openapi.yaml#/components/schemas/Error'}}}
     Banned:
-      description: The address is banned, because it sent more requests after answers 429 (-1003).
+      description: The IP address is banned because it kept sending requests after 429 responses (-1003).
       headers:
         X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
         X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
         Retry-After: {$ref: '#/components/headers/RetryAfter'}
       content: {application/json: {schema: {$ref: './openapi.yaml#/components/schemas/Error'}}}
     TooMany:
-      description: A limit of weight, requests or orders is exceeded.
+      description: A weight, request or order rate limit was exceeded.
       headers:
         X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
         X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
         Retry-After: {$ref: '#/components/headers/RetryAfter'}
       content: {application/json: {schema: {$ref: './openapi.yaml#/components/schemas/Error'}}}
     Unavailable:
-      description: The exchange does not serve this request now (-1001, -1008, -1016), or the outcome is unknown (-1006, -1007).
+      description: The exchange cannot serve this request now (-1001, -1008, -1016), or the outcome is unknown (-1006, -1007).
       content: {application/json: {schema: {$ref: './openapi.yaml#/components/schemas/Error'}}}
   parameters:
-    symbolRequired: {name: symbol, in: query, description: 'Without the ending .P.', required: true, schema: {type: string, pattern: '^[A-Z0-9_.-]{1,20}$'}}
-    symbol: {name: symbol, in: query, description: 'Without the ending .P.', schema: {type: string, pattern: '^[A-Z0-9_.-]{1,20}$'}}
+    symbolRequired: {name: symbol, in: query, description: 'Without the .P suffix.', required: true, schema: {type: string, pattern: '^[A-Z0-9_.-]{1,20}$'}}
+    symbol: {name: symbol, in: query, description: 'Without the .P suffix.', schema: {type: string, pattern: '^[A-Z0-9_.-]{1,20}$'}}
     sideRequired: {name: side, in: query, required: true, schema: {type: string, enum: [BUY, SELL]}}
     typeRequired: {name: type, in: query, required: true, schema: {type: string, enum: [LIMIT, MARKET]}}
     timeInForce: {name: timeInForce, in: query, description: 'Mandatory for LIMIT.', schema: {type: string, enum: [GTC, IOC, FOK, GTX]}}
@@ -1542,11 +1542,11 @@ components:
     price: {name: price, in: query, description: 'Mandatory for LIMIT.', schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
     amountRequired: {name: amount, in: query, required: true, schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
     positionSide: {name: positionSide, in: query, description: 'LONG or SHORT in hedge mode.', schema: {type: string, enum: [BOTH, LONG, SHORT]}}
-    reduceOnly: {name: reduceOnly, in: query, description: 'Not in hedge mode.', schema: {type: boolean}}
+    reduceOnly: {name: reduceOnly, in: query, description: 'Not allowed in hedge mode.', schema: {type: boolean}}
     newClientOrderId: {name: newClientOrderId, in: query, schema: {type: string, pattern: '^[\.A-Z\:/a-z0-9_-]{1,36}$'}}
     origClientOrderId: {name: origClientOrderId, in: query, schema: {type: string, pattern: '^[\.A-Z\:/a-z0-9_-]{1,36}$'}}
-    selfTradePreventionMode: {name: selfTradePreventionMode, in: query, description: 'EXPIRE_MAKER if it is not sent.', schema: {type: string, enum: [NONE, EXPIRE_TAKER, EXPIRE_MAKER, EXPIRE_BOTH, DECREMENT]}}
-    newOrderRespType: {name: newOrderRespType, in: query, description: 'All answers are the same.', schema: {type: string, enum: [ACK, RESULT]}}
+    selfTradePreventionMode: {name: selfTradePreventionMode, in: query, description: 'Default: EXPIRE_MAKER.', schema: {type: string, enum: [NONE, EXPIRE_TAKER, EXPIRE_MAKER, EXPIRE_BOTH, DECREMENT]}}
+    newOrderRespType: {name: newOrderRespType, in: query, description: 'All values give the same response.', schema: {type: string, enum: [ACK, RESULT]}}
     priceMatch: {name: priceMatch, in: query, schema: {type: string, enum: [NONE]}}
     closePosition: {name: closePosition, in: query, schema: {type: boolean, enum: [false]}}
     priceProtect: {name: priceProtect, in: query, schema: {type: boolean, enum: [false]}}
@@ -1560,28 +1560,28 @@ components:
     dualSidePositionRequired: {name: dualSidePosition, in: query, required: true, schema: {type: boolean}}
     leverageRequired: {name: leverage, in: query, required: true, schema: {type: integer, minimum: 1}}
     marginTypeRequired: {name: marginType, in: query, required: true, schema: {type: string, enum: [ISOLATED, CROSSED]}}
-    directionRequired: {name: type, in: query, description: '1 is into the position or wallet, 2 is back.', required: true, schema: {type: integer, enum: [1, 2]}}
+    directionRequired: {name: type, in: query, description: '1 adds to the position or wallet; 2 removes from it.', required: true, schema: {type: integer, enum: [1, 2]}}
     assetRequired: {name: asset, in: query, required: true, schema: {type: string}}
-    number: {name: number, in: query, description: 'Above the last one of this feed; feedTime in nanoseconds if it is not sent.', schema: {type: integer, minimum: 1}}
-    feedTime: {name: feedTime, in: query, description: 'Milliseconds; the present time if it is not sent.', schema: {type: integer, minimum: 1}}
-    quantity: {name: quantity, in: query, description: 'Mandatory without closePosition.', schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
+    number: {name: number, in: query, description: 'Must be above this feed''s previous number. Default: feedTime in nanoseconds.', schema: {type: integer, minimum: 1}}
+    feedTime: {name: feedTime, in: query, description: 'In milliseconds. Default: the current time.', schema: {type: integer, minimum: 1}}
+    quantity: {name: quantity, in: query, description: 'Mandatory unless closePosition is set.', schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
     algoTypeRequired: {name: algoType, in: query, required: true, schema: {type: string, enum: [CONDITIONAL]}}
     triggeredTypeRequired: {name: type, in: query, required: true, schema: {type: string, enum: [STOP, STOP_MARKET, TAKE_PROFIT, TAKE_PROFIT_MARKET]}}
     triggerPriceRequired: {name: triggerPrice, in: query, required: true, schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
-    watchedPrice: {name: workingType, in: query, description: 'The price that triggers; the last trade if it is not sent.', schema: {type: string, enum: [CONTRACT_PRICE, MARK_PRICE]}}
-    closeAll: {name: closePosition, in: query, description: 'For all that is held when the trigger comes. Only with the market types.', schema: {type: boolean}}
+    watchedPrice: {name: workingType, in: query, description: 'The price that triggers the order. Default: the last trade price.', schema: {type: string, enum: [CONTRACT_PRICE, MARK_PRICE]}}
+    closeAll: {name: closePosition, in: query, description: 'Close the whole position when the order triggers. Only for the market order types.', schema: {type: boolean}}
     algoId: {name: algoId, in: query, schema: {type: integer, minimum: 0}}
     clientAlgoId: {name: clientAlgoId, in: query, schema: {type: string, pattern: '^[\.A-Z\:/a-z0-9_-]{1,36}$'}}
-    batchOrdersRequired: {name: batchOrders, in: query, description: 'A JSON list of objects with the parameters of the single request.', required: true, schema: {type: string}}
-    orderIdList: {name: orderIdList, in: query, description: 'A JSON list.', schema: {type: string}}
-    origClientOrderIdList: {name: origClientOrderIdList, in: query, description: 'A JSON list.', schema: {type: string}}
-    countdownTimeRequired: {name: countdownTime, in: query, description: 'Milliseconds; 0 switches it off.', required: true, schema: {type: integer, minimum: 0}}
-    autoCloseType: {name: autoCloseType, in: query, description: 'Without it: both.', schema: {type: string, enum: [LIQUIDATION, ADL]}}
+    batchOrdersRequired: {name: batchOrders, in: query, description: 'A JSON array of objects, each with the parameters of a single request.', required: true, schema: {type: string}}
+    orderIdList: {name: orderIdList, in: query, description: 'A JSON array.', schema: {type: string}}
+    origClientOrderIdList: {name: origClientOrderIdList, in: query, description: 'A JSON array.', schema: {type: string}}
+    countdownTimeRequired: {name: countdownTime, in: query, description: 'In milliseconds. 0 stops the countdown.', required: true, schema: {type: integer, minimum: 0}}
+    autoCloseType: {name: autoCloseType, in: query, description: 'Default: both.', schema: {type: string, enum: [LIQUIDATION, ADL]}}
     incomeType: {name: incomeType, in: query, schema: {type: string, enum: [TRANSFER, REALIZED_PNL, FUNDING_FEE, COMMISSION, INSURANCE_CLEAR]}}
     pairRequired: {name: pair, in: query, description: 'The symbol.', required: true, schema: {type: string}}
     recvWindow: {name: recvWindow, in: query, description: 'Milliseconds.', schema: {type: integer, minimum: 1, maximum: 60000}}
-    timestampRequired: {name: timestamp, in: query, description: 'Milliseconds. Not with a token.', required: true, schema: {type: integer}}
-    signatureRequired: {name: signature, in: query, description: 'HMAC-SHA256 in hexadecimal. Not with a token.', required: true, schema: {type: string, pattern: '^[0-9a-fA-F]{64}$'}}
+    timestampRequired: {name: timestamp, in: query, description: 'In milliseconds. Not needed with an access token.', required: true, schema: {type: integer}}
+    signatureRequired: {name: signature, in: query, description: 'HMAC-SHA256 in hexadecimal. Not needed with an access token.', required: true, schema: {type: string, pattern: '^[0-9a-fA-F]{64}$'}}
   schemas:
     PlaceFuturesOrder:
       type: object

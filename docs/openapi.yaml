@@ -1,22 +1,22 @@
 openapi: 3.1.0
 info:
-  title: Lockstep, REST
+  title: Lockstep REST API
   version: '3'
-  summary: Spot trading and market data in Binance's dialect.
+  summary: Binance-compatible spot trading and market data.
   description: |
-    docs/api.md is for people: signing, errors, limits, and the differences from Binance. testing/clients/test_openapi.py calls
-    every operation on a running exchange and checks each answer against its schema.
+    docs/api.md covers signing, errors, limits and the differences from Binance. testing/clients/test_openapi.py calls every
+    operation on a running exchange and checks each response against its schema.
 
-    A signed request has `timestamp` and `signature`: an HMAC-SHA256 in hexadecimal over the bytes of the query, then of the body,
-    without the pair `signature`. POST, PUT and DELETE read their parameters from the query, from a form body
-    (application/x-www-form-urlencoded), or from both; the query wins. Their order does not matter.
+    A signed request has `timestamp` and `signature`. The signature is a hexadecimal HMAC-SHA256 of the query string followed by
+    the body, excluding the `signature` parameter. POST, PUT and DELETE accept parameters in any order, in the query string, in a
+    form body (application/x-www-form-urlencoded), or in both; the query string takes precedence.
 servers:
   - url: http://127.0.0.1:8080
 tags:
   - {name: orders, description: 'Place, change, cancel and look up orders.'}
-  - {name: account, description: 'Balances, own trades, fees, limits.'}
+  - {name: account, description: 'Balances, account trades, fees and limits.'}
   - {name: market, description: 'Public market data.'}
-  - {name: start, description: 'What clients with default settings request before they trade.'}
+  - {name: start, description: 'Endpoints that clients call at startup with their default settings.'}
   - {name: operation, description: 'For operators.'}
 paths:
   /api/v3/order:
@@ -51,7 +51,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -66,7 +66,7 @@ paths:
     get:
       operationId: orderStatus
       tags: [orders]
-      summary: One order as it is now.
+      summary: Query an order's current state.
       x-weight: 4
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -78,7 +78,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -106,7 +106,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -120,7 +120,7 @@ paths:
     get:
       operationId: amendments
       tags: [orders]
-      summary: How an order has been made smaller, the oldest change first.
+      summary: The amendments to an order, oldest first.
       x-weight: 4
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -133,7 +133,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -147,7 +147,7 @@ paths:
     post:
       operationId: testOrder
       tags: [orders]
-      summary: Check an order's parameters and the symbol's filters; nothing is placed.
+      summary: Validate an order's parameters and the symbol's filters without placing the order.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -175,7 +175,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -223,7 +223,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -240,7 +240,7 @@ paths:
     put:
       operationId: amendOrder
       tags: [orders]
-      summary: Make an order smaller; it keeps its place in the queue.
+      summary: Reduce an order's quantity while keeping its queue position.
       x-weight: 4
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -255,7 +255,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -269,7 +269,7 @@ paths:
     get:
       operationId: openOrders
       tags: [orders]
-      summary: All open orders, of one symbol or of all.
+      summary: All open orders on one symbol, or on all symbols.
       x-weight: 6
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -279,7 +279,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -292,14 +292,14 @@ paths:
     delete:
       operationId: cancelOpenOrders
       tags: [orders]
-      summary: Cancel every open order of a symbol.
+      summary: Cancel all open orders on a symbol.
       x-weight: 0
       security: [{ApiKey: []}, {Token: []}]
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
         - name: side
           in: query
-          description: Only the orders of this side. Binance does not have it.
+          description: Cancel only the orders on this side. This is an extension to Binance's API.
           schema: {$ref: '#/components/schemas/Side'}
         - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
@@ -307,7 +307,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -321,7 +321,7 @@ paths:
     post:
       operationId: placeBatch
       tags: [orders]
-      summary: Place up to 20 orders of one symbol. Binance has it for futures only.
+      summary: Place up to 20 orders on one symbol. Binance offers this only for futures.
       x-weight: 0
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -329,7 +329,7 @@ paths:
         - name: batchOrders
           in: query
           required: true
-          description: A JSON list of objects with the parameters of an order.
+          description: A JSON array of objects with order parameters.
           schema: {type: string}
         - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
@@ -337,7 +337,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer to each order, in their order. One that failed has an error.
+          description: One response per order, in request order. A failed order has an error.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -350,18 +350,18 @@ paths:
     delete:
       operationId: cancelBatch
       tags: [orders]
-      summary: Cancel up to 20 orders of one symbol. Send one of the two lists.
+      summary: Cancel up to 20 orders on one symbol. Send one of the two lists.
       x-weight: 0
       security: [{ApiKey: []}, {Token: []}]
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
         - name: orderIdList
           in: query
-          description: A JSON list of numbers.
+          description: A JSON array of numbers.
           schema: {type: string}
         - name: origClientOrderIdList
           in: query
-          description: A JSON list of texts.
+          description: A JSON array of strings.
           schema: {type: string}
         - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
@@ -369,7 +369,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer to each order, in their order. One that failed has an error.
+          description: One response per order, in request order. A failed order has an error.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -383,14 +383,14 @@ paths:
     post:
       operationId: cancelAllAfter
       tags: [orders]
-      summary: Cancel all open orders when the countdown is over, unless this request comes again before. Binance does not have it.
+      summary: Cancel all open orders when the countdown expires, unless this request is repeated first. This is an extension to Binance's API.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
         - name: countdownTime
           in: query
           required: true
-          description: In milliseconds. 0 ends the countdown.
+          description: In milliseconds. 0 stops the countdown.
           schema: {type: integer, format: int64, minimum: 0, maximum: 4294967295}
         - $ref: '#/components/parameters/nonce'
         - $ref: '#/components/parameters/recvWindow'
@@ -398,7 +398,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -412,7 +412,7 @@ paths:
     get:
       operationId: allOrders
       tags: [orders]
-      summary: Orders of a symbol, open or not, ascending by id.
+      summary: All orders on a symbol, open or closed, by ascending id.
       x-weight: 20
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -426,7 +426,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -469,7 +469,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -485,7 +485,7 @@ paths:
     post:
       operationId: placeOco
       tags: [orders]
-      summary: Place two orders of which one expires when the other trades or its trigger is reached.
+      summary: Place two orders, each of which expires when the other trades or triggers.
       x-weight: 0
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -525,7 +525,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -541,7 +541,7 @@ paths:
     post:
       operationId: placeOto
       tags: [orders]
-      summary: Place an order that comes in when another one is filled.
+      summary: Place a working order, and a pending order that becomes active when the working order is filled.
       x-weight: 0
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -581,7 +581,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -597,7 +597,7 @@ paths:
     post:
       operationId: placeOtoco
       tags: [orders]
-      summary: The same with two orders of which one expires when the other trades or its trigger is reached.
+      summary: Place a working order, and a pending OCO pair that becomes active when the working order is filled.
       x-weight: 0
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -649,7 +649,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -665,7 +665,7 @@ paths:
     post:
       operationId: placeOpo
       tags: [orders]
-      summary: Buy, and when that order is filled, place an order that sells what it has brought in.
+      summary: Place a buy order, and a pending order that sells the quantity received once the buy is filled.
       x-weight: 0
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -704,7 +704,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -720,7 +720,7 @@ paths:
     post:
       operationId: placeOpoco
       tags: [orders]
-      summary: Buy, and when that order is filled, protect what it has brought in from both sides.
+      summary: Place a buy order, and a pending OCO pair that sells the quantity received once the buy is filled.
       x-weight: 0
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -771,7 +771,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -787,18 +787,18 @@ paths:
     get:
       operationId: orderList
       tags: [orders]
-      summary: One list of orders, open or not.
+      summary: Query an order list, open or closed.
       x-weight: 4
       security: [{ApiKey: []}, {Token: []}]
       parameters:
         - {name: orderListId, in: query, schema: {$ref: '#/components/schemas/Id'}}
-        - {name: origClientOrderId, in: query, description: 'The client id of the list.', schema: {$ref: '#/components/schemas/ClientOrderId'}}
+        - {name: origClientOrderId, in: query, description: 'The list''s client id.', schema: {$ref: '#/components/schemas/ClientOrderId'}}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestampRequired'
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -811,7 +811,7 @@ paths:
     delete:
       operationId: cancelOrderList
       tags: [orders]
-      summary: Cancel all orders of a list.
+      summary: Cancel all orders in a list.
       x-weight: 0
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -825,7 +825,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: Done.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -839,7 +839,7 @@ paths:
     get:
       operationId: openOrderLists
       tags: [orders]
-      summary: Lists with open orders, of all symbols.
+      summary: Open order lists on all symbols.
       x-weight: 6
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -848,7 +848,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -862,7 +862,7 @@ paths:
     get:
       operationId: allOrderLists
       tags: [orders]
-      summary: Lists of all symbols, open or not, ascending by id.
+      summary: All order lists on all symbols, open or closed, by ascending id.
       x-weight: 20
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -875,7 +875,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -889,7 +889,7 @@ paths:
     get:
       operationId: myTrades
       tags: [account]
-      summary: The account's fills of a symbol, ascending by id.
+      summary: The account's fills on a symbol, by ascending id.
       x-weight: 20
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -904,7 +904,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -918,7 +918,7 @@ paths:
     get:
       operationId: myPreventedMatches
       tags: [orders]
-      summary: Matches that self-trade prevention has stopped, of one order or by their id.
+      summary: Matches stopped by self-trade prevention, by order id or by prevented match id.
       x-weight: 20
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -932,7 +932,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -956,7 +956,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -970,7 +970,7 @@ paths:
     get:
       operationId: account
       tags: [account]
-      summary: Balances, and the permissions of the key.
+      summary: The account's balances and the key's permissions.
       x-weight: 20
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -980,7 +980,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -994,7 +994,7 @@ paths:
     get:
       operationId: orderRateLimit
       tags: [account]
-      summary: How many orders count against the limits.
+      summary: The account's current order counts against the rate limits.
       x-weight: 40
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1003,7 +1003,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1017,7 +1017,7 @@ paths:
     get:
       operationId: commission
       tags: [account]
-      summary: What the account pays on a symbol.
+      summary: The account's fee rates on a symbol.
       x-weight: 20
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1027,7 +1027,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1045,7 +1045,7 @@ paths:
       x-weight: 1
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1058,11 +1058,11 @@ paths:
     get:
       operationId: time
       tags: [market]
-      summary: The server's clock.
+      summary: The server time.
       x-weight: 1
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1075,7 +1075,7 @@ paths:
     get:
       operationId: exchangeInfo
       tags: [market]
-      summary: Symbols with their filters, and the limits.
+      summary: Symbols with their filters, and the rate limits.
       x-weight: 20
       parameters:
         - $ref: '#/components/parameters/symbol'
@@ -1085,7 +1085,7 @@ paths:
         - $ref: '#/components/parameters/symbolStatus'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1098,7 +1098,7 @@ paths:
     get:
       operationId: depth
       tags: [market]
-      summary: The book by price.
+      summary: The order book, aggregated by price.
       x-weight: 5
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
@@ -1106,7 +1106,7 @@ paths:
         - $ref: '#/components/parameters/symbolStatus'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1119,14 +1119,14 @@ paths:
     get:
       operationId: trades
       tags: [market]
-      summary: The newest trades, ascending.
+      summary: The most recent trades, oldest first.
       x-weight: 25
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
         - $ref: '#/components/parameters/limit500'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1139,7 +1139,7 @@ paths:
     get:
       operationId: historicalTrades
       tags: [market]
-      summary: Trades, beginning with an id.
+      summary: Trades starting from a given id.
       x-weight: 25
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
@@ -1147,7 +1147,7 @@ paths:
         - $ref: '#/components/parameters/limit500'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1160,7 +1160,7 @@ paths:
     get:
       operationId: aggregateTrades
       tags: [market]
-      summary: 'Aggregated trades: all fills of one taker order at one price.'
+      summary: 'Aggregate trades: all fills of one taker order at one price.'
       x-weight: 4
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
@@ -1170,7 +1170,7 @@ paths:
         - $ref: '#/components/parameters/limit500'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1194,7 +1194,7 @@ paths:
         - $ref: '#/components/parameters/limit500'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1218,7 +1218,7 @@ paths:
         - $ref: '#/components/parameters/limit500'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1231,13 +1231,13 @@ paths:
     get:
       operationId: averagePrice
       tags: [market]
-      summary: The mean price of the last minutes, weighted by quantity.
+      summary: The volume-weighted average price over the last few minutes.
       x-weight: 2
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1250,7 +1250,7 @@ paths:
     get:
       operationId: ticker24h
       tags: [market]
-      summary: Statistics of the last 24 hours. With symbol an object, otherwise a list.
+      summary: 24-hour statistics. Returns an object with symbol, and an array otherwise.
       x-weight: 2
       parameters:
         - $ref: '#/components/parameters/symbol'
@@ -1259,7 +1259,7 @@ paths:
         - $ref: '#/components/parameters/type24h'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1272,7 +1272,7 @@ paths:
     get:
       operationId: windowTicker
       tags: [market]
-      summary: Statistics of a window up to now. With symbol an object, with symbols a list.
+      summary: Rolling window statistics. Returns an object with symbol, and an array with symbols.
       x-weight: 4
       parameters:
         - $ref: '#/components/parameters/symbol'
@@ -1282,7 +1282,7 @@ paths:
         - $ref: '#/components/parameters/windowSize'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1295,7 +1295,7 @@ paths:
     get:
       operationId: dayTicker
       tags: [market]
-      summary: Statistics of the present day. With symbol an object, with symbols a list.
+      summary: Statistics for the current trading day. Returns an object with symbol, and an array with symbols.
       x-weight: 4
       parameters:
         - $ref: '#/components/parameters/symbol'
@@ -1305,7 +1305,7 @@ paths:
         - $ref: '#/components/parameters/dayZone'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1318,7 +1318,7 @@ paths:
     get:
       operationId: tickerPrice
       tags: [market]
-      summary: The last price. With symbol an object, otherwise a list.
+      summary: The last price. Returns an object with symbol, and an array otherwise.
       x-weight: 2
       parameters:
         - $ref: '#/components/parameters/symbol'
@@ -1326,7 +1326,7 @@ paths:
         - $ref: '#/components/parameters/symbolStatus'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1339,7 +1339,7 @@ paths:
     get:
       operationId: bookTicker
       tags: [market]
-      summary: Best bid and ask. With symbol an object, otherwise a list.
+      summary: The best bid and ask. Returns an object with symbol, and an array otherwise.
       x-weight: 2
       parameters:
         - $ref: '#/components/parameters/symbol'
@@ -1347,7 +1347,7 @@ paths:
         - $ref: '#/components/parameters/symbolStatus'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1364,7 +1364,7 @@ paths:
       x-weight: 1
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1377,11 +1377,11 @@ paths:
     get:
       operationId: dapiTime
       tags: [start]
-      summary: The server's clock.
+      summary: The server time.
       x-weight: 1
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1394,11 +1394,11 @@ paths:
     get:
       operationId: dapiExchangeInfo
       tags: [start]
-      summary: 'No symbols: there are no futures.'
+      summary: 'An empty symbol list: there are no coin-margined futures.'
       x-weight: 1
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1411,7 +1411,7 @@ paths:
     get:
       operationId: tradeFees
       tags: [account]
-      summary: The account's fees for one symbol, or for all.
+      summary: The account's fee rates on one symbol, or on all symbols.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1421,7 +1421,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1435,7 +1435,7 @@ paths:
     post:
       operationId: transfer
       tags: [account]
-      summary: Move money to the account's wallet on another cluster.
+      summary: Transfer funds to the account's wallet on another cluster.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1454,19 +1454,19 @@ paths:
         - name: fromSymbol
           in: query
           required: true
-          description: Name of the cluster that has the money.
+          description: The name of the source cluster.
           schema: {type: string}
         - name: toSymbol
           in: query
           required: true
-          description: Name of the other cluster.
+          description: The name of the target cluster.
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestampRequired'
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The money is on its way.
+          description: The funds are in transit.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1479,7 +1479,7 @@ paths:
     get:
       operationId: transfers
       tags: [account]
-      summary: Transfers from the account's wallet on one cluster to that on another, the newest first.
+      summary: The account's transfers from one cluster to another, newest first.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1490,29 +1490,29 @@ paths:
         - name: fromSymbol
           in: query
           required: true
-          description: Name of the cluster that had the money.
+          description: The name of the source cluster.
           schema: {type: string}
         - name: toSymbol
           in: query
           required: true
-          description: Name of the other cluster.
+          description: The name of the target cluster.
           schema: {type: string}
         - $ref: '#/components/parameters/startTime'
         - $ref: '#/components/parameters/endTime'
         - name: current
           in: query
-          description: 'The page; default: 1.'
+          description: 'The page number. Default: 1.'
           schema: {type: integer}
         - name: size
           in: query
-          description: 'Rows of a page: up to 100, default 10.'
+          description: 'Rows per page, up to 100. Default: 10.'
           schema: {type: integer}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestampRequired'
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1535,7 +1535,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1558,7 +1558,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1581,7 +1581,7 @@ paths:
         - $ref: '#/components/parameters/signatureRequired'
       responses:
         '200':
-          description: The answer.
+          description: Success.
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
@@ -1595,31 +1595,31 @@ paths:
     get:
       operationId: health
       tags: [operation]
-      summary: Whether the exchange serves requests, and if not, why.
+      summary: Whether the exchange is serving requests, and if not, why.
       responses:
         '200':
-          description: It serves requests.
+          description: The exchange is serving requests.
           content: {text/plain: {schema: {const: ok}}}
         '503':
-          description: It does not, or not yet. The text says why.
+          description: The exchange is not serving requests, or not yet. The body gives the reason.
           content: {text/plain: {schema: {type: string, minLength: 1}}}
   /leaderz:
     get:
       operationId: leader
       tags: [operation]
-      summary: Whether this is the one node that serves orders and signed queries, and if not, why.
+      summary: Whether this node is the leader, which serves orders and signed queries, and if not, why.
       responses:
         '200':
-          description: It leads. An exchange on one machine always does.
+          description: This node is the leader. A standalone exchange always is.
           content: {text/plain: {schema: {const: leader}}}
         '503':
-          description: It does not lead, or does not serve requests. The text says why.
+          description: This node is not the leader, or is not serving requests. The body gives the reason.
           content: {text/plain: {schema: {type: string, minLength: 1}}}
   /metrics:
     get:
       operationId: metrics
       tags: [operation]
-      summary: Counters and gauges in the text format of Prometheus.
+      summary: Counters and gauges in the Prometheus text format.
       responses:
         '200':
           description: The metrics.
@@ -1627,42 +1627,42 @@ paths:
 components:
   securitySchemes:
     ApiKey: {type: apiKey, in: header, name: X-MBX-APIKEY}
-    Token: {type: http, scheme: bearer, bearerFormat: JWT, description: 'An access token of the Auth service. It needs no signature and no timestamp.'}
+    Token: {type: http, scheme: bearer, bearerFormat: JWT, description: 'An access token from the Auth service. The request needs no signature or timestamp.'}
   headers:
-    UsedWeight: {description: Request weight of this address in the running minute., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
-    OrderCount: {description: Orders of this account in the running interval., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
+    UsedWeight: {description: The request weight that this IP address has used in the current minute., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
+    OrderCount: {description: The account's order count in the current interval., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
     RetryAfter: {description: Seconds to wait., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
   responses:
     Refused:
-      description: The request is wrong, or the market refuses it.
+      description: The request is invalid, or the engine rejected it.
       content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
     Unauthorized:
-      description: The form of the key is wrong, the key is unknown, or it may not do this.
+      description: The key is malformed or unknown, or lacks the permission.
       content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
     Banned:
-      description: The address is banned, because it sent more requests after answers 429 (-1003).
+      description: The IP address is banned because it kept sending requests after 429 responses (-1003).
       headers:
         X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
         X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
         Retry-After: {$ref: '#/components/headers/RetryAfter'}
       content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
     TooMany:
-      description: A limit of weight, requests or orders is exceeded.
+      description: A weight, request or order rate limit was exceeded.
       headers:
         X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
         X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
         Retry-After: {$ref: '#/components/headers/RetryAfter'}
       content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
     Unavailable:
-      description: The exchange does not serve this request now (-1001, -1008, -1016), or the outcome is unknown (-1006, -1007).
+      description: The exchange cannot serve this request now (-1001, -1008, -1016), or the outcome is unknown (-1006, -1007).
       content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
     NotReplaced:
-      description: Nothing was done. After an attempt, the answer has the result of both halves (-2022).
+      description: The request had no effect. If it was attempted, the response has the results of both halves (-2022).
       content:
         application/json:
           schema: {oneOf: [{$ref: '#/components/schemas/Error'}, {$ref: '#/components/schemas/CancelReplaceError'}]}
     HalfReplaced:
-      description: One half was done and the other was not (-2021).
+      description: One half succeeded and the other failed (-2021).
       content: {application/json: {schema: {$ref: '#/components/schemas/CancelReplaceError'}}}
   parameters:
     symbolRequired:
@@ -1692,36 +1692,36 @@ components:
     quoteOrderQty:
       name: quoteOrderQty
       in: query
-      description: 'For a MARKET order instead of quantity: the amount to spend or to receive. The order buys or sells whole lots.'
+      description: 'The amount to spend or receive, as an alternative to quantity for a MARKET order. The order trades whole lots.'
       schema: {$ref: '#/components/schemas/DecimalParameter'}
     price:
       name: price
       in: query
-      description: For all types that have a limit.
+      description: For all order types that have a limit price.
       schema: {$ref: '#/components/schemas/DecimalParameter'}
     stopPrice:
       name: stopPrice
       in: query
-      description: The trigger of STOP_LOSS, STOP_LOSS_LIMIT, TAKE_PROFIT and TAKE_PROFIT_LIMIT orders.
+      description: The trigger price of STOP_LOSS, STOP_LOSS_LIMIT, TAKE_PROFIT and TAKE_PROFIT_LIMIT orders.
       schema: {$ref: '#/components/schemas/DecimalParameter'}
     trailingDelta:
       name: trailingDelta
       in: query
       description: >-
-        In hundredths of a percent: the trigger follows the price at this distance. It begins at stopPrice, or at once if there is none. Only for
-        orders with a trigger.
+        The distance at which the trigger trails the price, in basis points. Trailing starts at stopPrice, or immediately if there
+        is none. Only for conditional orders.
       schema: {type: integer, minimum: 10, maximum: 2000}
     icebergQty:
       name: icebergQty
       in: query
-      description: The book shows at most this much of the order at a time. Only for GTC orders with a limit.
+      description: The maximum visible quantity. Only for GTC orders with a limit price.
       schema: {$ref: '#/components/schemas/DecimalParameter'}
     pegPriceType:
       name: pegPriceType
       in: query
       description: >-
-        The order takes its price from the book when it comes in: PRIMARY_PEG the best one of its own side, MARKET_PEG that of the other side. price may
-        then be left out; otherwise it is the worst price.
+        Prices the order from the book on entry. PRIMARY_PEG uses the best price on the order's own side, and MARKET_PEG the best
+        price on the opposite side. price is then optional, and sets the worst acceptable price.
       schema: {type: string, enum: [PRIMARY_PEG, MARKET_PEG]}
     pegOffsetType:
       name: pegOffsetType
@@ -1730,12 +1730,12 @@ components:
     pegOffsetValue:
       name: pegOffsetValue
       in: query
-      description: So many price levels behind the best one.
+      description: The number of price levels behind the best.
       schema: {type: integer, minimum: 1, maximum: 100}
     newClientOrderId:
       name: newClientOrderId
       in: query
-      description: Unique among the account's open orders. The server makes one if you send none.
+      description: Unique among the account's open orders. The server generates one if it is omitted.
       schema: {$ref: '#/components/schemas/ClientOrderId'}
     selfTradePreventionMode:
       name: selfTradePreventionMode
@@ -1764,7 +1764,7 @@ components:
     nonce:
       name: nonce
       in: query
-      description: Requests of one account at one endpoint with the same nonce are the same request. A repeat gets the first answer, even with a new signature.
+      description: Requests with the same account, endpoint and nonce are the same request. A repeat gets the original response, even with a new signature.
       schema: {type: string, pattern: '^[a-zA-Z0-9-_]{1,64}$'}
     timestampRequired:
       name: timestamp
@@ -1780,7 +1780,7 @@ components:
     orderId:
       name: orderId
       in: query
-      description: Send this, the client id, or both. Both must name the same order.
+      description: Send this, the client id, or both. If you send both, they must identify the same order.
       schema: {$ref: '#/components/schemas/Id'}
     origClientOrderId:
       name: origClientOrderId
@@ -1789,7 +1789,7 @@ components:
     cancelId:
       name: newClientOrderId
       in: query
-      description: The client id of the cancel itself.
+      description: The client id of the cancel request.
       schema: {$ref: '#/components/schemas/ClientOrderId'}
     cancelRestrictions:
       name: cancelRestrictions
@@ -1824,7 +1824,7 @@ components:
       name: newQty
       in: query
       required: true
-      description: Smaller than the present quantity, larger than the filled quantity.
+      description: Must be below the current quantity and above the filled quantity.
       schema: {$ref: '#/components/schemas/DecimalParameter'}
     symbol:
       name: symbol
@@ -1833,7 +1833,7 @@ components:
     fromOrderId:
       name: orderId
       in: query
-      description: The answer begins with this order.
+      description: The first order to return.
       schema: {$ref: '#/components/schemas/Id'}
     startTime:
       name: startTime
@@ -1846,7 +1846,7 @@ components:
     limit500:
       name: limit
       in: query
-      description: At most 1,000; a larger number counts as 1,000.
+      description: At most 1,000; larger values are capped.
       schema: {type: integer, minimum: 1, default: 500}
     ofOrderId:
       name: orderId
@@ -1856,7 +1856,7 @@ components:
     fromId:
       name: fromId
       in: query
-      description: The answer begins with this trade.
+      description: The first trade to return.
       schema: {type: integer, minimum: 0}
     omitZeroBalances:
       name: omitZeroBalances
@@ -1865,7 +1865,7 @@ components:
     symbols:
       name: symbols
       in: query
-      description: A JSON list of names.
+      description: A JSON array of names.
       schema: {type: string, pattern: '^\[.*\]$', examples: ['["BTCUSDT","ETHUSDT"]']}
     permissions:
       name: permissions
@@ -1882,7 +1882,7 @@ components:
     limitDepth:
       name: limit
       in: query
-      description: Levels on each side. At most 5,000; a larger number counts as 5,000.
+      description: Levels per side. At most 5,000; larger values are capped.
       schema: {type: integer, minimum: 1, default: 100}
     intervalRequired:
       name: interval
@@ -1902,7 +1902,7 @@ components:
     dayZone:
       name: timeZone
       in: query
-      description: Where the day begins, from -12:00 to +14:00
+      description: The UTC offset at which the day starts, from -12:00 to +14:00
       schema: {type: string, default: '0', pattern: '^[-+]?\d{1,2}(:\d{2})?$'}
     type24h:
       name: type
@@ -1910,7 +1910,7 @@ components:
       schema: {enum: [FULL, MINI], default: FULL}
   schemas:
     Decimal:
-      description: A number with eight decimals, as text.
+      description: A number with eight decimals, as a string.
       type: string
       pattern: '^-?[0-9]+\.[0-9]{8}$'
     DecimalParameter:
@@ -1918,22 +1918,22 @@ components:
       type: string
       pattern: '^[0-9]{1,20}(\.[0-9]{1,8})?$'
     Time:
-      description: Milliseconds since 1970, UTC. Answers are in microseconds if X-MBX-TIME-UNIT asks for them. Requests may be in microseconds too.
+      description: Milliseconds since 1970, UTC. Responses use microseconds if X-MBX-TIME-UNIT requests them. Requests may also use microseconds.
       type: integer
       minimum: 0
     WorkingTime:
-      description: When the order began to trade. −1 while it waits for its trigger.
+      description: When the order became active, or -1 while it waits for its trigger.
       type: integer
       minimum: -1
     Id:
-      description: Below 2^53, so that every client can store it exactly.
+      description: Below 2^53, so that every client can represent it exactly.
       type: integer
       minimum: 0
       maximum: 9007199254740991
     ClientOrderId:
       type: string
       pattern: '^[.A-Z:/a-z0-9_-]{1,36}$'
-    ListId: {type: integer, minimum: -1, description: 'The list of the order; -1: it belongs to none.'}
+    ListId: {type: integer, minimum: -1, description: 'The id of the order''s list, or -1 if it is not in a list.'}
     Side: {enum: [BUY, SELL]}
     OrderType: {enum: [LIMIT, MARKET, LIMIT_MAKER, STOP_LOSS, STOP_LOSS_LIMIT, TAKE_PROFIT, TAKE_PROFIT_LIMIT]}
     TimeInForce: {enum: [GTC, IOC, FOK]}
@@ -1974,7 +1974,7 @@ components:
         takerOrderId: {$ref: '#/components/schemas/Id'}
         makerSymbol: {type: string}
         makerOrderId: {$ref: '#/components/schemas/Id'}
-        tradeGroupId: {type: integer, format: int64, description: "-1: both orders are of one account"}
+        tradeGroupId: {type: integer, format: int64, description: "-1 if both orders belong to the same account"}
         selfTradePreventionMode: {$ref: '#/components/schemas/SelfTradePrevention'}
         price: {$ref: '#/components/schemas/Decimal'}
         makerPreventedQuantity: {$ref: '#/components/schemas/Decimal'}
@@ -2029,7 +2029,7 @@ components:
         assets: {$ref: '#/components/schemas/EmptyList'}
         symbols: {$ref: '#/components/schemas/EmptyList'}
     OrderAck:
-      description: The answer with newOrderRespType ACK.
+      description: The response for newOrderRespType ACK.
       type: object
       additionalProperties: false
       required: [symbol, orderId, orderListId, clientOrderId, transactTime]
@@ -2040,7 +2040,7 @@ components:
         clientOrderId: {$ref: '#/components/schemas/ClientOrderId'}
         transactTime: {$ref: '#/components/schemas/Time'}
     OrderResult:
-      description: The answer with newOrderRespType RESULT.
+      description: The response for newOrderRespType RESULT.
       type: object
       additionalProperties: false
       required:
@@ -2062,10 +2062,10 @@ components:
         type: {$ref: '#/components/schemas/OrderType'}
         side: {$ref: '#/components/schemas/Side'}
         stopPrice: {$ref: '#/components/schemas/Decimal'}
-        trailingDelta: {type: integer, description: Only of orders that trail the price.}
+        trailingDelta: {type: integer, description: Only for trailing stops.}
         icebergQty: {$ref: '#/components/schemas/Decimal'}
-        trailingTime: {type: integer, description: 'Since when it trails the price; -1: not now.'}
-        pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only of pegged orders.}
+        trailingTime: {type: integer, description: 'When the order started trailing, or -1 if it is not trailing.'}
+        pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only for pegged orders.}
         pegOffsetType: {type: string, enum: [PRICE_LEVEL]}
         pegOffsetValue: {type: integer}
         peggedPrice: {$ref: '#/components/schemas/Decimal'}
@@ -2074,7 +2074,7 @@ components:
         preventedQuantity: {$ref: '#/components/schemas/Decimal'}
         expiryReason: {$ref: '#/components/schemas/ExpiryReason'}
     OrderFull:
-      description: The answer with newOrderRespType FULL.
+      description: The response for newOrderRespType FULL.
       type: object
       additionalProperties: false
       required:
@@ -2096,10 +2096,10 @@ components:
         type: {$ref: '#/components/schemas/OrderType'}
         side: {$ref: '#/components/schemas/Side'}
         stopPrice: {$ref: '#/components/schemas/Decimal'}
-        trailingDelta: {type: integer, description: Only of orders that trail the price.}
+        trailingDelta: {type: integer, description: Only for trailing stops.}
         icebergQty: {$ref: '#/components/schemas/Decimal'}
-        trailingTime: {type: integer, description: 'Since when it trails the price; -1: not now.'}
-        pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only of pegged orders.}
+        trailingTime: {type: integer, description: 'When the order started trailing, or -1 if it is not trailing.'}
+        pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only for pegged orders.}
         pegOffsetType: {type: string, enum: [PRICE_LEVEL]}
         pegOffsetValue: {type: integer}
         peggedPrice: {$ref: '#/components/schemas/Decimal'}
@@ -2143,10 +2143,10 @@ components:
         type: {$ref: '#/components/schemas/OrderType'}
         side: {$ref: '#/components/schemas/Side'}
         stopPrice: {$ref: '#/components/schemas/Decimal'}
-        trailingDelta: {type: integer, description: Only of orders that trail the price.}
+        trailingDelta: {type: integer, description: Only for trailing stops.}
         icebergQty: {$ref: '#/components/schemas/Decimal'}
-        trailingTime: {type: integer, description: 'Since when it trails the price; -1: not now.'}
-        pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only of pegged orders.}
+        trailingTime: {type: integer, description: 'When the order started trailing, or -1 if it is not trailing.'}
+        pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only for pegged orders.}
         pegOffsetType: {type: string, enum: [PRICE_LEVEL]}
         pegOffsetValue: {type: integer}
         peggedPrice: {$ref: '#/components/schemas/Decimal'}
@@ -2224,9 +2224,9 @@ components:
         type: {$ref: '#/components/schemas/OrderType'}
         side: {$ref: '#/components/schemas/Side'}
         stopPrice: {$ref: '#/components/schemas/Decimal'}
-        trailingDelta: {type: integer, description: Only of orders that trail the price.}
-        trailingTime: {type: integer, description: 'Since when it trails the price; -1: not now.'}
-        pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only of pegged orders.}
+        trailingDelta: {type: integer, description: Only for trailing stops.}
+        trailingTime: {type: integer, description: 'When the order started trailing, or -1 if it is not trailing.'}
+        pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only for pegged orders.}
         pegOffsetType: {type: string, enum: [PRICE_LEVEL]}
         pegOffsetValue: {type: integer}
         peggedPrice: {$ref: '#/components/schemas/Decimal'}
@@ -2248,7 +2248,7 @@ components:
         executionId: {$ref: '#/components/schemas/Id'}
         amendedOrder: {$ref: '#/components/schemas/AmendedOrder'}
     AmendedOrder:
-      description: Some member names differ from those of other answers.
+      description: Some field names differ from other responses.
       type: object
       additionalProperties: false
       required:
@@ -2271,10 +2271,10 @@ components:
         type: {$ref: '#/components/schemas/OrderType'}
         side: {$ref: '#/components/schemas/Side'}
         stopPrice: {$ref: '#/components/schemas/Decimal'}
-        trailingDelta: {type: integer, description: Only of orders that trail the price.}
+        trailingDelta: {type: integer, description: Only for trailing stops.}
         icebergQty: {$ref: '#/components/schemas/Decimal'}
-        trailingTime: {type: integer, description: 'Since when it trails the price; -1: not now.'}
-        pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only of pegged orders.}
+        trailingTime: {type: integer, description: 'When the order started trailing, or -1 if it is not trailing.'}
+        pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only for pegged orders.}
         pegOffsetType: {type: string, enum: [PRICE_LEVEL]}
         pegOffsetValue: {type: integer}
         peggedPrice: {$ref: '#/components/schemas/Decimal'}
@@ -2309,7 +2309,7 @@ components:
     TestedOrder:
       oneOf: [{$ref: '#/components/schemas/Empty'}, {$ref: '#/components/schemas/OrderCommission'}]
     OrderCommission:
-      description: The answer with computeCommissionRates.
+      description: The response for computeCommissionRates.
       type: object
       additionalProperties: false
       required: [standardCommissionForOrder, specialCommissionForOrder, taxCommissionForOrder, discount]
@@ -2538,7 +2538,7 @@ components:
         filterType: {const: MAX_NUM_ORDERS}
         maxNumOrders: {type: integer}
     MaxNumAlgoOrders:
-      description: Open orders of an account that have a trigger.
+      description: The maximum number of open conditional orders per account.
       type: object
       additionalProperties: false
       required: [filterType, maxNumAlgoOrders]
@@ -2560,7 +2560,7 @@ components:
         filterType: {const: MAX_NUM_ORDER_LISTS}
         maxNumOrderLists: {type: integer}
     MaxPosition:
-      description: What an account has of the base asset, and what its open purchases may bring.
+      description: Limits an account's base asset balance plus the quantity of its open buy orders.
       type: object
       additionalProperties: false
       required: [filterType, maxPosition]
@@ -2568,7 +2568,7 @@ components:
         filterType: {const: MAX_POSITION}
         maxPosition: {$ref: '#/components/schemas/Decimal'}
     IcebergParts:
-      description: In how many parts the book may show an order.
+      description: The maximum number of slices in an iceberg order.
       type: object
       additionalProperties: false
       required: [filterType, limit]
@@ -2593,7 +2593,7 @@ components:
       items: false
       minItems: 2
     Depth:
-      description: Levels, the best price first.
+      description: Price levels, best first.
       type: object
       additionalProperties: false
       required: [lastUpdateId, bids, asks]
@@ -2627,7 +2627,7 @@ components:
         m: {type: boolean}
         M: {type: boolean}
     Kline:
-      description: Open time, open, high, low, close, volume, close time, quote volume, number of trades, volume and quote volume bought by takers, and a 0.
+      description: Open time, open, high, low, close, volume, close time, quote volume, trade count, taker buy volume, taker buy quote volume, and an unused 0.
       type: array
       prefixItems:
         - $ref: '#/components/schemas/Time'

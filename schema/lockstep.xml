@@ -1,15 +1,15 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  The one definition of every byte on the log and on the binary wire. Codecs are generated from it at build time.
+  The single definition of every message in the log and on the binary protocol. The build generates the codecs from it.
 
   Rules: fields are only ever added (sinceVersion), never moved or reused. 0 means "none" for every id, and "not given" for
-  every optional price or quantity. Numbers keep the units named here:
+  every optional price or quantity. Numbers use these units:
     price          signed 64 bit, in ticks: units of 10^-priceScale of the symbol, in the quote asset
     quantity       signed 64 bit, in lots: units of 10^-quantityScale of the symbol, in the base asset
     amount         signed 64 bit, in the asset's smallest unit: 10^-scale of the asset
     *Ns            signed 64 bit, nanoseconds since 1970-01-01 UTC
-  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-39 commands of perpetual contracts · 40-69 events · 70-79 queries and their answers ·
-  80-99 session and subscription messages of the binary gateway · 100-109 market data made from events.
+  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-39 perpetual contract commands · 40-69 events · 70-79 queries and their responses ·
+  80-99 session and subscription messages of the binary gateway · 100-109 derived market data.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="lockstep.sbe" id="7001" version="1" semanticVersion="1.0"
@@ -30,7 +30,7 @@
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="ASCII"/>
     </composite>
 
-    <composite name="CommandHeader" description="48 bytes. Every command begins with it. A client sends requestId and leaves the rest 0; the gateway fills it in. flags = 1: requestIdLow counts the requests of the series requestIdHigh">
+    <composite name="CommandHeader" description="48 bytes. Starts every command. The client sets the request id and leaves the rest 0 for the gateway to fill in. flags = 1 marks a sequenced request: requestIdLow is its number in the series requestIdHigh">
       <type name="originNode" primitiveType="uint16"/>
       <type name="flags" primitiveType="uint16"/>
       <type name="reserved" primitiveType="uint32"/>
@@ -40,7 +40,7 @@
       <type name="account" primitiveType="uint64"/>
       <type name="gatewayReceivedNs" primitiveType="int64"/>
     </composite>
-    <composite name="EventHeader" description="48 bytes. Every event begins with it">
+    <composite name="EventHeader" description="48 bytes. Starts every event">
       <type name="position" primitiveType="int64"/>
       <type name="timestampNs" primitiveType="int64"/>
       <type name="account" primitiveType="uint64"/>
@@ -51,7 +51,7 @@
       <type name="flags" primitiveType="uint16"/>
       <type name="reserved" primitiveType="uint32"/>
     </composite>
-    <composite name="ReplyHeader" description="64 bytes. Follows EventHeader in private events: the request that caused the event, its number, its times">
+    <composite name="ReplyHeader" description="64 bytes. Follows EventHeader in private events: the event's sequence number, the request that caused it, and its timestamps">
       <type name="privateSequence" primitiveType="uint64"/>
       <type name="originSession" primitiveType="uint64"/>
       <type name="requestIdHigh" primitiveType="uint64"/>
@@ -64,7 +64,7 @@
       <type name="reserved32" primitiveType="uint32"/>
     </composite>
 
-    <composite name="ListedOrder" description="40 bytes. One order of a PlaceOrderList, with the values of NewOrder and its terms. orderType 0: the list has no such order">
+    <composite name="ListedOrder" description="40 bytes. One order in a PlaceOrderList, with the fields and attributes of NewOrder. orderType 0 means that the order is absent">
       <type name="price" primitiveType="int64"/>
       <type name="quantity" primitiveType="int64"/>
       <type name="stopPrice" primitiveType="int64"/>
@@ -91,7 +91,7 @@
       <validValue name="TAKE_PROFIT">6</validValue>
       <validValue name="TAKE_PROFIT_LIMIT">7</validValue>
     </enum>
-    <enum name="TimeInForce" encodingType="uint8" description="MARKET takes IOC; LIMIT_MAKER takes GTC">
+    <enum name="TimeInForce" encodingType="uint8" description="MARKET requires IOC; LIMIT_MAKER requires GTC">
       <validValue name="NONE">0</validValue>
       <validValue name="GTC">1</validValue>
       <validValue name="IOC">2</validValue>
@@ -173,7 +173,7 @@
       <validValue name="ACTIVE">1</validValue>
       <validValue name="DISABLED">2</validValue>
     </enum>
-    <enum name="AccountTerm" encodingType="uint8" description="What SetAccountTerms sets. NO_FEES: the account has no fees of its own any more">
+    <enum name="AccountTerm" encodingType="uint8" description="The setting that SetAccountTerms changes. NO_FEES removes the account's custom fees">
       <validValue name="NONE">0</validValue>
       <validValue name="FEES">1</validValue>
       <validValue name="NO_FEES">2</validValue>
@@ -261,12 +261,12 @@
       <validValue name="NUMBER_PASSED">74</validValue>
       <validValue name="NUMBER_FORGOTTEN">75</validValue>
     </enum>
-    <enum name="HoldingSide" encodingType="uint8" description="BOTH: the account has one holding of a contract. LONG and SHORT: it may have one of each, in hedge mode">
+    <enum name="HoldingSide" encodingType="uint8" description="Position side. BOTH: one-way mode, with one position per contract. LONG and SHORT: hedge mode, with one position on each side">
       <validValue name="BOTH">0</validValue>
       <validValue name="LONG">1</validValue>
       <validValue name="SHORT">2</validValue>
     </enum>
-    <enum name="HoldingChange" encodingType="uint8" description="What has changed a holding or the futures wallet. ChangeHolding takes those from LEVERAGE on">
+    <enum name="HoldingChange" encodingType="uint8" description="Why a position or the futures wallet changed. ChangeHolding accepts LEVERAGE and the values after it">
       <validValue name="NONE">0</validValue>
       <validValue name="TRADE">1</validValue>
       <validValue name="FUNDING">2</validValue>
@@ -282,7 +282,7 @@
       <validValue name="WALLET">12</validValue>
       <validValue name="FUND">13</validValue>
     </enum>
-    <enum name="ContingencyType" encodingType="uint8" description="OTO: the other orders of the list come in when the first one is filled">
+    <enum name="ContingencyType" encodingType="uint8" description="OTO: the list's other orders become active when the first order is filled">
       <validValue name="NONE">0</validValue>
       <validValue name="OCO">1</validValue>
       <validValue name="OTO">2</validValue>
@@ -292,14 +292,14 @@
       <validValue name="EXEC_STARTED">1</validValue>
       <validValue name="ALL_DONE">2</validValue>
     </enum>
-    <enum name="AuctionState" encodingType="uint8" description="COLLECTING: what an auction would give now">
+    <enum name="AuctionState" encodingType="uint8" description="COLLECTING: the report has the indicative result">
       <validValue name="NONE">0</validValue>
       <validValue name="STARTED">1</validValue>
       <validValue name="COLLECTING">2</validValue>
       <validValue name="EXTENDED">3</validValue>
       <validValue name="DONE">4</validValue>
     </enum>
-    <enum name="TransferState" encodingType="uint8" description="What a transfer between clusters has become, in the log that answers">
+    <enum name="TransferState" encodingType="uint8" description="The state of a transfer between clusters, according to the responding cluster">
       <validValue name="NONE">0</validValue>
       <validValue name="SENT">1</validValue>
       <validValue name="CREDITED">2</validValue>
@@ -310,7 +310,7 @@
       <validValue name="NOT_NEXT">7</validValue>
       <validValue name="SETTLED">8</validValue>
     </enum>
-    <enum name="SymbolRole" encodingType="uint8" description="What a cluster's log says of a symbol">
+    <enum name="SymbolRole" encodingType="uint8" description="A cluster's role for a symbol, according to its own log">
       <validValue name="NONE">0</validValue>
       <validValue name="OPEN">1</validValue>
       <validValue name="FROZEN">2</validValue>
@@ -327,7 +327,7 @@
       <validValue name="EXPORT_DONE">5</validValue>
       <validValue name="EXPORT_AHEAD">6</validValue>
     </enum>
-    <enum name="SessionError" encodingType="uint16" description="Refusals of the gateway itself: nothing of the message reached the log">
+    <enum name="SessionError" encodingType="uint16" description="Rejects from the gateway itself: the message did not reach the log">
       <validValue name="NONE">0</validValue>
       <validValue name="MALFORMED">1</validValue>
       <validValue name="MESSAGE_TOO_LARGE">2</validValue>
@@ -365,7 +365,7 @@
     <type name="Feeds72" primitiveType="uint8" length="72"/>
     <type name="Name16" primitiveType="char" length="16" characterEncoding="ASCII"/>
 
-    <composite name="SymbolFilters" description="88 bytes. 0 switches a filter off">
+    <composite name="SymbolFilters" description="88 bytes. 0 disables a filter">
       <type name="minPrice" primitiveType="int64"/>
       <type name="maxPrice" primitiveType="int64"/>
       <type name="tickMultiple" primitiveType="int64"/>
@@ -384,7 +384,7 @@
   </types>
 
   <!-- ============================== commands ============================== -->
-  <sbe:message name="NewOrder" id="1" description="Place an order. Exactly one of quantity and quoteQuantity for MARKET; quantity and price for the others">
+  <sbe:message name="NewOrder" id="1" description="Places an order. MARKET requires exactly one of quantity and quoteQuantity; the other types require quantity and price">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="price" id="2" type="int64"/>
     <field name="quantity" id="3" type="int64"/>
@@ -395,9 +395,9 @@
     <field name="timeInForce" id="8" type="TimeInForce"/>
     <field name="selfTradePrevention" id="9" type="SelfTradePrevention"/>
     <data name="clientOrderId" id="10" type="varString"/>
-    <data name="terms" id="11" type="varString" description="OrderAttributes of src/protocol/order_attributes.h, if the order has a trigger, belongs to a list, is an iceberg, or is pegged. Other orders leave it out, together with its length byte"/>
+    <data name="terms" id="11" type="varString" description="The OrderAttributes (src/protocol/order_attributes.h) of an order that is conditional, in a list, an iceberg or pegged. Other orders omit the field, including its length byte"/>
   </sbe:message>
-  <sbe:message name="CancelOrder" id="2" description="Names the order by orderId, by origClientOrderId, or by both, which must then match">
+  <sbe:message name="CancelOrder" id="2" description="Cancels the order identified by orderId, origClientOrderId or both. If both are set, they must match">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="orderId" id="2" type="uint64"/>
     <field name="symbol" id="3" type="uint32"/>
@@ -405,19 +405,19 @@
     <data name="origClientOrderId" id="5" type="varString"/>
     <data name="clientOrderId" id="6" type="varString"/>
   </sbe:message>
-  <sbe:message name="CancelAll" id="3" description="Cancels all open orders of the account on the symbol, or on every symbol if symbol is 0. side: only purchases or only sales; NONE: both">
+  <sbe:message name="CancelAll" id="3" description="Cancels all of the account's open orders on the symbol, or on every symbol if symbol is 0. side selects only buy or only sell orders; NONE selects both">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="symbol" id="2" type="uint32"/>
     <field name="reason" id="3" type="EndReason"/>
     <field name="side" id="4" type="Side"/>
-    <field name="reserved16" id="5" type="uint16" description="If the symbol is a perpetual contract: 1 cancels only orders without a trigger, 2 only those with one"/>
+    <field name="reserved16" id="5" type="uint16" description="For a perpetual contract, 1 cancels only regular orders and 2 only conditional orders"/>
   </sbe:message>
-  <sbe:message name="CancelAllAfter" id="9" description="Cancels all open orders of the account after countdownMs, unless another one comes before. 0: not any more">
+  <sbe:message name="CancelAllAfter" id="9" description="Cancels all of the account's open orders after countdownMs, unless another CancelAllAfter arrives first. 0 stops the countdown">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="countdownMs" id="2" type="uint32"/>
     <field name="reserved" id="3" type="uint32"/>
   </sbe:message>
-  <sbe:message name="AmendOrder" id="4" description="Reduce the total quantity; order id and place in the queue stay">
+  <sbe:message name="AmendOrder" id="4" description="Reduces an order's total quantity. The order keeps its id and its queue position">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="orderId" id="2" type="uint64"/>
     <field name="newQuantity" id="3" type="int64"/>
@@ -426,7 +426,7 @@
     <data name="origClientOrderId" id="6" type="varString"/>
     <data name="clientOrderId" id="7" type="varString"/>
   </sbe:message>
-  <sbe:message name="ReplaceOrder" id="5" description="Give an order a new price, a new total quantity, or both. It keeps its order id and loses its place in the queue, and may trade at once. 0 keeps a value">
+  <sbe:message name="ReplaceOrder" id="5" description="Changes an order's price, its total quantity, or both; 0 leaves a value unchanged. The order keeps its id, loses its queue position, and may trade immediately">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="orderId" id="2" type="uint64"/>
     <field name="newPrice" id="3" type="int64"/>
@@ -435,7 +435,7 @@
     <field name="reserved" id="6" type="uint32"/>
     <data name="origClientOrderId" id="7" type="varString"/>
   </sbe:message>
-  <sbe:message name="CancelReplace" id="6" description="Cancel one order and place another, as one command">
+  <sbe:message name="CancelReplace" id="6" description="Cancels one order and places another, in a single command">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="cancelOrderId" id="2" type="uint64"/>
     <field name="price" id="3" type="int64"/>
@@ -454,13 +454,13 @@
     <data name="clientOrderId" id="16" type="varString"/>
     <data name="terms" id="17" type="varString" description="As in NewOrder"/>
   </sbe:message>
-  <sbe:message name="PlaceOrderList" id="7" description="Place orders that belong together. Of first and second, which have the same side and quantity, one expires when the other trades or triggers; first is the stop. With a working order, they come in when that is filled">
+  <sbe:message name="PlaceOrderList" id="7" description="Places an order list. The legs first (the stop) and second have the same side and quantity, and each expires when the other trades or triggers. If there is a working order, the legs are pending until it is filled">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="working" id="2" type="ListedOrder"/>
     <field name="first" id="3" type="ListedOrder"/>
     <field name="second" id="4" type="ListedOrder"/>
     <field name="symbol" id="5" type="uint32"/>
-    <field name="workingPeg" id="6" type="uint8" description="As in the terms of NewOrder"/>
+    <field name="workingPeg" id="6" type="uint8" description="The peg, as in NewOrder's terms field"/>
     <field name="firstPeg" id="11" type="uint8"/>
     <field name="secondPeg" id="12" type="uint8"/>
     <field name="reserved8" id="13" type="uint8"/>
@@ -469,7 +469,7 @@
     <data name="firstClientOrderId" id="9" type="varString"/>
     <data name="secondClientOrderId" id="10" type="varString"/>
   </sbe:message>
-  <sbe:message name="CancelOrderList" id="8" description="Cancels all orders of a list, which is named by orderListId, by origListClientOrderId, or by both, which must then match">
+  <sbe:message name="CancelOrderList" id="8" description="Cancels all orders in the list identified by orderListId, origListClientOrderId or both. If both are set, they must match">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="orderListId" id="2" type="uint64"/>
     <field name="symbol" id="3" type="uint32"/>
@@ -499,7 +499,7 @@
     <field name="reserved8" id="10" type="uint8"/>
     <field name="filters" id="11" type="SymbolFilters"/>
     <field name="name" id="12" type="Name16"/>
-    <data name="limits" id="13" type="varString" description="How much one account may have open: maxPosition in lots (int64), then maxTriggerOrders, maxIcebergs and maxOrderLists (uint32 each), and four bytes 0. May be left out together with its length byte: no limits"/>
+    <data name="limits" id="13" type="varString" description="Per-account limits: maxPosition in lots (int64), then maxTriggerOrders, maxIcebergs and maxOrderLists (uint32 each), and four zero bytes. For no limits, omit the field, including its length byte"/>
   </sbe:message>
   <sbe:message name="SetSymbolStatus" id="12">
     <field name="header" id="1" type="CommandHeader"/>
@@ -521,7 +521,7 @@
     <field name="header" id="1" type="CommandHeader"/>
     <field name="newAccount" id="2" type="uint64"/>
   </sbe:message>
-  <sbe:message name="SetAccountStatus" id="15" description="DISABLED refuses new orders of the account; cancels still pass">
+  <sbe:message name="SetAccountStatus" id="15" description="A DISABLED account cannot place orders, but can still cancel them">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="targetAccount" id="2" type="uint64"/>
     <field name="status" id="3" type="AccountStatus"/>
@@ -529,7 +529,7 @@
     <field name="reserved16" id="5" type="uint16"/>
     <field name="reserved32" id="6" type="uint32"/>
   </sbe:message>
-  <sbe:message name="Deposit" id="16" description="Identified by (source, number). The numbers of a source grow. A number that is not above the last one is answered as already applied">
+  <sbe:message name="Deposit" id="16" description="Credits an account. A deposit is identified by (source, number), and a source's numbers must increase. A number that is not above the last one is never applied">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="targetAccount" id="2" type="uint64"/>
     <field name="amount" id="3" type="int64"/>
@@ -538,7 +538,7 @@
     <field name="asset" id="6" type="uint32"/>
     <field name="reserved" id="7" type="uint32"/>
   </sbe:message>
-  <sbe:message name="Withdraw" id="17" description="Like Deposit. Refused if the free balance is too small; then its number is not used up">
+  <sbe:message name="Withdraw" id="17" description="Debits an account, and is numbered like a Deposit. If the free balance is too low, the command is rejected and its number is not consumed">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="targetAccount" id="2" type="uint64"/>
     <field name="amount" id="3" type="int64"/>
@@ -547,30 +547,30 @@
     <field name="asset" id="6" type="uint32"/>
     <field name="reserved" id="7" type="uint32"/>
   </sbe:message>
-  <sbe:message name="SetFeeTier" id="18" description="The fees of accounts that have traded this much in the 30 days before. Another asset than before removes all other tiers, and what has been traded counts no longer">
+  <sbe:message name="SetFeeTier" id="18" description="Sets the fees for accounts that have traded this volume in the previous 30 days. Changing the asset removes all other tiers and resets all volumes">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="volume" id="2" type="int64" description="In whole units of the asset. 0 removes the tier"/>
     <field name="makerFeePpm" id="3" type="int32"/>
     <field name="takerFeePpm" id="4" type="int32"/>
     <field name="asset" id="5" type="uint32"/>
-    <field name="tier" id="6" type="uint8" description="1 to 9. The highest one that an account reaches counts"/>
+    <field name="tier" id="6" type="uint8" description="1 to 9. An account gets the highest tier that it reaches"/>
     <field name="reserved8" id="7" type="uint8"/>
     <field name="reserved16" id="8" type="uint16"/>
   </sbe:message>
-  <sbe:message name="SetAccountTerms" id="19" description="One thing that applies to one account only">
+  <sbe:message name="SetAccountTerms" id="19" description="Changes one setting in an account's profile">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="targetAccount" id="2" type="uint64"/>
     <field name="makerFeePpm" id="3" type="int32"/>
     <field name="takerFeePpm" id="4" type="int32"/>
-    <field name="tradeGroup" id="5" type="uint32" description="Accounts with the same number do not trade with each other if their orders prevent self-trades. 0: none"/>
+    <field name="tradeGroup" id="5" type="uint32" description="Self-trade prevention treats accounts in the same group as one account. 0: no group"/>
     <field name="term" id="6" type="AccountTerm"/>
     <field name="reserved8" id="7" type="uint8"/>
     <field name="reserved16" id="8" type="uint16"/>
   </sbe:message>
-  <sbe:message name="Tick" id="20" description="Moves the engine's clock; logged by the sequencer when next_deadline_ns is due">
+  <sbe:message name="Tick" id="20" description="Advances the engine's clock. The sequencer logs it when next_deadline_ns is due">
     <field name="header" id="1" type="CommandHeader"/>
   </sbe:message>
-  <sbe:message name="SetPoolSizes" id="21" description="How much the exchange may hold, from the next entry on. 0 keeps a size. The exchange logs it itself when its settings differ from the sizes in force">
+  <sbe:message name="SetPoolSizes" id="21" description="Sets the engine's capacities, from the next entry on. 0 leaves a size unchanged. The exchange logs this command itself when its settings differ from the sizes in force">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="accounts" id="2" type="uint32"/>
     <field name="assets" id="3" type="uint32"/>
@@ -581,21 +581,21 @@
     <field name="sources" id="8" type="uint32"/>
     <field name="reserved" id="9" type="uint32"/>
   </sbe:message>
-  <sbe:message name="ActivateRules" id="22" description="The log follows these rules from the next entry on (src/protocol/rules.h). Only the exchange itself logs it">
+  <sbe:message name="ActivateRules" id="22" description="Activates these rules from the next entry on (src/protocol/rules.h). Only the exchange itself logs this command">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="rules" id="2" type="uint32"/>
-    <field name="knownByAll" id="3" type="uint32" description="The newest rules that every member knows. The leader fills it in"/>
+    <field name="knownByAll" id="3" type="uint32" description="The newest rules that every member supports. The leader fills it in"/>
   </sbe:message>
 
   <!-- ============================== entry framing ============================== -->
-  <sbe:message name="EntryHeader" id="30" description="Begins each log entry. The commands follow, each preceded by a uint32 length (of the message with its message header) and padded with zeros so that the next length is 4-byte aligned">
+  <sbe:message name="EntryHeader" id="30" description="Starts each log entry. The commands follow, each preceded by a uint32 length (including its message header) and padded with zeros so that the next length is 4-byte aligned">
     <field name="bootId" id="1" type="uint64"/>
     <field name="batchSequence" id="2" type="uint64"/>
     <field name="commandCount" id="3" type="uint32"/>
     <field name="originNode" id="4" type="uint16"/>
     <field name="reserved" id="5" type="uint16"/>
   </sbe:message>
-  <sbe:message name="BatchEnd" id="31" description="On the event ring only: all events of one entry have been written">
+  <sbe:message name="BatchEnd" id="31" description="Event ring only: all events of one entry have been written">
     <field name="position" id="1" type="int64"/>
     <field name="timestampNs" id="2" type="int64"/>
     <field name="matchedNs" id="3" type="int64"/>
@@ -607,7 +607,7 @@
     <field name="reserved" id="9" type="uint8"/>
   </sbe:message>
 
-  <sbe:message name="LeadershipTerm" id="32" description="On the event ring only: a term of leadership begins at this position of the log, or this node's way into the log was closed. Commands that this node took in tenures up to endedTenure and that have not been applied before this never will be">
+  <sbe:message name="LeadershipTerm" id="32" description="Event ring only: a leadership term starts at this log position, or this node's ingress was closed. Any command that this node accepted in an ingress epoch up to endedTenure, and that has not been applied yet, will never be applied">
     <field name="position" id="1" type="int64"/>
     <field name="term" id="2" type="int64"/>
     <field name="endedTenure" id="3" type="uint64"/>
@@ -616,7 +616,7 @@
   </sbe:message>
 
   <!-- ============================== events ============================== -->
-  <sbe:message name="ExecutionReport" id="40" description="Private. What happened to one order, and the account's balances in the symbol's two assets after it">
+  <sbe:message name="ExecutionReport" id="40" description="Private. An update to one order, with the account's resulting balances in the symbol's two assets">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="orderId" id="3" type="uint64"/>
@@ -648,12 +648,12 @@
     <field name="selfTradePrevention" id="29" type="SelfTradePrevention"/>
     <field name="liquidity" id="30" type="Liquidity"/>
     <field name="endReason" id="31" type="EndReason"/>
-    <field name="tradeGroup" id="32" type="uint32" description="Of a prevented match between two accounts; else 0"/>
+    <field name="tradeGroup" id="32" type="uint32" description="Set for a prevented match between two accounts; otherwise 0"/>
     <data name="clientOrderId" id="33" type="varString"/>
     <data name="requestClientOrderId" id="34" type="varString"/>
     <data name="terms" id="35" type="varString" description="As in NewOrder"/>
   </sbe:message>
-  <sbe:message name="Reject" id="41" description="Private, not numbered, to the requesting session only: the command changed nothing (or, for the second half of a CancelReplace, this half changed nothing)">
+  <sbe:message name="Reject" id="41" description="Private, unsequenced, sent only to the requesting session. The command, or this half of a CancelReplace, changed nothing">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="orderId" id="3" type="uint64"/>
@@ -662,7 +662,7 @@
     <field name="reserved" id="6" type="uint32"/>
     <data name="clientOrderId" id="7" type="varString"/>
   </sbe:message>
-  <sbe:message name="Trade" id="42" description="Public">
+  <sbe:message name="Trade" id="42" description="Public. A trade between a taker order and a maker order">
     <field name="header" id="1" type="EventHeader"/>
     <field name="tradeId" id="2" type="uint64"/>
     <field name="aggregateTradeId" id="3" type="uint64"/>
@@ -676,7 +676,7 @@
     <field name="reserved16" id="11" type="uint16"/>
     <field name="reserved32" id="12" type="uint32"/>
   </sbe:message>
-  <sbe:message name="BookUpdate" id="43" description="Public. One change of the order-by-order book that is not a trade. quantity is the order's open quantity after it, price its price after it">
+  <sbe:message name="BookUpdate" id="43" description="Public. One change to the order-by-order book, other than a trade. quantity and price are the order's open quantity and price after the change">
     <field name="header" id="1" type="EventHeader"/>
     <field name="orderId" id="2" type="uint64"/>
     <field name="price" id="3" type="int64"/>
@@ -688,7 +688,7 @@
     <field name="reserved16" id="9" type="uint16"/>
     <field name="reserved32" id="10" type="uint32"/>
   </sbe:message>
-  <sbe:message name="BalanceUpdate" id="44" description="Private. Answer to Deposit and Withdraw; change is 0 when it had already been applied">
+  <sbe:message name="BalanceUpdate" id="44" description="Private. The response to Deposit and Withdraw. change is 0 if the command had already been applied">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="source" id="3" type="uint64"/>
@@ -701,12 +701,12 @@
     <field name="reserved8" id="10" type="uint8"/>
     <field name="reserved16" id="11" type="uint16"/>
   </sbe:message>
-  <sbe:message name="CancelAllReport" id="45" description="Private, not numbered, to the requesting session: ends a CancelAll">
+  <sbe:message name="CancelAllReport" id="45" description="Private, unsequenced, sent to the requesting session. The last event of a CancelAll">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="cancelledCount" id="3" type="uint64"/>
   </sbe:message>
-  <sbe:message name="RequestReplayed" id="46" description="Private, not numbered, to the requesting session: a request with this id was executed before. This is its result">
+  <sbe:message name="RequestReplayed" id="46" description="Private, unsequenced, sent to the requesting session. The original result of a request whose id was already executed">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="firstPosition" id="3" type="int64"/>
@@ -717,9 +717,9 @@
     <field name="commandTemplateId" id="8" type="uint16"/>
     <field name="reason" id="9" type="RejectReason"/>
     <field name="orderStatus" id="10" type="OrderStatus"/>
-    <field name="cancelReason" id="11" type="uint8" description="For a CancelReplace: the RejectReason why the old order was not cancelled. 0: it was cancelled, or nothing was tried"/>
+    <field name="cancelReason" id="11" type="uint8" description="For a CancelReplace, the RejectReason for which the old order was not cancelled. 0: the order was cancelled, or no cancel was attempted"/>
   </sbe:message>
-  <sbe:message name="AssetDefinition" id="47" description="Public. Answer to CreateAsset; also reference data">
+  <sbe:message name="AssetDefinition" id="47" description="Public. The response to CreateAsset; also sent as reference data">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="asset" id="3" type="uint32"/>
@@ -728,7 +728,7 @@
     <field name="reserved16" id="6" type="uint16"/>
     <field name="name" id="7" type="Name16"/>
   </sbe:message>
-  <sbe:message name="SymbolDefinition" id="48" description="Public. Answer to CreateSymbol, SetSymbolStatus and SetSymbolRules; also reference data">
+  <sbe:message name="SymbolDefinition" id="48" description="Public. The response to CreateSymbol, SetSymbolStatus and SetSymbolRules; also sent as reference data">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="symbol" id="3" type="uint32"/>
@@ -744,7 +744,7 @@
     <field name="name" id="13" type="Name16"/>
     <data name="limits" id="14" type="varString" description="As in CreateSymbol"/>
   </sbe:message>
-  <sbe:message name="AccountDefinition" id="49" description="Private, not numbered. Answer to CreateAccount and SetAccountStatus">
+  <sbe:message name="AccountDefinition" id="49" description="Private, unsequenced. The response to CreateAccount and SetAccountStatus">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="targetAccount" id="3" type="uint64"/>
@@ -753,18 +753,18 @@
     <field name="reserved16" id="6" type="uint16"/>
     <field name="reserved32" id="7" type="uint32"/>
   </sbe:message>
-  <sbe:message name="RulesActivated" id="50" description="Answer to ActivateRules">
+  <sbe:message name="RulesActivated" id="50" description="The response to ActivateRules">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="rules" id="3" type="uint32"/>
     <field name="reserved" id="4" type="uint32"/>
   </sbe:message>
 
-  <sbe:message name="AuctionReport" id="55" description="Public. Of a symbol with the status AUCTION: at the beginning, in each second, and at the end, when the trades follow. It has no number of its own">
+  <sbe:message name="AuctionReport" id="55" description="Public. Sent for a symbol in status AUCTION: at the start, every second, and at the end, just before the trades. It takes no sequence number">
     <field name="header" id="1" type="EventHeader"/>
-    <field name="price" id="2" type="int64" description="Of the auction. 0: nothing would trade"/>
+    <field name="price" id="2" type="int64" description="The auction price, or 0 if nothing would trade"/>
     <field name="quantity" id="3" type="int64"/>
-    <field name="surplus" id="4" type="int64" description="What buyers have left at that price, less what sellers have"/>
+    <field name="surplus" id="4" type="int64" description="Unmatched buy quantity minus unmatched sell quantity at that price"/>
     <field name="earliestEndNs" id="5" type="int64"/>
     <field name="state" id="6" type="AuctionState"/>
     <field name="reserved8" id="7" type="uint8"/>
@@ -772,7 +772,7 @@
     <field name="reserved32" id="9" type="uint32"/>
   </sbe:message>
 
-  <sbe:message name="FeeTier" id="56" description="Public. Answer to SetFeeTier; also reference data">
+  <sbe:message name="FeeTier" id="56" description="Public. The response to SetFeeTier; also sent as reference data">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="volume" id="3" type="int64"/>
@@ -783,12 +783,12 @@
     <field name="reserved8" id="8" type="uint8"/>
     <field name="reserved16" id="9" type="uint16"/>
   </sbe:message>
-  <sbe:message name="AccountTerms" id="57" description="Private, not numbered. Answer to SetAccountTerms; also part of the answer to a Query for BALANCES">
+  <sbe:message name="AccountTerms" id="57" description="Private, unsequenced. The account's profile: the response to SetAccountTerms, and part of the response to a BALANCES query">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="targetAccount" id="3" type="uint64"/>
-    <field name="volume" id="4" type="int64" description="What the account has traded in the 30 days before, in whole units"/>
-    <field name="makerFeePpm" id="5" type="int32" description="Of the tier, or the account's own"/>
+    <field name="volume" id="4" type="int64" description="The account's volume in the previous 30 days, in whole units"/>
+    <field name="makerFeePpm" id="5" type="int32" description="The tier's fee, or the account's custom fee"/>
     <field name="takerFeePpm" id="6" type="int32"/>
     <field name="tradeGroup" id="7" type="uint32"/>
     <field name="tier" id="8" type="uint8"/>
@@ -797,7 +797,7 @@
   </sbe:message>
 
   <!-- ============================== queries ============================== -->
-  <sbe:message name="Query" id="70" description="Own orders, own balances, reference data. Answered from the applied state, not logged: kind ORDER answers one ExecutionReport STATUS; OPEN_ORDERS up to maxRows of them with order id above afterOrderId; BALANCES one BalanceRow for each asset held; REFERENCE the asset and symbol definitions; ACCOUNT one AccountDefinition; then QueryEnd">
+  <sbe:message name="Query" id="70" description="Reads the account's orders or balances, or reference data, from the applied state. Queries are not logged. Kind ORDER returns one ExecutionReport STATUS; OPEN_ORDERS returns up to maxRows of them, with order ids above afterOrderId; BALANCES returns one BalanceRow per asset held; REFERENCE returns the asset and symbol definitions; ACCOUNT returns one AccountDefinition. QueryEnd follows">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="orderId" id="2" type="uint64"/>
     <field name="afterOrderId" id="3" type="uint64"/>
@@ -817,7 +817,7 @@
     <field name="asset" id="5" type="uint32"/>
     <field name="reserved" id="6" type="uint32"/>
   </sbe:message>
-  <sbe:message name="QueryEnd" id="72" description="Ends the answer to a Query. privateSequence is the account's last number at that moment">
+  <sbe:message name="QueryEnd" id="72" description="Ends the response to a Query. privateSequence is the account's latest sequence number at that moment">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="rows" id="3" type="uint32"/>
@@ -827,24 +827,24 @@
     <field name="digest" id="7" type="uint64" description="Digest of the whole state at header.position, for kind REFERENCE; 0 for other kinds"/>
   </sbe:message>
 
-  <!-- ============================== sessions of the binary gateway ============================== -->
-  <sbe:message name="Challenge" id="80" description="The server sends it at once after the connect">
+  <!-- ============================== binary gateway sessions ============================== -->
+  <sbe:message name="Challenge" id="80" description="The server sends this message as soon as a client connects">
     <field name="serverTimeNs" id="1" type="int64"/>
     <field name="heartbeatIntervalMs" id="2" type="uint32"/>
     <field name="maxMessageBytes" id="3" type="uint32"/>
     <field name="challenge" id="4" type="Challenge32"/>
   </sbe:message>
-  <sbe:message name="Logon" id="81" description="mac = HMAC-SHA256(apiSecret, challenge bytes followed by timestampNs as 8 little-endian bytes). For an Ed25519 key, mac is 0, and signature signs the same bytes">
+  <sbe:message name="Logon" id="81" description="mac = HMAC-SHA256(apiSecret, the challenge bytes followed by timestampNs as 8 little-endian bytes). For an Ed25519 key, mac is 0 and signature covers the same bytes">
     <field name="timestampNs" id="1" type="int64"/>
     <field name="lastPrivateSequence" id="2" type="uint64"/>
     <field name="cancelOnDisconnect" id="3" type="uint8"/>
     <field name="resend" id="4" type="uint8" description="1: resend the events after lastPrivateSequence"/>
-    <field name="countsRequests" id="5" type="uint8" description="1: commands of this session with flag 1 in their CommandHeader are counted requests"/>
+    <field name="countsRequests" id="5" type="uint8" description="1: this session's commands with flag 1 in their CommandHeader are sequenced requests"/>
     <field name="reserved8" id="10" type="uint8"/>
     <field name="reserved32" id="6" type="uint32"/>
     <field name="mac" id="7" type="Mac32"/>
     <data name="apiKey" id="8" type="varString"/>
-    <data name="signature" id="9" type="varString" description="64 bytes of Ed25519 (RFC 8032), or empty. It may be left out, together with its length byte"/>
+    <data name="signature" id="9" type="varString" description="A 64-byte Ed25519 signature (RFC 8032), or empty. The field may be omitted, including its length byte"/>
   </sbe:message>
   <sbe:message name="LogonAck" id="82">
     <field name="account" id="1" type="uint64"/>
@@ -853,7 +853,7 @@
     <field name="permissions" id="4" type="uint32"/>
     <field name="heartbeatIntervalMs" id="5" type="uint32"/>
   </sbe:message>
-  <sbe:message name="SessionReject" id="83" description="The gateway refused one message, or (closing = 1) ends the connection">
+  <sbe:message name="SessionReject" id="83" description="The gateway has rejected one message or, if closing = 1, is closing the connection">
     <field name="requestIdHigh" id="1" type="uint64"/>
     <field name="requestIdLow" id="2" type="uint64"/>
     <field name="sessionError" id="3" type="SessionError"/>
@@ -865,49 +865,49 @@
     <field name="reserved32" id="9" type="uint32"/>
     <data name="text" id="10" type="varString"/>
   </sbe:message>
-  <sbe:message name="Heartbeat" id="84" description="Each side sends it after heartbeatIntervalMs without another message. A Heartbeat with echo = 1 asks for an answer">
+  <sbe:message name="Heartbeat" id="84" description="Each side sends a Heartbeat after heartbeatIntervalMs of silence. echo = 1 requests a reply">
     <field name="sentNs" id="1" type="int64"/>
     <field name="echo" id="2" type="uint8"/>
     <field name="reserved8" id="3" type="uint8"/>
     <field name="reserved16" id="4" type="uint16"/>
     <field name="reserved32" id="5" type="uint32"/>
   </sbe:message>
-  <sbe:message name="Logout" id="85" description="The client ends the session. With cancelOnDisconnect its orders are cancelled">
+  <sbe:message name="Logout" id="85" description="The client ends the session. With cancelOnDisconnect, the account's orders are cancelled">
     <field name="reserved" id="1" type="uint64"/>
   </sbe:message>
-  <sbe:message name="ResendRequest" id="86" description="Asks for private events with fromSequence &lt;= number &lt;= toSequence (0: to the newest)">
+  <sbe:message name="ResendRequest" id="86" description="Requests the private events with fromSequence &lt;= sequence number &lt;= toSequence (0: up to the latest)">
     <field name="fromSequence" id="1" type="uint64"/>
     <field name="toSequence" id="2" type="uint64"/>
   </sbe:message>
-  <sbe:message name="ResendEnd" id="87" description="If firstAvailable is above fromSequence, the events between them are no longer here: query orders and balances instead">
+  <sbe:message name="ResendEnd" id="87" description="Ends a resend. If firstAvailable is above fromSequence, the events in between are gone; query orders and balances instead">
     <field name="fromSequence" id="1" type="uint64"/>
     <field name="toSequence" id="2" type="uint64"/>
     <field name="firstAvailable" id="3" type="uint64"/>
     <field name="sentCount" id="4" type="uint64"/>
   </sbe:message>
-  <sbe:message name="Redirect" id="88" description="This node may not serve a command or query, and did nothing. Send it with the same request id to the node that is named here. With a cluster: that cluster trades the symbol">
+  <sbe:message name="Redirect" id="88" description="This node cannot serve the command or query, which had no effect. Resend it with the same request id to the node named here. If cluster is set, that cluster trades the symbol">
     <field name="requestIdHigh" id="1" type="uint64"/>
     <field name="requestIdLow" id="2" type="uint64"/>
-    <field name="term" id="3" type="int64" description="The newest term of leadership that this node knows; 0: none"/>
-    <field name="leader" id="4" type="int32" description="Member id. -1: no leader is known. Try again after retryAfterMs, here or at another node"/>
+    <field name="term" id="3" type="int64" description="The latest leadership term that this node knows, or 0"/>
+    <field name="leader" id="4" type="int32" description="The leader's member id. -1: no leader is known; retry on any node after retryAfterMs"/>
     <field name="retryAfterMs" id="5" type="uint32"/>
     <field name="restPort" id="6" type="uint16"/>
     <field name="sbePort" id="7" type="uint16"/>
     <field name="templateId" id="8" type="uint16" description="Template id of the message that was not served"/>
     <field name="reserved16" id="9" type="uint16"/>
-    <field name="epoch" id="11" type="uint64" description="With a cluster: the epoch of the partition map that says so. A client with an older map asks the Coordinator"/>
+    <field name="epoch" id="11" type="uint64" description="If cluster is set, the epoch of the partition map that assigns the symbol to it. A client with an older map should fetch the new one from the Coordinator"/>
     <data name="host" id="10" type="varString"/>
-    <data name="cluster" id="12" type="varString" description="Empty: the node's own cluster, and leader is one of its members"/>
-    <data name="nodes" id="13" type="varString" description="With a cluster: the binary ports of its nodes as host:port, separated by spaces"/>
+    <data name="cluster" id="12" type="varString" description="Empty for the node's own cluster, in which case leader is one of its members"/>
+    <data name="nodes" id="13" type="varString" description="If cluster is set, the binary endpoints of its nodes as host:port, separated by spaces"/>
   </sbe:message>
-  <sbe:message name="NewLeaderEvent" id="89" description="The server sends it to every session that is logged on when another node leads, and before a leader steps down. leader -1: no node leads yet. host is empty if the address is unknown">
-    <field name="term" id="1" type="int64" description="The newest term of leadership that this node knows. The new leader's term may be newer"/>
+  <sbe:message name="NewLeaderEvent" id="89" description="Sent to every logged-on session when another node becomes the leader, and before a leader steps down. leader is -1 if there is no leader yet, and host is empty if the address is unknown">
+    <field name="term" id="1" type="int64" description="The latest leadership term that this node knows. The new leader's term may be later"/>
     <field name="leader" id="2" type="int32"/>
     <field name="restPort" id="3" type="uint16"/>
     <field name="sbePort" id="4" type="uint16"/>
     <data name="host" id="5" type="varString"/>
   </sbe:message>
-  <sbe:message name="Subscribe" id="90" description="Public market data of one symbol. The answer is SubscribeAck, then for DEPTH one DepthSnapshot, for ORDERS BookSnapshot messages, then updates without a gap">
+  <sbe:message name="Subscribe" id="90" description="Subscribes to one symbol's public market data. The response is SubscribeAck, then a snapshot (DepthUpdate for DEPTH, BookSnapshot for ORDERS), then updates without gaps">
     <field name="requestIdHigh" id="1" type="uint64"/>
     <field name="requestIdLow" id="2" type="uint64"/>
     <field name="symbol" id="3" type="uint32"/>
@@ -925,15 +925,15 @@
     <field name="reserved16" id="7" type="uint16"/>
   </sbe:message>
 
-  <!-- ============================== market data made from events ============================== -->
-  <sbe:message name="DepthUpdate" id="100" description="All price levels of a symbol that one log entry changed. firstUpdateId = previous lastUpdateId + 1. quantity 0: the level is gone. snapshot = 1: the whole book, which replaces the client's book">
+  <!-- ============================== derived market data ============================== -->
+  <sbe:message name="DepthUpdate" id="100" description="All of a symbol's price levels that one log entry changed. firstUpdateId is the previous lastUpdateId + 1. Quantity 0 removes a level. With snapshot = 1, the levels replace the client's whole book">
     <field name="position" id="1" type="int64"/>
     <field name="timestampNs" id="2" type="int64"/>
     <field name="firstUpdateId" id="3" type="uint64"/>
     <field name="lastUpdateId" id="4" type="uint64"/>
     <field name="symbol" id="5" type="uint32"/>
     <field name="snapshot" id="6" type="uint8"/>
-    <field name="more" id="7" type="uint8" description="1: the snapshot goes on in the next message"/>
+    <field name="more" id="7" type="uint8" description="1: the snapshot continues in the next message"/>
     <field name="reserved16" id="8" type="uint16"/>
     <group name="levels" id="9" dimensionType="groupSizeEncoding">
       <field name="price" id="10" type="int64"/>
@@ -944,7 +944,7 @@
       <field name="reserved16" id="15" type="uint16"/>
     </group>
   </sbe:message>
-  <sbe:message name="BookSnapshot" id="101" description="Orders in queue order, best level first, at symbolSequence">
+  <sbe:message name="BookSnapshot" id="101" description="The resting orders as of symbolSequence, best level first, in queue order">
     <field name="position" id="1" type="int64"/>
     <field name="symbolSequence" id="2" type="uint64"/>
     <field name="symbol" id="3" type="uint32"/>
@@ -963,16 +963,16 @@
   </sbe:message>
 
   <!-- ============================== transfers between clusters ============================== -->
-  <sbe:message name="TransferOut" id="23" description="Takes an amount from the free balance of the account in the header, for its wallet on another cluster. The answer has the transfer's number; numbers count for each target">
+  <sbe:message name="TransferOut" id="23" description="Debits the free balance of the account in the header, for transfer to its wallet on another cluster. The response has the transfer's number; each target has its own sequence of numbers">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="amount" id="2" type="int64"/>
     <field name="asset" id="3" type="uint32"/>
-    <field name="mayBeLess" id="4" type="uint8" description="1: if less is free, the transfer takes all that is free"/>
+    <field name="mayBeLess" id="4" type="uint8" description="1: transfer the whole free balance if it is less than the amount"/>
     <field name="reserved8" id="5" type="uint8"/>
     <field name="reserved16" id="6" type="uint16"/>
     <data name="target" id="7" type="varString" description="Name of the other cluster"/>
   </sbe:message>
-  <sbe:message name="TransferIn" id="24" description="Credits a transfer on the target, once and in the order of the numbers">
+  <sbe:message name="TransferIn" id="24" description="Credits a transfer on the target, exactly once and in number order">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="targetAccount" id="2" type="uint64"/>
     <field name="amount" id="3" type="int64"/>
@@ -980,43 +980,43 @@
     <field name="settled" id="5" type="uint64" description="The source has finished all transfers up to this number"/>
     <field name="asset" id="6" type="uint32"/>
     <field name="assetScale" id="7" type="uint8"/>
-    <field name="accountStatus" id="8" type="AccountStatus" description="On the source. An account that the target does not know begins with it"/>
+    <field name="accountStatus" id="8" type="AccountStatus" description="The account's status on the source. If the target has to create the account, it uses this status"/>
     <field name="reserved16" id="9" type="uint16"/>
     <field name="assetName" id="10" type="Name16"/>
     <data name="source" id="11" type="varString" description="Name of the source cluster"/>
   </sbe:message>
-  <sbe:message name="TransferDone" id="25" description="The target has credited the transfer: the source forgets it">
+  <sbe:message name="TransferDone" id="25" description="The target has credited the transfer, so the source deletes it">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="number" id="2" type="uint64"/>
     <data name="target" id="3" type="varString"/>
   </sbe:message>
-  <sbe:message name="TransferBack" id="26" description="The target has refused the transfer: the source returns the amount to the account">
+  <sbe:message name="TransferBack" id="26" description="The target has refused the transfer, so the source refunds the account">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="number" id="2" type="uint64"/>
     <data name="target" id="3" type="varString"/>
   </sbe:message>
-  <sbe:message name="TransferReport" id="51" description="Private, not numbered. Answer to the four commands of transfers. A BalanceUpdate with source 0 comes before it if the balance has changed">
+  <sbe:message name="TransferReport" id="51" description="Private, unsequenced. The response to the four transfer commands. If the balance changed, a BalanceUpdate with source 0 precedes it">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="number" id="3" type="uint64"/>
-    <field name="nextNumber" id="4" type="uint64" description="Answer to TransferIn: the number that the target expects next from this source"/>
+    <field name="nextNumber" id="4" type="uint64" description="In response to TransferIn, the number that the target expects next from this source"/>
     <field name="amount" id="5" type="int64"/>
     <field name="sentPosition" id="6" type="int64" description="Position of the TransferOut in the source's log; 0 on the target"/>
     <field name="sentTimeNs" id="7" type="int64" description="Time of the TransferOut; 0 on the target"/>
     <field name="asset" id="8" type="uint32"/>
     <field name="state" id="9" type="TransferState"/>
     <field name="reserved8" id="10" type="uint8"/>
-    <field name="reason" id="11" type="RejectReason" description="Why the target has refused it"/>
+    <field name="reason" id="11" type="RejectReason" description="Why the target refused the transfer"/>
     <data name="cluster" id="12" type="varString" description="The other cluster"/>
   </sbe:message>
-  <sbe:message name="FundsMissing" id="52" description="Private, not numbered, to the requesting session, before a Reject with the reason FUNDS_MISSING: how much the order needs in addition">
+  <sbe:message name="FundsMissing" id="52" description="Private, unsequenced, sent to the requesting session before a Reject with reason FUNDS_MISSING. It gives the order's shortfall">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="missing" id="3" type="int64"/>
     <field name="asset" id="4" type="uint32"/>
     <field name="reserved" id="5" type="uint32"/>
   </sbe:message>
-  <sbe:message name="OrderListReport" id="54" description="Private, not numbered, to all sessions of the account. A list of orders has begun, or all its orders have ended. Their ids follow each other from firstOrderId on">
+  <sbe:message name="OrderListReport" id="54" description="Private, unsequenced, sent to all of the account's sessions. An order list has started, or all its orders have ended. The order ids are consecutive, starting at firstOrderId">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="orderListId" id="3" type="uint64"/>
@@ -1032,7 +1032,7 @@
     <data name="secondClientOrderId" id="13" type="varString"/>
     <data name="thirdClientOrderId" id="14" type="varString"/>
   </sbe:message>
-  <sbe:message name="TransferRow" id="73" description="Answer to a Query for transfers: one that is open on the source, or one that the target has refused and the source has not settled">
+  <sbe:message name="TransferRow" id="73" description="Part of the response to a TRANSFERS query: a transfer that is open on the source, or that the target has refused and the source has not yet settled">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="number" id="3" type="uint64"/>
@@ -1047,24 +1047,24 @@
     <field name="assetName" id="12" type="Name16"/>
     <data name="cluster" id="13" type="varString"/>
   </sbe:message>
-  <sbe:message name="TransferPair" id="74" description="Answer to a Query for transfers: the numbers of this cluster and another one">
+  <sbe:message name="TransferPair" id="74" description="Part of the response to a TRANSFERS query: the transfer numbers between this cluster and one other">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="lastSent" id="3" type="uint64"/>
     <field name="settledSent" id="4" type="uint64" description="This cluster has finished all its transfers up to this number"/>
     <field name="lastReceived" id="5" type="uint64"/>
-    <field name="settledReceived" id="6" type="uint64" description="The other cluster had finished all up to this number, as last heard"/>
+    <field name="settledReceived" id="6" type="uint64" description="The other cluster had finished all its transfers up to this number when it last reported"/>
     <field name="openCount" id="7" type="uint32"/>
     <field name="refusedCount" id="8" type="uint32"/>
     <data name="cluster" id="9" type="varString"/>
   </sbe:message>
 
-  <!-- ============================== moves of symbols between clusters ============================== -->
-  <sbe:message name="MoveSymbol" id="27" description="A step of a move, on the source or on the target. EXPORT_AHEAD: copies are made while the source trades. EXPORT_SYMBOL freezes the symbol on the source. OPEN_IMPORTED opens it on the target, which decides the move. IMPORT_BACK: the target never opens it. EXPORT_BACK opens it on the source again. EXPORT_DONE: the source forgets its orders">
+  <!-- ============================== symbol migration between clusters ============================== -->
+  <sbe:message name="MoveSymbol" id="27" description="One step of a symbol migration, on the source or the target. EXPORT_AHEAD starts copying while the source still trades. EXPORT_SYMBOL freezes the symbol on the source. OPEN_IMPORTED opens it on the target, and is the commit point. IMPORT_BACK aborts on the target. EXPORT_BACK reopens the symbol on the source. EXPORT_DONE removes its orders from the source">
     <field name="header" id="1" type="CommandHeader"/>
-    <field name="number" id="2" type="uint64" description="Of the move. Each move of a symbol has a higher one"/>
-    <field name="hash" id="3" type="uint64" description="OPEN_IMPORTED: of all parts, as the source has answered to EXPORT_SYMBOL"/>
-    <field name="parts" id="4" type="uint32" description="OPEN_IMPORTED: how many there are"/>
+    <field name="number" id="2" type="uint64" description="The migration's number, which increases with each migration of the symbol"/>
+    <field name="hash" id="3" type="uint64" description="For OPEN_IMPORTED, the hash of all parts, from the source's response to EXPORT_SYMBOL"/>
+    <field name="parts" id="4" type="uint32" description="For OPEN_IMPORTED, the number of parts"/>
     <field name="symbol" id="5" type="uint32"/>
     <field name="step" id="6" type="MoveStep"/>
     <field name="reserved8" id="7" type="uint8"/>
@@ -1072,121 +1072,121 @@
     <field name="reserved32" id="9" type="uint32"/>
     <data name="cluster" id="10" type="varString" description="The other cluster"/>
   </sbe:message>
-  <sbe:message name="ImportChunk" id="28" description="The symbol's definition, its filters, or an open order, for the target. It replaces what came before">
+  <sbe:message name="ImportChunk" id="28" description="Delivers the symbol's definition, its filters or an open order to the target, replacing any earlier version">
     <field name="header" id="1" type="CommandHeader"/>
-    <field name="number" id="2" type="uint64" description="Of the move"/>
+    <field name="number" id="2" type="uint64" description="The migration's number"/>
     <field name="symbol" id="3" type="uint32"/>
-    <field name="copier" id="4" type="uint32" description="Who copies the symbol. Only the last one that has sent a definition may send other parts"/>
+    <field name="copier" id="4" type="uint32" description="Identifies the copier. Only the copier that sent the latest definition may send other parts"/>
     <field name="part" id="5" type="Part160"/>
   </sbe:message>
-  <sbe:message name="ImportAhead" id="29" description="A piece of a row of history, or the first result of a request, for the target of a move. Results may come in any order and again">
+  <sbe:message name="ImportAhead" id="29" description="Delivers a piece of a history row, or a request's original result, to the target of a migration. Results may arrive in any order, and more than once">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="symbol" id="2" type="uint32"/>
-    <field name="copier" id="3" type="uint32" description="As in ImportChunk, for history"/>
+    <field name="copier" id="3" type="uint32" description="As in ImportChunk; applies to history"/>
     <field name="part" id="4" type="Part160"/>
   </sbe:message>
-  <sbe:message name="MoveReport" id="53" description="Answer to the commands of moves: what this log says of the symbol after the command">
+  <sbe:message name="MoveReport" id="53" description="The response to the migration commands: the symbol's state in this log after the command">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
-    <field name="number" id="3" type="uint64" description="Of the symbol's last move in this log"/>
-    <field name="hash" id="4" type="uint64" description="FROZEN: of the parts"/>
-    <field name="parts" id="5" type="uint32" description="FROZEN: how many there are. COMING: how many were taken. AWAY: orders that are still to be removed"/>
+    <field name="number" id="3" type="uint64" description="The number of the symbol's last migration in this log"/>
+    <field name="hash" id="4" type="uint64" description="FROZEN: the hash of the parts"/>
+    <field name="parts" id="5" type="uint32" description="FROZEN: the number of parts. COMING: the parts accepted so far. AWAY: the orders that remain to be removed"/>
     <field name="symbol" id="6" type="uint32"/>
     <field name="role" id="7" type="SymbolRole"/>
     <field name="reserved8" id="8" type="uint8"/>
-    <field name="reason" id="9" type="RejectReason" description="Why a part was refused"/>
-    <field name="copier" id="10" type="uint32" description="COMING: who copies the symbol"/>
-    <field name="copied" id="11" type="int64" description="COMING: what the source had at this position of its log has arrived"/>
-    <data name="cluster" id="12" type="varString" description="The other cluster of that move"/>
+    <field name="reason" id="9" type="RejectReason" description="Why a part was rejected"/>
+    <field name="copier" id="10" type="uint32" description="COMING: the current copier"/>
+    <field name="copied" id="11" type="int64" description="COMING: the source's state up to this position of its log has arrived"/>
+    <data name="cluster" id="12" type="varString" description="The other cluster in that migration"/>
   </sbe:message>
-  <sbe:message name="SymbolPart" id="75" description="Answer to a Query for the parts of a symbol, or for the first results of requests. Also a piece of a row of history that has come from another cluster">
+  <sbe:message name="SymbolPart" id="75" description="Part of the response to a query for a symbol's parts or for stored request results. Also carries a piece of a history row that has arrived from another cluster">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
-    <field name="place" id="3" type="uint64" description="A Query with this number as afterOrderId goes on behind this row"/>
+    <field name="place" id="3" type="uint64" description="A Query with this value as afterOrderId resumes after this row"/>
     <field name="part" id="4" type="Part160"/>
   </sbe:message>
 
   <!-- ============================== perpetual contracts ============================== -->
-  <sbe:message name="SetContract" id="33" description="Makes a symbol without orders a perpetual contract, or gives a contract new terms. Its money is the quote asset, which must have the scale 8">
+  <sbe:message name="SetContract" id="33" description="Turns a symbol that has no orders into a perpetual contract, or changes a contract's spec. The contract settles in the quote asset, which must have scale 8">
     <field name="header" id="1" type="CommandHeader"/>
-    <field name="firstMark" id="2" type="int64" description="Until the index lives for the first time: in 1e-8 of the quote asset. Later it has no effect"/>
-    <field name="fundAccount" id="3" type="uint64" description="Id of a new account, which shows the trades of the contract's insurance fund. Later it has no effect"/>
+    <field name="firstMark" id="2" type="int64" description="The mark price until the first index is available, in 1e-8 of the quote asset. Ignored for an existing contract"/>
+    <field name="fundAccount" id="3" type="uint64" description="The id of a new account for the trades of the contract's insurance fund. Ignored for an existing contract"/>
     <field name="fundingInterest" id="4" type="int64" description="The funding rate while the premium is small, in 1e-8"/>
-    <field name="fundingCap" id="5" type="int64" description="The largest funding rate of either sign, in 1e-8"/>
+    <field name="fundingCap" id="5" type="int64" description="The maximum absolute funding rate, in 1e-8"/>
     <field name="symbol" id="6" type="uint32"/>
     <field name="liquidationFeePpm" id="7" type="int32"/>
-    <field name="fundingHours" id="8" type="uint16" description="Between two fundings; divides 24"/>
+    <field name="fundingHours" id="8" type="uint16" description="The funding interval in hours; must divide 24"/>
     <field name="reserved16" id="9" type="uint16"/>
     <field name="reserved32" id="10" type="uint32"/>
-    <field name="tiers" id="11" type="Tiers192" description="TierRows of src/protocol/contracts.h; zeros after the last one"/>
-    <field name="feeds" id="12" type="Feeds72" description="FeedRows of src/protocol/contracts.h; zeros after the last one"/>
+    <field name="tiers" id="11" type="Tiers192" description="TierRow records (src/protocol/contracts.h), padded with zeros"/>
+    <field name="feeds" id="12" type="Feeds72" description="FeedRow records (src/protocol/contracts.h), padded with zeros"/>
   </sbe:message>
-  <sbe:message name="PostPrice" id="34" description="What the feed, which is the account in the header, says about the price of a contract">
+  <sbe:message name="PostPrice" id="34" description="Posts a price for a contract's index. The account in the header identifies the feed">
     <field name="header" id="1" type="CommandHeader"/>
-    <field name="number" id="2" type="uint64" description="Above that of the feed's last price of this contract"/>
+    <field name="number" id="2" type="uint64" description="Must be above the number of this feed's previous price for the contract"/>
     <field name="feedTimeNs" id="3" type="int64"/>
     <field name="price" id="4" type="int64" description="In 1e-8 of the quote asset"/>
     <field name="symbol" id="5" type="uint32"/>
     <field name="reserved" id="6" type="uint32"/>
   </sbe:message>
-  <sbe:message name="ChangeHolding" id="35" description="Changes how the account holds contracts. LEVERAGE: value. MARGIN_TYPE: 1 is isolated, 0 cross. POSITION_MODE: 1 is hedge mode, 0 one-way mode. MARGIN: an amount for the isolated holding, or back from it. WALLET: an amount from the free balance into the futures wallet, or back. FUND: an amount from the futures wallet for the contract's insurance fund">
+  <sbe:message name="ChangeHolding" id="35" description="Changes the account's futures settings or margin; change determines the meaning of value. LEVERAGE: the leverage. MARGIN_TYPE: 1 for isolated, 0 for cross. POSITION_MODE: 1 for hedge mode, 0 for one-way mode. MARGIN: an amount to add to an isolated position (negative to remove). WALLET: an amount to transfer from the free balance to the futures wallet (negative for the reverse). FUND: an amount to pay from the futures wallet into the contract's insurance fund">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="value" id="2" type="int64"/>
-    <field name="symbol" id="3" type="uint32" description="POSITION_MODE and WALLET need none"/>
+    <field name="symbol" id="3" type="uint32" description="Not needed for POSITION_MODE and WALLET"/>
     <field name="change" id="4" type="HoldingChange"/>
     <field name="side" id="5" type="HoldingSide" description="Only for MARGIN"/>
     <field name="reserved16" id="6" type="uint16"/>
   </sbe:message>
-  <sbe:message name="DelistContract" id="36" description="Closes a contract for ever. For 30 minutes orders may only reduce holdings; then the engine closes them all at the mean index of this time">
+  <sbe:message name="DelistContract" id="36" description="Closes a contract permanently. The contract is reduce-only for 30 minutes, and then the engine closes all positions at the mean index price over that period">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="symbol" id="2" type="uint32"/>
     <field name="reserved" id="3" type="uint32"/>
   </sbe:message>
-  <sbe:message name="HoldingUpdate" id="58" description="Private, not numbered. A holding, or the futures wallet, after a change. Answer to ChangeHolding">
+  <sbe:message name="HoldingUpdate" id="58" description="Private, unsequenced. A position, or the futures wallet, after a change. Also the response to ChangeHolding">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
-    <field name="wallet" id="3" type="int64" description="The futures wallet without isolated margins"/>
-    <field name="quantity" id="4" type="int64" description="Below 0: short"/>
-    <field name="cost" id="5" type="int64" description="What the quantity was bought for, or sold for (below 0)"/>
+    <field name="wallet" id="3" type="int64" description="The futures wallet balance, excluding isolated margins"/>
+    <field name="quantity" id="4" type="int64" description="Negative for a short position"/>
+    <field name="cost" id="5" type="int64" description="The position's total entry value; negative for a short position"/>
     <field name="isolatedMargin" id="6" type="int64"/>
-    <field name="allIsolated" id="18" type="int64" description="The isolated margins of all holdings of the account"/>
-    <field name="profit" id="7" type="int64" description="Realised by the change"/>
-    <field name="amount" id="8" type="int64" description="What the change has brought besides: fees and transfers. Below 0: paid"/>
-    <field name="funding" id="14" type="int64" description="Funding that was booked with the change. Below 0: paid"/>
-    <field name="closedQuantity" id="15" type="int64" description="Of TAKEOVER, DELEVERAGING and DELISTING; below 0: it was short"/>
-    <field name="closedNotional" id="16" type="int64" description="For which it was closed"/>
-    <field name="tradeId" id="17" type="uint64" description="Of TRADE"/>
+    <field name="allIsolated" id="18" type="int64" description="The total isolated margin of all the account's positions"/>
+    <field name="profit" id="7" type="int64" description="The PnL realised by this change"/>
+    <field name="amount" id="8" type="int64" description="Fees and transfers in this change; negative if paid"/>
+    <field name="funding" id="14" type="int64" description="Funding booked with this change; negative if paid"/>
+    <field name="closedQuantity" id="15" type="int64" description="The quantity closed by TAKEOVER, DELEVERAGING or DELISTING; negative for a short position"/>
+    <field name="closedNotional" id="16" type="int64" description="The notional at which that quantity was closed"/>
+    <field name="tradeId" id="17" type="uint64" description="Set for TRADE"/>
     <field name="leverage" id="9" type="int32"/>
     <field name="change" id="10" type="HoldingChange"/>
     <field name="side" id="11" type="HoldingSide"/>
     <field name="isIsolated" id="12" type="uint8"/>
     <field name="isHedged" id="13" type="uint8" description="The account's position mode"/>
-    <data name="totals" id="19" type="varString" description="Since rules 7: the profits that the holding has realised since it was opened, without fees and funding (int64). If that is 0 it is left out, together with its length byte"/>
+    <data name="totals" id="19" type="varString" description="Since rules 7, the position's realised PnL since it was opened, excluding fees and funding (int64). If the total is 0, the field is omitted, including its length byte"/>
   </sbe:message>
-  <sbe:message name="MarkPrice" id="59" description="Public, not numbered, once a second. Prices and rates in 1e-8">
+  <sbe:message name="MarkPrice" id="59" description="Public, unsequenced, sent once per second. Prices and rates are in 1e-8">
     <field name="header" id="1" type="EventHeader"/>
     <field name="mark" id="2" type="int64"/>
-    <field name="index" id="3" type="int64" description="0: there was none yet"/>
-    <field name="fundingRate" id="4" type="int64" description="The last one"/>
-    <field name="nextFundingRate" id="5" type="int64" description="What the next one will be if the premium stays as it was on average"/>
+    <field name="index" id="3" type="int64" description="0 if there has been no index yet"/>
+    <field name="fundingRate" id="4" type="int64" description="The last funding rate"/>
+    <field name="nextFundingRate" id="5" type="int64" description="The estimated next funding rate, assuming that the average premium stays the same"/>
     <field name="nextFundingNs" id="6" type="int64"/>
-    <field name="premium" id="11" type="int64" description="The sample of this second, if it has one"/>
-    <field name="openInterest" id="12" type="int64" description="The quantity of all long holdings"/>
-    <field name="fundEquity" id="13" type="int64" description="Of the contract's insurance fund, at the mark"/>
-    <field name="fundQuantity" id="14" type="int64" description="What the fund has taken over and still holds; below 0: short"/>
-    <field name="isStale" id="7" type="uint8" description="1: too few feeds live, so nobody is liquidated, and orders may only reduce holdings"/>
+    <field name="premium" id="11" type="int64" description="This second's premium sample, if there is one"/>
+    <field name="openInterest" id="12" type="int64" description="The total quantity of all long positions"/>
+    <field name="fundEquity" id="13" type="int64" description="The equity of the contract's insurance fund at the mark price"/>
+    <field name="fundQuantity" id="14" type="int64" description="The insurance fund's remaining position from takeovers; negative for a short position"/>
+    <field name="isStale" id="7" type="uint8" description="1: too few feeds are live, so liquidations are paused and orders may only reduce positions"/>
     <field name="isFunded" id="8" type="uint8" description="1: fundingRate was due in this second"/>
     <field name="hasPremium" id="9" type="uint8"/>
-    <field name="isBehind" id="15" type="uint8" description="1: the liquidations of the second before were not finished in it"/>
+    <field name="isBehind" id="15" type="uint8" description="1: the previous second's liquidations did not finish within that second"/>
     <field name="reserved32" id="10" type="uint32"/>
   </sbe:message>
-  <sbe:message name="ContractDefinition" id="60" description="The terms of a perpetual contract, after its SymbolDefinition. Answer to SetContract and DelistContract">
+  <sbe:message name="ContractDefinition" id="60" description="A perpetual contract's spec, sent after its SymbolDefinition. Also the response to SetContract and DelistContract">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="fundAccount" id="3" type="uint64"/>
     <field name="fundingInterest" id="4" type="int64"/>
     <field name="fundingCap" id="5" type="int64"/>
-    <field name="closesNs" id="6" type="int64" description="When a delisted contract is closed; 0: it is not delisted"/>
+    <field name="closesNs" id="6" type="int64" description="When a delisted contract closes; 0 if it is not delisted"/>
     <field name="symbol" id="7" type="uint32"/>
     <field name="liquidationFeePpm" id="8" type="int32"/>
     <field name="fundingHours" id="9" type="uint16"/>
@@ -1195,26 +1195,26 @@
     <field name="tiers" id="12" type="Tiers192"/>
     <field name="feeds" id="13" type="Feeds72"/>
   </sbe:message>
-  <sbe:message name="PricePosted" id="61" description="Private, not numbered. Answer to PostPrice">
+  <sbe:message name="PricePosted" id="61" description="Private, unsequenced. The response to PostPrice">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="number" id="3" type="uint64"/>
   </sbe:message>
-  <sbe:message name="MarginCall" id="62" description="Private, not numbered. The equity of a holding's scope has fallen to 5/4 of its maintenance margin. One for each holding of the scope">
+  <sbe:message name="MarginCall" id="62" description="Private, unsequenced. A margin group's equity has fallen to 5/4 of its maintenance margin. One is sent for each position in the group">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
-    <field name="wallet" id="3" type="int64" description="The futures wallet without isolated margins"/>
-    <field name="quantity" id="4" type="int64" description="Below 0: short"/>
+    <field name="wallet" id="3" type="int64" description="The futures wallet balance, excluding isolated margins"/>
+    <field name="quantity" id="4" type="int64" description="Negative for a short position"/>
     <field name="isolatedMargin" id="5" type="int64"/>
     <field name="mark" id="6" type="int64"/>
-    <field name="profit" id="7" type="int64" description="Not realised"/>
+    <field name="profit" id="7" type="int64" description="Unrealised PnL"/>
     <field name="maintenanceMargin" id="8" type="int64"/>
     <field name="side" id="9" type="HoldingSide"/>
     <field name="isIsolated" id="10" type="uint8"/>
     <field name="reserved16" id="11" type="uint16"/>
     <field name="reserved32" id="12" type="uint32"/>
   </sbe:message>
-  <sbe:message name="HoldingRow" id="76" description="Answer to a Query for holdings: what the account has of a contract on one side, and what this means at the mark. Amounts and prices in 1e-8 of the quote asset">
+  <sbe:message name="HoldingRow" id="76" description="Part of the response to a HOLDINGS query: the account's position on one side of a contract, valued at the mark price. Amounts and prices are in 1e-8 of the quote asset">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="quantity" id="3" type="int64"/>
@@ -1222,25 +1222,25 @@
     <field name="averagePrice" id="5" type="int64"/>
     <field name="isolatedMargin" id="6" type="int64"/>
     <field name="mark" id="7" type="int64"/>
-    <field name="value" id="8" type="int64" description="At the mark; below 0: short"/>
-    <field name="profit" id="9" type="int64" description="Not realised"/>
-    <field name="initialMargin" id="10" type="int64" description="Of the holding without orders"/>
+    <field name="value" id="8" type="int64" description="The notional at the mark price; negative for a short position"/>
+    <field name="profit" id="9" type="int64" description="Unrealised PnL"/>
+    <field name="initialMargin" id="10" type="int64" description="The position's initial margin, excluding open orders"/>
     <field name="orderMargin" id="11" type="int64"/>
     <field name="maintenanceMargin" id="12" type="int64"/>
-    <field name="liquidationPrice" id="13" type="int64" description="0: there is none"/>
-    <field name="openBuys" id="14" type="int64" description="Notional of open orders that may open or increase a holding"/>
+    <field name="liquidationPrice" id="13" type="int64" description="0 if there is none"/>
+    <field name="openBuys" id="14" type="int64" description="The notional of open buy orders that may open or increase a position"/>
     <field name="openSells" id="15" type="int64"/>
     <field name="leverage" id="16" type="int32"/>
     <field name="side" id="17" type="HoldingSide"/>
     <field name="isIsolated" id="18" type="uint8"/>
-    <field name="deleveragingRank" id="19" type="uint8" description="0 to 4: how near the holding is to those that would be deleveraged first"/>
+    <field name="deleveragingRank" id="19" type="uint8" description="The position's rank in the auto-deleveraging queue, from 0 to 4 (deleveraged first)"/>
     <field name="reserved8" id="20" type="uint8"/>
   </sbe:message>
-  <sbe:message name="FuturesWalletRow" id="77" description="Answer to a Query for holdings: the account's futures wallet, in the asset of all contracts">
+  <sbe:message name="FuturesWalletRow" id="77" description="Part of the response to a HOLDINGS query: the account's futures wallet, in the settlement asset of all contracts">
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
-    <field name="wallet" id="3" type="int64" description="Without isolated margins"/>
-    <field name="available" id="4" type="int64" description="For new orders"/>
+    <field name="wallet" id="3" type="int64" description="The balance, excluding isolated margins"/>
+    <field name="available" id="4" type="int64" description="The balance available for new orders"/>
     <field name="withdrawable" id="5" type="int64"/>
     <field name="asset" id="6" type="uint32"/>
     <field name="isHedged" id="7" type="uint8"/>

@@ -1,4 +1,4 @@
-// Functions that all sample messages use.
+// Helpers shared by all sample messages.
 #pragma once
 
 #include "base/limits.h"
@@ -20,7 +20,7 @@ SampleMessage Make(const char* name, Fill&& fill) {
   return sample;
 }
 
-// As a client sends it: the gateway overwrites everything except the request id.
+// Fills the header as a client would: the gateway overwrites everything except the request id.
 inline void FillCommandHeader(sbe::CommandHeader& header) {
   header.originNode(0).flags(0).reserved(0).originSession(0);
   header.requestIdHigh(0x0123456789abcdef).requestIdLow(0xfedcba9876543210);

@@ -17,7 +17,7 @@ namespace {
 
 using boost::property_tree::ptree;
 
-// Small, so that a row shows the bytes of a number, but not all 32 bytes of a challenge.
+// Rows show values up to this size: any number, but not a 32-byte challenge.
 constexpr std::size_t kValueBytes = 8;
 
 std::string Attribute(const ptree& node, const char* name) {
@@ -37,7 +37,7 @@ std::uint64_t LittleEndian(std::span<const std::byte> bytes) {
   return value;
 }
 
-// A paragraph in lines of at most kLineLength characters, broken at blanks.
+// Wraps a paragraph at spaces, into lines of at most kLineLength characters.
 std::string Paragraph(std::string text) {
   constexpr std::size_t kLineLength = 120;
   for (std::size_t line = 0; text.size() - line > kLineLength;) {
@@ -52,11 +52,11 @@ std::string Paragraph(std::string text) {
 }
 
 std::string HexDump(std::span<const std::byte> bytes) {
-  constexpr std::size_t kBytesInLine = 16;
+  constexpr std::size_t kBytesPerLine = 16;
   std::string text = "```\n";
-  for (std::size_t at = 0; at < bytes.size(); at += kBytesInLine) {
+  for (std::size_t at = 0; at < bytes.size(); at += kBytesPerLine) {
     text += fmt::format("{:4}:", at);
-    for (std::size_t i = at; i < std::min(at + kBytesInLine, bytes.size()); ++i) {
+    for (std::size_t i = at; i < std::min(at + kBytesPerLine, bytes.size()); ++i) {
       text += fmt::format("{}{:02x}", i % 8 == 0 && i != at ? "  " : " ",
                           std::to_integer<unsigned>(bytes[i]));
     }
@@ -95,7 +95,7 @@ MessageTables::MessageTables(const std::string& schema_path) {
     }
     types_[Attribute(node, "name")] = std::move(type);
   }
-  const auto field_of = [](const ptree& node) {
+  const auto to_field = [](const ptree& node) {
     return Field{Attribute(node, "name"), Attribute(node, "type"), Attribute(node, "description")};
   };
   for (const auto& [tag, node] : schema) {
@@ -107,14 +107,14 @@ MessageTables::MessageTables(const std::string& schema_path) {
     message.description = Attribute(node, "description");
     for (const auto& [part_tag, part] : node) {
       if (part_tag == "field") {
-        message.fields.push_back(field_of(part));
+        message.fields.push_back(to_field(part));
       } else if (part_tag == "data") {
-        message.data.push_back(field_of(part));
+        message.data.push_back(to_field(part));
       } else if (part_tag == "group") {
         Group group{Attribute(part, "name"), {}};
         for (const auto& [field_tag, field] : part) {
           if (field_tag == "field") {
-            group.fields.push_back(field_of(field));
+            group.fields.push_back(to_field(field));
           }
         }
         message.groups.push_back(std::move(group));
@@ -148,8 +148,8 @@ std::size_t MessageTables::SizeOf(const std::string& type_name) const {
   return bytes;
 }
 
-std::string MessageTables::ValueOf(const std::string& type_name,
-                                   std::span<const std::byte> bytes) const {
+std::string MessageTables::FormatValue(const std::string& type_name,
+                                       std::span<const std::byte> bytes) const {
   const auto found = types_.find(type_name);
   if (found != types_.end() && found->second.primitive == "char") {
     std::string text(reinterpret_cast<const char*>(bytes.data()), bytes.size());
@@ -167,14 +167,14 @@ std::string MessageTables::ValueOf(const std::string& type_name,
              : std::to_string(static_cast<std::int64_t>(value));
 }
 
-std::string MessageTables::RowsOf(const std::vector<Field>& fields,
-                                  std::span<const std::byte> message, std::size_t& at) const {
+std::string MessageTables::RenderRows(const std::vector<Field>& fields,
+                                      std::span<const std::byte> message, std::size_t& at) const {
   std::string rows;
   for (const Field& field : fields) {
     const std::size_t bytes = SizeOf(field.type);
     std::string value;
     if (at + bytes <= message.size()) {
-      value = ValueOf(field.type, message.subspan(at, bytes));
+      value = FormatValue(field.type, message.subspan(at, bytes));
     }
     rows += fmt::format("| {} | {} | {} | {} | {} |\n", kFrameHeaderBytes + at, bytes, field.name,
                         field.type, value);
@@ -204,14 +204,14 @@ std::string MessageTables::Render(std::string_view name, std::span<const std::by
     }
   }
   text += HexDump(framed);
-  text += "| offset | bytes | field | type | here |\n|---:|---:|---|---|---|\n";
+  text += "| offset | bytes | field | type | sample |\n|---:|---:|---|---|---|\n";
   const MessageHeaderView header = ReadMessageHeader(message);
   text += fmt::format("| 0 | 6 | | frame header | length {}, encoding 0xEB50 |\n", framed.size());
   text +=
       fmt::format("| 6 | 8 | | messageHeader | block {}, template {}, schema {}, version {} |\n",
                   header.block_length, header.template_id, header.schema_id, header.version);
   std::size_t at = kMessageHeaderBytes;
-  text += RowsOf(layout.fields, message, at);
+  text += RenderRows(layout.fields, message, at);
   if (at != kMessageHeaderBytes + header.block_length || header.template_id != layout.id) {
     problems_.push_back(fmt::format("{}: block of {} bytes, schema says {}", name,
                                     header.block_length, at - kMessageHeaderBytes));
@@ -223,12 +223,12 @@ std::string MessageTables::Render(std::string_view name, std::span<const std::by
                         count);
     at += 4;
     for (std::uint64_t i = 0; i < count; ++i) {
-      text += RowsOf(group.fields, message, at);
+      text += RenderRows(group.fields, message, at);
     }
   }
   for (const Field& field : layout.data) {
-    if (at == message.size()) {  // only the last ones may be missing
-      text += fmt::format("| {} | 0 | {} | {} | left out |\n", kFrameHeaderBytes + at, field.name,
+    if (at == message.size()) {  // only trailing fields may be omitted
+      text += fmt::format("| {} | 0 | {} | {} | omitted |\n", kFrameHeaderBytes + at, field.name,
                           field.type);
       continue;
     }

@@ -22,7 +22,7 @@ class MessageTables {
   // bytes do not match.
   [[nodiscard]] std::string Render(std::string_view name, std::span<const std::byte> message);
 
-  // Returns Markdown: the table of a composite's fields, with offsets from its own start.
+  // Returns Markdown: the table of a composite's fields, with offsets relative to the composite.
   [[nodiscard]] std::string RenderComposite(std::string_view name) const;
   // Returns Markdown: the values of an enum.
   [[nodiscard]] std::string RenderEnum(std::string_view name) const;
@@ -38,10 +38,10 @@ class MessageTables {
     std::string description;
   };
   struct Type {
-    std::string primitive;                        // of a type or an enum; empty for a composite
-    std::size_t count = 1;                        // elements of an array
-    std::map<std::uint64_t, std::string> values;  // of an enum
-    std::vector<Field> members;                   // of a composite
+    std::string primitive;                        // empty for a composite
+    std::size_t count = 1;                        // array length
+    std::map<std::uint64_t, std::string> values;  // enums only
+    std::vector<Field> members;                   // composites only
   };
   struct Group {
     std::string name;
@@ -56,10 +56,10 @@ class MessageTables {
   };
 
   [[nodiscard]] std::size_t SizeOf(const std::string& type) const;
-  [[nodiscard]] std::string ValueOf(const std::string& type,
-                                    std::span<const std::byte> bytes) const;
-  [[nodiscard]] std::string RowsOf(const std::vector<Field>& fields,
-                                   std::span<const std::byte> message, std::size_t& at) const;
+  [[nodiscard]] std::string FormatValue(const std::string& type,
+                                        std::span<const std::byte> bytes) const;
+  [[nodiscard]] std::string RenderRows(const std::vector<Field>& fields,
+                                       std::span<const std::byte> message, std::size_t& at) const;
 
   std::map<std::string, Type, std::less<>> types_;
   std::map<std::string, Message, std::less<>> messages_;

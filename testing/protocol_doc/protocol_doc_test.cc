@@ -1,5 +1,5 @@
-// docs/protocol.md must show what the codecs write. Each generated part stands between "<!-- begin
-// NAME -->" and "<!-- end NAME -->".
+// docs/protocol.md must show what the codecs write. Each generated part is enclosed in
+// "<!-- begin NAME -->" and "<!-- end NAME -->".
 #include <gtest/gtest.h>
 
 #include <cstdlib>
@@ -22,7 +22,7 @@
 namespace lockstep {
 namespace {
 
-const std::string kPage = testing_support::SourceDirectory() + "/docs/protocol.md";
+const std::string kDocument = testing_support::SourceDirectory() + "/docs/protocol.md";
 const std::string kSchema = testing_support::SourceDirectory() + "/schema/lockstep.xml";
 // Messages that only occur in the log or in a ring, so clients never receive them.
 const std::set<std::string> kNotOnTheWire = {
@@ -46,16 +46,17 @@ std::string RenderAll(MessageTables& tables, const std::vector<SampleMessage>& s
   return text;
 }
 
-// Replaces the text between the marks. Returns an empty text if the marks are missing.
-std::string WithPart(const std::string& page, const std::string& name, const std::string& text) {
+// Replaces the text between the markers. Returns an empty string if the markers are missing.
+std::string ReplacePart(const std::string& document, const std::string& name,
+                        const std::string& text) {
   const std::string begin = "<!-- begin " + name + " -->\n";
   const std::string end = "<!-- end " + name + " -->\n";
-  const std::size_t from = page.find(begin);
-  const std::size_t to = page.find(end);
+  const std::size_t from = document.find(begin);
+  const std::size_t to = document.find(end);
   if (from == std::string::npos || to == std::string::npos || to < from) {
     return {};
   }
-  return page.substr(0, from + begin.size()) + text + page.substr(to);
+  return document.substr(0, from + begin.size()) + text + document.substr(to);
 }
 
 TEST(ProtocolDoc, ShowsTheBytesThatTheCodecsWrite) {
@@ -85,28 +86,28 @@ TEST(ProtocolDoc, ShowsTheBytesThatTheCodecsWrite) {
   }
   EXPECT_EQ(shown, expected);
 
-  const std::string page = ReadFile(kPage);
-  ASSERT_FALSE(page.empty()) << kPage << " cannot be read";
-  std::string fresh = page;
+  const std::string document = ReadFile(kDocument);
+  ASSERT_FALSE(document.empty()) << kDocument << " cannot be read";
+  std::string fresh = document;
   for (const auto& [name, text] : parts) {
-    fresh = WithPart(fresh, name, text);
+    fresh = ReplacePart(fresh, name, text);
     ASSERT_FALSE(fresh.empty()) << "docs/protocol.md has no part \"" << name << "\"";
   }
   if (std::getenv("LOCKSTEP_WRITE_DOCS") != nullptr) {
-    std::ofstream(kPage, std::ios::binary | std::ios::trunc) << fresh;
+    std::ofstream(kDocument, std::ios::binary | std::ios::trunc) << fresh;
     return;
   }
-  EXPECT_TRUE(fresh == page)
+  EXPECT_TRUE(fresh == document)
       << "docs/protocol.md differs from the codecs: run this test with LOCKSTEP_WRITE_DOCS=1";
 }
 
-TEST(ProtocolDoc, LogonExampleHasTheMacOfTheLogonShown) {
+TEST(ProtocolDoc, LogonExampleMatchesTheSampleMac) {
   for (const SampleMessage& sample : SampleSessionMessages()) {
     if (sample.name == "Logon") {
       auto logon = Decode<sbe::Logon>(sample.bytes);
       const std::string mac =
           HexEncode(std::as_bytes(std::span(logon.mac(), sbe::Logon::macLength())));
-      EXPECT_NE(ReadFile(kPage).find("# " + mac + "\n"), std::string::npos) << mac;
+      EXPECT_NE(ReadFile(kDocument).find("# " + mac + "\n"), std::string::npos) << mac;
       return;
     }
   }
@@ -114,19 +115,19 @@ TEST(ProtocolDoc, LogonExampleHasTheMacOfTheLogonShown) {
 }
 
 TEST(ProtocolDoc, ExplainsEveryErrorAndReason) {
-  const std::string page = ReadFile(kPage);
+  const std::string document = ReadFile(kDocument);
   for (unsigned value = 1;; ++value) {
     const auto error = static_cast<sbe::SessionError::Value>(value);
     if (value > sbe::SessionError::OUTCOME_UNKNOWN) {
       break;
     }
     const std::string row = "| " + std::to_string(value) + " | " + sbe::SessionError::c_str(error);
-    EXPECT_NE(page.find(row + " |"), std::string::npos) << row;
+    EXPECT_NE(document.find(row + " |"), std::string::npos) << row;
   }
   for (unsigned value = 1; value <= sbe::RejectReason::SYMBOL_MOVES; ++value) {
     const auto reason = static_cast<sbe::RejectReason::Value>(value);
     const std::string row = "| " + std::to_string(value) + " | " + sbe::RejectReason::c_str(reason);
-    EXPECT_NE(page.find(row + " |"), std::string::npos) << row;
+    EXPECT_NE(document.find(row + " |"), std::string::npos) << row;
   }
 }
 

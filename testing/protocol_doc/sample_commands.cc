@@ -31,7 +31,7 @@
 namespace lockstep {
 namespace {
 
-// One of the two sales that protect a position.
+// One of the two sell orders that protect a position.
 void FillListed(sbe::ListedOrder& order, sbe::OrderType::Value type, std::int64_t price,
                 std::int64_t stop_price) {
   order.price(price).quantity(150'000).stopPrice(stop_price).displayQuantity(0).trailingDelta(0);

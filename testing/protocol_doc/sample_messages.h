@@ -1,5 +1,5 @@
-// One sample of each message that clients send or receive, encoded with the generated codecs. For
-// docs/protocol.md, and as seeds for the fuzzers.
+// One sample of each message that clients send or receive, encoded with the generated codecs. The
+// samples appear in docs/protocol.md and seed the fuzzers.
 #pragma once
 
 #include <cstddef>
@@ -10,11 +10,11 @@ namespace lockstep {
 
 struct SampleMessage {
   std::string name;              // as in the schema
-  std::vector<std::byte> bytes;  // with its message header
+  std::vector<std::byte> bytes;  // including the message header
 };
 
 std::vector<SampleMessage> SampleCommands();         // also Query
-std::vector<SampleMessage> SampleEvents();           // also the answers to queries
+std::vector<SampleMessage> SampleEvents();           // also query responses
 std::vector<SampleMessage> SampleSessionMessages();  // also subscriptions
 std::vector<SampleMessage> SampleMarketData();
 
