@@ -1,4 +1,4 @@
-// The steps of moves of symbols between clusters: docs/matching.md, "Moves of symbols".
+// The steps of moves of symbols between clusters: docs/matching.md, "Symbol migration".
 //
 // A symbol that is not open here has the status CLOSED, so all commands refuse it as before. Refuse
 // then gives the reason SYMBOL_MOVES, and the status from before the move waits in the SymbolMove.

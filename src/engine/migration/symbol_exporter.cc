@@ -1,4 +1,4 @@
-// What a cluster tells of a symbol that moves to another one: docs/matching.md, "Moves of symbols".
+// What a cluster tells of a symbol that moves to another one: docs/matching.md, "Symbol migration".
 #include <algorithm>
 #include <array>
 #include <cstring>

@@ -1,4 +1,4 @@
-// Takes the parts of a symbol that comes from another cluster: docs/matching.md, "Moves of symbols".
+// Takes the parts of a symbol that comes from another cluster: docs/matching.md, "Symbol migration".
 //
 // The source may still trade the symbol, so parts come again when they have changed. OpenImported
 // checks the result as a whole.

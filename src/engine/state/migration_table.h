@@ -1,5 +1,5 @@
 // What this log says of the symbols that have moved between clusters, or are moving. The rules are in
-// docs/matching.md, "Moves of symbols".
+// docs/matching.md, "Symbol migration".
 //
 // Shape: a record for each symbol that a move has ever named, in the order of their first use. There
 // are few, so they have no index.
