@@ -158,7 +158,7 @@ void PrintTable(const RestBenchArguments& arguments, const std::vector<Pair>& pa
     fmt::print("{:<22}{:>12.2f} us in trading loops, {:.2f} us in all threads\n",
                "  CPU time/order", pair.trading_us, pair.all_us);
   }
-  fmt::print("median of the ratios: {:.2f} (target: at least 0.50)\n", MedianRatio(pairs));
+  fmt::print("median of the ratios: {:.2f}\n", MedianRatio(pairs));
 }
 
 void PrintJson(const RestBenchArguments& arguments, const std::vector<Pair>& pairs) {

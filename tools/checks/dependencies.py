@@ -1,76 +1,110 @@
 #!/usr/bin/env python3
-"""Dependencies point one way: this table defines which folder of src/ may include which other
-(ARCHITECTURE.md shows it)."""
+"""Dependencies point one way: these tables define which folder of src/ may include which other. ARCHITECTURE.md shows the same order."""
 
+import os
 import sys
 
 from common import finish, includes, read, walk, without_comments
 
-# A folder may include itself and the folders listed here. `sub/folder` takes precedence over `sub`.
-ALLOWED = {
-    "base": set(),
-    "net": {"base"},
-    "net/web": {"base", "net"},
-    "pages": {"net"},
-    "protocol": {"base", "net"},
-    "engine": {"base", "protocol"},
-    "sequencer": {"base", "protocol"},
-    "sequencer/members": {"base", "protocol", "client"},
-    "auth": {"base", "net", "protocol"},
-    "auth/feed": {"base", "net", "protocol", "auth", "client"},
-    "auth_service": {"base", "net", "net/web", "protocol", "auth", "auth/feed", "audit", "store", "gateway"},
-    "audit": {"base"},
-    "market_data": {"base", "protocol"},
-    "history": {"base", "protocol"},
-    "client": {"base", "net", "protocol"},
-    "client_sdk": {"base", "net", "protocol", "client", "routing"},
-    "routing": {"base", "net", "protocol", "client"},
-    "gateway": {"base", "net", "net/web", "protocol", "audit", "auth", "market_data", "history", "routing"},
-    "relay": {"base", "net", "protocol", "routing", "gateway"},
-    "edge": {"base", "net", "protocol", "routing", "relay", "market_data", "gateway", "client"},
-    "coordinator": {"base", "net", "net/web", "protocol", "routing", "relay", "store", "auth", "audit", "gateway", "sequencer/members", "client"},
-    "etcd": {"base", "net", "protocol", "client"},
-    "store": {"base", "etcd"},
-    "traffic": {"base", "protocol", "auth", "client"},
-    "feeder": {"base", "net", "protocol", "client", "traffic"},
-    "backup": {"base", "protocol", "client"},
-    "planning": {"base", "net/web", "protocol", "engine", "client"},
-    "node": {"base", "net", "net/web", "protocol", "engine", "sequencer", "sequencer/members", "audit", "auth", "auth/feed", "auth_service", "market_data",
-             "pages", "gateway", "history", "routing", "relay", "edge", "coordinator", "client", "store", "backup"},
-    "apps": {"base", "net", "net/web", "protocol", "engine", "sequencer", "sequencer/members", "audit", "auth", "auth_service", "market_data", "routing", "client",
-             "store", "traffic", "feeder", "backup", "planning", "node"},
+# Each library, and the libraries that it may include besides base. Those must stand above it.
+LIBRARIES = {
+    "base": "",
+    "net": "",
+    "net/web": "net",
+    "pages": "net",
+    "protocol": "",
+    "engine": "protocol",
+    "sequencer": "protocol",
+    "sequencer/journal": "protocol sequencer",
+    "sequencer/simulated": "protocol sequencer",
+    "sequencer/aeron": "protocol sequencer",
+    "auth": "net protocol",
+    "audit": "",
+    "market_data": "protocol",
+    "market_data/streams": "protocol market_data",
+    "history": "protocol",
+    "client": "net protocol",
+    "sequencer/members": "protocol client",
+    "auth/feed": "net protocol auth client",
+    "etcd": "net protocol auth client",
+    "store": "etcd",
+    "routing": "net protocol client",
+    "client_sdk": "net protocol client routing",
+    "gateway": "protocol auth",
+    "gateway/sbe": "net protocol auth audit market_data routing gateway",
+    "gateway/streams": "net protocol market_data routing gateway",
+    "gateway/api": "net protocol auth history routing gateway",
+    "gateway/rate_limit": "net net/web protocol gateway gateway/api",
+    "gateway/binance": "net protocol auth market_data market_data/streams history routing gateway gateway/streams gateway/api gateway/rate_limit",
+    "gateway/admin": "net protocol auth audit history routing gateway gateway/api",
+    "auth_service": "net protocol auth audit auth/feed store gateway gateway/api",
+    "relay": "net routing gateway/api",
+    "edge": "net protocol market_data client routing gateway/streams gateway/api gateway/rate_limit relay",
+    "coordinator": "net net/web protocol auth audit client sequencer/members store routing gateway/api gateway/admin relay",
+    "backup": "protocol client",
+    "planning": "net/web protocol engine",
+    "traffic": "protocol auth client",
+    "feeder": "net protocol client traffic",
+    "node": "net net/web pages protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
+            "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
+            "auth_service relay edge coordinator backup",
+    "apps": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
+            "auth_service backup planning traffic feeder node",
+}
+# The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
+# each other. Tests may include every layer of their library.
+LAYERS = {
+    "base": ". os threads",
+    "net": "tls . client",
+    "protocol": ". text",
+    "engine": "ENGINE",
+    "sequencer/aeron": "jvm election|recording .",
+    "auth": "crypto .",
+    "market_data/streams": "market .",
+    "history": "api store folds .",
+    "client": ". rest",
+    "gateway/binance": "common spot|futures .",
+    "gateway/admin": "actions .",
+    "auth_service": ". http",
+    "traffic": ". replay",
+    "node": "config|metrics cluster|services recovery .",
+    "apps": "common . admin|top cluster",
 }
 # The generated codecs belong to protocol, and the public SDK headers to client.
-ALIASES = {"lockstep_sbe": "protocol", "lockstep": "client"}
-# Only *_test.cc and *_for_test files may also use the helpers of testing/.
-TEST_ONLY = {"testing"}
+ALIASES = {"lockstep_sbe": "protocol", "lockstep_sbe/text_form": "protocol", "lockstep": "client"}
+TEST_FILES = ("_test.cc", "_for_test.h")
+
+# The library and the layer of each folder.
+FOLDERS = {os.path.normpath(f"{library}/{name}"): (library, level)
+           for library in LIBRARIES for level, layer in enumerate(LAYERS.get(library, ".").split()) for name in layer.split("|")}
 
 
-def room_of(parts):
-    """Returns the folder of a path or an include within src/, which is given as a list of its
-    parts."""
-    return "/".join(parts[:2]) if "/".join(parts[:2]) in ALLOWED else parts[0]
+def may_include(folder: str, target: str, is_test: bool) -> bool:
+    if target not in FOLDERS:
+        return is_test and target.split("/")[0] == "testing"
+    (library, level), (target_library, target_level) = FOLDERS[folder], FOLDERS[target]
+    if target_library != library:
+        return target_library in ("base", *LIBRARIES[library].split())
+    return is_test or target == folder or target_level < level
 
 
-def check(root):
-    findings = []
-    files = [p for p in walk(root, "src") if p.endswith((".h", ".cc"))]
+def check(root: str) -> tuple[list[str], int]:
+    order = list(LIBRARIES)
+    findings = [f"tools/checks/dependencies.py:1: {library} may include {other}, which does not stand above it"
+                for place, library in enumerate(order) for other in LIBRARIES[library].split() if other not in order[:place]]
+    files = [path for path in walk(root, "src") if path.endswith((".h", ".cc"))]
     for path in files:
-        room = room_of(path.split("/")[1:])
-        if room not in ALLOWED:
-            findings.append(f"{path}:1: the room src/{room} is not in tools/checks/dependencies.py")
+        folder = os.path.dirname(path).removeprefix("src/")
+        if folder not in FOLDERS:
+            findings.append(f"{path}:1: the folder src/{folder} is not in tools/checks/dependencies.py")
             continue
-        allowed = ALLOWED[room] | {room}
-        if path.endswith(("_test.cc", "_for_test.cc", "_for_test.h")):
-            allowed = allowed | TEST_ONLY
         for line, name, quoted in includes(without_comments(read(root, path))):
-            top = room_of(name.split("/"))
-            target = ALIASES.get(top, top)
-            known = target in ALLOWED or target in TEST_ONLY or target == "bench"
-            if known and "/" in name and target not in allowed:
-                findings.append(f"{path}:{line}: src/{room} must not know {name}")
-            elif quoted and not known:
-                findings.append(f'{path}:{line}: "{name}" is not in a room of src/: write the path from src/')
+            target = ALIASES.get(os.path.dirname(name), os.path.dirname(name))
+            if target in FOLDERS or target.split("/")[0] in ("testing", "bench"):
+                if not may_include(folder, target, path.endswith(TEST_FILES)):
+                    findings.append(f"{path}:{line}: src/{folder} must not include {name}")
+            elif quoted:
+                findings.append(f'{path}:{line}: "{name}" is not in a folder of src/: write the path from src/')
     return findings, len(files)
 
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Pages (*.md) can be read and followed: no long lines outside tables, and every link and every file that they name exists."""
+"""Checks Markdown files: no long lines outside tables, and every link and every named file exists."""
 
 import os
 import re
@@ -8,11 +8,9 @@ import sys
 from common import finish, read, walk
 
 LONGEST_LINE = 160
-# Folders whose pages still have longer lines. Remove a line when its folder is clean. Add none.
-HAVE_LONG_LINES = ("src/client/", "src/gateway/", "src/net/", "src/node/", "src/store/")
 FENCED = re.compile(r"^( *)```.*?^\1```", re.DOTALL | re.MULTILINE)
 LINK = re.compile(r"\]\(([^)\s]+)\)")
-# A file by its path from the root, as pages and comments write it.
+# A file's path from the root of the checkout.
 NAMED = re.compile(r"(?<![\w/.~-])((?:bench|deploy|docs|examples|include|schema|src|testing|tools)/[\w./-]+\.[a-z]+)\b")
 
 
@@ -21,13 +19,13 @@ def blank(match):
 
 
 def anchors(page):
-    """The headings of a page, as a link writes them."""
+    """Returns the anchors of a page's headings."""
     headings = re.findall(r"^#+ +(.*?) *$", FENCED.sub(blank, page), re.MULTILINE)
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
 def broken_link(root, path, target):
-    """What is wrong with a link of the page `path`; None: nothing."""
+    """Returns the problem with a link on the page `path`, or None."""
     if re.match(r"[a-z]+:", target):
         return None
     file, _, anchor = target.partition("#")
@@ -45,7 +43,7 @@ def check(root):
     for path in pages:
         text = read(root, path)
         for number, line in enumerate(text.splitlines(), 1):
-            if len(line) > LONGEST_LINE and not line.lstrip().startswith("|") and not path.startswith(HAVE_LONG_LINES):
+            if len(line) > LONGEST_LINE and not line.lstrip().startswith("|"):
                 findings.append(f"{path}:{number}: {len(line)} characters, at most {LONGEST_LINE} outside tables")
         for number, line in enumerate(FENCED.sub(blank, text).splitlines(), 1):
             problems = [broken_link(root, path, target) for target in LINK.findall(line)]

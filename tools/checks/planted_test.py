@@ -31,10 +31,10 @@ class Gate(unittest.TestCase):
             file.write(text)
         return full
 
-    def fires(self, said, *command, **kwargs):
+    def fires(self, expected, *command, **kwargs):
         code, out = run(*command, **kwargs)
         self.assertNotEqual(code, 0, f"did not fire: {out}")
-        self.assertIn(said, out)
+        self.assertIn(expected, out)
 
     def passes(self, *command, **kwargs):
         code, out = run(*command, **kwargs)
@@ -51,14 +51,27 @@ class Sources(Gate):
         self.write("src/base/a.h", "#include <cstdint>\n")
         self.write("src/engine/a.h", '#include "base/a.h"\n// #include "sequencer/a.h" in a comment\n')
         self.passes(self.check("dependencies.py"), self.root)
-        for room, target in (("engine", "sequencer/a.h"), ("sequencer", "engine/a.h"), ("base", "protocol/a.h"),
-                             ("market_data", "gateway/a.h"), ("client", "gateway/a.h"), ("engine", "testing/a.h")):
-            with self.subTest(room=room, target=target):
-                path = self.write(f"src/{room}/planted.h", f'#include "{target}"\n')
-                self.fires(f"src/{room} must not know {target}", self.check("dependencies.py"), self.root)
+        for folder, target in (("engine", "sequencer/a.h"), ("sequencer", "engine/a.h"), ("base", "protocol/a.h"), ("market_data", "gateway/a.h"),
+                               ("client", "gateway/a.h"), ("engine", "testing/a.h"), ("engine/state", "engine/matching/a.h"),
+                               ("gateway/binance/spot", "gateway/binance/futures/a.h"), ("gateway/admin", "gateway/binance/a.h")):
+            with self.subTest(folder=folder, target=target):
+                path = self.write(f"src/{folder}/planted.h", f'#include "{target}"\n')
+                self.fires(f"src/{folder} must not include {target}", self.check("dependencies.py"), self.root)
                 os.unlink(path)
-        self.write("src/attic/a.h", "\n")
-        self.fires("the room src/attic", self.check("dependencies.py"), self.root)
+        self.write("src/engine/attic/a.h", "\n")
+        self.fires("the folder src/engine/attic", self.check("dependencies.py"), self.root)
+
+    def test_sizes(self):
+        def class_with(count):
+            return "class A {\n  std::function<void(int)> f_;\n  int n_ = F();\n" + "  int G() const { return H(); }\n" * count + "};\n"
+        self.write("src/base/a.h", class_with(42))
+        for number in range(31):
+            self.write(f"src/base/{number}.cc", "\n")
+            self.write(f"src/base/{number}_test.cc", "\n")
+        self.passes(self.check("sizes.py"), self.root)
+        self.write("src/base/b.h", class_with(43))
+        self.fires("src/base/b.h:1: A has 43 functions", self.check("sizes.py"), self.root)
+        self.fires("src/base: 33 source files", self.check("sizes.py"), self.root)
 
     def test_standard_headers(self):
         self.write("src/base/a.h", "#include <vector>\n")
@@ -118,11 +131,11 @@ class Sources(Gate):
         self.write("a.md", good + "\n```\n# [no link](c.md)\n```\n")
         self.write("docs/b.md", "# B\n\n## The `2nd` part\n\n[Back](../a.md)\n")
         self.passes(check, self.root)
-        for planted, said in {"long " * 33: "at most 160", "[x](c.md)": "c.md does not exist", "[x](#b)": "a.md has no heading #b",
+        for planted, expected in {"long " * 33: "at most 160", "[x](c.md)": "c.md does not exist", "[x](#b)": "a.md has no heading #b",
                               "[x](docs/b.md#c)": "docs/b.md has no heading #c", "See src/b.h.": "src/b.h does not exist"}.items():
             with self.subTest(planted=planted):
                 self.write("a.md", good + planted + "\n")
-                self.fires(said, check, self.root)
+                self.fires(expected, check, self.root)
 
     def test_alerts(self):
         check = self.check("alerts.py")
@@ -134,12 +147,12 @@ class Sources(Gate):
         rules = os.path.join(self.root, "deploy/alerts.yml")
         with open(rules, encoding="utf-8") as file:
             good = file.read()
-        for there, planted, said in (("runbook: ", "advice: ", "lacks runbook"), ("docs/operations.md#monitoring", "docs/operations.md#wach", "has no heading #wach"),
+        for there, planted, expected in (("runbook: ", "advice: ", "lacks runbook"), ("docs/operations.md#monitoring", "docs/operations.md#wach", "has no heading #wach"),
                                      ("- alert: LockstepHealed", "- alert: LockstepCured", "LockstepCured fires in no test"),
                                      ("== 0", "== (0", "promtool check rules"), ("> 0.25", "> 0.5", "promtool test rules")):
             with self.subTest(planted=planted):
                 self.write("deploy/alerts.yml", good.replace(there, planted))
-                self.fires(said, check, self.root)
+                self.fires(expected, check, self.root)
 
     def test_purity_of_sources(self):
         clean = ("// double time() and rand() may stand in a comment\n#include <cstdint>\n"
@@ -193,10 +206,10 @@ class Tools(Gate):
         self.passes(*tidy, env=env)
         code, out = run(*tidy, env=env)
         self.assertEqual((code, "1 known to be clean" in out), (0, True), out)
-        for said, text in cases.items():
-            with self.subTest(said=said):
+        for expected, text in cases.items():
+            with self.subTest(expected=expected):
                 self.write("src/a.cc", text)
-                self.fires(said, *tidy, env=env)
+                self.fires(expected, *tidy, env=env)
 
     def commands(self, name):
         return (f'[{{"directory": "{self.root}", "file": "{self.root}/src/{name}",'
@@ -227,9 +240,9 @@ class Objects(Gate):
             "floating point": "long Half(long a) { return static_cast<long>(static_cast<double>(a) * 0.5); }\n",
             "floating point: f": "long double Sum(long double a, long double b) { return a + b; }\n",
         }
-        for said, text in cases.items():
-            with self.subTest(said=said):
-                self.fires(said, check, self.library(copy + text), allowed)
+        for expected, text in cases.items():
+            with self.subTest(expected=expected):
+                self.fires(expected, check, self.library(copy + text), allowed)
         take = copy + cases["needs malloc"]
         self.fires("needs malloc", check, self.library(take, "-flto", "-ffat-lto-objects"), allowed)
         self.fires("holds no machine code", check, self.library(copy, "-flto", "-fno-fat-lto-objects"), allowed)
