@@ -18,10 +18,10 @@
 #include <utility>
 #include <vector>
 
-#include "auth/crypto/hex.h"
 #include "auth/crypto/hmac.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
+#include "base/hex.h"
 #include "base/limits.h"
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"

@@ -21,10 +21,10 @@
 
 #include "auth/api_credentials.h"
 #include "auth/crypto/base64.h"
-#include "auth/crypto/hex.h"
 #include "auth/key_table.h"
 #include "auth/token.h"
 #include "auth/token_table.h"
+#include "base/hex.h"
 
 namespace lockstep {
 namespace {

@@ -9,10 +9,10 @@
 #include <span>
 #include <string>
 
-#include "auth/crypto/hex.h"
 #include "auth/crypto/hmac.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/hex.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "client/credentials.h"

@@ -19,6 +19,7 @@
 #include "auth_service/auth_service.h"
 #include "base/clock.h"
 #include "base/os/plain_text.h"
+#include "base/strings.h"
 #include "node/services/auth_server.h"
 #include "sequencer/directory_lock.h"
 #include "store/open_store.h"
@@ -88,10 +89,7 @@ int ReportResult(const AuthResult<T>& result, const Print& print) {
 }
 
 std::string Joined(const std::vector<std::string>& texts) {
-  std::string joined;
-  for (const std::string& text : texts) {
-    joined.append(joined.empty() ? "" : ",").append(text);
-  }
+  const std::string joined = JoinWithCommas(texts);
   return joined.empty() ? "-" : joined;
 }
 

@@ -9,14 +9,14 @@
 #include <span>
 #include <utility>
 
+#include "base/strings.h"
+
 namespace lockstep {
 namespace {
 
 constexpr std::size_t kReadBytes = std::size_t{256} << 10U;
 // Preallocate in large chunks, so that most lines need no fallocate call.
 constexpr std::int64_t kReserveChunkBytes = std::int64_t{64} << 10U;
-
-std::span<const std::byte> Bytes(std::string_view text) { return std::as_bytes(std::span(text)); }
 
 // Passes each line from `offset` on, without its newline, to `visit(line, offset)` until that
 // returns false. Returns the bytes after the last newline, or the start of an overlong line.
@@ -153,7 +153,7 @@ Status AuditFile::SetTailAside(const AuditScan& scan) {
       return read.error();
     }
     if (Status status =
-            WriteAt(fd->get(), aside, Bytes(std::string_view(buffer).substr(0, *read)), done);
+            WriteAt(fd->get(), aside, AsBytes(std::string_view(buffer).substr(0, *read)), done);
         !status.ok()) {
       return status;
     }
@@ -222,7 +222,7 @@ Status AuditFile::Append(std::string_view lines, const AuditLink& last,
   if (Status status = Reserve(end + reserve_bytes); !status.ok()) {
     return status;
   }
-  if (Status status = WriteAt(fd_.get(), path_, Bytes(lines), bytes_); !status.ok()) {
+  if (Status status = WriteAt(fd_.get(), path_, AsBytes(lines), bytes_); !status.ok()) {
     is_clean_ = ftruncate(fd_.get(), bytes_) == 0;
     reserved_bytes_ = bytes_;
     return status;

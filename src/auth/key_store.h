@@ -23,6 +23,7 @@
 
 #include "auth/crypto/ed25519.h"
 #include "auth/crypto/hmac.h"
+#include "base/ascii.h"
 #include "base/strong_id.h"
 #include "net/address_list.h"
 
@@ -71,9 +72,8 @@ inline constexpr std::size_t kMaxApiKeyBytes = 128;
 // Whether a text has the form of an API key, as kApiKeyRange describes it for error messages.
 inline constexpr std::string_view kApiKeyRange = "^[A-Za-z0-9]{1,128}$";
 [[nodiscard]] inline bool IsApiKeyFormat(std::string_view text) {
-  return !text.empty() && text.size() <= kMaxApiKeyBytes && std::ranges::all_of(text, [](char c) {
-    return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
-  });
+  return !text.empty() && text.size() <= kMaxApiKeyBytes &&
+         std::ranges::all_of(text, IsAlphanumeric);
 }
 
 // The bearer of an access token. Find(session) returns the same record until the session ends.

@@ -5,8 +5,8 @@
 #include <thread>
 #include <utility>
 
-#include "auth/crypto/hex.h"
 #include "auth/crypto/seal.h"
+#include "base/hex.h"
 #include "base/time_units.h"
 #include "net/address_list.h"
 

@@ -5,7 +5,7 @@
 #include <array>
 #include <cstddef>
 
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
 
 namespace lockstep {
 

@@ -6,10 +6,11 @@
 
 #include "auth/api_credentials.h"
 #include "auth/crypto/ed25519.h"
-#include "auth/crypto/hex.h"
 #include "auth/crypto/hmac.h"
 #include "auth/key_store.h"
 #include "auth/permission_names.h"
+#include "base/hex.h"
+#include "base/strings.h"
 #include "net/address_list.h"
 
 namespace lockstep {
@@ -20,20 +21,12 @@ using Transaction = Vault::Transaction;
 // Gateways store the expiry as nanoseconds in 64 bits.
 constexpr std::int64_t kMaxExpiryMs = KeyRecord::kNever / 1'000'000;
 
-std::string Joined(const std::vector<std::string>& texts) {
-  std::string joined;
-  for (const std::string& text : texts) {
-    joined.append(joined.empty() ? "" : ",").append(text);
-  }
-  return joined;
-}
-
 ActionDetails DetailsOf(const ApiKey& key) {
   return {{"apiKey", key.api_key},
           {"label", key.label},
           {"account", std::to_string(key.account)},
           {"permissions", PermissionText(key.permissions, ',')},
-          {"addresses", Joined(key.addresses)},
+          {"addresses", JoinWithCommas(key.addresses)},
           {"expires", std::to_string(key.expires_ms)}};
 }
 

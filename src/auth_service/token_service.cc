@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "auth/crypto/base64.h"
-#include "auth/crypto/hex.h"
 #include "auth/crypto/seal.h"
 #include "auth/feed/key_change.h"
+#include "base/hex.h"
 #include "base/time_units.h"
 
 namespace lockstep {

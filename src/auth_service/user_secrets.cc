@@ -7,10 +7,10 @@
 #include <span>
 #include <utility>
 
-#include "auth/crypto/hex.h"
 #include "auth_service/fingerprint.h"
 #include "auth_service/totp.h"
 #include "auth_service/user_service.h"
+#include "base/hex.h"
 #include "base/time_units.h"
 
 namespace lockstep {

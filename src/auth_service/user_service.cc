@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "auth/feed/key_change.h"
+#include "base/ascii.h"
 
 namespace lockstep {
 namespace {
@@ -20,8 +21,7 @@ AuthResult<std::string> UserName(std::string_view text) {
   std::ranges::transform(name, name.begin(),
                          [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
   const bool good = std::ranges::all_of(name, [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ||
-           std::string_view("._-+@").contains(c);
+    return IsLower(c) || IsDigit(c) || std::string_view("._-+@").contains(c);
   });
   if (!good || name.size() < 3 || name.size() > kMaxLabelBytes) {
     return Refuse(AuthErrorKind::kBadRequest,

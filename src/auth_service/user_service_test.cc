@@ -8,9 +8,9 @@
 #include <thread>
 #include <vector>
 
-#include "auth/crypto/hex.h"
 #include "auth_service/service_fixture_for_test.h"
 #include "auth_service/totp.h"
+#include "base/hex.h"
 #include "base/time_units.h"
 
 namespace lockstep {

@@ -7,11 +7,11 @@
 #include <utility>
 
 #include "auth/crypto/base64.h"
-#include "auth/crypto/hex.h"
 #include "auth/feed/key_change.h"
 #include "auth/permission_names.h"
 #include "auth_service/fingerprint.h"
 #include "auth_service/user_service.h"
+#include "base/hex.h"
 
 namespace lockstep {
 namespace {

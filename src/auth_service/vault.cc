@@ -6,6 +6,7 @@
 #include "audit/audit_chain.h"
 #include "auth/crypto/plain_bytes.h"
 #include "auth/crypto/seal.h"
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
@@ -18,8 +19,6 @@ std::string LogName(std::uint64_t number) {
   std::snprintf(text, sizeof(text), "%s%012llu", kLog, static_cast<unsigned long long>(number));
   return text;
 }
-
-std::span<const std::byte> Bytes(std::string_view text) { return std::as_bytes(std::span(text)); }
 
 // "<number> <hash>"
 AuditLink LinkOf(const std::optional<std::string>& head) {
@@ -41,7 +40,7 @@ std::vector<std::byte> Vault::SealRecord(const MasterKey& key, const std::string
                                          std::string_view text) const {
   std::vector<std::byte> value;
   AppendNumber(value, key.id());
-  AppendBytes(value, Seal(key, Bytes(name), Bytes(text)));
+  AppendBytes(value, Seal(key, AsBytes(name), AsBytes(text)));
   return value;
 }
 
@@ -52,7 +51,7 @@ Result<std::string> Vault::Open(const StoredRecord& record) const {
     return Error(StatusCode::kCorruption,
                  "the record " + record.name + " was sealed with another master key");
   }
-  auto plain = Unseal(by_next ? *next_ : key_, Bytes(record.name),
+  auto plain = Unseal(by_next ? *next_ : key_, AsBytes(record.name),
                       std::span(record.value).subspan(sizeof(key_id)));
   if (!plain) {
     return Error(StatusCode::kCorruption, "the record " + record.name + " is damaged");

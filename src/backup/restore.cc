@@ -13,6 +13,7 @@
 #include "backup/release_mark.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
@@ -33,10 +34,8 @@ std::string IncomingDirectory(const std::string& data_directory) {
 }
 
 bool Has(const BackupManifest& manifest, std::string_view part) {
-  return std::ranges::any_of(manifest.files, [part](const BackupFile& file) {
-    return file.name.starts_with(part) &&
-           (file.name.size() == part.size() || file.name[part.size()] == '/');
-  });
+  return std::ranges::any_of(
+      manifest.files, [part](const BackupFile& file) { return IsAtOrBelow(file.name, part); });
 }
 
 Status ReplacePart(const std::string& data_directory, const BackupManifest& manifest,

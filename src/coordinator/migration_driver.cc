@@ -9,7 +9,7 @@
 #include <span>
 #include <utility>
 
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
 #include "coordinator/map_changes.h"
 #include "protocol/symbol_parts.h"
 

@@ -4,8 +4,8 @@
 #include <memory>
 #include <span>
 
-#include "auth/crypto/hex.h"
 #include "auth/crypto/hmac.h"
+#include "base/hex.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {

@@ -1,7 +1,8 @@
 #include "edge/stream_numbers.h"
 
-#include <charconv>
 #include <cstddef>
+
+#include "base/strings.h"
 
 namespace lockstep {
 
@@ -21,11 +22,9 @@ std::string_view SequenceKeyOf(std::string_view stream) {
 
 std::int64_t NumberIn(std::string_view payload, std::string_view key) {
   const std::size_t at = payload.find(key);
-  std::int64_t number = 0;
-  if (at != std::string_view::npos) {
-    std::from_chars(payload.data() + at + key.size(), payload.data() + payload.size(), number);
-  }
-  return number;
+  return at == std::string_view::npos
+             ? 0
+             : LeadingNumber<std::int64_t>(payload.substr(at + key.size()));
 }
 
 void BeginAfter(std::int64_t last, std::string& payload) {

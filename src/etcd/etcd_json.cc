@@ -2,7 +2,6 @@
 
 #include <rapidjson/document.h>
 
-#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -13,6 +12,7 @@
 
 #include "auth/crypto/base64.h"
 #include "base/status.h"
+#include "base/strings.h"
 #include "etcd/etcd_records.h"
 #include "protocol/text/json_writer.h"
 
@@ -48,10 +48,7 @@ std::string_view Text(const Json& object, const char* name) {
 }
 
 std::int64_t Number(const Json& object, const char* name) {
-  const std::string_view text = Text(object, name);
-  std::int64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return number;
+  return LeadingNumber<std::int64_t>(Text(object, name));
 }
 
 bool Flag(const Json& object, const char* name) {

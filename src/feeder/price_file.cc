@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "base/letter_case.h"
+#include "base/ascii.h"
 #include "base/os/text_encoding.h"
 #include "feeder/json_fields.h"
 #include "feeder/utc_time.h"

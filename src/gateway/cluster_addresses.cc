@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/ascii.h"
+
 namespace lockstep {
 namespace {
 
@@ -10,8 +12,7 @@ namespace {
 bool IsHost(std::string_view host) {
   return !host.empty() && host.size() <= ClusterAddresses::kMaxHostBytes &&
          std::ranges::all_of(host, [](char c) {
-           return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                  c == '.' || c == '-' || c == '_' || c == ':';
+           return IsAlphanumeric(c) || c == '.' || c == '-' || c == '_' || c == ':';
          });
 }
 

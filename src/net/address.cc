@@ -11,8 +11,9 @@
 #include <optional>
 #include <system_error>
 
-#include "base/letter_case.h"
+#include "base/ascii.h"
 #include "base/os/text_encoding.h"
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
@@ -24,17 +25,8 @@ constexpr const char* kEveryInterface = "::";
 
 enum class Use : std::uint8_t { kConnect, kListen };
 
-std::string_view Trimmed(std::string_view text) {
-  const std::size_t begin = text.find_first_not_of(kWhitespace);
-  return begin == std::string_view::npos
-             ? std::string_view()
-             : text.substr(begin, text.find_last_not_of(kWhitespace) + 1 - begin);
-}
-
-bool IsDigit(char c) { return c >= '0' && c <= '9'; }
-
 bool IsNameCharacter(char c) {
-  return (c >= 'a' && c <= 'z') || IsDigit(c) || c == '.' || c == '-' || c == '_';
+  return IsLower(c) || IsDigit(c) || c == '.' || c == '-' || c == '_';
 }
 
 // A zone, as in fe80::1%eth0, is part of an IPv6 address.
@@ -133,7 +125,7 @@ std::string Split(std::string_view text, Parts& parts) {
 }
 
 Result<Address> Parse(std::string_view whole, Use use) {
-  std::string_view text = Trimmed(whole);
+  std::string_view text = Trimmed(whole, kWhitespace);
   if (text.empty()) {
     return InvalidAddress(text, "it is empty");
   }
@@ -225,7 +217,7 @@ Result<std::vector<std::string>> ParseAddressList(std::string_view list) {
 }
 
 Result<std::string> ParseHost(std::string_view text) {
-  std::string host = LowerCase(Trimmed(text));
+  std::string host = LowerCase(Trimmed(text, kWhitespace));
   if (host.size() > 2 && host.starts_with('[') && host.ends_with(']')) {
     host = host.substr(1, host.size() - 2);
   }

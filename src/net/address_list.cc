@@ -5,10 +5,10 @@
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cstring>
 #include <optional>
-#include <system_error>
+
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
@@ -66,9 +66,7 @@ Result<AddressRange> ParseAddressRange(std::string_view text) {
   unsigned bits = address->is_ipv4 ? kIpv4Bits : kAllBits;
   if (slash != std::string_view::npos) {
     const unsigned max_bits = bits;
-    const char* const end = text.data() + text.size();
-    const auto [stop, error] = std::from_chars(text.data() + slash + 1, end, bits);
-    if (error != std::errc() || stop != end || bits > max_bits) {
+    if (!ParseExact(text.substr(slash + 1), bits) || bits > max_bits) {
       return invalid(address->is_ipv4 ? "needs a prefix length of 0 to 32 bits"
                                       : "needs a prefix length of 0 to 128 bits");
     }

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "base/letter_case.h"
+#include "base/ascii.h"
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
@@ -44,10 +45,7 @@ std::string_view NameOf(HttpMethod method) {
 bool ListsToken(std::string_view list, std::string_view token) {
   while (!list.empty()) {
     const std::size_t comma = std::min(list.find(','), list.size());
-    std::string_view item = list.substr(0, comma);
-    item.remove_prefix(std::min(item.find_first_not_of(kWhitespace), item.size()));
-    item = item.substr(0, item.find_last_not_of(kWhitespace) + 1);
-    if (EqualsIgnoringCase(item, token)) {
+    if (EqualsIgnoringCase(Trimmed(list.substr(0, comma)), token)) {
       return true;
     }
     list.remove_prefix(std::min(comma + 1, list.size()));

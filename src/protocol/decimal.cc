@@ -4,6 +4,7 @@
 #include <charconv>
 #include <cstddef>
 
+#include "base/ascii.h"
 #include "base/assert.h"
 #include "base/limits.h"
 
@@ -13,8 +14,6 @@ namespace {
 constexpr std::array<std::uint64_t, kTextDecimals + 1> kPowersOfTen = {
     1, 10, 100, 1'000, 10'000, 100'000, 1'000'000, 10'000'000, 100'000'000};
 constexpr std::size_t kMaxTextLength = 64;
-
-bool IsDigit(char c) { return c >= '0' && c <= '9'; }
 
 // Appends one digit to a magnitude. Returns false on overflow.
 bool Accumulate(std::uint64_t& magnitude, char digit) {

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "base/ascii.h"
 #include "net/address.h"
 #include "protocol/contracts.h"
 #include "protocol/text/json_reader.h"
@@ -19,10 +20,6 @@ constexpr std::size_t kMaxAddressBytes = 254;
 constexpr std::array<std::string_view, 3> kPhases = {"MOVING", "NAMED", "SETTLED"};
 constexpr std::array<std::string_view, 4> kRoles = {"UNREACHABLE", "CANDIDATE", "FOLLOWER",
                                                     "LEADER"};
-
-bool IsAlphanumeric(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-}
 
 bool IsName(std::string_view text) {
   return !text.empty() && text.size() <= PartitionMap::kMaxNameBytes &&
@@ -37,8 +34,7 @@ bool IsAddress(std::string_view text) {
     return false;
   }
   const std::string_view port = text.substr(colon + 1);
-  return !port.empty() && port.size() <= 5 && port != "0" &&
-         std::ranges::all_of(port, [](char c) { return c >= '0' && c <= '9'; }) &&
+  return !port.empty() && port.size() <= 5 && port != "0" && std::ranges::all_of(port, IsDigit) &&
          std::ranges::all_of(text.substr(0, colon), [](char c) {
            return IsAlphanumeric(c) || std::string_view(".-_:[]").contains(c);
          });

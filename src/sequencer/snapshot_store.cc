@@ -1,10 +1,10 @@
 #include "sequencer/snapshot_store.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "base/os/posix_file.h"
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
@@ -24,10 +24,7 @@ std::int64_t ParsePositionFileName(std::string_view name, std::string_view suffi
   if (name.size() != kPositionDigits + suffix.size() || !name.ends_with(suffix)) {
     return -1;
   }
-  std::int64_t position = -1;
-  const char* end = name.data() + kPositionDigits;
-  const auto parsed = std::from_chars(name.data(), end, position);
-  return parsed.ec == std::errc() && parsed.ptr == end ? position : -1;
+  return ParseExact<std::int64_t>(name.substr(0, kPositionDigits)).value_or(-1);
 }
 
 Status RemovePositionFiles(const std::string& directory, std::string_view suffix) {

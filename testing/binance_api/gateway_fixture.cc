@@ -10,8 +10,8 @@
 
 #include "auth/crypto/base64.h"
 #include "auth/crypto/ed25519.h"
-#include "auth/crypto/hex.h"
 #include "auth/crypto/hmac.h"
+#include "base/hex.h"
 #include "base/limits.h"
 #include "lockstep_sbe/LeadershipTerm.h"
 #include "protocol/commands.h"

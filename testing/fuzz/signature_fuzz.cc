@@ -9,11 +9,11 @@
 #include <string>
 #include <string_view>
 
-#include "auth/crypto/hex.h"
 #include "auth/crypto/hmac.h"
 #include "auth/key_store.h"
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/hex.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/parameter_reader.h"
 #include "gateway/api/parameters.h"

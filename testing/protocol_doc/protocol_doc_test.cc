@@ -10,7 +10,7 @@
 #include <span>
 #include <string>
 
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
 #include "lockstep_sbe/Logon.h"
 #include "lockstep_sbe/RejectReason.h"
 #include "lockstep_sbe/SessionError.h"

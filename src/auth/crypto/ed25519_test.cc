@@ -5,7 +5,7 @@
 #include <span>
 #include <string>
 
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
 
 namespace lockstep {
 namespace {

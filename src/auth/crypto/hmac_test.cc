@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
 
 namespace lockstep {
 namespace {

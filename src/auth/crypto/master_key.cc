@@ -10,8 +10,8 @@
 #include <new>
 #include <utility>
 
-#include "auth/crypto/hex.h"
 #include "auth/crypto/private_file.h"
+#include "base/hex.h"
 #include "base/os/posix_file.h"
 
 namespace lockstep {

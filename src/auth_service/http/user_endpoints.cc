@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "auth/crypto/hex.h"
 #include "auth_service/http/endpoint_helpers.h"
 #include "auth_service/totp.h"
+#include "base/hex.h"
 
 namespace lockstep::auth_api {
 namespace {

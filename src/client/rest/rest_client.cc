@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <chrono>
 #include <cstddef>
 #include <optional>
@@ -11,6 +10,7 @@
 #include <utility>
 
 #include "base/clock.h"
+#include "base/strings.h"
 #include "base/time_units.h"
 #include "net/client/blocking_socket.h"
 #include "net/client/http_response.h"
@@ -39,9 +39,7 @@ HttpHeaders HeadersOf(const RestRequest& request) {
 RestResponse ToResponse(HttpResponseParser& parser) {
   RestResponse response;
   response.status = parser.status();
-  const std::string_view retry_after = parser.Header("Retry-After");
-  std::from_chars(retry_after.data(), retry_after.data() + retry_after.size(),
-                  response.retry_after_s);
+  response.retry_after_s = LeadingNumber(parser.Header("Retry-After"), response.retry_after_s);
   response.body = std::move(parser.body());
   return response;
 }

@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/ascii.h"
 #include "client/credentials.h"
 #include "protocol/decimal.h"
 
@@ -16,8 +17,7 @@ namespace {
 constexpr int kAmountScale = 8;
 
 bool IsUnreserved(char c) {
-  return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' ||
-         c == '.' || c == '_' || c == '~';
+  return IsAlphanumeric(c) || c == '-' || c == '.' || c == '_' || c == '~';
 }
 
 void AppendEncoded(std::string_view value, std::string& to) {

@@ -2,15 +2,14 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <memory>
 #include <string>
-#include <system_error>
 #include <utility>
 #include <vector>
 
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
+#include "base/strings.h"
 #include "gateway/admin/actions/account_actions.h"
 #include "gateway/admin/actions/admin_enum_names.h"
 #include "gateway/admin/actions/admin_error.h"
@@ -187,9 +186,7 @@ void AdminReads::Migrations(const ApiCall& call, ParameterReader& reader) {
       .symbol = SymbolId(static_cast<std::uint32_t>(reader.Integer("symbolId").value_or(0)))};
   const std::string_view what = reader.Optional("what").value_or("STATE");
   query.since = reader.Integer("since").value_or(0);
-  const std::string_view after = reader.Optional("after").value_or("0");
-  const auto parsed = std::from_chars(after.data(), after.data() + after.size(), query.after);
-  if (parsed.ec != std::errc() || parsed.ptr != after.data() + after.size()) {
+  if (!ParseExact(reader.Optional("after").value_or("0"), query.after)) {
     reader.Fail(ErrorKind::kInvalidParameter, "after");
   }
   const std::string place(reader.Optional("place").value_or(""));

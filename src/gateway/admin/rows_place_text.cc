@@ -1,12 +1,12 @@
 #include "gateway/admin/rows_place_text.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
 #include <optional>
 #include <span>
 
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
@@ -19,16 +19,6 @@ std::string_view PopField(std::string_view& text) {
   return field;
 }
 
-template <class Number>
-std::optional<Number> ParseField(std::string_view field) {
-  Number number = 0;
-  const auto [end, error] = std::from_chars(field.data(), field.data() + field.size(), number);
-  if (error != std::errc() || end != field.data() + field.size()) {
-    return std::nullopt;
-  }
-  return number;
-}
-
 }  // namespace
 
 std::string ToText(const ExportCursor& place, std::uint64_t process) {
@@ -38,9 +28,9 @@ std::string ToText(const ExportCursor& place, std::uint64_t process) {
 
 ExportCursor ParseRowsPlace(std::string_view text, std::uint64_t process) {
   using Reads = ExportCursor::Reads;
-  const auto position = ParseField<std::int64_t>(PopField(text));
+  const auto position = ParseExact<std::int64_t>(PopField(text));
   const std::string_view reads = PopField(text);
-  const auto reader = ParseField<std::uint64_t>(PopField(text));
+  const auto reader = ParseExact<std::uint64_t>(PopField(text));
   if (!position) {
     return {};
   }

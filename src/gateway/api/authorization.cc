@@ -16,10 +16,11 @@
 
 #include "auth/crypto/base64.h"
 #include "auth/crypto/ed25519.h"
-#include "auth/crypto/hex.h"
 #include "auth/crypto/hmac.h"
-#include "base/letter_case.h"
+#include "base/ascii.h"
+#include "base/hex.h"
 #include "base/smooth_clock.h"
+#include "base/strings.h"
 #include "base/time_units.h"
 #include "gateway/authenticator.h"
 #include "protocol/decimal.h"
@@ -31,8 +32,6 @@ constexpr std::int64_t kDefaultRecvWindowUs = 5'000'000;
 constexpr std::int64_t kMaxRecvWindowUs = 60'000'000;
 constexpr std::int64_t kMaxAheadNs = 5'000 * kNsPerMs;
 constexpr std::string_view kRecvWindowRange = "^[0-9]{1,20}(\\.[0-9]{1,3})?$";
-
-std::span<const std::byte> Bytes(std::string_view text) { return std::as_bytes(std::span(text)); }
 
 // Decodes an Ed25519 signature from a query string. Clients should percent-encode '+', '/' and '=',
 // but unencoded characters are accepted too.
@@ -57,7 +56,7 @@ bool IsSignedBy(const Ed25519PublicKey& key, const SignedText& text,
   for (const std::string_view part : text.parts) {
     message.append(part);
   }
-  return VerifyEd25519(key, Bytes(message), signature);
+  return VerifyEd25519(key, AsBytes(message), signature);
 }
 
 // The signature serves as a hash of the signed bytes. Mixing in the endpoint gives a query and a
@@ -119,10 +118,7 @@ void ReadNonce(ParameterReader& reader, std::uint64_t endpoint, RequestId& id) {
   if (!nonce) {
     return;
   }
-  const auto is_allowed = [](char c) {
-    return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' ||
-           c == '_';
-  };
+  const auto is_allowed = [](char c) { return IsAlphanumeric(c) || c == '-' || c == '_'; };
   if (nonce->empty() || nonce->size() > kMaxBytes || !std::ranges::all_of(*nonce, is_allowed)) {
     reader.Fail(ErrorKind::kIllegalCharacters, "nonce", kRange);
     return;
@@ -246,8 +242,8 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const Credentia
     Mac mac{};
     const bool is_hex = HexDecode(text.signature, mac);
     const auto& parts = text.parts;
-    is_signed = hmac.Verify({Bytes(parts[0]), Bytes(parts[1]), Bytes(parts[2]), Bytes(parts[3]),
-                             Bytes(parts[4]), Bytes(parts[5])},
+    is_signed = hmac.Verify({AsBytes(parts[0]), AsBytes(parts[1]), AsBytes(parts[2]),
+                             AsBytes(parts[3]), AsBytes(parts[4]), AsBytes(parts[5])},
                             mac) &&
                 is_hex;
     std::ranges::copy(mac, signature.begin());

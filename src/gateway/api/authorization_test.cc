@@ -14,9 +14,9 @@
 #include <utility>
 
 #include "auth/crypto/base64.h"
-#include "auth/crypto/hex.h"
 #include "auth/key_table.h"
 #include "base/clock.h"
+#include "base/hex.h"
 #include "base/smooth_clock.h"
 #include "gateway/api/parameters.h"
 #include "protocol/reference_data.h"

@@ -1,9 +1,9 @@
 #include "gateway/api/cluster_routing.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
 
+#include "base/strings.h"
 #include "protocol/contracts.h"
 #include "protocol/text/json_writer.h"
 #include "protocol/transfers.h"
@@ -83,9 +83,8 @@ std::shared_ptr<const FundsFetch> ParseFundsFetch(std::string_view text) {
   auto fetch = std::make_shared<FundsFetch>();
   fetch->to = text.substr(0, first);
   fetch->asset = text.substr(first + 1, second - first - 1);
-  const char* const end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data() + second + 1, end, fetch->units);
-  return error == std::errc() && stop == end && fetch->units > 0 && IsClusterName(fetch->to)
+  return ParseExact(text.substr(second + 1), fetch->units) && fetch->units > 0 &&
+                 IsClusterName(fetch->to)
              ? fetch
              : nullptr;
 }

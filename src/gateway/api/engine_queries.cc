@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
 #include "base/limits.h"
 #include "gateway/api/command_outcome.h"
 #include "gateway/event_headers.h"

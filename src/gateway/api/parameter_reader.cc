@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "base/ascii.h"
 #include "base/limits.h"
 #include "base/time_units.h"
 #include "protocol/contracts.h"
@@ -22,10 +23,6 @@ constexpr std::string_view kDecimalRange = "^([0-9]{1,20})(\\.[0-9]{1,20})?$";
 constexpr std::string_view kSymbolRange = "^[A-Z0-9-_.]{1,20}$";
 constexpr std::string_view kClientOrderIdRange = "^[\\.A-Z\\:/a-z0-9_-]{1,36}$";
 
-bool IsDigit(char c) { return c >= '0' && c <= '9'; }
-bool IsUpper(char c) { return c >= 'A' && c <= 'Z'; }
-bool IsLower(char c) { return c >= 'a' && c <= 'z'; }
-
 bool IsInSymbolRange(std::string_view text) {
   return !text.empty() && text.size() <= 20 && std::ranges::all_of(text, [](char c) {
     return IsUpper(c) || IsDigit(c) || c == '-' || c == '_' || c == '.';
@@ -34,8 +31,7 @@ bool IsInSymbolRange(std::string_view text) {
 
 bool IsClientOrderId(std::string_view text) {
   return text.size() <= limits::kMaxClientOrderIdBytes && std::ranges::all_of(text, [](char c) {
-           return IsUpper(c) || IsLower(c) || IsDigit(c) || c == '-' || c == '_' || c == '.' ||
-                  c == ':' || c == '/';
+           return IsAlphanumeric(c) || c == '-' || c == '_' || c == '.' || c == ':' || c == '/';
          });
 }
 

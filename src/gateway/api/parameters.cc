@@ -4,23 +4,11 @@
 #include <cstddef>
 #include <utility>
 
+#include "base/ascii.h"
 #include "base/os/text_encoding.h"
 
 namespace lockstep {
 namespace {
-
-int HexDigit(char c) {
-  if (c >= '0' && c <= '9') {
-    return c - '0';
-  }
-  if (c >= 'a' && c <= 'f') {
-    return c - 'a' + 10;
-  }
-  if (c >= 'A' && c <= 'F') {
-    return c - 'A' + 10;
-  }
-  return -1;
-}
 
 // Has no early exit, so that the compiler can vectorise the loop.
 bool IsPlain(std::string_view text) {

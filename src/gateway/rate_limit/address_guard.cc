@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "base/strings.h"
 #include "base/time_units.h"
 #include "gateway/api/api_error.h"
 
@@ -23,9 +24,8 @@ constexpr std::array<std::string_view, 7> kWeightlessPaths = {
 
 template <std::size_t kCount>
 bool IsOneOf(const std::array<std::string_view, kCount>& roots, std::string_view path) {
-  return std::ranges::any_of(roots, [path](std::string_view root) {
-    return path.starts_with(root) && (path.size() == root.size() || path[root.size()] == '/');
-  });
+  return std::ranges::any_of(roots,
+                             [path](std::string_view root) { return IsAtOrBelow(path, root); });
 }
 
 ApiResponse BannedResponse(const RateLimits::Rejection& ban) {

@@ -1,17 +1,15 @@
 #include "gateway/rate_limit/request_weight.h"
 
 #include <algorithm>
-#include <charconv>
+
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
 
 std::uint32_t LimitOf(Parameters& parameters) {
-  std::uint32_t limit = 0;
-  if (const Parameter* const sent = parameters.Find("limit")) {
-    std::from_chars(sent->value.data(), sent->value.data() + sent->value.size(), limit);
-  }
-  return limit;
+  const Parameter* const sent = parameters.Find("limit");
+  return sent == nullptr ? 0 : LeadingNumber<std::uint32_t>(sent->value);
 }
 
 // Counts the names in `symbols`; 1 if the parameter is missing.

@@ -1,8 +1,10 @@
 #include "gateway/streams/stream_path.h"
 
 #include <cstddef>
-#include <optional>
 #include <span>
+
+#include "base/ascii.h"
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
@@ -16,29 +18,14 @@ constexpr std::string_view kTradeTopic = "/topic/market/trade/";
 constexpr std::string_view kDepthTopic = "/topic/market/depth/";
 constexpr std::string_view kAuctionTopic = "/topic/market/auction/";
 
-bool IsAtOrBelow(std::string_view path, std::string_view root) {
-  return path.starts_with(root) && (path.size() == root.size() || path[root.size()] == '/');
-}
-
-std::optional<unsigned> HexDigit(char digit) {
-  if (digit >= '0' && digit <= '9') {
-    return static_cast<unsigned>(digit - '0');
-  }
-  const char lower = static_cast<char>(digit | 0x20);
-  if (lower >= 'a' && lower <= 'f') {
-    return static_cast<unsigned>(lower - 'a' + 10);
-  }
-  return std::nullopt;
-}
-
 std::string PercentDecoded(std::string_view text) {
   std::string decoded;
   for (std::size_t i = 0; i < text.size(); ++i) {
     if (text[i] == '%' && i + 2 < text.size()) {
-      const auto high = HexDigit(text[i + 1]);
-      const auto low = HexDigit(text[i + 2]);
-      if (high && low) {
-        decoded += static_cast<char>(*high << 4U | *low);
+      const int high = HexDigit(text[i + 1]);
+      const int low = HexDigit(text[i + 2]);
+      if (high >= 0 && low >= 0) {
+        decoded += static_cast<char>(high * 16 + low);
         i += 2;
         continue;
       }
@@ -48,35 +35,13 @@ std::string PercentDecoded(std::string_view text) {
   return decoded;
 }
 
-// Calls `use` with each part of `text` between separators.
-template <class Use>
-void ForEachPart(std::string_view text, char separator, Use use) {
-  for (;;) {
-    const std::size_t end = text.find(separator);
-    use(text.substr(0, end));
-    if (end == std::string_view::npos) {
-      return;
-    }
-    text.remove_prefix(end + 1);
-  }
-}
-
 void AddNames(std::vector<std::string>& names, std::string_view list) {
-  ForEachPart(PercentDecoded(list), '/', [&](std::string_view name) {
+  const std::string decoded = PercentDecoded(list);
+  for (const std::string_view name : SplitAt(decoded, '/')) {
     if (name.find_first_not_of(kDigits) != std::string_view::npos) {
       names.emplace_back(name);
     }
-  });
-}
-
-std::string Lower(std::string_view text) {
-  std::string lower(text);
-  for (char& letter : lower) {
-    if (letter >= 'A' && letter <= 'Z') {
-      letter = static_cast<char>(letter | 0x20);
-    }
   }
-  return lower;
 }
 
 // The feed identifies a contract by its full symbol name.
@@ -111,12 +76,12 @@ StreamPath ParseStreamPath(std::string_view path, std::string_view query) {
   } else if (IsAtOrBelow(path, kCombined)) {
     result.combined = true;
   }
-  ForEachPart(query, '&', [&](std::string_view parameter) {
+  for (const std::string_view parameter : SplitAt(query, '&')) {
     if (parameter.starts_with(kStreamsParameter)) {
       AddNames(result.names, parameter.substr(kStreamsParameter.size()));
     }
     result.any_cluster = result.any_cluster || parameter == kAnyClusterParameter;
-  });
+  }
   return result;
 }
 
@@ -125,10 +90,10 @@ std::string ToFeedName(std::string_view name, bool of_futures) {
     return NameForContract(name);
   }
   if (name.starts_with(kTradeTopic)) {
-    return Lower(name.substr(kTradeTopic.size())) + "@trade";
+    return LowerCase(name.substr(kTradeTopic.size())) + "@trade";
   }
   if (name.starts_with(kDepthTopic)) {
-    return Lower(name.substr(kDepthTopic.size())) + "@depth@100ms";
+    return LowerCase(name.substr(kDepthTopic.size())) + "@depth@100ms";
   }
   return std::string(name);
 }
@@ -141,7 +106,7 @@ std::string SymbolOfStream(std::string_view feed_name) {
   std::string symbol(is_auction ? feed_name.substr(kAuctionTopic.size())
                                 : feed_name.substr(0, feed_name.find('@')));
   for (char& letter : symbol) {
-    if (letter >= 'a' && letter <= 'z') {
+    if (IsLower(letter)) {
       letter = static_cast<char>(letter & ~0x20);
     }
   }

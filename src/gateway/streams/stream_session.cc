@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "base/ascii.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -12,10 +13,8 @@ namespace {
 // Restricts the characters of stream and topic names. A name from a URL may contain any bytes, and
 // ends up in error texts and in requests to other nodes.
 bool HasNameCharacters(std::string_view text) {
-  return std::ranges::all_of(text, [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           std::string_view("@_-!+:./").contains(c);
-  });
+  return std::ranges::all_of(
+      text, [](char c) { return IsAlphanumeric(c) || std::string_view("@_-!+:./").contains(c); });
 }
 
 std::string OtherClusterText(const std::string& name, const PartitionCluster& owner) {

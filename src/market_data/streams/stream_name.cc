@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-#include "base/letter_case.h"
+#include "base/ascii.h"
 #include "base/time_units.h"
 #include "protocol/candle.h"
 

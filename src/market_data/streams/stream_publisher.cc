@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/letter_case.h"
+#include "base/ascii.h"
 #include "base/strong_id.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/SymbolDefinition.h"

@@ -1,11 +1,10 @@
 #include "net/client/http_response.h"
 
 #include <algorithm>
-#include <charconv>
-#include <system_error>
 #include <utility>
 
-#include "base/letter_case.h"
+#include "base/ascii.h"
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
@@ -16,15 +15,6 @@ constexpr std::string_view kBlanks = " \t";
 constexpr unsigned kSwitchingProtocols = 101;
 constexpr unsigned kNoContent = 204;
 constexpr unsigned kNotModified = 304;
-
-bool IsDigit(char c) { return c >= '0' && c <= '9'; }
-
-// Returns false unless `text` is exactly one number.
-template <class Number>
-bool ReadNumber(std::string_view text, int base, Number& number) {
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), number, base);
-  return read.ec == std::errc() && read.ptr == text.data() + text.size();
-}
 
 }  // namespace
 
@@ -137,7 +127,7 @@ void HttpResponseParser::OnStatusLine(std::string_view line) {
   constexpr std::size_t kEnd = kStatusAt + 3;
   const bool is_valid = line.size() >= kEnd && IsDigit(line[kVersion.size()]) &&
                         line[kStatusAt - 1] == ' ' && (line.size() == kEnd || line[kEnd] == ' ');
-  if (!is_valid || !ReadNumber(line.substr(kStatusAt, 3), 10, status_) || status_ < 100) {
+  if (!is_valid || !ParseExact(line.substr(kStatusAt, 3), status_) || status_ < 100) {
     return Fail("the response has no status");
   }
   keeps_connection_ = line[kVersion.size()] != '0';
@@ -151,10 +141,7 @@ void HttpResponseParser::OnHeader(std::string_view line) {
       name.find_first_of(kBlanks) != std::string_view::npos) {
     return Fail("a header of the response is malformed");
   }
-  std::string_view value = line.substr(colon + 1);
-  value.remove_prefix(std::min(value.find_first_not_of(kBlanks), value.size()));
-  value = value.substr(0, value.find_last_not_of(kBlanks) + 1);
-  headers_.emplace_back(name, value);
+  headers_.emplace_back(name, Trimmed(line.substr(colon + 1)));
 }
 
 void HttpResponseParser::OnHeadersEnd() {
@@ -175,7 +162,7 @@ void HttpResponseParser::OnHeadersEnd() {
       }
       is_chunked = true;
     } else if (EqualsIgnoringCase(name, "Content-Length")) {
-      if (!ReadNumber(value, 10, left_) || (!length.empty() && length != value)) {
+      if (!ParseExact(value, left_) || (!length.empty() && length != value)) {
         return Fail("the response's length is malformed");
       }
       length = value;
@@ -202,7 +189,7 @@ void HttpResponseParser::OnHeadersEnd() {
 // 1a3f;name=value
 void HttpResponseParser::OnChunkSize(std::string_view line) {
   const std::string_view size = line.substr(0, line.find_first_of("; \t"));
-  if (!ReadNumber(size, 16, left_)) {
+  if (!ParseExact(size, left_, 16)) {
     return Fail("the size of a chunk is malformed");
   }
   if (left_ > max_body_bytes_) {

@@ -7,8 +7,8 @@
 #include <span>
 #include <utility>
 
+#include "base/ascii.h"
 #include "base/assert.h"
-#include "base/letter_case.h"
 
 namespace lockstep {
 namespace {

@@ -3,7 +3,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/letter_case.h"
+#include "base/ascii.h"
 #include "base/os/text_encoding.h"
 #include "net/address.h"
 

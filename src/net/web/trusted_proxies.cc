@@ -6,18 +6,11 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings.h"
 #include "net/address.h"
 
 namespace lockstep {
 namespace {
-
-std::string_view Trimmed(std::string_view text) {
-  constexpr std::string_view kWhitespace = " \t";
-  const std::size_t begin = text.find_first_not_of(kWhitespace);
-  return begin == std::string_view::npos
-             ? std::string_view()
-             : text.substr(begin, text.find_last_not_of(kWhitespace) + 1 - begin);
-}
 
 // Some proxies also write the port: "192.0.2.1:4711", "[2001:db8::1]:4711".
 std::string_view WithoutPort(std::string_view text) {

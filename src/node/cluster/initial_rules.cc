@@ -1,11 +1,11 @@
 #include "node/cluster/initial_rules.h"
 
-#include <charconv>
 #include <cstdio>
 #include <filesystem>
 #include <system_error>
 
 #include "base/os/text_file.h"
+#include "base/strings.h"
 #include "protocol/rules.h"
 #include "sequencer/aeron/recording/log_base.h"
 
@@ -23,10 +23,7 @@ bool HasLog(const std::string& data_directory) {
 }  // namespace
 
 std::uint32_t ReadFirstRules(const std::string& data_directory) {
-  const std::string text = ReadWholeTextFile(PathOf(data_directory)).value_or("");
-  std::uint32_t rules = 0;
-  std::from_chars(text.data(), text.data() + text.size(), rules);
-  return rules;
+  return LeadingNumber<std::uint32_t>(ReadWholeTextFile(PathOf(data_directory)).value_or(""));
 }
 
 Status WriteFirstRules(const std::string& data_directory, std::uint32_t rules) {

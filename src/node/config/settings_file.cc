@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <vector>
 
+#include "base/ascii.h"
 #include "base/os/plain_text.h"
 #include "base/os/text_encoding.h"
 
@@ -14,9 +15,7 @@ namespace {
 constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
 constexpr std::array<std::string_view, 8> kQuotes = {"“", "”", "„", "‟", "‘", "’", "‚", "‛"};
 
-char Plain(char c) {
-  return c == '-' ? '_' : c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
+char Plain(char c) { return c == '-' ? '_' : LowerCase(c); }
 
 // The byte length of the typographic quote at the start of `text`, or 0 if there is none.
 std::size_t QuoteBytes(std::string_view text) {

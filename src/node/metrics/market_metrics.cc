@@ -3,7 +3,7 @@
 #include <array>
 #include <cstddef>
 
-#include "base/letter_case.h"
+#include "base/ascii.h"
 #include "base/time_units.h"
 #include "engine/config/pool_sizes.h"
 #include "lockstep_sbe/RejectReason.h"

@@ -5,9 +5,9 @@
 #include <span>
 #include <utility>
 
-#include "auth/crypto/hex.h"
 #include "auth/crypto/hmac.h"
 #include "auth/crypto/master_key.h"
+#include "base/hex.h"
 #include "base/strong_id.h"
 #include "node/services/node_keys.h"
 

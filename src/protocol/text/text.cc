@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <bit>
-#include <charconv>
 #include <cstdint>
 #include <cstring>
 #include <span>
 #include <utility>
 
+#include "base/strings.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "protocol/order_attributes.h"
@@ -218,9 +218,7 @@ bool ParseNumber(std::string_view written, Number& number) {
       digits += c;
     }
   }
-  const char* end = digits.data() + digits.size();
-  const auto [stop, error] = std::from_chars(digits.data(), end, number);
-  return error == std::errc() && stop == end;
+  return ParseExact(digits, number);
 }
 
 // Finds an enum's value by its name. The enums have at most 256 values.

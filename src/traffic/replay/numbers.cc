@@ -1,10 +1,11 @@
 #include "traffic/replay/numbers.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
 #include <string>
-#include <system_error>
+
+#include "base/ascii.h"
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
@@ -15,7 +16,6 @@ constexpr std::size_t kThousandsDigits = 3;
 constexpr std::string_view kNoNumber = "is not a number such as 236.47";
 constexpr std::string_view kThousands = "may have thousands separators: write numbers as 1234.50";
 
-bool IsDigit(char c) { return c >= '0' && c <= '9'; }
 bool AreDigits(std::string_view text) { return std::ranges::all_of(text, IsDigit); }
 
 struct NumberParts {
@@ -34,9 +34,7 @@ bool ParseExponent(std::string_view& text, NumberParts& number) {
   }
   std::string_view exponent = text.substr(at + 1);
   exponent.remove_prefix(exponent.starts_with('+') ? 1U : 0U);
-  const char* const end = exponent.data() + exponent.size();
-  const auto [stop, error] = std::from_chars(exponent.data(), end, number.exponent);
-  if (error != std::errc() || stop != end || number.exponent < -kMaxDigits ||
+  if (!ParseExact(exponent, number.exponent) || number.exponent < -kMaxDigits ||
       number.exponent > kMaxDigits) {
     return false;
   }
@@ -70,8 +68,7 @@ std::string_view Split(std::string_view text, DecimalSign sign, NumberParts& num
 }  // namespace
 
 bool ParseInteger(std::string_view text, std::int64_t& value) {
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return error == std::errc() && end == text.data() + text.size() && value >= 0;
+  return ParseExact(text, value) && value >= 0;
 }
 
 std::string_view ParseNumber(std::string_view text, int scale, DecimalSign sign,

@@ -4,8 +4,9 @@
 #include <cstring>
 #include <utility>
 
-#include "base/letter_case.h"
+#include "base/ascii.h"
 #include "base/os/text_encoding.h"
+#include "base/strings.h"
 
 namespace lockstep {
 namespace {
@@ -14,18 +15,6 @@ namespace {
 constexpr std::array<char, 5> kSeparators = {',', ';', '\t', '|', ' '};
 // A title and a few lines about the export may precede the table.
 constexpr std::size_t kMaxTitleRows = 20;
-
-bool IsDigit(char c) { return c >= '0' && c <= '9'; }
-
-std::string_view Trimmed(std::string_view text) {
-  while (text.starts_with(' ') || text.starts_with('\t')) {
-    text.remove_prefix(1);
-  }
-  while (text.ends_with(' ') || text.ends_with('\t')) {
-    text.remove_suffix(1);
-  }
-  return text;
-}
 
 // Tools write "exchange.timestamp", "exchange_timestamp" or "Exchange Timestamp".
 bool IsSameName(std::string_view written, std::string_view name) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/ascii.h"
 #include "base/limits.h"
 #include "gateway/admin/actions/admin_enum_names.h"
 #include "gateway/admin/actions/admin_error.h"
@@ -26,8 +27,7 @@ constexpr std::string_view kDecimalRange = "^-?([0-9]{1,20})(\\.[0-9]{1,20})?$";
 // Allows only the characters that the Binance API accepts in a name.
 bool IsName(std::string_view text) {
   return text.size() <= kMaxNameBytes && std::ranges::all_of(text, [](char c) {
-           return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
-                  c == '.';
+           return IsUpper(c) || IsDigit(c) || c == '-' || c == '_' || c == '.';
          });
 }
 

@@ -1,6 +1,5 @@
 #include "gateway/admin/actions/contract_actions.h"
 
-#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -8,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/strings.h"
 #include "gateway/admin/actions/admin_requests.h"
 #include "gateway/admin/actions/safe_defaults.h"
 #include "gateway/api/parameter_reader.h"
@@ -24,43 +24,23 @@ constexpr std::int64_t kDefaultInterest = 10'000;       // 0.01 %
 constexpr std::int64_t kDefaultCap = 300'000;           // 0.3 %
 constexpr std::int32_t kDefaultLiquidationFee = 5'000;  // 0.5 %
 
-std::vector<std::string_view> Split(std::string_view text, char separator) {
-  std::vector<std::string_view> parts;
-  while (true) {
-    const std::size_t end = text.find(separator);
-    parts.push_back(text.substr(0, end));
-    if (end == std::string_view::npos) {
-      return parts;
-    }
-    text.remove_prefix(end + 1);
-  }
-}
-
-template <class Number>
-std::optional<Number> ParseNumber(std::string_view text) {
-  Number number{};
-  const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && stop == text.data() + text.size() ? std::optional(number)
-                                                                   : std::nullopt;
-}
-
 // Parses "0:125:0.004,50000:100:0.005": each tier's notional floor, max leverage and maintenance
 // margin rate.
 std::optional<TierRows> ParseTiers(std::string_view text) {
   TierRows tiers{};
-  const std::vector<std::string_view> rows = Split(text, ',');
+  const std::vector<std::string_view> rows = SplitAt(text, ',');
   if (rows.size() > tiers.size()) {
     return std::nullopt;
   }
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    const std::vector<std::string_view> parts = Split(rows[i], ':');
+    const std::vector<std::string_view> parts = SplitAt(rows[i], ':');
     std::int64_t rate = 0;
     if (parts.size() != 3 ||
         ParseDecimal(parts[0], kDecimals, tiers[i].floor) != DecimalError::kNone ||
         ParseDecimal(parts[2], kPpmScale, rate) != DecimalError::kNone || rate > limits::kPpm) {
       return std::nullopt;
     }
-    const auto leverage = ParseNumber<std::int32_t>(parts[1]);
+    const auto leverage = ParseExact<std::int32_t>(parts[1]);
     if (!leverage || *leverage < 1) {
       return std::nullopt;
     }
@@ -74,15 +54,15 @@ std::optional<TierRows> ParseTiers(std::string_view text) {
 // exchange's own spot market.
 std::optional<FeedRows> ParseFeeds(std::string_view text) {
   FeedRows feeds{};
-  const std::vector<std::string_view> rows = Split(text, ',');
+  const std::vector<std::string_view> rows = SplitAt(text, ',');
   if (rows.size() > feeds.size()) {
     return std::nullopt;
   }
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    const std::vector<std::string_view> parts = Split(rows[i], ':');
-    const auto account = ParseNumber<std::uint32_t>(parts[0]);
+    const std::vector<std::string_view> parts = SplitAt(rows[i], ':');
+    const auto account = ParseExact<std::uint32_t>(parts[0]);
     const auto weight =
-        parts.size() < 2 ? std::optional<std::uint16_t>(1) : ParseNumber<std::uint16_t>(parts[1]);
+        parts.size() < 2 ? std::optional<std::uint16_t>(1) : ParseExact<std::uint16_t>(parts[1]);
     const bool is_own = parts.size() == 3 && parts[2] == "own";
     if (!account || !weight || parts.size() > 3 || (parts.size() == 3 && !is_own)) {
       return std::nullopt;

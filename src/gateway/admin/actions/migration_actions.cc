@@ -1,14 +1,14 @@
 #include "gateway/admin/actions/migration_actions.h"
 
 #include <array>
-#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
+#include "base/strings.h"
 #include "lockstep_sbe/MoveStep.h"
 #include "protocol/symbol_parts.h"
 #include "protocol/text/migration_state.h"
@@ -25,8 +25,7 @@ std::uint64_t ReadNumber(ParameterReader& reader, std::string_view name, bool is
   const std::string_view text =
       is_required ? reader.Mandatory(name) : reader.Optional(name).value_or("0");
   std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size()) {
+  if (!ParseExact(text, number)) {
     reader.Fail(ErrorKind::kInvalidParameter, name);
   }
   return number;

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
 #include "gateway/event_headers.h"
 #include "lockstep_sbe/CancelAllAfter.h"
 #include "lockstep_sbe/ChangeHolding.h"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
+#include "base/strings.h"
 #include "protocol/candle.h"
 
 namespace lockstep {
@@ -15,12 +15,7 @@ constexpr std::int64_t kDayNs = 24 * kHourNs;
 
 // Accepts digits only.
 std::optional<std::int64_t> NumberOf(std::string_view text) {
-  std::int64_t number = 0;
-  const char* const end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, number);
-  return text.empty() || text.front() == '-' || read.ec != std::errc() || read.ptr != end
-             ? std::nullopt
-             : std::optional(number);
+  return text.starts_with('-') ? std::nullopt : ParseExact<std::int64_t>(text);
 }
 
 }  // namespace

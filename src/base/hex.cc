@@ -1,4 +1,4 @@
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
 
 #include <array>
 #include <cstdint>
