@@ -20,6 +20,7 @@
 #include "base/clock.h"
 #include "base/os/plain_text.h"
 #include "base/strings.h"
+#include "base/time_units.h"
 #include "node/services/auth_server.h"
 #include "sequencer/directory_lock.h"
 #include "store/open_store.h"
@@ -27,7 +28,6 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kMsPerDay = 86'400'000;
 constexpr std::size_t kLogPage = 1'000;
 
 struct AuthArguments {

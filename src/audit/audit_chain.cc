@@ -8,6 +8,7 @@
 #include <ctime>
 
 #include "base/assert.h"
+#include "base/hex.h"
 #include "base/time_units.h"
 
 namespace lockstep {
@@ -20,7 +21,6 @@ constexpr std::size_t kHashDigits = 64;
 constexpr std::size_t kHashBytes = 32;
 
 std::string ChainHash(std::string_view previous_hash, std::string_view body) {
-  constexpr std::string_view kHex = "0123456789abcdef";
   std::array<unsigned char, kHashBytes> digest{};
   EVP_MD_CTX* const context = EVP_MD_CTX_new();
   unsigned int size = 0;
@@ -30,13 +30,7 @@ std::string ChainHash(std::string_view previous_hash, std::string_view body) {
                     EVP_DigestFinal_ex(context, digest.data(), &size) == 1;
   EVP_MD_CTX_free(context);
   LOCKSTEP_ASSERT(done && size == kHashBytes);
-  std::string text;
-  text.reserve(kHashDigits);
-  for (const unsigned char byte : digest) {
-    text.push_back(kHex[byte >> 4U]);
-    text.push_back(kHex[byte & 0xFU]);
-  }
-  return text;
+  return HexEncode(std::as_bytes(std::span(digest)));
 }
 
 void AppendTime(std::string& out, std::int64_t wall_ns) {

@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "base/interval_counts.h"
+#include "base/time_units.h"
 
 namespace lockstep {
 
@@ -42,15 +43,13 @@ class AttemptLimits {
 
  private:
   using Counts = IntervalCounts<std::string>;
-  static constexpr std::int64_t kMinuteNs = 60'000'000'000;
-  static constexpr std::int64_t kHourNs = 60 * kMinuteNs;
 
   AttemptSettings settings_;
   std::mutex mutex_;
-  Counts by_address_{kMinuteNs};
-  Counts by_name_minute_{kMinuteNs};
-  Counts by_name_hour_{kHourNs};
-  Counts registrations_{kHourNs};
+  Counts by_address_{kNsPerMinute};
+  Counts by_name_minute_{kNsPerMinute};
+  Counts by_name_hour_{kNsPerHour};
+  Counts registrations_{kNsPerHour};
 };
 
 }  // namespace lockstep

@@ -7,13 +7,12 @@
 #include <utility>
 
 #include "base/os/text_file.h"
+#include "base/time_units.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
-
-constexpr std::int64_t kHourNs = 3'600'000'000'000;
 
 std::string PathIn(const std::string& data_directory) {
   return data_directory + "/" + kHealRecordName;
@@ -59,7 +58,7 @@ Status RecordHealDue(const std::string& data_directory, std::string why, std::st
   // A record that cannot be read is replaced.
   HealRecord record = ReadHealRecord(data_directory).value_or(HealRecord());
   std::erase_if(record.begun_ns,
-                [&](std::int64_t at) { return std::abs(wall_ns - at) >= kHourNs; });
+                [&](std::int64_t at) { return std::abs(wall_ns - at) >= kNsPerHour; });
   if (record.begun_ns.size() >= kMaxHealsPerHour) {
     return {StatusCode::kUnavailable,
             "it has healed " + std::to_string(record.begun_ns.size()) + " times within an hour"};

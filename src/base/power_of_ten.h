@@ -1,13 +1,14 @@
-// Powers of ten that fit into 64 bits.
+// Powers of ten as integers.
 #pragma once
 
 #include <cstdint>
 
 namespace lockstep {
 
-// Requires 0 <= exponent <= 18.
-constexpr std::int64_t PowerOfTen(int exponent) {
-  std::int64_t power = 1;
+// Requires 0 <= exponent <= 18, or <= 38 for Int128.
+template <class Integer = std::int64_t>
+constexpr Integer PowerOfTen(int exponent) {
+  Integer power = 1;
   for (; exponent > 0; --exponent) {
     power *= 10;
   }

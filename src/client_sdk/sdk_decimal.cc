@@ -8,6 +8,7 @@
 
 #include "base/int128.h"
 #include "base/limits.h"
+#include "base/power_of_ten.h"
 #include "lockstep/decimal.h"
 #include "protocol/decimal.h"
 
@@ -15,14 +16,6 @@ namespace lockstep::sdk {
 namespace {
 
 static_assert(Decimal::kMaxScale == limits::kMaxScale);
-
-Int128 PowerOfTen(int exponent) {
-  Int128 value = 1;
-  for (int i = 0; i < exponent; ++i) {
-    value *= 10;
-  }
-  return value;
-}
 
 }  // namespace
 
@@ -39,11 +32,11 @@ std::optional<std::int64_t> Decimal::UnitsAt(int scale) const {
   }
   Int128 units = units_;
   if (scale >= scale_) {
-    units *= PowerOfTen(scale - scale_);
-  } else if (units % PowerOfTen(scale_ - scale) != 0) {
+    units *= PowerOfTen<Int128>(scale - scale_);
+  } else if (units % PowerOfTen<Int128>(scale_ - scale) != 0) {
     return std::nullopt;
   } else {
-    units /= PowerOfTen(scale_ - scale);
+    units /= PowerOfTen<Int128>(scale_ - scale);
   }
   if (units > INT64_MAX || units < INT64_MIN) {
     return std::nullopt;
@@ -66,8 +59,8 @@ std::strong_ordering operator<=>(const Decimal& left, const Decimal& right) {
   if (!left.valid() || !right.valid()) {
     return left.valid() <=> right.valid();
   }
-  const Int128 left_units = left.units_ * PowerOfTen(Decimal::kMaxScale - left.scale_);
-  const Int128 right_units = right.units_ * PowerOfTen(Decimal::kMaxScale - right.scale_);
+  const Int128 left_units = left.units_ * PowerOfTen<Int128>(Decimal::kMaxScale - left.scale_);
+  const Int128 right_units = right.units_ * PowerOfTen<Int128>(Decimal::kMaxScale - right.scale_);
   return left_units < right_units   ? std::strong_ordering::less
          : left_units > right_units ? std::strong_ordering::greater
                                     : std::strong_ordering::equal;

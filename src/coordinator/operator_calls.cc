@@ -6,13 +6,13 @@
 
 #include "auth/crypto/hmac.h"
 #include "base/hex.h"
+#include "base/time_units.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
 
 constexpr unsigned kOk = 200;
-constexpr std::int64_t kNsPerUs = 1'000;
 // The clusters' clocks may differ, and a late request is harmless.
 constexpr std::uint32_t kRecvWindowMs = 60'000;
 

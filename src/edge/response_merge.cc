@@ -16,8 +16,6 @@ namespace {
 
 using Json = rapidjson::Value;
 
-constexpr int kTextDecimals = 8;
-
 std::string Serialize(const Json& document) {
   rapidjson::StringBuffer buffer;
   rapidjson::Writer<rapidjson::StringBuffer> writer(buffer);

@@ -10,31 +10,28 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kMinuteNs = 60 * kNsPerSecond;
-constexpr std::int64_t kHourNs = 60 * kMinuteNs;
-constexpr std::int64_t kDayNs = 24 * kHourNs;
-constexpr std::int64_t kWeekNs = 7 * kDayNs;
+constexpr std::int64_t kWeekNs = 7 * kNsPerDay;
 // 1970-01-01 was a Thursday; the first Monday came four days later.
-constexpr std::int64_t kFirstMondayNs = 4 * kDayNs;
+constexpr std::int64_t kFirstMondayNs = 4 * kNsPerDay;
 
 struct IntervalSpec {
   std::string_view text;
   std::int64_t length_ns;  // 0: calendar months
 };
 constexpr std::array<IntervalSpec, kCandleIntervals> kIntervalSpecs = {{{"1s", kNsPerSecond},
-                                                                        {"1m", kMinuteNs},
-                                                                        {"3m", 3 * kMinuteNs},
-                                                                        {"5m", 5 * kMinuteNs},
-                                                                        {"15m", 15 * kMinuteNs},
-                                                                        {"30m", 30 * kMinuteNs},
-                                                                        {"1h", kHourNs},
-                                                                        {"2h", 2 * kHourNs},
-                                                                        {"4h", 4 * kHourNs},
-                                                                        {"6h", 6 * kHourNs},
-                                                                        {"8h", 8 * kHourNs},
-                                                                        {"12h", 12 * kHourNs},
-                                                                        {"1d", kDayNs},
-                                                                        {"3d", 3 * kDayNs},
+                                                                        {"1m", kNsPerMinute},
+                                                                        {"3m", 3 * kNsPerMinute},
+                                                                        {"5m", 5 * kNsPerMinute},
+                                                                        {"15m", 15 * kNsPerMinute},
+                                                                        {"30m", 30 * kNsPerMinute},
+                                                                        {"1h", kNsPerHour},
+                                                                        {"2h", 2 * kNsPerHour},
+                                                                        {"4h", 4 * kNsPerHour},
+                                                                        {"6h", 6 * kNsPerHour},
+                                                                        {"8h", 8 * kNsPerHour},
+                                                                        {"12h", 12 * kNsPerHour},
+                                                                        {"1d", kNsPerDay},
+                                                                        {"3d", 3 * kNsPerDay},
                                                                         {"1w", kWeekNs},
                                                                         {"1M", 0}}};
 
@@ -43,11 +40,11 @@ const IntervalSpec& SpecOf(CandleInterval interval) {
 }
 
 std::chrono::year_month_day ToDate(std::int64_t time_ns) {
-  return std::chrono::sys_days(std::chrono::days(time_ns / kDayNs));
+  return std::chrono::sys_days(std::chrono::days(time_ns / kNsPerDay));
 }
 
 std::int64_t ToNs(std::chrono::sys_days day) {
-  return std::int64_t{day.time_since_epoch().count()} * kDayNs;
+  return std::int64_t{day.time_since_epoch().count()} * kNsPerDay;
 }
 
 }  // namespace

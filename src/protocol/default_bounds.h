@@ -8,16 +8,13 @@
 #include <cstdint>
 
 #include "base/limits.h"
+#include "base/power_of_ten.h"
 
 namespace lockstep {
 
 // In units of 10^-scale.
 [[nodiscard]] constexpr std::int64_t DefaultUpperBound(int scale) {
-  std::int64_t bound = 9'000'000'000;
-  for (int i = 0; i < scale; ++i) {
-    bound *= 10;
-  }
-  return bound;
+  return 9'000'000'000 * PowerOfTen(scale);
 }
 static_assert(DefaultUpperBound(limits::kMaxScale) <= limits::kMaxAmount);
 

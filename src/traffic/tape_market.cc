@@ -50,14 +50,6 @@ void FillScales(Listings& data) {
 
 }  // namespace
 
-std::int64_t PowerOfTen(int exponent) {
-  std::int64_t value = 1;
-  for (int i = 0; i < exponent; ++i) {
-    value *= 10;
-  }
-  return value;
-}
-
 Result<Listings> QueryReferenceData(SbeClient& client, CommandBuilder& commands) {
   Listings data;
   Status status = SendAndWait(

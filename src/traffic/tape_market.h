@@ -56,7 +56,4 @@ struct MarketSpec {
 [[nodiscard]] Result<TapeMarket> EnsureMarket(SbeClient& client, CommandBuilder& commands,
                                               const MarketSpec& spec);
 
-// `exponent`: 0 to 18.
-[[nodiscard]] std::int64_t PowerOfTen(int exponent);
-
 }  // namespace lockstep

@@ -13,7 +13,6 @@ constexpr std::string_view kGreen = "\x1b[32m";
 constexpr std::string_view kRed = "\x1b[31m";
 constexpr std::string_view kBold = "\x1b[1m";
 constexpr std::string_view kPlain = "\x1b[0m";
-constexpr std::int64_t kMsPerDay = 86'400'000;
 
 std::string Coloured(std::string_view code, std::string text, bool colour) {
   return colour ? fmt::format("{}{}{}", code, text, kPlain) : text;

@@ -1,30 +1,20 @@
 #include "base/threads/event_ring.h"
 
 #include <sched.h>
-#include <time.h>
 
 #include <algorithm>
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
-#include <ctime>
 #include <functional>
 #include <memory>
 #include <utility>
 
 #include "base/assert.h"
+#include "base/clock.h"
 #include "base/limits.h"
 
 namespace lockstep {
-namespace {
-
-std::int64_t MonotonicNs() {
-  timespec now{};
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return static_cast<std::int64_t>(now.tv_sec) * 1'000'000'000 + now.tv_nsec;
-}
-
-}  // namespace
 
 EventRing::EventRing(std::size_t capacity_bytes, std::int64_t stall_limit_ns,
                      std::function<void()> on_stall)
@@ -62,13 +52,13 @@ void EventRing::WaitForSpace(std::size_t end) {
     return;
   }
   Publish();
-  const std::int64_t started = MonotonicNs();
+  const std::int64_t started = SystemClock().MonotonicNs();
   bool reported = false;
   while (end - slowest_cached_ > mask_ + 1) {
     // Only a reader thread can free space, so yield the core.
     sched_yield();
     slowest_cached_ = SlowestReader();
-    if (!reported && MonotonicNs() - started > stall_limit_ns_) {
+    if (!reported && SystemClock().MonotonicNs() - started > stall_limit_ns_) {
       reported = true;
       on_stall_();
     }

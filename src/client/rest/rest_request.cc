@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "base/ascii.h"
+#include "base/hex.h"
 #include "client/credentials.h"
 #include "protocol/decimal.h"
 
@@ -78,18 +79,11 @@ RestRequest MakeSignedRequest(RestMethod method, std::string_view path, RestPara
 }
 
 std::string SignatureOf(std::string_view text, std::string_view secret) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   std::array<unsigned char, 32> mac{};
   unsigned int length = mac.size();
   HMAC(EVP_sha256(), secret.data(), static_cast<int>(secret.size()),
        reinterpret_cast<const unsigned char*>(text.data()), text.size(), mac.data(), &length);
-  std::string digits;
-  digits.reserve(2 * mac.size());
-  for (const unsigned char byte : mac) {
-    digits.push_back(kDigits[byte >> 4U]);
-    digits.push_back(kDigits[byte & 0xfU]);
-  }
-  return digits;
+  return HexEncode(std::as_bytes(std::span(mac)));
 }
 
 }  // namespace lockstep

@@ -9,10 +9,8 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kMinuteNs = 60 * kNsPerSecond;
-constexpr std::int64_t kDayNs = 24 * std::int64_t{60} * kMinuteNs;
-constexpr std::int64_t kFirstBanNs = 2 * kMinuteNs;
-constexpr std::int64_t kMaxBanNs = 3 * kDayNs;
+constexpr std::int64_t kFirstBanNs = 2 * kNsPerMinute;
+constexpr std::int64_t kMaxBanNs = 3 * kNsPerDay;
 constexpr std::int64_t kGrowth = 4;
 
 std::int64_t BanLengthNs(std::uint32_t bans_before) {
@@ -26,7 +24,7 @@ std::int64_t BanLengthNs(std::uint32_t bans_before) {
 }  // namespace
 
 bool AddressBans::IsExpired(const Offender& offender, std::int64_t wall_ns) {
-  return wall_ns - offender.last_ns > (offender.bans == 0 ? kMinuteNs : kDayNs);
+  return wall_ns - offender.last_ns > (offender.bans == 0 ? kNsPerMinute : kNsPerDay);
 }
 
 std::int64_t AddressBans::BannedUntil(const std::string& customer, std::int64_t wall_ns) const {
@@ -57,7 +55,7 @@ bool AddressBans::RecordRejection(const std::string& customer, std::int64_t wall
   Offender& offender = found->second;
   if (IsExpired(offender, wall_ns)) {
     offender = {};
-  } else if (wall_ns - offender.last_ns > kMinuteNs) {
+  } else if (wall_ns - offender.last_ns > kNsPerMinute) {
     offender.rejections = 0;
   }
   offender.last_ns = wall_ns;

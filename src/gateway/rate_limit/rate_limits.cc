@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "base/interval_counts.h"
+#include "base/time_units.h"
 #include "gateway/customer_address.h"
 
 namespace lockstep {
@@ -29,7 +30,7 @@ std::optional<std::uint32_t> RateLimits::SecondsToWait(const std::string& custom
     return SecondsLeftOf(kFiveMinutesNs, wall_ns);
   }
   if (IsOver(used, settings_.weight_per_minute) && weight != 0) {
-    return SecondsLeftOf(kMinuteNs, wall_ns);
+    return SecondsLeftOf(kNsPerMinute, wall_ns);
   }
   return std::nullopt;
 }
@@ -76,7 +77,7 @@ std::optional<ApiResponse> RateLimits::CountOrder(AccountId account, std::int64_
                          SecondsLeftOf(kTenSecondsNs, wall_ns));
   }
   if (IsOver(in_day + 1, settings_.orders_per_day)) {
-    return TooManyOrders(settings_.orders_per_day, "1 DAY", SecondsLeftOf(kDayNs, wall_ns));
+    return TooManyOrders(settings_.orders_per_day, "1 DAY", SecondsLeftOf(kNsPerDay, wall_ns));
   }
   ++in_10s;
   ++in_day;
@@ -92,7 +93,7 @@ void RateLimits::UncountOrder(AccountId account, std::int64_t counted_wall_ns,
     }
   };
   uncount(orders_10s_, kTenSecondsNs);
-  uncount(orders_day_, kDayNs);
+  uncount(orders_day_, kNsPerDay);
 }
 
 OrderCounts RateLimits::Orders(AccountId account, std::int64_t wall_ns) {

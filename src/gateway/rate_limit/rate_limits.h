@@ -67,9 +67,7 @@ class RateLimits {
 
  private:
   static constexpr std::int64_t kTenSecondsNs = 10 * kNsPerSecond;
-  static constexpr std::int64_t kMinuteNs = 60 * kNsPerSecond;
-  static constexpr std::int64_t kFiveMinutesNs = 5 * kMinuteNs;
-  static constexpr std::int64_t kDayNs = 24 * std::int64_t{60} * kMinuteNs;
+  static constexpr std::int64_t kFiveMinutesNs = 5 * kNsPerMinute;
 
   [[nodiscard]] std::optional<std::uint32_t> SecondsToWait(const std::string& customer,
                                                            std::uint32_t weight,
@@ -77,10 +75,10 @@ class RateLimits {
 
   RateLimitSettings settings_;
   std::shared_ptr<AddressLimits> addresses_;
-  LocalAddressCounts weight_{addresses_->weight, kMinuteNs};
+  LocalAddressCounts weight_{addresses_->weight, kNsPerMinute};
   LocalAddressCounts requests_{addresses_->requests, kFiveMinutesNs};
   IntervalCounts<std::uint64_t> orders_10s_{kTenSecondsNs};
-  IntervalCounts<std::uint64_t> orders_day_{kDayNs};
+  IntervalCounts<std::uint64_t> orders_day_{kNsPerDay};
 };
 
 }  // namespace lockstep

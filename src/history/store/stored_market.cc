@@ -2,6 +2,7 @@
 
 #include <cstddef>
 
+#include "base/time_units.h"
 #include "history/store/candle_rows.h"
 #include "history/store/history_records.h"
 #include "history/store/keys.h"
@@ -9,7 +10,6 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kDayNs = 86'400'000'000'000;
 constexpr std::size_t kSymbolOffset = 1;
 constexpr std::size_t kTradeOffset = kSymbolOffset + 4;
 
@@ -35,7 +35,7 @@ Status ReadSeed(const HistoryStore& store, StoredMarket& seed) {
   }
   CandleRows minutes(store, seed.symbol, CandleInterval::k1m);
   const std::int64_t first_ns =
-      trade_ns < kDayNs ? 0 : CandleOpenNs(CandleInterval::k1m, trade_ns - kDayNs);
+      trade_ns < kNsPerDay ? 0 : CandleOpenNs(CandleInterval::k1m, trade_ns - kNsPerDay);
   for (bool more = minutes.Seek(first_ns); more; more = minutes.Next()) {
     seed.minutes.push_back(minutes.candle());
   }

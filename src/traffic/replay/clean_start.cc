@@ -13,6 +13,7 @@
 #include <span>
 #include <utility>
 
+#include "base/power_of_ten.h"
 #include "client/wire.h"
 #include "lockstep_sbe/BalanceRow.h"
 #include "lockstep_sbe/BalanceUpdate.h"

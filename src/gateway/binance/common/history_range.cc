@@ -5,11 +5,6 @@
 #include "base/time_units.h"
 
 namespace lockstep {
-namespace {
-
-constexpr std::int64_t kNsPerHour = std::int64_t{3'600} * 1'000'000'000;
-
-}  // namespace
 
 HistoryRange ReadRange(ParameterReader& reader, const RangeParameters& parameters) {
   HistoryRange range;

@@ -4,14 +4,11 @@
 #include <array>
 
 #include "base/strings.h"
+#include "base/time_units.h"
 #include "protocol/candle.h"
 
 namespace lockstep {
 namespace {
-
-constexpr std::int64_t kMinuteNs = 60'000'000'000;
-constexpr std::int64_t kHourNs = 60 * kMinuteNs;
-constexpr std::int64_t kDayNs = 24 * kHourNs;
 
 // Accepts digits only.
 std::optional<std::int64_t> NumberOf(std::string_view text) {
@@ -27,7 +24,7 @@ std::optional<TimeWindow> WindowUntil(std::int64_t now_ns, std::string_view size
     std::int64_t max;
   };
   constexpr std::array<Unit, 3> kUnits = {
-      {{'m', kMinuteNs, 59}, {'h', kHourNs, 23}, {'d', kDayNs, 7}}};
+      {{'m', kNsPerMinute, 59}, {'h', kNsPerHour, 23}, {'d', kNsPerDay, 7}}};
   if (size.size() < 2 || size.size() > 3) {
     return std::nullopt;
   }
@@ -37,7 +34,7 @@ std::optional<TimeWindow> WindowUntil(std::int64_t now_ns, std::string_view size
     return std::nullopt;
   }
   const std::int64_t open_ns = now_ns - *count * unit->ns;
-  return TimeWindow{.open_ns = open_ns - open_ns % kMinuteNs, .close_ns = now_ns};
+  return TimeWindow{.open_ns = open_ns - open_ns % kNsPerMinute, .close_ns = now_ns};
 }
 
 std::optional<TimeWindow> DayAround(std::int64_t now_ns, std::string_view time_zone) {
@@ -50,12 +47,13 @@ std::optional<TimeWindow> DayAround(std::int64_t now_ns, std::string_view time_z
   if (!hours || !minutes || *hours > 14 || *minutes > 59) {
     return std::nullopt;
   }
-  const std::int64_t ahead_ns = (is_west ? -1 : 1) * (*hours * kHourNs + *minutes * kMinuteNs);
-  if (ahead_ns < -12 * kHourNs || ahead_ns > 14 * kHourNs) {
+  const std::int64_t ahead_ns =
+      (is_west ? -1 : 1) * (*hours * kNsPerHour + *minutes * kNsPerMinute);
+  if (ahead_ns < -12 * kNsPerHour || ahead_ns > 14 * kNsPerHour) {
     return std::nullopt;
   }
-  const std::int64_t open_ns = now_ns - (now_ns + ahead_ns) % kDayNs;
-  return TimeWindow{.open_ns = open_ns, .close_ns = open_ns + kDayNs - 1};
+  const std::int64_t open_ns = now_ns - (now_ns + ahead_ns) % kNsPerDay;
+  return TimeWindow{.open_ns = open_ns, .close_ns = open_ns + kNsPerDay - 1};
 }
 
 TickerStatistics WindowStatistics(const HistoryView& view, SymbolId symbol,
@@ -74,11 +72,11 @@ TickerStatistics WindowStatistics(const HistoryView& view, SymbolId symbol,
   };
   // Minutes up to the first whole hour, hours up to the first whole day, days, and back down.
   const auto up = [](std::int64_t ns, std::int64_t unit) { return (ns + unit - 1) / unit * unit; };
-  const std::int64_t end_ns = up(window.close_ns + 1, kMinuteNs);
-  const std::int64_t last_hour_ns = end_ns - end_ns % kHourNs;
-  const std::int64_t last_day_ns = end_ns - end_ns % kDayNs;
-  const std::int64_t first_hour_ns = std::min(up(window.open_ns, kHourNs), end_ns);
-  const std::int64_t first_day_ns = std::min(up(first_hour_ns, kDayNs), last_hour_ns);
+  const std::int64_t end_ns = up(window.close_ns + 1, kNsPerMinute);
+  const std::int64_t last_hour_ns = end_ns - end_ns % kNsPerHour;
+  const std::int64_t last_day_ns = end_ns - end_ns % kNsPerDay;
+  const std::int64_t first_hour_ns = std::min(up(window.open_ns, kNsPerHour), end_ns);
+  const std::int64_t first_day_ns = std::min(up(first_hour_ns, kNsPerDay), last_hour_ns);
   add(CandleInterval::k1m, window.open_ns, first_hour_ns);
   add(CandleInterval::k1h, first_hour_ns, first_day_ns);
   add(CandleInterval::k1d, first_day_ns, last_day_ns);

@@ -11,6 +11,7 @@
 #include "base/assert.h"
 #include "base/int128.h"
 #include "base/limits.h"
+#include "base/power_of_ten.h"
 #include "market_data/depth_fold.h"
 #include "market_data/price_levels.h"
 #include "protocol/decimal.h"
@@ -31,14 +32,6 @@ void AppendQuotedDecimal(std::string& out, std::int64_t units, int scale) {
   out.push_back('"');
 }
 
-constexpr Int128 WidePowerOfTen(int exponent) {
-  Int128 power = 1;
-  for (int i = 0; i < exponent; ++i) {
-    power *= 10;
-  }
-  return power;
-}
-
 }  // namespace
 
 void AppendInteger(std::string& out, std::int64_t value) { AppendNumber(out, value); }
@@ -51,11 +44,11 @@ void AppendWideDecimal(std::string& out, Int128 units, int scale) {
     out.push_back('-');
     units = -units;
   }
-  const Int128 unit = WidePowerOfTen(scale);
+  const Int128 unit = PowerOfTen<Int128>(scale);
   const Int128 whole = units / unit;
   Int128 fraction = units % unit;
-  fraction = scale > kTextDecimals ? fraction / WidePowerOfTen(scale - kTextDecimals)
-                                   : fraction * WidePowerOfTen(kTextDecimals - scale);
+  fraction = scale > kTextDecimals ? fraction / PowerOfTen<Int128>(scale - kTextDecimals)
+                                   : fraction * PowerOfTen<Int128>(kTextDecimals - scale);
   // Formats two halves of 18 digits each; numbers wider than 64 bits are rare.
   constexpr std::int64_t kHalf = 1'000'000'000'000'000'000;
   if (whole >= kHalf) {

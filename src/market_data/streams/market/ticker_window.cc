@@ -5,6 +5,7 @@
 #include <deque>
 #include <functional>
 
+#include "base/time_units.h"
 #include "protocol/candle.h"
 
 namespace lockstep {
@@ -13,12 +14,12 @@ namespace {
 // The open time of the minute that is `minutes` before the minute of `now_ns`.
 std::int64_t StartNs(std::int64_t now_ns, std::int64_t minutes) {
   const std::int64_t minute_ns = CandleOpenNs(CandleInterval::k1m, now_ns);
-  return std::max<std::int64_t>(0, minute_ns - minutes * TickerWindow::kMinuteNs);
+  return std::max<std::int64_t>(0, minute_ns - minutes * kNsPerMinute);
 }
 
 // When `minute` drops out of a window of `minutes` minutes before the current one.
 std::int64_t LeavesAt(const Candle& minute, std::int64_t minutes) {
-  return minute.open_ns + (minutes + 1) * TickerWindow::kMinuteNs;
+  return minute.open_ns + (minutes + 1) * kNsPerMinute;
 }
 
 }  // namespace

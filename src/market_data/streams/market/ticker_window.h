@@ -12,13 +12,13 @@
 #include <deque>
 
 #include "base/int128.h"
+#include "base/time_units.h"
 #include "protocol/candle.h"
 
 namespace lockstep {
 
 class TickerWindow {
  public:
-  static constexpr std::int64_t kMinuteNs = 60'000'000'000;
   static constexpr std::int64_t kWindowMinutes = 1'440;  // in addition to the current one
   static constexpr int kAverageMinutes = 5;              // for avgPrice, including the current one
 
