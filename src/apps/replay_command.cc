@@ -16,6 +16,7 @@
 #include "apps/common/progress_bar.h"
 #include "apps/common/subcommands.h"
 #include "base/limits.h"
+#include "base/power_of_ten.h"
 #include "traffic/replay/bitstamp_reader.h"
 #include "traffic/replay/bitstamp_replay.h"
 #include "traffic/replay/clean_start.h"

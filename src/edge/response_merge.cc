@@ -1,8 +1,6 @@
 #include "edge/response_merge.h"
 
 #include <rapidjson/document.h>
-#include <rapidjson/stringbuffer.h>
-#include <rapidjson/writer.h>
 
 #include <algorithm>
 #include <cstdint>
@@ -10,18 +8,12 @@
 #include <string_view>
 
 #include "protocol/decimal.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
 
 using Json = rapidjson::Value;
-
-std::string Serialize(const Json& document) {
-  rapidjson::StringBuffer buffer;
-  rapidjson::Writer<rapidjson::StringBuffer> writer(buffer);
-  document.Accept(writer);
-  return {buffer.GetString(), buffer.GetSize()};
-}
 
 // "[1,2]" → "1,2". Returns empty for an empty array or a non-array.
 std::string_view ArrayContents(std::string_view array) {
@@ -33,23 +25,14 @@ std::string_view ArrayContents(std::string_view array) {
   return array.substr(open + 1, close - open - 1);
 }
 
-// Returns null if `object` is not an object, or has no such member.
-const Json* GetMember(const Json& object, const char* name) {
-  if (!object.IsObject()) {
-    return nullptr;
-  }
-  const auto found = object.FindMember(name);
-  return found == object.MemberEnd() ? nullptr : &found->value;
-}
 Json* GetMember(Json& object, const char* name) {
-  return const_cast<Json*>(GetMember(std::as_const(object), name));
+  return const_cast<Json*>(FindJsonMember(object, name));
 }
 
 std::int64_t ReadUnits(const Json& balance, const char* name) {
   std::int64_t units = 0;
-  if (const Json* const text = GetMember(balance, name); text != nullptr && text->IsString()) {
-    static_cast<void>(
-        ParseDecimal({text->GetString(), text->GetStringLength()}, kTextDecimals, units));
+  if (const Json* const text = FindJsonMember(balance, name); text != nullptr && text->IsString()) {
+    static_cast<void>(ParseDecimal(JsonStringView(*text), kTextDecimals, units));
   }
   return units;
 }
@@ -60,12 +43,12 @@ struct Amounts {
 };
 
 void AddBalances(const Json& account, std::map<std::string, Amounts>& into) {
-  const Json* const balances = GetMember(account, "balances");
+  const Json* const balances = FindJsonMember(account, "balances");
   if (balances == nullptr || !balances->IsArray()) {
     return;
   }
   for (const Json& balance : balances->GetArray()) {
-    if (const Json* const asset = GetMember(balance, "asset");
+    if (const Json* const asset = FindJsonMember(balance, "asset");
         asset != nullptr && asset->IsString()) {
       Amounts& amounts = into[asset->GetString()];
       amounts.free += ReadUnits(balance, "free");
@@ -144,7 +127,7 @@ std::string MergeAccounts(const std::vector<std::string>& responses) {
   rapidjson::Document merged = FoldObjects(responses, [&](rapidjson::Document& first, Json& other) {
     AddBalances(other, sums);
     Json* const time = GetMember(first, "updateTime");
-    const Json* const other_time = GetMember(other, "updateTime");
+    const Json* const other_time = FindJsonMember(other, "updateTime");
     if (time != nullptr && other_time != nullptr && time->IsInt64() && other_time->IsInt64()) {
       time->SetInt64(std::max(time->GetInt64(), other_time->GetInt64()));
     }
@@ -164,7 +147,7 @@ std::string MergeAccounts(const std::vector<std::string>& responses) {
   }
   merged.RemoveMember("balances");
   merged.AddMember("balances", balances, allocator);
-  return Serialize(merged);
+  return SerializeJson(merged);
 }
 
 std::string MergeResults(const std::vector<std::string>& responses, ResponseMerge merge) {
@@ -175,11 +158,11 @@ std::string MergeResults(const std::vector<std::string>& responses, ResponseMerg
   for (const std::string& response : responses) {
     rapidjson::Document document;
     document.Parse(response.data(), response.size());
-    const Json* const status = GetMember(document, "status");
-    const Json* const result = GetMember(document, "result");
+    const Json* const status = FindJsonMember(document, "status");
+    const Json* const result = FindJsonMember(document, "result");
     const bool succeeded = status != nullptr && status->IsInt() && status->GetInt() == kOk;
     if (succeeded && result != nullptr) {
-      results.push_back(Serialize(*result));
+      results.push_back(SerializeJson(*result));
     } else if (rejection == nullptr) {
       rejection = &response;
     }
@@ -194,21 +177,21 @@ std::string MergeResults(const std::vector<std::string>& responses, ResponseMerg
   rapidjson::Document result(&merged.GetAllocator());
   result.Parse(text.data(), text.size());
   GetMember(merged, "result")->Swap(result);  // every response has a result
-  return Serialize(merged);
+  return SerializeJson(merged);
 }
 
 std::string MergeExchangeInfo(const std::vector<std::string>& responses) {
   const rapidjson::Document merged =
       FoldObjects(responses, [](rapidjson::Document& first, Json& other) {
         Json* const symbols = GetMember(first, "symbols");
-        const Json* const others = GetMember(other, "symbols");
+        const Json* const others = FindJsonMember(other, "symbols");
         if (symbols != nullptr && others != nullptr && symbols->IsArray() && others->IsArray()) {
           for (const Json& symbol : others->GetArray()) {
             symbols->PushBack(Json(symbol, first.GetAllocator()), first.GetAllocator());
           }
         }
       });
-  return Serialize(merged);
+  return SerializeJson(merged);
 }
 
 }  // namespace lockstep

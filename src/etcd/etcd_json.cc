@@ -14,6 +14,7 @@
 #include "base/status.h"
 #include "base/strings.h"
 #include "etcd/etcd_records.h"
+#include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -31,39 +32,24 @@ std::optional<std::string> FromBase64(std::string_view text) {
   });
 }
 
-// Returns null if the member is absent, which stands for zero or empty.
-const Json* Member(const Json& object, const char* name) {
-  if (!object.IsObject()) {
-    return nullptr;
-  }
-  const auto found = object.FindMember(name);
-  return found == object.MemberEnd() ? nullptr : &found->value;
-}
-
-std::string_view Text(const Json& object, const char* name) {
-  const Json* const value = Member(object, name);
-  return value != nullptr && value->IsString()
-             ? std::string_view(value->GetString(), value->GetStringLength())
-             : std::string_view();
-}
-
+// An absent member stands for zero or empty.
 std::int64_t Number(const Json& object, const char* name) {
-  return LeadingNumber<std::int64_t>(Text(object, name));
+  return LeadingNumber<std::int64_t>(FindJsonString(object, name));
 }
 
 bool Flag(const Json& object, const char* name) {
-  const Json* const value = Member(object, name);
+  const Json* const value = FindJsonMember(object, name);
   return value != nullptr && value->IsBool() && value->GetBool();
 }
 
 std::int64_t RevisionOf(const Json& response) {
-  const Json* const header = Member(response, "header");
+  const Json* const header = FindJsonMember(response, "header");
   return header == nullptr ? 0 : Number(*header, "revision");
 }
 
 template <class Visit>
 void ForEach(const Json& object, const char* name, const Visit& visit) {
-  const Json* const list = Member(object, name);
+  const Json* const list = FindJsonMember(object, name);
   if (list != nullptr && list->IsArray()) {
     for (const Json& item : list->GetArray()) {
       visit(item);
@@ -84,8 +70,8 @@ Result<Response> Parse(std::string_view json, const Read& read) {
 }
 
 bool ReadRecord(const Json& from, EtcdRecord& to) {
-  auto key = FromBase64(Text(from, "key"));
-  auto value = FromBase64(Text(from, "value"));
+  auto key = FromBase64(FindJsonString(from, "key"));
+  auto value = FromBase64(FindJsonString(from, "value"));
   if (!key || !value) {
     return false;
   }
@@ -202,7 +188,7 @@ Result<EtcdTransaction> ParseTransaction(std::string_view json) {
     if (!to.commit.done) {
       ForEach(response, "responses", [&](const Json& item) {
         std::vector<EtcdRecord> records;
-        const Json* const range = Member(item, "response_range");
+        const Json* const range = FindJsonMember(item, "response_range");
         ok = range != nullptr && ReadRecords(*range, records) && ok;
         if (!records.empty()) {
           to.mark = std::move(records.front());
@@ -236,14 +222,14 @@ std::string WatchJson(const EtcdKeys& keys, std::int64_t from_revision) {
 
 Result<EtcdWatchLine> ParseWatchLine(std::string_view json) {
   return Parse<EtcdWatchLine>(json, [](const Json& response, EtcdWatchLine& to) {
-    if (const Json* const error = Member(response, "error"); error != nullptr) {
-      to.end = Text(*error, "message");
+    if (const Json* const error = FindJsonMember(response, "error"); error != nullptr) {
+      to.end = FindJsonString(*error, "message");
       if (to.end.empty()) {
         to.end = "no reason given";
       }
       return true;
     }
-    const Json* const result = Member(response, "result");
+    const Json* const result = FindJsonMember(response, "result");
     if (result == nullptr) {
       return false;
     }
@@ -253,8 +239,8 @@ Result<EtcdWatchLine> ParseWatchLine(std::string_view json) {
     bool ok = to.is_behind || !Flag(*result, "canceled");
     ForEach(*result, "events", [&](const Json& item) {
       EtcdEvent& event = to.events.emplace_back();
-      const Json* const record = Member(item, "kv");
-      event.deleted = Text(item, "type") == "DELETE";
+      const Json* const record = FindJsonMember(item, "kv");
+      event.deleted = FindJsonString(item, "type") == "DELETE";
       ok = record != nullptr && ReadRecord(*record, event.record) && ok;
     });
     return ok;
@@ -267,9 +253,9 @@ EtcdError ParseEtcdError(std::string_view json) {
   if (document.HasParseError() || !document.IsObject()) {
     return {.code = 0, .message = std::string(json.substr(0, 200))};
   }
-  const Json* const code = Member(document, "code");
+  const Json* const code = FindJsonMember(document, "code");
   return {.code = code != nullptr && code->IsInt() ? code->GetInt() : 0,
-          .message = std::string(Text(document, "message"))};
+          .message = std::string(FindJsonString(document, "message"))};
 }
 
 }  // namespace lockstep

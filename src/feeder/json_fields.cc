@@ -4,6 +4,7 @@
 #include "base/os/text_encoding.h"
 #include "feeder/utc_time.h"
 #include "protocol/decimal.h"
+#include "protocol/text/json_reader.h"
 #include "traffic/replay/numbers.h"
 
 namespace lockstep {
@@ -18,14 +19,6 @@ Status ParseJsonObject(std::string_view text, rapidjson::Document& document) {
              : Status::Ok();
 }
 
-const rapidjson::Value* FindMember(const rapidjson::Value& value, const char* name) {
-  if (!value.IsObject()) {
-    return nullptr;
-  }
-  const auto found = value.FindMember(name);
-  return found == value.MemberEnd() ? nullptr : &found->value;
-}
-
 void JsonFields::Fail(const char* name, std::string_view why) {
   if (status_.ok()) {
     const std::string_view text = Find(name);
@@ -36,12 +29,7 @@ void JsonFields::Fail(const char* name, std::string_view why) {
   }
 }
 
-std::string_view JsonFields::Find(const char* name) const {
-  const rapidjson::Value* const value = FindMember(object_, name);
-  return value != nullptr && value->IsString()
-             ? std::string_view(value->GetString(), value->GetStringLength())
-             : std::string_view();
-}
+std::string_view JsonFields::Find(const char* name) const { return FindJsonString(object_, name); }
 
 std::string_view JsonFields::Text(const char* name) {
   const std::string_view text = Find(name);

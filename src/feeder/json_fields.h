@@ -19,9 +19,6 @@ namespace lockstep {
 // Keeps all numbers as strings. kInvalidArgument: the text is not one complete JSON object.
 [[nodiscard]] Status ParseJsonObject(std::string_view text, rapidjson::Document& document);
 
-// Returns null if the member is missing or `value` is not an object.
-[[nodiscard]] const rapidjson::Value* FindMember(const rapidjson::Value& value, const char* name);
-
 class JsonFields {
  public:
   // `object` must belong to a document parsed by ParseJsonObject.

@@ -7,6 +7,7 @@
 
 #include "base/os/text_encoding.h"
 #include "feeder/json_fields.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
@@ -37,7 +38,7 @@ Result<Prices> VenueError(std::string_view reason) {
 // Reads each object in the message's `data` array.
 template <class Read>
 Result<Prices> ReadEach(const rapidjson::Value& message, const Read& read) {
-  const rapidjson::Value* const list = FindMember(message, "data");
+  const rapidjson::Value* const list = FindJsonMember(message, "data");
   if (list == nullptr || !list->IsArray()) {
     return Error(StatusCode::kInvalidArgument, "the message has no list 'data'");
   }
@@ -57,11 +58,11 @@ Result<Prices> ReadEach(const rapidjson::Value& message, const Read& read) {
 // ---- Binance ----
 
 Result<Prices> ReadBinance(const rapidjson::Value& message) {
-  if (const rapidjson::Value* const error = FindMember(message, "error"); error != nullptr) {
+  if (const rapidjson::Value* const error = FindJsonMember(message, "error"); error != nullptr) {
     return VenueError(JsonFields(*error).Find("msg"));
   }
   // A combined stream wraps its events: {"stream":"btcusdt@trade","data":{…}}.
-  const rapidjson::Value* const data = FindMember(message, "data");
+  const rapidjson::Value* const data = FindJsonMember(message, "data");
   JsonFields fields(data != nullptr ? *data : message);
   if (!fields.Find("msg").empty()) {
     return VenueError(fields.Find("msg"));
@@ -133,7 +134,7 @@ Result<Prices> ReadBitstamp(const rapidjson::Value& message) {
   const JsonFields head(message);
   const std::string_view event = head.Find("event");
   const std::string_view channel = head.Find("channel");
-  const rapidjson::Value* const data = FindMember(message, "data");
+  const rapidjson::Value* const data = FindJsonMember(message, "data");
   if (event == "bts:error") {
     return VenueError(data != nullptr ? JsonFields(*data).Find("message") : std::string_view());
   }
@@ -157,7 +158,7 @@ Result<Prices> ReadOkx(const rapidjson::Value& message) {
   if (head.Find("event") == "error") {
     return VenueError(head.Find("msg"));
   }
-  const rapidjson::Value* const subscription = FindMember(message, "arg");
+  const rapidjson::Value* const subscription = FindJsonMember(message, "arg");
   if (!head.Find("event").empty() || subscription == nullptr ||
       JsonFields(*subscription).Find("channel") != "tickers") {
     return Prices();

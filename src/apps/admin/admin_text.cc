@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 #include <rapidjson/document.h>
-#include <rapidjson/stringbuffer.h>
-#include <rapidjson/writer.h>
 
 #include <stdexcept>
 #include <string_view>
@@ -16,9 +14,6 @@ namespace {
 using Json = rapidjson::Value;
 
 constexpr std::size_t kShownKeyBytes = 8;
-
-// Returns null if the member is missing.
-const Json* Find(const Json& object, const char* name) { return JsonReader(object).Find(name); }
 
 // Elements and Pairs throw std::invalid_argument if the value has another type.
 Json::ConstArray Elements(const Json* list) {
@@ -38,10 +33,7 @@ Json::ConstObject Pairs(const Json& object) {
 // Formats a value without trailing zeros: "0.00100000" becomes 0.001.
 std::string Plain(const Json& value) {
   if (!value.IsString()) {
-    rapidjson::StringBuffer text;
-    rapidjson::Writer<rapidjson::StringBuffer> writer(text);
-    value.Accept(writer);
-    return text.GetString();
+    return SerializeJson(value);
   }
   std::string plain(JsonStringView(value));
   const bool is_decimal = plain.find('.') != std::string::npos &&
@@ -57,7 +49,7 @@ std::string Plain(const Json& value) {
 
 // Returns "-" if the member is missing.
 std::string Member(const Json& object, const char* name) {
-  const Json* const value = Find(object, name);
+  const Json* const value = FindJsonMember(object, name);
   return value != nullptr ? Plain(*value) : "-";
 }
 
@@ -117,14 +109,14 @@ std::string AccountText(const Json& account) {
                                  Member(account, "status"),
                                  Member(account, "moreOpenOrders") == "true" ? "more than " : "",
                                  Member(account, "openOrders"));
-  if (const Json* const custom_fee = Find(account, "makerFee"); custom_fee != nullptr) {
+  if (const Json* const custom_fee = FindJsonMember(account, "makerFee"); custom_fee != nullptr) {
     text += fmt::format("custom fees: maker {}, taker {}\n", Plain(*custom_fee),
                         Member(account, "takerFee"));
   }
   text += fmt::format("fee tier {}, volume {}, trade group {}\n", Member(account, "feeTier"),
                       Member(account, "volume"), Member(account, "tradeGroupId"));
   text += fmt::format("{:<16} {:>24} {:>24}\n", "ASSET", "FREE", "LOCKED");
-  for (const Json& row : Elements(Find(account, "balances"))) {
+  for (const Json& row : Elements(FindJsonMember(account, "balances"))) {
     text += fmt::format("{:<16} {:>24} {:>24}\n", Member(row, "asset"), Member(row, "free"),
                         Member(row, "locked"));
   }
@@ -135,7 +127,7 @@ std::string AccountText(const Json& account) {
 std::string AuditLineText(const Json& line) {
   std::string text = fmt::format("{:>6} {} {:<7}", Member(line, "number"), Member(line, "time"),
                                  Member(line, "kind"));
-  if (const Json* const parameters = Find(line, "parameters"); parameters != nullptr) {
+  if (const Json* const parameters = FindJsonMember(line, "parameters"); parameters != nullptr) {
     text += " " + Member(line, "act");
     for (const auto& [key, value] : Pairs(*parameters)) {
       text += fmt::format(" {}={}", JsonStringView(key), Plain(value));
@@ -145,7 +137,7 @@ std::string AuditLineText(const Json& line) {
                     Member(line, "peer"), Member(line, "apiKey").substr(0, kShownKeyBytes));
   }
   for (const char* name : {"intent", "position", "alreadyApplied", "code", "reason"}) {
-    if (const Json* const value = Find(line, name); value != nullptr) {
+    if (const Json* const value = FindJsonMember(line, name); value != nullptr) {
       text += fmt::format(" {}={}", name, Plain(*value));
     }
   }
@@ -156,12 +148,12 @@ std::string TransfersText(const Json& response) {
   constexpr const char* kClusters = "{:<16} {:>12} {:>12} {:>8} {:>8}\n";
   std::string text =
       fmt::format(fmt::runtime(kClusters), "CLUSTER", "SENT", "RECEIVED", "OPEN", "REFUSED");
-  for (const Json& pair : Elements(Find(response, "clusters"))) {
+  for (const Json& pair : Elements(FindJsonMember(response, "clusters"))) {
     text +=
         fmt::format(fmt::runtime(kClusters), Member(pair, "cluster"), Member(pair, "lastSent"),
                     Member(pair, "lastReceived"), Member(pair, "open"), Member(pair, "refused"));
   }
-  for (const Json& transfer : Elements(Find(response, "transfers"))) {
+  for (const Json& transfer : Elements(FindJsonMember(response, "transfers"))) {
     text += fmt::format("{} {} number {}: account {}, {} units of {}\n",
                         Member(transfer, "wasRefused") == "true" ? "refused, from" : "open, to",
                         Member(transfer, "cluster"), Member(transfer, "number"),

@@ -10,6 +10,8 @@
 #include <string_view>
 #include <utility>
 
+#include "protocol/text/json_reader.h"
+
 namespace lockstep {
 namespace {
 
@@ -63,8 +65,6 @@ class PartReply final : public ApiReply {
 
 using Json = rapidjson::Value;
 
-std::string_view TextOf(const Json& value) { return {value.GetString(), value.GetStringLength()}; }
-
 // Numbers keep their original text. The parser is iterative, so deep nesting uses no stack.
 rapidjson::Document ReadList(ParameterReader& reader, std::string_view name,
                              std::string_view text) {
@@ -85,11 +85,12 @@ bool AddMembers(const Json& order, std::string_view symbol, Parameters& to) {
     return false;
   }
   for (const auto& [name, value] : order.GetObject()) {
-    const std::string_view text = value.IsString() ? TextOf(value)
+    const std::string_view text = value.IsString() ? JsonStringView(value)
                                   : value.IsTrue() ? "true"
                                                    : "false";
-    const bool is_known = TextOf(name) == "symbol" && text == symbol;
-    if ((!value.IsString() && !value.IsBool()) || (!is_known && !to.AddCopy(TextOf(name), text))) {
+    const bool is_known = JsonStringView(name) == "symbol" && text == symbol;
+    if ((!value.IsString() && !value.IsBool()) ||
+        (!is_known && !to.AddCopy(JsonStringView(name), text))) {
       return false;
     }
   }
@@ -152,7 +153,7 @@ void BatchEndpoints::CancelEach(const ApiCall& call, ParameterReader& reader,
     Parameters& order = orders.emplace_back();
     if (!id.IsString() ||
         !order.AddCopy("symbol", symbol->perpetual ? DisplayName(symbol->name) : symbol->name) ||
-        !order.AddCopy(by_client_id ? "origClientOrderId" : "orderId", TextOf(id))) {
+        !order.AddCopy(by_client_id ? "origClientOrderId" : "orderId", JsonStringView(id))) {
       reader.Fail(ErrorKind::kInvalidJsonParameter, name);
     }
   }

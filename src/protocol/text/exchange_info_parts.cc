@@ -1,23 +1,11 @@
 #include "protocol/text/exchange_info_parts.h"
 
 #include <rapidjson/document.h>
-#include <rapidjson/stringbuffer.h>
-#include <rapidjson/writer.h>
 
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
-namespace {
-
-std::string Serialize(const rapidjson::Value& value) {
-  rapidjson::StringBuffer buffer;
-  rapidjson::Writer<rapidjson::StringBuffer> writer(buffer);
-  value.Accept(writer);
-  return {buffer.GetString(), buffer.GetSize()};
-}
-
-}  // namespace
 
 Result<ExchangeInfoParts> SplitExchangeInfo(std::string_view json) {
   rapidjson::Document document;
@@ -31,13 +19,13 @@ Result<ExchangeInfoParts> SplitExchangeInfo(std::string_view json) {
   if (limits == nullptr || symbols == nullptr || !symbols->IsArray()) {
     return Error(StatusCode::kCorruption, "exchangeInfo has no rateLimits or symbols");
   }
-  ExchangeInfoParts parts{.rate_limits = Serialize(*limits), .symbols = {}};
+  ExchangeInfoParts parts{.rate_limits = SerializeJson(*limits), .symbols = {}};
   parts.symbols.reserve(symbols->Size());
   for (const rapidjson::Value& element : symbols->GetArray()) {
     JsonReader symbol(element);
     parts.symbols.push_back({.symbol = symbol.Text("symbol"),
                              .status = symbol.Text("status"),
-                             .json = Serialize(element)});
+                             .json = SerializeJson(element)});
     if (!symbol.wrong().empty()) {
       return Error(StatusCode::kCorruption, "exchangeInfo: a symbol has no " + symbol.wrong());
     }

@@ -6,6 +6,8 @@
 #pragma once
 
 #include <rapidjson/document.h>
+#include <rapidjson/stringbuffer.h>
+#include <rapidjson/writer.h>
 
 #include <cstdint>
 #include <expected>
@@ -28,6 +30,30 @@ namespace lockstep {
 
 [[nodiscard]] inline std::string_view JsonStringView(const rapidjson::Value& string) {
   return {string.GetString(), string.GetStringLength()};
+}
+
+// Returns null if `object` is not an object, or has no such member.
+[[nodiscard]] inline const rapidjson::Value* FindJsonMember(const rapidjson::Value& object,
+                                                            const char* name) {
+  if (!object.IsObject()) {
+    return nullptr;
+  }
+  const auto found = object.FindMember(name);
+  return found == object.MemberEnd() ? nullptr : &found->value;
+}
+
+// Returns empty if the member is missing or is not a string.
+[[nodiscard]] inline std::string_view FindJsonString(const rapidjson::Value& object,
+                                                     const char* name) {
+  const rapidjson::Value* const value = FindJsonMember(object, name);
+  return value != nullptr && value->IsString() ? JsonStringView(*value) : std::string_view();
+}
+
+[[nodiscard]] inline std::string SerializeJson(const rapidjson::Value& value) {
+  rapidjson::StringBuffer buffer;
+  rapidjson::Writer<rapidjson::StringBuffer> writer(buffer);
+  value.Accept(writer);
+  return {buffer.GetString(), buffer.GetSize()};
 }
 
 class JsonReader {
@@ -132,11 +158,7 @@ class JsonReader {
 
  private:
   [[nodiscard]] const rapidjson::Value* Lookup(const char* name) const {
-    if (!object_.IsObject()) {
-      return nullptr;
-    }
-    const auto found = object_.FindMember(name);
-    return found == object_.MemberEnd() ? nullptr : &found->value;
+    return FindJsonMember(object_, name);
   }
   const rapidjson::Value* MarkMissing(const char* name) {
     wrong_ = wrong_.empty() ? name : wrong_;
