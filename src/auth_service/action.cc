@@ -25,8 +25,7 @@ void LogDone(Vault::Transaction& transaction, const Caller& caller, std::string_
   std::string members;
   JsonWriter json(members);
   WriteAction(json, "DONE", caller, action, user);
-  json.Key("parameters");
-  json.BeginObject();
+  json.BeginObject("parameters");
   for (const auto& [name, value] : details) {
     json.Field(name, value);
   }

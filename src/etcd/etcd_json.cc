@@ -107,8 +107,7 @@ void WriteNumber(JsonWriter& json, const char* name, std::int64_t number) {
 template <class Write>
 void WriteStep(JsonWriter& json, const char* kind, const Write& write) {
   json.BeginObject();
-  json.Key(kind);
-  json.BeginObject();
+  json.BeginObject(kind);
   write();
   json.EndObject();
   json.EndObject();
@@ -158,8 +157,7 @@ std::string TransactionJson(std::span<const EtcdCondition> conditions,
       json.Field("result", "EQUAL");
       json.Field("mod_revision", std::to_string(condition.modified));
     });
-    json.Key("success");
-    json.BeginArray();
+    json.BeginArray("success");
     for (const EtcdWrite& write : writes) {
       WriteStep(json, write.value ? "request_put" : "request_delete_range", [&] {
         json.Field("key", ToBase64(write.key));
@@ -174,8 +172,7 @@ std::string TransactionJson(std::span<const EtcdCondition> conditions,
       WriteNumber(json, "lease", mark.lease);
     });
     json.EndArray();
-    json.Key("failure");
-    json.BeginArray();
+    json.BeginArray("failure");
     WriteStep(json, "request_range", [&] { json.Field("key", ToBase64(mark.key)); });
     json.EndArray();
   });
@@ -212,8 +209,7 @@ Result<std::int64_t> ParseLease(std::string_view json) {
 
 std::string WatchJson(const EtcdKeys& keys, std::int64_t from_revision) {
   return JsonObject([&](JsonWriter& json) {
-    json.Key("create_request");
-    json.BeginObject();
+    json.BeginObject("create_request");
     WriteKeys(json, keys);
     WriteNumber(json, "start_revision", from_revision);
     json.EndObject();

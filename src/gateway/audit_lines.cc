@@ -12,8 +12,7 @@ void WriteAttempt(JsonWriter& json, std::string_view kind, const AuditAttempt& a
   json.Field("account", attempt.account.value());
   json.Field("peer", attempt.peer);
   json.Field("act", attempt.action);
-  json.Key("parameters");
-  json.Raw(attempt.parameters);
+  json.RawField("parameters", attempt.parameters);
 }
 
 }  // namespace

@@ -242,19 +242,14 @@ void ClusterNode::ExitIfForeign() const {
 }
 
 std::string ClusterNode::ClusterViewJson() const {
-  std::string text;
-  JsonWriter json(text);
-  json.BeginObject();
-  json.Key("here");
-  json.Raw(StatusJson());
-  json.Key("others");
-  json.BeginArray();
-  for (const NodeStatus& peer : Peers()) {
-    json.Raw(ToJson(peer));
-  }
-  json.EndArray();
-  json.EndObject();
-  return text;
+  return JsonObject([&](JsonWriter& json) {
+    json.RawField("here", StatusJson());
+    json.BeginArray("others");
+    for (const NodeStatus& peer : Peers()) {
+      json.Raw(ToJson(peer));
+    }
+    json.EndArray();
+  });
 }
 
 std::string ClusterNode::StatusJson() const {

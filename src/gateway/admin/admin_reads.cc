@@ -49,8 +49,7 @@ void WriteAccount(const AccountResponse& from, const ReferenceData& reference) {
     json.DecimalField("takerFee", profile.taker_fee_ppm, kPpmScale);
   }
   json.Field("tradeGroupId", profile.trade_group);
-  json.Key("balances");
-  json.BeginArray();
+  json.BeginArray("balances");
   for (const AssetBalance& row : from.balances.balances) {
     const AssetInfo* const asset = reference.FindAsset(row.asset);
     if (asset != nullptr) {

@@ -36,8 +36,7 @@ class RequestTraces::Responder final : public HttpResponder {
       writer.Field("receivedNs", received_ns_);
       writer.Field("sentNs", traces_.clock_.WallNs());
       if (!next.empty()) {
-        writer.Key("next");
-        writer.Raw(next);
+        writer.RawField("next", next);
       }
     });
     reply.headers.emplace_back(kTraceHeader, json);

@@ -45,14 +45,11 @@ void WebSocketReply::Send(ApiResponse response) {
   text.reserve(response.body.size() + kEnvelopeBytes);
   JsonWriter json(text);
   json.BeginObject();
-  json.Key("id");
-  json.Raw(context_.id);
+  json.RawField("id", context_.id);
   json.Field("status", response.status);
-  json.Key(response.status == 200 ? "result" : "error");
-  json.Raw(response.body);
+  json.RawField(response.status == 200 ? "result" : "error", response.body);
   if (context_.return_rate_limits) {
-    json.Key("rateLimits");
-    json.BeginArray();
+    json.BeginArray("rateLimits");
     if (response.order_counts) {
       WriteOrderLimits(json, limits_, response.order_counts);
     }

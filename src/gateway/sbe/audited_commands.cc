@@ -56,12 +56,7 @@ std::string_view ActionName(std::uint16_t template_id) {
 }
 
 std::string CommandJson(std::span<const std::byte> command) {
-  std::string text;
-  JsonWriter json(text);
-  json.BeginObject();
-  json.Field("command", ToText(command));
-  json.EndObject();
-  return text;
+  return JsonObject([&](JsonWriter& json) { json.Field("command", ToText(command)); });
 }
 
 AuditAttempt ToAttempt(const AuditedCommands::Sender& sender, std::span<const std::byte> command,

@@ -37,10 +37,8 @@ std::string JoinExchangeInfo(const ExchangeInfoParts& parts, std::int64_t now_ns
   return JsonObject([&](JsonWriter& json) {
     json.Field("timezone", "UTC");
     json.TimeField("serverTime", now_ns);
-    json.Key("rateLimits");
-    json.Raw(parts.rate_limits.empty() ? "[]" : parts.rate_limits);
-    json.Key("exchangeFilters");
-    json.Raw("[]");
+    json.RawField("rateLimits", parts.rate_limits.empty() ? "[]" : parts.rate_limits);
+    json.RawField("exchangeFilters", "[]");
     json.ListField("symbols", parts.symbols,
                    [&](const ListedSymbol& symbol) { json.Raw(symbol.json); });
   });

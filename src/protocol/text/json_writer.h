@@ -25,6 +25,15 @@ class JsonWriter {
   void EndObject() { Close('}'); }
   void BeginArray() { Open('['); }
   void EndArray() { Close(']'); }
+  // Open an object or an array as the value of the member `key`.
+  void BeginObject(std::string_view key) {
+    Key(key);
+    BeginObject();
+  }
+  void BeginArray(std::string_view key) {
+    Key(key);
+    BeginArray();
+  }
 
   void Key(std::string_view key) {
     Comma();
@@ -64,6 +73,10 @@ class JsonWriter {
   void Field(std::string_view key, const auto& value) {
     Key(key);
     Value(value);
+  }
+  void RawField(std::string_view key, std::string_view value) {
+    Key(key);
+    Raw(value);
   }
   void DecimalField(std::string_view key, std::int64_t units, int scale) {
     Key(key);

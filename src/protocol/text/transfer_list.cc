@@ -6,37 +6,34 @@
 namespace lockstep {
 
 std::string ToJson(const TransferList& list) {
-  std::string text;
-  JsonWriter json(text);
-  json.BeginObject();
-  json.ListField("clusters", list.clusters, [&](const ClusterPair& pair) {
-    json.BeginObject();
-    json.Field("cluster", pair.cluster);
-    json.Field("lastSent", pair.last_sent);
-    json.Field("settledSent", pair.settled_sent);
-    json.Field("lastReceived", pair.last_received);
-    json.Field("settledReceived", pair.settled_received);
-    json.Field("open", pair.open);
-    json.Field("refused", pair.refused);
-    json.EndObject();
+  return JsonObject([&](JsonWriter& json) {
+    json.ListField("clusters", list.clusters, [&](const ClusterPair& pair) {
+      json.BeginObject();
+      json.Field("cluster", pair.cluster);
+      json.Field("lastSent", pair.last_sent);
+      json.Field("settledSent", pair.settled_sent);
+      json.Field("lastReceived", pair.last_received);
+      json.Field("settledReceived", pair.settled_received);
+      json.Field("open", pair.open);
+      json.Field("refused", pair.refused);
+      json.EndObject();
+    });
+    json.ListField("transfers", list.transfers, [&](const ListedTransfer& transfer) {
+      json.BeginObject();
+      json.Field("cluster", transfer.cluster);
+      json.Field("number", transfer.number);
+      json.Field("accountId", transfer.account);
+      json.Field("assetId", transfer.asset);
+      json.Field("asset", transfer.asset_name);
+      json.Field("scale", transfer.asset_scale);
+      json.Field("units", transfer.amount);
+      json.Field("accountIsDisabled", transfer.is_disabled);
+      json.Field("wasRefused", transfer.was_refused);
+      json.TimeField("time", transfer.sent_ns);
+      json.EndObject();
+    });
+    json.Field("more", list.more);
   });
-  json.ListField("transfers", list.transfers, [&](const ListedTransfer& transfer) {
-    json.BeginObject();
-    json.Field("cluster", transfer.cluster);
-    json.Field("number", transfer.number);
-    json.Field("accountId", transfer.account);
-    json.Field("assetId", transfer.asset);
-    json.Field("asset", transfer.asset_name);
-    json.Field("scale", transfer.asset_scale);
-    json.Field("units", transfer.amount);
-    json.Field("accountIsDisabled", transfer.is_disabled);
-    json.Field("wasRefused", transfer.was_refused);
-    json.TimeField("time", transfer.sent_ns);
-    json.EndObject();
-  });
-  json.Field("more", list.more);
-  json.EndObject();
-  return text;
 }
 
 Result<TransferList> ParseTransferList(std::string_view json) {

@@ -47,8 +47,7 @@ std::vector<std::uint64_t> ReadNumbers(ParameterReader& reader, std::string_view
 
 void WriteResults(JsonWriter& json, const std::vector<std::uint64_t>& numbers,
                   const Outcomes& outcomes) {
-  json.Key("results");
-  json.BeginArray();
+  json.BeginArray("results");
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     json.BeginObject();
     json.Field("number", numbers[i]);

@@ -26,8 +26,7 @@ void WriteBrackets(JsonWriter& json, const SymbolInfo& symbol) {
   std::int64_t deduction = 0;
   json.BeginObject();
   json.Field("symbol", DisplayName(symbol.name));
-  json.Key("brackets");
-  json.BeginArray();
+  json.BeginArray("brackets");
   for (std::size_t i = 0; i < tiers.size() && tiers[i].max_leverage != 0; ++i) {
     const bool is_last = i + 1 == tiers.size() || tiers[i + 1].max_leverage == 0;
     if (i != 0) {
@@ -41,10 +40,8 @@ void WriteBrackets(JsonWriter& json, const SymbolInfo& symbol) {
     json.Field("notionalCap", (is_last ? limits::kMaxAmount : tiers[i + 1].floor) / unit);
     json.Field("notionalFloor", tiers[i].floor / unit);
     // Clients expect these two as JSON numbers.
-    json.Key("maintMarginRatio");
-    json.Raw(DecimalText(tiers[i].maintenance_ppm, kPpmScale));
-    json.Key("cum");
-    json.Raw(DecimalText(deduction, kContractScale));
+    json.RawField("maintMarginRatio", DecimalText(tiers[i].maintenance_ppm, kPpmScale));
+    json.RawField("cum", DecimalText(deduction, kContractScale));
     json.EndObject();
   }
   json.EndArray();
@@ -82,8 +79,7 @@ void WriteFuturesSymbol(JsonWriter& json, const SymbolInfo& symbol) {
   json.Field("baseAssetPrecision", kContractScale);
   json.Field("quotePrecision", kContractScale);
   json.Field("underlyingType", "COIN");
-  json.Key("underlyingSubType");
-  json.BeginArray();
+  json.BeginArray("underlyingSubType");
   json.EndArray();
   json.Field("triggerProtect", "0.0500");
   json.DecimalField("liquidationFee", symbol.perpetual->liquidation_fee_ppm, kPpmScale);
@@ -94,8 +90,7 @@ void WriteFuturesSymbol(JsonWriter& json, const SymbolInfo& symbol) {
                                                          "TAKE_PROFIT", "TAKE_PROFIT_MARKET"});
   json.ListField("timeInForce",
                  std::initializer_list<std::string_view>{"GTC", "IOC", "FOK", "GTX"});
-  json.Key("filters");
-  json.BeginArray();
+  json.BeginArray("filters");
   WritePriceAndLotFilters(json, symbol);
   json.BeginObject();
   json.Field("filterType", "MIN_NOTIONAL");

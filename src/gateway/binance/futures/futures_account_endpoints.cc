@@ -185,8 +185,7 @@ void FuturesAccountEndpoints::DeleveragingRanks(const ApiCall& call, ParameterRe
       }
       json.BeginObject();
       json.Field("symbol", DisplayName(SymbolById(positions.front().symbol).name));
-      json.Key("adlQuantile");
-      json.BeginObject();
+      json.BeginObject("adlQuantile");
       for (const AccountPosition& position : positions) {
         json.Field(ApiName(position.side), position.deleveraging_rank);
       }

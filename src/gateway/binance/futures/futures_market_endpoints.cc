@@ -20,34 +20,28 @@ void FuturesMarketEndpoints::ExchangeInfo(const ApiCall& call, ParameterReader& 
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  ApiResponse response;
-  JsonWriter json(response.body, call.microseconds);
-  json.BeginObject();
-  json.Field("timezone", "UTC");
-  json.TimeField("serverTime", state_.clock.WallNs());
-  json.Field("futuresType", "U_MARGINED");
-  json.Key("rateLimits");
-  json.BeginArray();
-  WriteWeightLimit(json, state_.limits.settings(), std::nullopt);
-  WriteOrderLimits(json, state_.limits.settings(), std::nullopt);
-  json.EndArray();
-  json.Key("exchangeFilters");
-  json.BeginArray();
-  json.EndArray();
-  json.Key("assets");
-  json.BeginArray();
-  if (const AssetInfo* const margin_asset = state_.reference.FindMarginAsset()) {
-    json.BeginObject();
-    json.Field("asset", margin_asset->name);
-    json.Field("marginAvailable", true);
-    json.Field("autoAssetExchange", "0");
-    json.EndObject();
-  }
-  json.EndArray();
-  json.ListField("symbols", ListContracts(state_.reference),
-                 [&](const SymbolInfo* symbol) { WriteFuturesSymbol(json, *symbol); });
-  json.EndObject();
-  call.reply->Send(std::move(response));
+  call.SendObject([&](JsonWriter& json) {
+    json.Field("timezone", "UTC");
+    json.TimeField("serverTime", state_.clock.WallNs());
+    json.Field("futuresType", "U_MARGINED");
+    json.BeginArray("rateLimits");
+    WriteWeightLimit(json, state_.limits.settings(), std::nullopt);
+    WriteOrderLimits(json, state_.limits.settings(), std::nullopt);
+    json.EndArray();
+    json.BeginArray("exchangeFilters");
+    json.EndArray();
+    json.BeginArray("assets");
+    if (const AssetInfo* const margin_asset = state_.reference.FindMarginAsset()) {
+      json.BeginObject();
+      json.Field("asset", margin_asset->name);
+      json.Field("marginAvailable", true);
+      json.Field("autoAssetExchange", "0");
+      json.EndObject();
+    }
+    json.EndArray();
+    json.ListField("symbols", ListContracts(state_.reference),
+                   [&](const SymbolInfo* symbol) { WriteFuturesSymbol(json, *symbol); });
+  });
 }
 
 void FuturesMarketEndpoints::PremiumIndex(const ApiCall& call, ParameterReader& reader) {

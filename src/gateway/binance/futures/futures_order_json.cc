@@ -84,8 +84,7 @@ OpenNotional OpenNotionalOf(sbe::ExecutionReport& report, const StoredOrder& ord
 // `fill` is all zeros if the event is not a trade.
 void WriteOrderMembers(JsonWriter& json, const StoredOrder& order, std::string_view type,
                        const StoredFill& fill, const OpenNotional& open, const SymbolInfo& symbol) {
-  json.Key("o");
-  json.BeginObject();
+  json.BeginObject("o");
   json.Field("s", DisplayName(symbol.name));
   json.Field("c", order.client_order_id);
   json.Field("S", ApiName(order.side));
@@ -127,8 +126,7 @@ void WriteOrderMembers(JsonWriter& json, const StoredOrder& order, std::string_v
 
 void WriteAlgoMembers(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol) {
   const bool closes = order.quantity == kWholePosition;
-  json.Key("o");
-  json.BeginObject();
+  json.BeginObject("o");
   json.Field("caid", order.client_order_id);
   json.Field("aid", AlgoIdOf(order));
   json.Field("at", "CONDITIONAL");

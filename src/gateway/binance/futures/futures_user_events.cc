@@ -74,16 +74,14 @@ void WriteAccountUpdate(JsonWriter& json, sbe::HoldingUpdate& update, const Gate
   const bool is_leverage = update.change() == PositionChangeKind::LEVERAGE && symbol != nullptr;
   BeginFuturesEvent(json, is_leverage ? "ACCOUNT_CONFIG_UPDATE" : "ACCOUNT_UPDATE",
                     state.clock.WallNs(), update.header().timestampNs());
-  json.Key(is_leverage ? "ac" : "a");
-  json.BeginObject();
+  json.BeginObject(is_leverage ? "ac" : "a");
   if (is_leverage) {
     json.Field("s", DisplayName(symbol->name));
     json.Field("l", update.leverage());
   } else {
     const AssetInfo* const margin_asset = state.reference.FindMarginAsset();
     json.Field("m", AccountUpdateReason(update));
-    json.Key("B");
-    json.BeginArray();
+    json.BeginArray("B");
     json.BeginObject();
     json.Field("a", margin_asset == nullptr ? std::string_view() : margin_asset->name);
     json.DecimalField("wb", update.wallet() + update.allIsolated(), kContractScale);
@@ -91,8 +89,7 @@ void WriteAccountUpdate(JsonWriter& json, sbe::HoldingUpdate& update, const Gate
     json.DecimalField("bc", BalanceChange(update), kContractScale);
     json.EndObject();
     json.EndArray();
-    json.Key("P");
-    json.BeginArray();
+    json.BeginArray("P");
     if (symbol != nullptr && update.change() != PositionChangeKind::FUND) {
       WritePositionMembers(json, update, *symbol, state.MarkOf(symbol->id).mark);
     }
@@ -109,8 +106,7 @@ void WriteMarginCall(JsonWriter& json, sbe::MarginCall& call, const GatewayState
   json.Field("e", "MARGIN_CALL");
   json.TimeField("E", state.clock.WallNs());
   json.DecimalField("cw", call.wallet(), kContractScale);
-  json.Key("p");
-  json.BeginArray();
+  json.BeginArray("p");
   json.BeginObject();
   json.Field("s", DisplayName(symbol.name));
   json.Field("ps", ApiName(call.side()));

@@ -147,8 +147,7 @@ void WriteFuturesAccount(JsonWriter& json, const AccountPositions& account,
     json.TimeField("updateTime", time_ns);
   }
   WriteTotals(json, account, totals, "total");
-  json.Key("assets");
-  json.BeginArray();
+  json.BeginArray("assets");
   json.BeginObject();
   json.Field("asset", NameOf(account, reference));
   WriteTotals(json, account, totals, "");
@@ -156,8 +155,7 @@ void WriteFuturesAccount(JsonWriter& json, const AccountPositions& account,
   json.TimeField("updateTime", time_ns);
   json.EndObject();
   json.EndArray();
-  json.Key("positions");
-  json.BeginArray();
+  json.BeginArray("positions");
   for (const AccountPosition& position : account.rows) {
     if (version == 2 || position.IsUsed()) {
       WriteAccountPosition(json, position, *reference.FindSymbol(position.symbol), version,

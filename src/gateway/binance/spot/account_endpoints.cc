@@ -38,8 +38,7 @@ void WriteAccount(JsonWriter& json, const ApiCall& call, const GatewayState& sta
   json.Field("takerCommission", taker_ppm / kPpmPerBasisPoint);
   json.Field("buyerCommission", 0);
   json.Field("sellerCommission", 0);
-  json.Key("commissionRates");
-  json.BeginObject();
+  json.BeginObject("commissionRates");
   json.DecimalField("maker", maker_ppm, kPpmScale);
   json.DecimalField("taker", taker_ppm, kPpmScale);
   json.DecimalField("buyer", 0, kPpmScale);
@@ -53,8 +52,7 @@ void WriteAccount(JsonWriter& json, const ApiCall& call, const GatewayState& sta
   json.Field("preventSor", false);
   json.TimeField("updateTime", balances.time_ns);
   json.Field("accountType", "SPOT");
-  json.Key("balances");
-  json.BeginArray();
+  json.BeginArray("balances");
   auto row = balances.balances.begin();
   for (const auto& [id, asset] : state.reference.assets()) {
     const bool held = row != balances.balances.end() && row->asset == id;
@@ -70,8 +68,7 @@ void WriteAccount(JsonWriter& json, const ApiCall& call, const GatewayState& sta
     }
   }
   json.EndArray();
-  json.Key("permissions");
-  json.BeginArray();
+  json.BeginArray("permissions");
   json.Value("SPOT");
   json.EndArray();
   json.Field("uid", call.identity.account.value());

@@ -8,8 +8,7 @@ namespace lockstep {
 namespace {
 
 void WriteRates(JsonWriter& json, std::string_view key, const SymbolFees& fees, bool by_side) {
-  json.Key(key);
-  json.BeginObject();
+  json.BeginObject(key);
   json.DecimalField("maker", fees.maker_ppm, kPpmScale);
   json.DecimalField("taker", fees.taker_ppm, kPpmScale);
   if (by_side) {
@@ -20,8 +19,7 @@ void WriteRates(JsonWriter& json, std::string_view key, const SymbolFees& fees, 
 }
 
 void WriteDiscount(JsonWriter& json) {
-  json.Key("discount");
-  json.BeginObject();
+  json.BeginObject("discount");
   json.Field("enabledForAccount", false);
   json.Field("enabledForSymbol", false);
   json.Field("discountAsset", "");

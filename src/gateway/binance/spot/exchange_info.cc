@@ -128,8 +128,7 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   json.Field("pegInstructionsAllowed", rules >= kRulesOfPegs);
   json.Field("isSpotTradingAllowed", true);
   json.Field("isMarginTradingAllowed", false);
-  json.Key("filters");
-  json.BeginArray();
+  json.BeginArray("filters");
   WritePriceAndLotFilters(json, symbol);
   WriteNotional(json, symbol);
   WritePercentPrice(json, symbol.filters);
@@ -142,8 +141,7 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   WriteLimits(json, symbol);
   json.EndArray();
   WriteStrings(json, "permissions", {});
-  json.Key("permissionSets");
-  json.BeginArray();
+  json.BeginArray("permissionSets");
   if (with_permission_sets) {
     json.BeginArray();
     json.Value("SPOT");
@@ -151,8 +149,7 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   }
   json.EndArray();
   json.Field("defaultSelfTradePreventionMode", "NONE");
-  json.Key("allowedSelfTradePreventionModes");
-  json.BeginArray();
+  json.BeginArray("allowedSelfTradePreventionModes");
   for (const std::string_view mode :
        {"NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT"}) {
     json.Value(mode);
@@ -232,29 +229,24 @@ void HandleExchangeInfo(const ApiCall& call, ParameterReader& reader, const Gate
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  ApiResponse response;
-  JsonWriter json(response.body, call.microseconds);
-  json.BeginObject();
-  json.Field("timezone", "UTC");
-  json.TimeField("serverTime", state.clock.WallNs());
-  json.Key("rateLimits");
-  json.BeginArray();
-  WriteWeightLimit(json, state.limits.settings(), std::nullopt);
-  WriteOrderLimits(json, state.limits.settings(), std::nullopt);
-  WriteRawRequestLimit(json, state.limits.settings());
-  json.EndArray();
-  WriteStrings(json, "exchangeFilters", {});
-  json.Key("symbols");
-  json.BeginArray();
-  for (const SymbolInfo* symbol : selection.symbols) {
-    WriteSymbol(json, *symbol, state.reference.rules(), selection.with_permission_sets);
-  }
-  if (selection.has_all) {
-    WriteAll(json, selection, state);
-  }
-  json.EndArray();
-  json.EndObject();
-  call.reply->Send(std::move(response));
+  call.SendObject([&](JsonWriter& json) {
+    json.Field("timezone", "UTC");
+    json.TimeField("serverTime", state.clock.WallNs());
+    json.BeginArray("rateLimits");
+    WriteWeightLimit(json, state.limits.settings(), std::nullopt);
+    WriteOrderLimits(json, state.limits.settings(), std::nullopt);
+    WriteRawRequestLimit(json, state.limits.settings());
+    json.EndArray();
+    WriteStrings(json, "exchangeFilters", {});
+    json.BeginArray("symbols");
+    for (const SymbolInfo* symbol : selection.symbols) {
+      WriteSymbol(json, *symbol, state.reference.rules(), selection.with_permission_sets);
+    }
+    if (selection.has_all) {
+      WriteAll(json, selection, state);
+    }
+    json.EndArray();
+  });
 }
 
 }  // namespace lockstep

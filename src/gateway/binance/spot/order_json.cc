@@ -263,8 +263,7 @@ void WriteAmended(JsonWriter& json, const StoredOrder& order, std::uint64_t exec
   if (execution_id != 0) {
     json.Field("executionId", execution_id);
   }
-  json.Key("amendedOrder");
-  json.BeginObject();
+  json.BeginObject("amendedOrder");
   WriteIds(json, symbol, order);
   json.Field("origClientOrderId", old_client_order_id);
   json.Field("clientOrderId", order.client_order_id);
@@ -379,8 +378,7 @@ void WriteOrderList(JsonWriter& json, const StoredOrderList& list, const Referen
   json.Field("listClientOrderId", list.client_id);
   json.TimeField("transactionTime", list.created_ns);
   json.Field("symbol", symbol.name);
-  json.Key("orders");
-  json.BeginArray();
+  json.BeginArray("orders");
   for (std::size_t index = 0; index < list.order_client_ids.size(); ++index) {
     json.BeginObject();
     json.Field("symbol", symbol.name);
@@ -390,8 +388,7 @@ void WriteOrderList(JsonWriter& json, const StoredOrderList& list, const Referen
   }
   json.EndArray();
   if (write_reports) {
-    json.Key("orderReports");
-    json.BeginArray();
+    json.BeginArray("orderReports");
     write_reports();
     json.EndArray();
   }

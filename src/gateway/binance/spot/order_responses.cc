@@ -69,10 +69,9 @@ void WriteHalves(JsonWriter& json, const ApiResponse& cancel, const ApiResponse*
   json.BeginObject();
   json.Field("cancelResult", ResultName(&cancel));
   json.Field("newOrderResult", ResultName(place));
-  json.Key("cancelResponse");
-  json.Raw(cancel.body);
-  json.Key("newOrderResponse");
-  json.Raw(place == nullptr ? std::string_view("null") : std::string_view(place->body));
+  json.RawField("cancelResponse", cancel.body);
+  json.RawField("newOrderResponse",
+                place == nullptr ? std::string_view("null") : std::string_view(place->body));
   json.EndObject();
 }
 

@@ -117,8 +117,7 @@ void TransferEndpoints::History(const ApiCall& call, ParameterReader& reader) {
                              const std::vector<StoredTransfer>& transfers) {
         original.SendObject([&](JsonWriter& json) {
           json.Field("total", transfers.size());
-          json.Key("rows");
-          json.BeginArray();
+          json.BeginArray("rows");
           // Newest first.
           const std::size_t first = std::size_t{page - 1} * size;
           for (std::size_t i = first; i < std::min(transfers.size(), first + size); ++i) {

@@ -29,8 +29,7 @@ void WriteListStatus(JsonWriter& json, sbe::OrderListReport& report, const Symbo
   json.Field("r", "NONE");
   json.Field("C", list.client_id);
   json.TimeField("T", list.updated_ns);
-  json.Key("O");
-  json.BeginArray();
+  json.BeginArray("O");
   for (std::size_t index = 0; index < list.order_client_ids.size(); ++index) {
     json.BeginObject();
     json.Field("s", symbol.name);
@@ -126,8 +125,7 @@ void SpotEventWriter::Flush(UserStream& stream) {
     json.Field("e", "outboundAccountPosition");
     json.TimeField("E", state_.clock.WallNs());
     json.TimeField("u", changed_at_ns_);
-    json.Key("B");
-    json.BeginArray();
+    json.BeginArray("B");
     for (const auto& [id, balance] : changed) {
       if (const AssetInfo* const asset = state_.reference.FindAsset(id)) {
         json.BeginObject();
