@@ -16,12 +16,12 @@
 #include "client/wire.h"
 #include "lockstep_sbe/Redirect.h"
 #include "net/address.h"
+#include "net/http_request.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
 
-constexpr unsigned kTemporaryRedirect = 307;
 constexpr unsigned kServerError = 500;
 constexpr std::string_view kSecure = "tls://";
 
@@ -66,7 +66,7 @@ Result<std::optional<SymbolRedirect>> QuerySymbolRedirect(const std::string& res
   if (response->status >= kServerError) {
     return Error(StatusCode::kUnavailable, response->body);
   }
-  if (response->status != kTemporaryRedirect) {
+  if (response->status != kHttpTemporaryRedirect) {
     return std::nullopt;
   }
   auto migration = ReadJson<SymbolRedirect>(

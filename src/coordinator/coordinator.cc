@@ -16,6 +16,7 @@
 #include "gateway/admin/audited_actions.h"
 #include "gateway/api/parameters.h"
 #include "net/client/http_client.h"
+#include "net/http_request.h"
 #include "protocol/contracts.h"
 #include "protocol/text/json_writer.h"
 #include "relay/cluster_calls.h"
@@ -28,7 +29,6 @@ using Finish = AuditedActions::Finish;
 using Task = AuditedActions::Task;
 
 constexpr std::uint64_t kEndpoint = 2'000;  // part of the request id
-constexpr unsigned kOk = 200;
 constexpr std::string_view kOwnMarkets = "/coordinator/v1/symbol";
 constexpr std::string_view kNodeMarkets = "/admin/v1/symbol";
 constexpr std::string_view kNodeContracts = "/admin/v1/contract";
@@ -132,9 +132,9 @@ class Coordinator::Impl final : public HttpHandler {
       readers_.HandleNodes(request, std::move(responder));
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/exchangeInfo") {
       responder->Send(
-          {.status = kOk, .body = JoinExchangeInfo(registry_.ExchangeInfo(), clock_.WallNs())});
+          {.status = kHttpOk, .body = JoinExchangeInfo(registry_.ExchangeInfo(), clock_.WallNs())});
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/moves") {
-      responder->Send({.status = kOk, .body = MigrationsJson()});
+      responder->Send({.status = kHttpOk, .body = MigrationsJson()});
     } else if (path == "/coordinator/v1/cluster" || path == "/coordinator/v1/placement") {
       HandleChange(request, responder);
     } else if (path == "/coordinator/v1/move") {
@@ -284,7 +284,7 @@ class Coordinator::Impl final : public HttpHandler {
       calls_.Send(
           symbol.cluster, ClusterCalls::Recipient::kLeader, relayed,
           [this, symbol, finish](const HttpResult& response) {
-            if (response.status != kOk) {
+            if (response.status != kHttpOk) {
               return finish(Error(
                   response.status < 500 ? StatusCode::kInvalidArgument : StatusCode::kUnavailable,
                   "cluster " + symbol.cluster + ": " + response.body));

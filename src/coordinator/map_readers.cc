@@ -9,13 +9,13 @@
 #include "base/time_units.h"
 #include "gateway/api/parameter_reader.h"
 #include "gateway/api/parameters.h"
+#include "net/http_request.h"
 
 namespace lockstep {
 namespace {
 
 constexpr std::int64_t kMaxWaitMs = 60'000;
 constexpr auto kTick = std::chrono::milliseconds(50);
-constexpr unsigned kNotModified = 304;
 
 std::string ToETag(std::uint64_t epoch) { return '"' + std::to_string(epoch) + '"'; }
 
@@ -56,7 +56,7 @@ void MapReaders::OnReports() { CheckWaiters(); }
 
 void MapReaders::HandleMap(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
   if (request.Header("If-None-Match") == ToETag(epoch_)) {
-    return responder->Send({.status = kNotModified, .body = {}});
+    return responder->Send({.status = kHttpNotModified, .body = {}});
   }
   Handle(request, std::move(responder), true);
 }
@@ -122,7 +122,7 @@ void MapReaders::CheckWaiters() {
     } else if (waiter.until_ns > now_ns) {
       return false;
     } else if (waiter.wants_map) {
-      waiter.responder->Send({.status = kNotModified, .body = {}});
+      waiter.responder->Send({.status = kHttpNotModified, .body = {}});
     } else {
       SendNewest(false, *waiter.responder);  // the ages and log positions have changed
     }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/time_units.h"
+#include "net/http_request.h"
 #include "sequencer/members/node_status.h"
 
 namespace lockstep {
@@ -17,7 +18,6 @@ constexpr auto kSymbolsTimeout = std::chrono::milliseconds(2'000);
 // A node that accepts connections but does not respond counts as busy for this long, and then as
 // down.
 constexpr std::int64_t kBusyGraceNs = 1'500'000'000;
-constexpr unsigned kOk = 200;
 
 NodeRole RoleOf(const NodeStatus& status) {
   if (status.takes_commands) {
@@ -127,7 +127,7 @@ void NodeRegistry::OnStatus(const Key& key, const Result<HttpResult>& response) 
   }
   NodeReport report = node.report;
   report.role = NodeRole::kUnreachable;
-  const auto status = response && response->status == kOk
+  const auto status = response && response->status == kHttpOk
                           ? ParseNodeStatus(response->body)
                           : Result<NodeStatus>(Error(StatusCode::kUnavailable, ""));
   if (status) {
@@ -167,7 +167,7 @@ void NodeRegistry::PollSymbols() {
 }
 
 void NodeRegistry::OnSymbols(const std::string& cluster, const Result<HttpResult>& response) {
-  if (!response || response->status != kOk || map_.FindCluster(cluster) == nullptr) {
+  if (!response || response->status != kHttpOk || map_.FindCluster(cluster) == nullptr) {
     return;
   }
   auto parts = SplitExchangeInfo(response->body);

@@ -7,12 +7,12 @@
 #include "auth/crypto/hmac.h"
 #include "base/hex.h"
 #include "base/time_units.h"
+#include "net/http_request.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
 
-constexpr unsigned kOk = 200;
 // The clusters' clocks may differ, and a late request is harmless.
 constexpr std::uint32_t kRecvWindowMs = 60'000;
 
@@ -52,8 +52,9 @@ void OperatorCalls::Send(const std::string& cluster, HttpMethod method, std::str
   calls_.Send(
       cluster, ClusterCalls::Recipient::kLeader, std::move(request),
       [cluster, done = std::move(done), failed = std::move(failed)](const HttpResult& response) {
-        response.status == kOk ? done(response.body)
-                               : failed("cluster " + cluster + ": " + ErrorMessage(response.body));
+        response.status == kHttpOk
+            ? done(response.body)
+            : failed("cluster " + cluster + ": " + ErrorMessage(response.body));
       });
 }
 

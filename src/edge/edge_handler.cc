@@ -13,13 +13,13 @@
 #include "gateway/api/parameters.h"
 #include "gateway/api/request_traces.h"
 #include "gateway/rate_limit/address_guard.h"
+#include "net/http_request.h"
 
 namespace lockstep {
 namespace {
 
 using Recipient = ClusterCalls::Recipient;
 
-constexpr unsigned kOk = 200;
 constexpr std::string_view kUsedWeight = "X-MBX-USED-WEIGHT-1M";
 constexpr std::array<std::string_view, 9> kReturnedHeaders = {
     "Retry-After",           "X-MBX-USED-WEIGHT",    kUsedWeight,
@@ -186,7 +186,7 @@ void EdgeHandler::SendToAll(const std::vector<Part>& parts, Recipient recipient,
     std::vector<std::string> bodies;
     for (std::size_t i = 0; i < parts.size(); ++i) {
       HttpResult& response = gathered->responses[i];
-      if (response.status == kOk) {
+      if (response.status == kHttpOk) {
         bodies.push_back(std::move(response.body));
       } else if (response.status >= 500) {
         absent.append(absent.empty() ? "" : ",").append(parts[i].cluster);
@@ -203,7 +203,7 @@ void EdgeHandler::SendToAll(const std::vector<Part>& parts, Recipient recipient,
       return responder->Send(
           ToReply(std::move(rejection != nullptr ? *rejection : gathered->responses.front())));
     }
-    HttpReply reply{.status = kOk, .body = merge(bodies)};
+    HttpReply reply{.status = kHttpOk, .body = merge(bodies)};
     if (const auto used = MaxUsedWeight(gathered->responses)) {
       AddUsedWeight(reply, *used);
     }

@@ -9,6 +9,7 @@
 #include "base/time_units.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"
+#include "net/http_request.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
@@ -17,7 +18,6 @@ namespace {
 constexpr std::chrono::milliseconds kPause{20};
 // Some clients give up after 5 s.
 constexpr std::int64_t kTimeoutNs = 3 * kNsPerSecond;
-constexpr unsigned kOk = 200;
 // The HTTP status of the gateway's kFundsElsewhere error.
 constexpr unsigned kFundsElsewhere = 500;
 
@@ -47,7 +47,7 @@ std::int64_t ParseUnitsSent(const HttpResult& response) {
   struct Sent {
     std::int64_t units = 0;
   };
-  if (response.status != kOk) {
+  if (response.status != kHttpOk) {
     return 0;
   }
   const auto read = ReadJson<Sent>(response.body, "the response", [](JsonReader& from, Sent& to) {

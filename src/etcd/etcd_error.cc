@@ -2,6 +2,8 @@
 
 #include <string_view>
 
+#include "net/http_request.h"
+
 namespace lockstep {
 namespace {
 
@@ -21,7 +23,6 @@ enum Code : std::uint8_t {
 
 // HTTP status codes of a proxy between etcd and this client.
 constexpr unsigned kBadGateway = 502;
-constexpr unsigned kServiceUnavailable = 503;
 constexpr unsigned kGatewayTimeout = 504;
 
 EtcdErrorKind TransientIf(bool is_transient) {
@@ -36,7 +37,7 @@ EtcdErrorKind ClassifyError(const EtcdError& error, unsigned http_status) {
   };
   switch (error.code) {
     case 0:
-      return TransientIf(http_status == kBadGateway || http_status == kServiceUnavailable ||
+      return TransientIf(http_status == kBadGateway || http_status == kHttpUnavailable ||
                          http_status == kGatewayTimeout);
     // A stopping member closes the connection between its JSON gateway and its gRPC server.
     case kCanceled:

@@ -13,6 +13,14 @@
 
 namespace lockstep {
 
+// HTTP status codes.
+inline constexpr unsigned kHttpSwitchingProtocols = 101;
+inline constexpr unsigned kHttpOk = 200;
+inline constexpr unsigned kHttpNoContent = 204;
+inline constexpr unsigned kHttpNotModified = 304;
+inline constexpr unsigned kHttpTemporaryRedirect = 307;
+inline constexpr unsigned kHttpUnavailable = 503;
+
 enum class HttpMethod : std::uint8_t { kGet, kHead, kPost, kPut, kDelete, kOptions, kOther };
 
 // Returns the method's name, such as "GET". kOther is sent as GET.

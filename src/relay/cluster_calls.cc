@@ -7,6 +7,7 @@
 #include "base/time_units.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/request_traces.h"
+#include "net/http_request.h"
 
 namespace lockstep {
 namespace {
@@ -14,8 +15,6 @@ namespace {
 constexpr std::chrono::milliseconds kFirstPause{10};
 constexpr std::chrono::milliseconds kMaxPause{100};
 constexpr int kMaxHops = 4;  // to another cluster, to its leader, and one more
-constexpr unsigned kRedirect = 307;
-constexpr unsigned kUnavailable = 503;
 // A node's response to a command that was in flight when the node lost leadership.
 constexpr std::string_view kStatusUnknown = R"("code":-1007,)";
 // The headers that a node reads. All others concern only the client's connection to this process.
@@ -160,7 +159,7 @@ void ClusterCalls::OnResponse(const std::shared_ptr<Call>& call, Result<HttpResu
   }
   silent_.erase(call->cluster);
   call->got_response = true;
-  if (response->status == kRedirect) {
+  if (response->status == kHttpTemporaryRedirect) {
     const auto state = state_();
     const std::string redirect_origin = OriginOf(response->Header("Location"));
     // Follow a redirect only to a node in the map: any other server could capture the signed
@@ -174,7 +173,7 @@ void ClusterCalls::OnResponse(const std::shared_ptr<Call>& call, Result<HttpResu
     call->avoid = call->address;
     return Retry(call);
   }
-  if (response->status == kUnavailable) {
+  if (response->status == kHttpUnavailable) {
     call->may_have_executed = call->may_have_executed || response->body.contains(kStatusUnknown);
     call->last = std::move(*response);
     call->avoid = call->address;

@@ -16,6 +16,7 @@
 #include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 #include "client/rest/rest_request.h"
+#include "net/http_request.h"
 
 namespace lockstep {
 namespace {
@@ -25,7 +26,6 @@ constexpr std::int64_t kTimeoutMs = kWaitMs + 1'000;
 constexpr std::chrono::milliseconds kPause{200};
 // The pause before trying the next Coordinator while none of them can reach the map's store.
 constexpr std::chrono::milliseconds kStaleMapPause{1'000};
-constexpr unsigned kOk = 200;
 
 Result<std::string> Get(RestClient& client, std::string_view path,
                         const RestParameters& parameters = {}) {
@@ -33,7 +33,7 @@ Result<std::string> Get(RestClient& client, std::string_view path,
   if (!response) {
     return std::unexpected(response.error());
   }
-  if (response->status != kOk) {
+  if (response->status != kHttpOk) {
     return Error(StatusCode::kUnavailable,
                  std::string(path) + " returned status " + std::to_string(response->status));
   }

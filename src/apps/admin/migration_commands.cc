@@ -10,6 +10,7 @@
 #include "base/status.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
+#include "net/http_request.h"
 #include "protocol/text/json_reader.h"
 #include "routing/partition_map.h"
 
@@ -18,7 +19,6 @@ namespace {
 
 constexpr std::int64_t kTimeoutMs = 10'000;
 constexpr std::uint32_t kMapWaitMs = 2'000;
-constexpr unsigned kNotModified = 304;
 
 std::string ProgressText(const ListedMigration& migration) {
   const std::string prefix = "migration " + std::to_string(migration.number) + ": ";
@@ -48,7 +48,7 @@ Result<PartitionMap> FetchMap(RestClient& client, std::uint64_t epoch) {
   if (!response) {
     return std::unexpected(response.error());
   }
-  return response->status == kNotModified ? PartitionMap() : ParsePartitionMap(response->body);
+  return response->status == kHttpNotModified ? PartitionMap() : ParsePartitionMap(response->body);
 }
 
 // Returns what blocks the migration. Empty if nothing does, or if the Coordinator is too old to

@@ -4,13 +4,13 @@
 #include <utility>
 
 #include "gateway/rate_limit/rate_limit_json.h"
+#include "net/http_request.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
 
 constexpr std::size_t kEnvelopeBytes = 512;
-constexpr unsigned kUnavailable = 503;
 
 // Adds the earliest retry time to an error object.
 std::string WithRetryAfter(std::string_view error, std::int64_t now_ns, std::uint32_t wait_s) {
@@ -39,7 +39,7 @@ void WebSocketReply::Send(ApiResponse response) {
     response.body = WithRetryAfter(response.body, context_.received_ns, response.retry_after_s);
   }
   if (!response.redirect_to.empty()) {
-    response.status = kUnavailable;  // a request on a socket cannot follow a redirect
+    response.status = kHttpUnavailable;  // a request on a socket cannot follow a redirect
   }
   std::string text;
   text.reserve(response.body.size() + kEnvelopeBytes);

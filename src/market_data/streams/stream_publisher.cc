@@ -46,9 +46,7 @@ void StreamPublisher::SubscribeStream(SubscriberId subscriber, StreamSink& sink,
   Enqueue({.type = RequestType::kSubscribe,
            .subscriber = subscriber,
            .sink = &sink,
-           .name = std::move(name),
-           .query = {},
-           .response = {}});
+           .name = std::move(name)});
 }
 
 void StreamPublisher::UnsubscribeStream(SubscriberId subscriber, StreamSink& sink,
@@ -56,37 +54,21 @@ void StreamPublisher::UnsubscribeStream(SubscriberId subscriber, StreamSink& sin
   Enqueue({.type = RequestType::kUnsubscribe,
            .subscriber = subscriber,
            .sink = &sink,
-           .name = std::move(name),
-           .query = {},
-           .response = {}});
+           .name = std::move(name)});
 }
 
 void StreamPublisher::ForgetStreams(SubscriberId subscriber, StreamSink& sink) {
-  Enqueue({.type = RequestType::kForget,
-           .subscriber = subscriber,
-           .sink = &sink,
-           .name = {},
-           .query = {},
-           .response = {}});
+  Enqueue({.type = RequestType::kForget, .subscriber = subscriber, .sink = &sink});
 }
 
 void StreamPublisher::Ask(MarketQuery query, std::function<void(std::string)> response) {
-  Enqueue({.type = RequestType::kQuery,
-           .subscriber = {},
-           .sink = nullptr,
-           .name = {},
-           .query = std::move(query),
-           .response = std::move(response)});
+  Enqueue(
+      {.type = RequestType::kQuery, .query = std::move(query), .response = std::move(response)});
 }
 
 void StreamPublisher::EnqueueStep(SymbolId symbol, std::function<void(SymbolStreams&)> step) {
-  Enqueue({.type = RequestType::kContinue,
-           .subscriber = {},
-           .sink = nullptr,
-           .name = {},
-           .query = {.symbols = {symbol}},
-           .response = {},
-           .step = std::move(step)});
+  Enqueue(
+      {.type = RequestType::kContinue, .query = {.symbols = {symbol}}, .step = std::move(step)});
 }
 
 void StreamPublisher::Continue(SymbolId symbol, SeedReader read) {

@@ -75,11 +75,11 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   enum class RequestType : std::uint8_t { kSubscribe, kUnsubscribe, kForget, kQuery, kContinue };
   struct Request {
     RequestType type;
-    SubscriberId subscriber;
+    SubscriberId subscriber{};
     StreamSink* sink = nullptr;
-    std::string name;
-    MarketQuery query;
-    std::function<void(std::string)> response;
+    std::string name{};
+    MarketQuery query{};
+    std::function<void(std::string)> response{};
     std::function<void(SymbolStreams&)> step{};  // runs on query.symbols.front()
   };
 

@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/strings.h"
+#include "net/http_request.h"
 
 namespace lockstep {
 namespace {
@@ -12,9 +13,6 @@ namespace {
 constexpr std::string_view kVersion = "HTTP/1.";
 constexpr std::string_view kLineEnd = "\r\n";
 constexpr std::string_view kBlanks = " \t";
-constexpr unsigned kSwitchingProtocols = 101;
-constexpr unsigned kNoContent = 204;
-constexpr unsigned kNotModified = 304;
 
 }  // namespace
 
@@ -145,7 +143,7 @@ void HttpResponseParser::OnHeader(std::string_view line) {
 }
 
 void HttpResponseParser::OnHeadersEnd() {
-  if (status_ < 200 && status_ != kSwitchingProtocols) {
+  if (status_ < 200 && status_ != kHttpSwitchingProtocols) {
     headers_.clear();
     part_ = Part::kStatusLine;
     return;
@@ -169,8 +167,8 @@ void HttpResponseParser::OnHeadersEnd() {
     }
   }
   head_bytes_ = 0;
-  if (is_head_request_ || status_ == kSwitchingProtocols || status_ == kNoContent ||
-      status_ == kNotModified) {
+  if (is_head_request_ || status_ == kHttpSwitchingProtocols || status_ == kHttpNoContent ||
+      status_ == kHttpNotModified) {
     part_ = Part::kDone;
   } else if (is_chunked && !length.empty()) {
     Fail("the response has two lengths");  // two readers could see two different ends

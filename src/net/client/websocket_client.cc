@@ -9,11 +9,11 @@
 
 #include "base/ascii.h"
 #include "base/assert.h"
+#include "net/http_request.h"
 
 namespace lockstep {
 namespace {
 
-constexpr unsigned kSwitchingProtocols = 101;
 constexpr std::size_t kMaxResponseBytes = std::size_t{64} << 10U;
 // Consumed bytes are erased once this many have accumulated.
 constexpr std::size_t kCompactAt = std::size_t{64} << 10U;
@@ -111,7 +111,7 @@ void WebSocketClient::HandleHandshakeResponse() {
   if (!response_.has_head()) {
     return;
   }
-  if (response_.status() != kSwitchingProtocols) {
+  if (response_.status() != kHttpSwitchingProtocols) {
     return End(
         StatusCode::kInvalidArgument,
         "the server answers " + std::to_string(response_.status()) + ", not with a WebSocket");

@@ -10,12 +10,12 @@
 #include <string>
 #include <string_view>
 
+#include "net/http_request.h"
 #include "net/web_handler.h"
 
 namespace lockstep {
 namespace {
 
-constexpr unsigned kNoContent = 204;
 constexpr std::string_view kCacheControl = "Cache-Control";
 
 std::string_view ReasonPhrase(unsigned status) {
@@ -40,7 +40,7 @@ void AppendResponseHead(std::string& head, const HttpReply& reply, const Respons
   head += "\r\nServer: lockstep\r\nDate: ";
   head += framing.date;
   head += "\r\n";
-  if (reply.status != kNoContent) {
+  if (reply.status != kHttpNoContent) {
     head += "Content-Type: ";
     head += reply.content_type;
     head += "\r\nContent-Length: ";
