@@ -61,8 +61,6 @@ void Histogram::Merge(const Histogram& other) {
   max_ = std::max(max_, other.max_);
 }
 
-void Histogram::Clear() { *this = Histogram(); }
-
 double Histogram::Mean() const { return count_ == 0 ? 0 : sum_ / static_cast<double>(count_); }
 
 std::int64_t Histogram::Percentile(double percent) const {

@@ -20,7 +20,6 @@ class Histogram {
   void Record(std::int64_t value) { RecordMany(value, 1); }
   void RecordMany(std::int64_t value, std::uint64_t times);
   void Merge(const Histogram& other);
-  void Clear();
 
   [[nodiscard]] std::uint64_t count() const { return count_; }
   // Min, Max, Mean and Percentile return 0 for an empty histogram.

@@ -168,8 +168,6 @@ void OrderSession::HandleReport(std::span<const std::byte> message) {
                  report->reply().requestIdHigh() == commands_.last_request_id().high;
   event.symbol = report->header().symbol();
   event.order_id = report->orderId();
-  event.trade_id = report->tradeId();
-  event.last_price_ticks = report->lastPrice();
   event.last_quantity_lots = report->lastQuantity();
   event.leaves_lots = report->leavesQuantity();
   event.quantity_lots = report->quantity();
@@ -200,7 +198,6 @@ void OrderSession::HandleReject(std::span<const std::byte> message) {
   event.kind = OrderEvent::Kind::kRejected;
   event.is_own = true;
   event.order_id = reject->orderId();
-  event.reject_reason = static_cast<std::uint16_t>(reject->reason());
   event.client_order_id = reject->getClientOrderIdAsStringView();
   if (is_cancelling_all_) {
     cancel_all_done_ = true;

@@ -36,12 +36,9 @@ struct OrderEvent {
   bool is_order_end = false;  // the order is no longer open
   std::uint32_t symbol = 0;   // 0 for a reject
   std::uint64_t order_id = 0;
-  std::uint64_t trade_id = 0;
-  std::int64_t last_price_ticks = 0;
   std::int64_t last_quantity_lots = 0;
   std::int64_t leaves_lots = 0;
   std::int64_t quantity_lots = 0;
-  std::uint16_t reject_reason = 0;        // sbe::RejectReason
   std::string_view client_order_id = {};  // valid during the call
 };
 

@@ -24,7 +24,6 @@
 #include "base/clock.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
-#include "client/credentials.h"
 #include "node/cluster/cluster_survey.h"
 #include "node/config/exchange_config.h"
 #include "node/recovery/journal_seed.h"

@@ -97,14 +97,11 @@ Status JournalSequencer::LoadSnapshot(StateMachine& state) {
   if (!prepared.ok()) {
     return prepared;
   }
-  const std::int64_t started_ns = options_.clock->MonotonicNs();
   const auto loaded = snapshots_.LoadNewest(state);
   if (!loaded) {
     return loaded.error();
   }
   recovery_.snapshot_position = loaded->position;
-  recovery_.snapshot_bytes = loaded->payload_bytes;
-  recovery_.load_ns = options_.clock->MonotonicNs() - started_ns;
   return Status::Ok();
 }
 
@@ -137,9 +134,7 @@ Status JournalSequencer::ReplayLog(StateMachine& state) {
     return end.error();
   }
   recovery_.replayed_entries = end->entries;
-  recovery_.replayed_bytes = end->entry_bytes;
   recovery_.replay_ns = options_.clock->MonotonicNs() - started_ns;
-  recovery_.cut_bytes = end->torn_end - end->position;
   return OpenLog(*segments, *end);
 }
 

@@ -35,12 +35,8 @@ namespace lockstep {
 // What Recover did, for the operator.
 struct RecoveryReport {
   std::int64_t snapshot_position = 0;  // 0: no snapshot was loaded
-  std::uint64_t snapshot_bytes = 0;
-  std::int64_t load_ns = 0;
   std::uint64_t replayed_entries = 0;
-  std::uint64_t replayed_bytes = 0;
   std::int64_t replay_ns = 0;
-  std::int64_t cut_bytes = 0;  // size of the torn tail
 };
 
 class JournalSequencer final : public Sequencer {

@@ -52,18 +52,21 @@ void WriteSymbolMembers(JsonWriter& json, const SymbolInfo& symbol) {
 }
 
 std::string ParametersJson(const Parameters& parameters) {
-  return JsonObject([&](JsonWriter& json) {
-    for (const Parameter& parameter : parameters.all()) {
-      if (!IsAuthParameter(parameter.name)) {
-        std::string name;
-        JsonWriter::AppendQuoted(name, parameter.name);
-        json.Raw(name + ":");
-        std::string value;
-        JsonWriter::AppendQuoted(value, parameter.value);
-        text.append(value);
-      }
+  std::string text;
+  JsonWriter json(text);
+  json.BeginObject();
+  for (const Parameter& parameter : parameters.all()) {
+    if (!IsAuthParameter(parameter.name)) {
+      std::string name;
+      JsonWriter::AppendQuoted(name, parameter.name);
+      json.Raw(name + ":");
+      std::string value;
+      JsonWriter::AppendQuoted(value, parameter.value);
+      text.append(value);
     }
-  });
+  }
+  json.EndObject();
+  return text;
 }
 
 }  // namespace lockstep

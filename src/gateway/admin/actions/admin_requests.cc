@@ -14,7 +14,6 @@
 #include "gateway/api/parameter_reader.h"
 #include "protocol/decimal.h"
 #include "protocol/default_bounds.h"
-#include "protocol/order_attributes.h"
 #include "protocol/rules.h"
 
 namespace lockstep {
