@@ -174,7 +174,7 @@ TEST_F(ClusterTornLogTest, TornWriteIsRepairedAtStartup) {
   }
   cluster().Kill(follower);
   const std::string log = LogOf(follower);
-  EndWriteAt(log, FramesThatAeronMisjudges(log).back().Border());
+  EndWriteAt(log, FramesThatAeronMisjudges(log).back().PageBoundary());
   ASSERT_TRUE(cluster().Start(follower).ok());
   AwaitLine("was cut short: it is left out");
   AwaitCaughtUp(follower);
