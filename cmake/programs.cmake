@@ -2,7 +2,6 @@
 
 function(lockstep_programs)
   get_property(libraries GLOBAL PROPERTY LOCKSTEP_LIBRARIES)
-  list(REMOVE_ITEM libraries lockstep_sequencer_simulated)
   set(all lockstep_commit ${libraries} lockstep_options CLI11::CLI11 tomlplusplus::tomlplusplus fmt::fmt ZLIB::ZLIB PkgConfig::ZSTD)
 
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/apps/*.cc)
@@ -15,7 +14,6 @@ function(lockstep_programs)
   add_executable(lockstep ${processor_check})
   # The linker keeps the first copy of an inline function that it sees, so the optimised libraries must come first.
   get_property(hot GLOBAL PROPERTY LOCKSTEP_HOT_LIBRARIES)
-  list(REMOVE_ITEM hot lockstep_sequencer_simulated)
   target_link_libraries(lockstep PRIVATE lockstep_engine_for_programs ${hot} lockstep_commands)
   add_custom_target(programs DEPENDS lockstep)
 

@@ -83,8 +83,8 @@ function(lockstep_test_libraries)
   list(FILTER sources EXCLUDE REGEX "(_test|/directories)\\.cc$")
   add_library(lockstep_testing STATIC ${sources})
   target_include_directories(lockstep_testing PUBLIC ${CMAKE_SOURCE_DIR})
-  target_link_libraries(lockstep_testing PUBLIC lockstep_launch lockstep_model lockstep_client lockstep_auth_service lockstep_history lockstep_test_directories
-    PRIVATE lockstep_options GTest::gtest)
+  target_link_libraries(lockstep_testing PUBLIC lockstep_launch lockstep_model lockstep_client_sdk lockstep_traffic lockstep_auth_service lockstep_history
+    lockstep_test_directories PRIVATE lockstep_options GTest::gtest)
   lockstep_precompile(lockstep_testing TEST)
   lockstep_unity(lockstep_testing)
 

@@ -15,13 +15,13 @@
 #include "protocol/symbol_limits.h"
 #include "routing/partition_state.h"
 #include "sequencer/members/node_status.h"
-#include "sequencer/simulated/simulated_disk.h"
 #include "testing/simulation/chronicle.h"
 #include "testing/simulation/market_watcher.h"
 #include "testing/simulation/network.h"
 #include "testing/simulation/node.h"
 #include "testing/simulation/pace.h"
 #include "testing/simulation/planted.h"
+#include "testing/simulation/simulated_disk.h"
 #include "testing/simulation/timeline.h"
 
 namespace lockstep::simulation {

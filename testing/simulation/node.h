@@ -27,12 +27,12 @@
 #include "sequencer/engine_thread.h"
 #include "sequencer/log_clock.h"
 #include "sequencer/sequencer_thread.h"
-#include "sequencer/simulated/simulated_sequencer.h"
 #include "sequencer/state_machine_driver.h"
 #include "testing/simulation/chronicle.h"
 #include "testing/simulation/gateway.h"
 #include "testing/simulation/pace.h"
 #include "testing/simulation/planted.h"
+#include "testing/simulation/simulated_sequencer.h"
 #include "testing/simulation/timeline.h"
 
 namespace lockstep::simulation {

@@ -26,10 +26,10 @@
 #include "routing/partition_map.h"
 #include "testing/launch/local_etcd.h"
 #include "testing/launch/local_exchange.h"
+#include "testing/support/account_factory.h"
 #include "testing/support/coordinators.h"
+#include "testing/support/order_load.h"
 #include "testing/system/system_fixture.h"
-#include "traffic/account_factory.h"
-#include "traffic/order_load.h"
 
 namespace lockstep::testing_system {
 namespace {

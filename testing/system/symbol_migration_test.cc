@@ -18,9 +18,9 @@
 #include "client/credentials.h"
 #include "client/rest/rest_request.h"
 #include "lockstep/client.h"
+#include "testing/support/account_factory.h"
+#include "testing/support/order_load.h"
 #include "testing/system/clusters_fixture.h"
-#include "traffic/account_factory.h"
-#include "traffic/order_load.h"
 
 namespace lockstep::testing_system {
 namespace {

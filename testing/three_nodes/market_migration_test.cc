@@ -23,14 +23,14 @@
 #include "client/credentials.h"
 #include "lockstep/client.h"
 #include "testing/launch/local_cluster.h"
+#include "testing/support/account_factory.h"
 #include "testing/support/coordinators.h"
 #include "testing/support/http_get.h"
+#include "testing/support/order_load.h"
 #include "testing/support/run_lockstep.h"
 #include "testing/support/stream_checker.h"
 #include "testing/support/temporary_directory.h"
 #include "testing/three_nodes/edge_trader.h"
-#include "traffic/account_factory.h"
-#include "traffic/order_load.h"
 
 namespace lockstep::testing_system {
 namespace {

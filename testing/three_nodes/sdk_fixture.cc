@@ -15,8 +15,8 @@
 #include "client/credentials.h"
 #include "lockstep/client.h"
 #include "testing/launch/local_cluster.h"
-#include "traffic/account_factory.h"
-#include "traffic/order_load.h"
+#include "testing/support/account_factory.h"
+#include "testing/support/order_load.h"
 
 namespace lockstep::testing_system {
 namespace {

@@ -11,8 +11,8 @@
 #include "client/credentials.h"
 #include "lockstep/client.h"
 #include "testing/launch/local_cluster.h"
+#include "testing/support/order_load.h"
 #include "testing/three_nodes/operations_fixture.h"
-#include "traffic/order_load.h"
 
 namespace lockstep::testing_system {
 

@@ -16,7 +16,6 @@ LIBRARIES = {
     "engine": "protocol",
     "sequencer": "protocol",
     "sequencer/journal": "protocol sequencer",
-    "sequencer/simulated": "protocol sequencer",
     "sequencer/aeron": "protocol sequencer",
     "auth": "net protocol",
     "audit": "",

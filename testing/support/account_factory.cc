@@ -1,4 +1,4 @@
-#include "traffic/account_factory.h"
+#include "testing/support/account_factory.h"
 
 #include <algorithm>
 #include <cstddef>

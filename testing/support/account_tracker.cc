@@ -1,4 +1,4 @@
-#include "traffic/account_tracker.h"
+#include "testing/support/account_tracker.h"
 
 #include <algorithm>
 #include <cstddef>

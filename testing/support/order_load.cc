@@ -1,4 +1,4 @@
-#include "traffic/order_load.h"
+#include "testing/support/order_load.h"
 
 #include <fmt/format.h>
 #include <time.h>
@@ -14,7 +14,7 @@
 #include "base/time_units.h"
 #include "lockstep/decimal.h"
 #include "lockstep/orders.h"
-#include "traffic/account_tracker.h"
+#include "testing/support/account_tracker.h"
 
 namespace lockstep {
 namespace {

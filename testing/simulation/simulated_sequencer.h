@@ -28,7 +28,7 @@
 #include "base/leadership.h"
 #include "base/log_state.h"
 #include "sequencer/sequencer.h"
-#include "sequencer/simulated/simulated_disk.h"
+#include "testing/simulation/simulated_disk.h"
 
 namespace lockstep {
 

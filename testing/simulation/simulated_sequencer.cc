@@ -1,4 +1,4 @@
-#include "sequencer/simulated/simulated_sequencer.h"
+#include "testing/simulation/simulated_sequencer.h"
 
 #include <algorithm>
 #include <cstring>

@@ -20,7 +20,7 @@
 #include "base/clock.h"
 #include "base/histogram.h"
 #include "lockstep/client.h"
-#include "traffic/account_tracker.h"
+#include "testing/support/account_tracker.h"
 
 namespace lockstep {
 
