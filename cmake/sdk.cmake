@@ -1,29 +1,29 @@
-# The C++ SDK as its users install it. `cmake --install build/release --component sdk --prefix DIR`
+# The installable C++ SDK. `cmake --install build/release --component sdk --prefix DIR`
 # installs the headers of include/lockstep, one static library and the CMake package Lockstep. The
 # library contains the folders of src/ that the SDK uses; it also needs OpenSSL and threads.
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
 
-# All folders of src/ that a folder depends on, including itself.
-function(lockstep_rooms_of room result)
-  set(rooms ${room})
-  get_target_property(libraries ${room} LINK_LIBRARIES)
+# Returns a library and all libraries of src/ that it depends on, directly or indirectly.
+function(lockstep_folders_of folder result)
+  set(folders ${folder})
+  get_target_property(libraries ${folder} LINK_LIBRARIES)
   foreach(library ${libraries})
     if(library MATCHES "^lockstep_")
       get_target_property(type ${library} TYPE)
       if(type STREQUAL "STATIC_LIBRARY")
-        lockstep_rooms_of(${library} more)
-        list(APPEND rooms ${more})
+        lockstep_folders_of(${library} more)
+        list(APPEND folders ${more})
       endif()
     endif()
   endforeach()
-  list(REMOVE_DUPLICATES rooms)
-  set(${result} ${rooms} PARENT_SCOPE)
+  list(REMOVE_DUPLICATES folders)
+  set(${result} ${folders} PARENT_SCOPE)
 endfunction()
 
-lockstep_rooms_of(lockstep_client_sdk sdk_rooms)
-list(TRANSFORM sdk_rooms REPLACE "(.+)" "$<TARGET_OBJECTS:\\1>")
-add_library(lockstep_sdk STATIC ${sdk_rooms})
+lockstep_folders_of(lockstep_client_sdk sdk_folders)
+list(TRANSFORM sdk_folders REPLACE "(.+)" "$<TARGET_OBJECTS:\\1>")
+add_library(lockstep_sdk STATIC ${sdk_folders})
 set_target_properties(lockstep_sdk PROPERTIES LINKER_LANGUAGE CXX OUTPUT_NAME lockstep EXPORT_NAME Client)
 target_include_directories(lockstep_sdk INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_compile_features(lockstep_sdk INTERFACE cxx_std_20)

@@ -8,6 +8,7 @@
 #include <ctime>
 
 #include "base/assert.h"
+#include "base/hex.h"
 #include "base/time_units.h"
 
 namespace lockstep {
@@ -19,8 +20,7 @@ constexpr std::string_view kEnd = "\"}";
 constexpr std::size_t kHashDigits = 64;
 constexpr std::size_t kHashBytes = 32;
 
-std::string HashOf(std::string_view previous_hash, std::string_view body) {
-  constexpr std::string_view kHex = "0123456789abcdef";
+std::string ChainHash(std::string_view previous_hash, std::string_view body) {
   std::array<unsigned char, kHashBytes> digest{};
   EVP_MD_CTX* const context = EVP_MD_CTX_new();
   unsigned int size = 0;
@@ -30,13 +30,7 @@ std::string HashOf(std::string_view previous_hash, std::string_view body) {
                     EVP_DigestFinal_ex(context, digest.data(), &size) == 1;
   EVP_MD_CTX_free(context);
   LOCKSTEP_ASSERT(done && size == kHashBytes);
-  std::string text;
-  text.reserve(kHashDigits);
-  for (const unsigned char byte : digest) {
-    text.push_back(kHex[byte >> 4U]);
-    text.push_back(kHex[byte & 0xFU]);
-  }
-  return text;
+  return HexEncode(std::as_bytes(std::span(digest)));
 }
 
 void AppendTime(std::string& out, std::int64_t wall_ns) {
@@ -59,7 +53,7 @@ AuditLink AppendAuditLine(std::string& out, const AuditLink& previous, std::int6
   out.append(kNumber).append(std::to_string(link.number)).append(",\"time\":\"");
   AppendTime(out, wall_ns);
   out.append("\",").append(members);
-  link.hash = HashOf(previous.hash, std::string_view(out).substr(begin));
+  link.hash = ChainHash(previous.hash, std::string_view(out).substr(begin));
   out.append(kHash).append(link.hash).append(kEnd).push_back('\n');
   return link;
 }
@@ -85,7 +79,7 @@ Result<AuditLink> CheckAuditLine(std::string_view line, const AuditLink& previou
                    ": lines before it are missing or out of order");
   }
   link.hash = line.substr(body.size() + kHash.size(), kHashDigits);
-  if (link.hash != HashOf(previous.hash, body)) {
+  if (link.hash != ChainHash(previous.hash, body)) {
     return corrupt(
         "its hash does not match its text and the previous line: one of them was changed");
   }

@@ -22,9 +22,9 @@ constexpr std::array kRows = {
         "The token is missing, wrong or expired, or its session has ended."},
     Row{AuthErrorKind::kTooManyAttempts, 429, -9107, "Too many attempts; try again later."},
     Row{AuthErrorKind::kNotAllowed, 403, -9108, "{}"},
-    Row{AuthErrorKind::kNoSuchThing, 404, -9109, "No such {}."},
+    Row{AuthErrorKind::kNotFound, 404, -9109, "No such {}."},
     Row{AuthErrorKind::kTooMany, 409, -9110, "The limit is {}."},
-    Row{AuthErrorKind::kOtherState, 409, -9111, "{}"},
+    Row{AuthErrorKind::kConflict, 409, -9111, "{}"},
     Row{AuthErrorKind::kBusy, 503, -9112, "Too many passwords are being checked; try again."},
     Row{AuthErrorKind::kStoreFailed, 503, -9113,
         "The store of users and keys has failed. The request was probably not executed."},
@@ -43,7 +43,7 @@ AuthError MakeAuthError(AuthErrorKind kind, std::string_view argument) {
   return {.kind = kind,
           .status = row.status,
           .code = row.code,
-          .message = Sentence(row.text, {argument})};
+          .message = FormatErrorText(row.text, {argument})};
 }
 
 AuthError TooManyAttempts(std::uint32_t retry_after_s) {

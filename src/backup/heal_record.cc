@@ -7,13 +7,12 @@
 #include <utility>
 
 #include "base/os/text_file.h"
+#include "base/time_units.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
-
-constexpr std::int64_t kHourNs = 3'600'000'000'000;
 
 std::string PathIn(const std::string& data_directory) {
   return data_directory + "/" + kHealRecordName;
@@ -54,13 +53,13 @@ Status WriteHealRecord(const std::string& data_directory, const HealRecord& reco
   return ReplaceTextFile(PathIn(data_directory), text);
 }
 
-Status NoteHealDue(const std::string& data_directory, std::string why, std::string seen,
-                   std::int64_t wall_ns) {
+Status RecordHealDue(const std::string& data_directory, std::string why, std::string seen,
+                     std::int64_t wall_ns) {
   // A record that cannot be read is replaced.
   HealRecord record = ReadHealRecord(data_directory).value_or(HealRecord());
   std::erase_if(record.begun_ns,
-                [&](std::int64_t at) { return std::abs(wall_ns - at) >= kHourNs; });
-  if (record.begun_ns.size() >= kHealsInAnHour) {
+                [&](std::int64_t at) { return std::abs(wall_ns - at) >= kNsPerHour; });
+  if (record.begun_ns.size() >= kMaxHealsPerHour) {
     return {StatusCode::kUnavailable,
             "it has healed " + std::to_string(record.begun_ns.size()) + " times within an hour"};
   }
@@ -70,7 +69,7 @@ Status NoteHealDue(const std::string& data_directory, std::string why, std::stri
   return WriteHealRecord(data_directory, record);
 }
 
-Status NoteHealed(const std::string& data_directory) {
+Status RecordHealed(const std::string& data_directory) {
   auto record = ReadHealRecord(data_directory);
   if (!record || record->due.empty()) {
     return Status::Ok();

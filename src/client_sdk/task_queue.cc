@@ -6,14 +6,14 @@
 #include <thread>
 #include <utility>
 
-#include "base/threads/end_thread.h"
+#include "base/threads/stop_thread.h"
 
 namespace lockstep {
 
-void TaskQueue::Run(std::function<void()> errand, std::chrono::milliseconds pause) {
+void TaskQueue::Run(std::function<void()> task, std::chrono::milliseconds pause) {
   {
     const std::lock_guard lock(mutex_);
-    tasks_.push_back({.work = std::move(errand), .pause = pause});
+    tasks_.push_back({.work = std::move(task), .pause = pause});
     if (!thread_.joinable() && !stopping_) {
       thread_ = std::thread([this] { Work(); });
     }
@@ -21,7 +21,7 @@ void TaskQueue::Run(std::function<void()> errand, std::chrono::milliseconds paus
   changed_.notify_all();
 }
 
-void TaskQueue::Stop() { EndThread(thread_, mutex_, stopping_, changed_); }
+void TaskQueue::Stop() { StopThread(thread_, mutex_, stopping_, changed_); }
 
 void TaskQueue::Work() {
   std::unique_lock lock(mutex_);
@@ -30,13 +30,13 @@ void TaskQueue::Work() {
     if (stopping_) {
       return;
     }
-    const Errand errand = std::move(tasks_.front());
+    const Task task = std::move(tasks_.front());
     tasks_.pop_front();
-    if (changed_.wait_for(lock, errand.pause, [this] { return stopping_; })) {
+    if (changed_.wait_for(lock, task.pause, [this] { return stopping_; })) {
       return;
     }
     lock.unlock();
-    errand.work();
+    task.work();
     lock.lock();
   }
 }

@@ -1,9 +1,7 @@
 #include "etcd/etcd_json.h"
 
-#include <openssl/evp.h>
 #include <rapidjson/document.h>
 
-#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -12,8 +10,11 @@
 #include <string_view>
 #include <utility>
 
+#include "auth/crypto/base64.h"
 #include "base/status.h"
+#include "base/strings.h"
 #include "etcd/etcd_records.h"
+#include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -22,86 +23,55 @@ namespace {
 using Json = rapidjson::Value;
 
 std::string ToBase64(std::string_view bytes) {
-  std::string text((bytes.size() + 2) / 3 * 4 + 1, '\0');  // including the terminator
-  EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()),
-                  reinterpret_cast<const unsigned char*>(bytes.data()),
-                  static_cast<int>(bytes.size()));
-  text.pop_back();
-  return text;
+  return Base64Encode(std::as_bytes(std::span(bytes)), Base64Form::kStandard);
 }
 
-// Returns nothing if the text is not base64.
 std::optional<std::string> FromBase64(std::string_view text) {
-  std::string bytes(text.size() / 4 * 3 + 1, '\0');
-  const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()),
-                                   reinterpret_cast<const unsigned char*>(text.data()),
-                                   static_cast<int>(text.size()));
-  if (size < 0) {
-    return std::nullopt;
-  }
-  const std::size_t padding = text.ends_with("==") ? 2 : text.ends_with('=') ? 1 : 0;
-  bytes.resize(static_cast<std::size_t>(size) - padding);
-  return bytes;
+  return Base64Decode(text, Base64Form::kStandard).transform([](const auto& bytes) {
+    return std::string(reinterpret_cast<const char*>(bytes.data()), bytes.size());
+  });
 }
 
-// Returns null if the member is absent, which stands for zero or empty.
-const Json* Member(const Json& object, const char* name) {
-  if (!object.IsObject()) {
-    return nullptr;
-  }
-  const auto found = object.FindMember(name);
-  return found == object.MemberEnd() ? nullptr : &found->value;
-}
-
-std::string_view Text(const Json& object, const char* name) {
-  const Json* const value = Member(object, name);
-  return value != nullptr && value->IsString()
-             ? std::string_view(value->GetString(), value->GetStringLength())
-             : std::string_view();
-}
-
+// An absent member stands for zero or empty.
 std::int64_t Number(const Json& object, const char* name) {
-  const std::string_view text = Text(object, name);
-  std::int64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return number;
+  return LeadingNumber<std::int64_t>(FindJsonString(object, name));
 }
 
 bool Flag(const Json& object, const char* name) {
-  const Json* const value = Member(object, name);
+  const Json* const value = FindJsonMember(object, name);
   return value != nullptr && value->IsBool() && value->GetBool();
 }
 
 std::int64_t RevisionOf(const Json& response) {
-  const Json* const header = Member(response, "header");
+  const Json* const header = FindJsonMember(response, "header");
   return header == nullptr ? 0 : Number(*header, "revision");
 }
 
-template <class Take>
-void ForEach(const Json& object, const char* name, const Take& take) {
-  const Json* const list = Member(object, name);
+template <class Visit>
+void ForEach(const Json& object, const char* name, const Visit& visit) {
+  const Json* const list = FindJsonMember(object, name);
   if (list != nullptr && list->IsArray()) {
-    for (const Json& one : list->GetArray()) {
-      take(one);
+    for (const Json& item : list->GetArray()) {
+      visit(item);
     }
   }
 }
 
-// Parses an answer of etcd and passes it to `read`, which returns false if the answer is damaged.
-template <class Answer, class Read>
-Result<Answer> Parse(std::string_view json, const Read& read) {
+// Parses an etcd response and passes it to `read`, which returns false if the response is malformed.
+template <class Response, class Read>
+Result<Response> Parse(std::string_view json, const Read& read) {
   rapidjson::Document document;
   document.Parse(json.data(), json.size());
-  Answer response{};
+  Response response{};
   if (document.HasParseError() || !document.IsObject() || !read(document, response)) {
-    return Error(StatusCode::kCorruption, "the server's answer is not the JSON of an etcd");
+    return Error(StatusCode::kCorruption, "the server's response is not etcd's JSON");
   }
   return response;
 }
 
-bool TakeRecord(const Json& from, EtcdRecord& to) {
-  auto key = FromBase64(Text(from, "key"));
-  auto value = FromBase64(Text(from, "value"));
+bool ReadRecord(const Json& from, EtcdRecord& to) {
+  auto key = FromBase64(FindJsonString(from, "key"));
+  auto value = FromBase64(FindJsonString(from, "value"));
   if (!key || !value) {
     return false;
   }
@@ -112,11 +82,11 @@ bool TakeRecord(const Json& from, EtcdRecord& to) {
   return true;
 }
 
-bool TakeRecords(const Json& response, std::vector<EtcdRecord>& to) {
-  bool good = true;
+bool ReadRecords(const Json& response, std::vector<EtcdRecord>& to) {
+  bool ok = true;
   ForEach(response, "kvs",
-          [&](const Json& one) { good = TakeRecord(one, to.emplace_back()) && good; });
-  return good;
+          [&](const Json& item) { ok = ReadRecord(item, to.emplace_back()) && ok; });
+  return ok;
 }
 
 void WriteKeys(JsonWriter& json, const EtcdKeys& keys) {
@@ -137,8 +107,7 @@ void WriteNumber(JsonWriter& json, const char* name, std::int64_t number) {
 template <class Write>
 void WriteStep(JsonWriter& json, const char* kind, const Write& write) {
   json.BeginObject();
-  json.Key(kind);
-  json.BeginObject();
+  json.BeginObject(kind);
   write();
   json.EndObject();
   json.EndObject();
@@ -175,7 +144,7 @@ std::string RangeJson(const EtcdRead& read) {
 Result<EtcdRecords> ParseRange(std::string_view json) {
   return Parse<EtcdRecords>(json, [](const Json& response, EtcdRecords& to) {
     to.revision = RevisionOf(response);
-    return to.revision != 0 && TakeRecords(response, to.records);
+    return to.revision != 0 && ReadRecords(response, to.records);
   });
 }
 
@@ -188,8 +157,7 @@ std::string TransactionJson(std::span<const EtcdCondition> conditions,
       json.Field("result", "EQUAL");
       json.Field("mod_revision", std::to_string(condition.modified));
     });
-    json.Key("success");
-    json.BeginArray();
+    json.BeginArray("success");
     for (const EtcdWrite& write : writes) {
       WriteStep(json, write.value ? "request_put" : "request_delete_range", [&] {
         json.Field("key", ToBase64(write.key));
@@ -204,8 +172,7 @@ std::string TransactionJson(std::span<const EtcdCondition> conditions,
       WriteNumber(json, "lease", mark.lease);
     });
     json.EndArray();
-    json.Key("failure");
-    json.BeginArray();
+    json.BeginArray("failure");
     WriteStep(json, "request_range", [&] { json.Field("key", ToBase64(mark.key)); });
     json.EndArray();
   });
@@ -214,18 +181,18 @@ std::string TransactionJson(std::span<const EtcdCondition> conditions,
 Result<EtcdTransaction> ParseTransaction(std::string_view json) {
   return Parse<EtcdTransaction>(json, [](const Json& response, EtcdTransaction& to) {
     to.commit = {.done = Flag(response, "succeeded"), .revision = RevisionOf(response)};
-    bool good = to.commit.revision != 0;
+    bool ok = to.commit.revision != 0;
     if (!to.commit.done) {
-      ForEach(response, "responses", [&](const Json& one) {
+      ForEach(response, "responses", [&](const Json& item) {
         std::vector<EtcdRecord> records;
-        const Json* const range = Member(one, "response_range");
-        good = range != nullptr && TakeRecords(*range, records) && good;
+        const Json* const range = FindJsonMember(item, "response_range");
+        ok = range != nullptr && ReadRecords(*range, records) && ok;
         if (!records.empty()) {
           to.mark = std::move(records.front());
         }
       });
     }
-    return good;
+    return ok;
   });
 }
 
@@ -242,8 +209,7 @@ Result<std::int64_t> ParseLease(std::string_view json) {
 
 std::string WatchJson(const EtcdKeys& keys, std::int64_t from_revision) {
   return JsonObject([&](JsonWriter& json) {
-    json.Key("create_request");
-    json.BeginObject();
+    json.BeginObject("create_request");
     WriteKeys(json, keys);
     WriteNumber(json, "start_revision", from_revision);
     json.EndObject();
@@ -252,40 +218,40 @@ std::string WatchJson(const EtcdKeys& keys, std::int64_t from_revision) {
 
 Result<EtcdWatchLine> ParseWatchLine(std::string_view json) {
   return Parse<EtcdWatchLine>(json, [](const Json& response, EtcdWatchLine& to) {
-    if (const Json* const error = Member(response, "error"); error != nullptr) {
-      to.end = Text(*error, "message");
+    if (const Json* const error = FindJsonMember(response, "error"); error != nullptr) {
+      to.end = FindJsonString(*error, "message");
       if (to.end.empty()) {
         to.end = "no reason given";
       }
       return true;
     }
-    const Json* const result = Member(response, "result");
+    const Json* const result = FindJsonMember(response, "result");
     if (result == nullptr) {
       return false;
     }
     to.revision = RevisionOf(*result);
     to.created = Flag(*result, "created");
     to.is_behind = Number(*result, "compact_revision") != 0;
-    bool good = to.is_behind || !Flag(*result, "canceled");
-    ForEach(*result, "events", [&](const Json& one) {
+    bool ok = to.is_behind || !Flag(*result, "canceled");
+    ForEach(*result, "events", [&](const Json& item) {
       EtcdEvent& event = to.events.emplace_back();
-      const Json* const record = Member(one, "kv");
-      event.deleted = Text(one, "type") == "DELETE";
-      good = record != nullptr && TakeRecord(*record, event.record) && good;
+      const Json* const record = FindJsonMember(item, "kv");
+      event.deleted = FindJsonString(item, "type") == "DELETE";
+      ok = record != nullptr && ReadRecord(*record, event.record) && ok;
     });
-    return good;
+    return ok;
   });
 }
 
-EtcdRefusal ParseEtcdRefusal(std::string_view json) {
+EtcdError ParseEtcdError(std::string_view json) {
   rapidjson::Document document;
   document.Parse(json.data(), json.size());
   if (document.HasParseError() || !document.IsObject()) {
     return {.code = 0, .message = std::string(json.substr(0, 200))};
   }
-  const Json* const code = Member(document, "code");
+  const Json* const code = FindJsonMember(document, "code");
   return {.code = code != nullptr && code->IsInt() ? code->GetInt() : 0,
-          .message = std::string(Text(document, "message"))};
+          .message = std::string(FindJsonString(document, "message"))};
 }
 
 }  // namespace lockstep

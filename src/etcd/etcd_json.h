@@ -1,4 +1,4 @@
-// Requests and answers of etcd's JSON gateway: bytes are base64, 64-bit numbers are strings, and
+// Encodes requests and parses responses for etcd's JSON gateway. Bytes are base64, 64-bit numbers are strings, and
 // zero or empty members are omitted.
 //
 // Threads: pure functions.
@@ -12,17 +12,17 @@
 #include <vector>
 
 #include "base/status.h"
+#include "etcd/etcd_error.h"
 #include "etcd/etcd_records.h"
-#include "etcd/etcd_refusal.h"
 
 namespace lockstep {
 
 [[nodiscard]] std::string RangeJson(const EtcdRead& read);
-// kCorruption, here and below: the text is not such an answer.
+// All Parse functions return kCorruption if the text is not the expected response.
 [[nodiscard]] Result<EtcdRecords> ParseRange(std::string_view json);
 
-// The key that a successful transaction writes too, under `lease`. A failed transaction reads it
-// instead.
+// A marker key that a successful transaction also writes, under `lease`. A failed transaction reads
+// the key instead.
 struct EtcdMark {
   std::string key;
   std::string value;
@@ -50,6 +50,6 @@ struct EtcdWatchLine {
 };
 [[nodiscard]] Result<EtcdWatchLine> ParseWatchLine(std::string_view json);
 
-[[nodiscard]] EtcdRefusal ParseEtcdRefusal(std::string_view json);
+[[nodiscard]] EtcdError ParseEtcdError(std::string_view json);
 
 }  // namespace lockstep

@@ -4,6 +4,7 @@
 #include "base/os/text_encoding.h"
 #include "feeder/utc_time.h"
 #include "protocol/decimal.h"
+#include "protocol/text/json_reader.h"
 #include "traffic/replay/numbers.h"
 
 namespace lockstep {
@@ -14,34 +15,21 @@ Status ParseJsonObject(std::string_view text, rapidjson::Document& document) {
   document.Parse<kFlags>(text.data(), text.size());
   return document.HasParseError() || !document.IsObject()
              ? Status(StatusCode::kInvalidArgument,
-                      "'" + ShownText(text) + "' is not a complete JSON object")
+                      "'" + PrintableText(text) + "' is not a complete JSON object")
              : Status::Ok();
-}
-
-const rapidjson::Value* FindMember(const rapidjson::Value& value, const char* name) {
-  if (!value.IsObject()) {
-    return nullptr;
-  }
-  const auto found = value.FindMember(name);
-  return found == value.MemberEnd() ? nullptr : &found->value;
 }
 
 void JsonFields::Fail(const char* name, std::string_view why) {
   if (status_.ok()) {
     const std::string_view text = Find(name);
-    status_ =
-        Status(StatusCode::kInvalidArgument,
-               text.empty() ? "the message has no " + std::string(name)
-                            : std::string(name) + " '" + ShownText(text) + "' " + std::string(why));
+    status_ = Status(
+        StatusCode::kInvalidArgument,
+        text.empty() ? "the message has no " + std::string(name)
+                     : std::string(name) + " '" + PrintableText(text) + "' " + std::string(why));
   }
 }
 
-std::string_view JsonFields::Find(const char* name) const {
-  const rapidjson::Value* const value = FindMember(object_, name);
-  return value != nullptr && value->IsString()
-             ? std::string_view(value->GetString(), value->GetStringLength())
-             : std::string_view();
-}
+std::string_view JsonFields::Find(const char* name) const { return FindJsonString(object_, name); }
 
 std::string_view JsonFields::Text(const char* name) {
   const std::string_view text = Find(name);
@@ -89,9 +77,9 @@ std::int64_t JsonFields::Price(const char* name) {
 
 std::int64_t JsonFields::EpochTime(const char* name) {
   std::int64_t time_ns = 0;
-  if (const std::string_view wrong = ParseTime(Text(name), DecimalSign::kPoint, time_ns);
-      !wrong.empty()) {
-    Fail(name, wrong);
+  if (const std::string_view error = ParseTime(Text(name), DecimalSign::kPoint, time_ns);
+      !error.empty()) {
+    Fail(name, error);
   }
   return time_ns;
 }

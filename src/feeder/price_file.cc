@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "base/letter_case.h"
+#include "base/ascii.h"
 #include "base/os/text_encoding.h"
 #include "feeder/json_fields.h"
 #include "feeder/utc_time.h"
@@ -58,11 +58,11 @@ Status PriceFile::Begin() {
 }
 
 Result<bool> PriceFile::Next(VenuePrice& price) {
-  if (!has_begun_) {
-    if (Status begun = Begin(); !begun.ok()) {
-      return std::unexpected(std::move(begun));
+  if (!has_started_) {
+    if (Status status = Begin(); !status.ok()) {
+      return std::unexpected(std::move(status));
     }
-    has_begun_ = true;
+    has_started_ = true;
   }
   VenuePrice next = {.symbol = symbol_, .price = 0, .time_ns = 0};
   while (next.price == 0) {
@@ -89,7 +89,7 @@ Result<bool> PriceFile::NextRow(VenuePrice& price) {
   for (const std::string_view field : {time, amount}) {
     if (field.find_first_of("eE") != std::string_view::npos) {
       return std::unexpected(
-          lines_->LineError("'" + ShownText(field) +
+          lines_->LineError("'" + PrintableText(field) +
                             "' is in scientific notation, which may have lost digits: show the "
                             "column as plain numbers, and save again"));
     }
@@ -97,16 +97,16 @@ Result<bool> PriceFile::NextRow(VenuePrice& price) {
   if (time.find_first_of("-:") != std::string_view::npos) {
     const auto time_ns = ParseUtcTime(time);
     if (!time_ns) {
-      return std::unexpected(lines_->LineError("time '" + ShownText(time) +
+      return std::unexpected(lines_->LineError("time '" + PrintableText(time) +
                                                "' is not a time such as 2026-05-01T12:00:00Z"));
     }
     price.time_ns = *time_ns;
-  } else if (Status taken = table_.TakeTime(kTime, price.time_ns); !taken.ok()) {
-    return std::unexpected(std::move(taken));
+  } else if (Status status = table_.ReadTime(kTime, price.time_ns); !status.ok()) {
+    return std::unexpected(std::move(status));
   }
   std::int64_t units = 0;
-  if (Status taken = table_.TakeNumber(kPrice, kTextDecimals, units); !taken.ok()) {
-    return std::unexpected(std::move(taken));
+  if (Status status = table_.ReadNumber(kPrice, kTextDecimals, units); !status.ok()) {
+    return std::unexpected(std::move(status));
   }
   if (units == 0) {
     return std::unexpected(lines_->LineError("the price is 0"));

@@ -12,8 +12,7 @@ void WriteAttempt(JsonWriter& json, std::string_view kind, const AuditAttempt& a
   json.Field("account", attempt.account.value());
   json.Field("peer", attempt.peer);
   json.Field("act", attempt.action);
-  json.Key("parameters");
-  json.Raw(attempt.parameters);
+  json.RawField("parameters", attempt.parameters);
 }
 
 }  // namespace
@@ -25,14 +24,14 @@ std::string IntentMembers(const AuditAttempt& attempt) {
   return text;
 }
 
-std::string RefusalMembers(const AuditAttempt& attempt, const AuditRefusal& refusal) {
+std::string RejectionMembers(const AuditAttempt& attempt, const AuditRejection& rejection) {
   std::string text;
   JsonWriter json(text);
   WriteAttempt(json, "ATTEMPT", attempt);
-  json.Field("code", refusal.code);
-  json.Field("reason", refusal.reason);
-  if (refusal.not_written != 0) {
-    json.Field("notWritten", refusal.not_written);
+  json.Field("code", rejection.code);
+  json.Field("reason", rejection.reason);
+  if (rejection.not_written != 0) {
+    json.Field("notWritten", rejection.not_written);
   }
   return text;
 }

@@ -18,9 +18,9 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing_support::RawConnection;
-using Bound = ConnectionLimits::Bound;
+using Limit = ConnectionLimits::Limit;
 
-// A port whose loop the test turns by hand, so that nothing depends on time.
+// The tests step the port's loop manually, so that nothing depends on timing.
 class ListenerTest : public testing::Test {
  protected:
   void Open(ListenerOptions options = {}) {
@@ -36,11 +36,11 @@ class ListenerTest : public testing::Test {
       loop_.Turn(true);
     }
   }
-  [[nodiscard]] std::vector<Bound> Reached() const {
-    std::vector<Bound> reached;
+  [[nodiscard]] std::vector<Limit> Reached() const {
+    std::vector<Limit> reached;
     reached.reserve(accepted_.size());
     for (const AcceptedSocket& accepted : accepted_) {
-      reached.push_back(accepted.place.reached());
+      reached.push_back(accepted.slot.reached());
     }
     return reached;
   }
@@ -51,47 +51,47 @@ class ListenerTest : public testing::Test {
   std::unique_ptr<Listener> listener_;
 };
 
-TEST_F(ListenerTest, PastABoundAConnectionComesWithoutAPlace) {
+TEST_F(ListenerTest, ConnectionOverALimitGetsNoSlot) {
   Open({.max_connections = 3, .max_connections_per_address = 2});
   const std::array<RawConnection, 3> clients{RawConnection(listener_->port()),
                                              RawConnection(listener_->port()),
                                              RawConnection(listener_->port())};
   AwaitAccepted(3);
-  EXPECT_THAT(Reached(), ElementsAre(Bound::kNone, Bound::kNone, Bound::kPerAddress));
-  EXPECT_FALSE(accepted_[2].place.granted());
-  // Connections that this process makes by itself have the same bounds.
+  EXPECT_THAT(Reached(), ElementsAre(Limit::kNone, Limit::kNone, Limit::kPerAddress));
+  EXPECT_FALSE(accepted_[2].slot.granted());
+  // The same limits apply to connections that the process admits itself.
   listener_->Admit(FileDescriptor(), "192.0.2.1");
   listener_->Admit(FileDescriptor(), "192.0.2.2");
-  EXPECT_EQ(accepted_[3].place.reached(), Bound::kNone);
-  EXPECT_EQ(accepted_[4].place.reached(), Bound::kInAll);
+  EXPECT_EQ(accepted_[3].slot.reached(), Limit::kNone);
+  EXPECT_EQ(accepted_[4].slot.reached(), Limit::kTotal);
   accepted_.clear();
   listener_->Admit(FileDescriptor(), "192.0.2.2");
-  EXPECT_TRUE(accepted_[0].place.granted());
+  EXPECT_TRUE(accepted_[0].slot.granted());
 }
 
-TEST_F(ListenerTest, AProxyCountsForNoAddress) {
+TEST_F(ListenerTest, ProxyIsExemptFromThePerAddressLimit) {
   Open({.max_connections_per_address = 1,
         .is_proxy = [](std::string_view peer) { return peer == "127.0.0.1"; }});
   const std::array<RawConnection, 2> clients{RawConnection(listener_->port()),
                                              RawConnection(listener_->port())};
   AwaitAccepted(2);
-  EXPECT_TRUE(accepted_[0].place.CountFor("192.0.2.1"));
-  EXPECT_FALSE(accepted_[1].place.CountFor("192.0.2.1"));
-  EXPECT_FALSE(accepted_[1].place.CountFor("no address"));
-  EXPECT_TRUE(accepted_[1].place.CountFor("192.0.2.2"));
+  EXPECT_TRUE(accepted_[0].slot.ChargeTo("192.0.2.1"));
+  EXPECT_FALSE(accepted_[1].slot.ChargeTo("192.0.2.1"));
+  EXPECT_FALSE(accepted_[1].slot.ChargeTo("no address"));
+  EXPECT_TRUE(accepted_[1].slot.ChargeTo("192.0.2.2"));
 }
 
-TEST_F(ListenerTest, AnIpv6CustomerHasOneNetworkAndAnIpv4CustomerOneAddress) {
+TEST_F(ListenerTest, LimitsIpv6ByNetworkAndIpv4ByAddress) {
   Open({.max_connections_per_address = 1});
   for (const char* const peer : {"2001:db8:0:1::1", "2001:db8:0:1:ffff::2", "2001:db8:0:2::1",
                                  "192.0.2.1", "192.0.2.2", "192.0.2.1"}) {
     listener_->Admit(FileDescriptor(), peer);
   }
-  EXPECT_THAT(Reached(), ElementsAre(Bound::kNone, Bound::kPerAddress, Bound::kNone, Bound::kNone,
-                                     Bound::kNone, Bound::kPerAddress));
+  EXPECT_THAT(Reached(), ElementsAre(Limit::kNone, Limit::kPerAddress, Limit::kNone, Limit::kNone,
+                                     Limit::kNone, Limit::kPerAddress));
 }
 
-TEST_F(ListenerTest, AnIpv4ClientHasItsOwnAddressOnEveryKindOfPort) {
+TEST_F(ListenerTest, ReportsPlainIpv4AddressOnADualStackPort) {
   const bool has_ipv6 = FileDescriptor(socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0)).IsOpen();
   Open({.address = has_ipv6 ? "::" : "0.0.0.0"});
   const RawConnection client(listener_->port());
@@ -99,7 +99,7 @@ TEST_F(ListenerTest, AnIpv4ClientHasItsOwnAddressOnEveryKindOfPort) {
   EXPECT_EQ(accepted_[0].peer_address, "127.0.0.1");
 }
 
-TEST_F(ListenerTest, ClientsThatHaveConnectedBeforeTheCloseAreAccepted) {
+TEST_F(ListenerTest, CloseAcceptsAlreadyConnectedClients) {
   Open();
   const std::array<RawConnection, 2> clients{RawConnection(listener_->port()),
                                              RawConnection(listener_->port())};

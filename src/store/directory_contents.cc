@@ -17,7 +17,7 @@ std::string ContentsPath(const std::string& directory) { return directory + "/co
 
 }  // namespace
 
-bool HasHeld(const std::string& directory, std::string_view name) {
+bool IsListedInContents(const std::string& directory, std::string_view name) {
   std::ifstream contents(ContentsPath(directory));
   for (std::string line; std::getline(contents, line);) {
     if (line == name) {
@@ -27,8 +27,8 @@ bool HasHeld(const std::string& directory, std::string_view name) {
   return false;
 }
 
-Status NoteContents(const std::string& directory, const std::string& name) {
-  if (HasHeld(directory, name)) {
+Status AddToContents(const std::string& directory, const std::string& name) {
+  if (IsListedInContents(directory, name)) {
     return Status::Ok();
   }
   const std::string path = ContentsPath(directory);
@@ -36,10 +36,10 @@ Status NoteContents(const std::string& directory, const std::string& name) {
   if (!file) {
     return file.error();
   }
-  if (Status given = GiveToOwnerOfDirectory(file->get(), path); !given.ok()) {
-    return given;
+  if (Status chowned = ChownToDirectoryOwner(file->get(), path); !chowned.ok()) {
+    return chowned;
   }
-  // A single write, so that the lines of two processes are not mixed.
+  // Use a single write, so that lines from two processes cannot interleave.
   const std::string line = name + "\n";
   if (!std::cmp_equal(write(file->get(), line.data(), line.size()), line.size())) {
     return IoError(path, "write", errno);

@@ -53,7 +53,7 @@ void ChildProcess::Signal(int signal) const {
   }
 }
 
-Result<int> ChildProcess::AwaitEnd(std::int64_t timeout_ms) {
+Result<int> ChildProcess::AwaitExit(std::int64_t timeout_ms) {
   const SystemClock clock;
   const std::int64_t deadline_ns = clock.MonotonicNs() + timeout_ms * kNsPerMs;
   while (pid_ > 0) {
@@ -64,7 +64,7 @@ Result<int> ChildProcess::AwaitEnd(std::int64_t timeout_ms) {
       break;
     }
     if (clock.MonotonicNs() > deadline_ns) {
-      return Error(StatusCode::kUnavailable, "the process still runs");
+      return Error(StatusCode::kUnavailable, "the process is still running");
     }
     const timespec pause = {0, kNsPerMs};
     nanosleep(&pause, nullptr);

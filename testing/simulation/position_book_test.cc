@@ -5,12 +5,12 @@
 
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MarkPrice.h"
-#include "testing/simulation/made_command.h"
+#include "testing/simulation/command_factory.h"
 
 namespace lockstep::simulation {
 namespace {
 
-TEST(PositionBookTest, FindsOneUnitThatNobodyHasPaidIn) {
+TEST(PositionBookTest, FindsAOneUnitDiscrepancy) {
   Verdict verdict;
   PositionBook book(verdict);
   book.OnEvent(Make<sbe::HoldingUpdate>([](sbe::HoldingUpdate& update) {

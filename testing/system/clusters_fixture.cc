@@ -50,8 +50,8 @@ RestRequest ClustersTest::Signed(RestMethod method, const std::string& path,
                            60'000);
 }
 
-RestResponse ClustersTest::Ask(const std::string& address, const RestRequest& request) {
-  const auto response = RestClient(address).SendUntilAnswered(request);
+RestResponse ClustersTest::Send(const std::string& address, const RestRequest& request) {
+  const auto response = RestClient(address).SendWithRetries(request);
   EXPECT_TRUE(response) << response.error().message();
   return response.value_or(RestResponse());
 }

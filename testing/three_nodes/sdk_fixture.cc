@@ -15,15 +15,15 @@
 #include "client/credentials.h"
 #include "lockstep/client.h"
 #include "testing/launch/local_cluster.h"
-#include "traffic/account_factory.h"
-#include "traffic/order_load.h"
+#include "testing/support/account_factory.h"
+#include "testing/support/order_load.h"
 
 namespace lockstep::testing_system {
 namespace {
 
-// The deadline of the clients' requests. Only a standstill exceeds it: on a busy machine, one
-// election can follow another. `lockstep bench failover` measures the pause.
-constexpr std::chrono::milliseconds kLongestPause(20'000);
+// The clients' request deadline. Only a total stall exceeds it; on a busy machine, one election can
+// follow another. `lockstep bench failover` measures the pause.
+constexpr std::chrono::milliseconds kMaxPause(20'000);
 
 }  // namespace
 
@@ -31,7 +31,7 @@ void ClusterSdkTest::StartWithAccounts(LocalClusterOptions options) {
   MakeCluster(std::move(options));
   const std::string key_directory =
       std::filesystem::path(cluster().keys_path()).parent_path().string();
-  auto keys_of_accounts = AccountFactory::MakeKeys(key_directory, kAccounts);
+  auto keys_of_accounts = AccountFactory::CreateKeys(key_directory, kAccounts);
   ASSERT_TRUE(keys_of_accounts) << keys_of_accounts.error().message();
   accounts_ = std::move(*keys_of_accounts);
   StartCluster();
@@ -61,7 +61,7 @@ void ClusterSdkTest::StartLoad(double requests_per_second) {
   OrderLoadOptions options;
   for (const Credentials& key : accounts_) {
     options.accounts.push_back(OptionsOf(key));
-    options.accounts.back().deadline = kLongestPause;
+    options.accounts.back().deadline = kMaxPause;
   }
   options.symbols = {"BTCUSDT", "ETHUSDT"};
   options.requests_per_second = requests_per_second;
@@ -76,7 +76,7 @@ void ClusterSdkTest::AwaitResponses(std::uint64_t more) {
   ASSERT_TRUE(Await([&] { return load_->answered() >= wanted; })) << cluster().Tail();
 }
 
-void ClusterSdkTest::NotePause(const std::string& why) {
+void ClusterSdkTest::RecordPause(const std::string& why) {
   const std::int64_t pause_ns = load_->TakeLongestWaitNs();
   pauses_ns_.Record(pause_ns);
   fmt::print("{}: longest wait {:.0f} ms\n", why, static_cast<double>(pause_ns) / kNsPerMs);
@@ -88,7 +88,7 @@ void ClusterSdkTest::KillLeader() {
   cluster().Kill(leader);
   AwaitLeader(leader);
   AwaitResponses(500);
-  NotePause("leader killed");
+  RecordPause("leader killed");
   const Status started = cluster().Start(leader);
   ASSERT_TRUE(started.ok()) << started.message();
   AwaitCaughtUp(leader);
@@ -99,7 +99,7 @@ void ClusterSdkTest::StepDown() {
   static_cast<void>(load_->TakeLongestWaitNs());
   AwaitLeader(LetLeaderStepDown(0));
   AwaitResponses(500);
-  NotePause("leader stepped down");
+  RecordPause("leader stepped down");
 }
 
 void ClusterSdkTest::StopAndCheck() {
@@ -113,7 +113,7 @@ void ClusterSdkTest::StopAndCheck() {
   // There was a new leader before each deadline, so every request must have a definite result.
   EXPECT_EQ(report.unknown, 0U);
   EXPECT_EQ(report.not_executed, 0U);
-  EXPECT_LT(pauses_ns_.Max(), kLongestPause.count() * kNsPerMs);
+  EXPECT_LT(pauses_ns_.Max(), kMaxPause.count() * kNsPerMs);
   EXPECT_EQ(load_->Check(), "");
   EXPECT_GT(report.trades, 0U);
 }

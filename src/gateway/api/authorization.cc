@@ -16,10 +16,11 @@
 
 #include "auth/crypto/base64.h"
 #include "auth/crypto/ed25519.h"
-#include "auth/crypto/hex.h"
 #include "auth/crypto/hmac.h"
-#include "base/letter_case.h"
+#include "base/ascii.h"
+#include "base/hex.h"
 #include "base/smooth_clock.h"
+#include "base/strings.h"
 #include "base/time_units.h"
 #include "gateway/authenticator.h"
 #include "protocol/decimal.h"
@@ -32,14 +33,12 @@ constexpr std::int64_t kMaxRecvWindowUs = 60'000'000;
 constexpr std::int64_t kMaxAheadNs = 5'000 * kNsPerMs;
 constexpr std::string_view kRecvWindowRange = "^[0-9]{1,20}(\\.[0-9]{1,3})?$";
 
-std::span<const std::byte> Bytes(std::string_view text) { return std::as_bytes(std::span(text)); }
-
-// Decodes an Ed25519 signature from a query. '+', '/' and '=' should be percent-encoded there, but
-// plain ones are accepted.
+// Decodes an Ed25519 signature from a query string. Clients should percent-encode '+', '/' and '=',
+// but unencoded characters are accepted too.
 bool DecodeEd25519Signature(std::string_view text, Ed25519Signature& signature) {
-  constexpr std::size_t kLongest = std::size_t{3} * 88;  // each character escaped
+  constexpr std::size_t kMaxBytes = std::size_t{3} * 88;  // each character escaped
   std::string plain;
-  for (std::size_t i = 0; i < text.size() && text.size() <= kLongest; ++i) {
+  for (std::size_t i = 0; i < text.size() && text.size() <= kMaxBytes; ++i) {
     std::array<std::byte, 1> escaped{};
     if (text[i] == '%' && HexDecode(text.substr(i + 1, 2), escaped)) {
       plain.push_back(static_cast<char>(escaped[0]));
@@ -57,11 +56,11 @@ bool IsSignedBy(const Ed25519PublicKey& key, const SignedText& text,
   for (const std::string_view part : text.parts) {
     message.append(part);
   }
-  return VerifyEd25519(key, Bytes(message), signature);
+  return VerifyEd25519(key, AsBytes(message), signature);
 }
 
-// The id is made from the signature, which is as good as a hash of the signed bytes. The endpoint
-// is added, so that a query and a cancel with the same text have different ids.
+// The signature serves as a hash of the signed bytes. Mixing in the endpoint gives a query and a
+// cancel with the same parameters different ids.
 RequestId RequestIdOf(std::span<const std::byte> signature, std::uint64_t endpoint) {
   RequestId id;
   std::memcpy(&id, signature.data(), sizeof(id));
@@ -119,10 +118,7 @@ void ReadNonce(ParameterReader& reader, std::uint64_t endpoint, RequestId& id) {
   if (!nonce) {
     return;
   }
-  const auto is_allowed = [](char c) {
-    return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' ||
-           c == '_';
-  };
+  const auto is_allowed = [](char c) { return IsAlphanumeric(c) || c == '-' || c == '_'; };
   if (nonce->empty() || nonce->size() > kMaxBytes || !std::ranges::all_of(*nonce, is_allowed)) {
     reader.Fail(ErrorKind::kIllegalCharacters, "nonce", kRange);
     return;
@@ -130,24 +126,41 @@ void ReadNonce(ParameterReader& reader, std::uint64_t endpoint, RequestId& id) {
   id = HashOf({"nonce", *nonce}, endpoint);
 }
 
-// For a request that is never a repetition.
+// Returns an id for a request that can never be a duplicate.
 RequestId NewRequestId() {
   RequestId id;
   randombytes_buf(&id, sizeof(id));
   return id;
 }
 
-// A signature or a key is preferred to a token.
-bool ComesByToken(const SignedText& text, const SenderHeaders& headers) {
+// A signature or an API key takes precedence over a token.
+bool UsesToken(const SignedText& text, const CredentialHeaders& headers) {
   return !headers.token.empty() && headers.api_key.empty() && text.api_key.empty() &&
          text.signature.empty();
 }
 
 }  // namespace
 
-SenderHeaders HeadersOf(const HttpRequest& request) {
+std::uint32_t RequiredPermissions(Security security) {
+  switch (security) {
+    case Security::kRead:
+    case Security::kKey:
+      return kPermissionRead;
+    case Security::kFeed:
+      return kPermissionFeed;
+    case Security::kTrade:
+      return kPermissionTrade;
+    case Security::kTransfer:
+      return kPermissionTransfer;
+    case Security::kPublic:
+      break;
+  }
+  return 0;
+}
+
+CredentialHeaders ReadCredentialHeaders(const HttpRequest& request) {
   constexpr std::string_view kScheme = "Bearer ";
-  SenderHeaders headers{.api_key = request.Header("X-MBX-APIKEY")};
+  CredentialHeaders headers{.api_key = request.Header("X-MBX-APIKEY")};
   if (headers.api_key.empty()) {
     const std::string_view authorization = request.Header("Authorization");
     if (authorization.size() > kScheme.size() &&
@@ -159,7 +172,7 @@ SenderHeaders HeadersOf(const HttpRequest& request) {
 }
 
 Authorization::Authorization(const KeyStore& keys, const Clock& clock)
-    : keys_(keys), clock_(clock), nobody_(NewChallenge()) {}
+    : keys_(keys), clock_(clock), dummy_key_(NewChallenge()) {}
 
 std::int64_t Authorization::MachineNsAt(std::int64_t wall_ns) const {
   constexpr std::int64_t kSetNs = 1'000 * kNsPerMs;
@@ -176,11 +189,11 @@ void Authorization::CheckTime(std::int64_t wall_ns, ParameterReader& reader) con
   if (!timestamp_ns || reader.failed()) {
     return;
   }
-  const auto is_in_time = [window_ns](std::int64_t ahead_ns) {
+  const auto is_current = [window_ns](std::int64_t ahead_ns) {
     return ahead_ns <= kMaxAheadNs && -ahead_ns <= window_ns;
   };
   const std::int64_t ahead_ns = *timestamp_ns - wall_ns;  // both are >= 0
-  if (is_in_time(ahead_ns) || is_in_time(*timestamp_ns - MachineNsAt(wall_ns))) {
+  if (is_current(ahead_ns) || is_current(*timestamp_ns - MachineNsAt(wall_ns))) {
     return;
   }
   if (ahead_ns > kMaxAheadNs) {
@@ -197,30 +210,30 @@ std::optional<TokenBearer> Authorization::FindToken(std::string_view token,
   return bearer || machine_ns == wall_ns ? bearer : keys_.FindBearer(token, machine_ns);
 }
 
-ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHeaders& headers,
-                                         const Demand& demand, std::int64_t wall_ns,
+ApiResult<Identity> Authorization::Check(const SignedText& text, const CredentialHeaders& headers,
+                                         const AccessRequirements& required, std::int64_t wall_ns,
                                          ParameterReader& reader) const {
-  const auto refuse = [](ErrorKind kind, std::string_view name = {}) {
+  const auto reject = [](ErrorKind kind, std::string_view name = {}) {
     return std::unexpected(MakeError(kind, name));
   };
-  if (ComesByToken(text, headers)) {
+  if (UsesToken(text, headers)) {
     const auto bearer = FindBearer(headers.token, wall_ns);
-    // Query and body together are the text of the request.
-    return bearer ? CheckLogon(*bearer, text.parts[0], text.parts[3], demand, wall_ns, reader)
+    // The query string and the body together identify the request.
+    return bearer ? CheckLogon(*bearer, text.parts[0], text.parts[3], required, wall_ns, reader)
                   : std::unexpected(bearer.error());
   }
   reader.Ignore("signature");
   reader.Ignore("apiKey");
   const std::string_view key = text.api_key.empty() ? headers.api_key : text.api_key;
   if (!IsApiKeyFormat(key)) {
-    return refuse(ErrorKind::kBadApiKeyFormat);
+    return reject(ErrorKind::kBadApiKeyFormat);
   }
   if (text.signature.empty()) {
-    return refuse(ErrorKind::kMandatoryParameter, "signature");
+    return reject(ErrorKind::kMandatoryParameter, "signature");
   }
   const std::shared_ptr<const KeyRecord> found = keys_.Find(key);
-  const HmacSha256Key& hmac = found == nullptr ? nobody_ : found->hmac;
-  Ed25519Signature signature{};  // an HMAC takes only its beginning
+  const HmacSha256Key& hmac = found == nullptr ? dummy_key_ : found->hmac;
+  Ed25519Signature signature{};  // an HMAC fills only the first half
   bool is_signed = false;
   if (found != nullptr && found->ed25519 != nullptr) {
     is_signed = DecodeEd25519Signature(text.signature, signature) &&
@@ -229,25 +242,25 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHea
     Mac mac{};
     const bool is_hex = HexDecode(text.signature, mac);
     const auto& parts = text.parts;
-    is_signed = hmac.Verify({Bytes(parts[0]), Bytes(parts[1]), Bytes(parts[2]), Bytes(parts[3]),
-                             Bytes(parts[4]), Bytes(parts[5])},
+    is_signed = hmac.Verify({AsBytes(parts[0]), AsBytes(parts[1]), AsBytes(parts[2]),
+                             AsBytes(parts[3]), AsBytes(parts[4]), AsBytes(parts[5])},
                             mac) &&
                 is_hex;
     std::ranges::copy(mac, signature.begin());
   }
   if (found == nullptr || !found->IsUsable(wall_ns)) {
-    return refuse(ErrorKind::kRejectedApiKey);
+    return reject(ErrorKind::kRejectedApiKey);
   }
   if (!is_signed) {
-    return refuse(ErrorKind::kInvalidSignature);
+    return reject(ErrorKind::kInvalidSignature);
   }
-  if ((found->permissions & demand.permissions) != demand.permissions ||
-      !found->addresses.Admits(demand.peer)) {
-    return refuse(ErrorKind::kRejectedApiKey);
+  if ((found->permissions & required.permissions) != required.permissions ||
+      !found->addresses.Admits(required.peer)) {
+    return reject(ErrorKind::kRejectedApiKey);
   }
   CheckTime(wall_ns, reader);
-  RequestId id = RequestIdOf(signature, demand.endpoint);
-  ReadNonce(reader, demand.endpoint, id);
+  RequestId id = RequestIdOf(signature, required.endpoint);
+  ReadNonce(reader, required.endpoint, id);
   if (reader.failed()) {
     return std::unexpected(*reader.error());
   }
@@ -260,7 +273,7 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHea
 
 ApiResult<Identity> Authorization::CheckKey(std::string_view key, std::string_view peer,
                                             std::int64_t wall_ns) const {
-  // The store also finds the sessions of access tokens by their ids, which are no secrets.
+  // The store also finds token sessions by id, and a session id is not a secret.
   constexpr std::size_t kSessionIdBytes = 16;
   if (!IsApiKeyFormat(key) || key.size() == kSessionIdBytes) {
     return std::unexpected(MakeError(ErrorKind::kBadApiKeyFormat));
@@ -288,9 +301,9 @@ ApiResult<Identity> Authorization::FindBearer(std::string_view token, std::int64
                   .by_token = true};
 }
 
-std::string Authorization::NameOfSender(const SignedText& text, const SenderHeaders& headers,
-                                        std::int64_t wall_ns) const {
-  if (ComesByToken(text, headers)) {
+std::string Authorization::SenderName(const SignedText& text, const CredentialHeaders& headers,
+                                      std::int64_t wall_ns) const {
+  if (UsesToken(text, headers)) {
     const auto bearer = FindToken(headers.token, wall_ns);
     return bearer ? bearer->session : std::string();
   }
@@ -298,12 +311,13 @@ std::string Authorization::NameOfSender(const SignedText& text, const SenderHead
 }
 
 ApiResult<Identity> Authorization::CheckLogon(const Identity& logon, std::string_view payload,
-                                              std::string_view id, const Demand& demand,
+                                              std::string_view id,
+                                              const AccessRequirements& required,
                                               std::int64_t wall_ns, ParameterReader& reader) const {
   const auto found = keys_.Find(logon.api_key);
   if (found == nullptr || !found->IsUsable(wall_ns) || found->account != logon.account ||
-      (found->permissions & demand.permissions) != demand.permissions ||
-      !found->addresses.Admits(demand.peer)) {
+      (found->permissions & required.permissions) != required.permissions ||
+      !found->addresses.Admits(required.peer)) {
     return std::unexpected(MakeError(ErrorKind::kRejectedApiKey));
   }
   const bool has_time = !logon.by_token || reader.Has("timestamp");
@@ -315,8 +329,8 @@ ApiResult<Identity> Authorization::CheckLogon(const Identity& logon, std::string
   Identity identity = logon;
   identity.permissions = found->permissions;
   identity.request_id =
-      has_time ? HashOf({"logon", logon.api_key, id, payload}, demand.endpoint) : NewRequestId();
-  ReadNonce(reader, demand.endpoint, identity.request_id);
+      has_time ? HashOf({"logon", logon.api_key, id, payload}, required.endpoint) : NewRequestId();
+  ReadNonce(reader, required.endpoint, identity.request_id);
   if (reader.failed()) {
     return std::unexpected(*reader.error());
   }

@@ -1,14 +1,20 @@
 #include "gateway/api/engine_queries.h"
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
-#include "auth/crypto/hex.h"
+#include "base/hex.h"
+#include "base/limits.h"
 #include "gateway/api/command_outcome.h"
 #include "gateway/event_headers.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/BalanceRow.h"
+#include "lockstep_sbe/FuturesWalletRow.h"
+#include "lockstep_sbe/HoldingRow.h"
 #include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/SymbolPart.h"
 #include "lockstep_sbe/TransferPair.h"
@@ -17,6 +23,42 @@
 #include "protocol/symbol_parts.h"
 
 namespace lockstep {
+namespace {
+
+AccountPosition DecodePosition(std::span<const std::byte> event) {
+  auto row = Decode<sbe::HoldingRow>(event);
+  return {.symbol = SymbolId(row.header().symbol()),
+          .side = row.side(),
+          .quantity = row.quantity(),
+          .cost = row.cost(),
+          .average_price = row.averagePrice(),
+          .isolated_margin = row.isolatedMargin(),
+          .mark = row.mark(),
+          .value = row.value(),
+          .profit = row.profit(),
+          .initial_margin = row.initialMargin(),
+          .order_margin = row.orderMargin(),
+          .maintenance_margin = row.maintenanceMargin(),
+          .liquidation_price = row.liquidationPrice(),
+          .open_buys = row.openBuys(),
+          .open_sells = row.openSells(),
+          .leverage = row.leverage(),
+          .is_isolated = row.isIsolated() != 0,
+          .deleveraging_rank = row.deleveragingRank()};
+}
+
+}  // namespace
+
+SymbolFees AccountProfileInfo::FeesOn(const SymbolInfo& symbol) const {
+  if (has_own_fees) {
+    return {maker_fee_ppm, taker_fee_ppm};
+  }
+  if (tier == 0) {
+    return {symbol.maker_fee_ppm, symbol.taker_fee_ppm};
+  }
+  return {std::min(symbol.maker_fee_ppm, maker_fee_ppm),
+          std::min(symbol.taker_fee_ppm, taker_fee_ppm)};
+}
 
 EngineQueries::EngineQueries(SessionId session, IngressAdapter& ingress, EgressPublisher& egress,
                              GatewayCounters& counters)
@@ -26,58 +68,68 @@ EngineQueries::EngineQueries(SessionId session, IngressAdapter& ingress, EgressP
 
 EngineQueries::~EngineQueries() { egress_.Remove(session_); }
 
-bool EngineQueries::Ask(AccountId account, CommandBytes query, std::int64_t received_ns,
-                        Done done) {
-  if (asked_.size() >= kMaxInFlight ||
-      !ingress_.SubmitQuery(query.bytes(), {session_, account}, received_ns)) {
+bool EngineQueries::Submit(AccountId account, const QueryFields& fields, std::int64_t received_ns,
+                           Done done) {
+  std::array<std::byte, limits::kMaxCommandBytes> buffer{};
+  auto query = Encode<sbe::Query>(buffer.data(), buffer.size());
+  query.header().requestIdLow(++last_id_);
+  query.kind(static_cast<std::uint8_t>(fields.kind)).symbol(fields.symbol.value());
+  query.orderId(fields.order_id).afterOrderId(fields.after_order_id);
+  query.putOrigClientOrderId(fields.name);
+  const auto bytes = std::span(buffer).first(kMessageHeaderBytes + query.encodedLength());
+  if (pending_.size() >= kMaxInFlight ||
+      !ingress_.SubmitQuery(bytes, {session_, account}, received_ns)) {
     Count(counters_.back_pressured);
     return false;
   }
   Count(counters_.queries_accepted);
-  asked_[last_id_].done = std::move(done);
+  pending_[last_id_].done = std::move(done);
   return true;
 }
 
-bool EngineQueries::AskBalances(AccountId account, std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::Query(QueryKind::kBalances, id), received_ns, std::move(done));
+bool EngineQueries::QueryBalances(AccountId account, std::int64_t received_ns, Done done) {
+  return Submit(account, {.kind = QueryKind::kBalances}, received_ns, std::move(done));
 }
 
-bool EngineQueries::AskOrder(AccountId account, SymbolId symbol, const OrderName& order,
-                             std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::QueryOrder(symbol, order, id), received_ns, std::move(done));
+bool EngineQueries::QueryOrder(AccountId account, SymbolId symbol, const OrderIds& order,
+                               std::int64_t received_ns, Done done) {
+  return Submit(account,
+                {.kind = QueryKind::kOrder,
+                 .symbol = symbol,
+                 .order_id = order.order_id.value(),
+                 .name = order.client_order_id},
+                received_ns, std::move(done));
 }
 
-bool EngineQueries::AskAccount(AccountId account, std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::Query(QueryKind::kAccount, id), received_ns, std::move(done));
+bool EngineQueries::QueryAccount(AccountId account, std::int64_t received_ns, Done done) {
+  return Submit(account, {.kind = QueryKind::kAccount}, received_ns, std::move(done));
 }
 
-bool EngineQueries::AskOpenOrderCount(AccountId account, std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::Query(QueryKind::kOpenOrders, id), received_ns,
-             std::move(done));
+bool EngineQueries::QueryOpenOrderCount(AccountId account, std::int64_t received_ns, Done done) {
+  return Submit(account, {.kind = QueryKind::kOpenOrders}, received_ns, std::move(done));
 }
 
-bool EngineQueries::AskPositions(AccountId account, std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::Query(QueryKind::kPositions, id), received_ns, std::move(done));
+bool EngineQueries::QueryPositions(AccountId account, std::int64_t received_ns, Done done) {
+  return Submit(account, {.kind = QueryKind::kPositions}, received_ns, std::move(done));
 }
 
-bool EngineQueries::AskTransfers(AccountId account, std::string_view cluster,
-                                 std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::Query(QueryKind::kTransfers, id, cluster), received_ns,
-             std::move(done));
+bool EngineQueries::QueryTransfers(AccountId account, std::string_view cluster,
+                                   std::int64_t received_ns, Done done) {
+  return Submit(account, {.kind = QueryKind::kTransfers, .name = cluster}, received_ns,
+                std::move(done));
 }
 
-bool EngineQueries::AskMove(const MoveQuery& query, std::int64_t received_ns, Done done) {
-  const RequestId id{0, ++last_id_};
-  return Ask(AccountId(), CommandBytes::QueryMove(query, id), received_ns, std::move(done));
+bool EngineQueries::QueryMigration(const MigrationQuery& query, std::int64_t received_ns,
+                                   Done done) {
+  return Submit(AccountId(),
+                {.kind = query.kind,
+                 .symbol = query.symbol,
+                 .order_id = static_cast<std::uint64_t>(query.since),
+                 .after_order_id = query.after},
+                received_ns, std::move(done));
 }
 
-MigrationState MigrationStateOf(std::span<const std::byte> report) {
+MigrationState DecodeMigrationState(std::span<const std::byte> report) {
   auto codec = Decode<sbe::MoveReport>(report);
   return {.role = sbe::SymbolRole::c_str(codec.role()),
           .number = codec.number(),
@@ -90,8 +142,8 @@ MigrationState MigrationStateOf(std::span<const std::byte> report) {
 }
 
 void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
-  const auto found = asked_.find(RequestIdOfEvent(event.message()).low);
-  if (!event.own || !event.answers_query || found == asked_.end()) {
+  const auto found = pending_.find(RequestIdOfEvent(event.message()).low);
+  if (!event.own || !event.is_query_response || found == pending_.end()) {
     return;
   }
   QueryResponse& response = found->second.response;
@@ -103,22 +155,34 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       break;
     }
     case sbe::AccountTerms::sbeTemplateId(): {
-      const auto terms = Decode<sbe::AccountTerms>(event.message());
-      response.terms = {.tier = terms.tier(),
-                        .volume = terms.volume(),
-                        .maker_fee_ppm = terms.makerFeePpm(),
-                        .taker_fee_ppm = terms.takerFeePpm(),
-                        .has_own_fees = terms.hasOwnFees() != 0,
-                        .trade_group = terms.tradeGroup()};
+      const auto profile = Decode<sbe::AccountTerms>(event.message());
+      response.profile = {.tier = profile.tier(),
+                          .volume = profile.volume(),
+                          .maker_fee_ppm = profile.makerFeePpm(),
+                          .taker_fee_ppm = profile.takerFeePpm(),
+                          .has_own_fees = profile.hasOwnFees() != 0,
+                          .trade_group = profile.tradeGroup()};
       break;
     }
     case sbe::ExecutionReport::sbeTemplateId(): {
       auto report = Decode<sbe::ExecutionReport>(event.message());
-      response.order = OrderOf(report);
+      response.order = ToStoredOrder(report);
       break;
     }
     case sbe::AccountDefinition::sbeTemplateId():
       response.account_status = Decode<sbe::AccountDefinition>(event.message()).status();
+      break;
+    case sbe::FuturesWalletRow::sbeTemplateId(): {
+      const auto row = Decode<sbe::FuturesWalletRow>(event.message());
+      response.futures.asset = AssetId(row.asset());
+      response.futures.wallet = row.wallet();
+      response.futures.available = row.available();
+      response.futures.withdrawable = row.withdrawable();
+      response.futures.is_hedged = row.isHedged() != 0;
+      break;
+    }
+    case sbe::HoldingRow::sbeTemplateId():
+      response.futures.rows.push_back(DecodePosition(event.message()));
       break;
     case sbe::TransferPair::sbeTemplateId(): {
       auto pair = Decode<sbe::TransferPair>(event.message());
@@ -147,13 +211,13 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       break;
     }
     case sbe::MoveReport::sbeTemplateId():
-      response.move.state = MigrationStateOf(event.message());
+      response.migration.state = DecodeMigrationState(event.message());
       break;
     case sbe::SymbolPart::sbeTemplateId(): {
       auto row = Decode<sbe::SymbolPart>(event.message());
-      response.move.rows.push_back(
+      response.migration.rows.push_back(
           HexEncode(std::as_bytes(std::span(std::as_const(row).part(), kSymbolPartBytes))));
-      response.move.after = row.place();
+      response.migration.after = row.place();
       break;
     }
     case sbe::QueryEnd::sbeTemplateId(): {
@@ -163,24 +227,23 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       response.more = end.more() != 0;
       response.time_ns = end.header().timestampNs();
       response.transfers.more = response.more;
-      response.move.more = response.more;
-      response.move.position = end.header().position();
+      response.migration.more = response.more;
+      response.migration.position = end.header().position();
       complete_.push_back(std::move(found->second));
-      asked_.erase(found);
+      pending_.erase(found);
       break;
     }
     default:
-      response.holdings.Add(event.template_id, event.message());
       break;
   }
 }
 
-// The publisher does not walk over its sessions during this call, so `done` may ask again.
+// The publisher is not iterating over its sessions during this call, so `done` may query again.
 void EngineQueries::FlushEvents() {
   const auto complete = std::move(complete_);
   complete_.clear();
-  for (const Asked& asked : complete) {
-    asked.done(asked.response);
+  for (const PendingQuery& query : complete) {
+    query.done(query.response);
   }
 }
 

@@ -1,28 +1,16 @@
 #include "gateway/api/parameters.h"
 
-#include <simdjson.h>
-
 #include <algorithm>
 #include <cstddef>
 #include <utility>
 
+#include "base/ascii.h"
+#include "base/os/text_encoding.h"
+
 namespace lockstep {
 namespace {
 
-int HexDigit(char c) {
-  if (c >= '0' && c <= '9') {
-    return c - '0';
-  }
-  if (c >= 'a' && c <= 'f') {
-    return c - 'a' + 10;
-  }
-  if (c >= 'A' && c <= 'F') {
-    return c - 'A' + 10;
-  }
-  return -1;
-}
-
-// Always looks at the whole text, so that the compiler can check many characters at a time.
+// Has no early exit, so that the compiler can vectorise the loop.
 bool IsPlain(std::string_view text) {
   unsigned found = 0;
   for (const char c : text) {
@@ -32,7 +20,7 @@ bool IsPlain(std::string_view text) {
   return found == 0;
 }
 
-// Most names differ in length or in the first letter; this avoids a call for them.
+// Most names differ in length or in the first letter, which saves the memcmp call.
 bool IsSameName(std::string_view left, std::string_view right) {
   return left.size() == right.size() &&
          (left.empty() || (left.front() == right.front() && left == right));
@@ -58,7 +46,7 @@ std::optional<std::string_view> Parameters::Decode(std::string_view text) {
       i += 2;
     }
   }
-  if (!simdjson::validate_utf8(decoded.data(), decoded.size())) {
+  if (FindInvalidUtf8(decoded) != std::string_view::npos) {
     return std::nullopt;
   }
   return buffers_.emplace_back(std::move(decoded));

@@ -5,8 +5,7 @@
 #include <string_view>
 #include <utility>
 
-#include "gateway/api/contract_requests.h"
-#include "gateway/api/symbol_list.h"
+#include "gateway/api/cluster_routing.h"
 
 namespace lockstep {
 namespace {
@@ -14,8 +13,8 @@ namespace {
 // A new map reaches all nodes within this time.
 constexpr std::uint32_t kRetryAfterS = 1;
 
-void RefuseForNow(const ApiCall& call, const ApiError& error) {
-  ApiResponse response = AnswerOf(error);
+void RejectWithRetry(const ApiCall& call, const ApiError& error) {
+  ApiResponse response = ErrorResponse(error);
   response.retry_after_s = kRetryAfterS;
   call.reply->Send(std::move(response));
 }
@@ -28,10 +27,11 @@ bool SymbolRouter::AdmitsNamed(const ApiCall& call, const Parameters& parameters
     return named == parameters.all().end() ? std::string_view() : named->value;
   };
   const std::string_view symbol = value_of("symbol");
-  if (!symbol.empty() && !IsOfFutures(*call.endpoint)) {
+  if (!symbol.empty() && !IsFutures(*call.endpoint)) {
     return AdmitsSymbol(call, symbol);
   }
-  if (const auto contract = ContractOf(*call.endpoint, parameters, partition_->state().get())) {
+  if (const auto contract =
+          FindRoutingContract(*call.endpoint, parameters, partition_->state().get())) {
     return AdmitsSymbol(call, *contract);
   }
   const std::string_view list = value_of("symbols");
@@ -45,11 +45,11 @@ bool SymbolRouter::AdmitsList(const ApiCall& call, std::string_view list) {
   }
   const auto by_cluster = SymbolsByCluster(list, *state);
   if (by_cluster.size() > 1) {
-    call.Refuse(MakeError(ErrorKind::kSeveralClusters, by_cluster.begin()->second.front(),
+    call.Reject(MakeError(ErrorKind::kSeveralClusters, by_cluster.begin()->second.front(),
                           by_cluster.rbegin()->second.front()));
     return false;
   }
-  // Names that no cluster has are refused where the list is read.
+  // The endpoint rejects unknown symbols when it reads the list.
   return by_cluster.empty() || AdmitsSymbol(call, by_cluster.begin()->second.front());
 }
 
@@ -59,18 +59,18 @@ bool SymbolRouter::AdmitsSymbol(const ApiCall& call, std::string_view symbol) {
     case PartitionView::Place::kHere:
       return true;
     case PartitionView::Place::kElsewhere:
-      // A client that is redirected to a host that is gone would get no answer at all.
-      if (found.state->IsAway(found.cluster->name)) {
-        RefuseForNow(call, MakeError(ErrorKind::kClusterAway, found.cluster->name));
+      // A client that is redirected to a dead host would get no response at all.
+      if (found.state->IsDown(found.cluster->name)) {
+        RejectWithRetry(call, MakeError(ErrorKind::kClusterUnreachable, found.cluster->name));
       } else {
         Redirect(call, symbol, found);
       }
       break;
     case PartitionView::Place::kNowhere:
-      call.Refuse(MakeError(ErrorKind::kInvalidSymbol));
+      call.Reject(MakeError(ErrorKind::kInvalidSymbol));
       break;
-    case PartitionView::Place::kNotKnown:
-      RefuseForNow(call, MakeError(ErrorKind::kOwnerNotKnown));
+    case PartitionView::Place::kNoMap:
+      RejectWithRetry(call, MakeError(ErrorKind::kOwnerUnknown));
       break;
   }
   return false;
@@ -84,14 +84,15 @@ bool SymbolRouter::Admits(const ApiCall& call, SymbolId symbol) {
 
 void SymbolRouter::Redirect(const ApiCall& call, std::string_view symbol,
                             const PartitionView::Found& found) {
-  // Two nodes may name each other while one of them has an old map.
+  // Two nodes may redirect to each other while one of them has a stale map.
   if (call.endpoint->security != Security::kPublic &&
       !redirected_.Count(call.identity.account, call.identity.request_id, found.node->node,
                          clock_.MonotonicNs())) {
-    return RefuseForNow(call, MakeError(ErrorKind::kOwnerNotKnown));
+    return RejectWithRetry(call, MakeError(ErrorKind::kOwnerUnknown));
   }
   Count(counters_.redirected);
-  ApiResponse response = AnswerOf(MakeError(ErrorKind::kOtherCluster, symbol, found.node->rest));
+  ApiResponse response =
+      ErrorResponse(MakeError(ErrorKind::kOtherCluster, symbol, found.node->rest));
   response.details = OwnerJsonMembers(found);
   response.redirect_to = found.node->rest;
   call.reply->Send(std::move(response));

@@ -4,15 +4,15 @@
 #include <utility>
 
 #include "gateway/rate_limit/rate_limit_json.h"
+#include "net/http_request.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
 
 constexpr std::size_t kEnvelopeBytes = 512;
-constexpr unsigned kUnavailable = 503;
 
-// {"code":…,"msg":…} with the time after which the client may try again.
+// Adds the earliest retry time to an error object.
 std::string WithRetryAfter(std::string_view error, std::int64_t now_ns, std::uint32_t wait_s) {
   std::string text(error.substr(0, error.size() - 1));
   text.append(",\"data\":");
@@ -39,20 +39,17 @@ void WebSocketReply::Send(ApiResponse response) {
     response.body = WithRetryAfter(response.body, context_.received_ns, response.retry_after_s);
   }
   if (!response.redirect_to.empty()) {
-    response.status = kUnavailable;  // a request on a socket cannot follow a redirect
+    response.status = kHttpUnavailable;  // a request on a socket cannot follow a redirect
   }
   std::string text;
   text.reserve(response.body.size() + kEnvelopeBytes);
   JsonWriter json(text);
   json.BeginObject();
-  json.Key("id");
-  json.Raw(context_.id);
+  json.RawField("id", context_.id);
   json.Field("status", response.status);
-  json.Key(response.status == 200 ? "result" : "error");
-  json.Raw(response.body);
+  json.RawField(response.status == 200 ? "result" : "error", response.body);
   if (context_.return_rate_limits) {
-    json.Key("rateLimits");
-    json.BeginArray();
+    json.BeginArray("rateLimits");
     if (response.order_counts) {
       WriteOrderLimits(json, limits_, response.order_counts);
     }

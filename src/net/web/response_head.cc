@@ -10,15 +10,15 @@
 #include <string>
 #include <string_view>
 
+#include "net/http_request.h"
 #include "net/web_handler.h"
 
 namespace lockstep {
 namespace {
 
-constexpr unsigned kNoContent = 204;
 constexpr std::string_view kCacheControl = "Cache-Control";
 
-std::string_view ReasonOf(unsigned status) {
+std::string_view ReasonPhrase(unsigned status) {
   const auto reason =
       boost::beast::http::obsolete_reason(boost::beast::http::int_to_status(status));
   return {reason.data(), reason.size()};
@@ -36,11 +36,11 @@ void AppendResponseHead(std::string& head, const HttpReply& reply, const Respons
   head += framing.is_http_1_1 ? "HTTP/1.1 " : "HTTP/1.0 ";
   AppendNumber(head, reply.status);
   head += ' ';
-  head += ReasonOf(reply.status);
+  head += ReasonPhrase(reply.status);
   head += "\r\nServer: lockstep\r\nDate: ";
   head += framing.date;
   head += "\r\n";
-  if (reply.status != kNoContent) {
+  if (reply.status != kHttpNoContent) {
     head += "Content-Type: ";
     head += reply.content_type;
     head += "\r\nContent-Length: ";

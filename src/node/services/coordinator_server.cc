@@ -26,7 +26,7 @@ Result<std::unique_ptr<CoordinatorServer>> CoordinatorServer::Start(
 }
 
 Status CoordinatorServer::Run() {
-  const auto options = WebOptionsAt(config_.http);
+  const auto options = ToWebOptions(config_.http);
   if (!options) {
     return options.error();
   }
@@ -39,18 +39,18 @@ Status CoordinatorServer::Run() {
     return keys.error();
   }
   keys_ = std::move(*keys);
-  // The audit log is created after the store, also by older versions.
-  const StorePlace place{.directory = config_.data_directory,
-                         .file = "coordinator.db",
-                         .etcd = config_.etcd,
-                         .later_file = "audit.log",
-                         .begin_anew = config_.begin_anew};
+  // All versions create the audit log after the store.
+  const StoreLocation place{.directory = config_.data_directory,
+                            .file = "coordinator.db",
+                            .etcd = config_.etcd,
+                            .later_file = "audit.log",
+                            .begin_anew = config_.begin_anew};
   auto store = OpenRecordStore(place, clock_);
   if (!store) {
     return store.error();
   }
   store_ = std::move(*store);
-  if (Status noted = NoteRecordStore(place, *store_); !noted.ok()) {
+  if (Status noted = RegisterRecordStore(place, *store_); !noted.ok()) {
     return noted;
   }
   auto audit = AuditLog::Open(config_.data_directory + "/audit.log", clock_);
@@ -59,7 +59,7 @@ Status CoordinatorServer::Run() {
   }
   audit_ = std::move(*audit);
   coordinator_ = std::make_unique<Coordinator>(
-      Coordinator::Surroundings{.clock = clock_,
+      Coordinator::Dependencies{.clock = clock_,
                                 .keys = keys_->store(),
                                 .audit = *audit_,
                                 .loop = loop_,
@@ -78,7 +78,7 @@ Status CoordinatorServer::Run() {
        .trading = loop_,
        .stream = loop_,
        .metrics = metrics_,
-       .trouble = [this] { return TroubleOfStore(coordinator_->Problem()); },
+       .trouble = [this] { return StoreHealth(coordinator_->Problem()); },
        .refuse = [this](const HttpRequest& request) { return guard_.Refuse(request); }},
       std::move(routes));
   if (!web) {

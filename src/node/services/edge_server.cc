@@ -41,7 +41,7 @@ Result<std::unique_ptr<EdgeServer>> EdgeServer::Start(const EdgeServerConfig& co
 }
 
 Status EdgeServer::Run() {
-  const auto options = WebOptionsAt(config_.http);
+  const auto options = ToWebOptions(config_.http);
   if (!options) {
     return options.error();
   }
@@ -52,7 +52,8 @@ Status EdgeServer::Run() {
   auto follower = PartitionFollower::Start(
       {.coordinators = std::move(*coordinators),
        .copy_path = config_.map_path,
-       .tell = [](const std::string& line) { std::fprintf(stderr, "edge: %s\n", line.c_str()); },
+       .log_line =
+           [](const std::string& line) { std::fprintf(stderr, "edge: %s\n", line.c_str()); },
        .on_change =
            [this](std::shared_ptr<const PartitionState> state) { view_.Set(std::move(state)); }},
       clock_);
@@ -76,9 +77,9 @@ Status EdgeServer::Run() {
                       .max_messages_per_second = kStreamRequestsPerSecond});
   }
   metrics_.AddGauge("lockstep_edge_requests",
-                    "Requests forwarded to a cluster and not answered yet", {},
-                    [this] { return static_cast<double>(client_.under_way()); });
-  metrics_.AddGauge("lockstep_partition_map_age_seconds", "Time since a Coordinator last answered",
+                    "Requests forwarded to a cluster and awaiting a response", {},
+                    [this] { return static_cast<double>(client_.in_flight()); });
+  metrics_.AddGauge("lockstep_partition_map_age_seconds", "Time since a Coordinator last responded",
                     {}, [this] { return static_cast<double>(follower_->AgeNs()) * 1e-9; });
   auto web = WebServer::Start(*options,
                               {.clock = clock_,

@@ -1,23 +1,11 @@
 #include "protocol/text/exchange_info_parts.h"
 
 #include <rapidjson/document.h>
-#include <rapidjson/stringbuffer.h>
-#include <rapidjson/writer.h>
 
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
-namespace {
-
-std::string TextOf(const rapidjson::Value& value) {
-  rapidjson::StringBuffer buffer;
-  rapidjson::Writer<rapidjson::StringBuffer> writer(buffer);
-  value.Accept(writer);
-  return {buffer.GetString(), buffer.GetSize()};
-}
-
-}  // namespace
 
 Result<ExchangeInfoParts> SplitExchangeInfo(std::string_view json) {
   rapidjson::Document document;
@@ -31,12 +19,13 @@ Result<ExchangeInfoParts> SplitExchangeInfo(std::string_view json) {
   if (limits == nullptr || symbols == nullptr || !symbols->IsArray()) {
     return Error(StatusCode::kCorruption, "exchangeInfo has no rateLimits or symbols");
   }
-  ExchangeInfoParts parts{.rate_limits = TextOf(*limits), .symbols = {}};
+  ExchangeInfoParts parts{.rate_limits = SerializeJson(*limits), .symbols = {}};
   parts.symbols.reserve(symbols->Size());
-  for (const rapidjson::Value& one : symbols->GetArray()) {
-    JsonReader symbol(one);
-    parts.symbols.push_back(
-        {.symbol = symbol.Text("symbol"), .status = symbol.Text("status"), .json = TextOf(one)});
+  for (const rapidjson::Value& element : symbols->GetArray()) {
+    JsonReader symbol(element);
+    parts.symbols.push_back({.symbol = symbol.Text("symbol"),
+                             .status = symbol.Text("status"),
+                             .json = SerializeJson(element)});
     if (!symbol.wrong().empty()) {
       return Error(StatusCode::kCorruption, "exchangeInfo: a symbol has no " + symbol.wrong());
     }
@@ -48,10 +37,8 @@ std::string JoinExchangeInfo(const ExchangeInfoParts& parts, std::int64_t now_ns
   return JsonObject([&](JsonWriter& json) {
     json.Field("timezone", "UTC");
     json.TimeField("serverTime", now_ns);
-    json.Key("rateLimits");
-    json.Raw(parts.rate_limits.empty() ? "[]" : parts.rate_limits);
-    json.Key("exchangeFilters");
-    json.Raw("[]");
+    json.RawField("rateLimits", parts.rate_limits.empty() ? "[]" : parts.rate_limits);
+    json.RawField("exchangeFilters", "[]");
     json.ListField("symbols", parts.symbols,
                    [&](const ListedSymbol& symbol) { json.Raw(symbol.json); });
   });

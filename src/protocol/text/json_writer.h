@@ -1,8 +1,8 @@
 // Writes JSON into a string, including the commas.
 //
-// Shape: the caller closes every object and array that it opens. Keys are written unchanged,
-// because they are constants of ours; strings are escaped. Times are in milliseconds, or in
-// microseconds if the client asked for that.
+// Shape: the caller closes every object and array that it opens. Keys are trusted constants and are
+// written verbatim; string values are escaped. Times are in milliseconds, or in microseconds if the
+// client requests them.
 #pragma once
 
 #include <charconv>
@@ -25,6 +25,15 @@ class JsonWriter {
   void EndObject() { Close('}'); }
   void BeginArray() { Open('['); }
   void EndArray() { Close(']'); }
+  // Open an object or an array as the value of the member `key`.
+  void BeginObject(std::string_view key) {
+    Key(key);
+    BeginObject();
+  }
+  void BeginArray(std::string_view key) {
+    Key(key);
+    BeginArray();
+  }
 
   void Key(std::string_view key) {
     Comma();
@@ -65,6 +74,10 @@ class JsonWriter {
     Key(key);
     Value(value);
   }
+  void RawField(std::string_view key, std::string_view value) {
+    Key(key);
+    Raw(value);
+  }
   void DecimalField(std::string_view key, std::int64_t units, int scale) {
     Key(key);
     Decimal(units, scale);
@@ -74,33 +87,33 @@ class JsonWriter {
     Time(ns);
   }
 
-  // Writes an array. `write(one)` writes the value of each element.
-  void List(const auto& things, const auto& write) {
+  // Writes an array. `write(item)` writes the value of each element.
+  void List(const auto& items, const auto& write) {
     BeginArray();
-    for (const auto& one : things) {
-      write(one);
+    for (const auto& item : items) {
+      write(item);
     }
     EndArray();
   }
-  void ListField(std::string_view key, const auto& things, const auto& write) {
+  void ListField(std::string_view key, const auto& items, const auto& write) {
     Key(key);
-    List(things, write);
+    List(items, write);
   }
-  // An array of texts or numbers.
+  // Writes an array of strings or numbers.
   void ListField(std::string_view key, const auto& values) {
     ListField(key, values, [&](const auto& value) { Value(value); });
   }
-  // Writes an array of objects. `write(one)` writes the members of each object.
-  void Objects(const auto& things, const auto& write) {
-    List(things, [&](const auto& one) {
+  // Writes an array of objects. `write(item)` writes the members of each object.
+  void Objects(const auto& items, const auto& write) {
+    List(items, [&](const auto& item) {
       BeginObject();
-      write(one);
+      write(item);
       EndObject();
     });
   }
-  void ObjectsField(std::string_view key, const auto& things, const auto& write) {
+  void ObjectsField(std::string_view key, const auto& items, const auto& write) {
     Key(key);
-    Objects(things, write);
+    Objects(items, write);
   }
 
   // Appends `text` in quotes. Valid UTF-8 outside ASCII stays unchanged.
@@ -157,7 +170,14 @@ class JsonWriter {
   bool comma_ = false;
 };
 
-// One object as text; `write` gets the JsonWriter between the braces.
+// Returns `text` as a JSON string, in quotes.
+[[nodiscard]] inline std::string JsonString(std::string_view text) {
+  std::string quoted;
+  JsonWriter::AppendQuoted(quoted, text);
+  return quoted;
+}
+
+// Returns one object as text; `write` receives the JsonWriter and writes the members.
 template <class Write>
 [[nodiscard]] std::string JsonObject(const Write& write) {
   std::string text;

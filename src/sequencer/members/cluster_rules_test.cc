@@ -22,50 +22,51 @@ namespace {
 
 using Trail = std::vector<DigestAt>;
 
-TEST(Divergence, ThoseWhoAgreeAgreeWhereverTheyCanBeCompared) {
+TEST(Divergence, EqualDigestsAtAllCommonPositionsAgree) {
   const Trail own = {{100, 1}, {200, 2}, {300, 3}};
-  EXPECT_EQ(
-      JudgeDigests(own, std::vector<Trail>{{{100, 1}, {200, 2}}, {{300, 3}, {400, 9}}}, 3).verdict,
-      Verdict::kAgrees);
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{}, 3).verdict, Verdict::kAgrees);
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{150, 7}}}, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{100, 1}, {200, 2}}, {{300, 3}, {400, 9}}}, 3)
+                .verdict,
+            Verdict::kAgrees);
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{}, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{150, 7}}}, 3).verdict, Verdict::kAgrees);
 }
 
-TEST(Divergence, TheMinorityIsWhoStops) {
+TEST(Divergence, TheMinorityStops) {
   const Trail own = {{100, 1}, {200, 2}, {300, 3}};
   const auto minority =
-      JudgeDigests(own, std::vector<Trail>{{{200, 7}, {300, 8}}, {{200, 7}, {300, 8}}}, 3);
+      CompareDigests(own, std::vector<Trail>{{{200, 7}, {300, 8}}, {{200, 7}, {300, 8}}}, 3);
   EXPECT_EQ(minority.verdict, Verdict::kMinority);
-  EXPECT_EQ(minority.position, 200) << "the first position that differs is the one to look at";
+  EXPECT_EQ(minority.position, 200) << "the first differing position is reported";
   EXPECT_EQ(minority.own, 2U);
   EXPECT_EQ(minority.other, 7U);
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{200, 2}}, {{200, 7}}}, 3).verdict,
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{200, 2}}, {{200, 7}}}, 3).verdict,
             Verdict::kOthers);
 }
 
-TEST(Divergence, WithoutAMajorityNobodyIsRight) {
+TEST(Divergence, WithoutAMajorityNoDigestWins) {
   const Trail own = {{100, 1}};
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{100, 2}}}, 3).verdict, Verdict::kOpen);
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 3}}}, 3).verdict,
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{100, 2}}}, 3).verdict, Verdict::kOpen);
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 3}}}, 3).verdict,
             Verdict::kNoMajority);
-  EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 2}}, {}}, 5).verdict,
+  EXPECT_EQ(CompareDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 2}}, {}}, 5).verdict,
             Verdict::kOpen);
 }
 
-TEST(Divergence, TheAlarmNamesTheMajoritysDigest) {
+TEST(Divergence, TheFindingReportsTheMajorityDigest) {
   const Trail own = {{100, 1}};
   const auto finding =
-      JudgeDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 2}}, {{100, 2}}, {{100, 3}}}, 5);
+      CompareDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 2}}, {{100, 2}}, {{100, 3}}}, 5);
   EXPECT_EQ(finding.verdict, Verdict::kMinority);
   EXPECT_EQ(finding.other, 2U);
 }
 
 TEST(Divergence, SumsAreComparedByTheirIncrease) {
   const std::vector<Trail> others = {{{100, 50}, {200, 55}, {300, 62}}, {{200, 0}, {300, 7}}};
-  EXPECT_EQ(JudgeSums(Trail{{100, 1}, {200, 6}, {300, 13}}, others, 3).verdict, Verdict::kAgrees);
-  EXPECT_EQ(JudgeSums(Trail{{100, 1}, {200, 6}, {300, 12}}, others, 3).verdict, Verdict::kMinority);
-  EXPECT_EQ(JudgeSums(Trail{{150, 1}, {250, 6}}, others, 3).verdict, Verdict::kAgrees);
-  EXPECT_EQ(JudgeSums({}, others, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(CompareSums(Trail{{100, 1}, {200, 6}, {300, 13}}, others, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(CompareSums(Trail{{100, 1}, {200, 6}, {300, 12}}, others, 3).verdict,
+            Verdict::kMinority);
+  EXPECT_EQ(CompareSums(Trail{{150, 1}, {250, 6}}, others, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(CompareSums({}, others, 3).verdict, Verdict::kAgrees);
 }
 
 // A node that loaded a snapshot at some position and then applied entries.
@@ -111,12 +112,12 @@ LogFinding FindingOf(const Fault& fault, bool others_send_hashes = true) {
       at.log = others_send_hashes ? at.log : 0;
     }
   }
-  const DivergenceFinding finding = JudgeDigests(own.trail(), trails, 3);
+  const DivergenceFinding finding = CompareDigests(own.trail(), trails, 3);
   EXPECT_EQ(finding.verdict, Verdict::kMinority);
   return finding.log;
 }
 
-TEST(Divergence, SaysWhetherTheLogOrTheStateDiffers) {
+TEST(Divergence, ReportsWhetherTheLogOrTheStateDiffers) {
   EXPECT_EQ(FindingOf({.at = 600, .in_log = true}), LogFinding::kDiffers);
   EXPECT_EQ(FindingOf({.at = 600, .in_log = false}), LogFinding::kSame);
   EXPECT_EQ(FindingOf({.at = 300, .in_log = true}), LogFinding::kNotKnown)
@@ -125,7 +126,7 @@ TEST(Divergence, SaysWhetherTheLogOrTheStateDiffers) {
       << "released nodes send no hashes";
 }
 
-TEST(DigestTrail, HashTellsOrderTimeAndBytesOfEntriesApart) {
+TEST(DigestTrail, HashDependsOnOrderTimeAndBytesOfEntries) {
   const std::array one = {std::byte{1}, std::byte{2}};
   const std::array two = {std::byte{1}, std::byte{3}};
   const std::uint64_t in_order = HashOfEntry(100, 5, one) + HashOfEntry(200, 6, two);
@@ -139,8 +140,8 @@ TEST(ClockRule, TheMajorityIsRight) {
   EXPECT_EQ(ClockOffsetNs({-4 * kNsPerSecond, -5 * kNsPerSecond}, 3), -4 * kNsPerSecond);
   EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond, 3}, 3), 3) << "another node is off";
   EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond, -5 * kNsPerSecond}, 3), 0)
-      << "each is off in its own way";
-  EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond}, 3), 0) << "one against one is no majority";
+      << "the two are off in opposite directions";
+  EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond}, 3), 0) << "one against one is not a majority";
   EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond, 5 * kNsPerSecond}, 5), 0);
   EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond, 5 * kNsPerSecond, 6 * kNsPerSecond}, 5),
             5 * kNsPerSecond);
@@ -156,7 +157,7 @@ TEST(DigestTrail, HasTheFirstEntryOfANewCluster) {
   EXPECT_FALSE(trail.Recent().empty());
 }
 
-TEST(DigestTrail, KeepsTheSamePositionsWhateverCameBetween) {
+TEST(DigestTrail, KeepsTheSamePositionsRegardlessOfWhereItStarted) {
   DigestTrail trail;
   DigestTrail from_the_middle;
   for (std::int64_t position = 160; position < 1 << 20; position += 160) {
@@ -168,7 +169,7 @@ TEST(DigestTrail, KeepsTheSamePositionsWhateverCameBetween) {
   }
   const auto whole = trail.Recent();
   const Trail part = from_the_middle.Recent();
-  const auto judged = JudgeDigests(whole, std::vector<Trail>{part, part}, 3);
+  const auto judged = CompareDigests(whole, std::vector<Trail>{part, part}, 3);
   EXPECT_EQ(judged.verdict, Verdict::kAgrees);
   std::size_t common = 0;
   for (const DigestAt& at : whole) {
@@ -196,7 +197,7 @@ bool Joins(const std::vector<NodeStatus>& others, std::size_t cluster_size) {
   return response.may_join;
 }
 
-TEST(JoinGate, WaitsForAMajorityBehindTheNewLeader) {
+TEST(JoinGate, WaitsUntilAMajorityFollowsTheNewLeader) {
   const NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
   EXPECT_FALSE(Joins({leader, Other(2, "candidate", 4, -1, 9'000)}, 3));
   EXPECT_FALSE(Joins({leader, Other(2, "follower", 4, 1, 9'000)}, 3));
@@ -204,52 +205,52 @@ TEST(JoinGate, WaitsForAMajorityBehindTheNewLeader) {
   EXPECT_TRUE(Joins({leader, Other(2, "follower", 5, 1, 9'500)}, 3));
 }
 
-TEST(JoinGate, WaitsUntilItsOwnTailCanStandForNothing) {
+TEST(JoinGate, WaitsUntilTheLeaderHasCommittedPastItsOwnTail) {
   const NodeStatus follower = Other(2, "follower", 5, 1, 8'000);
   EXPECT_FALSE(Joins({Other(1, "leader", 5, 1, 8'999), follower}, 3));
   EXPECT_TRUE(Joins({Other(1, "leader", 5, 1, 9'000), follower}, 3));
 }
 
-TEST(JoinGate, WaitsUntilTheOthersHaveNoticed) {
+TEST(JoinGate, WaitsUntilTheOthersNoLongerSeeItAsLeader) {
   EXPECT_FALSE(Joins({Other(1, "follower", 5, 0, 9'000), Other(2, "follower", 5, 0, 9'000)}, 3));
 }
 
-TEST(JoinGate, SaysWhetherThereIsALeaderToFollow) {
+TEST(JoinGate, ReportsWhetherThereIsALeaderToFollow) {
   const std::vector<NodeStatus> led = {Other(1, "leader", 5, 1, 9'000),
                                        Other(2, "follower", 5, 1, 9'000)};
   EXPECT_TRUE(MayJoin(kNewcomer, led, 3).is_led);
   EXPECT_FALSE(MayJoin(kNewcomer, std::vector{Other(2, "candidate", 4, -1, 9'000)}, 3).is_led);
 }
 
-TEST(JoinGate, WithoutALeaderEverybodyIsNeeded) {
+TEST(JoinGate, WithoutALeaderAMajorityMustRespond) {
   EXPECT_FALSE(Joins({}, 3));
   EXPECT_TRUE(Joins({}, 1));
   EXPECT_TRUE(Joins({Other(2, "candidate", 4, -1, 9'000)}, 3));
   EXPECT_FALSE(Joins({Other(2, "candidate", 4, -1, 9'000)}, 5));
 }
 
-TEST(JoinGate, LogThatCannotGoOnNeedsAReseed) {
+TEST(JoinGate, ALogThatEndsBeforeTheLeadersStartsNeedsAReseed) {
   NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
   leader.log_start = 9'000;
-  EXPECT_EQ(WhyReseed(kNewcomer, std::vector{leader}), "");
+  EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
   leader.log_start = 9'001;
-  EXPECT_NE(WhyReseed(kNewcomer, std::vector{leader}), "");
+  EXPECT_NE(ReseedReason(kNewcomer, std::vector{leader}), "");
   leader.role = "follower";  // this node may itself have come back late
-  EXPECT_EQ(WhyReseed(kNewcomer, std::vector{leader}), "");
-  EXPECT_EQ(WhyReseed(kNewcomer, {}), "");
+  EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
+  EXPECT_EQ(ReseedReason(kNewcomer, {}), "");
 }
 
-TEST(JoinGate, LogThatBeganElsewhereNeedsAReseed) {
+TEST(JoinGate, ALogWithADifferentBaseNeedsAReseed) {
   NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
   leader.log_base = 100;
   EXPECT_TRUE(MayJoin(kNewcomer, std::vector{leader}, 3).needs_reseed);
-  EXPECT_NE(WhyReseed(kNewcomer, std::vector{leader}), "");
+  EXPECT_NE(ReseedReason(kNewcomer, std::vector{leader}), "");
   // A node that joins a running cluster does not make any member leave.
   leader.role = "candidate";
-  EXPECT_EQ(WhyReseed(kNewcomer, std::vector{leader}), "");
+  EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
 }
 
-TEST(JoinGate, WhenAllStartTheOneWithoutTheSeedGoes) {
+TEST(JoinGate, WhenAllNodesStartTheUnseededOneMustReseed) {
   NodeStatus seeded = Other(1, "candidate", 0, -1, 0);
   seeded.log_base = 100;
   const JoinResponse lacking = MayJoin(kNewcomer, std::vector{seeded}, 3);
@@ -261,7 +262,7 @@ TEST(JoinGate, WhenAllStartTheOneWithoutTheSeedGoes) {
   EXPECT_FALSE(waiting.needs_reseed);
 }
 
-// Two nodes of three that serve and have the same digests.
+// Two of three nodes, which are serving and have the same digests.
 std::vector<NodeStatus> Majority() {
   std::vector<NodeStatus> nodes = {Other(1, "leader", 5, 1, 10'000),
                                    Other(2, "follower", 5, 1, 9'900)};
@@ -274,12 +275,12 @@ std::vector<NodeStatus> Majority() {
 }
 
 std::vector<std::int32_t> DonorsAmong(const std::vector<NodeStatus>& others, std::size_t size = 3) {
-  const HealResponse response = WhoCanHeal(kNewcomer, others, size);
+  const HealResponse response = FindHealDonors(kNewcomer, others, size);
   EXPECT_EQ(response.donors.empty(), !response.why_not.empty());
   return response.donors;
 }
 
-TEST(HealRule, FollowersOfAMajorityAreAskedFirst) {
+TEST(HealRule, PrefersFollowersAsDonors) {
   auto nodes = Majority();
   EXPECT_EQ(DonorsAmong(nodes), (std::vector{2, 1}));
   nodes.push_back(nodes.back());
@@ -290,21 +291,21 @@ TEST(HealRule, FollowersOfAMajorityAreAskedFirst) {
   EXPECT_EQ(DonorsAmong(nodes, 5), (std::vector{3, 2}));
 }
 
-TEST(HealRule, NothingIsReplacedWithoutAMajorityThatComputesTheSame) {
+TEST(HealRule, NothingIsReplacedWithoutAMajorityWithEqualDigests) {
   auto nodes = Majority();
   EXPECT_TRUE(DonorsAmong({nodes.front()}).empty()) << "one of three";
-  EXPECT_TRUE(DonorsAmong({nodes.back()}).empty()) << "nobody leads";
+  EXPECT_TRUE(DonorsAmong({nodes.back()}).empty()) << "no leader";
   EXPECT_TRUE(DonorsAmong(nodes, 5).empty()) << "two of five";
   nodes.back().digests.back().digest = 7;
-  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "another state";
+  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "different digests";
   nodes.back().digests = {{4'101, 1}};
-  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "nothing that can be compared";
+  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "no common position";
   nodes = Majority();
   nodes.back().leader = 0;
-  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "another leader";
+  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "different leaders";
 }
 
-TEST(HealRule, WhatOnlyThisNodeMayHoldIsKept) {
+TEST(HealRule, KeepsEntriesThatMayExistOnlyOnThisNode) {
   auto nodes = Majority();
   nodes.front().committed = kNewcomer.recorded - 1;
   EXPECT_TRUE(DonorsAmong(nodes).empty());
@@ -312,19 +313,19 @@ TEST(HealRule, WhatOnlyThisNodeMayHoldIsKept) {
   EXPECT_FALSE(DonorsAmong(nodes).empty());
   nodes.front().log_base = 1;
   EXPECT_TRUE(DonorsAmong(nodes).empty()) << "the log of another cluster";
-  EXPECT_FALSE(WhoCanHeal({.member = 0}, nodes, 3).donors.empty()) << "there is no log here";
+  EXPECT_FALSE(FindHealDonors({.member = 0}, nodes, 3).donors.empty()) << "there is no log here";
 }
 
 constexpr std::int64_t kDayNs = 86'400 * kNsPerSecond;
 
-TEST(PurgeRule, KeepsWhatAnyMemberMayAskFor) {
+TEST(PurgeRule, KeepsWhatAnyMemberMayNeed) {
   EXPECT_EQ(PurgeablePosition(std::vector<LogNeed>{{300}, {200}, {400}}, kDayNs), 200);
   EXPECT_EQ(PurgeablePosition(std::vector<LogNeed>{{300}, {0}, {400}}, kDayNs), 0)
-      << "with fewer than two snapshots all is needed";
+      << "with fewer than two snapshots the whole log is needed";
   EXPECT_EQ(PurgeablePosition({}, kDayNs), 0);
 }
 
-TEST(PurgeRule, MemberThatIsAwayKeepsAllWaitingUntilItIsGivenUp) {
+TEST(PurgeRule, AnAbsentMemberBlocksPurgingUntilTheAbsenceLimit) {
   const auto with_one_away_for = [](std::int64_t silent_ns) {
     return PurgeablePosition(
         std::vector<LogNeed>{{300}, {.older_snapshot = 200, .silent_ns = silent_ns}}, kDayNs);
@@ -335,10 +336,10 @@ TEST(PurgeRule, MemberThatIsAwayKeepsAllWaitingUntilItIsGivenUp) {
   EXPECT_EQ(with_one_away_for(kDayNs + 1), 300);
   EXPECT_EQ(PurgeablePosition(std::vector<LogNeed>{{.older_snapshot = 200, .silent_ns = 1}}, 0),
             200)
-      << "a moment's silence is none";
+      << "a brief silence is not an absence";
 }
 
-TEST(NodeStatusJson, SurvivesTheWay) {
+TEST(NodeStatusJson, RoundTrips) {
   NodeStatus status = Other(2, "follower", 7, 1, 123'456'789'012);
   status.phase = "serving";
   status.takes_commands = true;
@@ -362,7 +363,7 @@ TEST(NodeStatusJson, SurvivesTheWay) {
   EXPECT_TRUE(back->takes_commands);
 }
 
-TEST(NodeStatusJson, OfAnOlderReleaseHasNeitherLogHashesNorFormsNorRules) {
+TEST(NodeStatusJson, AnOlderReleaseSendsNoLogHashesEntryFormatOrRules) {
   NodeStatus status = Other(2, "follower", 7, 1, 5);
   status.digests = {{100, 7, 8}};
   status.entry_form = 3;
@@ -382,7 +383,7 @@ TEST(NodeStatusJson, OfAnOlderReleaseHasNeitherLogHashesNorFormsNorRules) {
   EXPECT_EQ(back->newest_rules, 0U);
 }
 
-TEST(NodeStatusJson, WhatIsNoStatusIsRefused) {
+TEST(NodeStatusJson, RejectsAnInvalidStatus) {
   EXPECT_FALSE(ParseNodeStatus("").has_value());
   EXPECT_FALSE(ParseNodeStatus("[]").has_value());
   const auto missing = ParseNodeStatus(R"({"member":1})");

@@ -1,6 +1,5 @@
 #include "gateway/binance/spot/exchange_info.h"
 
-#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -8,9 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/limits.h"
-#include "gateway/binance/common/commission.h"
 #include "gateway/binance/common/enum_names.h"
+#include "gateway/binance/common/market_json.h"
 #include "gateway/rate_limit/rate_limit_json.h"
 #include "protocol/order_attributes.h"
 #include "protocol/rules.h"
@@ -19,36 +17,9 @@
 namespace lockstep {
 namespace {
 
-// A lower limit that is off is published as the smallest value that can be sent.
-constexpr std::int64_t kSmallestUnit = 1;
-
 void WriteStrings(JsonWriter& json, std::string_view key,
                   std::initializer_list<std::string_view> values) {
   json.ListField(key, values);
-}
-
-// An upper limit that is off is published as the largest value that can be sent.
-std::int64_t OrLargest(std::int64_t bound) { return bound == 0 ? limits::kMaxAmount : bound; }
-std::int64_t OrSmallest(std::int64_t bound) { return std::max(bound, kSmallestUnit); }
-
-void WritePriceFilter(JsonWriter& json, const SymbolInfo& symbol) {
-  const FilterInfo& filters = symbol.filters;
-  json.BeginObject();
-  json.Field("filterType", "PRICE_FILTER");
-  json.DecimalField("minPrice", OrSmallest(filters.min_price), symbol.price_scale);
-  json.DecimalField("maxPrice", OrLargest(filters.max_price), symbol.price_scale);
-  json.DecimalField("tickSize", OrSmallest(filters.tick_multiple), symbol.price_scale);
-  json.EndObject();
-}
-
-void WriteLotSize(JsonWriter& json, const SymbolInfo& symbol, std::string_view type) {
-  const FilterInfo& filters = symbol.filters;
-  json.BeginObject();
-  json.Field("filterType", type);
-  json.DecimalField("minQty", OrSmallest(filters.min_quantity), symbol.quantity_scale);
-  json.DecimalField("maxQty", OrLargest(filters.max_quantity), symbol.quantity_scale);
-  json.DecimalField("stepSize", OrSmallest(filters.lot_multiple), symbol.quantity_scale);
-  json.EndObject();
 }
 
 void WriteNotional(JsonWriter& json, const SymbolInfo& symbol) {
@@ -57,7 +28,7 @@ void WriteNotional(JsonWriter& json, const SymbolInfo& symbol) {
   json.Field("filterType", "NOTIONAL");
   json.DecimalField("minNotional", filters.min_notional, symbol.quote.scale);
   json.Field("applyMinToMarket", true);
-  json.DecimalField("maxNotional", OrLargest(filters.max_notional), symbol.quote.scale);
+  json.DecimalField("maxNotional", PublishedMax(filters.max_notional), symbol.quote.scale);
   json.Field("applyMaxToMarket", true);
   json.Field("avgPriceMins", 0);  // the filter uses the last trade's price
   json.EndObject();
@@ -96,15 +67,15 @@ void WriteTrailingDelta(JsonWriter& json) {
   json.EndObject();
 }
 
-// What one account may have open. 0: the filter is off.
+// Writes a per-account limit on open orders, unless it is disabled (0).
 void WriteMaxNum(JsonWriter& json, std::string_view type, std::string_view name,
-                 std::uint32_t most) {
-  if (most == 0) {
+                 std::uint32_t max) {
+  if (max == 0) {
     return;
   }
   json.BeginObject();
   json.Field("filterType", type);
-  json.Field(name, most);
+  json.Field(name, max);
   json.EndObject();
 }
 
@@ -126,7 +97,7 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
                  bool with_permission_sets) {
   json.BeginObject();
   json.Field("symbol", symbol.name);
-  json.Field("status", WordOf(symbol.status));
+  json.Field("status", ApiName(symbol.status));
   json.Field("baseAsset", symbol.base.name);
   json.Field("baseAssetPrecision", kTextDecimals);
   json.Field("quoteAsset", symbol.quote.name);
@@ -136,16 +107,14 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   json.Field("quoteCommissionPrecision", kTextDecimals);
   if (symbol.status == sbe::TradingStatus::POST_ONLY) {
     WriteStrings(json, "orderTypes", {"LIMIT_MAKER"});
+  } else if (rules < kRulesOfTriggers) {
+    WriteStrings(json, "orderTypes", {"LIMIT", "LIMIT_MAKER", "MARKET"});
   } else {
-    if (rules < kRulesOfTriggers) {
-      WriteStrings(json, "orderTypes", {"LIMIT", "LIMIT_MAKER", "MARKET"});
-    } else {
-      WriteStrings(json, "orderTypes",
-                   {"LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "STOP_LOSS_LIMIT", "TAKE_PROFIT",
-                    "TAKE_PROFIT_LIMIT"});
-    }
+    WriteStrings(json, "orderTypes",
+                 {"LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "STOP_LOSS_LIMIT", "TAKE_PROFIT",
+                  "TAKE_PROFIT_LIMIT"});
   }
-  // Lists have the same condition.
+  // Order lists are allowed under the same condition as trailing stops.
   static_assert(kRulesOfLists == kRulesOfTrails);
   const bool may_trail = rules >= kRulesOfTrails && symbol.status != sbe::TradingStatus::POST_ONLY;
   json.Field("icebergAllowed", rules >= kRulesOfIcebergs);
@@ -159,11 +128,8 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   json.Field("pegInstructionsAllowed", rules >= kRulesOfPegs);
   json.Field("isSpotTradingAllowed", true);
   json.Field("isMarginTradingAllowed", false);
-  json.Key("filters");
-  json.BeginArray();
-  WritePriceFilter(json, symbol);
-  WriteLotSize(json, symbol, "LOT_SIZE");
-  WriteLotSize(json, symbol, "MARKET_LOT_SIZE");
+  json.BeginArray("filters");
+  WritePriceAndLotFilters(json, symbol);
   WriteNotional(json, symbol);
   WritePercentPrice(json, symbol.filters);
   if (rules >= kRulesOfIcebergs) {
@@ -175,8 +141,7 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   WriteLimits(json, symbol);
   json.EndArray();
   WriteStrings(json, "permissions", {});
-  json.Key("permissionSets");
-  json.BeginArray();
+  json.BeginArray("permissionSets");
   if (with_permission_sets) {
     json.BeginArray();
     json.Value("SPOT");
@@ -184,8 +149,7 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   }
   json.EndArray();
   json.Field("defaultSelfTradePreventionMode", "NONE");
-  json.Key("allowedSelfTradePreventionModes");
-  json.BeginArray();
+  json.BeginArray("allowedSelfTradePreventionModes");
   for (const std::string_view mode :
        {"NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT"}) {
     json.Value(mode);
@@ -199,8 +163,8 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
 
 struct Selection {
   std::vector<const SymbolInfo*> symbols;
-  bool has_all = false;     // show all symbols instead
-  std::string_view status;  // only those with this status; empty: any
+  bool has_all = false;     // list all symbols instead of `symbols`
+  std::string_view status;  // the status filter; empty: any
   bool with_permission_sets = true;
 };
 
@@ -232,8 +196,7 @@ bool IsWanted(const Selection& selection, std::string_view status) {
   return selection.status.empty() || selection.status == status;
 }
 
-// Symbols of this node's cluster as they are now, those of other clusters as they were last
-// reported.
+// Writes this cluster's symbols as they are now, and other clusters' symbols as last reported.
 void WriteAll(JsonWriter& json, const Selection& selection, const GatewayState& state) {
   const auto partition = state.partition == nullptr ? nullptr : state.partition->state();
   const auto is_here = [&](const SymbolInfo& symbol) {
@@ -243,7 +206,7 @@ void WriteAll(JsonWriter& json, const Selection& selection, const GatewayState& 
            (placed != nullptr && placed->cluster == state.partition->own());
   };
   for (const auto& [id, symbol] : state.reference.symbols()) {
-    if (is_here(symbol) && !symbol.perpetual && IsWanted(selection, WordOf(symbol.status))) {
+    if (is_here(symbol) && !symbol.perpetual && IsWanted(selection, ApiName(symbol.status))) {
       WriteSymbol(json, symbol, state.reference.rules(), selection.with_permission_sets);
     }
   }
@@ -261,34 +224,29 @@ void WriteAll(JsonWriter& json, const Selection& selection, const GatewayState& 
 
 }  // namespace
 
-void AnswerExchangeInfo(const ApiCall& call, ParameterReader& reader, const GatewayState& state) {
+void HandleExchangeInfo(const ApiCall& call, ParameterReader& reader, const GatewayState& state) {
   const Selection selection = ReadSelection(reader);
-  if (!IsComplete(call, reader)) {
+  if (!ValidateParameters(call, reader)) {
     return;
   }
-  ApiResponse response;
-  JsonWriter json(response.body, call.microseconds);
-  json.BeginObject();
-  json.Field("timezone", "UTC");
-  json.TimeField("serverTime", state.clock.WallNs());
-  json.Key("rateLimits");
-  json.BeginArray();
-  WriteWeightLimit(json, state.limits.settings(), std::nullopt);
-  WriteOrderLimits(json, state.limits.settings(), std::nullopt);
-  WriteRawRequestLimit(json, state.limits.settings());
-  json.EndArray();
-  WriteStrings(json, "exchangeFilters", {});
-  json.Key("symbols");
-  json.BeginArray();
-  for (const SymbolInfo* symbol : selection.symbols) {
-    WriteSymbol(json, *symbol, state.reference.rules(), selection.with_permission_sets);
-  }
-  if (selection.has_all) {
-    WriteAll(json, selection, state);
-  }
-  json.EndArray();
-  json.EndObject();
-  call.reply->Send(std::move(response));
+  call.SendObject([&](JsonWriter& json) {
+    json.Field("timezone", "UTC");
+    json.TimeField("serverTime", state.clock.WallNs());
+    json.BeginArray("rateLimits");
+    WriteWeightLimit(json, state.limits.settings(), std::nullopt);
+    WriteOrderLimits(json, state.limits.settings(), std::nullopt);
+    WriteRawRequestLimit(json, state.limits.settings());
+    json.EndArray();
+    WriteStrings(json, "exchangeFilters", {});
+    json.BeginArray("symbols");
+    for (const SymbolInfo* symbol : selection.symbols) {
+      WriteSymbol(json, *symbol, state.reference.rules(), selection.with_permission_sets);
+    }
+    if (selection.has_all) {
+      WriteAll(json, selection, state);
+    }
+    json.EndArray();
+  });
 }
 
 }  // namespace lockstep

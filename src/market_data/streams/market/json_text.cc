@@ -11,6 +11,7 @@
 #include "base/assert.h"
 #include "base/int128.h"
 #include "base/limits.h"
+#include "base/power_of_ten.h"
 #include "market_data/depth_fold.h"
 #include "market_data/price_levels.h"
 #include "protocol/decimal.h"
@@ -31,14 +32,6 @@ void AppendQuotedDecimal(std::string& out, std::int64_t units, int scale) {
   out.push_back('"');
 }
 
-constexpr Int128 WidePowerOfTen(int exponent) {
-  Int128 power = 1;
-  for (int i = 0; i < exponent; ++i) {
-    power *= 10;
-  }
-  return power;
-}
-
 }  // namespace
 
 void AppendInteger(std::string& out, std::int64_t value) { AppendNumber(out, value); }
@@ -51,12 +44,12 @@ void AppendWideDecimal(std::string& out, Int128 units, int scale) {
     out.push_back('-');
     units = -units;
   }
-  const Int128 unit = WidePowerOfTen(scale);
+  const Int128 unit = PowerOfTen<Int128>(scale);
   const Int128 whole = units / unit;
   Int128 fraction = units % unit;
-  fraction = scale > kTextDecimals ? fraction / WidePowerOfTen(scale - kTextDecimals)
-                                   : fraction * WidePowerOfTen(kTextDecimals - scale);
-  // In two halves of 18 digits: numbers of more than 64 bits are rare.
+  fraction = scale > kTextDecimals ? fraction / PowerOfTen<Int128>(scale - kTextDecimals)
+                                   : fraction * PowerOfTen<Int128>(kTextDecimals - scale);
+  // Formats two halves of 18 digits each; numbers wider than 64 bits are rare.
   constexpr std::int64_t kHalf = 1'000'000'000'000'000'000;
   if (whole >= kHalf) {
     AppendNumber(out, static_cast<std::uint64_t>(whole / kHalf));
@@ -87,23 +80,6 @@ void AppendThousandths(std::string& out, std::int64_t value) {
   out.push_back(static_cast<char>('0' + fraction / 100));
   out.push_back(static_cast<char>('0' + fraction / 10 % 10));
   out.push_back(static_cast<char>('0' + fraction % 10));
-  out.push_back('"');
-}
-
-std::string JsonEscaped(std::string_view text) {
-  std::string escaped;
-  for (const char c : text) {
-    if (c == '"' || c == '\\') {
-      escaped.push_back('\\');
-    }
-    escaped.push_back(c);
-  }
-  return escaped;
-}
-
-void SymbolText::AppendName(std::string& out) const {
-  out.push_back('"');
-  out += name_;
   out.push_back('"');
 }
 

@@ -1,0 +1,30 @@
+// Starts a local cluster of this build for a benchmark.
+//
+// Threads: one caller.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+
+#include "base/status.h"
+#include "client/credentials.h"
+#include "testing/launch/local_cluster.h"
+
+namespace lockstep {
+
+struct BenchClusterOptions {
+  std::string directory{};
+  int members = 3;
+  std::string cluster_settings{};  // extra lines for the [cluster] section
+  std::string more_settings{};     // extra sections
+};
+
+// Starts all nodes and waits for a leader. After an error, `cluster` holds the output of the nodes
+// that started, or is null if none did.
+[[nodiscard]] Status StartBenchCluster(const BenchClusterOptions& options,
+                                       std::unique_ptr<LocalCluster>& cluster, KeysFile& keys);
+
+void SleepNs(std::int64_t ns);
+
+}  // namespace lockstep

@@ -1,0 +1,315 @@
+#include "gateway/binance/futures/futures_order_json.h"
+
+#include <cstdlib>
+#include <string>
+
+#include "base/int128.h"
+#include "base/power_of_ten.h"
+#include "gateway/api/command_outcome.h"
+#include "gateway/binance/common/enum_names.h"
+#include "gateway/binance/futures/algo_enum_names.h"
+#include "history/folds/report_fields.h"
+#include "protocol/contracts.h"
+#include "protocol/order_attributes.h"
+
+namespace lockstep {
+namespace {
+
+using PositionChangeKind = sbe::HoldingChange;
+
+// Binance futures express a post-only order as a LIMIT order with time in force GTX.
+std::string_view FuturesTypeName(const StoredOrder& order) {
+  return order.type == sbe::OrderType::LIMIT_MAKER ? "LIMIT" : ApiName(order.type);
+}
+std::string_view FuturesTimeInForceName(const StoredOrder& order) {
+  return order.type == sbe::OrderType::LIMIT_MAKER ? "GTX"
+                                                   : ApiName(order.time_in_force, order.type);
+}
+
+// Returns Binance's code for the reason that an order expired.
+std::string_view ExpiryCode(const StoredOrder& order) {
+  switch (order.end_reason) {
+    case sbe::EndReason::SELF_TRADE:
+      return "1";
+    case sbe::EndReason::IMMEDIATE_REMAINDER:
+      return "2";
+    case sbe::EndReason::HOLDING_REDUCED:
+      return "4";
+    case sbe::EndReason::LIQUIDATION:
+    case sbe::EndReason::NO_EQUITY:
+      return "5";
+    case sbe::EndReason::DELISTED:
+      return "7";
+    case sbe::EndReason::NO_LIQUIDITY:
+      return "9";
+    default:
+      return "0";
+  }
+}
+
+std::string_view FuturesExecTypeName(sbe::ExecType::Value type, const StoredOrder& order) {
+  if (type == sbe::ExecType::REPLACED ||
+      (type == sbe::ExecType::TRADE_PREVENTION && order.is_open)) {
+    return "AMENDMENT";
+  }
+  return type == sbe::ExecType::TRADE_PREVENTION ? "EXPIRED" : ApiName(type);
+}
+
+// The notional of an account's open orders in one contract that can increase a position.
+struct OpenNotional {
+  std::int64_t buys = 0;
+  std::int64_t sells = 0;
+};
+
+// The engine's totals exclude an incoming order, but clients expect the event's own order in them.
+OpenNotional OpenNotionalOf(sbe::ExecutionReport& report, const StoredOrder& order,
+                            const SymbolInfo& symbol) {
+  const OrderAttributes attributes = AttributesOf(report, 2);
+  OpenNotional open{.buys = attributes.open_buys, .sells = attributes.open_sells};
+  const bool is_buy = order.side == sbe::Side::BUY;
+  const bool is_incoming =
+      report.execType() == sbe::ExecType::NEW || report.liquidity() == sbe::Liquidity::TAKER ||
+      (report.execType() == sbe::ExecType::REPLACED && report.endReason() != sbe::EndReason::AMEND);
+  const bool may_open =
+      !order.reduce_only &&
+      order.holding_side != (is_buy ? sbe::HoldingSide::SHORT : sbe::HoldingSide::LONG);
+  if (is_incoming && may_open && report.timeInForce() == sbe::TimeInForce::GTC) {
+    (is_buy ? open.buys : open.sells) +=
+        report.leavesQuantity() * order.price *
+        PowerOfTen(kContractScale - symbol.price_scale - symbol.quantity_scale);
+  }
+  return open;
+}
+
+// `fill` is all zeros if the event is not a trade.
+void WriteOrderMembers(JsonWriter& json, const StoredOrder& order, std::string_view type,
+                       const StoredFill& fill, const OpenNotional& open, const SymbolInfo& symbol) {
+  json.BeginObject("o");
+  json.Field("s", DisplayName(symbol.name));
+  json.Field("c", order.client_order_id);
+  json.Field("S", ApiName(order.side));
+  json.Field("o", order.is_forced ? "LIQUIDATION" : FuturesTypeName(order));
+  json.Field("f", FuturesTimeInForceName(order));
+  json.DecimalField("q", order.quantity, symbol.quantity_scale);
+  json.DecimalField("p", order.price, symbol.price_scale);
+  json.DecimalField("ap", AveragePriceOf(order.cumulative_quote, order.cumulative_quantity, symbol),
+                    kContractScale);
+  json.Field("sp", "0");
+  json.Field("x", type);
+  json.Field("X", ApiName(order.status));
+  json.Field("i", order.order_id.value());
+  json.DecimalField("l", fill.quantity, symbol.quantity_scale);
+  json.DecimalField("z", order.cumulative_quantity, symbol.quantity_scale);
+  json.DecimalField("L", AveragePriceOf(fill.quote, fill.quantity, symbol), kContractScale);
+  json.Field("N", symbol.quote.name);
+  json.DecimalField("n", fill.fee, kContractScale);
+  json.TimeField("T", order.updated_ns);
+  json.Field("t", fill.trade_id.value());
+  json.DecimalField("b", open.buys, kContractScale);
+  json.DecimalField("a", open.sells, kContractScale);
+  json.Field("m", fill.is_maker);
+  json.Field("R", order.reduce_only);
+  json.Field("wt", "CONTRACT_PRICE");
+  json.Field("ot", FuturesTypeName(order));
+  json.Field("ps", ApiName(order.holding_side));
+  json.Field("cp", false);
+  json.DecimalField("rp", fill.profit, kContractScale);
+  json.Field("pP", false);
+  json.Field("si", 0);
+  json.Field("ss", 0);
+  json.Field("V", ApiName(order.self_trade_prevention));
+  json.Field("pm", "NONE");
+  json.Field("gtd", 0);
+  json.Field("er", ExpiryCode(order));
+  json.EndObject();
+}
+
+void WriteAlgoMembers(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol) {
+  const bool closes = order.quantity == kWholePosition;
+  json.BeginObject("o");
+  json.Field("caid", order.client_order_id);
+  json.Field("aid", AlgoIdOf(order));
+  json.Field("at", "CONDITIONAL");
+  json.Field("o", AlgoTypeName(order.type));
+  json.Field("s", DisplayName(symbol.name));
+  json.Field("S", ApiName(order.side));
+  json.Field("ps", ApiName(order.holding_side));
+  json.Field("f", FuturesTimeInForceName(order));
+  json.DecimalField("q", closes ? 0 : order.quantity, symbol.quantity_scale);
+  json.Field("X", AlgoStatusName(order, nullptr));
+  json.Field("ai", order.other_order_id.IsNone() ? std::string()
+                                                 : std::to_string(order.other_order_id.value()));
+  json.DecimalField("tp", order.stop_price, symbol.price_scale);
+  json.DecimalField("p", HasLimitPrice(order.type) ? order.price : 0, symbol.price_scale);
+  json.Field("V", ApiName(order.self_trade_prevention));
+  json.Field("wt", order.on_mark ? "MARK_PRICE" : "CONTRACT_PRICE");
+  json.Field("pm", "NONE");
+  json.Field("cp", closes);
+  json.Field("pP", false);
+  json.Field("R", order.reduce_only);
+  json.TimeField("tt", order.status == sbe::OrderStatus::EXPIRED ? order.updated_ns : 0);
+  json.Field("gtd", 0);
+  json.EndObject();
+}
+
+}  // namespace
+
+std::int64_t AveragePriceOf(std::int64_t notional, std::int64_t lots, const SymbolInfo& symbol) {
+  return lots == 0 ? 0
+                   : static_cast<std::int64_t>(Int128{notional} *
+                                               PowerOfTen(symbol.quantity_scale) / lots);
+}
+
+void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrder* placed,
+                    const SymbolInfo& symbol) {
+  const bool closes = order.quantity == kWholePosition;
+  json.BeginObject();
+  json.Field("algoId", AlgoIdOf(order));
+  json.Field("clientAlgoId", order.client_order_id);
+  json.Field("algoType", "CONDITIONAL");
+  json.Field("orderType", AlgoTypeName(order.type));
+  json.Field("symbol", DisplayName(symbol.name));
+  json.Field("side", ApiName(order.side));
+  json.Field("positionSide", ApiName(order.holding_side));
+  json.Field("timeInForce", FuturesTimeInForceName(order));
+  json.DecimalField("quantity", closes ? 0 : order.quantity, symbol.quantity_scale);
+  json.Field("algoStatus", AlgoStatusName(order, placed));
+  json.Field("actualOrderId", order.other_order_id.IsNone()
+                                  ? std::string()
+                                  : std::to_string(order.other_order_id.value()));
+  json.DecimalField("actualPrice",
+                    placed == nullptr ? 0
+                                      : AveragePriceOf(placed->cumulative_quote,
+                                                       placed->cumulative_quantity, symbol),
+                    kContractScale);
+  json.DecimalField("triggerPrice", order.stop_price, symbol.price_scale);
+  json.DecimalField("price", HasLimitPrice(order.type) ? order.price : 0, symbol.price_scale);
+  json.Field("selfTradePreventionMode", ApiName(order.self_trade_prevention));
+  json.Field("workingType", order.on_mark ? "MARK_PRICE" : "CONTRACT_PRICE");
+  json.Field("priceMatch", "NONE");
+  json.Field("closePosition", closes);
+  json.Field("priceProtect", false);
+  json.Field("reduceOnly", order.reduce_only);
+  json.TimeField("createTime", order.created_ns);
+  json.TimeField("updateTime", order.updated_ns);
+  json.TimeField("triggerTime", order.status == sbe::OrderStatus::EXPIRED ? order.updated_ns : 0);
+  json.Field("goodTillDate", 0);
+  json.EndObject();
+}
+
+StoredOrder ClosingAsOrder(const StoredClosing& closing, std::string_view client_order_id) {
+  StoredOrder order;
+  order.symbol = closing.symbol;
+  order.client_order_id = client_order_id;
+  order.side = closing.quantity > 0 ? sbe::Side::SELL : sbe::Side::BUY;
+  order.type = sbe::OrderType::MARKET;
+  order.status = sbe::OrderStatus::FILLED;
+  order.quantity = order.cumulative_quantity = std::abs(closing.quantity);
+  order.cumulative_quote = closing.notional;
+  order.holding_side = closing.holding_side;
+  order.created_ns = order.updated_ns = closing.time_ns;
+  return order;
+}
+
+void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol,
+                       bool with_time) {
+  const std::string_view type = FuturesTypeName(order);
+  json.BeginObject();
+  json.Field("orderId", order.order_id.value());
+  json.Field("symbol", DisplayName(symbol.name));
+  json.Field("status", ApiName(order.status));
+  json.Field("clientOrderId", order.client_order_id);
+  json.DecimalField("price", order.price, symbol.price_scale);
+  json.DecimalField("avgPrice",
+                    AveragePriceOf(order.cumulative_quote, order.cumulative_quantity, symbol),
+                    kContractScale);
+  json.DecimalField("origQty", order.quantity, symbol.quantity_scale);
+  json.DecimalField("executedQty", order.cumulative_quantity, symbol.quantity_scale);
+  json.DecimalField("cumQty", order.cumulative_quantity, symbol.quantity_scale);
+  json.DecimalField("cumQuote", order.cumulative_quote, symbol.quote.scale);
+  json.Field("timeInForce", FuturesTimeInForceName(order));
+  json.Field("type", type);
+  json.Field("reduceOnly", order.reduce_only);
+  json.Field("closePosition", false);
+  json.Field("side", ApiName(order.side));
+  json.Field("positionSide", ApiName(order.holding_side));
+  json.Field("stopPrice", "0");
+  json.Field("workingType", "CONTRACT_PRICE");
+  json.Field("priceProtect", false);
+  json.Field("origType", type);
+  json.Field("priceMatch", "NONE");
+  json.Field("selfTradePreventionMode", ApiName(order.self_trade_prevention));
+  json.Field("goodTillDate", 0);
+  if (with_time) {
+    json.TimeField("time", order.created_ns);
+  }
+  json.TimeField("updateTime", order.updated_ns);
+  json.EndObject();
+}
+
+void WriteFuturesTrade(JsonWriter& json, const StoredFill& fill, const SymbolInfo& symbol) {
+  json.BeginObject();
+  json.Field("symbol", DisplayName(symbol.name));
+  json.Field("id", fill.trade_id.value());
+  json.Field("orderId", fill.order_id.value());
+  json.Field("side", fill.is_buyer ? "BUY" : "SELL");
+  json.DecimalField("price", fill.price, symbol.price_scale);
+  json.DecimalField("qty", fill.quantity, symbol.quantity_scale);
+  json.DecimalField("realizedPnl", fill.profit, kContractScale);
+  json.DecimalField("quoteQty", fill.quote, symbol.quote.scale);
+  json.DecimalField("commission", fill.fee, symbol.quote.scale);
+  json.Field("commissionAsset", symbol.quote.name);
+  json.TimeField("time", fill.time_ns);
+  json.Field("positionSide", ApiName(fill.holding_side));
+  json.Field("buyer", fill.is_buyer);
+  json.Field("maker", fill.is_maker);
+  json.EndObject();
+}
+
+// ---- stream events ----
+
+void BeginFuturesEvent(JsonWriter& json, std::string_view name, std::int64_t now_ns,
+                       std::int64_t time_ns) {
+  json.BeginObject();
+  json.Field("e", name);
+  json.TimeField("E", now_ns);
+  json.TimeField("T", time_ns);
+}
+
+void WriteOrderUpdate(JsonWriter& json, sbe::ExecutionReport& report, const SymbolInfo& symbol,
+                      std::int64_t now_ns) {
+  const StoredOrder order = ToStoredOrder(report);
+  BeginFuturesEvent(json, order.HasTrigger() ? "ALGO_UPDATE" : "ORDER_TRADE_UPDATE", now_ns,
+                    order.updated_ns);
+  if (order.HasTrigger()) {
+    WriteAlgoMembers(json, order, symbol);
+  } else {
+    WriteOrderMembers(json, order, FuturesExecTypeName(report.execType(), order),
+                      report.execType() == sbe::ExecType::TRADE ? FillOf(report) : StoredFill(),
+                      OpenNotionalOf(report, order, symbol), symbol);
+  }
+  json.EndObject();
+}
+
+void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewayState& state) {
+  StoredFill fill;
+  fill.quantity = std::abs(update.closedQuantity());
+  fill.quote = update.closedNotional();
+  fill.profit = update.profit();
+  StoredOrder order =
+      ClosingAsOrder({.symbol = SymbolId(update.header().symbol()),
+                      .holding_side = update.side(),
+                      .quantity = update.closedQuantity(),
+                      .notional = update.closedNotional(),
+                      .time_ns = update.header().timestampNs()},
+                     update.change() == PositionChangeKind::DELEVERAGING ? kDeleveragingClientId
+                     : update.change() == PositionChangeKind::DELISTING  ? "settlement_autoclose-"
+                                                                         : kTakeoverClientId);
+  order.is_forced = update.change() == PositionChangeKind::TAKEOVER;
+  BeginFuturesEvent(json, "ORDER_TRADE_UPDATE", state.clock.WallNs(), order.updated_ns);
+  WriteOrderMembers(json, order, "CALCULATED", fill, {},
+                    *state.reference.FindSymbol(SymbolId(update.header().symbol())));
+  json.EndObject();
+}
+
+}  // namespace lockstep

@@ -1,0 +1,40 @@
+// Builds the responses to spot order commands from their outcomes.
+#pragma once
+
+#include "gateway/api/api_call.h"
+#include "gateway/api/command_outcome.h"
+#include "gateway/binance/common/order_request.h"
+#include "protocol/reference_data.h"
+
+namespace lockstep {
+
+// How responses are formatted for this client.
+struct ResponseStyle {
+  const ReferenceData& reference;
+  bool microseconds = false;
+};
+
+[[nodiscard]] ApiResponse PlaceResponse(const ResponseStyle& style, const PlaceRequest& request,
+                                        const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse CancelResponse(const ResponseStyle& style, const CancelRequest& request,
+                                         const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse CancelAllAfterResponse(std::int64_t countdown_ms,
+                                                 const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse CancelAllResponse(const ResponseStyle& style, const RequestId& id,
+                                            const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse AmendResponse(const ResponseStyle& style, const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse CancelReplaceResponse(const ResponseStyle& style,
+                                                const CancelReplaceRequest& request,
+                                                const CommandOutcome& outcome);
+
+[[nodiscard]] ApiResponse PlaceListResponse(const ResponseStyle& style,
+                                            const CommandOutcome& outcome,
+                                            ResponseType response_type);
+[[nodiscard]] ApiResponse CancelListResponse(const ResponseStyle& style,
+                                             const CancelListRequest& request,
+                                             const CommandOutcome& outcome);
+
+// Combines the two halves of a cancelReplace. `place` is null if it was not attempted.
+[[nodiscard]] ApiResponse CombineHalves(const ApiResponse& cancel, const ApiResponse* place);
+
+}  // namespace lockstep

@@ -1,0 +1,190 @@
+// The futures parts of the ticket: leverage and margin mode, a preview of the resulting position, and the futures
+// wallet.
+import { useState } from "preact/hooks";
+import { account } from "../account/account.ts";
+import { futures } from "../account/futures.ts";
+import { abs, applyFill, liquidationPrice } from "../account/margin.ts";
+import { useChanges } from "../common/changes.ts";
+import { type Decimal, formatFixed, min, multiply, parseInput } from "../common/decimal.ts";
+import { type TextKey, t } from "../common/i18n.ts";
+import type { Instrument } from "../market/instrument.ts";
+import type { Kind } from "./draft.ts";
+import { ticket } from "./ticket.ts";
+import { TimeInForceSelect } from "./ticket_options.tsx";
+
+const LEVERAGES = [1, 2, 3, 5, 10, 20, 50, 100];
+const FLAT_POSITION = { amount: 0n, entryPrice: 0n, margin: null, leverage: 20n };
+
+export function FuturesOptions({ instrument, kind }: { instrument: Instrument; kind: Kind }) {
+  const position = futures.findPosition(instrument);
+  const { leverage, margin } = position ?? FLAT_POSITION;
+  const maxLeverage = futures.tiers[0]?.leverage ?? Number(leverage);
+  const offered = [...new Set([...LEVERAGES, Number(leverage), maxLeverage])].filter(
+    (value) => value <= maxLeverage,
+  );
+  return (
+    <div class="options">
+      <select
+        id="leverage"
+        aria-label={t("leverage")}
+        disabled={!position}
+        value={String(leverage)}
+        onChange={(event) => void futures.setLeverage(instrument, event.currentTarget.value)}
+      >
+        {offered
+          .sort((a, b) => a - b)
+          .map((value) => (
+            <option key={value} value={value}>
+              {t("leverage")} {value}×
+            </option>
+          ))}
+      </select>
+      <select
+        id="margin-type"
+        aria-label={t("margin")}
+        title={t("marginHelp")}
+        disabled={!position}
+        value={margin === null ? "CROSSED" : "ISOLATED"}
+        onChange={(event) => void futures.setMarginType(instrument, event.currentTarget.value)}
+      >
+        <option value="CROSSED">{t("cross")}</option>
+        <option value="ISOLATED">{t("isolated")}</option>
+      </select>
+      <select
+        id="reduceOnly"
+        aria-label={t("position")}
+        value={String(ticket.form.reduceOnly)}
+        onChange={(event) => ticket.set({ reduceOnly: event.currentTarget.value === "true" })}
+      >
+        <option value="false">{t("openOrClose")}</option>
+        <option value="true">{t("reduceOnly")}</option>
+      </select>
+      {kind === "limit" && <TimeInForceSelect types={instrument.orderTypes} />}
+    </div>
+  );
+}
+
+/** Assumes a complete fill: the marketable part at the book's prices, and the remainder at the order's price. */
+function projectPosition(instrument: Instrument) {
+  const before = futures.findPosition(instrument) ?? FLAT_POSITION;
+  const { filled = 0n, average = 0n, resting = 0n } = ticket.estimate() ?? {};
+  const draft = ticket.draft();
+  const isBuy = draft.side === "BUY";
+  const [takerValue, restingValue] = [
+    multiply(filled, average),
+    multiply(resting, draft.price ?? draft.trigger ?? 0n),
+  ];
+  const total = filled + resting;
+  const closable = before.amount < 0n === isBuy ? abs(before.amount) : 0n;
+  const amount = ticket.form.reduceOnly ? min(total, closable) : total;
+  const price =
+    total === 0n ? 0n : (filled * average + resting * (draft.price ?? draft.trigger ?? 0n)) / total;
+  const { taker, maker } = futures.fees;
+  const fullFee = multiply(takerValue, taker) + multiply(restingValue, draft.kind === "stop" ? taker : maker);
+  const fee = total === 0n ? 0n : (fullFee * amount) / total;
+  const { position, initialMargin, realisedPnl } = applyFill(before, {
+    amount: isBuy ? amount : -amount,
+    price,
+    fee,
+  });
+  const collateral = position.margin ?? futures.crossCollateral(instrument) + realisedPnl - fee;
+  return {
+    position,
+    initialMargin,
+    realisedPnl,
+    fee,
+    liquidation: liquidationPrice(position, collateral, futures.tiers),
+  };
+}
+
+export function FuturesPreview({ instrument }: { instrument: Instrument }) {
+  useChanges("book");
+  const { base, quote, priceDecimals, amountDecimals } = instrument;
+  const { position, initialMargin, realisedPnl, fee, liquidation } = projectPosition(instrument);
+  const price = (value: Decimal) => (value > 0n ? formatFixed(value, priceDecimals) : "–");
+  const lacksMargin =
+    account.user !== null && initialMargin > futures.wallet.free && ticket.form.kind !== "stop";
+  const rows: [textKey: TextKey, value: string, unit: string, name: string][] = [
+    ["maxFee", formatFixed(fee, 4), quote, "detail"],
+    ["realised", formatFixed(realisedPnl, 2), quote, "detail"],
+    [
+      lacksMargin ? "insufficientMargin" : "marginRequired",
+      formatFixed(initialMargin, 2),
+      quote,
+      lacksMargin ? "invalid" : "",
+    ],
+    [
+      "positionAfter",
+      formatFixed(position.amount, amountDecimals),
+      `${base} @ ${price(position.entryPrice)}`,
+      "",
+    ],
+    ["liquidationEstimate", price(liquidation), quote, "total"],
+  ];
+  return (
+    <dl id="preview">
+      {rows.map(([textKey, value, unit, name]) => (
+        <div class={name} key={textKey}>
+          <dt>{t(textKey)}</dt>
+          <dd>
+            {value} <span class="soft">{unit}</span>
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+export function Wallet({ instrument }: { instrument: Instrument }) {
+  const [text, setText] = useState("");
+  const amount = parseInput(text)?.value ?? 0n;
+  const transfer = (sign: bigint) => {
+    setText("");
+    void futures.transfer(instrument, sign * amount);
+  };
+  const { total, free } = futures.wallet;
+  const spot = account.balances.get(instrument.quote) ?? { free: 0n, locked: 0n };
+  return (
+    <div class="balances">
+      <div class="heads">
+        <span>{instrument.quote}</span>
+        <span>{t("available")}</span>
+        <span>{t("balance")}</span>
+      </div>
+      <div id="futures-wallet">
+        <span>{t("futuresWallet")}</span>
+        <span>{formatFixed(free, 2)}</span>
+        <span class="soft">{formatFixed(total, 2)}</span>
+      </div>
+      <div>
+        <span>{t("spot")}</span>
+        <span>{formatFixed(spot.free, 2)}</span>
+        <span class="soft">{formatFixed(spot.free + spot.locked, 2)}</span>
+      </div>
+      <p class="transfer">
+        <span class="small-field">
+          <label for="transfer">{t("transfer")}</label>
+          <input
+            id="transfer"
+            type="text"
+            inputmode="decimal"
+            value={text}
+            onInput={(event) => setText(event.currentTarget.value)}
+          />
+        </span>
+        {(["toFutures", "toSpot"] as const).map((textKey) => (
+          <button
+            type="button"
+            class="small"
+            id={textKey}
+            key={textKey}
+            disabled={!account.user || amount === 0n}
+            onClick={() => transfer(textKey === "toSpot" ? -1n : 1n)}
+          >
+            {t(textKey)}
+          </button>
+        ))}
+      </p>
+    </div>
+  );
+}
