@@ -364,8 +364,8 @@ bool MatchingEngine::HasAccount(AccountId account) const {
 
 // This may run while the engine moves into larger pools. It then reserves memory in the old ones,
 // which does no harm.
-bool MatchingEngine::TakeMemoryAhead() {
-  return lockstep::TakeMemoryAhead(needed_soon_, taken_ahead_);
+bool MatchingEngine::PrefaultMemory() {
+  return lockstep::PrefaultMemory(needed_soon_, taken_ahead_);
 }
 
 Status MatchingEngine::Audit() const { return impl_->Audit(); }

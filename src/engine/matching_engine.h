@@ -5,7 +5,7 @@
 // only when the log sets larger pools or lists the first perpetual contract.
 // Determinism: no clock, randomness, I/O, floating point, pointer order or unordered iteration. The
 // same entries give the same events, the same snapshot bytes and the same digest on every machine.
-// Threads: one at a time. WriteSnapshot may also run in a forked child, and TakeMemoryAhead on one
+// Threads: one at a time. WriteSnapshot may also run in a forked child, and PrefaultMemory on one
 // other thread.
 #pragma once
 
@@ -60,7 +60,7 @@ class MatchingEngine final : public StateMachine {
 
   // Prefaults part of the memory that the next million commands need. Returns false once all of
   // that memory is committed.
-  bool TakeMemoryAhead();
+  bool PrefaultMemory();
 
   // Walks the whole state and checks every invariant: conservation of each asset, locked balances
   // and price levels against the orders, and the digest against a recomputed one. A kCorruption
@@ -78,7 +78,7 @@ class MatchingEngine final : public StateMachine {
   const EngineLimits settings_;
   EventSink& sink_;
   std::unique_ptr<Impl> impl_;
-  const std::span<const std::byte> needed_soon_;  // the memory for TakeMemoryAhead
+  const std::span<const std::byte> needed_soon_;  // the memory for PrefaultMemory
   std::size_t taken_ahead_ = 0;
 };
 

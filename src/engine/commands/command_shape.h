@@ -75,7 +75,7 @@ constexpr std::uint32_t FirstRulesOf(std::uint16_t template_id) {
   if (IsListCommand(template_id)) {
     return kRulesOfLists;
   }
-  if (IsTermsCommand(template_id)) {
+  if (IsAccountProfileCommand(template_id)) {
     return kRulesOfAccountProfiles;
   }
   if (IsContractCommand(template_id)) {

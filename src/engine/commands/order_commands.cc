@@ -81,7 +81,7 @@ RejectReason MatchingEngine::Impl::NewOrder(std::span<const std::byte> command) 
   OrderRequest request = RequestFrom(codec);
   request.client_id = codec.getClientOrderIdAsStringView();
   if (request.HasTrigger() || codec.sbePosition() < command.size()) [[unlikely]] {
-    ReadTerms(TermsOf(command, 1), request);
+    ReadTerms(AttributesOf(command, 1), request);
     if (HasTerms(request)) {
       return NewExtended(codec.symbol(), request);
     }
@@ -364,7 +364,7 @@ RejectReason MatchingEngine::Impl::CancelReplace(std::span<const std::byte> comm
   const bool allow_failure = codec.modeRaw() == sbe::CancelReplaceMode::ALLOW_FAILURE;
   const std::string_view cancel_client_id = codec.getCancelClientOrderIdAsStringView();
   request.client_id = codec.getClientOrderIdAsStringView();
-  ReadTerms(TermsOf(command, 2), request);
+  ReadTerms(AttributesOf(command, 2), request);
   RejectReason reason = FindParties(codec.symbol(), cancel_id, true);
   if (reason == RejectReason::NONE) {
     reason = CheckOrder(symbols_[symbol_], request, false);

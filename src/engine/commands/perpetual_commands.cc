@@ -48,11 +48,11 @@ std::size_t CountRows(const Rows& rows, IsUsed&& is_used) {
 bool SetTiers(ContractSpec& terms, const TierRows& rows) {
   std::array<MarginTier, std::tuple_size_v<TierRows>> tiers{};
   const std::size_t count =
-      CountRows(rows, [](const TierRow& row) { return row.highest_leverage != 0; });
+      CountRows(rows, [](const TierRow& row) { return row.max_leverage != 0; });
   std::ranges::transform(std::span(rows).first(count), tiers.begin(), [](const TierRow& row) {
     return MarginTier{.floor = row.floor,
                       .deduction = 0,
-                      .highest_leverage = row.highest_leverage,
+                      .max_leverage = row.max_leverage,
                       .rate_ppm = row.maintenance_ppm};
   });
   return terms.SetTiers(std::span(tiers).first(count));
@@ -225,7 +225,7 @@ RejectReason MatchingEngine::Impl::Contracts::SetContract(std::span<const std::b
   terms.funding = {.hours = codec.fundingHours(),
                    .interest = codec.fundingInterest(),
                    .cap = codec.fundingCap(),
-                   .highest_leverage = terms.tiers.front().highest_leverage};
+                   .max_leverage = terms.tiers.front().max_leverage};
   ContractSpec futures{};
   futures.liquidation_ppm = codec.liquidationFeePpm();
   if (const RejectReason reason = CheckContract(symbol, terms, futures);
@@ -235,7 +235,7 @@ RejectReason MatchingEngine::Impl::Contracts::SetContract(std::span<const std::b
   const Feeds feeds = FeedsOf(terms.feeds);
   if (is_new) {
     const std::uint64_t fund = codec.fundAccount();
-    if (symbol.record.last_order_id != 0 || symbol.record.id > kHighestContractId ||
+    if (symbol.record.last_order_id != 0 || symbol.record.id > kMaxContractId ||
         codec.firstMark() <= 0 || codec.firstMark() > limits::kMaxAmount || fund == 0) {
       return RejectReason::INVALID_DEFINITION;
     }
@@ -469,7 +469,7 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::Contracts::QueryPositions(
        contract_account = state_.ContractAccountAt(contract_account).next) {
     for (std::uint32_t holding = 2 * contract_account;
          holding < 2 * contract_account + (owner.is_hedged ? 2 : 1); ++holding) {
-      const Holding& one = state_.PositionAt(holding);
+      const Position& one = state_.PositionAt(holding);
       const ContractAccount& at = state_.ContractAccountAt(contract_account);
       const FuturesContract& contract = state_.Contract(at.contract);
       const std::int64_t value = contract.terms.Value(one.lots, contract.mark);

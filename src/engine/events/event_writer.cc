@@ -203,7 +203,7 @@ std::size_t EventWriter::PutTerms(char* to, const Symbol& symbol, const Order& o
     const std::uint32_t contract_account =
         futures_ == nullptr ? 0 : futures_->FindContractAccount(order.account, order.symbol);
     if (contract_account != 0) {
-      for (const Holding& one : futures_->ContractAccountAt(contract_account).holdings) {
+      for (const Position& one : futures_->ContractAccountAt(contract_account).holdings) {
         terms.open_buys += one.open_buys;
         terms.open_sells += one.open_sells;
       }
@@ -528,7 +528,7 @@ void EventWriter::WritePricePosted(std::uint64_t symbol_sequence, std::uint64_t 
 }
 
 void EventWriter::WritePositionUpdate(std::uint64_t account, const Symbol* symbol,
-                                      const Holding& holding, const PositionInfo& info) {
+                                      const Position& holding, const PositionInfo& info) {
   auto event = Begin<sbe::HoldingUpdate>(account, symbol == nullptr ? 0 : symbol->record.id,
                                          symbol == nullptr ? 0 : symbol->record.sequence);
   FillReply(event, 0, info.is_response);
@@ -558,7 +558,7 @@ void EventWriter::WritePositionUpdate(std::uint64_t account, const Symbol* symbo
 }
 
 void EventWriter::WriteMarginCall(std::uint64_t account, const Symbol& symbol,
-                                  const Holding& holding, const CalledPosition& info) {
+                                  const Position& holding, const CalledPosition& info) {
   auto event = Begin<sbe::MarginCall>(account, symbol.record.id, symbol.record.sequence);
   FillReply(event, 0, false);
   event.wallet(info.wallet)
@@ -588,7 +588,7 @@ void EventWriter::WriteFuturesWalletRow(std::uint64_t account, const WalletInfo&
 }
 
 void EventWriter::WritePositionRow(std::uint64_t account, const Symbol& symbol,
-                                   const Holding& holding, const PositionAtMark& info) {
+                                   const Position& holding, const PositionAtMark& info) {
   auto event = Begin<sbe::HoldingRow>(account, symbol.record.id, symbol.record.sequence);
   FillReply(event, 0, true);
   event.quantity(holding.lots)

@@ -11,7 +11,7 @@ RejectReason MatchingEngine::Impl::ImportAhead(std::span<const std::byte> comman
   auto codec = Decode<sbe::ImportAhead>(command);
   const std::span<const std::byte> part = std::as_bytes(std::span(codec.part(), kSymbolPartBytes));
   const auto moved = PartAs<MigratedRequest>(part);
-  const bool is_history = KindOfPart(part) == MovedHistory::kKind;
+  const bool is_history = KindOfPart(part) == MigratedHistory::kKind;
   const bool is_request = KindOfPart(part) == MigratedRequest::kKind &&
                           (moved.request_id_high | moved.request_id_low) != 0;
   if (codec.symbol() == 0 || (!is_history && !is_request)) {
@@ -37,7 +37,7 @@ RejectReason MatchingEngine::Impl::ImportAhead(std::span<const std::byte> comman
 }
 
 RejectReason MatchingEngine::Impl::RememberMoved(const MigratedRequest& moved) {
-  if (!GoesWithSymbol(moved)) {
+  if (!MustMigrate(moved)) {
     return RejectReason::NONE;
   }
   const std::uint64_t prefix =
@@ -54,7 +54,7 @@ RejectReason MatchingEngine::Impl::RememberMoved(const MigratedRequest& moved) {
                           now_ns_);
   };
   const bool has_number =
-      moved.is_counted != 0 || counted_.IsAlive(counted_.Find(request), second_);
+      moved.is_sequenced != 0 || counted_.IsAlive(counted_.Find(request), second_);
   bool is_new = false;
   RequestOutcome* outcome = nullptr;
   if (const RequestTable::Found found = find(); found.result != nullptr) {
@@ -105,10 +105,10 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QuerySymbolRequests(std::int6
   constexpr std::uint64_t kOthers = std::uint64_t{1} << 63U;
   Answer response;
   const auto write = [&](std::uint64_t place, const SequencedRequests::Request& id,
-                         const RequestOutcome& outcome, bool is_counted) {
+                         const RequestOutcome& outcome, bool is_sequenced) {
     events_.WriteSymbolPart(place, BytesOfPart(MigratedRequest{
                                        .kind = MigratedRequest::kKind,
-                                       .is_counted = is_counted ? std::uint8_t{1} : std::uint8_t{0},
+                                       .is_sequenced = is_sequenced ? std::uint8_t{1} : std::uint8_t{0},
                                        .order_status = outcome.order_status,
                                        .cancel_reason = outcome.cancel_reason,
                                        .reason = outcome.reason,

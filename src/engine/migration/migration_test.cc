@@ -469,7 +469,7 @@ TEST_F(MigrationsTest, OrdersWithATriggerGoAlong) {
     return std::ranges::count_if(b_.sink().events, [](std::vector<std::byte>& event) {
       return ReadMessageHeader(event).template_id == sbe::ExecutionReport::sbeTemplateId() &&
              Decode<sbe::ExecutionReport>(event).execType() == sbe::ExecType::NEW &&
-             TermsOf(event, 2).working_ns != 0;
+             AttributesOf(event, 2).working_ns != 0;
     });
   };
   b_.Send<sbe::Tick>([](auto&) {});
@@ -639,7 +639,7 @@ TEST_F(MigrationsTest, PeggedOrdersAndMarketLegsGoAlong) {
   auto stop = last_report(4);
   ASSERT_TRUE(stop.has_value());
   EXPECT_EQ(stop->price(), 101);
-  EXPECT_EQ(TermsOf(*stop, 2).named_price, 90);
+  EXPECT_EQ(AttributesOf(*stop, 2).named_price, 90);
 }
 
 TEST_F(MigrationsTest, OnlyTheLastOneThatHasBegunMayCopy) {

@@ -81,7 +81,7 @@ MigratedSymbol MatchingEngine::Impl::MovedOf(const Symbol& symbol, std::uint8_t 
                        .last_price_ticks = record.last_price_ticks,
                        .history_hash = record.history_hash,
                        .copied = 0,
-                       .is_anew = 0,
+                       .is_full_copy = 0,
                        .reserved = {}};
   std::ranges::copy(record.name, moved.name);
   return moved;
@@ -114,7 +114,7 @@ MigratedOrder MatchingEngine::Impl::MovedOf(const Symbol& symbol, std::uint32_t 
                       .working_ns = std::max(trigger.working_ns, trigger.trailing_ns),
                       .stage = static_cast<std::uint8_t>(order.stage),
                       .is_listed = trigger.list != 0 ? std::uint8_t{1} : std::uint8_t{0},
-                      .has_rest = HasRest(slot) ? std::uint8_t{1} : std::uint8_t{0},
+                      .has_iceberg = HasRest(slot) ? std::uint8_t{1} : std::uint8_t{0},
                       .reserved = 0,
                       .trailing_delta = trigger.trailing_delta,
                       .extreme_ticks = trigger.extreme_ticks};

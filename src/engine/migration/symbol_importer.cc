@@ -147,7 +147,7 @@ RejectReason MatchingEngine::Impl::ImportSymbol(std::span<const std::byte> part,
     IndexSymbol(symbol_);
   } else {
     Symbol& symbol = symbols_[symbol_];
-    if (moved.is_anew != 0) {
+    if (moved.is_full_copy != 0) {
       RemoveOrders(symbol, UINT32_MAX, false);
     }
     digest_ -= RulesDigest(symbol) + CountersDigest(symbol);
@@ -198,7 +198,7 @@ bool MatchingEngine::Impl::IsValidMoved(const Symbol& symbol, const MigratedOrde
                                     moved.stage != static_cast<std::uint8_t>(Stage::kWaiting))) ||
       (moved.stage > static_cast<std::uint8_t>(Stage::kReleased) &&
        (moved.stage != static_cast<std::uint8_t>(Stage::kDeferred) || rules_ < kRulesOfAuctions)) ||
-      moved.is_listed > 1 || moved.has_rest > (rules_ >= kRulesOfIcebergs ? 1 : 0) ||
+      moved.is_listed > 1 || moved.has_iceberg > (rules_ >= kRulesOfIcebergs ? 1 : 0) ||
       (moved.is_listed != 0 && rules_ < kRulesOfLists) || (is_of_list && moved.is_listed == 0) ||
       (!has_trigger && !is_in_book && !is_of_list) || moved.time_in_force < kGoodTillCancel ||
       moved.time_in_force > kFillOrKill || (is_in_book && moved.time_in_force != kGoodTillCancel) ||
@@ -252,7 +252,7 @@ RejectReason MatchingEngine::Impl::ImportOrder(std::span<const std::byte> part) 
   const bool is_in_book = moved.stage == static_cast<std::uint8_t>(Stage::kBook);
   if (slot != 0 &&
       (!is_in_book || book_.orders[slot].stage != Stage::kBook || moved.is_listed != 0 ||
-       ListOf(slot) != 0 || moved.has_rest != 0 || HasRest(slot))) {
+       ListOf(slot) != 0 || moved.has_iceberg != 0 || HasRest(slot))) {
     RemoveQuietly(symbol, slot);
     slot = 0;
   }
@@ -394,7 +394,7 @@ std::uint32_t MatchingEngine::Impl::AddMoved(Symbol& symbol, std::uint32_t pair,
   std::ranges::copy(moved.client_id, order.client_id);
   SetAmounts(order, moved);
   const auto stage = static_cast<Stage>(moved.stage);
-  if (moved.type > kLimitMaker || moved.is_listed != 0 || moved.has_rest != 0) {
+  if (moved.type > kLimitMaker || moved.is_listed != 0 || moved.has_iceberg != 0) {
     const bool follows = moved.extreme_ticks != 0;
     AddTerms(slot, {.stop_ticks = moved.stop_ticks,
                     .working_ns = follows ? 0 : moved.working_ns,

@@ -366,7 +366,7 @@ void MatchingEngine::Impl::Contracts::ReportPosition(std::uint32_t account, std:
       contract_account == 0 ? 0 : state_.FindPosition(holder, symbol, side);
   engine_.events_.WritePositionUpdate(
       engine_.accounts_[account].id, symbol == 0 ? nullptr : &engine_.symbols_[symbol],
-      holding == 0 ? Holding{} : state_.PositionAt(holding),
+      holding == 0 ? Position{} : state_.PositionAt(holding),
       {.wallet = state_.Account(holder).wallet,
        .all_isolated = IsolatedMargins(state_, holder),
        .profit = change.profit,

@@ -254,7 +254,7 @@ void MatchingEngine::Impl::Contracts::Trade(const ForcedOrder& order, ForcedTrad
 void MatchingEngine::Impl::Contracts::CallMargin(const MarginGroup& scope) {
   ForEachPosition(state_, scope, [&](std::uint32_t holding) {
     const ContractAccount& contract_account = state_.ContractAccountOf(holding);
-    const Holding& one = state_.PositionAt(holding);
+    const Position& one = state_.PositionAt(holding);
     const FuturesContract& contract = state_.Contract(contract_account.contract);
     engine_.events_.WriteMarginCall(
         engine_.accounts_[scope.account].id, engine_.symbols_[contract_account.contract], one,

@@ -23,7 +23,7 @@ constexpr std::int64_t kFundLeverage = 5;
 constexpr std::int64_t kMaxRoundingUnits = 100;
 
 std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
-  const Holding& holding = state.PositionAt(state.PositionOfFund(contract));
+  const Position& holding = state.PositionAt(state.PositionOfFund(contract));
   const FuturesContract& terms_of = state.Contract(contract);
   std::int64_t deficit = -EquityOfFund(state, contract);
   if (state.Has(Safeguard::kAdlPrice)) {
@@ -44,7 +44,7 @@ std::int64_t CushionOf(const FuturesState& state, std::uint32_t contract) {
 
 // Any discount that came out of the fund's own money would be a price that an accomplice can collect.
 std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
-  const Holding& holding = state.PositionAt(state.PositionOfFund(contract));
+  const Position& holding = state.PositionAt(state.PositionOfFund(contract));
   const FuturesContract& terms_of = state.Contract(contract);
   if (!state.Has(Safeguard::kFundLimit)) {
     return BandLimit(terms_of, holding.lots < 0, kForcedBandPpm);
@@ -76,7 +76,7 @@ Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t
 }
 
 FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
-  const Holding& holding = state.PositionAt(state.PositionOfFund(contract));
+  const Position& holding = state.PositionAt(state.PositionOfFund(contract));
   const FuturesContract& terms_of = state.Contract(contract);
   if (holding.lots == 0 || terms_of.is_stale) {
     return {.filled = 0, .notional = 0, .deleveraged = 0, .kept = std::abs(holding.lots)};

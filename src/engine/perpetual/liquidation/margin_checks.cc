@@ -30,7 +30,7 @@ MarginStatus& MarginStatusOf(FuturesState& state, const MarginGroup& scope, std:
 
 bool MustWait(const FuturesState& state, const MarginGroupHealth& health) {
   return state.Has(Safeguard::kLiveLiquidation)
-             ? !health.IsHealthy() && health.frozen == health.holdings
+             ? !health.IsHealthy() && health.frozen == health.positions
              : health.frozen != 0;
 }
 

@@ -38,12 +38,12 @@ void Spread(Int128 amount, std::span<const std::int64_t> weights, Amounts& share
   }
 }
 
-Amounts SharesByMargin(std::span<const MarginGroupPosition> holdings,
+Amounts SharesByMargin(std::span<const MarginGroupPosition> positions,
                        const MarginGroupHealth& health) {
   Amounts shares{};
   std::int64_t left = health.equity;
-  for (std::size_t i = 0; i < holdings.size(); ++i) {
-    shares[i] = i + 1 == holdings.size() ? left : ShareOf(health, holdings[i].maintenance);
+  for (std::size_t i = 0; i < positions.size(); ++i) {
+    shares[i] = i + 1 == positions.size() ? left : ShareOf(health, positions[i].maintenance);
     left -= shares[i];
   }
   return shares;
@@ -51,30 +51,30 @@ Amounts SharesByMargin(std::span<const MarginGroupPosition> holdings,
 
 // Each holding has its own gain or loss since the settled marks. The equity that the scope had at those
 // marks covers the losses first.
-Amounts SettledShares(const FuturesState& state, std::span<const MarginGroupPosition> holdings,
+Amounts SettledShares(const FuturesState& state, std::span<const MarginGroupPosition> positions,
                       const MarginGroupHealth& health) {
   Amounts shares{};
   Amounts losses{};
   Amounts margins{};
   Int128 before = health.equity;
   Int128 lost = 0;
-  for (std::size_t i = 0; i < holdings.size(); ++i) {
-    const std::uint32_t holding = holdings[i].holding;
+  for (std::size_t i = 0; i < positions.size(); ++i) {
+    const std::uint32_t holding = positions[i].holding;
     shares[i] = GainOf(state.Contract(state.ContractAccountOf(holding).contract),
                        state.PositionAt(holding));
     losses[i] = std::max<std::int64_t>(0, -shares[i]);
-    margins[i] = std::max<std::int64_t>(1, holdings[i].maintenance);
+    margins[i] = std::max<std::int64_t>(1, positions[i].maintenance);
     before -= shares[i];
     lost += losses[i];
   }
   if (before < 0) {
     shares = {};
-    Spread(health.equity, std::span(margins).first(holdings.size()), shares);
+    Spread(health.equity, std::span(margins).first(positions.size()), shares);
     return shares;
   }
   const Int128 cover = std::min(before, lost);
-  Spread(cover, std::span(losses).first(holdings.size()), shares);
-  Spread(before - cover, std::span(margins).first(holdings.size()), shares);
+  Spread(cover, std::span(losses).first(positions.size()), shares);
+  Spread(before - cover, std::span(margins).first(positions.size()), shares);
   return shares;
 }
 
@@ -82,16 +82,16 @@ Amounts SettledShares(const FuturesState& state, std::span<const MarginGroupPosi
 
 SortedPositions::SortedPositions(const FuturesState& state, const MarginGroup& scope) {
   ForEachPosition(state, scope, [&](std::uint32_t holding) {
-    const Holding& one = state.PositionAt(holding);
+    const Position& one = state.PositionAt(holding);
     const FuturesContract& contract = state.Contract(state.ContractAccountOf(holding).contract);
-    LOCKSTEP_ASSERT(count_ < holdings_.size());
-    holdings_[count_++] = {
+    LOCKSTEP_ASSERT(count_ < positions_.size());
+    positions_[count_++] = {
         .holding = holding,
         .stays = contract.is_stale && state.Has(Safeguard::kLiveLiquidation),
         .maintenance = contract.terms.Maintenance(contract.terms.Value(one.lots, contract.mark)),
         .number = one.number};
   });
-  std::ranges::sort(std::span(holdings_).first(count_), {}, [](const MarginGroupPosition& one) {
+  std::ranges::sort(std::span(positions_).first(count_), {}, [](const MarginGroupPosition& one) {
     return std::tuple(one.stays, -one.maintenance, one.number);
   });
 }
@@ -114,12 +114,12 @@ std::int64_t WorthOf(const FuturesContract& contract, std::int64_t lots, std::in
 void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& scope,
               const MarginGroupHealth& health) {
   const SortedPositions sorted(state, scope);
-  const std::span<const MarginGroupPosition> holdings = sorted.all();
+  const std::span<const MarginGroupPosition> positions = sorted.all();
   const Amounts shares = state.Has(Safeguard::kSettledShares)
-                             ? SettledShares(state, holdings, health)
-                             : SharesByMargin(holdings, health);
-  for (std::size_t i = 0; i < holdings.size() && !holdings[i].stays; ++i) {
-    const std::uint32_t holding = holdings[i].holding;
+                             ? SettledShares(state, positions, health)
+                             : SharesByMargin(positions, health);
+  for (std::size_t i = 0; i < positions.size() && !positions[i].stays; ++i) {
+    const std::uint32_t holding = positions[i].holding;
     const std::int64_t lots = state.PositionAt(holding).lots;
     const FuturesContract& contract = state.Contract(state.ContractAccountOf(holding).contract);
     CloseAgainstFund(state, host, holding,

@@ -29,11 +29,11 @@ class SortedPositions {
  public:
   SortedPositions(const FuturesState& state, const MarginGroup& scope);
   [[nodiscard]] std::span<const MarginGroupPosition> all() const {
-    return std::span(holdings_).first(count_);
+    return std::span(positions_).first(count_);
   }
 
  private:
-  std::array<MarginGroupPosition, FuturesState::kMaxPositions> holdings_;
+  std::array<MarginGroupPosition, FuturesState::kMaxPositions> positions_;
   std::size_t count_ = 0;
 };
 

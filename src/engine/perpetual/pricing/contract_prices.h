@@ -83,7 +83,7 @@ class ContractPrices {
     return now_ns / kPremiumSampleNs != sampled_slot_;
   }
   // For ImpactPrice.
-  [[nodiscard]] std::int64_t impact_leverage() const { return funding_.terms().highest_leverage; }
+  [[nodiscard]] std::int64_t impact_leverage() const { return funding_.terms().max_leverage; }
 
   // Calculates index and mark. If it returns a funding, the engine must book it by mark().
   // Requires that time has not gone back.

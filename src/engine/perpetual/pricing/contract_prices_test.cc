@@ -20,7 +20,7 @@ constexpr std::array<FeedTerms, 3> kFeeds = {{{.feed = 1, .weight = 1, .is_own_m
                                               {.feed = 2, .weight = 1, .is_own_market = false},
                                               {.feed = 3, .weight = 1, .is_own_market = true}}};
 constexpr FundingTerms kTerms = {
-    .hours = 8, .interest = 10'000, .cap = 300'000, .highest_leverage = 125};
+    .hours = 8, .interest = 10'000, .cap = 300'000, .max_leverage = 125};
 
 // A contract whose feeds all say the same, and whose book is `basis` above them.
 class Contract {

@@ -28,13 +28,13 @@ static_assert(kMaxPremium <= INT64_MAX / (kHoursADay * kHourNs / kPremiumSampleN
 
 bool FundingTerms::IsValid() const {
   return hours >= 1 && hours <= kHoursADay && kHoursADay % hours == 0 && cap >= 0 &&
-         cap <= kMaxFundingRate && interest >= -cap && interest <= cap && highest_leverage >= 1 &&
-         highest_leverage <= kMaxLeverage;
+         cap <= kMaxFundingRate && interest >= -cap && interest <= cap && max_leverage >= 1 &&
+         max_leverage <= kMaxLeverage;
 }
 
-ImpactPrice::ImpactPrice(std::int64_t highest_leverage, int price_scale, int quantity_scale)
+ImpactPrice::ImpactPrice(std::int64_t max_leverage, int price_scale, int quantity_scale)
     : units_per_tick_(PowerOfTen(kPriceDecimals - price_scale)),
-      wanted_(kImpactNotional * highest_leverage * PowerOfTen(price_scale + quantity_scale)),
+      wanted_(kImpactNotional * max_leverage * PowerOfTen(price_scale + quantity_scale)),
       left_(wanted_) {
   LOCKSTEP_ASSERT(price_scale >= 0 && quantity_scale >= 0 &&
                   price_scale + quantity_scale <= kPriceDecimals);

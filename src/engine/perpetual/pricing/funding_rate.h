@@ -25,7 +25,7 @@ struct FundingTerms {
   std::int64_t hours;             // between two fundings, from 00:00 UTC on; divides 24
   std::int64_t interest;          // what the rate is while the premium is small
   std::int64_t cap;               // the largest rate, of either sign
-  std::int64_t highest_leverage;  // of the contract's tiers; says how deep the book counts
+  std::int64_t max_leverage;  // of the contract's tiers; says how deep the book counts
 
   [[nodiscard]] bool IsValid() const;
   friend bool operator==(const FundingTerms&, const FundingTerms&) = default;
@@ -36,7 +36,7 @@ struct FundingTerms {
 class ImpactPrice {
  public:
   // Requires price_scale + quantity_scale <= 8 and a highest leverage as in valid FundingTerms.
-  ImpactPrice(std::int64_t highest_leverage, int price_scale, int quantity_scale);
+  ImpactPrice(std::int64_t max_leverage, int price_scale, int quantity_scale);
 
   // True: no more levels are needed. Requires price_ticks > 0 and lots > 0.
   bool Add(std::int64_t price_ticks, std::int64_t lots);

@@ -15,7 +15,7 @@ namespace {
 constexpr std::int64_t kHour = 3'600 * kNsPerSecond;
 constexpr std::int64_t kMidnight = 20'000 * 24 * kHour;
 constexpr FundingTerms kTerms = {
-    .hours = 8, .interest = 10'000, .cap = 300'000, .highest_leverage = 125};
+    .hours = 8, .interest = 10'000, .cap = 300'000, .max_leverage = 125};
 
 FundingTerms Every(std::int64_t hours) {
   FundingTerms terms = kTerms;
@@ -116,7 +116,7 @@ TEST(FundingRate, KnowsValidTerms) {
   EXPECT_FALSE(with([](FundingTerms& terms) { terms.cap = -1; }));
   EXPECT_FALSE(with([](FundingTerms& terms) { terms.cap = kMaxFundingRate + 1; }));
   EXPECT_FALSE(with([](FundingTerms& terms) { terms.interest = terms.cap + 1; }));
-  EXPECT_FALSE(with([](FundingTerms& terms) { terms.highest_leverage = 0; }));
+  EXPECT_FALSE(with([](FundingTerms& terms) { terms.max_leverage = 0; }));
 }
 
 // ---- the period ----

@@ -176,7 +176,7 @@ TEST(RecordedMarks, AContractFollowsTheRecordedMarket) {
                                                 {.feed = 2, .weight = 1, .is_own_market = false},
                                                 {.feed = 3, .weight = 1, .is_own_market = false}}};
   ContractPrices prices{};
-  prices.Open(kFeeds, {.hours = 8, .interest = 10'000, .cap = 300'000, .highest_leverage = 125},
+  prices.Open(kFeeds, {.hours = 8, .interest = 10'000, .cap = 300'000, .max_leverage = 125},
               seconds.front().time_ns);
   Distances distances;
   std::vector<std::int64_t> fundings;

@@ -72,7 +72,7 @@ void CheckFundingRate(const rapidjson::Value& given, const rapidjson::Value& exp
   const FundingTerms terms = {.hours = given["hours"].GetInt64(),
                               .interest = given["interest"].GetInt64(),
                               .cap = given["cap"].GetInt64(),
-                              .highest_leverage = 125};
+                              .max_leverage = 125};
   EXPECT_EQ(FundingRateOf(sum, given["samples"].Size(), terms, terms.hours),
             expect["rate"].GetInt64());
 }

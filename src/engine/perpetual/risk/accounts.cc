@@ -19,7 +19,7 @@ namespace {
 FuturesRefusal WhatIsOpen(const ContractAccount& contract_account) {
   bool has_orders = false;
   bool has_position = false;
-  for (const Holding& holding : contract_account.holdings) {
+  for (const Position& holding : contract_account.positions) {
     has_orders = has_orders || holding.open_buys != 0 || holding.open_sells != 0;
     has_position = has_position || holding.lots != 0;
   }
@@ -65,10 +65,10 @@ FuturesRefusal SetLeverage(FuturesState& state, std::uint32_t account, std::uint
   if (known != 0) {
     const ContractAccount& contract_account = state.ContractAccountAt(known);
     Int128 rise = 0;
-    for (const Holding& one : contract_account.holdings) {
+    for (const Position& one : contract_account.positions) {
       const std::int64_t value = terms_of.terms.Value(one.lots, terms_of.mark);
       const std::int64_t notional = InitialMargin(value, one.open_buys, one.open_sells, 1);
-      if (terms_of.terms.TierOf(notional).highest_leverage < leverage) {
+      if (terms_of.terms.TierOf(notional).max_leverage < leverage) {
         return FuturesRefusal::kTooLarge;
       }
       if (contract_account.is_isolated && one.lots != 0 && leverage < old) {
@@ -134,7 +134,7 @@ FuturesRefusal MoveMargin(FuturesState& state, std::uint32_t account, std::uint3
       state.PositionAt(holding).lots == 0) {
     return FuturesRefusal::kNoPosition;
   }
-  const Holding& one = state.PositionAt(holding);
+  const Position& one = state.PositionAt(holding);
   const FuturesContract& terms_of = state.Contract(contract);
   const std::int64_t most = amount > 0
                                 ? std::min(Available(state, account), state.Account(account).wallet)

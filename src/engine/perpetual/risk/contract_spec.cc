@@ -19,12 +19,12 @@ bool AreInOrder(std::span<const MarginTier> tiers) {
   }
   for (std::size_t i = 0; i < tiers.size(); ++i) {
     const MarginTier& tier = tiers[i];
-    if (tier.highest_leverage < 1 || tier.rate_ppm < 1 || tier.rate_ppm > limits::kPpm ||
+    if (tier.max_leverage < 1 || tier.rate_ppm < 1 || tier.rate_ppm > limits::kPpm ||
         tier.floor > limits::kMaxAmount) {
       return false;
     }
     if (i > 0 && (tier.floor <= tiers[i - 1].floor || tier.rate_ppm <= tiers[i - 1].rate_ppm ||
-                  tier.highest_leverage >= tiers[i - 1].highest_leverage)) {
+                  tier.max_leverage >= tiers[i - 1].max_leverage)) {
       return false;
     }
   }

@@ -21,7 +21,7 @@ namespace lockstep {
 struct MarginTier {
   std::int64_t floor;
   std::int64_t deduction;  // calculated by SetTiers
-  std::int32_t highest_leverage;
+  std::int32_t max_leverage;
   std::int32_t rate_ppm;
 };
 
@@ -59,7 +59,7 @@ struct ContractSpec {
   [[nodiscard]] const MarginTier& TierOf(std::int64_t notional) const;
   // The margin below which a holding of this value, of either sign, is liquidated.
   [[nodiscard]] std::int64_t Maintenance(std::int64_t value) const;
-  [[nodiscard]] std::int32_t HighestLeverage() const { return tiers[0].highest_leverage; }
+  [[nodiscard]] std::int32_t HighestLeverage() const { return tiers[0].max_leverage; }
   [[nodiscard]] std::int32_t HighestRatePpm() const { return tiers[tier_count - 1].rate_ppm; }
 };
 

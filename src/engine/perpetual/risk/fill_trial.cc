@@ -22,7 +22,7 @@ std::size_t PlaceOf(HoldingSide side) { return side == HoldingSide::kShort ? 1 :
 
 class FillTrial::Books {
  public:
-  Books(FillTrial& trial, HoldingSide side) : trial_(trial), one_(trial.holdings_[PlaceOf(side)]) {}
+  Books(FillTrial& trial, HoldingSide side) : trial_(trial), one_(trial.positions_[PlaceOf(side)]) {}
 
   [[nodiscard]] std::int64_t lots() const { return one_.lots; }
   [[nodiscard]] std::int64_t cost() const { return one_.cost; }
@@ -44,7 +44,7 @@ class FillTrial::Books {
 };
 
 FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint32_t contract)
-    : holdings_{},
+    : positions_{},
       wallet_(state.Account(account).wallet),
       elsewhere_(HealthElsewhere(state, account, contract)),
       leverage_(state.LeverageOf(account, contract)),
@@ -54,10 +54,10 @@ FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint
   if (const std::uint32_t slot = state.FindContractAccount(account, contract); slot != 0) {
     const ContractAccount& contract_account = state.ContractAccountAt(slot);
     is_isolated_ = contract_account.is_isolated;
-    for (std::size_t i = 0; i < holdings_.size(); ++i) {
-      const Holding& one = contract_account.holdings[i];
-      holdings_[i] = {.lots = one.lots, .cost = one.cost, .isolated = one.isolated};
-      (is_isolated_ ? holdings_[i].isolated : wallet_) -= FundingDue(terms_of, one);
+    for (std::size_t i = 0; i < positions_.size(); ++i) {
+      const Position& one = contract_account.positions[i];
+      positions_[i] = {.lots = one.lots, .cost = one.cost, .isolated = one.isolated};
+      (is_isolated_ ? positions_[i].isolated : wallet_) -= FundingDue(terms_of, one);
     }
   }
 }
@@ -67,7 +67,7 @@ struct FillTrial::Sums {
   Int128 equity = 0;
   Int128 maintenance = 0;
   Int128 frozen_margin = 0;
-  std::uint32_t holdings = 0;
+  std::uint32_t positions = 0;
 };
 
 void FillTrial::Add(const FuturesContract& contract, const Copy& one, Sums& sums) const {
@@ -77,13 +77,13 @@ void FillTrial::Add(const FuturesContract& contract, const Copy& one, Sums& sums
     sums.equity += Int128{value} - one.cost;
     sums.maintenance += contract.terms.Maintenance(value);
     sums.frozen_margin += FrozenMargin(safeguards_, contract, value);
-    ++sums.holdings;
+    ++sums.positions;
   }
 }
 
 bool FillTrial::IsEnough(const Sums& sums, bool opens) const {
   const Int128 frozen_margin = opens ? sums.frozen_margin : 0;
-  if (sums.holdings == 0 || (!safeguards_.Has(Safeguard::kHealthy) && frozen_margin == 0)) {
+  if (sums.positions == 0 || (!safeguards_.Has(Safeguard::kHealthy) && frozen_margin == 0)) {
     return sums.equity >= 0;
   }
   return sums.equity > sums.maintenance + frozen_margin;
@@ -103,12 +103,12 @@ bool FillTrial::Bears(const FuturesContract& contract, const Fill& fill) {
   if (after.Book(fill).overdraws && safeguards_.Has(Safeguard::kIsolation)) {
     return false;
   }
-  const Copy& changed = after.holdings_[PlaceOf(fill.side)];
+  const Copy& changed = after.positions_[PlaceOf(fill.side)];
   const bool opens = fill.lots > 0 ? changed.lots > 0 : changed.lots < 0;
   Sums cross{.equity = Int128{after.wallet_} + elsewhere_.equity,
              .maintenance = elsewhere_.maintenance,
              .frozen_margin = elsewhere_.frozen_margin,
-             .holdings = elsewhere_.holdings};
+             .positions = elsewhere_.positions};
   if (is_isolated_) {
     Sums isolated;
     Add(contract, changed, isolated);
@@ -116,7 +116,7 @@ bool FillTrial::Bears(const FuturesContract& contract, const Fill& fill) {
       return false;
     }
   } else {
-    for (const Copy& one : after.holdings_) {
+    for (const Copy& one : after.positions_) {
       Add(contract, one, cross);
     }
     if (!IsEnough(cross, opens)) {
@@ -128,7 +128,7 @@ bool FillTrial::Bears(const FuturesContract& contract, const Fill& fill) {
 }
 
 std::int64_t FillTrial::Reducible(HoldingSide side, bool is_buy) const {
-  const std::int64_t held = holdings_[PlaceOf(side)].lots;
+  const std::int64_t held = positions_[PlaceOf(side)].lots;
   return std::max<std::int64_t>(0, is_buy ? -held : held);
 }
 

@@ -55,7 +55,7 @@ class FillTrial {
   // `opens`: the fill has opened lots.
   [[nodiscard]] bool IsEnough(const Sums& sums, bool opens) const;
 
-  std::array<Copy, 2> holdings_;
+  std::array<Copy, 2> positions_;
   std::int64_t wallet_;
   MarginGroupHealth elsewhere_;  // of the cross holdings in other contracts
   std::int32_t leverage_;

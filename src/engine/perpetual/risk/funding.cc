@@ -18,7 +18,7 @@ constexpr std::int64_t kRateUnit = 100'000'000;
 
 }  // namespace
 
-std::int64_t FundingDue(const FuturesContract& contract, const Holding& holding) {
+std::int64_t FundingDue(const FuturesContract& contract, const Position& holding) {
   if (holding.funding_index == contract.funding_index) {
     return 0;
   }
@@ -29,7 +29,7 @@ std::int64_t FundingDue(const FuturesContract& contract, const Holding& holding)
 std::int64_t SettleFunding(FuturesState& state, std::uint32_t holding) {
   const ContractAccount& contract_account = state.ContractAccountOf(holding);
   const FuturesContract& contract = state.Contract(contract_account.contract);
-  Holding& one = state.PositionAt(holding);
+  Position& one = state.PositionAt(holding);
   const std::int64_t due = FundingDue(contract, one);
   one.funding_index = contract.funding_index;
   if (due == 0) {

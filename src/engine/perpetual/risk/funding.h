@@ -18,7 +18,7 @@
 namespace lockstep {
 
 // What the holding owes; below 0: it receives.
-[[nodiscard]] std::int64_t FundingDue(const FuturesContract& contract, const Holding& holding);
+[[nodiscard]] std::int64_t FundingDue(const FuturesContract& contract, const Position& holding);
 
 // Books what the holding owes, and returns it.
 std::int64_t SettleFunding(FuturesState& state, std::uint32_t holding);

@@ -18,7 +18,7 @@ namespace {
 
 using testing_futures::FuturesMarket;
 using testing_futures::kUsdt;
-using testing_futures::SmallTerms;
+using testing_futures::SmallContractSpec;
 
 constexpr std::uint32_t kAnn = 1;
 constexpr std::uint32_t kBob = 2;  // always has enough
@@ -28,7 +28,7 @@ constexpr std::uint32_t kManyContracts = 130;
 class FuturesRules : public testing::Test {
  protected:
   FuturesRules() : market_({.accounts = 5, .contracts = kManyContracts, .contract_accounts = 300}) {
-    market_.Open(kBtc, SmallTerms(), 60'000 * kUsdt);
+    market_.Open(kBtc, SmallContractSpec(), 60'000 * kUsdt);
     Deposit(state_, kBob, 1'000'000 * kUsdt);
   }
 
@@ -60,7 +60,7 @@ class FuturesRules : public testing::Test {
     while (!CheckMargins(state_, market_)) {
     }
   }
-  const Holding& Held(std::uint32_t account, HoldingSide side = HoldingSide::kBoth) const {
+  const Position& Held(std::uint32_t account, HoldingSide side = HoldingSide::kBoth) const {
     return state_.PositionAt(state_.FindPosition(account, kBtc, side));
   }
   std::int64_t Wallet(std::uint32_t account) const { return state_.Account(account).wallet; }
@@ -179,7 +179,7 @@ TEST_F(FuturesRules, HedgeModeHasTwoHoldings) {
 
 TEST_F(FuturesRules, AnAccountHasALimitedNumberOfHoldings) {
   for (std::uint32_t contract = 2; contract <= kManyContracts; ++contract) {
-    market_.Open(contract, SmallTerms(), 10 * kUsdt);
+    market_.Open(contract, SmallContractSpec(), 10 * kUsdt);
   }
   for (std::uint32_t contract = 1; contract <= FuturesState::kMaxPositions; ++contract) {
     ASSERT_EQ(SetLeverage(state_, kAnn, contract, 7), FuturesRefusal::kNone);
@@ -259,9 +259,9 @@ TEST_F(FuturesRules, NewTermsAreAppliedToAllHoldings) {
   Deposit(state_, kAnn, 400 * kUsdt);
   Buy(100, 60'000);
   OnSecond(58'000);  // equity 197, margin 23.2
-  ContractSpec terms = SmallTerms();
+  ContractSpec terms = SmallContractSpec();
   const MarginTier tiers[] = {
-      {.floor = 0, .deduction = 0, .highest_leverage = 20, .rate_ppm = 40'000}};
+      {.floor = 0, .deduction = 0, .max_leverage = 20, .rate_ppm = 40'000}};
   ASSERT_TRUE(terms.SetTiers(tiers));
   ChangeTerms(state_, kBtc, terms);  // margin 232
   market_.books[kBtc] = {{.price_ticks = 5'800'000, .lots = 1'000, .maker = kBob}};

@@ -35,7 +35,7 @@ CrossMargin CrossMarginOf(const FuturesState& state, std::uint32_t account) {
     const ContractAccount& contract_account = state.ContractAccountAt(slot);
     const FuturesContract& contract = state.Contract(contract_account.contract);
     for (std::uint32_t holding = 2 * slot; holding < 2 * slot + 2; ++holding) {
-      const Holding& one = state.PositionAt(holding);
+      const Position& one = state.PositionAt(holding);
       if (one.lots == 0 && one.open_buys == 0 && one.open_sells == 0) {
         continue;
       }
@@ -55,24 +55,24 @@ MarginGroupHealth SumHealth(const FuturesState& state, const MarginGroup& scope,
                             std::uint32_t left_out) {
   Int128 maintenance = 0;
   Int128 frozen_margin = 0;
-  std::uint32_t holdings = 0;
+  std::uint32_t positions = 0;
   std::uint32_t frozen = 0;
   ForEachPosition(state, scope, [&](std::uint32_t holding) {
     if (state.ContractAccountOf(holding).contract == left_out) {
       return;
     }
-    const Holding& one = state.PositionAt(holding);
+    const Position& one = state.PositionAt(holding);
     const FuturesContract& contract = state.Contract(state.ContractAccountOf(holding).contract);
     const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
     equity += Int128{value} - one.cost + one.isolated - FundingDue(contract, one);
     maintenance += contract.terms.Maintenance(value);
     frozen_margin += FrozenMargin(state.safeguards(), contract, value);
-    ++holdings;
+    ++positions;
     frozen += contract.is_stale ? 1U : 0U;
   });
   return {.equity = ToAmount(equity),
           .maintenance = ToAmount(maintenance),
-          .holdings = holdings,
+          .positions = positions,
           .frozen = frozen,
           .frozen_margin = ToAmount(frozen_margin)};
 }
@@ -83,7 +83,7 @@ class LiquidationSearch {
  public:
   explicit LiquidationSearch(const FuturesContract& contract) : contract_(contract) {}
 
-  void Add(const Holding& holding) { own_[count_++] = &holding; }
+  void Add(const Position& holding) { own_[count_++] = &holding; }
 
   // `rest` is equity less maintenance margin of the scope if the holdings were worth 0 and needed no
   // margin.
@@ -129,18 +129,18 @@ class LiquidationSearch {
   }
 
   const FuturesContract& contract_;
-  std::array<const Holding*, 2> own_{};
+  std::array<const Position*, 2> own_{};
   std::size_t count_ = 0;
   std::int64_t nearest_ = 0;
 };
 
 }  // namespace
 
-std::int64_t ProfitOf(const FuturesContract& contract, const Holding& holding) {
+std::int64_t ProfitOf(const FuturesContract& contract, const Position& holding) {
   return contract.terms.Value(holding.lots, contract.mark) - holding.cost;
 }
 
-std::int64_t GainOf(const FuturesContract& contract, const Holding& holding) {
+std::int64_t GainOf(const FuturesContract& contract, const Position& holding) {
   return contract.terms.Value(holding.lots, contract.mark) -
          contract.terms.Value(holding.lots, contract.settled_mark);
 }
@@ -157,7 +157,7 @@ MarginGroupHealth HealthElsewhere(const FuturesState& state, std::uint32_t accou
 
 std::int64_t SpareEquity(const FuturesState& state, const MarginGroup& scope) {
   const MarginGroupHealth health = HealthOf(state, scope);
-  if (health.holdings == 0 || (!state.Has(Safeguard::kHealthy) && health.frozen_margin == 0)) {
+  if (health.positions == 0 || (!state.Has(Safeguard::kHealthy) && health.frozen_margin == 0)) {
     return limits::kMaxAmount;
   }
   return ToAmount(Int128{health.equity} - health.maintenance - health.frozen_margin - 1);
@@ -167,15 +167,15 @@ std::int64_t OrderAllowance(const FuturesState& state, std::uint32_t account) {
   constexpr std::int64_t kOrdersOfPosition = 4;
   constexpr std::int64_t kMoneyOfOrder = 100'000'000;  // one whole unit
   std::int64_t money = state.Account(account).wallet;
-  std::int64_t holdings = 0;
+  std::int64_t positions = 0;
   for (std::uint32_t contract_account = state.Account(account).first_contract_account;
        contract_account != 0; contract_account = state.ContractAccountAt(contract_account).next) {
-    for (const Holding& holding : state.ContractAccountAt(contract_account).holdings) {
+    for (const Position& holding : state.ContractAccountAt(contract_account).positions) {
       money += holding.isolated;
-      holdings += holding.lots != 0 ? 1 : 0;
+      positions += holding.lots != 0 ? 1 : 0;
     }
   }
-  return kOrdersOfPosition * holdings + std::max<std::int64_t>(0, money) / kMoneyOfOrder;
+  return kOrdersOfPosition * positions + std::max<std::int64_t>(0, money) / kMoneyOfOrder;
 }
 
 std::int64_t InitialMargin(std::int64_t value, std::int64_t buys, std::int64_t sells,
@@ -193,7 +193,7 @@ std::int64_t PositionMargin(const FuturesState& state, std::uint32_t holding) {
 
 std::int64_t OrderMargin(const FuturesState& state, std::uint32_t holding) {
   const ContractAccount& contract_account = state.ContractAccountOf(holding);
-  const Holding& one = state.PositionAt(holding);
+  const Position& one = state.PositionAt(holding);
   const FuturesContract& contract = state.Contract(contract_account.contract);
   if (one.open_buys == 0 && one.open_sells == 0) {
     return 0;
@@ -207,7 +207,7 @@ std::int64_t IsolatedMargins(const FuturesState& state, std::uint32_t account) {
   std::int64_t sum = 0;
   for (std::uint32_t contract_account = state.Account(account).first_contract_account;
        contract_account != 0; contract_account = state.ContractAccountAt(contract_account).next) {
-    for (const Holding& holding : state.ContractAccountAt(contract_account).holdings) {
+    for (const Position& holding : state.ContractAccountAt(contract_account).positions) {
       sum += holding.isolated;
     }
   }
@@ -236,7 +236,7 @@ std::int64_t LiquidationPrice(const FuturesState& state, std::uint32_t holding) 
   LiquidationSearch search(contract);
   ForEachPosition(state, scope, [&](std::uint32_t other) {
     if (state.ContractAccountOf(other).contract == own) {
-      const Holding& one = state.PositionAt(other);
+      const Position& one = state.PositionAt(other);
       rest += Int128{contract.terms.Maintenance(contract.terms.Value(one.lots, contract.mark))} -
               contract.terms.Value(one.lots, contract.mark);
       search.Add(one);

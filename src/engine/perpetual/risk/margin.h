@@ -16,11 +16,11 @@ namespace lockstep {
 struct MarginGroupHealth {
   std::int64_t equity;       // its money and the profit of its holdings
   std::int64_t maintenance;  // 0 without holdings
-  std::uint32_t holdings;
+  std::uint32_t positions;
   std::uint32_t frozen = 0;        // how many of them are in a contract whose index is stale
   std::int64_t frozen_margin = 0;  // what those need besides, before the scope may take more risk
 
-  [[nodiscard]] bool IsHealthy() const { return holdings == 0 || equity > maintenance; }
+  [[nodiscard]] bool IsHealthy() const { return positions == 0 || equity > maintenance; }
 };
 [[nodiscard]] MarginGroupHealth HealthOf(const FuturesState& state, const MarginGroup& scope);
 // What the account's cross holdings in all other contracts add to the health of its cross scope.
@@ -62,10 +62,10 @@ void ForEachPosition(const FuturesState& state, const MarginGroup& scope, Visit&
 }
 
 // Profit that is not realised.
-[[nodiscard]] std::int64_t ProfitOf(const FuturesContract& contract, const Holding& holding);
+[[nodiscard]] std::int64_t ProfitOf(const FuturesContract& contract, const Position& holding);
 
 // What the holding has gained since the settled mark; below 0: lost.
-[[nodiscard]] std::int64_t GainOf(const FuturesContract& contract, const Holding& holding);
+[[nodiscard]] std::int64_t GainOf(const FuturesContract& contract, const Position& holding);
 
 // The initial margin of a holding and of the orders that may open or increase it:
 // max(|value + buys|, |value - sells|) / leverage.

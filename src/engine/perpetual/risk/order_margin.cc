@@ -31,7 +31,7 @@ bool IsInLiquidation(const FuturesState& state, const FuturesOrder& order, std::
 FuturesRefusal CheckMargin(const FuturesState& state, const FuturesOrder& order,
                            std::uint32_t holding) {
   const FuturesContract& contract = state.Contract(order.contract);
-  const Holding& one = holding != 0 ? state.PositionAt(holding) : Holding{};
+  const Position& one = holding != 0 ? state.PositionAt(holding) : Position{};
   const std::int32_t leverage = state.LeverageOf(order.account, order.contract);
   const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
   const std::int64_t sign = order.is_buy ? 1 : -1;
@@ -47,7 +47,7 @@ FuturesRefusal CheckMargin(const FuturesState& state, const FuturesOrder& order,
   if (rise <= 0) {
     return FuturesRefusal::kNone;
   }
-  if (contract.terms.TierOf(std::abs(ToAmount(reached))).highest_leverage < leverage) {
+  if (contract.terms.TierOf(std::abs(ToAmount(reached))).max_leverage < leverage) {
     return FuturesRefusal::kTooLarge;
   }
   const std::int64_t at_mark = contract.terms.Value(order.lots, contract.mark);
@@ -102,8 +102,8 @@ FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order) 
 
 void ChangeOpenOrders(FuturesState& state, const FuturesOrder& order, std::int64_t notional) {
   const std::uint32_t contract_account = state.OpenContractAccount(order.account, order.contract);
-  Holding& one =
-      state.ContractAccountAt(contract_account).holdings[order.side == HoldingSide::kShort ? 1 : 0];
+  Position& one =
+      state.ContractAccountAt(contract_account).positions[order.side == HoldingSide::kShort ? 1 : 0];
   std::int64_t& open = order.is_buy ? one.open_buys : one.open_sells;
   open += notional;
   LOCKSTEP_ASSERT(open >= 0);

@@ -52,7 +52,7 @@ class RandomFutures {
 
   void Open() {
     for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
-      market_.Open(contract, testing_futures::SmallTerms(), Pick({60'000, 3'000, 10}) * kUsdt);
+      market_.Open(contract, testing_futures::SmallContractSpec(), Pick({60'000, 3'000, 10}) * kUsdt);
       Deposit(state_, FuturesState::FundOf(contract), 2'000 * kUsdt);
     }
     for (std::uint32_t account = 1; account <= kAccounts; ++account) {
@@ -128,7 +128,7 @@ class RandomFutures {
       for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
         const std::uint32_t contract_account = state_.FindContractAccount(account, contract);
         for (std::uint32_t i = 0; contract_account != 0 && i < 2; ++i) {
-          const Holding& one = state_.PositionAt(2 * contract_account + i);
+          const Position& one = state_.PositionAt(2 * contract_account + i);
           sums.wallets += one.isolated;
           sums.costs += one.cost;
           lots[contract] += one.lots;
@@ -286,7 +286,7 @@ class RandomFutures {
     const bool is_next = state_.looks.Has(state_.NumberOf(scope, holding));
     ASSERT_TRUE(health.IsHealthy() || is_next)
         << "account " << scope.account << ", contract " << scope.contract;
-    if (health.holdings == 0) {
+    if (health.positions == 0) {
       const std::int64_t money = scope.contract == 0 ? state_.Account(scope.account).wallet
                                                      : state_.PositionAt(holding).isolated;
       ASSERT_GE(money, 0) << "account " << scope.account;

@@ -34,7 +34,7 @@ enum class MarginStatus : std::uint8_t {
   kCalled = 2,      // its owner has had a margin call
 };
 
-struct Holding {
+struct Position {
   Int128 funding_index;    // of the contract, when funding was last settled
   std::int64_t lots;       // below 0: short
   std::int64_t cost;       // what the lots were bought for, or sold for (below 0)
@@ -46,7 +46,7 @@ struct Holding {
   std::uint32_t previous;  // neighbours in the order of opening (holdings of the contract)
   std::uint32_t next;
 };
-static_assert(sizeof(Holding) == 80);
+static_assert(sizeof(Position) == 80);
 
 struct ContractAccount {
   std::uint32_t account;
@@ -58,7 +58,7 @@ struct ContractAccount {
   std::array<MarginStatus, 2> standings;  // by holding, if they are isolated
   std::uint8_t reserved;
   std::uint64_t reserved2;
-  std::array<Holding, 2> holdings;  // kBoth or kLong, and kShort
+  std::array<Position, 2> positions;  // kBoth or kLong, and kShort
 };
 static_assert(sizeof(ContractAccount) == 192);
 

@@ -152,7 +152,7 @@ class FuturesReader {
     for (std::uint32_t i = 0; i < saved.tier_count; ++i) {
       tiers[i] = {.floor = saved.tiers[i].floor,
                   .deduction = 0,
-                  .highest_leverage = saved.tiers[i].highest_leverage,
+                  .max_leverage = saved.tiers[i].max_leverage,
                   .rate_ppm = saved.tiers[i].rate_ppm};
     }
     if (!terms.SetTiers(std::span(tiers).first(saved.tier_count)) || !terms.IsValid() ||
@@ -216,8 +216,8 @@ class FuturesReader {
         return Corrupt("impossible open orders, alarms or standing");
       }
       contract_account.standings[i] = saved.standings[i];
-      contract_account.holdings[i].open_buys = saved.open_buys[i];
-      contract_account.holdings[i].open_sells = saved.open_sells[i];
+      contract_account.positions[i].open_buys = saved.open_buys[i];
+      contract_account.positions[i].open_sells = saved.open_sells[i];
       const std::uint32_t holding = 2 * slot + i;
       PlaceRiskThresholds(state_, holding, {.low = saved.lows[i], .high = saved.highs[i]});
     }

@@ -55,7 +55,7 @@ bool WriteContract(const FuturesState& state, std::uint32_t number, SnapshotWrit
                       .funding_index = Halves(contract.funding_index)};
   for (std::uint32_t i = 0; i < terms.tier_count; ++i) {
     saved.tiers[i] = {.floor = terms.tiers[i].floor,
-                      .highest_leverage = terms.tiers[i].highest_leverage,
+                      .max_leverage = terms.tiers[i].max_leverage,
                       .rate_ppm = terms.tiers[i].rate_ppm};
   }
   return Write(writer, saved) &&
@@ -78,8 +78,8 @@ bool WriteContractAccount(const FuturesState& state, std::uint32_t slot, Snapsho
   for (std::uint32_t i = 0; i < 2; ++i) {
     const PriceHeaps::Entry* const low = state.lows.Find(contract_account.contract, 2 * slot + i);
     const PriceHeaps::Entry* const high = state.highs.Find(contract_account.contract, 2 * slot + i);
-    saved.open_buys[i] = contract_account.holdings[i].open_buys;
-    saved.open_sells[i] = contract_account.holdings[i].open_sells;
+    saved.open_buys[i] = contract_account.positions[i].open_buys;
+    saved.open_sells[i] = contract_account.positions[i].open_sells;
     saved.lows[i] = low == nullptr ? RiskThresholds::kNoLow : -low->key;
     saved.highs[i] = high == nullptr ? RiskThresholds::kNoHigh : high->key;
   }
@@ -110,7 +110,7 @@ bool WriteMember(const FuturesState& state, std::uint32_t account, SnapshotWrite
 bool WritePositions(const FuturesState& state, std::uint32_t contract, SnapshotWriter& writer) {
   std::uint32_t holding = state.Contract(contract).first;
   for (; holding != 0; holding = state.PositionAt(holding).next) {
-    const Holding& one = state.PositionAt(holding);
+    const Position& one = state.PositionAt(holding);
     if (!Write(writer,
                SavedPosition{.account = state.ContractAccountOf(holding).account,
                              .is_short = static_cast<std::uint16_t>(holding % 2),

@@ -55,7 +55,7 @@ struct SavedSettlement {
 
 struct SavedTier {
   std::int64_t floor;
-  std::int32_t highest_leverage;
+  std::int32_t max_leverage;
   std::int32_t rate_ppm;
 };
 

@@ -29,7 +29,7 @@ constexpr FuturesSizes kSizes{.accounts = 20, .contracts = 2, .contract_accounts
 std::vector<std::byte> SavedMarket() {
   FuturesMarket market(kSizes);
   for (const std::uint32_t contract : {1U, 2U}) {
-    market.Open(contract, testing_futures::SmallTerms(), 60'000 * kUsdt);
+    market.Open(contract, testing_futures::SmallContractSpec(), 60'000 * kUsdt);
     for (std::uint32_t account = 1; account <= 10; ++account) {
       Deposit(market.state, account, 5'000 * kUsdt);
       SetMarginType(market.state, account, contract, account % 3 == 0);

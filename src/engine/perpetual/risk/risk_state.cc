@@ -157,10 +157,10 @@ std::uint32_t FuturesState::OpenContractAccount(std::uint32_t account, std::uint
 
 bool FuturesState::IsEmpty(std::uint32_t contract_account) const {
   const ContractAccount& one = contract_accounts_[contract_account];
-  const auto is_unused = [](const Holding& holding) {
+  const auto is_unused = [](const Position& holding) {
     return holding.lots == 0 && holding.open_buys == 0 && holding.open_sells == 0;
   };
-  return !one.is_isolated && is_unused(one.holdings[0]) && is_unused(one.holdings[1]) &&
+  return !one.is_isolated && is_unused(one.positions[0]) && is_unused(one.positions[1]) &&
          one.leverage == std::min(kFirstLeverage, contracts_[one.contract].terms.HighestLeverage());
 }
 
@@ -233,7 +233,7 @@ void FuturesState::AddPaidIn(Int128 amount) { Count(sums_.paid_in, amount, 0, kP
 
 void FuturesState::AddLots(std::uint32_t holding, std::int64_t lots, std::int64_t cost) {
   const ContractAccount& contract_account = ContractAccountOf(holding);
-  Holding& one = PositionAt(holding);
+  Position& one = PositionAt(holding);
   const bool was_short = one.lots < 0;
   if (one.lots == 0 && lots != 0) {
     one.number = ++opened_;
@@ -258,7 +258,7 @@ void FuturesState::AddLots(std::uint32_t holding, std::int64_t lots, std::int64_
 
 void FuturesState::AppendOpened(std::uint32_t holding) {
   FuturesContract& contract = contracts_[ContractAccountOf(holding).contract];
-  Holding& one = PositionAt(holding);
+  Position& one = PositionAt(holding);
   one.previous = contract.last;
   one.next = 0;
   if (contract.last != 0) {
@@ -271,7 +271,7 @@ void FuturesState::AppendOpened(std::uint32_t holding) {
 
 void FuturesState::RemoveOpened(std::uint32_t holding) {
   FuturesContract& contract = contracts_[ContractAccountOf(holding).contract];
-  const Holding& one = PositionAt(holding);
+  const Position& one = PositionAt(holding);
   (one.previous != 0 ? PositionAt(one.previous).next : contract.first) = one.next;
   (one.next != 0 ? PositionAt(one.next).previous : contract.last) = one.previous;
   if (contract.next_visit == holding) {
@@ -282,7 +282,7 @@ void FuturesState::RemoveOpened(std::uint32_t holding) {
 // A long one has the better average the lower it is, a short one the higher it is.
 void FuturesState::IndexAverage(std::uint32_t holding) {
   const ContractAccount& contract_account = ContractAccountOf(holding);
-  const Holding& one = PositionAt(holding);
+  const Position& one = PositionAt(holding);
   if (IsFund(contract_account.account)) {
     return;
   }
@@ -292,7 +292,7 @@ void FuturesState::IndexAverage(std::uint32_t holding) {
                is_short ? -average : average, one.number);
 }
 
-std::int64_t AverageOf(const ContractSpec& terms, const Holding& holding) {
+std::int64_t AverageOf(const ContractSpec& terms, const Position& holding) {
   if (holding.lots == 0) {
     return 0;
   }

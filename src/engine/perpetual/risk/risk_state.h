@@ -74,11 +74,11 @@ class FuturesState {
   [[nodiscard]] ContractAccount& ContractAccountAt(std::uint32_t contract_account) {
     return contract_accounts_[contract_account];
   }
-  [[nodiscard]] const Holding& PositionAt(std::uint32_t holding) const {
-    return contract_accounts_[holding / 2].holdings[holding % 2];
+  [[nodiscard]] const Position& PositionAt(std::uint32_t holding) const {
+    return contract_accounts_[holding / 2].positions[holding % 2];
   }
-  [[nodiscard]] Holding& PositionAt(std::uint32_t holding) {
-    return contract_accounts_[holding / 2].holdings[holding % 2];
+  [[nodiscard]] Position& PositionAt(std::uint32_t holding) {
+    return contract_accounts_[holding / 2].positions[holding % 2];
   }
   [[nodiscard]] const ContractAccount& ContractAccountOf(std::uint32_t holding) const {
     return contract_accounts_[holding / 2];
@@ -205,6 +205,6 @@ class FuturesState {
 };
 
 // The average price of a holding, half rounded up; 0: it is empty.
-[[nodiscard]] std::int64_t AverageOf(const ContractSpec& terms, const Holding& holding);
+[[nodiscard]] std::int64_t AverageOf(const ContractSpec& terms, const Position& holding);
 
 }  // namespace lockstep

@@ -27,7 +27,7 @@ std::int64_t QuartersOf(Watch watch) { return watch == Watch::kMarginCall ? kCal
 Int128 SlackOf(const MarginGroupHealth& health, Watch watch) {
   const Int128 quarters = QuartersOf(watch);
   return health.equity - DivideUp(quarters * health.maintenance, kWhole) -
-         quarters * health.holdings;
+         quarters * health.positions;
 }
 
 // Calls visit(holding) for each place that may have alarms: an isolated holding, or the first
@@ -52,7 +52,7 @@ void ForEachPlace(const FuturesState& state, const MarginGroup& scope, Visit&& v
 }  // namespace
 
 bool NeedsMarginCall(const MarginGroupHealth& health) {
-  return health.holdings != 0 &&
+  return health.positions != 0 &&
          kWhole * Int128{health.equity} <= kCalledAt * Int128{health.maintenance};
 }
 
@@ -65,8 +65,8 @@ RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& sc
   Int128 net = 0;
   Int128 gross = 0;
   Int128 own_margin = 0;
-  for (std::uint32_t i = 0; i < contract_account.holdings.size(); ++i) {
-    const std::int64_t lots = contract_account.holdings[i].lots;
+  for (std::uint32_t i = 0; i < contract_account.positions.size(); ++i) {
+    const std::int64_t lots = contract_account.positions[i].lots;
     if (lots != 0 && (scope.contract == 0 || i == holding % 2)) {
       net += lots;
       gross += std::abs(lots);
@@ -112,10 +112,10 @@ void PlaceRiskThresholds(FuturesState& state, std::uint32_t holding, const RiskT
 
 bool SetRiskThresholds(FuturesState& state, const MarginGroup& scope,
                        const MarginGroupHealth& health, Watch watch) {
-  bool is_watched = health.holdings == 0 || SlackOf(health, watch) > 0;
+  bool is_watched = health.positions == 0 || SlackOf(health, watch) > 0;
   ForEachPlace(state, scope, [&](std::uint32_t place) {
     const std::uint32_t contract = state.ContractAccountOf(place).contract;
-    const RiskThresholds alarms = is_watched && health.holdings != 0
+    const RiskThresholds alarms = is_watched && health.positions != 0
                                       ? RiskThresholdsOf(state, scope, health, place, watch)
                                       : RiskThresholds{};
     const std::int64_t mark = state.Contract(contract).mark;

@@ -24,7 +24,7 @@ class PositionInState {
       : state_(state),
         contract_account_(state.ContractAccountOf(holding)),
         one_(state.PositionAt(holding)),
-        holding_(holding) {}
+        position_(holding) {}
 
   [[nodiscard]] std::int64_t lots() const { return one_.lots; }
   [[nodiscard]] std::int64_t cost() const { return one_.cost; }
@@ -35,15 +35,15 @@ class PositionInState {
   [[nodiscard]] bool is_isolated() const { return contract_account_.is_isolated; }
   [[nodiscard]] std::int32_t leverage() const { return contract_account_.leverage; }
 
-  void AddLots(std::int64_t lots, std::int64_t cost) { state_.AddLots(holding_, lots, cost); }
-  void AddIsolated(std::int64_t amount) { state_.AddIsolated(holding_, amount); }
+  void AddLots(std::int64_t lots, std::int64_t cost) { state_.AddLots(position_, lots, cost); }
+  void AddIsolated(std::int64_t amount) { state_.AddIsolated(position_, amount); }
   void AddWallet(std::int64_t amount) { state_.AddWallet(contract_account_.account, amount); }
 
  private:
   FuturesState& state_;
   const ContractAccount& contract_account_;
-  const Holding& one_;
-  std::uint32_t holding_;
+  const Position& one_;
+  std::uint32_t position_;
 };
 
 // One side of a trade in the book.
@@ -74,7 +74,7 @@ FillResult BookFill(FuturesState& state, const PositionFill& fill) {
       2 * contract_account_slot + (fill.side == HoldingSide::kShort ? 1 : 0);
   const std::int64_t funding = SettleFunding(state, holding);
   PositionInState books(state, holding);
-  Holding& one = state.PositionAt(holding);
+  Position& one = state.PositionAt(holding);
   const std::int64_t realised = one.lots == 0 ? 0 : one.realised;
   const FillAmounts amounts{.lots = fill.lots,
                             .notional = fill.notional,

@@ -31,7 +31,7 @@ using testing_futures::FieldsOf;
 using testing_futures::FuturesMarket;
 using testing_futures::Json;
 using testing_futures::Money;
-using testing_futures::TermsOf;
+using testing_futures::ParseContractSpec;
 using testing_futures::Units;
 
 HoldingSide SideNamed(std::string_view name) {
@@ -50,7 +50,7 @@ class Example {
   Example(const Json& contracts, const Json& example)
       : market_({.accounts = 40, .contracts = 2, .contract_accounts = 100}) {
     for (const auto& mark : example["marks"].GetObject()) {
-      ContractSpec terms = TermsOf(contracts[mark.name.GetString()]);
+      ContractSpec terms = ParseContractSpec(contracts[mark.name.GetString()]);
       if (example.HasMember("takerFee")) {
         terms.taker_ppm = example["takerFee"].GetInt();
       }
@@ -108,14 +108,14 @@ class Example {
       const std::uint32_t account =
           is_fund ? FuturesState::FundOf(ContractNamed(name)) : AccountNamed(name);
       std::int64_t money = state_.Account(account).wallet;
-      std::map<std::string, Fields> holdings;
+      std::map<std::string, Fields> positions;
       for (std::uint32_t contract = 1; contract <= names_.size(); ++contract) {
         for (const HoldingSide side : {HoldingSide::kBoth, HoldingSide::kShort}) {
           const std::uint32_t holding = state_.FindPosition(account, contract, side);
           if (holding != 0 && state_.PositionAt(holding).lots != 0) {
             money += state_.PositionAt(holding).isolated;
             Fields shown = Show(holding);
-            holdings[shown["symbol"] + shown["positionSide"]] = shown;
+            positions[shown["symbol"] + shown["positionSide"]] = shown;
           }
         }
       }
@@ -128,7 +128,7 @@ class Example {
         Fields fields = FieldsOf(position);
         wanted_positions[fields["symbol"] + fields["positionSide"]] = fields;
       }
-      EXPECT_EQ(holdings, wanted_positions) << name;
+      EXPECT_EQ(positions, wanted_positions) << name;
     }
   }
 
@@ -316,7 +316,7 @@ class Example {
 
   Fields Show(std::uint32_t holding) const {
     const ContractAccount& contract_account = state_.ContractAccountOf(holding);
-    const Holding& one = state_.PositionAt(holding);
+    const Position& one = state_.PositionAt(holding);
     const FuturesContract& contract = state_.Contract(contract_account.contract);
     const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
     const std::int64_t liquidation = LiquidationPrice(state_, holding);

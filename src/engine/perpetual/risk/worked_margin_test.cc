@@ -22,14 +22,14 @@ namespace {
 using testing_futures::FuturesMarket;
 using testing_futures::Json;
 using testing_futures::Money;
-using testing_futures::TermsOf;
+using testing_futures::ParseContractSpec;
 using testing_futures::Units;
 
 void CheckFormula(const Json& contracts, const Json& example) {
   const std::string_view what = example["function"].GetString();
   const Json& given = example["given"];
   const Json& expect = example["expect"];
-  const ContractSpec terms = TermsOf(contracts["BTCUSDT"]);
+  const ContractSpec terms = ParseContractSpec(contracts["BTCUSDT"]);
   if (what == "initial margin") {
     const std::int64_t value = Units(given["value"].GetString());
     const std::int32_t leverage = given["leverage"].GetInt();
@@ -70,7 +70,7 @@ void CheckFormula(const Json& contracts, const Json& example) {
       const std::string name = position["symbol"].GetString();
       const auto contract = static_cast<std::uint32_t>(names.size() + 1);
       names[contract] = name;
-      market.Open(contract, TermsOf(contracts[name.c_str()]),
+      market.Open(contract, ParseContractSpec(contracts[name.c_str()]),
                   Units(given["marks"][name.c_str()].GetString()));
       for (const std::uint32_t account : {1U, 2U}) {
         const std::int64_t lots = Units(position["positionAmt"].GetString()) / 100'000;
