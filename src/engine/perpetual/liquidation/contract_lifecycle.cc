@@ -21,12 +21,12 @@ namespace lockstep {
 namespace {
 
 // Closes a holding against nobody: the contract's pot pays, or is paid, until the last one is closed.
-void CloseAtMark(FuturesState& state, FuturesHost& host, std::uint32_t holding) {
-  const std::uint32_t account = state.ContractAccountOf(holding).account;
-  const std::uint32_t contract = state.ContractAccountOf(holding).contract;
+void CloseAtMark(FuturesState& state, FuturesHost& host, std::uint32_t position) {
+  const std::uint32_t account = state.ContractAccountOf(position).account;
+  const std::uint32_t contract = state.ContractAccountOf(position).contract;
   const FuturesContract& terms_of = state.Contract(contract);
-  const HoldingSide side = state.SideOf(holding);
-  const std::int64_t lots = state.PositionAt(holding).lots;
+  const HoldingSide side = state.SideOf(position);
+  const std::int64_t lots = state.PositionAt(position).lots;
   // Down for both signs: the long one receives less, the short one pays more.
   const std::int64_t value =
       ToAmount(DivideDown(static_cast<Int128>(lots) * terms_of.mark, terms_of.terms.LotsPerUnit()));
@@ -84,14 +84,14 @@ bool ContinueClosing(FuturesState& state, FuturesHost& host, std::uint32_t contr
                      std::size_t most) {
   FuturesContract& one = state.Contract(contract);
   for (; one.first != 0 && most != 0; --most) {
-    const std::uint32_t holding = one.first;
-    const MarginGroup scope = state.MarginGroupOf(holding);
+    const std::uint32_t position = one.first;
+    const MarginGroup scope = state.MarginGroupOf(position);
     if (!FuturesState::IsFund(scope.account) && HealthOf(state, scope).equity <= 0) {
       // The funds take over all that the scope has. That of this contract is closed in its turn.
       LiquidateMarginGroup(state, host, scope);
       continue;
     }
-    CloseAtMark(state, host, holding);
+    CloseAtMark(state, host, position);
   }
   if (one.first != 0) {
     return false;

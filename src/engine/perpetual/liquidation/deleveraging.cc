@@ -75,7 +75,7 @@ class DeleveragingPass {
       }
       const std::int64_t wanted = std::min(lots, std::abs(state_.PositionAt(next->item).lots));
       const std::int64_t given = StaysSolvent(next->item, wanted) ? wanted : 0;
-      shares_[count_++] = {.holding = next->item, .room = given, .lots = given};
+      shares_[count_++] = {.position = next->item, .room = given, .lots = given};
       lots -= given;
     }
   }
@@ -87,13 +87,13 @@ class DeleveragingPass {
         continue;
       }
       done.lots += share.lots;
-      CloseAgainstFund(state_, host, share.holding,
+      CloseAgainstFund(state_, host, share.position,
                        {.change = HoldingChange::kDeleveraging,
                         .lots = share.lots,
                         .notional = price_.Of(share.lots)});
       if (is_second_) {
         state_.looks.MoveTo(MarginGroupQueue::List::kNow,
-                            state_.NumberOf(state_.MarginGroupOf(share.holding), share.holding));
+                            state_.NumberOf(state_.MarginGroupOf(share.position), share.position));
         done.needs_looks = true;
       }
     }
@@ -101,7 +101,7 @@ class DeleveragingPass {
 
  private:
   struct Share {
-    std::uint32_t holding;
+    std::uint32_t position;
     std::int64_t room;  // the most lots that it can give
     std::int64_t lots;
   };
@@ -113,7 +113,7 @@ class DeleveragingPass {
       if (next == nullptr) {
         break;
       }
-      shares_[count_++] = {.holding = next->item, .room = RoomOf(next->item), .lots = 0};
+      shares_[count_++] = {.position = next->item, .room = RoomOf(next->item), .lots = 0};
     }
     return std::span(shares_).subspan(first, count_ - first);
   }
@@ -141,9 +141,9 @@ class DeleveragingPass {
   }
 
   // The most lots that the holding can give with its scope still healthy.
-  [[nodiscard]] std::int64_t RoomOf(std::uint32_t holding) const {
-    const MarginGroupHealth health = HealthOf(state_, state_.MarginGroupOf(holding));
-    const std::int64_t held = std::abs(state_.PositionAt(holding).lots);
+  [[nodiscard]] std::int64_t RoomOf(std::uint32_t position) const {
+    const MarginGroupHealth health = HealthOf(state_, state_.MarginGroupOf(position));
+    const std::int64_t held = std::abs(state_.PositionAt(position).lots);
     const auto maintenance = [&](std::int64_t lots) {
       return contract_.terms.Maintenance(contract_.terms.Value(lots, contract_.mark));
     };
@@ -166,8 +166,8 @@ class DeleveragingPass {
 
   // Whether the holding's scope keeps an equity of 0 or more without these lots, at the marks or at the
   // settled marks. Then ADL can also recover what a takeover of the scope costs another fund.
-  [[nodiscard]] bool StaysSolvent(std::uint32_t holding, std::int64_t lots) const {
-    const MarginGroup scope = state_.MarginGroupOf(holding);
+  [[nodiscard]] bool StaysSolvent(std::uint32_t position, std::int64_t lots) const {
+    const MarginGroup scope = state_.MarginGroupOf(position);
     const Int128 equity = HealthOf(state_, scope).equity;
     Int128 settled = equity;
     ForEachPosition(state_, scope, [&](std::uint32_t one) {
@@ -208,12 +208,12 @@ Deleveraged Deleverage(FuturesState& state, FuturesHost& host, std::uint32_t con
   return done;
 }
 
-std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t holding) {
+std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t position) {
   constexpr int kRanks = 5;
-  const std::uint32_t contract = state.ContractAccountOf(holding).contract;
-  const std::int64_t lots = state.PositionAt(holding).lots;
+  const std::uint32_t contract = state.ContractAccountOf(position).contract;
+  const std::int64_t lots = state.PositionAt(position).lots;
   const std::uint32_t heap = FuturesState::AverageHeap(contract, lots < 0);
-  const PriceHeaps::Entry* const own = lots == 0 ? nullptr : state.averages.Find(heap, holding);
+  const PriceHeaps::Entry* const own = lots == 0 ? nullptr : state.averages.Find(heap, position);
   // The keys of short holdings have the opposite sign.
   const Int128 mark = lots < 0 ? -state.Contract(contract).mark : state.Contract(contract).mark;
   if (own == nullptr || own->key >= mark) {

@@ -27,6 +27,6 @@ Deleveraged Deleverage(FuturesState& state, FuturesHost& host, std::uint32_t con
 
 // For display, from 0 to 4: in which fifth of the way from the mark to the best average of its side the
 // holding's average lies. 0 without a profit.
-[[nodiscard]] std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t holding);
+[[nodiscard]] std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t position);
 
 }  // namespace lockstep

@@ -23,11 +23,11 @@ constexpr std::int64_t kFundLeverage = 5;
 constexpr std::int64_t kMaxRoundingUnits = 100;
 
 std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
-  const Position& holding = state.PositionAt(state.PositionOfFund(contract));
+  const Position& position = state.PositionAt(state.PositionOfFund(contract));
   const FuturesContract& terms_of = state.Contract(contract);
   std::int64_t deficit = -EquityOfFund(state, contract);
   if (state.Has(Safeguard::kAdlPrice)) {
-    const std::int64_t loss = -std::max(ProfitOf(terms_of, holding), GainOf(terms_of, holding));
+    const std::int64_t loss = -std::max(ProfitOf(terms_of, position), GainOf(terms_of, position));
     deficit = std::max(std::min(deficit, loss),
                        std::min(deficit - terms_of.old_debt, loss + kMaxRoundingUnits));
   }
@@ -44,13 +44,13 @@ std::int64_t CushionOf(const FuturesState& state, std::uint32_t contract) {
 
 // Any discount that came out of the fund's own money would be a price that an accomplice can collect.
 std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
-  const Position& holding = state.PositionAt(state.PositionOfFund(contract));
+  const Position& position = state.PositionAt(state.PositionOfFund(contract));
   const FuturesContract& terms_of = state.Contract(contract);
   if (!state.Has(Safeguard::kFundLimit)) {
-    return BandLimit(terms_of, holding.lots < 0, kForcedBandPpm);
+    return BandLimit(terms_of, position.lots < 0, kForcedBandPpm);
   }
-  const std::int64_t spare = std::min(ProfitOf(terms_of, holding), EquityOfFund(state, contract));
-  return ForcedLimit(terms_of, holding.lots, std::max<std::int64_t>(0, spare));
+  const std::int64_t spare = std::min(ProfitOf(terms_of, position), EquityOfFund(state, contract));
+  return ForcedLimit(terms_of, position.lots, std::max<std::int64_t>(0, spare));
 }
 
 }  // namespace
@@ -76,30 +76,30 @@ Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t
 }
 
 FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
-  const Position& holding = state.PositionAt(state.PositionOfFund(contract));
+  const Position& position = state.PositionAt(state.PositionOfFund(contract));
   const FuturesContract& terms_of = state.Contract(contract);
-  if (holding.lots == 0 || terms_of.is_stale) {
-    return {.filled = 0, .notional = 0, .deleveraged = 0, .kept = std::abs(holding.lots)};
+  if (position.lots == 0 || terms_of.is_stale) {
+    return {.filled = 0, .notional = 0, .deleveraged = 0, .kept = std::abs(position.lots)};
   }
   const ForcedOrder order{.account = FuturesState::FundOf(contract),
                           .contract = contract,
                           .side = HoldingSide::kBoth,
-                          .is_buy = holding.lots < 0,
-                          .lots = std::abs(holding.lots),
+                          .is_buy = position.lots < 0,
+                          .lots = std::abs(position.lots),
                           .limit_ticks = LimitOfFund(state, contract)};
   ForcedTrades trades(state, order, false);
   host.Trade(order, trades);
 
   FundStep step{
       .filled = trades.lots(), .notional = trades.notional(), .deleveraged = 0, .kept = 0};
-  const std::int64_t left = std::abs(holding.lots);
+  const std::int64_t left = std::abs(position.lots);
   const Int128 most = static_cast<Int128>(kFundLeverage) * CushionOf(state, contract) *
                       terms_of.terms.LotsPerUnit() / terms_of.mark;
   if (left > most) {
     const std::int64_t excess = left - static_cast<std::int64_t>(most);
     step.deleveraged = Deleverage(state, host, contract, excess, DeficitOf(state, contract)).lots;
   }
-  step.kept = std::abs(holding.lots);
+  step.kept = std::abs(position.lots);
   return step;
 }
 

@@ -83,16 +83,16 @@ class LotsToClose {
 };
 
 // The fee of a forced trade, as far as the scope can pay it.
-std::int64_t TakeFee(FuturesState& state, std::uint32_t holding, std::int64_t notional,
+std::int64_t TakeFee(FuturesState& state, std::uint32_t position, std::int64_t notional,
                      std::int64_t left) {
-  const ContractAccount& contract_account = state.ContractAccountOf(holding);
+  const ContractAccount& contract_account = state.ContractAccountOf(position);
   const Int128 whole = static_cast<Int128>(notional) *
                        state.Contract(contract_account.contract).terms.liquidation_ppm /
                        limits::kPpm;
   const std::int64_t fee = std::min(ToAmount(whole), std::max<std::int64_t>(0, left));
   if (fee != 0) {
-    if (contract_account.is_isolated && state.PositionAt(holding).lots != 0) {
-      state.AddIsolated(holding, -fee);
+    if (contract_account.is_isolated && state.PositionAt(position).lots != 0) {
+      state.AddIsolated(position, -fee);
     } else {
       state.AddWallet(contract_account.account, -fee);
     }
@@ -126,14 +126,14 @@ LiquidationStep LiquidateMarginGroup(FuturesState& state, FuturesHost& host,
     return {};
   }
   const MarginGroupPosition first = SortedPositions(state, scope).all().front();
-  const std::uint32_t holding = first.holding;
-  const std::uint32_t contract = state.ContractAccountOf(holding).contract;
+  const std::uint32_t position = first.position;
+  const std::uint32_t contract = state.ContractAccountOf(position).contract;
   const FuturesContract& terms_of = state.Contract(contract);
-  const std::int64_t lots = state.PositionAt(holding).lots;
+  const std::int64_t lots = state.PositionAt(position).lots;
   const ForcedOrder order{
       .account = scope.account,
       .contract = contract,
-      .side = state.SideOf(holding),
+      .side = state.SideOf(position),
       .is_buy = lots < 0,
       .lots = LotsToClose(terms_of, health, std::abs(lots)).Find(),
       .limit_ticks = ForcedLimit(terms_of, lots, ShareOf(health, first.maintenance))};
@@ -141,10 +141,10 @@ LiquidationStep LiquidateMarginGroup(FuturesState& state, FuturesHost& host,
   ForcedTrades trades(state, order, true);
   host.Trade(order, trades);
   // An isolated holding that is closed has returned what was left of it.
-  const std::int64_t left = scope.contract != 0 && state.PositionAt(holding).lots == 0
+  const std::int64_t left = scope.contract != 0 && state.PositionAt(position).lots == 0
                                 ? state.Account(scope.account).wallet - wallet_before
                                 : AboveTakeover(state, HealthOf(state, scope));
-  const std::int64_t fee = TakeFee(state, holding, trades.notional(), left);
+  const std::int64_t fee = TakeFee(state, position, trades.notional(), left);
   if (fee != 0) {
     host.Report({.change = HoldingChange::kLiquidationFee,
                  .account = scope.account,

@@ -23,9 +23,9 @@ namespace {
 
 constexpr std::uint32_t kLooksForStep = 4;
 
-MarginStatus& MarginStatusOf(FuturesState& state, const MarginGroup& scope, std::uint32_t holding) {
+MarginStatus& MarginStatusOf(FuturesState& state, const MarginGroup& scope, std::uint32_t position) {
   return scope.contract == 0 ? state.Account(scope.account).margin_status
-                             : state.ContractAccountAt(holding / 2).standings[holding % 2];
+                             : state.ContractAccountAt(position / 2).standings[position % 2];
 }
 
 bool MustWait(const FuturesState& state, const MarginGroupHealth& health) {
@@ -47,15 +47,15 @@ void FreeEmptyContractAccounts(FuturesState& state, std::uint32_t account) {
 
 // True: it has taken a step of a liquidation.
 bool Look(FuturesState& state, FuturesHost& host, const MarginGroup& scope, bool calls_margin) {
-  const std::uint32_t holding =
+  const std::uint32_t position =
       scope.contract == 0 ? 0 : state.FindPosition(scope.account, scope.contract, scope.side);
-  const std::uint32_t number = state.NumberOf(scope, holding);
+  const std::uint32_t number = state.NumberOf(scope, position);
   if (state.Has(Safeguard::kOrderAllowance)) {
     host.CancelExcessOrders(scope.account);
   }
   state.looks.Remove(number);
   const MarginGroupHealth health = HealthOf(state, scope);
-  MarginStatus& margin_status = MarginStatusOf(state, scope, holding);
+  MarginStatus& margin_status = MarginStatusOf(state, scope, position);
   if (MustWait(state, health)) {
     if (margin_status == MarginStatus::kLiquidated && state.Has(Safeguard::kLiveLiquidation)) {
       margin_status =

@@ -59,9 +59,9 @@ Amounts SettledShares(const FuturesState& state, std::span<const MarginGroupPosi
   Int128 before = health.equity;
   Int128 lost = 0;
   for (std::size_t i = 0; i < positions.size(); ++i) {
-    const std::uint32_t holding = positions[i].holding;
-    shares[i] = GainOf(state.Contract(state.ContractAccountOf(holding).contract),
-                       state.PositionAt(holding));
+    const std::uint32_t position = positions[i].position;
+    shares[i] = GainOf(state.Contract(state.ContractAccountOf(position).contract),
+                       state.PositionAt(position));
     losses[i] = std::max<std::int64_t>(0, -shares[i]);
     margins[i] = std::max<std::int64_t>(1, positions[i].maintenance);
     before -= shares[i];
@@ -81,12 +81,12 @@ Amounts SettledShares(const FuturesState& state, std::span<const MarginGroupPosi
 }  // namespace
 
 SortedPositions::SortedPositions(const FuturesState& state, const MarginGroup& scope) {
-  ForEachPosition(state, scope, [&](std::uint32_t holding) {
-    const Position& one = state.PositionAt(holding);
-    const FuturesContract& contract = state.Contract(state.ContractAccountOf(holding).contract);
+  ForEachPosition(state, scope, [&](std::uint32_t position) {
+    const Position& one = state.PositionAt(position);
+    const FuturesContract& contract = state.Contract(state.ContractAccountOf(position).contract);
     LOCKSTEP_ASSERT(count_ < positions_.size());
     positions_[count_++] = {
-        .holding = holding,
+        .position = position,
         .stays = contract.is_stale && state.Has(Safeguard::kLiveLiquidation),
         .maintenance = contract.terms.Maintenance(contract.terms.Value(one.lots, contract.mark)),
         .number = one.number};
@@ -119,10 +119,10 @@ void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& scope,
                              ? SettledShares(state, positions, health)
                              : SharesByMargin(positions, health);
   for (std::size_t i = 0; i < positions.size() && !positions[i].stays; ++i) {
-    const std::uint32_t holding = positions[i].holding;
-    const std::int64_t lots = state.PositionAt(holding).lots;
-    const FuturesContract& contract = state.Contract(state.ContractAccountOf(holding).contract);
-    CloseAgainstFund(state, host, holding,
+    const std::uint32_t position = positions[i].position;
+    const std::int64_t lots = state.PositionAt(position).lots;
+    const FuturesContract& contract = state.Contract(state.ContractAccountOf(position).contract);
+    CloseAgainstFund(state, host, position,
                      {.change = HoldingChange::kTakeover,
                       .lots = std::abs(lots),
                       .notional = WorthOf(contract, lots, shares[i])});

@@ -18,7 +18,7 @@
 namespace lockstep {
 
 struct MarginGroupPosition {
-  std::uint32_t holding;
+  std::uint32_t position;
   bool stays;  // its contract is frozen
   std::int64_t maintenance;
   std::uint64_t number;

@@ -19,9 +19,9 @@ namespace {
 FuturesRefusal WhatIsOpen(const ContractAccount& contract_account) {
   bool has_orders = false;
   bool has_position = false;
-  for (const Position& holding : contract_account.positions) {
-    has_orders = has_orders || holding.open_buys != 0 || holding.open_sells != 0;
-    has_position = has_position || holding.lots != 0;
+  for (const Position& position : contract_account.positions) {
+    has_orders = has_orders || position.open_buys != 0 || position.open_sells != 0;
+    has_position = has_position || position.lots != 0;
   }
   if (has_orders) {
     return FuturesRefusal::kHasOrders;
@@ -129,26 +129,26 @@ FuturesRefusal SetPositionMode(FuturesState& state, std::uint32_t account, bool 
 
 FuturesRefusal MoveMargin(FuturesState& state, std::uint32_t account, std::uint32_t contract,
                           HoldingSide side, std::int64_t amount) {
-  const std::uint32_t holding = state.FindPosition(account, contract, side);
-  if (holding == 0 || !state.ContractAccountOf(holding).is_isolated ||
-      state.PositionAt(holding).lots == 0) {
+  const std::uint32_t position = state.FindPosition(account, contract, side);
+  if (position == 0 || !state.ContractAccountOf(position).is_isolated ||
+      state.PositionAt(position).lots == 0) {
     return FuturesRefusal::kNoPosition;
   }
-  const Position& one = state.PositionAt(holding);
+  const Position& one = state.PositionAt(position);
   const FuturesContract& terms_of = state.Contract(contract);
   const std::int64_t most = amount > 0
                                 ? std::min(Available(state, account), state.Account(account).wallet)
                                 : one.isolated - FundingDue(terms_of, one) +
                                       std::min<std::int64_t>(0, ProfitOf(terms_of, one)) -
-                                      PositionMargin(state, holding);
+                                      PositionMargin(state, position);
   const MarginGroup giver =
       amount > 0 ? MarginGroup{.account = account, .contract = 0, .side = HoldingSide::kBoth}
-                 : state.MarginGroupOf(holding);
+                 : state.MarginGroupOf(position);
   if (std::abs(amount) > std::min(most, SpareEquity(state, giver))) {
     return FuturesRefusal::kNotEnoughMargin;
   }
   state.AddWallet(account, -amount);
-  state.AddIsolated(holding, amount);
+  state.AddIsolated(position, amount);
   return FuturesRefusal::kNone;
 }
 

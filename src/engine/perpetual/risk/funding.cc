@@ -18,27 +18,27 @@ constexpr std::int64_t kRateUnit = 100'000'000;
 
 }  // namespace
 
-std::int64_t FundingDue(const FuturesContract& contract, const Position& holding) {
-  if (holding.funding_index == contract.funding_index) {
+std::int64_t FundingDue(const FuturesContract& contract, const Position& position) {
+  if (position.funding_index == contract.funding_index) {
     return 0;
   }
-  return ToAmount(DivideUp(holding.lots * (contract.funding_index - holding.funding_index),
+  return ToAmount(DivideUp(position.lots * (contract.funding_index - position.funding_index),
                            static_cast<Int128>(contract.terms.LotsPerUnit()) * kRateUnit));
 }
 
-std::int64_t SettleFunding(FuturesState& state, std::uint32_t holding) {
-  const ContractAccount& contract_account = state.ContractAccountOf(holding);
+std::int64_t SettleFunding(FuturesState& state, std::uint32_t position) {
+  const ContractAccount& contract_account = state.ContractAccountOf(position);
   const FuturesContract& contract = state.Contract(contract_account.contract);
-  Position& one = state.PositionAt(holding);
+  Position& one = state.PositionAt(position);
   const std::int64_t due = FundingDue(contract, one);
   one.funding_index = contract.funding_index;
   if (due == 0) {
     return 0;
   }
   if (contract_account.is_isolated) {
-    state.AddIsolated(holding, -due);
+    state.AddIsolated(position, -due);
   } else if (FuturesState::IsFund(contract_account.account) && state.Has(Safeguard::kFundFunding)) {
-    state.AddLots(holding, 0, due);  // so the fund's limit moves with what its lots have cost
+    state.AddLots(position, 0, due);  // so the fund's limit moves with what its lots have cost
   } else {
     state.AddWallet(contract_account.account, -due);
   }
@@ -62,17 +62,17 @@ bool ContinueFunding(FuturesState& state, FuturesHost& host, std::uint32_t contr
     return true;  // each holding settles when it is closed
   }
   for (; one.next_visit != 0 && most != 0; --most) {
-    const std::uint32_t holding = one.next_visit;
-    one.next_visit = state.PositionAt(holding).next;
-    const std::int64_t due = SettleFunding(state, holding);
+    const std::uint32_t position = one.next_visit;
+    one.next_visit = state.PositionAt(position).next;
+    const std::int64_t due = SettleFunding(state, position);
     if (one.is_reviewing) {
-      state.LookAgain(holding);
+      state.LookAgain(position);
     }
     if (due != 0) {
       host.Report({.change = HoldingChange::kFunding,
-                   .account = state.ContractAccountOf(holding).account,
+                   .account = state.ContractAccountOf(position).account,
                    .contract = contract,
-                   .side = state.SideOf(holding),
+                   .side = state.SideOf(position),
                    .lots = 0,
                    .amount = -due,
                    .profit = 0});

@@ -18,10 +18,10 @@
 namespace lockstep {
 
 // What the holding owes; below 0: it receives.
-[[nodiscard]] std::int64_t FundingDue(const FuturesContract& contract, const Position& holding);
+[[nodiscard]] std::int64_t FundingDue(const FuturesContract& contract, const Position& position);
 
 // Books what the holding owes, and returns it.
-std::int64_t SettleFunding(FuturesState& state, std::uint32_t holding);
+std::int64_t SettleFunding(FuturesState& state, std::uint32_t position);
 
 // Begins a funding at the contract's mark. `rate` is in 1e-8; above 0, long holdings pay.
 void BeginFunding(FuturesState& state, std::uint32_t contract, std::int64_t rate);

@@ -34,14 +34,14 @@ CrossMargin CrossMarginOf(const FuturesState& state, std::uint32_t account) {
        slot = state.ContractAccountAt(slot).next) {
     const ContractAccount& contract_account = state.ContractAccountAt(slot);
     const FuturesContract& contract = state.Contract(contract_account.contract);
-    for (std::uint32_t holding = 2 * slot; holding < 2 * slot + 2; ++holding) {
-      const Position& one = state.PositionAt(holding);
+    for (std::uint32_t position = 2 * slot; position < 2 * slot + 2; ++position) {
+      const Position& one = state.PositionAt(position);
       if (one.lots == 0 && one.open_buys == 0 && one.open_sells == 0) {
         continue;
       }
-      sum.initial += OrderMargin(state, holding);
+      sum.initial += OrderMargin(state, position);
       if (!contract_account.is_isolated) {
-        sum.initial += PositionMargin(state, holding);
+        sum.initial += PositionMargin(state, position);
         sum.profit += ProfitOf(contract, one);
         sum.wallet -= FundingDue(contract, one);
       }
@@ -57,12 +57,12 @@ MarginGroupHealth SumHealth(const FuturesState& state, const MarginGroup& scope,
   Int128 frozen_margin = 0;
   std::uint32_t positions = 0;
   std::uint32_t frozen = 0;
-  ForEachPosition(state, scope, [&](std::uint32_t holding) {
-    if (state.ContractAccountOf(holding).contract == left_out) {
+  ForEachPosition(state, scope, [&](std::uint32_t position) {
+    if (state.ContractAccountOf(position).contract == left_out) {
       return;
     }
-    const Position& one = state.PositionAt(holding);
-    const FuturesContract& contract = state.Contract(state.ContractAccountOf(holding).contract);
+    const Position& one = state.PositionAt(position);
+    const FuturesContract& contract = state.Contract(state.ContractAccountOf(position).contract);
     const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
     equity += Int128{value} - one.cost + one.isolated - FundingDue(contract, one);
     maintenance += contract.terms.Maintenance(value);
@@ -83,7 +83,7 @@ class LiquidationSearch {
  public:
   explicit LiquidationSearch(const FuturesContract& contract) : contract_(contract) {}
 
-  void Add(const Position& holding) { own_[count_++] = &holding; }
+  void Add(const Position& position) { own_[count_++] = &position; }
 
   // `rest` is equity less maintenance margin of the scope if the holdings were worth 0 and needed no
   // margin.
@@ -136,13 +136,13 @@ class LiquidationSearch {
 
 }  // namespace
 
-std::int64_t ProfitOf(const FuturesContract& contract, const Position& holding) {
-  return contract.terms.Value(holding.lots, contract.mark) - holding.cost;
+std::int64_t ProfitOf(const FuturesContract& contract, const Position& position) {
+  return contract.terms.Value(position.lots, contract.mark) - position.cost;
 }
 
-std::int64_t GainOf(const FuturesContract& contract, const Position& holding) {
-  return contract.terms.Value(holding.lots, contract.mark) -
-         contract.terms.Value(holding.lots, contract.settled_mark);
+std::int64_t GainOf(const FuturesContract& contract, const Position& position) {
+  return contract.terms.Value(position.lots, contract.mark) -
+         contract.terms.Value(position.lots, contract.settled_mark);
 }
 
 MarginGroupHealth HealthOf(const FuturesState& state, const MarginGroup& scope) {
@@ -170,9 +170,9 @@ std::int64_t OrderAllowance(const FuturesState& state, std::uint32_t account) {
   std::int64_t positions = 0;
   for (std::uint32_t contract_account = state.Account(account).first_contract_account;
        contract_account != 0; contract_account = state.ContractAccountAt(contract_account).next) {
-    for (const Position& holding : state.ContractAccountAt(contract_account).positions) {
-      money += holding.isolated;
-      positions += holding.lots != 0 ? 1 : 0;
+    for (const Position& position : state.ContractAccountAt(contract_account).positions) {
+      money += position.isolated;
+      positions += position.lots != 0 ? 1 : 0;
     }
   }
   return kOrdersOfPosition * positions + std::max<std::int64_t>(0, money) / kMoneyOfOrder;
@@ -184,31 +184,31 @@ std::int64_t InitialMargin(std::int64_t value, std::int64_t buys, std::int64_t s
   return ToAmount(DivideUp(most, leverage));
 }
 
-std::int64_t PositionMargin(const FuturesState& state, std::uint32_t holding) {
-  const ContractAccount& contract_account = state.ContractAccountOf(holding);
+std::int64_t PositionMargin(const FuturesState& state, std::uint32_t position) {
+  const ContractAccount& contract_account = state.ContractAccountOf(position);
   const FuturesContract& contract = state.Contract(contract_account.contract);
-  return InitialMargin(contract.terms.Value(state.PositionAt(holding).lots, contract.mark), 0, 0,
+  return InitialMargin(contract.terms.Value(state.PositionAt(position).lots, contract.mark), 0, 0,
                        contract_account.leverage);
 }
 
-std::int64_t OrderMargin(const FuturesState& state, std::uint32_t holding) {
-  const ContractAccount& contract_account = state.ContractAccountOf(holding);
-  const Position& one = state.PositionAt(holding);
+std::int64_t OrderMargin(const FuturesState& state, std::uint32_t position) {
+  const ContractAccount& contract_account = state.ContractAccountOf(position);
+  const Position& one = state.PositionAt(position);
   const FuturesContract& contract = state.Contract(contract_account.contract);
   if (one.open_buys == 0 && one.open_sells == 0) {
     return 0;
   }
   return InitialMargin(contract.terms.Value(one.lots, contract.mark), one.open_buys, one.open_sells,
                        contract_account.leverage) -
-         PositionMargin(state, holding);
+         PositionMargin(state, position);
 }
 
 std::int64_t IsolatedMargins(const FuturesState& state, std::uint32_t account) {
   std::int64_t sum = 0;
   for (std::uint32_t contract_account = state.Account(account).first_contract_account;
        contract_account != 0; contract_account = state.ContractAccountAt(contract_account).next) {
-    for (const Position& holding : state.ContractAccountAt(contract_account).positions) {
-      sum += holding.isolated;
+    for (const Position& position : state.ContractAccountAt(contract_account).positions) {
+      sum += position.isolated;
     }
   }
   return sum;
@@ -227,9 +227,9 @@ std::int64_t Withdrawable(const FuturesState& state, std::uint32_t account) {
   return ToAmount(std::max<Int128>(0, std::min<Int128>(unused, spare)));
 }
 
-std::int64_t LiquidationPrice(const FuturesState& state, std::uint32_t holding) {
-  const MarginGroup scope = state.MarginGroupOf(holding);
-  const std::uint32_t own = state.ContractAccountOf(holding).contract;
+std::int64_t LiquidationPrice(const FuturesState& state, std::uint32_t position) {
+  const MarginGroup scope = state.MarginGroupOf(position);
+  const std::uint32_t own = state.ContractAccountOf(position).contract;
   const FuturesContract& contract = state.Contract(own);
   const MarginGroupHealth health = HealthOf(state, scope);
   Int128 rest = Int128{health.equity} - health.maintenance;

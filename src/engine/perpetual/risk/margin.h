@@ -43,38 +43,38 @@ struct MarginGroupHealth {
 template <class Visit>
 void ForEachPosition(const FuturesState& state, const MarginGroup& scope, Visit&& visit) {
   if (scope.contract != 0) {
-    const std::uint32_t holding = state.FindPosition(scope.account, scope.contract, scope.side);
-    if (holding != 0 && state.PositionAt(holding).lots != 0) {
-      visit(holding);
+    const std::uint32_t position = state.FindPosition(scope.account, scope.contract, scope.side);
+    if (position != 0 && state.PositionAt(position).lots != 0) {
+      visit(position);
     }
     return;
   }
   for (std::uint32_t contract_account = state.Account(scope.account).first_contract_account;
        contract_account != 0; contract_account = state.ContractAccountAt(contract_account).next) {
-    for (std::uint32_t holding = 2 * contract_account; holding < 2 * contract_account + 2;
-         ++holding) {
+    for (std::uint32_t position = 2 * contract_account; position < 2 * contract_account + 2;
+         ++position) {
       if (!state.ContractAccountAt(contract_account).is_isolated &&
-          state.PositionAt(holding).lots != 0) {
-        visit(holding);
+          state.PositionAt(position).lots != 0) {
+        visit(position);
       }
     }
   }
 }
 
 // Profit that is not realised.
-[[nodiscard]] std::int64_t ProfitOf(const FuturesContract& contract, const Position& holding);
+[[nodiscard]] std::int64_t ProfitOf(const FuturesContract& contract, const Position& position);
 
 // What the holding has gained since the settled mark; below 0: lost.
-[[nodiscard]] std::int64_t GainOf(const FuturesContract& contract, const Position& holding);
+[[nodiscard]] std::int64_t GainOf(const FuturesContract& contract, const Position& position);
 
 // The initial margin of a holding and of the orders that may open or increase it:
 // max(|value + buys|, |value - sells|) / leverage.
 [[nodiscard]] std::int64_t InitialMargin(std::int64_t value, std::int64_t buys, std::int64_t sells,
                                          std::int32_t leverage);
 // That of a holding without its orders.
-[[nodiscard]] std::int64_t PositionMargin(const FuturesState& state, std::uint32_t holding);
+[[nodiscard]] std::int64_t PositionMargin(const FuturesState& state, std::uint32_t position);
 // The part of the open orders.
-[[nodiscard]] std::int64_t OrderMargin(const FuturesState& state, std::uint32_t holding);
+[[nodiscard]] std::int64_t OrderMargin(const FuturesState& state, std::uint32_t position);
 
 // Of all holdings of the account, as they are booked.
 [[nodiscard]] std::int64_t IsolatedMargins(const FuturesState& state, std::uint32_t account);
@@ -85,6 +85,6 @@ void ForEachPosition(const FuturesState& state, const MarginGroup& scope, Visit&
 
 // For display: the nearest mark at which equity = maintenance margin while no other mark moves; 0:
 // there is none.
-[[nodiscard]] std::int64_t LiquidationPrice(const FuturesState& state, std::uint32_t holding);
+[[nodiscard]] std::int64_t LiquidationPrice(const FuturesState& state, std::uint32_t position);
 
 }  // namespace lockstep

@@ -21,17 +21,17 @@ namespace {
 constexpr std::int64_t kMaxNotional = 1'000'000'000'000'000'000;
 static_assert(kMaxNotional < limits::kMaxAmount / 4);
 
-bool IsInLiquidation(const FuturesState& state, const FuturesOrder& order, std::uint32_t holding) {
-  if (holding != 0 && state.ContractAccountOf(holding).is_isolated) {
-    return state.ContractAccountOf(holding).standings[holding % 2] == MarginStatus::kLiquidated;
+bool IsInLiquidation(const FuturesState& state, const FuturesOrder& order, std::uint32_t position) {
+  if (position != 0 && state.ContractAccountOf(position).is_isolated) {
+    return state.ContractAccountOf(position).standings[position % 2] == MarginStatus::kLiquidated;
   }
   return state.Account(order.account).margin_status == MarginStatus::kLiquidated;
 }
 
 FuturesRefusal CheckMargin(const FuturesState& state, const FuturesOrder& order,
-                           std::uint32_t holding) {
+                           std::uint32_t position) {
   const FuturesContract& contract = state.Contract(order.contract);
-  const Position& one = holding != 0 ? state.PositionAt(holding) : Position{};
+  const Position& one = position != 0 ? state.PositionAt(position) : Position{};
   const std::int32_t leverage = state.LeverageOf(order.account, order.contract);
   const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
   const std::int64_t sign = order.is_buy ? 1 : -1;
@@ -65,8 +65,8 @@ bool MayOpen(HoldingSide side, bool is_buy) {
 
 std::int64_t ReducibleLots(const FuturesState& state, std::uint32_t account, std::uint32_t contract,
                            HoldingSide side, bool is_buy) {
-  const std::uint32_t holding = state.FindPosition(account, contract, side);
-  const std::int64_t held = holding != 0 ? state.PositionAt(holding).lots : 0;
+  const std::uint32_t position = state.FindPosition(account, contract, side);
+  const std::int64_t held = position != 0 ? state.PositionAt(position).lots : 0;
   return std::max<std::int64_t>(0, is_buy ? -held : held);
 }
 
@@ -75,8 +75,8 @@ FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order) 
   if (state.Account(order.account).is_hedged != (order.side != HoldingSide::kBoth)) {
     return refuse(FuturesRefusal::kWrongSide);
   }
-  const std::uint32_t holding = state.FindPosition(order.account, order.contract, order.side);
-  if (IsInLiquidation(state, order, holding)) {
+  const std::uint32_t position = state.FindPosition(order.account, order.contract, order.side);
+  if (IsInLiquidation(state, order, position)) {
     return refuse(FuturesRefusal::kInLiquidation);
   }
   const bool is_reducing = order.is_reduce_only || !MayOpen(order.side, order.is_buy);
@@ -97,7 +97,7 @@ FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order) 
   if (!state.HasRoomFor(order.account, order.contract)) {
     return refuse(FuturesRefusal::kTooManyPositions);
   }
-  return {CheckMargin(state, order, holding), order.lots};
+  return {CheckMargin(state, order, position), order.lots};
 }
 
 void ChangeOpenOrders(FuturesState& state, const FuturesOrder& order, std::int64_t notional) {

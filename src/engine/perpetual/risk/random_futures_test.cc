@@ -281,14 +281,14 @@ class RandomFutures {
       }
     }
   }
-  void CheckMarginGroup(const MarginGroup& scope, std::uint32_t holding) {
+  void CheckMarginGroup(const MarginGroup& scope, std::uint32_t position) {
     const MarginGroupHealth health = HealthOf(state_, scope);
-    const bool is_next = state_.looks.Has(state_.NumberOf(scope, holding));
+    const bool is_next = state_.looks.Has(state_.NumberOf(scope, position));
     ASSERT_TRUE(health.IsHealthy() || is_next)
         << "account " << scope.account << ", contract " << scope.contract;
     if (health.positions == 0) {
       const std::int64_t money = scope.contract == 0 ? state_.Account(scope.account).wallet
-                                                     : state_.PositionAt(holding).isolated;
+                                                     : state_.PositionAt(position).isolated;
       ASSERT_GE(money, 0) << "account " << scope.account;
     }
   }

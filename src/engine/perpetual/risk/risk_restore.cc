@@ -218,8 +218,8 @@ class FuturesReader {
       contract_account.standings[i] = saved.standings[i];
       contract_account.positions[i].open_buys = saved.open_buys[i];
       contract_account.positions[i].open_sells = saved.open_sells[i];
-      const std::uint32_t holding = 2 * slot + i;
-      PlaceRiskThresholds(state_, holding, {.low = saved.lows[i], .high = saved.highs[i]});
+      const std::uint32_t position = 2 * slot + i;
+      PlaceRiskThresholds(state_, position, {.low = saved.lows[i], .high = saved.highs[i]});
     }
     return Status::Ok();
   }
@@ -233,21 +233,21 @@ class FuturesReader {
         (last != 0 && saved.number <= state_.PositionAt(last).number)) {
       return Corrupt("a holding does not fit");
     }
-    const std::uint32_t holding = 2 * contract_account + saved.is_short;
-    if (state_.PositionAt(holding).lots != 0) {
+    const std::uint32_t position = 2 * contract_account + saved.is_short;
+    if (state_.PositionAt(position).lots != 0) {
       return Corrupt("a holding is there twice");
     }
     state_.set_opened(saved.number - 1);  // so that the holding gets its number again
-    state_.AddLots(holding, saved.lots, saved.cost);
-    state_.AddIsolated(holding, saved.isolated);
-    state_.PositionAt(holding).funding_index = Whole(saved.funding_index);
+    state_.AddLots(position, saved.lots, saved.cost);
+    state_.AddIsolated(position, saved.isolated);
+    state_.PositionAt(position).funding_index = Whole(saved.funding_index);
     if (saved.is_next_visit != 0) {
-      state_.Contract(contract).next_visit = holding;
+      state_.Contract(contract).next_visit = position;
     }
-    return has_totals_ ? AddTotals(holding) : Status::Ok();
+    return has_totals_ ? AddTotals(position) : Status::Ok();
   }
 
-  Status AddTotals(std::uint32_t holding) {
+  Status AddTotals(std::uint32_t position) {
     SavedTotals saved{};
     if (Status status = ReadRecord(reader_, saved); !status.ok()) {
       return status;
@@ -255,7 +255,7 @@ class FuturesReader {
     if (!IsAmount(saved.realised)) {
       return Corrupt("a holding has realised an impossible profit");
     }
-    state_.PositionAt(holding).realised = saved.realised;
+    state_.PositionAt(position).realised = saved.realised;
     return Status::Ok();
   }
 
@@ -266,16 +266,16 @@ class FuturesReader {
     if (FuturesState::IsFund(saved.account) || !IsAccount(saved.account)) {
       return Corrupt("an unknown account is looked at");
     }
-    std::uint32_t holding = 0;
+    std::uint32_t position = 0;
     if (saved.contract != 0) {
-      holding = IsContract(saved.contract)
+      position = IsContract(saved.contract)
                     ? state_.FindPosition(saved.account, saved.contract, scope.side)
                     : 0;
-      if (holding == 0 || !state_.ContractAccountOf(holding).is_isolated) {
+      if (position == 0 || !state_.ContractAccountOf(position).is_isolated) {
         return Corrupt("an unknown holding is looked at");
       }
     }
-    const std::uint32_t number = state_.NumberOf(scope, holding);
+    const std::uint32_t number = state_.NumberOf(scope, position);
     if (state_.looks.Has(number)) {
       return Corrupt("a scope is looked at twice");
     }

@@ -108,13 +108,13 @@ bool WriteMember(const FuturesState& state, std::uint32_t account, SnapshotWrite
 }
 
 bool WritePositions(const FuturesState& state, std::uint32_t contract, SnapshotWriter& writer) {
-  std::uint32_t holding = state.Contract(contract).first;
-  for (; holding != 0; holding = state.PositionAt(holding).next) {
-    const Position& one = state.PositionAt(holding);
+  std::uint32_t position = state.Contract(contract).first;
+  for (; position != 0; position = state.PositionAt(position).next) {
+    const Position& one = state.PositionAt(position);
     if (!Write(writer,
-               SavedPosition{.account = state.ContractAccountOf(holding).account,
-                             .is_short = static_cast<std::uint16_t>(holding % 2),
-                             .is_next_visit = state.Contract(contract).next_visit == holding,
+               SavedPosition{.account = state.ContractAccountOf(position).account,
+                             .is_short = static_cast<std::uint16_t>(position % 2),
+                             .is_next_visit = state.Contract(contract).next_visit == position,
                              .lots = one.lots,
                              .cost = one.cost,
                              .isolated = one.isolated,

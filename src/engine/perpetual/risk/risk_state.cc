@@ -26,8 +26,8 @@ std::size_t ContractAccountsOf(const FuturesSizes& sizes) {
 std::size_t PositionsOf(const FuturesSizes& sizes) { return 2 * (ContractAccountsOf(sizes) + 1); }
 
 // What an amount belongs to, for the digest.
-std::uint64_t PlaceOf(std::uint32_t account, std::uint32_t contract, std::uint32_t holding) {
-  return std::uint64_t{account} << 32U | std::uint64_t{contract} << 1U | holding % 2;
+std::uint64_t PlaceOf(std::uint32_t account, std::uint32_t contract, std::uint32_t position) {
+  return std::uint64_t{account} << 32U | std::uint64_t{contract} << 1U | position % 2;
 }
 constexpr std::uint64_t kWallet = 1;
 constexpr std::uint64_t kIsolated = 2;
@@ -89,22 +89,22 @@ std::uint32_t FuturesState::FindContractAccount(std::uint32_t account,
   });
 }
 
-HoldingSide FuturesState::SideOf(std::uint32_t holding) const {
-  if (holding % 2 == 1) {
+HoldingSide FuturesState::SideOf(std::uint32_t position) const {
+  if (position % 2 == 1) {
     return HoldingSide::kShort;
   }
-  return Account(ContractAccountOf(holding).account).is_hedged ? HoldingSide::kLong
+  return Account(ContractAccountOf(position).account).is_hedged ? HoldingSide::kLong
                                                                : HoldingSide::kBoth;
 }
 
-MarginGroup FuturesState::MarginGroupOf(std::uint32_t holding) const {
-  const ContractAccount& contract_account = ContractAccountOf(holding);
+MarginGroup FuturesState::MarginGroupOf(std::uint32_t position) const {
+  const ContractAccount& contract_account = ContractAccountOf(position);
   if (!contract_account.is_isolated) {
     return {.account = contract_account.account, .contract = 0, .side = HoldingSide::kBoth};
   }
   return {.account = contract_account.account,
           .contract = contract_account.contract,
-          .side = SideOf(holding)};
+          .side = SideOf(position)};
 }
 
 MarginGroup FuturesState::MarginGroupOfNumber(std::uint32_t number) const {
@@ -157,19 +157,19 @@ std::uint32_t FuturesState::OpenContractAccount(std::uint32_t account, std::uint
 
 bool FuturesState::IsEmpty(std::uint32_t contract_account) const {
   const ContractAccount& one = contract_accounts_[contract_account];
-  const auto is_unused = [](const Position& holding) {
-    return holding.lots == 0 && holding.open_buys == 0 && holding.open_sells == 0;
+  const auto is_unused = [](const Position& position) {
+    return position.lots == 0 && position.open_buys == 0 && position.open_sells == 0;
   };
   return !one.is_isolated && is_unused(one.positions[0]) && is_unused(one.positions[1]) &&
          one.leverage == std::min(kFirstLeverage, contracts_[one.contract].terms.HighestLeverage());
 }
 
 void FuturesState::ForgetMarginGroups(std::uint32_t contract_account) {
-  for (std::uint32_t holding = 2 * contract_account; holding < 2 * contract_account + 2;
-       ++holding) {
-    lows.Remove(contract_accounts_[contract_account].contract, holding);
-    highs.Remove(contract_accounts_[contract_account].contract, holding);
-    looks.Remove(first_isolated_ + holding);
+  for (std::uint32_t position = 2 * contract_account; position < 2 * contract_account + 2;
+       ++position) {
+    lows.Remove(contract_accounts_[contract_account].contract, position);
+    highs.Remove(contract_accounts_[contract_account].contract, position);
+    looks.Remove(first_isolated_ + position);
   }
   contract_accounts_[contract_account].standings = {};
 }
@@ -197,10 +197,10 @@ void FuturesState::Count(Int128& sum, Int128 amount, std::uint64_t place, std::u
   digest_ += static_cast<std::uint64_t>(amount) * (Mix(place, field) | 1);
 }
 
-void FuturesState::LookAgain(std::uint32_t holding) {
-  const ContractAccount& contract_account = ContractAccountOf(holding);
+void FuturesState::LookAgain(std::uint32_t position) {
+  const ContractAccount& contract_account = ContractAccountOf(position);
   if (!IsFund(contract_account.account)) {
-    looks.Add(contract_account.is_isolated ? first_isolated_ + holding : contract_account.account);
+    looks.Add(contract_account.is_isolated ? first_isolated_ + position : contract_account.account);
   }
 }
 
@@ -212,13 +212,13 @@ void FuturesState::AddWallet(std::uint32_t account, std::int64_t amount) {
   }
 }
 
-void FuturesState::AddIsolated(std::uint32_t holding, std::int64_t amount) {
-  const ContractAccount& contract_account = ContractAccountOf(holding);
-  PositionAt(holding).isolated += amount;
+void FuturesState::AddIsolated(std::uint32_t position, std::int64_t amount) {
+  const ContractAccount& contract_account = ContractAccountOf(position);
+  PositionAt(position).isolated += amount;
   Count(sums_.wallets, amount,
-        PlaceOf(contract_account.account, contract_account.contract, holding), kIsolated);
+        PlaceOf(contract_account.account, contract_account.contract, position), kIsolated);
   if (amount < 0) {
-    LookAgain(holding);
+    LookAgain(position);
   }
 }
 
@@ -231,73 +231,73 @@ void FuturesState::AddFees(Int128 amount) { Count(sums_.fees, amount, 0, kFees);
 
 void FuturesState::AddPaidIn(Int128 amount) { Count(sums_.paid_in, amount, 0, kPaidIn); }
 
-void FuturesState::AddLots(std::uint32_t holding, std::int64_t lots, std::int64_t cost) {
-  const ContractAccount& contract_account = ContractAccountOf(holding);
-  Position& one = PositionAt(holding);
+void FuturesState::AddLots(std::uint32_t position, std::int64_t lots, std::int64_t cost) {
+  const ContractAccount& contract_account = ContractAccountOf(position);
+  Position& one = PositionAt(position);
   const bool was_short = one.lots < 0;
   if (one.lots == 0 && lots != 0) {
     one.number = ++opened_;
-    AppendOpened(holding);
+    AppendOpened(position);
   }
   contracts_[contract_account.contract].long_lots +=
       std::max<std::int64_t>(0, one.lots + lots) - std::max<std::int64_t>(0, one.lots);
   one.lots += lots;
   one.cost += cost;
   contracts_[contract_account.contract].net_lots += lots;
-  const std::uint64_t place = PlaceOf(contract_account.account, contract_account.contract, holding);
+  const std::uint64_t place = PlaceOf(contract_account.account, contract_account.contract, position);
   Count(sums_.costs, cost, place, kCost);
   digest_ += static_cast<std::uint64_t>(lots) * (Mix(place, kLots) | 1);
   if (one.lots == 0) {
-    RemoveOpened(holding);
-    averages.Remove(AverageHeap(contract_account.contract, was_short), holding);
+    RemoveOpened(position);
+    averages.Remove(AverageHeap(contract_account.contract, was_short), position);
   } else {
-    IndexAverage(holding);
+    IndexAverage(position);
   }
-  LookAgain(holding);
+  LookAgain(position);
 }
 
-void FuturesState::AppendOpened(std::uint32_t holding) {
-  FuturesContract& contract = contracts_[ContractAccountOf(holding).contract];
-  Position& one = PositionAt(holding);
+void FuturesState::AppendOpened(std::uint32_t position) {
+  FuturesContract& contract = contracts_[ContractAccountOf(position).contract];
+  Position& one = PositionAt(position);
   one.previous = contract.last;
   one.next = 0;
   if (contract.last != 0) {
-    PositionAt(contract.last).next = holding;
+    PositionAt(contract.last).next = position;
   } else {
-    contract.first = holding;
+    contract.first = position;
   }
-  contract.last = holding;
+  contract.last = position;
 }
 
-void FuturesState::RemoveOpened(std::uint32_t holding) {
-  FuturesContract& contract = contracts_[ContractAccountOf(holding).contract];
-  const Position& one = PositionAt(holding);
+void FuturesState::RemoveOpened(std::uint32_t position) {
+  FuturesContract& contract = contracts_[ContractAccountOf(position).contract];
+  const Position& one = PositionAt(position);
   (one.previous != 0 ? PositionAt(one.previous).next : contract.first) = one.next;
   (one.next != 0 ? PositionAt(one.next).previous : contract.last) = one.previous;
-  if (contract.next_visit == holding) {
+  if (contract.next_visit == position) {
     contract.next_visit = one.next;
   }
 }
 
 // A long one has the better average the lower it is, a short one the higher it is.
-void FuturesState::IndexAverage(std::uint32_t holding) {
-  const ContractAccount& contract_account = ContractAccountOf(holding);
-  const Position& one = PositionAt(holding);
+void FuturesState::IndexAverage(std::uint32_t position) {
+  const ContractAccount& contract_account = ContractAccountOf(position);
+  const Position& one = PositionAt(position);
   if (IsFund(contract_account.account)) {
     return;
   }
   const bool is_short = one.lots < 0;
   const std::int64_t average = AverageOf(contracts_[contract_account.contract].terms, one);
-  averages.Set(AverageHeap(contract_account.contract, is_short), holding,
+  averages.Set(AverageHeap(contract_account.contract, is_short), position,
                is_short ? -average : average, one.number);
 }
 
-std::int64_t AverageOf(const ContractSpec& terms, const Position& holding) {
-  if (holding.lots == 0) {
+std::int64_t AverageOf(const ContractSpec& terms, const Position& position) {
+  if (position.lots == 0) {
     return 0;
   }
-  const Int128 lots = std::abs(holding.lots);
-  const Int128 cost = std::abs(holding.cost);
+  const Int128 lots = std::abs(position.lots);
+  const Int128 cost = std::abs(position.cost);
   return ToAmount((2 * cost * terms.LotsPerUnit() + lots) / (2 * lots));
 }
 

@@ -74,14 +74,14 @@ class FuturesState {
   [[nodiscard]] ContractAccount& ContractAccountAt(std::uint32_t contract_account) {
     return contract_accounts_[contract_account];
   }
-  [[nodiscard]] const Position& PositionAt(std::uint32_t holding) const {
-    return contract_accounts_[holding / 2].positions[holding % 2];
+  [[nodiscard]] const Position& PositionAt(std::uint32_t position) const {
+    return contract_accounts_[position / 2].positions[position % 2];
   }
-  [[nodiscard]] Position& PositionAt(std::uint32_t holding) {
-    return contract_accounts_[holding / 2].positions[holding % 2];
+  [[nodiscard]] Position& PositionAt(std::uint32_t position) {
+    return contract_accounts_[position / 2].positions[position % 2];
   }
-  [[nodiscard]] const ContractAccount& ContractAccountOf(std::uint32_t holding) const {
-    return contract_accounts_[holding / 2];
+  [[nodiscard]] const ContractAccount& ContractAccountOf(std::uint32_t position) const {
+    return contract_accounts_[position / 2];
   }
 
   // The slot of a stake; 0: the account has none in this contract.
@@ -96,8 +96,8 @@ class FuturesState {
   [[nodiscard]] std::uint32_t PositionOfFund(std::uint32_t contract) const {
     return FindPosition(FundOf(contract), contract, HoldingSide::kBoth);
   }
-  [[nodiscard]] HoldingSide SideOf(std::uint32_t holding) const;
-  [[nodiscard]] MarginGroup MarginGroupOf(std::uint32_t holding) const;
+  [[nodiscard]] HoldingSide SideOf(std::uint32_t position) const;
+  [[nodiscard]] MarginGroup MarginGroupOf(std::uint32_t position) const;
   // The highest leverage of a contract may be below the first one.
   [[nodiscard]] std::int32_t LeverageOf(std::uint32_t account, std::uint32_t contract) const;
 
@@ -116,19 +116,19 @@ class FuturesState {
   // Removes the alarms of the stake, and its isolated scopes from `looks`. These are healthy again.
   void ForgetMarginGroups(std::uint32_t contract_account);
   // The next look visits the scope of this holding.
-  void LookAgain(std::uint32_t holding);
+  void LookAgain(std::uint32_t position);
 
   // ---- changes ----
 
   void AddWallet(std::uint32_t account, std::int64_t amount);
-  void AddIsolated(std::uint32_t holding, std::int64_t amount);
+  void AddIsolated(std::uint32_t position, std::int64_t amount);
   void AddPot(std::uint32_t contract, std::int64_t amount);
   void AddFees(Int128 amount);
   void AddPaidIn(Int128 amount);
   // An empty holding that gets lots is the newest one of the market.
-  void AddLots(std::uint32_t holding, std::int64_t lots, std::int64_t cost);
+  void AddLots(std::uint32_t position, std::int64_t lots, std::int64_t cost);
   // For a snapshot, which has the holdings in their order. Requires that the holding has lots.
-  void AppendOpened(std::uint32_t holding);
+  void AppendOpened(std::uint32_t position);
 
   // From now on, holdings add up what they realise.
   void CountRealised() { counts_realised_ = true; }
@@ -153,13 +153,13 @@ class FuturesState {
   // ---- indexes ----
 
   // The number of a scope in `looks`. Requires a holding's slot if the scope is isolated.
-  [[nodiscard]] std::uint32_t NumberOf(const MarginGroup& scope, std::uint32_t holding) const {
-    return scope.contract == 0 ? scope.account : first_isolated_ + holding;
+  [[nodiscard]] std::uint32_t NumberOf(const MarginGroup& scope, std::uint32_t position) const {
+    return scope.contract == 0 ? scope.account : first_isolated_ + position;
   }
   [[nodiscard]] MarginGroup MarginGroupOfNumber(std::uint32_t number) const;
   // Ties in the heaps of alarms: the same on all replicas.
-  [[nodiscard]] std::uint64_t TieOf(std::uint32_t holding) const {
-    return 2 * std::uint64_t{ContractAccountOf(holding).account} + holding % 2;
+  [[nodiscard]] std::uint64_t TieOf(std::uint32_t position) const {
+    return 2 * std::uint64_t{ContractAccountOf(position).account} + position % 2;
   }
   [[nodiscard]] static std::uint32_t AverageHeap(std::uint32_t contract, bool is_short) {
     return 2 * contract + (is_short ? 1 : 0);
@@ -184,8 +184,8 @@ class FuturesState {
   static constexpr std::uint32_t kFundBit = 1U << 31U;
 
   void Count(Int128& sum, Int128 amount, std::uint64_t place, std::uint64_t field);
-  void RemoveOpened(std::uint32_t holding);
-  void IndexAverage(std::uint32_t holding);
+  void RemoveOpened(std::uint32_t position);
+  void IndexAverage(std::uint32_t position);
 
   FuturesSizes sizes_;
   FuturesAccount* accounts_;
@@ -205,6 +205,6 @@ class FuturesState {
 };
 
 // The average price of a holding, half rounded up; 0: it is empty.
-[[nodiscard]] std::int64_t AverageOf(const ContractSpec& terms, const Position& holding);
+[[nodiscard]] std::int64_t AverageOf(const ContractSpec& terms, const Position& position);
 
 }  // namespace lockstep

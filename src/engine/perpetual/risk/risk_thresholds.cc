@@ -35,9 +35,9 @@ Int128 SlackOf(const MarginGroupHealth& health, Watch watch) {
 template <class Visit>
 void ForEachPlace(const FuturesState& state, const MarginGroup& scope, Visit&& visit) {
   if (scope.contract != 0) {
-    const std::uint32_t holding = state.FindPosition(scope.account, scope.contract, scope.side);
-    if (holding != 0) {
-      visit(holding);
+    const std::uint32_t position = state.FindPosition(scope.account, scope.contract, scope.side);
+    if (position != 0) {
+      visit(position);
     }
     return;
   }
@@ -57,9 +57,9 @@ bool NeedsMarginCall(const MarginGroupHealth& health) {
 }
 
 RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& scope,
-                                const MarginGroupHealth& health, std::uint32_t holding,
+                                const MarginGroupHealth& health, std::uint32_t position,
                                 Watch watch) {
-  const ContractAccount& contract_account = state.ContractAccountOf(holding);
+  const ContractAccount& contract_account = state.ContractAccountOf(position);
   const FuturesContract& contract = state.Contract(contract_account.contract);
   const ContractSpec& terms = contract.terms;
   Int128 net = 0;
@@ -67,7 +67,7 @@ RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& sc
   Int128 own_margin = 0;
   for (std::uint32_t i = 0; i < contract_account.positions.size(); ++i) {
     const std::int64_t lots = contract_account.positions[i].lots;
-    if (lots != 0 && (scope.contract == 0 || i == holding % 2)) {
+    if (lots != 0 && (scope.contract == 0 || i == position % 2)) {
       net += lots;
       gross += std::abs(lots);
       own_margin += terms.Maintenance(terms.Value(lots, contract.mark));
@@ -96,17 +96,17 @@ RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& sc
   return alarms;
 }
 
-void PlaceRiskThresholds(FuturesState& state, std::uint32_t holding, const RiskThresholds& alarms) {
-  const std::uint32_t contract = state.ContractAccountOf(holding).contract;
+void PlaceRiskThresholds(FuturesState& state, std::uint32_t position, const RiskThresholds& alarms) {
+  const std::uint32_t contract = state.ContractAccountOf(position).contract;
   if (alarms.low != RiskThresholds::kNoLow) {
-    state.lows.Set(contract, holding, -alarms.low, state.TieOf(holding));
+    state.lows.Set(contract, position, -alarms.low, state.TieOf(position));
   } else {
-    state.lows.Remove(contract, holding);
+    state.lows.Remove(contract, position);
   }
   if (alarms.high != RiskThresholds::kNoHigh) {
-    state.highs.Set(contract, holding, alarms.high, state.TieOf(holding));
+    state.highs.Set(contract, position, alarms.high, state.TieOf(position));
   } else {
-    state.highs.Remove(contract, holding);
+    state.highs.Remove(contract, position);
   }
 }
 

@@ -33,7 +33,7 @@ enum class Watch : std::uint8_t {
 // Those of the contract of one of the scope's holdings. Requires a scope that is healthy.
 [[nodiscard]] RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& scope,
                                               const MarginGroupHealth& health,
-                                              std::uint32_t holding, Watch watch);
+                                              std::uint32_t position, Watch watch);
 
 // Replaces the alarms of the scope. False: the scope is too close to what is watched for alarms, and
 // has none now. It must be looked at each second.
@@ -41,7 +41,7 @@ enum class Watch : std::uint8_t {
 bool SetRiskThresholds(FuturesState& state, const MarginGroup& scope,
                        const MarginGroupHealth& health, Watch watch);
 // Sets those of one holding, as SetRiskThresholds does.
-void PlaceRiskThresholds(FuturesState& state, std::uint32_t holding, const RiskThresholds& alarms);
+void PlaceRiskThresholds(FuturesState& state, std::uint32_t position, const RiskThresholds& alarms);
 void RemoveRiskThresholds(FuturesState& state, const MarginGroup& scope);
 
 // The holding whose alarm the contract's mark has reached first; 0: there is none.

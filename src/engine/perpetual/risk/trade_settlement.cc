@@ -20,11 +20,11 @@ namespace {
 // The Books of fill_booking.h.
 class PositionInState {
  public:
-  PositionInState(FuturesState& state, std::uint32_t holding)
+  PositionInState(FuturesState& state, std::uint32_t position)
       : state_(state),
-        contract_account_(state.ContractAccountOf(holding)),
-        one_(state.PositionAt(holding)),
-        position_(holding) {}
+        contract_account_(state.ContractAccountOf(position)),
+        one_(state.PositionAt(position)),
+        position_(position) {}
 
   [[nodiscard]] std::int64_t lots() const { return one_.lots; }
   [[nodiscard]] std::int64_t cost() const { return one_.cost; }
@@ -70,11 +70,11 @@ FillResult BookParty(FuturesState& state, std::uint32_t contract, std::int64_t n
 FillResult BookFill(FuturesState& state, const PositionFill& fill) {
   const std::uint32_t contract_account_slot =
       state.OpenContractAccount(fill.account, fill.contract);
-  const std::uint32_t holding =
+  const std::uint32_t position =
       2 * contract_account_slot + (fill.side == HoldingSide::kShort ? 1 : 0);
-  const std::int64_t funding = SettleFunding(state, holding);
-  PositionInState books(state, holding);
-  Position& one = state.PositionAt(holding);
+  const std::int64_t funding = SettleFunding(state, position);
+  PositionInState books(state, position);
+  Position& one = state.PositionAt(position);
   const std::int64_t realised = one.lots == 0 ? 0 : one.realised;
   const FillAmounts amounts{.lots = fill.lots,
                             .notional = fill.notional,
@@ -89,13 +89,13 @@ FillResult BookFill(FuturesState& state, const PositionFill& fill) {
   return {.profit = profit, .fee = fill.fee, .funding = funding};
 }
 
-void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t holding,
+void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t position,
                       const Handover& handover) {
-  const std::uint32_t contract = state.ContractAccountOf(holding).contract;
-  const FuturesParty owner{.account = state.ContractAccountOf(holding).account,
-                           .side = state.SideOf(holding)};
+  const std::uint32_t contract = state.ContractAccountOf(position).contract;
+  const FuturesParty owner{.account = state.ContractAccountOf(position).account,
+                           .side = state.SideOf(position)};
   const FuturesParty fund{.account = FuturesState::FundOf(contract), .side = HoldingSide::kBoth};
-  const std::int64_t lots = state.PositionAt(holding).lots > 0 ? handover.lots : -handover.lots;
+  const std::int64_t lots = state.PositionAt(position).lots > 0 ? handover.lots : -handover.lots;
   const FillResult given = BookParty(state, contract, handover.notional, {owner, -lots, 0, false});
   BookParty(state, contract, handover.notional, {fund, lots, 0, false});
   host.Report({.change = handover.change,

@@ -48,7 +48,7 @@ struct Handover {
   std::int64_t notional;
 };
 // Books both sides, and reports the change.
-void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t holding,
+void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t position,
                       const Handover& handover);
 
 struct FuturesParty {
