@@ -1,18 +1,32 @@
-// Prefetches the memory that the commands of an entry will need, because the tables are larger than
-// any cache.
-#include <cstddef>
-#include <cstring>
+#include "engine/look_ahead.h"
 
-#include "engine/engine_core.h"
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+#include <iterator>
+#include <span>
+
+#include "engine/book/order_book.h"
+#include "engine/book/order_id_index.h"
+#include "engine/book/records.h"
+#include "engine/book/symbol.h"
+#include "engine/commands/command_shape.h"
+#include "engine/dedup/request_table.h"
+#include "engine/dedup/sequenced_requests.h"
 #include "engine/memory/hash.h"
+#include "engine/state/current_command.h"
+#include "lockstep_sbe/AmendOrder.h"
+#include "lockstep_sbe/CancelOrder.h"
+#include "lockstep_sbe/ReplaceOrder.h"
+#include "protocol/entry.h"
 #include "protocol/request_window.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
 
-// Where a cancel, amend or replace has the order id, and a replace the new price: in the first fields
-// after the header. Other commands have something else there, and cause a useless prefetch; to tell
-// them apart takes longer.
+// The offsets of the order id in a cancel, amend or replace, and of the new price in a replace. Other
+// commands have something else there and cause a useless prefetch, which is cheaper than a branch.
 constexpr std::size_t kOrderIdAt = kMessageHeaderBytes + sbe::CancelOrder::orderIdEncodingOffset();
 static_assert(sbe::CancelOrder::orderIdEncodingOffset() ==
                   sbe::AmendOrder::orderIdEncodingOffset() &&
@@ -31,15 +45,15 @@ T ReadAt(std::span<const std::byte> command, std::size_t offset) {
 
 }  // namespace
 
-// Prepares the next commands of the entry, up to kLookAhead, and returns them. Each step towards the
-// memory of an order is made for all commands before the next step, so that the memory of the
-// previous step has arrived.
-auto MatchingEngine::Impl::LookAhead(EntryReader& entry) -> std::span<const Upcoming> {
-  return rules_ >= kRulesOfSequencedRequests ? LookAheadBy<true>(entry) : LookAheadBy<false>(entry);
+auto LookAhead::Next(EntryReader& entry) -> std::span<const Upcoming> {
+  return state_.rules() >= kRulesOfSequencedRequests ? Prepare<true>(entry) : Prepare<false>(entry);
 }
 
+// Each pass follows one more pointer for all commands, so the previous pass's memory has arrived.
 template <bool kHasSeries>
-auto MatchingEngine::Impl::LookAheadBy(EntryReader& entry) -> std::span<const Upcoming> {
+auto LookAhead::Prepare(EntryReader& entry) -> std::span<const Upcoming> {
+  const OrderIdIndex& ids = state_.orders.id_index();
+  const OrderBook& book = state_.orders.book();
   EntryReader reader = entry;  // the copy can stay in registers
   Upcoming* end = upcoming_;
   for (; end != std::end(upcoming_); ++end) {
@@ -50,54 +64,54 @@ auto MatchingEngine::Impl::LookAheadBy(EntryReader& entry) -> std::span<const Up
     Upcoming& upcoming = *end;
     upcoming.command = command;
     if (command.size() < kSmallestCommandBytes) {
-      upcoming.order_place = orders_by_id_.no_place();
+      upcoming.order_place = ids.no_place();
       continue;
     }
     const std::uint64_t prefix = RequestPrefix(
-        limits_.hash_seed,
+        state_.engine_limits().hash_seed,
         ReadFromHeader<std::uint64_t>(command, offsetof(CommandHeaderView, account)),
         ReadFromHeader<std::uint64_t>(command, offsetof(CommandHeaderView, request_id_high)));
     if constexpr (kHasSeries) {
-      upcoming.series_hash = SequencedRequests::HashOf(prefix);
-      counted_.Prefetch(upcoming.series_hash);
+      upcoming.hashes.series = SequencedRequests::HashOf(prefix);
+      requests_.sequenced().Prefetch(upcoming.hashes.series);
     }
     if (!kHasSeries || (ReadFromHeader<std::uint16_t>(command, offsetof(CommandHeaderView, flags)) &
                         kCommandIsSequenced) == 0) {
-      upcoming.request_hash = RequestTable::HashOf(
+      upcoming.hashes.request = RequestTable::HashOf(
           prefix,
           ReadFromHeader<std::uint64_t>(command, offsetof(CommandHeaderView, request_id_low)));
-      requests_.Prefetch(upcoming.request_hash);
+      requests_.table().Prefetch(upcoming.hashes.request);
     }
     if (command.size() >= kSmallestNamingBytes) {
-      // Assuming the same symbol as before.
+      // Assumes that the command names the same symbol as the previous one.
       upcoming.order_place =
-          orders_by_id_.PlaceOf(last_symbol_, ReadAt<std::uint64_t>(command, kOrderIdAt));
-      orders_by_id_.Prefetch(upcoming.order_place);
+          ids.PlaceOf(state_.symbols.recent(), ReadAt<std::uint64_t>(command, kOrderIdAt));
+      ids.Prefetch(upcoming.order_place);
     } else {
-      upcoming.order_place = orders_by_id_.no_place();
+      upcoming.order_place = ids.no_place();
     }
   }
   entry = reader;
   const std::span<Upcoming> next(upcoming_, end);
-  requests_.PrefetchResults(kLookAhead, next.size());
+  requests_.table().PrefetchResults(kDepth, next.size());
   for (Upcoming& upcoming : next) {
     if constexpr (kHasSeries) {
-      counted_.PrefetchSeries(upcoming.series_hash);
+      requests_.sequenced().PrefetchSeries(upcoming.hashes.series);
     }
-    upcoming.order = orders_by_id_.Candidate(upcoming.order_place);
-    book_.orders.Prefetch(upcoming.order);
+    upcoming.order = ids.Candidate(upcoming.order_place);
+    book.orders.Prefetch(upcoming.order);
   }
-  const Symbol& symbol = symbols_[last_symbol_];
+  const Symbol& symbol = state_.symbols[state_.symbols.recent()];
   for (const Upcoming& upcoming : next) {
     if (upcoming.order == 0) {
       continue;
     }
-    const Order& order = book_.orders[upcoming.order];
-    accounts_.Prefetch(order.account);
-    ledger_.Prefetch(order.account, symbol.record.base_asset);
-    book_.PrefetchQueue(order);
-    book_.PrefetchQueue(symbol.Side(order.side),
-                        ReadAt<std::int64_t>(upcoming.command, kNewPriceAt));
+    const Order& order = book.orders[upcoming.order];
+    state_.accounts.Prefetch(order.account);
+    state_.ledger.Prefetch(order.account, symbol.record.base_asset);
+    book.PrefetchQueue(order);
+    book.PrefetchQueue(symbol.Side(order.side),
+                       ReadAt<std::int64_t>(upcoming.command, kNewPriceAt));
   }
   return next;
 }

@@ -20,9 +20,12 @@
 #include "base/status.h"
 #include "base/strong_id.h"
 #include "engine/config/engine_limits.h"  // IWYU pragma: export
-#include "engine/snapshot/debt.h"
+#include "engine/state/debt.h"
 
 namespace lockstep {
+
+class Dispatcher;
+struct EngineParts;
 
 class MatchingEngine final : public StateMachine {
  public:
@@ -38,7 +41,7 @@ class MatchingEngine final : public StateMachine {
   [[nodiscard]] Status LoadSnapshot(SnapshotReader& reader) override;
   void Apply(std::int64_t log_position, std::int64_t timestamp_ns,
              std::span<const std::byte> entry) override;
-  // Writes such an image of the current state.
+  // Writes the same kind of image of the current state.
   void WriteImage() override;
   void OnLeadership(std::int64_t term, std::int32_t leader) override;
   [[nodiscard]] bool WriteSnapshot(SnapshotWriter& writer) const override;
@@ -71,15 +74,15 @@ class MatchingEngine final : public StateMachine {
   [[nodiscard]] std::vector<Debt> Debts() const;
 
  private:
-  class Impl;
+  [[nodiscard]] EngineParts& parts() const;
   // Rebuilds the state in larger pools, with the sizes that the log has set.
   void Grow();
 
   const EngineLimits settings_;
   EventSink& sink_;
-  std::unique_ptr<Impl> impl_;
+  std::unique_ptr<Dispatcher> dispatcher_;
   const std::span<const std::byte> needed_soon_;  // the memory for PrefaultMemory
-  std::size_t taken_ahead_ = 0;
+  std::size_t prefaulted_ = 0;
 };
 
 }  // namespace lockstep

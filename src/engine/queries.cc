@@ -1,11 +1,32 @@
-// Queries, which change nothing: §9 of docs/matching.md.
-#include <algorithm>
+#include "engine/queries.h"
 
-#include "engine/engine_core.h"
-#include "engine/perpetual/perpetual_markets.h"
-#include "lockstep_sbe/CommandHeader.h"
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/checks/order_checks.h"
+#include "engine/commands/command_shape.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/snapshot/snapshot_saver.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/asset_table.h"
+#include "engine/state/current_command.h"
+#include "engine/state/ledger.h"
+#include "engine/state/new_order.h"
+#include "engine/state/order_table.h"
+#include "engine/state/order_visits.h"
+#include "engine/state/transfer_table.h"
+#include "lockstep_sbe/BookAction.h"
 #include "lockstep_sbe/Query.h"
+#include "protocol/entry.h"
 #include "protocol/query_kind.h"
+#include "protocol/shape.h"
 
 namespace lockstep {
 namespace {
@@ -15,179 +36,231 @@ constexpr MessageShape kQueryShape = ShapeOf<sbe::Query>(1);
 
 }  // namespace
 
-void MatchingEngine::Impl::Query(std::span<const std::byte> query) {
-  context_ = CommandContext{};
-  context_.template_id = sbe::Query::sbeTemplateId();
-  events_.BeginEntry(position_, now_ns_);
+void Queries::Respond(std::span<const std::byte> query) {
+  CommandContext& context = current_.context;
+  context = CommandContext{};
+  context.template_id = sbe::Query::sbeTemplateId();
+  events_.BeginEntry(state_.clock.log_position, state_.clock.now_ns);
+  events_.BeginCommand(0, context);
   if (query.size() < kMessageHeaderBytes ||
       ReadMessageHeader(query).template_id != sbe::Query::sbeTemplateId() ||
       CheckShape(query, kQueryShape) != ShapeError::kNone) {
-    events_.BeginCommand(0, context_);
-    events_.WriteQueryEnd(0, 0, false, 0, RejectReason::MALFORMED_COMMAND, 0, 0);
+    events_.WriteQueryEnd(0, {.reason = RejectReason::MALFORMED_COMMAND}, 0, 0, 0);
     events_.EndCommand();
     return;
   }
-  ReadContext(query);
+  ReadCommandHeader(query, context);
   auto codec = Decode<sbe::Query>(query);
   using enum QueryKind;
   const auto kind = static_cast<QueryKind>(codec.kind());
-  // They concern all accounts, so no account may ask.
-  const bool is_of_moves = context_.account == 0 &&
-                           (kind == kSymbolParts || kind == kSymbolRequests || kind == kSymbolRest);
-  const bool names_symbol = kind == kOrder || kind == kOpenOrders || is_of_moves;
-  context_.symbol_id = names_symbol ? codec.symbol() : 0;
-  events_.BeginCommand(0, context_);
+  // Migration queries cover all accounts, so no single account may send one.
+  const bool is_about_migration =
+      context.account == 0 &&
+      (kind == kSymbolParts || kind == kSymbolRequests || kind == kSymbolRest);
+  context.symbol_id =
+      kind == kOrder || kind == kOpenOrders || is_about_migration ? codec.symbol() : 0;
+  const AccountSlot account = state_.accounts.Find(context.account);
+  current_.parties.account = account;
+  current_.parties.symbol = state_.symbols.Find(context.symbol_id);
 
-  account_ = FindAccount(context_.account);
-  symbol_ = FindSymbol(context_.symbol_id);
-  Answer response;
-  if (is_of_moves) {
-    const std::uint32_t rows =
-        codec.maxRows() == 0 ? kMaxRows : std::min(codec.maxRows(), kMaxRows);
-    response = kind == kSymbolRequests
-                   ? QuerySymbolRequests(static_cast<std::int64_t>(codec.orderId()),
-                                         codec.afterOrderId(), rows)
-                   : QuerySymbolParts(kind, codec.afterOrderId(), rows);
-  } else if (account_ == 0 && kind != kReference && (kind != kTransfers || context_.account != 0)) {
-    response.reason = RejectReason::UNKNOWN_ACCOUNT;
-  } else if (symbol_ == 0 && (kind == kOrder || (kind == kOpenOrders && context_.symbol_id != 0))) {
-    response.reason = RejectReason::UNKNOWN_SYMBOL;
-  } else if (names_symbol && moves_.IsElsewhere(context_.symbol_id)) {
-    response.reason = RejectReason::SYMBOL_MOVES;
-  } else if (kind == kOrder) {
-    response = QueryOrder(codec.orderId(), codec.getOrigClientOrderIdAsStringView());
-  } else if (kind == kOpenOrders) {
-    response = QueryOpenOrders(symbol_, codec.afterOrderId(), codec.maxRows());
-  } else if (kind == kBalances) {
-    response = QueryBalances();
-  } else if (kind == kPositions && contracts_ != nullptr) {
-    response = contracts_->QueryPositions(account_);
-  } else if (kind == kReference) {
-    response = QueryReference();
-  } else if (kind == kAccount) {
-    events_.WriteAccountDefinition(context_.account, accounts_[account_].status);
-    response.rows = 1;
-  } else if (kind == kTransfers) {
-    response =
-        QueryTransfers(codec.getOrigClientOrderIdAsStringView(), codec.afterOrderId(),
-                       codec.maxRows() == 0 ? kMaxRows : std::min(codec.maxRows(), kMaxRows));
-  } else {
-    response.reason = RejectReason::UNKNOWN_COMMAND;
-  }
-  events_.WriteQueryEnd(SymbolSequence(), response.rows, response.more, codec.kind(),
-                        response.reason, account_ == 0 ? 0 : accounts_[account_].private_sequence,
-                        kind == kReference ? Digest() : 0);
+  const QuerySummary summary = WriteRows(codec, is_about_migration);
+  events_.WriteQueryEnd(
+      reporter_.SymbolSequence(), summary, codec.kind(),
+      account == 0 ? 0 : state_.accounts[account].private_sequence,
+      kind == kReference ? EngineDigest(state_, parts_.requests, parts_.perpetuals) : 0);
   events_.EndCommand();
 }
 
-void MatchingEngine::Impl::ReportStatus(std::uint32_t slot) {
-  const Order& order = book_.orders[slot];
-  const AccountSymbol& pair = account_symbols_[order.account_symbol];
-  const Symbol& symbol = symbols_[pair.symbol];
+QuerySummary Queries::WriteRows(sbe::Query& codec, bool is_about_migration) {
+  using enum QueryKind;
+  const auto kind = static_cast<QueryKind>(codec.kind());
+  const CommandContext& context = current_.context;
+  const OrderParties& parties = current_.parties;
+  const std::uint64_t after = codec.afterOrderId();
+  const std::uint32_t rows = codec.maxRows() == 0 ? kMaxRows : std::min(codec.maxRows(), kMaxRows);
+  if (is_about_migration) {
+    return kind == kSymbolRequests ? migrations_.QuerySymbolRequests(
+                                         static_cast<std::int64_t>(codec.orderId()), after, rows)
+                                   : migrations_.QuerySymbolParts(kind, after, rows);
+  }
+  if (parties.account == 0 && kind != kReference && (kind != kTransfers || context.account != 0)) {
+    return {.reason = RejectReason::UNKNOWN_ACCOUNT};
+  }
+  if (parties.symbol == 0 && (kind == kOrder || context.symbol_id != 0)) {
+    return {.reason = RejectReason::UNKNOWN_SYMBOL};
+  }
+  if ((kind == kOrder || kind == kOpenOrders) && state_.migrations.IsElsewhere(context.symbol_id)) {
+    return {.reason = RejectReason::SYMBOL_MOVES};
+  }
+  switch (kind) {
+    case kOrder:
+      return QueryOrder(codec.orderId(), codec.getOrigClientOrderIdAsStringView());
+    case kOpenOrders:
+      return QueryOpenOrders(after, rows);
+    case kBalances:
+      return QueryBalances();
+    case kReference:
+      return {.rows = WriteDefinitions()};
+    case kAccount:
+      reporter_.ReportAccount(parties.account);
+      return {.rows = 1};
+    case kTransfers:
+      return QueryTransfers(codec.getOrigClientOrderIdAsStringView(), after, rows);
+    default:
+      return kind == kPositions && parts_.perpetuals.is_open()
+                 ? parts_.perpetuals.reporter().QueryPositions(parties.account)
+                 : QuerySummary{.reason = RejectReason::UNKNOWN_COMMAND};
+  }
+}
+
+void Queries::ReportStatus(OrderSlot slot) {
+  const Order& order = state_.orders[slot];
+  const AccountSymbol& pair = state_.orders.pairs[order.account_symbol];
+  const Symbol& symbol = state_.symbols[pair.symbol];
   events_.WriteExecution(symbol, order,
-                         {.account = context_.account,
+                         {.account = current_.context.account,
                           .private_sequence = 0,
                           .execution_id = 0,
-                          .base = &ledger_.Of(pair.account, symbol.record.base_asset),
-                          .quote = &ledger_.Of(pair.account, symbol.record.quote_asset)},
-                         {.type = ExecType::STATUS, .status = StatusOf(order)});
+                          .base = &state_.ledger.Of(pair.account, symbol.record.base_asset),
+                          .quote = &state_.ledger.Of(pair.account, symbol.record.quote_asset)},
+                         {.type = ExecType::STATUS, .status = CurrentStatus(order)});
 }
 
-MatchingEngine::Impl::Answer MatchingEngine::Impl::QueryOrder(std::uint64_t order_id,
-                                                              std::string_view client_id) {
-  const NamedOrder named =
-      FindNamedOrder(FindAccountSymbol(account_, symbol_), symbol_, order_id, client_id);
-  if (named.reason != RejectReason::NONE) {
-    return {.rows = 0, .more = false, .reason = named.reason};
+QuerySummary Queries::QueryOrder(std::uint64_t order_id, std::string_view client_id) {
+  OrderParties parties = current_.parties;
+  parties.pair = state_.orders.pairs.Find(parties.account, parties.symbol);
+  const OrderLookup found = FindOwnOrder(state_.orders, parties, order_id, client_id);
+  if (found.reason != RejectReason::NONE) {
+    return {.reason = found.reason};
   }
-  ReportStatus(named.slot);
-  return {.rows = 1, .more = false, .reason = RejectReason::NONE};
+  ReportStatus(found.slot);
+  return {.rows = 1};
 }
 
-MatchingEngine::Impl::Answer MatchingEngine::Impl::QueryOpenOrders(std::uint32_t symbol,
-                                                                   std::uint64_t after,
-                                                                   std::uint32_t max_rows) {
-  const bool all = symbol == 0;
-  const std::uint32_t limit = max_rows == 0 || all ? kMaxRows : std::min(max_rows, kMaxRows);
-  Answer response;
-  for (std::uint32_t i = 0; i < symbol_count_ && !response.more; ++i) {
-    if (all ? moves_.IsElsewhere(symbols_[symbols_by_id_[i]].record.id)
-            : symbols_by_id_[i] != symbol) {
+// Without a symbol, the query has no pages: it ignores `after` and `max_rows`.
+QuerySummary Queries::QueryOpenOrders(std::uint64_t after, std::uint32_t max_rows) {
+  const OrderTable& orders = state_.orders;
+  const bool all = current_.parties.symbol == 0;
+  QuerySummary summary;
+  for (const SymbolSlot symbol : state_.symbols.by_id()) {
+    if (all ? state_.migrations.IsElsewhere(state_.symbols[symbol].record.id)
+            : symbol != current_.parties.symbol) {
       continue;
     }
-    const std::uint32_t pair = FindAccountSymbol(account_, symbols_by_id_[i]);
-    for (std::uint32_t slot = pair == 0 ? 0 : account_symbols_[pair].oldest; slot != 0;
-         slot = book_.orders[slot].newer) {
-      if (!all && book_.orders[slot].id <= after) {
+    const std::uint32_t pair = orders.pairs.Find(current_.parties.account, symbol);
+    for (OrderSlot slot = orders.pairs[pair].oldest; slot != 0; slot = orders[slot].newer) {
+      if (!all && orders[slot].id <= after) {
         continue;
       }
-      if (response.rows == limit) {
-        response.more = true;
-        break;
+      if (summary.rows == (all ? kMaxRows : max_rows)) {
+        summary.more = true;
+        return summary;
       }
       ReportStatus(slot);
-      ++response.rows;
+      ++summary.rows;
     }
   }
-  return response;
+  return summary;
 }
 
-// The asset with the next higher id. 0 as argument: the first; 0 as result: there is no further
-// one. There are few assets, so they have no index.
-std::uint32_t MatchingEngine::Impl::NextAssetById(std::uint32_t asset) const {
-  const std::uint32_t last_id = asset == 0 ? 0 : assets_[asset].id;
-  std::uint32_t next = 0;
-  for (std::uint32_t slot = 1; slot <= asset_count_; ++slot) {
-    if (assets_[slot].id > last_id && (next == 0 || assets_[slot].id < assets_[next].id)) {
-      next = slot;
-    }
+QuerySummary Queries::QueryBalances() {
+  const AccountSlot account = current_.parties.account;
+  const AssetTable& assets = state_.assets;
+  QuerySummary summary;
+  if (state_.profiles.IsUsed(account)) [[unlikely]] {
+    reporter_.ReportProfile(account);
   }
-  return next;
-}
-
-MatchingEngine::Impl::Answer MatchingEngine::Impl::QueryBalances() {
-  Answer response;
-  if (terms_.IsUsed(account_)) [[unlikely]] {
-    ReportTerms(account_);
-  }
-  for (std::uint32_t asset = NextAssetById(0); asset != 0; asset = NextAssetById(asset)) {
-    Balance balance = ledger_.Of(account_, asset);
-    balance.locked -= LockedForOthers(account_, asset);
+  for (std::uint32_t asset = assets.NextById(0); asset != 0; asset = assets.NextById(asset)) {
+    Balance balance = state_.ledger.Of(account, asset);
+    balance.locked -= migrations_.LockedForOthers(account, asset);
     if ((balance.free | balance.locked) != 0) {
-      events_.WriteBalanceRow(context_.account, assets_[asset].id, balance);
-      ++response.rows;
+      events_.WriteBalanceRow(current_.context.account, assets[asset].id, balance);
+      ++summary.rows;
     }
   }
-  return response;
+  return summary;
 }
 
-MatchingEngine::Impl::Answer MatchingEngine::Impl::QueryReference() {
-  return {.rows = WriteDefinitions(), .more = false, .reason = RejectReason::NONE};
-}
-
-std::uint32_t MatchingEngine::Impl::WriteDefinitions() {
-  std::uint32_t count = asset_count_ + symbol_count_;
-  for (std::uint32_t asset = NextAssetById(0); asset != 0; asset = NextAssetById(asset)) {
-    events_.WriteAssetDefinition(assets_[asset]);
-  }
-  for (std::uint32_t i = 0; i < symbol_count_; ++i) {
-    const Symbol& symbol = symbols_[symbols_by_id_[i]];
-    events_.WriteSymbolDefinition(symbol, assets_[symbol.record.base_asset].id,
-                                  assets_[symbol.record.quote_asset].id);
-  }
-  for (std::uint32_t i = 0; i < symbol_count_ && contracts_ != nullptr; ++i) {
-    if (symbols_[symbols_by_id_[i]].is_contract) {
-      contracts_->WriteDefinition(symbols_by_id_[i]);
-      ++count;
+// Writes the clusters, then their open and refused transfers. Only transfers count for `max_rows`.
+QuerySummary Queries::QueryTransfers(std::string_view cluster, std::uint64_t after,
+                                     std::uint32_t max_rows) {
+  const Transfers& transfers = state_.transfers;
+  const std::uint64_t account_id = current_.context.account;
+  QuerySummary summary;
+  for (std::uint32_t pair = 1; pair <= transfers.pair_count(); ++pair) {
+    if (cluster.empty() || cluster == transfers.PairAt(pair).Name()) {
+      events_.WriteTransferPair(transfers.PairAt(pair), transfers.all());
+      ++summary.rows;
     }
   }
+  const std::uint32_t last_row = summary.rows + max_rows;
+  for (std::uint32_t slot = 1; slot <= transfers.pair_count(); ++slot) {
+    const Transfers::Pair& pair = transfers.PairAt(slot);
+    if (!cluster.empty() && cluster != pair.Name()) {
+      continue;
+    }
+    for (const std::uint32_t oldest : {pair.open.oldest, pair.refused.oldest}) {
+      for (std::uint32_t at = oldest; at != 0; at = transfers[at].newer) {
+        const Transfer& transfer = transfers[at];
+        if (transfer.number <= after || (account_id != 0 && account_id != transfer.account)) {
+          continue;
+        }
+        if (summary.rows == last_row) {
+          summary.more = true;
+          return summary;
+        }
+        const AccountSlot account = state_.accounts.Find(transfer.account);
+        events_.WriteTransferRow(transfer, pair.Name(),
+                                 state_.assets[state_.assets.Find(transfer.asset)],
+                                 account == 0 ? std::uint8_t{0} : state_.accounts[account].status);
+        ++summary.rows;
+      }
+    }
+  }
+  return summary;
+}
+
+std::uint32_t Queries::WriteDefinitions() {
+  const AssetTable& assets = state_.assets;
+  const AccountProfileTable& profiles = state_.profiles;
+  for (std::uint32_t asset = assets.NextById(0); asset != 0; asset = assets.NextById(asset)) {
+    events_.WriteAssetDefinition(assets[asset]);
+  }
+  for (const SymbolSlot symbol : state_.symbols.by_id()) {
+    reporter_.WriteDefinition(state_.symbols[symbol]);
+  }
+  std::uint32_t count =
+      assets.count() + state_.symbols.count() + parts_.perpetuals.WriteDefinitions();
   for (std::uint32_t tier = 1; tier <= AccountProfileTable::kTiers; ++tier) {
-    if (terms_.Tier(tier).volume != 0) {
-      events_.WriteFeeTier(tier, terms_.Tier(tier), assets_[terms_.currency().asset].id);
+    if (profiles.Tier(tier).volume != 0) {
+      events_.WriteFeeTier(tier, profiles.Tier(tier), assets[profiles.currency().asset].id);
       ++count;
     }
   }
   return count;
+}
+
+void Queries::WriteImage() {
+  current_.context = CommandContext{};
+  events_.BeginEntry(state_.clock.log_position, state_.clock.now_ns);
+  events_.BeginCommand(0, current_.context);
+  events_.SetImage(true);
+  if (state_.rules() != 0) {
+    events_.WriteRulesActivated(state_.rules());
+  }
+  for (std::uint32_t slot = 1; slot <= state_.migrations.count(); ++slot) {
+    events_.WriteMigrationReport(0, state_.migrations[slot], RejectReason::NONE);
+  }
+  WriteDefinitions();
+  for (const SymbolSlot symbol_slot : state_.symbols.by_id()) {
+    const Symbol& symbol = state_.symbols[symbol_slot];
+    ForEachResting(state_.orders, symbol, [&](OrderSlot slot) {
+      const Order& order = state_.orders[slot];
+      events_.WriteBookUpdate(symbol, sbe::BookAction::ADD, order.id, order.side, order.price_ticks,
+                              order.leaves_lots, 0, 0);
+      return true;
+    });
+  }
 }
 
 }  // namespace lockstep

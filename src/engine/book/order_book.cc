@@ -1,22 +1,31 @@
 #include "engine/book/order_book.h"
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <utility>
+
+#include "engine/book/price_index.h"
+#include "engine/book/price_window.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/slot_pool.h"
 
 namespace lockstep {
 namespace {
 
-// Part of the window on the better side of the best price, for orders that improve it.
+// The share of the window on the better side of the best price, for orders that improve it.
 constexpr std::int64_t kBetterPrices = kWindowPrices / 4;
 constexpr std::int64_t kWorsePrices = kWindowPrices - kBetterPrices;
-// A window that would move by less stays where it is.
+// A window does not move by less than this.
 constexpr std::int64_t kShortestMove = kWindowPrices / 16;
 
 }  // namespace
 
 std::size_t OrderBook::ArenaBytes(std::size_t max_orders, std::size_t max_symbols) {
-  return SlotPool<Order>::ArenaBytes(max_orders) +
+  return OrderPool::ArenaBytes(max_orders) +
          Arena::BytesFor<PriceLevel>(max_orders + 1 + 2 * max_symbols * kWindowPrices) +
          Arena::BytesFor<PriceWindow>(2 * max_symbols) +
          SlotPool<FarLevel>::ArenaBytes(max_orders) + NodePools::ArenaBytes(max_orders);
@@ -24,7 +33,7 @@ std::size_t OrderBook::ArenaBytes(std::size_t max_orders, std::size_t max_symbol
 
 OrderBook::OrderBook(Arena& arena, std::size_t max_orders, std::size_t max_symbols)
     : orders(arena, max_orders),
-      // Small pages, because most windows use few of theirs.
+      // Small pages, because most windows touch only a few.
       levels_(arena.ArrayInTurn<PriceLevel>(max_orders + 1 + 2 * max_symbols * kWindowPrices)),
       first_near_(static_cast<std::uint32_t>(max_orders + 1)),
       windows_(arena.Array<PriceWindow>(2 * max_symbols)),
@@ -38,24 +47,24 @@ void OrderBook::Reset() {
   nodes_.Reset();
 }
 
-void OrderBook::Open(Symbol& symbol, std::uint32_t symbol_slot) const {
+void OrderBook::Open(Symbol& symbol, SymbolSlot symbol_slot) const {
   for (const std::uint8_t side : {kBuy, kSell}) {
     BookHalf& half = symbol.Side(side);
     half = {};
     half.flip = side == kBuy ? 0 : -1;
-    half.window = 2 * (symbol_slot - 1) + (side == kBuy ? 0 : 1);
+    half.window = 2 * (std::uint32_t{symbol_slot} - 1) + (side == kBuy ? 0 : 1);
     half.first_near = first_near_ + half.window * kWindowPrices;
   }
 }
 
-// Whether an order has neighbours at its price cannot be predicted. So instead of a branch, the
-// links of a missing neighbour are written to slot 0, which is never read. Both ends of the queue
-// are read first, so that the compiler can choose without a branch too.
-void OrderBook::Join(PriceLevel& level, std::uint32_t order) {
+// Whether an order has neighbours at its price is unpredictable. To avoid a branch, the links of a
+// missing neighbour are written to slot 0, which is never read. Both ends of the queue are loaded
+// first, so that the compiler can use conditional moves.
+void OrderBook::Join(PriceLevel& level, OrderSlot order) {
   Order& joining = orders[order];
-  const std::uint32_t first = level.first;
-  const std::uint32_t last = level.last;
-  joining.next = 0;
+  const OrderSlot first = level.first;
+  const OrderSlot last = level.last;
+  joining.next = kNoOrder;
   joining.previous = last;
   orders[last].next = order;
   level.first = last != 0 ? first : order;
@@ -63,12 +72,12 @@ void OrderBook::Join(PriceLevel& level, std::uint32_t order) {
   level.total_lots += joining.leaves_lots;
 }
 
-bool OrderBook::Leave(PriceLevel& level, std::uint32_t order) {
+bool OrderBook::Leave(PriceLevel& level, OrderSlot order) {
   const Order& leaving = orders[order];
-  const std::uint32_t previous = leaving.previous;
-  const std::uint32_t next = leaving.next;
-  const std::uint32_t first = level.first;
-  const std::uint32_t last = level.last;
+  const OrderSlot previous = leaving.previous;
+  const OrderSlot next = leaving.next;
+  const OrderSlot first = level.first;
+  const OrderSlot last = level.last;
   orders[previous].next = next;
   orders[next].previous = previous;
   level.first = previous != 0 ? first : next;
@@ -77,7 +86,7 @@ bool OrderBook::Leave(PriceLevel& level, std::uint32_t order) {
   return (previous | next) == 0;
 }
 
-void OrderBook::Rest(Symbol& symbol, std::uint32_t order) {
+void OrderBook::Rest(Symbol& symbol, OrderSlot order) {
   BookHalf& half = symbol.Side(orders[order].side);
   const std::int64_t price = orders[order].price_ticks;
   const std::uint32_t slot = half.IsNear(price) ? half.NearSlot(price) : SlotForMissed(half, price);
@@ -90,16 +99,16 @@ void OrderBook::Rest(Symbol& symbol, std::uint32_t order) {
   }
 }
 
-void OrderBook::RestById(Symbol& symbol, std::uint32_t order) {
+void OrderBook::RestById(Symbol& symbol, OrderSlot order) {
   Rest(symbol, order);
-  std::uint32_t before = orders[order].previous;
+  OrderSlot before = orders[order].previous;
   while (before != 0 && orders[before].id > orders[order].id) {
     before = orders[before].previous;
   }
   PlaceBehind(symbol, order, before);
 }
 
-void OrderBook::PlaceBehind(const Symbol& symbol, std::uint32_t order, std::uint32_t before) {
+void OrderBook::PlaceBehind(const Symbol& symbol, OrderSlot order, OrderSlot before) {
   Order& placed = orders[order];
   if (before == placed.previous || before == order) {
     return;
@@ -107,14 +116,14 @@ void OrderBook::PlaceBehind(const Symbol& symbol, std::uint32_t order, std::uint
   PriceLevel& level = levels_[SlotOf(symbol.Side(placed.side), placed.price_ticks)];
   (placed.previous != 0 ? orders[placed.previous].next : level.first) = placed.next;
   (placed.next != 0 ? orders[placed.next].previous : level.last) = placed.previous;
-  std::uint32_t& behind = before != 0 ? orders[before].next : level.first;
+  OrderSlot& behind = before != 0 ? orders[before].next : level.first;
   placed.previous = before;
   placed.next = behind;
   behind = order;
   (placed.next != 0 ? orders[placed.next].previous : level.last) = order;
 }
 
-void OrderBook::Remove(Symbol& symbol, std::uint32_t order) {
+void OrderBook::Remove(Symbol& symbol, OrderSlot order) {
   BookHalf& half = symbol.Side(orders[order].side);
   const std::int64_t price = orders[order].price_ticks;
   const LevelAt left = {price, SlotOf(half, price)};
@@ -131,8 +140,7 @@ void OrderBook::Remove(Symbol& symbol, std::uint32_t order) {
   }
 }
 
-void OrderBook::Move(Symbol& symbol, std::uint32_t order, std::int64_t price_ticks,
-                     std::int64_t lots) {
+void OrderBook::Move(Symbol& symbol, OrderSlot order, std::int64_t price_ticks, std::int64_t lots) {
   Order& moving = orders[order];
   BookHalf& half = symbol.Side(moving.side);
   const std::int64_t old_price = moving.price_ticks;
@@ -150,7 +158,7 @@ void OrderBook::Move(Symbol& symbol, std::uint32_t order, std::int64_t price_tic
   Join(levels_[joined.slot], order);
   window.Set(WindowPlace(price_ticks));
   window.ClearIf(is_empty, WindowPlace(old_price));
-  // The next best level may be the joined one, which has its bit now.
+  // The next best level may be the one just joined, whose bit is now set.
   if (is_empty && old_price == half.best.price_ticks) [[unlikely]] {
     half.best = NextWorse(half, left);
     half.best = half.best.slot == 0 ? joined : half.best;
@@ -160,7 +168,7 @@ void OrderBook::Move(Symbol& symbol, std::uint32_t order, std::int64_t price_tic
   }
 }
 
-void OrderBook::MoveFar(Symbol& symbol, std::uint32_t order, std::int64_t price_ticks,
+void OrderBook::MoveFar(Symbol& symbol, OrderSlot order, std::int64_t price_ticks,
                         std::int64_t lots) {
   Remove(symbol, order);
   orders[order].price_ticks = price_ticks;
@@ -168,7 +176,7 @@ void OrderBook::MoveFar(Symbol& symbol, std::uint32_t order, std::int64_t price_
   Rest(symbol, order);
 }
 
-// The prices of a window follow each other without a gap, so no far level is between two near ones.
+// A window's prices are contiguous, so no far level lies between two near ones.
 LevelAt OrderBook::NextWorse(const BookHalf& half, const LevelAt& level) const {
   if (level.slot >= first_near_) [[likely]] {
     const PriceWindow& window = windows_[half.window];

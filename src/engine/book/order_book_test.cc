@@ -4,10 +4,18 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <deque>
 #include <map>
 #include <random>
+#include <utility>
 #include <vector>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/memory/arena.h"
 
 namespace lockstep {
 namespace {
@@ -16,10 +24,10 @@ constexpr std::uint32_t kMaxOrders = 3'000;
 
 class OrderBookTest : public ::testing::Test {
  protected:
-  OrderBookTest() { book_.Open(symbol_, 2); }
+  OrderBookTest() { book_.Open(symbol_, SymbolSlot{2}); }
 
-  std::uint32_t Rest(std::uint8_t side, std::int64_t price, std::int64_t lots = 1) {
-    const std::uint32_t slot = book_.orders.Take();
+  OrderSlot Rest(std::uint8_t side, std::int64_t price, std::int64_t lots = 1) {
+    const OrderSlot slot = book_.orders.Take();
     book_.orders[slot] = {};
     book_.orders[slot].side = side;
     book_.orders[slot].price_ticks = price;
@@ -27,7 +35,7 @@ class OrderBookTest : public ::testing::Test {
     book_.Rest(symbol_, slot);
     return slot;
   }
-  void Remove(std::uint32_t slot) {
+  void Remove(OrderSlot slot) {
     book_.Remove(symbol_, slot);
     book_.orders.Free(slot);
   }
@@ -47,7 +55,7 @@ class OrderBookTest : public ::testing::Test {
 };
 
 TEST_F(OrderBookTest, FindsLevelsOnBothSidesOfTheWindow) {
-  const std::uint32_t best = Rest(kBuy, 1'000'000);
+  const OrderSlot best = Rest(kBuy, 1'000'000);
   for (const std::int64_t price : {999'999, 900'000, 500'000, 1, 999'000}) {
     Rest(kBuy, price);
   }
@@ -70,7 +78,7 @@ TEST_F(OrderBookTest, HoldsTheLowestAndTheHighestPrice) {
   EXPECT_EQ(Prices(kSell), (std::vector<std::int64_t>{1, INT64_MAX - 1, INT64_MAX}));
 }
 
-// An order that is far from all others must not move their levels each time it comes and goes.
+// A lone distant order must not move the other levels each time it is added and removed.
 TEST_F(OrderBookTest, TheWindowStaysWhereTheLevelsAre) {
   for (std::int64_t price = 50'001; price <= 50'100; ++price) {
     Rest(kSell, price);
@@ -99,16 +107,15 @@ TEST_F(OrderBookTest, TheWindowFollowsTheMarket) {
 class WanderingBookTest : public OrderBookTest,
                           public ::testing::WithParamInterface<std::int64_t> {};
 
-// Prices within `spread` of a middle that sometimes jumps.
+// Prices lie within `spread` of a mid price that sometimes jumps.
 TEST_P(WanderingBookTest, AgreesWithAMap) {
   const std::int64_t spread = GetParam();
   std::mt19937_64 random(static_cast<std::uint64_t>(spread));
-  const auto between = [&](std::int64_t least, std::int64_t most) {
-    return least +
-           static_cast<std::int64_t>(random() % static_cast<std::uint64_t>(most - least + 1));
+  const auto between = [&](std::int64_t min, std::int64_t max) {
+    return min + static_cast<std::int64_t>(random() % static_cast<std::uint64_t>(max - min + 1));
   };
-  std::map<std::int64_t, std::deque<std::uint32_t>> queues[2];
-  std::vector<std::uint32_t> resting;
+  std::map<std::int64_t, std::deque<OrderSlot>> queues[2];
+  std::vector<OrderSlot> resting;
   std::int64_t middle = 1'000'000;
   for (int step = 0; step < 60'000; ++step) {
     if (between(0, 2'999) == 0) {
@@ -118,12 +125,12 @@ TEST_P(WanderingBookTest, AgreesWithAMap) {
     const auto side = static_cast<std::uint8_t>(between(kBuy, kSell));
     if (resting.size() < wanted && between(0, 9) != 0) {
       const std::int64_t price = middle + between(-spread, spread);
-      const std::uint32_t slot = Rest(side, price, between(2, 9));
+      const OrderSlot slot = Rest(side, price, between(2, 9));
       queues[side - 1][price].push_back(slot);
       resting.push_back(slot);
     } else if (!resting.empty()) {
       const auto at = static_cast<std::size_t>(between(0, std::ssize(resting) - 1));
-      const std::uint32_t slot = std::exchange(resting[at], resting.back());
+      const OrderSlot slot = std::exchange(resting[at], resting.back());
       resting.pop_back();
       const Order order = book_.orders[slot];
       auto& queue = queues[order.side - 1][order.price_ticks];

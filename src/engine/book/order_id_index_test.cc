@@ -1,40 +1,42 @@
-// Compares the index with a map, in a table that is so small that many orders
-// share a place.
+// Compares the index with a map, using a table so small that many orders share a place.
 #include "engine/book/order_id_index.h"
 
 #include <gtest/gtest.h>
 
+#include <cstddef>
+#include <cstdint>
 #include <iterator>
 #include <map>
 #include <random>
 #include <utility>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/memory/arena.h"
 
 namespace lockstep {
 namespace {
 
 TEST(OrderIdIndexTest, AgreesWithAMap) {
   constexpr std::size_t kMaxOrders = 600;
-  Arena arena(SlotPool<Order>::ArenaBytes(kMaxOrders) + OrderIdIndex::ArenaBytes(kMaxOrders),
-              false);
-  SlotPool<Order> orders(arena, kMaxOrders);
+  Arena arena(OrderPool::ArenaBytes(kMaxOrders) + OrderIdIndex::ArenaBytes(kMaxOrders), false);
+  OrderPool orders(arena, kMaxOrders);
   OrderIdIndex index(arena, kMaxOrders, orders, 7);
-  // An order stores no symbol; the test uses another field for it.
-  const auto find = [&](std::uint32_t symbol, std::uint64_t id) {
-    return index.Find(index.PlaceOf(symbol, id), [&](std::uint32_t slot) {
-      return orders[slot].id == id && orders[slot].account == symbol;
-    });
+  const auto find = [&](SymbolSlot symbol, std::uint64_t id) {
+    return index.Find(index.PlaceOf(symbol, id),
+                      [&](OrderSlot slot) { return orders[slot].Is(symbol, id); });
   };
-  std::map<std::pair<std::uint32_t, std::uint64_t>, std::uint32_t> expected;
+  std::map<std::pair<SymbolSlot, std::uint64_t>, OrderSlot> expected;
   std::uint64_t last_id[4] = {};
   std::mt19937_64 random(1);
   for (int step = 0; step < 200'000; ++step) {
-    const auto symbol = static_cast<std::uint32_t>(random() % 4);
+    const auto symbol = static_cast<SymbolSlot>(random() % 4);
     const bool grows = step / 2'000 % 2 == 0;
     if (expected.size() < kMaxOrders && random() % 10 < (grows ? 8 : 3)) {
       last_id[symbol] += random() % 100 == 0 ? random() % 100'000 + 1 : 1;
-      const std::uint32_t slot = orders.Take();
+      const OrderSlot slot = orders.Take();
       orders[slot].id = last_id[symbol];
-      orders[slot].account = symbol;
+      orders[slot].symbol = symbol;
       index.Insert(index.PlaceOf(symbol, last_id[symbol]), slot);
       expected[{symbol, last_id[symbol]}] = slot;
     } else if (!expected.empty()) {
@@ -42,9 +44,9 @@ TEST(OrderIdIndexTest, AgreesWithAMap) {
       order = order == expected.end() ? std::prev(order) : order;
       const auto& [key, slot] = *order;
       ASSERT_EQ(find(key.first, key.second), slot);
-      const auto namesake = expected.find({(key.first + 1) % 4, key.second});
-      ASSERT_EQ(find((key.first + 1) % 4, key.second),
-                namesake == expected.end() ? 0 : namesake->second);
+      const auto other = static_cast<SymbolSlot>((key.first + 1) % 4);
+      const auto namesake = expected.find({other, key.second});
+      ASSERT_EQ(find(other, key.second), namesake == expected.end() ? kNoOrder : namesake->second);
       index.Erase(index.PlaceOf(key.first, key.second), slot);
       ASSERT_EQ(find(key.first, key.second), 0U);
       orders.Free(slot);

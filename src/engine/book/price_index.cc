@@ -1,5 +1,17 @@
 #include "engine/book/price_index.h"
 
+#include <emmintrin.h>
+
+#include <bit>
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+
+#include "base/assert.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/node_ref.h"
+#include "engine/memory/slot_pool.h"
+
 #ifdef __SSE2__
 #include <emmintrin.h>
 #endif

@@ -4,16 +4,17 @@
 // Shape: inner nodes with up to 4, 16, 48 or 256 children, in pools that all books share. A node
 // contains the whole common prefix of its keys (path compression), so a book whose prices differ
 // only in the last two bytes is two nodes deep.
-// A node grows when it is full. It shrinks only well below the size at which it grew, so that a
-// level that comes and goes does not change the node each time.
-// A level knows the node that contains it, so it leaves without a search and joins after one. The
-// tree is searched again only when a node changes its kind.
+// A node grows when it is full. It shrinks only well below that size, so that adding and removing
+// one level does not resize the node each time.
+// A level knows its parent node, so removal needs no search, and insertion needs one. The tree is
+// searched again only when a node changes its kind.
 //
 // Keys: prices in ticks, 0 < price < 2^63. Values: slots of levels, below 2^29. The pools are
 // always large enough for max_levels levels.
 // Threads: the engine's.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 
 #include "engine/book/records.h"
@@ -23,8 +24,8 @@
 
 namespace lockstep {
 
-// The beginning of every inner node. All keys below the node agree in the bits above the branching
-// byte; that byte is (key >> shift) & 255.
+// The header of every inner node. All keys below the node share the bits above the branching byte,
+// which is (key >> shift) & 255.
 struct NodeHeader {
   std::uint64_t prefix;  // (key >> shift) >> 8 of each key below
   std::uint8_t shift;    // 0, 8, … 56
@@ -77,8 +78,8 @@ class PriceIndex {
  public:
   PriceIndex(NodePools& pools, SlotPool<FarLevel>& levels) : pools_(&pools), levels_(&levels) {}
 
-  // The place of a price in the tree, or the place where it would be. In the second case one
-  // neighbouring level is given, whichever is found first; an empty tree has none.
+  // Where a price is in the tree, or where it would go. For an absent price, this names one
+  // neighbouring level, whichever is found first; an empty tree has none.
   struct Place {
     std::uint32_t level;   // the level with exactly this price; 0: none, and then:
     std::uint32_t lower;   // the next lower level; 0: use `higher`
@@ -113,7 +114,7 @@ class PriceIndex {
   // `above` is the node that contains *node; none: *node is the root.
   void RemoveAndShrink(NodeRef* node, NodeRef above, std::uint8_t byte);
   NodeRef Branch(std::uint64_t key, std::uint32_t level, NodeRef other, std::uint64_t other_key);
-  // If the child is a level, stores in it which node contains it.
+  // If the child is a level, records its parent node in it.
   void Adopt(NodeRef node, NodeRef child);
   void AdoptAll(NodeRef node, const NodeRef* children, int count);
 

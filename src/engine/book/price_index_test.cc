@@ -3,8 +3,15 @@
 
 #include <gtest/gtest.h>
 
+#include <cstddef>
+#include <cstdint>
+#include <iterator>
 #include <map>
 #include <random>
+
+#include "engine/book/records.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/slot_pool.h"
 
 namespace lockstep {
 namespace {
@@ -25,7 +32,8 @@ TEST_P(PriceIndexTest, AgreesWithAMap) {
   std::mt19937_64 random(stride);
 
   for (int step = 0; step < 60'000; ++step) {
-    // The target size swings between empty and full, so that all kinds of nodes come and go.
+    // The target size swings between empty and full, so that every kind of node is created and
+    // freed.
     const std::size_t target = static_cast<std::size_t>(step / 3'000 % 2 == 0 ? kMaxLevels - 1 : 0);
     const auto price = static_cast<std::int64_t>((random() % 4'000 + 1) * stride);
     const PriceIndex::Place located = index.Locate(tree, price);

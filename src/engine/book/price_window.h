@@ -1,8 +1,8 @@
-// Which of 16,384 neighbouring prices of one side have orders.
+// A bitmap of the occupied prices among 16,384 adjacent prices of one side.
 //
-// Shape: one bit for each price, and one bit for each 64 of them. Prices are found by their low
-// bits, so the window can move along the prices while most of them keep their places. The places
-// form a circle: after the last one follows place 0.
+// Shape: one bit for each price, and one summary bit for every 64 prices. A price's low bits select
+// its place, so most prices keep their places when the window moves. The places form a circle:
+// place 0 follows the last one.
 // Cost: one or two words in most cases, at most six.
 #pragma once
 
@@ -34,7 +34,7 @@ class PriceWindow {
       words_[word / 64] &= ~Bit(word);
     }
   }
-  // The same without a branch, where `is_empty` cannot be predicted.
+  // A branch-free Clear, for when `is_empty` is unpredictable.
   void ClearIf(bool is_empty, std::uint32_t place) {
     const std::uint32_t word = place / 64;
     places_[word] &= ~(std::uint64_t{is_empty} << (place % 64));
@@ -46,7 +46,7 @@ class PriceWindow {
   [[nodiscard]] bool IsEmpty() const {
     return std::all_of(std::begin(words_), std::end(words_), [](auto word) { return word == 0; });
   }
-  // How many places are set. Takes a fraction of a microsecond, so it is not for every command.
+  // How many places are set. Takes a fraction of a microsecond, too long to call for every command.
   [[nodiscard]] std::uint32_t Count() const {
     int count = 0;
     for (const std::uint64_t places : places_) {
@@ -55,8 +55,8 @@ class PriceWindow {
     return static_cast<std::uint32_t>(count);
   }
 
-  // The next place after, or before, `place` on the circle that is set. Requires that a place is
-  // set. If `place` is the only one, returns it.
+  // The next set place after, or before, `place` on the circle. Requires that a place is set.
+  // Returns `place` if it is the only one.
   [[nodiscard]] std::uint32_t After(std::uint32_t place) const {
     std::uint32_t word = place / 64;
     const std::uint64_t rest = places_[word] & FromBit(place) & ~Bit(place);

@@ -8,77 +8,90 @@
 #include <string_view>
 
 #include "base/limits.h"
-#include "base/strong_id.h"
+#include "engine/book/slots.h"
 #include "engine/memory/node_ref.h"
+#include "engine/memory/slot_pool.h"
+#include "lockstep_sbe/AccountStatus.h"
+#include "lockstep_sbe/OrderType.h"
+#include "lockstep_sbe/SelfTradePrevention.h"
+#include "lockstep_sbe/Side.h"
+#include "lockstep_sbe/TimeInForce.h"
 
 namespace lockstep {
 
-// Values of the schema's enums, as in commands and records.
-inline constexpr std::uint8_t kBuy = 1;
-inline constexpr std::uint8_t kSell = 2;
-inline constexpr std::uint8_t kLimit = 1;
-inline constexpr std::uint8_t kMarket = 2;
-inline constexpr std::uint8_t kLimitMaker = 3;
-inline constexpr std::uint8_t kStopLoss = 4;
-inline constexpr std::uint8_t kStopLossLimit = 5;
-inline constexpr std::uint8_t kTakeProfit = 6;
-inline constexpr std::uint8_t kTakeProfitLimit = 7;
-inline constexpr std::uint8_t kGoodTillCancel = 1;
-inline constexpr std::uint8_t kImmediateOrCancel = 2;
-inline constexpr std::uint8_t kFillOrKill = 3;
+// Short names for the schema's enum values, typed as the bytes in commands and records.
+inline constexpr std::uint8_t kBuy = sbe::Side::BUY;
+inline constexpr std::uint8_t kSell = sbe::Side::SELL;
+inline constexpr std::uint8_t kLimit = sbe::OrderType::LIMIT;
+inline constexpr std::uint8_t kMarket = sbe::OrderType::MARKET;
+inline constexpr std::uint8_t kLimitMaker = sbe::OrderType::LIMIT_MAKER;
+inline constexpr std::uint8_t kStopLoss = sbe::OrderType::STOP_LOSS;
+inline constexpr std::uint8_t kStopLossLimit = sbe::OrderType::STOP_LOSS_LIMIT;
+inline constexpr std::uint8_t kTakeProfit = sbe::OrderType::TAKE_PROFIT;
+inline constexpr std::uint8_t kTakeProfitLimit = sbe::OrderType::TAKE_PROFIT_LIMIT;
+inline constexpr std::uint8_t kGoodTillCancel = sbe::TimeInForce::GTC;
+inline constexpr std::uint8_t kImmediateOrCancel = sbe::TimeInForce::IOC;
+inline constexpr std::uint8_t kFillOrKill = sbe::TimeInForce::FOK;
 // Self-trade prevention.
-inline constexpr std::uint8_t kExpireTaker = 1;
-inline constexpr std::uint8_t kExpireMaker = 2;
-inline constexpr std::uint8_t kDecrement = 4;
-inline constexpr std::uint8_t kTransfer = 5;
+inline constexpr std::uint8_t kExpireTaker = sbe::SelfTradePrevention::EXPIRE_TAKER;
+inline constexpr std::uint8_t kExpireMaker = sbe::SelfTradePrevention::EXPIRE_MAKER;
+inline constexpr std::uint8_t kDecrement = sbe::SelfTradePrevention::DECREMENT;
+inline constexpr std::uint8_t kTransfer = sbe::SelfTradePrevention::TRANSFER;
 
-// Whether the price must rise to the trigger: stop losses follow the price, profits are taken against it.
-constexpr bool WaitsForRise(std::uint8_t type, std::uint8_t side) {
+// Whether a rising price triggers the order, as it does a buy stop loss and a sell take profit.
+constexpr bool TriggersOnRise(std::uint8_t type, std::uint8_t side) {
   return (type == kStopLoss || type == kStopLossLimit) == (side == kBuy);
 }
-// Whether an order with a trigger names the worst price at which it trades.
+// Whether a conditional order has a limit price.
 constexpr bool HasLimit(std::uint8_t type) {
   return type == kStopLossLimit || type == kTakeProfitLimit;
 }
+// Whether an order of this type trades at the market price, immediately or once triggered.
+constexpr bool IsMarketType(std::uint8_t type) {
+  return type == kMarket || type == kStopLoss || type == kTakeProfit;
+}
 
-// Where an open order is. Only those with a trigger, or in a list, are ever anywhere but in the book.
+// Where an open order is. Only conditional orders and members of order lists leave kBook.
 enum class Stage : std::uint8_t {
-  kBook,      // or it is the taker
-  kWaiting,   // for its trigger
-  kReached,   // in the queue of those that will trade next
-  kPending,   // until another order of its list is filled
-  kReleased,  // in the same queue as kReached, because that order is filled
-  kPicked,    // its trigger was reached by the price that is being looked at
-  kDeferred,  // as kReached, but it cannot rest, so it waits for the end of a call
+  kBook,       // resting, or the current taker
+  kWaiting,    // waiting for its trigger
+  kTriggered,  // queued to trade next
+  kPending,    // waiting until its list's working order is filled
+  kReleased,   // queued like kTriggered, because the working order has been filled
+  kSelected,   // triggered by the price being processed, and not yet queued
+  kDeferred,   // triggered but unable to rest, so it waits for the end of the auction
 };
 
 // One open or incoming order. Two cache lines: matching uses the first, reports use both.
 struct Order {
-  std::uint32_t next;            // the order after it in the queue of its price
-  std::uint32_t previous;        // the order before it in the queue of its price
-  std::uint32_t account;         // slot of the owner
-  std::uint32_t account_symbol;  // owner and symbol
+  OrderSlot next;                // the next order at the same price
+  OrderSlot previous;            // the previous order at the same price
+  AccountSlot account;           // the owner
+  std::uint32_t account_symbol;  // slot of the (account, symbol) pair
   std::uint64_t id;
   std::int64_t price_ticks;    // 0: MARKET, unless it comes from a list
   std::int64_t quantity_lots;  // total; 0: a MARKET order with a quote quantity
-  std::int64_t leaves_lots;    // a MARKET order with a quote quantity: the executed lots, negative
-  std::uint32_t older;         // neighbours by id among the orders of the same account and symbol
-  std::uint32_t newer;
+  std::int64_t leaves_lots;    // for a MARKET order with a quote quantity: minus the executed lots
+  OrderSlot older;             // neighbours by id among the orders of the same account and symbol
+  OrderSlot newer;
   std::uint8_t side;
   std::uint8_t type;
   std::uint8_t time_in_force;
   std::uint8_t self_trade_prevention;
   std::uint8_t client_id_length;
   Stage stage : 7;
-  bool is_extended : 1;  // whether the tables of triggers have an entry for it
-  std::uint16_t symbol;  // slot
+  bool is_extended : 1;  // whether it has a row in the AttributeTable
+  SymbolSlot symbol;
   // ---- second line ----
   std::int64_t cumulative_quote;
   std::int64_t prevented_lots;
   std::int64_t created_ns;
   char client_id[limits::kMaxClientOrderIdBytes];
-  std::uint32_t next_same_place;  // in the index by id
+  OrderSlot next_same_place;  // in the index by id
 
+  [[nodiscard]] bool Is(SymbolSlot symbol_slot, std::uint64_t order_id) const {
+    return id == order_id && symbol == symbol_slot;
+  }
   [[nodiscard]] std::int64_t CumulativeLots() const {
     return quantity_lots - leaves_lots - prevented_lots;
   }
@@ -96,15 +109,17 @@ static_assert(offsetof(Order, type) == offsetof(Order, side) + 1 &&
               offsetof(Order, time_in_force) == offsetof(Order, side) + 2 &&
               offsetof(Order, self_trade_prevention) == offsetof(Order, side) + 3);
 
+using OrderPool = SlotPool<Order, OrderSlot>;
+
 // All orders at one price of one side.
 struct PriceLevel {
-  std::uint32_t first;  // oldest order; 0: there are no orders at this price
-  std::uint32_t last;
+  OrderSlot first;  // oldest order; 0: there are no orders at this price
+  OrderSlot last;
   std::int64_t total_lots;
 };
 static_assert(sizeof(PriceLevel) == 16);
 
-// The place of a level that is outside its side's window.
+// The links of a level outside its side's window.
 struct FarLevel {
   std::uint32_t lower;  // neighbouring far levels of the same side, by price
   std::uint32_t higher;
@@ -116,10 +131,10 @@ static_assert(sizeof(FarLevel) == 24);
 
 // The open orders of one account on one symbol.
 struct AccountSymbol {
-  std::uint32_t account;  // slot
-  std::uint32_t symbol;   // slot
-  std::uint32_t oldest;   // open orders, by ascending id
-  std::uint32_t newest;
+  AccountSlot account;
+  SymbolSlot symbol;
+  OrderSlot oldest;  // open orders, by ascending id
+  OrderSlot newest;
   std::uint32_t open_count;
   std::uint32_t reserved;
 };
@@ -131,7 +146,9 @@ struct Account {
   std::uint64_t sequence_key;  // how much the digest changes with each private event
   std::uint8_t status;
   std::uint8_t reserved[3];
-  std::uint32_t last_pair;  // slot of the AccountSymbol that it used last; 0: none
+  std::uint32_t recent_pair;  // slot of the most recently used AccountSymbol; 0: none
+
+  [[nodiscard]] bool IsActive() const { return status == sbe::AccountStatus::ACTIVE; }
 };
 static_assert(sizeof(Account) == 32);
 
@@ -143,7 +160,7 @@ struct Asset {
 };
 static_assert(sizeof(Asset) == 24);
 
-// 0 switches a filter off. Units as in the schema.
+// A value of 0 disables a filter. The units are the schema's.
 struct Filters {
   std::int64_t min_price_ticks;
   std::int64_t max_price_ticks;
@@ -162,7 +179,7 @@ struct Filters {
 };
 static_assert(sizeof(Filters) == 88);
 
-// The part of a symbol that a snapshot contains unchanged.
+// The part of a symbol that snapshots store byte for byte.
 struct SymbolRecord {
   char name[16];
   std::uint32_t id;

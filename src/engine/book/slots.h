@@ -4,7 +4,7 @@
 // integer nor a slot of another kind converts to it.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
 
 namespace lockstep {
 

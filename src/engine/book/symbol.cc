@@ -1,8 +1,13 @@
 #include "engine/book/symbol.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 
+#include "base/int128.h"
+#include "base/limits.h"
 #include "base/power_of_ten.h"
+#include "engine/book/records.h"
 #include "engine/memory/hash.h"
 
 namespace lockstep {
@@ -28,11 +33,11 @@ void Symbol::SetTradeRange() {
     trade_range = {INT64_MIN, UINT64_MAX};
     return;
   }
-  const Int128 least =
+  const Int128 min =
       (reference * (limits::kPpm - ppm) + limits::kPpm - 1) / limits::kPpm;  // rounded up
-  const Int128 most =
+  const Int128 max =
       std::min<Int128>(reference * (limits::kPpm + ppm) / limits::kPpm, Int128{INT64_MAX});
-  trade_range = {static_cast<std::int64_t>(least), static_cast<std::uint64_t>(most - least)};
+  trade_range = {static_cast<std::int64_t>(min), static_cast<std::uint64_t>(max - min)};
 }
 
 void Symbol::SetBounds() {
@@ -45,7 +50,7 @@ void Symbol::SetBounds() {
   const std::int64_t min_price = std::max<std::int64_t>(filters.min_price_ticks, 1);
   const std::int64_t max_price = or_none(filters.max_price_ticks);
   const std::int64_t min_lots = std::max<std::int64_t>(filters.min_quantity_lots, 1);
-  // A sell locks base units, and their number is limited too.
+  // A sell order locks base units, which have a maximum too.
   const std::int64_t max_lots =
       std::min(or_none(filters.max_quantity_lots), limits::kMaxAmount / base_units_per_lot);
   const std::int64_t min_product =
@@ -54,12 +59,12 @@ void Symbol::SetBounds() {
       std::min(or_none(filters.max_notional), limits::kMaxAmount) / notional_numerator;
   if (!IsExact() || filters.tick_multiple > 1 || filters.lot_multiple > 1 ||
       min_price > max_price || min_lots > max_lots || min_product > max_product) {
-    // Nothing is within these: the product of the only price and the only quantity is too large.
+    // No order is within these bounds: the product of the only price and quantity overflows.
     bounds = {.price_ticks = {INT64_MAX, 0}, .lots = {INT64_MAX, 0}, .product = {0, 0}};
     return;
   }
-  const auto between = [](std::int64_t least, std::int64_t most) {
-    return Range{least, static_cast<std::uint64_t>(most - least)};
+  const auto between = [](std::int64_t min, std::int64_t max) {
+    return Range{min, static_cast<std::uint64_t>(max - min)};
   };
   bounds = {.price_ticks = between(min_price, max_price),
             .lots = between(min_lots, max_lots),

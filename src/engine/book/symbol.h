@@ -10,8 +10,10 @@
 #include "engine/book/price_index.h"
 #include "engine/book/price_window.h"
 #include "engine/book/records.h"
+#include "engine/book/slots.h"
 #include "engine/book/trail_index.h"
 #include "engine/book/trigger_index.h"
+#include "lockstep_sbe/TradingStatus.h"
 #include "protocol/symbol_limits.h"
 
 namespace lockstep {
@@ -26,9 +28,9 @@ struct LevelAt {
 struct BookHalf {
   LevelAt best;
   std::int64_t window_begin;   // the lowest price in the window
-  std::uint32_t window;        // which of all windows
+  std::uint32_t window;        // index among all windows
   std::uint32_t first_near;    // slot of the level at place 0 of the window
-  std::uint32_t near_count;    // levels in the window, when they were last counted
+  std::uint32_t near_count;    // levels in the window at the last count
   std::uint32_t missed_count;  // orders that have missed the window since it moved
   PriceIndexRoot far;
   std::uint32_t far_lowest;
@@ -36,8 +38,7 @@ struct BookHalf {
   std::int64_t flip;  // 0 for bids, -1 for asks
 
   [[nodiscard]] bool IsBids() const { return flip == 0; }
-  // The side of an order cannot be predicted, so there is no branch: -1 turns the order of all
-  // numbers around.
+  // An order's side is unpredictable, so this has no branch: XOR with -1 reverses the ordering.
   [[nodiscard]] bool IsBetter(std::int64_t price_ticks, std::int64_t than) const {
     return (price_ticks ^ flip) > (than ^ flip);
   }
@@ -75,28 +76,28 @@ struct Range {
   }
 };
 
-// Within these bounds a priced order passes the filters of §4 of docs/matching.md, the price band
-// excepted. Outside of them the order may still pass.
+// Within these bounds, a priced order passes all filters in §4 of docs/matching.md except the price
+// band. An order outside the bounds may still pass.
 struct OrderBounds {
   Range price_ticks;
   Range lots;
   Range product;  // of price and quantity
 };
 
-// What an auction remembers of a symbol.
+// A symbol's auction state.
 struct AuctionTimes {
-  std::int64_t ends_ns;          // the earliest end of the call; 0: nothing is to be cleared
+  std::int64_t ends_ns;          // the earliest end of the call phase; 0: no auction
   std::int64_t reference_ticks;  // the middle of the price range; 0: there is none
-  bool is_extended;              // the call goes on because its price was far away
+  bool is_extended;              // the call phase was extended because the price was out of range
 
   friend bool operator==(const AuctionTimes&, const AuctionTimes&) = default;
 };
 
-// What an auction gives. No lots: nothing can trade.
+// The result of an auction. If `lots` is 0, nothing can trade.
 struct Clearing {
   std::int64_t price_ticks = 0;
   std::int64_t lots = 0;
-  std::int64_t surplus = 0;  // what buyers have left at this price, less what sellers have
+  std::int64_t surplus = 0;  // unfilled buy lots minus unfilled sell lots at this price
 };
 
 struct Symbol {
@@ -104,33 +105,33 @@ struct Symbol {
   OrderBounds bounds;
   bool has_band;       // whether a filter compares prices with the last price
   bool reprices_fast;  // open for orders, and without a band
-  bool is_contract;    // a perpetual one: its orders lock nothing (contracts.h)
+  bool is_contract;    // a perpetual contract, whose orders lock no funds
   bool has_limits;
-  std::uint32_t bought_asset;  // that a buyer pays the fee in: slot
+  std::uint32_t bought_asset;  // slot of the asset in which a buyer pays fees
   std::int64_t base_units_per_lot;
   // Quote units of one lot at a price of one tick, as a fraction; one of the two numbers is 1.
   std::int64_t notional_numerator;
   std::int64_t notional_denominator;
-  // What a sale locks for each lot, and a purchase for each lot and tick, if IsExact.
+  // If IsExact: the units that a sell order locks per lot, and a buy order per lot and tick.
   std::int64_t lock_base_units;
   std::int64_t lock_quote_units;
   std::uint64_t counter_keys[kSymbolCounters];
   BookHalf halves[2];  // of the book: asks, bids
-  // The orders that wait for a price, and those that were reached and trade next.
+  // The untriggered stop orders, and the triggered ones that trade next.
   TriggerTree rising;
   TriggerTree falling;
-  TrailSide trails[2];  // of sales, of purchases
-  OrderQueue reached;
-  // Those that wait for another order of their list, and those that wait for the end of a call.
+  TrailSide trails[2];  // sell orders, buy orders
+  OrderQueue triggered;
+  // Orders that wait for their list's working order, and orders that wait for the auction's end.
   OrderQueue pending;
   OrderQueue deferred;
   AuctionTimes auction;
-  Range trade_range;  // at which prices orders trade without an auction
-  // A trade at one of these prices reaches no trigger and makes none follow it. Not state: it may be smaller
-  // than it could be.
+  Range trade_range;  // the prices at which orders trade without an auction
+  // A trade at one of these prices neither triggers a stop nor moves a trailing stop. This is a
+  // cache, not replicated state, and may be narrower than necessary.
   Range quiet_prices;
   SymbolLimits limits;  // for each account
-  // Of a perpetual contract: the orders that wait for its mark.
+  // Perpetual contracts only: the stop orders that watch the mark price.
   TriggerTree mark_rising;
   TriggerTree mark_falling;
 
@@ -143,9 +144,9 @@ struct Symbol {
     return side == kBuy ? record.quote_asset : record.base_asset;
   }
 
-  // Where an order of this kind waits.
+  // The tree in which this stop order waits.
   [[nodiscard]] TriggerTree& TreeOf(const Order& order, bool is_on_mark = false) {
-    if (WaitsForRise(order.type, order.side)) {
+    if (TriggersOnRise(order.type, order.side)) {
       return is_on_mark ? mark_rising : rising;
     }
     return is_on_mark ? mark_falling : falling;
@@ -154,11 +155,11 @@ struct Symbol {
   [[nodiscard]] TrailSide& TrailsOf(std::uint8_t side) { return trails[side & 1U]; }
   [[nodiscard]] const TrailSide& TrailsOf(std::uint8_t side) const { return trails[side & 1U]; }
 
-  // An order that is not in the book; 0: there is none.
-  [[nodiscard]] std::uint32_t FirstWaiting() const {
-    for (const std::uint32_t first :
+  // Any order outside the book; kNoOrder if there is none.
+  [[nodiscard]] OrderSlot FirstWaiting() const {
+    for (const OrderSlot first :
          {rising.first, falling.first, mark_rising.first, mark_falling.first, trails[0].nearest,
-          trails[1].nearest, reached.first}) {
+          trails[1].nearest, triggered.first}) {
       if (first != 0) {
         return first;
       }
@@ -189,19 +190,16 @@ struct Symbol {
            !__builtin_mul_overflow(price_ticks, lots, &product) && bounds.product.Has(product);
   }
   [[nodiscard]] bool IsOpenForOrders() const {
-    constexpr std::uint8_t kTrading = 1;
-    constexpr std::uint8_t kPostOnly = 2;
-    return record.status == kTrading || record.status == kPostOnly || IsCollecting();
+    return record.status == sbe::TradingStatus::TRADING ||
+           record.status == sbe::TradingStatus::POST_ONLY || IsInAuction();
   }
-  // Orders rest even if they cross, until the auction.
-  [[nodiscard]] bool IsCollecting() const {
-    constexpr std::uint8_t kAuction = 6;
-    return record.status == kAuction;
-  }
+  // During an auction's call phase, orders rest even if they cross.
+  [[nodiscard]] bool IsInAuction() const { return record.status == sbe::TradingStatus::AUCTION; }
+  [[nodiscard]] bool IsClosed() const { return record.status == sbe::TradingStatus::CLOSED; }
   // Derives `trade_range` from `auction` and the filters.
   void SetTradeRange();
-  // Derives `bounds`, `has_band` and `reprices_fast` from the filters and the status. Call this
-  // when one of them has changed.
+  // Derives `bounds`, `has_band`, `reprices_fast` and `trade_range`. Call this after a change of
+  // the filters or the status.
   void SetBounds();
 
   // Notional of `lots` at `price_ticks` in quote units. The 128-bit functions are for checks: they

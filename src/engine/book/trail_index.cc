@@ -1,9 +1,13 @@
 #include "engine/book/trail_index.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
 #include <utility>
 
 #include "base/int128.h"
+#include "engine/book/slots.h"
 
 namespace lockstep {
 
@@ -17,23 +21,23 @@ std::int64_t TrailIndex::TriggerAt(const TrailSide& side, std::int64_t extreme_t
   return static_cast<std::int64_t>(trigger);
 }
 
-void TrailIndex::ShowTrigger(TrailSide& side, std::uint32_t top) {
+void TrailIndex::ShowTrigger(TrailSide& side, OrderSlot top) {
   triggers_[top].price_ticks = TriggerAt(side, trails_[top].extreme_ticks, trails_[top].delta);
   triggers_.Add(side.tops, top);
 }
 
-void TrailIndex::Begin(TrailSide& side, std::uint32_t order, std::int64_t extreme_ticks) {
-  trails_[order].child = 0;
-  triggers_[order].next = 0;
-  triggers_[order].previous = 0;
-  std::uint32_t nearer = 0;
-  std::uint32_t group = side.nearest;
-  // Only orders that come from another cluster may not belong to the nearest group.
+void TrailIndex::Begin(TrailSide& side, OrderSlot order, std::int64_t extreme_ticks) {
+  trails_[order].child = kNoOrder;
+  triggers_[order].next = kNoOrder;
+  triggers_[order].previous = kNoOrder;
+  OrderSlot nearer = kNoOrder;
+  OrderSlot group = side.nearest;
+  // Only an order that has migrated from another cluster can belong to a farther group.
   while (group != 0 && IsNearer(side, trails_[group].extreme_ticks, extreme_ticks)) {
     nearer = std::exchange(group, trails_[group].farther);
   }
   if (group != 0 && trails_[group].extreme_ticks == extreme_ticks) {
-    if (const std::uint32_t top = Join(group, order); top != group) {
+    if (const OrderSlot top = Join(group, order); top != group) {
       ReplaceTop(side, group, top);
     }
     return;
@@ -41,9 +45,9 @@ void TrailIndex::Begin(TrailSide& side, std::uint32_t order, std::int64_t extrem
   AddGroup(side, order, extreme_ticks, nearer);
 }
 
-void TrailIndex::AddGroup(TrailSide& side, std::uint32_t top, std::int64_t extreme_ticks,
-                          std::uint32_t nearer) {
-  std::uint32_t& link = nearer != 0 ? trails_[nearer].farther : side.nearest;
+void TrailIndex::AddGroup(TrailSide& side, OrderSlot top, std::int64_t extreme_ticks,
+                          OrderSlot nearer) {
+  OrderSlot& link = nearer != 0 ? trails_[nearer].farther : side.nearest;
   trails_[top].extreme_ticks = extreme_ticks;
   trails_[top].farther = link;
   trails_[top].nearer = nearer;
@@ -54,9 +58,9 @@ void TrailIndex::AddGroup(TrailSide& side, std::uint32_t top, std::int64_t extre
   ShowTrigger(side, top);
 }
 
-void TrailIndex::ReplaceTop(TrailSide& side, std::uint32_t top, std::uint32_t now) {
+void TrailIndex::ReplaceTop(TrailSide& side, OrderSlot top, OrderSlot now) {
   triggers_.Remove(side.tops, top);
-  const Trail before = trails_[top];
+  const TrailRow before = trails_[top];
   (before.nearer != 0 ? trails_[before.nearer].farther : side.nearest) =
       now != 0 ? now : before.farther;
   if (before.farther != 0) {
@@ -70,15 +74,15 @@ void TrailIndex::ReplaceTop(TrailSide& side, std::uint32_t top, std::uint32_t no
   }
 }
 
-void TrailIndex::End(TrailSide& side, std::uint32_t order) {
-  const std::uint32_t rest = JoinChildren(order);
-  const std::uint32_t before = triggers_[order].previous;
-  const std::uint32_t after = triggers_[order].next;
+void TrailIndex::End(TrailSide& side, OrderSlot order) {
+  const OrderSlot rest = JoinChildren(order);
+  const OrderSlot before = triggers_[order].previous;
+  const OrderSlot after = triggers_[order].next;
   if (before == 0) {
     ReplaceTop(side, order, rest);
     return;
   }
-  const std::uint32_t now = rest != 0 ? rest : after;
+  const OrderSlot now = rest != 0 ? rest : after;
   (trails_[before].child == order ? trails_[before].child : triggers_[before].next) = now;
   if (rest != 0) {
     triggers_[rest].previous = before;
@@ -90,30 +94,30 @@ void TrailIndex::End(TrailSide& side, std::uint32_t order) {
 }
 
 void TrailIndex::Follow(TrailSide& side, std::int64_t price_ticks) {
-  std::uint32_t joined = 0;
+  OrderSlot joined = kNoOrder;
   while (side.nearest != 0 && !IsNearer(side, price_ticks, trails_[side.nearest].extreme_ticks)) {
-    const std::uint32_t top = side.nearest;
+    const OrderSlot top = side.nearest;
     const bool is_same = trails_[top].extreme_ticks == price_ticks;
     if (is_same && joined == 0) {
       return;
     }
-    ReplaceTop(side, top, 0);
+    ReplaceTop(side, top, kNoOrder);
     joined = joined == 0 ? top : Join(joined, top);
     if (is_same) {
       break;
     }
   }
   if (joined != 0) {
-    AddGroup(side, joined, price_ticks, 0);
+    AddGroup(side, joined, price_ticks, kNoOrder);
   }
 }
 
-std::uint32_t TrailIndex::Join(std::uint32_t a, std::uint32_t b) {
-  const auto key = [this](std::uint32_t order) {
+OrderSlot TrailIndex::Join(OrderSlot a, OrderSlot b) {
+  const auto key = [this](OrderSlot order) {
     return std::pair(trails_[order].delta, triggers_[order].order_id);
   };
   const auto [top, lower] = key(a) < key(b) ? std::pair(a, b) : std::pair(b, a);
-  const std::uint32_t child = std::exchange(trails_[top].child, lower);
+  const OrderSlot child = std::exchange(trails_[top].child, lower);
   triggers_[lower].previous = top;
   triggers_[lower].next = child;
   if (child != 0) {
@@ -122,54 +126,54 @@ std::uint32_t TrailIndex::Join(std::uint32_t a, std::uint32_t b) {
   return top;
 }
 
-std::uint32_t TrailIndex::JoinChildren(std::uint32_t order) {
-  const auto take = [this](std::uint32_t& from) {
-    const std::uint32_t taken = from;
-    from = std::exchange(triggers_[taken].next, 0);
-    triggers_[taken].previous = 0;
+OrderSlot TrailIndex::JoinChildren(OrderSlot order) {
+  const auto take = [this](OrderSlot& from) {
+    const OrderSlot taken = from;
+    from = std::exchange(triggers_[taken].next, kNoOrder);
+    triggers_[taken].previous = kNoOrder;
     return taken;
   };
-  // First in pairs, then from the last pair on: this keeps heaps flat.
-  std::uint32_t pairs = 0;
-  for (std::uint32_t left = std::exchange(trails_[order].child, 0); left != 0;) {
-    const std::uint32_t first = take(left);
-    const std::uint32_t pair = left == 0 ? first : Join(first, take(left));
+  // The two-pass merge of a pairing heap: first in pairs, then backwards from the last pair.
+  OrderSlot pairs = kNoOrder;
+  for (OrderSlot left = std::exchange(trails_[order].child, kNoOrder); left != 0;) {
+    const OrderSlot first = take(left);
+    const OrderSlot pair = left == 0 ? first : Join(first, take(left));
     triggers_[pair].next = std::exchange(pairs, pair);
   }
-  std::uint32_t top = 0;
+  OrderSlot top = kNoOrder;
   while (pairs != 0) {
-    const std::uint32_t pair = take(pairs);
+    const OrderSlot pair = take(pairs);
     top = top == 0 ? pair : Join(top, pair);
   }
   return top;
 }
 
-std::uint32_t TrailIndex::NextInGroup(std::uint32_t order) const {
+OrderSlot TrailIndex::NextInGroup(OrderSlot order) const {
   if (trails_[order].child != 0) {
     return trails_[order].child;
   }
   while (triggers_[order].next == 0) {
-    // Back to the parent: from the first of the brothers.
-    std::uint32_t before = triggers_[order].previous;
+    // Climb to the parent, which only the first sibling links to.
+    OrderSlot before = triggers_[order].previous;
     while (before != 0 && trails_[before].child != order) {
       order = before;
       before = triggers_[order].previous;
     }
     if (before == 0) {
-      return 0;
+      return kNoOrder;
     }
     order = before;
   }
   return triggers_[order].next;
 }
 
-std::span<std::uint32_t> TrailIndex::SortedGroup(std::uint32_t top, std::uint32_t* scratch) const {
+std::span<OrderSlot> TrailIndex::SortedGroup(OrderSlot top, OrderSlot* scratch) const {
   std::size_t count = 0;
-  for (std::uint32_t order = top; order != 0; order = NextInGroup(order)) {
+  for (OrderSlot order = top; order != 0; order = NextInGroup(order)) {
     scratch[count++] = order;
   }
   const std::span group(scratch, count);
-  std::ranges::sort(group, {}, [this](std::uint32_t order) { return triggers_[order].order_id; });
+  std::ranges::sort(group, {}, [this](OrderSlot order) { return triggers_[order].order_id; });
   return group;
 }
 

@@ -5,11 +5,16 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
 #include <map>
 #include <random>
 #include <set>
 #include <tuple>
 #include <vector>
+
+#include "engine/book/slots.h"
+#include "engine/book/trigger_index.h"
+#include "engine/memory/arena.h"
 
 namespace lockstep {
 namespace {
@@ -18,13 +23,13 @@ constexpr std::size_t kOrders = 2'000;
 
 class TrailIndexTest : public testing::TestWithParam<std::int64_t> {
  protected:
-  struct Followed {
+  struct TrailingStop {
     std::uint32_t delta;
     std::int64_t extreme;
   };
 
   [[nodiscard]] bool sells() const { return GetParam() != 0; }
-  void Begin(std::uint32_t slot, std::uint32_t delta, std::int64_t extreme) {
+  void Begin(OrderSlot slot, std::uint32_t delta, std::int64_t extreme) {
     triggers_[slot] = {};
     triggers_[slot].order_id = slot;
     trails_[slot] = {};
@@ -32,7 +37,7 @@ class TrailIndexTest : public testing::TestWithParam<std::int64_t> {
     trails_.Begin(side_, slot, extreme);
     wanted_[slot] = {delta, extreme};
   }
-  void End(std::uint32_t slot) {
+  void End(OrderSlot slot) {
     trails_.End(side_, slot);
     wanted_.erase(slot);
   }
@@ -44,11 +49,11 @@ class TrailIndexTest : public testing::TestWithParam<std::int64_t> {
   }
   // Compares with a list of all orders.
   void Check(std::int64_t price) {
-    std::set<std::tuple<std::uint32_t, std::int64_t>> seen;
-    trails_.ForEach(side_, scratch_.data(), [&](std::uint32_t slot) {
+    std::set<std::tuple<OrderSlot, std::int64_t>> seen;
+    trails_.ForEach(side_, scratch_.data(), [&](OrderSlot slot) {
       return seen.emplace(slot, trails_[slot].extreme_ticks).second;
     });
-    std::set<std::tuple<std::uint32_t, std::int64_t>> wanted;
+    std::set<std::tuple<OrderSlot, std::int64_t>> wanted;
     std::int64_t nearest = sells() ? 0 : INT64_MAX;
     for (const auto& [slot, order] : wanted_) {
       wanted.emplace(slot, order.extreme);
@@ -56,29 +61,30 @@ class TrailIndexTest : public testing::TestWithParam<std::int64_t> {
       nearest = sells() ? std::max(nearest, trigger) : std::min(nearest, trigger);
     }
     EXPECT_EQ(seen, wanted);
-    const bool is_reached = sells() ? price <= nearest : price >= nearest;
-    ASSERT_EQ(trails_.Reached(side_, price) != 0, is_reached && !wanted_.empty());
-    if (is_reached && !wanted_.empty()) {
-      EXPECT_EQ(triggers_[trails_.Reached(side_, price)].price_ticks, nearest);
+    const bool is_triggered = sells() ? price <= nearest : price >= nearest;
+    ASSERT_EQ(trails_.FirstTriggered(side_, price) != 0, is_triggered && !wanted_.empty());
+    if (is_triggered && !wanted_.empty()) {
+      EXPECT_EQ(triggers_[trails_.FirstTriggered(side_, price)].price_ticks, nearest);
     }
   }
 
   Arena arena_{TriggerIndex::ArenaBytes(kOrders) + TrailIndex::ArenaBytes(kOrders), false};
   TriggerIndex triggers_{arena_, kOrders, 1};
   TrailIndex trails_{arena_, kOrders, triggers_};
-  TrailSide side_{.tops = {.root = 0, .first = 0, .flip = GetParam()}, .nearest = 0};
-  std::vector<std::uint32_t> scratch_ = std::vector<std::uint32_t>(kOrders);
-  std::map<std::uint32_t, Followed> wanted_;
+  TrailSide side_{.tops = {.root = kNoOrder, .first = kNoOrder, .flip = GetParam()},
+                  .nearest = kNoOrder};
+  std::vector<OrderSlot> scratch_ = std::vector<OrderSlot>(kOrders);
+  std::map<OrderSlot, TrailingStop> wanted_;
 };
 
-TEST_P(TrailIndexTest, HasTheNearestTriggerOfAllOrders) {
+TEST_P(TrailIndexTest, FindsTheNearestTriggerOfAllOrders) {
   std::mt19937 random(7);
   const auto below = [&](std::uint32_t bound) {
     return static_cast<std::uint32_t>(random() % bound);
   };
-  std::vector<std::uint32_t> free;
-  for (std::uint32_t slot = kOrders; slot > 0; --slot) {
-    free.push_back(slot);
+  std::vector<OrderSlot> free;
+  for (std::uint32_t number = kOrders; number > 0; --number) {
+    free.push_back(OrderSlot{number});
   }
   std::int64_t price = 10'000;
   for (int i = 0; i < 20'000; ++i) {
@@ -94,9 +100,9 @@ TEST_P(TrailIndexTest, HasTheNearestTriggerOfAllOrders) {
     } else {
       price += std::int64_t{below(41)} - 20;
       Trade(price);
-      while (const std::uint32_t reached = trails_.Reached(side_, price)) {
-        free.push_back(reached);
-        End(reached);
+      while (const OrderSlot triggered = trails_.FirstTriggered(side_, price)) {
+        free.push_back(triggered);
+        End(triggered);
       }
     }
     if (i % 50 == 0) {

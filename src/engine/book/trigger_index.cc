@@ -1,34 +1,37 @@
 #include "engine/book/trigger_index.h"
 
+#include <cstdint>
+
+#include "engine/book/slots.h"
 #include "engine/memory/hash.h"
 
 namespace lockstep {
 
-bool TriggerIndex::IsBefore(const TriggerTree& tree, std::uint32_t a, std::uint32_t b) const {
+bool TriggerIndex::IsBefore(const TriggerTree& tree, OrderSlot a, OrderSlot b) const {
   const std::int64_t price_a = triggers_[a].price_ticks ^ tree.flip;
   const std::int64_t price_b = triggers_[b].price_ticks ^ tree.flip;
   return price_a != price_b ? price_a < price_b : triggers_[a].order_id < triggers_[b].order_id;
 }
 
-std::uint64_t TriggerIndex::Weight(std::uint32_t order) const {
+std::uint64_t TriggerIndex::Weight(OrderSlot order) const {
   return Mix(seed_, triggers_[order].order_id);
 }
 
-std::uint32_t& TriggerIndex::LinkTo(TriggerTree& tree, std::uint32_t order) {
-  const std::uint32_t parent = triggers_[order].parent;
+OrderSlot& TriggerIndex::LinkTo(TriggerTree& tree, OrderSlot order) {
+  const OrderSlot parent = triggers_[order].parent;
   if (parent == 0) {
     return tree.root;
   }
   return triggers_[parent].left == order ? triggers_[parent].left : triggers_[parent].right;
 }
 
-void TriggerIndex::Rotate(TriggerTree& tree, std::uint32_t lower) {
-  const std::uint32_t upper = triggers_[lower].parent;
+void TriggerIndex::Rotate(TriggerTree& tree, OrderSlot lower) {
+  const OrderSlot upper = triggers_[lower].parent;
   LinkTo(tree, upper) = lower;
   Trigger& rising = triggers_[lower];
   Trigger& falling = triggers_[upper];
   const bool was_left = falling.left == lower;
-  std::uint32_t& moved = was_left ? rising.right : rising.left;
+  OrderSlot& moved = was_left ? rising.right : rising.left;
   (was_left ? falling.left : falling.right) = moved;
   if (moved != 0) {
     triggers_[moved].parent = upper;
@@ -38,15 +41,15 @@ void TriggerIndex::Rotate(TriggerTree& tree, std::uint32_t lower) {
   falling.parent = lower;
 }
 
-void TriggerIndex::Add(TriggerTree& tree, std::uint32_t order) {
+void TriggerIndex::Add(TriggerTree& tree, OrderSlot order) {
   Trigger& added = triggers_[order];
-  added.parent = 0;
-  added.left = 0;
-  added.right = 0;
+  added.parent = kNoOrder;
+  added.left = kNoOrder;
+  added.right = kNoOrder;
   if (tree.first == 0 || IsBefore(tree, order, tree.first)) {
     tree.first = order;
   }
-  for (std::uint32_t at = tree.root; at != 0;) {
+  for (OrderSlot at = tree.root; at != 0;) {
     added.parent = at;
     at = IsBefore(tree, order, at) ? triggers_[at].left : triggers_[at].right;
   }
@@ -61,7 +64,7 @@ void TriggerIndex::Add(TriggerTree& tree, std::uint32_t order) {
   }
 }
 
-void TriggerIndex::Remove(TriggerTree& tree, std::uint32_t order) {
+void TriggerIndex::Remove(TriggerTree& tree, OrderSlot order) {
   if (tree.first == order) {
     tree.first = Next(order);
   }
@@ -71,24 +74,24 @@ void TriggerIndex::Remove(TriggerTree& tree, std::uint32_t order) {
         removed.right == 0 || (removed.left != 0 && Weight(removed.left) > Weight(removed.right));
     Rotate(tree, left_rises ? removed.left : removed.right);
   }
-  LinkTo(tree, order) = 0;
+  LinkTo(tree, order) = kNoOrder;
 }
 
-void TriggerIndex::Append(OrderQueue& queue, std::uint32_t order) {
-  triggers_[order].next = 0;
+void TriggerIndex::Append(OrderQueue& queue, OrderSlot order) {
+  triggers_[order].next = kNoOrder;
   triggers_[order].previous = queue.last;
   (queue.last != 0 ? triggers_[queue.last].next : queue.first) = order;
   queue.last = order;
 }
 
-void TriggerIndex::Remove(OrderQueue& queue, std::uint32_t order) {
+void TriggerIndex::Remove(OrderQueue& queue, OrderSlot order) {
   const Trigger& removed = triggers_[order];
   (removed.previous != 0 ? triggers_[removed.previous].next : queue.first) = removed.next;
   (removed.next != 0 ? triggers_[removed.next].previous : queue.last) = removed.previous;
 }
 
-std::uint32_t TriggerIndex::Next(std::uint32_t order) const {
-  std::uint32_t at = triggers_[order].right;
+OrderSlot TriggerIndex::Next(OrderSlot order) const {
+  OrderSlot at = triggers_[order].right;
   if (at != 0) {
     while (triggers_[at].left != 0) {
       at = triggers_[at].left;
@@ -96,7 +99,7 @@ std::uint32_t TriggerIndex::Next(std::uint32_t order) const {
     return at;
   }
   at = order;
-  std::uint32_t above = triggers_[at].parent;
+  OrderSlot above = triggers_[at].parent;
   while (above != 0 && triggers_[above].right == at) {
     at = above;
     above = triggers_[at].parent;

@@ -2,22 +2,26 @@
 
 #include <gtest/gtest.h>
 
+#include <cstddef>
 #include <cstdint>
 #include <random>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "engine/book/slots.h"
+#include "engine/memory/arena.h"
+
 namespace lockstep {
 namespace {
 
 constexpr std::size_t kOrders = 2'000;
 
-// The index beside a sorted set, through random changes.
+// Compares the index with a sorted set under random changes.
 class TriggerIndexTest : public ::testing::TestWithParam<std::int64_t> {
  protected:
   void ExpectSame(const std::set<std::pair<std::int64_t, std::uint64_t>>& wanted) {
-    std::uint32_t at = tree_.first;
+    OrderSlot at = tree_.first;
     for (const auto& [price, id] : wanted) {
       ASSERT_NE(at, 0U);
       EXPECT_EQ(index_[at].price_ticks ^ tree_.flip, price);
@@ -29,15 +33,15 @@ class TriggerIndexTest : public ::testing::TestWithParam<std::int64_t> {
 
   Arena arena_{TriggerIndex::ArenaBytes(kOrders), false};
   TriggerIndex index_{arena_, kOrders, 7};
-  TriggerTree tree_{.root = 0, .first = 0, .flip = GetParam()};
+  TriggerTree tree_{.root = kNoOrder, .first = kNoOrder, .flip = GetParam()};
 };
 
-TEST_P(TriggerIndexTest, KeepsTheOrderInWhichAPriceReachesThem) {
+TEST_P(TriggerIndexTest, SortsByTriggerPriceThenId) {
   std::mt19937_64 random(11);
   std::set<std::pair<std::int64_t, std::uint64_t>> wanted;
-  std::vector<std::uint32_t> waiting;
+  std::vector<OrderSlot> waiting;
   std::uint64_t last_id = 0;
-  for (std::uint32_t slot = 1; slot <= kOrders; ++slot) {
+  for (const OrderSlot slot : SlotRange<OrderSlot>{kOrders}) {
     index_[slot].price_ticks = static_cast<std::int64_t>(1 + random() % 300);
     index_[slot].order_id = ++last_id;
     index_.Add(tree_, slot);
@@ -45,7 +49,7 @@ TEST_P(TriggerIndexTest, KeepsTheOrderInWhichAPriceReachesThem) {
     waiting.push_back(slot);
     if (random() % 3 == 0) {
       std::swap(waiting[random() % waiting.size()], waiting.back());
-      const std::uint32_t removed = waiting.back();
+      const OrderSlot removed = waiting.back();
       waiting.pop_back();
       index_.Remove(tree_, removed);
       wanted.erase({index_[removed].price_ticks ^ tree_.flip, index_[removed].order_id});
@@ -54,21 +58,22 @@ TEST_P(TriggerIndexTest, KeepsTheOrderInWhichAPriceReachesThem) {
       ExpectSame(wanted);
     }
   }
-  for (const std::uint32_t slot : waiting) {
+  for (const OrderSlot slot : waiting) {
     index_.Remove(tree_, slot);
   }
   EXPECT_EQ(tree_.root, 0U);
   EXPECT_EQ(tree_.first, 0U);
 }
 
-TEST_P(TriggerIndexTest, APriceReachesWhatItHasPassed) {
-  index_[1].price_ticks = 100;
-  index_[1].order_id = 1;
-  EXPECT_FALSE(index_.IsReached(tree_, 100));
-  index_.Add(tree_, 1);
-  EXPECT_TRUE(index_.IsReached(tree_, 100));
-  EXPECT_EQ(index_.IsReached(tree_, 101), tree_.flip == 0);
-  EXPECT_EQ(index_.IsReached(tree_, 99), tree_.flip != 0);
+TEST_P(TriggerIndexTest, TriggersAtOrBeyondTheStopPrice) {
+  constexpr OrderSlot kSlot{1};
+  index_[kSlot].price_ticks = 100;
+  index_[kSlot].order_id = 1;
+  EXPECT_FALSE(index_.IsTriggered(tree_, 100));
+  index_.Add(tree_, kSlot);
+  EXPECT_TRUE(index_.IsTriggered(tree_, 100));
+  EXPECT_EQ(index_.IsTriggered(tree_, 101), tree_.flip == 0);
+  EXPECT_EQ(index_.IsTriggered(tree_, 99), tree_.flip != 0);
 }
 
 INSTANTIATE_TEST_SUITE_P(Directions, TriggerIndexTest, ::testing::Values(0, -1));

@@ -5,7 +5,14 @@
 // price are skipped.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
 
 namespace lockstep {
 

@@ -1,7 +1,16 @@
 // Reads the book to predict what an order would do, without changing anything.
 #pragma once
 
-//INCLUDES
+#include <algorithm>
+#include <cstdint>
+
+#include "engine/book/order_book.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+#include "engine/state/order_table.h"
 
 namespace lockstep {
 

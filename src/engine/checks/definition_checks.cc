@@ -1,4 +1,15 @@
-//INCLUDES
+#include "engine/checks/definition_checks.h"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/engine_state.h"
+#include "lockstep_sbe/TradingStatus.h"
+#include "protocol/rules.h"
+#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 namespace {
@@ -18,8 +29,8 @@ bool IsValidPaddedName(const char (&name)[16]) {
 
 bool IsKnownTradingStatus(std::uint32_t rules, std::uint8_t status) {
   return status >= sbe::TradingStatus::TRADING &&
-         status <= (rules >= kRulesOfAuctions ? sbe::TradingStatus::AUCTION
-                                              : sbe::TradingStatus::CLOSED);
+         status <=
+             (rules >= kRulesOfAuctions ? sbe::TradingStatus::AUCTION : sbe::TradingStatus::CLOSED);
 }
 
 bool AreValidSymbolRules(const Filters& filters, const FeeRates& fees) {

@@ -1,7 +1,11 @@
 // Validates the definitions of assets and symbols: §7 of docs/matching.md.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/engine_state.h"
 
 namespace lockstep {
 

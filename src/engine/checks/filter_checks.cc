@@ -1,4 +1,11 @@
-//INCLUDES
+#include "engine/checks/filter_checks.h"
+
+#include <cstdint>
+
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/symbol.h"
+#include "engine/state/current_command.h"
 
 namespace lockstep {
 

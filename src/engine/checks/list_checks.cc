@@ -1,4 +1,22 @@
-//INCLUDES
+#include "engine/checks/list_checks.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "engine/book/records.h"
+#include "engine/book/symbol.h"
+#include "engine/checks/attribute_checks.h"
+#include "engine/checks/book_probe.h"
+#include "engine/checks/filter_checks.h"
+#include "engine/checks/placement_checks.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+#include "engine/state/order_table.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -53,8 +71,9 @@ bool HasValidOcoPrices(const Symbol& symbol, OrderListRequest& list) {
 bool HasDuplicateClientId(const OrderTable& orders, std::uint32_t pair, OrderListRequest& list) {
   for (std::size_t i = 0; i < list.count; ++i) {
     const std::string_view id = list.orders[i].client_id;
-    if (!id.empty() && (std::ranges::count(list.All().first(i), id, &OrderRequest::client_id) != 0 ||
-                        (pair != 0 && orders.FindByClientId(pair, id) != 0))) {
+    if (!id.empty() &&
+        (std::ranges::count(list.All().first(i), id, &OrderRequest::client_id) != 0 ||
+         (pair != 0 && orders.FindByClientId(pair, id) != 0))) {
       return true;
     }
   }

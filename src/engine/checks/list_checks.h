@@ -1,7 +1,9 @@
 // Validates order lists: §14 of docs/matching.md.
 #pragma once
 
-//INCLUDES
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
 
 namespace lockstep {
 

@@ -2,7 +2,17 @@
 // which they run, are those of §4 in docs/matching.md.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+#include <string_view>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+#include "engine/state/order_table.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 

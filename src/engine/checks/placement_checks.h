@@ -1,7 +1,15 @@
 // Whether an account may place a well-formed order now: checks 22 to 26 in §4 of docs/matching.md.
 #pragma once
 
-//INCLUDES
+#include <cstddef>
+#include <span>
+
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+#include "engine/state/pair_table.h"
 
 namespace lockstep {
 

@@ -1,4 +1,4 @@
-// Short cuts for reading commands: their header as one record, and a check for the usual shape.
+// Checks a command's shape, with a fast path for the usual one, and reads its CommandHeader.
 #pragma once
 
 #include <array>
@@ -8,27 +8,18 @@
 #include <iterator>
 #include <span>
 
+#include "engine/state/current_command.h"
+#include "lockstep_sbe/CancelAllAfter.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
-#include "protocol/order_attributes.h"
 #include "protocol/rules.h"
+#include "protocol/shape.h"
 #include "protocol/transfers.h"
 
 namespace lockstep {
 
-// The CommandHeader with which the block of every command begins.
-struct CommandHeaderView {
-  std::uint16_t origin_node;
-  std::uint16_t flags;
-  std::uint32_t reserved;
-  std::uint64_t origin_session;
-  std::uint64_t request_id_high;
-  std::uint64_t request_id_low;
-  std::uint64_t account;
-  std::int64_t received_ns;
-};
 static_assert(sizeof(CommandHeaderView) == sbe::CommandHeader::encodedLength() &&
               offsetof(CommandHeaderView, flags) == sbe::CommandHeader::flagsEncodingOffset() &&
               offsetof(CommandHeaderView, origin_session) ==
@@ -48,7 +39,7 @@ inline constexpr std::size_t kSmallestCommandBytes =
 inline void ReadCommandHeader(std::span<const std::byte> command, CommandHeaderView& header) {
   std::memcpy(&header, command.data() + kMessageHeaderBytes, sizeof(header));
 }
-// One member of the CommandHeaderView, at this offset.
+// Reads the member of the CommandHeaderView at this offset.
 template <class T>
 T ReadFromHeader(std::span<const std::byte> command, std::size_t offset) {
   T member{};
@@ -56,7 +47,7 @@ T ReadFromHeader(std::span<const std::byte> command, std::size_t offset) {
   return member;
 }
 
-// The same as HasUsualShape, for one kind of command with one text.
+// HasUsualShape for a single template that has one text field.
 template <class Codec>
 bool HasUsualShapeOf(std::span<const std::byte> command) {
   constexpr std::size_t kSize = kMessageHeaderBytes + Codec::sbeBlockLength() + 1;
@@ -67,7 +58,7 @@ bool HasUsualShapeOf(std::span<const std::byte> command) {
          command[kSize - 1] == std::byte{0};
 }
 
-// The first rules that know a command.
+// The first rules number that knows a command.
 constexpr std::uint32_t FirstRulesOf(std::uint16_t template_id) {
   if (IsTransferCommand(template_id) || IsMigrationCommand(template_id)) {
     return kRulesOfTransfers;
@@ -84,8 +75,8 @@ constexpr std::uint32_t FirstRulesOf(std::uint16_t template_id) {
   return template_id == sbe::CancelAllAfter::sbeTemplateId() ? kRulesOfCountdowns : 0;
 }
 
-// Whether a command has the block of this schema version, and only empty texts. Most have. Any other
-// command needs CheckShape of protocol/shape.h.
+// Whether a command has this schema version's block and only empty text fields, as most commands
+// do. Any other command needs CheckUnusualShape.
 inline bool HasUsualShape(std::span<const std::byte> command) {
   struct Usual {
     MessageHeaderView header;
@@ -118,6 +109,15 @@ inline bool HasUsualShape(std::span<const std::byte> command) {
   std::memcpy(&last, command.data() + command.size() - sizeof(last), sizeof(last));
   return std::memcmp(&header, &usual.header, sizeof(header)) == 0 && command.size() == usual.size &&
          (last & usual.texts) == 0;
+}
+
+// The full shape check. A command that these rules do not know counts as an unknown template.
+[[nodiscard, gnu::noinline]] inline ShapeError CheckUnusualShape(
+    std::uint32_t rules, std::span<const std::byte> command) {
+  const ShapeError shape = CheckShape(command, kCommandShapesById);
+  const std::uint16_t id =
+      command.size() < kMessageHeaderBytes ? 0 : ReadMessageHeader(command).template_id;
+  return rules < FirstRulesOf(id) ? ShapeError::kUnknownTemplate : shape;
 }
 
 }  // namespace lockstep

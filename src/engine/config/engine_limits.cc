@@ -1,4 +1,9 @@
-//INCLUDES
+#include "engine/config/engine_limits.h"
+
+#include <cstddef>
+#include <cstdint>
+
+#include "engine/config/pool_sizes.h"
 
 namespace lockstep {
 namespace {

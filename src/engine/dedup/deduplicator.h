@@ -4,7 +4,19 @@
 // of clients that number them; the RequestTable holds all others. Both draw on one RequestQuota.
 #pragma once
 
-//INCLUDES
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+
+#include "engine/config/engine_limits.h"
+#include "engine/dedup/request_quota.h"
+#include "engine/dedup/request_table.h"
+#include "engine/dedup/sequenced_requests.h"
+#include "engine/memory/arena.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/request_outcome.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 

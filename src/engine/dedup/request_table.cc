@@ -1,8 +1,14 @@
 #include "engine/dedup/request_table.h"
 
+#include <cstddef>
+#include <cstdint>
+
 #include "base/limits.h"
 #include "base/time_units.h"
+#include "engine/dedup/request_quota.h"
+#include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
+#include "engine/memory/hash_index.h"
 
 namespace lockstep {
 namespace {
@@ -20,11 +26,11 @@ std::size_t RequestTable::ArenaBytes(std::size_t max_requests) {
 }
 
 RequestTable::RequestTable(Arena& arena, std::size_t max_requests, std::uint64_t hash_seed,
-                           RequestPlaces& places)
+                           RequestQuota& quota)
     : results_(arena.ArrayInTurn<RequestResult>(BlocksFor(max_requests) * kBlock)),
       next_block_(arena.Array<std::uint32_t>(BlocksFor(max_requests))),
       index_(arena, max_requests),
-      places_(places),
+      quota_(quota),
       max_requests_(max_requests),
       hash_seed_(hash_seed) {}
 
@@ -56,12 +62,12 @@ void RequestTable::ForgetSome(std::int64_t now_ns, std::size_t limit, std::size_
     }
     ForgetOldest();
   }
-  // What is remembered from now on expires later.
+  // Any result that is added later also expires later.
   next_expiry_ns_ =
       (size_ == 0 ? now_ns : results_[begin_].remembered_ns) + limits::kRequestMemoryNs;
 }
 
-void RequestTable::GoToNextBlock() {
+void RequestTable::StartNextBlock() {
   const std::size_t full = end_ / kBlock - 1;
   const std::uint32_t block = NextFreeBlock();
   if (free_blocks_ != 0) {
@@ -74,22 +80,22 @@ void RequestTable::GoToNextBlock() {
 }
 
 void RequestTable::Restore(const RequestResult& result) {
-  const std::uint32_t place = TakePlace();
-  results_[place] = result;
-  places_.Take(result.holder, 1);
-  results_[place].hash = HashOf(RequestPrefix(hash_seed_, result.account, result.request_id_high),
-                                result.request_id_low);
-  index_.Insert(results_[place].hash, place + 1);
+  const std::uint32_t slot = TakeSlot();
+  results_[slot] = result;
+  quota_.Take(result.holder, 1);
+  results_[slot].hash = HashOf(RequestPrefix(hash_seed_, result.account, result.request_id_high),
+                               result.request_id_low);
+  index_.Insert(results_[slot].hash, slot + 1);
 }
 
 void RequestTable::ForgetOldest() {
-  const std::size_t place = begin_;
-  begin_ = Behind(place);
+  const std::size_t slot = begin_;
+  begin_ = NextSlot(slot);
   --size_;
-  places_.Return(results_[place].holder, 1);
-  index_.Erase(results_[place].hash, static_cast<std::uint32_t>(place) + 1);
-  if ((place + 1) % kBlock == 0) {
-    const auto block = static_cast<std::uint32_t>(place / kBlock);
+  quota_.Return(results_[slot].holder, 1);
+  index_.Erase(results_[slot].hash, static_cast<std::uint32_t>(slot) + 1);
+  if ((slot + 1) % kBlock == 0) {
+    const auto block = static_cast<std::uint32_t>(slot / kBlock);
     next_block_[block] = free_blocks_;
     free_blocks_ = block + 1;
   }

@@ -1,12 +1,12 @@
-// The results of all request ids of the last 120 seconds of engine time: a repeated request gets
-// the first result and does nothing.
+// Remembers the result of each unsequenced request for 120 seconds of engine time. A duplicate gets
+// the first result and is not executed.
 //
-// Shape: results in order of time, and an index for them. The results are in blocks, which are
-// reused as soon as all of their results have expired. So the table uses as much memory as the
-// busiest 120 seconds need, not as much as it may hold. Each command removes a few expired results.
+// Shape: the results in chronological order, and a hash index. Results are stored in blocks, and a
+// block is reused once all its results have expired. Memory use therefore follows the busiest 120
+// seconds, not the table's capacity. Each command removes a few expired results.
 //
-// The table is part of the snapshot but not of the digest, because clients choose the request ids:
-// they are not state of the market.
+// Snapshots include the table, but the digest does not: clients choose the request ids, so the ids
+// are not market state.
 #pragma once
 
 #include <algorithm>
@@ -14,12 +14,11 @@
 #include <cstdint>
 #include <span>
 
-#include "base/limits.h"
+#include "engine/dedup/request_quota.h"
 #include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
 #include "engine/memory/hash_index.h"
 #include "engine/state/request_outcome.h"
-#include "engine/dedup/request_quota.h"
 
 namespace lockstep {
 
@@ -30,7 +29,7 @@ struct RequestResult {
   std::int64_t remembered_ns;
   RequestOutcome outcome;
   std::uint32_t hash;
-  RequestPlaces::Holder holder;
+  RequestQuota::Holder holder;
 };
 static_assert(sizeof(RequestResult) == 80);
 
@@ -38,34 +37,33 @@ class RequestTable {
  public:
   static std::size_t ArenaBytes(std::size_t max_requests);
   RequestTable(Arena& arena, std::size_t max_requests, std::uint64_t hash_seed,
-               RequestPlaces& places);
-  // Makes the table empty. Requires that the arena has been cleared.
+               RequestQuota& quota);
+  // Empties the table. Requires that the arena has been cleared.
   void Reset();
 
-  // `prefix`: RequestPrefix of the request, with the seed of this table.
+  // `prefix`: the request's RequestPrefix, computed with this table's seed.
   static std::uint32_t HashOf(std::uint64_t prefix, std::uint64_t low) {
     return DenseHash(prefix, low);
   }
   void Prefetch(std::uint32_t hash) const { index_.Prefetch(hash); }
-  // Prefetches the places of `count` results that will be remembered after `ahead` further ones, as
-  // far as they are in the same block. Asks for the last byte of each: its first bytes were fetched
-  // with the previous one.
+  // Prefetches `count` slots, starting `ahead` slots after the next free one. This helps only
+  // within one block. It targets each result's end, because the start shares a line with the
+  // previous one.
   void PrefetchResults(std::size_t ahead, std::size_t count) const {
     for (const RequestResult& result : std::span(&results_[end_ + ahead], count)) {
       __builtin_prefetch(&result.holder, 1);
     }
   }
 
-  // The part of the arena that the first `requests` results use. Does not include their index,
-  // which is in huge pages: the system may need long to find one, and the whole process waits
-  // meanwhile.
+  // The part of the arena that the first `requests` results use. Excludes the index, which is in
+  // huge pages: the kernel may take long to find one, and the whole process stalls meanwhile.
   [[nodiscard]] std::span<const std::byte> MemoryFor(std::size_t requests) const {
     return std::as_bytes(std::span(results_, std::min(requests, max_requests_)));
   }
 
   struct Found {
-    RequestResult* result;  // nullptr: unknown, or 120 s or more older than `now_ns`
-    std::uint32_t vacancy;  // then: the place for Remember
+    RequestResult* result;  // null if the request is unknown, or at least 120 s old
+    std::uint32_t vacancy;  // for Remember, if `result` is null
   };
   [[nodiscard]] Found Find(std::uint32_t hash, std::uint64_t account, std::uint64_t high,
                            std::uint64_t low, std::int64_t now_ns) const {
@@ -73,8 +71,8 @@ class RequestTable {
                                    : FindAmongOthers(hash, account, high, low, now_ns);
   }
 
-  // Whether the table holds fewer than `size` results that have not expired. Removes up to `limit`
-  // expired results, or more if there is no room. `size` must not be larger than the table.
+  // Returns whether the table holds fewer than `size` unexpired results. Removes up to `limit`
+  // expired results, or more if that makes room. `size` must not exceed the table's capacity.
   [[nodiscard]] bool MakeRoom(std::int64_t now_ns, std::size_t limit, std::size_t size) {
     if (now_ns >= next_expiry_ns_) [[unlikely]] {
       ForgetSome(now_ns, limit, size);
@@ -84,40 +82,39 @@ class RequestTable {
 
   void ForgetExpired(std::int64_t now_ns) { ForgetSome(now_ns, SIZE_MAX, 0); }
 
-  // Adds a result under this hash, for `holder`. The caller fills it in before it calls Remember
-  // again. Requires that there is room, and that `vacancy` is from a Find with the same hash since
-  // which the table has not changed.
+  // Adds a result for `holder`, which the caller must fill in before the next call. Requires room,
+  // and a `vacancy` that Find returned for this hash after the table last changed.
   RequestResult& Remember(std::uint32_t hash, std::uint32_t vacancy, std::int64_t now_ns,
-                          RequestPlaces::Holder holder) {
-    const std::uint32_t place = TakePlace();
-    places_.Take(holder, 1);
-    index_.InsertAt(vacancy, hash, place + 1);
-    RequestResult& result = results_[place];
+                          RequestQuota::Holder holder) {
+    const std::uint32_t slot = TakeSlot();
+    quota_.Take(holder, 1);
+    index_.InsertAt(vacancy, hash, slot + 1);
+    RequestResult& result = results_[slot];
     result.hash = hash;
     result.remembered_ns = now_ns;
     result.holder = holder;
     return result;
   }
-  // Adds a result from a snapshot and calculates its hash again.
+  // Adds a result from a snapshot and recomputes its hash.
   void Restore(const RequestResult& result);
 
-  // When the oldest result expires, rounded up to a whole second so that there are few Ticks;
-  // INT64_MAX: the table is empty.
+  // When the oldest result expires, rounded up to a whole second to keep Ticks rare. INT64_MAX if
+  // the table is empty.
   [[nodiscard]] std::int64_t NextDeadlineNs() const;
 
   [[nodiscard]] std::size_t size() const { return size_; }
-  // From the oldest to the newest, without the `skipped` oldest ones. Stops when `visitor(result)`
-  // returns false.
+  // Visits the results from oldest to newest, except for the first `skipped`. Stops when
+  // `visitor(result)` returns false.
   template <class Visitor>
   bool ForEach(Visitor&& visitor, std::size_t skipped = 0) const {
-    std::size_t place = begin_;
+    std::size_t slot = begin_;
     std::size_t i = 0;
     while (i + kBlock <= skipped && skipped <= size_) {  // whole blocks
-      i += kBlock - place % kBlock;
-      place = std::size_t{next_block_[place / kBlock]} * kBlock;
+      i += kBlock - slot % kBlock;
+      slot = std::size_t{next_block_[slot / kBlock]} * kBlock;
     }
-    for (; i < size_; ++i, place = Behind(place)) {
-      if (i >= skipped && !visitor(results_[place])) {
+    for (; i < size_; ++i, slot = NextSlot(slot)) {
+      if (i >= skipped && !visitor(results_[slot])) {
         return false;
       }
     }
@@ -127,44 +124,43 @@ class RequestTable {
  private:
   static constexpr std::size_t kBlock = 1'024;
 
-  // Enough blocks for this many results, wherever the oldest one is in its block, and one more for
-  // the block that follows the last.
+  // Enough blocks for this many results, wherever the oldest lies in its block, plus the empty
+  // block that follows a full one.
   static std::size_t BlocksFor(std::size_t max_requests) { return max_requests / kBlock + 3; }
 
   [[nodiscard]] std::uint32_t NextFreeBlock() const {
     return free_blocks_ != 0 ? free_blocks_ - 1 : fresh_block_;
   }
-  [[nodiscard]] std::size_t Behind(std::size_t place) const {
-    return (place + 1) % kBlock != 0 ? place + 1
-                                     : std::size_t{next_block_[place / kBlock]} * kBlock;
+  [[nodiscard]] std::size_t NextSlot(std::size_t slot) const {
+    return (slot + 1) % kBlock != 0 ? slot + 1 : std::size_t{next_block_[slot / kBlock]} * kBlock;
   }
   [[nodiscard, gnu::noinline]] Found FindAmongOthers(std::uint32_t hash, std::uint64_t account,
                                                      std::uint64_t high, std::uint64_t low,
                                                      std::int64_t now_ns) const;
   void ForgetSome(std::int64_t now_ns, std::size_t limit, std::size_t size);
   void ForgetOldest();
-  std::uint32_t TakePlace() {
-    const auto place = static_cast<std::uint32_t>(end_);
+  std::uint32_t TakeSlot() {
+    const auto slot = static_cast<std::uint32_t>(end_);
     ++size_;
     ++end_;
     if (end_ % kBlock == 0) [[unlikely]] {
-      GoToNextBlock();
+      StartNextBlock();
     }
-    return place;
+    return slot;
   }
-  void GoToNextBlock();
+  void StartNextBlock();
 
   RequestResult* results_;
-  // For each used block: the next one in order of time. For each free block: the next free one + 1.
+  // For a used block, the next newer block. For a free block, the next free block + 1.
   std::uint32_t* next_block_;
-  HashIndex index_;  // place of the result + 1
-  RequestPlaces& places_;
+  HashIndex index_;  // stores a result's slot + 1
+  RequestQuota& quota_;
   std::size_t max_requests_;
   std::uint64_t hash_seed_;
-  std::uint32_t free_blocks_ = 0;  // the block freed last + 1; 0: none
+  std::uint32_t free_blocks_ = 0;  // the most recently freed block + 1; 0: none
   std::uint32_t fresh_block_ = 1;  // this block and all after it have never been used
-  std::size_t begin_ = 0;          // place of the oldest
-  std::size_t end_ = 0;            // place for the next result; its block is in use
+  std::size_t begin_ = 0;          // slot of the oldest result
+  std::size_t end_ = 0;            // slot for the next result; its block is in use
   std::size_t size_ = 0;
   std::int64_t next_expiry_ns_ = 0;  // no result expires before this time
 };

@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "base/limits.h"
+#include "engine/dedup/request_quota.h"
 #include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
-#include "engine/dedup/request_quota.h"
 
 namespace lockstep {
 namespace {
@@ -44,8 +44,8 @@ class RequestTableTest : public ::testing::Test {
   static std::uint32_t HashOf(std::uint64_t id) {
     return RequestTable::HashOf(RequestPrefix(kSeed, 1, 0), id);
   }
-  // How many bytes of the results' memory the system has provided.
-  [[nodiscard]] std::size_t BytesTaken() const {
+  // How many bytes of the results' memory are resident.
+  [[nodiscard]] std::size_t ResidentBytes() const {
     const std::span<const std::byte> results = table_.MemoryFor(kSize);
     const auto page_bytes = static_cast<std::uintptr_t>(sysconf(_SC_PAGESIZE));
     const auto begin =
@@ -60,16 +60,16 @@ class RequestTableTest : public ::testing::Test {
     return taken;
   }
 
-  Arena arena_{RequestTable::ArenaBytes(kSize) + RequestPlaces::ArenaBytes(1), false};
-  RequestPlaces places_{arena_, 1};
-  RequestTable table_{arena_, kSize, kSeed, places_};
+  Arena arena_{RequestTable::ArenaBytes(kSize) + RequestQuota::ArenaBytes(1), false};
+  RequestQuota quota_{arena_, 1};
+  RequestTable table_{arena_, kSize, kSeed, quota_};
 };
 
-TEST_F(RequestTableTest, RemembersEachForItsTimeWhileTheTrafficChanges) {
+TEST_F(RequestTableTest, RemembersEachResultUntilItExpiresUnderChangingLoad) {
   std::deque<std::uint64_t> held;
   std::uint64_t next = 0;
   std::int64_t now_ns = 0;
-  // Waves of between one request and 9,000 in 120 s.
+  // Each wave lasts 120 s and has between 1 and 9,000 requests.
   for (int wave = 0; wave < 60; ++wave) {
     const int requests = wave % 7 == 0 ? 1 : 150 * (wave % 60);
     for (int i = 0; i < requests; ++i) {
@@ -94,27 +94,27 @@ TEST_F(RequestTableTest, RemembersEachForItsTimeWhileTheTrafficChanges) {
   }
 }
 
-TEST_F(RequestTableTest, TakesTheMemoryOfWhatItHoldsNotOfItsSize) {
+TEST_F(RequestTableTest, MemoryUseFollowsTheContentsNotTheCapacity) {
   // Four times as many requests as the table can hold, a thousand at a time.
   for (std::uint64_t id = 1; id <= 4 * kSize; ++id) {
     const auto now_ns = static_cast<std::int64_t>(id) * (limits::kRequestMemoryNs / 1'000);
     ASSERT_TRUE(Remember(id, now_ns));
   }
-  EXPECT_LT(BytesTaken(), std::size_t{1} << 20U);
+  EXPECT_LT(ResidentBytes(), std::size_t{1} << 20U);
 }
 
-TEST_F(RequestTableTest, IsFullAtTheSizeThatIsAskedFor) {
+TEST_F(RequestTableTest, IsFullAtTheRequestedSize) {
   for (std::uint64_t id = 1; id <= kSize; ++id) {
     ASSERT_TRUE(Remember(id, 1));
   }
   EXPECT_FALSE(Remember(kSize + 1, 1));
   EXPECT_EQ(table_.size(), kSize);
-  EXPECT_EQ(places_.used(), kSize);
+  EXPECT_EQ(quota_.used(), kSize);
   EXPECT_FALSE(table_.MakeRoom(1, 8, 10));
-  // All results have expired; as many are removed as necessary.
+  // All results have expired, so the table removes as many as it must.
   EXPECT_TRUE(table_.MakeRoom(1 + limits::kRequestMemoryNs, 8, 10));
   EXPECT_LT(table_.size(), 10U);
-  EXPECT_EQ(places_.used(), table_.size());
+  EXPECT_EQ(quota_.used(), table_.size());
   EXPECT_TRUE(Remember(kSize + 1, 1 + limits::kRequestMemoryNs, 10));
 }
 

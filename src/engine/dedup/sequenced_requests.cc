@@ -2,17 +2,26 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <span>
 
+#include "base/state_machine.h"
+#include "base/status.h"
+#include "base/time_units.h"
+#include "engine/dedup/request_quota.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
+#include "engine/memory/hash_index.h"
+#include "engine/memory/slot_pool.h"
 #include "engine/state/snapshot_io.h"
 
 namespace lockstep {
 namespace {
 
-// More than a request can add, so that silent series leave under load.
+// More than a request can add, so that idle series disappear even under load.
 constexpr std::size_t kForgetAtATime = 4;
 
-// A series in a snapshot. Its blocks follow, from that of its highest number on.
+// A series in a snapshot. Its blocks follow, starting with the block of its highest number.
 struct SeriesRecord {
   std::uint64_t account;
   std::uint64_t high;
@@ -37,23 +46,23 @@ std::span<std::byte> WritableBytesOf(T& record) {
 
 }  // namespace
 
-std::size_t SequencedRequests::ArenaBytes(std::size_t max_places) {
-  const std::size_t blocks = max_places / kBlock;
+std::size_t SequencedRequests::ArenaBytes(std::size_t max_results) {
+  const std::size_t blocks = max_results / kBlock;
   return SlotPool<Series>::ArenaBytes(blocks) + Arena::BytesFor<SeriesLinks>(blocks + 1) +
          HashIndex::ArenaBytes(blocks) + SlotPool<Block>::ArenaBytes(blocks) +
          Arena::BytesFor<BlockLinks>(blocks + 1);
 }
 
 // A series has at least one block, so there are never more series than blocks.
-SequencedRequests::SequencedRequests(Arena& arena, std::size_t max_places, std::uint64_t hash_seed,
-                                     RequestPlaces& places)
-    : series_(arena, max_places / kBlock),
-      links_(arena.Array<SeriesLinks>(max_places / kBlock + 1)),
-      index_(arena, max_places / kBlock),
-      blocks_(arena, max_places / kBlock),
-      block_links_(arena.Array<BlockLinks>(max_places / kBlock + 1)),
-      places_(places),
-      max_blocks_(max_places / kBlock),
+SequencedRequests::SequencedRequests(Arena& arena, std::size_t max_results, std::uint64_t hash_seed,
+                                     RequestQuota& quota)
+    : series_(arena, max_results / kBlock),
+      links_(arena.Array<SeriesLinks>(max_results / kBlock + 1)),
+      index_(arena, max_results / kBlock),
+      blocks_(arena, max_results / kBlock),
+      block_links_(arena.Array<BlockLinks>(max_results / kBlock + 1)),
+      quota_(quota),
+      max_blocks_(max_results / kBlock),
       hash_seed_(hash_seed) {}
 
 void SequencedRequests::Reset() {
@@ -67,28 +76,28 @@ void SequencedRequests::Reset() {
 
 // ---- one request ----
 
-SequencedRequests::Answer SequencedRequests::Admit(const Request& request, const Room& room,
-                                                   bool is_young) {
-  ForgetSilent(request.second, kForgetAtATime);
-  Place place = Find(request);
-  if (place != 0 && !IsAlive(place, request.second)) {
-    Forget(place);
-    place = 0;
+SequencedRequests::Decision SequencedRequests::Admit(const Request& request, const Room& room,
+                                                     bool is_young) {
+  ForgetIdle(request.second, kForgetAtATime);
+  Place slot = Find(request);
+  if (slot != 0 && !IsAlive(slot, request.second)) {
+    Forget(slot);
+    slot = 0;
   }
-  if (place == 0) {
-    place = Begin(request, room, is_young);
-    if (place == 0) {
+  if (slot == 0) {
+    slot = Begin(request, room, is_young);
+    if (slot == 0) {
       return {Verdict::kFull, nullptr};
     }
   }
-  Series& series = series_[place];
+  Series& series = series_[slot];
   if (series.young_since != 0 && IsPast(series.young_since - 1, request.second)) {
     series.young_since = 0;
   }
   if (series.second != request.second) {
-    Unlink(place);
+    Unlink(slot);
     series.second = request.second;
-    Append(place);
+    Append(slot);
   }
   const bool is_highest = request.low > series.top;
   const std::uint64_t behind = series.top - request.low;
@@ -98,8 +107,8 @@ SequencedRequests::Answer SequencedRequests::Admit(const Request& request, const
   if (!is_highest && series.Has(behind)) {
     Result* const first = ResultOf(series, request.low);
     return first != nullptr && !IsPast(first->second, request.second)
-               ? Answer{Verdict::kDone, &first->outcome}
-               : Answer{Verdict::kTooOld, nullptr};
+               ? Decision{Verdict::kDone, &first->outcome}
+               : Decision{Verdict::kTooOld, nullptr};
   }
   if (is_highest && request.low / kBlock != series.top / kBlock) {
     ReturnPastBlocks(series, request.second);
@@ -113,9 +122,9 @@ SequencedRequests::Answer SequencedRequests::Admit(const Request& request, const
     series.block = block;
   } else {
     series.executed[behind / 64] |= std::uint64_t{1} << behind % 64;
-    digest_ -= DigestOf(place);
+    digest_ -= DigestOf(slot);
     series.late += static_cast<std::uint32_t>(request.low);
-    digest_ += DigestOf(place);
+    digest_ += DigestOf(slot);
   }
   Result& result = blocks_[block].results[request.low % kBlock];
   result.second = request.second;
@@ -124,7 +133,7 @@ SequencedRequests::Answer SequencedRequests::Admit(const Request& request, const
 
 SequencedRequests::Place SequencedRequests::Begin(const Request& request, const Room& room,
                                                   bool is_young) {
-  if (!places_.HasRoom(room.holder, kBlock, room.size)) {
+  if (!quota_.HasRoom(room.holder, kBlock, room.size)) {
     return 0;
   }
   const std::uint32_t slot = series_.Take();
@@ -157,7 +166,7 @@ void SequencedRequests::Unlink(std::uint32_t slot) {
   (links.newer != 0 ? links_[links.newer].older : newest_) = links.older;
 }
 
-void SequencedRequests::ForgetSilent(std::uint32_t second, std::size_t limit) {
+void SequencedRequests::ForgetIdle(std::uint32_t second, std::size_t limit) {
   for (std::size_t i = 0; i < limit && oldest_ != 0 && !IsAlive(oldest_, second); ++i) {
     Forget(oldest_);
   }
@@ -185,8 +194,8 @@ std::int64_t SequencedRequests::NextDeadlineNs() const {
 
 // ---- blocks of results ----
 
-std::uint32_t SequencedRequests::TakeBlock(std::uint32_t position, RequestPlaces::Holder holder) {
-  places_.Take(holder, kBlock);
+std::uint32_t SequencedRequests::TakeBlock(std::uint32_t position, RequestQuota::Holder holder) {
+  quota_.Take(holder, kBlock);
   const std::uint32_t block = blocks_.Take();
   blocks_[block] = {};
   block_links_[block] = {.next = 0, .position = position, .holder = holder};
@@ -194,7 +203,7 @@ std::uint32_t SequencedRequests::TakeBlock(std::uint32_t position, RequestPlaces
 }
 
 void SequencedRequests::ReturnBlock(std::uint32_t block) {
-  places_.Return(block_links_[block].holder, kBlock);
+  quota_.Return(block_links_[block].holder, kBlock);
   blocks_.Free(block);
 }
 
@@ -226,7 +235,7 @@ std::uint32_t SequencedRequests::BlockFor(const Series& series, std::uint64_t nu
   if (block_links_[last].position == position) {
     return last;
   }
-  if (!places_.HasRoom(room.holder, kBlock, room.size)) {
+  if (!quota_.HasRoom(room.holder, kBlock, room.size)) {
     return 0;
   }
   const std::uint32_t block = TakeBlock(position, room.holder);
@@ -235,7 +244,7 @@ std::uint32_t SequencedRequests::BlockFor(const Series& series, std::uint64_t nu
   return block;
 }
 
-// Behind the series' own block come the oldest ones.
+// In the ring, the oldest blocks follow the series' current block.
 void SequencedRequests::ReturnPastBlocks(const Series& series, std::uint32_t second) {
   BlockLinks& own = block_links_[series.block];
   const auto is_past = [&](const Result& result) {
@@ -325,7 +334,7 @@ Status SequencedRequests::ReadSeries(SnapshotReader& reader) {
       return status;
     }
     const std::uint32_t first_position = i == 0 ? 0 : block_links_[series.block].position;
-    if (links.position >= kBlocks || !places_.IsHolder(links.holder) ||
+    if (links.position >= kBlocks || !quota_.IsHolder(links.holder) ||
         (i == 0 ? links.position != PositionOf(record.top)
                 : StepsTo(first_position, links.position) <=
                       StepsTo(first_position, block_links_[last].position))) {

@@ -1,36 +1,33 @@
-// The requests of clients that count them: a repeated request gets its first result, and the memory
-// follows the number of clients, not the number of their requests.
+// Remembers the requests of clients that number them. A duplicate gets its first result. Memory use
+// grows with the number of clients, not with the number of their requests.
 //
 // A series is an account and the high half of its request ids; the low half is the request's
 // number: 1, 2, 3… A series remembers its highest number, and which of the last 128 numbers were
-// executed. It remembers their results for 120 s, in blocks of 8. It takes a block when it needs
-// one, and returns it when it goes on to the next block and all results have expired.
+// executed. It keeps their results for 120 s, in blocks of 8. A series takes blocks on demand.
+// Whenever it advances to a new block, it frees the blocks whose results have all expired.
 //
-// A series that was silent for 120 s is forgotten. Time is counted in whole seconds of the log, so
-// results and series live for up to a second longer. Series are in a list by the second of their
-// last use. A command removes a few silent ones; no command removes many.
+// A series that has been idle for 120 s is forgotten. Time counts in whole seconds of the log, so
+// results and series may live up to a second longer. A list orders the series by their last use,
+// and each command removes only a few idle series.
 //
-// Determinism: the answers, the snapshot and the digest follow from the log alone. Slots, and the
-// hash seed, decide nothing.
-// Cost: the next number of a series that was used in this second changes the series' cache line and
-// the result's.
+// Determinism: the decisions, the snapshot and the digest follow from the log alone. Neither slots
+// nor the hash seed affect them.
+// Cost: the next number of a series that was already used in this second writes two cache lines.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <utility>
 
-#include "base/int128.h"
 #include "base/limits.h"
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "base/time_units.h"
+#include "engine/dedup/request_quota.h"
 #include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
 #include "engine/memory/hash_index.h"
 #include "engine/memory/slot_pool.h"
 #include "engine/state/request_outcome.h"
-#include "engine/dedup/request_quota.h"
 
 namespace lockstep {
 
@@ -39,10 +36,11 @@ class SequencedRequests {
   static constexpr std::uint64_t kWindow = 128;  // numbers
   static constexpr std::uint32_t kBlock = 8;     // results
 
-  // `max_places`: results, of requests without a number too; a multiple of kBlock is best.
-  static std::size_t ArenaBytes(std::size_t max_places);
-  SequencedRequests(Arena& arena, std::size_t max_places, std::uint64_t hash_seed,
-                    RequestPlaces& places);
+  // `max_results` includes the results of unsequenced requests. A multiple of kBlock wastes
+  // nothing.
+  static std::size_t ArenaBytes(std::size_t max_results);
+  SequencedRequests(Arena& arena, std::size_t max_results, std::uint64_t hash_seed,
+                    RequestQuota& quota);
   // Forgets everything. Requires that the arena has been cleared.
   void Reset();
 
@@ -51,9 +49,9 @@ class SequencedRequests {
     return static_cast<std::uint32_t>(now_ns / kNsPerSecond);
   }
 
-  // `prefix`: RequestPrefix of the request, with the seed of this table.
+  // `prefix`: the request's RequestPrefix, computed with this table's seed.
   static std::uint32_t HashOf(std::uint64_t prefix) { return static_cast<std::uint32_t>(prefix); }
-  // The memory of a series is reached in two steps. Call the second when the first has arrived.
+  // Prefetching a series takes two steps. Call PrefetchSeries once the index entry has arrived.
   void Prefetch(std::uint32_t hash) const { index_.Prefetch(hash); }
   void PrefetchSeries(std::uint32_t hash) const { series_.Prefetch(index_.Candidate(hash)); }
 
@@ -65,7 +63,7 @@ class SequencedRequests {
     std::uint64_t low;  // the number
   };
 
-  // The series of the request. 0: it is not known.
+  // The slot of a series; 0 if the series is unknown.
   using Place = std::uint32_t;
   [[nodiscard]] Place Find(const Request& request) const {
     return index_.Find(request.hash, [&](std::uint32_t slot) {
@@ -73,11 +71,11 @@ class SequencedRequests {
     });
   }
 
-  // The usual case: the next number of a series. Returns the place for its outcome, which the
-  // caller fills in before the next call. nullptr: nothing has changed, call Admit.
-  [[nodiscard]] RequestOutcome* Next(Place place, const Request& request) {
-    Series& series = series_[place];
-    if (place == 0 || request.low != series.top + 1 || series.second != request.second ||
+  // The fast path, for the next number of a series. Returns the outcome record, which the caller
+  // must fill in before the next call. If it returns null, nothing has changed: call Admit.
+  [[nodiscard]] RequestOutcome* Next(Place slot, const Request& request) {
+    Series& series = series_[slot];
+    if (slot == 0 || request.low != series.top + 1 || series.second != request.second ||
         request.low % kBlock == 0 || series.young_since != 0) {
       return nullptr;
     }
@@ -88,51 +86,52 @@ class SequencedRequests {
     return &result.outcome;
   }
 
-  // Whether the series is known and not silent for too long. Then all request ids with its high half
-  // are numbers of it.
-  [[nodiscard]] bool IsAlive(Place place, std::uint32_t second) const {
-    return place != 0 && !IsPast(series_[place].second, second);
+  // Whether the series is known and has not been idle for too long. If so, every request id with
+  // its high half counts as one of its numbers.
+  [[nodiscard]] bool IsAlive(Place slot, std::uint32_t second) const {
+    return slot != 0 && !IsPast(series_[slot].second, second);
   }
-  // Whether a request of the series may have been remembered in another way, before it began.
-  [[nodiscard]] bool IsYoung(Place place) const {
-    return place == 0 || series_[place].young_since != 0;
+  // Whether the RequestTable may hold a request that was sent before the series started.
+  [[nodiscard]] bool IsYoung(Place slot) const {
+    return slot == 0 || series_[slot].young_since != 0;
   }
 
   enum class Verdict : std::uint8_t {
     kNew,     // counts as executed from now on; the caller fills in the outcome
     kDone,    // `outcome` is its first result
     kTooOld,  // below the window, or its result has expired
-    kFull,    // no place for its result; nothing was remembered
+    kFull,    // no room for its result; nothing was remembered
   };
-  struct Answer {
+  struct Decision {
     Verdict verdict;
     RequestOutcome* outcome;
   };
   struct Room {
-    RequestPlaces::Holder holder;
-    std::size_t size;  // how many places there are for results in all
+    RequestQuota::Holder holder;
+    std::size_t size;  // the total capacity, in results
   };
-  // Any request; begins its series if necessary. `is_young`: see IsYoung, for a series that begins.
-  Answer Admit(const Request& request, const Room& room, bool is_young);
+  // Handles any request, and starts its series if necessary. `is_young` sets IsYoung for a new
+  // series.
+  Decision Admit(const Request& request, const Room& room, bool is_young);
 
-  // Forgets up to `limit` silent series.
-  void ForgetSilent(std::uint32_t second, std::size_t limit);
-  // When the next series is forgotten; INT64_MAX: there is none.
+  // Forgets up to `limit` idle series.
+  void ForgetIdle(std::uint32_t second, std::size_t limit);
+  // When the next series will be forgotten; INT64_MAX if there is no series.
   [[nodiscard]] std::int64_t NextDeadlineNs() const;
 
   [[nodiscard]] std::uint32_t series() const { return series_.in_use(); }
-  // The places that its results take.
+  // How many slots of the RequestQuota the blocks occupy.
   [[nodiscard]] std::size_t places() const { return std::size_t{kBlock} * blocks_.in_use(); }
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   [[nodiscard]] std::uint64_t FullDigest() const;
 
   // The highest slot that a series may have.
   [[nodiscard]] Place last() const { return series_.last(); }
-  // Visits the results of the series in this slot that have not expired, from the highest number
-  // down: visitor(Request, RequestOutcome). There may be no series.
+  // Calls `visitor(Request, RequestOutcome)` for each unexpired result of the series, from the
+  // highest number down. The slot may be free.
   template <class Visitor>
-  void ForEachResult(Place place, std::uint32_t second, Visitor&& visitor) const {
-    const Series& series = series_[place];
+  void ForEachResult(Place slot, std::uint32_t second, Visitor&& visitor) const {
+    const Series& series = series_[slot];
     for (std::uint64_t behind = 0; series.digest_key != 0 && behind < kWindow; ++behind) {
       const std::uint64_t number = series.top - behind;
       const Result* const result = series.Has(behind) ? ResultOf(series, number) : nullptr;
@@ -147,25 +146,25 @@ class SequencedRequests {
     }
   }
 
-  // All series in the order of their last use. Equal states give equal bytes.
+  // Writes all series in order of last use. Equal states give equal bytes.
   [[nodiscard]] bool Write(SnapshotWriter& writer) const;
   // Requires that nothing is remembered yet.
   [[nodiscard]] Status Read(SnapshotReader& reader);
 
  private:
-  static constexpr std::uint32_t kBlocks = kWindow / kBlock;  // of one series, at most
+  static constexpr std::uint32_t kBlocks = kWindow / kBlock;  // the max for one series
   static constexpr std::uint32_t kSeconds = limits::kRequestMemoryNs / kNsPerSecond;
 
   struct Series {
     std::uint64_t account;
     std::uint64_t high;
     std::uint64_t top;          // the highest number
-    std::uint64_t executed[2];  // bit i of both: top - i was executed
-    std::uint64_t digest_key;   // odd, of account and high; 0: the slot is free
-    std::uint32_t block;        // has the place of `top`
+    std::uint64_t executed[2];  // 128 bits; bit i: top - i was executed
+    std::uint64_t digest_key;   // an odd hash of account and high; 0: the slot is free
+    std::uint32_t block;        // holds the result of `top`
     std::uint32_t second;       // of its last use
-    // If some of its requests may be in the table of other requests: the second in which it began,
-    // + 1. Otherwise 0.
+    // 1 + the second in which the series started, while the RequestTable may hold some of its
+    // requests. Otherwise 0.
     std::uint32_t young_since;
     std::uint32_t late;  // sum of the numbers that were executed after a higher one
 
@@ -181,9 +180,9 @@ class SequencedRequests {
     std::uint32_t newer;
   };
 
-  // Snapshots contain results as they are here, so their layout must not change.
+  // Snapshots store this struct verbatim, so its layout must not change.
   struct Result {
-    RequestOutcome outcome;  // template id 0: there is none
+    RequestOutcome outcome;  // template id 0: empty
     std::uint32_t second;
     std::uint32_t reserved;
   };
@@ -195,7 +194,7 @@ class SequencedRequests {
   struct BlockLinks {
     std::uint32_t next;
     std::uint32_t position;  // number / kBlock % kBlocks
-    RequestPlaces::Holder holder;
+    RequestQuota::Holder holder;
   };
 
   static bool IsPast(std::uint32_t then, std::uint32_t now) { return now - then > kSeconds; }
@@ -224,16 +223,16 @@ class SequencedRequests {
   void Append(std::uint32_t slot);
   void Unlink(std::uint32_t slot);
   void Forget(std::uint32_t slot);
-  // nullptr: its block is gone.
+  // Returns null if the result's block has been freed.
   [[nodiscard]] const Result* ResultOf(const Series& series, std::uint64_t number) const;
   [[nodiscard]] Result* ResultOf(const Series& series, std::uint64_t number) {
     return const_cast<Result*>(std::as_const(*this).ResultOf(series, number));
   }
-  // The block for a number; takes one if there is none. 0: there is no place for it.
+  // Finds or takes the block for a number. Returns 0 if there is no room.
   std::uint32_t BlockFor(const Series& series, std::uint64_t number, const Room& room);
-  // The last block of the ring, counted from the series' own, that is not behind `position`.
+  // Walks the ring from the series' current block, and returns the last block not past `position`.
   [[nodiscard]] std::uint32_t LastUpTo(const Series& series, std::uint32_t position) const;
-  std::uint32_t TakeBlock(std::uint32_t position, RequestPlaces::Holder holder);
+  std::uint32_t TakeBlock(std::uint32_t position, RequestQuota::Holder holder);
   void ReturnBlock(std::uint32_t block);
   void ReturnPastBlocks(const Series& series, std::uint32_t second);
   [[nodiscard]] Status ReadSeries(SnapshotReader& reader);
@@ -243,7 +242,7 @@ class SequencedRequests {
   HashIndex index_;
   SlotPool<Block> blocks_;
   BlockLinks* block_links_;
-  RequestPlaces& places_;
+  RequestQuota& quota_;
   std::size_t max_blocks_;
   std::uint64_t hash_seed_;
   std::uint64_t digest_ = 0;

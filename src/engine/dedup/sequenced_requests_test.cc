@@ -12,10 +12,10 @@
 #include <vector>
 
 #include "base/status.h"
+#include "engine/dedup/request_quota.h"
 #include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
 #include "engine/state/request_outcome.h"
-#include "engine/dedup/request_quota.h"
 #include "testing/support/memory_snapshot.h"
 
 namespace lockstep {
@@ -26,10 +26,10 @@ using Verdict = SequencedRequests::Verdict;
 
 constexpr std::size_t kAccounts = 8;
 
-struct Answer {
+struct Response {
   Verdict verdict;
-  std::int64_t position;  // of the first sending; 0: it was not executed
-  friend bool operator==(const Answer&, const Answer&) = default;
+  std::int64_t position;  // log position of the first execution; 0: not a duplicate
+  friend bool operator==(const Response&, const Response&) = default;
 };
 
 struct Command {
@@ -40,30 +40,30 @@ struct Command {
   std::int64_t position;
 };
 
-// The table as an engine uses it.
+// Drives a SequencedRequests as the engine does.
 class Table {
  public:
   Table(std::size_t size, std::uint64_t seed)
       : size_(size),
         seed_(seed),
-        arena_(SequencedRequests::ArenaBytes(size) + RequestPlaces::ArenaBytes(kAccounts), false),
-        places_(arena_, kAccounts),
-        counted_(arena_, size, seed, places_) {}
+        arena_(SequencedRequests::ArenaBytes(size) + RequestQuota::ArenaBytes(kAccounts), false),
+        quota_(arena_, kAccounts),
+        sequenced_(arena_, size, seed, quota_) {}
 
-  Answer Send(const Command& command) {
+  Response Send(const Command& command) {
     const SequencedRequests::Request request{
         .hash = SequencedRequests::HashOf(RequestPrefix(seed_, command.account, command.high)),
         .second = command.second,
         .account = command.account,
         .high = command.high,
         .low = command.low};
-    RequestOutcome* next = counted_.Next(counted_.Find(request), request);
+    RequestOutcome* next = sequenced_.Next(sequenced_.Find(request), request);
     if (next == nullptr) {
       const SequencedRequests::Room room{static_cast<std::uint32_t>(command.account) + 1, size_};
-      auto [verdict, outcome] = counted_.Admit(request, room, false);
+      auto [verdict, outcome] = sequenced_.Admit(request, room, false);
       if (verdict == Verdict::kFull) {
-        counted_.ForgetSilent(command.second, SIZE_MAX);
-        const auto again = counted_.Admit(request, room, false);
+        sequenced_.ForgetIdle(command.second, SIZE_MAX);
+        const auto again = sequenced_.Admit(request, room, false);
         verdict = again.verdict;
         outcome = again.outcome;
       }
@@ -78,21 +78,21 @@ class Table {
     return {Verdict::kNew, 0};
   }
 
-  SequencedRequests& counted() { return counted_; }
-  [[nodiscard]] std::size_t used() const { return places_.used(); }
+  SequencedRequests& sequenced() { return sequenced_; }
+  [[nodiscard]] std::size_t used() const { return quota_.used(); }
 
  private:
   std::size_t size_;
   std::uint64_t seed_;
   Arena arena_;
-  RequestPlaces places_;
-  SequencedRequests counted_;
+  RequestQuota quota_;
+  SequencedRequests sequenced_;
 };
 
-// The same rules with maps and without any limit.
+// A reference model: the same rules, implemented with maps and without a capacity.
 class Model {
  public:
-  Answer Send(const Command& command) {
+  Response Send(const Command& command) {
     std::erase_if(series_,
                   [&](const auto& one) { return IsPast(one.second.used, command.second); });
     Series& series = series_[{command.account, command.high}];
@@ -102,8 +102,8 @@ class Model {
     }
     if (const auto first = series.executed.find(command.low); first != series.executed.end()) {
       return IsPast(first->second.second, command.second)
-                 ? Answer{Verdict::kTooOld, 0}
-                 : Answer{Verdict::kDone, first->second.position};
+                 ? Response{Verdict::kTooOld, 0}
+                 : Response{Verdict::kDone, first->second.position};
     }
     series.executed[command.low] = {command.second, command.position};
     series.top = std::max(series.top, command.low);
@@ -130,12 +130,12 @@ Command At(std::uint64_t low, std::uint32_t second, std::int64_t position = 1) {
   return {.account = 1, .high = 7, .low = low, .second = second, .position = position};
 }
 
-TEST(CountedRequestsTest, AnswersLikeTheModel) {
+TEST(SequencedRequestsTest, AgreesWithTheReferenceModel) {
   for (std::uint32_t seed = 1; seed <= 60; ++seed) {
     std::mt19937_64 random(seed);
     const auto below = [&](std::uint64_t limit) { return random() % limit; };
     auto table = std::make_unique<Table>(1U << 14U, seed);
-    Table same(1U << 14U, seed + 1);  // other hash seed, never reloaded
+    Table same(1U << 14U, seed + 1);  // different hash seed, never reloaded
     Model model;
     std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t> top;
     // Some clients are so slow that their blocks expire one by one.
@@ -155,65 +155,65 @@ TEST(CountedRequestsTest, AnswersLikeTheModel) {
                     : kind < 19 ? highest + 2 + below(12)
                                 : highest + 100 + below(60);
       highest = std::max(highest, command.low);
-      const Answer expected = model.Send(command);
+      const Response expected = model.Send(command);
       ASSERT_EQ(table->Send(command), expected) << "seed " << seed << " step " << i;
       ASSERT_EQ(same.Send(command), expected);
       if (below(500) == 0) {
         MemorySnapshot snapshot;
-        ASSERT_TRUE(table->counted().Write(snapshot));
+        ASSERT_TRUE(table->sequenced().Write(snapshot));
         auto loaded = std::make_unique<Table>(1U << 14U, random());
-        ASSERT_TRUE(loaded->counted().Read(snapshot).ok());
+        ASSERT_TRUE(loaded->sequenced().Read(snapshot).ok());
         EXPECT_TRUE(snapshot.AtEnd());
         table = std::move(loaded);
         MemorySnapshot again;
         MemorySnapshot other;
-        ASSERT_TRUE(table->counted().Write(again));
-        ASSERT_TRUE(same.counted().Write(other));
+        ASSERT_TRUE(table->sequenced().Write(again));
+        ASSERT_TRUE(same.sequenced().Write(other));
         EXPECT_EQ(snapshot.bytes(), again.bytes());
         EXPECT_EQ(snapshot.bytes(), other.bytes());
         EXPECT_EQ(table->used(), same.used());
       }
-      ASSERT_EQ(table->counted().digest(), same.counted().digest());
+      ASSERT_EQ(table->sequenced().digest(), same.sequenced().digest());
     }
-    EXPECT_EQ(table->counted().digest(), table->counted().FullDigest());
-    table->counted().ForgetSilent(command.second, SIZE_MAX);
-    EXPECT_EQ(table->counted().series(), model.series());
+    EXPECT_EQ(table->sequenced().digest(), table->sequenced().FullDigest());
+    table->sequenced().ForgetIdle(command.second, SIZE_MAX);
+    EXPECT_EQ(table->sequenced().series(), model.series());
   }
 }
 
-TEST(CountedRequestsTest, RemembersTheLast128Numbers) {
+TEST(SequencedRequestsTest, RemembersTheLast128Numbers) {
   Table table(1U << 12U, 1);
   for (std::uint64_t low = 1; low <= 300; ++low) {
     ASSERT_EQ(table.Send(At(low, 5, static_cast<std::int64_t>(low))).verdict, Verdict::kNew);
   }
-  EXPECT_EQ(table.Send(At(300, 5)), (Answer{Verdict::kDone, 300}));
-  EXPECT_EQ(table.Send(At(173, 5)), (Answer{Verdict::kDone, 173}));
+  EXPECT_EQ(table.Send(At(300, 5)), (Response{Verdict::kDone, 300}));
+  EXPECT_EQ(table.Send(At(173, 5)), (Response{Verdict::kDone, 173}));
   EXPECT_EQ(table.Send(At(172, 5)).verdict, Verdict::kTooOld);
-  // Numbers may be left out, and be used later while they are in the window.
+  // A client may skip numbers, and use them later while they are still in the window.
   EXPECT_EQ(table.Send(At(310, 5)).verdict, Verdict::kNew);
   EXPECT_EQ(table.Send(At(305, 5)).verdict, Verdict::kNew);
   EXPECT_EQ(table.Send(At(305, 5)).verdict, Verdict::kDone);
   EXPECT_EQ(table.Send(At(182, 5)).verdict, Verdict::kTooOld);
-  EXPECT_EQ(table.Send(At(183, 5)), (Answer{Verdict::kDone, 183}));
+  EXPECT_EQ(table.Send(At(183, 5)), (Response{Verdict::kDone, 183}));
 }
 
-TEST(CountedRequestsTest, ForgetsASeriesAfter120SecondsOfSilence) {
+TEST(SequencedRequestsTest, ForgetsASeriesAfter120IdleSeconds) {
   Table table(1U << 12U, 1);
   ASSERT_EQ(table.Send(At(1, 1'000, 10)).verdict, Verdict::kNew);
-  EXPECT_EQ(table.counted().NextDeadlineNs(), 1'121'000'000'000);
-  EXPECT_EQ(table.Send(At(1, 1'120)), (Answer{Verdict::kDone, 10}));
+  EXPECT_EQ(table.sequenced().NextDeadlineNs(), 1'121'000'000'000);
+  EXPECT_EQ(table.Send(At(1, 1'120)), (Response{Verdict::kDone, 10}));
   // The series was used again, but this result has expired.
   EXPECT_EQ(table.Send(At(1, 1'121)).verdict, Verdict::kTooOld);
-  table.counted().ForgetSilent(1'241, 1);
-  EXPECT_EQ(table.counted().series(), 1U);
-  table.counted().ForgetSilent(1'242, 1);
-  EXPECT_EQ(table.counted().series(), 0U);
+  table.sequenced().ForgetIdle(1'241, 1);
+  EXPECT_EQ(table.sequenced().series(), 1U);
+  table.sequenced().ForgetIdle(1'242, 1);
+  EXPECT_EQ(table.sequenced().series(), 0U);
   EXPECT_EQ(table.used(), 0U);
-  EXPECT_EQ(table.counted().digest(), 0U);
+  EXPECT_EQ(table.sequenced().digest(), 0U);
   EXPECT_EQ(table.Send(At(1, 1'242)).verdict, Verdict::kNew);
 }
 
-TEST(CountedRequestsTest, TakesPlacesByTheClientNotByItsRequests) {
+TEST(SequencedRequestsTest, QuotaUseDependsOnClientsNotOnRequests) {
   Table table(1U << 12U, 1);
   std::uint64_t fast = 0;
   std::uint64_t slow = 0;
@@ -230,7 +230,7 @@ TEST(CountedRequestsTest, TakesPlacesByTheClientNotByItsRequests) {
   }
 }
 
-TEST(CountedRequestsTest, AnAccountTakesAtMostHalfOfThePlaces) {
+TEST(SequencedRequestsTest, AnAccountUsesAtMostHalfOfTheQuota) {
   Table table(1'024, 1);
   Command command = At(1, 5);
   std::uint64_t taken = 0;
@@ -241,23 +241,23 @@ TEST(CountedRequestsTest, AnAccountTakesAtMostHalfOfThePlaces) {
   EXPECT_EQ(table.Send(command).verdict, Verdict::kFull);
   command.account = 2;
   EXPECT_EQ(table.Send(command).verdict, Verdict::kNew);
-  // As soon as the series of the first account are silent for too long, it has room again.
+  // The first account has room again once its series have been idle for too long.
   command.account = 1;
   command.second += 121;
   EXPECT_EQ(table.Send(command).verdict, Verdict::kNew);
   EXPECT_LT(table.used(), 512U);
 }
 
-TEST(CountedRequestsTest, RefusesADamagedSnapshot) {
+TEST(SequencedRequestsTest, RejectsACorruptSnapshot) {
   Table table(1U << 12U, 1);
   for (std::uint64_t low = 1; low <= 40; ++low) {
     ASSERT_EQ(table.Send(At(low, 5)).verdict, Verdict::kNew);
   }
   MemorySnapshot good;
-  ASSERT_TRUE(table.counted().Write(good));
+  ASSERT_TRUE(table.sequenced().Write(good));
   const auto read = [](std::vector<std::byte> bytes) {
     MemorySnapshot snapshot(std::move(bytes));
-    return Table(1U << 12U, 1).counted().Read(snapshot).code();
+    return Table(1U << 12U, 1).sequenced().Read(snapshot).code();
   };
   EXPECT_EQ(read(good.bytes()), StatusCode::kOk);
   std::vector<std::byte> bytes = good.bytes();
@@ -267,7 +267,7 @@ TEST(CountedRequestsTest, RefusesADamagedSnapshot) {
   bytes[8 + 52] = std::byte{17};  // the number of blocks
   EXPECT_EQ(read(bytes), StatusCode::kCorruption);
   bytes = good.bytes();
-  bytes[8 + 56] = std::byte{3};  // the position of the first one
+  bytes[8 + 56] = std::byte{3};  // the first block's position in the ring
   EXPECT_EQ(read(bytes), StatusCode::kCorruption);
 }
 

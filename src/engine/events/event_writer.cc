@@ -1,100 +1,73 @@
 #include "engine/events/event_writer.h"
 
+#include <cstddef>
+#include <cstdint>
 #include <cstring>
+#include <span>
+#include <string_view>
 
-#include "engine/perpetual/risk/risk_state.h"
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/memory/slot_pool.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/ledger.h"
+#include "engine/state/list_table.h"
+#include "engine/state/migration_table.h"
+#include "engine/state/request_outcome.h"
+#include "engine/state/transfer_table.h"
 #include "lockstep_sbe/AccountDefinition.h"
+#include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/AuctionReport.h"
+#include "lockstep_sbe/AuctionState.h"
 #include "lockstep_sbe/BalanceRow.h"
 #include "lockstep_sbe/BalanceUpdate.h"
+#include "lockstep_sbe/BookAction.h"
 #include "lockstep_sbe/BookUpdate.h"
 #include "lockstep_sbe/CancelAllReport.h"
-#include "lockstep_sbe/ContractDefinition.h"
+#include "lockstep_sbe/ContingencyType.h"
+#include "lockstep_sbe/EventHeader.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/FeeTier.h"
 #include "lockstep_sbe/FundsMissing.h"
-#include "lockstep_sbe/FuturesWalletRow.h"
-#include "lockstep_sbe/HoldingRow.h"
-#include "lockstep_sbe/HoldingUpdate.h"
-#include "lockstep_sbe/MarginCall.h"
-#include "lockstep_sbe/MarkPrice.h"
+#include "lockstep_sbe/Liquidity.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OrderListReport.h"
-#include "lockstep_sbe/PricePosted.h"
+#include "lockstep_sbe/OrderListStatus.h"
+#include "lockstep_sbe/OrderStatus.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/Reject.h"
+#include "lockstep_sbe/RejectReason.h"
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/RulesActivated.h"
+#include "lockstep_sbe/Side.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/SymbolPart.h"
+#include "lockstep_sbe/SymbolRole.h"
 #include "lockstep_sbe/Trade.h"
+#include "lockstep_sbe/TradingStatus.h"
 #include "lockstep_sbe/TransferPair.h"
 #include "lockstep_sbe/TransferReport.h"
 #include "lockstep_sbe/TransferRow.h"
+#include "lockstep_sbe/TransferState.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
-#include "protocol/position_totals.h"
+#include "protocol/symbol_limits.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
 
-// The size of the message header, the fixed block and `data_fields` client order ids. The terms of an
-// order take the space of three.
+// The variable-length fields of each event must fit into the space that Begin claims, which is
+// counted in client order ids. An ExecutionReport has two ids, and attributes as long as three.
+constexpr std::size_t kExecutionDataFields = 5;
 static_assert(1 + sizeof(OrderAttributes) <= 3 * (1 + limits::kMaxClientOrderIdBytes));
-template <class Codec>
-constexpr std::size_t SpaceFor(int data_fields) {
-  return kMessageHeaderBytes + Codec::sbeBlockLength() +
-         static_cast<std::size_t>(data_fields) * (1 + limits::kMaxClientOrderIdBytes);
-}
-static_assert(SpaceFor<sbe::ExecutionReport>(5) <= limits::kMaxEventBytes);
-
-template <class Codec>
-constexpr int DataFields() {
-  return 0;
-}
-template <>
-constexpr int DataFields<sbe::ExecutionReport>() {
-  return 5;
-}
 static_assert(sizeof(SymbolLimits) <= limits::kMaxClientOrderIdBytes);
-template <>
-constexpr int DataFields<sbe::SymbolDefinition>() {
-  return 1;
-}
-static_assert(sizeof(PositionTotals) <= limits::kMaxClientOrderIdBytes);
-template <>
-constexpr int DataFields<sbe::HoldingUpdate>() {
-  return 1;
-}
-template <>
-constexpr int DataFields<sbe::OrderListReport>() {
-  return 4;
-}
-template <>
-constexpr int DataFields<sbe::Reject>() {
-  return 1;
-}
-// The name of a cluster is not longer than a client order id.
 static_assert(kMaxClusterNameBytes <= limits::kMaxClientOrderIdBytes);
-template <>
-constexpr int DataFields<sbe::TransferReport>() {
-  return 1;
-}
-template <>
-constexpr int DataFields<sbe::TransferRow>() {
-  return 1;
-}
-template <>
-constexpr int DataFields<sbe::MoveReport>() {
-  return 1;
-}
-template <>
-constexpr int DataFields<sbe::TransferPair>() {
-  return 1;
-}
 
 // Appends a varString. Most are empty, which takes one byte.
 template <class Codec>
@@ -108,59 +81,15 @@ void PutText(Codec& codec, std::string_view text) {
   }
 }
 
-// Copies fields that follow each other in the event's block and in a record, so that the compiler
-// need not put them together: from `from` in the record to `at` in the block.
+// Copies adjacent fields in one piece, from offset `from` of the record to offset `at` of the
+// event's block. This saves the compiler from assembling them.
 template <std::size_t kBytes, class Codec, class Record>
 void PutFields(Codec& codec, std::size_t at, const Record& record, std::size_t from) {
   std::memcpy(codec.buffer() + kMessageHeaderBytes + at,
               reinterpret_cast<const std::byte*>(&record) + from, kBytes);
 }
 
-// The first field of the ReplyHeader, which follows the EventHeader.
-constexpr std::size_t kReplyAt = sbe::EventHeader::encodedLength();
-
 }  // namespace
-
-template <class Codec>
-Codec EventWriter::Begin(std::uint64_t account, std::uint32_t symbol_id,
-                         std::uint64_t symbol_sequence) {
-  constexpr std::size_t kSpace = SpaceFor<Codec>(DataFields<Codec>());
-  last_event_ = sink_->Claim(kSpace);
-  Codec codec = Encode<Codec>(last_event_, kSpace);
-  PutFields<sizeof(place_)>(codec, 0, place_, 0);
-  codec.header().account(account).symbolSequence(symbol_sequence).symbol(symbol_id).reserved(0);
-  using Header = sbe::EventHeader;
-  static_assert(Header::commandIndexEncodingOffset() == Header::eventIndexEncodingOffset() + 4 &&
-                Header::flagsEncodingOffset() == Header::eventIndexEncodingOffset() + 6);
-  PutFields<sizeof(numbers_)>(codec, Header::eventIndexEncodingOffset(), numbers_, 0);
-  ++numbers_;
-  return codec;
-}
-
-template <class Codec>
-void EventWriter::FillReply(Codec& codec, std::uint64_t private_sequence, bool own) {
-  static constexpr CommandHeaderView kNotOwn{};
-  const CommandHeaderView& context = own ? *context_ : kNotOwn;
-  // The request id.
-  static_assert(offsetof(CommandHeaderView, request_id_low) ==
-                offsetof(CommandHeaderView, request_id_high) + 8);
-  PutFields<16>(codec, kReplyAt + sbe::ReplyHeader::requestIdHighEncodingOffset(), context,
-                offsetof(CommandHeaderView, request_id_high));
-  codec.reply()
-      .privateSequence(private_sequence)
-      .originSession(context.origin_session)
-      .receivedNs(context.received_ns)
-      .matchedNs(0)
-      .sentNs(0)
-      .originNode(context.origin_node)
-      .reserved16(0)
-      .reserved32(0);
-}
-
-template <class Codec>
-void EventWriter::Commit(Codec& codec) {
-  sink_->Commit(kMessageHeaderBytes + codec.encodedLength());
-}
 
 void EventWriter::EndCommand() {
   if (last_event_ != nullptr) {
@@ -171,47 +100,16 @@ void EventWriter::EndCommand() {
   }
 }
 
-void EventWriter::BeginImage(std::int64_t position, std::int64_t now_ns,
-                             const CommandContext& context) {
-  BeginEntry(position, now_ns);
-  BeginCommand(0, context);
-  numbers_ = std::uint64_t{kEventImage} << kFlagsShift;
-}
-
-std::size_t EventWriter::PutTerms(char* to, const Symbol& symbol, const Order& order) const {
-  const auto slot = static_cast<std::uint32_t>(&order - orders_);
-  const Trigger& trigger = (*triggers_)[slot];
-  const Trail& trail = (*trails_)[slot];
-  OrderAttributes terms{.stop_price = trail.delta != 0 ? trail.stop_ticks : trigger.price_ticks,
-                        .working_ns = trigger.working_ns,
-                        .trailing_ns = trail.since_ns,
-                        .trailing_delta = trail.delta,
-                        .peg = trail.peg,
-                        .reserved = {},
-                        .list_id = trigger.list == 0 ? 0 : (*lists_)[trigger.list].id,
-                        .display_quantity = trigger.display_lots,
-                        .named_price = trail.named_ticks};
+std::size_t EventWriter::PutAttributes(char* to, const Symbol& symbol, OrderSlot slot) const {
+  OrderAttributes attributes = orders_->attributes.Of(slot);
+  const std::uint32_t list = orders_->attributes.ListOf(slot);
+  attributes.list_id = list == 0 ? 0 : orders_->lists[list].id;
   if (symbol.is_contract) {
-    const ContractOrder& holding = contract_orders_[slot];
-    terms.holding_side = static_cast<std::uint8_t>(holding.side);
-    terms.reduce_only = holding.is_reducing && holding.side == HoldingSide::kBoth ? 1 : 0;
-    terms.in_contract = 1;
-    terms.on_mark = trail.is_on_mark ? 1 : 0;
-    terms.is_forced = holding.is_forced ? 1 : 0;
-    terms.profit = holding.profit;
-    terms.other_order_id = holding.other_id;
-    const std::uint32_t contract_account =
-        futures_ == nullptr ? 0 : futures_->FindContractAccount(order.account, order.symbol);
-    if (contract_account != 0) {
-      for (const Position& one : futures_->ContractAccountAt(contract_account).holdings) {
-        terms.open_buys += one.open_buys;
-        terms.open_sells += one.open_sells;
-      }
-    }
+    perpetuals_->AddAttributes(slot, attributes);
   }
-  *to = static_cast<char>(terms.Bytes());
-  std::memcpy(to + 1, &terms, terms.Bytes());
-  return 1 + terms.Bytes();
+  *to = static_cast<char>(attributes.Bytes());
+  std::memcpy(to + 1, &attributes, attributes.Bytes());
+  return 1 + attributes.Bytes();
 }
 
 void EventWriter::WriteExecution(const Symbol& symbol, const Order& order, const OrderOwner& owner,
@@ -220,7 +118,8 @@ void EventWriter::WriteExecution(const Symbol& symbol, const Order& order, const
   const std::int64_t leaves = order.leaves_lots;
   const std::int64_t cumulative = order.CumulativeLots();
   const bool is_open = !report.ended && order.quantity_lots != 0;
-  auto event = Begin<sbe::ExecutionReport>(owner.account, symbol.record.id, symbol.record.sequence);
+  auto event = Begin<sbe::ExecutionReport, kExecutionDataFields>(owner.account, symbol.record.id,
+                                                                 symbol.record.sequence);
   FillReply(event, owner.private_sequence, owner.account == context_->account);
   event.orderId(order.id)
       .executionId(owner.execution_id)
@@ -259,17 +158,17 @@ void EventWriter::WriteExecution(const Symbol& symbol, const Order& order, const
   PutText(event, order.ClientId());
   PutText(event, report.request_client_id);
   if (order.is_extended) [[unlikely]] {
-    // The order has only what the book shows of it.
-    const std::int64_t hidden =
-        (*triggers_)[static_cast<std::uint32_t>(&order - orders_)].hidden_lots;
+    // The Order holds only what the book shows.
+    const auto slot = static_cast<OrderSlot>(&order - &(*orders_)[kNoOrder]);
+    const std::int64_t hidden = orders_->attributes.HiddenLots(slot);
     event.quantity(order.quantity_lots + hidden).leavesQuantity(is_open ? leaves + hidden : 0);
     const std::uint64_t at = event.sbePosition();
-    event.sbePosition(at + PutTerms(event.buffer() + at, symbol, order));
+    event.sbePosition(at + PutAttributes(event.buffer() + at, symbol, slot));
   }
   Commit(event);
 }
 
-void EventWriter::NameTradeGroup(std::uint32_t group) {
+void EventWriter::SetTradeGroup(std::uint32_t group) {
   if (group != 0) {
     std::memcpy(
         last_event_ + kMessageHeaderBytes + sbe::ExecutionReport::tradeGroupEncodingOffset(),
@@ -279,7 +178,8 @@ void EventWriter::NameTradeGroup(std::uint32_t group) {
 
 void EventWriter::WriteListReport(const Symbol& symbol, const OrderList& list,
                                   std::uint64_t account, std::uint8_t status) {
-  auto event = Begin<sbe::OrderListReport>(account, symbol.record.id, symbol.record.sequence);
+  auto event = Begin<sbe::OrderListReport, 1 + kMaxListed>(account, symbol.record.id,
+                                                           symbol.record.sequence);
   FillReply(event, 0, account == context_->account);
   event.orderListId(list.id)
       .firstOrderId(list.first_order)
@@ -296,16 +196,17 @@ void EventWriter::WriteListReport(const Symbol& symbol, const OrderList& list,
   Commit(event);
 }
 
-void EventWriter::WriteTrade(const Symbol& symbol, const TradeInfo& trade) {
+void EventWriter::WriteTrade(const Symbol& symbol, const Order& taker, const Order& maker,
+                             std::int64_t lots) {
   auto event = Begin<sbe::Trade>(0, symbol.record.id, symbol.record.sequence);
-  event.tradeId(trade.trade_id)
-      .aggregateTradeId(trade.aggregate_trade_id)
-      .takerOrderId(trade.taker_order_id)
-      .makerOrderId(trade.maker_order_id)
-      .price(trade.price_ticks)
-      .quantity(trade.lots)
-      .makerLeavesQuantity(trade.maker_leaves_lots)
-      .takerSide(static_cast<sbe::Side::Value>(trade.taker_side))
+  event.tradeId(symbol.record.last_trade_id)
+      .aggregateTradeId(symbol.record.last_aggregate_trade_id)
+      .takerOrderId(taker.id)
+      .makerOrderId(maker.id)
+      .price(symbol.record.last_price_ticks)
+      .quantity(lots)
+      .makerLeavesQuantity(maker.leaves_lots)
+      .takerSide(static_cast<sbe::Side::Value>(taker.side))
       .reserved8(0)
       .reserved16(0)
       .reserved32(0);
@@ -344,7 +245,7 @@ void EventWriter::WriteBookUpdate(const Symbol& symbol, std::uint8_t action, std
 
 void EventWriter::WriteReject(std::uint64_t symbol_sequence, std::uint16_t reason,
                               std::uint64_t order_id, std::string_view client_id) {
-  auto event = Begin<sbe::Reject>(context_->account, context_->symbol_id, symbol_sequence);
+  auto event = Begin<sbe::Reject, 1>(context_->account, context_->symbol_id, symbol_sequence);
   FillReply(event, 0, true);
   event.orderId(order_id)
       .commandTemplateId(context_->template_id)
@@ -405,7 +306,7 @@ void EventWriter::WriteAssetDefinition(const Asset& asset) {
 void EventWriter::WriteSymbolDefinition(const Symbol& symbol, std::uint32_t base_id,
                                         std::uint32_t quote_id) {
   const SymbolRecord& record = symbol.record;
-  auto event = Begin<sbe::SymbolDefinition>(context_->account, record.id, record.sequence);
+  auto event = Begin<sbe::SymbolDefinition, 1>(context_->account, record.id, record.sequence);
   FillReply(event, 0, true);
   event.symbol(record.id)
       .baseAsset(base_id)
@@ -454,171 +355,42 @@ void EventWriter::WriteRulesActivated(std::uint32_t rules) {
   Commit(event);
 }
 
-void EventWriter::WriteFeeTier(std::uint32_t tier, const FeeTier& terms, std::uint32_t asset_id) {
+void EventWriter::WriteFeeTier(std::uint32_t number, const FeeTier& tier, std::uint32_t asset_id) {
   auto event = Begin<sbe::FeeTier>(context_->account, 0, 0);
   FillReply(event, 0, true);
-  event.volume(terms.volume)
-      .makerFeePpm(terms.rates.maker_ppm)
-      .takerFeePpm(terms.rates.taker_ppm)
+  event.volume(tier.volume)
+      .makerFeePpm(tier.rates.maker_ppm)
+      .takerFeePpm(tier.rates.taker_ppm)
       .asset(asset_id)
-      .tier(static_cast<std::uint8_t>(tier))
+      .tier(static_cast<std::uint8_t>(number))
       .reserved8(0)
       .reserved16(0);
   Commit(event);
 }
 
-void EventWriter::WriteAccountTerms(std::uint64_t account, const AccountTerms& terms,
-                                    std::int64_t volume, std::uint32_t tier,
-                                    const FeeRates& rates) {
+void EventWriter::WriteAccountProfile(std::uint64_t account, const AccountProfile& profile,
+                                      std::int64_t volume, std::uint32_t tier,
+                                      const FeeRates& rates) {
   auto event = Begin<sbe::AccountTerms>(context_->account, 0, 0);
   FillReply(event, 0, true);
   event.targetAccount(account)
       .volume(volume)
       .makerFeePpm(rates.maker_ppm)
       .takerFeePpm(rates.taker_ppm)
-      .tradeGroup(terms.trade_group)
+      .tradeGroup(profile.trade_group)
       .tier(static_cast<std::uint8_t>(tier))
-      .hasOwnFees(static_cast<std::uint8_t>(terms.has_own_fees))
+      .hasOwnFees(static_cast<std::uint8_t>(profile.has_own_fees))
       .reserved16(0);
-  Commit(event);
-}
-
-void EventWriter::WriteContractDefinition(const Symbol& symbol, const ContractInfo& info) {
-  const SymbolRecord& record = symbol.record;
-  auto event = Begin<sbe::ContractDefinition>(context_->account, record.id, record.sequence);
-  FillReply(event, 0, true);
-  event.fundAccount(info.fund)
-      .fundingInterest(info.funding.interest)
-      .fundingCap(info.funding.cap)
-      .closesNs(info.closes_ns)
-      .symbol(record.id)
-      .liquidationFeePpm(info.liquidation_ppm)
-      .fundingHours(static_cast<std::uint16_t>(info.funding.hours))
-      .reserved16(0)
-      .reserved32(0);
-  event.putTiers(reinterpret_cast<const char*>(info.tiers.data()));
-  event.putFeeds(reinterpret_cast<const char*>(info.feeds.data()));
-  Commit(event);
-}
-
-void EventWriter::WriteMarkPrice(const Symbol& symbol, const MarkInfo& info) {
-  auto event = Begin<sbe::MarkPrice>(0, symbol.record.id, symbol.record.sequence);
-  event.mark(info.mark)
-      .index(info.index)
-      .fundingRate(info.funding_rate)
-      .nextFundingRate(info.next_funding_rate)
-      .nextFundingNs(info.next_funding_ns)
-      .premium(info.premium.value_or(0))
-      .openInterest(info.open_lots)
-      .fundEquity(info.fund_equity)
-      .fundQuantity(info.fund_lots)
-      .isStale(info.is_stale ? 1 : 0)
-      .isFunded(info.is_funded ? 1 : 0)
-      .hasPremium(info.premium.has_value() ? 1 : 0)
-      .isBehind(info.is_behind ? 1 : 0)
-      .reserved32(0);
-  Commit(event);
-}
-
-void EventWriter::WritePricePosted(std::uint64_t symbol_sequence, std::uint64_t number) {
-  auto event = Begin<sbe::PricePosted>(context_->account, context_->symbol_id, symbol_sequence);
-  FillReply(event, 0, true);
-  event.number(number);
-  Commit(event);
-}
-
-void EventWriter::WritePositionUpdate(std::uint64_t account, const Symbol* symbol,
-                                      const Position& holding, const PositionInfo& info) {
-  auto event = Begin<sbe::HoldingUpdate>(account, symbol == nullptr ? 0 : symbol->record.id,
-                                         symbol == nullptr ? 0 : symbol->record.sequence);
-  FillReply(event, 0, info.is_response);
-  event.wallet(info.wallet)
-      .quantity(holding.lots)
-      .cost(holding.cost)
-      .isolatedMargin(holding.isolated)
-      .allIsolated(info.all_isolated)
-      .profit(info.profit)
-      .amount(info.amount)
-      .funding(info.funding)
-      .closedQuantity(info.closed_lots)
-      .closedNotional(info.closed_notional)
-      .tradeId(info.trade_id)
-      .leverage(info.leverage)
-      .change(info.change)
-      .side(static_cast<sbe::HoldingSide::Value>(info.side))
-      .isIsolated(info.is_isolated ? 1 : 0)
-      .isHedged(info.is_hedged ? 1 : 0);
-  if (info.is_forced) {
-    event.header().flags(static_cast<std::uint16_t>(event.header().flags() | kEventForced));
-  }
-  // Snapshots lack empty holdings: one has a total only in the report of its closing.
-  const bool is_booked = info.change == sbe::HoldingChange::TRADE || info.closed_lots != 0;
-  PutTotals(event, {.realised = holding.lots != 0 || is_booked ? holding.realised : 0});
-  Commit(event);
-}
-
-void EventWriter::WriteMarginCall(std::uint64_t account, const Symbol& symbol,
-                                  const Position& holding, const CalledPosition& info) {
-  auto event = Begin<sbe::MarginCall>(account, symbol.record.id, symbol.record.sequence);
-  FillReply(event, 0, false);
-  event.wallet(info.wallet)
-      .quantity(holding.lots)
-      .isolatedMargin(holding.isolated)
-      .mark(info.mark)
-      .profit(info.profit)
-      .maintenanceMargin(info.maintenance)
-      .side(static_cast<sbe::HoldingSide::Value>(info.side))
-      .isIsolated(info.is_isolated ? 1 : 0)
-      .reserved16(0)
-      .reserved32(0);
-  Commit(event);
-}
-
-void EventWriter::WriteFuturesWalletRow(std::uint64_t account, const WalletInfo& info) {
-  auto event = Begin<sbe::FuturesWalletRow>(account, 0, 0);
-  FillReply(event, 0, true);
-  event.wallet(info.wallet)
-      .available(info.available)
-      .withdrawable(info.withdrawable)
-      .asset(info.asset)
-      .isHedged(info.is_hedged ? 1 : 0)
-      .reserved8(0)
-      .reserved16(0);
-  Commit(event);
-}
-
-void EventWriter::WritePositionRow(std::uint64_t account, const Symbol& symbol,
-                                   const Position& holding, const PositionAtMark& info) {
-  auto event = Begin<sbe::HoldingRow>(account, symbol.record.id, symbol.record.sequence);
-  FillReply(event, 0, true);
-  event.quantity(holding.lots)
-      .cost(holding.cost)
-      .averagePrice(info.average)
-      .isolatedMargin(holding.isolated)
-      .mark(info.mark)
-      .value(info.value)
-      .profit(info.profit)
-      .initialMargin(info.initial_margin)
-      .orderMargin(info.order_margin)
-      .maintenanceMargin(info.maintenance)
-      .liquidationPrice(info.liquidation_price)
-      .openBuys(holding.open_buys)
-      .openSells(holding.open_sells)
-      .leverage(info.leverage)
-      .side(static_cast<sbe::HoldingSide::Value>(info.side))
-      .isIsolated(info.is_isolated ? 1 : 0)
-      .deleveragingRank(info.deleveraging_rank)
-      .reserved8(0);
   Commit(event);
 }
 
 void EventWriter::WriteTransferReport(const TransferResponse& response) {
-  auto event = Begin<sbe::TransferReport>(response.account, 0, 0);
+  auto event = Begin<sbe::TransferReport, 1>(response.account, 0, 0);
   FillReply(event, 0, true);
   event.number(response.number)
       .nextNumber(response.next_number)
       .amount(response.amount)
-      .sentPosition(response.sent_position)
+      .sentPosition(response.sent_log_position)
       .sentTimeNs(response.sent_ns)
       .asset(response.asset)
       .state(response.state)
@@ -637,7 +409,7 @@ void EventWriter::WriteFundsMissing(std::uint32_t asset_id, std::int64_t missing
 
 void EventWriter::WriteTransferPair(const Transfers::Pair& pair,
                                     const SlotPool<Transfer>& transfers) {
-  auto event = Begin<sbe::TransferPair>(context_->account, 0, 0);
+  auto event = Begin<sbe::TransferPair, 1>(context_->account, 0, 0);
   FillReply(event, 0, true);
   event.lastSent(pair.last_sent)
       .settledSent(pair.SettledSent(transfers))
@@ -651,11 +423,11 @@ void EventWriter::WriteTransferPair(const Transfers::Pair& pair,
 
 void EventWriter::WriteTransferRow(const Transfer& transfer, std::string_view cluster,
                                    const Asset& asset, std::uint8_t account_status) {
-  auto event = Begin<sbe::TransferRow>(transfer.account, 0, 0);
+  auto event = Begin<sbe::TransferRow, 1>(transfer.account, 0, 0);
   FillReply(event, 0, true);
   event.number(transfer.number)
       .amount(transfer.amount)
-      .sentPosition(transfer.sent_position)
+      .sentPosition(transfer.sent_log_position)
       .sentTimeNs(transfer.sent_ns)
       .asset(transfer.asset)
       .assetScale(asset.scale)
@@ -667,20 +439,20 @@ void EventWriter::WriteTransferRow(const Transfer& transfer, std::string_view cl
   Commit(event);
 }
 
-void EventWriter::WriteMoveReport(std::uint64_t symbol_sequence, const SymbolMove& move,
-                                  std::uint16_t reason) {
-  auto event = Begin<sbe::MoveReport>(context_->account, move.symbol, symbol_sequence);
+void EventWriter::WriteMigrationReport(std::uint64_t symbol_sequence,
+                                       const SymbolMigration& migration, std::uint16_t reason) {
+  auto event = Begin<sbe::MoveReport, 1>(context_->account, migration.symbol, symbol_sequence);
   FillReply(event, 0, true);
-  event.number(move.number)
-      .hash(move.hash)
-      .parts(move.parts)
-      .symbol(move.symbol)
-      .role(static_cast<sbe::SymbolRole::Value>(move.role))
+  event.number(migration.number)
+      .hash(migration.hash)
+      .parts(migration.parts)
+      .symbol(migration.symbol)
+      .role(static_cast<sbe::SymbolRole::Value>(migration.role))
       .reserved8(0)
       .reason(static_cast<sbe::RejectReason::Value>(reason))
-      .copier(move.copier)
-      .copied(move.copied);
-  PutText(event, move.Cluster());
+      .copier(migration.copier)
+      .copied(migration.copied);
+  PutText(event, migration.Cluster());
   Commit(event);
 }
 
@@ -708,15 +480,12 @@ void EventWriter::WriteBalanceRow(std::uint64_t account, std::uint32_t asset_id,
   Commit(event);
 }
 
-void EventWriter::WriteQueryEnd(std::uint64_t symbol_sequence, std::uint32_t rows, bool more,
-                                std::uint8_t kind, std::uint16_t reason,
-                                std::uint64_t private_sequence, std::uint64_t digest) {
+void EventWriter::WriteQueryEnd(std::uint64_t symbol_sequence, const QuerySummary& summary,
+                                std::uint8_t kind, std::uint64_t private_sequence,
+                                std::uint64_t digest) {
   auto event = Begin<sbe::QueryEnd>(context_->account, context_->symbol_id, symbol_sequence);
   FillReply(event, private_sequence, true);
-  event.rows(rows)
-      .more(more ? 1 : 0)
-      .kind(kind)
-      .reason(static_cast<sbe::RejectReason::Value>(reason));
+  event.rows(summary.rows).more(summary.more ? 1 : 0).kind(kind).reason(summary.reason);
   event.digest(digest);
   Commit(event);
 }

@@ -4,7 +4,33 @@
 // flags the last event. This class only lays out bytes; the Reporter advances the counters.
 #pragma once
 
-//INCLUDES
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+#include <span>
+#include <string_view>
+#include <utility>
+
+#include "base/event_sink.h"
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/memory/slot_pool.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/current_command.h"
+#include "engine/state/ledger.h"
+#include "engine/state/list_table.h"
+#include "engine/state/migration_table.h"
+#include "engine/state/order_table.h"
+#include "engine/state/request_outcome.h"
+#include "engine/state/transfer_table.h"
+#include "lockstep_sbe/EventHeader.h"
+#include "lockstep_sbe/ReplyHeader.h"
+#include "lockstep_sbe/TransferState.h"
+#include "protocol/commands.h"
+#include "protocol/entry.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 
@@ -172,7 +198,8 @@ class EventWriter {
 
   // ---- building blocks, also for the events of perpetual/ ----
 
-  // Claims space for an event with up to `kDataFields` client order ids, and writes its EventHeader.
+  // Claims space for an event with up to `kDataFields` client order ids, and writes its
+  // EventHeader.
   template <class Codec, std::size_t kDataFields = 0>
   Codec Begin(std::uint64_t account, std::uint32_t symbol_id, std::uint64_t symbol_sequence) {
     constexpr std::size_t kSpace = kMessageHeaderBytes + Codec::sbeBlockLength() +

@@ -1,4 +1,19 @@
-//INCLUDES
+#include "engine/events/reporter.h"
+
+#include <cstdint>
+#include <string_view>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/events/event_writer.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/ledger.h"
+#include "engine/state/list_table.h"
+#include "engine/state/new_order.h"
+#include "lockstep_sbe/BookAction.h"
 
 namespace lockstep {
 
@@ -74,10 +89,9 @@ void Reporter::WriteDefinition(const Symbol& symbol) const {
 
 void Reporter::ReportBalance(AccountSlot account, std::uint32_t asset, std::int64_t change,
                              std::uint64_t source, std::uint64_t number) const {
-  events_.WriteBalanceUpdate(state_.accounts[account].id,
-                             state_.accounts.NextPrivateSequence(account), source, number,
-                             state_.assets[asset].id, change, state_.ledger.Of(account, asset),
-                             false);
+  events_.WriteBalanceUpdate(
+      state_.accounts[account].id, state_.accounts.NextPrivateSequence(account), source, number,
+      state_.assets[asset].id, change, state_.ledger.Of(account, asset), false);
 }
 
 void Reporter::ReportAccount(AccountSlot account) const {

@@ -4,7 +4,15 @@
 // A Reporter only refers to its three arguments, so each part keeps its own copy.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+#include <string_view>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/events/event_writer.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
 
 namespace lockstep {
 

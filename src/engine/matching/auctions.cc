@@ -1,4 +1,23 @@
-//INCLUDES
+#include "engine/matching/auctions.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include "base/limits.h"
+#include "base/time_units.h"
+#include "engine/book/order_book.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/matcher.h"
+#include "engine/matching/taker.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/order_table.h"
+#include "lockstep_sbe/AuctionState.h"
+#include "lockstep_sbe/BookAction.h"
+#include "lockstep_sbe/TradingStatus.h"
 
 namespace lockstep {
 namespace {
@@ -13,6 +32,9 @@ constexpr std::int64_t kDigits = 1'000;
 constexpr std::int64_t kEndingDigits = 125;
 
 }  // namespace
+
+Auctions::Auctions(Matcher& matcher, EngineState& state, const Reporter& reporter)
+    : matcher_(matcher), state_(state), reporter_(reporter) {}
 
 void Auctions::BeginAuction(Symbol& symbol) {
   state_.symbols.SetAuction(symbol, {.ends_ns = state_.clock.now_ns + kCallNs,
@@ -159,10 +181,10 @@ Clearing Auctions::FindClearing(const Symbol& symbol) const {
   const std::int64_t middle = best.lowest + (best.highest - best.lowest) / 2;
   const std::int64_t last = symbol.auction.reference_ticks != 0 ? symbol.auction.reference_ticks
                                                                 : symbol.record.last_price_ticks;
-  const std::int64_t price =
-      best.surplus_at_highest > 0  ? best.highest
-      : best.surplus_at_lowest < 0 ? best.lowest
-                                   : std::clamp(last != 0 ? last : middle, best.lowest, best.highest);
+  const std::int64_t price = best.surplus_at_highest > 0 ? best.highest
+                             : best.surplus_at_lowest < 0
+                                 ? best.lowest
+                                 : std::clamp(last != 0 ? last : middle, best.lowest, best.highest);
   return {.price_ticks = price,
           .lots = best.lots,
           .surplus = price >= best.turn ? best.surplus_at_highest : best.surplus_at_lowest};
@@ -192,8 +214,8 @@ void Auctions::TradeAtPrice(Symbol& symbol, std::int64_t price_ticks) {
   }
 }
 
-// Both orders are first in their queues. The taker leaves the book for the trade, and then returns to
-// the front, unless it is an iceberg whose slice was filled.
+// Both orders are first in their queues. The taker leaves the book for the trade, and then returns
+// to the front, unless it is an iceberg whose slice was filled.
 void Auctions::TradePair(Symbol& symbol, OrderSlot taker_slot, OrderSlot maker,
                          std::int64_t price_ticks) {
   OrderTable& orders = state_.orders;

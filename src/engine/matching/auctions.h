@@ -4,7 +4,12 @@
 // price. Only the entries' timestamps decide when, so all replicas agree, also after a failover.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/events/reporter.h"
+#include "engine/state/engine_state.h"
 
 namespace lockstep {
 
@@ -12,8 +17,7 @@ class Matcher;
 
 class Auctions {
  public:
-  Auctions(Matcher& matcher, EngineState& state, const Reporter& reporter)
-      : matcher_(matcher), state_(state), reporter_(reporter) {}
+  Auctions(Matcher& matcher, EngineState& state, const Reporter& reporter);
 
   // Starts the call phase. Requires that the symbol's status is AUCTION.
   void BeginAuction(Symbol& symbol);

@@ -1,8 +1,38 @@
-// ---- placement ----
+#include "engine/matching/contingent_orders.h"
 
-//INCLUDES
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "engine/book/order_book.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/book/trail_index.h"
+#include "engine/checks/filter_checks.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/matcher.h"
+#include "engine/matching/taker.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/list_table.h"
+#include "engine/state/new_order.h"
+#include "engine/state/order_locks.h"
+#include "engine/state/order_table.h"
+#include "lockstep_sbe/OrderListStatus.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
+
+ContingentOrders::ContingentOrders(Matcher& matcher, EngineState& state, CurrentCommand& current,
+                                   const Reporter& reporter)
+    : matcher_(matcher), state_(state), current_(current), reporter_(reporter) {}
+
+// ---- placement ----
 
 void ContingentOrders::Place(OrderParties& parties, const OrderListRequest& request) {
   const OrderTable& orders = state_.orders;
@@ -103,9 +133,9 @@ void ContingentOrders::TakeOverLock(OrderSlot slot) {
   const Order& order = orders[slot];
   const Symbol& symbol = state_.symbols[order.symbol];
   const std::uint32_t list = orders.attributes.ListOf(slot);
-  state_.ledger.Lock(
-      order.account, symbol.LockedAsset(order.side),
-      symbol.Lock(order.side, order.price_ticks, orders.OpenLots(slot)) - orders.lists[list].locked);
+  state_.ledger.Lock(order.account, symbol.LockedAsset(order.side),
+                     symbol.Lock(order.side, order.price_ticks, orders.OpenLots(slot)) -
+                         orders.lists[list].locked);
   orders.lists.SetLock(list, 0, false);
 }
 

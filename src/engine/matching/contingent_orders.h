@@ -4,7 +4,18 @@
 // `list` is always a slot in the ListTable.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+#include <string_view>
+
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/taker.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/list_table.h"
+#include "engine/state/new_order.h"
 
 namespace lockstep {
 
@@ -13,8 +24,7 @@ class Matcher;
 class ContingentOrders {
  public:
   ContingentOrders(Matcher& matcher, EngineState& state, CurrentCommand& current,
-                   const Reporter& reporter)
-      : matcher_(matcher), state_(state), current_(current), reporter_(reporter) {}
+                   const Reporter& reporter);
 
   // Creates and starts a validated list. Sets the current command's outcome.
   void Place(OrderParties& parties, const OrderListRequest& request);
@@ -56,7 +66,8 @@ class ContingentOrders {
   // Locks what a working order has received, for the legs that will spend it.
   void ReserveForLegs(OrderSlot slot, std::int64_t received);
   void ReleaseLegs(std::uint32_t list);
-  // Sizes the legs to what the working order has bought. Returns false if that is too little to sell.
+  // Sizes the legs to what the working order has bought. Returns false if that is too little to
+  // sell.
   bool SizeLegs(const Symbol& symbol, const OrderList& list);
 
   Matcher& matcher_;

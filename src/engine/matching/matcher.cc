@@ -1,4 +1,25 @@
-//INCLUDES
+#include "engine/matching/matcher.h"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/checks/book_probe.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/perpetual_hooks.h"
+#include "engine/matching/spot_settlement.h"
+#include "engine/matching/taker.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/asset_table.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+#include "lockstep_sbe/BookAction.h"
+#include "lockstep_sbe/Liquidity.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -212,7 +233,8 @@ void Matcher::Fill(Taker& taker, OrderSlot maker_slot, std::int64_t lots, std::i
   // A fill that the budget limits is the last one, even if rounding leaves enough for another lot.
   taker.done =
       taker.is_budget ? !is_slice_filled || IsBudgetSpent(taker, price) : order.leaves_lots == 0;
-  OrderReport report = FillReport(state.assets, symbol, order, s, sbe::Liquidity::TAKER, taker.done);
+  OrderReport report =
+      FillReport(state.assets, symbol, order, s, sbe::Liquidity::TAKER, taker.done);
   report.quote_quantity = taker.quote_quantity;
   reporter_.ReportOrder(symbol, order, report);
 

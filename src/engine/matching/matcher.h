@@ -1,10 +1,26 @@
-// Takes validated orders through their life: placement, matching, resting, change and end. §§5 and 6
-// of docs/matching.md describe the rules. No method here can fail.
+// Takes validated orders through their life: placement, matching, resting, change and end. §§5 and
+// 6 of docs/matching.md describe the rules. No method here can fail.
 //
-// The Matcher owns three helpers, which call back into it: StopOrders, ContingentOrders and Auctions.
+// The Matcher owns three helpers, which call back into it: StopOrders, ContingentOrders and
+// Auctions.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+#include <string_view>
+
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/auctions.h"
+#include "engine/matching/contingent_orders.h"
+#include "engine/matching/perpetual_hooks.h"
+#include "engine/matching/stop_orders.h"
+#include "engine/matching/taker.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+#include "protocol/contracts.h"
 
 namespace lockstep {
 
@@ -29,8 +45,8 @@ class Matcher {
   void Place(OrderParties& parties, const OrderRequest& request);
   // Like Place, for a spot order with attributes. A stop waits for its trigger.
   void PlaceExtended(OrderParties& parties, const OrderRequest& request);
-  // Reports NEW for an extended order that is outside the book and holds its lock, and lets it trade.
-  // The caller passes the result to StopOrders.
+  // Reports NEW for an extended order that is outside the book and holds its lock, and lets it
+  // trade. The caller passes the result to StopOrders.
   Taker Activate(Symbol& symbol, OrderSlot slot);
 
   // ---- changes and cancels (order_changes.cc) ----
@@ -40,7 +56,8 @@ class Matcher {
   // Takes a resting order out of the book and matches it with its new values. The caller passes the
   // result to StopOrders.
   Taker Resubmit(Symbol& symbol, OrderSlot slot, const Replacement& replacement);
-  // Reduces an order, and its OCO partner, and keeps its priority. An empty `client_id` keeps the id.
+  // Reduces an order, and its OCO partner, and keeps its priority. An empty `client_id` keeps the
+  // id.
   void Amend(OrderSlot slot, std::int64_t reduction, std::string_view client_id);
   // Cancels an open order and the rest of its list, and sets the current command's outcome.
   void Cancel(OrderSlot slot, EndReason reason, std::string_view request_client_id = {});

@@ -1,6 +1,25 @@
 // The Matcher's handling of replacements, amendments and cancels: §6 of docs/matching.md.
 
-//INCLUDES
+#include <array>
+#include <cstdint>
+#include <string_view>
+#include <utility>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/matcher.h"
+#include "engine/matching/taker.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+#include "engine/state/order_locks.h"
+#include "engine/state/order_table.h"
+#include "lockstep_sbe/BookAction.h"
+#include "protocol/contracts.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 

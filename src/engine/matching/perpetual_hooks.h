@@ -1,8 +1,12 @@
-// All that the Matcher needs from perpetual contracts. The Matcher calls these only for a symbol with
-// `is_contract`, and every order on such a symbol is extended, so plain spot orders never pay for them.
+// All that the Matcher needs from perpetual contracts. The Matcher calls these only for a symbol
+// with `is_contract`, and every order on such a symbol is extended, so plain spot orders never pay
+// for them.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+
+#include "engine/book/slots.h"
+#include "engine/matching/taker.h"
 
 namespace lockstep {
 

@@ -1,7 +1,23 @@
 // The Matcher's handling of a match between orders of one account or trade group: §5 of
 // docs/matching.md.
 
-//INCLUDES
+#include <algorithm>
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/checks/book_probe.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/matcher.h"
+#include "engine/matching/spot_settlement.h"
+#include "engine/matching/taker.h"
+#include "engine/state/current_command.h"
+#include "engine/state/order_locks.h"
+#include "engine/state/order_table.h"
+#include "lockstep_sbe/BookAction.h"
+#include "lockstep_sbe/Liquidity.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 

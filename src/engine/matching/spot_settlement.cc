@@ -1,10 +1,22 @@
-//INCLUDES
+#include "engine/matching/spot_settlement.h"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/config/safeguards.h"
+#include "engine/matching/taker.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/ledger.h"
 
 namespace lockstep {
 namespace {
 
-// The rebate comes out of the other side's fee, in that fee's asset, so no price can make the rebate
-// worth more than the fee.
+// The rebate comes out of the other side's fee, in that fee's asset, so no price can make the
+// rebate worth more than the fee.
 void PayRebate(Ledger& ledger, const Taker& taker, const Order& maker, const FeeRates& rates,
                Settlement& s) {
   s.buyer_fee = std::max<std::int64_t>(0, s.buyer_fee);

@@ -2,7 +2,15 @@
 // docs/matching.md.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/symbol.h"
+#include "engine/matching/taker.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/ledger.h"
 
 namespace lockstep {
 
@@ -30,8 +38,8 @@ inline void SetFees(const FeeRates& rates, bool taker_buys, Settlement& s) {
   s.seller_fee = FeeOf(s.proceeds, taker_buys ? rates.maker_ppm : rates.taker_ppm);
 }
 
-// Sets the fees from the two accounts' own rates, and adds the trade to their volumes. Since rules 8
-// it also pays any rebate.
+// Sets the fees from the two accounts' own rates, and adds the trade to their volumes. Since rules
+// 8 it also pays any rebate.
 [[gnu::cold, gnu::noinline]] void ChargeAccounts(EngineState& state, const Taker& taker,
                                                  const Order& maker, Settlement& s);
 

@@ -4,7 +4,14 @@
 // One log entry activates only a limited number of queued orders; the next entry continues.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/book/trigger_index.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/taker.h"
+#include "engine/state/engine_state.h"
 
 namespace lockstep {
 
@@ -12,8 +19,7 @@ class Matcher;
 
 class StopOrders {
  public:
-  StopOrders(Matcher& matcher, EngineState& state, const Reporter& reporter)
-      : matcher_(matcher), state_(state), reporter_(reporter) {}
+  StopOrders(Matcher& matcher, EngineState& state, const Reporter& reporter);
 
   // Sets how many queued orders may still be activated in this entry.
   void set_budget(std::uint32_t activations) { budget_ = activations; }

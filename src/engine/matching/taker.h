@@ -1,7 +1,12 @@
 // The data of the matching loop.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/state/order_table.h"
 
 namespace lockstep {
 

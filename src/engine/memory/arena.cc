@@ -14,8 +14,8 @@ Arena::Arena(std::size_t bytes, bool prefault) : size_(bytes), prefault_(prefaul
                       MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   LOCKSTEP_ASSERT(memory != MAP_FAILED);
   memory_ = static_cast<std::byte*>(memory);
-  // Huge pages save the hash tables most of their TLB misses and make the fork for a snapshot
-  // shorter. If the system refuses, the engine is only slower.
+  // Huge pages spare the hash tables most TLB misses and shorten the fork for a snapshot. If the
+  // system refuses them, the engine is merely slower.
   madvise(memory_, size_, MADV_HUGEPAGE);
   Prefault();
 }
@@ -37,16 +37,16 @@ void* Arena::Take(std::size_t bytes) {
   const std::size_t rounded = (bytes + kAlignment - 1) & ~(kAlignment - 1);
   LOCKSTEP_ASSERT(rounded <= size_ - used_);
   std::byte* piece = memory_ + used_;
-  // Use the first page now, not with the first order: the system may need milliseconds to clear a
-  // huge page.
+  // Touch the first page now rather than with the first order: the system may need milliseconds to
+  // clear a huge page.
   *piece = std::byte{0};
   used_ += rounded;
   return piece;
 }
 
 void Arena::UseSmallPages(const std::byte* begin, std::size_t bytes) const {
-  // The engine does not ask the system for its page size. It uses the largest one of the processor,
-  // which is a multiple of the others: arm64 has pages of 4, 16 or 64 KiB.
+  // The engine does not query the page size. It uses the processor's largest base page size, which
+  // is a multiple of the others: arm64 has pages of 4, 16 or 64 KiB.
 #ifdef __x86_64__
   constexpr std::size_t kPage = 4096;
 #else

@@ -19,17 +19,17 @@ class Arena {
   Arena(const Arena&) = delete;
   Arena& operator=(const Arena&) = delete;
 
-  // An array of `count` zeroed elements. Aborts if the arena is too small: that is a bug in the
-  // calculation of its size.
+  // Returns an array of `count` zeroed elements. Aborts if the arena is too small, which means that
+  // its size was miscalculated.
   template <class T>
   T* Array(std::size_t count) {
     static_assert(std::is_trivially_copyable_v<T>);
     return static_cast<T*>(Take(count * sizeof(T)));
   }
 
-  // The same for an array that is filled from its beginning to its end. It uses small pages, which
-  // the system clears very quickly when they are reached. A huge page would save nothing here, and
-  // the command that reaches it would wait.
+  // Like Array, for an array that fills from front to back. It uses small pages, which the system
+  // clears quickly on first use. A huge page would gain nothing here, and would stall the command
+  // that first touches it.
   template <class T>
   T* ArrayInTurn(std::size_t count) {
     T* const array = Array<T>(count);
@@ -37,7 +37,7 @@ class Arena {
     return array;
   }
 
-  // Bytes that an array of `count` elements takes; used to calculate the arena's size.
+  // The bytes that an array of `count` elements occupies, for sizing the arena.
   template <class T>
   static constexpr std::size_t BytesFor(std::size_t count) {
     return (count * sizeof(T) + kAlignment - 1) & ~(kAlignment - 1);
@@ -46,7 +46,7 @@ class Arena {
   // Whether the system provided all pages at construction.
   [[nodiscard]] bool is_prefaulted() const { return prefault_; }
 
-  // Sets all bytes to zero; the arrays keep their places.
+  // Zeroes all bytes. The arrays keep their addresses.
   void Clear();
 
  private:

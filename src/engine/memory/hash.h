@@ -23,11 +23,24 @@ constexpr std::uint64_t Mix(std::uint64_t a, std::uint64_t b, std::uint64_t c) {
   return Mix(Mix(a, b), c);
 }
 
-// For hash tables of ids that are mostly consecutive: 64 consecutive ids of one space are in one
-// block of a HashIndex. Recent ids are used together, and so they share cache lines and pages.
-// The position within the block is mixed as well, so that multiples of a number are spread too. The
-// blocks are mixed twice: with one mixing, the products with 1, 2, 3… form a lattice, and one space
-// in a hundred would use only a few places.
+// Mixes the first kBytes of a record, one word at a time.
+template <std::size_t kBytes>
+std::uint64_t MixWords(std::uint64_t seed, const void* record) {
+  static_assert(kBytes % 8 == 0);
+  std::uint64_t hash = seed;
+  for (std::size_t at = 0; at < kBytes; at += 8) {
+    std::uint64_t word = 0;
+    std::memcpy(&word, static_cast<const char*>(record) + at, 8);
+    hash = Mix(hash, word);
+  }
+  return hash;
+}
+
+// For hash tables of mostly consecutive ids: 64 consecutive ids of one space share a block of a
+// HashIndex. Recent ids are used together, so they share cache lines and pages. The position within
+// the block is mixed as well, which spreads multiples of a number. The block is mixed twice: after
+// a single round, the products with 1, 2, 3… form a lattice, and one space in a hundred would use
+// only a few blocks.
 inline constexpr std::uint32_t kDenseBlock = 64;
 constexpr std::uint32_t DenseHash(std::uint64_t space, std::uint64_t id) {
   const std::uint64_t block = Mix(space, id / kDenseBlock, 0);

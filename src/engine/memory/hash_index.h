@@ -47,15 +47,15 @@ class HashIndex {
     grown_at_ = GrownAt();
   }
 
-  // The slot whose hash is equal and for which `is_key(slot)` holds; 0: none.
+  // Returns the slot that has this hash and satisfies `is_key(slot)`, or 0.
   template <class IsKey>
   [[nodiscard]] std::uint32_t Find(std::uint32_t hash, IsKey&& is_key) const {
     return FindOrVacancy(hash, is_key).slot;
   }
 
   struct Found {
-    std::uint32_t slot;     // 0: not found; then
-    std::uint32_t vacancy;  // InsertAt may use this place, until the index changes
+    std::uint32_t slot;     // 0: not found
+    std::uint32_t vacancy;  // if not found: a position for InsertAt, valid until the index changes
   };
   template <class IsKey>
   [[nodiscard]] Found FindOrVacancy(std::uint32_t hash, IsKey&& is_key) const {
@@ -65,8 +65,8 @@ class HashIndex {
     }
     return found;
   }
-  // The usual case for a key that is not in the index: nothing is at its home position. Then this is
-  // the vacancy, and no key needs to be compared.
+  // The fast path for an absent key: if its home position is empty, that position is the vacancy,
+  // and no key needs to be compared.
   [[nodiscard]] bool IsHomeFree(std::uint32_t hash) const {
     return table_.entries[hash & table_.mask].slot == 0 && old_.entries == nullptr;
   }
@@ -113,15 +113,15 @@ class HashIndex {
     std::uint32_t mask = 0;
   };
   static constexpr std::uint32_t kFirstCapacity = 1U << 17U;  // 1 MB: half a huge page
-  // A table is replaced when it is half full, and its successor after as many insertions again.
-  // Moving two positions with each insertion would be just enough.
+  // A table is replaced when it is half full, and its successor after the same number of insertions
+  // again. Moving two positions per insertion would be just enough.
   static constexpr std::uint32_t kMovedAtATime = 16;
 
   static std::uint32_t MaxCapacity(std::size_t max_slots) {
     return static_cast<std::uint32_t>(
         std::max(std::bit_ceil(2 * max_slots), std::size_t{kDenseBlock}));
   }
-  // Each size has its own place in the area, so a new table consists of zeros.
+  // Each table size has its own part of the area, so a new table starts zeroed.
   [[nodiscard]] Table TableOf(std::uint32_t capacity) const {
     return {.entries = area_ + capacity, .mask = capacity - 1};
   }
@@ -154,7 +154,7 @@ class HashIndex {
     return false;
   }
 
-  // Empties a position, and moves entries back that were placed further along because of it.
+  // Empties a position, and shifts back the entries that it had displaced.
   static void CloseGap(const Table& table, std::uint32_t hole) {
     Entry* const entries = table.entries;
     for (std::uint32_t at = Next(table, hole); entries[at].slot != 0; at = Next(table, at)) {
@@ -172,7 +172,7 @@ class HashIndex {
   [[nodiscard]] std::uint32_t GrownAt() const {
     return table_.mask + 1 < max_capacity_ ? table_.mask / 2 : UINT32_MAX;
   }
-  // Begins to move the entries to a larger table, or goes on with that.
+  // Starts or continues moving the entries to a larger table.
   [[gnu::noinline]] void Grow() {
     if (old_.entries != nullptr) {
       MoveSome();

@@ -38,7 +38,7 @@ class HashIndexTest : public testing::Test {
   std::vector<std::uint64_t> keys_ = std::vector<std::uint64_t>(kMaxSlots + 1);
 };
 
-TEST_F(HashIndexTest, HoldsWhatItWasGivenWhileItGrowsAndAfter) {
+TEST_F(HashIndexTest, FindsAllKeysDuringAndAfterGrowth) {
   for (std::uint32_t slot = 1; slot <= kMaxSlots; ++slot) {
     Insert(1000 + slot, slot);
     ASSERT_EQ(Find(1000 + slot), slot);
@@ -50,7 +50,7 @@ TEST_F(HashIndexTest, HoldsWhatItWasGivenWhileItGrowsAndAfter) {
   }
 }
 
-TEST_F(HashIndexTest, ForgetsWhatIsErasedAtAnyMomentOfItsGrowth) {
+TEST_F(HashIndexTest, ErasesKeysAtAnyPointOfGrowth) {
   std::mt19937_64 random(7);
   std::vector<std::uint32_t> free;
   for (std::uint32_t slot = kMaxSlots; slot != 0; --slot) {
@@ -59,7 +59,7 @@ TEST_F(HashIndexTest, ForgetsWhatIsErasedAtAnyMomentOfItsGrowth) {
   std::vector<std::uint32_t> held;
   std::uint64_t next_key = 1;
   for (int step = 0; step < 2'000'000; ++step) {
-    // More keys are added than removed, until all places are taken.
+    // More keys are added than removed, until the index is full.
     if (!free.empty() && (held.empty() || random() % 5 < 3)) {
       held.push_back(free.back());
       free.pop_back();

@@ -16,7 +16,7 @@
 
 namespace lockstep {
 
-template <class T>
+template <class T, class Slot = std::uint32_t>
 class SlotPool {
  public:
   static_assert(std::is_trivially_copyable_v<T> && sizeof(T) >= sizeof(std::uint32_t));
@@ -31,15 +31,15 @@ class SlotPool {
   [[nodiscard]] std::uint32_t last() const { return fresh_; }
 
   // Returns a slot with undefined contents. Requires that fewer than max_slots are in use.
-  std::uint32_t Take() {
+  Slot Take() {
     ++in_use_;
     if (free_head_ != 0) {
       const std::uint32_t slot = free_head_;
       std::memcpy(&free_head_, static_cast<const void*>(&slots_[slot]), sizeof(free_head_));
-      return slot;
+      return Slot{slot};
     }
     LOCKSTEP_ASSERT(fresh_ < max_);
-    return ++fresh_;
+    return Slot{++fresh_};
   }
 
   void Free(std::uint32_t slot) {

@@ -1,137 +1,83 @@
-// The first results of requests, which go with a symbol to another cluster: docs/matching.md, "Moves
-// of symbols".
-#include <algorithm>
+#include "engine/migration/migrated_requests.h"
 
-#include "engine/engine_core.h"
-#include "lockstep_sbe/SymbolRole.h"
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+
+#include "engine/dedup/deduplicator.h"
+#include "engine/dedup/request_table.h"
+#include "engine/dedup/sequenced_requests.h"
+#include "engine/events/event_writer.h"
+#include "engine/state/current_command.h"
+#include "engine/state/request_outcome.h"
+#include "protocol/request_window.h"
+#include "protocol/symbol_parts.h"
 
 namespace lockstep {
+namespace {
 
-RejectReason MatchingEngine::Impl::ImportAhead(std::span<const std::byte> command) {
-  auto codec = Decode<sbe::ImportAhead>(command);
-  const std::span<const std::byte> part = std::as_bytes(std::span(codec.part(), kSymbolPartBytes));
-  const auto moved = PartAs<MigratedRequest>(part);
-  const bool is_history = KindOfPart(part) == MigratedHistory::kKind;
-  const bool is_request = KindOfPart(part) == MigratedRequest::kKind &&
-                          (moved.request_id_high | moved.request_id_low) != 0;
-  if (codec.symbol() == 0 || (!is_history && !is_request)) {
-    return RejectReason::INVALID_DEFINITION;
-  }
-  const std::uint32_t slot = MoveOf(codec.symbol());
-  if (slot == 0) {
-    return RejectReason::EXCHANGE_FULL;
-  }
-  std::uint16_t refused = RejectReason::NONE;
-  SymbolMove move = moves_[slot];
-  if (is_request) {
-    refused = RememberMoved(moved);
-  } else if (move.role != sbe::SymbolRole::COMING || codec.copier() != move.copier) {
-    refused = RejectReason::SYMBOL_MOVES;
-  } else {
-    events_.WriteHistoryPart(part);
-    ++move.parts;
-    moves_.Set(slot, move);
-  }
-  events_.WriteMoveReport(SymbolSequence(), moves_[slot], refused);
-  return RejectReason::NONE;
+MigratedRequest ToPart(const SequencedRequests::Request& id, const RequestOutcome& outcome,
+                       bool is_sequenced) {
+  return {.kind = MigratedRequest::kKind,
+          .is_sequenced = is_sequenced ? std::uint8_t{1} : std::uint8_t{0},
+          .order_status = outcome.order_status,
+          .cancel_reason = outcome.cancel_reason,
+          .reason = outcome.reason,
+          .template_id = outcome.template_id,
+          .account = id.account,
+          .request_id_high = id.high,
+          .request_id_low = id.low,
+          .position = outcome.position,
+          .order_id = outcome.order_id,
+          .cumulative_lots = outcome.cumulative_lots,
+          .cumulative_quote = outcome.cumulative_quote,
+          .command_index = outcome.command_index,
+          .reserved = {}};
 }
 
-RejectReason MatchingEngine::Impl::RememberMoved(const MigratedRequest& moved) {
-  if (!MustMigrate(moved)) {
+}  // namespace
+
+RejectReason ImportRequest(Deduplicator& deduplicator, const MigratedRequest& part) {
+  if (!MustMigrate(part)) {
     return RejectReason::NONE;
   }
-  const std::uint64_t prefix =
-      RequestPrefix(limits_.hash_seed, moved.account, moved.request_id_high);
-  const std::uint32_t hash = RequestTable::HashOf(prefix, moved.request_id_low);
-  const SequencedRequests::Request request{.hash = SequencedRequests::HashOf(prefix),
-                                           .second = second_,
-                                           .account = moved.account,
-                                           .high = moved.request_id_high,
-                                           .low = moved.request_id_low};
-  const RequestPlaces::Holder holder = FindAccount(moved.account) + 1;
-  const auto find = [&] {
-    return requests_.Find(hash, moved.account, moved.request_id_high, moved.request_id_low,
-                          now_ns_);
-  };
-  const bool has_number =
-      moved.is_sequenced != 0 || counted_.IsAlive(counted_.Find(request), second_);
-  bool is_new = false;
-  RequestOutcome* outcome = nullptr;
-  if (const RequestTable::Found found = find(); found.result != nullptr) {
-    outcome = &found.result->outcome;
-  } else if (has_number) {
-    using Verdict = SequencedRequests::Verdict;
-    const SequencedRequests::Room room{.holder = holder, .size = SizeOf(Pool::kRequests)};
-    SequencedRequests::Answer response = counted_.Admit(request, room, true);
-    if (response.verdict == Verdict::kFull && HasRoom(holder, SequencedRequests::kBlock)) {
-      response = counted_.Admit(request, room, true);
-    }
-    if (response.verdict == Verdict::kFull) {
-      return RejectReason::REQUEST_TABLE_FULL;
-    }
-    is_new = response.verdict == Verdict::kNew;
-    outcome = response.outcome;
-  } else {
-    if (!HasRoom(holder, 1)) {
-      return RejectReason::REQUEST_TABLE_FULL;
-    }
-    RequestResult& result = requests_.Remember(hash, find().vacancy, now_ns_, holder);
-    result.request_id_high = moved.request_id_high;
-    result.request_id_low = moved.request_id_low;
-    result.account = moved.account;
-    is_new = true;
-    outcome = &result.outcome;
-  }
-  // A request that was only refused here, because the symbol was moving, has its result elsewhere.
-  if (outcome != nullptr && (is_new || IsUndecided(*outcome))) {
-    *outcome = {.position = moved.position,
-                .order_id = moved.order_id,
-                .cumulative_lots = moved.cumulative_lots,
-                .cumulative_quote = moved.cumulative_quote,
-                .command_index = moved.command_index,
-                .template_id = moved.template_id,
-                .reason = moved.reason,
-                .order_status = moved.order_status,
-                .cancel_reason = moved.cancel_reason};
-  }
-  return RejectReason::NONE;
+  CommandHeaderView request{};
+  request.flags = part.is_sequenced != 0 ? kCommandIsSequenced : 0;
+  request.account = part.account;
+  request.request_id_high = part.request_id_high;
+  request.request_id_low = part.request_id_low;
+  return deduplicator.Import(request, {.position = part.position,
+                                       .order_id = part.order_id,
+                                       .cumulative_lots = part.cumulative_lots,
+                                       .cumulative_quote = part.cumulative_quote,
+                                       .command_index = part.command_index,
+                                       .template_id = part.template_id,
+                                       .reason = part.reason,
+                                       .order_status = part.order_status,
+                                       .cancel_reason = part.cancel_reason});
 }
 
-// First the counted requests, by the slot of their series, which it keeps while it is known. Then all
-// others from the newest to the oldest, so that a row may come twice, but none is missed.
-MatchingEngine::Impl::Answer MatchingEngine::Impl::QuerySymbolRequests(std::int64_t since,
-                                                                       std::uint64_t after,
-                                                                       std::uint32_t max_rows) {
+QuerySummary ExportRequests(const Deduplicator& deduplicator, std::uint32_t second,
+                            const RequestPage& page, EventWriter& events) {
+  // The places of the rows from the RequestTable start here.
   constexpr std::uint64_t kOthers = std::uint64_t{1} << 63U;
-  Answer response;
+  const auto [since, after, max_rows] = page;
+  const SequencedRequests& sequenced = deduplicator.sequenced();
+  const RequestTable& table = deduplicator.table();
+  QuerySummary response;
   const auto write = [&](std::uint64_t place, const SequencedRequests::Request& id,
                          const RequestOutcome& outcome, bool is_sequenced) {
-    events_.WriteSymbolPart(place, BytesOfPart(MigratedRequest{
-                                       .kind = MigratedRequest::kKind,
-                                       .is_sequenced = is_sequenced ? std::uint8_t{1} : std::uint8_t{0},
-                                       .order_status = outcome.order_status,
-                                       .cancel_reason = outcome.cancel_reason,
-                                       .reason = outcome.reason,
-                                       .template_id = outcome.template_id,
-                                       .account = id.account,
-                                       .request_id_high = id.high,
-                                       .request_id_low = id.low,
-                                       .position = outcome.position,
-                                       .order_id = outcome.order_id,
-                                       .cumulative_lots = outcome.cumulative_lots,
-                                       .cumulative_quote = outcome.cumulative_quote,
-                                       .command_index = outcome.command_index,
-                                       .reserved = {}}));
+    events.WriteSymbolPart(place, BytesOfPart(ToPart(id, outcome, is_sequenced)));
     ++response.rows;
   };
   if (after < kOthers) {
-    for (auto series = static_cast<std::uint32_t>(after); series < counted_.last(); ++series) {
+    for (auto series = static_cast<std::uint32_t>(after); series < sequenced.last(); ++series) {
       if (response.rows >= max_rows) {
         response.more = true;
         return response;
       }
-      counted_.ForEachResult(
-          series + 1, second_,
+      sequenced.ForEachResult(
+          series + 1, second,
           [&](const SequencedRequests::Request& id, const RequestOutcome& outcome) {
             if (outcome.position > since) {
               write(series + 1, id, outcome, true);
@@ -142,10 +88,10 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QuerySymbolRequests(std::int6
   const auto is_wanted = [&](const RequestResult& result) {
     return result.outcome.position > since;
   };
-  std::size_t newer = requests_.size();  // wanted results from the present one to the newest
+  std::size_t newer = table.size();  // wanted results from the current one to the newest
   if (since != 0) {
     newer = 0;
-    requests_.ForEach([&](const RequestResult& result) {
+    table.ForEach([&](const RequestResult& result) {
       newer += is_wanted(result) ? 1U : 0U;
       return true;
     });
@@ -155,7 +101,7 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QuerySymbolRequests(std::int6
   response.more = read + count < newer;
   const std::size_t skipped = since == 0 ? newer - read - count : 0;
   newer -= skipped;
-  requests_.ForEach(
+  table.ForEach(
       [&](const RequestResult& result) {
         if (!is_wanted(result)) {
           return true;

@@ -1,61 +1,75 @@
-// The steps of moves of symbols between clusters: docs/matching.md, "Moves of symbols".
-//
-// A symbol that is not open here has the status CLOSED, so all commands refuse it as before. Refuse
-// then gives the reason SYMBOL_MOVES, and the status from before the move waits in the SymbolMove.
-#include "engine/engine_core.h"
-#include "engine/state/order_visits.h"  // IWYU pragma: keep
-#include "lockstep_sbe/BookAction.h"
+#include "engine/migration/migration_commands.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/dedup/deduplicator.h"
+#include "engine/events/event_writer.h"
+#include "engine/migration/handover.h"
+#include "engine/migration/migrated_requests.h"
+#include "engine/migration/symbol_exporter.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/migration_table.h"
+#include "engine/state/order_locks.h"
+#include "engine/state/order_table.h"
+#include "engine/state/order_visits.h"
+#include "lockstep_sbe/ImportAhead.h"
+#include "lockstep_sbe/ImportChunk.h"
 #include "lockstep_sbe/MoveStep.h"
+#include "lockstep_sbe/MoveSymbol.h"
 #include "lockstep_sbe/SymbolRole.h"
+#include "lockstep_sbe/TradingStatus.h"
+#include "protocol/entry.h"
+#include "protocol/query_kind.h"
+#include "protocol/symbol_parts.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
 
-constexpr std::uint8_t kClosed = 5;  // TradingStatus
-constexpr std::uint32_t kPartsBeforeOrders = 2;
-// So that other markets do not wait for long.
-constexpr std::uint32_t kRemovedAtOnce = 2'000;
+// The max parts that one command removes, so that other markets do not wait long.
+constexpr std::uint32_t kMaxDroppedParts = 2'000;
 
 using Role = sbe::SymbolRole;
 using Step = sbe::MoveStep;
 
+template <class Codec>
+std::span<const std::byte> PartOf(const Codec& codec) {
+  return std::as_bytes(std::span(codec.part(), kSymbolPartBytes));
+}
+
 }  // namespace
 
-RejectReason MatchingEngine::Impl::DispatchMigration(std::span<const std::byte> command) {
-  const RejectReason reason =
-      context_.template_id == sbe::MoveSymbol::sbeTemplateId()    ? MoveSymbol(command)
-      : context_.template_id == sbe::ImportChunk::sbeTemplateId() ? ImportChunk(command)
-                                                                  : ImportAhead(command);
-  if (reason != RejectReason::NONE) {
-    events_.WriteReject(SymbolSequence(), reason, 0, {});
-  }
-  return reason;
+MigrationCommands::MigrationCommands(EngineState& state, CurrentCommand& current,
+                                     EventWriter& events, Deduplicator& deduplicator)
+    : state_(state),
+      current_(current),
+      events_(events),
+      deduplicator_(deduplicator),
+      reporter_(state, current, events),
+      exporter_(state, events),
+      importer_(state, current, events) {}
+
+// ---- commands ----
+
+RejectReason MigrationCommands::Apply(std::span<const std::byte> command) {
+  const std::uint16_t template_id = current_.context.template_id;
+  const RejectReason reason = template_id == sbe::MoveSymbol::sbeTemplateId() ? MoveSymbol(command)
+                              : template_id == sbe::ImportChunk::sbeTemplateId()
+                                  ? ImportChunk(command)
+                                  : ImportAhead(command);
+  return reason == RejectReason::NONE ? reason : reporter_.RejectCommand(reason);
 }
 
-// The slot in moves_ of the symbol that the command names; 0: there is no room for a new one.
-std::uint32_t MatchingEngine::Impl::MoveOf(std::uint32_t symbol) {
-  context_.symbol_id = symbol;
-  symbol_ = FindSymbol(symbol);
-  const std::uint32_t known = moves_.Find(symbol);
-  if (known != 0 || moves_.count() >= SizeOf(Pool::kSymbols)) {
-    return known;
-  }
-  SymbolMove move{};
-  move.symbol = symbol;
-  move.role = symbol_ == 0 ? Role::AWAY : Role::OPEN;
-  return moves_.Add(move);
-}
-
-// A move may have been asked for before the symbol existed.
-void MatchingEngine::Impl::NoteNewSymbol(std::uint32_t symbol) {
-  if (const std::uint32_t slot = moves_.Find(symbol); slot != 0) {
-    SymbolMove move = moves_[slot];
-    move.role = Role::OPEN;
-    moves_.Set(slot, move);
-  }
-}
-
-RejectReason MatchingEngine::Impl::MoveSymbol(std::span<const std::byte> command) {
+RejectReason MigrationCommands::MoveSymbol(std::span<const std::byte> command) {
   auto codec = Decode<sbe::MoveSymbol>(command);
   const std::string_view cluster = codec.getClusterAsStringView();
   const std::uint64_t number = codec.number();
@@ -64,194 +78,222 @@ RejectReason MatchingEngine::Impl::MoveSymbol(std::span<const std::byte> command
       step > Step::EXPORT_AHEAD || !IsClusterName(cluster)) {
     return RejectReason::INVALID_DEFINITION;
   }
-  if (symbols_[FindSymbol(codec.symbol())].is_contract) {
-    return RejectReason::INVALID_DEFINITION;  // its holdings cannot follow it
+  if (state_.symbols[state_.symbols.Find(codec.symbol())].is_contract) {
+    return RejectReason::INVALID_DEFINITION;  // positions cannot migrate
   }
-  const std::uint32_t slot = MoveOf(codec.symbol());
+  const std::uint32_t slot = SelectMigration(codec.symbol());
   if (slot == 0) {
     return RejectReason::EXCHANGE_FULL;
   }
-  SymbolMove move = moves_[slot];
-  const std::uint8_t before = move.role;
-  // A command for another move than the last one changes nothing. The next move begins with a higher
-  // number, and so does the refusal of a move of which this log has seen nothing.
-  const bool is_next = number > move.number;
-  const bool is_last = number == move.number;
+  SymbolMigration migration = state_.migrations[slot];
+  const std::uint8_t before = migration.role;
+  // A command for an older migration changes nothing. A higher number starts the next migration,
+  // or aborts one that this log has not seen yet.
+  const bool is_next = number > migration.number;
+  const bool is_last = number == migration.number;
   const bool is_leaving = is_last && before == Role::LEAVING;
-  RejectReason refused = RejectReason::NONE;
+  RejectReason rejection = RejectReason::NONE;
   if (step == Step::EXPORT_AHEAD && is_next && before == Role::OPEN) {
-    move.role = Role::LEAVING;
+    migration.role = Role::LEAVING;
   } else if (step == Step::EXPORT_SYMBOL && (is_leaving || (is_next && before == Role::OPEN))) {
-    Freeze(move);
+    Freeze(migration);
   } else if (step == Step::OPEN_IMPORTED && is_last && before == Role::COMING) {
-    refused = OpenImported(move, {codec.parts(), codec.hash()});
+    rejection = OpenImported(migration, codec.parts(), codec.hash());
   } else if (step == Step::IMPORT_BACK && is_last && before == Role::COMING) {
-    move.role = Role::AWAY;
-    move.parts = 0;
-    RemoveOrders(symbols_[symbol_], UINT32_MAX, false);
-    ShowDefinition(symbols_[symbol_]);
+    migration.role = Role::AWAY;
+    migration.parts = 0;
+    DropImportedParts(state_, events_, CurrentSymbol());
+    WriteDefinitionImage(reporter_, CurrentSymbol());
   } else if (step == Step::EXPORT_BACK && is_leaving) {
-    move.role = Role::OPEN;
+    migration.role = Role::OPEN;
   } else if (step == Step::EXPORT_BACK && is_last && before == Role::FROZEN) {
-    OpenAgain(move);
+    Reopen(migration);
   } else if (step == Step::EXPORT_DONE && is_last && before == Role::FROZEN) {
-    move.role = Role::AWAY;
-    move.parts -= kPartsBeforeOrders;
-    ShowDefinition(symbols_[symbol_]);
-  } else if (step == Step::EXPORT_DONE && is_last && before == Role::AWAY && move.parts != 0) {
-    move.parts -= RemoveOrders(symbols_[symbol_], kRemovedAtOnce, true);
+    migration.role = Role::AWAY;
+    migration.parts -= kPartsBeforeOrders;
+    WriteDefinitionImage(reporter_, CurrentSymbol());
+  } else if (step == Step::EXPORT_DONE && is_last && before == Role::AWAY && migration.parts != 0) {
+    migration.parts -= DropExportedParts(state_, events_, CurrentSymbol(), kMaxDroppedParts);
   }
-  const bool is_refused_early = is_next && ((step == Step::IMPORT_BACK && before == Role::AWAY) ||
+  const bool is_aborted_early = is_next && ((step == Step::IMPORT_BACK && before == Role::AWAY) ||
                                             (step == Step::EXPORT_BACK && before == Role::OPEN));
-  if (move.role != before || move.parts != moves_[slot].parts || is_refused_early) {
-    move.number = number;
-    move.SetCluster(cluster);
-    moves_.Set(slot, move);
+  if (migration.role != before || migration.parts != state_.migrations[slot].parts ||
+      is_aborted_early) {
+    migration.number = number;
+    migration.SetCluster(cluster);
+    state_.migrations.Set(slot, migration);
   }
-  events_.WriteMoveReport(SymbolSequence(), moves_[slot], refused);
+  ReportMigration(slot, rejection);
   return RejectReason::NONE;
 }
 
-void MatchingEngine::Impl::SetStatus(Symbol& symbol, std::uint8_t status) {
-  digest_ -= RulesDigest(symbol);
-  symbol.record.status = status;
-  symbol.SetBounds();
-  digest_ += RulesDigest(symbol);
-  has_auction_ = has_auction_ || symbol.IsCollecting();
+RejectReason MigrationCommands::ImportChunk(std::span<const std::byte> command) {
+  auto codec = Decode<sbe::ImportChunk>(command);
+  const std::span<const std::byte> part = PartOf(codec);
+  if (codec.symbol() == 0 || codec.number() == 0) {
+    return RejectReason::INVALID_DEFINITION;
+  }
+  const std::uint32_t slot = SelectMigration(codec.symbol());
+  if (slot == 0) {
+    return RejectReason::EXCHANGE_FULL;
+  }
+  SymbolMigration migration = state_.migrations[slot];
+  const bool is_definition = KindOfPart(part) == MigratedSymbol::kKind;
+  // The orders of the last migration must be gone before the next one starts.
+  const bool starts = is_definition && migration.role == Role::AWAY && migration.parts == 0 &&
+                      codec.number() > migration.number;
+  const bool continues = migration.role == Role::COMING && codec.number() == migration.number;
+  RejectReason rejection = RejectReason::NONE;
+  if (starts || (continues && is_definition)) {
+    rejection = importer_.ImportDefinition(PartAs<MigratedSymbol>(part), migration);
+    migration.role = Role::COMING;
+    migration.number = codec.number();
+    migration.copier = codec.copier();
+  } else if (continues) {
+    rejection = codec.copier() != migration.copier ? RejectReason::SYMBOL_MOVES
+                                                   : importer_.ImportPart(part);
+  }
+  if ((starts || continues) && rejection == RejectReason::NONE) {
+    ++migration.parts;
+    state_.migrations.Set(slot, migration);
+  }
+  ReportMigration(slot, rejection);
+  return RejectReason::NONE;
 }
 
-// Market data learns the symbol's definition and counters without a new event of the symbol.
-void MatchingEngine::Impl::ShowDefinition(const Symbol& symbol) {
-  events_.SetImage(true);
-  events_.WriteSymbolDefinition(symbol, assets_[symbol.record.base_asset].id,
-                                assets_[symbol.record.quote_asset].id);
-  events_.SetImage(false);
+RejectReason MigrationCommands::ImportAhead(std::span<const std::byte> command) {
+  auto codec = Decode<sbe::ImportAhead>(command);
+  const std::span<const std::byte> part = PartOf(codec);
+  const auto request = PartAs<MigratedRequest>(part);
+  const bool is_history = KindOfPart(part) == MigratedHistory::kKind;
+  const bool is_request = KindOfPart(part) == MigratedRequest::kKind &&
+                          (request.request_id_high | request.request_id_low) != 0;
+  if (codec.symbol() == 0 || (!is_history && !is_request)) {
+    return RejectReason::INVALID_DEFINITION;
+  }
+  const std::uint32_t slot = SelectMigration(codec.symbol());
+  if (slot == 0) {
+    return RejectReason::EXCHANGE_FULL;
+  }
+  RejectReason rejection = RejectReason::NONE;
+  SymbolMigration migration = state_.migrations[slot];
+  if (is_request) {
+    rejection = ImportRequest(deduplicator_, request);
+  } else if (migration.role != sbe::SymbolRole::COMING || codec.copier() != migration.copier) {
+    rejection = RejectReason::SYMBOL_MOVES;
+  } else {
+    events_.WriteHistoryPart(part);
+    ++migration.parts;
+    state_.migrations.Set(slot, migration);
+  }
+  ReportMigration(slot, rejection);
+  return RejectReason::NONE;
 }
 
-void MatchingEngine::Impl::Freeze(SymbolMove& move) {
-  Symbol& symbol = symbols_[symbol_];
-  move.role = Role::FROZEN;
-  move.status = symbol.record.status;
-  SetStatus(symbol, kClosed);
-  SidesLocked locked;
-  const Parts parts = PartsOf(symbol, move.status, locked);
-  move.parts = parts.count;
-  move.hash = parts.hash;
+// ---- the migration's record ----
+
+std::uint32_t MigrationCommands::SelectMigration(std::uint32_t symbol_id) {
+  current_.context.symbol_id = symbol_id;
+  current_.parties.symbol = state_.symbols.Find(symbol_id);
+  const std::uint32_t known = state_.migrations.Find(symbol_id);
+  if (known != 0 || state_.migrations.count() >= state_.Capacity(Pool::kSymbols)) {
+    return known;
+  }
+  return state_.migrations.Add(InitialMigration());
 }
 
-// Opens the symbol if its state is that of the source. Its orders lock their amounts from now on.
-RejectReason MatchingEngine::Impl::OpenImported(SymbolMove& move, const Parts& wanted) {
-  const Symbol& symbol = symbols_[symbol_];
-  SidesLocked locked;
-  if (PartsOf(symbol, move.status, locked) != wanted) {
+SymbolMigration MigrationCommands::InitialMigration() const {
+  SymbolMigration migration{};
+  migration.symbol = current_.context.symbol_id;
+  migration.role = current_.parties.symbol == 0 ? Role::AWAY : Role::OPEN;
+  return migration;
+}
+
+void MigrationCommands::ReportMigration(std::uint32_t slot, RejectReason reason) const {
+  events_.WriteMigrationReport(reporter_.SymbolSequence(), state_.migrations[slot], reason);
+}
+
+// ---- closing and opening ----
+
+void MigrationCommands::Freeze(SymbolMigration& migration) {
+  Symbol& symbol = CurrentSymbol();
+  migration.role = Role::FROZEN;
+  migration.status = symbol.record.status;
+  state_.symbols.SetStatus(symbol, sbe::TradingStatus::CLOSED);
+  const PartTotals totals = exporter_.SumParts(symbol, migration.status);
+  migration.parts = totals.count;
+  migration.hash = totals.hash;
+}
+
+RejectReason MigrationCommands::OpenImported(SymbolMigration& migration, std::uint32_t parts,
+                                             std::uint64_t hash) {
+  const Symbol& symbol = CurrentSymbol();
+  const PartTotals totals = exporter_.SumParts(symbol, migration.status);
+  if (totals.count != parts || totals.hash != hash) {
     return RejectReason::NONE;
   }
   for (const std::uint8_t side : {kBuy, kSell}) {
-    if (locked.of[side & 1U] >
-        limits::kMaxAmount - ledger_.Totals(symbol.LockedAsset(side)).net_deposits) {
+    if (totals.locked[side & 1U] >
+        limits::kMaxAmount - state_.ledger.Totals(symbol.LockedAsset(side)).net_deposits) {
       return RejectReason::INVALID_AMOUNT;
     }
   }
-  VisitQueues(symbol, [&](std::uint32_t slot, std::uint64_t /*highest*/) {
-    AddLock(symbol, slot, 1);
+  ForEachOpenInterleaved(state_.orders, symbol, [&](OrderSlot slot, std::uint64_t /*highest*/) {
+    HandOverLock(state_, symbol, slot, 1);
     return true;
   });
-  OpenAgain(move);
+  Reopen(migration);
   return RejectReason::NONE;
 }
 
-// The lock of an order comes to this cluster (sign 1) or leaves it (-1).
-void MatchingEngine::Impl::AddLock(const Symbol& symbol, std::uint32_t slot, int sign) {
-  const Order& order = book_.orders[slot];
-  const std::uint32_t asset = symbol.LockedAsset(order.side);
-  const std::int64_t locked = sign * HeldBy(symbol, slot);
-  ledger_.AddLocked(order.account, asset, locked);
-  ledger_.AddDeposit(asset, locked);
+void MigrationCommands::Reopen(SymbolMigration& migration) {
+  Symbol& symbol = CurrentSymbol();
+  migration.role = Role::OPEN;
+  migration.parts = 0;
+  state_.symbols.SetStatus(symbol, migration.status);
+  WriteDefinitionImage(reporter_, symbol);
 }
 
-void MatchingEngine::Impl::OpenAgain(SymbolMove& move) {
-  Symbol& symbol = symbols_[symbol_];
-  move.role = Role::OPEN;
-  move.parts = 0;
-  SetStatus(symbol, move.status);
-  ShowDefinition(symbol);
-}
+// ---- queries ----
 
-// Takes up to about `most` parts out of this cluster, with the orders' locks if they have any. Returns how
-// many they were.
-std::uint32_t MatchingEngine::Impl::RemoveOrders(Symbol& symbol, std::uint32_t most,
-                                                 bool are_locked) {
-  std::uint32_t removed = 0;
-  const auto next = [&] {
-    for (const std::uint8_t side : {kBuy, kSell}) {
-      if (symbol.Side(side).best.slot != 0) {
-        return book_.Level(symbol.Side(side).best.slot).first;
-      }
-    }
-    return symbol.FirstWaiting();
-  };
-  for (std::uint32_t slot = next(); slot != 0 && removed < most; slot = next()) {
-    if (are_locked) {
-      AddLock(symbol, slot, -1);
-    }
-    removed += RemoveQuietly(symbol, slot);
+QuerySummary MigrationCommands::QuerySymbolParts(QueryKind kind, std::uint64_t after,
+                                                 std::uint32_t max_rows) const {
+  const std::uint32_t slot = state_.migrations.Find(current_.context.symbol_id);
+  const SymbolMigration migration = slot == 0 ? InitialMigration() : state_.migrations[slot];
+  events_.WriteMigrationReport(reporter_.SymbolSequence(), migration, RejectReason::NONE);
+  QuerySummary summary;
+  if (after != UINT64_MAX) {
+    summary = exporter_.WriteParts(kind, CurrentSymbol(), migration, after, max_rows);
   }
-  if (removed < most && symbol.auction != AuctionTimes{}) {
-    SetAuction(symbol, {});
-    ++removed;
-  }
-  return removed;
+  ++summary.rows;  // the MoveReport
+  return summary;
 }
 
-// What an account has locked here for orders that another cluster has already taken over.
-std::int64_t MatchingEngine::Impl::LockedForOthers(std::uint32_t account,
-                                                   std::uint32_t asset) const {
+QuerySummary MigrationCommands::QuerySymbolRequests(std::int64_t since, std::uint64_t after,
+                                                    std::uint32_t max_rows) const {
+  return ExportRequests(deduplicator_, state_.clock.second,
+                        {.since = since, .after = after, .max_rows = max_rows}, events_);
+}
+
+std::int64_t MigrationCommands::LockedForOthers(AccountSlot account, std::uint32_t asset) const {
+  const OrderTable& orders = state_.orders;
   std::int64_t locked = 0;
-  for (std::uint32_t at = 1; at <= moves_.count(); ++at) {
-    const SymbolMove& move = moves_[at];
-    const std::uint32_t slot =
-        move.role == Role::AWAY && move.parts != 0 ? FindSymbol(move.symbol) : 0;
-    const std::uint32_t pair = slot == 0 ? 0 : FindAccountSymbol(account, slot);
-    for (std::uint32_t order = pair == 0 ? 0 : account_symbols_[pair].oldest; order != 0;
-         order = book_.orders[order].newer) {
-      locked += symbols_[slot].LockedAsset(book_.orders[order].side) == asset
-                    ? HeldBy(symbols_[slot], order)
-                    : 0;
+  for (std::uint32_t at = 1; at <= state_.migrations.count(); ++at) {
+    const SymbolMigration& migration = state_.migrations[at];
+    const SymbolSlot slot = migration.role == Role::AWAY && migration.parts != 0
+                                ? state_.symbols.Find(migration.symbol)
+                                : kNoSymbol;
+    if (slot == 0) {
+      continue;
     }
+    const Symbol& symbol = state_.symbols[slot];
+    ForEachOfPair(orders, orders.pairs.Find(account, slot), [&](OrderSlot order) {
+      if (symbol.LockedAsset(orders[order].side) == asset) {
+        locked += AttributedLock(orders, symbol, order);
+      }
+    });
   }
   return locked;
-}
-
-// Removes an order that goes on elsewhere: its owner gets no report.
-std::uint32_t MatchingEngine::Impl::RemoveQuietly(Symbol& symbol, std::uint32_t slot) {
-  const Order& order = book_.orders[slot];
-  digest_ -= OrderDigest(order);
-  const std::uint32_t parts = HasRest(slot) ? 2 : 1;
-  const std::int64_t old_lots = ShowAll(slot);
-  if (order.stage == Stage::kBook) {
-    book_.Remove(symbol, slot);
-    events_.SetImage(true);
-    events_.WriteBookUpdate(symbol, sbe::BookAction::REMOVE, order.id, order.side,
-                            order.price_ticks, 0, order.price_ticks, old_lots);
-    events_.SetImage(false);
-  } else {
-    StopWaiting(symbol, slot);
-  }
-  const std::uint32_t list = ListOf(slot);
-  if (list != 0 && lists_[list].LastLeg() == slot) {
-    NoteListLock(list, 0, lists_[list].shares);
-  }
-  if (order.is_extended) {
-    RemoveTerms(slot);
-  }
-  RemoveOrder(slot);
-  if (list == 0 || lists_[list].FirstOpen() != 0) {
-    return parts;
-  }
-  digest_ -= ListDigest(lists_[list]);
-  --open_counts_[lists_[list].account_symbol].lists;
-  lists_.Remove(list);
-  return parts + 1;
 }
 
 }  // namespace lockstep

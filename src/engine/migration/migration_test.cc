@@ -1,5 +1,5 @@
-// Moves of symbols between two engines, step by step. testing/simulation tests them under load and
-// with faults.
+// Migrations of symbols between two engines, step by step. testing/simulation tests them under load
+// and with faults.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -91,11 +91,11 @@ class Cluster {
     command.resize(kMessageHeaderBytes + codec.encodedLength());
     std::vector<std::byte> buffer(2048);
     EntryBuilder builder(buffer.data(), buffer.size());
-    ++position_;
-    builder.Begin(1, 1, static_cast<std::uint64_t>(position_));
+    ++log_position_;
+    builder.Begin(1, 1, static_cast<std::uint64_t>(log_position_));
     ASSERT_TRUE(builder.Add(command));
     sink_.events.clear();
-    engine_.Apply(position_, position_ * 1'000, builder.Finish());
+    engine_.Apply(log_position_, log_position_ * 1'000, builder.Finish());
     const Status audit = engine_.Audit();
     ASSERT_TRUE(audit.ok()) << audit.message();
   }
@@ -133,7 +133,7 @@ class Cluster {
     });
   }
 
-  // A sale that waits for its trigger.
+  // A conditional sell order.
   void StopOrder(std::uint64_t account, Id id, sbe::OrderType::Value type, std::int64_t trigger,
                  std::int64_t price) {
     Send<sbe::NewOrder>([&](auto& c) {
@@ -145,16 +145,16 @@ class Cluster {
     ASSERT_EQ(Rejected(), Reason::NONE);
   }
 
-  // A sale of which the book shows three lots at a time.
+  // A sell order that shows three lots at a time.
   void Iceberg(std::uint64_t account, Id id, std::int64_t price, std::int64_t quantity) {
     Send<sbe::NewOrder>([&](auto& c) {
       c.header().account(account).requestIdHigh(id.high).requestIdLow(id.low);
       c.symbol(kSymbol).side(sbe::Side::SELL).orderType(sbe::OrderType::LIMIT);
       c.timeInForce(sbe::TimeInForce::GTC).price(price).quantity(quantity);
       c.putClientOrderId("", 0);
-      OrderAttributes terms{};
-      terms.display_quantity = 3;
-      c.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
+      OrderAttributes attributes{};
+      attributes.display_quantity = 3;
+      c.putTerms(reinterpret_cast<const char*>(&attributes), attributes.BytesInCommand());
     });
     ASSERT_EQ(Rejected(), Reason::NONE);
   }
@@ -163,8 +163,8 @@ class Cluster {
     ASSERT_EQ(Rejected(), Reason::NONE);
   }
 
-  // Ten lots are sold at 110, or below 90. `entry`: they have to be bought at 95 before that.
-  void ProtectedSale(std::uint64_t account, Id id, std::string_view name, bool entry) {
+  // An OCO pair that sells ten lots at 110 or below 90. With `entry`, a buy at 95 must fill first.
+  void Bracket(std::uint64_t account, Id id, std::string_view name, bool entry) {
     Send<sbe::PlaceOrderList>([&](auto& c) {
       const auto fill = [](sbe::ListedOrder& order, sbe::OrderType::Value type) -> auto& {
         return order.side(sbe::Side::SELL)
@@ -185,21 +185,21 @@ class Cluster {
     ASSERT_EQ(Rejected(), Reason::NONE);
   }
 
-  Report Move(Step::Value step, std::uint64_t number, const Report& frozen = {}) {
+  Report Migrate(Step::Value step, std::uint64_t number, const Report& frozen = {}) {
     Send<sbe::MoveSymbol>([&](auto& c) {
       c.number(number).symbol(kSymbol).step(step).parts(frozen.parts).hash(frozen.hash);
       c.putCluster("other", 5);
     });
-    return Answer();
+    return ReadReport();
   }
   Report Import(std::uint64_t number, const std::vector<char>& part, std::uint32_t copier = 0) {
     Send<sbe::ImportChunk>(
         [&](auto& c) { c.number(number).symbol(kSymbol).copier(copier).putPart(part.data()); });
-    return Answer();
+    return ReadReport();
   }
-  Report Remember(const std::vector<char>& part) {
+  Report ImportRequest(const std::vector<char>& part) {
     Send<sbe::ImportAhead>([&](auto& c) { c.symbol(kSymbol).putPart(part.data()); });
-    return Answer();
+    return ReadReport();
   }
 
   // All rows of a query, read in small pages.
@@ -235,7 +235,7 @@ class Cluster {
   }
 
  private:
-  Report Answer() {
+  Report ReadReport() {
     auto report = sink_.First<sbe::MoveReport>();
     EXPECT_TRUE(report.has_value()) << Rejected();
     return report ? Report{.role = report->role(),
@@ -248,13 +248,13 @@ class Cluster {
 
   MemorySink sink_;
   MatchingEngine engine_;
-  std::int64_t position_ = 0;
+  std::int64_t log_position_ = 0;
   std::uint64_t deposit_ = 0;
 };
 
-class MigrationsTest : public testing::Test {
+class MigrationTest : public testing::Test {
  protected:
-  MigrationsTest() {
+  MigrationTest() {
     a_.OpenMarket();
     for (const std::uint64_t account : {1U, 2U, 3U}) {
       a_.AddTrader(account);
@@ -271,33 +271,33 @@ class MigrationsTest : public testing::Test {
       }
     }
     for (const std::vector<char>& request : from.Read(QueryKind::kSymbolRequests)) {
-      ASSERT_EQ(to.Remember(request).reason, Reason::NONE);
+      ASSERT_EQ(to.ImportRequest(request).reason, Reason::NONE);
     }
   }
-  static void MoveAll(Cluster& from, Cluster& to, std::uint64_t number) {
-    const Report frozen = from.Move(Step::EXPORT_SYMBOL, number);
+  static void MigrateAll(Cluster& from, Cluster& to, std::uint64_t number) {
+    const Report frozen = from.Migrate(Step::EXPORT_SYMBOL, number);
     ASSERT_EQ(frozen.role, Role::FROZEN);
     Copy(from, to, number);
-    ASSERT_EQ(to.Move(Step::OPEN_IMPORTED, number, frozen).role, Role::OPEN);
-    ASSERT_EQ(from.Move(Step::EXPORT_DONE, number).parts, frozen.parts - 2);
-    ASSERT_EQ(from.Move(Step::EXPORT_DONE, number).parts, 0U);  // the orders are removed
+    ASSERT_EQ(to.Migrate(Step::OPEN_IMPORTED, number, frozen).role, Role::OPEN);
+    ASSERT_EQ(from.Migrate(Step::EXPORT_DONE, number).parts, frozen.parts - 2);
+    ASSERT_EQ(from.Migrate(Step::EXPORT_DONE, number).parts, 0U);  // the orders are removed
   }
 
   Cluster a_;
   Cluster b_;
 };
 
-TEST_F(MigrationsTest, OrdersKeepIdsLocksAndTheirPlaceInTheQueue) {
+TEST_F(MigrationTest, OrdersKeepIdsLocksAndTheirPlaceInTheQueue) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10, "first");
   a_.Order(2, {1, 2}, sbe::Side::SELL, 100, 10, "second");
   a_.Order(1, {1, 3}, sbe::Side::SELL, 99, 10);
   a_.Order(2, {1, 4}, sbe::Side::BUY, 90, 10);
-  // It loses its place: now the second order is the first at its price.
+  // Order 1 loses its priority, so order 2 is now first at that price.
   a_.Send<sbe::ReplaceOrder>([](auto& c) {
     c.header().account(1).requestIdHigh(1).requestIdLow(5);
     c.symbol(kSymbol).orderId(1).newQuantity(11).putOrigClientOrderId("", 0);
   });
-  MoveAll(a_, b_, 1);
+  MigrateAll(a_, b_, 1);
 
   b_.AddTrader(3);
   b_.Order(3, {1, 6}, sbe::Side::BUY, 100, 15);
@@ -310,7 +310,7 @@ TEST_F(MigrationsTest, OrdersKeepIdsLocksAndTheirPlaceInTheQueue) {
   EXPECT_EQ(makers, (std::vector<std::uint64_t>{3, 2}));
   EXPECT_EQ(b_.sink().First<sbe::ExecutionReport>()->orderId(), 5U);
 
-  // The names of orders are known, and an owner's orders are sorted by id.
+  // The client order ids have migrated, and an owner's orders are sorted by id.
   b_.Order(1, {1, 7}, sbe::Side::SELL, 120, 1, "first");
   EXPECT_EQ(b_.Rejected(), Reason::DUPLICATE_CLIENT_ORDER_ID);
   b_.Send<sbe::CancelAll>([](auto& c) {
@@ -320,82 +320,82 @@ TEST_F(MigrationsTest, OrdersKeepIdsLocksAndTheirPlaceInTheQueue) {
   EXPECT_EQ(b_.sink().First<sbe::ExecutionReport>()->orderId(), 1U);
 }
 
-TEST_F(MigrationsTest, ARepeatedRequestGetsItsFirstResultOnTheNewCluster) {
+TEST_F(MigrationTest, ARepeatedRequestGetsItsFirstResultOnTheNewCluster) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
-  a_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);  // a counted one
+  a_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);  // a sequenced request
   a_.Order(1, {2, 2, 1}, sbe::Side::SELL, 0, 10);    // rejected
-  MoveAll(a_, b_, 1);
+  MigrateAll(a_, b_, 1);
   for (const Cluster::Id id : {Cluster::Id{1, 1}, {2, 1, 1}, {2, 2, 1}}) {
     b_.Order(1, id, sbe::Side::SELL, 100, 10);
     EXPECT_TRUE(b_.sink().First<sbe::RequestReplayed>()) << id.high << ":" << id.low;
   }
 }
 
-TEST_F(MigrationsTest, ARefusalBecauseOfTheMoveIsNotRemembered) {
-  a_.Move(Step::EXPORT_SYMBOL, 1);
+TEST_F(MigrationTest, ARejectBecauseOfTheMigrationIsNotRemembered) {
+  a_.Migrate(Step::EXPORT_SYMBOL, 1);
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   EXPECT_EQ(a_.Rejected(), Reason::SYMBOL_MOVES);
-  EXPECT_EQ(b_.Move(Step::IMPORT_BACK, 1).role, Role::AWAY);
-  EXPECT_EQ(a_.Move(Step::EXPORT_BACK, 1).role, Role::OPEN);
+  EXPECT_EQ(b_.Migrate(Step::IMPORT_BACK, 1).role, Role::AWAY);
+  EXPECT_EQ(a_.Migrate(Step::EXPORT_BACK, 1).role, Role::OPEN);
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   EXPECT_EQ(a_.Rejected(), Reason::NONE);
 
-  // Refused here, executed there: the result of the other cluster counts when the symbol returns.
-  a_.Move(Step::EXPORT_SYMBOL, 2);
+  // Rejected here, executed there: the other cluster's result wins when the symbol returns.
+  a_.Migrate(Step::EXPORT_SYMBOL, 2);
   a_.Order(1, {1, 2}, sbe::Side::SELL, 100, 10);
   a_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);
-  const Report frozen = a_.Move(Step::EXPORT_SYMBOL, 2);
+  const Report frozen = a_.Migrate(Step::EXPORT_SYMBOL, 2);
   Copy(a_, b_, 2);
-  ASSERT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, frozen).role, Role::OPEN);
-  ASSERT_EQ(a_.Move(Step::EXPORT_DONE, 2).role, Role::AWAY);
-  ASSERT_EQ(a_.Move(Step::EXPORT_DONE, 2).parts, 0U);
+  ASSERT_EQ(b_.Migrate(Step::OPEN_IMPORTED, 2, frozen).role, Role::OPEN);
+  ASSERT_EQ(a_.Migrate(Step::EXPORT_DONE, 2).role, Role::AWAY);
+  ASSERT_EQ(a_.Migrate(Step::EXPORT_DONE, 2).parts, 0U);
   b_.Send<sbe::Deposit>(
       [](auto& c) { c.targetAccount(1).amount(1'000'000'000'000).source(1).number(100).asset(1); });
   b_.Order(1, {1, 2}, sbe::Side::SELL, 100, 10);
   EXPECT_EQ(b_.Rejected(), Reason::NONE);
   b_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);
   EXPECT_EQ(b_.Rejected(), Reason::NONE);
-  MoveAll(b_, a_, 3);
+  MigrateAll(b_, a_, 3);
   a_.Order(1, {1, 2}, sbe::Side::SELL, 100, 10);
   EXPECT_TRUE(a_.sink().First<sbe::RequestReplayed>());
   a_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);
   EXPECT_TRUE(a_.sink().First<sbe::RequestReplayed>());
 }
 
-TEST_F(MigrationsTest, OnlyOneClusterHasTheSymbolWhateverComesLate) {
+TEST_F(MigrationTest, OnlyOneClusterHasTheSymbolWhateverArrivesLate) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
-  const Report frozen = a_.Move(Step::EXPORT_SYMBOL, 1);
+  const Report frozen = a_.Migrate(Step::EXPORT_SYMBOL, 1);
   const auto parts = a_.Read(QueryKind::kSymbolParts);
   ASSERT_EQ(parts.size(), 3U);
   EXPECT_EQ(frozen.parts, 3U);
 
-  // Called off before the target has seen anything: late parts are ignored.
-  EXPECT_EQ(b_.Move(Step::IMPORT_BACK, 1).number, 1U);
+  // Aborted before the target has seen anything: late parts are ignored.
+  EXPECT_EQ(b_.Migrate(Step::IMPORT_BACK, 1).number, 1U);
   EXPECT_EQ(b_.Import(1, parts[0]).role, Role::AWAY);
-  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 1, frozen).role, Role::AWAY);
-  EXPECT_EQ(a_.Move(Step::EXPORT_BACK, 1).role, Role::OPEN);
-  EXPECT_EQ(a_.Move(Step::EXPORT_SYMBOL, 1).role, Role::OPEN);
+  EXPECT_EQ(b_.Migrate(Step::OPEN_IMPORTED, 1, frozen).role, Role::AWAY);
+  EXPECT_EQ(a_.Migrate(Step::EXPORT_BACK, 1).role, Role::OPEN);
+  EXPECT_EQ(a_.Migrate(Step::EXPORT_SYMBOL, 1).role, Role::OPEN);
 
   // All parts are needed.
-  const Report again = a_.Move(Step::EXPORT_SYMBOL, 2);
+  const Report again = a_.Migrate(Step::EXPORT_SYMBOL, 2);
   EXPECT_EQ(b_.Import(2, parts[2]).role, Role::AWAY);
   EXPECT_EQ(b_.Import(2, parts[0]).role, Role::COMING);
   EXPECT_EQ(b_.Import(2, parts[1]).reason, Reason::NONE);
-  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, again).role, Role::COMING);
+  EXPECT_EQ(b_.Migrate(Step::OPEN_IMPORTED, 2, again).role, Role::COMING);
   EXPECT_EQ(b_.Import(2, parts[2]).reason, Reason::NONE);
-  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 1, again).role, Role::COMING);
-  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, again).role, Role::OPEN);
+  EXPECT_EQ(b_.Migrate(Step::OPEN_IMPORTED, 1, again).role, Role::COMING);
+  EXPECT_EQ(b_.Migrate(Step::OPEN_IMPORTED, 2, again).role, Role::OPEN);
 
-  // Once it is open, it is too late.
-  EXPECT_EQ(b_.Move(Step::IMPORT_BACK, 2).role, Role::OPEN);
-  EXPECT_EQ(a_.Move(Step::EXPORT_DONE, 2).role, Role::AWAY);
-  EXPECT_EQ(a_.Move(Step::EXPORT_BACK, 2).role, Role::AWAY);
+  // Once the target has opened the symbol, an abort is too late.
+  EXPECT_EQ(b_.Migrate(Step::IMPORT_BACK, 2).role, Role::OPEN);
+  EXPECT_EQ(a_.Migrate(Step::EXPORT_DONE, 2).role, Role::AWAY);
+  EXPECT_EQ(a_.Migrate(Step::EXPORT_BACK, 2).role, Role::AWAY);
   a_.Order(1, {1, 2}, sbe::Side::SELL, 100, 10);
   EXPECT_EQ(a_.Rejected(), Reason::SYMBOL_MOVES);
 }
 
 // The source trades while its orders are copied, so the target learns of changes in any order.
-TEST_F(MigrationsTest, OrdersComeBeforeTheSymbolIsFrozen) {
+TEST_F(MigrationTest, OrdersAreCopiedBeforeTheSymbolIsFrozen) {
   const auto replace = [&](std::uint64_t request, std::uint64_t order, std::int64_t quantity) {
     a_.Send<sbe::ReplaceOrder>([&](auto& c) {
       c.header().account(1 + (order + 1) % 2).requestIdHigh(2).requestIdLow(request);
@@ -407,26 +407,26 @@ TEST_F(MigrationsTest, OrdersComeBeforeTheSymbolIsFrozen) {
     a_.Order(1 + (i + 1) % 2, {1, i}, i <= 6 ? sbe::Side::SELL : sbe::Side::BUY, i <= 6 ? 100 : 90,
              10, i % 3 == 0 ? "name" + std::to_string(i) : "");
   }
-  a_.Move(Step::EXPORT_SYMBOL, 1);
+  a_.Migrate(Step::EXPORT_SYMBOL, 1);
   const auto early = a_.Read(QueryKind::kSymbolParts);
-  a_.Move(Step::EXPORT_BACK, 1);
-  ASSERT_EQ(a_.Move(Step::EXPORT_AHEAD, 2).role, Role::LEAVING);
+  a_.Migrate(Step::EXPORT_BACK, 1);
+  ASSERT_EQ(a_.Migrate(Step::EXPORT_AHEAD, 2).role, Role::LEAVING);
   for (const std::vector<char>& part : early) {
     ASSERT_EQ(b_.Import(2, part).reason, Reason::NONE);
   }
 
-  a_.Order(3, {1, 20}, sbe::Side::BUY, 100, 15);  // fills 1, and a half of 2
+  a_.Order(3, {1, 20}, sbe::Side::BUY, 100, 15);  // fills order 1 and half of order 2
   ASSERT_EQ(a_.Rejected(), Reason::NONE);
   replace(1, 3, 11);  // behind all others
-  replace(2, 4, 5);   // keeps its place
+  replace(2, 4, 5);   // keeps its priority
   replace(3, 8, 20);
   a_.Order(1, {1, 21}, sbe::Side::SELL, 100, 10, "new");
   a_.Order(2, {1, 22}, sbe::Side::BUY, 89, 10);
 
-  const Report frozen = a_.Move(Step::EXPORT_SYMBOL, 2);
+  const Report frozen = a_.Migrate(Step::EXPORT_SYMBOL, 2);
   ASSERT_EQ(frozen.role, Role::FROZEN);
   auto late = a_.Read(QueryKind::kSymbolParts);
-  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, frozen).role, Role::COMING);
+  EXPECT_EQ(b_.Migrate(Step::OPEN_IMPORTED, 2, frozen).role, Role::COMING);
   MigratedOrder ended = PartAs<MigratedOrder>(std::as_bytes(std::span(early[8])));
   ASSERT_EQ(ended.id, 1U);
   ended.leaves_lots = 0;
@@ -435,20 +435,20 @@ TEST_F(MigrationsTest, OrdersComeBeforeTheSymbolIsFrozen) {
   for (std::size_t i = late.size(); i-- != 0;) {
     ASSERT_EQ(b_.Import(2, late[i]).reason, Reason::NONE);
   }
-  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, frozen).role, Role::COMING);
+  EXPECT_EQ(b_.Migrate(Step::OPEN_IMPORTED, 2, frozen).role, Role::COMING);
   for (const std::vector<char>& part : a_.Read(QueryKind::kSymbolRest)) {
     ASSERT_EQ(b_.Import(2, part).reason, Reason::NONE);
   }
-  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, frozen).role, Role::OPEN);
-  EXPECT_EQ(a_.Move(Step::EXPORT_DONE, 2).role, Role::AWAY);
-  EXPECT_EQ(b_.Move(Step::EXPORT_AHEAD, 3).role, Role::LEAVING);
-  EXPECT_EQ(a_.Import(3, early[0]).role, Role::AWAY);  // the last move must be over
-  EXPECT_EQ(b_.Move(Step::EXPORT_BACK, 3).role, Role::OPEN);
-  EXPECT_EQ(a_.Move(Step::EXPORT_DONE, 2).parts, 0U);
-  MoveAll(b_, a_, 4);
+  EXPECT_EQ(b_.Migrate(Step::OPEN_IMPORTED, 2, frozen).role, Role::OPEN);
+  EXPECT_EQ(a_.Migrate(Step::EXPORT_DONE, 2).role, Role::AWAY);
+  EXPECT_EQ(b_.Migrate(Step::EXPORT_AHEAD, 3).role, Role::LEAVING);
+  EXPECT_EQ(a_.Import(3, early[0]).role, Role::AWAY);  // the last migration is unfinished
+  EXPECT_EQ(b_.Migrate(Step::EXPORT_BACK, 3).role, Role::OPEN);
+  EXPECT_EQ(a_.Migrate(Step::EXPORT_DONE, 2).parts, 0U);
+  MigrateAll(b_, a_, 4);
 }
 
-TEST_F(MigrationsTest, OrdersWithATriggerGoAlong) {
+TEST_F(MigrationTest, ConditionalOrdersMigrate) {
   constexpr std::uint64_t kInEntry = 64;
   constexpr std::uint64_t kLeft = 6;
   const auto trade = [](Cluster& cluster, std::uint64_t request, std::int64_t price) {
@@ -462,8 +462,8 @@ TEST_F(MigrationsTest, OrdersWithATriggerGoAlong) {
   }
   a_.StopOrder(1, {3, 1}, sbe::OrderType::TAKE_PROFIT, 110, 0);
   a_.StopOrder(2, {3, 2}, sbe::OrderType::STOP_LOSS, 80, 0);
-  trade(a_, 10, 95);   // reaches all that wait at 95, of which 64 come into the book
-  MoveAll(a_, b_, 1);  // 64 more come before the symbol is frozen
+  trade(a_, 10, 95);      // triggers all stops at 95, of which 64 enter the book
+  MigrateAll(a_, b_, 1);  // 64 more enter before the symbol is frozen
 
   const auto started = [&] {
     return std::ranges::count_if(b_.sink().events, [](std::vector<std::byte>& event) {
@@ -481,7 +481,7 @@ TEST_F(MigrationsTest, OrdersWithATriggerGoAlong) {
   EXPECT_EQ(started(), 0);
   trade(b_, 21, 110);
   EXPECT_EQ(started(), 1);
-  MoveAll(b_, a_, 2);  // one still waits
+  MigrateAll(b_, a_, 2);  // one stop is still untriggered
   a_.Send<sbe::CancelAll>([](auto& c) {
     c.header().account(2).requestIdHigh(1).requestIdLow(30);
     c.symbol(kSymbol);
@@ -489,7 +489,7 @@ TEST_F(MigrationsTest, OrdersWithATriggerGoAlong) {
   EXPECT_EQ(a_.sink().First<sbe::ExecutionReport>()->execType(), sbe::ExecType::CANCELED);
 }
 
-TEST_F(MigrationsTest, ListsGoAlong) {
+TEST_F(MigrationTest, OrderListsMigrate) {
   using Status = sbe::OrderStatus::Value;
   const auto reported = [](Cluster& cluster, std::uint64_t order) {
     Status last = Status::NULL_VALUE;
@@ -503,10 +503,10 @@ TEST_F(MigrationsTest, ListsGoAlong) {
   };
   a_.Order(3, {1, 1}, sbe::Side::SELL, 100, 1);
   a_.Order(2, {1, 2}, sbe::Side::BUY, 100, 1);
-  a_.ProtectedSale(1, {1, 3}, "pair", false);  // orders 3 and 4
-  a_.ProtectedSale(1, {1, 4}, "entry", true);  // 5, 6 and 7
+  a_.Bracket(1, {1, 3}, "pair", false);  // orders 3 and 4
+  a_.Bracket(1, {1, 4}, "entry", true);  // 5, 6 and 7
   a_.Order(2, {1, 5}, sbe::Side::SELL, 95, 4);
-  MoveAll(a_, b_, 1);
+  MigrateAll(a_, b_, 1);
   b_.AddTrader(1);  // the fee was taken from what the entry has bought
   b_.AddTrader(2);
 
@@ -516,7 +516,7 @@ TEST_F(MigrationsTest, ListsGoAlong) {
   b_.Order(2, {1, 7}, sbe::Side::BUY, 110, 3);
   EXPECT_EQ(reported(b_, 4), sbe::OrderStatus::PARTIALLY_FILLED);
   EXPECT_EQ(reported(b_, 3), sbe::OrderStatus::EXPIRED);
-  MoveAll(b_, a_, 2);
+  MigrateAll(b_, a_, 2);
 
   a_.Send<sbe::CancelOrderList>([](auto& c) {
     c.header().account(1).requestIdHigh(1).requestIdLow(8);
@@ -528,7 +528,7 @@ TEST_F(MigrationsTest, ListsGoAlong) {
   EXPECT_EQ(reported(a_, 4), sbe::OrderStatus::FILLED);
 }
 
-TEST_F(MigrationsTest, IcebergsAndAnAuctionGoAlong) {
+TEST_F(MigrationTest, IcebergsAndAnAuctionMigrate) {
   struct Traded {
     std::int64_t price;
     std::int64_t quantity;
@@ -547,9 +547,9 @@ TEST_F(MigrationsTest, IcebergsAndAnAuctionGoAlong) {
   };
   a_.Iceberg(1, {1, 1}, 100, 10);
   a_.Order(3, {1, 2}, sbe::Side::SELL, 100, 2);
-  a_.Order(2, {1, 3}, sbe::Side::BUY, 100, 4);  // the iceberg's next part is behind the other order
+  a_.Order(2, {1, 3}, sbe::Side::BUY, 100, 4);  // the iceberg's next slice queues behind order 2
   EXPECT_EQ(trades(a_), (std::vector<Traded>{{100, 3, 1}, {100, 1, 2}}));
-  MoveAll(a_, b_, 1);
+  MigrateAll(a_, b_, 1);
   b_.AddTrader(2);
   b_.AddTrader(3);
   b_.Order(2, {1, 4}, sbe::Side::BUY, 100, 3);
@@ -558,16 +558,16 @@ TEST_F(MigrationsTest, IcebergsAndAnAuctionGoAlong) {
   b_.SetStatus(sbe::TradingStatus::AUCTION);
   b_.Order(2, {1, 5}, sbe::Side::BUY, 102, 4);  // order 5
   EXPECT_TRUE(trades(b_).empty());
-  MoveAll(b_, a_, 2);
+  MigrateAll(b_, a_, 2);
   a_.Order(2, {1, 6}, sbe::Side::BUY, 101, 1);
   EXPECT_EQ(a_.Rejected(), Reason::NONE);
   EXPECT_TRUE(trades(a_).empty());
   a_.SetStatus(sbe::TradingStatus::TRADING);
-  // Five lots are for sale, one of them in sight. Both buyers get theirs.
+  // Five lots are offered, one of them visible. Both buy orders fill.
   EXPECT_EQ(trades(a_), (std::vector<Traded>{{100, 1, 1}, {100, 3, 1}, {100, 1, 1}}));
 }
 
-TEST_F(MigrationsTest, LimitsOfAccountsGoAlong) {
+TEST_F(MigrationTest, PerAccountLimitsMigrate) {
   for (Cluster* const cluster : {&a_, &b_}) {
     cluster->Send<sbe::ActivateRules>(
         [](auto& c) { c.rules(kRulesOfLimits).knownByAll(kRulesOfLimits); });
@@ -582,7 +582,7 @@ TEST_F(MigrationsTest, LimitsOfAccountsGoAlong) {
                   .reserved = 0});
   });
   a_.Order(2, {1, 1}, sbe::Side::BUY, 100, 6);
-  MoveAll(a_, b_, 1);
+  MigrateAll(a_, b_, 1);
   b_.AddTrader(2);
   b_.Order(2, {1, 2}, sbe::Side::BUY, 100, 5);
   EXPECT_EQ(b_.Rejected(), Reason::POSITION_TOO_LARGE);
@@ -590,7 +590,7 @@ TEST_F(MigrationsTest, LimitsOfAccountsGoAlong) {
   EXPECT_EQ(b_.Rejected(), Reason::NONE);
 }
 
-TEST_F(MigrationsTest, PeggedOrdersAndMarketLegsGoAlong) {
+TEST_F(MigrationTest, PeggedOrdersAndMarketLegsMigrate) {
   for (Cluster* const cluster : {&a_, &b_}) {
     cluster->Send<sbe::ActivateRules>(
         [](auto& c) { c.rules(kRulesOfPegs).knownByAll(kRulesOfPegs); });
@@ -612,10 +612,10 @@ TEST_F(MigrationsTest, PeggedOrdersAndMarketLegsGoAlong) {
     c.header().account(1).requestIdHigh(1).requestIdLow(4);
     c.symbol(kSymbol).side(sbe::Side::SELL).orderType(sbe::OrderType::STOP_LOSS_LIMIT);
     c.timeInForce(sbe::TimeInForce::GTC).price(90).quantity(1).putClientOrderId("", 0);
-    OrderAttributes terms{};
-    terms.stop_price = 95;
-    terms.peg = Peg{}.Byte();
-    c.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
+    OrderAttributes attributes{};
+    attributes.stop_price = 95;
+    attributes.peg = Peg{}.Byte();
+    c.putTerms(reinterpret_cast<const char*>(&attributes), attributes.BytesInCommand());
   });
   a_.Send<sbe::PlaceOrderList>([](auto& c) {  // orders 5 and 6
     c.header().account(2).requestIdHigh(1).requestIdLow(5);
@@ -628,7 +628,7 @@ TEST_F(MigrationsTest, PeggedOrdersAndMarketLegsGoAlong) {
     c.putFirstClientOrderId("", 0).putSecondClientOrderId("", 0);
   });
   ASSERT_EQ(a_.Rejected(), Reason::NONE);
-  MoveAll(a_, b_, 1);
+  MigrateAll(a_, b_, 1);
   b_.AddTrader(2);
   b_.AddTrader(3);
   b_.Order(3, {1, 6}, sbe::Side::SELL, 96, 5);
@@ -642,9 +642,9 @@ TEST_F(MigrationsTest, PeggedOrdersAndMarketLegsGoAlong) {
   EXPECT_EQ(AttributesOf(*stop, 2).named_price, 90);
 }
 
-TEST_F(MigrationsTest, OnlyTheLastOneThatHasBegunMayCopy) {
+TEST_F(MigrationTest, OnlyTheLatestCopierMaySendParts) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
-  a_.Move(Step::EXPORT_SYMBOL, 1);
+  a_.Migrate(Step::EXPORT_SYMBOL, 1);
   const auto parts = a_.Read(QueryKind::kSymbolParts);
   EXPECT_EQ(b_.Import(1, parts[0], 7).reason, Reason::NONE);
   EXPECT_EQ(b_.Import(1, parts[2], 7).parts, 2U);
@@ -654,7 +654,7 @@ TEST_F(MigrationsTest, OnlyTheLastOneThatHasBegunMayCopy) {
   EXPECT_EQ(b_.Import(1, parts[2], 8).parts, 4U);
 }
 
-TEST_F(MigrationsTest, AnAccountThatIsDisabledAtTheSourceIsDisabledAtTheTarget) {
+TEST_F(MigrationTest, AnAccountThatIsDisabledAtTheSourceIsDisabledAtTheTarget) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   a_.Order(2, {1, 2}, sbe::Side::SELL, 100, 10);
   b_.AddTrader(2);
@@ -662,63 +662,63 @@ TEST_F(MigrationsTest, AnAccountThatIsDisabledAtTheSourceIsDisabledAtTheTarget) 
     a_.Send<sbe::SetAccountStatus>(
         [&](auto& c) { c.targetAccount(account).status(sbe::AccountStatus::DISABLED); });
   }
-  MoveAll(a_, b_, 1);
+  MigrateAll(a_, b_, 1);
   b_.Order(1, {1, 3}, sbe::Side::SELL, 100, 10);
   EXPECT_EQ(b_.Rejected(), Reason::ACCOUNT_DISABLED);
-  b_.Order(2, {1, 4}, sbe::Side::SELL, 100, 10);  // its operators know it here
+  b_.Order(2, {1, 4}, sbe::Side::SELL, 100, 10);  // it has funds here, so it stays active
   EXPECT_EQ(b_.Rejected(), Reason::NONE);
 }
 
-TEST_F(MigrationsTest, ACalledOffImportLeavesNothing) {
+TEST_F(MigrationTest, AnAbortedImportLeavesNothing) {
   for (std::uint64_t i = 1; i <= 5; ++i) {
     a_.Order(1 + i % 2, {1, i}, sbe::Side::BUY, 90 + static_cast<std::int64_t>(i % 3), 10);
   }
-  a_.Move(Step::EXPORT_SYMBOL, 1);
+  a_.Migrate(Step::EXPORT_SYMBOL, 1);
   Copy(a_, b_, 1);
-  EXPECT_EQ(b_.Move(Step::IMPORT_BACK, 1).role, Role::AWAY);
+  EXPECT_EQ(b_.Migrate(Step::IMPORT_BACK, 1).role, Role::AWAY);
   EXPECT_TRUE(b_.Read(QueryKind::kSymbolParts).empty());
-  EXPECT_EQ(a_.Move(Step::EXPORT_BACK, 1).role, Role::OPEN);
+  EXPECT_EQ(a_.Migrate(Step::EXPORT_BACK, 1).role, Role::OPEN);
   a_.Send<sbe::CancelAll>([](auto& c) {
     c.header().account(1).requestIdHigh(1).requestIdLow(9);
     c.symbol(kSymbol);
   });
   EXPECT_EQ(a_.Rejected(), Reason::NONE);
-  MoveAll(a_, b_, 2);
-  MoveAll(b_, a_, 3);
+  MigrateAll(a_, b_, 2);
+  MigrateAll(b_, a_, 3);
 }
 
-TEST_F(MigrationsTest, ASymbolMovesThatWasCreatedAfterTheFirstAttempt) {
+TEST_F(MigrationTest, ASymbolCreatedAfterTheFirstAttemptMigrates) {
   Cluster late;
-  EXPECT_EQ(late.Move(Step::EXPORT_AHEAD, 1).role, Role::AWAY);
+  EXPECT_EQ(late.Migrate(Step::EXPORT_AHEAD, 1).role, Role::AWAY);
   late.OpenMarket();
   late.AddTrader(1);
-  EXPECT_EQ(late.Move(Step::EXPORT_BACK, 1).role, Role::OPEN);
+  EXPECT_EQ(late.Migrate(Step::EXPORT_BACK, 1).role, Role::OPEN);
   late.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   EXPECT_EQ(late.Rejected(), Reason::NONE);
-  MoveAll(late, b_, 2);
+  MigrateAll(late, b_, 2);
 }
 
-TEST_F(MigrationsTest, TheTargetRefusesWhatItCannotHold) {
+TEST_F(MigrationTest, TheTargetRejectsWhatItCannotHold) {
   EngineLimits small = EngineLimits::ForTests();
   small.max_orders = 1;
   Cluster b(small);
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   a_.Order(1, {1, 2}, sbe::Side::SELL, 100, 10);
-  a_.Move(Step::EXPORT_SYMBOL, 1);
+  a_.Migrate(Step::EXPORT_SYMBOL, 1);
   const auto parts = a_.Read(QueryKind::kSymbolParts);
   for (std::uint32_t i = 0; i < 3; ++i) {
     EXPECT_EQ(b.Import(1, parts[i]).reason, Reason::NONE);
   }
   EXPECT_EQ(b.Import(1, parts[3]).reason, Reason::EXCHANGE_FULL);
-  EXPECT_EQ(b.Move(Step::IMPORT_BACK, 1).role, Role::AWAY);
-  EXPECT_EQ(a_.Move(Step::EXPORT_BACK, 1).role, Role::OPEN);
+  EXPECT_EQ(b.Migrate(Step::IMPORT_BACK, 1).role, Role::AWAY);
+  EXPECT_EQ(a_.Migrate(Step::EXPORT_BACK, 1).role, Role::OPEN);
 }
 
-TEST_F(MigrationsTest, ASnapshotHasTheStateOfAMove) {
+TEST_F(MigrationTest, ASnapshotHasTheStateOfAMigration) {
   for (std::uint64_t i = 1; i <= 20; ++i) {
     a_.Order(1 + i % 2, {1, i}, sbe::Side::BUY, 90 - static_cast<std::int64_t>(i * 7 % 5), 10);
   }
-  const Report frozen = a_.Move(Step::EXPORT_SYMBOL, 1);
+  const Report frozen = a_.Migrate(Step::EXPORT_SYMBOL, 1);
   Copy(a_, b_, 1);
   for (Cluster* cluster : {&a_, &b_}) {
     MemorySnapshot snapshot;
@@ -731,8 +731,8 @@ TEST_F(MigrationsTest, ASnapshotHasTheStateOfAMove) {
     ASSERT_TRUE(cluster->engine().WriteSnapshot(again));
     EXPECT_EQ(again.bytes(), snapshot.bytes());
   }
-  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 1, frozen).role, Role::OPEN);
-  EXPECT_EQ(a_.Move(Step::EXPORT_DONE, 1).role, Role::AWAY);
+  EXPECT_EQ(b_.Migrate(Step::OPEN_IMPORTED, 1, frozen).role, Role::OPEN);
+  EXPECT_EQ(a_.Migrate(Step::EXPORT_DONE, 1).role, Role::AWAY);
 }
 
 }  // namespace

@@ -1,23 +1,40 @@
-// What a cluster tells of a symbol that moves to another one: docs/matching.md, "Moves of symbols".
+#include "engine/migration/symbol_exporter.h"
+
 #include <algorithm>
 #include <array>
+#include <cstddef>
+#include <cstdint>
 #include <cstring>
 
-#include "engine/engine_core.h"
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/events/event_writer.h"
 #include "engine/memory/hash.h"
-#include "engine/state/order_visits.h"  // IWYU pragma: keep
+#include "engine/migration/handover.h"
+#include "engine/state/asset_table.h"
+#include "engine/state/attribute_table.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/list_table.h"
+#include "engine/state/migration_table.h"
+#include "engine/state/order_locks.h"
+#include "engine/state/order_table.h"
+#include "engine/state/order_visits.h"
+#include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/SymbolRole.h"
+#include "protocol/order_attributes.h"
+#include "protocol/query_kind.h"
+#include "protocol/symbol_parts.h"
 
 namespace lockstep {
 namespace {
 
 using Role = sbe::SymbolRole;
 
-constexpr std::uint8_t kDisabled = 2;  // AccountStatus
-
-// Pairs of words do not wait for each other.
+// Mixes each pair of words on its own, so that the CPU can overlap the multiplications.
 template <class Part>
-std::uint64_t HashOfPart(const Part& part) {
+std::uint64_t HashPart(const Part& part) {
   std::array<std::uint64_t, kSymbolPartBytes / sizeof(std::uint64_t)> words;
   static_assert(sizeof(words) == sizeof(part) && words.size() % 2 == 0);
   std::memcpy(words.data(), &part, sizeof(part));
@@ -28,13 +45,13 @@ std::uint64_t HashOfPart(const Part& part) {
   return hash;
 }
 
-MigratedAsset Moved(const Asset& asset) {
-  MigratedAsset moved{.name = {}, .id = asset.id, .scale = asset.scale, .reserved = {}};
-  std::ranges::copy(asset.name, moved.name);
-  return moved;
+MigratedAsset ExportAsset(const Asset& asset) {
+  MigratedAsset part{.name = {}, .id = asset.id, .scale = asset.scale, .reserved = {}};
+  std::ranges::copy(asset.name, part.name);
+  return part;
 }
 
-MigratedFilters MigratedFiltersOf(const Symbol& symbol) {
+MigratedFilters FiltersPart(const Symbol& symbol) {
   const Filters& filters = symbol.record.filters;
   return {.kind = MigratedFilters::kKind,
           .reserved = {},
@@ -59,70 +76,70 @@ MigratedFilters MigratedFiltersOf(const Symbol& symbol) {
           .reserved3 = {}};
 }
 
-}  // namespace
-
-MigratedSymbol MatchingEngine::Impl::MovedOf(const Symbol& symbol, std::uint8_t status) const {
+MigratedSymbol DefinitionPart(const AssetTable& assets, const Symbol& symbol, std::uint8_t status) {
   const SymbolRecord& record = symbol.record;
-  MigratedSymbol moved{.kind = MigratedSymbol::kKind,
-                       .price_scale = record.price_scale,
-                       .quantity_scale = record.quantity_scale,
-                       .status = status,
-                       .id = record.id,
-                       .maker_fee_ppm = record.maker_fee_ppm,
-                       .taker_fee_ppm = record.taker_fee_ppm,
-                       .name = {},
-                       .base = Moved(assets_[record.base_asset]),
-                       .quote = Moved(assets_[record.quote_asset]),
-                       .last_order_id = record.last_order_id,
-                       .last_trade_id = record.last_trade_id,
-                       .last_aggregate_trade_id = record.last_aggregate_trade_id,
-                       .last_execution_id = record.last_execution_id,
-                       .sequence = record.sequence,
-                       .last_price_ticks = record.last_price_ticks,
-                       .history_hash = record.history_hash,
-                       .copied = 0,
-                       .is_full_copy = 0,
-                       .reserved = {}};
-  std::ranges::copy(record.name, moved.name);
-  return moved;
+  MigratedSymbol part{.kind = MigratedSymbol::kKind,
+                      .price_scale = record.price_scale,
+                      .quantity_scale = record.quantity_scale,
+                      .status = status,
+                      .id = record.id,
+                      .maker_fee_ppm = record.maker_fee_ppm,
+                      .taker_fee_ppm = record.taker_fee_ppm,
+                      .name = {},
+                      .base = ExportAsset(assets[record.base_asset]),
+                      .quote = ExportAsset(assets[record.quote_asset]),
+                      .last_order_id = record.last_order_id,
+                      .last_trade_id = record.last_trade_id,
+                      .last_aggregate_trade_id = record.last_aggregate_trade_id,
+                      .last_execution_id = record.last_execution_id,
+                      .sequence = record.sequence,
+                      .last_price_ticks = record.last_price_ticks,
+                      .history_hash = record.history_hash,
+                      .copied = 0,
+                      .is_full_copy = 0,
+                      .reserved = {}};
+  std::ranges::copy(record.name, part.name);
+  return part;
 }
 
-MigratedOrder MatchingEngine::Impl::MovedOf(const Symbol& symbol, std::uint32_t slot) const {
-  const Order& order = book_.orders[slot];
-  const TriggerState trigger = order.is_extended ? TriggerOf(slot) : TriggerState{};
-  MigratedOrder moved{.kind = MigratedOrder::kKind,
-                      .side = order.side,
-                      .type = order.type,
-                      .time_in_force = order.time_in_force,
-                      .self_trade_prevention = order.self_trade_prevention,
-                      .client_id_length = order.client_id_length,
-                      .account_status = accounts_[order.account].status,
-                      .is_placed = 0,
-                      .account = accounts_[order.account].id,
-                      .id = order.id,
-                      .price_ticks = order.price_ticks,
-                      .leaves_lots = order.leaves_lots,
-                      .quantity_lots = order.quantity_lots,
-                      .cumulative_quote = order.cumulative_quote,
-                      .prevented_lots = order.prevented_lots,
-                      .created_ns = order.created_ns,
-                      .client_id = {},
-                      .locked_asset = assets_[symbol.LockedAsset(order.side)].id,
-                      .locked = HeldBy(symbol, slot),
-                      .before = 0,
-                      .stop_ticks = trigger.stop_ticks,
-                      .working_ns = std::max(trigger.working_ns, trigger.trailing_ns),
-                      .stage = static_cast<std::uint8_t>(order.stage),
-                      .is_listed = trigger.list != 0 ? std::uint8_t{1} : std::uint8_t{0},
-                      .has_iceberg = HasRest(slot) ? std::uint8_t{1} : std::uint8_t{0},
-                      .reserved = 0,
-                      .trailing_delta = trigger.trailing_delta,
-                      .extreme_ticks = trigger.extreme_ticks};
-  std::memcpy(moved.client_id, order.client_id, order.client_id_length);
-  return moved;
+MigratedOrder OrderPart(const EngineState& state, const Symbol& symbol, OrderSlot slot) {
+  const Order& order = state.orders[slot];
+  const OrderAttributes attributes = state.orders.attributes.Of(slot);
+  const OrderPlacement placement = state.orders.attributes.PlacementOf(slot);
+  MigratedOrder part{
+      .kind = MigratedOrder::kKind,
+      .side = order.side,
+      .type = order.type,
+      .time_in_force = order.time_in_force,
+      .self_trade_prevention = order.self_trade_prevention,
+      .client_id_length = order.client_id_length,
+      .account_status = state.accounts[order.account].status,
+      .is_placed = 0,
+      .account = state.accounts[order.account].id,
+      .id = order.id,
+      .price_ticks = order.price_ticks,
+      .leaves_lots = order.leaves_lots,
+      .quantity_lots = order.quantity_lots,
+      .cumulative_quote = order.cumulative_quote,
+      .prevented_lots = order.prevented_lots,
+      .created_ns = order.created_ns,
+      .client_id = {},
+      .locked_asset = state.assets[symbol.LockedAsset(order.side)].id,
+      .locked = AttributedLock(state.orders, symbol, slot),
+      .before = 0,
+      .stop_ticks = attributes.stop_price,
+      .working_ns = std::max(attributes.working_ns, attributes.trailing_ns),
+      .stage = static_cast<std::uint8_t>(order.stage),
+      .is_listed = placement.list != 0 ? std::uint8_t{1} : std::uint8_t{0},
+      .has_iceberg = HasIcebergPart(state.orders, slot) ? std::uint8_t{1} : std::uint8_t{0},
+      .reserved = 0,
+      .trailing_delta = attributes.trailing_delta,
+      .extreme_ticks = placement.extreme_ticks};
+  std::memcpy(part.client_id, order.client_id, order.client_id_length);
+  return part;
 }
 
-MigratedAuction MatchingEngine::Impl::MigratedAuctionOf(const Symbol& symbol) {
+MigratedAuction AuctionPart(const Symbol& symbol) {
   return {.kind = MigratedAuction::kKind,
           .is_extended = symbol.auction.is_extended ? std::uint8_t{1} : std::uint8_t{0},
           .reserved = {},
@@ -131,167 +148,169 @@ MigratedAuction MatchingEngine::Impl::MigratedAuctionOf(const Symbol& symbol) {
           .reserved2 = {}};
 }
 
-MigratedIceberg MatchingEngine::Impl::MigratedIcebergOf(std::uint32_t slot) const {
+MigratedIceberg IcebergPart(const OrderTable& orders, OrderSlot slot) {
+  const OrderAttributes attributes = orders.attributes.Of(slot);
   return {.kind = MigratedIceberg::kKind,
-          .peg = trails_[slot].peg,
+          .peg = attributes.peg,
           .reserved = {},
-          .id = book_.orders[slot].id,
-          .display_lots = triggers_[slot].display_lots,
-          .hidden_lots = triggers_[slot].hidden_lots,
-          .named_ticks = trails_[slot].named_ticks,
+          .id = orders[slot].id,
+          .display_lots = attributes.display_quantity,
+          .hidden_lots = orders.attributes.HiddenLots(slot),
+          .named_ticks = attributes.named_price,
           .reserved2 = {}};
 }
 
-MigratedList MatchingEngine::Impl::MovedOf(std::uint32_t at) const {
-  const OrderList& list = lists_[at];
-  MigratedList moved{.kind = MigratedList::kKind,
-                     .count = list.count,
-                     .open = 0,
-                     .working = list.Working(),
-                     .shares = list.shares ? std::uint8_t{1} : std::uint8_t{0},
-                     .id_lengths = {},
-                     .account = accounts_[account_symbols_[list.account_symbol].account].id,
-                     .id = list.id,
-                     .first_order = list.first_order,
-                     .created_ns = list.created_ns,
-                     .locked = list.locked,
-                     .client_ids = {},
-                     .reserved = 0};
+MigratedList ListPart(const EngineState& state, std::uint32_t slot) {
+  const OrderList& list = state.orders.lists[slot];
+  MigratedList part{.kind = MigratedList::kKind,
+                    .count = list.count,
+                    .open = 0,
+                    .working = list.Working(),
+                    .shares = list.shares_lock ? std::uint8_t{1} : std::uint8_t{0},
+                    .id_lengths = {},
+                    .account = state.accounts[state.orders.pairs[list.account_symbol].account].id,
+                    .id = list.id,
+                    .first_order = list.first_order,
+                    .created_ns = list.created_ns,
+                    .locked = list.locked,
+                    .client_ids = {},
+                    .reserved = 0};
   std::size_t next = 0;
   const auto put = [&](const OrderList::ClientId& id) {
-    moved.id_lengths[next] = id.length;
-    id.view().copy(moved.client_ids[next++], limits::kMaxClientOrderIdBytes);
+    part.id_lengths[next] = id.length;
+    id.view().copy(part.client_ids[next++], limits::kMaxClientOrderIdBytes);
   };
   put(list.client_id);
-  for (std::size_t place = 0; place < list.count; ++place) {
-    if (list.orders[place] != 0) {
-      moved.open |= static_cast<std::uint8_t>(1U << place);
+  for (std::size_t index = 0; index < list.count; ++index) {
+    if (list.orders[index] != 0) {
+      part.open |= static_cast<std::uint8_t>(1U << index);
     } else {
-      put(list.order_ids[place]);
+      put(list.order_ids[index]);
     }
   }
-  return moved;
+  return part;
 }
 
-// Visits the parts of a symbol in their order, until `visitor(bytes)` returns false.
+// The id of the order directly ahead in the same queue; 0 if there is none.
+std::uint64_t IdBefore(const OrderTable& orders, OrderSlot slot) {
+  const Order& order = orders[slot];
+  const OrderSlot before = order.stage == Stage::kBook ? order.previous
+                           : order.stage != Stage::kWaiting
+                               ? orders.attributes.triggers()[slot].previous
+                               : kNoOrder;
+  return before == 0 ? 0 : orders[before].id;
+}
+
+// Whether the target can derive the order, and its place in the queue, from the history. `highest`
+// is the highest id ahead of the order in its price level.
+bool IsKnownFromHistory(const EngineState& state, OrderSlot slot, std::uint64_t highest) {
+  const OrderTable& orders = state.orders;
+  const Order& order = orders[slot];
+  const bool is_trailing = order.is_extended && orders.attributes.Of(slot).trailing_ns != 0;
+  return order.id > highest && order.stage != Stage::kTriggered &&
+         order.stage != Stage::kDeferred && !is_trailing && orders.attributes.ListOf(slot) == 0 &&
+         !HasIcebergPart(orders, slot) &&
+         state.accounts[order.account].status != sbe::AccountStatus::DISABLED;
+}
+
+// ---- traversals: each calls `visitor(part)`, and stops as soon as that returns false ----
+
 template <class Visitor>
-bool MatchingEngine::Impl::ForEachPart(const Symbol& symbol, std::uint8_t status,
-                                       Visitor&& visitor) const {
-  return visitor(BytesOfPart(MovedOf(symbol, status))) &&
-         visitor(BytesOfPart(MigratedFiltersOf(symbol))) &&
-         ForEachOpen(symbol,
-                     [&](std::uint32_t slot) {
-                       return visitor(BytesOfPart(MovedOf(symbol, slot))) &&
-                              (!HasRest(slot) || visitor(BytesOfPart(MigratedIcebergOf(slot))));
-                     }) &&
-         ForEachList(symbol,
-                     [&](std::uint32_t list) { return visitor(BytesOfPart(MovedOf(list))); }) &&
-         (symbol.auction == AuctionTimes{} || visitor(BytesOfPart(MigratedAuctionOf(symbol))));
+bool VisitDefinition(const EngineState& state, const Symbol& symbol, std::uint8_t status,
+                     const Visitor& visitor) {
+  return visitor(DefinitionPart(state.assets, symbol, status)) && visitor(FiltersPart(symbol));
 }
 
-std::uint64_t MatchingEngine::Impl::IdBefore(std::uint32_t slot) const {
-  const Order& order = book_.orders[slot];
-  const std::uint32_t before = order.stage == Stage::kBook      ? order.previous
-                               : order.stage != Stage::kWaiting ? triggers_[slot].previous
-                                                                : 0;
-  return before == 0 ? 0 : book_.orders[before].id;
+template <class Visitor>
+bool VisitOrder(const OrderTable& orders, OrderSlot slot, const MigratedOrder& part,
+                const Visitor& visitor) {
+  return visitor(part) && (!HasIcebergPart(orders, slot) || visitor(IcebergPart(orders, slot)));
 }
 
-MatchingEngine::Impl::Parts MatchingEngine::Impl::PartsOf(const Symbol& symbol, std::uint8_t status,
-                                                          SidesLocked& locked) const {
-  Parts parts{.count = 2,
-              .hash = HashOfPart(MovedOf(symbol, status)) + HashOfPart(MigratedFiltersOf(symbol))};
-  VisitQueues(symbol, [&](std::uint32_t slot, std::uint64_t /*highest*/) {
-    MigratedOrder moved = MovedOf(symbol, slot);
-    moved.account_status = 0;
-    moved.before = IdBefore(slot);
-    ++parts.count;
-    parts.hash += HashOfPart(moved);
-    locked.of[moved.side & 1U] += moved.locked;
-    if (HasRest(slot)) [[unlikely]] {
-      ++parts.count;
-      parts.hash += HashOfPart(MigratedIcebergOf(slot));
+template <class Visitor>
+bool VisitListsAndAuction(const EngineState& state, const Symbol& symbol, const Visitor& visitor) {
+  return ForEachList(state.orders, symbol,
+                     [&](std::uint32_t list) { return visitor(ListPart(state, list)); }) &&
+         (symbol.auction == AuctionTimes{} || visitor(AuctionPart(symbol)));
+}
+
+template <class Visitor>
+bool VisitAllParts(const EngineState& state, const Symbol& symbol, std::uint8_t status,
+                   const Visitor& visitor) {
+  const auto visit_order = [&](OrderSlot slot) {
+    return VisitOrder(state.orders, slot, OrderPart(state, symbol, slot), visitor);
+  };
+  return VisitDefinition(state, symbol, status, visitor) &&
+         ForEachOpen(state.orders, symbol, visit_order) &&
+         VisitListsAndAuction(state, symbol, visitor);
+}
+
+// Like VisitAllParts, but skips the orders that the target knows from the history.
+template <class Visitor>
+bool VisitRemainingParts(const EngineState& state, const Symbol& symbol, std::uint8_t status,
+                         const Visitor& visitor) {
+  const auto visit_order = [&](OrderSlot slot, std::uint64_t highest) {
+    if (IsKnownFromHistory(state, slot, highest)) {
+      return true;
     }
-    return true;
-  });
-  ForEachList(symbol, [&](std::uint32_t list) {
-    ++parts.count;
-    parts.hash += HashOfPart(MovedOf(list));
-    return true;
-  });
-  if (symbol.auction != AuctionTimes{}) {
-    ++parts.count;
-    parts.hash += HashOfPart(MigratedAuctionOf(symbol));
-  }
-  return parts;
+    MigratedOrder part = OrderPart(state, symbol, slot);
+    if (state.orders[slot].stage == Stage::kBook) {
+      part.is_placed = 1;
+      part.before = IdBefore(state.orders, slot);
+    }
+    return VisitOrder(state.orders, slot, part, visitor);
+  };
+  return VisitDefinition(state, symbol, status, visitor) &&
+         ForEachOpenInterleaved(state.orders, symbol, visit_order) &&
+         VisitListsAndAuction(state, symbol, visitor);
 }
 
-// Visits what the target of the move does not know from history: definition, filters, and orders
-// that are behind one with a higher id in their queue, whose owner is disabled, that trade next, whose
-// triggers follow the price, that belong to a list, are icebergs or pegged; then the lists, and an auction.
-template <class Visitor>
-bool MatchingEngine::Impl::ForEachOther(const Symbol& symbol, const SymbolMove& move,
-                                        Visitor&& visitor) const {
-  const std::uint8_t status = move.role == Role::FROZEN ? move.status : symbol.record.status;
-  if (!visitor(BytesOfPart(MovedOf(symbol, status))) ||
-      !visitor(BytesOfPart(MigratedFiltersOf(symbol)))) {
-    return false;
-  }
-  return move.role != Role::FROZEN ||
-         (VisitQueues(symbol,
-                      [&](std::uint32_t slot, std::uint64_t highest) {
-                        const Order& order = book_.orders[slot];
-                        const bool follows = order.is_extended && trails_[slot].since_ns != 0;
-                        if (order.id > highest && order.stage != Stage::kReached &&
-                            order.stage != Stage::kDeferred && !follows && ListOf(slot) == 0 &&
-                            !HasRest(slot) && accounts_[order.account].status != kDisabled) {
-                          return true;
-                        }
-                        MigratedOrder moved = MovedOf(symbol, slot);
-                        moved.is_placed = order.stage == Stage::kBook ? 1 : 0;
-                        moved.before = moved.is_placed != 0 ? IdBefore(slot) : 0;
-                        return visitor(BytesOfPart(moved)) &&
-                               (!HasRest(slot) || visitor(BytesOfPart(MigratedIcebergOf(slot))));
-                      }) &&
-          ForEachList(symbol,
-                      [&](std::uint32_t list) { return visitor(BytesOfPart(MovedOf(list))); }) &&
-          (symbol.auction == AuctionTimes{} || visitor(BytesOfPart(MigratedAuctionOf(symbol)))));
+}  // namespace
+
+PartTotals SymbolExporter::SumParts(const Symbol& symbol, std::uint8_t status) const {
+  PartTotals totals;
+  const auto add = [&](const auto& part) {
+    ++totals.count;
+    totals.hash += HashPart(part);
+    return true;
+  };
+  VisitDefinition(state_, symbol, status, add);
+  ForEachOpenInterleaved(state_.orders, symbol, [&](OrderSlot slot, std::uint64_t /*highest*/) {
+    MigratedOrder part = OrderPart(state_, symbol, slot);
+    part.account_status = 0;
+    part.before = IdBefore(state_.orders, slot);
+    totals.locked[part.side & 1U] += part.locked;
+    return VisitOrder(state_.orders, slot, part, add);
+  });
+  VisitListsAndAuction(state_, symbol, add);
+  return totals;
 }
 
-MatchingEngine::Impl::Answer MatchingEngine::Impl::QuerySymbolParts(QueryKind kind,
-                                                                    std::uint64_t after,
-                                                                    std::uint32_t max_rows) {
-  Answer response;
-  const std::uint32_t slot = moves_.Find(context_.symbol_id);
-  SymbolMove move = moves_[slot];
-  if (slot == 0) {
-    move = {};
-    move.symbol = context_.symbol_id;
-    move.role = symbol_ == 0 ? Role::AWAY : Role::OPEN;
-  }
-  events_.WriteMoveReport(SymbolSequence(), move, RejectReason::NONE);
-  ++response.rows;
-  if (after == UINT64_MAX) {
-    return response;  // only the state is wanted
-  }
+QuerySummary SymbolExporter::WriteParts(QueryKind kind, const Symbol& symbol,
+                                        const SymbolMigration& migration, std::uint64_t after,
+                                        std::uint32_t max_rows) const {
+  QuerySummary summary;
   std::uint64_t place = 0;
-  const auto write = [&](std::span<const std::byte> part) {
+  const auto write = [&](const auto& part) {
     if (++place <= after) {
       return true;
     }
-    response.more = response.rows > max_rows;
-    if (!response.more) {
-      events_.WriteSymbolPart(place, part);
-      ++response.rows;
+    summary.more = summary.rows >= max_rows;
+    if (!summary.more) {
+      events_.WriteSymbolPart(place, BytesOfPart(part));
+      ++summary.rows;
     }
-    return !response.more;
+    return !summary.more;
   };
-  if (kind == QueryKind::kSymbolRest && (move.IsOpen() || move.role == Role::FROZEN)) {
-    ForEachOther(symbols_[symbol_], move, write);
-  } else if (kind == QueryKind::kSymbolParts && move.role == Role::FROZEN) {
-    ForEachPart(symbols_[symbol_], move.status, write);
+  const bool is_frozen = migration.role == Role::FROZEN;
+  if (kind == QueryKind::kSymbolParts && is_frozen) {
+    VisitAllParts(state_, symbol, migration.status, write);
+  } else if (kind == QueryKind::kSymbolRest && is_frozen) {
+    VisitRemainingParts(state_, symbol, migration.status, write);
+  } else if (kind == QueryKind::kSymbolRest && migration.IsOpen()) {
+    VisitDefinition(state_, symbol, symbol.record.status, write);
   }
-  return response;
+  return summary;
 }
 
 }  // namespace lockstep

@@ -1,27 +1,147 @@
-// Orders of perpetual contracts that wait for a price: docs/futures-rules.md. They need no margin while they
-// wait. So, unlike in spot, the trigger places a new order, which may be refused.
+#include "engine/perpetual/perpetual_checks.h"
+
 #include <algorithm>
 #include <cstdint>
-#include <utility>
 
+#include "base/limits.h"
 #include "base/power_of_ten.h"
-#include "engine/engine_core.h"
-#include "engine/perpetual/perpetual_markets.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/checks/attribute_checks.h"
+#include "engine/checks/book_probe.h"
+#include "engine/checks/filter_checks.h"
+#include "engine/checks/order_checks.h"
+#include "engine/checks/placement_checks.h"
+#include "engine/config/safeguards.h"
+#include "engine/perpetual/liquidation/liquidation.h"
+#include "engine/perpetual/perpetual_state.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/order_margin.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/state/current_command.h"
+#include "engine/state/new_order.h"
+#include "lockstep_sbe/TradingStatus.h"
+#include "protocol/contracts.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
 
-constexpr std::uint8_t kActive = 1;  // AccountStatus
+// Rejects the features of spot orders that contracts lack, and an invalid position side.
+RejectReason CheckAttributes(const OrderRequest& request) {
+  if (request.attributes.trailing_delta != 0 || request.attributes.display_quantity != 0 ||
+      request.attributes.peg != 0) {
+    return RejectReason::INVALID_ORDER_TYPE;
+  }
+  if (request.IsBudget()) {
+    return RejectReason::INVALID_QUANTITY;
+  }
+  if (request.self_trade_prevention == kTransfer) {
+    return RejectReason::INVALID_SELF_TRADE_PREVENTION;
+  }
+  const HoldingSide side = PositionSideOf(request);
+  if (side > HoldingSide::kShort ||
+      (request.attributes.reduce_only != 0 && side != HoldingSide::kBoth)) {
+    return RejectReason::WRONG_HOLDING_SIDE;
+  }
+  return RejectReason::NONE;
+}
 
 }  // namespace
 
-std::int64_t MatchingEngine::Impl::Contracts::MarkTicks(std::uint32_t slot, bool is_rising) const {
-  const std::int64_t unit = PowerOfTen(kContractScale - engine_.symbols_[slot].record.price_scale);
-  return (state_.Contract(slot).mark + (is_rising ? 0 : unit - 1)) / unit;
+RejectReason ToRejectReason(FuturesRefusal refusal) {
+  switch (refusal) {
+    case FuturesRefusal::kNone:
+      return RejectReason::NONE;
+    case FuturesRefusal::kWrongSide:
+      return RejectReason::WRONG_HOLDING_SIDE;
+    case FuturesRefusal::kInLiquidation:
+      return RejectReason::IN_LIQUIDATION;
+    case FuturesRefusal::kOnlyReducing:
+      return RejectReason::ONLY_REDUCING;
+    case FuturesRefusal::kNothingToReduce:
+      return RejectReason::NOTHING_TO_REDUCE;
+    case FuturesRefusal::kTooManyPositions:
+      return RejectReason::TOO_MANY_HOLDINGS;
+    case FuturesRefusal::kTooLarge:
+      return RejectReason::HOLDING_TOO_LARGE;
+    case FuturesRefusal::kNotEnoughMargin:
+      return RejectReason::MARGIN_INSUFFICIENT;
+    case FuturesRefusal::kMarginForLeverage:
+      return RejectReason::MARGIN_FOR_LEVERAGE;
+    case FuturesRefusal::kBadLeverage:
+      return RejectReason::INVALID_LEVERAGE;
+    case FuturesRefusal::kLowerIsolated:
+      return RejectReason::LOWER_ISOLATED_LEVERAGE;
+    case FuturesRefusal::kNoChange:
+      return RejectReason::NOTHING_TO_CHANGE;
+    case FuturesRefusal::kHasOrders:
+      return RejectReason::HAS_OPEN_ORDERS;
+    case FuturesRefusal::kHasPosition:
+      return RejectReason::HAS_HOLDING;
+    case FuturesRefusal::kNoPosition:
+      return RejectReason::NO_HOLDING;
+  }
+  return RejectReason::INVALID_DEFINITION;
 }
 
-RejectReason MatchingEngine::Impl::Contracts::CheckWithTrigger(const Symbol& symbol,
-                                                               const OrderRequest& request) const {
+// ---- new orders ----
+
+RejectReason PerpetualChecks::CheckNewOrder(const OrderParties& parties,
+                                            OrderRequest& request) const {
+  RejectReason reason = CheckAttributes(request);
+  if (reason == RejectReason::NONE) {
+    reason = request.HasTrigger() ? CheckStop(parties, request) : CheckForm(parties, request);
+  }
+  if (reason == RejectReason::NONE && !request.HasTrigger() && IsReducing(request)) {
+    reason = CutToPosition(parties, request);
+  }
+  return reason != RejectReason::NONE ? reason : CheckPlacement(parties, request);
+}
+
+RejectReason PerpetualChecks::CheckForm(const OrderParties& parties,
+                                        const OrderRequest& request) const {
+  const Symbol& symbol = engine_.symbols[parties.symbol];
+  const RejectReason reason = CheckPlainOrder(engine_, parties.account, symbol, request);
+  if (reason != RejectReason::NONE &&
+      !(IsReducing(request) && reason == RejectReason::NOTIONAL_TOO_SMALL)) {
+    return reason;
+  }
+  // Before the first trade, check 19 has no price for a MARKET order.
+  const FuturesContract& contract = state_.risk.Contract(parties.symbol);
+  if (request.price_ticks == 0 && symbol.record.last_price_ticks == 0 && !IsReducing(request) &&
+      engine_.rules() >= kRulesOfSolvency &&
+      contract.terms.Value(request.quantity_lots, contract.mark) <
+          contract.terms.smallest_notional) {
+    return RejectReason::NOTIONAL_TOO_SMALL;
+  }
+  // An order without a price trades at the best price first.
+  const LevelAt& best = symbol.BestOpposite(request.side);
+  const std::int64_t price = request.price_ticks != 0 ? request.price_ticks : best.price_ticks;
+  if (request.price_ticks == 0) {
+    if (best.slot == 0) {
+      return RejectReason::NONE;
+    }
+    const std::int64_t limit = MarketLimit(parties.symbol, request.side);
+    if (limit != 0 && !symbol.Crosses(request.side, limit)) {
+      return RejectReason::PRICE_OUTSIDE_BAND;
+    }
+  }
+  return CheckMarkBand(parties.symbol, request.side, price);
+}
+
+RejectReason PerpetualChecks::CheckMarkBand(SymbolSlot slot, std::uint8_t side,
+                                            std::int64_t price_ticks) const {
+  const Symbol& symbol = engine_.symbols[slot];
+  const std::int64_t mark =
+      state_.risk.Contract(slot).mark / PowerOfTen(kContractScale - symbol.record.price_scale);
+  return CheckBandAround(symbol, side, price_ticks, mark);
+}
+
+RejectReason PerpetualChecks::CheckStop(const OrderParties& parties,
+                                        const OrderRequest& request) const {
+  const Symbol& symbol = engine_.symbols[parties.symbol];
   const bool is_whole = IsReducing(request) && request.quantity_lots == kWholePosition;
   OrderRequest checked = request;
   if (is_whole) {
@@ -30,95 +150,132 @@ RejectReason MatchingEngine::Impl::Contracts::CheckWithTrigger(const Symbol& sym
     checked.quantity_lots =
         (std::max<std::int64_t>(1, filters.min_quantity_lots) + step - 1) / step * step;
   }
-  const RejectReason reason = engine_.CheckConditional(symbol, checked, true);
+  const RejectReason reason = CheckStopOrder(engine_, symbol, checked, true);
   if (reason != RejectReason::NONE &&
       !(IsReducing(request) && reason == RejectReason::NOTIONAL_TOO_SMALL)) {
     return reason;
   }
-  if (state_.Account(engine_.account_).is_hedged != (request.holding_side != HoldingSide::kBoth)) {
+  if (state_.risk.Account(parties.account).is_hedged !=
+      (PositionSideOf(request) != HoldingSide::kBoth)) {
     return RejectReason::WRONG_HOLDING_SIDE;
   }
-  if (!request.is_on_mark) {
-    return CheckTrigger(symbol, request);
+  if (request.attributes.on_mark == 0) {
+    return CheckStopPrice(symbol, request);
   }
-  const bool is_rising = WaitsForRise(request.type, request.side);
-  const std::int64_t mark = MarkTicks(engine_.symbol_, is_rising);
-  return (is_rising ? mark >= request.stop_ticks : mark <= request.stop_ticks)
+  const bool is_rising = TriggersOnRise(request.type, request.side);
+  const std::int64_t mark = MarkTicks(parties.symbol, is_rising);
+  return (is_rising ? mark >= request.attributes.stop_price : mark <= request.attributes.stop_price)
              ? RejectReason::TRIGGER_REACHED
              : RejectReason::NONE;
 }
 
-RejectReason MatchingEngine::Impl::Contracts::NewWithTrigger(OrderRequest request) {
-  Symbol& symbol = engine_.symbols_[engine_.symbol_];
-  RejectReason reason = CheckWithTrigger(symbol, request);
-  if (reason == RejectReason::NONE) {
-    reason = CheckPlacement(request);
+// Check i rejects an order that closes nothing and, in hedge mode, one larger than the position.
+RejectReason PerpetualChecks::CutToPosition(const OrderParties& parties,
+                                            OrderRequest& request) const {
+  const std::int64_t held = ReducibleLots(state_.risk, parties.account, parties.symbol,
+                                          PositionSideOf(request), request.side == kBuy);
+  if (held == 0 || (request.attributes.reduce_only == 0 && request.quantity_lots > held)) {
+    return RejectReason::NONE;
   }
-  if (reason != RejectReason::NONE) {
-    return engine_.Refuse(reason, request.client_id);
-  }
-  // Each open order has a price.
-  request.price_ticks = HasLimit(request.type) ? request.price_ticks : request.stop_ticks;
-  const Order& order = engine_.book_.orders[Take(engine_.account_, request, 0)];
-  engine_.ReportOrder(symbol, order, {.type = ExecType::NEW, .status = OrderStatus::NEW});
-  engine_.RememberOrder(order, OrderStatus::NEW);
-  return RejectReason::NONE;
+  request.quantity_lots =
+      std::min(request.quantity_lots, held - state_.LotsAhead(parties.pair, request, kNoOrder));
+  return request.quantity_lots > 0 ? RejectReason::NONE : RejectReason::NOTHING_TO_REDUCE;
 }
 
-void MatchingEngine::Impl::Contracts::ReachByMark(std::uint32_t slot) {
-  Symbol& symbol = engine_.symbols_[slot];
-  if (!state_.Contract(slot).is_stale) {
-    engine_.ReachIn(symbol, symbol.mark_rising, MarkTicks(slot, true));
-    engine_.ReachIn(symbol, symbol.mark_falling, MarkTicks(slot, false));
+RejectReason PerpetualChecks::CheckPlacement(const OrderParties& parties,
+                                             const OrderRequest& request) const {
+  const AccountSlot account = parties.account;
+  if (request.MayRest() && state_.risk.Has(Safeguard::kOrderAllowance) &&
+      state_.OpenOrderCount(account) >= OrderAllowance(state_.risk, account)) {
+    return RejectReason::TOO_MANY_OPEN_ORDERS;
   }
+  RejectReason reason = CheckAgainstOpenOrders(engine_, parties, request);
+  if (reason == RejectReason::NONE && !request.HasTrigger()) {
+    reason = CheckMargin(account, parties.symbol, request);
+  }
+  // Since rules 8, an order that cannot rest may use the spare slot of a full pool.
+  const bool needs_slot = request.MayRest() || !state_.risk.Has(Safeguard::kFreePlace);
+  return reason != RejectReason::NONE ? reason
+                                      : CheckCapacity(engine_, parties, needs_slot ? 1 : 0);
 }
 
-OrderRequest MatchingEngine::Impl::Contracts::RequestOfReached(std::uint32_t slot) const {
-  const Order& order = engine_.book_.orders[slot];
-  const ContractOrder& terms = orders_[slot];
-  const bool has_limit = HasLimit(order.type);
-  OrderRequest request{.price_ticks = has_limit ? order.price_ticks : 0,
-                       .quantity_lots = order.leaves_lots,
-                       .quote_quantity = 0,
-                       .side = order.side,
-                       .type = has_limit ? kLimit : kMarket,
-                       .time_in_force = has_limit ? order.time_in_force : kImmediateOrCancel,
-                       .self_trade_prevention = order.self_trade_prevention,
-                       .client_id = {},
-                       .holding_side = terms.side,
-                       .is_reduce_only = terms.is_reducing && terms.side == HoldingSide::kBoth};
-  if (terms.is_reducing) {
-    const std::int64_t room = Reducible(slot) - LotsAhead(order.account_symbol, request, 0);
-    request.quantity_lots = std::min(order.leaves_lots, room);
+// ---- margin ----
+
+RejectReason PerpetualChecks::CheckAmounts(AccountSlot account, SymbolSlot symbol,
+                                           const OrderRequest& request, const Executable& all,
+                                           std::int64_t slippage) const {
+  if (all.quote > limits::kMaxAmount) {
+    return RejectReason::HOLDING_TOO_LARGE;
   }
-  return request;
+  const bool is_post_only = engine_.symbols[symbol].record.status == sbe::TradingStatus::POST_ONLY;
+  const FuturesOrder order{
+      .account = account,
+      .contract = symbol,
+      .side = PositionSideOf(request),
+      .is_buy = request.side == kBuy,
+      .is_reduce_only = request.attributes.reduce_only != 0,
+      .lots = all.lots,
+      .notional = static_cast<std::int64_t>(all.quote),
+      .slippage = slippage,
+      .ignores_stale = is_post_only && state_.risk.Has(Safeguard::kHaltFreezes)};
+  return ToRejectReason(CheckOrder(state_.risk, order).refusal);
 }
 
-void MatchingEngine::Impl::Contracts::StartReached(std::uint32_t slot) {
-  const Order reached = engine_.book_.orders[slot];  // a copy: the new order may get its slot
-  Symbol& symbol = engine_.symbols_[reached.symbol];
-  // A command of another account or symbol may be under way.
-  const std::uint32_t command_symbol = std::exchange(engine_.symbol_, reached.symbol);
-  const std::uint32_t command_pair = std::exchange(engine_.pair_, reached.account_symbol);
-  OrderRequest request = RequestOfReached(slot);
-  const bool is_accepted = engine_.accounts_[reached.account].status == kActive &&
-                           CheckForm(symbol, request) == RejectReason::NONE &&
-                           CheckMargin(reached.account, symbol, request) == RejectReason::NONE;
-  orders_[slot].other_id = is_accepted ? symbol.record.last_order_id + 1 : 0;
-  engine_.EndOrder(slot, 0,
-                   {.type = ExecType::EXPIRED,
-                    .status = OrderStatus::EXPIRED,
-                    .end_reason = is_accepted ? EndReason::TRIGGERED : EndReason::REJECTED,
-                    .ended = true});
-  if (is_accepted) {
-    request.client_id = reached.ClientId();
-    if (const Taker taker = Place(reached.account, request, reached.id);
-        taker.last_fill_price_ticks != 0) {
-      engine_.ReachByTrades(taker);
+// A buy needs the most margin at its limit. A sell needs the most margin at the best bid, and loses
+// the most at its limit.
+bool PerpetualChecks::PassesAtWorst(AccountSlot account, SymbolSlot symbol,
+                                    const OrderRequest& request, std::int64_t limit_ticks) const {
+  const FuturesContract& contract = state_.risk.Contract(symbol);
+  const std::int64_t lots = request.quantity_lots;
+  const std::int64_t at_limit = contract.terms.Notional(lots, limit_ticks);
+  if (request.side == kBuy) {
+    return CheckAmounts(account, symbol, request, {lots, at_limit}) == RejectReason::NONE;
+  }
+  const std::int64_t best = engine_.symbols[symbol].BestOpposite(kSell).price_ticks;
+  const std::int64_t loss = contract.terms.Value(lots, contract.mark) - at_limit;
+  return CheckAmounts(account, symbol, request, {lots, contract.terms.Notional(lots, best)},
+                      std::max<std::int64_t>(0, loss)) == RejectReason::NONE;
+}
+
+RejectReason PerpetualChecks::CheckMargin(AccountSlot account, SymbolSlot slot,
+                                          const OrderRequest& request) const {
+  const Symbol& symbol = engine_.symbols[slot];
+  const bool is_dry_run = state_.risk.Has(Safeguard::kDryRun);
+  if (is_dry_run && IsReducing(request)) {
+    return CheckAmounts(account, slot, request, {.lots = request.quantity_lots, .quote = 0});
+  }
+  OrderRequest limited = request;
+  if (request.price_ticks == 0) {
+    limited.price_ticks = MarketLimit(slot, request.side);
+  }
+  // What trades immediately counts at the prices that it will get.
+  Executable all;
+  if (limited.price_ticks == 0 || symbol.Crosses(request.side, limited.price_ticks)) {
+    if (is_dry_run && limited.price_ticks != 0 &&
+        PassesAtWorst(account, slot, request, limited.price_ticks)) {
+      return RejectReason::NONE;
     }
+    all = is_dry_run ? simulator_.DryRun(account, slot, limited, false)
+                     : ProbeBook(engine_, account, symbol, limited);
   }
-  engine_.symbol_ = command_symbol;
-  engine_.pair_ = command_pair;
+  const std::int64_t later = request.MayRest() ? request.quantity_lots - all.lots : 0;
+  all.lots += later;
+  all.quote += state_.risk.Contract(slot).terms.Notional(later, request.price_ticks);
+  return CheckAmounts(account, slot, request, all);
+}
+
+// ---- prices ----
+
+std::int64_t PerpetualChecks::MarketLimit(SymbolSlot symbol, std::uint8_t side) const {
+  return state_.risk.Has(Safeguard::kMarketBound)
+             ? std::max<std::int64_t>(
+                   1, BandLimit(state_.risk.Contract(symbol), side == kBuy, kMarketBoundPpm))
+             : 0;
+}
+
+std::int64_t PerpetualChecks::MarkTicks(SymbolSlot slot, bool is_rising) const {
+  const std::int64_t unit = PowerOfTen(kContractScale - engine_.symbols[slot].record.price_scale);
+  return (state_.risk.Contract(slot).mark + (is_rising ? 0 : unit - 1)) / unit;
 }
 
 }  // namespace lockstep

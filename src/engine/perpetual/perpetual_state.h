@@ -1,20 +1,150 @@
-// What an order of a perpetual contract has besides the fields of every order.
+// The replicated state of all perpetual contracts: the margin accounts (risk/), each contract's
+// prices and settings, and the extra fields of each open order.
+//
+// Numbers: risk/ knows an account by its slot, and a contract by the slot of its symbol.
+// Shape: one arena of its own, reserved when the first contract opens, so a spot market needs none.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <type_traits>
 
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/config/engine_limits.h"
+#include "engine/events/event_writer.h"
+#include "engine/memory/arena.h"
+#include "engine/perpetual/pricing/contract_prices.h"
+#include "engine/perpetual/pricing/funding_rate.h"
+#include "engine/perpetual/risk/order_margin.h"
 #include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+#include "protocol/contracts.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 
+// The fields that only an order on a perpetual contract has.
 struct ContractOrder {
-  // What the match that is being reported has realised, and the funding that was booked before it.
+  // The PnL that the match being reported has realised, and the funding booked just before it.
   std::int64_t profit;
   std::int64_t funding;
   std::uint64_t other_id;  // OrderAttributes::other_order_id
   HoldingSide side;
-  bool is_reducing;  // it may only reduce the holding
-  bool is_forced;    // by a liquidation or a fund; such an order never rests
+  bool is_reducing;  // the order may only reduce the position
+  bool is_forced;    // placed by a liquidation or a fund; such an order never rests
+
+  // The reduceOnly flag, which an order in hedge mode never has.
+  [[nodiscard]] bool IsReduceOnly() const { return is_reducing && side == HoldingSide::kBoth; }
+};
+
+// What a contract has besides its Symbol and its FuturesContract. Snapshots contain these bytes.
+struct ContractRecord {
+  ContractPrices prices;
+  FundingTerms funding;
+  TierRows tiers;
+  FeedRows feeds;
+  std::int64_t closes_ns;  // 0: not delisted
+  AccountSlot fund;        // the account that shows the trades of the insurance fund
+  std::uint32_t reserved;
+};
+static_assert(std::has_unique_object_representations_v<ContractRecord>);
+
+// The position side that a request names. It may have any value before validation.
+[[nodiscard]] inline HoldingSide PositionSideOf(const OrderRequest& request) {
+  return static_cast<HoldingSide>(request.attributes.holding_side);
+}
+
+// Whether the requested order may only reduce a position.
+[[nodiscard]] inline bool IsReducing(const OrderRequest& request) {
+  return request.attributes.reduce_only != 0 ||
+         !MayOpen(PositionSideOf(request), request.side == kBuy);
+}
+
+class PerpetualState final : public PerpetualAttributeSource {
+ public:
+  static std::size_t ArenaBytes(const EngineLimits& engine_limits);
+  // `arena` and `engine` must outlive the state.
+  PerpetualState(Arena& arena, EngineState& engine);
+  PerpetualState(const PerpetualState&) = delete;
+  PerpetualState& operator=(const PerpetualState&) = delete;
+
+  // ---- contracts ----
+
+  [[nodiscard]] bool IsContract(SymbolSlot symbol) const {
+    return symbol != 0 && engine_.symbols[symbol].is_contract;
+  }
+  [[nodiscard]] ContractRecord& Contract(SymbolSlot symbol) { return contracts_[symbol]; }
+  [[nodiscard]] const ContractRecord& Contract(SymbolSlot symbol) const {
+    return contracts_[symbol];
+  }
+  // The slot of the asset in which all contracts settle; 0: there is no contract yet.
+  [[nodiscard]] std::uint32_t asset() const { return asset_; }
+  // Turns a symbol into a contract, and makes its quote asset the settlement asset.
+  void MakeContract(SymbolSlot slot);
+  // Whether the symbol's trading status freezes the contract.
+  [[nodiscard]] bool IsHalted(SymbolSlot symbol) const;
+
+  // ---- accounts ----
+
+  // Whether this account shows the trades of an insurance fund.
+  [[nodiscard]] bool IsFundAccount(AccountSlot account) const;
+  // The account's number in risk/. The account that shows a fund's trades stands for the fund.
+  [[nodiscard]] std::uint32_t RiskAccount(AccountSlot account, SymbolSlot symbol) const {
+    return symbol != 0 && contracts_[symbol].fund == account ? FuturesState::FundOf(symbol)
+                                                             : std::uint32_t{account};
+  }
+  // Whether the account has open orders on this contract; kNoSymbol: on any contract.
+  [[nodiscard]] bool HasOrders(AccountSlot account, SymbolSlot only) const;
+  // The account's open orders on all contracts, including untriggered stops.
+  [[nodiscard]] std::uint32_t OpenOrderCount(AccountSlot account) const {
+    return open_orders_[account];
+  }
+  // The pair's open orders that may only reduce a position.
+  [[nodiscard]] std::uint32_t ReducingCount(std::uint32_t pair) const { return reducing_[pair]; }
+
+  // ---- orders ----
+
+  [[nodiscard]] ContractOrder& OrderAt(OrderSlot slot) { return orders_[slot]; }
+  [[nodiscard]] const ContractOrder& OrderAt(OrderSlot slot) const { return orders_[slot]; }
+  // Stores and counts the fields of an order that the OrderTable already has.
+  void AddOrder(OrderSlot slot, const ContractOrder& fields);
+  void RemoveOrder(OrderSlot slot);
+  // This many more lots of the order rest in the book and need margin. Negative for fewer.
+  void AddRestingLots(OrderSlot slot, std::int64_t lots);
+  // The lots of its owner's position that the order could close.
+  [[nodiscard]] std::int64_t Reducible(OrderSlot slot) const;
+  // The lots that the pair's reducing orders would close ahead of a new one that may rest: the
+  // orders at its price or better, except for `without`. Always 0 before rules 8.
+  [[nodiscard]] std::int64_t LotsAhead(std::uint32_t pair, const OrderRequest& request,
+                                       OrderSlot without) const;
+  void AddAttributes(OrderSlot slot, OrderAttributes& attributes) const override;
+
+  // ---- changes in the EngineState that this state follows ----
+
+  void OnSizesChanged();
+  void OnRulesActivated();
+  // Runs once, after OnRulesActivated, when rules 8 begin.
+  void OnSafeguardsActivated();
+  void OnStatusChanged(SymbolSlot symbol);
+  // The symbol has new fees or filters.
+  void OnSymbolRulesChanged(SymbolSlot symbol);
+
+  [[nodiscard]] std::uint64_t Digest() const;
+
+  FuturesState risk;
+  bool has_work = false;      // the next entry must continue the RiskCycle
+  bool awaits_funds = false;  // the insurance funds have not yet run in this second
+
+ private:
+  EngineState& engine_;
+  ContractRecord* contracts_;   // by symbol
+  ContractOrder* orders_;       // by order slot
+  std::uint32_t* reducing_;     // by pair
+  std::uint32_t* open_orders_;  // by account
+  std::uint32_t asset_ = 0;
 };
 
 }  // namespace lockstep

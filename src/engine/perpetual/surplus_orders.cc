@@ -1,127 +1,112 @@
-// Cancels the orders of perpetual contracts that nothing covers any more: reducing orders beyond their
-// holding, and orders beyond the account's allowance. docs/futures-rules.md has the rules.
-//
-// An account has few open orders on a symbol (Filters::max_open_orders), and most have none that only
-// reduce.
+#include "engine/perpetual/surplus_orders.h"
+
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <span>
 #include <tuple>
 
-#include "engine/engine_core.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/config/safeguards.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/perpetual_markets.h"
+#include "engine/state/current_command.h"
+#include "engine/state/order_table.h"
+#include "engine/state/order_visits.h"
 
 namespace lockstep {
 
-std::int64_t MatchingEngine::Impl::Contracts::LotsAhead(std::uint32_t pair,
-                                                        const OrderRequest& request,
-                                                        std::uint32_t without) const {
-  if (reducing_[pair] == 0 || !request.MayRest() || !state_.Has(Safeguard::kReduceSum)) {
-    return 0;
-  }
-  Int128 lots = 0;
-  for (std::uint32_t slot = engine_.account_symbols_[pair].oldest; slot != 0;
-       slot = engine_.book_.orders[slot].newer) {
-    const Order& order = engine_.book_.orders[slot];
-    const bool is_ahead = request.side == kBuy ? order.price_ticks >= request.price_ticks
-                                               : order.price_ticks <= request.price_ticks;
-    if (slot != without && orders_[slot].is_reducing && !order.HasTrigger() &&
-        order.side == request.side && is_ahead) {
-      lots += order.leaves_lots;
+void SurplusOrders::Cancel(std::span<const OrderSlot> orders, EndReason reason) {
+  reporter_.Unsolicited([&] {
+    for (const OrderSlot slot : orders) {
+      matcher_.Cancel(slot, reason);
     }
-  }
-  return ToAmount(lots);
+  });
 }
 
-void MatchingEngine::Impl::Contracts::CancelUnasked(std::span<const std::uint32_t> orders,
-                                                    EndReason reason) {
-  const MatchOutcome outcome = engine_.outcome_;
-  const CommandContext* const answered = engine_.events_.AnswerNobody();
-  for (const std::uint32_t slot : orders) {
-    engine_.CancelResting(slot, reason, {});
-  }
-  engine_.events_.AnswerAgain(answered);
-  engine_.outcome_ = outcome;
-}
-
-void MatchingEngine::Impl::Contracts::CancelLarger(std::uint32_t pair, std::uint32_t taker) {
-  if (reducing_[pair] == 0) {
+void SurplusOrders::CancelLarger(std::uint32_t pair, OrderSlot taker) {
+  if (state_.ReducingCount(pair) == 0) {
     return;
   }
   std::uint32_t count = 0;
-  for (std::uint32_t slot = engine_.account_symbols_[pair].oldest; slot != 0;
-       slot = engine_.book_.orders[slot].newer) {
-    const Order& order = engine_.book_.orders[slot];
-    if (slot != taker && orders_[slot].is_reducing && !order.HasTrigger() &&
-        order.leaves_lots > Reducible(slot)) {
-      engine_.scratch_[count++] = slot;
+  for (OrderSlot slot = engine_.orders.pairs[pair].oldest; slot != 0;
+       slot = engine_.orders[slot].newer) {
+    const Order& order = engine_.orders[slot];
+    if (slot != taker && state_.OrderAt(slot).is_reducing && !order.HasTrigger() &&
+        order.leaves_lots > state_.Reducible(slot)) {
+      engine_.orders.scratch()[count++] = slot;
     }
   }
-  CancelUnasked({engine_.scratch_, count}, EndReason::HOLDING_REDUCED);
+  Cancel({engine_.orders.scratch(), count}, EndReason::HOLDING_REDUCED);
 }
 
-void MatchingEngine::Impl::Contracts::CancelUncovered(std::uint32_t pair) {
-  if (reducing_[pair] < 2 || !state_.Has(Safeguard::kReduceSum)) {
+void SurplusOrders::CancelUncovered(std::uint32_t pair) {
+  if (state_.ReducingCount(pair) < 2 || !state_.risk.Has(Safeguard::kReduceSum)) {
     return;
   }
-  const SlotPool<Order>& orders = engine_.book_.orders;
+  const OrderTable& orders = engine_.orders;
   std::uint32_t count = 0;
-  for (std::uint32_t slot = engine_.account_symbols_[pair].oldest; slot != 0;
-       slot = orders[slot].newer) {
-    if (orders_[slot].is_reducing && !orders[slot].HasTrigger()) {
-      engine_.scratch_[count++] = slot;
+  for (OrderSlot slot = engine_.orders.pairs[pair].oldest; slot != 0; slot = orders[slot].newer) {
+    if (state_.OrderAt(slot).is_reducing && !orders[slot].HasTrigger()) {
+      engine_.orders.scratch()[count++] = slot;
     }
   }
-  // The reducing orders of one direction all close the same holding.
-  const std::span reducing(engine_.scratch_, count);
-  std::ranges::sort(reducing, {}, [&](std::uint32_t slot) {
+  // The reducing orders of one direction all close the same position.
+  const std::span reducing(engine_.orders.scratch(), count);
+  std::ranges::sort(reducing, {}, [&](OrderSlot slot) {
     const Order& order = orders[slot];
     return std::tuple(order.side == kBuy ? -order.price_ticks : order.price_ticks, order.id);
   });
   Int128 bought = 0;
   Int128 sold = 0;
   std::uint32_t uncovered = 0;
-  for (const std::uint32_t slot : reducing) {
+  for (const OrderSlot slot : reducing) {
     Int128& sum = orders[slot].side == kBuy ? bought : sold;
     sum += orders[slot].leaves_lots;
-    if (sum > Reducible(slot)) {
+    if (sum > state_.Reducible(slot)) {
       reducing[uncovered++] = slot;
     }
   }
-  CancelUnasked(reducing.first(uncovered), EndReason::HOLDING_REDUCED);
+  Cancel(reducing.first(uncovered), EndReason::HOLDING_REDUCED);
 }
 
-// Only now, because a dry run cannot foresee which orders would be left at each match.
-void MatchingEngine::Impl::Contracts::EndMatches(std::uint32_t pair) {
-  for (const std::uint32_t met : std::span(met_, met_count_)) {
-    CancelUncovered(met);
+void SurplusOrders::RecordMaker(std::uint32_t pair) {
+  if (state_.ReducingCount(pair) > 1 && state_.risk.Has(Safeguard::kReduceSum)) {
+    maker_pairs_[maker_count_++] = pair;
   }
-  met_count_ = 0;
+}
+
+// This waits for the last match, because a dry run cannot foresee which orders each match leaves.
+void SurplusOrders::EndMatches(std::uint32_t pair) {
+  for (const std::uint32_t maker_pair : std::span(maker_pairs_, maker_count_)) {
+    CancelUncovered(maker_pair);
+  }
+  maker_count_ = 0;
   CancelUncovered(pair);
 }
 
-void MatchingEngine::Impl::Contracts::CancelExcessOrders(std::uint32_t account) {
+void SurplusOrders::CancelExcess(AccountSlot account) {
   const std::int64_t excess =
-      open_orders_[account] == 0 ? 0 : open_orders_[account] - OrderAllowance(state_, account);
+      state_.OpenOrderCount(account) == 0
+          ? 0
+          : state_.OpenOrderCount(account) - OrderAllowance(state_.risk, account);
   if (excess <= 0) {
     return;
   }
-  const SlotPool<Order>& orders = engine_.book_.orders;
+  const OrderTable& orders = engine_.orders;
   std::uint32_t count = 0;
-  for (std::uint32_t symbol = 1; symbol <= engine_.symbol_count_; ++symbol) {
-    const std::uint32_t pair = IsContract(symbol) ? engine_.FindAccountSymbol(account, symbol) : 0;
-    for (std::uint32_t slot = pair == 0 ? 0 : engine_.account_symbols_[pair].oldest; slot != 0;
-         slot = orders[slot].newer) {
-      engine_.scratch_[count++] = slot;
-    }
+  for (const SymbolSlot symbol : engine_.symbols.slots()) {
+    const std::uint32_t pair =
+        state_.IsContract(symbol) ? engine_.orders.pairs.Find(account, symbol) : 0;
+    ForEachOfPair(orders, pair, [&](OrderSlot slot) { orders.scratch()[count++] = slot; });
   }
-  const std::span all(engine_.scratch_, count);
-  std::ranges::sort(all, std::ranges::greater(), [&](std::uint32_t slot) {
+  const std::span all(engine_.orders.scratch(), count);
+  std::ranges::sort(all, std::ranges::greater(), [&](OrderSlot slot) {
     const Order& order = orders[slot];
-    return std::tuple(!orders_[slot].is_reducing, order.created_ns, order.symbol, order.id);
+    return std::tuple(!state_.OrderAt(slot).is_reducing, order.created_ns, order.symbol, order.id);
   });
-  CancelUnasked(all.first(static_cast<std::size_t>(excess)), EndReason::NO_EQUITY);
+  Cancel(all.first(static_cast<std::size_t>(excess)), EndReason::NO_EQUITY);
 }
 
 }  // namespace lockstep

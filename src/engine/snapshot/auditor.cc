@@ -1,110 +1,46 @@
-// Walks through the whole state: calculates the digest from the beginning, and checks every
-// invariant on which the incremental code relies.
-#include <cstring>
-#include <string>
+#include "engine/snapshot/auditor.h"
 
-#include "engine/engine_core.h"
-#include "engine/memory/hash.h"
-#include "engine/state/order_visits.h"  // IWYU pragma: keep
-#include "engine/perpetual/perpetual_markets.h"
+#include <cstdint>
+#include <string>
+#include <utility>
+
+#include "base/status.h"
+#include "engine/book/order_book.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/config/safeguards.h"
+#include "engine/perpetual/perpetual_state.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/state/ledger.h"
+#include "engine/state/order_locks.h"
+#include "engine/state/order_table.h"
+#include "engine/state/order_visits.h"
+#include "engine/state/pair_table.h"
+#include "engine/state/transfer_table.h"
 
 namespace lockstep {
 namespace {
 
 Status Broken(std::string what) { return {StatusCode::kCorruption, "audit: " + std::move(what)}; }
 
-template <class T>
-std::uint64_t DigestOfBytes(const T* from, std::size_t bytes, std::uint64_t seed) {
-  std::uint64_t hash = seed;
-  for (std::size_t at = 0; at < bytes; at += 8) {
-    std::uint64_t word = 0;
-    std::memcpy(&word, reinterpret_cast<const char*>(from) + at, 8);
-    hash = Mix(hash, word);
-  }
-  return hash;
+Status BrokenPerpetuals(const std::string& what) { return Broken("perpetual contracts: " + what); }
+
+template <class Table>
+bool IsDigestCurrent(const Table& table) {
+  return table.FullDigest() == table.digest();
 }
 
 }  // namespace
 
-std::uint64_t MatchingEngine::Impl::AssetDigest(const Asset& asset) {
-  static_assert(sizeof(Asset) % 8 == 0);
-  return DigestOfBytes(&asset, sizeof(asset), 1);
-}
-
-// The record up to its counters.
-std::uint64_t MatchingEngine::Impl::RulesDigest(const Symbol& symbol) {
-  static_assert(offsetof(SymbolRecord, last_order_id) % 8 == 0);
-  return DigestOfBytes(&symbol.record, offsetof(SymbolRecord, last_order_id), 2);
-}
-
-std::uint64_t MatchingEngine::Impl::AccountDigest(std::uint32_t slot, const Account& account) {
-  return Mix(account.id, account.status, slot) +
-         account.private_sequence * PrivateSequenceKey(slot);
-}
-
-std::uint64_t MatchingEngine::Impl::CountersDigest(const Symbol& symbol) {
-  const SymbolRecord& record = symbol.record;
-  return record.last_order_id * symbol.CounterKey(SymbolCounter::kOrderId) +
-         record.last_trade_id * symbol.CounterKey(SymbolCounter::kTradeId) +
-         record.last_aggregate_trade_id * symbol.CounterKey(SymbolCounter::kAggregateTradeId) +
-         record.last_execution_id * symbol.CounterKey(SymbolCounter::kExecutionId) +
-         record.sequence * symbol.CounterKey(SymbolCounter::kSequence) + record.history_hash;
-}
-
-std::uint64_t MatchingEngine::Impl::SourceDigest(std::uint64_t id, std::uint64_t number) {
-  return Mix(id, number, 3);
-}
-
-std::uint64_t MatchingEngine::Impl::FullDigest() const {
-  std::uint64_t digest = ActiveRulesDigest(rules_) + ListIdDigest(last_list_id_);
-  for (std::uint32_t slot = 1; slot <= asset_count_; ++slot) {
-    digest += AssetDigest(assets_[slot]);
+Status Auditor::Audit() const {
+  if (Status status = AuditBooks(); !status.ok()) {
+    return status;
   }
-  for (std::uint32_t slot = 1; slot <= account_count_; ++slot) {
-    digest += AccountDigest(slot, accounts_[slot]);
-  }
-  for (std::uint32_t i = 0; i < source_count_; ++i) {
-    digest += SourceDigest(sources_[i].id, sources_[i].last_number);
-  }
-  for (std::uint32_t slot = 1; slot <= symbol_count_; ++slot) {
-    digest += RulesDigest(symbols_[slot]) + CountersDigest(symbols_[slot]) +
-              AuctionDigest(symbols_[slot]) + LimitsDigest(symbols_[slot]);
-    ForEachOpen(symbols_[slot], [&](std::uint32_t order) {
-      digest += OrderDigest(book_.orders[order]);
-      digest += book_.orders[order].is_extended ? TriggerDigest(order) : 0;
-      return true;
-    });
-    ForEachList(symbols_[slot], [&](std::uint32_t list) {
-      digest += ListDigest(lists_[list]);
-      return true;
-    });
-  }
-  return digest;
-}
-
-Status MatchingEngine::Impl::Audit() const {
-  std::uint32_t orders_seen = 0;
-  for (std::uint32_t slot = 1; slot <= symbol_count_; ++slot) {
-    const Symbol& symbol = symbols_[slot];
-    for (const std::uint8_t side : {kBuy, kSell}) {
-      if (Status status = AuditBook(symbol, side, orders_seen); !status.ok()) {
-        return status;
-      }
-    }
-    const LevelAt& bid = symbol.Side(kBuy).best;
-    if (bid.slot != 0 && symbol.Crosses(kBuy, bid.price_ticks) && symbol.auction.ends_ns == 0 &&
-        !moves_.IsComing(symbol.record.id)) {
-      return Broken("symbol " + std::to_string(symbol.record.id) + " is crossed");
-    }
-  }
-  orders_seen += WaitingCount();
-  if (orders_seen != book_.orders.in_use()) {
-    return Broken(std::to_string(book_.orders.in_use()) + " orders in the pool, " +
-                  std::to_string(orders_seen) + " in the books");
-  }
-  for (std::uint32_t asset = 1; asset <= asset_count_; ++asset) {
-    for (std::uint32_t account = 1; account <= account_count_; ++account) {
-      if (Status status = AuditFunds(account, asset); !status.ok()) {
+  for (const std::uint32_t asset : state_.assets.slots()) {
+    for (const AccountSlot account : state_.accounts.slots()) {
+      if (Status status = AuditLocks(account, asset); !status.ok()) {
         return status;
       }
     }
@@ -112,79 +48,87 @@ Status MatchingEngine::Impl::Audit() const {
       return status;
     }
   }
-  for (std::uint32_t pair = 1; pair <= account_symbols_.in_use(); ++pair) {
+  for (const std::uint32_t pair : state_.orders.pairs.slots()) {
     if (Status status = AuditCounts(pair); !status.ok()) {
       return status;
     }
   }
-  std::uint64_t ledger_digest = 0;
-  for (std::uint32_t asset = 1; asset <= asset_count_; ++asset) {
-    ledger_digest += ledger_.DigestOfTotals(asset);
-    for (std::uint32_t account = 1; account <= account_count_; ++account) {
-      ledger_digest += ledger_.DigestOf(account, asset);
-    }
+  if (Status status = AuditDigests(); !status.ok()) {
+    return status;
   }
-  if (ledger_digest != ledger_.digest()) {
-    return Broken("the ledger's digest does not match its balances");
+  if (Status status = AuditPerpetuals(); !status.ok()) {
+    return status;
   }
-  if (counted_.FullDigest() != counted_.digest()) {
-    return Broken("the digest does not match the counted requests");
-  }
-  if (transfers_.FullDigest() != transfers_.digest()) {
-    return Broken("the digest does not match the transfers");
-  }
-  if (moves_.FullDigest() != moves_.digest()) {
-    return Broken("the digest does not match the moves of symbols");
-  }
-  if (countdowns_.FullDigest() != countdowns_.digest()) {
-    return Broken("the digest of the countdowns differs from their state");
-  }
-  if (terms_.FullDigest(account_count_) != terms_.digest()) {
-    return Broken("the digest of the accounts' terms differs from their state");
-  }
-  if (contracts_ != nullptr) {
-    if (Status status = contracts_->Audit(); !status.ok()) {
-      return status;
-    }
-  }
-  return FullDigest() == digest_ ? Status::Ok() : Broken("the digest does not match the state");
+  return IsDigestCurrent(state_.assets) && IsDigestCurrent(state_.accounts) &&
+                 IsDigestCurrent(state_.sources) && IsDigestCurrent(state_.symbols) &&
+                 IsDigestCurrent(state_.orders)
+             ? Status::Ok()
+             : Broken("the digest does not match the state");
 }
 
-Status MatchingEngine::Impl::AuditBook(const Symbol& symbol, std::uint8_t side,
-                                       std::uint32_t& orders_seen) const {
+Status Auditor::AuditBooks() const {
+  std::uint32_t orders_seen = 0;
+  for (const Symbol& symbol : state_.symbols.all()) {
+    for (const std::uint8_t side : {kBuy, kSell}) {
+      if (Status status = AuditBook(symbol, side, orders_seen); !status.ok()) {
+        return status;
+      }
+    }
+    const LevelAt& bid = symbol.Side(kBuy).best;
+    if (bid.slot != 0 && symbol.Crosses(kBuy, bid.price_ticks) && symbol.auction.ends_ns == 0 &&
+        !state_.migrations.IsComing(symbol.record.id)) {
+      return Broken("symbol " + std::to_string(symbol.record.id) + " is crossed");
+    }
+  }
+  if (state_.orders.attributes.totals().extended != 0) {
+    for (const Symbol& symbol : state_.symbols.all()) {
+      ForEachWaiting(state_.orders, symbol, [&](OrderSlot) {
+        ++orders_seen;
+        return true;
+      });
+    }
+  }
+  return orders_seen == state_.orders.count()
+             ? Status::Ok()
+             : Broken(std::to_string(state_.orders.count()) + " orders in the pool, " +
+                      std::to_string(orders_seen) + " in the books");
+}
+
+Status Auditor::AuditBook(const Symbol& symbol, std::uint8_t side,
+                          std::uint32_t& orders_seen) const {
   const std::string where =
       "symbol " + std::to_string(symbol.record.id) + (side == kBuy ? " bids" : " asks");
+  const OrderTable& orders = state_.orders;
+  const OrderBook& book = orders.book();
   const BookHalf& half = symbol.Side(side);
   std::uint32_t near_seen = 0;
   LevelAt better = {};
-  for (LevelAt at = half.best; at.slot != 0; better = at, at = book_.NextWorse(half, at)) {
-    const PriceLevel& level = book_.Level(at.slot);
+  for (LevelAt at = half.best; at.slot != 0; better = at, at = book.NextWorse(half, at)) {
+    const PriceLevel& level = book.Level(at.slot);
     if (better.slot != 0 && !half.IsBetter(better.price_ticks, at.price_ticks)) {
       return Broken(where + ": the levels are out of order");
     }
-    if (book_.FindLevel(half, at.price_ticks) != at.slot) {
+    if (book.FindLevel(half, at.price_ticks) != at.slot) {
       return Broken(where + ": a level cannot be found by its price");
     }
     std::int64_t total = 0;
     std::uint32_t count = 0;
-    std::uint32_t previous = 0;
-    for (std::uint32_t slot = level.first; slot != 0;
-         previous = slot, slot = book_.orders[slot].next) {
-      const Order& order = book_.orders[slot];
+    OrderSlot previous = kNoOrder;
+    for (OrderSlot slot = level.first; slot != 0; previous = slot, slot = orders[slot].next) {
+      const Order& order = orders[slot];
       if (order.previous != previous || order.side != side || order.price_ticks != at.price_ticks ||
-          order.leaves_lots <= 0 ||
-          order.account != account_symbols_[order.account_symbol].account ||
-          order.symbol != account_symbols_[order.account_symbol].symbol ||
-          &symbols_[order.symbol] != &symbol) {
+          order.leaves_lots <= 0 || order.account != orders.pairs[order.account_symbol].account ||
+          order.symbol != orders.pairs[order.account_symbol].symbol ||
+          &state_.symbols[order.symbol] != &symbol) {
         return Broken(where + ": order " + std::to_string(order.id) + " is in the wrong place");
       }
-      if (FindOrder(order.symbol, order.id) != slot ||
+      if (orders.Find(order.symbol, order.id) != slot ||
           (order.client_id_length != 0 &&
-           FindOrderByClientId(order.account_symbol, order.ClientId()) != slot)) {
+           orders.FindByClientId(order.account_symbol, order.ClientId()) != slot)) {
         return Broken(where + ": order " + std::to_string(order.id) +
                       " cannot be found by its ids");
       }
-      total += OpenLots(slot);
+      total += orders.OpenLots(slot);
       ++count;
     }
     if (level.last != previous || count == 0 || total != level.total_lots) {
@@ -193,65 +137,159 @@ Status MatchingEngine::Impl::AuditBook(const Symbol& symbol, std::uint8_t side,
     near_seen += half.IsNear(at.price_ticks) ? 1U : 0U;
     orders_seen += count;
   }
-  return near_seen == book_.NearCount(half)
+  return near_seen == book.NearCount(half)
              ? Status::Ok()
              : Broken(where + ": the number of levels in the window is wrong");
 }
 
 // An account has locked exactly what its open orders lock.
-Status MatchingEngine::Impl::AuditFunds(std::uint32_t account, std::uint32_t asset) const {
+Status Auditor::AuditLocks(AccountSlot account, std::uint32_t asset) const {
+  const OrderTable& orders = state_.orders;
   Int128 locked = 0;
-  for (std::uint32_t slot = 1; slot <= symbol_count_; ++slot) {
-    const Symbol& symbol = symbols_[slot];
-    const bool is_coming = moves_.IsComing(symbol.record.id);
-    const std::uint32_t pair = FindAccountSymbol(account, slot);
+  for (const SymbolSlot slot : state_.symbols.slots()) {
+    const Symbol& symbol = state_.symbols[slot];
+    const bool is_incoming = state_.migrations.IsComing(symbol.record.id);
+    const std::uint32_t pair = orders.pairs.Find(account, slot);
     std::uint32_t count = 0;
-    for (std::uint32_t at = pair == 0 ? 0 : account_symbols_[pair].oldest; at != 0;
-         at = book_.orders[at].newer) {
-      const Order& order = book_.orders[at];
-      if (symbol.LockedAsset(order.side) == asset && !is_coming) {
-        locked += HeldBy(symbol, at);
+    ForEachOfPair(orders, pair, [&](OrderSlot order) {
+      if (symbol.LockedAsset(orders[order].side) == asset && !is_incoming) {
+        locked += AttributedLock(orders, symbol, order);
       }
       ++count;
-    }
-    if (pair != 0 && count != account_symbols_[pair].open_count) {
-      return Broken("account " + std::to_string(accounts_[account].id) +
+    });
+    if (pair != 0 && count != orders.pairs[pair].open_count) {
+      return Broken("account " + std::to_string(state_.accounts[account].id) +
                     ": the list of open orders is broken");
     }
   }
-  const Balance& balance = ledger_.Of(account, asset);
+  const Balance& balance = state_.ledger.Of(account, asset);
   if (balance.locked != locked || balance.free < 0) {
-    return Broken("account " + std::to_string(accounts_[account].id) + ", asset " +
-                  std::to_string(assets_[asset].id) +
+    return Broken("account " + std::to_string(state_.accounts[account].id) + ", asset " +
+                  std::to_string(state_.assets[asset].id) +
                   ": the locked amount does not match its open orders");
   }
   return Status::Ok();
 }
 
-Status MatchingEngine::Impl::AuditConservation(std::uint32_t asset) const {
-  const AssetTotals& totals = ledger_.Totals(asset);
+Status Auditor::AuditConservation(std::uint32_t asset) const {
+  const AssetTotals& totals = state_.ledger.Totals(asset);
   Int128 held = totals.fees;
-  for (std::uint32_t account = 1; account <= account_count_; ++account) {
-    const Balance& balance = ledger_.Of(account, asset);
+  for (const AccountSlot account : state_.accounts.slots()) {
+    const Balance& balance = state_.ledger.Of(account, asset);
     held += static_cast<Int128>(balance.free) + balance.locked;
   }
-  for (std::uint32_t pair = 1; pair <= transfers_.pair_count(); ++pair) {
-    for (std::uint32_t at = transfers_.PairAt(pair).open.oldest; at != 0;
-         at = transfers_[at].newer) {
-      held += transfers_[at].asset == assets_[asset].id ? transfers_[at].amount : 0;
+  const Transfers& transfers = state_.transfers;
+  for (std::uint32_t pair = 1; pair <= transfers.pair_count(); ++pair) {
+    for (std::uint32_t at = transfers.PairAt(pair).open.oldest; at != 0; at = transfers[at].newer) {
+      held += transfers[at].asset == state_.assets[asset].id ? transfers[at].amount : 0;
     }
   }
-  if (safeguards().Has(Safeguard::kRebateCap) && totals.fees < totals.fee_floor) {
-    return Broken("asset " + std::to_string(assets_[asset].id) +
+  if (state_.safeguards().Has(Safeguard::kRebateCap) && totals.fees < totals.fee_floor) {
+    return Broken("asset " + std::to_string(state_.assets[asset].id) +
                   ": the fee account has paid more rebates than it has got fees");
   }
-  if (contracts_ != nullptr && contracts_->asset() == asset) {
-    held += contracts_->PaidIn();
-  }
+  held += perpetuals_.PaidIn(asset);
   return held == totals.net_deposits
              ? Status::Ok()
-             : Broken("asset " + std::to_string(assets_[asset].id) +
+             : Broken("asset " + std::to_string(state_.assets[asset].id) +
                       ": balances, fees and open transfers do not add up to what came in");
+}
+
+// The counts that SymbolLimits applies to match the pair's open orders.
+Status Auditor::AuditCounts(std::uint32_t pair) const {
+  const OrderTable& orders = state_.orders;
+  const AccountSymbol& owner = orders.pairs[pair];
+  const bool counts_buy_lots = state_.symbols[owner.symbol].limits.max_position != 0;
+  OpenCounts counts{};
+  ForEachOfPair(orders, pair, [&](OrderSlot slot) {
+    const std::uint32_t list = orders.attributes.ListOf(slot);
+    counts.trigger_orders += orders[slot].HasTrigger() ? 1U : 0U;
+    counts.icebergs += orders.attributes.IsIceberg(slot) ? 1U : 0U;
+    counts.lists += list != 0 && orders.lists[list].FirstOpen() == slot ? 1U : 0U;
+    if (orders[slot].side == kBuy && counts_buy_lots) {
+      counts.buy_lots += orders.OpenLots(slot);
+    }
+  });
+  return counts == orders.pairs.Counts(pair)
+             ? Status::Ok()
+             : Broken("account " + std::to_string(state_.accounts[owner.account].id) +
+                      ": its limits count other orders than it has open");
+}
+
+// Checks the digests that have an error text of their own.
+Status Auditor::AuditDigests() const {
+  const std::uint32_t accounts = state_.accounts.count();
+  if (state_.ledger.FullDigest(accounts, state_.assets.count()) != state_.ledger.digest()) {
+    return Broken("the ledger's digest does not match its balances");
+  }
+  if (!IsDigestCurrent(dedup_.sequenced())) {
+    return Broken("the digest does not match the counted requests");
+  }
+  if (!IsDigestCurrent(state_.transfers)) {
+    return Broken("the digest does not match the transfers");
+  }
+  if (!IsDigestCurrent(state_.migrations)) {
+    return Broken("the digest does not match the moves of symbols");
+  }
+  if (!IsDigestCurrent(state_.countdowns)) {
+    return Broken("the digest of the countdowns differs from their state");
+  }
+  if (state_.profiles.FullDigest(accounts) != state_.profiles.digest()) {
+    return Broken("the digest of the accounts' terms differs from their state");
+  }
+  return Status::Ok();
+}
+
+Status Auditor::AuditPerpetuals() const {
+  if (!perpetuals_.is_open()) {
+    return Status::Ok();
+  }
+  const FuturesState& risk = perpetuals_.state().risk;
+  if (risk.Imbalance() != 0) {
+    return BrokenPerpetuals("the sum of all money is not what came in");
+  }
+  if (risk.Has(Safeguard::kRebateCap) && risk.sums().fees < risk.fee_floor) {
+    return BrokenPerpetuals("the fee account has paid more rebates than it has got fees");
+  }
+  for (const SymbolSlot symbol : state_.symbols.slots()) {
+    if (state_.symbols[symbol].is_contract) {
+      if (Status status = AuditContract(symbol); !status.ok()) {
+        return status;
+      }
+    }
+  }
+  return Status::Ok();
+}
+
+// Longs and shorts cancel out, and the positions reserve margin for exactly the resting orders.
+Status Auditor::AuditContract(SymbolSlot symbol) const {
+  const PerpetualState& perpetual = perpetuals_.state();
+  const FuturesState& risk = perpetual.risk;
+  const FuturesContract& contract = risk.Contract(symbol);
+  if (contract.net_lots != 0 && !contract.is_closing) {
+    return BrokenPerpetuals("more was bought than sold");
+  }
+  Int128 open_notional = 0;
+  for (const AccountSlot account : state_.accounts.slots()) {
+    const std::uint32_t contract_account = risk.FindContractAccount(account, symbol);
+    if (contract_account == 0) {
+      continue;
+    }
+    for (const std::uint32_t slot : {2 * contract_account, 2 * contract_account + 1}) {
+      const Position& position = risk.PositionAt(slot);
+      open_notional += Int128{position.open_buys} + position.open_sells;
+    }
+  }
+  ForEachResting(state_.orders, state_.symbols[symbol], [&](OrderSlot slot) {
+    const Order& order = state_.orders[slot];
+    if (!perpetual.OrderAt(slot).is_reducing) {
+      open_notional -= contract.terms.Notional(order.leaves_lots, order.price_ticks);
+    }
+    return true;
+  });
+  return open_notional == 0
+             ? Status::Ok()
+             : BrokenPerpetuals("the open orders of the holdings are not those of the book");
 }
 
 }  // namespace lockstep

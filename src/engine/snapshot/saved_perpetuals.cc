@@ -1,201 +1,171 @@
-// Perpetual contracts in a snapshot, in the digest, and in the audit.
-//
-// A snapshot has SavedContracts, then a SavedContract for each one, then what
-// engine/perpetual/risk/risk_snapshot.h describes, then a SavedContractOrder for each open order, contract by contract.
+#include "engine/snapshot/saved_perpetuals.h"
+
+#include <algorithm>
 #include <cstdint>
 
-#include "engine/engine_core.h"
-#include "engine/memory/hash.h"
-#include "engine/state/order_visits.h"  // IWYU pragma: keep
-#include "engine/perpetual/risk/risk_snapshot.h"
+#include "base/state_machine.h"
+#include "base/status.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
 #include "engine/perpetual/perpetual_markets.h"
+#include "engine/perpetual/perpetual_state.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_snapshot.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/order_table.h"
+#include "engine/state/order_visits.h"
 #include "engine/state/snapshot_io.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 namespace {
 
-struct SavedContracts {
+struct SavedPerpetuals {
   std::uint32_t has_work;
   std::uint32_t awaits_funds;
 };
+static_assert(sizeof(SavedPerpetuals) == 8);
 
-struct SavedContractOrder {
+struct SavedPerpetualOrder {
   std::uint64_t id;
   std::uint64_t other_id;
-  std::uint32_t side;
+  std::uint32_t side;  // of the position
   std::uint16_t is_reducing;
   std::uint16_t is_on_mark;
 };
+static_assert(sizeof(SavedPerpetualOrder) == 24);
 
-Status Broken(const char* what) {
-  return {StatusCode::kCorruption, std::string("audit: perpetual contracts: ") + what};
+bool SaveOrders(const EngineState& state, const PerpetualState& perpetual, const Symbol& symbol,
+                SnapshotWriter& writer) {
+  return ForEachOpen(state.orders, symbol, [&](OrderSlot slot) {
+    const ContractOrder& fields = perpetual.OrderAt(slot);
+    return writer.Write(BytesOf(SavedPerpetualOrder{
+        .id = state.orders[slot].id,
+        .other_id = fields.other_id,
+        .side = static_cast<std::uint32_t>(fields.side),
+        .is_reducing = static_cast<std::uint16_t>(fields.is_reducing),
+        .is_on_mark = static_cast<std::uint16_t>(state.orders.attributes.Of(slot).on_mark)}));
+  });
+}
+
+Status LoadContract(const EngineState& state, PerpetualState& perpetual, SnapshotReader& reader) {
+  std::uint64_t saved_slot = 0;
+  ContractRecord contract{};
+  if (Status status = ReadRecord(reader, saved_slot); !status.ok()) {
+    return status;
+  }
+  if (Status status = ReadRecord(reader, contract); !status.ok()) {
+    return status;
+  }
+  const auto slot = static_cast<SymbolSlot>(saved_slot);
+  if (!state.symbols.slots().Contains(saved_slot) || perpetual.IsContract(slot) ||
+      !state.accounts.slots().Contains(contract.fund)) {
+    return Corrupt("invalid contract");
+  }
+  if (perpetual.asset() != 0 && perpetual.asset() != state.symbols[slot].record.quote_asset) {
+    return Corrupt("contracts with different money");
+  }
+  perpetual.Contract(slot) = contract;
+  perpetual.MakeContract(slot);
+  return Status::Ok();
+}
+
+bool IsValid(const OrderTable& orders, OrderSlot slot, const SavedPerpetualOrder& saved) {
+  const Order& order = orders[slot];
+  const OrderAttributes attributes = orders.attributes.Of(slot);
+  return order.is_extended && attributes.on_mark == 0 && attributes.trailing_delta == 0 &&
+         saved.side <= static_cast<std::uint32_t>(HoldingSide::kShort) &&
+         order.HasTrigger() != (order.stage == Stage::kBook) &&
+         (saved.is_on_mark == 0 || order.HasTrigger());
+}
+
+// Every stop order was loaded as one that watches trades. A traversal therefore visits the orders in
+// another sequence than the saved one, so each record finds its order by id.
+Status LoadOrders(EngineState& state, PerpetualState& perpetual, SymbolSlot contract,
+                  SnapshotReader& reader) {
+  if (!perpetual.risk.Contract(contract).Exists()) {
+    return Corrupt("a contract without terms");
+  }
+  Symbol& symbol = state.symbols[contract];
+  std::uint32_t count = 0;
+  ForEachOpen(state.orders, symbol, [&](OrderSlot) {
+    ++count;
+    return true;
+  });
+  for (; count != 0; --count) {
+    SavedPerpetualOrder saved{};
+    if (Status status = ReadRecord(reader, saved); !status.ok()) {
+      return status;
+    }
+    const OrderSlot slot = state.orders.Find(contract, saved.id);
+    if (slot == kNoOrder || !IsValid(state.orders, slot, saved)) {
+      return Corrupt("invalid order of a contract");
+    }
+    perpetual.AddOrder(slot, {.profit = 0,
+                              .funding = 0,
+                              .other_id = saved.other_id,
+                              .side = static_cast<HoldingSide>(saved.side),
+                              .is_reducing = saved.is_reducing != 0,
+                              .is_forced = false});
+    if (saved.is_on_mark != 0) {
+      state.orders.attributes.WatchMarkPrice(symbol, slot);
+    }
+  }
+  return Status::Ok();
 }
 
 }  // namespace
 
-std::uint32_t MatchingEngine::Impl::Contracts::count() const {
-  std::uint32_t count = 0;
-  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
-    count += IsContract(slot) ? 1U : 0U;
-  }
-  return count;
+std::uint32_t CountPerpetuals(const EngineState& state) {
+  return static_cast<std::uint32_t>(
+      std::ranges::count(state.symbols.all(), true, &Symbol::is_contract));
 }
 
-std::uint64_t MatchingEngine::Impl::Contracts::Digest() const {
-  std::uint64_t digest = state_.digest();
-  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
-    if (IsContract(slot)) {
-      const Contract& contract = contracts_[slot];
-      if (state_.safeguards().HasAny()) {
-        digest += Mix(slot, static_cast<std::uint64_t>(state_.Contract(slot).settled_mark));
-      }
-      digest += Mix(slot, static_cast<std::uint64_t>(state_.Contract(slot).mark),
-                    static_cast<std::uint64_t>(contract.prices.index())) +
-                Mix(contract.fund, static_cast<std::uint64_t>(contract.closes_ns));
-    }
-  }
-  return digest;
-}
-
-bool MatchingEngine::Impl::Contracts::Write(SnapshotWriter& writer) const {
-  if (!writer.Write(BytesOf(SavedContracts{has_work_ ? 1U : 0U, awaits_funds_ ? 1U : 0U}))) {
+bool SavePerpetuals(const EngineState& state, const PerpetualMarkets& perpetuals,
+                    SnapshotWriter& writer) {
+  const PerpetualState& perpetual = perpetuals.state();
+  if (!writer.Write(BytesOf(SavedPerpetuals{.has_work = perpetual.has_work ? 1U : 0U,
+                                            .awaits_funds = perpetual.awaits_funds ? 1U : 0U}))) {
     return false;
   }
-  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
-    if (IsContract(slot) &&
-        !(writer.Write(BytesOf(std::uint64_t{slot})) && writer.Write(BytesOf(contracts_[slot])))) {
+  for (const SymbolSlot slot : state.symbols.slots()) {
+    if (perpetual.IsContract(slot) && !(writer.Write(BytesOf(std::uint64_t{slot})) &&
+                                        writer.Write(BytesOf(perpetual.Contract(slot))))) {
       return false;
     }
   }
-  if (!WriteFutures(state_, writer)) {
+  if (!WriteFutures(perpetual.risk, writer)) {
     return false;
   }
-  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
-    const auto write = [&](std::uint32_t order) {
-      return writer.Write(BytesOf(SavedContractOrder{
-          .id = engine_.book_.orders[order].id,
-          .other_id = orders_[order].other_id,
-          .side = static_cast<std::uint32_t>(orders_[order].side),
-          .is_reducing = static_cast<std::uint16_t>(orders_[order].is_reducing),
-          .is_on_mark = static_cast<std::uint16_t>(engine_.trails_[order].is_on_mark)}));
-    };
-    if (IsContract(slot) && !engine_.ForEachOpen(engine_.symbols_[slot], write)) {
-      return false;
-    }
-  }
-  return true;
+  return std::ranges::all_of(state.symbols.all(), [&](const Symbol& symbol) {
+    return !symbol.is_contract || SaveOrders(state, perpetual, symbol, writer);
+  });
 }
 
-Status MatchingEngine::Impl::Contracts::Read(SnapshotReader& reader, std::uint32_t count) {
-  SavedContracts saved{};
+Status LoadPerpetuals(EngineState& state, PerpetualMarkets& perpetuals, SnapshotReader& reader,
+                      std::uint32_t count) {
+  perpetuals.Open();
+  PerpetualState& perpetual = perpetuals.state();
+  SavedPerpetuals saved{};
   if (Status status = ReadRecord(reader, saved); !status.ok()) {
     return status;
   }
-  has_work_ = saved.has_work != 0;
-  awaits_funds_ = saved.awaits_funds != 0;
+  perpetual.has_work = saved.has_work != 0;
+  perpetual.awaits_funds = saved.awaits_funds != 0;
   for (std::uint32_t i = 0; i < count; ++i) {
-    std::uint64_t slot = 0;
-    Contract contract{};
-    if (Status status = ReadRecord(reader, slot); !status.ok()) {
+    if (Status status = LoadContract(state, perpetual, reader); !status.ok()) {
       return status;
     }
-    if (Status status = ReadRecord(reader, contract); !status.ok()) {
-      return status;
-    }
-    if (slot == 0 || slot > engine_.symbol_count_ || IsContract(static_cast<std::uint32_t>(slot)) ||
-        contract.fund == 0 || contract.fund > engine_.account_count_) {
-      return Corrupt("invalid contract");
-    }
-    const std::uint32_t asset = engine_.symbols_[slot].record.quote_asset;
-    if (asset_ != 0 && asset_ != asset) {
-      return Corrupt("contracts with different money");
-    }
-    asset_ = asset;
-    contracts_[slot] = contract;
-    MakeContract(static_cast<std::uint32_t>(slot));
   }
-  if (Status status = ReadFutures(state_, reader); !status.ok()) {
+  if (Status status = ReadFutures(perpetual.risk, reader); !status.ok()) {
     return status;
   }
-  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
-    if (IsContract(slot)) {
-      if (Status status = ReadOrders(reader, slot); !status.ok()) {
+  for (const SymbolSlot slot : state.symbols.slots()) {
+    if (perpetual.IsContract(slot)) {
+      if (Status status = LoadOrders(state, perpetual, slot, reader); !status.ok()) {
         return status;
       }
-    }
-  }
-  return Status::Ok();
-}
-
-// Until now, all triggers seem to wait for a trade. So the orders are not in the order of the records.
-Status MatchingEngine::Impl::Contracts::ReadOrders(SnapshotReader& reader, std::uint32_t contract) {
-  if (!state_.Contract(contract).Exists()) {
-    return Corrupt("a contract without terms");
-  }
-  Symbol& symbol = engine_.symbols_[contract];
-  std::uint32_t count = 0;
-  engine_.ForEachOpen(symbol, [&](std::uint32_t) { return ++count != 0; });
-  for (; count != 0; --count) {
-    SavedContractOrder saved{};
-    if (Status status = ReadRecord(reader, saved); !status.ok()) {
-      return status;
-    }
-    const std::uint32_t slot = engine_.FindOrder(contract, saved.id);
-    const Order& order = engine_.book_.orders[slot];
-    if (slot == 0 || engine_.trails_[slot].is_on_mark || saved.side > 2 || !order.is_extended ||
-        order.HasTrigger() == (order.stage == Stage::kBook) || engine_.trails_[slot].delta != 0 ||
-        (saved.is_on_mark != 0 && !order.HasTrigger())) {
-      return Corrupt("invalid order of a contract");
-    }
-    orders_[slot] = {.profit = 0,
-                     .funding = 0,
-                     .other_id = saved.other_id,
-                     .side = static_cast<HoldingSide>(saved.side),
-                     .is_reducing = saved.is_reducing != 0,
-                     .is_forced = false};
-    reducing_[order.account_symbol] += orders_[slot].is_reducing ? 1U : 0U;
-    ++open_orders_[order.account];
-    engine_.trails_[slot].is_on_mark = saved.is_on_mark != 0;
-    if (saved.is_on_mark != 0 && order.stage == Stage::kWaiting) {
-      engine_.triggers_.Remove(symbol.TreeOf(order), slot);
-      engine_.triggers_.Add(symbol.TreeOf(order, true), slot);
-    }
-  }
-  return Status::Ok();
-}
-
-Status MatchingEngine::Impl::Contracts::Audit() const {
-  if (state_.Imbalance() != 0) {
-    return Broken("the sum of all money is not what came in");
-  }
-  if (state_.Has(Safeguard::kRebateCap) && state_.sums().fees < state_.fee_floor) {
-    return Broken("the fee account has paid more rebates than it has got fees");
-  }
-  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
-    if (!IsContract(slot)) {
-      continue;
-    }
-    if (state_.Contract(slot).net_lots != 0 && !state_.Contract(slot).is_closing) {
-      return Broken("more was bought than sold");
-    }
-    Int128 open = 0;  // of all orders, by the holdings that count them
-    for (std::uint32_t account = 1; account <= engine_.account_count_; ++account) {
-      const std::uint32_t contract_account = state_.FindContractAccount(account, slot);
-      for (std::uint32_t holding = 2 * contract_account;
-           contract_account != 0 && holding < 2 * contract_account + 2; ++holding) {
-        open +=
-            Int128{state_.PositionAt(holding).open_buys} + state_.PositionAt(holding).open_sells;
-      }
-    }
-    engine_.ForEachResting(engine_.symbols_[slot], [&](std::uint32_t order) {
-      const Order& one = engine_.book_.orders[order];
-      open -= orders_[order].is_reducing
-                  ? 0
-                  : state_.Contract(slot).terms.Notional(one.leaves_lots, one.price_ticks);
-      return true;
-    });
-    if (open != 0) {
-      return Broken("the open orders of the holdings are not those of the book");
     }
   }
   return Status::Ok();

@@ -1,7 +1,18 @@
 #include "engine/snapshot/snapshot_records.h"
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <cstring>
+#include <iterator>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/dedup/request_table.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/ledger.h"
+#include "engine/state/list_table.h"
+#include "engine/state/request_outcome.h"
 
 namespace lockstep {
 
@@ -102,13 +113,32 @@ SavedAccount Saved(const Account& account) {
           .reserved = {}};
 }
 
-Account AccountFrom(const SavedAccount& saved) {
-  return {.id = saved.id,
-          .private_sequence = saved.private_sequence,
-          .sequence_key = 0,
-          .status = saved.status,
-          .reserved = {},
-          .last_pair = 0};
+SavedAccountProfile Saved(const AccountProfile& profile, AccountSlot account) {
+  SavedAccountProfile saved{.traded = profile.traded,
+                            .account = account,
+                            .day = profile.day,
+                            .series = profile.series,
+                            .days = {},
+                            .maker_ppm = profile.own.maker_ppm,
+                            .taker_ppm = profile.own.taker_ppm,
+                            .trade_group = profile.trade_group,
+                            .has_own_fees = profile.has_own_fees,
+                            .reserved = 0};
+  std::ranges::copy(profile.days, saved.days);
+  return saved;
+}
+
+AccountProfile ProfileFrom(const SavedAccountProfile& saved) {
+  AccountProfile profile{.traded = saved.traded,
+                         .volume = 0,
+                         .day = saved.day,
+                         .series = saved.series,
+                         .days = {},
+                         .own = {saved.maker_ppm, saved.taker_ppm},
+                         .trade_group = saved.trade_group,
+                         .has_own_fees = saved.has_own_fees};
+  std::ranges::copy(saved.days, profile.days);
+  return profile;
 }
 
 SavedOrder Saved(const Order& order) {
@@ -161,15 +191,12 @@ SavedList Saved(const OrderList& list) {
                   .locked = list.locked,
                   .pair = list.account_symbol,
                   .count = list.count,
-                  .open = 0,
+                  .open = list.OpenMask(),
                   .working = list.Working(),
-                  .shares = list.shares ? std::uint8_t{1} : std::uint8_t{0},
+                  .shares = list.shares_lock ? std::uint8_t{1} : std::uint8_t{0},
                   .id_lengths = {},
                   .client_ids = {},
                   .reserved = 0};
-  for (std::size_t place = 0; place < list.count; ++place) {
-    saved.open |= static_cast<std::uint8_t>((list.orders[place] != 0 ? 1U : 0U) << place);
-  }
   for (std::size_t i = 0; i < std::size(saved.client_ids); ++i) {
     const OrderList::ClientId& id = i == 0 ? list.client_id : list.order_ids[i - 1];
     saved.id_lengths[i] = id.length;
@@ -187,7 +214,7 @@ OrderList ListFrom(const SavedList& saved) {
   list.account_symbol = saved.pair;
   list.count = saved.count;
   list.SetWorking(saved.working);
-  list.shares = saved.shares != 0;
+  list.shares_lock = saved.shares != 0;
   for (std::size_t i = 0; i < std::size(saved.client_ids); ++i) {
     OrderList::ClientId& id = i == 0 ? list.client_id : list.order_ids[i - 1];
     id.Set({saved.client_ids[i], saved.id_lengths[i]});
@@ -201,7 +228,7 @@ SavedRequest Saved(const RequestResult& result) {
           .request_id_low = result.request_id_low,
           .account = result.account,
           .remembered_ns = result.remembered_ns,
-          .position = outcome.position,
+          .log_position = outcome.position,
           .order_id = outcome.order_id,
           .cumulative_lots = outcome.cumulative_lots,
           .cumulative_quote = outcome.cumulative_quote,
@@ -219,7 +246,7 @@ RequestResult RequestFrom(const SavedRequest& saved) {
           .request_id_low = saved.request_id_low,
           .account = saved.account,
           .remembered_ns = saved.remembered_ns,
-          .outcome = {.position = saved.position,
+          .outcome = {.position = saved.log_position,
                       .order_id = saved.order_id,
                       .cumulative_lots = saved.cumulative_lots,
                       .cumulative_quote = saved.cumulative_quote,

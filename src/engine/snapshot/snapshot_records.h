@@ -1,20 +1,21 @@
-// The records of the engine's part of a snapshot, in the order in which they follow SnapshotHeader.
-// docs/formats/snapshot.md describes them and the frame around them.
+// The records of the engine's part of a snapshot, which follow the SnapshotHeader.
+// docs/formats/snapshot.md gives their order and describes the frame around them.
 //
-// They are the file's format, so they never change: a new field needs a new version or a record of
-// its own. The records in memory (records.h, request_table.h) may change at any time; the functions
-// below copy each field. Slots of assets, symbols, accounts and pairs are part of the state; those
-// of orders and levels are not.
+// These records are the file format, so they never change: a new field needs a new version or a
+// record of its own. The in-memory records may change at any time, because the functions below copy
+// them field by field.
 //
 // Shape: little-endian, without padding between fields; reserved fields are 0.
 #pragma once
 
 #include <cstdint>
 
-#include "engine/state/list_table.h"
 #include "engine/book/records.h"
-#include "engine/state/ledger.h"
+#include "engine/book/slots.h"
 #include "engine/dedup/request_table.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/ledger.h"
+#include "engine/state/list_table.h"
 
 namespace lockstep {
 
@@ -78,7 +79,7 @@ struct SavedPair {
 };
 static_assert(sizeof(SavedPair) == 8);
 
-// Of deposits and withdrawals.
+// A source of deposits and withdrawals.
 struct SavedSource {
   std::uint64_t id;
   std::uint64_t last_number;
@@ -116,60 +117,60 @@ struct SavedOrder {
 };
 static_assert(sizeof(SavedOrder) == 128);
 
-// Of an open order that has one, is in a list, is an iceberg, or is pegged. For orders that are not in the book, the order of these
-// records is that of the queue in which they wait.
+// The attributes of an extended order. The records of orders outside the book follow the order of
+// the queues in which they wait.
 struct SavedTrigger {
   std::uint64_t order_id;
-  std::int64_t price_ticks;  // 0: it has none
+  std::int64_t price_ticks;  // the stop price; 0: none
   std::int64_t working_ns;
   std::uint32_t symbol;  // slot
-  std::uint8_t stage;    // 0 in the book, 1 waiting, 2 reached, 3 pending, 4 released, 6 deferred
+  std::uint8_t stage;    // 0 in the book, 1 waiting, 2 triggered, 3 pending, 4 released, 6 deferred
   std::uint8_t trails;   // 1: a SavedTrail follows
   std::uint8_t is_iceberg;  // 1: a SavedIceberg follows
   std::uint8_t peg;         // Peg::Byte. Not 0: a SavedPeg follows
 };
 static_assert(sizeof(SavedTrigger) == 32);
 
-// Of an order whose trigger follows the price. Its SavedTrigger has price 0 if it names none.
+// A trailing stop. Its SavedTrigger has price 0 if the order has no stop price.
 struct SavedTrail {
-  std::int64_t since_ns;       // 0: it does not follow now
-  std::int64_t extreme_ticks;  // 0: the same
+  std::int64_t since_ns;       // 0: not trailing now
+  std::int64_t extreme_ticks;  // 0: not trailing now
   std::uint32_t delta;         // in basis points
   std::uint32_t reserved;
 };
 static_assert(sizeof(SavedTrail) == 24);
 
-// Of an order of which the book shows only a part. Its SavedOrder has what is shown.
+// An iceberg order. Its SavedOrder has only the visible lots.
 struct SavedIceberg {
-  std::int64_t display_lots;  // the most that is shown
-  std::int64_t hidden_lots;   // now
+  std::int64_t display_lots;  // the max visible lots
+  std::int64_t hidden_lots;
 };
 static_assert(sizeof(SavedIceberg) == 16);
 
-// Of an order that takes its price from the book.
+// A pegged order.
 struct SavedPeg {
   std::int64_t named_ticks;  // the price in its command; 0: none
 };
 static_assert(sizeof(SavedPeg) == 8);
 
-// A list with open orders.
+// An order list with open orders.
 struct SavedList {
   std::uint64_t id;
-  std::uint64_t first_order;  // id; the others follow it
+  std::uint64_t first_order;  // id; the orders have consecutive ids
   std::int64_t created_ns;
   std::int64_t locked;
   std::uint32_t pair;    // slot
   std::uint8_t count;    // of its orders
   std::uint8_t open;     // bit 0: the first order is open, and so on
   std::uint8_t working;  // OrderList::Working
-  std::uint8_t shares;   // 1: the last two have one lock together
+  std::uint8_t shares;   // 1: the last two orders share one lock
   std::uint8_t id_lengths[4];
   char client_ids[4][36];  // of the list, then of its orders
   std::uint32_t reserved;
 };
 static_assert(sizeof(SavedList) == 192);
 
-// Of a symbol with a price range, or with a call.
+// A symbol with a price range or an auction.
 struct SavedAuction {
   std::uint32_t symbol;  // slot
   std::uint32_t is_extended;
@@ -192,7 +193,7 @@ struct SavedFeeTier {
 };
 static_assert(sizeof(SavedFeeTier) == 16);
 
-// AccountTerms without what follows from the rest.
+// An AccountProfile without its derived 30-day volume.
 struct SavedAccountProfile {
   std::int64_t traded;
   std::uint32_t account;  // slot
@@ -222,7 +223,7 @@ struct SavedRequest {
   std::uint64_t request_id_low;
   std::uint64_t account;  // id
   std::int64_t remembered_ns;
-  std::int64_t position;
+  std::int64_t log_position;
   std::uint64_t order_id;
   std::int64_t cumulative_lots;
   std::int64_t cumulative_quote;
@@ -236,7 +237,7 @@ struct SavedRequest {
 };
 static_assert(sizeof(SavedRequest) == 80);
 
-// ---- copies between the file's records and those in memory ----
+// ---- conversions between the file's records and the in-memory records ----
 
 [[nodiscard]] SavedAsset Saved(const Asset& asset, const AssetTotals& totals);
 [[nodiscard]] Asset AssetFrom(const SavedAsset& saved);
@@ -245,9 +246,11 @@ static_assert(sizeof(SavedRequest) == 80);
 [[nodiscard]] SymbolRecord SymbolFrom(const SavedSymbol& saved);
 
 [[nodiscard]] SavedAccount Saved(const Account& account);
-[[nodiscard]] Account AccountFrom(const SavedAccount& saved);
 
-// An order without its places in the book and in the list of its owner.
+[[nodiscard]] SavedAccountProfile Saved(const AccountProfile& profile, AccountSlot account);
+[[nodiscard]] AccountProfile ProfileFrom(const SavedAccountProfile& saved);
+
+// An order without its links in the book and in its owner's list.
 [[nodiscard]] SavedOrder Saved(const Order& order);
 [[nodiscard]] Order OrderFrom(const SavedOrder& saved);
 

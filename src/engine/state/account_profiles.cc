@@ -1,6 +1,7 @@
 #include "engine/state/account_profiles.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <cstring>
 #include <numeric>
 
@@ -9,15 +10,15 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint64_t kKind = 8;  // other parts of the digest have other numbers
+constexpr std::uint64_t kKind = 8;  // distinguishes this table's terms in the digest
 
-std::uint64_t Both(const FeeRates& rates) {
+std::uint64_t Pack(const FeeRates& rates) {
   return std::uint64_t{static_cast<std::uint32_t>(rates.maker_ppm)} << 32 |
          static_cast<std::uint32_t>(rates.taker_ppm);
 }
 
-std::int64_t Sum(const AccountTerms& row) {
-  return std::accumulate(row.days, row.days + AccountTerms::kDays, std::int64_t{0});
+std::int64_t Sum(const AccountProfile& row) {
+  return std::accumulate(row.days, row.days + AccountProfile::kDays, std::int64_t{0});
 }
 
 }  // namespace
@@ -31,7 +32,7 @@ void AccountProfileTable::Reset() {
 }
 
 void AccountProfileTable::SetFees(std::uint32_t account, const FeeRates* own) {
-  AccountTerms& row = rows_[account];
+  AccountProfile& row = rows_[account];
   digest_ -= RestDigest(account);
   row.has_own_fees = own != nullptr ? 1 : 0;
   row.own = own != nullptr ? *own : FeeRates{};
@@ -40,7 +41,7 @@ void AccountProfileTable::SetFees(std::uint32_t account, const FeeRates* own) {
 }
 
 void AccountProfileTable::SetTradeGroup(std::uint32_t account, std::uint32_t group) {
-  AccountTerms& row = rows_[account];
+  AccountProfile& row = rows_[account];
   digest_ -= RestDigest(account);
   groups_ += (group != 0 ? 1U : 0U) - (row.trade_group != 0 ? 1U : 0U);
   row.trade_group = group;
@@ -63,9 +64,9 @@ void AccountProfileTable::LoadCurrency(const Currency& currency) {
   digest_ += TiersDigest();
 }
 
-void AccountProfileTable::SetTier(std::uint32_t tier, const FeeTier& terms) {
+void AccountProfileTable::SetTier(std::uint32_t tier, const FeeTier& fees) {
   digest_ -= TiersDigest();
-  tiers_[tier - 1] = terms.volume == 0 ? FeeTier{} : terms;
+  tiers_[tier - 1] = fees.volume == 0 ? FeeTier{} : fees;
   has_fees_ = true;
   digest_ += TiersDigest();
 }
@@ -75,16 +76,16 @@ std::uint32_t AccountProfileTable::VolumeOf(std::int64_t traded) const {
 }
 
 void AccountProfileTable::BeginDay(std::uint32_t account, std::uint32_t day) {
-  AccountTerms& row = rows_[account];
+  AccountProfile& row = rows_[account];
   digest_ -= RestDigest(account) + static_cast<std::uint64_t>(row.traded) * AmountKey(account);
   if (row.series != currency_.series) {
-    std::fill_n(row.days, AccountTerms::kDays, 0U);
+    std::fill_n(row.days, AccountProfile::kDays, 0U);
   } else {
-    row.days[row.day % AccountTerms::kDays] = VolumeOf(row.traded);
-    // Days without a trade. After 30 of them, nothing is left.
-    const std::uint32_t end = std::min(day, row.day + AccountTerms::kDays + 1);
-    for (std::uint32_t without = row.day + 1; without < end; ++without) {
-      row.days[without % AccountTerms::kDays] = 0;
+    row.days[row.day % AccountProfile::kDays] = VolumeOf(row.traded);
+    // Clear the days without trades; at most 30 matter.
+    const std::uint32_t end = std::min(day, row.day + AccountProfile::kDays + 1);
+    for (std::uint32_t idle_day = row.day + 1; idle_day < end; ++idle_day) {
+      row.days[idle_day % AccountProfile::kDays] = 0;
     }
   }
   row.series = currency_.series;
@@ -94,8 +95,8 @@ void AccountProfileTable::BeginDay(std::uint32_t account, std::uint32_t day) {
   digest_ += RestDigest(account);
 }
 
-void AccountProfileTable::Count(std::uint32_t account, std::uint32_t day, std::int64_t amount) {
-  AccountTerms& row = rows_[account];
+void AccountProfileTable::AddVolume(std::uint32_t account, std::uint32_t day, std::int64_t amount) {
+  AccountProfile& row = rows_[account];
   if (row.day != day || row.series != currency_.series) {
     BeginDay(account, day);
   }
@@ -105,16 +106,16 @@ void AccountProfileTable::Count(std::uint32_t account, std::uint32_t day, std::i
 }
 
 std::int64_t AccountProfileTable::VolumeBefore(std::uint32_t account, std::uint32_t day) const {
-  const AccountTerms& row = rows_[account];
-  if (row.series != currency_.series || row.series == 0 || day > row.day + AccountTerms::kDays) {
+  const AccountProfile& row = rows_[account];
+  if (row.series != currency_.series || row.series == 0 || day > row.day + AccountProfile::kDays) {
     return 0;
   }
   if (day == row.day) {
     return row.volume;
   }
   std::int64_t volume = VolumeOf(row.traded);
-  for (std::uint32_t back = AccountTerms::kDays - (day - row.day); back > 0; --back) {
-    volume += row.days[(row.day + AccountTerms::kDays - back) % AccountTerms::kDays];
+  for (std::uint32_t back = AccountProfile::kDays - (day - row.day); back > 0; --back) {
+    volume += row.days[(row.day + AccountProfile::kDays - back) % AccountProfile::kDays];
   }
   return volume;
 }
@@ -143,11 +144,11 @@ FeeRates AccountProfileTable::RatesOf(std::uint32_t account, std::uint32_t day,
 }
 
 bool AccountProfileTable::IsUsed(std::uint32_t account) const {
-  constexpr AccountTerms kUnused{};
+  constexpr AccountProfile kUnused{};
   return std::memcmp(&rows_[account], &kUnused, sizeof(kUnused)) != 0;
 }
 
-void AccountProfileTable::Load(std::uint32_t account, const AccountTerms& row) {
+void AccountProfileTable::Load(std::uint32_t account, const AccountProfile& row) {
   rows_[account] = row;
   rows_[account].volume = Sum(row);
   groups_ += row.trade_group != 0 ? 1U : 0U;
@@ -160,7 +161,7 @@ std::uint64_t AccountProfileTable::AmountKey(std::uint32_t account) {
 }
 
 std::uint64_t AccountProfileTable::RestDigest(std::uint32_t account) const {
-  const AccountTerms& row = rows_[account];
+  const AccountProfile& row = rows_[account];
   std::uint64_t digest = 0;
   if (row.series != 0) {
     digest = Mix(account, std::uint64_t{row.day} << 32 | row.series, kKind);
@@ -169,7 +170,7 @@ std::uint64_t AccountProfileTable::RestDigest(std::uint32_t account) const {
     }
   }
   if (row.has_own_fees != 0) {
-    digest += Mix(account, Both(row.own), kKind + 1);
+    digest += Mix(account, Pack(row.own), kKind + 1);
   }
   if (row.trade_group != 0) {
     digest += Mix(account, row.trade_group, kKind + 2);
@@ -182,7 +183,7 @@ std::uint64_t AccountProfileTable::TiersDigest() const {
   for (std::uint32_t i = 0; i < kTiers; ++i) {
     if (tiers_[i].volume != 0) {
       digest +=
-          Mix(Mix(i, kKind), static_cast<std::uint64_t>(tiers_[i].volume), Both(tiers_[i].rates));
+          Mix(Mix(i, kKind), static_cast<std::uint64_t>(tiers_[i].volume), Pack(tiers_[i].rates));
     }
   }
   return digest;

@@ -1,11 +1,11 @@
-// What applies to single accounts: the fees that they pay, the volume on which these depend, and their
-// trade group. §17 of docs/matching.md has the rules.
+// The account profiles: each account's fee rates, the trading volume that decides its fee tier, and
+// its trade group. §17 of docs/matching.md has the rules.
 //
-// Shape: one row for each account, by its slot. Memory is used for those accounts only that have terms, or
-// have traded while there were tiers.
-// Units: amounts in the smallest unit of the asset in which volume counts, volumes in its whole units; days
-// since 1970.
-// Cost: constant. An account's first trade of a day costs some 60 additions more.
+// Shape: one row per account slot. A row takes memory only once the account has a profile, or has
+// traded while fee tiers existed.
+// Units: amounts are in the smallest unit of the volume asset, and volumes in its whole units. Days
+// count from 1970.
+// Cost: O(1). An account's first trade of a day costs about 60 extra additions.
 #pragma once
 
 #include <cstddef>
@@ -26,26 +26,26 @@ constexpr bool AreValid(const FeeRates& rates) {
          rates.taker_ppm >= -limits::kMaxFeePpm && rates.taker_ppm <= limits::kMaxFeePpm;
 }
 
-// Accounts that have traded this much pay no more than these fees.
+// Accounts with at least this volume pay at most these rates.
 struct FeeTier {
   std::int64_t volume;  // 0: there is no such tier
   FeeRates rates;
 };
 static_assert(sizeof(FeeTier) == 16);
 
-struct AccountTerms {
+struct AccountProfile {
   static constexpr std::uint32_t kDays = 30;
 
-  std::int64_t traded;   // on `day`
-  std::int64_t volume;   // of the 30 days before `day`
-  std::uint32_t day;     // the last one on which the account has traded
-  std::uint32_t series;  // the Currency::series in which it counts; 0: the account has not traded
-  std::uint32_t days[kDays];   // the volumes of those 30 days, each at its number modulo 30
+  std::int64_t traded;         // on `day`
+  std::int64_t volume;         // of the 30 days before `day`
+  std::uint32_t day;           // the day of the account's last trade
+  std::uint32_t series;        // the Currency::series of these volumes; 0: no trades yet
+  std::uint32_t days[kDays];   // the volumes of those 30 days, indexed by day modulo 30
   FeeRates own;                // if has_own_fees
   std::uint32_t trade_group;   // 0: none
   std::uint32_t has_own_fees;  // 0 or 1
 };
-static_assert(sizeof(AccountTerms) == 160);
+static_assert(sizeof(AccountProfile) == 160);
 
 class AccountProfileTable {
  public:
@@ -53,20 +53,19 @@ class AccountProfileTable {
   static constexpr std::uint32_t kTiers = 9;
   static constexpr std::uint32_t kSecondsPerDay = 86'400;
 
-  // The asset in which volume counts.
+  // The asset in which volume is measured.
   struct Currency {
-    std::uint32_t asset;  // slot; 0: there has never been a tier
-    std::uint32_t
-        series;  // grows with each change of the asset, after which older volumes do not count
-    std::int64_t unit;  // how many of the smallest units are a whole one
+    std::uint32_t asset;   // slot; 0: there has never been a tier
+    std::uint32_t series;  // grows when the asset changes, which voids older volumes
+    std::int64_t unit;     // smallest units per whole unit
   };
 
   static std::size_t ArenaBytes(std::uint32_t accounts) {
-    return Arena::BytesFor<AccountTerms>(accounts + std::size_t{1});
+    return Arena::BytesFor<AccountProfile>(accounts + std::size_t{1});
   }
   AccountProfileTable(Arena& arena, std::uint32_t accounts)
-      : rows_(arena.ArrayInTurn<AccountTerms>(accounts + std::size_t{1})) {}
-  // Forgets everything. Requires that the arena has been cleared.
+      : rows_(arena.ArrayInTurn<AccountProfile>(accounts + std::size_t{1})) {}
+  // Empties the table. Requires that the arena has been cleared.
   void Reset();
 
   // Whether fees depend on the account.
@@ -77,49 +76,49 @@ class AccountProfileTable {
     return rows_[a].trade_group != 0 && rows_[a].trade_group == rows_[b].trade_group;
   }
 
-  [[nodiscard]] const AccountTerms& Of(std::uint32_t account) const { return rows_[account]; }
-  // Replaces the terms that are not volume.
+  [[nodiscard]] const AccountProfile& Of(std::uint32_t account) const { return rows_[account]; }
+  // Sets the account's own fee rates; null removes them.
   void SetFees(std::uint32_t account, const FeeRates* own);
   void SetTradeGroup(std::uint32_t account, std::uint32_t group);
 
   [[nodiscard]] const Currency& currency() const { return currency_; }
   // `tier`: 1 to kTiers.
   [[nodiscard]] const FeeTier& Tier(std::uint32_t tier) const { return tiers_[tier - 1]; }
-  void SetTier(std::uint32_t tier, const FeeTier& terms);
-  // Another asset than before removes all tiers.
+  void SetTier(std::uint32_t tier, const FeeTier& fees);
+  // Changing the asset removes all tiers.
   void SetCurrency(std::uint32_t asset, std::int64_t unit);
   void LoadCurrency(const Currency& currency);
 
-  // Adds to what the account has traded today.
-  void Count(std::uint32_t account, std::uint32_t day, std::int64_t amount);
-  // What it has traded in the 30 days before `day`.
+  // Adds a trade's amount to the account's volume on `day`.
+  void AddVolume(std::uint32_t account, std::uint32_t day, std::int64_t amount);
+  // The account's volume in the 30 days before `day`.
   [[nodiscard]] std::int64_t VolumeBefore(std::uint32_t account, std::uint32_t day) const;
-  // 0: it reaches none.
+  // Returns 0 if the account qualifies for no tier.
   [[nodiscard]] std::uint32_t TierOf(std::uint32_t account, std::uint32_t day) const;
-  // `symbol`: the fees of the symbol.
+  // The rates that the account pays on a symbol whose standard rates are `symbol`.
   [[nodiscard]] FeeRates RatesOf(std::uint32_t account, std::uint32_t day,
                                  const FeeRates& symbol) const;
 
-  // For snapshots: whether the account's row has more than zeros. Requires that a loaded row is valid.
+  // For snapshots. IsUsed tells whether the row is non-zero; Load requires a valid row.
   [[nodiscard]] bool IsUsed(std::uint32_t account) const;
-  void Load(std::uint32_t account, const AccountTerms& row);
+  void Load(std::uint32_t account, const AccountProfile& row);
 
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   [[nodiscard]] std::uint64_t FullDigest(std::uint32_t accounts) const;
 
  private:
   [[nodiscard]] static std::uint64_t AmountKey(std::uint32_t account);
-  // Of a row without the amount of the present day, which changes with each trade.
+  // The digest of a row, except for the current day's amount, which changes with each trade.
   [[nodiscard]] std::uint64_t RestDigest(std::uint32_t account) const;
   [[nodiscard]] std::uint64_t TiersDigest() const;
-  // In whole units. No day counts for more than 4,294,967,295.
+  // Converts to whole units. A day's volume is capped at 4,294,967,295.
   [[nodiscard]] std::uint32_t VolumeOf(std::int64_t traded) const;
   void BeginDay(std::uint32_t account, std::uint32_t day);
 
-  AccountTerms* rows_;
+  AccountProfile* rows_;
   FeeTier tiers_[kTiers] = {};
   Currency currency_{};
-  std::uint32_t groups_ = 0;  // how many accounts are in one
+  std::uint32_t groups_ = 0;  // how many accounts are in a trade group
   bool has_fees_ = false;
   std::uint64_t digest_ = 0;
 };

@@ -1,7 +1,15 @@
 // The accounts, with slots from 1 in order of creation. Accounts are never removed.
 #pragma once
 
-//INCLUDES
+#include <cstddef>
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
+#include "engine/memory/hash_index.h"
+#include "engine/memory/slot_pool.h"
 
 namespace lockstep {
 
@@ -23,8 +31,8 @@ class AccountTable {
   [[nodiscard]] std::uint32_t count() const { return accounts_.in_use(); }
   [[nodiscard]] SlotRange<AccountSlot> slots() const { return {count()}; }
   [[nodiscard]] AccountSlot Find(std::uint64_t id) const {
-    return AccountSlot{
-        by_id_.Find(DenseHash(0, id), [&](std::uint32_t slot) { return accounts_[slot].id == id; })};
+    return AccountSlot{by_id_.Find(DenseHash(0, id),
+                                   [&](std::uint32_t slot) { return accounts_[slot].id == id; })};
   }
   void Prefetch(AccountSlot slot) const { accounts_.Prefetch(slot); }
 

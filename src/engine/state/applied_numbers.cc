@@ -1,15 +1,18 @@
 #include "engine/state/applied_numbers.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <span>
 
+#include "base/state_machine.h"
+#include "base/status.h"
 #include "engine/memory/hash.h"
 #include "engine/state/snapshot_io.h"
 
 namespace lockstep {
 namespace {
 
-// The places of a ring that are in use.
+// The entries of a ring that are in use.
 template <class Ring>
 auto UsedOf(Ring& ring) {
   return std::span(ring.applied)
@@ -24,7 +27,7 @@ void AppliedNumbers::Add(std::uint32_t source, std::uint64_t last_number,
   Ring& ring = rings_[source];
   NumberedAmount& place = ring.applied[ring.counts.added % kRemembered];
   if (ring.counts.added == 0) {
-    ring.counts.forgotten = last_number;  // older rules have remembered nothing
+    ring.counts.forgotten = last_number;  // older rules recorded nothing
   } else if (ring.counts.added >= kRemembered) {
     ring.counts.forgotten = place.number;
   }

@@ -1,7 +1,7 @@
-// The last deposits and withdrawals of each source, since rules 8. They let the engine tell a
-// repetition from another command with the same number: §7 of docs/matching.md.
+// Each source's most recent deposits and withdrawals, kept since rules 8. They let the engine tell
+// a retry from a different command with the same number: §7 of docs/matching.md.
 //
-// Shape: a ring for each source, by the source's slot. Memory is used only for sources that have any.
+// Shape: a ring per source index. A ring takes memory only once it has an entry.
 // Cost: at most kRemembered comparisons.
 #pragma once
 
@@ -20,7 +20,7 @@ struct NumberedAmount {
   std::uint64_t number;
   std::uint32_t account;  // slots
   std::uint32_t asset;
-  std::int64_t amount;  // below 0: a withdrawal
+  std::int64_t amount;  // negative for a withdrawal
 
   friend bool operator==(const NumberedAmount&, const NumberedAmount&) = default;
 };
@@ -37,7 +37,7 @@ class AppliedNumbers {
   // Requires that the arena has been cleared.
   void Reset() { digest_ = 0; }
 
-  // `last_number`: that of the source before this one; 0: it is new.
+  // `last_number` is the source's previous number, or 0 for a new source.
   void Add(std::uint32_t source, std::uint64_t last_number, const NumberedAmount& applied);
   // Requires a number that is not above the source's last one.
   [[nodiscard]] Resolution ResolutionOf(std::uint32_t source, const NumberedAmount& asked) const;
@@ -49,11 +49,11 @@ class AppliedNumbers {
  private:
   struct Counts {
     std::uint64_t added;
-    std::uint64_t forgotten;  // the highest number that is not remembered any more
+    std::uint64_t forgotten;  // the highest number that has dropped out of the ring
   };
   struct Ring {
     Counts counts;
-    std::array<NumberedAmount, kRemembered> applied;  // each at `added` modulo kRemembered
+    std::array<NumberedAmount, kRemembered> applied;  // indexed by `added` modulo kRemembered
   };
 
   [[nodiscard]] std::uint64_t DigestOf(std::uint32_t source) const;

@@ -1,7 +1,14 @@
 // The assets, with slots from 1 in order of creation. There are few, so they have no index.
 #pragma once
 
-//INCLUDES
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
 
 namespace lockstep {
 

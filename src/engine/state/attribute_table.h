@@ -4,11 +4,21 @@
 // iceberg, is pegged, or trades a perpetual contract. Plain orders never touch this table. The rest
 // of the engine sees a row as an OrderAttributes; only this class knows how the row is packed.
 //
-// While an iceberg rests, its Order has only the visible quantity and leaves, and the hidden lots are
+// While an iceberg rests, its Order has only the visible quantity and leaves; the hidden lots are
 // here. The book, the matching loop and book updates therefore need no special case for icebergs.
 #pragma once
 
-//INCLUDES
+#include <cstddef>
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/book/trail_index.h"
+#include "engine/book/trigger_index.h"
+#include "engine/memory/arena.h"
+#include "engine/state/pair_table.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 

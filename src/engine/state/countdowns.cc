@@ -1,5 +1,9 @@
 #include "engine/state/countdowns.h"
 
+#include <cstddef>
+#include <cstdint>
+
+#include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
 
 namespace lockstep {
@@ -71,7 +75,7 @@ void Countdowns::Put(std::uint32_t place, const Countdown& countdown) {
 }
 
 std::uint64_t Countdowns::DigestOf(const Countdown& countdown) {
-  constexpr std::uint64_t kKind = 7;  // other parts of the state have other numbers
+  constexpr std::uint64_t kKind = 7;  // distinguishes this table's terms in the digest
   return Mix(countdown.account_id, static_cast<std::uint64_t>(countdown.ends_ns), kKind);
 }
 

@@ -3,16 +3,19 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <random>
 #include <tuple>
 
+#include "engine/memory/arena.h"
+
 namespace lockstep {
 namespace {
 
-// Compares with a list of all countdowns, of which most end at the same time as others.
-TEST(Countdowns, TheFirstEndsFirst) {
+// Compares the heap with a map. Most countdowns share their deadline with others.
+TEST(Countdowns, ReturnsTheEarliestDeadlineFirst) {
   constexpr std::uint32_t kAccounts = 200;
   Arena arena(Countdowns::ArenaBytes(kAccounts), false);
   Countdowns countdowns(arena, kAccounts);

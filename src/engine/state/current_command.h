@@ -1,7 +1,15 @@
 // What the engine knows about the command that it is applying. None of it is replicated state.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/state/new_order.h"
+#include "lockstep_sbe/EndReason.h"
+#include "lockstep_sbe/ExecType.h"
+#include "lockstep_sbe/OrderStatus.h"
+#include "lockstep_sbe/RejectReason.h"
 
 namespace lockstep {
 

@@ -5,7 +5,34 @@
 // digest of the whole state is always at hand. This class adds the changes that span two tables.
 #pragma once
 
-//INCLUDES
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "base/time_units.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/config/engine_limits.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/config/safeguards.h"
+#include "engine/memory/arena.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/account_table.h"
+#include "engine/state/applied_numbers.h"
+#include "engine/state/asset_table.h"
+#include "engine/state/countdowns.h"
+#include "engine/state/ledger.h"
+#include "engine/state/list_table.h"
+#include "engine/state/migration_table.h"
+#include "engine/state/new_order.h"
+#include "engine/state/order_table.h"
+#include "engine/state/source_table.h"
+#include "engine/state/symbol_table.h"
+#include "engine/state/transfer_table.h"
+#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 

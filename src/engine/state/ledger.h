@@ -1,14 +1,12 @@
-// Balances, free and locked, for each account and asset, and the venue's fee account. The callers
-// keep the books balanced: they move every unit from one place to another (matching.cc). This class
-// keeps the digest up to date.
+// The free and locked balance of each account in each asset, and the venue's fee account. This
+// class keeps the digest current. Its callers keep the books balanced: every debit has a credit.
 //
-// Shape: a dense array [account][asset]. Units: the asset's smallest.
+// Shape: a dense array [account][asset]. Units: the asset's smallest unit.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 
-#include "base/assert.h"
 #include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
 
@@ -41,7 +39,7 @@ class Ledger {
   [[nodiscard]] const Balance& Of(std::uint32_t account, std::uint32_t asset) const {
     return balances_[account * stride_ + asset];
   }
-  // All balances of an account, by the slot of the asset.
+  // All balances of an account, indexed by asset slot.
   [[nodiscard]] const Balance* OfAccount(std::uint32_t account) const {
     return &balances_[account * stride_];
   }
@@ -82,26 +80,31 @@ class Ledger {
     digest_ += static_cast<std::uint64_t>(amount) * LockedKey(0, asset);
   }
 
-  // The sum of all amounts, each multiplied by an odd key of its place. So any change of one amount
-  // changes the digest.
+  // The sum of all amounts, each multiplied by its own odd key, so that changing any one amount
+  // changes the digest. The totals of an asset count as account 0.
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   void Reset() { digest_ = 0; }
 
-  // One balance's part of the digest, used to calculate the digest again from all balances.
-  [[nodiscard]] std::uint64_t DigestOf(std::uint32_t account, std::uint32_t asset) const {
-    const Balance& balance = Of(account, asset);
-    return static_cast<std::uint64_t>(balance.free) * FreeKey(account, asset) +
-           static_cast<std::uint64_t>(balance.locked) * LockedKey(account, asset);
-  }
-  [[nodiscard]] std::uint64_t DigestOfTotals(std::uint32_t asset) const {
-    const AssetTotals& totals = totals_[asset];
-    return static_cast<std::uint64_t>(totals.fees) * FreeKey(0, asset) +
-           static_cast<std::uint64_t>(totals.net_deposits) * LockedKey(0, asset);
+  // Recomputes the digest from the balances of this many accounts and assets.
+  [[nodiscard]] std::uint64_t FullDigest(std::uint32_t accounts, std::uint32_t assets) const {
+    std::uint64_t digest = 0;
+    for (std::uint32_t asset = 1; asset <= assets; ++asset) {
+      digest += DigestOf(0, asset, {totals_[asset].fees, totals_[asset].net_deposits});
+      for (std::uint32_t account = 1; account <= accounts; ++account) {
+        digest += DigestOf(account, asset, Of(account, asset));
+      }
+    }
+    return digest;
   }
 
  private:
-  // Slots of accounts and assets follow the order of the log, and snapshots keep them. So they are
-  // equal on all replicas.
+  static std::uint64_t DigestOf(std::uint32_t account, std::uint32_t asset,
+                                const Balance& balance) {
+    return static_cast<std::uint64_t>(balance.free) * FreeKey(account, asset) +
+           static_cast<std::uint64_t>(balance.locked) * LockedKey(account, asset);
+  }
+  // Account and asset slots are assigned in log order, and snapshots preserve them, so all replicas
+  // compute the same keys.
   static std::uint64_t FreeKey(std::uint32_t account, std::uint32_t asset) {
     return Mix(account, asset) | 1;
   }

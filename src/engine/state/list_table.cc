@@ -1,4 +1,13 @@
-//INCLUDES
+#include "engine/state/list_table.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "engine/book/slots.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
+#include "engine/state/pair_table.h"
 
 namespace lockstep {
 

@@ -5,7 +5,18 @@
 // Cost: O(1).
 #pragma once
 
-//INCLUDES
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "base/limits.h"
+#include "engine/book/slots.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
+#include "engine/memory/hash_index.h"
+#include "engine/memory/slot_pool.h"
+#include "engine/state/pair_table.h"
 
 namespace lockstep {
 
@@ -37,7 +48,7 @@ struct OrderList {
   ClientId client_id;  // of the list
   ClientId order_ids[kMaxListed];
 
-  // The encoding in snapshots and migrations. 0: no working order; 1: has one; 2: it funds the legs.
+  // As in snapshots and migrations. 0: no working order; 1: has one; 2: it funds the legs.
   [[nodiscard]] std::uint8_t Working() const {
     return static_cast<std::uint8_t>(has_working) + static_cast<std::uint8_t>(funds_legs);
   }

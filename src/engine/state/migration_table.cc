@@ -1,93 +1,92 @@
 #include "engine/state/migration_table.h"
 
 #include <algorithm>
-#include <cstring>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
 
+#include "base/state_machine.h"
+#include "base/status.h"
 #include "engine/memory/hash.h"
 #include "engine/state/snapshot_io.h"
+#include "lockstep_sbe/SymbolRole.h"
 
 namespace lockstep {
 
-std::string_view SymbolMove::Cluster() const {
+std::string_view SymbolMigration::Cluster() const {
   return {cluster,
           static_cast<std::size_t>(std::find(cluster, cluster + sizeof(cluster), '\0') - cluster)};
 }
 
-void SymbolMove::SetCluster(std::string_view name) {
+void SymbolMigration::SetCluster(std::string_view name) {
   std::ranges::fill(cluster, '\0');
   std::ranges::copy(name, cluster);
 }
 
-void Migrations::Reset() {
+void MigrationTable::Reset() {
   count_ = 0;
   elsewhere_ = 0;
   digest_ = 0;
 }
 
-std::uint32_t Migrations::Find(std::uint32_t symbol) const {
+std::uint32_t MigrationTable::Find(std::uint32_t symbol) const {
   std::uint32_t slot = count_;
-  while (slot != 0 && moves_[slot].symbol != symbol) {
+  while (slot != 0 && migrations_[slot].symbol != symbol) {
     --slot;
   }
   return slot;
 }
 
-bool Migrations::IsOpen(std::uint32_t symbol) const {
+bool MigrationTable::IsOpen(std::uint32_t symbol) const {
   const std::uint32_t slot = Find(symbol);
-  return slot == 0 || moves_[slot].IsOpen();
+  return slot == 0 || migrations_[slot].IsOpen();
 }
 
-std::uint64_t Migrations::DigestOf(const SymbolMove& move) {
-  std::uint64_t digest = 5;
-  for (std::size_t at = 0; at < sizeof(move); at += sizeof(std::uint64_t)) {
-    std::uint64_t word = 0;
-    std::memcpy(&word, reinterpret_cast<const char*>(&move) + at, sizeof(word));
-    digest = Mix(digest, word);
-  }
-  return digest;
+std::uint64_t MigrationTable::DigestOf(const SymbolMigration& migration) {
+  return MixWords<sizeof(migration)>(5, &migration);
 }
 
-std::uint32_t Migrations::Add(const SymbolMove& move) {
-  moves_[++count_] = move;
-  elsewhere_ += move.IsOpen() ? 0U : 1U;
-  digest_ += DigestOf(move);
+std::uint32_t MigrationTable::Add(const SymbolMigration& migration) {
+  migrations_[++count_] = migration;
+  elsewhere_ += migration.IsOpen() ? 0U : 1U;
+  digest_ += DigestOf(migration);
   return count_;
 }
 
-void Migrations::Set(std::uint32_t slot, const SymbolMove& move) {
-  elsewhere_ += (move.IsOpen() ? 0U : 1U) - (moves_[slot].IsOpen() ? 0U : 1U);
-  digest_ += DigestOf(move) - DigestOf(moves_[slot]);
-  moves_[slot] = move;
+void MigrationTable::Set(std::uint32_t slot, const SymbolMigration& migration) {
+  elsewhere_ += (migration.IsOpen() ? 0U : 1U) - (migrations_[slot].IsOpen() ? 0U : 1U);
+  digest_ += DigestOf(migration) - DigestOf(migrations_[slot]);
+  migrations_[slot] = migration;
 }
 
-std::uint64_t Migrations::FullDigest() const {
+std::uint64_t MigrationTable::FullDigest() const {
   std::uint64_t digest = 0;
   for (std::uint32_t slot = 1; slot <= count_; ++slot) {
-    digest += DigestOf(moves_[slot]);
+    digest += DigestOf(migrations_[slot]);
   }
   return digest;
 }
 
-bool Migrations::Write(SnapshotWriter& writer) const {
+bool MigrationTable::Write(SnapshotWriter& writer) const {
   for (std::uint32_t slot = 1; slot <= count_; ++slot) {
-    if (!writer.Write(BytesOf(moves_[slot]))) {
+    if (!writer.Write(BytesOf(migrations_[slot]))) {
       return false;
     }
   }
   return true;
 }
 
-Status Migrations::Read(SnapshotReader& reader, std::uint32_t count) {
+Status MigrationTable::Read(SnapshotReader& reader, std::uint32_t count) {
   for (std::uint32_t i = 0; i < count; ++i) {
-    SymbolMove move{};
-    if (Status status = ReadRecord(reader, move); !status.ok()) {
+    SymbolMigration migration{};
+    if (Status status = ReadRecord(reader, migration); !status.ok()) {
       return status;
     }
-    if (move.symbol == 0 || move.role < sbe::SymbolRole::OPEN ||
-        move.role > sbe::SymbolRole::LEAVING || Find(move.symbol) != 0) {
+    if (migration.symbol == 0 || migration.role < sbe::SymbolRole::OPEN ||
+        migration.role > sbe::SymbolRole::LEAVING || Find(migration.symbol) != 0) {
       return Corrupt("invalid move of a symbol");
     }
-    Add(move);
+    Add(migration);
   }
   return Status::Ok();
 }

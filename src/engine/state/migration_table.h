@@ -1,7 +1,7 @@
-// What this log says of the symbols that have moved between clusters, or are moving. The rules are in
-// docs/matching.md, "Moves of symbols".
+// This cluster's view of the symbols that have migrated between clusters, or are migrating. §12 of
+// docs/matching.md has the rules.
 //
-// Shape: a record for each symbol that a move has ever named, in the order of their first use. There
+// Shape: one record for each symbol that a migration has ever named, in order of first use. There
 // are few, so they have no index.
 #pragma once
 
@@ -17,18 +17,18 @@
 
 namespace lockstep {
 
-// Snapshots contain it as it is here, so its layout must not change.
-struct SymbolMove {
-  std::uint64_t number;  // of the last move
-  std::uint64_t hash;    // FROZEN: of the parts
-  std::int64_t copied;   // COMING: the source's state at this position has arrived
+// Snapshots store this record byte for byte, so its layout must not change.
+struct SymbolMigration {
+  std::uint64_t number;  // of the latest migration
+  std::uint64_t hash;    // FROZEN: the hash of all parts
+  std::int64_t copied;   // COMING: the source's log position up to which state has arrived
   std::uint32_t symbol;  // id
-  // FROZEN: how many there are. COMING: how many were taken. AWAY: orders that are to be removed.
+  // FROZEN: the number of parts. COMING: the parts imported. AWAY: the orders still to remove.
   std::uint32_t parts;
-  char cluster[kMaxClusterNameBytes];  // the other one, then zeros
-  std::uint32_t copier;                // COMING: who sends the parts
+  char cluster[kMaxClusterNameBytes];  // the other cluster's name, zero-padded
+  std::uint32_t copier;                // COMING: the sender of the parts
   std::uint8_t role;                   // SymbolRole
-  std::uint8_t status;                 // TradingStatus that the symbol has again when it is open
+  std::uint8_t status;                 // the TradingStatus to restore when the symbol reopens
   std::uint8_t reserved[2];
 
   [[nodiscard]] std::string_view Cluster() const;
@@ -37,36 +37,38 @@ struct SymbolMove {
     return role == sbe::SymbolRole::OPEN || role == sbe::SymbolRole::LEAVING;
   }
 };
-static_assert(sizeof(SymbolMove) == 72);
+static_assert(sizeof(SymbolMigration) == 72);
 
-class Migrations {
+class MigrationTable {
  public:
   static std::size_t ArenaBytes(std::size_t max_symbols) {
-    return Arena::BytesFor<SymbolMove>(max_symbols + 1);
+    return Arena::BytesFor<SymbolMigration>(max_symbols + 1);
   }
-  Migrations(Arena& arena, std::size_t max_symbols)
-      : moves_(arena.Array<SymbolMove>(max_symbols + 1)) {}
-  // Forgets everything. Requires that the arena has been cleared.
+  MigrationTable(Arena& arena, std::size_t max_symbols)
+      : migrations_(arena.Array<SymbolMigration>(max_symbols + 1)) {}
+  // Empties the table. Requires that the arena has been cleared.
   void Reset();
 
   [[nodiscard]] std::uint32_t count() const { return count_; }
-  // Slots from 1; 0: no move has named the symbol.
+  // Returns the slot, or 0 if no migration has named the symbol.
   [[nodiscard]] std::uint32_t Find(std::uint32_t symbol) const;
-  [[nodiscard]] const SymbolMove& operator[](std::uint32_t slot) const { return moves_[slot]; }
+  [[nodiscard]] const SymbolMigration& operator[](std::uint32_t slot) const {
+    return migrations_[slot];
+  }
 
   // Whether the symbol exists here but is not open: this cluster must not trade it.
   [[nodiscard]] bool IsElsewhere(std::uint32_t symbol) const {
     return elsewhere_ != 0 && !IsOpen(symbol);
   }
-  // Whether its orders are here but lock nothing yet.
+  // Whether the symbol is being imported: its orders are here, but lock no funds yet.
   [[nodiscard]] bool IsComing(std::uint32_t symbol) const {
     const std::uint32_t slot = elsewhere_ == 0 ? 0 : Find(symbol);
-    return slot != 0 && moves_[slot].role == sbe::SymbolRole::COMING;
+    return slot != 0 && migrations_[slot].role == sbe::SymbolRole::COMING;
   }
 
-  // Requires that no move has named the symbol, and room.
-  std::uint32_t Add(const SymbolMove& move);
-  void Set(std::uint32_t slot, const SymbolMove& move);
+  // Requires a free slot, and a symbol that has no record yet.
+  std::uint32_t Add(const SymbolMigration& migration);
+  void Set(std::uint32_t slot, const SymbolMigration& migration);
 
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   [[nodiscard]] std::uint64_t FullDigest() const;
@@ -76,12 +78,12 @@ class Migrations {
   [[nodiscard]] Status Read(SnapshotReader& reader, std::uint32_t count);
 
  private:
-  static std::uint64_t DigestOf(const SymbolMove& move);
+  static std::uint64_t DigestOf(const SymbolMigration& migration);
   [[nodiscard]] bool IsOpen(std::uint32_t symbol) const;
 
-  SymbolMove* moves_;
+  SymbolMigration* migrations_;
   std::uint32_t count_ = 0;
-  std::uint32_t elsewhere_ = 0;  // how many are not open
+  std::uint32_t elsewhere_ = 0;  // how many symbols are not open
   std::uint64_t digest_ = 0;
 };
 

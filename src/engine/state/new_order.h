@@ -1,11 +1,22 @@
 // A new order as a command requests it, before validation.
 #pragma once
 
-//INCLUDES
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/state/list_table.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 
-// Who places an order, and on which symbol.
+// The account and the symbol of an order.
 struct OrderParties {
   AccountSlot account = kNoAccount;
   SymbolSlot symbol = kNoSymbol;

@@ -4,7 +4,12 @@
 // pending leg has none either: its list holds what the working order has received so far.
 #pragma once
 
-//INCLUDES
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/state/order_table.h"
 
 namespace lockstep {
 

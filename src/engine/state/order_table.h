@@ -1,7 +1,7 @@
 // All open orders: their books, indexes, owners, attributes and lists. Knows neither balances nor
 // events.
 //
-// An order is either *booked* or a *taker*. A booked order rests in the book or waits in a queue; the
+// An order is either *booked* or a *taker*. A booked order is in the book or in a queue; the
 // digest covers it, and only the methods here change it. A taker is being matched; the digest does
 // not cover it, and the Matcher changes it through MutableTaker. No taker outlives a command.
 //
@@ -9,7 +9,24 @@
 // order that never rests is never attached.
 #pragma once
 
-//INCLUDES
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "engine/book/order_book.h"
+#include "engine/book/order_id_index.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/config/engine_limits.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash_index.h"
+#include "engine/state/attribute_table.h"
+#include "engine/state/list_table.h"
+#include "engine/state/new_order.h"
+#include "engine/state/pair_table.h"
+#include "engine/state/symbol_table.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 

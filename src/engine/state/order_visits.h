@@ -3,7 +3,19 @@
 // The functions that return bool stop, and return false, as soon as the visitor returns false.
 #pragma once
 
-//INCLUDES
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <utility>
+
+#include "engine/book/order_book.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/book/trail_index.h"
+#include "engine/book/trigger_index.h"
+#include "engine/state/order_table.h"
 
 namespace lockstep {
 
@@ -59,7 +71,7 @@ bool ForEachOpen(const OrderTable& orders, const Symbol& symbol, Visitor&& visit
 
 // Visits all open orders like ForEachOpen, but walks several price levels at a time, because each
 // step along a queue of a large book is a cache miss. Each level is still visited front to back.
-// Calls `visitor(slot, highest)`, where `highest` is the highest id ahead of the order in its level.
+// Calls `visitor(slot, highest)`; `highest` is the highest id ahead of the order in its level.
 template <class Visitor>
 bool ForEachOpenInterleaved(const OrderTable& orders, const Symbol& symbol, Visitor&& visitor) {
   struct Cursor {

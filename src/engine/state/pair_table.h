@@ -4,7 +4,16 @@
 // from the open orders, so neither snapshots nor the digest contain them.
 #pragma once
 
-//INCLUDES
+#include <cstddef>
+#include <cstdint>
+
+#include "base/int128.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
+#include "engine/memory/hash_index.h"
+#include "engine/memory/slot_pool.h"
 
 namespace lockstep {
 
@@ -64,7 +73,7 @@ class PairTable {
     return pair;
   }
 
-  // Appends an order to its owner's list. A new order has the symbol's highest id, so the list stays
+  // Appends an order to its owner's list. A new order has the highest id, so the list stays
   // sorted by id.
   void Link(OrderPool& orders, OrderSlot slot) {
     Order& order = orders[slot];

@@ -1,4 +1,4 @@
-// What became of a command. The answer to a repeated request contains it.
+// The outcome of a command, as the response to a repeated request reports it.
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,13 @@
 // Shape: indexes from 0 in order of first use. There are few sources, so they have no hash index.
 #pragma once
 
-//INCLUDES
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
 
 namespace lockstep {
 

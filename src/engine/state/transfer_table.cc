@@ -1,15 +1,23 @@
 #include "engine/state/transfer_table.h"
 
 #include <algorithm>
-#include <cstring>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
 
+#include "base/state_machine.h"
+#include "base/status.h"
+#include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
+#include "engine/memory/hash_index.h"
+#include "engine/memory/slot_pool.h"
 #include "engine/state/snapshot_io.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
 
-// The records of a snapshot. They never change (engine/snapshot/snapshot_records.h).
+// Snapshot records, whose layout must never change (engine/snapshot/snapshot_records.h).
 struct SavedCluster {
   char name[kMaxClusterNameBytes];
   std::uint64_t last_sent;
@@ -22,7 +30,7 @@ struct SavedTransfer {
   std::uint64_t number;
   std::uint64_t account;
   std::int64_t amount;
-  std::int64_t sent_position;
+  std::int64_t sent_log_position;
   std::int64_t sent_ns;
   std::uint32_t asset;
   std::uint32_t pair;
@@ -89,18 +97,13 @@ std::uint64_t Transfers::DigestOf(const Transfer& transfer) {
   const std::uint64_t place = std::uint64_t{transfer.pair} << 16U | transfer.reason;
   return Mix(Mix(transfer.number, place, transfer.account),
              Mix(static_cast<std::uint64_t>(transfer.amount), transfer.asset),
-             Mix(static_cast<std::uint64_t>(transfer.sent_position),
+             Mix(static_cast<std::uint64_t>(transfer.sent_log_position),
                  static_cast<std::uint64_t>(transfer.sent_ns)));
 }
 
 std::uint64_t Transfers::DigestOf(const Pair& pair) {
-  std::uint64_t digest = Mix(pair.last_sent, pair.last_received, pair.settled);
-  for (std::size_t at = 0; at < sizeof(pair.name); at += sizeof(std::uint64_t)) {
-    std::uint64_t part = 0;
-    std::memcpy(&part, pair.name + at, sizeof(part));
-    digest = Mix(digest, part);
-  }
-  return digest;
+  return MixWords<sizeof(pair.name)>(Mix(pair.last_sent, pair.last_received, pair.settled),
+                                     pair.name);
 }
 
 template <class Change>
@@ -200,7 +203,7 @@ bool Transfers::Write(SnapshotWriter& writer) const {
         if (!writer.Write(BytesOf(SavedTransfer{.number = transfer.number,
                                                 .account = transfer.account,
                                                 .amount = transfer.amount,
-                                                .sent_position = transfer.sent_position,
+                                                .sent_log_position = transfer.sent_log_position,
                                                 .sent_ns = transfer.sent_ns,
                                                 .asset = transfer.asset,
                                                 .pair = transfer.pair,
@@ -243,7 +246,7 @@ Status Transfers::Read(SnapshotReader& reader, std::uint32_t pairs, std::uint32_
     Add({.number = saved.number,
          .account = saved.account,
          .amount = saved.amount,
-         .sent_position = saved.sent_position,
+         .sent_log_position = saved.sent_log_position,
          .sent_ns = saved.sent_ns,
          .asset = saved.asset,
          .pair = saved.pair,

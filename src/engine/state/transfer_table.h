@@ -1,13 +1,13 @@
-// Money on its way between this cluster and others, as far as this log knows it. The rules are in
-// docs/matching.md, "Transfers between clusters".
+// This cluster's view of the funds in transit to and from other clusters. §11 of docs/matching.md
+// has the rules.
 //
-// For each other cluster there is a pair of counters: the transfers that were sent to it, and those
-// that came from it. A sent transfer is open until the target has credited or refused it. A refused
-// one is remembered until its source has settled it.
+// Each peer cluster has a pair of counters, for outgoing and for incoming transfers. An outgoing
+// transfer is open until its target credits or refuses it. A transfer that this cluster has refused
+// is kept until its source settles it.
 //
-// Shape: one pool of records. The records of a pair are in two lists, in the order of their numbers;
-// an index finds them by number. Pairs have slots from 1 in the order of their first use.
-// Cost: of a command, constant, plus one step for each refused transfer that it settles.
+// Shape: one pool of records. Each pair has two lists, sorted by transfer number, and an index
+// finds a record by number. Pairs have slots from 1 in order of first use.
+// Cost: O(1) per command, plus one step for each refused transfer that the command settles.
 #pragma once
 
 #include <cstddef>
@@ -27,13 +27,13 @@ struct Transfer {
   std::uint64_t number;
   std::uint64_t account;  // id
   std::int64_t amount;
-  std::int64_t sent_position;  // of its TransferOut; 0 for refused ones
+  std::int64_t sent_log_position;  // of its TransferOut; 0 for a refused transfer
   std::int64_t sent_ns;
   std::uint32_t asset;  // id
   std::uint32_t pair;   // slot
   std::uint32_t older;  // neighbours in the list
   std::uint32_t newer;
-  std::uint16_t reason;  // why it was refused here; 0: it was sent from here, and is open
+  std::uint16_t reason;  // why this cluster refused it; 0: an open outgoing transfer
   std::uint16_t reserved;
   std::uint32_t reserved2;
 };
@@ -48,28 +48,28 @@ class Transfers {
   };
   // The transfers between this cluster and another one.
   struct Pair {
-    char name[kMaxClusterNameBytes];  // of the other cluster, then zeros
+    char name[kMaxClusterNameBytes];  // the peer's name, zero-padded
     std::uint64_t last_sent;
     std::uint64_t last_received;
-    std::uint64_t settled;  // the source has finished all received ones up to this number
+    std::uint64_t settled;  // the peer has finished all its transfers up to this number
     List open;
     List refused;
 
     [[nodiscard]] std::string_view Name() const;
-    // The sent ones up to this number are finished.
+    // All outgoing transfers up to the returned number are finished.
     [[nodiscard]] std::uint64_t SettledSent(const SlotPool<Transfer>& transfers) const {
       return open.oldest == 0 ? last_sent : transfers[open.oldest].number - 1;
     }
   };
 
-  // How many of each kind may exist: open ones, refused ones, pairs.
+  // Capacities. `transfers` applies separately to open and to refused transfers.
   struct Sizes {
     std::uint32_t transfers;
     std::uint32_t pairs;
   };
   static std::size_t ArenaBytes(const Sizes& sizes);
   Transfers(Arena& arena, const Sizes& sizes);
-  // Forgets everything. Requires that the arena has been cleared.
+  // Empties the table. Requires that the arena has been cleared.
   void Reset();
 
   [[nodiscard]] std::uint32_t FindPair(std::string_view cluster) const;  // 0: none
@@ -83,7 +83,7 @@ class Transfers {
   [[nodiscard]] std::uint32_t open_count() const { return open_count_; }
   [[nodiscard]] std::uint32_t refused_count() const { return transfers_.in_use() - open_count_; }
 
-  // Slots; 0: there is no such transfer.
+  // Both return a slot, or 0 if there is no such transfer.
   [[nodiscard]] std::uint32_t FindOpen(std::uint32_t pair, std::uint64_t number) const {
     return Find(pair, number, false);
   }
@@ -91,21 +91,21 @@ class Transfers {
     return Find(pair, number, true);
   }
 
-  // Gives the transfer the next number of its pair. Requires room.
+  // Stores an outgoing transfer under its pair's next number, and returns that. Requires room.
   std::uint64_t Send(Transfer transfer);
-  // Forgets an open transfer.
+  // Removes an open transfer.
   void Finish(std::uint32_t slot);
-  // Uses up the next number of a source.
+  // Consumes the pair's next incoming number.
   void Receive(std::uint32_t pair);
-  // The same for a transfer with a reason; requires room.
+  // Like Receive, and stores the transfer with its refusal reason. Requires room.
   void Refuse(Transfer transfer);
-  // The source has finished all transfers up to `number`.
+  // Drops the refused transfers up to `number`, which their source has finished.
   void Settle(std::uint32_t pair, std::uint64_t number);
 
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   [[nodiscard]] std::uint64_t FullDigest() const;
 
-  // Of the snapshot: the pairs, then the transfers of each pair, open ones first.
+  // The snapshot section has the pairs, then each pair's transfers, open ones first.
   [[nodiscard]] bool Write(SnapshotWriter& writer) const;
   // Requires that nothing is stored yet, and room for `pairs` pairs and `transfers` transfers.
   [[nodiscard]] Status Read(SnapshotReader& reader, std::uint32_t pairs, std::uint32_t transfers);

@@ -1,10 +1,10 @@
-// A contract's life: it opens, its terms and its mark change, and it may be delisted.
+// A contract's lifecycle: listing, changes to its spec and its mark, and delisting.
 //
-// Delisting: for 30 minutes orders may only reduce (BeginReducing). Then the engine sets the last
-// mark and cancels all orders of the contract, and Close begins. Each holding is closed at this
-// mark without a fee, in the order of opening; what a long one receives is rounded down, what a
-// short one pays is rounded up, and the fund gets the difference. A scope whose equity is used up
-// goes to the funds first (liquidation.h).
+// Delisting starts with 30 minutes in which orders may only reduce (BeginReducing). Then the engine
+// sets the final mark, cancels the contract's orders and calls BeginClosing. Each position is
+// closed at that mark without a fee, in opening order. A long's proceeds round down, a short's
+// payment rounds up, and the insurance fund gets the difference. A bankrupt margin group is taken
+// over first (takeover.h).
 #pragma once
 
 #include <cstddef>
@@ -16,16 +16,16 @@
 
 namespace lockstep {
 
-// Requires a free number, valid terms and a mark above 0. Makes the contract's fund. The index is
-// stale until SetStale says otherwise.
-void OpenContract(FuturesState& state, std::uint32_t contract, const ContractSpec& terms,
+// Requires an unused number, a valid spec and a mark above 0. Creates the contract's insurance
+// fund. The index is stale until SetStale says otherwise.
+void OpenContract(FuturesState& state, std::uint32_t contract, const ContractSpec& spec,
                   std::int64_t mark);
 
-// Requires valid terms with the same scales. All holdings of the contract are looked at again, a
-// limited number at a time, as funding is booked.
-void ChangeTerms(FuturesState& state, std::uint32_t contract, const ContractSpec& terms);
+// Requires a valid spec with unchanged scales. ContinueFunding then queues all of the contract's
+// positions for a margin check, in batches.
+void ChangeTerms(FuturesState& state, std::uint32_t contract, const ContractSpec& spec);
 
-// Requires a mark above 0. CheckMargins finds the scopes that it endangers.
+// Requires a mark above 0. CheckMargins finds the margin groups that it puts at risk.
 // Cost: constant.
 inline void SetMark(FuturesState& state, std::uint32_t contract, std::int64_t mark) {
   state.Contract(contract).mark = mark;
@@ -35,13 +35,13 @@ inline void SetStale(FuturesState& state, std::uint32_t contract, bool is_stale)
   state.Contract(contract).is_stale = is_stale;
 }
 inline void BeginReducing(FuturesState& state, std::uint32_t contract) {
-  state.Contract(contract).is_only_reducing = true;
+  state.Contract(contract).is_reduce_only = true;
 }
 
 // Requires that the contract has no orders.
 void BeginClosing(FuturesState& state, std::uint32_t contract);
-// Closes the next `most` holdings and reports each of them. True: nothing is left.
+// Closes and reports up to `max_positions` positions. Returns true if none is left.
 bool ContinueClosing(FuturesState& state, FuturesHost& host, std::uint32_t contract,
-                     std::size_t most);
+                     std::size_t max_positions);
 
 }  // namespace lockstep

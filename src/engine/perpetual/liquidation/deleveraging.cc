@@ -8,6 +8,8 @@
 #include <span>
 
 #include "base/int128.h"
+#include "engine/config/safeguards.h"
+#include "engine/perpetual/liquidation/takeover.h"
 #include "engine/perpetual/pricing/rounding.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/margin_group_queue.h"
@@ -15,54 +17,52 @@
 #include "engine/perpetual/risk/risk_host.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
-#include "engine/perpetual/liquidation/takeover.h"
 #include "engine/perpetual/risk/trade_settlement.h"
-#include "engine/config/safeguards.h"
 
 namespace lockstep {
 namespace {
 
-// Before rules 8, so many holdings give together, each in proportion to its room.
-constexpr std::size_t kGroup = 64;
+// Before rules 8, this many positions are reduced together, in proportion to their capacity.
+constexpr std::size_t kBatchSize = 64;
 
 // The price of a deleveraging, for any number of lots.
 struct DeleveragingPrice {
-  std::int64_t worth;  // of all lots of the fund
+  std::int64_t notional;  // of the insurance fund's whole position
   std::int64_t lots;
   bool is_fund_long;
   bool rounds_up;
 
   [[nodiscard]] std::int64_t Of(std::int64_t some) const {
-    const Int128 product = static_cast<Int128>(worth) * some;
+    const Int128 product = static_cast<Int128>(notional) * some;
     return ToAmount(rounds_up ? DivideUp(product, lots) : DivideDown(product, lots));
   }
-  // What so many lots lose at this price, against their value at a mark.
-  [[nodiscard]] Int128 LossOf(const ContractSpec& terms, std::int64_t some,
+  // The loss on some lots at this price, compared with their value at a mark.
+  [[nodiscard]] Int128 LossOf(const ContractSpec& spec, std::int64_t some,
                               std::int64_t mark) const {
-    const Int128 above = Int128{Of(some)} - terms.Value(some, mark);
+    const Int128 above = Int128{Of(some)} - spec.Value(some, mark);
     return is_fund_long ? above : -above;
   }
 };
 
-// One pass through the holdings. All shares are decided before the first one is booked; no booking
-// changes the share of another account.
+// One pass through the positions. All shares are allocated before the first is booked; no booking
+// changes another account's share.
 class DeleveragingPass {
  public:
   DeleveragingPass(FuturesState& state, std::uint32_t contract, const DeleveragingPrice& price)
       : state_(state),
         contract_(state.Contract(contract)),
         price_(price),
-        walk_(state.averages, FuturesState::AverageHeap(contract, price.is_fund_long)) {}
+        walk_(state.averages, AverageHeap(contract, price.is_fund_long)) {}
 
-  // Decides who gives so many lots, as far as somebody has room.
+  // Allocates the lots to positions, as far as they have capacity.
   void PlanFirst(std::int64_t lots) {
-    const std::size_t group_size = state_.Has(Safeguard::kAdlOrder) ? 1 : kGroup;
+    const std::size_t batch_size = state_.Has(Safeguard::kAdlOrder) ? 1 : kBatchSize;
     while (lots > 0) {
-      const std::span<Share> group = NextGroup(group_size);
-      if (group.empty()) {
+      const std::span<Share> batch = NextBatch(batch_size);
+      if (batch.empty()) {
         return;
       }
-      lots -= Divide(group, lots);
+      lots -= Allocate(batch, lots);
     }
   }
 
@@ -74,9 +74,9 @@ class DeleveragingPass {
         return;
       }
       const std::int64_t wanted = std::min(lots, std::abs(state_.PositionAt(next->item).lots));
-      const std::int64_t given = StaysSolvent(next->item, wanted) ? wanted : 0;
-      shares_[count_++] = {.position = next->item, .room = given, .lots = given};
-      lots -= given;
+      const std::int64_t allocated = StaysSolvent(next->item, wanted) ? wanted : 0;
+      shares_[count_++] = {.position = next->item, .capacity = allocated, .lots = allocated};
+      lots -= allocated;
     }
   }
 
@@ -92,9 +92,10 @@ class DeleveragingPass {
                         .lots = share.lots,
                         .notional = price_.Of(share.lots)});
       if (is_second_) {
-        state_.looks.MoveTo(MarginGroupQueue::List::kNow,
-                            state_.NumberOf(state_.MarginGroupOf(share.position), share.position));
-        done.needs_looks = true;
+        state_.check_queue.MoveTo(
+            MarginGroupQueue::List::kNow,
+            MarginGroupNumber(state_, state_.MarginGroupOf(share.position), share.position));
+        done.needs_checks = true;
       }
     }
   }
@@ -102,46 +103,47 @@ class DeleveragingPass {
  private:
   struct Share {
     std::uint32_t position;
-    std::int64_t room;  // the most lots that it can give
+    std::int64_t capacity;  // the max lots that can be closed
     std::int64_t lots;
   };
 
-  std::span<Share> NextGroup(std::size_t size) {
+  std::span<Share> NextBatch(std::size_t size) {
     const std::size_t first = count_;
     while (count_ < first + size) {
       const PriceHeaps::Entry* const next = walk_.Next();
       if (next == nullptr) {
         break;
       }
-      shares_[count_++] = {.position = next->item, .room = RoomOf(next->item), .lots = 0};
+      shares_[count_++] = {.position = next->item, .capacity = CapacityOf(next->item), .lots = 0};
     }
     return std::span(shares_).subspan(first, count_ - first);
   }
 
-  // Each gives in proportion to its room. What rounding leaves is given by the first ones, a lot
+  // Allocates in proportion to capacity. The first positions take the rounding remainder, one lot
   // each.
-  static std::int64_t Divide(std::span<Share> group, std::int64_t lots) {
-    Int128 room = 0;
-    for (const Share& share : group) {
-      room += share.room;
+  static std::int64_t Allocate(std::span<Share> batch, std::int64_t lots) {
+    Int128 capacity = 0;
+    for (const Share& share : batch) {
+      capacity += share.capacity;
     }
-    const auto wanted = static_cast<std::int64_t>(std::min<Int128>(lots, room));
-    std::int64_t given = 0;
-    for (Share& share : group) {
-      share.lots = room == 0 ? 0 : ToAmount(static_cast<Int128>(wanted) * share.room / room);
-      given += share.lots;
+    const auto wanted = static_cast<std::int64_t>(std::min<Int128>(lots, capacity));
+    std::int64_t allocated = 0;
+    for (Share& share : batch) {
+      share.lots =
+          capacity == 0 ? 0 : ToAmount(static_cast<Int128>(wanted) * share.capacity / capacity);
+      allocated += share.lots;
     }
-    for (Share& share : group) {
-      if (given < wanted && share.lots < share.room) {
+    for (Share& share : batch) {
+      if (allocated < wanted && share.lots < share.capacity) {
         ++share.lots;
-        ++given;
+        ++allocated;
       }
     }
-    return given;
+    return allocated;
   }
 
-  // The most lots that the holding can give with its scope still healthy.
-  [[nodiscard]] std::int64_t RoomOf(std::uint32_t position) const {
+  // The max lots that can be closed while the position's margin group stays healthy.
+  [[nodiscard]] std::int64_t CapacityOf(std::uint32_t position) const {
     const MarginGroupHealth health = HealthOf(state_, state_.MarginGroupOf(position));
     const std::int64_t held = std::abs(state_.PositionAt(position).lots);
     const auto maintenance = [&](std::int64_t lots) {
@@ -164,15 +166,16 @@ class DeleveragingPass {
     return low;
   }
 
-  // Whether the holding's scope keeps an equity of 0 or more without these lots, at the marks or at the
-  // settled marks. Then ADL can also recover what a takeover of the scope costs another fund.
+  // Whether the margin group's equity stays at 0 or more without these lots, at the current or the
+  // settled marks. ADL can then also recover what a takeover of the group costs another insurance
+  // fund.
   [[nodiscard]] bool StaysSolvent(std::uint32_t position, std::int64_t lots) const {
-    const MarginGroup scope = state_.MarginGroupOf(position);
-    const Int128 equity = HealthOf(state_, scope).equity;
+    const MarginGroup group = state_.MarginGroupOf(position);
+    const Int128 equity = HealthOf(state_, group).equity;
     Int128 settled = equity;
-    ForEachPosition(state_, scope, [&](std::uint32_t one) {
+    ForEachPosition(state_, group, [&](std::uint32_t slot) {
       settled -=
-          GainOf(state_.Contract(state_.ContractAccountOf(one).contract), state_.PositionAt(one));
+          GainOf(state_.Contract(state_.ContractAccountOf(slot).contract), state_.PositionAt(slot));
     });
     return equity >= price_.LossOf(contract_.terms, lots, contract_.mark) ||
            settled >= price_.LossOf(contract_.terms, lots, contract_.settled_mark);
@@ -192,7 +195,7 @@ class DeleveragingPass {
 Deleveraged Deleverage(FuturesState& state, FuturesHost& host, std::uint32_t contract,
                        std::int64_t lots, std::int64_t deficit) {
   const std::int64_t held = state.PositionAt(state.PositionOfFund(contract)).lots;
-  const DeleveragingPrice price{.worth = WorthOf(state.Contract(contract), held, -deficit),
+  const DeleveragingPrice price{.notional = WorthOf(state.Contract(contract), held, -deficit),
                                 .lots = std::abs(held),
                                 .is_fund_long = held > 0,
                                 .rounds_up = held > 0 && state.Has(Safeguard::kAdlPrice)};
@@ -212,9 +215,9 @@ std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t position)
   constexpr int kRanks = 5;
   const std::uint32_t contract = state.ContractAccountOf(position).contract;
   const std::int64_t lots = state.PositionAt(position).lots;
-  const std::uint32_t heap = FuturesState::AverageHeap(contract, lots < 0);
+  const std::uint32_t heap = AverageHeap(contract, lots < 0);
   const PriceHeaps::Entry* const own = lots == 0 ? nullptr : state.averages.Find(heap, position);
-  // The keys of short holdings have the opposite sign.
+  // The keys of short positions are negated.
   const Int128 mark = lots < 0 ? -state.Contract(contract).mark : state.Contract(contract).mark;
   if (own == nullptr || own->key >= mark) {
     return 0;

@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "base/int128.h"
+#include "engine/config/safeguards.h"
 #include "engine/perpetual/liquidation/deleveraging.h"
 #include "engine/perpetual/liquidation/liquidation.h"
 #include "engine/perpetual/risk/margin.h"
@@ -12,45 +13,45 @@
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
 #include "engine/perpetual/risk/trade_settlement.h"
-#include "engine/config/safeguards.h"
 
 namespace lockstep {
 namespace {
 
 constexpr std::int64_t kFundLeverage = 5;
-// Position values are rounded, so each takeover can cost a fund one unit beyond its loss. ADL recovers
-// at most this much on top of the loss, so that no trader pays for an earlier debt.
+// Position values are rounded, so each takeover can cost an insurance fund one unit beyond its
+// loss. ADL recovers at most this much on top of the loss, so that no trader pays for an earlier
+// debt.
 constexpr std::int64_t kMaxRoundingUnits = 100;
 
 std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
   const Position& position = state.PositionAt(state.PositionOfFund(contract));
-  const FuturesContract& terms_of = state.Contract(contract);
+  const FuturesContract& market = state.Contract(contract);
   std::int64_t deficit = -EquityOfFund(state, contract);
   if (state.Has(Safeguard::kAdlPrice)) {
-    const std::int64_t loss = -std::max(ProfitOf(terms_of, position), GainOf(terms_of, position));
+    const std::int64_t loss = -std::max(ProfitOf(market, position), GainOf(market, position));
     deficit = std::max(std::min(deficit, loss),
-                       std::min(deficit - terms_of.old_debt, loss + kMaxRoundingUnits));
+                       std::min(deficit - market.old_debt, loss + kMaxRoundingUnits));
   }
   return std::max<std::int64_t>(0, deficit);
 }
 
-// The equity on which the fund may keep lots. Unrealised profit that covers a debt must be realised:
-// deleveraging cannot recover it once it is lost.
+// The equity that may back the fund's position. Unrealised profit that covers a debt must be
+// realised: deleveraging cannot recover it once it is lost.
 std::int64_t CushionOf(const FuturesState& state, std::uint32_t contract) {
   return state.Has(Safeguard::kAdlPrice) && DebtOfFund(state, contract) != 0
              ? 0
              : std::max<std::int64_t>(0, EquityOfFund(state, contract));
 }
 
-// Any discount that came out of the fund's own money would be a price that an accomplice can collect.
+// An accomplice could collect any discount that came out of the fund's own balance.
 std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
   const Position& position = state.PositionAt(state.PositionOfFund(contract));
-  const FuturesContract& terms_of = state.Contract(contract);
+  const FuturesContract& market = state.Contract(contract);
   if (!state.Has(Safeguard::kFundLimit)) {
-    return BandLimit(terms_of, position.lots < 0, kForcedBandPpm);
+    return BandLimit(market, position.lots < 0, kForcedBandPpm);
   }
-  const std::int64_t spare = std::min(ProfitOf(terms_of, position), EquityOfFund(state, contract));
-  return ForcedLimit(terms_of, position.lots, std::max<std::int64_t>(0, spare));
+  const std::int64_t spare = std::min(ProfitOf(market, position), EquityOfFund(state, contract));
+  return ForcedLimit(market, position.lots, std::max<std::int64_t>(0, spare));
 }
 
 }  // namespace
@@ -77,8 +78,8 @@ Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t
 
 FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
   const Position& position = state.PositionAt(state.PositionOfFund(contract));
-  const FuturesContract& terms_of = state.Contract(contract);
-  if (position.lots == 0 || terms_of.is_stale) {
+  const FuturesContract& market = state.Contract(contract);
+  if (position.lots == 0 || market.is_stale) {
     return {.filled = 0, .notional = 0, .deleveraged = 0, .kept = std::abs(position.lots)};
   }
   const ForcedOrder order{.account = FuturesState::FundOf(contract),
@@ -93,10 +94,10 @@ FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract)
   FundStep step{
       .filled = trades.lots(), .notional = trades.notional(), .deleveraged = 0, .kept = 0};
   const std::int64_t left = std::abs(position.lots);
-  const Int128 most = static_cast<Int128>(kFundLeverage) * CushionOf(state, contract) *
-                      terms_of.terms.LotsPerUnit() / terms_of.mark;
-  if (left > most) {
-    const std::int64_t excess = left - static_cast<std::int64_t>(most);
+  const Int128 max_lots = static_cast<Int128>(kFundLeverage) * CushionOf(state, contract) *
+                          market.terms.LotsPerUnit() / market.mark;
+  if (left > max_lots) {
+    const std::int64_t excess = left - static_cast<std::int64_t>(max_lots);
     step.deleveraged = Deleverage(state, host, contract, excess, DeficitOf(state, contract)).lots;
   }
   step.kept = std::abs(position.lots);

@@ -1,13 +1,15 @@
-// What the fund of a contract does each second with the holdings that it has taken over.
+// How a contract's insurance fund unwinds, each second, the positions that it has taken over.
 //
-// It sells them, no worse than 1 % from the mark; since rules 8 it gives away its profit at most. It
-// may keep 5 times its equity. What is beyond this is deleveraged (deleveraging.h).
+// The fund trades no worse than 1 % from the mark; since rules 8, it gives up at most its profit.
+// It may keep a position of 5 times its equity, and the excess is deleveraged (deleveraging.h).
 //
-// A fund whose equity the last move of the mark has used up has a deficit, which deleveraging takes
-// back from those who have gained by that move. An older debt stays with the fund.
+// If the last move of the mark has exhausted the fund's equity, the fund has a deficit.
+// Deleveraging recovers the deficit from those who gained by that move. Older debt stays with the
+// fund.
 //
-// Both functions do nothing while the index is stale.
-// Cost: constant if the fund holds nothing; else that of its trades and of the deleveraging.
+// RecoverDeficit and RunFund do nothing while the index is stale.
+// Cost: constant if the fund has no position; otherwise the cost of its trades and the
+// deleveraging.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +24,7 @@ namespace lockstep {
 // What the fund owes. Unrealised profit repays no debt, because the next move can take it back.
 [[nodiscard]] std::int64_t DebtOfFund(const FuturesState& state, std::uint32_t contract);
 
-// Deleverages all lots of a fund that has a deficit.
+// Deleverages the whole position of an insurance fund that has a deficit.
 Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t contract);
 
 struct FundStep {

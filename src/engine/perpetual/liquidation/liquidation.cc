@@ -8,13 +8,13 @@
 #include "base/int128.h"
 #include "base/limits.h"
 #include "base/power_of_ten.h"
+#include "engine/perpetual/liquidation/takeover.h"
 #include "engine/perpetual/pricing/rounding.h"
 #include "engine/perpetual/risk/contract_spec.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/risk_host.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
-#include "engine/perpetual/liquidation/takeover.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 
 namespace lockstep {
@@ -24,32 +24,32 @@ namespace {
 constexpr std::int64_t kAimNumerator = 5;
 constexpr std::int64_t kAimDenominator = 4;
 
-// Finds the fewest lots after which the equity is large enough, the fee included.
+// Finds the fewest lots whose closing leaves enough equity after the fee.
 class LotsToClose {
  public:
   LotsToClose(const FuturesContract& contract, const MarginGroupHealth& health, std::int64_t held)
-      : terms_(contract.terms),
+      : spec_(contract.terms),
         mark_(contract.mark),
         equity_(health.equity),
         held_(held),
         others_(health.maintenance - MaintenanceOf(held)) {}
 
-  // All lots, if no fewer are enough, or if less than the smallest notional would stay.
+  // Returns all lots if fewer are not enough, or if less than the min notional would remain.
   [[nodiscard]] std::int64_t Find() const {
     std::int64_t low = 0;
-    const std::int64_t value = terms_.Value(held_, mark_);
-    // The margin falls without steps within a tier, so each of them is searched by halves.
-    for (std::size_t tier = terms_.tier_count; tier-- != 0;) {
-      const std::int64_t floor = terms_.tiers[tier].floor;
+    const std::int64_t value = spec_.Value(held_, mark_);
+    // The margin falls smoothly within a tier, so each tier gets a binary search.
+    for (std::size_t tier = spec_.tier_count; tier-- != 0;) {
+      const std::int64_t floor = spec_.tiers[tier].floor;
       if (floor > value) {
         continue;
       }
       const auto kept = static_cast<std::int64_t>(
-          DivideUp(static_cast<Int128>(floor) * terms_.LotsPerUnit(), mark_));
+          DivideUp(static_cast<Int128>(floor) * spec_.LotsPerUnit(), mark_));
       const std::int64_t high = held_ - kept;
       if (high > low && IsEnough(high)) {
         const std::int64_t fewest = Fewest(low, high);
-        return terms_.Value(held_ - fewest, mark_) >= terms_.smallest_notional ? fewest : held_;
+        return spec_.Value(held_ - fewest, mark_) >= spec_.smallest_notional ? fewest : held_;
       }
       low = std::max(low, high);
     }
@@ -58,15 +58,15 @@ class LotsToClose {
 
  private:
   [[nodiscard]] std::int64_t MaintenanceOf(std::int64_t lots) const {
-    return terms_.Maintenance(terms_.Value(lots, mark_));
+    return spec_.Maintenance(spec_.Value(lots, mark_));
   }
   [[nodiscard]] bool IsEnough(std::int64_t lots) const {
     const Int128 fee =
-        static_cast<Int128>(terms_.Value(lots, mark_)) * terms_.liquidation_ppm / limits::kPpm;
+        static_cast<Int128>(spec_.Value(lots, mark_)) * spec_.liquidation_ppm / limits::kPpm;
     return kAimDenominator * (equity_ - fee) >=
            kAimNumerator * (Int128{others_} + MaintenanceOf(held_ - lots));
   }
-  // Between `low`, which is not enough, and `high`, which is.
+  // Searches between `low`, which is not enough, and `high`, which is.
   [[nodiscard]] std::int64_t Fewest(std::int64_t low, std::int64_t high) const {
     while (high - low > 1) {
       const std::int64_t middle = (low + high) / 2;
@@ -75,14 +75,14 @@ class LotsToClose {
     return high;
   }
 
-  const ContractSpec& terms_;
+  const ContractSpec& spec_;
   std::int64_t mark_;
   std::int64_t equity_;
   std::int64_t held_;
-  std::int64_t others_;  // maintenance margin of the scope's other holdings
+  std::int64_t others_;  // maintenance margin of the margin group's other positions
 };
 
-// The fee of a forced trade, as far as the scope can pay it.
+// The fee of a forced trade, as far as the margin group can pay it.
 std::int64_t TakeFee(FuturesState& state, std::uint32_t position, std::int64_t notional,
                      std::int64_t left) {
   const ContractAccount& contract_account = state.ContractAccountOf(position);
@@ -111,43 +111,43 @@ std::int64_t BandLimit(const FuturesContract& contract, bool is_buy, std::int64_
 }
 
 std::int64_t ForcedLimit(const FuturesContract& contract, std::int64_t lots, std::int64_t share) {
-  const std::int64_t worth = WorthOf(contract, lots, share);
+  const std::int64_t notional = WorthOf(contract, lots, share);
   const Int128 tick = static_cast<Int128>(contract.terms.NotionalUnit()) * std::abs(lots);
   const std::int64_t band = BandLimit(contract, lots < 0, kForcedBandPpm);
-  return lots > 0 ? std::max(band, ToAmount(DivideUp(worth, tick)))
-                  : std::min(band, ToAmount(DivideDown(worth, tick)));
+  return lots > 0 ? std::max(band, ToAmount(DivideUp(notional, tick)))
+                  : std::min(band, ToAmount(DivideDown(notional, tick)));
 }
 
 LiquidationStep LiquidateMarginGroup(FuturesState& state, FuturesHost& host,
-                                     const MarginGroup& scope) {
-  const MarginGroupHealth health = HealthOf(state, scope);
+                                     const MarginGroup& group) {
+  const MarginGroupHealth health = HealthOf(state, group);
   if (AboveTakeover(state, health) <= 0) {
-    TakeOver(state, host, scope, health);
+    TakeOver(state, host, group, health);
     return {};
   }
-  const MarginGroupPosition first = SortedPositions(state, scope).all().front();
+  const MarginGroupPosition first = SortedPositions(state, group).all().front();
   const std::uint32_t position = first.position;
   const std::uint32_t contract = state.ContractAccountOf(position).contract;
-  const FuturesContract& terms_of = state.Contract(contract);
+  const FuturesContract& market = state.Contract(contract);
   const std::int64_t lots = state.PositionAt(position).lots;
   const ForcedOrder order{
-      .account = scope.account,
+      .account = group.account,
       .contract = contract,
       .side = state.SideOf(position),
       .is_buy = lots < 0,
-      .lots = LotsToClose(terms_of, health, std::abs(lots)).Find(),
-      .limit_ticks = ForcedLimit(terms_of, lots, ShareOf(health, first.maintenance))};
-  const std::int64_t wallet_before = state.Account(scope.account).wallet;
+      .lots = LotsToClose(market, health, std::abs(lots)).Find(),
+      .limit_ticks = ForcedLimit(market, lots, ShareOf(health, first.maintenance))};
+  const std::int64_t wallet_before = state.Account(group.account).wallet;
   ForcedTrades trades(state, order, true);
   host.Trade(order, trades);
-  // An isolated holding that is closed has returned what was left of it.
-  const std::int64_t left = scope.contract != 0 && state.PositionAt(position).lots == 0
-                                ? state.Account(scope.account).wallet - wallet_before
-                                : AboveTakeover(state, HealthOf(state, scope));
+  // A closed isolated position has returned its remaining margin to the wallet.
+  const std::int64_t left = group.contract != 0 && state.PositionAt(position).lots == 0
+                                ? state.Account(group.account).wallet - wallet_before
+                                : AboveTakeover(state, HealthOf(state, group));
   const std::int64_t fee = TakeFee(state, position, trades.notional(), left);
   if (fee != 0) {
     host.Report({.change = HoldingChange::kLiquidationFee,
-                 .account = scope.account,
+                 .account = group.account,
                  .contract = contract,
                  .side = order.side,
                  .lots = 0,

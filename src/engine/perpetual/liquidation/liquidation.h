@@ -1,11 +1,11 @@
-// One step of the liquidation of a scope, whose equity is not above its maintenance margin.
+// One step in the liquidation of a margin group whose equity is at or below its maintenance margin.
 //
-// With enough equity, the fewest lots of the holding with the largest margin are traded, so that the
-// equity is again 5/4 of the maintenance margin. The price is no worse than 1 % from the mark, nor
-// than the bankruptcy price, at which the equity would be used up. The contract's fund gets a fee,
+// With enough equity, a forced order reduces the position with the largest margin. It trades the
+// fewest lots that restore the equity to 5/4 of the maintenance margin. Its limit is no worse than
+// 1 % from the mark, and no worse than the bankruptcy price. The insurance fund gets a fee, but
 // never so much that a takeover would follow.
 //
-// Otherwise the funds take the holdings over at their bankruptcy prices (takeover.h).
+// Otherwise the insurance funds take over the positions at their bankruptcy prices (takeover.h).
 #pragma once
 
 #include <cstdint>
@@ -15,11 +15,11 @@
 
 namespace lockstep {
 
-// The worst price of a forced order, from the mark.
+// The max distance of a forced order's limit from the mark.
 inline constexpr std::int64_t kForcedBandPpm = 10'000;
 
 struct LiquidationStep {
-  std::uint32_t contract;  // 0: the funds took the scope over, and the rest is 0
+  std::uint32_t contract;  // 0 after a takeover; the other fields are then 0 too
   std::int64_t wanted;     // lots
   std::int64_t limit_ticks;
   std::int64_t filled;
@@ -27,15 +27,15 @@ struct LiquidationStep {
   std::int64_t fee;
 };
 
-// Requires a scope that is not healthy, and whose orders are cancelled. Since rules 8, holdings in
-// frozen contracts stay, and the scope must have another one.
+// Requires an unhealthy margin group whose orders are cancelled. Since rules 8, frozen positions
+// stay, and the group must have a position that is not frozen.
 LiquidationStep LiquidateMarginGroup(FuturesState& state, FuturesHost& host,
-                                     const MarginGroup& scope);
+                                     const MarginGroup& group);
 
-// The price so far from the mark, in ticks, rounded toward the mark.
+// The price `band_ppm` away from the mark, in ticks, rounded toward the mark.
 [[nodiscard]] std::int64_t BandLimit(const FuturesContract& contract, bool is_buy,
                                      std::int64_t band_ppm);
-// The worst price of a forced order that closes these lots and gives away at most `share`, in ticks.
+// The limit, in ticks, of a forced order that closes these lots and loses at most `share`.
 [[nodiscard]] std::int64_t ForcedLimit(const FuturesContract& contract, std::int64_t lots,
                                        std::int64_t share);
 

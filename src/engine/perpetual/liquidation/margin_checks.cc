@@ -4,10 +4,12 @@
 #include <cstdint>
 
 #include "base/int128.h"
+#include "engine/config/safeguards.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/liquidation/deleveraging.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
 #include "engine/perpetual/liquidation/liquidation.h"
+#include "engine/perpetual/liquidation/takeover.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/margin_group_queue.h"
 #include "engine/perpetual/risk/price_heaps.h"
@@ -15,17 +17,16 @@
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
 #include "engine/perpetual/risk/risk_thresholds.h"
-#include "engine/perpetual/liquidation/takeover.h"
-#include "engine/config/safeguards.h"
 
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kLooksForStep = 4;
+constexpr std::uint32_t kChecksPerStep = 4;
 
-MarginStatus& MarginStatusOf(FuturesState& state, const MarginGroup& scope, std::uint32_t position) {
-  return scope.contract == 0 ? state.Account(scope.account).margin_status
-                             : state.ContractAccountAt(position / 2).standings[position % 2];
+MarginStatus& MarginStatusOf(FuturesState& state, const MarginGroup& group,
+                             std::uint32_t position) {
+  return group.contract == 0 ? state.Account(group.account).margin_status
+                             : state.ContractAccountAt(position / 2).margin_statuses[position % 2];
 }
 
 bool MustWait(const FuturesState& state, const MarginGroupHealth& health) {
@@ -39,77 +40,78 @@ void FreeEmptyContractAccounts(FuturesState& state, std::uint32_t account) {
   for (std::uint32_t contract_account = state.Account(account).first_contract_account;
        contract_account != 0; contract_account = next) {
     next = state.ContractAccountAt(contract_account).next;
-    if (state.IsEmpty(contract_account)) {
+    if (IsUnused(state, contract_account)) {
       state.FreeContractAccount(contract_account);
     }
   }
 }
 
-// True: it has taken a step of a liquidation.
-bool Look(FuturesState& state, FuturesHost& host, const MarginGroup& scope, bool calls_margin) {
+// Runs one margin check. Returns true if it took a liquidation step.
+bool CheckMarginGroup(FuturesState& state, FuturesHost& host, const MarginGroup& group,
+                      bool calls_margin) {
   const std::uint32_t position =
-      scope.contract == 0 ? 0 : state.FindPosition(scope.account, scope.contract, scope.side);
-  const std::uint32_t number = state.NumberOf(scope, position);
+      group.contract == 0 ? 0 : state.FindPosition(group.account, group.contract, group.side);
+  const std::uint32_t number = MarginGroupNumber(state, group, position);
   if (state.Has(Safeguard::kOrderAllowance)) {
-    host.CancelExcessOrders(scope.account);
+    host.CancelExcessOrders(group.account);
   }
-  state.looks.Remove(number);
-  const MarginGroupHealth health = HealthOf(state, scope);
-  MarginStatus& margin_status = MarginStatusOf(state, scope, position);
+  state.check_queue.Remove(number);
+  const MarginGroupHealth health = HealthOf(state, group);
+  MarginStatus& margin_status = MarginStatusOf(state, group, position);
   if (MustWait(state, health)) {
     if (margin_status == MarginStatus::kLiquidated && state.Has(Safeguard::kLiveLiquidation)) {
       margin_status =
-          MarginStatus::kCalled;  // nobody else will close its holdings, so its owner may
+          MarginStatus::kCalled;  // the engine cannot close its positions, so its owner may
     }
-    RemoveRiskThresholds(state, scope);
-    state.looks.Add(number);
+    RemoveRiskThresholds(state, group);
+    state.check_queue.Add(number);
     return false;
   }
   if (health.IsHealthy()) {
     const bool is_low = calls_margin && NeedsMarginCall(health);
     if (is_low && margin_status != MarginStatus::kCalled) {
-      host.CallMargin(scope);
+      host.CallMargin(group);
     }
     margin_status = is_low ? MarginStatus::kCalled : MarginStatus::kHealthy;
-    if (scope.contract == 0) {
-      FreeEmptyContractAccounts(state, scope.account);
+    if (group.contract == 0) {
+      FreeEmptyContractAccounts(state, group.account);
     }
     const Watch watch = is_low         ? Watch::kRecovery
                         : calls_margin ? Watch::kMarginCall
                                        : Watch::kLiquidation;
-    if (!SetRiskThresholds(state, scope, health, watch)) {
-      state.looks.Add(number);
+    if (!SetRiskThresholds(state, group, health, watch)) {
+      state.check_queue.Add(number);
     }
     return false;
   }
-  RemoveRiskThresholds(state, scope);
+  RemoveRiskThresholds(state, group);
   if (margin_status != MarginStatus::kLiquidated) {
     margin_status = MarginStatus::kLiquidated;
-    host.CancelOrders(scope);
+    host.CancelOrders(group);
   }
   if (state.Has(Safeguard::kDeficitsFirst) && !state.is_settled &&
       AboveTakeover(state, health) > 0) {
-    state.looks.MoveTo(MarginGroupQueue::List::kForced, number);
+    state.check_queue.MoveTo(MarginGroupQueue::List::kForced, number);
     return false;
   }
-  LiquidateMarginGroup(state, host, scope);
-  state.looks.Add(number);
+  LiquidateMarginGroup(state, host, group);
+  state.check_queue.Add(number);
   return true;
 }
 
-// False: nothing is left to look at.
-bool FindNext(FuturesState& state, MarginGroup& scope) {
-  for (; state.next_alarms <= state.last_contract(); ++state.next_alarms) {
-    const std::uint32_t reached = FindCrossedRiskThreshold(state, state.next_alarms);
-    if (reached != 0) {
-      scope = state.MarginGroupOf(reached);
+// Returns false if no margin group is left to check.
+bool FindNext(FuturesState& state, MarginGroup& group) {
+  for (; state.next_threshold_contract <= state.last_contract(); ++state.next_threshold_contract) {
+    const std::uint32_t crossed = FindCrossedRiskThreshold(state, state.next_threshold_contract);
+    if (crossed != 0) {
+      group = state.MarginGroupOf(crossed);
       return true;
     }
   }
-  if (state.looks.IsEmpty(MarginGroupQueue::List::kNow)) {
+  if (state.check_queue.IsEmpty(MarginGroupQueue::List::kNow)) {
     return false;
   }
-  scope = state.MarginGroupOfNumber(state.looks.First(MarginGroupQueue::List::kNow));
+  group = MarginGroupByNumber(state, state.check_queue.First(MarginGroupQueue::List::kNow));
   return true;
 }
 
@@ -123,7 +125,7 @@ void ForEachContract(FuturesState& state, Visit&& visit) {
   }
 }
 
-// A contract that a halt has frozen in the middle of a second settles when it trades again.
+// A contract that a halt froze in mid-second settles when it trades again.
 void SettleMarks(FuturesState& state) {
   ForEachContract(state, [](std::uint32_t /*number*/, FuturesContract& contract) {
     contract.settled_mark = contract.is_stale ? contract.settled_mark : contract.mark;
@@ -131,37 +133,38 @@ void SettleMarks(FuturesState& state) {
   state.is_settled = true;
 }
 
-// What one log entry does of a second. Each function returns false if the entry may do no more.
-class EntryOfSecond {
+// One log entry's share of a second's work. Each function returns false once the entry's budget is
+// spent.
+class MarginCheckBatch {
  public:
-  EntryOfSecond(FuturesState& state, FuturesHost& host, const MarginCheckRules& rules)
+  MarginCheckBatch(FuturesState& state, FuturesHost& host, const MarginCheckRules& rules)
       : state_(state), host_(host), rules_(rules) {}
 
-  bool TakeLooks() {
-    while (HasRoom()) {
-      MarginGroup scope{};
-      if (!FindNext(state_, scope)) {
+  bool RunChecks() {
+    while (HasBudget()) {
+      MarginGroup group{};
+      if (!FindNext(state_, group)) {
         return true;
       }
-      LookAt(scope);
+      Check(group);
     }
     return false;
   }
 
-  // A second pass may leave scopes that must be taken over, which may give other funds a deficit.
+  // A second ADL pass may cause takeovers, which may leave other insurance funds with a deficit.
   bool Settle() {
     std::uint32_t visited = 0;
     while (!state_.is_settled) {
-      if (!TakeLooks() || visited >= PriceHeaps::Walk::kMaxItems) {
+      if (!RunChecks() || visited >= PriceHeaps::Walk::kMaxItems) {
         return false;
       }
-      bool needs_looks = false;
+      bool needs_checks = false;
       ForEachContract(state_, [&](std::uint32_t number, const FuturesContract& /*contract*/) {
         const Deleveraged done = RecoverDeficit(state_, host_, number);
         visited += done.visited;
-        needs_looks = needs_looks || done.needs_looks;
+        needs_checks = needs_checks || done.needs_checks;
       });
-      if (!needs_looks) {
+      if (!needs_checks) {
         SettleMarks(state_);
       }
     }
@@ -169,43 +172,43 @@ class EntryOfSecond {
   }
 
   bool SendForcedOrders() {
-    while (!state_.looks.IsEmpty(MarginGroupQueue::List::kForced)) {
-      if (!HasRoom()) {
+    while (!state_.check_queue.IsEmpty(MarginGroupQueue::List::kForced)) {
+      if (!HasBudget()) {
         return false;
       }
-      LookAt(state_.MarginGroupOfNumber(state_.looks.First(MarginGroupQueue::List::kForced)));
+      Check(MarginGroupByNumber(state_, state_.check_queue.First(MarginGroupQueue::List::kForced)));
     }
     return true;
   }
 
  private:
-  [[nodiscard]] bool HasRoom() const {
-    return looks_ < kLooksForStep * rules_.max_steps && steps_ < rules_.max_steps;
+  [[nodiscard]] bool HasBudget() const {
+    return checks_ < kChecksPerStep * rules_.max_steps && steps_ < rules_.max_steps;
   }
-  void LookAt(const MarginGroup& scope) {
-    ++looks_;
-    steps_ += Look(state_, host_, scope, rules_.calls_margin) ? 1U : 0U;
+  void Check(const MarginGroup& group) {
+    ++checks_;
+    steps_ += CheckMarginGroup(state_, host_, group, rules_.calls_margin) ? 1U : 0U;
   }
 
   FuturesState& state_;
   FuturesHost& host_;
   const MarginCheckRules& rules_;
-  std::uint32_t looks_ = 0;
+  std::uint32_t checks_ = 0;
   std::uint32_t steps_ = 0;
 };
 
 }  // namespace
 
 void BeginMarginChecks(FuturesState& state) {
-  state.looks.BeginSecond();
-  state.next_alarms = 1;
+  state.check_queue.BeginSecond();
+  state.next_threshold_contract = 1;
   state.is_settled = false;
 }
 
 bool CheckMargins(FuturesState& state, FuturesHost& host, const MarginCheckRules& rules) {
-  EntryOfSecond entry(state, host, rules);
+  MarginCheckBatch entry(state, host, rules);
   return state.Has(Safeguard::kDeficitsFirst) ? entry.Settle() && entry.SendForcedOrders()
-                                              : entry.TakeLooks();
+                                              : entry.RunChecks();
 }
 
 void EndSecond(FuturesState& state) {

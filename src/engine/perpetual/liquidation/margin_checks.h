@@ -1,18 +1,18 @@
-// Finds the scopes that must be liquidated, without a scan of accounts.
+// Finds the margin groups that must be liquidated, without scanning all accounts.
 //
-// The engine calls BeginMarginChecks once each engine second, after index, mark and funding. Then it calls
-// CheckMargins once for each log entry, until it returns true; then RunFund for each contract, and
-// EndSecond. A scope has at most one forced order a second. Before the first one its orders are
-// cancelled. It is in liquidation until a look finds it healthy; meanwhile its orders are refused.
+// The engine calls BeginMarginChecks once per engine second, after index, mark and funding. It then
+// calls CheckMargins at each log entry until that returns true, then RunFund for each contract, and
+// finally EndSecond. A margin group gets at most one forced order per second, and its orders are
+// cancelled before the first. Its new orders are rejected until a margin check finds it healthy.
 //
-// A look visits the scopes whose alarms the marks have reached, then those that have changed since
-// the last second. A scope waits while all its holdings are frozen; before rules 8, while any is.
+// Groups whose risk thresholds were crossed are checked first, then groups that have changed since
+// the last second. A group waits while all its positions are frozen; before rules 8, while any is.
 //
-// Since rules 8, forced orders come last: first the funds take over all scopes that are due, and
-// recover their deficits. Otherwise a winner could get out before deleveraging reaches it.
+// Since rules 8, forced orders come last: the insurance funds first complete all takeovers and
+// recover their deficits. Otherwise a winner could exit before deleveraging reaches it.
 //
-// A look that finds the equity of a healthy scope at or below 5/4 of its maintenance margin calls for
-// margin, unless the look before has found the same.
+// A healthy group gets a margin call if its equity is at or below 5/4 of its maintenance margin,
+// unless the previous check found the same.
 #pragma once
 
 #include <cstdint>
@@ -23,20 +23,21 @@
 namespace lockstep {
 
 struct MarginCheckRules {
-  // How many steps of liquidations one call of CheckMargins takes at most. It looks at four times as
-  // many scopes: a look costs less than a microsecond for an account with a few holdings, and a step
-  // moves orders.
+  // The max number of liquidation steps per call of CheckMargins. A call checks up to four times as
+  // many margin groups: a check takes under a microsecond for an account with a few positions,
+  // whereas a step touches the book.
   std::uint32_t max_steps = 64;
   bool calls_margin = true;
 };
 
 void BeginMarginChecks(FuturesState& state);
-// True: nothing is left for this second.
-// Cost: if there is nothing to do, constant for each contract.
+// Returns true if nothing is left for this second.
+// Cost: constant per contract if there is nothing to do.
 bool CheckMargins(FuturesState& state, FuturesHost& host, const MarginCheckRules& rules = {});
 void EndSecond(FuturesState& state);
 
-// Rules 8 begin. The marks become the settled marks, debts are noted, and all scopes are looked at.
+// Activates rules 8: marks become the settled marks, the insurance funds' debts are recorded, and
+// all margin groups are rechecked.
 void BeginSafeguards(FuturesState& state);
 
 }  // namespace lockstep

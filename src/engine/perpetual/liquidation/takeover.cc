@@ -10,18 +10,18 @@
 
 #include "base/assert.h"
 #include "base/int128.h"
+#include "engine/config/safeguards.h"
 #include "engine/perpetual/pricing/rounding.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/risk_host.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
 #include "engine/perpetual/risk/trade_settlement.h"
-#include "engine/config/safeguards.h"
 
 namespace lockstep {
 namespace {
 
-// One amount for each holding, in the order of SortedPositions.
+// One amount for each position, in the order of SortedPositions.
 using Amounts = std::array<std::int64_t, FuturesState::kMaxPositions>;
 
 // Adds parts of `amount` to the shares, in proportion to the weights. The parts add up exactly.
@@ -49,8 +49,8 @@ Amounts SharesByMargin(std::span<const MarginGroupPosition> positions,
   return shares;
 }
 
-// Each holding has its own gain or loss since the settled marks. The equity that the scope had at those
-// marks covers the losses first.
+// Each position keeps its own PnL since the settled marks. The group's equity at those marks covers
+// the losses first.
 Amounts SettledShares(const FuturesState& state, std::span<const MarginGroupPosition> positions,
                       const MarginGroupHealth& health) {
   Amounts shares{};
@@ -80,19 +80,19 @@ Amounts SettledShares(const FuturesState& state, std::span<const MarginGroupPosi
 
 }  // namespace
 
-SortedPositions::SortedPositions(const FuturesState& state, const MarginGroup& scope) {
-  ForEachPosition(state, scope, [&](std::uint32_t position) {
-    const Position& one = state.PositionAt(position);
+SortedPositions::SortedPositions(const FuturesState& state, const MarginGroup& group) {
+  ForEachPosition(state, group, [&](std::uint32_t position) {
+    const Position& record = state.PositionAt(position);
     const FuturesContract& contract = state.Contract(state.ContractAccountOf(position).contract);
     LOCKSTEP_ASSERT(count_ < positions_.size());
     positions_[count_++] = {
         .position = position,
         .stays = contract.is_stale && state.Has(Safeguard::kLiveLiquidation),
-        .maintenance = contract.terms.Maintenance(contract.terms.Value(one.lots, contract.mark)),
-        .number = one.number};
+        .maintenance = contract.terms.Maintenance(contract.terms.Value(record.lots, contract.mark)),
+        .number = record.number};
   });
-  std::ranges::sort(std::span(positions_).first(count_), {}, [](const MarginGroupPosition& one) {
-    return std::tuple(one.stays, -one.maintenance, one.number);
+  std::ranges::sort(std::span(positions_).first(count_), {}, [](const MarginGroupPosition& entry) {
+    return std::tuple(entry.stays, -entry.maintenance, entry.number);
   });
 }
 
@@ -111,9 +111,9 @@ std::int64_t WorthOf(const FuturesContract& contract, std::int64_t lots, std::in
   return std::abs(contract.terms.Value(lots, contract.mark)) - (lots > 0 ? share : -share);
 }
 
-void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& scope,
+void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& group,
               const MarginGroupHealth& health) {
-  const SortedPositions sorted(state, scope);
+  const SortedPositions sorted(state, group);
   const std::span<const MarginGroupPosition> positions = sorted.all();
   const Amounts shares = state.Has(Safeguard::kSettledShares)
                              ? SettledShares(state, positions, health)

@@ -1,9 +1,9 @@
-// The takeover of a scope that has too little equity for a forced order: each holding goes to the
-// fund of its contract, together with its share of the scope's equity.
+// The takeover of a margin group that has too little equity for a forced order. Each position
+// passes to its contract's insurance fund, together with its share of the group's equity.
 //
-// Since rules 8 a loss stays with the holding that has caused it. So a fund pays only for moves of its
-// own index, and gets no holding at a price worse than the settled mark.
-// Cost: O(n log n) for the n holdings of the scope.
+// Since rules 8, a loss stays with the position that caused it. So an insurance fund pays only for
+// moves of its own index, and never takes a position at a price worse than the settled mark.
+// Cost: O(n log n) for the group's n positions.
 #pragma once
 
 #include <array>
@@ -24,10 +24,10 @@ struct MarginGroupPosition {
   std::uint64_t number;
 };
 
-// The holdings of a scope: the one with the largest margin first, and those that stay last.
+// A margin group's positions: largest maintenance margin first, and those that stay last.
 class SortedPositions {
  public:
-  SortedPositions(const FuturesState& state, const MarginGroup& scope);
+  SortedPositions(const FuturesState& state, const MarginGroup& group);
   [[nodiscard]] std::span<const MarginGroupPosition> all() const {
     return std::span(positions_).first(count_);
   }
@@ -37,18 +37,18 @@ class SortedPositions {
   std::size_t count_ = 0;
 };
 
-// How far the equity is above the point of a takeover: 3/4 of the maintenance margin, or 0 before
-// rules 8.
+// How far the equity is above the takeover level, which is 3/4 of the maintenance margin, or 0
+// before rules 8.
 [[nodiscard]] std::int64_t AboveTakeover(const FuturesState& state,
                                          const MarginGroupHealth& health);
-// The part of the equity that belongs to a holding when the equity is shared out by margin.
+// A position's share of the equity, in proportion to its maintenance margin.
 [[nodiscard]] std::int64_t ShareOf(const MarginGroupHealth& health, std::int64_t maintenance);
-// The notional at which closing the lots (below 0: short) gives away exactly `share`.
+// The notional at which closing the lots (below 0: short) loses exactly `share`.
 [[nodiscard]] std::int64_t WorthOf(const FuturesContract& contract, std::int64_t lots,
                                    std::int64_t share);
 
-// Afterwards the scope's equity is 0, or the shares of the holdings that stay.
-void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& scope,
+// Afterwards the group's equity is 0, or the sum of the shares of the positions that stay.
+void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& group,
               const MarginGroupHealth& health);
 
 }  // namespace lockstep

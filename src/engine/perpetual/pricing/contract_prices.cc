@@ -7,26 +7,26 @@
 
 #include "base/int128.h"
 #include "base/time_units.h"
+#include "engine/config/safeguards.h"
 #include "engine/perpetual/pricing/feed_index.h"
 #include "engine/perpetual/pricing/funding_rate.h"
 #include "engine/perpetual/pricing/mark_price.h"
-#include "engine/config/safeguards.h"
 
 namespace lockstep {
 
-void ContractPrices::Open(std::span<const FeedTerms> feeds, const FundingTerms& terms,
+void ContractPrices::Open(std::span<const FeedTerms> feeds, const FundingTerms& spec,
                           std::int64_t now_ns) {
   *this = ContractPrices{};
   index_.SetFeeds(feeds);
-  funding_.Open(terms, now_ns);
+  funding_.Open(spec, now_ns);
 }
 
 void ContractPrices::AddToMean() {
-  const std::int64_t change = mean_rest_ + index_.index() - mark_;
+  const std::int64_t change = mean_remainder_ + index_.index() - mark_;
   ++mean_seconds_;
   const std::int64_t step = change / mean_seconds_ - (change % mean_seconds_ < 0 ? 1 : 0);
   mark_ += step;
-  mean_rest_ = change - step * mean_seconds_;
+  mean_remainder_ = change - step * mean_seconds_;
 }
 
 std::int64_t ContractPrices::CapNow(const PriceGuards& guards, bool was_stale) const {
@@ -34,7 +34,7 @@ std::int64_t ContractPrices::CapNow(const PriceGuards& guards, bool was_stale) c
   if ((was_stale || index_.is_stale()) && guards.safeguards.Has(Safeguard::kHaltFreezes)) {
     return 0;
   }
-  // The scopes were last checked at the settled mark. A higher mark must not make them pay more.
+  // Margin groups were last checked at the settled mark. A higher mark must not make them pay more.
   if (guards.safeguards.Has(Safeguard::kFundingCap) && mark_ > guards.settled_mark) {
     return static_cast<std::int64_t>(Int128{guards.FundingCap()} * guards.settled_mark / mark_);
   }
@@ -44,7 +44,7 @@ std::int64_t ContractPrices::CapNow(const PriceGuards& guards, bool was_stale) c
 std::optional<DueFunding> ContractPrices::OnSecond(std::int64_t now_ns, const ContractBook& book,
                                                    const PriceGuards& guards) {
   const bool was_stale = index_.is_stale();
-  index_.Look(now_ns, guards.safeguards.Has(Safeguard::kTwoFeeds));
+  index_.Update(now_ns, guards.safeguards.Has(Safeguard::kTwoFeeds));
   if (guards.is_halted) {
     index_.Freeze();
   }
@@ -60,7 +60,7 @@ std::optional<DueFunding> ContractPrices::OnSecond(std::int64_t now_ns, const Co
     mark_ = index_.index();
   } else if (!is_stale) {
     const std::int64_t second = now_ns / kNsPerSecond;
-    const FundingAhead ahead = {
+    const UpcomingFunding ahead = {
         .last_rate = funding_.last_rate(),
         .left_s = std::max<std::int64_t>(0, funding_.ends_ns() / kNsPerSecond - second),
         .interval_s = (funding_.ends_ns() - funding_.begins_ns()) / kNsPerSecond};
@@ -71,7 +71,7 @@ std::optional<DueFunding> ContractPrices::OnSecond(std::int64_t now_ns, const Co
     const std::int64_t due_ns = funding_.ends_ns();
     due = {.rate = funding_.End(now_ns, CapNow(guards, was_stale)), .due_ns = due_ns};
   }
-  // After the funding: a sample of the second in which it is due belongs to the next period.
+  // Sampled after the funding: a sample in the due second belongs to the next period.
   if (takes_samples) {
     funding_.AddSample(PremiumOf(index_.index(), book.impact_bid, book.impact_ask));
     sampled_slot_ = now_ns / kPremiumSampleNs;

@@ -19,22 +19,22 @@ constexpr std::int64_t kIndex = 6'000'000'000'000;
 constexpr std::array<FeedTerms, 3> kFeeds = {{{.feed = 1, .weight = 1, .is_own_market = false},
                                               {.feed = 2, .weight = 1, .is_own_market = false},
                                               {.feed = 3, .weight = 1, .is_own_market = true}}};
-constexpr FundingTerms kTerms = {
+constexpr FundingTerms kSpec = {
     .hours = 8, .interest = 10'000, .cap = 300'000, .max_leverage = 125};
 
-// A contract whose feeds all say the same, and whose book is `basis` above them.
+// A contract whose feeds all post the same price, and whose book is `basis` above it.
 class Contract {
  public:
-  explicit Contract(std::int64_t now_ns) : now_ns_(now_ns) { prices.Open(kFeeds, kTerms, now_ns); }
+  explicit Contract(std::int64_t now_ns) : now_ns_(now_ns) { prices.Open(kFeeds, kSpec, now_ns); }
 
   void PostAll(std::int64_t price) {
     ++number_;
-    for (const FeedTerms& terms : kFeeds) {
-      ASSERT_EQ(prices.CheckPost(terms.feed, number_, now_ns_, price), PostError::kNone);
-      prices.Post(terms.feed, number_, now_ns_, now_ns_, price);
+    for (const FeedTerms& spec : kFeeds) {
+      ASSERT_EQ(prices.CheckPost(spec.feed, number_, now_ns_, price), PostError::kNone);
+      prices.Post(spec.feed, number_, now_ns_, now_ns_, price);
     }
   }
-  // The feeds speak, then a second passes. Returns a funding that is due.
+  // The feeds post, then a second passes. Returns any funding that is due.
   std::optional<DueFunding> Second(std::int64_t index, std::int64_t basis) {
     PostAll(index);
     return SilentSecond(index + basis);
@@ -58,7 +58,7 @@ class Contract {
   std::uint64_t number_ = 0;
 };
 
-TEST(ContractPrices, BeginWithAStaleIndexAndWithoutAMark) {
+TEST(ContractPrices, StartWithAStaleIndexAndNoMark) {
   Contract contract(kMidnight);
   EXPECT_TRUE(contract.prices.is_stale());
   EXPECT_EQ(contract.prices.mark(), 0);
@@ -73,7 +73,7 @@ TEST(ContractPrices, BeginWithAStaleIndexAndWithoutAMark) {
   EXPECT_EQ(contract.prices.mark(), kIndex);
 }
 
-TEST(ContractPrices, TheBookGainsWeightAsSamplesCome) {
+TEST(ContractPrices, TheBookGainsWeightAsSamplesArrive) {
   Contract contract(kMidnight);
   constexpr std::int64_t kBasis = 3'000'000;
   contract.PassUntil(kMidnight + 4 * kNsPerSecond, kBasis);
@@ -86,10 +86,10 @@ TEST(ContractPrices, TheBookGainsWeightAsSamplesCome) {
   EXPECT_EQ(contract.prices.mark(), kIndex + kBasis);
 }
 
-TEST(ContractPrices, TheMarkStandsWhileTheIndexIsStale) {
+TEST(ContractPrices, TheMarkIsFrozenWhileTheIndexIsStale) {
   Contract contract(kMidnight);
   contract.PassUntil(kMidnight + 10 * kNsPerSecond, 0);
-  // The feeds have last spoken after 9 s.
+  // The feeds last posted at 9 s.
   for (int second = 11; second < 19; ++second) {
     contract.SilentSecond(kIndex);
   }
@@ -97,7 +97,7 @@ TEST(ContractPrices, TheMarkStandsWhileTheIndexIsStale) {
   contract.SilentSecond(kIndex / 2);
   EXPECT_TRUE(contract.prices.is_stale());
   EXPECT_EQ(contract.prices.mark(), kIndex);
-  // The index lives again, at another price. The mark follows 3 s later.
+  // The feeds return at another price. The mark follows 3 s later.
   for (int second = 1; second <= 3; ++second) {
     contract.Second(kIndex / 2, 0);
     EXPECT_EQ(contract.prices.index(), kIndex / 2);
@@ -132,13 +132,13 @@ TEST(ContractPrices, FundingIsDueWhileTheIndexIsStale) {
             (DueFunding{.rate = 0, .due_ns = kMidnight + 8 * kHour}));
 }
 
-TEST(ContractPrices, ASampleIsTakenInEachFiveSeconds) {
+TEST(ContractPrices, ASampleIsTakenEveryFiveSeconds) {
   Contract contract(kMidnight);
   contract.PassUntil(kMidnight + 5 * kNsPerSecond, 0);
   EXPECT_FALSE(contract.prices.IsSampleDue(kMidnight + 6 * kNsPerSecond));
   EXPECT_FALSE(contract.prices.IsSampleDue(kMidnight + 10 * kNsPerSecond - 1));
   EXPECT_TRUE(contract.prices.IsSampleDue(kMidnight + 10 * kNsPerSecond));
-  // The second in which it was due had no entry: the next one brings it.
+  // The due second had no log entry, so the next second reports the funding.
   EXPECT_TRUE(contract.prices.IsSampleDue(kMidnight + 13 * kNsPerSecond));
 }
 
@@ -174,7 +174,7 @@ TEST(ContractPrices, TheMeanOfADelistingIsExact) {
   }
 }
 
-TEST(ContractPrices, ACopyOfTheirBytesGoesOnAlike) {
+TEST(ContractPrices, AByteCopyBehavesIdentically) {
   Contract contract(kMidnight);
   contract.PassUntil(kMidnight + 100 * kNsPerSecond, 12'345);
   std::array<std::byte, sizeof(ContractPrices)> snapshot{};

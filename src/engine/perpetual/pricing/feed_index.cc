@@ -20,21 +20,21 @@ struct Vote {
 }  // namespace
 
 bool FeedIndex::AreValid(std::span<const FeedTerms> feeds) {
-  if (feeds.size() < kMinLivingFeeds || feeds.size() > kMaxFeeds) {
+  if (feeds.size() < kMinLiveFeeds || feeds.size() > kMaxFeeds) {
     return false;
   }
   std::uint64_t total = 0;
   std::uint64_t own = 0;
   std::size_t own_count = 0;
   for (std::size_t i = 0; i < feeds.size(); ++i) {
-    const FeedTerms& terms = feeds[i];
-    const auto is_same = [&](const FeedTerms& other) { return other.feed == terms.feed; };
-    if (terms.feed == 0 || terms.weight == 0 || std::ranges::any_of(feeds.first(i), is_same)) {
+    const FeedTerms& spec = feeds[i];
+    const auto is_same = [&](const FeedTerms& other) { return other.feed == spec.feed; };
+    if (spec.feed == 0 || spec.weight == 0 || std::ranges::any_of(feeds.first(i), is_same)) {
       return false;
     }
-    total += terms.weight;
-    own += terms.is_own_market ? terms.weight : 0;
-    own_count += terms.is_own_market ? 1 : 0;
+    total += spec.weight;
+    own += spec.is_own_market ? spec.weight : 0;
+    own_count += spec.is_own_market ? 1 : 0;
   }
   return own_count <= 1 && 3 * own <= total;
 }
@@ -54,20 +54,20 @@ void FeedIndex::SetFeeds(std::span<const FeedTerms> feeds) {
 }
 
 std::size_t FeedIndex::Find(std::uint32_t feed) const {
-  std::size_t place = 0;
-  while (place < kMaxFeeds && (feeds_[place].id != feed || feed == 0)) {
-    ++place;
+  std::size_t slot = 0;
+  while (slot < kMaxFeeds && (feeds_[slot].id != feed || feed == 0)) {
+    ++slot;
   }
-  return place;
+  return slot;
 }
 
 PostError FeedIndex::Check(std::uint32_t feed, std::uint64_t number, std::int64_t feed_time_ns,
                            std::int64_t price) const {
-  const std::size_t place = Find(feed);
-  if (place == kMaxFeeds) {
+  const std::size_t slot = Find(feed);
+  if (slot == kMaxFeeds) {
     return PostError::kUnknownFeed;
   }
-  if (number <= feeds_[place].number) {
+  if (number <= feeds_[slot].number) {
     return PostError::kOldNumber;
   }
   if (feed_time_ns < 0) {
@@ -82,37 +82,37 @@ void FeedIndex::Post(std::uint32_t feed, std::uint64_t number, std::int64_t feed
   Feed& state = feeds_[Find(feed)];
   state.number = number;
   state.price = price;
-  state.born_ns = std::min(feed_time_ns, arrival_ns);
+  state.timestamp_ns = std::min(feed_time_ns, arrival_ns);
 }
 
 std::int64_t FeedIndex::MedianAt(std::int64_t now_ns, bool needs_two_feeds) const {
   std::array<Vote, kMaxFeeds> votes;
   std::size_t count = 0;
   std::uint64_t all = 0;
-  std::uint64_t living = 0;
+  std::uint64_t live_weight = 0;
   std::uint64_t own = 0;
-  std::size_t own_place = kMaxFeeds;
+  std::size_t own_index = kMaxFeeds;
   for (const Feed& feed : feeds_) {
     all += feed.weight;
-    if (feed.number == 0 || feed.weight == 0 || now_ns - feed.born_ns >= kFeedLifeNs) {
+    if (feed.number == 0 || feed.weight == 0 || now_ns - feed.timestamp_ns >= kFeedTimeoutNs) {
       continue;
     }
-    living += feed.weight;
+    live_weight += feed.weight;
     if (feed.is_own_market != 0) {
       own = feed.weight;
-      own_place = count;
+      own_index = count;
     }
     votes[count++] = {.price = feed.price, .weight = std::uint64_t{2} * feed.weight};
   }
-  if (count < kMinLivingFeeds || 2 * living < all) {
+  if (count < kMinLiveFeeds || 2 * live_weight < all) {
     return 0;
   }
-  // When outside feeds are missing, our own market must not gain weight: half of all others is a
-  // third of the sum.
-  std::uint64_t total = 2 * living;
-  if (own_place < kMaxFeeds) {
-    votes[own_place].weight = std::min(2 * own, living - own);
-    total = 2 * (living - own) + votes[own_place].weight;
+  // Our own market must not gain weight when external feeds are missing. Half of the others' weight
+  // is a third of the total.
+  std::uint64_t total = 2 * live_weight;
+  if (own_index < kMaxFeeds) {
+    votes[own_index].weight = std::min(2 * own, live_weight - own);
+    total = 2 * (live_weight - own) + votes[own_index].weight;
   }
   const std::span sorted = std::span(votes).first(count);
   std::ranges::sort(sorted, {}, &Vote::price);
@@ -124,16 +124,16 @@ std::int64_t FeedIndex::MedianAt(std::int64_t now_ns, bool needs_two_feeds) cons
   return sorted[needs_two_feeds ? std::clamp<std::size_t>(middle, 1, count - 2) : middle].price;
 }
 
-void FeedIndex::Look(std::int64_t now_ns, bool needs_two_feeds) {
-  LOCKSTEP_ASSERT(now_ns > 0 && now_ns >= looked_ns_);
+void FeedIndex::Update(std::int64_t now_ns, bool needs_two_feeds) {
+  LOCKSTEP_ASSERT(now_ns > 0 && now_ns >= updated_ns_);
   const std::int64_t median = MedianAt(now_ns, needs_two_feeds);
-  looked_ns_ = now_ns;
+  updated_ns_ = now_ns;
   if (median == 0) {
-    lives_since_ns_ = 0;
+    live_since_ns_ = 0;
     return;
   }
   index_ = median;
-  lives_since_ns_ = lives_since_ns_ == 0 ? now_ns : lives_since_ns_;
+  live_since_ns_ = live_since_ns_ == 0 ? now_ns : live_since_ns_;
 }
 
 }  // namespace lockstep

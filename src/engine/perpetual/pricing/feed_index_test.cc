@@ -35,7 +35,7 @@ class Index {
     ASSERT_EQ(index.Check(feed, number_, time_ns, price), PostError::kNone);
     index.Post(feed, number_, time_ns, time_ns, price);
   }
-  // Feeds 1, 2, 3 … say this.
+  // Feeds 1, 2, 3 … post these prices.
   void PostAll(std::initializer_list<std::int64_t> prices, std::int64_t time_ns) {
     std::uint32_t feed = 0;
     for (const std::int64_t price : prices) {
@@ -43,7 +43,7 @@ class Index {
     }
   }
   std::int64_t At(std::int64_t now_ns) {
-    index.Look(now_ns);
+    index.Update(now_ns);
     return index.index();
   }
 
@@ -71,11 +71,11 @@ TEST(FeedIndex, IsTheWeightedMedian) {
 TEST(FeedIndex, NeedsThreeFeedsWithHalfOfAllWeight) {
   Index index(Feeds({5, 1, 1, 1}));
   index.PostAll({100, 101, 102, 103}, kStart);
-  index.index.Look(kStart);
+  index.index.Update(kStart);
   EXPECT_EQ(index.At(kStart + FeedIndex::kRecoveryNs), 100);
   EXPECT_FALSE(index.index.is_stale());
-  // The heavy feed is silent. Three others live, with 3 of 8.
-  const std::int64_t later = kStart + FeedIndex::kFeedLifeNs;
+  // The heavy feed is silent. Three others are live, with a weight of 3 out of 8.
+  const std::int64_t later = kStart + FeedIndex::kFeedTimeoutNs;
   for (std::uint32_t feed = 2; feed <= 4; ++feed) {
     index.Post(feed, 200, later - 1);
   }
@@ -83,7 +83,7 @@ TEST(FeedIndex, NeedsThreeFeedsWithHalfOfAllWeight) {
   EXPECT_TRUE(index.index.is_stale());
 }
 
-TEST(FeedIndex, AFeedLivesForTenSecondsAfterTheEarlierTime) {
+TEST(FeedIndex, APriceIsLiveForTenSecondsFromTheEarlierTimestamp) {
   const auto lives = [](std::int64_t feed_time_ns, std::int64_t arrival_ns, std::int64_t now_ns) {
     Index index(Feeds({1, 1, 1}));
     index.Post(1, 100, now_ns);
@@ -91,26 +91,26 @@ TEST(FeedIndex, AFeedLivesForTenSecondsAfterTheEarlierTime) {
     index.index.Post(3, 9, feed_time_ns, arrival_ns, 100);
     return index.At(now_ns) != 0;
   };
-  constexpr std::int64_t kLife = FeedIndex::kFeedLifeNs;
-  EXPECT_TRUE(lives(kStart, kStart, kStart + kLife - 1));
-  EXPECT_FALSE(lives(kStart, kStart, kStart + kLife));
-  EXPECT_FALSE(lives(kStart - 1, kStart, kStart + kLife - 1));
-  // A clock that is an hour fast does not prolong a life.
-  EXPECT_FALSE(lives(kStart + 3'600 * kNsPerSecond, kStart, kStart + kLife));
+  constexpr std::int64_t kTimeout = FeedIndex::kFeedTimeoutNs;
+  EXPECT_TRUE(lives(kStart, kStart, kStart + kTimeout - 1));
+  EXPECT_FALSE(lives(kStart, kStart, kStart + kTimeout));
+  EXPECT_FALSE(lives(kStart - 1, kStart, kStart + kTimeout - 1));
+  // A clock that is an hour fast does not keep a price live for longer.
+  EXPECT_FALSE(lives(kStart + 3'600 * kNsPerSecond, kStart, kStart + kTimeout));
   EXPECT_FALSE(lives(0, kStart, kStart));
 }
 
 TEST(FeedIndex, OurOwnMarketCountsForAThirdAtMost) {
-  // 2 of 6 while all live. When two others are silent, it would be 2 of 4: it counts as 1 of 3.
+  // 2 of 6 while all are live. With two others silent it would be 2 of 4, but counts as 1 of 3.
   Index index(Feeds({2, 1, 1, 1, 1}, true));
   index.PostAll({500, 100, 101, 102, 103}, kStart);
   EXPECT_EQ(index.At(kStart), 102);
-  const std::int64_t later = kStart + FeedIndex::kFeedLifeNs;
+  const std::int64_t later = kStart + FeedIndex::kFeedTimeoutNs;
   index.Post(1, 500, later);
   index.Post(2, 100, later);
   index.Post(3, 101, later);
   EXPECT_EQ(index.At(later), 101);
-  // As an outside feed it would have had half of the weight, and the lower of two middles.
+  // As an external feed it would have half of the weight, and be the lower median.
   Index outside(Feeds({2, 1, 1, 1, 1}));
   outside.PostAll({50, 100, 101}, kStart);
   EXPECT_EQ(outside.At(kStart), 50);
@@ -119,7 +119,7 @@ TEST(FeedIndex, OurOwnMarketCountsForAThirdAtMost) {
   EXPECT_EQ(own.At(kStart), 100);
 }
 
-TEST(FeedIndex, IsStaleUntilItHasLivedForThreeSeconds) {
+TEST(FeedIndex, IsStaleUntilLiveForThreeSeconds) {
   Index index(Feeds({1, 1, 1}));
   EXPECT_TRUE(index.index.is_stale());
   EXPECT_EQ(index.At(kStart), 0);
@@ -128,7 +128,7 @@ TEST(FeedIndex, IsStaleUntilItHasLivedForThreeSeconds) {
     if (posts) {
       index.PostAll({100 + number, 100 + number, 100 + number}, now_ns);
     }
-    index.index.Look(now_ns);
+    index.index.Update(now_ns);
     return index.index.is_stale();
   };
   EXPECT_TRUE(second(1, true));
@@ -139,7 +139,7 @@ TEST(FeedIndex, IsStaleUntilItHasLivedForThreeSeconds) {
   EXPECT_FALSE(second(13, false));
   EXPECT_TRUE(second(14, false));
   EXPECT_EQ(index.index.index(), 104);
-  // They are back, but one of them fails once more: the 3 s begin again.
+  // The feeds return, but one fails again: the 3 s restart.
   EXPECT_TRUE(second(15, true));
   EXPECT_EQ(index.index.index(), 115);
   EXPECT_TRUE(second(25, false));
@@ -148,7 +148,7 @@ TEST(FeedIndex, IsStaleUntilItHasLivedForThreeSeconds) {
   EXPECT_FALSE(second(29, false));
 }
 
-TEST(FeedIndex, RefusesWhatIsOldOrImpossible) {
+TEST(FeedIndex, RejectsOldOrInvalidPrices) {
   Index index(Feeds({1, 1, 1}));
   index.index.Post(1, 7, kStart, kStart, 100);
   const auto check = [&](std::uint32_t feed, std::uint64_t number, std::int64_t time_ns,
@@ -170,7 +170,7 @@ TEST(FeedIndex, RefusesWhatIsOldOrImpossible) {
   EXPECT_EQ(check(1, 8, kStart - 1, 100), PostError::kNone);
 }
 
-TEST(FeedIndex, KnowsWhichFeedsAContractMayHave) {
+TEST(FeedIndex, ValidatesTheFeedsOfAContract) {
   EXPECT_TRUE(FeedIndex::AreValid(Feeds({1, 1, 1}, true)));
   EXPECT_FALSE(FeedIndex::AreValid(Feeds({1, 1})));
   EXPECT_FALSE(FeedIndex::AreValid(Feeds({1, 0, 1})));
@@ -188,7 +188,7 @@ TEST(FeedIndex, KnowsWhichFeedsAContractMayHave) {
   EXPECT_FALSE(FeedIndex::AreValid(feeds));
 }
 
-TEST(FeedIndex, AFeedThatStaysKeepsItsPrice) {
+TEST(FeedIndex, ARetainedFeedKeepsItsPrice) {
   Index index(Feeds({1, 1, 1}));
   index.PostAll({100, 200, 300}, kStart);
   std::vector<FeedTerms> feeds = Feeds({1, 1, 1, 1});
@@ -200,7 +200,7 @@ TEST(FeedIndex, AFeedThatStaysKeepsItsPrice) {
   EXPECT_EQ(index.index.Check(4, 1, kStart, 100), PostError::kNone);
 }
 
-TEST(FeedIndex, HoldsTheLargestPricesAndWeights) {
+TEST(FeedIndex, HandlesMaxPricesAndWeights) {
   Index index(Feeds({UINT32_MAX, UINT32_MAX, UINT32_MAX}, true));
   index.PostAll({limits::kMaxAmount, limits::kMaxAmount, 1}, kStart);
   EXPECT_EQ(index.At(kStart), limits::kMaxAmount);

@@ -47,8 +47,8 @@ bool ImpactPrice::Add(std::int64_t price_ticks, std::int64_t lots) {
     lots_ += lots;
     return false;
   }
-  // Of the last level only a part trades, left_ / price_ticks lots. Both sides of the fraction are
-  // multiplied by price_ticks, so that nothing is rounded before the end.
+  // Only left_ / price_ticks lots of the last level trade. Numerator and denominator are multiplied
+  // by price_ticks, so that nothing is rounded before the end.
   const Int128 numerator = static_cast<Int128>(wanted_) * price_ticks * units_per_tick_;
   const Int128 denominator = static_cast<Int128>(lots_) * price_ticks + left_;
   price_ = static_cast<std::int64_t>(numerator / denominator);
@@ -62,18 +62,18 @@ std::int64_t PremiumOf(std::int64_t index, std::int64_t impact_bid, std::int64_t
   return static_cast<std::int64_t>(std::min<Int128>(premium, kMaxPremium));
 }
 
-std::int64_t FundingRateOf(std::int64_t sum, std::int64_t count, const FundingTerms& terms,
+std::int64_t FundingRateOf(std::int64_t sum, std::int64_t count, const FundingTerms& spec,
                            std::int64_t hours) {
   const std::int64_t mean = sum / count;
-  const std::int64_t pull = std::clamp(terms.interest - mean, -kMaxPull, kMaxPull);
-  return std::clamp((mean + pull) * hours / kRateHours, -terms.cap, terms.cap);
+  const std::int64_t pull = std::clamp(spec.interest - mean, -kMaxPull, kMaxPull);
+  return std::clamp((mean + pull) * hours / kRateHours, -spec.cap, spec.cap);
 }
 
-void FundingPeriod::Open(const FundingTerms& terms, std::int64_t now_ns) {
-  LOCKSTEP_ASSERT(terms.IsValid());
-  const std::int64_t interval_ns = terms.hours * kHourNs;
-  terms_ = terms;
-  next_terms_ = terms;
+void FundingPeriod::Open(const FundingTerms& spec, std::int64_t now_ns) {
+  LOCKSTEP_ASSERT(spec.IsValid());
+  const std::int64_t interval_ns = spec.hours * kHourNs;
+  spec_ = spec;
+  next_spec_ = spec;
   begins_ns_ = now_ns / interval_ns * interval_ns;
   ends_ns_ = begins_ns_ + interval_ns;
   sum_ = 0;
@@ -90,15 +90,15 @@ std::int64_t FundingPeriod::RateWith(std::int64_t still_possible) const {
   const std::int64_t all = (ends_ns_ - begins_ns_) / kPremiumSampleNs;
   return count_ == 0 || 2 * (count_ + still_possible) < all
              ? 0
-             : FundingRateOf(sum_, count_, terms_, (ends_ns_ - begins_ns_) / kHourNs);
+             : FundingRateOf(sum_, count_, spec_, (ends_ns_ - begins_ns_) / kHourNs);
 }
 
 std::int64_t FundingPeriod::End(std::int64_t now_ns, std::int64_t cap) {
   LOCKSTEP_ASSERT(IsDue(now_ns));
   const std::int64_t rate = std::clamp(RateWith(0), -cap, cap);
   const std::int64_t ended_ns = ends_ns_;
-  Open(next_terms_, now_ns);
-  // When the interval has become longer, the first period may be shorter than it.
+  Open(next_spec_, now_ns);
+  // After the interval has been lengthened, the first period may be shorter than the interval.
   begins_ns_ = std::max(begins_ns_, ended_ns);
   last_rate_ = rate;
   return rate;

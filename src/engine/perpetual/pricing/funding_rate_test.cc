@@ -14,18 +14,18 @@ namespace {
 
 constexpr std::int64_t kHour = 3'600 * kNsPerSecond;
 constexpr std::int64_t kMidnight = 20'000 * 24 * kHour;
-constexpr FundingTerms kTerms = {
+constexpr FundingTerms kSpec = {
     .hours = 8, .interest = 10'000, .cap = 300'000, .max_leverage = 125};
 
 FundingTerms Every(std::int64_t hours) {
-  FundingTerms terms = kTerms;
-  terms.hours = hours;
-  return terms;
+  FundingTerms spec = kSpec;
+  spec.hours = hours;
+  return spec;
 }
 
-FundingPeriod PeriodFrom(std::int64_t now_ns, const FundingTerms& terms = kTerms) {
+FundingPeriod PeriodFrom(std::int64_t now_ns, const FundingTerms& spec = kSpec) {
   FundingPeriod period{};
-  period.Open(terms, now_ns);
+  period.Open(spec, now_ns);
   return period;
 }
 
@@ -37,7 +37,7 @@ void AddSamples(FundingPeriod& period, std::int64_t count, std::int64_t premium)
 
 // ---- impact price ----
 
-// Of a contract with two decimals of the price and three of the quantity, for 200 USDT.
+// The impact price for 200 USDT, with a price scale of 2 and a quantity scale of 3.
 std::int64_t Impact(std::initializer_list<std::pair<std::int64_t, std::int64_t>> levels) {
   ImpactPrice impact(1, 2, 3);
   for (const auto& [ticks, lots] : levels) {
@@ -59,7 +59,7 @@ TEST(ImpactPrice, IsTheAverageForTheNotional) {
   EXPECT_EQ(Impact({{10'000, 1'000}, {20'000, 499}, {30'000, 1'000}}), 13'336'296'954);
 }
 
-TEST(ImpactPrice, HoldsTheLargestPricesAndQuantities) {
+TEST(ImpactPrice, HandlesMaxPricesAndQuantities) {
   ImpactPrice coarse(1'000, 0, 8);
   EXPECT_TRUE(coarse.Add(limits::kMaxAmount / 100'000'000, limits::kMaxAmount));
   EXPECT_EQ(coarse.price(), limits::kMaxAmount / 100'000'000 * 100'000'000);
@@ -71,13 +71,13 @@ TEST(ImpactPrice, HoldsTheLargestPricesAndQuantities) {
 
 // ---- premium and rate ----
 
-TEST(FundingRate, ThePremiumIsWhatTheBookIsAwayFromTheIndex) {
+TEST(FundingRate, ThePremiumIsTheDistanceOfTheBookFromTheIndex) {
   EXPECT_EQ(PremiumOf(1'000, 999, 1'001), 0);
   EXPECT_EQ(PremiumOf(1'000, 1'010, 1'011), 1'000'000);
   EXPECT_EQ(PremiumOf(1'000, 980, 990), -1'000'000);
   EXPECT_EQ(PremiumOf(3, 4, 5), 33'333'333);
   EXPECT_EQ(PremiumOf(3, 1, 2), -33'333'333);
-  // A side that does not suffice adds nothing.
+  // A side that is too thin contributes nothing.
   EXPECT_EQ(PremiumOf(1'000, 0, 0), 0);
   EXPECT_EQ(PremiumOf(1'000, 0, 990), -1'000'000);
   EXPECT_EQ(PremiumOf(1'000, 1'010, 0), 1'000'000);
@@ -87,21 +87,21 @@ TEST(FundingRate, ThePremiumIsWhatTheBookIsAwayFromTheIndex) {
 
 TEST(FundingRate, PullsTowardTheInterestAndKeepsTheCap) {
   const auto rate = [](std::int64_t sum, std::int64_t count, std::int64_t hours = 8) {
-    return FundingRateOf(sum, count, kTerms, hours);
+    return FundingRateOf(sum, count, kSpec, hours);
   };
   EXPECT_EQ(rate(0, 5), 10'000);
   EXPECT_EQ(rate(-40'000, 1), 10'000);
   EXPECT_EQ(rate(-40'001, 1), 9'999);
   EXPECT_EQ(rate(60'001, 1), 10'001);
   EXPECT_EQ(rate(-900'000, 1), -300'000);
-  // The mean is cut toward zero, then the rate.
+  // The mean is truncated toward zero, and then the rate.
   EXPECT_EQ(rate(-299'999, 3), -49'999);
   EXPECT_EQ(rate(0, 1, 1), 1'250);
   EXPECT_EQ(rate(-100'001, 1, 1), -6'250);
 }
 
-TEST(FundingRate, KnowsValidTerms) {
-  EXPECT_TRUE(kTerms.IsValid());
+TEST(FundingRate, ValidatesTheSpec) {
+  EXPECT_TRUE(kSpec.IsValid());
   for (const std::int64_t hours : {1, 2, 3, 4, 6, 8, 12, 24}) {
     EXPECT_TRUE(Every(hours).IsValid());
   }
@@ -109,19 +109,19 @@ TEST(FundingRate, KnowsValidTerms) {
     EXPECT_FALSE(Every(hours).IsValid());
   }
   const auto with = [](auto change) {
-    FundingTerms terms = kTerms;
-    change(terms);
-    return terms.IsValid();
+    FundingTerms spec = kSpec;
+    change(spec);
+    return spec.IsValid();
   };
-  EXPECT_FALSE(with([](FundingTerms& terms) { terms.cap = -1; }));
-  EXPECT_FALSE(with([](FundingTerms& terms) { terms.cap = kMaxFundingRate + 1; }));
-  EXPECT_FALSE(with([](FundingTerms& terms) { terms.interest = terms.cap + 1; }));
-  EXPECT_FALSE(with([](FundingTerms& terms) { terms.max_leverage = 0; }));
+  EXPECT_FALSE(with([](FundingTerms& spec) { spec.cap = -1; }));
+  EXPECT_FALSE(with([](FundingTerms& spec) { spec.cap = kMaxFundingRate + 1; }));
+  EXPECT_FALSE(with([](FundingTerms& spec) { spec.interest = spec.cap + 1; }));
+  EXPECT_FALSE(with([](FundingTerms& spec) { spec.max_leverage = 0; }));
 }
 
 // ---- the period ----
 
-TEST(FundingPeriod, EndsAtEachEighthHour) {
+TEST(FundingPeriod, EndsEveryEightHours) {
   FundingPeriod period = PeriodFrom(kMidnight + 3 * kHour);
   EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kHour);
   EXPECT_FALSE(period.IsDue(kMidnight + 8 * kHour - 1));
@@ -144,7 +144,7 @@ TEST(FundingPeriod, NeedsHalfOfTheSamples) {
   EXPECT_EQ(period.End(kMidnight + 16 * kHour), 0);
 }
 
-TEST(FundingPeriod, EstimatesFromTheSamplesUntilNow) {
+TEST(FundingPeriod, EstimatesFromTheSamplesSoFar) {
   FundingPeriod period = PeriodFrom(kMidnight + 3 * kHour);
   EXPECT_EQ(period.EstimatedRate(kMidnight + 3 * kHour), 0);
   period.AddSample(200'000);
@@ -157,15 +157,15 @@ TEST(FundingPeriod, EstimatesFromTheSamplesUntilNow) {
   EXPECT_EQ(period.End(kMidnight + 8 * kHour), 150'000);
 }
 
-TEST(FundingPeriod, NewTermsCountFromTheNextPeriod) {
+TEST(FundingPeriod, ANewSpecAppliesFromTheNextPeriod) {
   FundingPeriod period = PeriodFrom(kMidnight);
   AddSamples(period, 5'760, 2'000'000);
-  FundingTerms terms = Every(4);
-  terms.cap = 1'000'000;
-  period.SetNextTerms(terms);
+  FundingTerms spec = Every(4);
+  spec.cap = 1'000'000;
+  period.SetNextSpec(spec);
   EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kHour);
   EXPECT_EQ(period.End(kMidnight + 8 * kHour), 300'000);
-  EXPECT_EQ(period.terms(), terms);
+  EXPECT_EQ(period.spec(), spec);
   EXPECT_EQ(period.ends_ns(), kMidnight + 12 * kHour);
   AddSamples(period, 2'880, 2'000'000);
   EXPECT_EQ(period.End(kMidnight + 12 * kHour), 975'000);
@@ -173,7 +173,7 @@ TEST(FundingPeriod, NewTermsCountFromTheNextPeriod) {
 
 TEST(FundingPeriod, TheFirstOfALongerIntervalMayBeShort) {
   FundingPeriod period = PeriodFrom(kMidnight, Every(4));
-  period.SetNextTerms(kTerms);
+  period.SetNextSpec(kSpec);
   period.End(kMidnight + 4 * kHour);
   // 4 h until 08:00: half of the rate of 8 h, and half of the samples.
   EXPECT_EQ(period.begins_ns(), kMidnight + 4 * kHour);
@@ -183,7 +183,7 @@ TEST(FundingPeriod, TheFirstOfALongerIntervalMayBeShort) {
   EXPECT_EQ(period.ends_ns(), kMidnight + 16 * kHour);
 }
 
-TEST(FundingPeriod, ALogWithoutEntriesLeavesFundingsOut) {
+TEST(FundingPeriod, AnIdleLogSkipsFundings) {
   FundingPeriod period = PeriodFrom(kMidnight);
   AddSamples(period, 4'000, 0);
   EXPECT_EQ(period.End(kMidnight + 30 * kHour), 10'000);
@@ -191,7 +191,7 @@ TEST(FundingPeriod, ALogWithoutEntriesLeavesFundingsOut) {
   EXPECT_EQ(period.ends_ns(), kMidnight + 32 * kHour);
 }
 
-TEST(FundingPeriod, HoldsTheLargestSamples) {
+TEST(FundingPeriod, HandlesMaxSamples) {
   FundingPeriod period = PeriodFrom(kMidnight, Every(24));
   AddSamples(period, 17'280, kMaxPremium);
   EXPECT_EQ(period.End(kMidnight + 24 * kHour), 300'000);

@@ -29,9 +29,9 @@ std::int64_t BasisOf(std::int64_t index, const BookTop& book) {
   return (filled.bid + filled.ask) / 2 - index;
 }
 
-std::int64_t MarkPrice(std::int64_t index, const FundingAhead& funding,
+std::int64_t MarkPrice(std::int64_t index, const UpcomingFunding& funding,
                        std::span<const std::int64_t> basis, const BookTop& book) {
-  const Int128 still_to_come = static_cast<Int128>(index) * funding.last_rate * funding.left_s /
+  const Int128 funding_basis = static_cast<Int128>(index) * funding.last_rate * funding.left_s /
                                (static_cast<Int128>(funding.interval_s) * kWholeRate);
   const auto limit =
       static_cast<std::int64_t>(static_cast<Int128>(index) * kBasisLimitPpm / limits::kPpm);
@@ -41,7 +41,7 @@ std::int64_t MarkPrice(std::int64_t index, const FundingAhead& funding,
   }
   const Int128 mean = sum / static_cast<std::int64_t>(basis.size());
   const BookTop filled = book.FilledFrom(index);
-  const std::int64_t mark = MedianOf(index + static_cast<std::int64_t>(still_to_come),
+  const std::int64_t mark = MedianOf(index + static_cast<std::int64_t>(funding_basis),
                                      index + static_cast<std::int64_t>(mean),
                                      MedianOf(filled.bid, filled.ask, filled.last_trade));
   return std::min(mark, limits::kMaxAmount);

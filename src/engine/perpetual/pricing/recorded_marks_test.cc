@@ -1,4 +1,4 @@
-// Marks that Binance published in April 2023, calculated again from its index, book and trades of the
+// Recalculates marks that Binance published in April 2023 from its index, book and trades of the
 // same seconds.
 #include <gtest/gtest.h>
 #include <zlib.h>
@@ -52,7 +52,7 @@ struct Message {
   BookTop book;           // 0: unchanged
 };
 
-// By time. Marks arrive later than the book of their time.
+// Sorted by time. A mark arrives later than the book that it was based on.
 using Messages = std::multimap<std::int64_t, Message>;
 
 void ReadMessages(const std::string& path, Messages& messages) {
@@ -87,7 +87,7 @@ void ReadMessages(const std::string& path, Messages& messages) {
   gzclose(file);
 }
 
-// All seconds of the recording. None: it is not there.
+// All seconds of the recording; empty if the recording is missing.
 std::vector<RecordedSecond> ReadSeconds() {
   Messages messages;
   for (const char* const name : {"btcusdt_20230404_2358", "btcusdt_20230405_0000"}) {
@@ -151,7 +151,7 @@ TEST(RecordedMarks, TheRuleGivesTheSameMarks) {
     if (basis.size() < kSamples) {
       continue;
     }
-    const FundingAhead funding = {
+    const UpcomingFunding funding = {
         .last_rate = second.funding_rate,
         .left_s =
             (second.next_funding_ns - second.time_ns / kNsPerSecond * kNsPerSecond) / kNsPerSecond,
@@ -166,7 +166,7 @@ TEST(RecordedMarks, TheRuleGivesTheSameMarks) {
   EXPECT_LE(distances.largest(), Units("1.2"));
 }
 
-// The whole of it, with our 30 samples: feeds post the recorded index, and a funding falls due.
+// End to end, with our 30 samples: feeds post the recorded index, and funding falls due.
 TEST(RecordedMarks, AContractFollowsTheRecordedMarket) {
   const std::vector<RecordedSecond> seconds = ReadSeconds();
   if (seconds.empty()) {

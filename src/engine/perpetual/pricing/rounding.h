@@ -1,4 +1,4 @@
-// Divisions of amounts whose name says how they round. The operator / cuts toward zero.
+// Divisions with explicit rounding. The operator / truncates toward zero.
 //
 // Requires a divisor above 0.
 #pragma once
@@ -18,7 +18,7 @@ constexpr Int128 DivideUp(Int128 amount, Int128 divisor) {
   return amount / divisor + (amount % divisor > 0 ? 1 : 0);
 }
 
-// The nearest amount that the exchange can book. Only prices far beyond those of any order bring a
+// Clamps to the range that the exchange can book. Only prices far beyond any order's price take a
 // value to this limit.
 constexpr std::int64_t ToAmount(Int128 amount) {
   return static_cast<std::int64_t>(

@@ -20,26 +20,26 @@ namespace {
 
 using testing_futures::Units;
 
-// Feeds that the example does not name as living have last posted 10 s ago.
+// Feeds that the example does not list as live last posted 10 s ago.
 void CheckIndex(const rapidjson::Value& given, const rapidjson::Value& expect) {
   constexpr std::int64_t kNow = 1'000 * kNsPerSecond;
-  std::vector<FeedTerms> terms;
+  std::vector<FeedTerms> spec;
   for (const rapidjson::Value& feed : given["feeds"].GetArray()) {
-    terms.push_back({.feed = static_cast<std::uint32_t>(terms.size() + 1),
-                     .weight = feed[1].GetUint(),
-                     .is_own_market = false});
+    spec.push_back({.feed = static_cast<std::uint32_t>(spec.size() + 1),
+                    .weight = feed[1].GetUint(),
+                    .is_own_market = false});
   }
   FeedIndex index{};
-  index.SetFeeds(terms);
-  for (std::uint32_t i = 0; i < terms.size(); ++i) {
+  index.SetFeeds(spec);
+  for (std::uint32_t i = 0; i < spec.size(); ++i) {
     bool lives = !given.HasMember("live");
     for (rapidjson::SizeType k = 0; !lives && k < given["live"].Size(); ++k) {
       lives = given["live"][k].GetUint() == i;
     }
-    const std::int64_t time_ns = lives ? kNow : kNow - FeedIndex::kFeedLifeNs;
+    const std::int64_t time_ns = lives ? kNow : kNow - FeedIndex::kFeedTimeoutNs;
     index.Post(i + 1, 1, time_ns, time_ns, Units(given["feeds"][i][0].GetString()));
   }
-  index.Look(kNow);
+  index.Update(kNow);
   EXPECT_EQ(index.index(), expect["index"].IsNull() ? 0 : Units(expect["index"].GetString()));
 }
 
@@ -48,9 +48,9 @@ void CheckMark(const rapidjson::Value& given, const rapidjson::Value& expect) {
   for (const rapidjson::Value& sample : given["basis"].GetArray()) {
     basis.push_back(Units(sample.GetString()));
   }
-  const FundingAhead funding = {.last_rate = given["rate"].GetInt64(),
-                                .left_s = given["secondsLeft"].GetInt64(),
-                                .interval_s = given["intervalSeconds"].GetInt64()};
+  const UpcomingFunding funding = {.last_rate = given["rate"].GetInt64(),
+                                   .left_s = given["secondsLeft"].GetInt64(),
+                                   .interval_s = given["intervalSeconds"].GetInt64()};
   const BookTop book = {.bid = Units(given["bid"].GetString()),
                         .ask = Units(given["ask"].GetString()),
                         .last_trade = Units(given["last"].GetString())};
@@ -69,17 +69,17 @@ void CheckFundingRate(const rapidjson::Value& given, const rapidjson::Value& exp
   for (const rapidjson::Value& sample : given["samples"].GetArray()) {
     sum += sample.GetInt64();
   }
-  const FundingTerms terms = {.hours = given["hours"].GetInt64(),
-                              .interest = given["interest"].GetInt64(),
-                              .cap = given["cap"].GetInt64(),
-                              .max_leverage = 125};
-  EXPECT_EQ(FundingRateOf(sum, given["samples"].Size(), terms, terms.hours),
+  const FundingTerms spec = {.hours = given["hours"].GetInt64(),
+                             .interest = given["interest"].GetInt64(),
+                             .cap = given["cap"].GetInt64(),
+                             .max_leverage = 125};
+  EXPECT_EQ(FundingRateOf(sum, given["samples"].Size(), spec, spec.hours),
             expect["rate"].GetInt64());
 }
 
 class WorkedPrices : public ::testing::TestWithParam<int> {};
 
-TEST_P(WorkedPrices, GiveTheWrittenResult) {
+TEST_P(WorkedPrices, MatchTheExample) {
   const std::string path = testing_futures::DataFile("futures/examples.json");
   if (path.empty()) {
     GTEST_SKIP() << "the worked examples are not there: put them at ../shared/data/futures";

@@ -15,8 +15,8 @@
 namespace lockstep {
 namespace {
 
-// Why margin type or position mode cannot change.
-FuturesRefusal WhatIsOpen(const ContractAccount& contract_account) {
+// Why the margin type or position mode cannot change, or kNone.
+FuturesRefusal CheckNothingOpen(const ContractAccount& contract_account) {
   bool has_orders = false;
   bool has_position = false;
   for (const Position& position : contract_account.positions) {
@@ -30,7 +30,7 @@ FuturesRefusal WhatIsOpen(const ContractAccount& contract_account) {
 }
 
 void FreeIfEmpty(FuturesState& state, std::uint32_t contract_account) {
-  if (state.IsEmpty(contract_account)) {
+  if (IsUnused(state, contract_account)) {
     state.FreeContractAccount(contract_account);
   }
 }
@@ -53,8 +53,8 @@ FuturesRefusal Withdraw(FuturesState& state, std::uint32_t account, std::int64_t
 
 FuturesRefusal SetLeverage(FuturesState& state, std::uint32_t account, std::uint32_t contract,
                            std::int32_t leverage) {
-  const FuturesContract& terms_of = state.Contract(contract);
-  if (leverage < 1 || leverage > terms_of.terms.HighestLeverage()) {
+  const FuturesContract& market = state.Contract(contract);
+  if (leverage < 1 || leverage > market.terms.MaxLeverage()) {
     return FuturesRefusal::kBadLeverage;
   }
   if (!state.HasRoomFor(account, contract)) {
@@ -65,17 +65,18 @@ FuturesRefusal SetLeverage(FuturesState& state, std::uint32_t account, std::uint
   if (known != 0) {
     const ContractAccount& contract_account = state.ContractAccountAt(known);
     Int128 rise = 0;
-    for (const Position& one : contract_account.positions) {
-      const std::int64_t value = terms_of.terms.Value(one.lots, terms_of.mark);
-      const std::int64_t notional = InitialMargin(value, one.open_buys, one.open_sells, 1);
-      if (terms_of.terms.TierOf(notional).max_leverage < leverage) {
+    for (const Position& position : contract_account.positions) {
+      const std::int64_t value = market.terms.Value(position.lots, market.mark);
+      const std::int64_t notional =
+          InitialMargin(value, position.open_buys, position.open_sells, 1);
+      if (market.terms.TierOf(notional).max_leverage < leverage) {
         return FuturesRefusal::kTooLarge;
       }
-      if (contract_account.is_isolated && one.lots != 0 && leverage < old) {
+      if (contract_account.is_isolated && position.lots != 0 && leverage < old) {
         return FuturesRefusal::kLowerIsolated;
       }
-      rise += InitialMargin(value, one.open_buys, one.open_sells, leverage);
-      rise -= InitialMargin(value, one.open_buys, one.open_sells, old);
+      rise += InitialMargin(value, position.open_buys, position.open_sells, leverage);
+      rise -= InitialMargin(value, position.open_buys, position.open_sells, old);
     }
     if (rise > 0 && rise > Available(state, account)) {
       return FuturesRefusal::kMarginForLeverage;
@@ -94,7 +95,7 @@ FuturesRefusal SetMarginType(FuturesState& state, std::uint32_t account, std::ui
     return FuturesRefusal::kNoChange;
   }
   if (known != 0) {
-    const FuturesRefusal open = WhatIsOpen(state.ContractAccountAt(known));
+    const FuturesRefusal open = CheckNothingOpen(state.ContractAccountAt(known));
     if (open != FuturesRefusal::kNone) {
       return open;
     }
@@ -102,7 +103,7 @@ FuturesRefusal SetMarginType(FuturesState& state, std::uint32_t account, std::ui
     return FuturesRefusal::kTooManyPositions;
   }
   const std::uint32_t slot = state.OpenContractAccount(account, contract);
-  state.ForgetMarginGroups(slot);
+  ResetMarginGroups(state, slot);
   state.ContractAccountAt(slot).is_isolated = is_isolated;
   FreeIfEmpty(state, slot);
   return FuturesRefusal::kNone;
@@ -118,7 +119,7 @@ FuturesRefusal SetPositionMode(FuturesState& state, std::uint32_t account, bool 
   }
   for (std::uint32_t slot = owner.first_contract_account; slot != 0;
        slot = state.ContractAccountAt(slot).next) {
-    const FuturesRefusal open = WhatIsOpen(state.ContractAccountAt(slot));
+    const FuturesRefusal open = CheckNothingOpen(state.ContractAccountAt(slot));
     if (open != FuturesRefusal::kNone) {
       return open;
     }
@@ -134,17 +135,17 @@ FuturesRefusal MoveMargin(FuturesState& state, std::uint32_t account, std::uint3
       state.PositionAt(position).lots == 0) {
     return FuturesRefusal::kNoPosition;
   }
-  const Position& one = state.PositionAt(position);
-  const FuturesContract& terms_of = state.Contract(contract);
-  const std::int64_t most = amount > 0
-                                ? std::min(Available(state, account), state.Account(account).wallet)
-                                : one.isolated - FundingDue(terms_of, one) +
-                                      std::min<std::int64_t>(0, ProfitOf(terms_of, one)) -
-                                      PositionMargin(state, position);
-  const MarginGroup giver =
+  const Position& record = state.PositionAt(position);
+  const FuturesContract& market = state.Contract(contract);
+  const std::int64_t max_amount =
+      amount > 0 ? std::min(Available(state, account), state.Account(account).wallet)
+                 : record.isolated - FundingDue(market, record) +
+                       std::min<std::int64_t>(0, ProfitOf(market, record)) -
+                       PositionMargin(state, position);
+  const MarginGroup source =
       amount > 0 ? MarginGroup{.account = account, .contract = 0, .side = HoldingSide::kBoth}
                  : state.MarginGroupOf(position);
-  if (std::abs(amount) > std::min(most, SpareEquity(state, giver))) {
+  if (std::abs(amount) > std::min(max_amount, SpareEquity(state, source))) {
     return FuturesRefusal::kNotEnoughMargin;
   }
   state.AddWallet(account, -amount);

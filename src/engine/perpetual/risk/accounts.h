@@ -1,7 +1,7 @@
-// What an account's owner changes besides orders: money, leverage, margin type and position mode.
+// Account operations other than orders: transfers, leverage, margin type and position mode.
 //
-// Each function checks first. If it refuses, nothing has changed. The engine must also refuse a new
-// mode while there are orders that this state does not count: conditional ones.
+// Each function validates first, so a rejection changes nothing. This state does not count
+// conditional orders: the engine itself must reject a mode change while any exist.
 // Cost: see margin.h.
 #pragma once
 
@@ -12,23 +12,23 @@
 
 namespace lockstep {
 
-// Requires amounts above 0. The account may be a fund.
+// Both require an amount above 0. The account may be an insurance fund.
 void Deposit(FuturesState& state, std::uint32_t account, std::int64_t amount);
 FuturesRefusal Withdraw(FuturesState& state, std::uint32_t account, std::int64_t amount);
 
-// The new leverage must allow the notional of holding and orders (kTooLarge), and their margin must
-// be available (kMarginForLeverage).
+// The new leverage must allow the notional of the position and its orders (else kTooLarge), and
+// their margin must be available (else kMarginForLeverage).
 FuturesRefusal SetLeverage(FuturesState& state, std::uint32_t account, std::uint32_t contract,
                            std::int32_t leverage);
-// Only without holdings and orders in the contract.
+// Allowed only while the account has no positions or orders in the contract.
 FuturesRefusal SetMarginType(FuturesState& state, std::uint32_t account, std::uint32_t contract,
                              bool is_isolated);
-// One-way or hedge mode, for all contracts; only without holdings and orders.
+// Sets one-way or hedge mode for all contracts. Allowed only without positions or orders.
 FuturesRefusal SetPositionMode(FuturesState& state, std::uint32_t account, bool is_hedged);
 
-// Moves money from the wallet to an isolated holding, as far as it is available; or back (below 0),
-// as far as the holding does not need it for its initial margin and its loss. Since rules 8, the
-// scope that gives must also stay healthy.
+// Transfers available balance from the wallet to an isolated position. A negative amount transfers
+// margin back, but the position keeps enough for its initial margin and its loss. Since rules 8,
+// the source margin group must also stay healthy.
 FuturesRefusal MoveMargin(FuturesState& state, std::uint32_t account, std::uint32_t contract,
                           HoldingSide side, std::int64_t amount);
 

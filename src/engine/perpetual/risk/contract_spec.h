@@ -1,8 +1,7 @@
-// The terms of a perpetual contract: units, fees, and the tiers that say how much margin a holding
-// needs.
+// The spec of a perpetual contract: scales, fees and margin tiers.
 //
-// Units: money and mark in 1e-8 of the quote asset, quantities in lots, order prices in ticks, rates
-// in ppm. priceScale + quantityScale <= 8, so the notional of every trade is exact.
+// Units: amounts and marks in 1e-8 of the quote asset, quantities in lots, order prices in ticks,
+// rates in ppm. priceScale + quantityScale <= 8, so the notional of every trade is exact.
 #pragma once
 
 #include <array>
@@ -16,8 +15,8 @@
 
 namespace lockstep {
 
-// From this notional on, a holding may have at most this leverage, and needs this maintenance
-// margin: notional · rate - deduction. The deduction makes the margin continuous between tiers.
+// A tier applies from the notional `floor` upwards. It limits the leverage and sets the maintenance
+// margin: notional · rate - deduction. The deduction keeps the margin continuous between tiers.
 struct MarginTier {
   std::int64_t floor;
   std::int64_t deduction;  // calculated by SetTiers
@@ -30,20 +29,20 @@ struct ContractSpec {
 
   std::int32_t price_scale;
   std::int32_t quantity_scale;
-  std::int32_t maker_ppm;  // fees; the maker's may be below 0
+  std::int32_t maker_ppm;  // fee rates; the maker's may be negative
   std::int32_t taker_ppm;
-  std::int32_t liquidation_ppm;  // of a forced trade, to the contract's fund
+  std::int32_t liquidation_ppm;  // fee on a forced trade, paid to the insurance fund
   std::uint32_t tier_count;
-  std::int64_t smallest_notional;  // a liquidation leaves nothing smaller
+  std::int64_t smallest_notional;  // a liquidation leaves no smaller position
   std::array<MarginTier, kMaxTiers> tiers;
 
-  // Calculates the deductions. False, without a change: the tiers are not in order. Floors and rates
-  // must rise, leverages must fall, and the first floor is 0.
+  // Stores the tiers and calculates their deductions. Floors and rates must rise, leverages must
+  // fall, and the first floor must be 0. Otherwise it returns false and changes nothing.
   bool SetTiers(std::span<const MarginTier> sorted);
   [[nodiscard]] bool IsValid() const;
 
   [[nodiscard]] std::int64_t LotsPerUnit() const { return PowerOfTen(quantity_scale); }
-  // What one lot costs at a price of one tick.
+  // The notional of one lot at a price of one tick.
   [[nodiscard]] std::int64_t NotionalUnit() const {
     return PowerOfTen(8 - price_scale - quantity_scale);
   }
@@ -51,16 +50,16 @@ struct ContractSpec {
   [[nodiscard]] std::int64_t Notional(std::int64_t lots, std::int64_t price_ticks) const {
     return ToAmount(static_cast<Int128>(lots) * price_ticks * NotionalUnit());
   }
-  // Of so many lots at this mark, with the sign of the lots.
+  // The value of the lots at this mark, with the sign of the lots.
   [[nodiscard]] std::int64_t Value(std::int64_t lots, std::int64_t mark) const {
     return ToAmount(static_cast<Int128>(lots) * mark / LotsPerUnit());
   }
 
   [[nodiscard]] const MarginTier& TierOf(std::int64_t notional) const;
-  // The margin below which a holding of this value, of either sign, is liquidated.
+  // The maintenance margin of a position with this value, long or short.
   [[nodiscard]] std::int64_t Maintenance(std::int64_t value) const;
-  [[nodiscard]] std::int32_t HighestLeverage() const { return tiers[0].max_leverage; }
-  [[nodiscard]] std::int32_t HighestRatePpm() const { return tiers[tier_count - 1].rate_ppm; }
+  [[nodiscard]] std::int32_t MaxLeverage() const { return tiers[0].max_leverage; }
+  [[nodiscard]] std::int32_t MaxRatePpm() const { return tiers[tier_count - 1].rate_ppm; }
 };
 
 }  // namespace lockstep

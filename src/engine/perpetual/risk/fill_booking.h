@@ -1,8 +1,8 @@
-// What one side of a trade changes in a holding and its wallet: trade_settlement.h has the rules. They
-// are written once, for the state and for a copy of it (fill_trial.h).
+// The arithmetic of one side of a trade, by the rules in trade_settlement.h. The real state and its
+// trial copy (fill_trial.h) share this code.
 //
-// `Books` stands for one holding. It has lots(), cost(), isolated(), wallet(), is_isolated() and
-// leverage(), and changes with AddLots(lots, cost), AddIsolated(amount) and AddWallet(amount).
+// `Books` represents one position. It provides lots(), cost(), isolated(), wallet(), is_isolated()
+// and leverage(), and is changed by AddLots(lots, cost), AddIsolated(amount) and AddWallet(amount).
 #pragma once
 
 #include <algorithm>
@@ -15,7 +15,7 @@
 
 namespace lockstep {
 
-// Cut toward zero; below 0: a rebate.
+// Truncated toward zero. A negative fee is a rebate.
 constexpr std::int64_t ContractFee(std::int64_t notional, std::int32_t fee_ppm) {
   return static_cast<std::int64_t>(static_cast<Int128>(notional) * fee_ppm / limits::kPpm);
 }
@@ -24,16 +24,16 @@ struct FillAmounts {
   std::int64_t lots;      // below 0: sold
   std::int64_t notional;  // for all lots; may be below 0 in a takeover
   std::int64_t fee;
-  bool keeps_margin;  // an isolated holding keeps its margin and the profit until it is closed
-  bool isolates_fee;  // the closed lots of an isolated holding pay their fee from what they return
+  bool keeps_margin;  // an isolated position keeps its margin and the profit until it is closed
+  bool isolates_fee;  // closed isolated lots pay their fee out of their proceeds
 };
 
 struct BookedAmounts {
   std::int64_t profit = 0;  // realised
-  bool overdraws = false;   // closing an isolated holding has cost more than its margin
+  bool overdraws = false;   // closing an isolated position has cost more than its margin
 };
 
-// `fee`: what the closed lots pay from their margin and profit.
+// `fee` is paid out of the margin and PnL of the closed lots.
 template <class Books>
 BookedAmounts BookClosing(Books& books, std::int64_t lots, std::int64_t notional, std::int64_t fee,
                           bool keeps_margin) {
@@ -69,7 +69,7 @@ void BookOpening(Books& books, std::int64_t lots, std::int64_t notional) {
   }
 }
 
-// Takes the fee, but does not hand it on.
+// Debits the fee. The caller credits it to its recipient.
 template <class Books>
 BookedAmounts BookAmounts(Books& books, const FillAmounts& fill) {
   const std::int64_t lots = std::abs(fill.lots);

@@ -6,41 +6,42 @@
 #include <cstdlib>
 
 #include "base/int128.h"
+#include "engine/config/safeguards.h"
 #include "engine/perpetual/risk/fill_booking.h"
 #include "engine/perpetual/risk/funding.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
-#include "engine/config/safeguards.h"
 
 namespace lockstep {
 namespace {
 
-std::size_t PlaceOf(HoldingSide side) { return side == HoldingSide::kShort ? 1 : 0; }
+std::size_t SideIndex(HoldingSide side) { return side == HoldingSide::kShort ? 1 : 0; }
 
 }  // namespace
 
 class FillTrial::Books {
  public:
-  Books(FillTrial& trial, HoldingSide side) : trial_(trial), one_(trial.positions_[PlaceOf(side)]) {}
+  Books(FillTrial& trial, HoldingSide side)
+      : trial_(trial), position_(trial.positions_[SideIndex(side)]) {}
 
-  [[nodiscard]] std::int64_t lots() const { return one_.lots; }
-  [[nodiscard]] std::int64_t cost() const { return one_.cost; }
-  [[nodiscard]] std::int64_t isolated() const { return one_.isolated; }
+  [[nodiscard]] std::int64_t lots() const { return position_.lots; }
+  [[nodiscard]] std::int64_t cost() const { return position_.cost; }
+  [[nodiscard]] std::int64_t isolated() const { return position_.isolated; }
   [[nodiscard]] std::int64_t wallet() const { return trial_.wallet_; }
   [[nodiscard]] bool is_isolated() const { return trial_.is_isolated_; }
   [[nodiscard]] std::int32_t leverage() const { return trial_.leverage_; }
 
   void AddLots(std::int64_t lots, std::int64_t cost) {
-    one_.lots += lots;
-    one_.cost += cost;
+    position_.lots += lots;
+    position_.cost += cost;
   }
-  void AddIsolated(std::int64_t amount) { one_.isolated += amount; }
+  void AddIsolated(std::int64_t amount) { position_.isolated += amount; }
   void AddWallet(std::int64_t amount) { trial_.wallet_ += amount; }
 
  private:
   FillTrial& trial_;
-  Copy& one_;
+  Copy& position_;
 };
 
 FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint32_t contract)
@@ -50,19 +51,19 @@ FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint
       leverage_(state.LeverageOf(account, contract)),
       safeguards_(state.safeguards()),
       is_isolated_(false) {
-  const FuturesContract& terms_of = state.Contract(contract);
+  const FuturesContract& market = state.Contract(contract);
   if (const std::uint32_t slot = state.FindContractAccount(account, contract); slot != 0) {
     const ContractAccount& contract_account = state.ContractAccountAt(slot);
     is_isolated_ = contract_account.is_isolated;
     for (std::size_t i = 0; i < positions_.size(); ++i) {
-      const Position& one = contract_account.positions[i];
-      positions_[i] = {.lots = one.lots, .cost = one.cost, .isolated = one.isolated};
-      (is_isolated_ ? positions_[i].isolated : wallet_) -= FundingDue(terms_of, one);
+      const Position& position = contract_account.positions[i];
+      positions_[i] = {.lots = position.lots, .cost = position.cost, .isolated = position.isolated};
+      (is_isolated_ ? positions_[i].isolated : wallet_) -= FundingDue(market, position);
     }
   }
 }
 
-// Of one scope.
+// The totals of one margin group.
 struct FillTrial::Sums {
   Int128 equity = 0;
   Int128 maintenance = 0;
@@ -70,11 +71,11 @@ struct FillTrial::Sums {
   std::uint32_t positions = 0;
 };
 
-void FillTrial::Add(const FuturesContract& contract, const Copy& one, Sums& sums) const {
-  sums.equity += one.isolated;
-  if (one.lots != 0) {
-    const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
-    sums.equity += Int128{value} - one.cost;
+void FillTrial::Add(const FuturesContract& contract, const Copy& position, Sums& sums) const {
+  sums.equity += position.isolated;
+  if (position.lots != 0) {
+    const std::int64_t value = contract.terms.Value(position.lots, contract.mark);
+    sums.equity += Int128{value} - position.cost;
     sums.maintenance += contract.terms.Maintenance(value);
     sums.frozen_margin += FrozenMargin(safeguards_, contract, value);
     ++sums.positions;
@@ -103,7 +104,7 @@ bool FillTrial::Bears(const FuturesContract& contract, const Fill& fill) {
   if (after.Book(fill).overdraws && safeguards_.Has(Safeguard::kIsolation)) {
     return false;
   }
-  const Copy& changed = after.positions_[PlaceOf(fill.side)];
+  const Copy& changed = after.positions_[SideIndex(fill.side)];
   const bool opens = fill.lots > 0 ? changed.lots > 0 : changed.lots < 0;
   Sums cross{.equity = Int128{after.wallet_} + elsewhere_.equity,
              .maintenance = elsewhere_.maintenance,
@@ -116,8 +117,8 @@ bool FillTrial::Bears(const FuturesContract& contract, const Fill& fill) {
       return false;
     }
   } else {
-    for (const Copy& one : after.positions_) {
-      Add(contract, one, cross);
+    for (const Copy& position : after.positions_) {
+      Add(contract, position, cross);
     }
     if (!IsEnough(cross, opens)) {
       return false;
@@ -128,7 +129,7 @@ bool FillTrial::Bears(const FuturesContract& contract, const Fill& fill) {
 }
 
 std::int64_t FillTrial::Reducible(HoldingSide side, bool is_buy) const {
-  const std::int64_t held = positions_[PlaceOf(side)].lots;
+  const std::int64_t held = positions_[SideIndex(side)].lots;
   return std::max<std::int64_t>(0, is_buy ? -held : held);
 }
 

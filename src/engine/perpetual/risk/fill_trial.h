@@ -1,20 +1,20 @@
-// Tries trades on a copy of what one account has in one contract, to find those that it cannot bear.
+// Tries fills on a copy of one contract account, to find those that the account cannot afford.
 //
-// An order is checked when it arrives, but it may trade much later, or close a holding at any price.
-// A trade that left too little equity would give the other side money that the fund must pay.
+// An order is checked on arrival, but it may trade much later, or close a position at any price. A
+// trade that left too little equity would pay the counterparty at the insurance fund's expense.
 //
-// Shape: fixed, so that an array of them may stand in an arena.
-// Cost: to begin, that of HealthOf; for a trade, constant.
+// Shape: fixed size, so that an arena can hold an array of trials.
+// Cost: construction costs as much as HealthOf; a fill takes constant time.
 #pragma once
 
 #include <array>
 #include <cstdint>
 
+#include "engine/config/safeguards.h"
 #include "engine/perpetual/risk/fill_booking.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
-#include "engine/config/safeguards.h"
 
 namespace lockstep {
 
@@ -31,18 +31,18 @@ class FillTrial {
     std::int64_t fee;
   };
 
-  // Books the fill on the copy. False, without a change: it would leave too little in the holding's
-  // scope; or it would take money from the wallet, and leave too little in the cross scope. "A match"
-  // in docs/futures-rules.md says how much is needed.
+  // Books the fill on the copy. Returns false and changes nothing if the fill would leave too
+  // little equity in the position's margin group, or would draw on the wallet and leave too little
+  // in the cross margin group. "Matches" in docs/futures-rules.md says how much is needed.
   [[nodiscard]] bool Bears(const FuturesContract& contract, const Fill& fill);
-  // Books the fill, whatever it leaves.
+  // Books the fill unconditionally.
   BookedAmounts Book(const Fill& fill);
-  // How many lots an order of this direction can close now.
+  // How many lots an order in this direction can close now.
   [[nodiscard]] std::int64_t Reducible(HoldingSide side, bool is_buy) const;
 
  private:
   class Books;
-  // Owed funding is taken from the wallet or the isolated margin.
+  // Funding that is owed has been deducted from the wallet or the isolated margin.
   struct Copy {
     std::int64_t lots;
     std::int64_t cost;
@@ -51,13 +51,13 @@ class FillTrial {
 
   struct Sums;
 
-  void Add(const FuturesContract& contract, const Copy& one, Sums& sums) const;
-  // `opens`: the fill has opened lots.
+  void Add(const FuturesContract& contract, const Copy& position, Sums& sums) const;
+  // `opens` says whether the fill opened lots.
   [[nodiscard]] bool IsEnough(const Sums& sums, bool opens) const;
 
   std::array<Copy, 2> positions_;
   std::int64_t wallet_;
-  MarginGroupHealth elsewhere_;  // of the cross holdings in other contracts
+  MarginGroupHealth elsewhere_;  // of the cross positions in other contracts
   std::int32_t leverage_;
   Safeguards safeguards_;
   bool is_isolated_;

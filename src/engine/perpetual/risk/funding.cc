@@ -5,11 +5,11 @@
 
 #include "base/assert.h"
 #include "base/int128.h"
+#include "engine/config/safeguards.h"
 #include "engine/perpetual/pricing/rounding.h"
 #include "engine/perpetual/risk/risk_host.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
-#include "engine/config/safeguards.h"
 
 namespace lockstep {
 namespace {
@@ -29,16 +29,16 @@ std::int64_t FundingDue(const FuturesContract& contract, const Position& positio
 std::int64_t SettleFunding(FuturesState& state, std::uint32_t position) {
   const ContractAccount& contract_account = state.ContractAccountOf(position);
   const FuturesContract& contract = state.Contract(contract_account.contract);
-  Position& one = state.PositionAt(position);
-  const std::int64_t due = FundingDue(contract, one);
-  one.funding_index = contract.funding_index;
+  Position& record = state.PositionAt(position);
+  const std::int64_t due = FundingDue(contract, record);
+  record.funding_index = contract.funding_index;
   if (due == 0) {
     return 0;
   }
   if (contract_account.is_isolated) {
     state.AddIsolated(position, -due);
   } else if (FuturesState::IsFund(contract_account.account) && state.Has(Safeguard::kFundFunding)) {
-    state.AddLots(position, 0, due);  // so the fund's limit moves with what its lots have cost
+    state.AddLots(position, 0, due);  // so the insurance fund's limit follows the cost of its lots
   } else {
     state.AddWallet(contract_account.account, -due);
   }
@@ -47,26 +47,26 @@ std::int64_t SettleFunding(FuturesState& state, std::uint32_t position) {
 }
 
 void BeginFunding(FuturesState& state, std::uint32_t contract, std::int64_t rate) {
-  FuturesContract& one = state.Contract(contract);
-  one.funding_index += static_cast<Int128>(one.mark) * rate;
-  one.next_visit = one.first;
+  FuturesContract& market = state.Contract(contract);
+  market.funding_index += static_cast<Int128>(market.mark) * rate;
+  market.next_visit = market.first;
   if (state.Has(Safeguard::kFundFunding)) {
     SettleFunding(state, state.PositionOfFund(contract));
   }
 }
 
 bool ContinueFunding(FuturesState& state, FuturesHost& host, std::uint32_t contract,
-                     std::size_t most) {
-  FuturesContract& one = state.Contract(contract);
-  if (one.is_closing) {
-    return true;  // each holding settles when it is closed
+                     std::size_t max_positions) {
+  FuturesContract& market = state.Contract(contract);
+  if (market.is_closing) {
+    return true;  // each position settles when it is closed
   }
-  for (; one.next_visit != 0 && most != 0; --most) {
-    const std::uint32_t position = one.next_visit;
-    one.next_visit = state.PositionAt(position).next;
+  for (; market.next_visit != 0 && max_positions != 0; --max_positions) {
+    const std::uint32_t position = market.next_visit;
+    market.next_visit = state.PositionAt(position).next;
     const std::int64_t due = SettleFunding(state, position);
-    if (one.is_reviewing) {
-      state.LookAgain(position);
+    if (market.is_reviewing) {
+      QueueMarginCheck(state, position);
     }
     if (due != 0) {
       host.Report({.change = HoldingChange::kFunding,
@@ -78,26 +78,26 @@ bool ContinueFunding(FuturesState& state, FuturesHost& host, std::uint32_t contr
                    .profit = 0});
     }
   }
-  if (one.next_visit != 0) {
+  if (market.next_visit != 0) {
     return false;
   }
-  one.is_reviewing = false;
-  PayRest(state, host, contract);
+  market.is_reviewing = false;
+  PayRemainder(state, host, contract);
   return true;
 }
 
-void PayRest(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
-  const std::int64_t rest = state.Contract(contract).pot;
-  LOCKSTEP_ASSERT(rest >= 0);
-  if (rest != 0) {
-    state.AddPot(contract, -rest);
-    state.AddWallet(FuturesState::FundOf(contract), rest);
+void PayRemainder(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
+  const std::int64_t remainder = state.Contract(contract).pot;
+  LOCKSTEP_ASSERT(remainder >= 0);
+  if (remainder != 0) {
+    state.AddPot(contract, -remainder);
+    state.AddWallet(FuturesState::FundOf(contract), remainder);
     host.Report({.change = HoldingChange::kRest,
                  .account = FuturesState::FundOf(contract),
                  .contract = contract,
                  .side = HoldingSide::kBoth,
                  .lots = 0,
-                 .amount = rest,
+                 .amount = remainder,
                  .profit = 0});
   }
 }

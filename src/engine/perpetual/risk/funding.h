@@ -1,12 +1,12 @@
-// Funding: what the holders of one side pay to the other at fixed times.
+// Funding: the periodic payment between longs and shorts.
 //
-// A funding moves one number, the contract's funding index. Each holding owes lots · (that index -
-// its own). This is booked before a trade touches the holding, and for all others in the order of
-// their opening, a limited number at a time. So the market never stops, and all pay by one mark. A
-// payment is rounded up and a receipt down; the contract's fund gets the difference.
+// A funding event changes one number, the contract's funding index. Each position owes lots · (the
+// contract's index - its own index). A position is settled before a trade touches it; all others
+// are settled in batches, in opening order. So the market never stops, and everyone pays at the
+// same mark. Payments round up and receipts round down; the insurance fund gets the difference.
 //
-// The functions of margin.h count what is owed but not booked yet. So no decision depends on
-// how far the bookings have come.
+// The functions of margin.h include funding that is owed but not yet booked, so no decision depends
+// on the progress of the batches.
 #pragma once
 
 #include <cstddef>
@@ -17,21 +17,21 @@
 
 namespace lockstep {
 
-// What the holding owes; below 0: it receives.
+// The funding that the position owes; negative if it receives funding.
 [[nodiscard]] std::int64_t FundingDue(const FuturesContract& contract, const Position& position);
 
-// Books what the holding owes, and returns it.
+// Books the funding that the position owes, and returns the amount.
 std::int64_t SettleFunding(FuturesState& state, std::uint32_t position);
 
-// Begins a funding at the contract's mark. `rate` is in 1e-8; above 0, long holdings pay.
+// Starts a funding event at the contract's mark. `rate` is in 1e-8; if it is positive, longs pay.
 void BeginFunding(FuturesState& state, std::uint32_t contract, std::int64_t rate);
 
-// Books the funding of the next `most` holdings and reports each of them. True: nothing is left.
-// Cost: constant if no funding is under way.
+// Books and reports the funding of up to `max_positions` positions. Returns true if none is left.
+// Cost: constant if no funding is in progress.
 bool ContinueFunding(FuturesState& state, FuturesHost& host, std::uint32_t contract,
-                     std::size_t most);
+                     std::size_t max_positions);
 
-// Gives the fund what rounding has left. Requires that every holding of the contract is settled.
-void PayRest(FuturesState& state, FuturesHost& host, std::uint32_t contract);
+// Pays the rounding remainder to the insurance fund. Requires that all positions are settled.
+void PayRemainder(FuturesState& state, FuturesHost& host, std::uint32_t contract);
 
 }  // namespace lockstep

@@ -1,14 +1,14 @@
-// The rules of holdings one by one, with a few accounts and round numbers.
+// Tests the position rules one by one, with a few accounts and round numbers.
 #include <gtest/gtest.h>
 
 #include <cstdint>
 
-#include "engine/perpetual/risk/accounts.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
-#include "engine/perpetual/risk/funding.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
-#include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/liquidation/margin_checks.h"
+#include "engine/perpetual/risk/accounts.h"
+#include "engine/perpetual/risk/funding.h"
+#include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/order_margin.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 #include "testing/support/futures_market.h"
@@ -21,7 +21,7 @@ using testing_futures::kUsdt;
 using testing_futures::SmallContractSpec;
 
 constexpr std::uint32_t kAnn = 1;
-constexpr std::uint32_t kBob = 2;  // always has enough
+constexpr std::uint32_t kBob = 2;  // always has enough margin
 constexpr std::uint32_t kBtc = 1;
 constexpr std::uint32_t kManyContracts = 130;
 
@@ -69,7 +69,7 @@ class FuturesRules : public testing::Test {
   FuturesState& state_ = market_.state;
 };
 
-TEST_F(FuturesRules, AnIsolatedHoldingHasItsOwnMargin) {
+TEST_F(FuturesRules, AnIsolatedPositionHasItsOwnMargin) {
   Deposit(state_, kAnn, 10'000 * kUsdt);
   ASSERT_EQ(SetMarginType(state_, kAnn, kBtc, true), FuturesRefusal::kNone);
   Buy(100, 60'000);  // 6000 USDT at 20x, fee 3
@@ -83,7 +83,7 @@ TEST_F(FuturesRules, AnIsolatedHoldingHasItsOwnMargin) {
   EXPECT_EQ(Held(kAnn).isolated, 0);
 }
 
-TEST_F(FuturesRules, MarginMovesToAnIsolatedHoldingAndBack) {
+TEST_F(FuturesRules, MarginTransfersToAnIsolatedPositionAndBack) {
   Deposit(state_, kAnn, 1'000 * kUsdt);
   EXPECT_EQ(MoveMargin(state_, kAnn, kBtc, HoldingSide::kBoth, kUsdt), FuturesRefusal::kNoPosition);
   SetMarginType(state_, kAnn, kBtc, true);
@@ -105,7 +105,7 @@ TEST_F(FuturesRules, AnOrderNeedsMarginForWhatItMayOpen) {
   EXPECT_EQ(Check(Order(true, 1'001)), FuturesRefusal::kNotEnoughMargin);
   EXPECT_EQ(Check(Order(true, 1'000, 60'001)), FuturesRefusal::kNotEnoughMargin);
   EXPECT_EQ(Check(Order(true, 1'000, 59'000)), FuturesRefusal::kNone);
-  // Orders on both sides need the margin of the larger one only.
+  // With orders on both sides, only the larger side needs margin.
   market_.Rest(Order(true, 600));
   EXPECT_EQ(Available(state_, kAnn), 1'200 * kUsdt);
   EXPECT_EQ(Check(Order(false, 600)), FuturesRefusal::kNone);
@@ -141,7 +141,7 @@ TEST_F(FuturesRules, ALowerLeverageNeedsMoreMargin) {
   EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 8), FuturesRefusal::kNone);
 }
 
-TEST_F(FuturesRules, ReduceOnlyIsCutToTheHolding) {
+TEST_F(FuturesRules, ReduceOnlyIsCappedAtThePosition) {
   Deposit(state_, kAnn, 1'000 * kUsdt);
   FuturesOrder order = Order(false, 150);
   order.is_reduce_only = true;
@@ -156,7 +156,7 @@ TEST_F(FuturesRules, ReduceOnlyIsCutToTheHolding) {
   EXPECT_EQ(Check(order), FuturesRefusal::kNone);
 }
 
-TEST_F(FuturesRules, HedgeModeHasTwoHoldings) {
+TEST_F(FuturesRules, HedgeModeHasTwoPositions) {
   Deposit(state_, kAnn, 5'000 * kUsdt);
   FuturesOrder order = Order(true, 100);
   order.side = HoldingSide::kLong;
@@ -169,7 +169,7 @@ TEST_F(FuturesRules, HedgeModeHasTwoHoldings) {
   Buy(-70, 60'000, HoldingSide::kShort);
   EXPECT_EQ(Held(kAnn, HoldingSide::kLong).lots, 100);
   EXPECT_EQ(Held(kAnn, HoldingSide::kShort).lots, -70);
-  order.is_buy = false;  // closes the long one, and is not cut
+  order.is_buy = false;  // closes the long position, and is not capped
   EXPECT_EQ(Check(order), FuturesRefusal::kNone);
   order.lots = 101;
   EXPECT_EQ(Check(order), FuturesRefusal::kNothingToReduce);
@@ -177,7 +177,7 @@ TEST_F(FuturesRules, HedgeModeHasTwoHoldings) {
   EXPECT_EQ(SetMarginType(state_, kAnn, kBtc, true), FuturesRefusal::kHasPosition);
 }
 
-TEST_F(FuturesRules, AnAccountHasALimitedNumberOfHoldings) {
+TEST_F(FuturesRules, AnAccountHasALimitedNumberOfPositions) {
   for (std::uint32_t contract = 2; contract <= kManyContracts; ++contract) {
     market_.Open(contract, SmallContractSpec(), 10 * kUsdt);
   }
@@ -186,7 +186,7 @@ TEST_F(FuturesRules, AnAccountHasALimitedNumberOfHoldings) {
   }
   EXPECT_EQ(SetLeverage(state_, kAnn, 129, 7), FuturesRefusal::kTooManyPositions);
   EXPECT_EQ(SetPositionMode(state_, kAnn, true), FuturesRefusal::kTooManyPositions);
-  // A contract with the first settings and without holdings does not count.
+  // A contract with default settings and no positions does not count.
   ASSERT_EQ(SetLeverage(state_, kAnn, 5, 20), FuturesRefusal::kNone);
   EXPECT_EQ(SetLeverage(state_, kAnn, 129, 7), FuturesRefusal::kNone);
 }
@@ -216,7 +216,7 @@ TEST_F(FuturesRules, FundingIsBookedBeforeATradeOrInItsTurn) {
   EXPECT_EQ(market_.reports[0].amount, 6 * kUsdt);
 }
 
-TEST_F(FuturesRules, AScopeIsInLiquidationUntilItIsHealthy) {
+TEST_F(FuturesRules, AMarginGroupIsInLiquidationUntilItIsHealthy) {
   Deposit(state_, kAnn, 400 * kUsdt);
   Buy(100, 60'000);  // fee 3; maintenance margin 24 at first
   market_.Rest(Order(true, 10, 50'000));
@@ -237,7 +237,7 @@ TEST_F(FuturesRules, AScopeIsInLiquidationUntilItIsHealthy) {
   EXPECT_EQ(Check(Order(false, 10)), FuturesRefusal::kNone);
 }
 
-TEST_F(FuturesRules, TheFundTakesOverWhatIsBankrupt) {
+TEST_F(FuturesRules, TheInsuranceFundTakesOverBankruptPositions) {
   Deposit(state_, kAnn, 400 * kUsdt);
   Deposit(state_, FuturesState::FundOf(kBtc), 2'000 * kUsdt);
   Buy(100, 60'000);
@@ -246,7 +246,7 @@ TEST_F(FuturesRules, TheFundTakesOverWhatIsBankrupt) {
   EXPECT_EQ(Held(kAnn).lots, 0);
   EXPECT_EQ(Held(FuturesState::FundOf(kBtc)).lots, 100);
   EXPECT_EQ(Held(FuturesState::FundOf(kBtc)).cost, 5'603 * kUsdt);
-  // It may keep 5 times its equity of 1'897, and finds no bids.
+  // The insurance fund may keep 5 times its equity of 1'897, and finds no bids.
   EXPECT_EQ(RunFund(state_, market_, kBtc).kept, 100);
   SetMark(state_, kBtc, 45'000 * kUsdt);  // equity 897, value 4'500: 99 lots of 45 are allowed
   const FundStep step = RunFund(state_, market_, kBtc);
@@ -255,15 +255,14 @@ TEST_F(FuturesRules, TheFundTakesOverWhatIsBankrupt) {
   EXPECT_EQ(Held(kBob).lots, -99);
 }
 
-TEST_F(FuturesRules, NewTermsAreAppliedToAllHoldings) {
+TEST_F(FuturesRules, ANewSpecAppliesToAllPositions) {
   Deposit(state_, kAnn, 400 * kUsdt);
   Buy(100, 60'000);
   OnSecond(58'000);  // equity 197, margin 23.2
-  ContractSpec terms = SmallContractSpec();
-  const MarginTier tiers[] = {
-      {.floor = 0, .deduction = 0, .max_leverage = 20, .rate_ppm = 40'000}};
-  ASSERT_TRUE(terms.SetTiers(tiers));
-  ChangeTerms(state_, kBtc, terms);  // margin 232
+  ContractSpec spec = SmallContractSpec();
+  const MarginTier tiers[] = {{.floor = 0, .deduction = 0, .max_leverage = 20, .rate_ppm = 40'000}};
+  ASSERT_TRUE(spec.SetTiers(tiers));
+  ChangeTerms(state_, kBtc, spec);  // margin 232
   market_.books[kBtc] = {{.price_ticks = 5'800'000, .lots = 1'000, .maker = kBob}};
   while (!ContinueFunding(state_, market_, kBtc, 1)) {
   }
@@ -272,7 +271,7 @@ TEST_F(FuturesRules, NewTermsAreAppliedToAllHoldings) {
   EXPECT_GT(Held(kAnn).lots, 0);
 }
 
-TEST_F(FuturesRules, DelistingClosesAllHoldings) {
+TEST_F(FuturesRules, DelistingClosesAllPositions) {
   Deposit(state_, kAnn, 400 * kUsdt);
   Deposit(state_, FuturesState::FundOf(kBtc), 1'000 * kUsdt);
   Buy(100, 60'000);
@@ -281,7 +280,7 @@ TEST_F(FuturesRules, DelistingClosesAllHoldings) {
   EXPECT_FALSE(ContinueClosing(state_, market_, kBtc, 1));
   EXPECT_TRUE(ContinueClosing(state_, market_, kBtc, 10));
   EXPECT_EQ(state_.Contract(kBtc).first, 0U);
-  EXPECT_EQ(Wallet(kAnn), 0);  // it was bankrupt, and the fund bears the rest of its loss
+  EXPECT_EQ(Wallet(kAnn), 0);  // Ann is bankrupt; the insurance fund bears the remaining loss
   EXPECT_EQ(Wallet(FuturesState::FundOf(kBtc)), 897 * kUsdt);
   EXPECT_TRUE(state_.Imbalance() == 0);
 }

@@ -8,23 +8,23 @@
 
 #include "base/int128.h"
 #include "base/limits.h"
+#include "engine/config/safeguards.h"
 #include "engine/perpetual/pricing/rounding.h"
 #include "engine/perpetual/risk/contract_spec.h"
 #include "engine/perpetual/risk/funding.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
-#include "engine/config/safeguards.h"
 
 namespace lockstep {
 namespace {
 
 constexpr Int128 Absolute(Int128 amount) { return amount < 0 ? -amount : amount; }
 
-// What an account has for its cross holdings and all its orders.
+// The collateral and margin of an account's cross positions and all its orders.
 struct CrossMargin {
   Int128 wallet;   // less funding that is owed
-  Int128 profit;   // not realised
-  Int128 initial;  // of cross holdings and all orders
+  Int128 profit;   // unrealised
+  Int128 initial;  // of cross positions and all orders
 };
 
 CrossMargin CrossMarginOf(const FuturesState& state, std::uint32_t account) {
@@ -35,36 +35,36 @@ CrossMargin CrossMarginOf(const FuturesState& state, std::uint32_t account) {
     const ContractAccount& contract_account = state.ContractAccountAt(slot);
     const FuturesContract& contract = state.Contract(contract_account.contract);
     for (std::uint32_t position = 2 * slot; position < 2 * slot + 2; ++position) {
-      const Position& one = state.PositionAt(position);
-      if (one.lots == 0 && one.open_buys == 0 && one.open_sells == 0) {
+      const Position& record = state.PositionAt(position);
+      if (record.lots == 0 && record.open_buys == 0 && record.open_sells == 0) {
         continue;
       }
       sum.initial += OrderMargin(state, position);
       if (!contract_account.is_isolated) {
         sum.initial += PositionMargin(state, position);
-        sum.profit += ProfitOf(contract, one);
-        sum.wallet -= FundingDue(contract, one);
+        sum.profit += ProfitOf(contract, record);
+        sum.wallet -= FundingDue(contract, record);
       }
     }
   }
   return sum;
 }
 
-// `left_out`: a contract whose holdings do not count; 0: none.
-MarginGroupHealth SumHealth(const FuturesState& state, const MarginGroup& scope, Int128 equity,
-                            std::uint32_t left_out) {
+// Ignores the positions in the contract `excluded`, unless that is 0.
+MarginGroupHealth SumHealth(const FuturesState& state, const MarginGroup& group, Int128 equity,
+                            std::uint32_t excluded) {
   Int128 maintenance = 0;
   Int128 frozen_margin = 0;
   std::uint32_t positions = 0;
   std::uint32_t frozen = 0;
-  ForEachPosition(state, scope, [&](std::uint32_t position) {
-    if (state.ContractAccountOf(position).contract == left_out) {
+  ForEachPosition(state, group, [&](std::uint32_t position) {
+    if (state.ContractAccountOf(position).contract == excluded) {
       return;
     }
-    const Position& one = state.PositionAt(position);
+    const Position& record = state.PositionAt(position);
     const FuturesContract& contract = state.Contract(state.ContractAccountOf(position).contract);
-    const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
-    equity += Int128{value} - one.cost + one.isolated - FundingDue(contract, one);
+    const std::int64_t value = contract.terms.Value(record.lots, contract.mark);
+    equity += Int128{value} - record.cost + record.isolated - FundingDue(contract, record);
     maintenance += contract.terms.Maintenance(value);
     frozen_margin += FrozenMargin(state.safeguards(), contract, value);
     ++positions;
@@ -77,48 +77,49 @@ MarginGroupHealth SumHealth(const FuturesState& state, const MarginGroup& scope,
           .frozen_margin = ToAmount(frozen_margin)};
 }
 
-// Solves equity = maintenance margin for one contract. In hedge mode two holdings move with its
+// Solves equity = maintenance margin for one contract. In hedge mode two positions move with its
 // mark, and each of them may be in any tier at that price.
 class LiquidationSearch {
  public:
   explicit LiquidationSearch(const FuturesContract& contract) : contract_(contract) {}
 
-  void Add(const Position& position) { own_[count_++] = &position; }
+  void Add(const Position& position) { positions_[count_++] = &position; }
 
-  // `rest` is equity less maintenance margin of the scope if the holdings were worth 0 and needed no
-  // margin.
-  std::int64_t Nearest(Int128 rest) {
-    const ContractSpec& terms = contract_.terms;
-    const std::size_t second_tiers = count_ == 2 ? terms.tier_count : 1;
-    for (std::size_t first = 0; first < terms.tier_count; ++first) {
+  // `surplus` is the group's equity minus its maintenance margin, as if these positions had no
+  // value and needed no margin.
+  std::int64_t Nearest(Int128 surplus) {
+    const ContractSpec& spec = contract_.terms;
+    const std::size_t second_tiers = count_ == 2 ? spec.tier_count : 1;
+    for (std::size_t first = 0; first < spec.tier_count; ++first) {
       for (std::size_t second = 0; second < second_tiers; ++second) {
-        Try(rest, {first, second});
+        Try(surplus, {first, second});
       }
     }
     return nearest_;
   }
 
  private:
-  void Try(Int128 rest, const std::array<std::size_t, 2>& tiers) {
-    const ContractSpec& terms = contract_.terms;
+  void Try(Int128 surplus, const std::array<std::size_t, 2>& tiers) {
+    const ContractSpec& spec = contract_.terms;
     Int128 slope = 0;
     for (std::size_t i = 0; i < count_; ++i) {
-      const MarginTier& tier = terms.tiers[tiers[i]];
-      slope += static_cast<Int128>(std::abs(own_[i]->lots)) * tier.rate_ppm -
-               static_cast<Int128>(own_[i]->lots) * limits::kPpm;
-      rest += tier.deduction;
+      const MarginTier& tier = spec.tiers[tiers[i]];
+      slope += static_cast<Int128>(std::abs(positions_[i]->lots)) * tier.rate_ppm -
+               static_cast<Int128>(positions_[i]->lots) * limits::kPpm;
+      surplus += tier.deduction;
     }
     if (slope == 0) {
       return;
     }
-    const Int128 product = rest * terms.LotsPerUnit() * limits::kPpm;
+    const Int128 product = surplus * spec.LotsPerUnit() * limits::kPpm;
     const Int128 price = slope > 0 ? DivideDown(product, slope) : DivideDown(-product, -slope);
     if (price <= 0 || price > INT64_MAX) {
       return;
     }
     for (std::size_t i = 0; i < count_; ++i) {
-      const std::int64_t notional = ToAmount(std::abs(own_[i]->lots) * price / terms.LotsPerUnit());
-      if (&terms.TierOf(notional) != &terms.tiers[tiers[i]]) {
+      const std::int64_t notional =
+          ToAmount(std::abs(positions_[i]->lots) * price / spec.LotsPerUnit());
+      if (&spec.TierOf(notional) != &spec.tiers[tiers[i]]) {
         return;
       }
     }
@@ -129,7 +130,7 @@ class LiquidationSearch {
   }
 
   const FuturesContract& contract_;
-  std::array<const Position*, 2> own_{};
+  std::array<const Position*, 2> positions_{};
   std::size_t count_ = 0;
   std::int64_t nearest_ = 0;
 };
@@ -145,8 +146,8 @@ std::int64_t GainOf(const FuturesContract& contract, const Position& position) {
          contract.terms.Value(position.lots, contract.settled_mark);
 }
 
-MarginGroupHealth HealthOf(const FuturesState& state, const MarginGroup& scope) {
-  return SumHealth(state, scope, scope.contract == 0 ? state.Account(scope.account).wallet : 0, 0);
+MarginGroupHealth HealthOf(const FuturesState& state, const MarginGroup& group) {
+  return SumHealth(state, group, group.contract == 0 ? state.Account(group.account).wallet : 0, 0);
 }
 
 MarginGroupHealth HealthElsewhere(const FuturesState& state, std::uint32_t account,
@@ -155,8 +156,8 @@ MarginGroupHealth HealthElsewhere(const FuturesState& state, std::uint32_t accou
                    contract);
 }
 
-std::int64_t SpareEquity(const FuturesState& state, const MarginGroup& scope) {
-  const MarginGroupHealth health = HealthOf(state, scope);
+std::int64_t SpareEquity(const FuturesState& state, const MarginGroup& group) {
+  const MarginGroupHealth health = HealthOf(state, group);
   if (health.positions == 0 || (!state.Has(Safeguard::kHealthy) && health.frozen_margin == 0)) {
     return limits::kMaxAmount;
   }
@@ -164,24 +165,25 @@ std::int64_t SpareEquity(const FuturesState& state, const MarginGroup& scope) {
 }
 
 std::int64_t OrderAllowance(const FuturesState& state, std::uint32_t account) {
-  constexpr std::int64_t kOrdersOfPosition = 4;
-  constexpr std::int64_t kMoneyOfOrder = 100'000'000;  // one whole unit
-  std::int64_t money = state.Account(account).wallet;
+  constexpr std::int64_t kOrdersPerPosition = 4;
+  constexpr std::int64_t kCollateralPerOrder = 100'000'000;  // one whole unit
+  std::int64_t collateral = state.Account(account).wallet;
   std::int64_t positions = 0;
   for (std::uint32_t contract_account = state.Account(account).first_contract_account;
        contract_account != 0; contract_account = state.ContractAccountAt(contract_account).next) {
     for (const Position& position : state.ContractAccountAt(contract_account).positions) {
-      money += position.isolated;
+      collateral += position.isolated;
       positions += position.lots != 0 ? 1 : 0;
     }
   }
-  return kOrdersOfPosition * positions + std::max<std::int64_t>(0, money) / kMoneyOfOrder;
+  return kOrdersPerPosition * positions +
+         std::max<std::int64_t>(0, collateral) / kCollateralPerOrder;
 }
 
 std::int64_t InitialMargin(std::int64_t value, std::int64_t buys, std::int64_t sells,
                            std::int32_t leverage) {
-  const Int128 most = std::max(Absolute(Int128{value} + buys), Absolute(Int128{value} - sells));
-  return ToAmount(DivideUp(most, leverage));
+  const Int128 exposure = std::max(Absolute(Int128{value} + buys), Absolute(Int128{value} - sells));
+  return ToAmount(DivideUp(exposure, leverage));
 }
 
 std::int64_t PositionMargin(const FuturesState& state, std::uint32_t position) {
@@ -193,13 +195,13 @@ std::int64_t PositionMargin(const FuturesState& state, std::uint32_t position) {
 
 std::int64_t OrderMargin(const FuturesState& state, std::uint32_t position) {
   const ContractAccount& contract_account = state.ContractAccountOf(position);
-  const Position& one = state.PositionAt(position);
+  const Position& record = state.PositionAt(position);
   const FuturesContract& contract = state.Contract(contract_account.contract);
-  if (one.open_buys == 0 && one.open_sells == 0) {
+  if (record.open_buys == 0 && record.open_sells == 0) {
     return 0;
   }
-  return InitialMargin(contract.terms.Value(one.lots, contract.mark), one.open_buys, one.open_sells,
-                       contract_account.leverage) -
+  return InitialMargin(contract.terms.Value(record.lots, contract.mark), record.open_buys,
+                       record.open_sells, contract_account.leverage) -
          PositionMargin(state, position);
 }
 
@@ -228,21 +230,22 @@ std::int64_t Withdrawable(const FuturesState& state, std::uint32_t account) {
 }
 
 std::int64_t LiquidationPrice(const FuturesState& state, std::uint32_t position) {
-  const MarginGroup scope = state.MarginGroupOf(position);
+  const MarginGroup group = state.MarginGroupOf(position);
   const std::uint32_t own = state.ContractAccountOf(position).contract;
   const FuturesContract& contract = state.Contract(own);
-  const MarginGroupHealth health = HealthOf(state, scope);
-  Int128 rest = Int128{health.equity} - health.maintenance;
+  const MarginGroupHealth health = HealthOf(state, group);
+  Int128 surplus = Int128{health.equity} - health.maintenance;
   LiquidationSearch search(contract);
-  ForEachPosition(state, scope, [&](std::uint32_t other) {
+  ForEachPosition(state, group, [&](std::uint32_t other) {
     if (state.ContractAccountOf(other).contract == own) {
-      const Position& one = state.PositionAt(other);
-      rest += Int128{contract.terms.Maintenance(contract.terms.Value(one.lots, contract.mark))} -
-              contract.terms.Value(one.lots, contract.mark);
-      search.Add(one);
+      const Position& record = state.PositionAt(other);
+      surplus +=
+          Int128{contract.terms.Maintenance(contract.terms.Value(record.lots, contract.mark))} -
+          contract.terms.Value(record.lots, contract.mark);
+      search.Add(record);
     }
   });
-  return search.Nearest(rest);
+  return search.Nearest(surplus);
 }
 
 }  // namespace lockstep

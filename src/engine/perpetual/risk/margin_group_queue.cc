@@ -4,17 +4,17 @@
 
 namespace lockstep {
 
-void MarginGroupQueue::Append(List list, std::uint32_t scope) {
+void MarginGroupQueue::Append(List list, std::uint32_t group) {
   const std::uint32_t head = HeadOf(list);
-  const std::uint32_t at = scope + kFirst;
+  const std::uint32_t at = group + kFirst;
   const std::uint32_t last = links_[head].previous;
   links_[at] = {.previous = last, .next = head};
   links_[last].next = at;
   links_[head].previous = at;
 }
 
-void MarginGroupQueue::Remove(std::uint32_t scope) {
-  Links& links = links_[scope + kFirst];
+void MarginGroupQueue::Remove(std::uint32_t group) {
+  Links& links = links_[group + kFirst];
   if (links.next != 0) {
     links_[links.previous].next = links.next;
     links_[links.next].previous = links.previous;

@@ -16,14 +16,15 @@
 namespace lockstep {
 namespace {
 
-// Far below the largest amount, so that the holding's value still fits when its price is many times
-// higher: 10^10 of the quote asset.
+// 10^10 of the quote asset. This is far below the max amount, so that a position's value still fits
+// after its price has multiplied.
 constexpr std::int64_t kMaxNotional = 1'000'000'000'000'000'000;
 static_assert(kMaxNotional < limits::kMaxAmount / 4);
 
 bool IsInLiquidation(const FuturesState& state, const FuturesOrder& order, std::uint32_t position) {
   if (position != 0 && state.ContractAccountOf(position).is_isolated) {
-    return state.ContractAccountOf(position).standings[position % 2] == MarginStatus::kLiquidated;
+    return state.ContractAccountOf(position).margin_statuses[position % 2] ==
+           MarginStatus::kLiquidated;
   }
   return state.Account(order.account).margin_status == MarginStatus::kLiquidated;
 }
@@ -31,23 +32,23 @@ bool IsInLiquidation(const FuturesState& state, const FuturesOrder& order, std::
 FuturesRefusal CheckMargin(const FuturesState& state, const FuturesOrder& order,
                            std::uint32_t position) {
   const FuturesContract& contract = state.Contract(order.contract);
-  const Position& one = position != 0 ? state.PositionAt(position) : Position{};
+  const Position& record = position != 0 ? state.PositionAt(position) : Position{};
   const std::int32_t leverage = state.LeverageOf(order.account, order.contract);
-  const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
+  const std::int64_t value = contract.terms.Value(record.lots, contract.mark);
   const std::int64_t sign = order.is_buy ? 1 : -1;
-  const Int128 buys = Int128{one.open_buys} + (order.is_buy ? order.notional : 0);
-  const Int128 sells = Int128{one.open_sells} + (order.is_buy ? 0 : order.notional);
-  const Int128 reached = order.is_buy ? value + buys : value - sells;
-  if (buys > kMaxNotional || sells > kMaxNotional || reached > kMaxNotional ||
-      reached < -kMaxNotional) {
+  const Int128 buys = Int128{record.open_buys} + (order.is_buy ? order.notional : 0);
+  const Int128 sells = Int128{record.open_sells} + (order.is_buy ? 0 : order.notional);
+  const Int128 exposure = order.is_buy ? value + buys : value - sells;
+  if (buys > kMaxNotional || sells > kMaxNotional || exposure > kMaxNotional ||
+      exposure < -kMaxNotional) {
     return FuturesRefusal::kTooLarge;
   }
   const std::int64_t rise = InitialMargin(value, ToAmount(buys), ToAmount(sells), leverage) -
-                            InitialMargin(value, one.open_buys, one.open_sells, leverage);
+                            InitialMargin(value, record.open_buys, record.open_sells, leverage);
   if (rise <= 0) {
     return FuturesRefusal::kNone;
   }
-  if (contract.terms.TierOf(std::abs(ToAmount(reached))).max_leverage < leverage) {
+  if (contract.terms.TierOf(std::abs(ToAmount(exposure))).max_leverage < leverage) {
     return FuturesRefusal::kTooLarge;
   }
   const std::int64_t at_mark = contract.terms.Value(order.lots, contract.mark);
@@ -71,44 +72,44 @@ std::int64_t ReducibleLots(const FuturesState& state, std::uint32_t account, std
 }
 
 FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order) {
-  const auto refuse = [](FuturesRefusal refusal) { return FuturesVerdict{refusal, 0}; };
+  const auto reject = [](FuturesRefusal refusal) { return FuturesVerdict{refusal, 0}; };
   if (state.Account(order.account).is_hedged != (order.side != HoldingSide::kBoth)) {
-    return refuse(FuturesRefusal::kWrongSide);
+    return reject(FuturesRefusal::kWrongSide);
   }
   const std::uint32_t position = state.FindPosition(order.account, order.contract, order.side);
   if (IsInLiquidation(state, order, position)) {
-    return refuse(FuturesRefusal::kInLiquidation);
+    return reject(FuturesRefusal::kInLiquidation);
   }
   const bool is_reducing = order.is_reduce_only || !MayOpen(order.side, order.is_buy);
   const FuturesContract& contract = state.Contract(order.contract);
   const bool is_stale = contract.is_stale && !order.ignores_stale;
-  if ((is_stale || contract.is_only_reducing) && !is_reducing) {
-    return refuse(FuturesRefusal::kOnlyReducing);
+  if ((is_stale || contract.is_reduce_only) && !is_reducing) {
+    return reject(FuturesRefusal::kOnlyReducing);
   }
   if (is_reducing) {
-    const std::int64_t most =
+    const std::int64_t reducible =
         ReducibleLots(state, order.account, order.contract, order.side, order.is_buy);
-    // In hedge mode the side alone says that the order closes. It is not cut.
-    if (most == 0 || (!order.is_reduce_only && order.lots > most)) {
-      return refuse(FuturesRefusal::kNothingToReduce);
+    // In hedge mode, the side alone makes this a closing order. Its quantity is not capped.
+    if (reducible == 0 || (!order.is_reduce_only && order.lots > reducible)) {
+      return reject(FuturesRefusal::kNothingToReduce);
     }
-    return {FuturesRefusal::kNone, std::min(order.lots, most)};
+    return {FuturesRefusal::kNone, std::min(order.lots, reducible)};
   }
   if (!state.HasRoomFor(order.account, order.contract)) {
-    return refuse(FuturesRefusal::kTooManyPositions);
+    return reject(FuturesRefusal::kTooManyPositions);
   }
   return {CheckMargin(state, order, position), order.lots};
 }
 
 void ChangeOpenOrders(FuturesState& state, const FuturesOrder& order, std::int64_t notional) {
   const std::uint32_t contract_account = state.OpenContractAccount(order.account, order.contract);
-  Position& one =
-      state.ContractAccountAt(contract_account).positions[order.side == HoldingSide::kShort ? 1 : 0];
-  std::int64_t& open = order.is_buy ? one.open_buys : one.open_sells;
+  Position& position = state.ContractAccountAt(contract_account)
+                           .positions[order.side == HoldingSide::kShort ? 1 : 0];
+  std::int64_t& open = order.is_buy ? position.open_buys : position.open_sells;
   open += notional;
   LOCKSTEP_ASSERT(open >= 0);
-  if (open == 0 && state.IsEmpty(contract_account)) {
-    state.looks.Add(order.account);  // which frees the stake
+  if (open == 0 && IsUnused(state, contract_account)) {
+    state.check_queue.Add(order.account);  // the margin check frees the contract account
   }
 }
 

@@ -1,7 +1,7 @@
-// The check of an order against holdings and margin, and the notional of orders in the book.
+// The pre-trade check of an order against positions and margin, and the notional of resting orders.
 //
-// An order is checked once, when it arrives. It passes if it does not raise the initial margin, or
-// if the rise and its open loss (a price worse than the mark) fit into what is available.
+// An order is checked once, on arrival. It passes if it does not raise the initial margin, or if
+// the available balance covers the increase and the open loss (a price worse than the mark).
 // Cost: see margin.h.
 #pragma once
 
@@ -11,23 +11,23 @@
 
 namespace lockstep {
 
-// The first reason that applies, in this order. Clients get the numbers of /fapi.
+// Why a request is rejected; the first reason that applies wins. Clients get the /fapi error codes.
 enum class FuturesRefusal : std::uint8_t {
   kNone = 0,
-  kWrongSide,          // -4061: the side does not fit the position mode
+  kWrongSide,          // -4061: the side does not match the position mode
   kInLiquidation,      // -2023
   kOnlyReducing,       // -4105: the index is stale, or the contract will be delisted
   kNothingToReduce,    // -2022
   kTooManyPositions,   // the account has FuturesState::kMaxPositions, or the market is full
   kTooLarge,           // -2027: for the leverage
   kNotEnoughMargin,    // -2019
-  kMarginForLeverage,  // -2028: too little for a leverage as low as this
+  kMarginForLeverage,  // -2028: too little margin for such a low leverage
   kBadLeverage,        // -4028
-  kLowerIsolated,      // -4161: the leverage of an isolated holding cannot fall
-  kNoChange,           // -4046, -4059: the setting has this value
+  kLowerIsolated,      // -4161: the leverage of an isolated position cannot fall
+  kNoChange,           // -4046, -4059: the setting already has this value
   kHasOrders,          // -4047, -4067
   kHasPosition,        // -4048, -4068
-  kNoPosition,         // there is no isolated holding
+  kNoPosition,         // there is no isolated position
 };
 
 struct FuturesOrder {
@@ -37,29 +37,29 @@ struct FuturesOrder {
   bool is_buy;
   bool is_reduce_only;
   std::int64_t lots;
-  // At its price; what trades at once counts at the prices that it will get.
+  // At the order's price. Lots that trade immediately count at their fill prices.
   std::int64_t notional;
-  std::int64_t slippage = 0;   // a further loss against the mark that must be available
-  bool ignores_stale = false;  // the market only collects orders, which freezes the contract
+  std::int64_t slippage = 0;   // extra loss against the mark that must be covered
+  bool ignores_stale = false;  // the contract is frozen only because of an auction
 };
 
 struct FuturesVerdict {
   FuturesRefusal refusal;
-  std::int64_t lots;  // a reduce-only order is cut to the holding
+  std::int64_t lots;  // a reduce-only order is capped at the position size
 };
 
 [[nodiscard]] FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order);
 
-// Whether orders of this side and direction may open or increase a holding. Only those count as open
-// orders, and reduce-only ones never do.
+// Whether orders with this side and direction may open or increase a position. Only such orders
+// count toward the open notional; reduce-only orders never do.
 [[nodiscard]] bool MayOpen(HoldingSide side, bool is_buy);
 
-// How many lots an order of this direction can close.
+// How many lots an order in this direction can close.
 [[nodiscard]] std::int64_t ReducibleLots(const FuturesState& state, std::uint32_t account,
                                          std::uint32_t contract, HoldingSide side, bool is_buy);
 
-// Counts the notional of an order that may open a holding and now rests in the book, or takes it out
-// again (below 0), also in parts. Requires that the order has passed the check.
+// Adds the notional of a resting order that may open a position. A negative notional releases all
+// or part of it. Requires that the order has passed CheckOrder.
 void ChangeOpenOrders(FuturesState& state, const FuturesOrder& order, std::int64_t notional);
 
 }  // namespace lockstep

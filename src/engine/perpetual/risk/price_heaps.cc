@@ -20,7 +20,7 @@ std::size_t PriceHeaps::ArenaBytes(std::size_t max_items, std::size_t max_heaps)
 
 PriceHeaps::PriceHeaps(Arena& arena, std::size_t max_items, std::size_t max_heaps)
     : entries_(arena.Array<Entry>((BlocksOf(max_items) + max_heaps) * kBlock)),
-      places_(arena.Array<std::uint32_t>(max_items)),
+      indexes_(arena.Array<std::uint32_t>(max_items)),
       sizes_(arena.Array<std::uint32_t>(max_heaps)),
       blocks_(arena.Array<std::uint32_t>(max_heaps * BlocksOf(max_items))),
       free_(arena.Array<std::uint32_t>(BlocksOf(max_items) + max_heaps)),
@@ -34,8 +34,8 @@ void PriceHeaps::Reset() {
 
 void PriceHeaps::Set(std::uint32_t heap, std::uint32_t item, std::int64_t key, std::uint64_t tie) {
   const Entry entry{.key = key, .tie = tie, .item = item, .reserved = 0};
-  if (places_[item] != 0) {
-    const std::uint32_t index = places_[item] - 1;
+  if (indexes_[item] != 0) {
+    const std::uint32_t index = indexes_[item] - 1;
     const Entry& old = At(heap, index);
     if (old.key != key || old.tie != tie) {
       Sift(heap, index, entry);
@@ -52,11 +52,11 @@ void PriceHeaps::Set(std::uint32_t heap, std::uint32_t item, std::int64_t key, s
 }
 
 void PriceHeaps::Remove(std::uint32_t heap, std::uint32_t item) {
-  if (places_[item] == 0) {
+  if (indexes_[item] == 0) {
     return;
   }
-  const std::uint32_t index = places_[item] - 1;
-  places_[item] = 0;
+  const std::uint32_t index = indexes_[item] - 1;
+  indexes_[item] = 0;
   const std::uint32_t last = --sizes_[heap];
   if (index != last) {
     const Entry moved = At(heap, last);

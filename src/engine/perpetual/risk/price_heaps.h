@@ -1,11 +1,10 @@
-// Many heaps, for each of which the item with the lowest key is known at once; at one key, the item
-// with the lowest `tie` comes first.
+// A set of min-heaps. Among items with equal keys, the lowest `tie` comes first.
 //
-// Shape: binary heaps in blocks of a common pool, so that a heap needs memory only for its items. A
-// second array has the place of each item. An item is in one heap at most. The layout of a heap
-// depends on its history, the order in which items come out does not.
-// Cost: O(log n) to add, move or remove an item; nearly always a few steps, since most items are at
-// the bottom.
+// Shape: binary heaps in blocks from a shared pool, so a heap uses memory only for its items. A
+// second array holds each item's index. An item is in at most one heap. A heap's layout depends on
+// its history, but the order in which items come out does not.
+// Cost: O(log n) to add, move or remove an item; usually a few steps, since most items are near the
+// bottom.
 #pragma once
 
 #include <array>
@@ -29,18 +28,18 @@ class PriceHeaps {
   static std::size_t ArenaBytes(std::size_t max_items, std::size_t max_heaps);
   PriceHeaps(Arena& arena, std::size_t max_items, std::size_t max_heaps);
 
-  // Adds the item, or gives it another key.
+  // Adds the item, or changes its key.
   void Set(std::uint32_t heap, std::uint32_t item, std::int64_t key, std::uint64_t tie);
   // Does nothing if the item is in no heap.
   void Remove(std::uint32_t heap, std::uint32_t item);
 
-  // The first one; null: the heap is empty. Valid until the heap changes.
+  // The first entry, or null if the heap is empty. Valid until the heap changes.
   [[nodiscard]] const Entry* Top(std::uint32_t heap) const {
     return sizes_[heap] == 0 ? nullptr : &At(heap, 0);
   }
-  // Null: the item is in no heap.
+  // Returns null if the item is in no heap.
   [[nodiscard]] const Entry* Find(std::uint32_t heap, std::uint32_t item) const {
-    return places_[item] == 0 ? nullptr : &At(heap, places_[item] - 1);
+    return indexes_[item] == 0 ? nullptr : &At(heap, indexes_[item] - 1);
   }
   [[nodiscard]] std::uint32_t Size(std::uint32_t heap) const { return sizes_[heap]; }
 
@@ -51,7 +50,7 @@ class PriceHeaps {
     static constexpr std::uint32_t kMaxItems = 1024;
 
     Walk(const PriceHeaps& heaps, std::uint32_t heap) : heaps_(heaps), heap_(heap) {}
-    // Null: there are no more, or kMaxItems have been visited.
+    // Returns null at the end, or after kMaxItems items.
     const Entry* Next();
 
    private:
@@ -61,11 +60,11 @@ class PriceHeaps {
     std::uint32_t heap_;
     std::uint32_t visited_ = 0;
     std::uint32_t count_ = 0;
-    // The items that may be next, as a heap: those whose parents have been visited.
+    // A heap of the items that may come next: those whose parents have been visited.
     std::array<std::uint32_t, kMaxItems + 2> candidates_;
   };
 
-  // Makes all heaps empty. Requires that the arena has been cleared.
+  // Empties all heaps. Requires that the arena has been cleared.
   void Reset();
 
  private:
@@ -82,17 +81,17 @@ class PriceHeaps {
   }
   void Put(std::uint32_t heap, std::uint32_t index, const Entry& entry) {
     At(heap, index) = entry;
-    places_[entry.item] = index + 1;
+    indexes_[entry.item] = index + 1;
   }
-  // Finds the place of an entry, beginning at a free one.
+  // Sifts an entry up or down, starting from the hole at `index`.
   void Sift(std::uint32_t heap, std::uint32_t index, const Entry& entry);
 
   Entry* entries_;
-  std::uint32_t* places_;  // by item: its index in the heap, plus 1; 0: in none
-  std::uint32_t* sizes_;   // by heap
-  std::uint32_t* blocks_;  // by heap, and by block of it
-  std::uint32_t* free_;    // blocks, as a stack
-  std::size_t stride_;     // the most blocks of one heap
+  std::uint32_t* indexes_;  // by item: its index in the heap, plus 1; 0: in none
+  std::uint32_t* sizes_;    // by heap
+  std::uint32_t* blocks_;   // by heap and block number
+  std::uint32_t* free_;     // a stack of free blocks
+  std::size_t stride_;      // max blocks per heap
   std::size_t max_blocks_;
   std::size_t free_count_ = 0;
   std::uint32_t fresh_ = 0;  // the blocks from this one on have never been used

@@ -14,13 +14,13 @@
 namespace lockstep {
 namespace {
 
-TEST(PriceHeapsTest, GiveItemsInOrderWhateverChanges) {
+TEST(PriceHeapsTest, KeepItemsInOrderUnderRandomChanges) {
   constexpr std::uint32_t kItems = 3'000;
   constexpr std::uint32_t kHeaps = 4;
   Arena arena(PriceHeaps::ArenaBytes(kItems, kHeaps), false);
   PriceHeaps heaps(arena, kItems, kHeaps);
   std::mt19937_64 random(3);
-  // In each heap by key and tie; an item is always in the same heap, as its number says.
+  // Each heap in order of key and tie. An item's number determines its heap.
   std::map<std::tuple<std::int64_t, std::uint64_t>, std::uint32_t> sorted[kHeaps];
   std::map<std::uint32_t, std::int64_t> keys;
   for (int step = 0; step < 60'000; ++step) {
@@ -59,7 +59,7 @@ TEST(PriceHeapsTest, GiveItemsInOrderWhateverChanges) {
   }
 }
 
-TEST(MarginGroupQueueTest, KeepsScopesForTheNextSecond) {
+TEST(MarginGroupQueueTest, KeepsGroupsForTheNextSecond) {
   Arena arena(MarginGroupQueue::ArenaBytes(10), false);
   MarginGroupQueue queue(arena, 10);
   queue.Add(4);
@@ -73,11 +73,11 @@ TEST(MarginGroupQueueTest, KeepsScopesForTheNextSecond) {
   queue.Remove(4);
   queue.Add(4);  // once a second
   EXPECT_EQ(queue.First(MarginGroupQueue::List::kNow), 0U);
-  queue.BeginSecond();  // 0 still waits, and stays the first
-  for (const std::uint32_t scope : {0U, 9U, 4U}) {
+  queue.BeginSecond();  // 0 is still queued, and stays first
+  for (const std::uint32_t group : {0U, 9U, 4U}) {
     ASSERT_FALSE(queue.IsEmpty(MarginGroupQueue::List::kNow));
-    EXPECT_EQ(queue.First(MarginGroupQueue::List::kNow), scope);
-    queue.Remove(scope);
+    EXPECT_EQ(queue.First(MarginGroupQueue::List::kNow), group);
+    queue.Remove(group);
   }
   EXPECT_TRUE(queue.IsEmpty(MarginGroupQueue::List::kNow));
 }

@@ -1,5 +1,5 @@
-// Random accounts trade at random prices. After each step the market must balance, and no scope that
-// needs a liquidation may be missed.
+// Random accounts trade at random prices. After each step the market must balance, and no margin
+// group that needs liquidation may be missed.
 #include <gtest/gtest.h>
 
 #include <array>
@@ -11,12 +11,12 @@
 #include <vector>
 
 #include "base/int128.h"
-#include "engine/perpetual/risk/accounts.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
-#include "engine/perpetual/risk/funding.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
-#include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/liquidation/margin_checks.h"
+#include "engine/perpetual/risk/accounts.h"
+#include "engine/perpetual/risk/funding.h"
+#include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/order_margin.h"
 #include "engine/perpetual/risk/risk_snapshot.h"
 #include "engine/perpetual/risk/trade_settlement.h"
@@ -34,7 +34,7 @@ constexpr std::uint32_t kMakers = 3;
 constexpr std::uint32_t kAccounts = kMakers + 24;
 constexpr std::int64_t kUnitsPerTick = 1'000'000;
 
-// What happened in a run: each must have been seen, or the test proves little.
+// Counts the events of a run. Each must occur, or the test proves little.
 struct Seen {
   int trades = 0;
   int takeovers = 0;
@@ -52,7 +52,8 @@ class RandomFutures {
 
   void Open() {
     for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
-      market_.Open(contract, testing_futures::SmallContractSpec(), Pick({60'000, 3'000, 10}) * kUsdt);
+      market_.Open(contract, testing_futures::SmallContractSpec(),
+                   Pick({60'000, 3'000, 10}) * kUsdt);
       Deposit(state_, FuturesState::FundOf(contract), 2'000 * kUsdt);
     }
     for (std::uint32_t account = 1; account <= kAccounts; ++account) {
@@ -68,7 +69,7 @@ class RandomFutures {
     }
   }
 
-  // One command, and every third time a new second.
+  // Runs one command, and starts a new second every third time.
   void Step() {
     ++steps_;
     const std::uint32_t contract = 1 + Below(kContracts);
@@ -92,8 +93,8 @@ class RandomFutures {
     if (steps_ % 97 == 0) {
       BeginFunding(state_, contract, std::int64_t{Below(600'000)} - 300'000);
     }
-    for (std::uint32_t one = 1; one <= kContracts; ++one) {
-      ContinueFunding(state_, market_, one, 5);
+    for (std::uint32_t number = 1; number <= kContracts; ++number) {
+      ContinueFunding(state_, market_, number, 5);
     }
     if (steps_ % 3 == 0) {
       OnSecond();
@@ -119,7 +120,7 @@ class RandomFutures {
     }
   }
 
-  // The running sums must be those of all accounts, and must balance.
+  // The running sums must equal the totals over all accounts, and must balance.
   void CheckSums() const {
     FuturesSums sums{};
     std::array<std::int64_t, kContracts + 1> lots{};
@@ -128,10 +129,10 @@ class RandomFutures {
       for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
         const std::uint32_t contract_account = state_.FindContractAccount(account, contract);
         for (std::uint32_t i = 0; contract_account != 0 && i < 2; ++i) {
-          const Position& one = state_.PositionAt(2 * contract_account + i);
-          sums.wallets += one.isolated;
-          sums.costs += one.cost;
-          lots[contract] += one.lots;
+          const Position& position = state_.PositionAt(2 * contract_account + i);
+          sums.wallets += position.isolated;
+          sums.costs += position.cost;
+          lots[contract] += position.lots;
         }
       }
     };
@@ -168,7 +169,7 @@ class RandomFutures {
     EXPECT_TRUE(WriteFutures(state_, snapshot));
     return snapshot.bytes();
   }
-  // Becomes a twin of the other market, whose state it reads from a snapshot.
+  // Restores this market from a snapshot of the other.
   void BecomeTwinOf(const RandomFutures& other) {
     random_ = other.random_;
     steps_ = other.steps_;
@@ -260,8 +261,8 @@ class RandomFutures {
     }
   }
 
-  // Looks at all scopes, which the product never does. While funding is being booked, a scope whose
-  // holding still owes some may need a liquidation already.
+  // Scans all margin groups, which the engine never does. While funding is being booked, a group
+  // that still owes funding may already need liquidation.
   void CheckNoneMissed() {
     for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
       if (state_.Contract(contract).next_visit != 0) {
@@ -281,15 +282,15 @@ class RandomFutures {
       }
     }
   }
-  void CheckMarginGroup(const MarginGroup& scope, std::uint32_t position) {
-    const MarginGroupHealth health = HealthOf(state_, scope);
-    const bool is_next = state_.looks.Has(state_.NumberOf(scope, position));
+  void CheckMarginGroup(const MarginGroup& group, std::uint32_t position) {
+    const MarginGroupHealth health = HealthOf(state_, group);
+    const bool is_next = state_.check_queue.Has(MarginGroupNumber(state_, group, position));
     ASSERT_TRUE(health.IsHealthy() || is_next)
-        << "account " << scope.account << ", contract " << scope.contract;
+        << "account " << group.account << ", contract " << group.contract;
     if (health.positions == 0) {
-      const std::int64_t money = scope.contract == 0 ? state_.Account(scope.account).wallet
-                                                     : state_.PositionAt(position).isolated;
-      ASSERT_GE(money, 0) << "account " << scope.account;
+      const std::int64_t collateral = group.contract == 0 ? state_.Account(group.account).wallet
+                                                          : state_.PositionAt(position).isolated;
+      ASSERT_GE(collateral, 0) << "account " << group.account;
     }
   }
 
@@ -333,10 +334,10 @@ TEST(RandomFutures, BalanceAndMissNoLiquidation) {
   EXPECT_GT(all.fees, 10);
 }
 
-TEST(RandomFutures, GoOnEquallyAfterARestart) {
+TEST(RandomFutures, ContinueIdenticallyAfterARestart) {
   RandomFutures market(77, 100);
   market.Open();
-  RandomFutures twin(0, 90);  // with another size, and slots in another order
+  RandomFutures twin(0, 90);  // with a different size and slot order
   for (int i = 0; i < 20; ++i) {
     for (int step = 0; step < 95; ++step) {  // often in the middle of a funding
       market.Step();

@@ -9,9 +9,9 @@ namespace lockstep {
 
 class ForcedTrades;
 
-// An order of a liquidation or of a fund: it trades at once and never rests.
+// A liquidation order or an insurance fund's order. It trades immediately and never rests.
 struct ForcedOrder {
-  std::uint32_t account;  // may be a fund: FuturesState::IsFund
+  std::uint32_t account;  // may be an insurance fund: FuturesState::IsFund
   std::uint32_t contract;
   HoldingSide side;
   bool is_buy;
@@ -19,15 +19,15 @@ struct ForcedOrder {
   std::int64_t limit_ticks;  // the worst price
 };
 
-// Changes of holdings and wallets that are no trades. They have no influence on last price, candles
+// Changes to positions and wallets that are not trades. They do not affect the last price, candles
 // or volume.
 enum class HoldingChange : std::uint8_t {
   kFunding,        // paid or received
-  kRest,           // what the rounding of funding or delisting left, to the contract's fund
-  kTakeover,       // a bankrupt scope gives the holding to the contract's fund
-  kDeleveraging,   // the holding is closed against that of the fund
-  kDelisting,      // the holding is closed at the last mark
-  kLiquidationFee  // to the contract's fund
+  kRest,           // the rounding remainder of funding or delisting, to the insurance fund
+  kTakeover,       // the insurance fund takes over the position
+  kDeleveraging,   // the position is closed against the insurance fund's position
+  kDelisting,      // the position is closed at the last mark
+  kLiquidationFee  // paid to the insurance fund
 };
 
 struct PositionReport {
@@ -35,11 +35,11 @@ struct PositionReport {
   std::uint32_t account;
   std::uint32_t contract;
   HoldingSide side;
-  std::int64_t lots;       // how many were closed
-  std::int64_t amount;     // their notional; or the money that was received, below 0 if it was paid
-  std::int64_t profit;     // realised
-  bool was_short = false;  // the closed lots
-  std::int64_t funding = 0;  // that was booked before they were closed; below 0: paid
+  std::int64_t lots;         // how many were closed
+  std::int64_t amount;       // their notional, or the amount received (below 0: paid)
+  std::int64_t profit;       // realised
+  bool was_short = false;    // whether the closed lots were short
+  std::int64_t funding = 0;  // booked before the lots were closed; below 0: paid
 };
 
 class FuturesHost {
@@ -49,17 +49,16 @@ class FuturesHost {
   FuturesHost& operator=(const FuturesHost&) = delete;
   virtual ~FuturesHost() = default;
 
-  // Cancels all orders of the scope, and takes those that might open a holding out of its open
-  // orders (ChangeOpenOrders).
-  virtual void CancelOrders(const MarginGroup& scope) = 0;
-  // Cancels the orders that the account has beyond its OrderAllowance.
+  // Cancels all orders of the margin group, and releases their open notional (ChangeOpenOrders).
+  virtual void CancelOrders(const MarginGroup& group) = 0;
+  // Cancels the account's orders in excess of its OrderAllowance.
   virtual void CancelExcessOrders(std::uint32_t account) = 0;
-  // Matches the order with the book, the best price first, and calls trades.Book for each match.
+  // Matches the order against the book, best price first, and calls trades.Book for each match.
   virtual void Trade(const ForcedOrder& order, ForcedTrades& trades) = 0;
-  // The scope's equity has fallen to 5/4 of its maintenance margin.
-  virtual void CallMargin(const MarginGroup& scope) = 0;
-  // Something has changed that the owner of the account must learn. Reduce-only orders that are now
-  // larger than the holding must go.
+  // The margin group's equity has fallen to 5/4 of its maintenance margin.
+  virtual void CallMargin(const MarginGroup& group) = 0;
+  // Notifies the account's owner of a change. The host must remove reduce-only orders that now
+  // exceed the position.
   virtual void Report(const PositionReport& report) = 0;
 };
 

@@ -1,9 +1,10 @@
-// What an account has in perpetual contracts, and what belongs to a contract.
+// The records of accounts, positions and contracts in perpetual futures.
 //
-// Words: a holding is what an account holds of a contract on one side. A stake is everything that an
-// account has in one contract: its settings, its holdings, and the notional of its open orders.
+// A position is an account's exposure in one contract on one side. A contract account is an
+// account's whole state in one contract: its settings, its positions and the notional of its open
+// orders.
 //
-// Units: money, notional and prices in 1e-8 of the quote asset, quantities in lots.
+// Units: amounts, notionals and prices in 1e-8 of the quote asset, quantities in lots.
 #pragma once
 
 #include <array>
@@ -14,36 +15,36 @@
 
 namespace lockstep {
 
-// In one-way mode, an account has one holding of a contract (kBoth); in hedge mode it may have a
-// long one and a short one.
+// An account has one position per contract (kBoth) in one-way mode, and a long and a short position
+// in hedge mode.
 enum class HoldingSide : std::uint8_t { kBoth = 0, kLong = 1, kShort = 2 };
 
-// What is liquidated together: one isolated holding, or all cross holdings of an account.
+// The unit of liquidation: one isolated position, or all cross positions of an account.
 struct MarginGroup {
   std::uint32_t account;
-  std::uint32_t contract;  // 0: all cross holdings
-  HoldingSide side;        // of the isolated holding, else kBoth
+  std::uint32_t contract;  // 0: all cross positions
+  HoldingSide side;        // of the isolated position, else kBoth
 
   friend bool operator==(const MarginGroup&, const MarginGroup&) = default;
 };
 
-// What the last look has found. Snapshots contain these numbers.
+// The result of the last margin check. Snapshots store these values.
 enum class MarginStatus : std::uint8_t {
   kHealthy = 0,
-  kLiquidated = 1,  // its orders are refused
-  kCalled = 2,      // its owner has had a margin call
+  kLiquidated = 1,  // the group's orders are rejected
+  kCalled = 2,      // the owner has received a margin call
 };
 
 struct Position {
   Int128 funding_index;    // of the contract, when funding was last settled
   std::int64_t lots;       // below 0: short
-  std::int64_t cost;       // what the lots were bought for, or sold for (below 0)
-  std::int64_t isolated;   // the margin that only this holding uses; 0 if it is cross
-  std::int64_t open_buys;  // notional of the open orders that may open or increase a holding
+  std::int64_t cost;       // the entry notional; below 0 for a short position
+  std::int64_t isolated;   // the isolated margin; 0 for a cross position
+  std::int64_t open_buys;  // notional of the open orders that may open or increase a position
   std::int64_t open_sells;
-  std::int64_t realised;   // profits since its opening; without lots: until its last closing
-  std::uint64_t number;    // of its opening, for the whole market; grows
-  std::uint32_t previous;  // neighbours in the order of opening (holdings of the contract)
+  std::int64_t realised;   // PnL since opening; kept after closing until it reopens
+  std::uint64_t number;    // market-wide sequence number of the opening
+  std::uint32_t previous;  // neighbours in the contract's opening order
   std::uint32_t next;
 };
 static_assert(sizeof(Position) == 80);
@@ -51,11 +52,11 @@ static_assert(sizeof(Position) == 80);
 struct ContractAccount {
   std::uint32_t account;
   std::uint32_t contract;
-  std::uint32_t previous;  // neighbours in the list of the account's stakes
+  std::uint32_t previous;  // neighbours in the account's list
   std::uint32_t next;
   std::int32_t leverage;
   bool is_isolated;
-  std::array<MarginStatus, 2> standings;  // by holding, if they are isolated
+  std::array<MarginStatus, 2> margin_statuses;  // by position, if they are isolated
   std::uint8_t reserved;
   std::uint64_t reserved2;
   std::array<Position, 2> positions;  // kBoth or kLong, and kShort
@@ -63,30 +64,30 @@ struct ContractAccount {
 static_assert(sizeof(ContractAccount) == 192);
 
 struct FuturesAccount {
-  std::int64_t wallet;  // without the isolated margins
+  std::int64_t wallet;  // excluding isolated margins
   std::uint32_t first_contract_account;
   std::uint16_t contract_accounts;
   bool is_hedged;              // the position mode
-  MarginStatus margin_status;  // of its cross holdings
+  MarginStatus margin_status;  // of its cross positions
 };
 static_assert(sizeof(FuturesAccount) == 16);
 
 struct FuturesContract {
-  ContractSpec terms;  // no tiers: there is no such contract
+  ContractSpec terms;  // has no tiers if the contract does not exist
   std::int64_t mark;
-  // Since rules 8: the mark of the last second whose takeovers and deficits were all dealt with.
+  // Since rules 8: the mark of the last second in which all takeovers and deficits were handled.
   std::int64_t settled_mark;
-  std::int64_t old_debt;   // what is left of the debt that the fund had when rules 8 began
-  std::int64_t pot;        // funding that some have paid and others have not received yet
-  std::int64_t net_lots;   // of all holdings: always 0 between commands
-  std::int64_t long_lots;  // of all long holdings: the open interest
-  std::uint32_t first;     // holdings in the order of opening
+  std::int64_t old_debt;   // the remainder of the insurance fund's debt from before rules 8
+  std::int64_t pot;        // funding that has been paid but not yet received
+  std::int64_t net_lots;   // of all positions: always 0 between commands
+  std::int64_t long_lots;  // of all long positions: the open interest
+  std::uint32_t first;     // the list of positions, in opening order
   std::uint32_t last;
-  std::uint32_t next_visit;  // the next holding that funding or a review visits; 0: none
-  bool is_stale;             // the index is: the contract is frozen at its mark
-  bool is_only_reducing;
-  bool is_closing;       // delisted: all holdings are being closed at the mark
-  bool is_reviewing;     // the terms have changed: all holdings are being looked at again
+  std::uint32_t next_visit;  // the next position to fund or review; 0: none
+  bool is_stale;             // the index is stale, so the contract is frozen at its mark
+  bool is_reduce_only;
+  bool is_closing;       // delisted: all positions are being closed at the mark
+  bool is_reviewing;     // the spec has changed: all positions are being rechecked
   Int128 funding_index;  // grows by mark · rate with each funding
 
   [[nodiscard]] bool Exists() const { return terms.tier_count != 0; }

@@ -19,9 +19,9 @@
 namespace lockstep {
 namespace {
 
-Int128 Whole(const SavedWide& halves) { return std::bit_cast<Int128>(halves); }
+Int128 ToInt128(const SavedWide& halves) { return std::bit_cast<Int128>(halves); }
 
-// Reads the records of one kind up to their end: read(record) for each.
+// Calls read(record) for each record of one kind, up to the end record.
 template <class T, class Read>
 Status ReadAll(SnapshotReader& reader, Read&& read) {
   while (true) {
@@ -72,8 +72,8 @@ class FuturesReader {
           reader_, [&](const SavedContract& saved) { return AddContract(saved); });
     }
     if (status.ok()) {
-      status =
-          ReadAll<SavedMember>(reader_, [&](const SavedMember& saved) { return AddMember(saved); });
+      status = ReadAll<SavedFuturesAccount>(
+          reader_, [&](const SavedFuturesAccount& saved) { return AddAccount(saved); });
     }
     for (std::uint32_t contract = 1; status.ok() && contract <= state_.sizes().contracts;
          ++contract) {
@@ -82,16 +82,16 @@ class FuturesReader {
             reader_, [&](const SavedPosition& saved) { return AddPosition(contract, saved); });
       }
     }
-    // The changes so far have marked scopes that the written state need not look at.
-    state_.looks.Clear();
+    // Restoring has queued margin groups that were not queued in the saved state.
+    state_.check_queue.Clear();
     if (status.ok()) {
       status = ReadAll<SavedMarginCheck>(
-          reader_, [&](const SavedMarginCheck& saved) { return AddLook(saved); });
+          reader_, [&](const SavedMarginCheck& saved) { return AddMarginCheck(saved); });
     }
-    state_.next_alarms = futures.next_alarms;
-    state_.set_opened(futures.opened);
-    state_.AddFees(Whole(futures.fees));
-    state_.AddPaidIn(Whole(futures.paid_in));
+    state_.next_threshold_contract = futures.next_threshold_contract;
+    state_.positions_opened = futures.opened;
+    state_.AddFees(ToInt128(futures.fees));
+    state_.AddPaidIn(ToInt128(futures.paid_in));
     return status.ok() ? CheckSums() : status;
   }
 
@@ -108,8 +108,8 @@ class FuturesReader {
   [[nodiscard]] Status CheckSums() const {
     bool is_balanced = state_.Imbalance() == 0;
     for (std::uint32_t contract = 1; contract <= state_.sizes().contracts; ++contract) {
-      const FuturesContract& one = state_.Contract(contract);
-      is_balanced = is_balanced && (one.net_lots == 0 || one.is_closing);
+      const FuturesContract& market = state_.Contract(contract);
+      is_balanced = is_balanced && (market.net_lots == 0 || market.is_closing);
     }
     return is_balanced ? Status::Ok() : Corrupt("the futures do not balance");
   }
@@ -118,7 +118,7 @@ class FuturesReader {
     SavedSolvency saved{};
     Status status = ReadRecord(reader_, saved);
     state_.is_settled = saved.is_settled != 0;
-    state_.fee_floor = Whole(saved.fee_floor);
+    state_.fee_floor = ToInt128(saved.fee_floor);
     return status;
   }
 
@@ -140,14 +140,14 @@ class FuturesReader {
         state_.Contract(saved.contract).Exists() || saved.tier_count > saved.tiers.size()) {
       return Corrupt("a futures contract does not fit");
     }
-    ContractSpec terms{.price_scale = saved.price_scale,
-                       .quantity_scale = saved.quantity_scale,
-                       .maker_ppm = saved.maker_ppm,
-                       .taker_ppm = saved.taker_ppm,
-                       .liquidation_ppm = saved.liquidation_ppm,
-                       .tier_count = 0,
-                       .smallest_notional = saved.smallest_notional,
-                       .tiers = {}};
+    ContractSpec spec{.price_scale = saved.price_scale,
+                      .quantity_scale = saved.quantity_scale,
+                      .maker_ppm = saved.maker_ppm,
+                      .taker_ppm = saved.taker_ppm,
+                      .liquidation_ppm = saved.liquidation_ppm,
+                      .tier_count = 0,
+                      .smallest_notional = saved.smallest_notional,
+                      .tiers = {}};
     std::array<MarginTier, ContractSpec::kMaxTiers> tiers{};
     for (std::uint32_t i = 0; i < saved.tier_count; ++i) {
       tiers[i] = {.floor = saved.tiers[i].floor,
@@ -155,32 +155,32 @@ class FuturesReader {
                   .max_leverage = saved.tiers[i].max_leverage,
                   .rate_ppm = saved.tiers[i].rate_ppm};
     }
-    if (!terms.SetTiers(std::span(tiers).first(saved.tier_count)) || !terms.IsValid() ||
+    if (!spec.SetTiers(std::span(tiers).first(saved.tier_count)) || !spec.IsValid() ||
         saved.mark <= 0 || !IsAmount(saved.mark) || !IsAmount(saved.pot)) {
       return Corrupt("invalid terms of a futures contract");
     }
     FuturesContract& contract = state_.Contract(saved.contract);
-    contract.terms = terms;
+    contract.terms = spec;
     contract.mark = saved.mark;
     contract.is_stale = saved.is_stale != 0;
-    contract.is_only_reducing = saved.is_only_reducing != 0;
+    contract.is_reduce_only = saved.is_reduce_only != 0;
     contract.is_closing = saved.is_closing != 0;
     contract.is_reviewing = saved.is_reviewing != 0;
-    contract.funding_index = Whole(saved.funding_index);
+    contract.funding_index = ToInt128(saved.funding_index);
     state_.AddPot(saved.contract, saved.pot);
     state_.OpenContractAccount(FuturesState::FundOf(saved.contract), saved.contract);
     return has_safeguards_ ? ReadSettlement(contract) : Status::Ok();
   }
 
-  Status AddMember(const SavedMember& saved) {
+  Status AddAccount(const SavedFuturesAccount& saved) {
     if (!IsAccount(saved.account) || saved.account < next_account_ || !IsAmount(saved.wallet) ||
         saved.margin_status > MarginStatus::kCalled) {
       return Corrupt("a futures account does not fit");
     }
     next_account_ = saved.account + 1;
-    FuturesAccount& member = state_.Account(saved.account);
-    member.is_hedged = saved.is_hedged != 0;
-    member.margin_status = saved.margin_status;
+    FuturesAccount& record = state_.Account(saved.account);
+    record.is_hedged = saved.is_hedged != 0;
+    record.margin_status = saved.margin_status;
     state_.AddWallet(saved.account, saved.wallet);
     for (std::uint32_t i = 0; i < saved.contract_accounts; ++i) {
       SavedContractAccount contract_account{};
@@ -212,10 +212,10 @@ class FuturesReader {
     for (std::uint32_t i = 0; i < 2; ++i) {
       if (saved.open_buys[i] < 0 || saved.open_sells[i] < 0 ||
           saved.lows[i] < RiskThresholds::kNoLow || saved.highs[i] < 0 ||
-          saved.standings[i] > MarginStatus::kCalled) {
+          saved.margin_statuses[i] > MarginStatus::kCalled) {
         return Corrupt("impossible open orders, alarms or standing");
       }
-      contract_account.standings[i] = saved.standings[i];
+      contract_account.margin_statuses[i] = saved.margin_statuses[i];
       contract_account.positions[i].open_buys = saved.open_buys[i];
       contract_account.positions[i].open_sells = saved.open_sells[i];
       const std::uint32_t position = 2 * slot + i;
@@ -237,10 +237,10 @@ class FuturesReader {
     if (state_.PositionAt(position).lots != 0) {
       return Corrupt("a holding is there twice");
     }
-    state_.set_opened(saved.number - 1);  // so that the holding gets its number again
+    state_.positions_opened = saved.number - 1;  // AddLots then restores the position's number
     state_.AddLots(position, saved.lots, saved.cost);
     state_.AddIsolated(position, saved.isolated);
-    state_.PositionAt(position).funding_index = Whole(saved.funding_index);
+    state_.PositionAt(position).funding_index = ToInt128(saved.funding_index);
     if (saved.is_next_visit != 0) {
       state_.Contract(contract).next_visit = position;
     }
@@ -259,8 +259,8 @@ class FuturesReader {
     return Status::Ok();
   }
 
-  Status AddLook(const SavedMarginCheck& saved) {
-    MarginGroup scope{.account = saved.account,
+  Status AddMarginCheck(const SavedMarginCheck& saved) {
+    MarginGroup group{.account = saved.account,
                       .contract = saved.contract,
                       .side = saved.is_short != 0 ? HoldingSide::kShort : HoldingSide::kBoth};
     if (FuturesState::IsFund(saved.account) || !IsAccount(saved.account)) {
@@ -269,26 +269,26 @@ class FuturesReader {
     std::uint32_t position = 0;
     if (saved.contract != 0) {
       position = IsContract(saved.contract)
-                    ? state_.FindPosition(saved.account, saved.contract, scope.side)
-                    : 0;
+                     ? state_.FindPosition(saved.account, saved.contract, group.side)
+                     : 0;
       if (position == 0 || !state_.ContractAccountOf(position).is_isolated) {
         return Corrupt("an unknown holding is looked at");
       }
     }
-    const std::uint32_t number = state_.NumberOf(scope, position);
-    if (state_.looks.Has(number)) {
+    const std::uint32_t number = MarginGroupNumber(state_, group, position);
+    if (state_.check_queue.Has(number)) {
       return Corrupt("a scope is looked at twice");
     }
     if (saved.list > MarginGroupQueue::List::kForced) {
       return Corrupt("a scope is in an unknown list");
     }
-    state_.looks.MoveTo(saved.list, number);
+    state_.check_queue.MoveTo(saved.list, number);
     return Status::Ok();
   }
 
   FuturesState& state_;
   SnapshotReader& reader_;
-  std::uint32_t next_account_ = 0;  // they are in the order of their numbers
+  std::uint32_t next_account_ = 0;  // accounts are saved in ascending order
   bool has_totals_ = false;
   bool has_safeguards_ = false;
 };

@@ -24,7 +24,7 @@ bool Write(SnapshotWriter& writer, const T& record) {
   static_assert(std::has_unique_object_representations_v<T>);
   return writer.Write(BytesOf(record));
 }
-// The record after the last one of its kind.
+// Writes the end record of a sequence.
 template <class T>
 bool WriteEnd(SnapshotWriter& writer) {
   std::array<std::uint32_t, sizeof(T) / sizeof(std::uint32_t)> words{};
@@ -36,27 +36,27 @@ SavedWide Halves(Int128 wide) { return std::bit_cast<SavedWide>(wide); }
 
 bool WriteContract(const FuturesState& state, std::uint32_t number, SnapshotWriter& writer) {
   const FuturesContract& contract = state.Contract(number);
-  const ContractSpec& terms = contract.terms;
+  const ContractSpec& spec = contract.terms;
   SavedContract saved{.contract = number,
-                      .price_scale = terms.price_scale,
-                      .quantity_scale = terms.quantity_scale,
-                      .maker_ppm = terms.maker_ppm,
-                      .taker_ppm = terms.taker_ppm,
-                      .liquidation_ppm = terms.liquidation_ppm,
-                      .tier_count = terms.tier_count,
+                      .price_scale = spec.price_scale,
+                      .quantity_scale = spec.quantity_scale,
+                      .maker_ppm = spec.maker_ppm,
+                      .taker_ppm = spec.taker_ppm,
+                      .liquidation_ppm = spec.liquidation_ppm,
+                      .tier_count = spec.tier_count,
                       .is_stale = contract.is_stale,
-                      .is_only_reducing = contract.is_only_reducing,
+                      .is_reduce_only = contract.is_reduce_only,
                       .is_closing = contract.is_closing,
                       .is_reviewing = contract.is_reviewing,
-                      .smallest_notional = terms.smallest_notional,
+                      .smallest_notional = spec.smallest_notional,
                       .tiers = {},
                       .mark = contract.mark,
                       .pot = contract.pot,
                       .funding_index = Halves(contract.funding_index)};
-  for (std::uint32_t i = 0; i < terms.tier_count; ++i) {
-    saved.tiers[i] = {.floor = terms.tiers[i].floor,
-                      .max_leverage = terms.tiers[i].max_leverage,
-                      .rate_ppm = terms.tiers[i].rate_ppm};
+  for (std::uint32_t i = 0; i < spec.tier_count; ++i) {
+    saved.tiers[i] = {.floor = spec.tiers[i].floor,
+                      .max_leverage = spec.tiers[i].max_leverage,
+                      .rate_ppm = spec.tiers[i].rate_ppm};
   }
   return Write(writer, saved) &&
          (!state.safeguards().HasAny() ||
@@ -69,7 +69,7 @@ bool WriteContractAccount(const FuturesState& state, std::uint32_t slot, Snapsho
   SavedContractAccount saved{.contract = contract_account.contract,
                              .leverage = contract_account.leverage,
                              .is_isolated = contract_account.is_isolated,
-                             .standings = contract_account.standings,
+                             .margin_statuses = contract_account.margin_statuses,
                              .reserved = {},
                              .open_buys = {},
                              .open_sells = {},
@@ -86,18 +86,18 @@ bool WriteContractAccount(const FuturesState& state, std::uint32_t slot, Snapsho
   return Write(writer, saved);
 }
 
-bool WriteMember(const FuturesState& state, std::uint32_t account, SnapshotWriter& writer) {
-  const FuturesAccount& member = state.Account(account);
-  if (member.wallet == 0 && member.contract_accounts == 0 && !member.is_hedged &&
-      member.margin_status == MarginStatus::kHealthy) {
+bool WriteAccount(const FuturesState& state, std::uint32_t account, SnapshotWriter& writer) {
+  const FuturesAccount& record = state.Account(account);
+  if (record.wallet == 0 && record.contract_accounts == 0 && !record.is_hedged &&
+      record.margin_status == MarginStatus::kHealthy) {
     return true;
   }
-  bool is_written = Write(writer, SavedMember{.account = account,
-                                              .contract_accounts = member.contract_accounts,
-                                              .is_hedged = member.is_hedged,
-                                              .margin_status = member.margin_status,
-                                              .wallet = member.wallet});
-  std::uint32_t oldest = member.first_contract_account;
+  bool is_written = Write(writer, SavedFuturesAccount{.account = account,
+                                                      .contract_accounts = record.contract_accounts,
+                                                      .is_hedged = record.is_hedged,
+                                                      .margin_status = record.margin_status,
+                                                      .wallet = record.wallet});
+  std::uint32_t oldest = record.first_contract_account;
   while (oldest != 0 && state.ContractAccountAt(oldest).next != 0) {
     oldest = state.ContractAccountAt(oldest).next;
   }
@@ -110,34 +110,34 @@ bool WriteMember(const FuturesState& state, std::uint32_t account, SnapshotWrite
 bool WritePositions(const FuturesState& state, std::uint32_t contract, SnapshotWriter& writer) {
   std::uint32_t position = state.Contract(contract).first;
   for (; position != 0; position = state.PositionAt(position).next) {
-    const Position& one = state.PositionAt(position);
+    const Position& record = state.PositionAt(position);
     if (!Write(writer,
                SavedPosition{.account = state.ContractAccountOf(position).account,
                              .is_short = static_cast<std::uint16_t>(position % 2),
                              .is_next_visit = state.Contract(contract).next_visit == position,
-                             .lots = one.lots,
-                             .cost = one.cost,
-                             .isolated = one.isolated,
-                             .number = one.number,
-                             .funding_index = Halves(one.funding_index)})) {
+                             .lots = record.lots,
+                             .cost = record.cost,
+                             .isolated = record.isolated,
+                             .number = record.number,
+                             .funding_index = Halves(record.funding_index)})) {
       return false;
     }
-    if (state.counts_realised() && !Write(writer, SavedTotals{.realised = one.realised})) {
+    if (state.counts_realised() && !Write(writer, SavedTotals{.realised = record.realised})) {
       return false;
     }
   }
   return WriteEnd<SavedPosition>(writer);
 }
 
-bool WriteLooks(const FuturesState& state, SnapshotWriter& writer) {
+bool WriteMarginChecks(const FuturesState& state, SnapshotWriter& writer) {
   bool is_written = true;
   for (const MarginGroupQueue::List list : MarginGroupQueue::kLists) {
-    state.looks.ForEach(list, [&](std::uint32_t number) {
-      const MarginGroup scope = state.MarginGroupOfNumber(number);
+    state.check_queue.ForEach(list, [&](std::uint32_t number) {
+      const MarginGroup group = MarginGroupByNumber(state, number);
       is_written = is_written &&
-                   Write(writer, SavedMarginCheck{.account = scope.account,
-                                                  .contract = scope.contract,
-                                                  .is_short = scope.side == HoldingSide::kShort,
+                   Write(writer, SavedMarginCheck{.account = group.account,
+                                                  .contract = group.contract,
+                                                  .is_short = group.side == HoldingSide::kShort,
                                                   .list = list,
                                                   .reserved = {}});
       return is_written;
@@ -153,11 +153,12 @@ bool WriteFutures(const FuturesState& state, SnapshotWriter& writer) {
   const std::uint32_t version = state.safeguards().HasAny() ? kFuturesVersionWithSafeguards
                                 : state.counts_realised()   ? kFuturesVersionWithTotals
                                                             : kFuturesVersion;
-  bool is_written = Write(writer, SavedFutures{.version = version,
-                                               .next_alarms = state.next_alarms,
-                                               .opened = state.opened(),
-                                               .fees = Halves(state.sums().fees),
-                                               .paid_in = Halves(state.sums().paid_in)});
+  bool is_written =
+      Write(writer, SavedFutures{.version = version,
+                                 .next_threshold_contract = state.next_threshold_contract,
+                                 .opened = state.positions_opened,
+                                 .fees = Halves(state.sums().fees),
+                                 .paid_in = Halves(state.sums().paid_in)});
   if (is_written && version == kFuturesVersionWithSafeguards) {
     is_written = Write(writer, SavedSolvency{.is_settled = state.is_settled ? 1U : 0U,
                                              .fee_floor = Halves(state.fee_floor)});
@@ -167,16 +168,16 @@ bool WriteFutures(const FuturesState& state, SnapshotWriter& writer) {
   }
   is_written = is_written && WriteEnd<SavedContract>(writer);
   for (std::uint32_t account = 0; is_written && account <= state.sizes().accounts; ++account) {
-    is_written = WriteMember(state, account, writer);
+    is_written = WriteAccount(state, account, writer);
   }
   for (std::uint32_t contract = 1; is_written && contract <= contracts; ++contract) {
-    is_written = WriteMember(state, FuturesState::FundOf(contract), writer);
+    is_written = WriteAccount(state, FuturesState::FundOf(contract), writer);
   }
-  is_written = is_written && WriteEnd<SavedMember>(writer);
+  is_written = is_written && WriteEnd<SavedFuturesAccount>(writer);
   for (std::uint32_t contract = 1; is_written && contract <= contracts; ++contract) {
     is_written = !state.Contract(contract).Exists() || WritePositions(state, contract, writer);
   }
-  return is_written && WriteLooks(state, writer);
+  return is_written && WriteMarginChecks(state, writer);
 }
 
 }  // namespace lockstep

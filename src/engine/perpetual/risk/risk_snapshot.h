@@ -1,18 +1,19 @@
-// Writes the state of perpetual futures into a snapshot, and reads it from there. The state that was
-// read goes on exactly as the written one: alarms and the queue of looks are saved too.
+// Saves the state of perpetual futures to a snapshot, and restores it. The restored state behaves
+// exactly like the saved one: risk thresholds and the margin check queue are saved too.
 //
-// The order of the records, each kind up to one whose first field is kSavedEnd:
+// The records come in this order. Each sequence ends with a record whose first field is kSavedEnd.
 //
-//   SavedFutures     once, without an end. In version 3, it is followed by SavedSolvency
-//   SavedContract    by number. In version 3, each is followed by its SavedSettlement
-//   SavedMember      an account with a wallet, a stake or a setting, by number; then the funds.
-//                    Each is followed by its SavedStakes, the oldest one first
-//   SavedPosition     for each SavedContract: its holdings in the order of their opening.
-//                    Since version 2, each is followed by its SavedTotals
-//   SavedMarginCheck        the scopes that the looks must visit: in the order of MarginGroupQueue::kLists
+//   SavedFutures         once, with no end record. In version 3, SavedSolvency follows
+//   SavedContract        by number. In version 3, each is followed by its SavedSettlement
+//   SavedFuturesAccount  accounts with a balance, a contract account or a setting, by number; then
+//                        the insurance funds. Each is followed by its SavedContractAccounts,
+//                        oldest first
+//   SavedPosition        for each SavedContract, its positions in opening order. Since version 2,
+//                        each is followed by its SavedTotals
+//   SavedMarginCheck     the queued margin groups, in the order of MarginGroupQueue::kLists
 //
-// The records are the file's format, so they never change: a new field needs a new version. Slots of
-// stakes are not part of it.
+// The records are the file format, so they never change: a new field needs a new version. The slots
+// of contract accounts are not saved.
 // Shape: little-endian, without padding between fields; reserved fields are 0.
 #pragma once
 
@@ -36,7 +37,7 @@ using SavedWide = std::array<std::uint64_t, 2>;
 
 struct SavedFutures {
   std::uint32_t version;
-  std::uint32_t next_alarms;
+  std::uint32_t next_threshold_contract;
   std::uint64_t opened;
   SavedWide fees;
   SavedWide paid_in;
@@ -68,7 +69,7 @@ struct SavedContract {
   std::int32_t liquidation_ppm;
   std::uint32_t tier_count;
   std::uint8_t is_stale;
-  std::uint8_t is_only_reducing;
+  std::uint8_t is_reduce_only;
   std::uint8_t is_closing;
   std::uint8_t is_reviewing;
   std::int64_t smallest_notional;
@@ -79,31 +80,31 @@ struct SavedContract {
 };
 static_assert(sizeof(SavedContract) == 328);
 
-struct SavedMember {
+struct SavedFuturesAccount {
   std::uint32_t account;
   std::uint16_t contract_accounts;
   std::uint8_t is_hedged;
   MarginStatus margin_status;
   std::int64_t wallet;
 };
-static_assert(sizeof(SavedMember) == 16);
+static_assert(sizeof(SavedFuturesAccount) == 16);
 
 struct SavedContractAccount {
   std::uint32_t contract;
   std::int32_t leverage;
   std::uint8_t is_isolated;
-  std::array<MarginStatus, 2> standings;
+  std::array<MarginStatus, 2> margin_statuses;
   std::array<std::uint8_t, 5> reserved;
-  std::array<std::int64_t, 2> open_buys;  // of the first and of the short holding
+  std::array<std::int64_t, 2> open_buys;  // of the first and of the short position
   std::array<std::int64_t, 2> open_sells;
-  std::array<std::int64_t, 2> lows;   // alarms; 0: none
+  std::array<std::int64_t, 2> lows;   // risk thresholds; 0: none
   std::array<std::int64_t, 2> highs;  // INT64_MAX: none
 };
 static_assert(sizeof(SavedContractAccount) == 80);
 
 struct SavedPosition {
   std::uint32_t account;
-  std::uint16_t is_short;       // the short one of hedge mode
+  std::uint16_t is_short;       // the short position in hedge mode
   std::uint16_t is_next_visit;  // of funding or a review
   std::int64_t lots;
   std::int64_t cost;
@@ -119,18 +120,18 @@ struct SavedTotals {
 
 struct SavedMarginCheck {
   std::uint32_t account;
-  std::uint32_t contract;  // 0: the cross holdings
+  std::uint32_t contract;  // 0: the cross positions
   std::uint8_t is_short;
   MarginGroupQueue::List list;
   std::array<std::uint8_t, 6> reserved;
 };
 static_assert(sizeof(SavedMarginCheck) == 16);
 
-// False: the writer failed. Allocates nothing.
+// Returns false if the writer failed. Allocates nothing.
 [[nodiscard]] bool WriteFutures(const FuturesState& state, SnapshotWriter& writer);
 
-// Requires an empty state. kCorruption: a record is impossible, or does not fit into this state's
-// sizes. The state is then undefined.
+// Requires an empty state. Returns kCorruption if a record is invalid or exceeds this state's
+// sizes; the state is then undefined.
 [[nodiscard]] Status ReadFutures(FuturesState& state, SnapshotReader& reader);
 
 }  // namespace lockstep

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "base/status.h"
+#include "engine/perpetual/liquidation/margin_checks.h"
 #include "engine/perpetual/risk/accounts.h"
 #include "engine/perpetual/risk/funding.h"
-#include "engine/perpetual/liquidation/margin_checks.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 #include "testing/support/futures_market.h"
 #include "testing/support/memory_snapshot.h"
@@ -52,7 +52,7 @@ std::vector<std::byte> SavedMarket() {
   return snapshot.bytes();
 }
 
-TEST(FuturesSnapshot, RefusesWhatEndsEarly) {
+TEST(FuturesSnapshot, RejectsATruncatedSnapshot) {
   const std::vector<std::byte> whole = SavedMarket();
   FuturesMarket market(kSizes);
   for (std::size_t size = 0; size < whole.size(); size += 41) {
@@ -62,26 +62,26 @@ TEST(FuturesSnapshot, RefusesWhatEndsEarly) {
   }
 }
 
-TEST(FuturesSnapshot, RefusesWhatDoesNotFit) {
+TEST(FuturesSnapshot, RejectsASnapshotThatExceedsTheCapacity) {
   FuturesMarket small({.accounts = 20, .contracts = 2, .contract_accounts = 19});
   MemorySnapshot snapshot(SavedMarket());
   EXPECT_EQ(ReadFutures(small.state, snapshot).code(), StatusCode::kCorruption);
 }
 
-// The frame around a snapshot has checksums. Still, no bytes may end the process.
-TEST(FuturesSnapshot, SurvivesWrongBytes) {
+// The snapshot's frame has checksums. Even so, no input may crash the process.
+TEST(FuturesSnapshot, SurvivesCorruptBytes) {
   const std::vector<std::byte> whole = SavedMarket();
   FuturesMarket market(kSizes);
   std::mt19937_64 random(5);
-  int refused = 0;
+  int rejected = 0;
   for (int i = 0; i < 2'000; ++i) {
     std::vector<std::byte> wrong = whole;
     wrong[random() % wrong.size()] ^= static_cast<std::byte>(1U << random() % 8);
     MemorySnapshot snapshot(std::move(wrong));
     market.Clear();
-    refused += ReadFutures(market.state, snapshot).ok() ? 0 : 1;
+    rejected += ReadFutures(market.state, snapshot).ok() ? 0 : 1;
   }
-  EXPECT_GT(refused, 500);
+  EXPECT_GT(rejected, 500);
 }
 
 }  // namespace

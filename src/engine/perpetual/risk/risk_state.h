@@ -1,26 +1,26 @@
-// The state of perpetual futures: accounts, holdings, funds, and the indexes that make a scan of
-// accounts unnecessary. The rules are in the other files of this folder.
+// The state of perpetual futures: accounts, positions, insurance funds, and the indexes that avoid
+// a scan of all accounts. The rules are in the other files of this folder.
 //
-// Each change of money or of a holding goes through one of the Add functions. They keep the running
-// sums, the digest, the order of opening and the index of averages. They also mark the scope for the
-// next look if its equity may have fallen.
+// Every change to a balance or a position goes through one of the Add functions. They maintain the
+// running sums, the digest, the opening order and the index of entry prices. They also queue the
+// margin group for a margin check if its equity may have fallen.
 //
-// Accounts have numbers from 0 to sizes.accounts, contracts from 1 to sizes.contracts. A stake has a
-// slot, which other replicas may not share; so no result depends on it. A holding's slot is twice
-// that of its stake, plus 1 for the short one of hedge mode.
+// Accounts are numbered from 0 to sizes.accounts, contracts from 1 to sizes.contracts. A contract
+// account has a slot, which may differ between replicas, so no result depends on it. A position's
+// slot is twice its contract account's slot, plus 1 for the short position in hedge mode.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 
 #include "base/int128.h"
+#include "engine/config/safeguards.h"
 #include "engine/memory/arena.h"
 #include "engine/memory/hash_index.h"
 #include "engine/memory/slot_pool.h"
 #include "engine/perpetual/risk/margin_group_queue.h"
 #include "engine/perpetual/risk/price_heaps.h"
 #include "engine/perpetual/risk/risk_records.h"
-#include "engine/config/safeguards.h"
 
 namespace lockstep {
 
@@ -30,26 +30,26 @@ struct FuturesSizes {
   std::size_t contract_accounts;  // of all accounts together
 };
 
-// All amounts of the market. They balance: see FuturesState::Imbalance.
+// Market-wide totals. They always balance: see FuturesState::Imbalance.
 struct FuturesSums {
-  Int128 wallets;  // cross and isolated, those of the funds too
-  Int128 costs;    // of all holdings
+  Int128 wallets;  // cross and isolated, including the insurance funds
+  Int128 costs;    // of all positions
   Int128 pots;     // of all contracts
-  Int128 fees;     // the fee account
+  Int128 fees;     // the fee account's balance
   Int128 paid_in;  // deposits less withdrawals
 };
 
 class FuturesState {
  public:
-  // An account has at most so many holdings, which bounds the work of a command. A stake counts for
-  // two in hedge mode.
+  // The max number of positions per account, which bounds the work of a command. In hedge mode, a
+  // contract account counts as two.
   static constexpr std::uint32_t kMaxPositions = 128;
-  static constexpr std::int32_t kFirstLeverage = 20;
+  static constexpr std::int32_t kDefaultLeverage = 20;
 
   static std::size_t ArenaBytes(const FuturesSizes& sizes);
   FuturesState(Arena& arena, const FuturesSizes& sizes);
 
-  // Each contract has a fund: an account that takes over the holdings of bankrupt ones.
+  // Each contract has an insurance fund: an account that takes over bankrupt positions.
   static std::uint32_t FundOf(std::uint32_t contract) { return kFundBit | contract; }
   static bool IsFund(std::uint32_t account) { return (account & kFundBit) != 0; }
 
@@ -66,7 +66,7 @@ class FuturesState {
     return contracts_[contract];
   }
   [[nodiscard]] FuturesContract& Contract(std::uint32_t contract) { return contracts_[contract]; }
-  // The highest number of a contract that exists.
+  // The highest contract number in use.
   [[nodiscard]] std::uint32_t last_contract() const { return last_contract_; }
   [[nodiscard]] const ContractAccount& ContractAccountAt(std::uint32_t contract_account) const {
     return contract_accounts_[contract_account];
@@ -84,10 +84,10 @@ class FuturesState {
     return contract_accounts_[position / 2];
   }
 
-  // The slot of a stake; 0: the account has none in this contract.
+  // Returns the contract account's slot, or 0 if the account has none in this contract.
   [[nodiscard]] std::uint32_t FindContractAccount(std::uint32_t account,
                                                   std::uint32_t contract) const;
-  // The slot of a holding, which may be empty; 0: the account has no stake.
+  // Returns the slot of a position, which may be empty, or 0 if there is no contract account.
   [[nodiscard]] std::uint32_t FindPosition(std::uint32_t account, std::uint32_t contract,
                                            HoldingSide side) const {
     const std::uint32_t contract_account = FindContractAccount(account, contract);
@@ -98,25 +98,19 @@ class FuturesState {
   }
   [[nodiscard]] HoldingSide SideOf(std::uint32_t position) const;
   [[nodiscard]] MarginGroup MarginGroupOf(std::uint32_t position) const;
-  // The highest leverage of a contract may be below the first one.
+  // Without a contract account: kDefaultLeverage, or the contract's max leverage if that is lower.
   [[nodiscard]] std::int32_t LeverageOf(std::uint32_t account, std::uint32_t contract) const;
 
-  // ---- stakes ----
+  // ---- contract accounts ----
 
-  // Whether the account has a stake in the contract, or may have another one.
+  // Whether the contract account exists or can be created.
   [[nodiscard]] bool HasRoomFor(std::uint32_t account, std::uint32_t contract) const;
-  // Allows fewer stakes than there is room for, so that replicas with different room agree.
-  void LimitContractAccounts(std::size_t most) { max_contract_accounts_ = most; }
-  // Finds the stake or makes it. Requires HasRoomFor.
+  // Sets a limit below the capacity, so that replicas with different capacities agree.
+  void LimitContractAccounts(std::size_t limit) { max_contract_accounts_ = limit; }
+  // Finds or creates the contract account. Requires HasRoomFor.
   std::uint32_t OpenContractAccount(std::uint32_t account, std::uint32_t contract);
-  // Whether the stake has the first settings, no lots and no open orders.
-  [[nodiscard]] bool IsEmpty(std::uint32_t contract_account) const;
-  // Requires IsEmpty.
+  // Requires IsUnused.
   void FreeContractAccount(std::uint32_t contract_account);
-  // Removes the alarms of the stake, and its isolated scopes from `looks`. These are healthy again.
-  void ForgetMarginGroups(std::uint32_t contract_account);
-  // The next look visits the scope of this holding.
-  void LookAgain(std::uint32_t position);
 
   // ---- changes ----
 
@@ -125,12 +119,10 @@ class FuturesState {
   void AddPot(std::uint32_t contract, std::int64_t amount);
   void AddFees(Int128 amount);
   void AddPaidIn(Int128 amount);
-  // An empty holding that gets lots is the newest one of the market.
+  // An empty position that receives lots goes to the end of the opening order.
   void AddLots(std::uint32_t position, std::int64_t lots, std::int64_t cost);
-  // For a snapshot, which has the holdings in their order. Requires that the holding has lots.
-  void AppendOpened(std::uint32_t position);
 
-  // From now on, holdings add up what they realise.
+  // From this call on, positions accumulate their realised PnL.
   void CountRealised() { counts_realised_ = true; }
   [[nodiscard]] bool counts_realised() const { return counts_realised_; }
 
@@ -141,70 +133,79 @@ class FuturesState {
   // ---- sums ----
 
   [[nodiscard]] const FuturesSums& sums() const { return sums_; }
-  // The law of the market: always 0 between two commands.
+  // The conservation invariant: always 0 between commands.
   [[nodiscard]] Int128 Imbalance() const {
     return sums_.wallets + sums_.fees + sums_.pots - sums_.costs - sums_.paid_in;
   }
-  // The sum of all amounts and lots, each multiplied by an odd key of its place.
+  // The sum of all amounts and lots, each multiplied by an odd key for its owner and field.
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
-  [[nodiscard]] std::uint64_t opened() const { return opened_; }
-  void set_opened(std::uint64_t opened) { opened_ = opened; }
 
   // ---- indexes ----
 
-  // The number of a scope in `looks`. Requires a holding's slot if the scope is isolated.
-  [[nodiscard]] std::uint32_t NumberOf(const MarginGroup& scope, std::uint32_t position) const {
-    return scope.contract == 0 ? scope.account : first_isolated_ + position;
-  }
-  [[nodiscard]] MarginGroup MarginGroupOfNumber(std::uint32_t number) const;
-  // Ties in the heaps of alarms: the same on all replicas.
-  [[nodiscard]] std::uint64_t TieOf(std::uint32_t position) const {
-    return 2 * std::uint64_t{ContractAccountOf(position).account} + position % 2;
-  }
-  [[nodiscard]] static std::uint32_t AverageHeap(std::uint32_t contract, bool is_short) {
-    return 2 * contract + (is_short ? 1 : 0);
-  }
-
-  // By contract, alarms of a falling and of a rising mark. The item is the slot of an isolated
-  // holding, or that of the first holding of a cross stake. The keys of `lows` have the opposite
-  // sign.
+  // By contract, the risk thresholds for a falling and for a rising mark. An item is the slot of an
+  // isolated position, or of the first position of a cross contract account. The keys of `lows` are
+  // negated.
   PriceHeaps lows;
   PriceHeaps highs;
-  // By AverageHeap: the holdings with the best averages first, without those of the funds.
+  // By AverageHeap: positions, best entry price first. Insurance funds are not included.
   PriceHeaps averages;
-  MarginGroupQueue looks;
-  std::uint32_t next_alarms = 0;  // the contract whose alarms the look of this second has reached
-  bool is_settled = false;        // the marks of this second have become the settled marks
-  Int128 fee_floor = 0;           // 0, or what the fee account owed when rules 8 began
+  MarginGroupQueue check_queue;
+  std::uint64_t positions_opened = 0;  // the latest Position::number
+  std::uint32_t next_threshold_contract =
+      0;                    // how far this second's scan of risk thresholds has got
+  bool is_settled = false;  // this second's marks have become the settled marks
+  Int128 fee_floor = 0;     // 0, or what the fee account owed when rules 8 began
 
-  // Makes everything empty. Requires that the arena has been cleared.
+  // Empties the state. Requires that the arena has been cleared.
   void Reset();
 
  private:
   static constexpr std::uint32_t kFundBit = 1U << 31U;
 
-  void Count(Int128& sum, Int128 amount, std::uint64_t place, std::uint64_t field);
-  void RemoveOpened(std::uint32_t position);
-  void IndexAverage(std::uint32_t position);
+  void Count(Int128& sum, Int128 amount, std::uint64_t owner_key, std::uint64_t field);
 
   FuturesSizes sizes_;
   FuturesAccount* accounts_;
   FuturesAccount* funds_;  // by contract
   FuturesContract* contracts_;
   SlotPool<ContractAccount> contract_accounts_;
-  HashIndex index_;  // of stakes, by account and contract
-  std::uint32_t first_isolated_;
+  HashIndex index_;  // of contract accounts, by account and contract
   std::uint32_t last_contract_ = 0;
   std::size_t fund_contract_accounts_ = 0;
   std::size_t max_contract_accounts_;
-  std::uint64_t opened_ = 0;  // how many holdings there were
   FuturesSums sums_{};
   std::uint64_t digest_ = 0;
   bool counts_realised_ = false;
   Safeguards safeguards_;
 };
 
-// The average price of a holding, half rounded up; 0: it is empty.
-[[nodiscard]] std::int64_t AverageOf(const ContractSpec& terms, const Position& position);
+// The heap in `averages` for one side of a contract.
+[[nodiscard]] inline std::uint32_t AverageHeap(std::uint32_t contract, bool is_short) {
+  return 2 * contract + (is_short ? 1 : 0);
+}
+
+// In `check_queue`, a cross margin group has its account's number, and an isolated one has this
+// number plus its position's slot.
+[[nodiscard]] inline std::uint32_t FirstIsolatedNumber(const FuturesState& state) {
+  return static_cast<std::uint32_t>(state.sizes().accounts + 1);
+}
+// `position` is needed only if the margin group is isolated.
+[[nodiscard]] inline std::uint32_t MarginGroupNumber(const FuturesState& state,
+                                                     const MarginGroup& group,
+                                                     std::uint32_t position) {
+  return group.contract == 0 ? group.account : FirstIsolatedNumber(state) + position;
+}
+[[nodiscard]] MarginGroup MarginGroupByNumber(const FuturesState& state, std::uint32_t number);
+
+// Queues the position's margin group for the next margin check.
+void QueueMarginCheck(FuturesState& state, std::uint32_t position);
+// Removes the contract account's risk thresholds. Its isolated margin groups leave `check_queue`
+// and become healthy.
+void ResetMarginGroups(FuturesState& state, std::uint32_t contract_account);
+// Whether the contract account has default settings, no lots and no open orders.
+[[nodiscard]] bool IsUnused(const FuturesState& state, std::uint32_t contract_account);
+
+// The position's average entry price, rounded half up; 0 if the position is empty.
+[[nodiscard]] std::int64_t AverageOf(const ContractSpec& spec, const Position& position);
 
 }  // namespace lockstep

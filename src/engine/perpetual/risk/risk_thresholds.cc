@@ -23,30 +23,35 @@ constexpr std::int64_t kRecoveryParts = 100;  // of the mark
 // How many quarters of the maintenance margin the equity must stay above.
 std::int64_t QuartersOf(Watch watch) { return watch == Watch::kMarginCall ? kCalledAt : kWhole; }
 
-// Values and margins are cut to whole units, which may hide a unit for each quarter and holding.
+// Values and margins are truncated, which may hide one unit per quarter and position.
 Int128 SlackOf(const MarginGroupHealth& health, Watch watch) {
   const Int128 quarters = QuartersOf(watch);
   return health.equity - DivideUp(quarters * health.maintenance, kWhole) -
          quarters * health.positions;
 }
 
-// Calls visit(holding) for each place that may have alarms: an isolated holding, or the first
-// holding of each cross stake.
+// Calls visit(position) for each slot that may have risk thresholds: an isolated position, or the
+// first position of each cross contract account.
 template <class Visit>
-void ForEachPlace(const FuturesState& state, const MarginGroup& scope, Visit&& visit) {
-  if (scope.contract != 0) {
-    const std::uint32_t position = state.FindPosition(scope.account, scope.contract, scope.side);
+void ForEachThresholdSlot(const FuturesState& state, const MarginGroup& group, Visit&& visit) {
+  if (group.contract != 0) {
+    const std::uint32_t position = state.FindPosition(group.account, group.contract, group.side);
     if (position != 0) {
       visit(position);
     }
     return;
   }
-  for (std::uint32_t contract_account = state.Account(scope.account).first_contract_account;
+  for (std::uint32_t contract_account = state.Account(group.account).first_contract_account;
        contract_account != 0; contract_account = state.ContractAccountAt(contract_account).next) {
     if (!state.ContractAccountAt(contract_account).is_isolated) {
       visit(2 * contract_account);
     }
   }
+}
+
+// Orders equal risk thresholds in the same way on all replicas.
+std::uint64_t TieBreaker(const FuturesState& state, std::uint32_t position) {
+  return 2 * std::uint64_t{state.ContractAccountOf(position).account} + position % 2;
 }
 
 }  // namespace
@@ -56,82 +61,82 @@ bool NeedsMarginCall(const MarginGroupHealth& health) {
          kWhole * Int128{health.equity} <= kCalledAt * Int128{health.maintenance};
 }
 
-RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& scope,
+RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& group,
                                 const MarginGroupHealth& health, std::uint32_t position,
                                 Watch watch) {
   const ContractAccount& contract_account = state.ContractAccountOf(position);
   const FuturesContract& contract = state.Contract(contract_account.contract);
-  const ContractSpec& terms = contract.terms;
+  const ContractSpec& spec = contract.terms;
   Int128 net = 0;
   Int128 gross = 0;
   Int128 own_margin = 0;
   for (std::uint32_t i = 0; i < contract_account.positions.size(); ++i) {
     const std::int64_t lots = contract_account.positions[i].lots;
-    if (lots != 0 && (scope.contract == 0 || i == position % 2)) {
+    if (lots != 0 && (group.contract == 0 || i == position % 2)) {
       net += lots;
       gross += std::abs(lots);
-      own_margin += terms.Maintenance(terms.Value(lots, contract.mark));
+      own_margin += spec.Maintenance(spec.Value(lots, contract.mark));
     }
   }
   const Int128 share =
       SlackOf(health, watch) * own_margin / std::max<std::int64_t>(1, health.maintenance);
-  RiskThresholds alarms;
+  RiskThresholds thresholds;
   if (net > 0) {
-    alarms.low = static_cast<std::int64_t>(std::max<Int128>(
-        RiskThresholds::kNoLow, contract.mark - share * terms.LotsPerUnit() / net));
+    thresholds.low = static_cast<std::int64_t>(
+        std::max<Int128>(RiskThresholds::kNoLow, contract.mark - share * spec.LotsPerUnit() / net));
   }
-  // What a higher mark costs: the loss of short holdings, and more maintenance margin for all.
-  const Int128 rise =
-      gross * terms.HighestRatePpm() * QuartersOf(watch) - net * limits::kPpm * kWhole;
+  // What a higher mark costs: the loss of short positions, and more maintenance margin for all.
+  const Int128 rise = gross * spec.MaxRatePpm() * QuartersOf(watch) - net * limits::kPpm * kWhole;
   if (rise > 0) {
-    alarms.high = static_cast<std::int64_t>(std::min<Int128>(
+    thresholds.high = static_cast<std::int64_t>(std::min<Int128>(
         RiskThresholds::kNoHigh,
-        contract.mark + share * terms.LotsPerUnit() * limits::kPpm * kWhole / rise));
+        contract.mark + share * spec.LotsPerUnit() * limits::kPpm * kWhole / rise));
   }
   if (watch == Watch::kRecovery && gross != 0) {
     const std::int64_t step = contract.mark / kRecoveryParts;
-    alarms.low = std::max(alarms.low, contract.mark - step);
-    alarms.high = std::min(alarms.high, contract.mark + step);
+    thresholds.low = std::max(thresholds.low, contract.mark - step);
+    thresholds.high = std::min(thresholds.high, contract.mark + step);
   }
-  return alarms;
+  return thresholds;
 }
 
-void PlaceRiskThresholds(FuturesState& state, std::uint32_t position, const RiskThresholds& alarms) {
+void PlaceRiskThresholds(FuturesState& state, std::uint32_t position,
+                         const RiskThresholds& thresholds) {
   const std::uint32_t contract = state.ContractAccountOf(position).contract;
-  if (alarms.low != RiskThresholds::kNoLow) {
-    state.lows.Set(contract, position, -alarms.low, state.TieOf(position));
+  if (thresholds.low != RiskThresholds::kNoLow) {
+    state.lows.Set(contract, position, -thresholds.low, TieBreaker(state, position));
   } else {
     state.lows.Remove(contract, position);
   }
-  if (alarms.high != RiskThresholds::kNoHigh) {
-    state.highs.Set(contract, position, alarms.high, state.TieOf(position));
+  if (thresholds.high != RiskThresholds::kNoHigh) {
+    state.highs.Set(contract, position, thresholds.high, TieBreaker(state, position));
   } else {
     state.highs.Remove(contract, position);
   }
 }
 
-bool SetRiskThresholds(FuturesState& state, const MarginGroup& scope,
+bool SetRiskThresholds(FuturesState& state, const MarginGroup& group,
                        const MarginGroupHealth& health, Watch watch) {
   bool is_watched = health.positions == 0 || SlackOf(health, watch) > 0;
-  ForEachPlace(state, scope, [&](std::uint32_t place) {
-    const std::uint32_t contract = state.ContractAccountOf(place).contract;
-    const RiskThresholds alarms = is_watched && health.positions != 0
-                                      ? RiskThresholdsOf(state, scope, health, place, watch)
-                                      : RiskThresholds{};
+  ForEachThresholdSlot(state, group, [&](std::uint32_t slot) {
+    const std::uint32_t contract = state.ContractAccountOf(slot).contract;
+    const RiskThresholds thresholds = is_watched && health.positions != 0
+                                          ? RiskThresholdsOf(state, group, health, slot, watch)
+                                          : RiskThresholds{};
     const std::int64_t mark = state.Contract(contract).mark;
-    is_watched = is_watched && alarms.low < mark && alarms.high > mark;
-    PlaceRiskThresholds(state, place, alarms);
+    is_watched = is_watched && thresholds.low < mark && thresholds.high > mark;
+    PlaceRiskThresholds(state, slot, thresholds);
   });
   if (!is_watched) {
-    RemoveRiskThresholds(state, scope);
+    RemoveRiskThresholds(state, group);
   }
   return is_watched;
 }
 
-void RemoveRiskThresholds(FuturesState& state, const MarginGroup& scope) {
-  ForEachPlace(state, scope, [&](std::uint32_t place) {
-    state.lows.Remove(state.ContractAccountOf(place).contract, place);
-    state.highs.Remove(state.ContractAccountOf(place).contract, place);
+void RemoveRiskThresholds(FuturesState& state, const MarginGroup& group) {
+  ForEachThresholdSlot(state, group, [&](std::uint32_t slot) {
+    state.lows.Remove(state.ContractAccountOf(slot).contract, slot);
+    state.highs.Remove(state.ContractAccountOf(slot).contract, slot);
   });
 }
 

@@ -1,8 +1,9 @@
-// Alarms: the marks at which a scope must be looked at. While each mark is between its two, the
-// scope needs no liquidation, so a new mark is compared only with the nearest alarm on each side.
+// Risk thresholds: the mark prices at which a margin group needs a margin check. While every mark
+// stays between its two thresholds, the group needs no liquidation. So a new mark is compared only
+// with the nearest threshold on each side.
 //
-// The distance of the scope from its liquidation is shared out to its contracts by their
-// maintenance margin. An alarm lasts until it is reached or the scope changes.
+// The group's distance from liquidation is allocated to its contracts in proportion to their
+// maintenance margin. A threshold lasts until the mark crosses it or the group changes.
 #pragma once
 
 #include <cstdint>
@@ -20,31 +21,32 @@ struct RiskThresholds {
   std::int64_t high = kNoHigh;
 };
 
-// What the alarms of a scope wait for.
+// The event that a margin group's risk thresholds watch for.
 enum class Watch : std::uint8_t {
   kLiquidation,
   kMarginCall,  // equity at 5/4 of the maintenance margin
-  kRecovery,    // liquidation, or a mark that has moved by 1 %: the margin call may be over then
+  kRecovery,    // liquidation, or a mark move of 1 %, which may end the margin call
 };
 
-// Whether the equity is not above 5/4 of the maintenance margin.
+// Whether the equity is at or below 5/4 of the maintenance margin.
 [[nodiscard]] bool NeedsMarginCall(const MarginGroupHealth& health);
 
-// Those of the contract of one of the scope's holdings. Requires a scope that is healthy.
-[[nodiscard]] RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& scope,
+// The group's thresholds in the contract of `position`. Requires a healthy margin group.
+[[nodiscard]] RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& group,
                                               const MarginGroupHealth& health,
                                               std::uint32_t position, Watch watch);
 
-// Replaces the alarms of the scope. False: the scope is too close to what is watched for alarms, and
-// has none now. It must be looked at each second.
-// Cost: O(log n) for each of its holdings.
-bool SetRiskThresholds(FuturesState& state, const MarginGroup& scope,
+// Replaces the group's thresholds. Returns false if the group is too close to the watched event; it
+// then has no thresholds and must be checked every second.
+// Cost: O(log n) for each of its positions.
+bool SetRiskThresholds(FuturesState& state, const MarginGroup& group,
                        const MarginGroupHealth& health, Watch watch);
-// Sets those of one holding, as SetRiskThresholds does.
-void PlaceRiskThresholds(FuturesState& state, std::uint32_t position, const RiskThresholds& alarms);
-void RemoveRiskThresholds(FuturesState& state, const MarginGroup& scope);
+// Stores the thresholds of one position.
+void PlaceRiskThresholds(FuturesState& state, std::uint32_t position,
+                         const RiskThresholds& thresholds);
+void RemoveRiskThresholds(FuturesState& state, const MarginGroup& group);
 
-// The holding whose alarm the contract's mark has reached first; 0: there is none.
+// The first position whose threshold the contract's mark has crossed, or 0 if there is none.
 // Cost: constant.
 [[nodiscard]] std::uint32_t FindCrossedRiskThreshold(const FuturesState& state,
                                                      std::uint32_t contract);

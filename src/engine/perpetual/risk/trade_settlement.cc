@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "base/int128.h"
+#include "engine/config/safeguards.h"
 #include "engine/perpetual/pricing/rounding.h"
 #include "engine/perpetual/risk/contract_spec.h"
 #include "engine/perpetual/risk/fill_booking.h"
@@ -12,7 +13,6 @@
 #include "engine/perpetual/risk/risk_host.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
-#include "engine/config/safeguards.h"
 
 namespace lockstep {
 namespace {
@@ -23,12 +23,12 @@ class PositionInState {
   PositionInState(FuturesState& state, std::uint32_t position)
       : state_(state),
         contract_account_(state.ContractAccountOf(position)),
-        one_(state.PositionAt(position)),
+        record_(state.PositionAt(position)),
         position_(position) {}
 
-  [[nodiscard]] std::int64_t lots() const { return one_.lots; }
-  [[nodiscard]] std::int64_t cost() const { return one_.cost; }
-  [[nodiscard]] std::int64_t isolated() const { return one_.isolated; }
+  [[nodiscard]] std::int64_t lots() const { return record_.lots; }
+  [[nodiscard]] std::int64_t cost() const { return record_.cost; }
+  [[nodiscard]] std::int64_t isolated() const { return record_.isolated; }
   [[nodiscard]] std::int64_t wallet() const {
     return state_.Account(contract_account_.account).wallet;
   }
@@ -42,7 +42,7 @@ class PositionInState {
  private:
   FuturesState& state_;
   const ContractAccount& contract_account_;
-  const Position& one_;
+  const Position& record_;
   std::uint32_t position_;
 };
 
@@ -74,8 +74,8 @@ FillResult BookFill(FuturesState& state, const PositionFill& fill) {
       2 * contract_account_slot + (fill.side == HoldingSide::kShort ? 1 : 0);
   const std::int64_t funding = SettleFunding(state, position);
   PositionInState books(state, position);
-  Position& one = state.PositionAt(position);
-  const std::int64_t realised = one.lots == 0 ? 0 : one.realised;
+  Position& record = state.PositionAt(position);
+  const std::int64_t realised = record.lots == 0 ? 0 : record.realised;
   const FillAmounts amounts{.lots = fill.lots,
                             .notional = fill.notional,
                             .fee = fill.fee,
@@ -84,7 +84,7 @@ FillResult BookFill(FuturesState& state, const PositionFill& fill) {
   const std::int64_t profit = BookAmounts(books, amounts).profit;
   state.AddFees(fill.fee);
   if (state.counts_realised()) {
-    one.realised = ToAmount(Int128{realised} + profit);
+    record.realised = ToAmount(Int128{realised} + profit);
   }
   return {.profit = profit, .fee = fill.fee, .funding = funding};
 }
@@ -96,7 +96,7 @@ void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t posi
                            .side = state.SideOf(position)};
   const FuturesParty fund{.account = FuturesState::FundOf(contract), .side = HoldingSide::kBoth};
   const std::int64_t lots = state.PositionAt(position).lots > 0 ? handover.lots : -handover.lots;
-  const FillResult given = BookParty(state, contract, handover.notional, {owner, -lots, 0, false});
+  const FillResult closed = BookParty(state, contract, handover.notional, {owner, -lots, 0, false});
   BookParty(state, contract, handover.notional, {fund, lots, 0, false});
   host.Report({.change = handover.change,
                .account = owner.account,
@@ -104,9 +104,9 @@ void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t posi
                .side = owner.side,
                .lots = handover.lots,
                .amount = handover.notional,
-               .profit = given.profit,
+               .profit = closed.profit,
                .was_short = lots < 0,
-               .funding = -given.funding});
+               .funding = -closed.funding});
 }
 
 TradeFees FeesOfTrade(const FuturesState& state, std::int64_t notional, const FeeRates& rates) {
@@ -120,11 +120,11 @@ TradeFees FeesOfTrade(const FuturesState& state, std::int64_t notional, const Fe
 }
 
 TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {
-  const ContractSpec& terms = state.Contract(trade.contract).terms;
-  const std::int64_t notional = terms.Notional(trade.lots, trade.price_ticks);
+  const ContractSpec& spec = state.Contract(trade.contract).terms;
+  const std::int64_t notional = spec.Notional(trade.lots, trade.price_ticks);
   const std::int64_t taken = trade.is_taker_buying ? trade.lots : -trade.lots;
-  const TradeFees fees = FeesOfTrade(
-      state, notional, trade.rates.value_or(FeeRates{terms.maker_ppm, terms.taker_ppm}));
+  const TradeFees fees =
+      FeesOfTrade(state, notional, trade.rates.value_or(FeeRates{spec.maker_ppm, spec.taker_ppm}));
   const FillResult maker =
       BookParty(state, trade.contract, notional, {trade.maker, -taken, fees.maker, false});
   const FillResult taker =
@@ -134,17 +134,17 @@ TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {
 
 TradeResult ForcedTrades::Book(const FuturesParty& maker, std::int64_t lots,
                                std::int64_t price_ticks, std::optional<std::int32_t> maker_ppm) {
-  const ContractSpec& terms = state_.Contract(order_.contract).terms;
-  const std::int64_t notional = terms.Notional(lots, price_ticks);
+  const ContractSpec& spec = state_.Contract(order_.contract).terms;
+  const std::int64_t notional = spec.Notional(lots, price_ticks);
   const std::int64_t taken = order_.is_buy ? lots : -lots;
   lots_ += lots;
   notional_ += notional;
-  const TradeFees fees = FeesOfTrade(state_, notional, {maker_ppm.value_or(terms.maker_ppm), 0});
-  const FillResult made =
+  const TradeFees fees = FeesOfTrade(state_, notional, {maker_ppm.value_or(spec.maker_ppm), 0});
+  const FillResult maker_result =
       BookParty(state_, order_.contract, notional, {maker, -taken, fees.maker, false});
   const FillResult forced = BookParty(state_, order_.contract, notional,
                                       {{order_.account, order_.side}, taken, 0, keeps_margin_});
-  return {.maker = made, .taker = forced};
+  return {.maker = maker_result, .taker = forced};
 }
 
 }  // namespace lockstep

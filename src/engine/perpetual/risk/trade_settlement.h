@@ -1,23 +1,23 @@
-// Books trades: what they change in holdings and wallets.
+// Books trades to positions and wallets.
 //
-// A trade first closes what the account holds on the other side, then opens. Closing takes the same
-// part of the cost out of the holding (the last lot takes all), and realises the difference to the
-// notional. So no average is stored, and none is rounded.
+// A trade first closes any opposite position, then opens. Closing removes a proportional part of
+// the position's cost (the last lot takes the remainder), and realises the difference from the
+// notional. So no average price is stored or rounded.
 //
-// Isolated holdings: opening moves notional / leverage from the wallet; closing returns the closed
-// part of the isolated margin and the profit. A loss beyond that is taken from the margin that is
-// left.
+// Opening an isolated position transfers notional / leverage from the wallet. Closing returns the
+// closed share of the isolated margin, plus the PnL. A larger loss comes out of the remaining
+// margin.
 //
-// Funding that the holding owes is booked first.
-// Cost: constant, and O(log n) to index the average.
+// Funding that the position owes is booked first.
+// Cost: constant, plus O(log n) to index the entry price.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 
-#include "engine/state/account_profiles.h"
 #include "engine/perpetual/risk/risk_host.h"
 #include "engine/perpetual/risk/risk_state.h"
+#include "engine/state/account_profiles.h"
 
 namespace lockstep {
 
@@ -28,20 +28,20 @@ struct PositionFill {
   std::int64_t lots;      // below 0: sold
   std::int64_t notional;  // for all lots; may be below 0 in a takeover
   std::int64_t fee;
-  bool keeps_margin;  // an isolated holding keeps its margin and the profit until it is closed
+  bool keeps_margin;  // an isolated position keeps its margin and the profit until it is closed
 };
 
 struct FillResult {
   std::int64_t profit;  // realised
   std::int64_t fee;
-  std::int64_t funding;  // what was owed before the trade, and paid now; below 0: received
+  std::int64_t funding;  // owed before the trade and paid now; below 0: received
 };
 
-// Requires FuturesState::HasRoomFor, and lots that fit the side: in hedge mode, no more are closed
-// than are held.
+// Requires FuturesState::HasRoomFor. In hedge mode, the fill must not close more lots than the
+// position has.
 FillResult BookFill(FuturesState& state, const PositionFill& fill);
 
-// Lots that go from a holding to the fund of its contract, without a trade and without a fee.
+// Lots that pass from a position to the contract's insurance fund, without a trade or a fee.
 struct Handover {
   HoldingChange change;
   std::int64_t lots;  // above 0
@@ -56,7 +56,7 @@ struct FuturesParty {
   HoldingSide side;
 };
 
-// Below 0: a rebate. Since rules 8 it is at most what the other side pays.
+// A negative fee is a rebate. Since rules 8, a rebate never exceeds the other side's fee.
 struct TradeFees {
   std::int64_t maker;
   std::int64_t taker;
@@ -71,7 +71,7 @@ struct FuturesTrade {
   bool is_taker_buying;
   std::int64_t lots;
   std::int64_t price_ticks;
-  std::optional<FeeRates> rates{};  // those of the two accounts; none: the contract's
+  std::optional<FeeRates> rates{};  // the two accounts' rates; if empty, the contract's
 };
 
 struct TradeResult {
@@ -82,14 +82,14 @@ struct TradeResult {
 // Books the maker first. Call ChangeOpenOrders for the maker's order afterwards.
 TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade);
 
-// The matches of one forced order. Its account pays no fee here.
+// Books the matches of one forced order. Its account pays no trading fee.
 class ForcedTrades {
  public:
   ForcedTrades(FuturesState& state, const ForcedOrder& order, bool keeps_margin)
       : state_(state), order_(order), keeps_margin_(keeps_margin) {}
 
-  // Requires a price within the order's limit, and no more lots than are left of it.
-  // `maker_ppm`: the maker's own rate; none: the contract's.
+  // Requires a price within the order's limit, and no more lots than the order has left.
+  // `maker_ppm` is the maker's own fee rate; if it is empty, the contract's rate applies.
   TradeResult Book(const FuturesParty& maker, std::int64_t lots, std::int64_t price_ticks,
                    std::optional<std::int32_t> maker_ppm = {});
 

@@ -1,4 +1,4 @@
-// The worked examples of accounts and holdings that have steps: 1 to 6, 12, 20 to 26 and 28.
+// The multi-step worked examples of accounts and positions: 1 to 6, 12, 20 to 26 and 28.
 #include <gtest/gtest.h>
 #include <rapidjson/document.h>
 
@@ -10,11 +10,11 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/perpetual/risk/accounts.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
-#include "engine/perpetual/risk/funding.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
 #include "engine/perpetual/liquidation/liquidation.h"
+#include "engine/perpetual/risk/accounts.h"
+#include "engine/perpetual/risk/funding.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/order_margin.h"
 #include "engine/perpetual/risk/trade_settlement.h"
@@ -50,12 +50,12 @@ class Example {
   Example(const Json& contracts, const Json& example)
       : market_({.accounts = 40, .contracts = 2, .contract_accounts = 100}) {
     for (const auto& mark : example["marks"].GetObject()) {
-      ContractSpec terms = ParseContractSpec(contracts[mark.name.GetString()]);
+      ContractSpec spec = ParseContractSpec(contracts[mark.name.GetString()]);
       if (example.HasMember("takerFee")) {
-        terms.taker_ppm = example["takerFee"].GetInt();
+        spec.taker_ppm = example["takerFee"].GetInt();
       }
       names_.emplace_back(mark.name.GetString());
-      market_.Open(ContractNamed(names_.back()), terms, Units(mark.value.GetString()));
+      market_.Open(ContractNamed(names_.back()), spec, Units(mark.value.GetString()));
     }
   }
 
@@ -107,19 +107,19 @@ class Example {
       const bool is_fund = std::find(names_.begin(), names_.end(), name) != names_.end();
       const std::uint32_t account =
           is_fund ? FuturesState::FundOf(ContractNamed(name)) : AccountNamed(name);
-      std::int64_t money = state_.Account(account).wallet;
+      std::int64_t collateral = state_.Account(account).wallet;
       std::map<std::string, Fields> positions;
       for (std::uint32_t contract = 1; contract <= names_.size(); ++contract) {
         for (const HoldingSide side : {HoldingSide::kBoth, HoldingSide::kShort}) {
-          const std::uint32_t holding = state_.FindPosition(account, contract, side);
-          if (holding != 0 && state_.PositionAt(holding).lots != 0) {
-            money += state_.PositionAt(holding).isolated;
-            Fields shown = Show(holding);
+          const std::uint32_t slot = state_.FindPosition(account, contract, side);
+          if (slot != 0 && state_.PositionAt(slot).lots != 0) {
+            collateral += state_.PositionAt(slot).isolated;
+            Fields shown = Show(slot);
             positions[shown["symbol"] + shown["positionSide"]] = shown;
           }
         }
       }
-      EXPECT_EQ(Money(money), member.value["walletBalance"].GetString()) << name;
+      EXPECT_EQ(Money(collateral), member.value["walletBalance"].GetString()) << name;
       EXPECT_EQ(Money(state_.Account(account).wallet),
                 member.value["crossWalletBalance"].GetString())
           << name;
@@ -225,7 +225,7 @@ class Example {
     }
     EXPECT_EQ(reported, FieldsOf(wanted));
   }
-  std::string RestToFund() const {
+  std::string RemainderToFund() const {
     for (const PositionReport& report : market_.reports) {
       if (report.change == HoldingChange::kRest) {
         return Money(report.amount);
@@ -240,7 +240,7 @@ class Example {
     while (!ContinueFunding(state_, market_, contract, 1)) {
     }
     CompareReports(HoldingChange::kFunding, result["paid"], false);
-    EXPECT_EQ(RestToFund(), result["toFund"].GetString());
+    EXPECT_EQ(RemainderToFund(), result["toFund"].GetString());
   }
 
   void Settle(const Json& args, const Json& result) {
@@ -250,23 +250,23 @@ class Example {
     while (!ContinueClosing(state_, market_, contract, 1)) {
     }
     CompareReports(HoldingChange::kDelisting, result["realizedProfit"], true);
-    EXPECT_EQ(RestToFund(), result["toFund"].GetString());
+    EXPECT_EQ(RemainderToFund(), result["toFund"].GetString());
   }
 
   void Liquidate(const Json& args, const Json& result) {
     const std::uint32_t account = AccountNamed(args[0].GetString());
-    const MarginGroup scope{.account = account,
+    const MarginGroup group{.account = account,
                             .contract = args[1].IsNull() ? 0 : ContractNamed(args[1].GetString()),
                             .side = HoldingSide::kBoth};
     market_.books.clear();
     for (const auto& book : args[2].GetObject()) {
       SetBook(ContractNamed(book.name.GetString()), book.value);
     }
-    if (HealthOf(state_, scope).IsHealthy()) {
+    if (HealthOf(state_, group).IsHealthy()) {
       EXPECT_TRUE(result.HasMember("nothing"));
       return;
     }
-    const LiquidationStep step = LiquidateMarginGroup(state_, market_, scope);
+    const LiquidationStep step = LiquidateMarginGroup(state_, market_, group);
     if (step.contract == 0) {
       ASSERT_TRUE(result.HasMember("takenOver"));
       CompareList(HoldingChange::kTakeover, result["takenOver"], "contract");
@@ -282,7 +282,7 @@ class Example {
     EXPECT_EQ(shown, FieldsOf(result));
   }
 
-  // Holdings that were given away, in order. `by` names the contract or the account.
+  // The positions that were handed over, in order. `by` names the contract or the account.
   void CompareList(HoldingChange change, const Json& wanted, const std::string& by) {
     std::vector<Fields> given;
     for (const PositionReport& report : market_.reports) {
@@ -314,21 +314,21 @@ class Example {
     CompareList(HoldingChange::kDeleveraging, result["deleveraged"], "account");
   }
 
-  Fields Show(std::uint32_t holding) const {
-    const ContractAccount& contract_account = state_.ContractAccountOf(holding);
-    const Position& one = state_.PositionAt(holding);
+  Fields Show(std::uint32_t slot) const {
+    const ContractAccount& contract_account = state_.ContractAccountOf(slot);
+    const Position& position = state_.PositionAt(slot);
     const FuturesContract& contract = state_.Contract(contract_account.contract);
-    const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
-    const std::int64_t liquidation = LiquidationPrice(state_, holding);
+    const std::int64_t value = contract.terms.Value(position.lots, contract.mark);
+    const std::int64_t liquidation = LiquidationPrice(state_, slot);
     return {{"symbol", names_[contract_account.contract - 1]},
-            {"positionSide", NameOf(state_.SideOf(holding))},
-            {"positionAmt", Quantity(contract_account.contract, one.lots)},
-            {"entryPrice", Money(AverageOf(contract.terms, one))},
-            {"cost", Money(one.cost)},
+            {"positionSide", NameOf(state_.SideOf(slot))},
+            {"positionAmt", Quantity(contract_account.contract, position.lots)},
+            {"entryPrice", Money(AverageOf(contract.terms, position))},
+            {"cost", Money(position.cost)},
             {"notional", Money(value)},
-            {"unRealizedProfit", Money(ProfitOf(contract, one))},
-            {"isolatedWallet", Money(one.isolated)},
-            {"positionInitialMargin", Money(PositionMargin(state_, holding))},
+            {"unRealizedProfit", Money(ProfitOf(contract, position))},
+            {"isolatedWallet", Money(position.isolated)},
+            {"positionInitialMargin", Money(PositionMargin(state_, slot))},
             {"maintMargin", Money(contract.terms.Maintenance(value))},
             {"liquidationPrice", liquidation == 0 ? "0" : Money(liquidation)}};
   }
@@ -339,7 +339,7 @@ class Example {
   std::map<std::string, std::uint32_t> accounts_;
 };
 
-TEST(WorkedFutures, GiveTheWrittenNumbers) {
+TEST(WorkedFutures, MatchTheExamples) {
   const int count = testing_futures::ForEachExample([](const Json& contracts, const Json& example) {
     if (!example.HasMember("steps")) {
       return;  // worked_margin_test.cc

@@ -29,22 +29,22 @@ void CheckFormula(const Json& contracts, const Json& example) {
   const std::string_view what = example["function"].GetString();
   const Json& given = example["given"];
   const Json& expect = example["expect"];
-  const ContractSpec terms = ParseContractSpec(contracts["BTCUSDT"]);
+  const ContractSpec spec = ParseContractSpec(contracts["BTCUSDT"]);
   if (what == "initial margin") {
     const std::int64_t value = Units(given["value"].GetString());
     const std::int32_t leverage = given["leverage"].GetInt();
-    const std::int64_t holding = InitialMargin(value, 0, 0, leverage);
+    const std::int64_t position_margin = InitialMargin(value, 0, 0, leverage);
     const std::int64_t all = InitialMargin(value, Units(given["buys"].GetString()),
                                            Units(given["sells"].GetString()), leverage);
-    EXPECT_EQ(Money(holding), expect["positionInitialMargin"].GetString());
-    EXPECT_EQ(Money(all - holding), expect["openOrderInitialMargin"].GetString());
+    EXPECT_EQ(Money(position_margin), expect["positionInitialMargin"].GetString());
+    EXPECT_EQ(Money(all - position_margin), expect["openOrderInitialMargin"].GetString());
   } else if (what == "order cost") {
-    // An account that has exactly the cost may place the order, with 1e-8 less it may not.
+    // An account with exactly the order's cost may place it; with 1e-8 less, it may not.
     const std::int64_t cost = Units(expect["cost"].GetString());
-    for (const std::int64_t money : {cost, cost - 1}) {
+    for (const std::int64_t collateral : {cost, cost - 1}) {
       FuturesMarket market({.accounts = 1, .contracts = 1, .contract_accounts = 1});
-      market.Open(1, terms, Units(given["mark"].GetString()));
-      Deposit(market.state, 1, money);
+      market.Open(1, spec, Units(given["mark"].GetString()));
+      Deposit(market.state, 1, collateral);
       ASSERT_EQ(SetLeverage(market.state, 1, 1, given["leverage"].GetInt()), FuturesRefusal::kNone);
       const FuturesVerdict verdict =
           CheckOrder(market.state, {.account = 1,
@@ -52,15 +52,15 @@ void CheckFormula(const Json& contracts, const Json& example) {
                                     .side = HoldingSide::kBoth,
                                     .is_buy = std::string_view(given["side"].GetString()) == "buy",
                                     .is_reduce_only = false,
-                                    .lots = terms.LotsPerUnit(),
+                                    .lots = spec.LotsPerUnit(),
                                     .notional = Units(given["price"].GetString())});
       EXPECT_EQ(verdict.refusal,
-                money == cost ? FuturesRefusal::kNone : FuturesRefusal::kNotEnoughMargin);
+                collateral == cost ? FuturesRefusal::kNone : FuturesRefusal::kNotEnoughMargin);
     }
   } else if (what == "maintenance") {
     const std::int64_t lots =
-        Units(given["quantity"].GetString()) * terms.LotsPerUnit() / testing_futures::kUsdt;
-    EXPECT_EQ(Money(terms.Maintenance(terms.Value(lots, Units(given["mark"].GetString())))),
+        Units(given["quantity"].GetString()) * spec.LotsPerUnit() / testing_futures::kUsdt;
+    EXPECT_EQ(Money(spec.Maintenance(spec.Value(lots, Units(given["mark"].GetString())))),
               expect["maintMargin"].GetString());
   } else if (what == "alarms") {
     FuturesMarket market({.accounts = 2, .contracts = 2, .contract_accounts = 4});
@@ -83,19 +83,19 @@ void CheckFormula(const Json& contracts, const Json& example) {
                                 .keeps_margin = false});
       }
     }
-    const MarginGroup scope{.account = 1, .contract = 0, .side = HoldingSide::kBoth};
+    const MarginGroup group{.account = 1, .contract = 0, .side = HoldingSide::kBoth};
     for (const auto& [contract, name] : names) {
-      const RiskThresholds alarms = RiskThresholdsOf(
-          market.state, scope, HealthOf(market.state, scope),
+      const RiskThresholds thresholds = RiskThresholdsOf(
+          market.state, group, HealthOf(market.state, group),
           market.state.FindPosition(1, contract, HoldingSide::kBoth), Watch::kLiquidation);
-      EXPECT_EQ(Money(alarms.low), expect["low"][name.c_str()].GetString());
+      EXPECT_EQ(Money(thresholds.low), expect["low"][name.c_str()].GetString());
     }
   } else {
     ADD_FAILURE() << "unknown function " << what;
   }
 }
 
-TEST(WorkedMargin, GivesTheWrittenNumbers) {
+TEST(WorkedMargin, MatchesTheExamples) {
   const int count = testing_futures::ForEachExample([](const Json& contracts, const Json& example) {
     if (example.HasMember("function")) {
       CheckFormula(contracts, example);

@@ -1,6 +1,7 @@
 // The negative balance of an insurance fund or a fee account.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <string_view>
 
@@ -17,5 +18,10 @@ struct Debt {
   std::int64_t amount;  // positive, in the asset's smallest unit
   bool is_new;          // the debt has grown under rules 8
 };
+
+// Returns an asset's or a symbol's name without its padding.
+inline std::string_view Unpadded(const char (&name)[16]) {
+  return {name, std::ranges::find(name, '\0')};
+}
 
 }  // namespace lockstep

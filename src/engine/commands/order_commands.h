@@ -1,0 +1,78 @@
+// The commands that place, change and cancel orders and order lists: §§4, 6 and 14 of
+// docs/matching.md.
+//
+// Each handler takes a command of valid shape, validates it, and hands it to the Matcher. A handler
+// that returns a reason other than NONE has written the Reject and changed no replicated state. The
+// exception is CancelReplace, whose cancel may succeed before its new order is rejected.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "engine/book/symbol.h"
+#include "engine/checks/order_checks.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/matcher.h"
+#include "engine/perpetual/perpetual_markets.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+
+namespace lockstep {
+
+class OrderCommands {
+ public:
+  // The arguments must outlive this object.
+  OrderCommands(EngineState& state, CurrentCommand& current, EventWriter& events, Matcher& matcher,
+                PerpetualMarkets& perpetuals)
+      : state_(state),
+        current_(current),
+        reporter_(state, current, events),
+        matcher_(matcher),
+        perpetuals_(perpetuals) {}
+
+  [[gnu::flatten]] RejectReason NewOrder(std::span<const std::byte> command);
+  [[gnu::flatten]] RejectReason CancelOrder(std::span<const std::byte> command);
+  RejectReason AmendOrder(std::span<const std::byte> command);
+  [[gnu::flatten]] RejectReason ReplaceOrder(std::span<const std::byte> command);
+  RejectReason CancelReplace(std::span<const std::byte> command);
+  RejectReason PlaceOrderList(std::span<const std::byte> command);
+  RejectReason CancelOrderList(std::span<const std::byte> command);
+  RejectReason CancelAll(std::span<const std::byte> command);
+  RejectReason CancelAllAfter(std::span<const std::byte> command);
+
+  // Cancels the orders of accounts whose CancelAllAfter countdown has run out. Runs before the
+  // commands of an entry. If there are too many orders, the next entry continues.
+  void EndCountdowns();
+
+ private:
+  // Sets the current command's parties. Also sets its named_order, if the order with `order_id`
+  // belongs to the command's account.
+  RejectReason FindParties(std::uint32_t symbol_id, std::uint64_t order_id, bool needs_active);
+  // The order that the current command names. Call FindParties first.
+  [[nodiscard]] OrderLookup FindNamedOrder(std::uint64_t order_id,
+                                           std::string_view client_id) const;
+  // The order that a cancel or an amendment names. `earlier` is the result of the checks so far,
+  // and `client_id` is the command's own client order id.
+  [[nodiscard]] OrderLookup FindOrderToChange(RejectReason earlier, std::uint64_t order_id,
+                                              std::string_view original_id,
+                                              std::string_view client_id) const;
+  // Requires that FindParties has run.
+  [[nodiscard]] Symbol& CurrentSymbol() const { return state_.symbols[current_.parties.symbol]; }
+
+  // NewOrder for a stop, an iceberg or a pegged order.
+  [[gnu::noinline]] RejectReason NewExtendedOrder(std::uint32_t symbol_id, OrderRequest request);
+  // Rejects a NewOrder. If another cluster may hold the missing funds, also reports their amount.
+  [[gnu::noinline]] RejectReason RejectNewOrder(RejectReason reason, const OrderRequest& request);
+
+  EngineState& state_;
+  CurrentCommand& current_;
+  Reporter reporter_;
+  Matcher& matcher_;
+  PerpetualMarkets& perpetuals_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,376 @@
+#include "engine/dispatcher.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+
+#include "base/event_sink.h"
+#include "base/time_units.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/commands/command_shape.h"
+#include "engine/commands/fast_reprice.h"
+#include "engine/config/engine_limits.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/dedup/deduplicator.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/look_ahead.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/request_outcome.h"
+#include "lockstep_sbe/ActivateRules.h"
+#include "lockstep_sbe/AmendOrder.h"
+#include "lockstep_sbe/CancelAll.h"
+#include "lockstep_sbe/CancelAllAfter.h"
+#include "lockstep_sbe/CancelOrder.h"
+#include "lockstep_sbe/CancelOrderList.h"
+#include "lockstep_sbe/CancelReplace.h"
+#include "lockstep_sbe/ChangeHolding.h"
+#include "lockstep_sbe/CreateAccount.h"
+#include "lockstep_sbe/CreateAsset.h"
+#include "lockstep_sbe/CreateSymbol.h"
+#include "lockstep_sbe/DelistContract.h"
+#include "lockstep_sbe/Deposit.h"
+#include "lockstep_sbe/NewOrder.h"
+#include "lockstep_sbe/PlaceOrderList.h"
+#include "lockstep_sbe/PostPrice.h"
+#include "lockstep_sbe/ReplaceOrder.h"
+#include "lockstep_sbe/SetAccountStatus.h"
+#include "lockstep_sbe/SetAccountTerms.h"
+#include "lockstep_sbe/SetContract.h"
+#include "lockstep_sbe/SetFeeTier.h"
+#include "lockstep_sbe/SetPoolSizes.h"
+#include "lockstep_sbe/SetSymbolRules.h"
+#include "lockstep_sbe/SetSymbolStatus.h"
+#include "lockstep_sbe/Tick.h"
+#include "lockstep_sbe/TransferBack.h"
+#include "lockstep_sbe/TransferDone.h"
+#include "lockstep_sbe/TransferIn.h"
+#include "lockstep_sbe/TransferOut.h"
+#include "lockstep_sbe/Withdraw.h"
+#include "protocol/contracts.h"
+#include "protocol/entry.h"
+#include "protocol/rules.h"
+#include "protocol/shape.h"
+#include "protocol/transfers.h"
+
+namespace lockstep {
+namespace {
+
+// How many expired requests a Tick forgets. The limit keeps each entry short.
+constexpr std::size_t kForgetPerTick = 100'000;
+
+// Returns the symbol id in the command, or 0 if the command has none.
+std::uint32_t SymbolNamedBy(std::span<const std::byte> command) {
+  switch (ReadMessageHeader(command).template_id) {
+    case sbe::NewOrder::sbeTemplateId():
+      return Decode<sbe::NewOrder>(command).symbol();
+    case sbe::CancelOrder::sbeTemplateId():
+      return Decode<sbe::CancelOrder>(command).symbol();
+    case sbe::CancelAll::sbeTemplateId():
+      return Decode<sbe::CancelAll>(command).symbol();
+    case sbe::AmendOrder::sbeTemplateId():
+      return Decode<sbe::AmendOrder>(command).symbol();
+    case sbe::ReplaceOrder::sbeTemplateId():
+      return Decode<sbe::ReplaceOrder>(command).symbol();
+    case sbe::CancelReplace::sbeTemplateId():
+      return Decode<sbe::CancelReplace>(command).symbol();
+    case sbe::PlaceOrderList::sbeTemplateId():
+      return Decode<sbe::PlaceOrderList>(command).symbol();
+    case sbe::CancelOrderList::sbeTemplateId():
+      return Decode<sbe::CancelOrderList>(command).symbol();
+    case sbe::CreateSymbol::sbeTemplateId():
+      return Decode<sbe::CreateSymbol>(command).symbol();
+    case sbe::SetSymbolStatus::sbeTemplateId():
+      return Decode<sbe::SetSymbolStatus>(command).symbol();
+    case sbe::SetSymbolRules::sbeTemplateId():
+      return Decode<sbe::SetSymbolRules>(command).symbol();
+    case sbe::SetContract::sbeTemplateId():
+      return Decode<sbe::SetContract>(command).symbol();
+    case sbe::PostPrice::sbeTemplateId():
+      return Decode<sbe::PostPrice>(command).symbol();
+    case sbe::ChangeHolding::sbeTemplateId():
+      return Decode<sbe::ChangeHolding>(command).symbol();
+    case sbe::DelistContract::sbeTemplateId():
+      return Decode<sbe::DelistContract>(command).symbol();
+    default:
+      return 0;
+  }
+}
+
+void Remember(const CommandOutcome& from, RequestOutcome& to) {
+  to.order_id = from.order_id;
+  to.cumulative_lots = from.cumulative_lots;
+  to.cumulative_quote = from.cumulative_quote;
+  to.reason = static_cast<std::uint16_t>(from.reason);
+  to.order_status = from.order_status;
+  static_assert(RejectReason::FUNDS_MISSING <= UINT8_MAX);
+  to.cancel_reason = static_cast<std::uint8_t>(from.cancel_reason);
+}
+
+void RememberReprice(const Order& order, RequestOutcome& to) {
+  const std::int64_t lots = order.CumulativeLots();
+  const OrderStatus status = OpenStatus(order);
+  to.order_id = order.id;
+  to.cumulative_lots = lots;
+  to.cumulative_quote = order.cumulative_quote;
+  to.reason = 0;
+  to.order_status = status;
+  to.cancel_reason = 0;
+}
+
+}  // namespace
+
+Dispatcher::Dispatcher(const EngineLimits& engine_limits, EventSink& sink)
+    : parts_(engine_limits, sink),
+      orders_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals),
+      admin_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals),
+      transfers_(parts_.state, parts_.current, parts_.events),
+      contracts_(parts_.state, parts_.current, parts_.events, parts_.perpetuals),
+      migrations_(parts_.state, parts_.current, parts_.events, parts_.requests),
+      look_ahead_(parts_.state, parts_.requests) {}
+
+void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
+                       std::span<const std::byte> entry) {
+  EngineState& state = parts_.state;
+  if (state.rules() > state.engine_limits().newest_rules) [[unlikely]] {
+    return;
+  }
+  const std::uint32_t previous_second = state.clock.second;
+  state.clock.Advance(log_position, timestamp_ns);
+  EntryReader reader(entry);
+  if (!reader.IsEntry()) {
+    return;
+  }
+  parts_.events.BeginEntry(log_position, state.clock.now_ns);
+  parts_.matcher.stops().set_budget(state.engine_limits().starts_in_entry);
+  if (state.orders.attributes.totals().triggered != 0 || previous_second != state.clock.second ||
+      state.countdowns.NextDeadlineNs() <= state.clock.now_ns || parts_.perpetuals.HasWork())
+      [[unlikely]] {
+    RunDueWork(previous_second);
+  }
+  std::uint16_t index = 0;
+  for (auto next = look_ahead_.Next(reader); !next.empty(); next = look_ahead_.Next(reader)) {
+    for (const LookAhead::Upcoming& upcoming : next) {
+      ApplyCommand(index++, upcoming);
+    }
+  }
+  if (state.next_sizes() || state.next_rules() != state.rules()) [[unlikely]] {
+    ActivateSettings();
+  }
+}
+
+std::int64_t Dispatcher::NextDeadlineNs() const {
+  const EngineState& state = parts_.state;
+  if (parts_.matcher.stops().HasTriggered() || parts_.perpetuals.HasWork()) {
+    return state.clock.now_ns;
+  }
+  const bool needs_every_second = state.symbols.has_auction() || parts_.perpetuals.is_open();
+  return std::min(
+      {parts_.requests.NextDeadlineNs(), state.countdowns.NextDeadlineNs(),
+       needs_every_second ? (std::int64_t{state.clock.second} + 1) * kNsPerSecond : INT64_MAX});
+}
+
+void Dispatcher::RunDueWork(std::uint32_t previous_second) {
+  EventWriter& events = parts_.events;
+  const bool is_new_second = previous_second != parts_.state.clock.second;
+  events.BeginCommand(UINT16_MAX, EventWriter::kNoCommand);
+  parts_.perpetuals.BeginEntry(is_new_second);
+  orders_.EndCountdowns();
+  if (is_new_second && parts_.state.rules() >= kRulesOfAuctions) {
+    parts_.matcher.auctions().OnSecond(previous_second);
+  }
+  parts_.matcher.stops().RunAllTriggered();
+  events.EndCommand();
+}
+
+void Dispatcher::ActivateSettings() {
+  EngineState& state = parts_.state;
+  if (state.next_sizes()) {
+    state.ActivateNextSizes();
+    const PoolSizes reserved = state.engine_limits().Sizes();
+    is_outgrown_ = LargerOf(state.sizes(), reserved) != reserved;
+    parts_.perpetuals.OnSizesChanged();
+  }
+  if (const std::uint32_t previous_rules = state.rules(); state.next_rules() != previous_rules) {
+    state.ActivateNextRules();
+    parts_.perpetuals.OnRulesActivated(previous_rules);
+  }
+}
+
+void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& upcoming) {
+  const std::span<const std::byte> command = upcoming.command;
+  const bool is_replacement = HasUsualShapeOf<sbe::ReplaceOrder>(command);
+  if (!is_replacement && !HasUsualShape(command)) {
+    const ShapeError shape = CheckUnusualShape(parts_.state.rules(), command);
+    if (shape != ShapeError::kNone) {
+      RejectMalformed(index, command, shape);
+      return;
+    }
+  }
+  CurrentCommand& current = parts_.current;
+  ReadContext(command);
+  current.expected_order = upcoming.order;
+  parts_.events.BeginCommand(index, current.context);
+
+  if ((current.context.request_id_high | current.context.request_id_low) == 0) {
+    parts_.requests.ForgetExpired(Deduplicator::kForgetPerCommand);
+    Dispatch(command);
+  } else if (const auto [outcome, is_new, rejection] =
+                 parts_.requests.Admit(current.context, upcoming.hashes);
+             is_new) {
+    // The request is already remembered; only its outcome is still to be filled in.
+    outcome->position = parts_.state.clock.log_position;
+    outcome->command_index = index;
+    outcome->template_id = current.context.template_id;
+    if (const Order* const repriced =
+            is_replacement ? RepriceFast(parts_.state, current, parts_.events, command) : nullptr;
+        repriced != nullptr) {
+      RememberReprice(*repriced, *outcome);
+    } else {
+      current.outcome.reason = Dispatch(command);
+      Remember(current.outcome, *outcome);
+    }
+  } else {
+    RespondWithoutExecuting(command, outcome, rejection);
+  }
+  parts_.events.EndCommand();
+}
+
+void Dispatcher::ReadContext(std::span<const std::byte> command) {
+  CommandContext& context = parts_.current.context;
+  ReadCommandHeader(command, context);
+  context.template_id = ReadMessageHeader(command).template_id;
+  context.symbol_id = 0;
+}
+
+void Dispatcher::RejectMalformed(std::uint16_t index, std::span<const std::byte> command,
+                                 ShapeError error) {
+  CommandContext& context = parts_.current.context;
+  context = CommandContext{};
+  if (command.size() >= kSmallestCommandBytes) {
+    ReadContext(command);
+  } else if (command.size() >= kMessageHeaderBytes) {
+    context.template_id = ReadMessageHeader(command).template_id;
+  }
+  parts_.events.BeginCommand(index, context);
+  parts_.events.WriteReject(0,
+                            error == ShapeError::kUnknownTemplate ? RejectReason::UNKNOWN_COMMAND
+                                                                  : RejectReason::MALFORMED_COMMAND,
+                            0, {});
+  parts_.events.EndCommand();
+}
+
+void Dispatcher::RespondWithoutExecuting(std::span<const std::byte> command,
+                                         const RequestOutcome* first, RejectReason rejection) {
+  NameSymbol(command);
+  const Reporter reporter(parts_.state, parts_.current, parts_.events);
+  if (first != nullptr) {
+    parts_.events.WriteRequestReplayed(reporter.SymbolSequence(), *first);
+  } else {
+    reporter.RejectCommand(rejection);
+  }
+}
+
+void Dispatcher::NameSymbol(std::span<const std::byte> command) {
+  CurrentCommand& current = parts_.current;
+  current.context.symbol_id = SymbolNamedBy(command);
+  current.parties.symbol = parts_.state.symbols.Find(current.context.symbol_id);
+}
+
+RejectReason Dispatcher::Dispatch(std::span<const std::byte> command) {
+  CurrentCommand& current = parts_.current;
+  current.outcome = CommandOutcome{};
+  current.parties.account = kNoAccount;
+  current.parties.symbol = kNoSymbol;
+  switch (current.context.template_id) {
+    case sbe::NewOrder::sbeTemplateId():
+      return orders_.NewOrder(command);
+    case sbe::CancelOrder::sbeTemplateId():
+      return orders_.CancelOrder(command);
+    case sbe::CancelAll::sbeTemplateId():
+      return orders_.CancelAll(command);
+    case sbe::CancelAllAfter::sbeTemplateId():
+      return orders_.CancelAllAfter(command);
+    case sbe::AmendOrder::sbeTemplateId():
+      return orders_.AmendOrder(command);
+    case sbe::ReplaceOrder::sbeTemplateId():
+      return orders_.ReplaceOrder(command);
+    case sbe::CancelReplace::sbeTemplateId():
+      return orders_.CancelReplace(command);
+    case sbe::PlaceOrderList::sbeTemplateId():
+      return orders_.PlaceOrderList(command);
+    case sbe::CancelOrderList::sbeTemplateId():
+      return orders_.CancelOrderList(command);
+    case sbe::Tick::sbeTemplateId():
+      parts_.requests.ForgetExpired(kForgetPerTick);
+      return RejectReason::NONE;
+    default:
+      return DispatchOther(command);
+  }
+}
+
+RejectReason Dispatcher::DispatchOther(std::span<const std::byte> command) {
+  if (IsMigrationCommand(parts_.current.context.template_id)) {
+    return migrations_.Apply(command);
+  }
+  NameSymbol(command);
+  const RejectReason reason = CallHandler(command);
+  if (reason != RejectReason::NONE) {
+    Reporter(parts_.state, parts_.current, parts_.events).RejectCommand(reason);
+  }
+  return reason;
+}
+
+RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
+  const auto adjust_balance = [&](const auto& codec, bool is_deposit) {
+    return admin_.AdjustBalance(codec.targetAccount(), codec.asset(), codec.amount(),
+                                codec.source(), codec.number(), is_deposit);
+  };
+  const auto end_transfer = [&](auto codec, bool is_credited) {
+    transfers_.EndTransfer(codec.getTargetAsStringView(), codec.number(), is_credited);
+    return RejectReason::NONE;
+  };
+  const std::uint16_t template_id = parts_.current.context.template_id;
+  switch (template_id) {
+    case sbe::CreateAsset::sbeTemplateId():
+      return admin_.CreateAsset(command);
+    case sbe::CreateSymbol::sbeTemplateId():
+      return admin_.CreateSymbol(command);
+    case sbe::SetSymbolStatus::sbeTemplateId():
+      return admin_.SetSymbolStatus(command);
+    case sbe::SetSymbolRules::sbeTemplateId():
+      return admin_.SetSymbolRules(command);
+    case sbe::CreateAccount::sbeTemplateId():
+      return admin_.CreateAccount(command);
+    case sbe::SetAccountStatus::sbeTemplateId():
+      return admin_.SetAccountStatus(command);
+    case sbe::SetAccountTerms::sbeTemplateId():
+      return admin_.SetAccountTerms(command);
+    case sbe::SetFeeTier::sbeTemplateId():
+      return admin_.SetFeeTier(command);
+    case sbe::SetPoolSizes::sbeTemplateId():
+      return admin_.SetPoolSizes(command);
+    case sbe::ActivateRules::sbeTemplateId():
+      return admin_.ActivateRules(command);
+    case sbe::Deposit::sbeTemplateId():
+      return adjust_balance(Decode<sbe::Deposit>(command), true);
+    case sbe::Withdraw::sbeTemplateId():
+      return adjust_balance(Decode<sbe::Withdraw>(command), false);
+    case sbe::TransferOut::sbeTemplateId():
+      return transfers_.TransferOut(command);
+    case sbe::TransferIn::sbeTemplateId():
+      return transfers_.TransferIn(command);
+    case sbe::TransferDone::sbeTemplateId():
+      return end_transfer(Decode<sbe::TransferDone>(command), true);
+    case sbe::TransferBack::sbeTemplateId():
+      return end_transfer(Decode<sbe::TransferBack>(command), false);
+    default:
+      return IsContractCommand(template_id) ? contracts_.Execute(command)
+                                            : RejectReason::UNKNOWN_COMMAND;
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,69 @@
+// Applies a log entry: runs the work that is due, then checks each command's shape, deduplicates it
+// and calls its handler. §3 of docs/matching.md describes the steps.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+
+#include "base/event_sink.h"
+#include "engine/commands/admin_commands.h"
+#include "engine/commands/order_commands.h"
+#include "engine/commands/perpetual_commands.h"
+#include "engine/commands/transfer_commands.h"
+#include "engine/config/engine_limits.h"
+#include "engine/engine_parts.h"
+#include "engine/look_ahead.h"
+#include "engine/migration/migration_commands.h"
+#include "engine/state/current_command.h"
+#include "engine/state/request_outcome.h"
+#include "protocol/shape.h"
+
+namespace lockstep {
+
+// Holds the parts by value, so that the hot path reaches each of them at a fixed offset.
+class Dispatcher {
+ public:
+  Dispatcher(const EngineLimits& engine_limits, EventSink& sink);
+
+  [[nodiscard]] EngineParts& parts() { return parts_; }
+  [[nodiscard]] const MigrationCommands& migrations() const { return migrations_; }
+
+  void Apply(std::int64_t log_position, std::int64_t timestamp_ns,
+             std::span<const std::byte> entry);
+  // When the engine needs its next entry, even if no command arrives.
+  [[nodiscard]] std::int64_t NextDeadlineNs() const;
+  // Whether the log has set sizes that exceed the reserved memory. If so, apply no further entry.
+  [[nodiscard]] bool is_outgrown() const { return is_outgrown_; }
+
+ private:
+  // Runs the work that time or an earlier entry has left: risk, countdowns, auctions and stops.
+  void RunDueWork(std::uint32_t previous_second);
+  // Activates the pool sizes and the rules that the entry has set.
+  void ActivateSettings();
+
+  void ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& upcoming);
+  void ReadContext(std::span<const std::byte> command);
+  void RejectMalformed(std::uint16_t index, std::span<const std::byte> command, ShapeError error);
+  // Responds to a request that is not executed: with its first outcome, or with a Reject.
+  void RespondWithoutExecuting(std::span<const std::byte> command, const RequestOutcome* first,
+                               RejectReason rejection);
+  // Looks up the symbol that the command names.
+  void NameSymbol(std::span<const std::byte> command);
+
+  RejectReason Dispatch(std::span<const std::byte> command);
+  // Dispatches everything but orders, and writes the Reject.
+  RejectReason DispatchOther(std::span<const std::byte> command);
+  RejectReason CallHandler(std::span<const std::byte> command);
+
+  EngineParts parts_;
+  OrderCommands orders_;
+  AdminCommands admin_;
+  TransferCommands transfers_;
+  PerpetualCommands contracts_;
+  MigrationCommands migrations_;
+  LookAhead look_ahead_;
+  bool is_outgrown_ = false;
+};
+
+}  // namespace lockstep

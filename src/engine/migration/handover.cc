@@ -1,0 +1,83 @@
+#include "engine/migration/handover.h"
+
+#include <cstdint>
+
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/order_locks.h"
+#include "engine/state/order_table.h"
+#include "engine/state/order_visits.h"
+#include "lockstep_sbe/BookAction.h"
+
+namespace lockstep {
+namespace {
+
+std::uint32_t DropParts(EngineState& state, EventWriter& events, Symbol& symbol,
+                        std::uint32_t max_parts, bool are_locked) {
+  std::uint32_t removed = 0;
+  for (OrderSlot slot = FirstOpenOrder(state.orders, symbol); slot != 0 && removed < max_parts;
+       slot = FirstOpenOrder(state.orders, symbol)) {
+    if (are_locked) {
+      HandOverLock(state, symbol, slot, -1);
+    }
+    removed += DropOrder(state.orders, events, symbol, slot);
+  }
+  if (removed < max_parts && symbol.auction != AuctionTimes{}) {
+    state.symbols.SetAuction(symbol, {});
+    ++removed;
+  }
+  return removed;
+}
+
+}  // namespace
+
+void WriteDefinitionImage(const Reporter& reporter, const Symbol& symbol) {
+  reporter.events().SetImage(true);
+  reporter.WriteDefinition(symbol);
+  reporter.events().SetImage(false);
+}
+
+void HandOverLock(EngineState& state, const Symbol& symbol, OrderSlot slot, int sign) {
+  const Order& order = state.orders[slot];
+  const std::uint32_t asset = symbol.LockedAsset(order.side);
+  const std::int64_t locked = sign * AttributedLock(state.orders, symbol, slot);
+  state.ledger.AddLocked(order.account, asset, locked);
+  state.ledger.AddDeposit(asset, locked);
+}
+
+std::uint32_t DropOrder(OrderTable& orders, EventWriter& events, Symbol& symbol, OrderSlot slot) {
+  const Order& order = orders[slot];
+  const std::uint32_t parts = HasIcebergPart(orders, slot) ? 2 : 1;
+  const std::int64_t old_lots = orders.Withdraw(symbol, slot);
+  if (order.stage == Stage::kBook) {
+    events.SetImage(true);
+    events.WriteBookUpdate(symbol, sbe::BookAction::REMOVE, order.id, order.side, order.price_ticks,
+                           0, order.price_ticks, old_lots);
+    events.SetImage(false);
+  }
+  const std::uint32_t list = orders.attributes.ListOf(slot);
+  if (list != 0 && orders.lists[list].LastLeg() == slot) {
+    orders.lists.SetLock(list, 0, orders.lists[list].shares_lock);
+  }
+  orders.Erase(slot);
+  if (list == 0 || orders.lists[list].FirstOpen() != 0) {
+    return parts;
+  }
+  orders.lists.Remove(list);
+  return parts + 1;
+}
+
+std::uint32_t DropExportedParts(EngineState& state, EventWriter& events, Symbol& symbol,
+                                std::uint32_t max_parts) {
+  return DropParts(state, events, symbol, max_parts, true);
+}
+
+void DropImportedParts(EngineState& state, EventWriter& events, Symbol& symbol) {
+  DropParts(state, events, symbol, UINT32_MAX, false);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,44 @@
+// Describes a symbol as the parts of protocol/symbol_parts.h, for the cluster that it migrates to.
+// Changes no state.
+#pragma once
+
+#include <cstdint>
+
+#include "engine/book/symbol.h"
+#include "engine/events/event_writer.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/migration_table.h"
+#include "protocol/query_kind.h"
+
+namespace lockstep {
+
+// Every symbol has these two parts: its definition and its filters.
+inline constexpr std::uint32_t kPartsBeforeOrders = 2;
+
+// The source and the target compare these totals before the target opens the symbol.
+struct PartTotals {
+  std::uint32_t count = 0;
+  std::uint64_t hash = 0;
+  Int128 locked[2] = {0, 0};  // by the sell orders, by the buy orders
+};
+
+class SymbolExporter {
+ public:
+  // The arguments must outlive the exporter.
+  SymbolExporter(const EngineState& state, EventWriter& events) : state_(state), events_(events) {}
+
+  // `status`: the symbol's TradingStatus before the migration. Cost: linear in its open orders.
+  [[nodiscard]] PartTotals SumParts(const Symbol& symbol, std::uint8_t status) const;
+
+  // Writes up to `max_rows` of the parts that follow the first `after`. kSymbolParts gives all parts
+  // of a frozen symbol; kSymbolRest gives those that the target cannot derive from the history.
+  [[nodiscard]] QuerySummary WriteParts(QueryKind kind, const Symbol& symbol,
+                                        const SymbolMigration& migration, std::uint64_t after,
+                                        std::uint32_t max_rows) const;
+
+ private:
+  const EngineState& state_;
+  EventWriter& events_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,63 @@
+// Validates orders on perpetual contracts. The letters of the checks are those of
+// docs/futures-rules.md. Each check returns NONE or the first reason to reject, and changes no state.
+#pragma once
+
+#include <cstdint>
+
+#include "engine/book/slots.h"
+#include "engine/checks/book_probe.h"
+#include "engine/perpetual/match_simulator.h"
+#include "engine/perpetual/perpetual_state.h"
+#include "engine/perpetual/risk/order_margin.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+
+namespace lockstep {
+
+[[nodiscard]] RejectReason ToRejectReason(FuturesRefusal refusal);
+
+class PerpetualChecks {
+ public:
+  // The arguments must outlive the checks.
+  PerpetualChecks(const EngineState& engine, const PerpetualState& state, MatchSimulator& simulator)
+      : engine_(engine), state_(state), simulator_(simulator) {}
+
+  // All checks of a new order. Cuts a reducing order without a trigger to the position.
+  [[nodiscard]] RejectReason CheckNewOrder(const OrderParties& parties,
+                                           OrderRequest& request) const;
+  // The fields, the filters and the price band of an order without a trigger.
+  [[nodiscard]] RejectReason CheckForm(const OrderParties& parties,
+                                       const OrderRequest& request) const;
+  [[nodiscard]] RejectReason CheckMargin(AccountSlot account, SymbolSlot slot,
+                                         const OrderRequest& request) const;
+  // The price band around the mark price.
+  [[nodiscard]] RejectReason CheckMarkBand(SymbolSlot slot, std::uint8_t side,
+                                           std::int64_t price_ticks) const;
+
+  // The worst price at which a MARKET order may trade; 0 if there is no bound.
+  [[nodiscard]] std::int64_t MarketLimit(SymbolSlot symbol, std::uint8_t side) const;
+  // The mark price in ticks, rounded so that a stop triggers exactly when the mark has reached it.
+  [[nodiscard]] std::int64_t MarkTicks(SymbolSlot slot, bool is_rising) const;
+
+ private:
+  [[nodiscard]] RejectReason CheckStop(const OrderParties& parties,
+                                       const OrderRequest& request) const;
+  [[nodiscard]] RejectReason CutToPosition(const OrderParties& parties,
+                                           OrderRequest& request) const;
+  [[nodiscard]] RejectReason CheckPlacement(const OrderParties& parties,
+                                            const OrderRequest& request) const;
+  // Checks f to l for an order that adds these lots at this notional.
+  [[nodiscard]] RejectReason CheckAmounts(AccountSlot account, SymbolSlot symbol,
+                                          const OrderRequest& request, const Executable& all,
+                                          std::int64_t slippage = 0) const;
+  // Whether an order that trades immediately passes them at any price within its limit.
+  [[nodiscard]] bool PassesAtWorst(AccountSlot account, SymbolSlot symbol,
+                                   const OrderRequest& request, std::int64_t limit_ticks) const;
+
+  const EngineState& engine_;
+  const PerpetualState& state_;
+  MatchSimulator& simulator_;
+};
+
+}  // namespace lockstep

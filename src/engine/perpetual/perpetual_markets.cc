@@ -1,0 +1,140 @@
+#include "engine/perpetual/perpetual_markets.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string_view>
+#include <vector>
+
+#include "engine/book/slots.h"
+#include "engine/config/engine_limits.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/matcher.h"
+#include "engine/perpetual/liquidation/insurance_funds.h"
+#include "engine/perpetual/perpetual_orders.h"
+#include "engine/perpetual/perpetual_state.h"
+#include "engine/perpetual/pricing/rounding.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/state/current_command.h"
+#include "engine/state/debt.h"
+#include "engine/state/engine_state.h"
+#include "protocol/contracts.h"
+#include "protocol/rules.h"
+
+namespace lockstep {
+
+std::size_t PerpetualMarkets::ArenaBytes(const EngineLimits& engine_limits) {
+  return PerpetualState::ArenaBytes(engine_limits) + PerpetualOrders::ArenaBytes(engine_limits);
+}
+
+// The arena is never prefaulted, even if the engine's own is, because the market is already running.
+PerpetualMarkets::Parts::Parts(EngineState& engine, CurrentCommand& current, EventWriter& events,
+                               Matcher& matcher)
+    : arena(ArenaBytes(engine.engine_limits()), false),
+      state(arena, engine),
+      reporter(engine, events, state),
+      orders(arena, engine, current, events, matcher, state),
+      cycle(engine, Reporter(engine, current, events), matcher, state, orders) {}
+
+PerpetualMarkets::PerpetualMarkets(EngineState& state, CurrentCommand& current, EventWriter& events,
+                                   Matcher& matcher)
+    : engine_(state), current_(current), events_(events), matcher_(matcher) {}
+
+PerpetualMarkets::~PerpetualMarkets() = default;
+
+void PerpetualMarkets::Open() {
+  parts_ = std::make_unique<Parts>(engine_, current_, events_, matcher_);
+  events_.set_perpetuals(&parts_->state);
+  matcher_.set_perpetuals(&parts_->orders);
+}
+
+void PerpetualMarkets::Close() {
+  matcher_.set_perpetuals(nullptr);
+  events_.set_perpetuals(nullptr);
+  parts_.reset();
+}
+
+void PerpetualMarkets::BeginEntry(bool is_new_second) {
+  if (is_open()) {
+    Reporter(engine_, current_, events_).Unsolicited([&] { parts_->cycle.Run(is_new_second); });
+  }
+}
+
+void PerpetualMarkets::OnSizesChanged() {
+  if (is_open()) {
+    parts_->state.OnSizesChanged();
+  }
+}
+
+void PerpetualMarkets::OnRulesActivated(std::uint32_t previous_rules) {
+  if (!is_open()) {
+    return;
+  }
+  parts_->state.OnRulesActivated();
+  if (previous_rules < kRulesOfSolvency && engine_.rules() >= kRulesOfSolvency) {
+    parts_->state.OnSafeguardsActivated();
+  }
+}
+
+void PerpetualMarkets::OnStatusChanged(SymbolSlot symbol) {
+  if (engine_.symbols[symbol].is_contract) {
+    parts_->state.OnStatusChanged(symbol);
+  }
+}
+
+void PerpetualMarkets::OnSymbolRulesChanged(SymbolSlot symbol) {
+  if (engine_.symbols[symbol].is_contract) {
+    parts_->state.OnSymbolRulesChanged(symbol);
+  }
+}
+
+Int128 PerpetualMarkets::PaidIn(std::uint32_t asset) const {
+  return is_open() && state().asset() == asset ? state().risk.sums().paid_in : 0;
+}
+
+std::uint32_t PerpetualMarkets::WriteDefinitions() const {
+  std::uint32_t count = 0;
+  for (const SymbolSlot slot : engine_.symbols.by_id()) {
+    if (engine_.symbols[slot].is_contract) {
+      reporter().WriteDefinition(slot);
+      ++count;
+    }
+  }
+  return count;
+}
+
+void PerpetualMarkets::AppendDebts(std::vector<Debt>& debts) const {
+  if (!is_open()) {
+    return;
+  }
+  const FuturesState& risk = state().risk;
+  const bool has_safeguards = engine_.rules() >= kRulesOfSolvency;
+  const std::string_view asset = Unpadded(engine_.assets[state().asset()].name);
+  if (const Int128 fees = risk.sums().fees; fees < 0) {
+    debts.push_back({.debtor = Debt::Debtor::kFuturesFees,
+                     .contract = {},
+                     .asset = asset,
+                     .scale = kContractScale,
+                     .amount = ToAmount(-fees),
+                     .is_new = has_safeguards && fees < risk.fee_floor});
+  }
+  // In the middle of a cycle, a fund may have a deficit that it will still recover.
+  if (state().awaits_funds) {
+    return;
+  }
+  for (const SymbolSlot slot : engine_.symbols.slots()) {
+    const std::int64_t debt = state().IsContract(slot) ? -EquityOfFund(risk, slot) : 0;
+    if (debt > 0) {
+      debts.push_back({.debtor = Debt::Debtor::kFund,
+                       .contract = Unpadded(engine_.symbols[slot].record.name),
+                       .asset = asset,
+                       .scale = kContractScale,
+                       .amount = debt,
+                       .is_new = has_safeguards && debt > risk.Contract(slot).old_debt});
+    }
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,103 @@
+// Places and settles orders on perpetual contracts: docs/futures-rules.md.
+//
+// These orders lock nothing in the ledger; they need margin, which risk/ calculates. A stop needs no
+// margin while it waits. Unlike in spot, its trigger therefore places a new order, which may be
+// rejected.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+
+#include "engine/book/slots.h"
+#include "engine/config/engine_limits.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/reporter.h"
+#include "engine/matching/matcher.h"
+#include "engine/matching/perpetual_hooks.h"
+#include "engine/matching/taker.h"
+#include "engine/memory/arena.h"
+#include "engine/perpetual/match_simulator.h"
+#include "engine/perpetual/perpetual_checks.h"
+#include "engine/perpetual/perpetual_reporter.h"
+#include "engine/perpetual/perpetual_state.h"
+#include "engine/perpetual/risk/risk_host.h"
+#include "engine/perpetual/risk/trade_settlement.h"
+#include "engine/perpetual/surplus_orders.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+
+namespace lockstep {
+
+class PerpetualOrders final : public PerpetualHooks {
+ public:
+  static std::size_t ArenaBytes(const EngineLimits& engine_limits) {
+    return MatchSimulator::ArenaBytes(engine_limits) + SurplusOrders::ArenaBytes(engine_limits);
+  }
+  // The arguments must outlive this object.
+  PerpetualOrders(Arena& arena, EngineState& engine, CurrentCommand& current, EventWriter& events,
+                  Matcher& matcher, PerpetualState& state);
+  PerpetualOrders(const PerpetualOrders&) = delete;
+  PerpetualOrders& operator=(const PerpetualOrders&) = delete;
+
+  // ---- for commands ----
+
+  // Validates and places an order for the current command's parties, or writes its Reject.
+  RejectReason NewOrder(OrderRequest request);
+  // Checks a new price and new leaves for a resting order. On success the order's margin is free
+  // until it rests again; a rejection changes nothing and writes no event.
+  RejectReason BeginReplacement(OrderSlot slot, std::int64_t price_ticks, std::int64_t lots);
+  // Runs after a replaced order of this pair has finished matching, before any stop triggers.
+  void EndMatches(std::uint32_t pair) { surplus_.EndMatches(pair); }
+
+  // ---- for the RiskCycle ----
+
+  // Matches the order of a liquidation or a fund, if it can trade now.
+  void PlaceForced(const ForcedOrder& order, ForcedTrades& trades);
+  // Queues the stops that the contract's mark price triggers.
+  void TriggerByMark(SymbolSlot slot);
+  [[nodiscard]] MatchSimulator& simulator() { return simulator_; }
+  [[nodiscard]] SurplusOrders& surplus() { return surplus_; }
+
+  // ---- PerpetualHooks ----
+
+  [[nodiscard]] std::int64_t MarketLimit(SymbolSlot symbol, std::uint8_t side) const override {
+    return checks_.MarketLimit(symbol, side);
+  }
+  [[nodiscard]] bool WouldFill(OrderSlot taker) override { return simulator_.WouldFill(taker); }
+  [[nodiscard]] Bankrupt CheckMatch(const Taker& taker, OrderSlot maker,
+                                    std::int64_t lots) const override {
+    return simulator_.CheckMatch(taker, maker, lots);
+  }
+  void Settle(const Taker& taker, OrderSlot maker_slot, std::int64_t price_ticks,
+              Settlement& s) override;
+  void AfterFill(const Taker& taker, OrderSlot maker_slot) override;
+  void AddRestingLots(OrderSlot order, std::int64_t lots) override {
+    state_.AddRestingLots(order, lots);
+  }
+  void ActivateStop(OrderSlot slot) override;
+  void Forget(OrderSlot order) override { state_.RemoveOrder(order); }
+
+ private:
+  // Creates a validated order outside the book. `other_id`: see ContractOrder.
+  OrderSlot Accept(OrderParties& parties, const OrderRequest& request, std::uint64_t other_id);
+  // Creates and matches a validated order. The caller passes the result to StopOrders.
+  Taker Place(OrderParties& parties, const OrderRequest& request, std::uint64_t other_id = 0);
+  // The order that replaces a triggered stop, without its client order id.
+  [[nodiscard]] OrderRequest RequestAfterTrigger(OrderSlot slot) const;
+
+  EngineState& engine_;
+  CurrentCommand& current_;
+  Matcher& matcher_;
+  PerpetualState& state_;
+  Reporter reporter_;
+  PerpetualReporter positions_;
+  MatchSimulator simulator_;
+  PerpetualChecks checks_;
+  SurplusOrders surplus_;
+  ForcedTrades* forced_ = nullptr;      // set while a forced order trades
+  std::array<std::int64_t, 2> fees_{};  // of the match being reported: maker, taker
+};
+
+}  // namespace lockstep

@@ -1,0 +1,211 @@
+#include "engine/perpetual/perpetual_reporter.h"
+
+#include <cstdint>
+
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/events/event_writer.h"
+#include "engine/perpetual/liquidation/deleveraging.h"
+#include "engine/perpetual/liquidation/insurance_funds.h"
+#include "engine/perpetual/perpetual_state.h"
+#include "engine/perpetual/pricing/contract_prices.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/state/current_command.h"
+#include "lockstep_sbe/ContractDefinition.h"
+#include "lockstep_sbe/FuturesWalletRow.h"
+#include "lockstep_sbe/HoldingChange.h"
+#include "lockstep_sbe/HoldingRow.h"
+#include "lockstep_sbe/HoldingSide.h"
+#include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarginCall.h"
+#include "lockstep_sbe/MarkPrice.h"
+#include "lockstep_sbe/PricePosted.h"
+#include "protocol/commands.h"
+#include "protocol/position_totals.h"
+#include "protocol/rules.h"
+
+namespace lockstep {
+
+void PerpetualReporter::WriteDefinition(SymbolSlot symbol) const {
+  const SymbolRecord& record = engine_.symbols[symbol].record;
+  const ContractRecord& contract = state_.Contract(symbol);
+  auto event =
+      events_.Begin<sbe::ContractDefinition>(events_.context().account, record.id, record.sequence);
+  events_.FillReply(event, 0, true);
+  event.fundAccount(engine_.accounts[contract.fund].id)
+      .fundingInterest(contract.funding.interest)
+      .fundingCap(contract.funding.cap)
+      .closesNs(contract.closes_ns)
+      .symbol(record.id)
+      .liquidationFeePpm(state_.risk.Contract(symbol).terms.liquidation_ppm)
+      .fundingHours(static_cast<std::uint16_t>(contract.funding.hours))
+      .reserved16(0)
+      .reserved32(0);
+  event.putTiers(reinterpret_cast<const char*>(contract.tiers.data()));
+  event.putFeeds(reinterpret_cast<const char*>(contract.feeds.data()));
+  events_.Commit(event);
+}
+
+void PerpetualReporter::WriteMarkPrice(SymbolSlot symbol, const MarkUpdate& update) const {
+  const FuturesState& risk = state_.risk;
+  const SymbolRecord& record = engine_.symbols[symbol].record;
+  const ContractPrices& prices = state_.Contract(symbol).prices;
+  auto event = events_.Begin<sbe::MarkPrice>(0, record.id, record.sequence);
+  event.mark(risk.Contract(symbol).mark)
+      .index(prices.index())
+      .fundingRate(prices.last_funding_rate())
+      .nextFundingRate(update.next_funding_rate)
+      .nextFundingNs(prices.next_funding_ns())
+      .premium(update.premium.value_or(0))
+      .openInterest(risk.Contract(symbol).long_lots)
+      .fundEquity(EquityOfFund(risk, symbol))
+      .fundQuantity(risk.PositionAt(risk.PositionOfFund(symbol)).lots)
+      .isStale(prices.is_stale() ? 1 : 0)
+      .isFunded(update.is_funded ? 1 : 0)
+      .hasPremium(update.premium.has_value() ? 1 : 0)
+      .isBehind(update.is_behind ? 1 : 0)
+      .reserved32(0);
+  events_.Commit(event);
+}
+
+void PerpetualReporter::WritePricePosted(std::uint64_t symbol_sequence,
+                                         std::uint64_t number) const {
+  const CommandContext& context = events_.context();
+  auto event = events_.Begin<sbe::PricePosted>(context.account, context.symbol_id, symbol_sequence);
+  events_.FillReply(event, 0, true);
+  event.number(number);
+  events_.Commit(event);
+}
+
+void PerpetualReporter::ReportPosition(AccountSlot account, SymbolSlot symbol, HoldingSide side,
+                                       const PositionChange& change) const {
+  const FuturesState& risk = state_.risk;
+  const std::uint32_t owner = state_.RiskAccount(account, symbol);
+  const std::uint32_t contract_account = symbol == 0 ? 0 : risk.FindContractAccount(owner, symbol);
+  const Position position =
+      contract_account == 0 ? Position{} : risk.PositionAt(risk.FindPosition(owner, symbol, side));
+  const bool is_isolated =
+      contract_account != 0 && risk.ContractAccountAt(contract_account).is_isolated;
+  const SymbolRecord& record = engine_.symbols[symbol].record;
+  static_assert(sizeof(PositionTotals) <= limits::kMaxClientOrderIdBytes);
+  auto event = events_.Begin<sbe::HoldingUpdate, 1>(
+      engine_.accounts[account].id, symbol == 0 ? 0 : record.id, symbol == 0 ? 0 : record.sequence);
+  events_.FillReply(event, 0, change.is_response);
+  event.wallet(risk.Account(owner).wallet)
+      .quantity(position.lots)
+      .cost(position.cost)
+      .isolatedMargin(position.isolated)
+      .allIsolated(IsolatedMargins(risk, owner))
+      .profit(change.profit)
+      .amount(change.amount)
+      .funding(change.funding)
+      .closedQuantity(change.closed_lots)
+      .closedNotional(change.closed_notional)
+      .tradeId(change.trade_id)
+      .leverage(symbol == 0 ? 0 : risk.LeverageOf(owner, symbol))
+      .change(change.what)
+      .side(static_cast<sbe::HoldingSide::Value>(side))
+      .isIsolated(is_isolated ? 1 : 0)
+      .isHedged(risk.Account(owner).is_hedged ? 1 : 0);
+  if (engine_.rules() >= kRulesOfSolvency && (change.what == sbe::HoldingChange::TAKEOVER ||
+                                              change.what == sbe::HoldingChange::DELEVERAGING)) {
+    event.header().flags(static_cast<std::uint16_t>(event.header().flags() | kEventForced));
+  }
+  // Snapshots omit empty positions, so an empty one has a total only in the report that closes it.
+  const bool is_booked = change.what == sbe::HoldingChange::TRADE || change.closed_lots != 0;
+  PutTotals(event, {.realised = position.lots != 0 || is_booked ? position.realised : 0});
+  events_.Commit(event);
+}
+
+void PerpetualReporter::ReportMarginCall(const MarginGroup& group) const {
+  const FuturesState& risk = state_.risk;
+  ForEachPosition(risk, group, [&](std::uint32_t position_slot) {
+    const ContractAccount& contract_account = risk.ContractAccountOf(position_slot);
+    const Position& position = risk.PositionAt(position_slot);
+    const FuturesContract& contract = risk.Contract(contract_account.contract);
+    const SymbolRecord& record =
+        engine_.symbols[static_cast<SymbolSlot>(contract_account.contract)].record;
+    auto event = events_.Begin<sbe::MarginCall>(engine_.accounts[AccountSlot{group.account}].id,
+                                                record.id, record.sequence);
+    events_.FillReply(event, 0, false);
+    event.wallet(risk.Account(group.account).wallet)
+        .quantity(position.lots)
+        .isolatedMargin(position.isolated)
+        .mark(contract.mark)
+        .profit(ProfitOf(contract, position))
+        .maintenanceMargin(
+            contract.terms.Maintenance(contract.terms.Value(position.lots, contract.mark)))
+        .side(static_cast<sbe::HoldingSide::Value>(risk.SideOf(position_slot)))
+        .isIsolated(contract_account.is_isolated ? 1 : 0)
+        .reserved16(0)
+        .reserved32(0);
+    events_.Commit(event);
+  });
+}
+
+// ---- the positions query ----
+
+QuerySummary PerpetualReporter::QueryPositions(AccountSlot account) const {
+  const FuturesAccount& owner = state_.risk.Account(account);
+  WriteWalletRow(account);
+  QuerySummary summary{.rows = 1};
+  for (std::uint32_t contract_account = owner.first_contract_account; contract_account != 0;
+       contract_account = state_.risk.ContractAccountAt(contract_account).next) {
+    for (std::uint32_t i = 0; i < (owner.is_hedged ? 2U : 1U); ++i) {
+      WritePositionRow(2 * contract_account + i);
+      ++summary.rows;
+    }
+  }
+  return summary;
+}
+
+void PerpetualReporter::WriteWalletRow(AccountSlot account) const {
+  const FuturesState& risk = state_.risk;
+  auto event = events_.Begin<sbe::FuturesWalletRow>(events_.context().account, 0, 0);
+  events_.FillReply(event, 0, true);
+  event.wallet(risk.Account(account).wallet)
+      .available(Available(risk, account))
+      .withdrawable(Withdrawable(risk, account))
+      .asset(engine_.assets[state_.asset()].id)
+      .isHedged(risk.Account(account).is_hedged ? 1 : 0)
+      .reserved8(0)
+      .reserved16(0);
+  events_.Commit(event);
+}
+
+void PerpetualReporter::WritePositionRow(std::uint32_t position_slot) const {
+  const FuturesState& risk = state_.risk;
+  const Position& position = risk.PositionAt(position_slot);
+  const ContractAccount& contract_account = risk.ContractAccountOf(position_slot);
+  const FuturesContract& contract = risk.Contract(contract_account.contract);
+  const SymbolRecord& record =
+      engine_.symbols[static_cast<SymbolSlot>(contract_account.contract)].record;
+  const std::int64_t value = contract.terms.Value(position.lots, contract.mark);
+  auto event =
+      events_.Begin<sbe::HoldingRow>(events_.context().account, record.id, record.sequence);
+  events_.FillReply(event, 0, true);
+  event.quantity(position.lots)
+      .cost(position.cost)
+      .averagePrice(AverageOf(contract.terms, position))
+      .isolatedMargin(position.isolated)
+      .mark(contract.mark)
+      .value(value)
+      .profit(ProfitOf(contract, position))
+      .initialMargin(PositionMargin(risk, position_slot))
+      .orderMargin(OrderMargin(risk, position_slot))
+      .maintenanceMargin(contract.terms.Maintenance(value))
+      .liquidationPrice(LiquidationPrice(risk, position_slot))
+      .openBuys(position.open_buys)
+      .openSells(position.open_sells)
+      .leverage(contract_account.leverage)
+      .side(static_cast<sbe::HoldingSide::Value>(risk.SideOf(position_slot)))
+      .isIsolated(contract_account.is_isolated ? 1 : 0)
+      .deleveragingRank(DeleveragingRank(risk, position_slot))
+      .reserved8(0);
+  events_.Commit(event);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,235 @@
+#include "engine/perpetual/perpetual_state.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+
+#include "base/limits.h"
+#include "engine/book/records.h"
+#include "engine/book/slots.h"
+#include "engine/book/symbol.h"
+#include "engine/config/engine_limits.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/config/safeguards.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
+#include "engine/perpetual/liquidation/contract_lifecycle.h"
+#include "engine/perpetual/liquidation/margin_checks.h"
+#include "engine/perpetual/pricing/rounding.h"
+#include "engine/perpetual/risk/contract_spec.h"
+#include "engine/perpetual/risk/order_margin.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+#include "engine/state/order_table.h"
+#include "lockstep_sbe/TradingStatus.h"
+#include "protocol/order_attributes.h"
+#include "protocol/rules.h"
+
+namespace lockstep {
+namespace {
+
+FuturesSizes SizesFor(const EngineLimits& engine_limits) {
+  return {.accounts = engine_limits.max_accounts,
+          .contracts = engine_limits.max_symbols,
+          .contract_accounts = engine_limits.max_account_symbols};
+}
+
+}  // namespace
+
+std::size_t PerpetualState::ArenaBytes(const EngineLimits& engine_limits) {
+  return FuturesState::ArenaBytes(SizesFor(engine_limits)) +
+         Arena::BytesFor<ContractRecord>(engine_limits.max_symbols + 1) +
+         Arena::BytesFor<ContractOrder>(OrderTable::Slots(engine_limits) + 1) +
+         Arena::BytesFor<std::uint32_t>(engine_limits.max_account_symbols + 1) +
+         Arena::BytesFor<std::uint32_t>(engine_limits.max_accounts + 1);
+}
+
+PerpetualState::PerpetualState(Arena& arena, EngineState& engine)
+    : risk(arena, SizesFor(engine.engine_limits())),
+      engine_(engine),
+      contracts_(arena.Array<ContractRecord>(engine.engine_limits().max_symbols + 1)),
+      orders_(arena.Array<ContractOrder>(OrderTable::Slots(engine.engine_limits()) + 1)),
+      reducing_(arena.Array<std::uint32_t>(engine.engine_limits().max_account_symbols + 1)),
+      open_orders_(arena.Array<std::uint32_t>(engine.engine_limits().max_accounts + 1)) {
+  OnSizesChanged();
+  OnRulesActivated();
+}
+
+// ---- contracts ----
+
+void PerpetualState::MakeContract(SymbolSlot slot) {
+  Symbol& symbol = engine_.symbols[slot];
+  asset_ = symbol.record.quote_asset;
+  symbol.is_contract = true;
+  symbol.lock_base_units = 0;
+  symbol.lock_quote_units = 0;
+  symbol.bought_asset = symbol.record.quote_asset;
+  symbol.SetBounds();
+}
+
+bool PerpetualState::IsHalted(SymbolSlot slot) const {
+  const std::int64_t closes_ns = contracts_[slot].closes_ns;
+  const bool closes = closes_ns != 0 && closes_ns <= engine_.clock.now_ns;
+  return engine_.symbols[slot].record.status != sbe::TradingStatus::TRADING && !closes &&
+         risk.Has(Safeguard::kHaltFreezes);
+}
+
+// ---- accounts ----
+
+bool PerpetualState::IsFundAccount(AccountSlot account) const {
+  for (const SymbolSlot slot : engine_.symbols.slots()) {
+    if (IsContract(slot) && contracts_[slot].fund == account) {
+      return true;
+    }
+  }
+  return false;
+}
+
+bool PerpetualState::HasOrders(AccountSlot account, SymbolSlot only) const {
+  for (const SymbolSlot slot : engine_.symbols.slots()) {
+    const std::uint32_t pair = IsContract(slot) && (only == 0 || only == slot)
+                                   ? engine_.orders.pairs.Find(account, slot)
+                                   : 0;
+    if (pair != 0 && engine_.orders.pairs[pair].open_count != 0) {
+      return true;
+    }
+  }
+  return false;
+}
+
+// ---- orders ----
+
+void PerpetualState::AddOrder(OrderSlot slot, const ContractOrder& fields) {
+  const Order& order = engine_.orders[slot];
+  orders_[slot] = fields;
+  reducing_[order.account_symbol] += fields.is_reducing ? 1U : 0U;
+  ++open_orders_[order.account];
+}
+
+void PerpetualState::RemoveOrder(OrderSlot slot) {
+  const Order& order = engine_.orders[slot];
+  reducing_[order.account_symbol] -= orders_[slot].is_reducing ? 1U : 0U;
+  --open_orders_[order.account];
+}
+
+void PerpetualState::AddRestingLots(OrderSlot slot, std::int64_t lots) {
+  const Order& order = engine_.orders[slot];
+  if (!orders_[slot].is_reducing && !order.HasTrigger() && lots != 0) {
+    const ContractSpec& spec = risk.Contract(order.symbol).terms;
+    ChangeOpenOrders(risk,
+                     {.account = order.account,
+                      .contract = order.symbol,
+                      .side = orders_[slot].side,
+                      .is_buy = order.side == kBuy,
+                      .is_reduce_only = false,
+                      .lots = 0,
+                      .notional = 0},
+                     spec.Notional(lots, order.price_ticks));
+  }
+}
+
+std::int64_t PerpetualState::Reducible(OrderSlot slot) const {
+  const Order& order = engine_.orders[slot];
+  return ReducibleLots(risk, order.account, order.symbol, orders_[slot].side, order.side == kBuy);
+}
+
+std::int64_t PerpetualState::LotsAhead(std::uint32_t pair, const OrderRequest& request,
+                                       OrderSlot without) const {
+  if (reducing_[pair] == 0 || !request.MayRest() || !risk.Has(Safeguard::kReduceSum)) {
+    return 0;
+  }
+  Int128 lots = 0;
+  for (OrderSlot slot = engine_.orders.pairs[pair].oldest; slot != 0;
+       slot = engine_.orders[slot].newer) {
+    const Order& order = engine_.orders[slot];
+    const bool is_ahead = request.side == kBuy ? order.price_ticks >= request.price_ticks
+                                               : order.price_ticks <= request.price_ticks;
+    if (slot != without && orders_[slot].is_reducing && !order.HasTrigger() &&
+        order.side == request.side && is_ahead) {
+      lots += order.leaves_lots;
+    }
+  }
+  return ToAmount(lots);
+}
+
+void PerpetualState::AddAttributes(OrderSlot slot, OrderAttributes& attributes) const {
+  const ContractOrder& fields = orders_[slot];
+  attributes.holding_side = static_cast<std::uint8_t>(fields.side);
+  attributes.reduce_only = fields.IsReduceOnly() ? 1 : 0;
+  attributes.in_contract = 1;
+  attributes.is_forced = fields.is_forced ? 1 : 0;
+  attributes.profit = fields.profit;
+  attributes.other_order_id = fields.other_id;
+  const Order& order = engine_.orders[slot];
+  const std::uint32_t contract_account = engine_.rules() >= kRulesOfOpenNotional
+                                             ? risk.FindContractAccount(order.account, order.symbol)
+                                             : 0;
+  if (contract_account != 0) {
+    for (const Position& position : risk.ContractAccountAt(contract_account).positions) {
+      attributes.open_buys += position.open_buys;
+      attributes.open_sells += position.open_sells;
+    }
+  }
+}
+
+// ---- changes in the EngineState ----
+
+void PerpetualState::OnSizesChanged() {
+  risk.LimitContractAccounts(engine_.Capacity(Pool::kAccountSymbols));
+}
+
+void PerpetualState::OnRulesActivated() {
+  if (engine_.rules() >= kRulesOfPositionTotals) {
+    risk.CountRealised();
+  }
+  risk.set_safeguards(engine_.safeguards());
+}
+
+void PerpetualState::OnSafeguardsActivated() {
+  BeginSafeguards(risk);
+  for (const SymbolSlot slot : engine_.symbols.slots()) {
+    if (IsContract(slot)) {
+      OnStatusChanged(slot);
+    }
+  }
+  has_work = true;
+}
+
+// This second's margin checks may not have finished, so the contract freezes immediately.
+void PerpetualState::OnStatusChanged(SymbolSlot slot) {
+  if (IsHalted(slot)) {
+    contracts_[slot].prices.Freeze();
+    SetStale(risk, slot, true);
+  }
+}
+
+// A contract takes its fees and its min notional from its symbol.
+void PerpetualState::OnSymbolRulesChanged(SymbolSlot slot) {
+  ContractSpec spec = risk.Contract(slot).terms;
+  const SymbolRecord& record = engine_.symbols[slot].record;
+  spec.maker_ppm = record.maker_fee_ppm;
+  spec.taker_ppm = record.taker_fee_ppm;
+  spec.smallest_notional = std::min(record.filters.min_notional, limits::kMaxAmount);
+  ChangeTerms(risk, slot, spec);
+  has_work = true;
+}
+
+std::uint64_t PerpetualState::Digest() const {
+  std::uint64_t digest = risk.digest();
+  for (const SymbolSlot slot : engine_.symbols.slots()) {
+    if (IsContract(slot)) {
+      const ContractRecord& contract = contracts_[slot];
+      if (risk.safeguards().HasAny()) {
+        digest += Mix(slot, static_cast<std::uint64_t>(risk.Contract(slot).settled_mark));
+      }
+      digest += Mix(slot, static_cast<std::uint64_t>(risk.Contract(slot).mark),
+                    static_cast<std::uint64_t>(contract.prices.index())) +
+                Mix(contract.fund, static_cast<std::uint64_t>(contract.closes_ns));
+    }
+  }
+  return digest;
+}
+
+}  // namespace lockstep
