@@ -222,7 +222,7 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
                  parts_.requests.Admit(current.context, upcoming.hashes);
              is_new) {
     // The request is already remembered; only its outcome is still to be filled in.
-    outcome->position = parts_.state.clock.log_position;
+    outcome->log_position = parts_.state.clock.log_position;
     outcome->command_index = index;
     outcome->template_id = current.context.template_id;
     if (const Order* const repriced =

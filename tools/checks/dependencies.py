@@ -56,7 +56,8 @@ LAYERS = {
     "base": ". os threads",
     "net": "tls . client",
     "protocol": ". text",
-    "engine": "ENGINE",
+    "engine": "config memory book state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
+              "migration snapshot .",
     "sequencer/aeron": "jvm election|recording .",
     "auth": "crypto .",
     "market_data/streams": "market .",

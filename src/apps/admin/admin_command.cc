@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "apps/admin/admin_text.h"
-#include "apps/admin/migration_commands.h"
+#include "apps/admin/migration_client.h"
 #include "apps/common/exit_codes.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/subcommands.h"

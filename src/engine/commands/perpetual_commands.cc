@@ -74,10 +74,10 @@ bool SetTiers(ContractSpec& spec, const TierRows& rows) {
 }
 
 struct Feeds {
-  std::array<FeedTerms, std::tuple_size_v<FeedRows>> rows;
+  std::array<FeedSpec, std::tuple_size_v<FeedRows>> rows;
   std::size_t count;
 
-  [[nodiscard]] std::span<const FeedTerms> Used() const { return std::span(rows).first(count); }
+  [[nodiscard]] std::span<const FeedSpec> Used() const { return std::span(rows).first(count); }
 };
 
 Feeds ToFeeds(const FeedRows& rows) {
@@ -85,7 +85,7 @@ Feeds ToFeeds(const FeedRows& rows) {
               .count = CountRows(rows, [](const FeedRow& row) { return row.account != 0; })};
   std::ranges::transform(
       std::span(rows).first(feeds.count), feeds.rows.begin(), [](const FeedRow& row) {
-        return FeedTerms{
+        return FeedSpec{
             .feed = row.account, .weight = row.weight, .is_own_market = row.is_own_market != 0};
       });
   return feeds;
@@ -99,7 +99,7 @@ ContractSpec ToSpec(const SymbolRecord& record, std::int32_t liquidation_ppm) {
           .taker_ppm = record.taker_fee_ppm,
           .liquidation_ppm = liquidation_ppm,
           .tier_count = 0,
-          .smallest_notional = record.filters.min_notional,
+          .min_notional = record.filters.min_notional,
           .tiers = {}};
 }
 
@@ -192,8 +192,8 @@ RejectReason PerpetualCommands::SetContract(std::span<const std::byte> command) 
     perpetual.MakeContract(slot);
   } else {
     contract.prices.SetFeeds(feeds.Used());
-    contract.prices.SetFundingTerms(contract.funding);
-    ChangeTerms(perpetual.risk, slot, spec);
+    contract.prices.SetFundingSpec(contract.funding);
+    ChangeSpec(perpetual.risk, slot, spec);
     perpetual.has_work = true;
   }
   perpetual.Contract(slot) = contract;
@@ -250,14 +250,14 @@ RejectReason PerpetualCommands::ChangePosition(std::span<const std::byte> comman
   const SymbolSlot slot = current_.parties.symbol;
   const std::uint8_t what = codec.changeRaw();
   const std::int64_t value = codec.value();
-  const auto side = static_cast<HoldingSide>(codec.sideRaw());
+  const auto side = static_cast<PositionSide>(codec.sideRaw());
   if (account == kNoAccount) {
     return RejectReason::UNKNOWN_ACCOUNT;
   }
   if (!state_.accounts[account].IsActive()) {
     return RejectReason::ACCOUNT_DISABLED;
   }
-  if (what < What::LEVERAGE || what > What::FUND || side > HoldingSide::kShort) {
+  if (what < What::LEVERAGE || what > What::FUND || side > PositionSide::kShort) {
     return RejectReason::INVALID_DEFINITION;
   }
   const bool is_account_wide = what == What::POSITION_MODE || what == What::WALLET;
@@ -328,7 +328,7 @@ RejectReason PerpetualCommands::TransferToWallet(AccountSlot account, std::int64
       return RejectReason::INSUFFICIENT_BALANCE;
     }
     Deposit(perpetual.risk, account, amount);
-  } else if (Withdraw(perpetual.risk, account, -amount) != FuturesRefusal::kNone) {
+  } else if (Withdraw(perpetual.risk, account, -amount) != FuturesRejection::kNone) {
     return RejectReason::INSUFFICIENT_BALANCE;
   }
   state_.ledger.AddFree(account, perpetual.asset(), -amount);

@@ -34,12 +34,12 @@ class RequestTableTest : public ::testing::Test {
     result.account = 1;
     result.request_id_high = 0;
     result.request_id_low = id;
-    result.outcome.position = static_cast<std::int64_t>(3 * id);
+    result.outcome.log_position = static_cast<std::int64_t>(3 * id);
     return true;
   }
   std::int64_t PositionOf(std::uint64_t id, std::int64_t now_ns) {
     const auto found = table_.Find(HashOf(id), 1, 0, id, now_ns).result;
-    return found == nullptr ? -1 : found->outcome.position;
+    return found == nullptr ? -1 : found->outcome.log_position;
   }
   static std::uint32_t HashOf(std::uint64_t id) {
     return RequestTable::HashOf(RequestPrefix(kSeed, 1, 0), id);

@@ -68,12 +68,12 @@ class Table {
         outcome = again.outcome;
       }
       if (verdict != Verdict::kNew) {
-        return {verdict, outcome == nullptr ? 0 : outcome->position};
+        return {verdict, outcome == nullptr ? 0 : outcome->log_position};
       }
       next = outcome;
     }
     *next = {};
-    next->position = command.position;
+    next->log_position = command.position;
     next->template_id = 1;
     return {Verdict::kNew, 0};
   }

@@ -258,7 +258,7 @@ void EventWriter::WriteReject(std::uint64_t symbol_sequence, std::uint16_t reaso
 void EventWriter::WriteRequestReplayed(std::uint64_t symbol_sequence, const RequestOutcome& first) {
   auto event = Begin<sbe::RequestReplayed>(context_->account, context_->symbol_id, symbol_sequence);
   FillReply(event, 0, true);
-  event.firstPosition(first.position)
+  event.firstPosition(first.log_position)
       .orderId(first.order_id)
       .cumulativeQuantity(first.cumulative_lots)
       .cumulativeQuote(first.cumulative_quote)

@@ -27,7 +27,7 @@ MigratedRequest ToPart(const SequencedRequests::Request& id, const RequestOutcom
           .account = id.account,
           .request_id_high = id.high,
           .request_id_low = id.low,
-          .position = outcome.position,
+          .position = outcome.log_position,
           .order_id = outcome.order_id,
           .cumulative_lots = outcome.cumulative_lots,
           .cumulative_quote = outcome.cumulative_quote,
@@ -46,7 +46,7 @@ RejectReason ImportRequest(Deduplicator& deduplicator, const MigratedRequest& pa
   request.account = part.account;
   request.request_id_high = part.request_id_high;
   request.request_id_low = part.request_id_low;
-  return deduplicator.Import(request, {.position = part.position,
+  return deduplicator.Import(request, {.log_position = part.position,
                                        .order_id = part.order_id,
                                        .cumulative_lots = part.cumulative_lots,
                                        .cumulative_quote = part.cumulative_quote,
@@ -79,14 +79,14 @@ QuerySummary ExportRequests(const Deduplicator& deduplicator, std::uint32_t seco
       sequenced.ForEachResult(
           series + 1, second,
           [&](const SequencedRequests::Request& id, const RequestOutcome& outcome) {
-            if (outcome.position > since) {
+            if (outcome.log_position > since) {
               write(series + 1, id, outcome, true);
             }
           });
     }
   }
   const auto is_wanted = [&](const RequestResult& result) {
-    return result.outcome.position > since;
+    return result.outcome.log_position > since;
   };
   std::size_t newer = table.size();  // wanted results from the current one to the newest
   if (since != 0) {

@@ -39,7 +39,7 @@ MatchSimulator::MatchSimulator(Arena& arena, const EngineState& engine, const Pe
       trials_(arena.Array<Trial>(engine.engine_limits().max_account_symbols + 1)) {}
 
 FeeRates MatchSimulator::RatesFor(const Order& maker, AccountSlot taker) const {
-  const ContractSpec& spec = state_.risk.Contract(maker.symbol).terms;
+  const ContractSpec& spec = state_.risk.Contract(maker.symbol).spec;
   FeeRates rates{.maker_ppm = spec.maker_ppm, .taker_ppm = spec.taker_ppm};
   if (engine_.profiles.HasFees() && state_.risk.Has(Safeguard::kOwnFees)) [[unlikely]] {
     const FeeRates usual = rates;
@@ -57,7 +57,7 @@ MatchSimulator::TriedMatch MatchSimulator::MatchWith(OrderSlot maker_slot,
   const Order& maker = engine_.orders[maker_slot];
   const std::int64_t maker_lots = maker.side == kBuy ? lots : -lots;
   const std::int64_t notional =
-      state_.risk.Contract(maker.symbol).terms.Notional(lots, maker.price_ticks);
+      state_.risk.Contract(maker.symbol).spec.Notional(lots, maker.price_ticks);
   const TradeFees fees =
       FeesOfTrade(state_.risk, notional, RatesFor(maker, AccountSlot{taker.account}));
   return {.maker = {state_.OrderAt(maker_slot).side, maker_lots, notional, fees.maker},
@@ -76,7 +76,7 @@ PerpetualHooks::Bankrupt MatchSimulator::CheckMatch(const Taker& taker, OrderSlo
   const TriedMatch match =
       MatchWith(maker_slot, {taker.account, state_.OrderAt(taker.slot).side}, lots);
   FillTrial trial(state_.risk, maker.account, maker.symbol);
-  if (!trial.Bears(contract, match.maker)) {
+  if (!trial.CanAfford(contract, match.maker)) {
     return Bankrupt::kMaker;
   }
   if (is_taker_forced_) {
@@ -85,7 +85,7 @@ PerpetualHooks::Bankrupt MatchSimulator::CheckMatch(const Taker& taker, OrderSlo
   if (taker.account != maker.account) {
     trial = FillTrial(state_.risk, taker.account, maker.symbol);
   }
-  if (!trial.Bears(contract, match.taker)) {
+  if (!trial.CanAfford(contract, match.taker)) {
     return Bankrupt::kTaker;
   }
   return Bankrupt::kNobody;
@@ -135,10 +135,10 @@ Executable MatchSimulator::DryRun(AccountSlot account, SymbolSlot symbol,
              request.self_trade_prevention == kExpireMaker;
     }
     const TriedMatch match = MatchWith(slot, {account, PositionSideOf(request)}, lots);
-    if (!of_maker.Bears(contract, match.maker)) {
+    if (!of_maker.CanAfford(contract, match.maker)) {
       return true;
     }
-    if (tries_taker && !of_taker.Bears(contract, match.taker)) {
+    if (tries_taker && !of_taker.CanAfford(contract, match.taker)) {
       return false;
     }
     found.lots += lots;
@@ -193,8 +193,8 @@ std::int64_t MatchSimulator::ImpactOf(SymbolSlot slot, std::uint8_t side) {
       FillTrial& trial = TrialOf(maker);
       rest -= maker.leaves_lots;
       if (!IsCancelled(met, trial) &&
-          trial.Bears(state_.risk.Contract(slot),
-                      MatchWith(met, {0, HoldingSide::kBoth}, lots).maker) &&
+          trial.CanAfford(state_.risk.Contract(slot),
+                          MatchWith(met, {0, PositionSide::kBoth}, lots).maker) &&
           impact.Add(ticks, lots)) {
         return impact.price();
       }

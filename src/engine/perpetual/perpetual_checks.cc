@@ -40,9 +40,9 @@ RejectReason CheckAttributes(const OrderRequest& request) {
   if (request.self_trade_prevention == kTransfer) {
     return RejectReason::INVALID_SELF_TRADE_PREVENTION;
   }
-  const HoldingSide side = PositionSideOf(request);
-  if (side > HoldingSide::kShort ||
-      (request.attributes.reduce_only != 0 && side != HoldingSide::kBoth)) {
+  const PositionSide side = PositionSideOf(request);
+  if (side > PositionSide::kShort ||
+      (request.attributes.reduce_only != 0 && side != PositionSide::kBoth)) {
     return RejectReason::WRONG_HOLDING_SIDE;
   }
   return RejectReason::NONE;
@@ -50,37 +50,37 @@ RejectReason CheckAttributes(const OrderRequest& request) {
 
 }  // namespace
 
-RejectReason ToRejectReason(FuturesRefusal refusal) {
-  switch (refusal) {
-    case FuturesRefusal::kNone:
+RejectReason ToRejectReason(FuturesRejection rejection) {
+  switch (rejection) {
+    case FuturesRejection::kNone:
       return RejectReason::NONE;
-    case FuturesRefusal::kWrongSide:
+    case FuturesRejection::kWrongSide:
       return RejectReason::WRONG_HOLDING_SIDE;
-    case FuturesRefusal::kInLiquidation:
+    case FuturesRejection::kInLiquidation:
       return RejectReason::IN_LIQUIDATION;
-    case FuturesRefusal::kOnlyReducing:
+    case FuturesRejection::kReduceOnlyMode:
       return RejectReason::ONLY_REDUCING;
-    case FuturesRefusal::kNothingToReduce:
+    case FuturesRejection::kNothingToReduce:
       return RejectReason::NOTHING_TO_REDUCE;
-    case FuturesRefusal::kTooManyPositions:
+    case FuturesRejection::kTooManyPositions:
       return RejectReason::TOO_MANY_HOLDINGS;
-    case FuturesRefusal::kTooLarge:
+    case FuturesRejection::kTooLarge:
       return RejectReason::HOLDING_TOO_LARGE;
-    case FuturesRefusal::kNotEnoughMargin:
+    case FuturesRejection::kNotEnoughMargin:
       return RejectReason::MARGIN_INSUFFICIENT;
-    case FuturesRefusal::kMarginForLeverage:
+    case FuturesRejection::kMarginForLeverage:
       return RejectReason::MARGIN_FOR_LEVERAGE;
-    case FuturesRefusal::kBadLeverage:
+    case FuturesRejection::kBadLeverage:
       return RejectReason::INVALID_LEVERAGE;
-    case FuturesRefusal::kLowerIsolated:
+    case FuturesRejection::kLowerIsolated:
       return RejectReason::LOWER_ISOLATED_LEVERAGE;
-    case FuturesRefusal::kNoChange:
+    case FuturesRejection::kNoChange:
       return RejectReason::NOTHING_TO_CHANGE;
-    case FuturesRefusal::kHasOrders:
+    case FuturesRejection::kHasOrders:
       return RejectReason::HAS_OPEN_ORDERS;
-    case FuturesRefusal::kHasPosition:
+    case FuturesRejection::kHasPosition:
       return RejectReason::HAS_HOLDING;
-    case FuturesRefusal::kNoPosition:
+    case FuturesRejection::kNoPosition:
       return RejectReason::NO_HOLDING;
   }
   return RejectReason::INVALID_DEFINITION;
@@ -112,8 +112,7 @@ RejectReason PerpetualChecks::CheckForm(const OrderParties& parties,
   const FuturesContract& contract = state_.risk.Contract(parties.symbol);
   if (request.price_ticks == 0 && symbol.record.last_price_ticks == 0 && !IsReducing(request) &&
       engine_.rules() >= kRulesOfSolvency &&
-      contract.terms.Value(request.quantity_lots, contract.mark) <
-          contract.terms.smallest_notional) {
+      contract.spec.Value(request.quantity_lots, contract.mark) < contract.spec.min_notional) {
     return RejectReason::NOTIONAL_TOO_SMALL;
   }
   // An order without a price trades at the best price first.
@@ -156,7 +155,7 @@ RejectReason PerpetualChecks::CheckStop(const OrderParties& parties,
     return reason;
   }
   if (state_.risk.Account(parties.account).is_hedged !=
-      (PositionSideOf(request) != HoldingSide::kBoth)) {
+      (PositionSideOf(request) != PositionSide::kBoth)) {
     return RejectReason::WRONG_HOLDING_SIDE;
   }
   if (request.attributes.on_mark == 0) {
@@ -218,7 +217,7 @@ RejectReason PerpetualChecks::CheckAmounts(AccountSlot account, SymbolSlot symbo
       .notional = static_cast<std::int64_t>(all.quote),
       .slippage = slippage,
       .ignores_stale = is_post_only && state_.risk.Has(Safeguard::kHaltFreezes)};
-  return ToRejectReason(CheckOrder(state_.risk, order).refusal);
+  return ToRejectReason(CheckOrder(state_.risk, order).rejection);
 }
 
 // A buy needs the most margin at its limit. A sell needs the most margin at the best bid, and loses
@@ -227,13 +226,13 @@ bool PerpetualChecks::PassesAtWorst(AccountSlot account, SymbolSlot symbol,
                                     const OrderRequest& request, std::int64_t limit_ticks) const {
   const FuturesContract& contract = state_.risk.Contract(symbol);
   const std::int64_t lots = request.quantity_lots;
-  const std::int64_t at_limit = contract.terms.Notional(lots, limit_ticks);
+  const std::int64_t at_limit = contract.spec.Notional(lots, limit_ticks);
   if (request.side == kBuy) {
     return CheckAmounts(account, symbol, request, {lots, at_limit}) == RejectReason::NONE;
   }
   const std::int64_t best = engine_.symbols[symbol].BestOpposite(kSell).price_ticks;
-  const std::int64_t loss = contract.terms.Value(lots, contract.mark) - at_limit;
-  return CheckAmounts(account, symbol, request, {lots, contract.terms.Notional(lots, best)},
+  const std::int64_t loss = contract.spec.Value(lots, contract.mark) - at_limit;
+  return CheckAmounts(account, symbol, request, {lots, contract.spec.Notional(lots, best)},
                       std::max<std::int64_t>(0, loss)) == RejectReason::NONE;
 }
 
@@ -260,7 +259,7 @@ RejectReason PerpetualChecks::CheckMargin(AccountSlot account, SymbolSlot slot,
   }
   const std::int64_t later = request.MayRest() ? request.quantity_lots - all.lots : 0;
   all.lots += later;
-  all.quote += state_.risk.Contract(slot).terms.Notional(later, request.price_ticks);
+  all.quote += state_.risk.Contract(slot).spec.Notional(later, request.price_ticks);
   return CheckAmounts(account, slot, request, all);
 }
 

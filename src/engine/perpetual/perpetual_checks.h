@@ -15,7 +15,7 @@
 
 namespace lockstep {
 
-[[nodiscard]] RejectReason ToRejectReason(FuturesRefusal refusal);
+[[nodiscard]] RejectReason ToRejectReason(FuturesRejection rejection);
 
 class PerpetualChecks {
  public:

@@ -40,7 +40,7 @@ void PerpetualReporter::WriteDefinition(SymbolSlot symbol) const {
       .fundingCap(contract.funding.cap)
       .closesNs(contract.closes_ns)
       .symbol(record.id)
-      .liquidationFeePpm(state_.risk.Contract(symbol).terms.liquidation_ppm)
+      .liquidationFeePpm(state_.risk.Contract(symbol).spec.liquidation_ppm)
       .fundingHours(static_cast<std::uint16_t>(contract.funding.hours))
       .reserved16(0)
       .reserved32(0);
@@ -80,7 +80,7 @@ void PerpetualReporter::WritePricePosted(std::uint64_t symbol_sequence,
   events_.Commit(event);
 }
 
-void PerpetualReporter::ReportPosition(AccountSlot account, SymbolSlot symbol, HoldingSide side,
+void PerpetualReporter::ReportPosition(AccountSlot account, SymbolSlot symbol, PositionSide side,
                                        const PositionChange& change) const {
   const FuturesState& risk = state_.risk;
   const std::uint32_t owner = state_.RiskAccount(account, symbol);
@@ -135,9 +135,9 @@ void PerpetualReporter::ReportMarginCall(const MarginGroup& group) const {
         .quantity(position.lots)
         .isolatedMargin(position.isolated)
         .mark(contract.mark)
-        .profit(ProfitOf(contract, position))
+        .profit(UnrealisedPnl(contract, position))
         .maintenanceMargin(
-            contract.terms.Maintenance(contract.terms.Value(position.lots, contract.mark)))
+            contract.spec.Maintenance(contract.spec.Value(position.lots, contract.mark)))
         .side(static_cast<sbe::HoldingSide::Value>(risk.SideOf(position_slot)))
         .isIsolated(contract_account.is_isolated ? 1 : 0)
         .reserved16(0)
@@ -183,20 +183,20 @@ void PerpetualReporter::WritePositionRow(std::uint32_t position_slot) const {
   const FuturesContract& contract = risk.Contract(contract_account.contract);
   const SymbolRecord& record =
       engine_.symbols[static_cast<SymbolSlot>(contract_account.contract)].record;
-  const std::int64_t value = contract.terms.Value(position.lots, contract.mark);
+  const std::int64_t value = contract.spec.Value(position.lots, contract.mark);
   auto event =
       events_.Begin<sbe::HoldingRow>(events_.context().account, record.id, record.sequence);
   events_.FillReply(event, 0, true);
   event.quantity(position.lots)
       .cost(position.cost)
-      .averagePrice(AverageOf(contract.terms, position))
+      .averagePrice(EntryPrice(contract.spec, position))
       .isolatedMargin(position.isolated)
       .mark(contract.mark)
       .value(value)
-      .profit(ProfitOf(contract, position))
+      .profit(UnrealisedPnl(contract, position))
       .initialMargin(PositionMargin(risk, position_slot))
       .orderMargin(OrderMargin(risk, position_slot))
-      .maintenanceMargin(contract.terms.Maintenance(value))
+      .maintenanceMargin(contract.spec.Maintenance(value))
       .liquidationPrice(LiquidationPrice(risk, position_slot))
       .openBuys(position.open_buys)
       .openSells(position.open_sells)

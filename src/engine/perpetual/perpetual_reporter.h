@@ -44,7 +44,7 @@ class PerpetualReporter {
   // Responds to a PostPrice.
   void WritePricePosted(std::uint64_t symbol_sequence, std::uint64_t number) const;
   // `symbol`: kNoSymbol if the change concerns the whole account.
-  void ReportPosition(AccountSlot account, SymbolSlot symbol, HoldingSide side,
+  void ReportPosition(AccountSlot account, SymbolSlot symbol, PositionSide side,
                       const PositionChange& change) const;
   // Writes a MarginCall for each position of the group.
   void ReportMarginCall(const MarginGroup& group) const;

@@ -117,7 +117,7 @@ void PerpetualState::RemoveOrder(OrderSlot slot) {
 void PerpetualState::AddRestingLots(OrderSlot slot, std::int64_t lots) {
   const Order& order = engine_.orders[slot];
   if (!orders_[slot].is_reducing && !order.HasTrigger() && lots != 0) {
-    const ContractSpec& spec = risk.Contract(order.symbol).terms;
+    const ContractSpec& spec = risk.Contract(order.symbol).spec;
     ChangeOpenOrders(risk,
                      {.account = order.account,
                       .contract = order.symbol,
@@ -207,12 +207,12 @@ void PerpetualState::OnStatusChanged(SymbolSlot slot) {
 
 // A contract takes its fees and its min notional from its symbol.
 void PerpetualState::OnSymbolRulesChanged(SymbolSlot slot) {
-  ContractSpec spec = risk.Contract(slot).terms;
+  ContractSpec spec = risk.Contract(slot).spec;
   const SymbolRecord& record = engine_.symbols[slot].record;
   spec.maker_ppm = record.maker_fee_ppm;
   spec.taker_ppm = record.taker_fee_ppm;
-  spec.smallest_notional = std::min(record.filters.min_notional, limits::kMaxAmount);
-  ChangeTerms(risk, slot, spec);
+  spec.min_notional = std::min(record.filters.min_notional, limits::kMaxAmount);
+  ChangeSpec(risk, slot, spec);
   has_work = true;
 }
 

@@ -32,18 +32,18 @@ struct ContractOrder {
   std::int64_t profit;
   std::int64_t funding;
   std::uint64_t other_id;  // OrderAttributes::other_order_id
-  HoldingSide side;
+  PositionSide side;
   bool is_reducing;  // the order may only reduce the position
   bool is_forced;    // placed by a liquidation or a fund; such an order never rests
 
   // The reduceOnly flag, which an order in hedge mode never has.
-  [[nodiscard]] bool IsReduceOnly() const { return is_reducing && side == HoldingSide::kBoth; }
+  [[nodiscard]] bool IsReduceOnly() const { return is_reducing && side == PositionSide::kBoth; }
 };
 
 // What a contract has besides its Symbol and its FuturesContract. Snapshots contain these bytes.
 struct ContractRecord {
   ContractPrices prices;
-  FundingTerms funding;
+  FundingSpec funding;
   TierRows tiers;
   FeedRows feeds;
   std::int64_t closes_ns;  // 0: not delisted
@@ -53,8 +53,8 @@ struct ContractRecord {
 static_assert(std::has_unique_object_representations_v<ContractRecord>);
 
 // The position side that a request names. It may have any value before validation.
-[[nodiscard]] inline HoldingSide PositionSideOf(const OrderRequest& request) {
-  return static_cast<HoldingSide>(request.attributes.holding_side);
+[[nodiscard]] inline PositionSide PositionSideOf(const OrderRequest& request) {
+  return static_cast<PositionSide>(request.attributes.holding_side);
 }
 
 // Whether the requested order may only reduce a position.

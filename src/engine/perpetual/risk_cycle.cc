@@ -30,19 +30,19 @@
 namespace lockstep {
 namespace {
 
-sbe::HoldingChange::Value ToSbe(HoldingChange change) {
+sbe::HoldingChange::Value ToSbe(PositionChangeReason change) {
   switch (change) {
-    case HoldingChange::kFunding:
+    case PositionChangeReason::kFunding:
       return sbe::HoldingChange::FUNDING;
-    case HoldingChange::kRest:
+    case PositionChangeReason::kRemainder:
       return sbe::HoldingChange::REST;
-    case HoldingChange::kTakeover:
+    case PositionChangeReason::kTakeover:
       return sbe::HoldingChange::TAKEOVER;
-    case HoldingChange::kDeleveraging:
+    case PositionChangeReason::kDeleveraging:
       return sbe::HoldingChange::DELEVERAGING;
-    case HoldingChange::kDelisting:
+    case PositionChangeReason::kDelisting:
       return sbe::HoldingChange::DELISTING;
-    case HoldingChange::kLiquidationFee:
+    case PositionChangeReason::kLiquidationFee:
       return sbe::HoldingChange::LIQUIDATION_FEE;
   }
   return sbe::HoldingChange::NONE;
@@ -124,11 +124,10 @@ void RiskCycle::OnSecond(SymbolSlot slot) {
   ContractPrices& prices = state_.Contract(slot).prices;
   const bool is_sample_due = prices.IsSampleDue(engine_.clock.now_ns);
   const ContractBook book = ReadBook(slot);
-  const PriceGuards guards{
-      .safeguards = state_.risk.safeguards(),
-      .is_halted = state_.IsHalted(slot),
-      .first_rate_ppm = state_.risk.Contract(slot).terms.tiers.front().rate_ppm,
-      .settled_mark = state_.risk.Contract(slot).settled_mark};
+  const PriceGuards guards{.safeguards = state_.risk.safeguards(),
+                           .is_halted = state_.IsHalted(slot),
+                           .first_rate_ppm = state_.risk.Contract(slot).spec.tiers.front().rate_ppm,
+                           .settled_mark = state_.risk.Contract(slot).settled_mark};
   const std::optional<DueFunding> funding = prices.OnSecond(engine_.clock.now_ns, book, guards);
   if (prices.mark() != 0) {
     SetMark(state_.risk, slot, prices.mark());
@@ -213,8 +212,8 @@ void RiskCycle::Report(const PositionReport& report) {
       account, symbol, report.side,
       {.what = ToSbe(report.change),
        .profit = report.profit,
-       .amount = report.change == HoldingChange::kLiquidationFee ? report.amount : 0,
-       .funding = report.change == HoldingChange::kFunding ? report.amount : report.funding,
+       .amount = report.change == PositionChangeReason::kLiquidationFee ? report.amount : 0,
+       .funding = report.change == PositionChangeReason::kFunding ? report.amount : report.funding,
        .closed_lots = report.was_short ? -report.lots : report.lots,
        .closed_notional = is_closed ? report.amount : 0});
   const std::uint32_t pair = engine_.orders.pairs.Find(account, symbol);

@@ -223,7 +223,7 @@ Status Auditor::AuditDigests() const {
     return Broken("the ledger's digest does not match its balances");
   }
   if (!IsDigestCurrent(dedup_.sequenced())) {
-    return Broken("the digest does not match the counted requests");
+    return Broken("the digest does not match the sequenced requests");
   }
   if (!IsDigestCurrent(state_.transfers)) {
     return Broken("the digest does not match the transfers");
@@ -283,13 +283,13 @@ Status Auditor::AuditContract(SymbolSlot symbol) const {
   ForEachResting(state_.orders, state_.symbols[symbol], [&](OrderSlot slot) {
     const Order& order = state_.orders[slot];
     if (!perpetual.OrderAt(slot).is_reducing) {
-      open_notional -= contract.terms.Notional(order.leaves_lots, order.price_ticks);
+      open_notional -= contract.spec.Notional(order.leaves_lots, order.price_ticks);
     }
     return true;
   });
   return open_notional == 0
              ? Status::Ok()
-             : BrokenPerpetuals("the open orders of the holdings are not those of the book");
+             : BrokenPerpetuals("the open orders of the positions differ from the book");
 }
 
 }  // namespace lockstep

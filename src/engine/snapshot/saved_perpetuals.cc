@@ -75,7 +75,7 @@ bool IsValid(const OrderTable& orders, OrderSlot slot, const SavedPerpetualOrder
   const Order& order = orders[slot];
   const OrderAttributes attributes = orders.attributes.Of(slot);
   return order.is_extended && attributes.on_mark == 0 && attributes.trailing_delta == 0 &&
-         saved.side <= static_cast<std::uint32_t>(HoldingSide::kShort) &&
+         saved.side <= static_cast<std::uint32_t>(PositionSide::kShort) &&
          order.HasTrigger() != (order.stage == Stage::kBook) &&
          (saved.is_on_mark == 0 || order.HasTrigger());
 }
@@ -105,7 +105,7 @@ Status LoadOrders(EngineState& state, PerpetualState& perpetual, SymbolSlot cont
     perpetual.AddOrder(slot, {.profit = 0,
                               .funding = 0,
                               .other_id = saved.other_id,
-                              .side = static_cast<HoldingSide>(saved.side),
+                              .side = static_cast<PositionSide>(saved.side),
                               .is_reducing = saved.is_reducing != 0,
                               .is_forced = false});
     if (saved.is_on_mark != 0) {

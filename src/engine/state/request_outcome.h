@@ -6,7 +6,7 @@
 namespace lockstep {
 
 struct RequestOutcome {
-  std::int64_t position;
+  std::int64_t log_position;
   std::uint64_t order_id;
   std::int64_t cumulative_lots;
   std::int64_t cumulative_quote;

@@ -26,11 +26,11 @@ void CloseAtMark(FuturesState& state, FuturesHost& host, std::uint32_t position)
   const std::uint32_t account = state.ContractAccountOf(position).account;
   const std::uint32_t contract = state.ContractAccountOf(position).contract;
   const FuturesContract& market = state.Contract(contract);
-  const HoldingSide side = state.SideOf(position);
+  const PositionSide side = state.SideOf(position);
   const std::int64_t lots = state.PositionAt(position).lots;
   // Rounds down for both signs: a long receives less, a short pays more.
   const std::int64_t value =
-      ToAmount(DivideDown(static_cast<Int128>(lots) * market.mark, market.terms.LotsPerUnit()));
+      ToAmount(DivideDown(static_cast<Int128>(lots) * market.mark, market.spec.LotsPerUnit()));
   state.AddPot(contract, -value);
   const FillResult closed = BookFill(state, {.account = account,
                                              .contract = contract,
@@ -39,7 +39,7 @@ void CloseAtMark(FuturesState& state, FuturesHost& host, std::uint32_t position)
                                              .notional = std::abs(value),
                                              .fee = 0,
                                              .keeps_margin = false});
-  host.Report({.change = HoldingChange::kDelisting,
+  host.Report({.change = PositionChangeReason::kDelisting,
                .account = account,
                .contract = contract,
                .side = side,
@@ -56,18 +56,18 @@ void OpenContract(FuturesState& state, std::uint32_t contract, const ContractSpe
                   std::int64_t mark) {
   FuturesContract& market = state.Contract(contract);
   LOCKSTEP_ASSERT(!market.Exists() && spec.IsValid() && mark > 0);
-  market.terms = spec;
+  market.spec = spec;
   market.mark = mark;
   market.settled_mark = mark;
   market.is_stale = true;
   state.OpenContractAccount(FuturesState::FundOf(contract), contract);
 }
 
-void ChangeTerms(FuturesState& state, std::uint32_t contract, const ContractSpec& spec) {
+void ChangeSpec(FuturesState& state, std::uint32_t contract, const ContractSpec& spec) {
   FuturesContract& market = state.Contract(contract);
-  LOCKSTEP_ASSERT(spec.IsValid() && spec.price_scale == market.terms.price_scale &&
-                  spec.quantity_scale == market.terms.quantity_scale);
-  market.terms = spec;
+  LOCKSTEP_ASSERT(spec.IsValid() && spec.price_scale == market.spec.price_scale &&
+                  spec.quantity_scale == market.spec.quantity_scale);
+  market.spec = spec;
   market.is_reviewing = true;
   market.next_visit = market.first;
 }

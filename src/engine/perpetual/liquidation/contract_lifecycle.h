@@ -23,7 +23,7 @@ void OpenContract(FuturesState& state, std::uint32_t contract, const ContractSpe
 
 // Requires a valid spec with unchanged scales. ContinueFunding then queues all of the contract's
 // positions for a margin check, in batches.
-void ChangeTerms(FuturesState& state, std::uint32_t contract, const ContractSpec& spec);
+void ChangeSpec(FuturesState& state, std::uint32_t contract, const ContractSpec& spec);
 
 // Requires a mark above 0. CheckMargins finds the margin groups that it puts at risk.
 // Cost: constant.

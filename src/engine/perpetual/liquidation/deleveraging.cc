@@ -88,7 +88,7 @@ class DeleveragingPass {
       }
       done.lots += share.lots;
       CloseAgainstFund(state_, host, share.position,
-                       {.change = HoldingChange::kDeleveraging,
+                       {.change = PositionChangeReason::kDeleveraging,
                         .lots = share.lots,
                         .notional = price_.Of(share.lots)});
       if (is_second_) {
@@ -147,11 +147,11 @@ class DeleveragingPass {
     const MarginGroupHealth health = HealthOf(state_, state_.MarginGroupOf(position));
     const std::int64_t held = std::abs(state_.PositionAt(position).lots);
     const auto maintenance = [&](std::int64_t lots) {
-      return contract_.terms.Maintenance(contract_.terms.Value(lots, contract_.mark));
+      return contract_.spec.Maintenance(contract_.spec.Value(lots, contract_.mark));
     };
     const std::int64_t others = health.maintenance - maintenance(held);
     const auto is_safe = [&](std::int64_t lots) {
-      return health.equity - price_.LossOf(contract_.terms, lots, contract_.mark) >
+      return health.equity - price_.LossOf(contract_.spec, lots, contract_.mark) >
              Int128{others} + maintenance(held - lots);
     };
     if (is_safe(held)) {
@@ -177,8 +177,8 @@ class DeleveragingPass {
       settled -=
           GainOf(state_.Contract(state_.ContractAccountOf(slot).contract), state_.PositionAt(slot));
     });
-    return equity >= price_.LossOf(contract_.terms, lots, contract_.mark) ||
-           settled >= price_.LossOf(contract_.terms, lots, contract_.settled_mark);
+    return equity >= price_.LossOf(contract_.spec, lots, contract_.mark) ||
+           settled >= price_.LossOf(contract_.spec, lots, contract_.settled_mark);
   }
 
   FuturesState& state_;

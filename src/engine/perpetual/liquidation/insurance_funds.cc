@@ -28,7 +28,7 @@ std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
   const FuturesContract& market = state.Contract(contract);
   std::int64_t deficit = -EquityOfFund(state, contract);
   if (state.Has(Safeguard::kAdlPrice)) {
-    const std::int64_t loss = -std::max(ProfitOf(market, position), GainOf(market, position));
+    const std::int64_t loss = -std::max(UnrealisedPnl(market, position), GainOf(market, position));
     deficit = std::max(std::min(deficit, loss),
                        std::min(deficit - market.old_debt, loss + kMaxRoundingUnits));
   }
@@ -50,7 +50,8 @@ std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
   if (!state.Has(Safeguard::kFundLimit)) {
     return BandLimit(market, position.lots < 0, kForcedBandPpm);
   }
-  const std::int64_t spare = std::min(ProfitOf(market, position), EquityOfFund(state, contract));
+  const std::int64_t spare =
+      std::min(UnrealisedPnl(market, position), EquityOfFund(state, contract));
   return ForcedLimit(market, position.lots, std::max<std::int64_t>(0, spare));
 }
 
@@ -58,13 +59,13 @@ std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
 
 std::int64_t EquityOfFund(const FuturesState& state, std::uint32_t contract) {
   const MarginGroup fund{
-      .account = FuturesState::FundOf(contract), .contract = 0, .side = HoldingSide::kBoth};
+      .account = FuturesState::FundOf(contract), .contract = 0, .side = PositionSide::kBoth};
   return HealthOf(state, fund).equity;
 }
 
 std::int64_t DebtOfFund(const FuturesState& state, std::uint32_t contract) {
   const std::int64_t profit =
-      ProfitOf(state.Contract(contract), state.PositionAt(state.PositionOfFund(contract)));
+      UnrealisedPnl(state.Contract(contract), state.PositionAt(state.PositionOfFund(contract)));
   return std::max<std::int64_t>(0,
                                 std::max<std::int64_t>(0, profit) - EquityOfFund(state, contract));
 }
@@ -84,7 +85,7 @@ FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract)
   }
   const ForcedOrder order{.account = FuturesState::FundOf(contract),
                           .contract = contract,
-                          .side = HoldingSide::kBoth,
+                          .side = PositionSide::kBoth,
                           .is_buy = position.lots < 0,
                           .lots = std::abs(position.lots),
                           .limit_ticks = LimitOfFund(state, contract)};
@@ -95,7 +96,7 @@ FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract)
       .filled = trades.lots(), .notional = trades.notional(), .deleveraged = 0, .kept = 0};
   const std::int64_t left = std::abs(position.lots);
   const Int128 max_lots = static_cast<Int128>(kFundLeverage) * CushionOf(state, contract) *
-                          market.terms.LotsPerUnit() / market.mark;
+                          market.spec.LotsPerUnit() / market.mark;
   if (left > max_lots) {
     const std::int64_t excess = left - static_cast<std::int64_t>(max_lots);
     step.deleveraged = Deleverage(state, host, contract, excess, DeficitOf(state, contract)).lots;

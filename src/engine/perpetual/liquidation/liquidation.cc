@@ -28,7 +28,7 @@ constexpr std::int64_t kAimDenominator = 4;
 class LotsToClose {
  public:
   LotsToClose(const FuturesContract& contract, const MarginGroupHealth& health, std::int64_t held)
-      : spec_(contract.terms),
+      : spec_(contract.spec),
         mark_(contract.mark),
         equity_(health.equity),
         held_(held),
@@ -49,7 +49,7 @@ class LotsToClose {
       const std::int64_t high = held_ - kept;
       if (high > low && IsEnough(high)) {
         const std::int64_t fewest = Fewest(low, high);
-        return spec_.Value(held_ - fewest, mark_) >= spec_.smallest_notional ? fewest : held_;
+        return spec_.Value(held_ - fewest, mark_) >= spec_.min_notional ? fewest : held_;
       }
       low = std::max(low, high);
     }
@@ -87,7 +87,7 @@ std::int64_t TakeFee(FuturesState& state, std::uint32_t position, std::int64_t n
                      std::int64_t left) {
   const ContractAccount& contract_account = state.ContractAccountOf(position);
   const Int128 whole = static_cast<Int128>(notional) *
-                       state.Contract(contract_account.contract).terms.liquidation_ppm /
+                       state.Contract(contract_account.contract).spec.liquidation_ppm /
                        limits::kPpm;
   const std::int64_t fee = std::min(ToAmount(whole), std::max<std::int64_t>(0, left));
   if (fee != 0) {
@@ -104,7 +104,7 @@ std::int64_t TakeFee(FuturesState& state, std::uint32_t position, std::int64_t n
 }  // namespace
 
 std::int64_t BandLimit(const FuturesContract& contract, bool is_buy, std::int64_t band_ppm) {
-  const std::int64_t tick = PowerOfTen(8 - contract.terms.price_scale);
+  const std::int64_t tick = PowerOfTen(8 - contract.spec.price_scale);
   const Int128 edge = static_cast<Int128>(contract.mark) *
                       (limits::kPpm + (is_buy ? band_ppm : -band_ppm)) / limits::kPpm;
   return ToAmount(is_buy ? DivideDown(edge, tick) : DivideUp(edge, tick));
@@ -112,7 +112,7 @@ std::int64_t BandLimit(const FuturesContract& contract, bool is_buy, std::int64_
 
 std::int64_t ForcedLimit(const FuturesContract& contract, std::int64_t lots, std::int64_t share) {
   const std::int64_t notional = WorthOf(contract, lots, share);
-  const Int128 tick = static_cast<Int128>(contract.terms.NotionalUnit()) * std::abs(lots);
+  const Int128 tick = static_cast<Int128>(contract.spec.NotionalUnit()) * std::abs(lots);
   const std::int64_t band = BandLimit(contract, lots < 0, kForcedBandPpm);
   return lots > 0 ? std::max(band, ToAmount(DivideUp(notional, tick)))
                   : std::min(band, ToAmount(DivideDown(notional, tick)));
@@ -146,7 +146,7 @@ LiquidationStep LiquidateMarginGroup(FuturesState& state, FuturesHost& host,
                                 : AboveTakeover(state, HealthOf(state, group));
   const std::int64_t fee = TakeFee(state, position, trades.notional(), left);
   if (fee != 0) {
-    host.Report({.change = HoldingChange::kLiquidationFee,
+    host.Report({.change = PositionChangeReason::kLiquidationFee,
                  .account = group.account,
                  .contract = contract,
                  .side = order.side,

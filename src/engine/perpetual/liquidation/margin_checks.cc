@@ -228,7 +228,7 @@ void BeginSafeguards(FuturesState& state) {
     contract.settled_mark = contract.mark;
     contract.old_debt = DebtOfFund(state, number);
     contract.is_stale = contract.is_stale && !contract.is_closing;
-    ChangeTerms(state, number, contract.terms);
+    ChangeSpec(state, number, contract.spec);
   });
 }
 

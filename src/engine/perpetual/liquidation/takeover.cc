@@ -88,7 +88,7 @@ SortedPositions::SortedPositions(const FuturesState& state, const MarginGroup& g
     positions_[count_++] = {
         .position = position,
         .stays = contract.is_stale && state.Has(Safeguard::kLiveLiquidation),
-        .maintenance = contract.terms.Maintenance(contract.terms.Value(record.lots, contract.mark)),
+        .maintenance = contract.spec.Maintenance(contract.spec.Value(record.lots, contract.mark)),
         .number = record.number};
   });
   std::ranges::sort(std::span(positions_).first(count_), {}, [](const MarginGroupPosition& entry) {
@@ -108,7 +108,7 @@ std::int64_t ShareOf(const MarginGroupHealth& health, std::int64_t maintenance) 
 }
 
 std::int64_t WorthOf(const FuturesContract& contract, std::int64_t lots, std::int64_t share) {
-  return std::abs(contract.terms.Value(lots, contract.mark)) - (lots > 0 ? share : -share);
+  return std::abs(contract.spec.Value(lots, contract.mark)) - (lots > 0 ? share : -share);
 }
 
 void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& group,
@@ -123,7 +123,7 @@ void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& group,
     const std::int64_t lots = state.PositionAt(position).lots;
     const FuturesContract& contract = state.Contract(state.ContractAccountOf(position).contract);
     CloseAgainstFund(state, host, position,
-                     {.change = HoldingChange::kTakeover,
+                     {.change = PositionChangeReason::kTakeover,
                       .lots = std::abs(lots),
                       .notional = WorthOf(contract, lots, shares[i])});
   }

@@ -14,7 +14,7 @@
 
 namespace lockstep {
 
-void ContractPrices::Open(std::span<const FeedTerms> feeds, const FundingTerms& spec,
+void ContractPrices::Open(std::span<const FeedSpec> feeds, const FundingSpec& spec,
                           std::int64_t now_ns) {
   *this = ContractPrices{};
   index_.SetFeeds(feeds);

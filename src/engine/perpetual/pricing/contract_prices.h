@@ -57,11 +57,11 @@ struct DueFunding {
 class ContractPrices {
  public:
   // Requires valid feeds and a valid spec.
-  void Open(std::span<const FeedTerms> feeds, const FundingTerms& spec, std::int64_t now_ns);
+  void Open(std::span<const FeedSpec> feeds, const FundingSpec& spec, std::int64_t now_ns);
   // Takes effect at the next index update. Requires valid feeds.
-  void SetFeeds(std::span<const FeedTerms> feeds) { index_.SetFeeds(feeds); }
+  void SetFeeds(std::span<const FeedSpec> feeds) { index_.SetFeeds(feeds); }
   // Takes effect in the next funding period. Requires a valid spec.
-  void SetFundingTerms(const FundingTerms& spec) { funding_.SetNextSpec(spec); }
+  void SetFundingSpec(const FundingSpec& spec) { funding_.SetNextSpec(spec); }
   // From the next second on, the mark is the running mean of the index, over the seconds in which
   // it is not stale. A second call changes nothing.
   void BeginDelisting() { is_delisted_ = 1; }

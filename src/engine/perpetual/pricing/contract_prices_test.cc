@@ -16,11 +16,10 @@ namespace {
 constexpr std::int64_t kHour = 3'600 * kNsPerSecond;
 constexpr std::int64_t kMidnight = 20'000 * 24 * kHour;
 constexpr std::int64_t kIndex = 6'000'000'000'000;
-constexpr std::array<FeedTerms, 3> kFeeds = {{{.feed = 1, .weight = 1, .is_own_market = false},
-                                              {.feed = 2, .weight = 1, .is_own_market = false},
-                                              {.feed = 3, .weight = 1, .is_own_market = true}}};
-constexpr FundingTerms kSpec = {
-    .hours = 8, .interest = 10'000, .cap = 300'000, .max_leverage = 125};
+constexpr std::array<FeedSpec, 3> kFeeds = {{{.feed = 1, .weight = 1, .is_own_market = false},
+                                             {.feed = 2, .weight = 1, .is_own_market = false},
+                                             {.feed = 3, .weight = 1, .is_own_market = true}}};
+constexpr FundingSpec kSpec = {.hours = 8, .interest = 10'000, .cap = 300'000, .max_leverage = 125};
 
 // A contract whose feeds all post the same price, and whose book is `basis` above it.
 class Contract {
@@ -29,7 +28,7 @@ class Contract {
 
   void PostAll(std::int64_t price) {
     ++number_;
-    for (const FeedTerms& spec : kFeeds) {
+    for (const FeedSpec& spec : kFeeds) {
       ASSERT_EQ(prices.CheckPost(spec.feed, number_, now_ns_, price), PostError::kNone);
       prices.Post(spec.feed, number_, now_ns_, now_ns_, price);
     }

@@ -19,7 +19,7 @@ struct Vote {
 
 }  // namespace
 
-bool FeedIndex::AreValid(std::span<const FeedTerms> feeds) {
+bool FeedIndex::AreValid(std::span<const FeedSpec> feeds) {
   if (feeds.size() < kMinLiveFeeds || feeds.size() > kMaxFeeds) {
     return false;
   }
@@ -27,8 +27,8 @@ bool FeedIndex::AreValid(std::span<const FeedTerms> feeds) {
   std::uint64_t own = 0;
   std::size_t own_count = 0;
   for (std::size_t i = 0; i < feeds.size(); ++i) {
-    const FeedTerms& spec = feeds[i];
-    const auto is_same = [&](const FeedTerms& other) { return other.feed == spec.feed; };
+    const FeedSpec& spec = feeds[i];
+    const auto is_same = [&](const FeedSpec& other) { return other.feed == spec.feed; };
     if (spec.feed == 0 || spec.weight == 0 || std::ranges::any_of(feeds.first(i), is_same)) {
       return false;
     }
@@ -39,7 +39,7 @@ bool FeedIndex::AreValid(std::span<const FeedTerms> feeds) {
   return own_count <= 1 && 3 * own <= total;
 }
 
-void FeedIndex::SetFeeds(std::span<const FeedTerms> feeds) {
+void FeedIndex::SetFeeds(std::span<const FeedSpec> feeds) {
   LOCKSTEP_ASSERT(AreValid(feeds));
   std::array<Feed, kMaxFeeds> now{};
   for (std::size_t i = 0; i < feeds.size(); ++i) {

@@ -23,7 +23,7 @@
 namespace lockstep {
 
 // One feed in a contract's spec.
-struct FeedTerms {
+struct FeedSpec {
   std::uint32_t feed;  // id; above 0
   std::uint32_t weight;
   bool is_own_market;
@@ -47,9 +47,9 @@ class FeedIndex {
 
   // Valid means three to kMaxFeeds feeds, with distinct ids and positive weights. At most one is
   // our own market, with at most a third of the total weight.
-  [[nodiscard]] static bool AreValid(std::span<const FeedTerms> feeds);
+  [[nodiscard]] static bool AreValid(std::span<const FeedSpec> feeds);
   // Requires AreValid(feeds). An existing feed keeps its sequence number and its price.
-  void SetFeeds(std::span<const FeedTerms> feeds);
+  void SetFeeds(std::span<const FeedSpec> feeds);
 
   // A feed's timestamp may go backwards, because its clock may have been corrected.
   [[nodiscard]] PostError Check(std::uint32_t feed, std::uint64_t number, std::int64_t feed_time_ns,

@@ -17,8 +17,8 @@ namespace {
 constexpr std::int64_t kStart = 1'000 * kNsPerSecond;
 
 // Feeds 1, 2, 3 … with these weights. The first one is our own market if `has_own` is set.
-std::vector<FeedTerms> Feeds(std::initializer_list<std::uint32_t> weights, bool has_own = false) {
-  std::vector<FeedTerms> feeds;
+std::vector<FeedSpec> Feeds(std::initializer_list<std::uint32_t> weights, bool has_own = false) {
+  std::vector<FeedSpec> feeds;
   for (const std::uint32_t weight : weights) {
     const auto id = static_cast<std::uint32_t>(feeds.size() + 1);
     feeds.push_back({.feed = id, .weight = weight, .is_own_market = has_own && id == 1});
@@ -28,7 +28,7 @@ std::vector<FeedTerms> Feeds(std::initializer_list<std::uint32_t> weights, bool 
 
 class Index {
  public:
-  explicit Index(const std::vector<FeedTerms>& feeds) { index.SetFeeds(feeds); }
+  explicit Index(const std::vector<FeedSpec>& feeds) { index.SetFeeds(feeds); }
 
   void Post(std::uint32_t feed, std::int64_t price, std::int64_t time_ns) {
     ++number_;
@@ -178,7 +178,7 @@ TEST(FeedIndex, ValidatesTheFeedsOfAContract) {
   EXPECT_TRUE(FeedIndex::AreValid(Feeds({1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1})));
   EXPECT_FALSE(FeedIndex::AreValid(Feeds({1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1})));
   EXPECT_TRUE(FeedIndex::AreValid(Feeds({UINT32_MAX, UINT32_MAX, UINT32_MAX}, true)));
-  std::vector<FeedTerms> feeds = Feeds({1, 1, 1});
+  std::vector<FeedSpec> feeds = Feeds({1, 1, 1});
   feeds[2].feed = 1;
   EXPECT_FALSE(FeedIndex::AreValid(feeds));
   feeds[2].feed = 0;
@@ -191,7 +191,7 @@ TEST(FeedIndex, ValidatesTheFeedsOfAContract) {
 TEST(FeedIndex, ARetainedFeedKeepsItsPrice) {
   Index index(Feeds({1, 1, 1}));
   index.PostAll({100, 200, 300}, kStart);
-  std::vector<FeedTerms> feeds = Feeds({1, 1, 1, 1});
+  std::vector<FeedSpec> feeds = Feeds({1, 1, 1, 1});
   std::swap(feeds[0], feeds[3]);
   feeds[2].weight = 5;
   index.index.SetFeeds(feeds);

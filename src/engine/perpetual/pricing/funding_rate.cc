@@ -26,7 +26,7 @@ static_assert(kMaxPremium <= INT64_MAX / (kHoursADay * kHourNs / kPremiumSampleN
 
 }  // namespace
 
-bool FundingTerms::IsValid() const {
+bool FundingSpec::IsValid() const {
   return hours >= 1 && hours <= kHoursADay && kHoursADay % hours == 0 && cap >= 0 &&
          cap <= kMaxFundingRate && interest >= -cap && interest <= cap && max_leverage >= 1 &&
          max_leverage <= kMaxLeverage;
@@ -62,14 +62,14 @@ std::int64_t PremiumOf(std::int64_t index, std::int64_t impact_bid, std::int64_t
   return static_cast<std::int64_t>(std::min<Int128>(premium, kMaxPremium));
 }
 
-std::int64_t FundingRateOf(std::int64_t sum, std::int64_t count, const FundingTerms& spec,
+std::int64_t FundingRateOf(std::int64_t sum, std::int64_t count, const FundingSpec& spec,
                            std::int64_t hours) {
   const std::int64_t mean = sum / count;
   const std::int64_t pull = std::clamp(spec.interest - mean, -kMaxPull, kMaxPull);
   return std::clamp((mean + pull) * hours / kRateHours, -spec.cap, spec.cap);
 }
 
-void FundingPeriod::Open(const FundingTerms& spec, std::int64_t now_ns) {
+void FundingPeriod::Open(const FundingSpec& spec, std::int64_t now_ns) {
   LOCKSTEP_ASSERT(spec.IsValid());
   const std::int64_t interval_ns = spec.hours * kHourNs;
   spec_ = spec;

@@ -21,21 +21,21 @@ inline constexpr std::int64_t kWholeRate = 100'000'000;
 // The largest cap that a contract may set: 10 %.
 inline constexpr std::int64_t kMaxFundingRate = 10'000'000;
 
-struct FundingTerms {
+struct FundingSpec {
   std::int64_t hours;         // the funding interval, from 00:00 UTC; divides 24
   std::int64_t interest;      // the rate while the premium is small
   std::int64_t cap;           // the max absolute rate
   std::int64_t max_leverage;  // of the contract's tiers; sets the impact notional
 
   [[nodiscard]] bool IsValid() const;
-  friend bool operator==(const FundingTerms&, const FundingTerms&) = default;
+  friend bool operator==(const FundingSpec&, const FundingSpec&) = default;
 };
 
 // The average fill price of an order for 200 USDT · max leverage. The caller adds the levels of one
 // side of the book, best first, until Add returns true.
 class ImpactPrice {
  public:
-  // Requires price_scale + quantity_scale <= 8, and a max leverage that FundingTerms accepts.
+  // Requires price_scale + quantity_scale <= 8, and a max leverage that FundingSpec accepts.
   ImpactPrice(std::int64_t max_leverage, int price_scale, int quantity_scale);
 
   // Returns true if no more levels are needed. Requires price_ticks > 0 and lots > 0.
@@ -64,7 +64,7 @@ inline constexpr std::int64_t kMaxPremium = std::int64_t{1} << 48U;
 
 // The rate after `count` samples with this sum, for a period of `hours`. Requires count > 0.
 [[nodiscard]] std::int64_t FundingRateOf(std::int64_t sum, std::int64_t count,
-                                         const FundingTerms& spec, std::int64_t hours);
+                                         const FundingSpec& spec, std::int64_t hours);
 
 // One funding period of a contract, with its premium samples.
 //
@@ -73,9 +73,9 @@ class FundingPeriod {
  public:
   // Starts a contract's first period, which ends at the next funding time. Its rate is 0 if the
   // contract has existed for less than half of the period. Requires a valid spec.
-  void Open(const FundingTerms& spec, std::int64_t now_ns);
+  void Open(const FundingSpec& spec, std::int64_t now_ns);
   // Takes effect in the next period. Requires a valid spec.
-  void SetNextSpec(const FundingTerms& spec) { next_spec_ = spec; }
+  void SetNextSpec(const FundingSpec& spec) { next_spec_ = spec; }
 
   void AddSample(std::int64_t premium);
 
@@ -91,14 +91,14 @@ class FundingPeriod {
   [[nodiscard]] std::int64_t last_rate() const { return last_rate_; }
   [[nodiscard]] std::int64_t begins_ns() const { return begins_ns_; }
   [[nodiscard]] std::int64_t ends_ns() const { return ends_ns_; }
-  [[nodiscard]] const FundingTerms& spec() const { return spec_; }
+  [[nodiscard]] const FundingSpec& spec() const { return spec_; }
 
  private:
   // `still_possible` is the number of samples that may still follow.
   [[nodiscard]] std::int64_t RateWith(std::int64_t still_possible) const;
 
-  FundingTerms spec_;
-  FundingTerms next_spec_;
+  FundingSpec spec_;
+  FundingSpec next_spec_;
   std::int64_t begins_ns_;
   std::int64_t ends_ns_;
   std::int64_t sum_;  // of the samples

@@ -14,16 +14,15 @@ namespace {
 
 constexpr std::int64_t kHour = 3'600 * kNsPerSecond;
 constexpr std::int64_t kMidnight = 20'000 * 24 * kHour;
-constexpr FundingTerms kSpec = {
-    .hours = 8, .interest = 10'000, .cap = 300'000, .max_leverage = 125};
+constexpr FundingSpec kSpec = {.hours = 8, .interest = 10'000, .cap = 300'000, .max_leverage = 125};
 
-FundingTerms Every(std::int64_t hours) {
-  FundingTerms spec = kSpec;
+FundingSpec Every(std::int64_t hours) {
+  FundingSpec spec = kSpec;
   spec.hours = hours;
   return spec;
 }
 
-FundingPeriod PeriodFrom(std::int64_t now_ns, const FundingTerms& spec = kSpec) {
+FundingPeriod PeriodFrom(std::int64_t now_ns, const FundingSpec& spec = kSpec) {
   FundingPeriod period{};
   period.Open(spec, now_ns);
   return period;
@@ -109,14 +108,14 @@ TEST(FundingRate, ValidatesTheSpec) {
     EXPECT_FALSE(Every(hours).IsValid());
   }
   const auto with = [](auto change) {
-    FundingTerms spec = kSpec;
+    FundingSpec spec = kSpec;
     change(spec);
     return spec.IsValid();
   };
-  EXPECT_FALSE(with([](FundingTerms& spec) { spec.cap = -1; }));
-  EXPECT_FALSE(with([](FundingTerms& spec) { spec.cap = kMaxFundingRate + 1; }));
-  EXPECT_FALSE(with([](FundingTerms& spec) { spec.interest = spec.cap + 1; }));
-  EXPECT_FALSE(with([](FundingTerms& spec) { spec.max_leverage = 0; }));
+  EXPECT_FALSE(with([](FundingSpec& spec) { spec.cap = -1; }));
+  EXPECT_FALSE(with([](FundingSpec& spec) { spec.cap = kMaxFundingRate + 1; }));
+  EXPECT_FALSE(with([](FundingSpec& spec) { spec.interest = spec.cap + 1; }));
+  EXPECT_FALSE(with([](FundingSpec& spec) { spec.max_leverage = 0; }));
 }
 
 // ---- the period ----
@@ -160,7 +159,7 @@ TEST(FundingPeriod, EstimatesFromTheSamplesSoFar) {
 TEST(FundingPeriod, ANewSpecAppliesFromTheNextPeriod) {
   FundingPeriod period = PeriodFrom(kMidnight);
   AddSamples(period, 5'760, 2'000'000);
-  FundingTerms spec = Every(4);
+  FundingSpec spec = Every(4);
   spec.cap = 1'000'000;
   period.SetNextSpec(spec);
   EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kHour);

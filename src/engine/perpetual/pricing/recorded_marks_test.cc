@@ -172,9 +172,9 @@ TEST(RecordedMarks, AContractFollowsTheRecordedMarket) {
   if (seconds.empty()) {
     GTEST_SKIP() << kMissing;
   }
-  constexpr std::array<FeedTerms, 3> kFeeds = {{{.feed = 1, .weight = 1, .is_own_market = false},
-                                                {.feed = 2, .weight = 1, .is_own_market = false},
-                                                {.feed = 3, .weight = 1, .is_own_market = false}}};
+  constexpr std::array<FeedSpec, 3> kFeeds = {{{.feed = 1, .weight = 1, .is_own_market = false},
+                                               {.feed = 2, .weight = 1, .is_own_market = false},
+                                               {.feed = 3, .weight = 1, .is_own_market = false}}};
   ContractPrices prices{};
   prices.Open(kFeeds, {.hours = 8, .interest = 10'000, .cap = 300'000, .max_leverage = 125},
               seconds.front().time_ns);
@@ -183,7 +183,7 @@ TEST(RecordedMarks, AContractFollowsTheRecordedMarket) {
   std::uint64_t number = 0;
   for (const RecordedSecond& second : seconds) {
     ++number;
-    for (const FeedTerms& feed : kFeeds) {
+    for (const FeedSpec& feed : kFeeds) {
       const std::int64_t time_ns = second.time_ns - kNsPerMs;
       ASSERT_EQ(prices.CheckPost(feed.feed, number, time_ns, second.index), PostError::kNone);
       prices.Post(feed.feed, number, time_ns, time_ns, second.index);

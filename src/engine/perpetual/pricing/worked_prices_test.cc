@@ -23,7 +23,7 @@ using testing_futures::Units;
 // Feeds that the example does not list as live last posted 10 s ago.
 void CheckIndex(const rapidjson::Value& given, const rapidjson::Value& expect) {
   constexpr std::int64_t kNow = 1'000 * kNsPerSecond;
-  std::vector<FeedTerms> spec;
+  std::vector<FeedSpec> spec;
   for (const rapidjson::Value& feed : given["feeds"].GetArray()) {
     spec.push_back({.feed = static_cast<std::uint32_t>(spec.size() + 1),
                     .weight = feed[1].GetUint(),
@@ -69,10 +69,10 @@ void CheckFundingRate(const rapidjson::Value& given, const rapidjson::Value& exp
   for (const rapidjson::Value& sample : given["samples"].GetArray()) {
     sum += sample.GetInt64();
   }
-  const FundingTerms spec = {.hours = given["hours"].GetInt64(),
-                             .interest = given["interest"].GetInt64(),
-                             .cap = given["cap"].GetInt64(),
-                             .max_leverage = 125};
+  const FundingSpec spec = {.hours = given["hours"].GetInt64(),
+                            .interest = given["interest"].GetInt64(),
+                            .cap = given["cap"].GetInt64(),
+                            .max_leverage = 125};
   EXPECT_EQ(FundingRateOf(sum, given["samples"].Size(), spec, spec.hours),
             expect["rate"].GetInt64());
 }

@@ -57,9 +57,8 @@ bool ContractSpec::IsValid() const {
   };
   return price_scale >= 0 && quantity_scale >= 0 && price_scale + quantity_scale <= 8 &&
          is_fee(maker_ppm) && is_fee(taker_ppm) && liquidation_ppm >= 0 &&
-         is_fee(liquidation_ppm) && smallest_notional >= 0 &&
-         smallest_notional <= limits::kMaxAmount && tier_count <= kMaxTiers &&
-         AreInOrder(std::span(tiers).first(tier_count));
+         is_fee(liquidation_ppm) && min_notional >= 0 && min_notional <= limits::kMaxAmount &&
+         tier_count <= kMaxTiers && AreInOrder(std::span(tiers).first(tier_count));
 }
 
 const MarginTier& ContractSpec::TierOf(std::int64_t notional) const {

@@ -33,7 +33,7 @@ struct ContractSpec {
   std::int32_t taker_ppm;
   std::int32_t liquidation_ppm;  // fee on a forced trade, paid to the insurance fund
   std::uint32_t tier_count;
-  std::int64_t smallest_notional;  // a liquidation leaves no smaller position
+  std::int64_t min_notional;  // a liquidation leaves no smaller position
   std::array<MarginTier, kMaxTiers> tiers;
 
   // Stores the tiers and calculates their deductions. Floors and rates must rise, leverages must

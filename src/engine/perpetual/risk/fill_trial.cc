@@ -16,13 +16,13 @@
 namespace lockstep {
 namespace {
 
-std::size_t SideIndex(HoldingSide side) { return side == HoldingSide::kShort ? 1 : 0; }
+std::size_t SideIndex(PositionSide side) { return side == PositionSide::kShort ? 1 : 0; }
 
 }  // namespace
 
 class FillTrial::Books {
  public:
-  Books(FillTrial& trial, HoldingSide side)
+  Books(FillTrial& trial, PositionSide side)
       : trial_(trial), position_(trial.positions_[SideIndex(side)]) {}
 
   [[nodiscard]] std::int64_t lots() const { return position_.lots; }
@@ -74,9 +74,9 @@ struct FillTrial::Sums {
 void FillTrial::Add(const FuturesContract& contract, const Copy& position, Sums& sums) const {
   sums.equity += position.isolated;
   if (position.lots != 0) {
-    const std::int64_t value = contract.terms.Value(position.lots, contract.mark);
+    const std::int64_t value = contract.spec.Value(position.lots, contract.mark);
     sums.equity += Int128{value} - position.cost;
-    sums.maintenance += contract.terms.Maintenance(value);
+    sums.maintenance += contract.spec.Maintenance(value);
     sums.frozen_margin += FrozenMargin(safeguards_, contract, value);
     ++sums.positions;
   }
@@ -99,7 +99,7 @@ BookedAmounts FillTrial::Book(const Fill& fill) {
                              .isolates_fee = safeguards_.Has(Safeguard::kIsolation)});
 }
 
-bool FillTrial::Bears(const FuturesContract& contract, const Fill& fill) {
+bool FillTrial::CanAfford(const FuturesContract& contract, const Fill& fill) {
   FillTrial after = *this;
   if (after.Book(fill).overdraws && safeguards_.Has(Safeguard::kIsolation)) {
     return false;
@@ -128,7 +128,7 @@ bool FillTrial::Bears(const FuturesContract& contract, const Fill& fill) {
   return true;
 }
 
-std::int64_t FillTrial::Reducible(HoldingSide side, bool is_buy) const {
+std::int64_t FillTrial::Reducible(PositionSide side, bool is_buy) const {
   const std::int64_t held = positions_[SideIndex(side)].lots;
   return std::max<std::int64_t>(0, is_buy ? -held : held);
 }

@@ -25,7 +25,7 @@ class FillTrial {
 
   // One side of a trade.
   struct Fill {
-    HoldingSide side;
+    PositionSide side;
     std::int64_t lots;  // below 0: sold
     std::int64_t notional;
     std::int64_t fee;
@@ -34,11 +34,11 @@ class FillTrial {
   // Books the fill on the copy. Returns false and changes nothing if the fill would leave too
   // little equity in the position's margin group, or would draw on the wallet and leave too little
   // in the cross margin group. "Matches" in docs/futures-rules.md says how much is needed.
-  [[nodiscard]] bool Bears(const FuturesContract& contract, const Fill& fill);
+  [[nodiscard]] bool CanAfford(const FuturesContract& contract, const Fill& fill);
   // Books the fill unconditionally.
   BookedAmounts Book(const Fill& fill);
   // How many lots an order in this direction can close now.
-  [[nodiscard]] std::int64_t Reducible(HoldingSide side, bool is_buy) const;
+  [[nodiscard]] std::int64_t Reducible(PositionSide side, bool is_buy) const;
 
  private:
   class Books;

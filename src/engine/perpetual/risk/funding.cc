@@ -23,7 +23,7 @@ std::int64_t FundingDue(const FuturesContract& contract, const Position& positio
     return 0;
   }
   return ToAmount(DivideUp(position.lots * (contract.funding_index - position.funding_index),
-                           static_cast<Int128>(contract.terms.LotsPerUnit()) * kRateUnit));
+                           static_cast<Int128>(contract.spec.LotsPerUnit()) * kRateUnit));
 }
 
 std::int64_t SettleFunding(FuturesState& state, std::uint32_t position) {
@@ -69,7 +69,7 @@ bool ContinueFunding(FuturesState& state, FuturesHost& host, std::uint32_t contr
       QueueMarginCheck(state, position);
     }
     if (due != 0) {
-      host.Report({.change = HoldingChange::kFunding,
+      host.Report({.change = PositionChangeReason::kFunding,
                    .account = state.ContractAccountOf(position).account,
                    .contract = contract,
                    .side = state.SideOf(position),
@@ -92,10 +92,10 @@ void PayRemainder(FuturesState& state, FuturesHost& host, std::uint32_t contract
   if (remainder != 0) {
     state.AddPot(contract, -remainder);
     state.AddWallet(FuturesState::FundOf(contract), remainder);
-    host.Report({.change = HoldingChange::kRest,
+    host.Report({.change = PositionChangeReason::kRemainder,
                  .account = FuturesState::FundOf(contract),
                  .contract = contract,
-                 .side = HoldingSide::kBoth,
+                 .side = PositionSide::kBoth,
                  .lots = 0,
                  .amount = remainder,
                  .profit = 0});

@@ -33,9 +33,9 @@ class FuturesRules : public testing::Test {
   }
 
   // Ann buys from Bob, or sells to Bob (below 0), at a price in USDT. Quantities are in 0.001.
-  void Buy(std::int64_t lots, std::int64_t price, HoldingSide side = HoldingSide::kBoth) {
+  void Buy(std::int64_t lots, std::int64_t price, PositionSide side = PositionSide::kBoth) {
     BookTrade(state_, {.contract = kBtc,
-                       .maker = {kBob, HoldingSide::kBoth},
+                       .maker = {kBob, PositionSide::kBoth},
                        .taker = {kAnn, side},
                        .is_taker_buying = lots > 0,
                        .lots = lots > 0 ? lots : -lots,
@@ -45,14 +45,14 @@ class FuturesRules : public testing::Test {
   FuturesOrder Order(bool is_buy, std::int64_t lots, std::int64_t price = 60'000) const {
     return {.account = kAnn,
             .contract = kBtc,
-            .side = HoldingSide::kBoth,
+            .side = PositionSide::kBoth,
             .is_buy = is_buy,
             .is_reduce_only = false,
             .lots = lots,
-            .notional = state_.Contract(kBtc).terms.Notional(lots, 100 * price)};
+            .notional = state_.Contract(kBtc).spec.Notional(lots, 100 * price)};
   }
-  FuturesRefusal Check(const FuturesOrder& order) const {
-    return CheckOrder(state_, order).refusal;
+  FuturesRejection Check(const FuturesOrder& order) const {
+    return CheckOrder(state_, order).rejection;
   }
   void OnSecond(std::int64_t mark) {
     SetMark(state_, kBtc, mark * kUsdt);
@@ -60,7 +60,7 @@ class FuturesRules : public testing::Test {
     while (!CheckMargins(state_, market_)) {
     }
   }
-  const Position& Held(std::uint32_t account, HoldingSide side = HoldingSide::kBoth) const {
+  const Position& Held(std::uint32_t account, PositionSide side = PositionSide::kBoth) const {
     return state_.PositionAt(state_.FindPosition(account, kBtc, side));
   }
   std::int64_t Wallet(std::uint32_t account) const { return state_.Account(account).wallet; }
@@ -71,7 +71,7 @@ class FuturesRules : public testing::Test {
 
 TEST_F(FuturesRules, AnIsolatedPositionHasItsOwnMargin) {
   Deposit(state_, kAnn, 10'000 * kUsdt);
-  ASSERT_EQ(SetMarginType(state_, kAnn, kBtc, true), FuturesRefusal::kNone);
+  ASSERT_EQ(SetMarginType(state_, kAnn, kBtc, true), FuturesRejection::kNone);
   Buy(100, 60'000);  // 6000 USDT at 20x, fee 3
   EXPECT_EQ(Wallet(kAnn), 9'700 * kUsdt);
   EXPECT_EQ(Held(kAnn).isolated, 297 * kUsdt);
@@ -85,96 +85,97 @@ TEST_F(FuturesRules, AnIsolatedPositionHasItsOwnMargin) {
 
 TEST_F(FuturesRules, MarginTransfersToAnIsolatedPositionAndBack) {
   Deposit(state_, kAnn, 1'000 * kUsdt);
-  EXPECT_EQ(MoveMargin(state_, kAnn, kBtc, HoldingSide::kBoth, kUsdt), FuturesRefusal::kNoPosition);
+  EXPECT_EQ(MoveMargin(state_, kAnn, kBtc, PositionSide::kBoth, kUsdt),
+            FuturesRejection::kNoPosition);
   SetMarginType(state_, kAnn, kBtc, true);
   Buy(100, 60'000);  // wallet 700, margin 297
   const auto move = [&](std::int64_t amount) {
-    return MoveMargin(state_, kAnn, kBtc, HoldingSide::kBoth, amount);
+    return MoveMargin(state_, kAnn, kBtc, PositionSide::kBoth, amount);
   };
-  EXPECT_EQ(move(700 * kUsdt + 1), FuturesRefusal::kNotEnoughMargin);
-  EXPECT_EQ(move(103 * kUsdt), FuturesRefusal::kNone);
-  EXPECT_EQ(move(-100 * kUsdt - 1), FuturesRefusal::kNotEnoughMargin);  // it needs 300
-  EXPECT_EQ(move(-100 * kUsdt), FuturesRefusal::kNone);
-  EXPECT_EQ(move(-1), FuturesRefusal::kNotEnoughMargin);
+  EXPECT_EQ(move(700 * kUsdt + 1), FuturesRejection::kNotEnoughMargin);
+  EXPECT_EQ(move(103 * kUsdt), FuturesRejection::kNone);
+  EXPECT_EQ(move(-100 * kUsdt - 1), FuturesRejection::kNotEnoughMargin);  // it needs 300
+  EXPECT_EQ(move(-100 * kUsdt), FuturesRejection::kNone);
+  EXPECT_EQ(move(-1), FuturesRejection::kNotEnoughMargin);
   EXPECT_EQ(Wallet(kAnn), 697 * kUsdt);
 }
 
 TEST_F(FuturesRules, AnOrderNeedsMarginForWhatItMayOpen) {
   Deposit(state_, kAnn, 3'000 * kUsdt);
-  EXPECT_EQ(Check(Order(true, 1'000)), FuturesRefusal::kNone);
-  EXPECT_EQ(Check(Order(true, 1'001)), FuturesRefusal::kNotEnoughMargin);
-  EXPECT_EQ(Check(Order(true, 1'000, 60'001)), FuturesRefusal::kNotEnoughMargin);
-  EXPECT_EQ(Check(Order(true, 1'000, 59'000)), FuturesRefusal::kNone);
+  EXPECT_EQ(Check(Order(true, 1'000)), FuturesRejection::kNone);
+  EXPECT_EQ(Check(Order(true, 1'001)), FuturesRejection::kNotEnoughMargin);
+  EXPECT_EQ(Check(Order(true, 1'000, 60'001)), FuturesRejection::kNotEnoughMargin);
+  EXPECT_EQ(Check(Order(true, 1'000, 59'000)), FuturesRejection::kNone);
   // With orders on both sides, only the larger side needs margin.
   market_.Rest(Order(true, 600));
   EXPECT_EQ(Available(state_, kAnn), 1'200 * kUsdt);
-  EXPECT_EQ(Check(Order(false, 600)), FuturesRefusal::kNone);
-  EXPECT_EQ(Check(Order(false, 1'001)), FuturesRefusal::kNotEnoughMargin);
+  EXPECT_EQ(Check(Order(false, 600)), FuturesRejection::kNone);
+  EXPECT_EQ(Check(Order(false, 1'001)), FuturesRejection::kNotEnoughMargin);
   EXPECT_EQ(Withdrawable(state_, kAnn), 1'200 * kUsdt);
-  EXPECT_EQ(Withdraw(state_, kAnn, 1'200 * kUsdt + 1), FuturesRefusal::kNotEnoughMargin);
-  EXPECT_EQ(Withdraw(state_, kAnn, 1'200 * kUsdt), FuturesRefusal::kNone);
+  EXPECT_EQ(Withdraw(state_, kAnn, 1'200 * kUsdt + 1), FuturesRejection::kNotEnoughMargin);
+  EXPECT_EQ(Withdraw(state_, kAnn, 1'200 * kUsdt), FuturesRejection::kNone);
 }
 
 TEST_F(FuturesRules, ATierLimitsTheLeverage) {
   Deposit(state_, kAnn, 1'000'000 * kUsdt);
-  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 126), FuturesRefusal::kBadLeverage);
-  ASSERT_EQ(SetLeverage(state_, kAnn, kBtc, 125), FuturesRefusal::kNone);
-  EXPECT_EQ(Check(Order(true, 800)), FuturesRefusal::kNone);
-  EXPECT_EQ(Check(Order(true, 834)), FuturesRefusal::kTooLarge);  // 50'040 USDT
+  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 126), FuturesRejection::kBadLeverage);
+  ASSERT_EQ(SetLeverage(state_, kAnn, kBtc, 125), FuturesRejection::kNone);
+  EXPECT_EQ(Check(Order(true, 800)), FuturesRejection::kNone);
+  EXPECT_EQ(Check(Order(true, 834)), FuturesRejection::kTooLarge);  // 50'040 USDT
   market_.Rest(Order(true, 800));
-  EXPECT_EQ(Check(Order(true, 34)), FuturesRefusal::kTooLarge);
-  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 20), FuturesRefusal::kNone);
-  EXPECT_EQ(Check(Order(true, 34)), FuturesRefusal::kNone);
+  EXPECT_EQ(Check(Order(true, 34)), FuturesRejection::kTooLarge);
+  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 20), FuturesRejection::kNone);
+  EXPECT_EQ(Check(Order(true, 34)), FuturesRejection::kNone);
   Buy(1'000, 60'000);
-  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 125), FuturesRefusal::kTooLarge);
+  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 125), FuturesRejection::kTooLarge);
 }
 
 TEST_F(FuturesRules, ALowerLeverageNeedsMoreMargin) {
   Deposit(state_, kAnn, 1'000 * kUsdt);
   Buy(100, 60'000);
-  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 6), FuturesRefusal::kMarginForLeverage);
-  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 7), FuturesRefusal::kNone);
+  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 6), FuturesRejection::kMarginForLeverage);
+  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 7), FuturesRejection::kNone);
   Buy(-100, 60'000);
   SetMarginType(state_, kAnn, kBtc, true);
   Buy(10, 60'000);
-  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 6), FuturesRefusal::kLowerIsolated);
-  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 8), FuturesRefusal::kNone);
+  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 6), FuturesRejection::kLowerIsolated);
+  EXPECT_EQ(SetLeverage(state_, kAnn, kBtc, 8), FuturesRejection::kNone);
 }
 
 TEST_F(FuturesRules, ReduceOnlyIsCappedAtThePosition) {
   Deposit(state_, kAnn, 1'000 * kUsdt);
   FuturesOrder order = Order(false, 150);
   order.is_reduce_only = true;
-  EXPECT_EQ(Check(order), FuturesRefusal::kNothingToReduce);
+  EXPECT_EQ(Check(order), FuturesRejection::kNothingToReduce);
   Buy(100, 60'000);
   EXPECT_EQ(CheckOrder(state_, order).lots, 100);
   order.is_buy = true;
-  EXPECT_EQ(Check(order), FuturesRefusal::kNothingToReduce);
+  EXPECT_EQ(Check(order), FuturesRejection::kNothingToReduce);
   BeginReducing(state_, kBtc);
-  EXPECT_EQ(Check(Order(false, 50)), FuturesRefusal::kOnlyReducing);
+  EXPECT_EQ(Check(Order(false, 50)), FuturesRejection::kReduceOnlyMode);
   order.is_buy = false;
-  EXPECT_EQ(Check(order), FuturesRefusal::kNone);
+  EXPECT_EQ(Check(order), FuturesRejection::kNone);
 }
 
 TEST_F(FuturesRules, HedgeModeHasTwoPositions) {
   Deposit(state_, kAnn, 5'000 * kUsdt);
   FuturesOrder order = Order(true, 100);
-  order.side = HoldingSide::kLong;
-  EXPECT_EQ(Check(order), FuturesRefusal::kWrongSide);
-  ASSERT_EQ(SetPositionMode(state_, kAnn, true), FuturesRefusal::kNone);
-  EXPECT_EQ(SetPositionMode(state_, kAnn, true), FuturesRefusal::kNoChange);
-  EXPECT_EQ(Check(Order(true, 100)), FuturesRefusal::kWrongSide);
-  EXPECT_EQ(Check(order), FuturesRefusal::kNone);
-  Buy(100, 60'000, HoldingSide::kLong);
-  Buy(-70, 60'000, HoldingSide::kShort);
-  EXPECT_EQ(Held(kAnn, HoldingSide::kLong).lots, 100);
-  EXPECT_EQ(Held(kAnn, HoldingSide::kShort).lots, -70);
+  order.side = PositionSide::kLong;
+  EXPECT_EQ(Check(order), FuturesRejection::kWrongSide);
+  ASSERT_EQ(SetPositionMode(state_, kAnn, true), FuturesRejection::kNone);
+  EXPECT_EQ(SetPositionMode(state_, kAnn, true), FuturesRejection::kNoChange);
+  EXPECT_EQ(Check(Order(true, 100)), FuturesRejection::kWrongSide);
+  EXPECT_EQ(Check(order), FuturesRejection::kNone);
+  Buy(100, 60'000, PositionSide::kLong);
+  Buy(-70, 60'000, PositionSide::kShort);
+  EXPECT_EQ(Held(kAnn, PositionSide::kLong).lots, 100);
+  EXPECT_EQ(Held(kAnn, PositionSide::kShort).lots, -70);
   order.is_buy = false;  // closes the long position, and is not capped
-  EXPECT_EQ(Check(order), FuturesRefusal::kNone);
+  EXPECT_EQ(Check(order), FuturesRejection::kNone);
   order.lots = 101;
-  EXPECT_EQ(Check(order), FuturesRefusal::kNothingToReduce);
-  EXPECT_EQ(SetPositionMode(state_, kAnn, false), FuturesRefusal::kHasPosition);
-  EXPECT_EQ(SetMarginType(state_, kAnn, kBtc, true), FuturesRefusal::kHasPosition);
+  EXPECT_EQ(Check(order), FuturesRejection::kNothingToReduce);
+  EXPECT_EQ(SetPositionMode(state_, kAnn, false), FuturesRejection::kHasPosition);
+  EXPECT_EQ(SetMarginType(state_, kAnn, kBtc, true), FuturesRejection::kHasPosition);
 }
 
 TEST_F(FuturesRules, AnAccountHasALimitedNumberOfPositions) {
@@ -182,13 +183,13 @@ TEST_F(FuturesRules, AnAccountHasALimitedNumberOfPositions) {
     market_.Open(contract, SmallContractSpec(), 10 * kUsdt);
   }
   for (std::uint32_t contract = 1; contract <= FuturesState::kMaxPositions; ++contract) {
-    ASSERT_EQ(SetLeverage(state_, kAnn, contract, 7), FuturesRefusal::kNone);
+    ASSERT_EQ(SetLeverage(state_, kAnn, contract, 7), FuturesRejection::kNone);
   }
-  EXPECT_EQ(SetLeverage(state_, kAnn, 129, 7), FuturesRefusal::kTooManyPositions);
-  EXPECT_EQ(SetPositionMode(state_, kAnn, true), FuturesRefusal::kTooManyPositions);
+  EXPECT_EQ(SetLeverage(state_, kAnn, 129, 7), FuturesRejection::kTooManyPositions);
+  EXPECT_EQ(SetPositionMode(state_, kAnn, true), FuturesRejection::kTooManyPositions);
   // A contract with default settings and no positions does not count.
-  ASSERT_EQ(SetLeverage(state_, kAnn, 5, 20), FuturesRefusal::kNone);
-  EXPECT_EQ(SetLeverage(state_, kAnn, 129, 7), FuturesRefusal::kNone);
+  ASSERT_EQ(SetLeverage(state_, kAnn, 5, 20), FuturesRejection::kNone);
+  EXPECT_EQ(SetLeverage(state_, kAnn, 129, 7), FuturesRejection::kNone);
 }
 
 TEST_F(FuturesRules, FundingIsBookedBeforeATradeOrInItsTurn) {
@@ -202,7 +203,7 @@ TEST_F(FuturesRules, FundingIsBookedBeforeATradeOrInItsTurn) {
   EXPECT_EQ(Available(state_, kAnn), free - 6 * kUsdt);  // already counted
   const FillResult fill = BookFill(state_, {.account = kAnn,
                                             .contract = kBtc,
-                                            .side = HoldingSide::kBoth,
+                                            .side = PositionSide::kBoth,
                                             .lots = 1,
                                             .notional = 60 * kUsdt,
                                             .fee = 0,
@@ -232,9 +233,9 @@ TEST_F(FuturesRules, AMarginGroupIsInLiquidationUntilItIsHealthy) {
   OnSecond(56'250);
   EXPECT_TRUE(market_.opening.empty());
   EXPECT_EQ(Held(kAnn).lots, 70);
-  EXPECT_EQ(Check(Order(false, 10)), FuturesRefusal::kInLiquidation);
+  EXPECT_EQ(Check(Order(false, 10)), FuturesRejection::kInLiquidation);
   OnSecond(57'000);
-  EXPECT_EQ(Check(Order(false, 10)), FuturesRefusal::kNone);
+  EXPECT_EQ(Check(Order(false, 10)), FuturesRejection::kNone);
 }
 
 TEST_F(FuturesRules, TheInsuranceFundTakesOverBankruptPositions) {
@@ -262,7 +263,7 @@ TEST_F(FuturesRules, ANewSpecAppliesToAllPositions) {
   ContractSpec spec = SmallContractSpec();
   const MarginTier tiers[] = {{.floor = 0, .deduction = 0, .max_leverage = 20, .rate_ppm = 40'000}};
   ASSERT_TRUE(spec.SetTiers(tiers));
-  ChangeTerms(state_, kBtc, spec);  // margin 232
+  ChangeSpec(state_, kBtc, spec);  // margin 232
   market_.books[kBtc] = {{.price_ticks = 5'800'000, .lots = 1'000, .maker = kBob}};
   while (!ContinueFunding(state_, market_, kBtc, 1)) {
   }

@@ -42,7 +42,7 @@ CrossMargin CrossMarginOf(const FuturesState& state, std::uint32_t account) {
       sum.initial += OrderMargin(state, position);
       if (!contract_account.is_isolated) {
         sum.initial += PositionMargin(state, position);
-        sum.profit += ProfitOf(contract, record);
+        sum.profit += UnrealisedPnl(contract, record);
         sum.wallet -= FundingDue(contract, record);
       }
     }
@@ -63,9 +63,9 @@ MarginGroupHealth SumHealth(const FuturesState& state, const MarginGroup& group,
     }
     const Position& record = state.PositionAt(position);
     const FuturesContract& contract = state.Contract(state.ContractAccountOf(position).contract);
-    const std::int64_t value = contract.terms.Value(record.lots, contract.mark);
+    const std::int64_t value = contract.spec.Value(record.lots, contract.mark);
     equity += Int128{value} - record.cost + record.isolated - FundingDue(contract, record);
-    maintenance += contract.terms.Maintenance(value);
+    maintenance += contract.spec.Maintenance(value);
     frozen_margin += FrozenMargin(state.safeguards(), contract, value);
     ++positions;
     frozen += contract.is_stale ? 1U : 0U;
@@ -88,7 +88,7 @@ class LiquidationSearch {
   // `surplus` is the group's equity minus its maintenance margin, as if these positions had no
   // value and needed no margin.
   std::int64_t Nearest(Int128 surplus) {
-    const ContractSpec& spec = contract_.terms;
+    const ContractSpec& spec = contract_.spec;
     const std::size_t second_tiers = count_ == 2 ? spec.tier_count : 1;
     for (std::size_t first = 0; first < spec.tier_count; ++first) {
       for (std::size_t second = 0; second < second_tiers; ++second) {
@@ -100,7 +100,7 @@ class LiquidationSearch {
 
  private:
   void Try(Int128 surplus, const std::array<std::size_t, 2>& tiers) {
-    const ContractSpec& spec = contract_.terms;
+    const ContractSpec& spec = contract_.spec;
     Int128 slope = 0;
     for (std::size_t i = 0; i < count_; ++i) {
       const MarginTier& tier = spec.tiers[tiers[i]];
@@ -137,13 +137,13 @@ class LiquidationSearch {
 
 }  // namespace
 
-std::int64_t ProfitOf(const FuturesContract& contract, const Position& position) {
-  return contract.terms.Value(position.lots, contract.mark) - position.cost;
+std::int64_t UnrealisedPnl(const FuturesContract& contract, const Position& position) {
+  return contract.spec.Value(position.lots, contract.mark) - position.cost;
 }
 
 std::int64_t GainOf(const FuturesContract& contract, const Position& position) {
-  return contract.terms.Value(position.lots, contract.mark) -
-         contract.terms.Value(position.lots, contract.settled_mark);
+  return contract.spec.Value(position.lots, contract.mark) -
+         contract.spec.Value(position.lots, contract.settled_mark);
 }
 
 MarginGroupHealth HealthOf(const FuturesState& state, const MarginGroup& group) {
@@ -152,7 +152,7 @@ MarginGroupHealth HealthOf(const FuturesState& state, const MarginGroup& group) 
 
 MarginGroupHealth HealthElsewhere(const FuturesState& state, std::uint32_t account,
                                   std::uint32_t contract) {
-  return SumHealth(state, {.account = account, .contract = 0, .side = HoldingSide::kBoth}, 0,
+  return SumHealth(state, {.account = account, .contract = 0, .side = PositionSide::kBoth}, 0,
                    contract);
 }
 
@@ -189,7 +189,7 @@ std::int64_t InitialMargin(std::int64_t value, std::int64_t buys, std::int64_t s
 std::int64_t PositionMargin(const FuturesState& state, std::uint32_t position) {
   const ContractAccount& contract_account = state.ContractAccountOf(position);
   const FuturesContract& contract = state.Contract(contract_account.contract);
-  return InitialMargin(contract.terms.Value(state.PositionAt(position).lots, contract.mark), 0, 0,
+  return InitialMargin(contract.spec.Value(state.PositionAt(position).lots, contract.mark), 0, 0,
                        contract_account.leverage);
 }
 
@@ -200,7 +200,7 @@ std::int64_t OrderMargin(const FuturesState& state, std::uint32_t position) {
   if (record.open_buys == 0 && record.open_sells == 0) {
     return 0;
   }
-  return InitialMargin(contract.terms.Value(record.lots, contract.mark), record.open_buys,
+  return InitialMargin(contract.spec.Value(record.lots, contract.mark), record.open_buys,
                        record.open_sells, contract_account.leverage) -
          PositionMargin(state, position);
 }
@@ -225,7 +225,7 @@ std::int64_t Withdrawable(const FuturesState& state, std::uint32_t account) {
   const CrossMargin margin = CrossMarginOf(state, account);
   const Int128 unused = margin.wallet + std::min<Int128>(0, margin.profit) - margin.initial;
   const std::int64_t spare =
-      SpareEquity(state, {.account = account, .contract = 0, .side = HoldingSide::kBoth});
+      SpareEquity(state, {.account = account, .contract = 0, .side = PositionSide::kBoth});
   return ToAmount(std::max<Int128>(0, std::min<Int128>(unused, spare)));
 }
 
@@ -240,8 +240,8 @@ std::int64_t LiquidationPrice(const FuturesState& state, std::uint32_t position)
     if (state.ContractAccountOf(other).contract == own) {
       const Position& record = state.PositionAt(other);
       surplus +=
-          Int128{contract.terms.Maintenance(contract.terms.Value(record.lots, contract.mark))} -
-          contract.terms.Value(record.lots, contract.mark);
+          Int128{contract.spec.Maintenance(contract.spec.Value(record.lots, contract.mark))} -
+          contract.spec.Value(record.lots, contract.mark);
       search.Add(record);
     }
   });

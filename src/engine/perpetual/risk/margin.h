@@ -64,7 +64,7 @@ void ForEachPosition(const FuturesState& state, const MarginGroup& group, Visit&
 }
 
 // The position's unrealised PnL.
-[[nodiscard]] std::int64_t ProfitOf(const FuturesContract& contract, const Position& position);
+[[nodiscard]] std::int64_t UnrealisedPnl(const FuturesContract& contract, const Position& position);
 
 // The position's PnL since the settled mark.
 [[nodiscard]] std::int64_t GainOf(const FuturesContract& contract, const Position& position);

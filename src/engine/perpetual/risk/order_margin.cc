@@ -29,74 +29,74 @@ bool IsInLiquidation(const FuturesState& state, const FuturesOrder& order, std::
   return state.Account(order.account).margin_status == MarginStatus::kLiquidated;
 }
 
-FuturesRefusal CheckMargin(const FuturesState& state, const FuturesOrder& order,
-                           std::uint32_t position) {
+FuturesRejection CheckMargin(const FuturesState& state, const FuturesOrder& order,
+                             std::uint32_t position) {
   const FuturesContract& contract = state.Contract(order.contract);
   const Position& record = position != 0 ? state.PositionAt(position) : Position{};
   const std::int32_t leverage = state.LeverageOf(order.account, order.contract);
-  const std::int64_t value = contract.terms.Value(record.lots, contract.mark);
+  const std::int64_t value = contract.spec.Value(record.lots, contract.mark);
   const std::int64_t sign = order.is_buy ? 1 : -1;
   const Int128 buys = Int128{record.open_buys} + (order.is_buy ? order.notional : 0);
   const Int128 sells = Int128{record.open_sells} + (order.is_buy ? 0 : order.notional);
   const Int128 exposure = order.is_buy ? value + buys : value - sells;
   if (buys > kMaxNotional || sells > kMaxNotional || exposure > kMaxNotional ||
       exposure < -kMaxNotional) {
-    return FuturesRefusal::kTooLarge;
+    return FuturesRejection::kTooLarge;
   }
   const std::int64_t rise = InitialMargin(value, ToAmount(buys), ToAmount(sells), leverage) -
                             InitialMargin(value, record.open_buys, record.open_sells, leverage);
   if (rise <= 0) {
-    return FuturesRefusal::kNone;
+    return FuturesRejection::kNone;
   }
-  if (contract.terms.TierOf(std::abs(ToAmount(exposure))).max_leverage < leverage) {
-    return FuturesRefusal::kTooLarge;
+  if (contract.spec.TierOf(std::abs(ToAmount(exposure))).max_leverage < leverage) {
+    return FuturesRejection::kTooLarge;
   }
-  const std::int64_t at_mark = contract.terms.Value(order.lots, contract.mark);
+  const std::int64_t at_mark = contract.spec.Value(order.lots, contract.mark);
   const std::int64_t loss = std::max<std::int64_t>(0, sign * (order.notional - at_mark));
   return Int128{rise} + loss + order.slippage > Available(state, order.account)
-             ? FuturesRefusal::kNotEnoughMargin
-             : FuturesRefusal::kNone;
+             ? FuturesRejection::kNotEnoughMargin
+             : FuturesRejection::kNone;
 }
 
 }  // namespace
 
-bool MayOpen(HoldingSide side, bool is_buy) {
-  return side == HoldingSide::kBoth || (side == HoldingSide::kLong) == is_buy;
+bool MayOpen(PositionSide side, bool is_buy) {
+  return side == PositionSide::kBoth || (side == PositionSide::kLong) == is_buy;
 }
 
 std::int64_t ReducibleLots(const FuturesState& state, std::uint32_t account, std::uint32_t contract,
-                           HoldingSide side, bool is_buy) {
+                           PositionSide side, bool is_buy) {
   const std::uint32_t position = state.FindPosition(account, contract, side);
   const std::int64_t held = position != 0 ? state.PositionAt(position).lots : 0;
   return std::max<std::int64_t>(0, is_buy ? -held : held);
 }
 
 FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order) {
-  const auto reject = [](FuturesRefusal refusal) { return FuturesVerdict{refusal, 0}; };
-  if (state.Account(order.account).is_hedged != (order.side != HoldingSide::kBoth)) {
-    return reject(FuturesRefusal::kWrongSide);
+  const auto reject = [](FuturesRejection rejection) { return FuturesVerdict{rejection, 0}; };
+  if (state.Account(order.account).is_hedged != (order.side != PositionSide::kBoth)) {
+    return reject(FuturesRejection::kWrongSide);
   }
   const std::uint32_t position = state.FindPosition(order.account, order.contract, order.side);
   if (IsInLiquidation(state, order, position)) {
-    return reject(FuturesRefusal::kInLiquidation);
+    return reject(FuturesRejection::kInLiquidation);
   }
   const bool is_reducing = order.is_reduce_only || !MayOpen(order.side, order.is_buy);
   const FuturesContract& contract = state.Contract(order.contract);
   const bool is_stale = contract.is_stale && !order.ignores_stale;
   if ((is_stale || contract.is_reduce_only) && !is_reducing) {
-    return reject(FuturesRefusal::kOnlyReducing);
+    return reject(FuturesRejection::kReduceOnlyMode);
   }
   if (is_reducing) {
     const std::int64_t reducible =
         ReducibleLots(state, order.account, order.contract, order.side, order.is_buy);
     // In hedge mode, the side alone makes this a closing order. Its quantity is not capped.
     if (reducible == 0 || (!order.is_reduce_only && order.lots > reducible)) {
-      return reject(FuturesRefusal::kNothingToReduce);
+      return reject(FuturesRejection::kNothingToReduce);
     }
-    return {FuturesRefusal::kNone, std::min(order.lots, reducible)};
+    return {FuturesRejection::kNone, std::min(order.lots, reducible)};
   }
   if (!state.HasRoomFor(order.account, order.contract)) {
-    return reject(FuturesRefusal::kTooManyPositions);
+    return reject(FuturesRejection::kTooManyPositions);
   }
   return {CheckMargin(state, order, position), order.lots};
 }
@@ -104,7 +104,7 @@ FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order) 
 void ChangeOpenOrders(FuturesState& state, const FuturesOrder& order, std::int64_t notional) {
   const std::uint32_t contract_account = state.OpenContractAccount(order.account, order.contract);
   Position& position = state.ContractAccountAt(contract_account)
-                           .positions[order.side == HoldingSide::kShort ? 1 : 0];
+                           .positions[order.side == PositionSide::kShort ? 1 : 0];
   std::int64_t& open = order.is_buy ? position.open_buys : position.open_sells;
   open += notional;
   LOCKSTEP_ASSERT(open >= 0);

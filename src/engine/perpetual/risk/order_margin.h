@@ -12,11 +12,11 @@
 namespace lockstep {
 
 // Why a request is rejected; the first reason that applies wins. Clients get the /fapi error codes.
-enum class FuturesRefusal : std::uint8_t {
+enum class FuturesRejection : std::uint8_t {
   kNone = 0,
   kWrongSide,          // -4061: the side does not match the position mode
   kInLiquidation,      // -2023
-  kOnlyReducing,       // -4105: the index is stale, or the contract will be delisted
+  kReduceOnlyMode,     // -4105: the index is stale, or the contract will be delisted
   kNothingToReduce,    // -2022
   kTooManyPositions,   // the account has FuturesState::kMaxPositions, or the market is full
   kTooLarge,           // -2027: for the leverage
@@ -33,7 +33,7 @@ enum class FuturesRefusal : std::uint8_t {
 struct FuturesOrder {
   std::uint32_t account;
   std::uint32_t contract;
-  HoldingSide side;
+  PositionSide side;
   bool is_buy;
   bool is_reduce_only;
   std::int64_t lots;
@@ -44,7 +44,7 @@ struct FuturesOrder {
 };
 
 struct FuturesVerdict {
-  FuturesRefusal refusal;
+  FuturesRejection rejection;
   std::int64_t lots;  // a reduce-only order is capped at the position size
 };
 
@@ -52,11 +52,11 @@ struct FuturesVerdict {
 
 // Whether orders with this side and direction may open or increase a position. Only such orders
 // count toward the open notional; reduce-only orders never do.
-[[nodiscard]] bool MayOpen(HoldingSide side, bool is_buy);
+[[nodiscard]] bool MayOpen(PositionSide side, bool is_buy);
 
 // How many lots an order in this direction can close.
 [[nodiscard]] std::int64_t ReducibleLots(const FuturesState& state, std::uint32_t account,
-                                         std::uint32_t contract, HoldingSide side, bool is_buy);
+                                         std::uint32_t contract, PositionSide side, bool is_buy);
 
 // Adds the notional of a resting order that may open a position. A negative notional releases all
 // or part of it. Requires that the order has passed CheckOrder.

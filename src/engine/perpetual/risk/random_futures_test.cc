@@ -81,7 +81,7 @@ class RandomFutures {
         Withdraw(state_, AnyAccount(), 1 + Below(100) * kUsdt);
         break;
       case 2:
-        MoveMargin(state_, AnyAccount(), contract, HoldingSide::kBoth,
+        MoveMargin(state_, AnyAccount(), contract, PositionSide::kBoth,
                    (std::int64_t{Below(200)} - 100) * kUsdt);
         break;
       case 3:
@@ -197,9 +197,9 @@ class RandomFutures {
   FuturesOrder AnyOrder(std::uint32_t contract, bool is_buy, std::int64_t lots,
                         std::int64_t ticks) {
     const std::uint32_t account = AnyAccount();
-    HoldingSide side = HoldingSide::kBoth;
+    PositionSide side = PositionSide::kBoth;
     if (state_.Account(account).is_hedged) {
-      side = Below(2) == 0 ? HoldingSide::kLong : HoldingSide::kShort;
+      side = Below(2) == 0 ? PositionSide::kLong : PositionSide::kShort;
     }
     return {.account = account,
             .contract = contract,
@@ -207,7 +207,7 @@ class RandomFutures {
             .is_buy = is_buy,
             .is_reduce_only = false,
             .lots = lots,
-            .notional = state_.Contract(contract).terms.Notional(lots, ticks)};
+            .notional = state_.Contract(contract).spec.Notional(lots, ticks)};
   }
   // Within 0.05 % of the mark.
   std::int64_t AnyTicks(std::uint32_t contract) {
@@ -219,8 +219,9 @@ class RandomFutures {
     const std::int64_t ticks = AnyTicks(contract);
     const FuturesOrder buy = AnyOrder(contract, true, lots, ticks);
     const FuturesOrder sell = AnyOrder(contract, false, lots, ticks);
-    if (buy.account == sell.account || CheckOrder(state_, buy).refusal != FuturesRefusal::kNone ||
-        CheckOrder(state_, sell).refusal != FuturesRefusal::kNone) {
+    if (buy.account == sell.account ||
+        CheckOrder(state_, buy).rejection != FuturesRejection::kNone ||
+        CheckOrder(state_, sell).rejection != FuturesRejection::kNone) {
       return;
     }
     ++seen_.trades;
@@ -235,7 +236,7 @@ class RandomFutures {
   void Rest(std::uint32_t contract) {
     const FuturesOrder order = AnyOrder(contract, Below(2) == 0, 1 + Below(50), AnyTicks(contract));
     if (MayOpen(order.side, order.is_buy) &&
-        CheckOrder(state_, order).refusal == FuturesRefusal::kNone) {
+        CheckOrder(state_, order).rejection == FuturesRejection::kNone) {
       market_.Rest(order);
     }
     if (market_.opening.size() > 20) {
@@ -248,7 +249,7 @@ class RandomFutures {
   // Bids below the mark or offers above it, since a forced order needs one of them.
   void FillBook(std::uint32_t contract) {
     const std::uint32_t fund =
-        state_.FindPosition(FuturesState::FundOf(contract), contract, HoldingSide::kBoth);
+        state_.FindPosition(FuturesState::FundOf(contract), contract, PositionSide::kBoth);
     const bool is_bid = state_.PositionAt(fund).lots > 0 || Below(2) == 0;
     market_.books[contract].clear();
     for (std::int64_t i = 1, orders = Pick({0, 3, 50}); i <= orders; ++i) {
@@ -270,7 +271,7 @@ class RandomFutures {
       }
     }
     for (std::uint32_t account = 1; account <= kAccounts; ++account) {
-      CheckMarginGroup({.account = account, .contract = 0, .side = HoldingSide::kBoth}, 0);
+      CheckMarginGroup({.account = account, .contract = 0, .side = PositionSide::kBoth}, 0);
       for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
         const std::uint32_t contract_account = state_.FindContractAccount(account, contract);
         for (std::uint32_t i = 0; contract_account != 0 && i < 2; ++i) {
@@ -296,9 +297,9 @@ class RandomFutures {
 
   void CountReports() {
     for (const PositionReport& report : market_.reports) {
-      seen_.takeovers += report.change == HoldingChange::kTakeover ? 1 : 0;
-      seen_.deleveraged += report.change == HoldingChange::kDeleveraging ? 1 : 0;
-      seen_.fees += report.change == HoldingChange::kLiquidationFee ? 1 : 0;
+      seen_.takeovers += report.change == PositionChangeReason::kTakeover ? 1 : 0;
+      seen_.deleveraged += report.change == PositionChangeReason::kDeleveraging ? 1 : 0;
+      seen_.fees += report.change == PositionChangeReason::kLiquidationFee ? 1 : 0;
     }
     market_.reports.clear();
   }

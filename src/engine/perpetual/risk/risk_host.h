@@ -13,7 +13,7 @@ class ForcedTrades;
 struct ForcedOrder {
   std::uint32_t account;  // may be an insurance fund: FuturesState::IsFund
   std::uint32_t contract;
-  HoldingSide side;
+  PositionSide side;
   bool is_buy;
   std::int64_t lots;
   std::int64_t limit_ticks;  // the worst price
@@ -21,9 +21,9 @@ struct ForcedOrder {
 
 // Changes to positions and wallets that are not trades. They do not affect the last price, candles
 // or volume.
-enum class HoldingChange : std::uint8_t {
+enum class PositionChangeReason : std::uint8_t {
   kFunding,        // paid or received
-  kRest,           // the rounding remainder of funding or delisting, to the insurance fund
+  kRemainder,      // the rounding remainder of funding or delisting, to the insurance fund
   kTakeover,       // the insurance fund takes over the position
   kDeleveraging,   // the position is closed against the insurance fund's position
   kDelisting,      // the position is closed at the last mark
@@ -31,10 +31,10 @@ enum class HoldingChange : std::uint8_t {
 };
 
 struct PositionReport {
-  HoldingChange change;
+  PositionChangeReason change;
   std::uint32_t account;
   std::uint32_t contract;
-  HoldingSide side;
+  PositionSide side;
   std::int64_t lots;         // how many were closed
   std::int64_t amount;       // their notional, or the amount received (below 0: paid)
   std::int64_t profit;       // realised

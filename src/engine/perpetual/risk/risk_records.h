@@ -17,13 +17,13 @@ namespace lockstep {
 
 // An account has one position per contract (kBoth) in one-way mode, and a long and a short position
 // in hedge mode.
-enum class HoldingSide : std::uint8_t { kBoth = 0, kLong = 1, kShort = 2 };
+enum class PositionSide : std::uint8_t { kBoth = 0, kLong = 1, kShort = 2 };
 
 // The unit of liquidation: one isolated position, or all cross positions of an account.
 struct MarginGroup {
   std::uint32_t account;
   std::uint32_t contract;  // 0: all cross positions
-  HoldingSide side;        // of the isolated position, else kBoth
+  PositionSide side;       // of the isolated position, else kBoth
 
   friend bool operator==(const MarginGroup&, const MarginGroup&) = default;
 };
@@ -73,7 +73,7 @@ struct FuturesAccount {
 static_assert(sizeof(FuturesAccount) == 16);
 
 struct FuturesContract {
-  ContractSpec terms;  // has no tiers if the contract does not exist
+  ContractSpec spec;  // has no tiers if the contract does not exist
   std::int64_t mark;
   // Since rules 8: the mark of the last second in which all takeovers and deficits were handled.
   std::int64_t settled_mark;
@@ -90,7 +90,7 @@ struct FuturesContract {
   bool is_reviewing;     // the spec has changed: all positions are being rechecked
   Int128 funding_index;  // grows by mark · rate with each funding
 
-  [[nodiscard]] bool Exists() const { return terms.tier_count != 0; }
+  [[nodiscard]] bool Exists() const { return spec.tier_count != 0; }
 };
 
 }  // namespace lockstep

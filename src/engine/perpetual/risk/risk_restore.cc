@@ -146,7 +146,7 @@ class FuturesReader {
                       .taker_ppm = saved.taker_ppm,
                       .liquidation_ppm = saved.liquidation_ppm,
                       .tier_count = 0,
-                      .smallest_notional = saved.smallest_notional,
+                      .min_notional = saved.min_notional,
                       .tiers = {}};
     std::array<MarginTier, ContractSpec::kMaxTiers> tiers{};
     for (std::uint32_t i = 0; i < saved.tier_count; ++i) {
@@ -160,7 +160,7 @@ class FuturesReader {
       return Corrupt("invalid terms of a futures contract");
     }
     FuturesContract& contract = state_.Contract(saved.contract);
-    contract.terms = spec;
+    contract.spec = spec;
     contract.mark = saved.mark;
     contract.is_stale = saved.is_stale != 0;
     contract.is_reduce_only = saved.is_reduce_only != 0;
@@ -231,11 +231,11 @@ class FuturesReader {
     if (contract_account == 0 || saved.is_short > 1 || saved.lots == 0 || !IsAmount(saved.lots) ||
         !IsAmount(saved.cost) || !IsAmount(saved.isolated) || saved.number == 0 ||
         (last != 0 && saved.number <= state_.PositionAt(last).number)) {
-      return Corrupt("a holding does not fit");
+      return Corrupt("a position does not fit");
     }
     const std::uint32_t position = 2 * contract_account + saved.is_short;
     if (state_.PositionAt(position).lots != 0) {
-      return Corrupt("a holding is there twice");
+      return Corrupt("a position occurs twice");
     }
     state_.positions_opened = saved.number - 1;  // AddLots then restores the position's number
     state_.AddLots(position, saved.lots, saved.cost);
@@ -253,7 +253,7 @@ class FuturesReader {
       return status;
     }
     if (!IsAmount(saved.realised)) {
-      return Corrupt("a holding has realised an impossible profit");
+      return Corrupt("a position has realised an impossible profit");
     }
     state_.PositionAt(position).realised = saved.realised;
     return Status::Ok();
@@ -262,7 +262,7 @@ class FuturesReader {
   Status AddMarginCheck(const SavedMarginCheck& saved) {
     MarginGroup group{.account = saved.account,
                       .contract = saved.contract,
-                      .side = saved.is_short != 0 ? HoldingSide::kShort : HoldingSide::kBoth};
+                      .side = saved.is_short != 0 ? PositionSide::kShort : PositionSide::kBoth};
     if (FuturesState::IsFund(saved.account) || !IsAccount(saved.account)) {
       return Corrupt("an unknown account is looked at");
     }
@@ -272,15 +272,15 @@ class FuturesReader {
                      ? state_.FindPosition(saved.account, saved.contract, group.side)
                      : 0;
       if (position == 0 || !state_.ContractAccountOf(position).is_isolated) {
-        return Corrupt("an unknown holding is looked at");
+        return Corrupt("a margin check names an unknown position");
       }
     }
     const std::uint32_t number = MarginGroupNumber(state_, group, position);
     if (state_.check_queue.Has(number)) {
-      return Corrupt("a scope is looked at twice");
+      return Corrupt("a margin group is queued twice");
     }
     if (saved.list > MarginGroupQueue::List::kForced) {
-      return Corrupt("a scope is in an unknown list");
+      return Corrupt("a margin group is in an unknown list");
     }
     state_.check_queue.MoveTo(saved.list, number);
     return Status::Ok();

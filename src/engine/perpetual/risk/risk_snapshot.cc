@@ -36,7 +36,7 @@ SavedWide Halves(Int128 wide) { return std::bit_cast<SavedWide>(wide); }
 
 bool WriteContract(const FuturesState& state, std::uint32_t number, SnapshotWriter& writer) {
   const FuturesContract& contract = state.Contract(number);
-  const ContractSpec& spec = contract.terms;
+  const ContractSpec& spec = contract.spec;
   SavedContract saved{.contract = number,
                       .price_scale = spec.price_scale,
                       .quantity_scale = spec.quantity_scale,
@@ -48,7 +48,7 @@ bool WriteContract(const FuturesState& state, std::uint32_t number, SnapshotWrit
                       .is_reduce_only = contract.is_reduce_only,
                       .is_closing = contract.is_closing,
                       .is_reviewing = contract.is_reviewing,
-                      .smallest_notional = spec.smallest_notional,
+                      .min_notional = spec.min_notional,
                       .tiers = {},
                       .mark = contract.mark,
                       .pot = contract.pot,
@@ -137,7 +137,7 @@ bool WriteMarginChecks(const FuturesState& state, SnapshotWriter& writer) {
       is_written = is_written &&
                    Write(writer, SavedMarginCheck{.account = group.account,
                                                   .contract = group.contract,
-                                                  .is_short = group.side == HoldingSide::kShort,
+                                                  .is_short = group.side == PositionSide::kShort,
                                                   .list = list,
                                                   .reserved = {}});
       return is_written;

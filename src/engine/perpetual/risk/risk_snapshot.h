@@ -72,7 +72,7 @@ struct SavedContract {
   std::uint8_t is_reduce_only;
   std::uint8_t is_closing;
   std::uint8_t is_reviewing;
-  std::int64_t smallest_notional;
+  std::int64_t min_notional;
   std::array<SavedTier, 16> tiers;
   std::int64_t mark;
   std::int64_t pot;

@@ -36,8 +36,8 @@ std::vector<std::byte> SavedMarket() {
     }
     for (std::uint32_t account = 1; account < 10; ++account) {
       BookTrade(market.state, {.contract = contract,
-                               .maker = {account, HoldingSide::kBoth},
-                               .taker = {account + 1, HoldingSide::kBoth},
+                               .maker = {account, PositionSide::kBoth},
+                               .taker = {account + 1, PositionSide::kBoth},
                                .is_taker_buying = true,
                                .lots = account,
                                .price_ticks = 6'000'000});

@@ -68,7 +68,7 @@ void IndexAverage(FuturesState& state, std::uint32_t position) {
     return;
   }
   const bool is_short = record.lots < 0;
-  const std::int64_t average = AverageOf(state.Contract(contract_account.contract).terms, record);
+  const std::int64_t average = EntryPrice(state.Contract(contract_account.contract).spec, record);
   state.averages.Set(AverageHeap(contract_account.contract, is_short), position,
                      is_short ? -average : average, record.number);
 }
@@ -124,18 +124,18 @@ std::uint32_t FuturesState::FindContractAccount(std::uint32_t account,
   });
 }
 
-HoldingSide FuturesState::SideOf(std::uint32_t position) const {
+PositionSide FuturesState::SideOf(std::uint32_t position) const {
   if (position % 2 == 1) {
-    return HoldingSide::kShort;
+    return PositionSide::kShort;
   }
-  return Account(ContractAccountOf(position).account).is_hedged ? HoldingSide::kLong
-                                                                : HoldingSide::kBoth;
+  return Account(ContractAccountOf(position).account).is_hedged ? PositionSide::kLong
+                                                                : PositionSide::kBoth;
 }
 
 MarginGroup FuturesState::MarginGroupOf(std::uint32_t position) const {
   const ContractAccount& contract_account = ContractAccountOf(position);
   if (!contract_account.is_isolated) {
-    return {.account = contract_account.account, .contract = 0, .side = HoldingSide::kBoth};
+    return {.account = contract_account.account, .contract = 0, .side = PositionSide::kBoth};
   }
   return {.account = contract_account.account,
           .contract = contract_account.contract,
@@ -146,7 +146,7 @@ std::int32_t FuturesState::LeverageOf(std::uint32_t account, std::uint32_t contr
   const std::uint32_t contract_account = FindContractAccount(account, contract);
   return contract_account != 0
              ? contract_accounts_[contract_account].leverage
-             : std::min(kDefaultLeverage, contracts_[contract].terms.MaxLeverage());
+             : std::min(kDefaultLeverage, contracts_[contract].spec.MaxLeverage());
 }
 
 bool FuturesState::HasRoomFor(std::uint32_t account, std::uint32_t contract) const {
@@ -169,7 +169,7 @@ std::uint32_t FuturesState::OpenContractAccount(std::uint32_t account, std::uint
   contract_account = {};
   contract_account.account = account;
   contract_account.contract = contract;
-  contract_account.leverage = std::min(kDefaultLeverage, contracts_[contract].terms.MaxLeverage());
+  contract_account.leverage = std::min(kDefaultLeverage, contracts_[contract].spec.MaxLeverage());
   contract_account.next = owner.first_contract_account;
   if (owner.first_contract_account != 0) {
     contract_accounts_[owner.first_contract_account].previous = slot;
@@ -261,7 +261,7 @@ void FuturesState::AddLots(std::uint32_t position, std::int64_t lots, std::int64
 
 MarginGroup MarginGroupByNumber(const FuturesState& state, std::uint32_t number) {
   if (number < FirstIsolatedNumber(state)) {
-    return {.account = number, .contract = 0, .side = HoldingSide::kBoth};
+    return {.account = number, .contract = 0, .side = PositionSide::kBoth};
   }
   return state.MarginGroupOf(number - FirstIsolatedNumber(state));
 }
@@ -291,10 +291,10 @@ bool IsUnused(const FuturesState& state, std::uint32_t contract_account) {
   };
   return !record.is_isolated && is_unused(record.positions[0]) && is_unused(record.positions[1]) &&
          record.leverage == std::min(FuturesState::kDefaultLeverage,
-                                     state.Contract(record.contract).terms.MaxLeverage());
+                                     state.Contract(record.contract).spec.MaxLeverage());
 }
 
-std::int64_t AverageOf(const ContractSpec& spec, const Position& position) {
+std::int64_t EntryPrice(const ContractSpec& spec, const Position& position) {
   if (position.lots == 0) {
     return 0;
   }

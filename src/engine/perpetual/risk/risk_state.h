@@ -89,14 +89,15 @@ class FuturesState {
                                                   std::uint32_t contract) const;
   // Returns the slot of a position, which may be empty, or 0 if there is no contract account.
   [[nodiscard]] std::uint32_t FindPosition(std::uint32_t account, std::uint32_t contract,
-                                           HoldingSide side) const {
+                                           PositionSide side) const {
     const std::uint32_t contract_account = FindContractAccount(account, contract);
-    return contract_account == 0 ? 0 : 2 * contract_account + (side == HoldingSide::kShort ? 1 : 0);
+    return contract_account == 0 ? 0
+                                 : 2 * contract_account + (side == PositionSide::kShort ? 1 : 0);
   }
   [[nodiscard]] std::uint32_t PositionOfFund(std::uint32_t contract) const {
-    return FindPosition(FundOf(contract), contract, HoldingSide::kBoth);
+    return FindPosition(FundOf(contract), contract, PositionSide::kBoth);
   }
-  [[nodiscard]] HoldingSide SideOf(std::uint32_t position) const;
+  [[nodiscard]] PositionSide SideOf(std::uint32_t position) const;
   [[nodiscard]] MarginGroup MarginGroupOf(std::uint32_t position) const;
   // Without a contract account: kDefaultLeverage, or the contract's max leverage if that is lower.
   [[nodiscard]] std::int32_t LeverageOf(std::uint32_t account, std::uint32_t contract) const;
@@ -206,6 +207,6 @@ void ResetMarginGroups(FuturesState& state, std::uint32_t contract_account);
 [[nodiscard]] bool IsUnused(const FuturesState& state, std::uint32_t contract_account);
 
 // The position's average entry price, rounded half up; 0 if the position is empty.
-[[nodiscard]] std::int64_t AverageOf(const ContractSpec& spec, const Position& position);
+[[nodiscard]] std::int64_t EntryPrice(const ContractSpec& spec, const Position& position);
 
 }  // namespace lockstep

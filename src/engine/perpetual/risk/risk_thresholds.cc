@@ -66,7 +66,7 @@ RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& gr
                                 Watch watch) {
   const ContractAccount& contract_account = state.ContractAccountOf(position);
   const FuturesContract& contract = state.Contract(contract_account.contract);
-  const ContractSpec& spec = contract.terms;
+  const ContractSpec& spec = contract.spec;
   Int128 net = 0;
   Int128 gross = 0;
   Int128 own_margin = 0;

@@ -71,7 +71,7 @@ FillResult BookFill(FuturesState& state, const PositionFill& fill) {
   const std::uint32_t contract_account_slot =
       state.OpenContractAccount(fill.account, fill.contract);
   const std::uint32_t position =
-      2 * contract_account_slot + (fill.side == HoldingSide::kShort ? 1 : 0);
+      2 * contract_account_slot + (fill.side == PositionSide::kShort ? 1 : 0);
   const std::int64_t funding = SettleFunding(state, position);
   PositionInState books(state, position);
   Position& record = state.PositionAt(position);
@@ -94,7 +94,7 @@ void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t posi
   const std::uint32_t contract = state.ContractAccountOf(position).contract;
   const FuturesParty owner{.account = state.ContractAccountOf(position).account,
                            .side = state.SideOf(position)};
-  const FuturesParty fund{.account = FuturesState::FundOf(contract), .side = HoldingSide::kBoth};
+  const FuturesParty fund{.account = FuturesState::FundOf(contract), .side = PositionSide::kBoth};
   const std::int64_t lots = state.PositionAt(position).lots > 0 ? handover.lots : -handover.lots;
   const FillResult closed = BookParty(state, contract, handover.notional, {owner, -lots, 0, false});
   BookParty(state, contract, handover.notional, {fund, lots, 0, false});
@@ -120,7 +120,7 @@ TradeFees FeesOfTrade(const FuturesState& state, std::int64_t notional, const Fe
 }
 
 TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {
-  const ContractSpec& spec = state.Contract(trade.contract).terms;
+  const ContractSpec& spec = state.Contract(trade.contract).spec;
   const std::int64_t notional = spec.Notional(trade.lots, trade.price_ticks);
   const std::int64_t taken = trade.is_taker_buying ? trade.lots : -trade.lots;
   const TradeFees fees =
@@ -134,7 +134,7 @@ TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {
 
 TradeResult ForcedTrades::Book(const FuturesParty& maker, std::int64_t lots,
                                std::int64_t price_ticks, std::optional<std::int32_t> maker_ppm) {
-  const ContractSpec& spec = state_.Contract(order_.contract).terms;
+  const ContractSpec& spec = state_.Contract(order_.contract).spec;
   const std::int64_t notional = spec.Notional(lots, price_ticks);
   const std::int64_t taken = order_.is_buy ? lots : -lots;
   lots_ += lots;

@@ -24,7 +24,7 @@ namespace lockstep {
 struct PositionFill {
   std::uint32_t account;
   std::uint32_t contract;
-  HoldingSide side;
+  PositionSide side;
   std::int64_t lots;      // below 0: sold
   std::int64_t notional;  // for all lots; may be below 0 in a takeover
   std::int64_t fee;
@@ -43,7 +43,7 @@ FillResult BookFill(FuturesState& state, const PositionFill& fill);
 
 // Lots that pass from a position to the contract's insurance fund, without a trade or a fee.
 struct Handover {
-  HoldingChange change;
+  PositionChangeReason change;
   std::int64_t lots;  // above 0
   std::int64_t notional;
 };
@@ -53,7 +53,7 @@ void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t posi
 
 struct FuturesParty {
   std::uint32_t account;
-  HoldingSide side;
+  PositionSide side;
 };
 
 // A negative fee is a rebate. Since rules 8, a rebate never exceeds the other side's fee.

@@ -34,14 +34,14 @@ using testing_futures::Money;
 using testing_futures::ParseContractSpec;
 using testing_futures::Units;
 
-HoldingSide SideNamed(std::string_view name) {
+PositionSide SideNamed(std::string_view name) {
   if (name == "BOTH") {
-    return HoldingSide::kBoth;
+    return PositionSide::kBoth;
   }
-  return name == "LONG" ? HoldingSide::kLong : HoldingSide::kShort;
+  return name == "LONG" ? PositionSide::kLong : PositionSide::kShort;
 }
-std::string NameOf(HoldingSide side) {
-  return side == HoldingSide::kBoth ? "BOTH" : side == HoldingSide::kLong ? "LONG" : "SHORT";
+std::string NameOf(PositionSide side) {
+  return side == PositionSide::kBoth ? "BOTH" : side == PositionSide::kLong ? "LONG" : "SHORT";
 }
 
 // Runs the steps of one example.
@@ -72,11 +72,11 @@ class Example {
     } else if (what == "leverage") {
       EXPECT_EQ(SetLeverage(state_, AccountNamed(args[0].GetString()),
                             ContractNamed(args[1].GetString()), args[2].GetInt()),
-                FuturesRefusal::kNone);
+                FuturesRejection::kNone);
     } else if (what == "isolated") {
       EXPECT_EQ(SetMarginType(state_, AccountNamed(args[0].GetString()),
                               ContractNamed(args[1].GetString()), true),
-                FuturesRefusal::kNone);
+                FuturesRejection::kNone);
     } else if (what == "mark") {
       SetMark(state_, ContractNamed(args[0].GetString()), Units(args[1].GetString()));
       if (result != nullptr) {
@@ -110,7 +110,7 @@ class Example {
       std::int64_t collateral = state_.Account(account).wallet;
       std::map<std::string, Fields> positions;
       for (std::uint32_t contract = 1; contract <= names_.size(); ++contract) {
-        for (const HoldingSide side : {HoldingSide::kBoth, HoldingSide::kShort}) {
+        for (const PositionSide side : {PositionSide::kBoth, PositionSide::kShort}) {
           const std::uint32_t slot = state_.FindPosition(account, contract, side);
           if (slot != 0 && state_.PositionAt(slot).lots != 0) {
             collateral += state_.PositionAt(slot).isolated;
@@ -150,13 +150,13 @@ class Example {
     return "fund " + names_[(account & 0xff) - 1];
   }
   std::int64_t Lots(std::uint32_t contract, std::string_view quantity) const {
-    return Units(quantity) * state_.Contract(contract).terms.LotsPerUnit() / testing_futures::kUsdt;
+    return Units(quantity) * state_.Contract(contract).spec.LotsPerUnit() / testing_futures::kUsdt;
   }
   std::int64_t Ticks(std::uint32_t contract, std::string_view price) const {
-    return Units(price) / PowerOfTen(8 - state_.Contract(contract).terms.price_scale);
+    return Units(price) / PowerOfTen(8 - state_.Contract(contract).spec.price_scale);
   }
   std::string Quantity(std::uint32_t contract, std::int64_t lots) const {
-    return Decimal(lots, state_.Contract(contract).terms.quantity_scale);
+    return Decimal(lots, state_.Contract(contract).spec.quantity_scale);
   }
   void SetBook(std::uint32_t contract, const Json& orders) {
     std::vector<testing_futures::RestingOrder>& book = market_.books[contract];
@@ -172,7 +172,8 @@ class Example {
     const Json& args = step["args"];
     const std::uint32_t contract = ContractNamed(args[0].GetString());
     const auto side = [&](rapidjson::SizeType i) {
-      return step.HasMember("sides") ? SideNamed(step["sides"][i].GetString()) : HoldingSide::kBoth;
+      return step.HasMember("sides") ? SideNamed(step["sides"][i].GetString())
+                                     : PositionSide::kBoth;
     };
     const FuturesParty buyer{AccountNamed(args[1].GetString()), side(0)};
     const FuturesParty seller{AccountNamed(args[2].GetString()), side(1)};
@@ -180,8 +181,8 @@ class Example {
     const std::int64_t ticks = Ticks(contract, args[4].GetString());
     for (const bool is_buy : {true, false}) {
       const FuturesParty& party = is_buy ? buyer : seller;
-      if (party.side != HoldingSide::kBoth && !state_.Account(party.account).is_hedged) {
-        EXPECT_EQ(SetPositionMode(state_, party.account, true), FuturesRefusal::kNone);
+      if (party.side != PositionSide::kBoth && !state_.Account(party.account).is_hedged) {
+        EXPECT_EQ(SetPositionMode(state_, party.account, true), FuturesRejection::kNone);
       }
       const FuturesVerdict verdict =
           CheckOrder(state_, {.account = party.account,
@@ -190,8 +191,8 @@ class Example {
                               .is_buy = is_buy,
                               .is_reduce_only = false,
                               .lots = lots,
-                              .notional = state_.Contract(contract).terms.Notional(lots, ticks)});
-      EXPECT_EQ(verdict.refusal, FuturesRefusal::kNone);
+                              .notional = state_.Contract(contract).spec.Notional(lots, ticks)});
+      EXPECT_EQ(verdict.rejection, FuturesRejection::kNone);
     }
     const bool is_taker_buying =
         !step.HasMember("taker") || std::string_view(step["taker"].GetString()) == "buyer";
@@ -211,14 +212,15 @@ class Example {
   }
 
   // The amount of each account in the reports of one kind; 0 if there was no report.
-  void CompareReports(HoldingChange change, const Json& wanted, bool is_profit) {
+  void CompareReports(PositionChangeReason change, const Json& wanted, bool is_profit) {
     Fields reported;
     for (const auto& member : wanted.GetObject()) {
       reported[member.name.GetString()] = Money(0);
     }
     for (const PositionReport& report : market_.reports) {
       if (report.change == change) {
-        const std::string side = report.side == HoldingSide::kBoth ? "" : " " + NameOf(report.side);
+        const std::string side =
+            report.side == PositionSide::kBoth ? "" : " " + NameOf(report.side);
         reported[NameOfAccount(report.account) + side] =
             Money(is_profit ? report.profit : -report.amount);
       }
@@ -227,7 +229,7 @@ class Example {
   }
   std::string RemainderToFund() const {
     for (const PositionReport& report : market_.reports) {
-      if (report.change == HoldingChange::kRest) {
+      if (report.change == PositionChangeReason::kRemainder) {
         return Money(report.amount);
       }
     }
@@ -239,7 +241,7 @@ class Example {
     BeginFunding(state_, contract, args[1].GetInt64());
     while (!ContinueFunding(state_, market_, contract, 1)) {
     }
-    CompareReports(HoldingChange::kFunding, result["paid"], false);
+    CompareReports(PositionChangeReason::kFunding, result["paid"], false);
     EXPECT_EQ(RemainderToFund(), result["toFund"].GetString());
   }
 
@@ -249,7 +251,7 @@ class Example {
     BeginClosing(state_, contract);
     while (!ContinueClosing(state_, market_, contract, 1)) {
     }
-    CompareReports(HoldingChange::kDelisting, result["realizedProfit"], true);
+    CompareReports(PositionChangeReason::kDelisting, result["realizedProfit"], true);
     EXPECT_EQ(RemainderToFund(), result["toFund"].GetString());
   }
 
@@ -257,7 +259,7 @@ class Example {
     const std::uint32_t account = AccountNamed(args[0].GetString());
     const MarginGroup group{.account = account,
                             .contract = args[1].IsNull() ? 0 : ContractNamed(args[1].GetString()),
-                            .side = HoldingSide::kBoth};
+                            .side = PositionSide::kBoth};
     market_.books.clear();
     for (const auto& book : args[2].GetObject()) {
       SetBook(ContractNamed(book.name.GetString()), book.value);
@@ -269,13 +271,13 @@ class Example {
     const LiquidationStep step = LiquidateMarginGroup(state_, market_, group);
     if (step.contract == 0) {
       ASSERT_TRUE(result.HasMember("takenOver"));
-      CompareList(HoldingChange::kTakeover, result["takenOver"], "contract");
+      CompareList(PositionChangeReason::kTakeover, result["takenOver"], "contract");
       return;
     }
     const Fields shown{
         {"contract", names_[step.contract - 1]},
         {"wanted", Quantity(step.contract, step.wanted)},
-        {"limit", Decimal(step.limit_ticks, state_.Contract(step.contract).terms.price_scale)},
+        {"limit", Decimal(step.limit_ticks, state_.Contract(step.contract).spec.price_scale)},
         {"filled", Quantity(step.contract, step.filled)},
         {"notional", Money(step.notional)},
         {"fee", Money(step.fee)}};
@@ -283,7 +285,7 @@ class Example {
   }
 
   // The positions that were handed over, in order. `by` names the contract or the account.
-  void CompareList(HoldingChange change, const Json& wanted, const std::string& by) {
+  void CompareList(PositionChangeReason change, const Json& wanted, const std::string& by) {
     std::vector<Fields> given;
     for (const PositionReport& report : market_.reports) {
       if (report.change == change) {
@@ -311,25 +313,25 @@ class Example {
     EXPECT_EQ(Quantity(contract, step.filled), result["filled"].GetString());
     EXPECT_EQ(Money(step.notional), result["notional"].GetString());
     EXPECT_EQ(Quantity(contract, step.kept), result["kept"].GetString());
-    CompareList(HoldingChange::kDeleveraging, result["deleveraged"], "account");
+    CompareList(PositionChangeReason::kDeleveraging, result["deleveraged"], "account");
   }
 
   Fields Show(std::uint32_t slot) const {
     const ContractAccount& contract_account = state_.ContractAccountOf(slot);
     const Position& position = state_.PositionAt(slot);
     const FuturesContract& contract = state_.Contract(contract_account.contract);
-    const std::int64_t value = contract.terms.Value(position.lots, contract.mark);
+    const std::int64_t value = contract.spec.Value(position.lots, contract.mark);
     const std::int64_t liquidation = LiquidationPrice(state_, slot);
     return {{"symbol", names_[contract_account.contract - 1]},
             {"positionSide", NameOf(state_.SideOf(slot))},
             {"positionAmt", Quantity(contract_account.contract, position.lots)},
-            {"entryPrice", Money(AverageOf(contract.terms, position))},
+            {"entryPrice", Money(EntryPrice(contract.spec, position))},
             {"cost", Money(position.cost)},
             {"notional", Money(value)},
-            {"unRealizedProfit", Money(ProfitOf(contract, position))},
+            {"unRealizedProfit", Money(UnrealisedPnl(contract, position))},
             {"isolatedWallet", Money(position.isolated)},
             {"positionInitialMargin", Money(PositionMargin(state_, slot))},
-            {"maintMargin", Money(contract.terms.Maintenance(value))},
+            {"maintMargin", Money(contract.spec.Maintenance(value))},
             {"liquidationPrice", liquidation == 0 ? "0" : Money(liquidation)}};
   }
 

@@ -45,17 +45,18 @@ void CheckFormula(const Json& contracts, const Json& example) {
       FuturesMarket market({.accounts = 1, .contracts = 1, .contract_accounts = 1});
       market.Open(1, spec, Units(given["mark"].GetString()));
       Deposit(market.state, 1, collateral);
-      ASSERT_EQ(SetLeverage(market.state, 1, 1, given["leverage"].GetInt()), FuturesRefusal::kNone);
+      ASSERT_EQ(SetLeverage(market.state, 1, 1, given["leverage"].GetInt()),
+                FuturesRejection::kNone);
       const FuturesVerdict verdict =
           CheckOrder(market.state, {.account = 1,
                                     .contract = 1,
-                                    .side = HoldingSide::kBoth,
+                                    .side = PositionSide::kBoth,
                                     .is_buy = std::string_view(given["side"].GetString()) == "buy",
                                     .is_reduce_only = false,
                                     .lots = spec.LotsPerUnit(),
                                     .notional = Units(given["price"].GetString())});
-      EXPECT_EQ(verdict.refusal,
-                collateral == cost ? FuturesRefusal::kNone : FuturesRefusal::kNotEnoughMargin);
+      EXPECT_EQ(verdict.rejection,
+                collateral == cost ? FuturesRejection::kNone : FuturesRejection::kNotEnoughMargin);
     }
   } else if (what == "maintenance") {
     const std::int64_t lots =
@@ -76,18 +77,18 @@ void CheckFormula(const Json& contracts, const Json& example) {
         const std::int64_t lots = Units(position["positionAmt"].GetString()) / 100'000;
         BookFill(market.state, {.account = account,
                                 .contract = contract,
-                                .side = HoldingSide::kBoth,
+                                .side = PositionSide::kBoth,
                                 .lots = account == 1 ? lots : -lots,
                                 .notional = Units(position["cost"].GetString()),
                                 .fee = 0,
                                 .keeps_margin = false});
       }
     }
-    const MarginGroup group{.account = 1, .contract = 0, .side = HoldingSide::kBoth};
+    const MarginGroup group{.account = 1, .contract = 0, .side = PositionSide::kBoth};
     for (const auto& [contract, name] : names) {
       const RiskThresholds thresholds = RiskThresholdsOf(
           market.state, group, HealthOf(market.state, group),
-          market.state.FindPosition(1, contract, HoldingSide::kBoth), Watch::kLiquidation);
+          market.state.FindPosition(1, contract, PositionSide::kBoth), Watch::kLiquidation);
       EXPECT_EQ(Money(thresholds.low), expect["low"][name.c_str()].GetString());
     }
   } else {

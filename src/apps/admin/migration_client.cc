@@ -1,4 +1,4 @@
-#include "apps/admin/migration_commands.h"
+#include "apps/admin/migration_client.h"
 
 #include <cstdint>
 #include <cstdio>
