@@ -100,7 +100,7 @@ std::uint32_t SymbolNamedBy(std::span<const std::byte> command) {
   }
 }
 
-void Remember(const CommandOutcome& from, RequestOutcome& to) {
+void Remember(const ExecutionOutcome& from, RequestOutcome& to) {
   to.order_id = from.order_id;
   to.cumulative_lots = from.cumulative_lots;
   to.cumulative_quote = from.cumulative_quote;
@@ -282,7 +282,7 @@ void Dispatcher::NameSymbol(std::span<const std::byte> command) {
 
 RejectReason Dispatcher::Dispatch(std::span<const std::byte> command) {
   CurrentCommand& current = parts_.current;
-  current.outcome = CommandOutcome{};
+  current.outcome = ExecutionOutcome{};
   current.parties.account = kNoAccount;
   current.parties.symbol = kNoSymbol;
   switch (current.context.template_id) {

@@ -50,7 +50,7 @@ inline ContractSpec ParseContractSpec(const Json& contract) {
                     .taker_ppm = contract["takerPpm"].GetInt(),
                     .liquidation_ppm = contract["liquidationPpm"].GetInt(),
                     .tier_count = 0,
-                    .smallest_notional = Units("5"),
+                    .min_notional = Units("5"),
                     .tiers = {}};
   std::vector<MarginTier> tiers;
   for (const Json& tier : contract["tiers"].GetArray()) {

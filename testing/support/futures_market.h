@@ -58,7 +58,7 @@ class FuturesMarket final : public FuturesHost {
                          : book.front().price_ticks >= order.limit_ticks)) {
       RestingOrder& best = book.front();
       const std::int64_t lots = std::min(left, best.lots);
-      trades.Book({.account = best.maker, .side = HoldingSide::kBoth}, lots, best.price_ticks);
+      trades.Book({.account = best.maker, .side = PositionSide::kBoth}, lots, best.price_ticks);
       left -= lots;
       best.lots -= lots;
       if (best.lots == 0) {
@@ -102,7 +102,7 @@ inline ContractSpec SmallContractSpec() {
                     .taker_ppm = 500,
                     .liquidation_ppm = 5000,
                     .tier_count = 0,
-                    .smallest_notional = 5 * kUsdt,
+                    .min_notional = 5 * kUsdt,
                     .tiers = {}};
   const auto tier = [](std::int64_t floor, std::int32_t leverage, std::int32_t rate_ppm) {
     return MarginTier{floor * kUsdt, 0, leverage, rate_ppm};

@@ -16,9 +16,7 @@ namespace lockstep {
 
 // Applies a ReplaceOrder that passes HasUsualShapeOf, and returns the repriced order. Returns null,
 // and changes nothing, if the command needs the general path. Does not set the command's outcome.
-[[gnu::flatten, gnu::noinline]] const Order* RepriceFast(EngineState& state,
-                                                         CurrentCommand& current,
-                                                         EventWriter& events,
-                                                         std::span<const std::byte> command);
+[[gnu::flatten]] const Order* RepriceFast(EngineState& state, CurrentCommand& current,
+                                          EventWriter& events, std::span<const std::byte> command);
 
 }  // namespace lockstep

@@ -302,7 +302,7 @@ RejectReason OrderCommands::CancelReplace(std::span<const std::byte> command) {
   reason = CheckSpotPlacement(state_, parties, request);
   if (reason != RejectReason::NONE) {
     // The outcome still describes the cancel.
-    const CommandOutcome cancelled = current_.outcome;
+    const ExecutionOutcome cancelled = current_.outcome;
     reporter_.RejectOrder(reason, request.client_id);
     current_.outcome = cancelled;
     return reason;

@@ -46,7 +46,7 @@ class Reporter {
   // outcome unchanged. Calls may nest.
   template <class Work>
   void Unsolicited(Work&& work) const {
-    const CommandOutcome outcome = current_.outcome;
+    const ExecutionOutcome outcome = current_.outcome;
     const CommandContext* const context = events_.RespondTo(&EventWriter::kNoCommand);
     work();
     events_.RespondTo(context);

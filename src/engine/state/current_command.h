@@ -40,7 +40,7 @@ struct CommandContext : CommandHeaderView {
 //
 // The two amounts are deliberately not adjacent. Handlers set them just before they are copied, and
 // a single wide load would stall on both stores.
-struct CommandOutcome {
+struct ExecutionOutcome {
   std::int64_t cumulative_lots = 0;
   RejectReason reason = RejectReason::NONE;
   std::uint64_t order_id = 0;
@@ -58,7 +58,7 @@ struct CommandOutcome {
 
 struct CurrentCommand {
   CommandContext context{};
-  CommandOutcome outcome;
+  ExecutionOutcome outcome;
   OrderParties parties;
   OrderSlot named_order = kNoOrder;     // named by id, and owned by the command's account
   OrderSlot expected_order = kNoOrder;  // the look-ahead's guess at named_order
