@@ -1,12 +1,5 @@
 #include "auth/revoked_keys.h"
 
-#include <cstddef>
-#include <cstdint>
-#include <memory>
-#include <mutex>
-#include <optional>
-#include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 

@@ -1,7 +1,5 @@
 #include "auth_service/action.h"
 
-#include <utility>
-
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {

@@ -1,8 +1,6 @@
 #include "auth_service/attempt_limits.h"
 
 #include <algorithm>
-#include <string>
-#include <string_view>
 
 #include "gateway/customer_address.h"
 

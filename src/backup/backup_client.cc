@@ -4,24 +4,17 @@
 #include <rapidjson/document.h>
 
 #include <chrono>
-#include <cstdint>
 #include <expected>
 #include <filesystem>
-#include <functional>
 #include <span>
-#include <string>
 #include <system_error>
 #include <thread>
 #include <utility>
 
-#include "backup/backup_manifest.h"
 #include "base/clock.h"
 #include "base/crc32c.h"
 #include "base/os/posix_file.h"
-#include "base/status.h"
 #include "base/time_units.h"
-#include "client/credentials.h"
-#include "client/rest/rest_request.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {

@@ -10,10 +10,8 @@
 #include <filesystem>
 #include <numeric>
 #include <span>
-#include <string>
 #include <system_error>
 #include <utility>
-#include <vector>
 
 #include "base/crc32c.h"
 #include "base/os/posix_file.h"

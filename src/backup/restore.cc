@@ -4,15 +4,12 @@
 #include <array>
 #include <expected>
 #include <filesystem>
-#include <string>
 #include <string_view>
 #include <system_error>
 
-#include "backup/backup_manifest.h"
 #include "backup/heal_record.h"
 #include "backup/release_mark.h"
 #include "base/os/posix_file.h"
-#include "base/status.h"
 #include "base/strings.h"
 
 namespace lockstep {

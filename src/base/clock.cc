@@ -2,7 +2,6 @@
 
 #include <time.h>
 
-#include <cstdint>
 #include <ctime>
 
 namespace lockstep {

@@ -1,10 +1,7 @@
 #include "base/crc32c.h"
 
 #include <array>
-#include <cstddef>
-#include <cstdint>
 #include <cstring>
-#include <span>
 
 #if defined(__SSE4_2__)
 #include <nmmintrin.h>

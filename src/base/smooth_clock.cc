@@ -7,7 +7,6 @@
 #include <ctime>
 #include <fstream>
 #include <sstream>
-#include <string>
 
 namespace lockstep {
 

@@ -1,23 +1,14 @@
 #include "client/cluster_client.h"
 
-#include <poll.h>
 #include <time.h>
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 #include <iterator>
 #include <list>
-#include <span>
-#include <string>
 #include <utility>
-#include <vector>
 
 #include "base/assert.h"
-#include "base/strong_id.h"
 #include "base/time_units.h"
-#include "client/node_link.h"
-#include "client/requests_in_flight.h"
 #include "client/sbe_client.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "protocol/entry.h"

@@ -5,15 +5,8 @@
 #include <openssl/hmac.h>
 #include <openssl/pem.h>
 
-#include <array>
-#include <cstddef>
-#include <cstdint>
 #include <cstring>
 #include <memory>
-#include <string>
-
-#include "base/status.h"
-#include "client/credentials.h"
 
 namespace lockstep {
 namespace {

@@ -1,18 +1,8 @@
 #include "client/node_link.h"
 
-#include <algorithm>
-#include <cstddef>
-#include <cstdint>
 #include <expected>
-#include <functional>
-#include <span>
-#include <string>
 #include <string_view>
-#include <utility>
 
-#include "base/status.h"
-#include "client/credentials.h"
-#include "client/sbe_client.h"
 #include "client/wire.h"
 #include "lockstep_sbe/Challenge.h"
 #include "lockstep_sbe/LogonAck.h"

@@ -1,14 +1,9 @@
 #include "client/requests_in_flight.h"
 
-#include <cstddef>
-#include <cstdint>
 #include <iterator>
-#include <list>
-#include <span>
 #include <utility>
 
 #include "base/assert.h"
-#include "base/strong_id.h"
 #include "client/wire.h"
 
 namespace lockstep {

@@ -1,8 +1,6 @@
 #include "client/retry_policy.h"
 
 #include <algorithm>
-#include <cstdint>
-#include <random>
 #include <utility>
 
 namespace lockstep {

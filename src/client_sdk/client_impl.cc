@@ -2,21 +2,14 @@
 
 #include <chrono>
 #include <cstddef>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
-#include <string>
-#include <utility>
 
 #include "client/cluster_client.h"
 #include "client/command_builder.h"
-#include "client_sdk/cluster_directory.h"
-#include "client_sdk/cluster_session.h"
 #include "client_sdk/cluster_view.h"
 #include "client_sdk/order_messages.h"
-#include "lockstep/sdk.h"
-#include "protocol/reference_data.h"
 
 namespace lockstep::sdk {
 namespace {

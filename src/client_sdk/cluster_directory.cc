@@ -1,24 +1,9 @@
 #include "client_sdk/cluster_directory.h"
 
 #include <chrono>
-#include <cstddef>
-#include <cstdint>
-#include <functional>
-#include <memory>
-#include <mutex>
-#include <set>
-#include <string>
-#include <utility>
-#include <vector>
 
 #include "client_sdk/cluster_session.h"
-#include "client_sdk/cluster_view.h"
-#include "client_sdk/migration_notice.h"
-#include "lockstep/client.h"
-#include "lockstep/orders.h"
 #include "net/address.h"
-#include "routing/partition_follower.h"
-#include "routing/partition_map.h"
 #include "routing/partition_state.h"
 
 namespace lockstep {

@@ -1,26 +1,14 @@
 #include "client_sdk/cluster_session.h"
 
-#include <poll.h>
 #include <sys/eventfd.h>
 #include <time.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <chrono>
-#include <cstddef>
-#include <cstdint>
-#include <functional>
-#include <memory>
-#include <mutex>
-#include <span>
-#include <string>
-#include <utility>
-#include <vector>
 
 #include "base/assert.h"
-#include "base/strong_id.h"
 #include "base/time_units.h"
-#include "client/cluster_client.h"
 
 namespace lockstep {
 namespace {

@@ -1,26 +1,13 @@
 #include "client_sdk/cluster_view.h"
 
 #include <chrono>
-#include <cstddef>
-#include <cstdint>
-#include <functional>
-#include <memory>
-#include <mutex>
-#include <span>
-#include <string>
-#include <string_view>
 #include <utility>
-#include <vector>
 
 #include "base/strong_id.h"
-#include "client/cluster_client.h"
 #include "client/command_builder.h"
 #include "client/node_link.h"
-#include "client_sdk/cluster_session.h"
-#include "client_sdk/migration_notice.h"
 #include "client_sdk/order_messages.h"
 #include "lockstep/sdk.h"
-#include "protocol/reference_data.h"
 
 namespace lockstep {
 

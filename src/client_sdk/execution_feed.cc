@@ -1,24 +1,15 @@
 #include "client_sdk/execution_feed.h"
 
-#include <cstddef>
-#include <cstdint>
-#include <deque>
-#include <functional>
-#include <span>
-#include <string>
 #include <utility>
-#include <vector>
 
 #include "base/strong_id.h"
 #include "client/wire.h"
 #include "client_sdk/cluster_session.h"
 #include "client_sdk/order_messages.h"
-#include "lockstep/client.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/LogonAck.h"
 #include "lockstep_sbe/ResendEnd.h"
-#include "protocol/reference_data.h"
 
 namespace lockstep {
 namespace {

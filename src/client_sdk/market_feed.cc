@@ -1,25 +1,13 @@
 #include "client_sdk/market_feed.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <memory>
-#include <span>
-#include <string>
-#include <utility>
-#include <vector>
 
-#include "base/status.h"
 #include "client/wire.h"
 #include "client_sdk/cluster_session.h"
-#include "client_sdk/trade_fetcher.h"
-#include "lockstep/market_data.h"
 #include "lockstep/orders.h"
-#include "lockstep_sbe/DepthUpdate.h"
 #include "lockstep_sbe/MarketDataKind.h"
 #include "lockstep_sbe/SubscribeAck.h"
 #include "lockstep_sbe/Trade.h"
-#include "protocol/reference_data.h"
 
 namespace lockstep {
 namespace {

@@ -1,16 +1,10 @@
 #include "client_sdk/migration_notice.h"
 
-#include <cstddef>
-#include <cstdint>
 #include <expected>
-#include <optional>
-#include <span>
 #include <sstream>
-#include <string>
 #include <string_view>
 #include <utility>
 
-#include "base/status.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "client/wire.h"

@@ -1,20 +1,10 @@
 #include "client_sdk/order_messages.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <optional>
-#include <span>
-#include <string>
-#include <string_view>
 
 #include "base/limits.h"
-#include "client/cluster_client.h"
-#include "client/command_builder.h"
 #include "client/wire.h"
-#include "lockstep/sdk.h"
 #include "lockstep_sbe/CancelAllReport.h"
-#include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/Reject.h"
@@ -22,7 +12,6 @@
 #include "lockstep_sbe/SessionReject.h"
 #include "protocol/contracts.h"
 #include "protocol/order_attributes.h"
-#include "protocol/reference_data.h"
 
 namespace lockstep {
 namespace {

@@ -5,7 +5,6 @@
 
 #include "base/strong_id.h"
 #include "client/wire.h"
-#include "lockstep/sdk.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MarginCall.h"
 #include "protocol/contracts.h"

@@ -1,15 +1,7 @@
 #include "client_sdk/subscriptions.h"
 
-#include <map>
 #include <memory>
-#include <mutex>
-#include <set>
-#include <string>
 #include <utility>
-
-#include "client_sdk/cluster_directory.h"
-#include "client_sdk/cluster_view.h"
-#include "client_sdk/market_feed.h"
 
 namespace lockstep {
 

@@ -1,9 +1,5 @@
 #include "client_sdk/task_queue.h"
 
-#include <chrono>
-#include <functional>
-#include <mutex>
-#include <thread>
 #include <utility>
 
 #include "base/threads/stop_thread.h"

@@ -3,18 +3,12 @@
 #include <rapidjson/document.h>
 
 #include <chrono>
-#include <cstdint>
 #include <expected>
-#include <string>
-#include <string_view>
 #include <utility>
-#include <vector>
 
-#include "base/status.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
-#include "lockstep/market_data.h"
 #include "lockstep/orders.h"
 #include "protocol/text/json_reader.h"
 

@@ -1,6 +1,5 @@
 #include "coordinator/coordinator.h"
 
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>

@@ -2,9 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstddef>
 #include <iterator>
-#include <memory>
 #include <random>
 #include <span>
 #include <utility>

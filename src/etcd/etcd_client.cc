@@ -2,20 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstddef>
-#include <cstdint>
-#include <memory>
-#include <mutex>
 #include <random>
-#include <span>
-#include <string>
-#include <string_view>
 #include <thread>
 #include <utility>
-#include <vector>
 
 #include "base/assert.h"
-#include "base/status.h"
 #include "base/time_units.h"
 #include "etcd/etcd_error.h"
 #include "etcd/etcd_json.h"

@@ -3,17 +3,10 @@
 #include <rapidjson/document.h>
 
 #include <cstddef>
-#include <cstdint>
-#include <optional>
-#include <span>
-#include <string>
-#include <string_view>
 #include <utility>
 
 #include "auth/crypto/base64.h"
-#include "base/status.h"
 #include "base/strings.h"
-#include "etcd/etcd_records.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 

@@ -3,9 +3,7 @@
 #include <sodium.h>
 
 #include <algorithm>
-#include <array>
 #include <bit>
-#include <cstddef>
 #include <cstring>
 #include <span>
 #include <utility>

@@ -5,8 +5,6 @@
 #include <sys/socket.h>
 
 #include <array>
-#include <string>
-#include <string_view>
 
 namespace lockstep {
 

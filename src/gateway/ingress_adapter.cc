@@ -1,7 +1,6 @@
 #include "gateway/ingress_adapter.h"
 
 #include <array>
-#include <utility>
 
 #include "base/limits.h"
 #include "lockstep_sbe/CancelAll.h"

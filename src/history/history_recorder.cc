@@ -1,7 +1,6 @@
 #include "history/history_recorder.h"
 
 #include <cstdio>
-#include <utility>
 
 namespace lockstep {
 namespace {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <string>
-#include <utility>
 
 #include "base/assert.h"
 #include "base/threads/thread_kind.h"

@@ -1,7 +1,6 @@
 #include "history/row_writer.h"
 
 #include <string>
-#include <utility>
 
 #include "base/time_units.h"
 #include "history/folds/report_fields.h"

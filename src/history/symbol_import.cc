@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <utility>
 
 #include "history/store/candle_rows.h"
 #include "history/store/history_records.h"

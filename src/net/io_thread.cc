@@ -1,24 +1,14 @@
 #include "net/io_thread.h"
 
-#include <sys/epoll.h>
-
 #include <algorithm>
 #include <cerrno>
-#include <chrono>
-#include <cstddef>
-#include <cstdint>
-#include <functional>
-#include <mutex>
 #include <span>
 #include <system_error>
-#include <thread>
 #include <utility>
 
 #include "base/assert.h"
 #include "base/clock.h"
-#include "base/os/posix_file.h"
 #include "base/threads/thread_kind.h"
-#include "base/threads/waker.h"
 #include "base/time_units.h"
 
 namespace lockstep {

@@ -9,14 +9,12 @@
 #include <cstdlib>
 #include <ctime>
 #include <string_view>
-#include <utility>
 
 #include "backup/heal_record.h"
 #include "base/program_version.h"
 #include "base/smooth_clock.h"
 #include "base/time_units.h"
 #include "node/cluster/cluster_survey.h"
-#include "node/recovery/node_heal.h"
 #include "node/recovery/restart.h"
 #include "protocol/rules.h"
 #include "protocol/text/json_writer.h"
@@ -24,7 +22,6 @@
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/members/clock_rule.h"
 #include "sequencer/members/identity_rule.h"
-#include "sequencer/members/join_gate.h"
 #include "sequencer/members/pool_rule.h"
 #include "sequencer/members/purge_rule.h"
 

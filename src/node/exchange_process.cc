@@ -4,28 +4,21 @@
 #include <unistd.h>
 
 #include <cstddef>
-#include <cstdint>
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
-#include <memory>
-#include <optional>
 #include <random>
 #include <span>
-#include <string>
 #include <utility>
 
 #include "base/limits.h"
 #include "base/os/plain_text.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
-#include "gateway/sbe/sbe_server.h"
-#include "node/config/exchange_config.h"
 #include "node/config/host_port.h"
 #include "node/config/member_addresses.h"
 #include "node/recovery/node_heal.h"
 #include "node/services/exchange_dev.h"
-#include "node/services/node_keys.h"
 #include "sequencer/journal/journal_options.h"
 
 namespace lockstep {

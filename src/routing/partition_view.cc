@@ -1,7 +1,5 @@
 #include "routing/partition_view.h"
 
-#include <utility>
-
 #include "lockstep_sbe/MoveReport.h"
 #include "protocol/entry.h"
 

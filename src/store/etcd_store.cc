@@ -4,18 +4,11 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cstddef>
-#include <cstdint>
 #include <map>
-#include <optional>
-#include <span>
-#include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "base/assert.h"
-#include "base/status.h"
 #include "etcd/etcd_records.h"
 
 namespace lockstep {

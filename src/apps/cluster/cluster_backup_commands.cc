@@ -9,7 +9,6 @@
 #include <expected>
 #include <filesystem>
 #include <functional>
-#include <memory>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -24,7 +23,6 @@
 #include "base/clock.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
-#include "node/cluster/cluster_survey.h"
 #include "node/config/exchange_config.h"
 #include "node/recovery/journal_seed.h"
 #include "sequencer/directory_lock.h"

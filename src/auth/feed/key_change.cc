@@ -7,7 +7,6 @@
 #include <memory>
 #include <utility>
 
-#include "auth/crypto/plain_bytes.h"
 #include "auth/crypto/seal.h"
 #include "base/time_units.h"
 

@@ -1,9 +1,6 @@
 #include "auth_service/http/auth_endpoint.h"
 
 #include <array>
-#include <span>
-#include <string>
-#include <string_view>
 
 #include "auth_service/http/endpoint_helpers.h"
 #include "gateway/api/parameters.h"

@@ -2,8 +2,6 @@
 
 #include <sys/resource.h>
 
-#include <cstddef>
-
 namespace lockstep {
 
 std::size_t RaiseDescriptorLimit() {

@@ -6,17 +6,10 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <cstddef>
-#include <cstdint>
 #include <cstdio>
 #include <expected>
 #include <filesystem>
-#include <span>
-#include <string>
 #include <system_error>
-#include <vector>
-
-#include "base/status.h"
 
 namespace lockstep {
 

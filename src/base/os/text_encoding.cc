@@ -1,7 +1,6 @@
 #include "base/os/text_encoding.h"
 
 #include <array>
-#include <cstdint>
 #include <cstring>
 
 namespace lockstep {

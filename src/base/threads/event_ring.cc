@@ -3,16 +3,9 @@
 #include <sched.h>
 
 #include <algorithm>
-#include <atomic>
-#include <cstddef>
-#include <cstdint>
-#include <functional>
-#include <memory>
-#include <utility>
 
 #include "base/assert.h"
 #include "base/clock.h"
-#include "base/limits.h"
 
 namespace lockstep {
 

@@ -1,14 +1,5 @@
 #include "base/threads/ingress_ring.h"
 
-#include <atomic>
-#include <cstddef>
-#include <cstdint>
-#include <cstring>
-#include <memory>
-#include <span>
-
-#include "base/assert.h"
-
 namespace lockstep {
 
 IngressRing::IngressRing(std::size_t capacity_bytes)

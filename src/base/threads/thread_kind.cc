@@ -7,8 +7,6 @@
 #include <unistd.h>
 
 #include <cstddef>
-#include <cstdint>
-#include <vector>
 
 namespace lockstep {
 namespace {

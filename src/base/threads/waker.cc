@@ -4,8 +4,6 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
-#include <atomic>
-#include <cstdint>
 #include <ctime>
 
 #include "base/assert.h"

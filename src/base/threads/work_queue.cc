@@ -1,8 +1,5 @@
 #include "base/threads/work_queue.h"
 
-#include <deque>
-#include <functional>
-#include <mutex>
 #include <utility>
 
 #include "base/threads/stop_thread.h"

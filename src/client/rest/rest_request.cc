@@ -4,12 +4,9 @@
 #include <openssl/hmac.h>
 
 #include <array>
-#include <string>
-#include <string_view>
 
 #include "base/ascii.h"
 #include "base/hex.h"
-#include "client/credentials.h"
 #include "protocol/decimal.h"
 
 namespace lockstep {

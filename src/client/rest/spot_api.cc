@@ -1,9 +1,7 @@
 #include "client/rest/spot_api.h"
 
 #include <algorithm>
-#include <string>
 #include <utility>
-#include <vector>
 
 #include "base/time_units.h"
 

@@ -2,12 +2,6 @@
 
 #include <rapidjson/document.h>
 
-#include <optional>
-#include <string>
-#include <string_view>
-#include <utility>
-#include <vector>
-
 #include "protocol/decimal.h"
 
 namespace lockstep {

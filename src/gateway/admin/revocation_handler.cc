@@ -6,7 +6,6 @@
 #include <string_view>
 #include <utility>
 
-#include "auth/key_store.h"
 #include "base/status.h"
 #include "base/threads/thread_kind.h"
 #include "gateway/api/api_error.h"

@@ -9,9 +9,7 @@
 #include <cstring>
 #include <initializer_list>
 #include <memory>
-#include <optional>
 #include <span>
-#include <string>
 #include <utility>
 
 #include "auth/crypto/base64.h"

@@ -1,7 +1,6 @@
 #include "gateway/api/parameters.h"
 
 #include <algorithm>
-#include <cstddef>
 #include <utility>
 
 #include "base/ascii.h"

@@ -2,19 +2,13 @@
 
 #include <algorithm>
 #include <bit>
-#include <cstddef>
-#include <cstdint>
 #include <cstring>
-#include <memory>
 #include <new>
-#include <optional>
 #include <string>
 #include <type_traits>
 
 #include "base/assert.h"
 #include "base/os/fork_memory.h"
-#include "base/strong_id.h"
-#include "gateway/api/api_call.h"
 
 namespace lockstep {
 

@@ -3,7 +3,6 @@
 #include <chrono>
 #include <future>
 #include <utility>
-#include <vector>
 
 #include "gateway/binance/gateway_loop.h"
 #include "net/handlers_by_loop.h"

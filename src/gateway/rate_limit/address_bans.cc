@@ -1,8 +1,6 @@
 #include "gateway/rate_limit/address_bans.h"
 
 #include <algorithm>
-#include <cstdint>
-#include <string>
 
 #include "base/time_units.h"
 

@@ -1,11 +1,7 @@
 #include "gateway/rate_limit/rate_limits.h"
 
 #include <algorithm>
-#include <string>
-#include <string_view>
 
-#include "base/interval_counts.h"
-#include "base/time_units.h"
 #include "gateway/customer_address.h"
 
 namespace lockstep {

@@ -1,7 +1,6 @@
 #include "gateway/sbe/sbe_loop.h"
 
 #include <chrono>
-#include <functional>
 #include <utility>
 
 #include "lockstep_sbe/SessionError.h"

@@ -6,13 +6,9 @@
 #include <array>
 #include <cerrno>
 #include <chrono>
-#include <cstdint>
 #include <future>
-#include <memory>
-#include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "base/os/posix_file.h"
 #include "base/status.h"

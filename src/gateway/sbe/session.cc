@@ -1,7 +1,6 @@
 #include "gateway/sbe/session.h"
 
 #include <cstring>
-#include <utility>
 
 #include "base/smooth_clock.h"
 #include "gateway/event_headers.h"

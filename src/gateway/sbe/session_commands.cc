@@ -11,7 +11,6 @@
 #include "lockstep_sbe/CommandHeader.h"
 #include "lockstep_sbe/PostPrice.h"
 #include "protocol/entry.h"
-#include "protocol/request_window.h"
 #include "protocol/rules.h"
 
 namespace lockstep {

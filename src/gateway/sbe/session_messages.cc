@@ -1,9 +1,7 @@
 #include "gateway/sbe/session_messages.h"
 
-#include <cstdint>
 #include <cstring>
 #include <string>
-#include <string_view>
 
 #include "lockstep_sbe/Challenge.h"
 #include "lockstep_sbe/Heartbeat.h"

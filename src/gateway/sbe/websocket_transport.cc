@@ -7,14 +7,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <memory>
-#include <string>
 #include <string_view>
-#include <utility>
-
-#include "base/os/posix_file.h"
-#include "net/io_thread.h"
-#include "net/web_handler.h"
 
 namespace lockstep {
 namespace {

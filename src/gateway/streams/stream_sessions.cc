@@ -1,10 +1,7 @@
 #include "gateway/streams/stream_sessions.h"
 
-#include <cstdint>
-#include <memory>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "base/time_units.h"
 #include "gateway/streams/stream_path.h"

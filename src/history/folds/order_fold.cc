@@ -1,13 +1,11 @@
 #include "history/folds/order_fold.h"
 
-#include <cstdint>
 #include <string_view>
 
 #include "base/time_units.h"
 #include "history/folds/report_fields.h"
 #include "history/store/history_records.h"
 #include "history/store/keys.h"
-#include "history/store/row_batch.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "protocol/entry.h"
 

@@ -10,7 +10,6 @@
 #include "base/assert.h"
 #include "base/int128.h"
 #include "base/time_units.h"
-#include "protocol/order_attributes.h"
 
 namespace lockstep {
 namespace {

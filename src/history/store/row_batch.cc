@@ -2,14 +2,10 @@
 
 #include <algorithm>
 #include <bit>
-#include <cstddef>
-#include <cstdint>
 #include <cstring>
-#include <string_view>
 #include <tuple>
 
 #include "base/assert.h"
-#include "history/store/keys.h"
 
 namespace lockstep {
 

@@ -19,11 +19,9 @@
 #include <cerrno>
 #include <cstdarg>
 #include <cstddef>
-#include <cstdint>
 #include <filesystem>
 #include <mutex>
 #include <system_error>
-#include <utility>
 
 #include "base/os/posix_file.h"
 #include "history/store/open_rocksdb.h"

@@ -1,7 +1,5 @@
 #include "market_data/streams/book_streams.h"
 
-#include <cstdint>
-#include <string>
 #include <utility>
 
 #include "market_data/depth_fold.h"
@@ -9,7 +7,6 @@
 #include "market_data/streams/diff_depth_streams.h"
 #include "market_data/streams/market/json_text.h"
 #include "market_data/streams/market/symbol_market.h"
-#include "market_data/streams/stream.h"
 
 namespace lockstep {
 

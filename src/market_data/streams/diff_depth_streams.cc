@@ -1,14 +1,9 @@
 #include "market_data/streams/diff_depth_streams.h"
 
-#include <cstdint>
-#include <span>
-#include <string>
-
 #include "market_data/depth_fold.h"
 #include "market_data/price_levels.h"
 #include "market_data/streams/market/json_text.h"
 #include "market_data/streams/market/symbol_market.h"
-#include "market_data/streams/stream.h"
 #include "market_data/streams/stream_outbox.h"
 
 namespace lockstep {

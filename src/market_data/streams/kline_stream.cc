@@ -1,12 +1,9 @@
 #include "market_data/streams/kline_stream.h"
 
 #include <algorithm>
-#include <cstdint>
-#include <string>
 
 #include "market_data/streams/market/json_text.h"
 #include "market_data/streams/market/symbol_market.h"
-#include "market_data/streams/stream.h"
 #include "market_data/streams/stream_name.h"
 #include "market_data/streams/stream_outbox.h"
 #include "protocol/candle.h"

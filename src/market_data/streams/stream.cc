@@ -1,17 +1,11 @@
 #include "market_data/streams/stream.h"
 
-#include <memory>
-#include <vector>
-
 #include "base/assert.h"
 #include "market_data/streams/auction_stream.h"
 #include "market_data/streams/book_streams.h"
 #include "market_data/streams/contract_streams.h"
 #include "market_data/streams/diff_depth_streams.h"
 #include "market_data/streams/kline_stream.h"
-#include "market_data/streams/market/symbol_market.h"
-#include "market_data/streams/stream_name.h"
-#include "market_data/streams/stream_outbox.h"
 #include "market_data/streams/ticker_streams.h"
 #include "market_data/streams/trade_streams.h"
 

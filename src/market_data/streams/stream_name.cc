@@ -3,16 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <cstdint>
-#include <optional>
 #include <span>
-#include <string>
-#include <string_view>
 #include <utility>
 
 #include "base/ascii.h"
 #include "base/time_units.h"
-#include "protocol/candle.h"
 
 namespace lockstep {
 namespace {

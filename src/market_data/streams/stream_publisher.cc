@@ -1,33 +1,18 @@
 #include "market_data/streams/stream_publisher.h"
 
 #include <algorithm>
-#include <atomic>
-#include <cstddef>
-#include <cstdint>
-#include <functional>
-#include <memory>
-#include <mutex>
-#include <span>
-#include <string>
-#include <utility>
-#include <vector>
 
 #include "base/ascii.h"
 #include "base/strong_id.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "market_data/feed.h"
-#include "market_data/market_observer.h"
-#include "market_data/stream_feed.h"
 #include "market_data/streams/market/market_responses.h"
 #include "market_data/streams/market/symbol_market.h"
-#include "market_data/streams/stream.h"
-#include "market_data/streams/stream_name.h"
 #include "market_data/symbol_book.h"
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
-#include "protocol/reference_data.h"
 
 namespace lockstep {
 

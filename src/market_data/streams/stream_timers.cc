@@ -1,7 +1,5 @@
 #include "market_data/streams/stream_timers.h"
 
-#include <cstdint>
-
 #include "market_data/streams/stream.h"
 
 namespace lockstep {

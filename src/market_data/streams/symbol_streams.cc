@@ -1,10 +1,6 @@
 #include "market_data/streams/symbol_streams.h"
 
-#include <cstddef>
-#include <cstdint>
 #include <cstdlib>
-#include <span>
-#include <utility>
 
 #include "base/int128.h"
 #include "base/power_of_ten.h"
@@ -15,8 +11,6 @@
 #include "market_data/depth_fold.h"
 #include "market_data/feed_messages.h"
 #include "market_data/streams/market/market_seed.h"
-#include "market_data/streams/market/symbol_market.h"
-#include "market_data/streams/stream.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
 

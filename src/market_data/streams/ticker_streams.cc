@@ -1,13 +1,9 @@
 #include "market_data/streams/ticker_streams.h"
 
 #include <algorithm>
-#include <cstdint>
-#include <string>
-#include <vector>
 
 #include "market_data/streams/market/json_text.h"
 #include "market_data/streams/market/symbol_market.h"
-#include "market_data/streams/stream.h"
 #include "market_data/streams/stream_outbox.h"
 #include "protocol/decimal.h"
 

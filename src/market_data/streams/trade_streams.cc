@@ -2,12 +2,10 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <span>
 #include <string>
 
 #include "market_data/streams/market/json_text.h"
 #include "market_data/streams/market/symbol_market.h"
-#include "market_data/streams/stream.h"
 
 namespace lockstep {
 namespace {

@@ -5,7 +5,6 @@
 
 #include "base/ascii.h"
 #include "base/strings.h"
-#include "net/http_request.h"
 
 namespace lockstep {
 namespace {

@@ -9,7 +9,6 @@
 
 #include "base/ascii.h"
 #include "base/assert.h"
-#include "net/http_request.h"
 
 namespace lockstep {
 namespace {

@@ -8,12 +8,9 @@
 
 #include <cerrno>
 #include <cstddef>
-#include <cstdint>
 #include <cstring>
 #include <ctime>
 #include <expected>
-#include <memory>
-#include <string>
 #include <string_view>
 #include <utility>
 

@@ -9,11 +9,8 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <cstddef>
 #include <cstring>
 #include <new>
-#include <span>
-#include <string>
 #include <utility>
 
 #include "base/assert.h"

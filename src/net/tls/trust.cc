@@ -7,9 +7,7 @@
 #include <array>
 #include <cstdint>
 #include <cstdlib>
-#include <memory>
 #include <mutex>
-#include <string>
 #include <utility>
 
 #include "base/assert.h"

@@ -1,26 +1,14 @@
 #include "net/web/http_connection.h"
 
 #include <array>
-#include <cstddef>
-#include <cstdint>
-#include <memory>
-#include <optional>
 #include <span>
-#include <string>
-#include <string_view>
 #include <utility>
 
 #include "base/counter.h"
 #include "base/status.h"
-#include "net/accepted_socket.h"
-#include "net/tcp_connection.h"
-#include "net/web/request_parser.h"
 #include "net/web/response_head.h"
-#include "net/web/route_table.h"
-#include "net/web/web_loop.h"
 #include "net/web/websocket_connection.h"
 #include "net/web/websocket_handshake.h"
-#include "net/web_handler.h"
 
 namespace lockstep {
 namespace {

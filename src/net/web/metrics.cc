@@ -11,7 +11,6 @@
 #include <limits>
 #include <mutex>
 #include <utility>
-#include <vector>
 
 #include "base/assert.h"
 #include "base/time_units.h"

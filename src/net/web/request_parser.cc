@@ -5,10 +5,6 @@
 #include <boost/beast/http/error.hpp>
 #include <boost/beast/http/field.hpp>
 #include <boost/beast/http/verb.hpp>
-#include <cstddef>
-#include <cstdint>
-#include <string>
-#include <string_view>
 
 namespace lockstep {
 

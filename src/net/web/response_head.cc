@@ -7,11 +7,8 @@
 #include <boost/beast/http/status.hpp>
 #include <charconv>
 #include <cstdint>
-#include <string>
-#include <string_view>
 
 #include "net/http_request.h"
-#include "net/web_handler.h"
 
 namespace lockstep {
 namespace {

@@ -1,16 +1,8 @@
 #include "net/web/web_loop.h"
 
 #include <chrono>
-#include <cstddef>
-#include <memory>
 #include <utility>
 
-#include "base/clock.h"
-#include "net/connection_table.h"
-#include "net/io_thread.h"
-#include "net/web/request_parser.h"
-#include "net/web/web_counters.h"
-#include "net/web/web_limits.h"
 #include "net/web/websocket_connection.h"
 
 namespace lockstep {

@@ -1,14 +1,8 @@
 #include "net/web/web_server.h"
 
-#include <cstdint>
 #include <expected>
-#include <memory>
 #include <utility>
-#include <vector>
 
-#include "base/status.h"
-#include "net/web/route_table.h"
-#include "net/web/web_counters.h"
 #include "net/web/web_server_impl.h"
 
 namespace lockstep {

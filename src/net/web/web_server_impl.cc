@@ -1,23 +1,16 @@
 #include "net/web/web_server_impl.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <memory>
-#include <optional>
-#include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "base/clock.h"
 #include "base/counter.h"
 #include "base/os/descriptor_limit.h"
 #include "base/status.h"
-#include "net/web/http_connection.h"
 #include "net/web/http_date.h"
 #include "net/web/response_head.h"
 #include "net/web/route_table.h"
-#include "net/web/web_server.h"
 #include "net/web_handler.h"
 
 namespace lockstep {

@@ -3,20 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <cstddef>
-#include <cstdint>
-#include <memory>
 #include <span>
-#include <string_view>
 #include <utility>
 
 #include "base/counter.h"
-#include "net/tcp_connection.h"
 #include "net/web/web_counters.h"
-#include "net/web/web_loop.h"
-#include "net/web/websocket_queue.h"
-#include "net/web_handler.h"
-#include "net/websocket_reader.h"
 
 namespace lockstep {
 

@@ -1,12 +1,8 @@
 #include "net/web/websocket_handshake.h"
 
 #include <cstddef>
-#include <string>
-#include <string_view>
 
-#include "base/status.h"
 #include "net/http_request.h"
-#include "net/web/request_parser.h"
 #include "net/websocket_frame.h"
 
 namespace lockstep {

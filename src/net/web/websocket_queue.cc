@@ -1,12 +1,7 @@
 #include "net/web/websocket_queue.h"
 
 #include <algorithm>
-#include <array>
-#include <cstddef>
 #include <memory>
-#include <span>
-#include <string>
-#include <string_view>
 #include <utility>
 
 namespace lockstep {

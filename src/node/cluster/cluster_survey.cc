@@ -3,17 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdint>
 #include <cstdio>
-#include <string>
 #include <utility>
-#include <vector>
 
 #include "base/clock.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "protocol/text/json_reader.h"
-#include "sequencer/members/node_status.h"
 
 namespace lockstep {
 namespace {

@@ -3,7 +3,6 @@
 #include <toml++/toml.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <bit>
 #include <charconv>
@@ -13,7 +12,6 @@
 #include <optional>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"

@@ -1,7 +1,5 @@
 #include "node/metrics/web_metrics.h"
 
-#include "net/web/metrics.h"
-#include "net/web/web_counters.h"
 #include "node/metrics/counter_metrics.h"
 
 namespace lockstep {

@@ -7,16 +7,12 @@
 #include <expected>
 #include <filesystem>
 #include <memory>
-#include <string>
 #include <system_error>
 #include <utility>
 
-#include "backup/backup_manifest.h"
 #include "base/clock.h"
 #include "base/os/posix_file.h"
-#include "base/status.h"
 #include "base/threads/event_ring.h"
-#include "engine/matching_engine.h"
 #include "history/history_recorder.h"
 #include "node/cluster/initial_rules.h"
 #include "protocol/rules.h"

@@ -6,20 +6,13 @@
 #include <array>
 #include <chrono>
 #include <cstddef>
-#include <cstdint>
 #include <expected>
 #include <filesystem>
-#include <functional>
-#include <mutex>
 #include <span>
-#include <string>
 #include <system_error>
-#include <thread>
 #include <utility>
 
-#include "backup/backup_manifest.h"
 #include "base/os/posix_file.h"
-#include "base/status.h"
 #include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"

@@ -15,7 +15,6 @@
 #include "backup/backup_client.h"
 #include "backup/heal_record.h"
 #include "backup/restore.h"
-#include "base/clock.h"
 #include "base/os/posix_file.h"
 #include "base/time_units.h"
 #include "node/cluster/cluster_survey.h"

@@ -6,7 +6,6 @@
 #include "auth/crypto/master_key.h"
 #include "node/config/host_port.h"
 #include "node/metrics/web_metrics.h"
-#include "node/services/service_setup.h"
 
 namespace lockstep {
 

@@ -6,7 +6,6 @@
 
 #include "node/config/host_port.h"
 #include "node/metrics/web_metrics.h"
-#include "node/services/service_setup.h"
 #include "store/open_store.h"
 
 namespace lockstep {

@@ -6,7 +6,6 @@
 
 #include "net/address.h"
 #include "node/config/host_port.h"
-#include "node/services/service_setup.h"
 #include "node/services/web_page.h"
 
 namespace lockstep {

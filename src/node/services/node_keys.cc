@@ -13,7 +13,6 @@
 #include "auth/feed/remote_key_source.h"
 #include "auth_service/feed_service.h"
 #include "auth_service/user_records.h"
-#include "base/os/posix_file.h"
 #include "base/time_units.h"
 #include "client/command_builder.h"
 #include "node/services/service_setup.h"

@@ -2,7 +2,6 @@
 
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "base/os/plain_text.h"
 #include "node/services/node_keys.h"

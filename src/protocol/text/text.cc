@@ -5,7 +5,6 @@
 #include <bit>
 #include <cstdint>
 #include <cstring>
-#include <span>
 #include <utility>
 
 #include "base/strings.h"

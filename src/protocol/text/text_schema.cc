@@ -1,7 +1,6 @@
 #include "protocol/text/text_schema.h"
 
 #include <cctype>
-#include <cstddef>
 #include <type_traits>
 
 #include "lockstep_sbe/text_form/codecs.h"

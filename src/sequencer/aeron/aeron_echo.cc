@@ -5,7 +5,6 @@
 
 #include <string>
 
-#include "base/status.h"
 #include "sequencer/aeron/jvm/aeron_settings.h"
 #include "sequencer/aeron/jvm/java_machine.h"
 

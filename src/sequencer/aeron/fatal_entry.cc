@@ -6,9 +6,7 @@
 
 #include <array>
 #include <charconv>
-#include <cstdint>
 #include <fstream>
-#include <string>
 
 #include "base/os/posix_file.h"
 

@@ -1,9 +1,6 @@
 #include "sequencer/members/clock_rule.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <vector>
 
 namespace lockstep {
 

@@ -1,8 +1,6 @@
 #include "sequencer/members/purge_rule.h"
 
 #include <algorithm>
-#include <cstdint>
-#include <span>
 
 namespace lockstep {
 

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "gateway/admin/actions/admin_requests.h"
-#include "gateway/api/parameter_reader.h"
 
 namespace lockstep {
 namespace {

@@ -1,17 +1,14 @@
 #include "gateway/admin/actions/admin_requests.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 
 #include "base/ascii.h"
 #include "base/limits.h"
 #include "gateway/admin/actions/admin_enum_names.h"
 #include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/actions/safe_defaults.h"
-#include "gateway/api/parameter_reader.h"
 #include "protocol/decimal.h"
 #include "protocol/default_bounds.h"
 #include "protocol/rules.h"

@@ -21,7 +21,7 @@ OrderSubmitter::OrderSubmitter(SessionId session, const OrderSubmitterLimits& li
                                IngressAdapter& ingress, EgressPublisher& egress,
                                OutcomeRebuilder& rebuilder, const Clock& clock,
                                GatewayCounters& counters, CommandsInFlight& in_flight,
-                               LeaderRouter& gate, SymbolRouter& symbol_router)
+                               LeaderRouter& leader_router, SymbolRouter& symbol_router)
     : session_(session),
       limits_(limits),
       ingress_(ingress),
@@ -29,7 +29,7 @@ OrderSubmitter::OrderSubmitter(SessionId session, const OrderSubmitterLimits& li
       rebuilder_(rebuilder),
       counters_(counters),
       in_flight_(in_flight),
-      leader_router_(gate),
+      leader_router_(leader_router),
       symbol_router_(symbol_router),
       clock_(clock),
       orders_(in_flight, *this, limits.response_bytes, clock) {

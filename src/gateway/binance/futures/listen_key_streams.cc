@@ -1,7 +1,6 @@
 #include "gateway/binance/futures/listen_key_streams.h"
 
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 

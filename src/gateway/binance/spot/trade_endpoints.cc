@@ -1,7 +1,6 @@
 #include "gateway/binance/spot/trade_endpoints.h"
 
 #include <cstdint>
-#include <functional>
 #include <string_view>
 #include <utility>
 

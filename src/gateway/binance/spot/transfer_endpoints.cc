@@ -8,7 +8,6 @@
 #include "gateway/api/cluster_routing.h"
 #include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/history_range.h"
-#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

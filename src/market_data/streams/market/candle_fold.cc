@@ -1,10 +1,5 @@
 #include "market_data/streams/market/candle_fold.h"
 
-#include <cstddef>
-#include <cstdint>
-
-#include "protocol/candle.h"
-
 namespace lockstep {
 namespace {
 

@@ -2,17 +2,10 @@
 
 #include <array>
 #include <charconv>
-#include <cstddef>
-#include <cstdint>
-#include <span>
-#include <string>
-#include <string_view>
 
 #include "base/assert.h"
-#include "base/int128.h"
 #include "base/limits.h"
 #include "base/power_of_ten.h"
-#include "market_data/depth_fold.h"
 #include "market_data/price_levels.h"
 #include "protocol/decimal.h"
 

@@ -1,13 +1,7 @@
 #include "market_data/streams/market/market_responses.h"
 
-#include <cstdint>
-#include <span>
-#include <string>
-
 #include "market_data/price_levels.h"
-#include "market_data/stream_feed.h"
 #include "market_data/streams/market/json_text.h"
-#include "market_data/streams/market/symbol_market.h"
 #include "market_data/streams/market/ticker_json.h"
 #include "market_data/streams/market/ticker_window.h"
 #include "market_data/symbol_book.h"

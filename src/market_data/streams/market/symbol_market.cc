@@ -2,11 +2,9 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 
 #include "market_data/depth_fold.h"
 #include "market_data/price_levels.h"
-#include "market_data/streams/market/market_seed.h"
 #include "protocol/candle.h"
 
 namespace lockstep {

@@ -1,12 +1,7 @@
 #include "market_data/streams/market/ticker_window.h"
 
 #include <algorithm>
-#include <cstdint>
-#include <deque>
 #include <functional>
-
-#include "base/time_units.h"
-#include "protocol/candle.h"
 
 namespace lockstep {
 namespace {

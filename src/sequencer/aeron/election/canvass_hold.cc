@@ -1,9 +1,5 @@
 #include "sequencer/aeron/election/canvass_hold.h"
 
-#include <cstdint>
-
-#include "sequencer/aeron/jvm/aeron_natives.h"
-
 namespace lockstep {
 
 void CanvassHold::OnDutyCycle(const AeronBlock& block, std::int64_t now_ns) {

@@ -5,11 +5,9 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <string>
 #include <string_view>
 #include <vector>
 
-#include "sequencer/aeron/jvm/aeron_options.h"
 #include "sequencer/aeron/jvm/driver_space.h"
 #include "sequencer/aeron/jvm/socket_buffers.h"
 

@@ -3,13 +3,10 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 
-#include <cstddef>
 #include <filesystem>
-#include <string>
 #include <system_error>
 
 #include "base/os/posix_file.h"
-#include "base/status.h"
 
 namespace lockstep {
 

@@ -4,14 +4,11 @@
 
 #include <array>
 #include <charconv>
-#include <cstdint>
 #include <expected>
 #include <span>
-#include <string>
 #include <system_error>
 
 #include "base/os/posix_file.h"
-#include "base/status.h"
 
 namespace lockstep {
 

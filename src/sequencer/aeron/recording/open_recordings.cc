@@ -10,15 +10,12 @@
 #include <cerrno>
 #include <charconv>
 #include <cstddef>
-#include <cstdint>
 #include <cstring>
 #include <expected>
 #include <memory>
 #include <span>
-#include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "base/os/posix_file.h"
 #include "sequencer/aeron/jvm/aeron_options.h"
