@@ -83,7 +83,7 @@ int NextBit(const std::uint64_t (&bits)[4], int byte) {
 int LowestBit(const std::uint64_t (&bits)[4]) { return HasBit(bits, 0) ? 0 : NextBit(bits, 0); }
 
 // The sorted kinds (Node4, Node16) share their code. Only the search for a byte differs: where the
-// processor can, it compares all bytes of a node at once.
+// processor can, it compares all bytes of a node in parallel.
 #ifdef __SSE2__
 __m128i BytesOf(const Node4& node) {
   std::int32_t bytes = 0;

@@ -179,6 +179,25 @@ struct Filters {
 };
 static_assert(sizeof(Filters) == 88);
 
+// Reads the filters from a snapshot or migration record, whose fields have the same names.
+template <class Record>
+Filters FiltersFrom(const Record& record) {
+  return {.min_price_ticks = record.min_price_ticks,
+          .max_price_ticks = record.max_price_ticks,
+          .tick_multiple = record.tick_multiple,
+          .min_quantity_lots = record.min_quantity_lots,
+          .max_quantity_lots = record.max_quantity_lots,
+          .lot_multiple = record.lot_multiple,
+          .min_notional = record.min_notional,
+          .max_notional = record.max_notional,
+          .bid_up_ppm = record.bid_up_ppm,
+          .bid_down_ppm = record.bid_down_ppm,
+          .ask_up_ppm = record.ask_up_ppm,
+          .ask_down_ppm = record.ask_down_ppm,
+          .max_open_orders = record.max_open_orders,
+          .price_range_ppm = record.price_range_ppm};
+}
+
 // The part of a symbol that snapshots store byte for byte.
 struct SymbolRecord {
   char name[16];

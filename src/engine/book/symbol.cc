@@ -1,14 +1,12 @@
 #include "engine/book/symbol.h"
 
 #include <algorithm>
-#include <cstddef>
 #include <cstdint>
 
 #include "base/int128.h"
 #include "base/limits.h"
 #include "base/power_of_ten.h"
 #include "engine/book/records.h"
-#include "engine/memory/hash.h"
 
 namespace lockstep {
 
@@ -20,9 +18,6 @@ void Symbol::Prepare(std::uint8_t base_scale, std::uint8_t quote_scale) {
   lock_base_units = base_units_per_lot;
   lock_quote_units = notional_numerator;
   bought_asset = record.base_asset;
-  for (std::size_t counter = 0; counter < kSymbolCounters; ++counter) {
-    counter_keys[counter] = Mix(record.id, counter) | 1;
-  }
   SetBounds();
 }
 

@@ -115,8 +115,8 @@ struct Symbol {
   // If IsExact: the units that a sell order locks per lot, and a buy order per lot and tick.
   std::int64_t lock_base_units;
   std::int64_t lock_quote_units;
-  std::uint64_t counter_keys[kSymbolCounters];
-  BookHalf halves[2];  // of the book: asks, bids
+  std::uint64_t counter_keys[kSymbolCounters];  // set by SymbolTable
+  BookHalf halves[2];                           // of the book: asks, bids
   // The untriggered stop orders, and the triggered ones that trade next.
   TriggerTree rising;
   TriggerTree falling;
@@ -266,7 +266,7 @@ struct Symbol {
     return product > limits::kMaxAmount ? product : product * notional_numerator;
   }
 
-  // Derives the other members from id and scales. Requires priceScale + quantityScale <= quote
+  // Derives the units and bounds from the scales. Requires priceScale + quantityScale <= quote
   // scale + 8.
   void Prepare(std::uint8_t base_scale, std::uint8_t quote_scale);
 };

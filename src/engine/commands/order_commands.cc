@@ -36,8 +36,6 @@
 #include "lockstep_sbe/ReplaceOrder.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
-#include "protocol/rules.h"
-#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
@@ -155,9 +153,8 @@ RejectReason OrderCommands::NewExtendedOrder(std::uint32_t symbol_id, OrderReque
 }
 
 RejectReason OrderCommands::RejectNewOrder(RejectReason reason, const OrderRequest& request) {
-  const bool may_transfer =
-      (current_.context.flags & kCommandMayTransfer) != 0 && state_.rules() >= kRulesOfTransfers;
-  if (reason == RejectReason::INSUFFICIENT_BALANCE && may_transfer) {
+  if (reason == RejectReason::INSUFFICIENT_BALANCE &&
+      current_.context.MayTransfer(state_.rules())) {
     const AccountSlot account = current_.parties.account;
     const std::uint32_t asset = CurrentSymbol().LockedAsset(request.side);
     const Int128 missing = RequiredFunds(state_, account, CurrentSymbol(), request) -

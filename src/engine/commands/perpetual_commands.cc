@@ -30,8 +30,6 @@
 #include "lockstep_sbe/SetContract.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
-#include "protocol/rules.h"
-#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {
@@ -319,8 +317,7 @@ RejectReason PerpetualCommands::TransferToWallet(AccountSlot account, std::int64
   PerpetualState& perpetual = perpetuals_.state();
   if (amount > 0) {
     const std::int64_t missing = amount - state_.ledger.Of(account, perpetual.asset()).free;
-    if (missing > 0 && (current_.context.flags & kCommandMayTransfer) != 0 &&
-        state_.rules() >= kRulesOfTransfers) {
+    if (missing > 0 && current_.context.MayTransfer(state_.rules())) {
       reporter_.events().WriteFundsMissing(state_.assets[perpetual.asset()].id, missing);
       return RejectReason::FUNDS_MISSING;
     }

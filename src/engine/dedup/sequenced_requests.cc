@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <span>
 
 #include "base/state_machine.h"
 #include "base/status.h"
@@ -38,11 +37,6 @@ struct BlockRecord {
   std::uint32_t position;
   std::uint32_t holder;
 };
-
-template <class T>
-std::span<std::byte> WritableBytesOf(T& record) {
-  return std::as_writable_bytes(std::span<T, 1>(&record, 1));
-}
 
 }  // namespace
 
@@ -269,7 +263,7 @@ std::uint64_t SequencedRequests::FullDigest() const {
 
 bool SequencedRequests::Write(SnapshotWriter& writer) const {
   const std::uint64_t count = series_.in_use();
-  if (!writer.Write(BytesOf(count))) {
+  if (!WriteRecord(writer, count)) {
     return false;
   }
   for (std::uint32_t slot = oldest_; slot != 0; slot = links_[slot].newer) {
@@ -287,12 +281,12 @@ bool SequencedRequests::Write(SnapshotWriter& writer) const {
       ++record.blocks;
       block = block_links_[block].next;
     } while (block != series.block);
-    if (!writer.Write(BytesOf(record))) {
+    if (!WriteRecord(writer, record)) {
       return false;
     }
     do {
       const BlockRecord links{block_links_[block].position, block_links_[block].holder};
-      if (!writer.Write(BytesOf(links)) || !writer.Write(BytesOf(blocks_[block]))) {
+      if (!WriteRecord(writer, links) || !WriteRecord(writer, blocks_[block])) {
         return false;
       }
       block = block_links_[block].next;
@@ -303,7 +297,7 @@ bool SequencedRequests::Write(SnapshotWriter& writer) const {
 
 Status SequencedRequests::Read(SnapshotReader& reader) {
   std::uint64_t count = 0;
-  Status status = reader.Read(WritableBytesOf(count));
+  Status status = ReadRecord(reader, count);
   for (std::uint64_t i = 0; i < count && status.ok(); ++i) {
     status = ReadSeries(reader);
   }
@@ -312,7 +306,7 @@ Status SequencedRequests::Read(SnapshotReader& reader) {
 
 Status SequencedRequests::ReadSeries(SnapshotReader& reader) {
   SeriesRecord record{};
-  if (Status status = reader.Read(WritableBytesOf(record)); !status.ok()) {
+  if (Status status = ReadRecord(reader, record); !status.ok()) {
     return status;
   }
   const Request request{.hash = HashOf(RequestPrefix(hash_seed_, record.account, record.high)),
@@ -330,7 +324,7 @@ Status SequencedRequests::ReadSeries(SnapshotReader& reader) {
   std::uint32_t last = 0;
   for (std::uint32_t i = 0; i < record.blocks; ++i) {
     BlockRecord links{};
-    if (Status status = reader.Read(WritableBytesOf(links)); !status.ok()) {
+    if (Status status = ReadRecord(reader, links); !status.ok()) {
       return status;
     }
     const std::uint32_t first_position = i == 0 ? 0 : block_links_[series.block].position;
@@ -341,7 +335,7 @@ Status SequencedRequests::ReadSeries(SnapshotReader& reader) {
       return Corrupt("invalid results of a series of requests");
     }
     const std::uint32_t block = TakeBlock(links.position, links.holder);
-    if (Status status = reader.Read(WritableBytesOf(blocks_[block])); !status.ok()) {
+    if (Status status = ReadRecord(reader, blocks_[block]); !status.ok()) {
       return status;
     }
     if (i == 0) {

@@ -44,11 +44,6 @@ class SequencedRequests {
   // Forgets everything. Requires that the arena has been cleared.
   void Reset();
 
-  // Seconds of log time, as this class counts them.
-  static std::uint32_t SecondOf(std::int64_t now_ns) {
-    return static_cast<std::uint32_t>(now_ns / kNsPerSecond);
-  }
-
   // `prefix`: the request's RequestPrefix, computed with this table's seed.
   static std::uint32_t HashOf(std::uint64_t prefix) { return static_cast<std::uint32_t>(prefix); }
   // Prefetching a series takes two steps. Call PrefetchSeries once the index entry has arrived.

@@ -7,6 +7,7 @@
 #include <span>
 #include <string_view>
 
+#include "base/time_units.h"
 #include "engine/book/order_book.h"
 #include "engine/book/records.h"
 #include "engine/book/slots.h"
@@ -65,13 +66,11 @@ void ContingentOrders::Place(OrderParties& parties, const OrderListRequest& requ
 
 // Creates the list and its orders, all outside the book.
 std::uint32_t ContingentOrders::Create(OrderParties& parties, const OrderListRequest& request) {
-  constexpr std::uint64_t kNsPerMicrosecond = 1'000;
   OrderTable& orders = state_.orders;
   const std::int64_t now_ns = state_.clock.now_ns;
   OrderList list{};
-  list.id =
-      std::max(orders.lists.last_id() + 1,
-               static_cast<std::uint64_t>(std::max<std::int64_t>(now_ns, 0)) / kNsPerMicrosecond);
+  list.id = std::max(orders.lists.last_id() + 1,
+                     static_cast<std::uint64_t>(std::max<std::int64_t>(now_ns, 0) / kNsPerUs));
   list.first_order = state_.symbols[parties.symbol].record.last_order_id + 1;
   list.created_ns = now_ns;
   list.count = static_cast<std::uint8_t>(request.count);

@@ -38,23 +38,6 @@
 namespace lockstep {
 namespace {
 
-Filters ToFilters(const MigratedFilters& part) {
-  return {.min_price_ticks = part.min_price_ticks,
-          .max_price_ticks = part.max_price_ticks,
-          .tick_multiple = part.tick_multiple,
-          .min_quantity_lots = part.min_quantity_lots,
-          .max_quantity_lots = part.max_quantity_lots,
-          .lot_multiple = part.lot_multiple,
-          .min_notional = part.min_notional,
-          .max_notional = part.max_notional,
-          .bid_up_ppm = part.bid_up_ppm,
-          .bid_down_ppm = part.bid_down_ppm,
-          .ask_up_ppm = part.ask_up_ppm,
-          .ask_down_ppm = part.ask_down_ppm,
-          .max_open_orders = part.max_open_orders,
-          .price_range_ppm = part.price_range_ppm};
-}
-
 SymbolLimits ToLimits(const MigratedFilters& part) {
   return {.max_position = part.max_position,
           .max_trigger_orders = part.max_trigger_orders,
@@ -216,7 +199,7 @@ RejectReason SymbolImporter::ImportPart(std::span<const std::byte> part) {
 
 RejectReason SymbolImporter::ImportFilters(Symbol& symbol, const MigratedFilters& part) {
   SymbolRecord record = symbol.record;
-  record.filters = ToFilters(part);
+  record.filters = FiltersFrom(part);
   const SymbolLimits symbol_limits = ToLimits(part);
   if (!IsValidSymbol(state_, record) || !AreValid(symbol_limits)) {
     return RejectReason::INVALID_DEFINITION;

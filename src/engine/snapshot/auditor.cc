@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "base/status.h"
@@ -27,11 +28,6 @@ Status Broken(std::string what) { return {StatusCode::kCorruption, "audit: " + s
 
 Status BrokenPerpetuals(const std::string& what) { return Broken("perpetual contracts: " + what); }
 
-template <class Table>
-bool IsDigestCurrent(const Table& table) {
-  return table.FullDigest() == table.digest();
-}
-
 }  // namespace
 
 Status Auditor::Audit() const {
@@ -56,14 +52,7 @@ Status Auditor::Audit() const {
   if (Status status = AuditDigests(); !status.ok()) {
     return status;
   }
-  if (Status status = AuditPerpetuals(); !status.ok()) {
-    return status;
-  }
-  return IsDigestCurrent(state_.assets) && IsDigestCurrent(state_.accounts) &&
-                 IsDigestCurrent(state_.sources) && IsDigestCurrent(state_.symbols) &&
-                 IsDigestCurrent(state_.orders)
-             ? Status::Ok()
-             : Broken("the digest does not match the state");
+  return AuditPerpetuals();
 }
 
 Status Auditor::AuditBooks() const {
@@ -216,28 +205,13 @@ Status Auditor::AuditCounts(std::uint32_t pair) const {
                       ": its limits count other orders than it has open");
 }
 
-// Checks the digests that have an error text of their own.
 Status Auditor::AuditDigests() const {
-  const std::uint32_t accounts = state_.accounts.count();
-  if (state_.ledger.FullDigest(accounts, state_.assets.count()) != state_.ledger.digest()) {
-    return Broken("the ledger's digest does not match its balances");
+  if (const std::string_view table = state_.FindStaleDigest(); !table.empty()) {
+    return Broken("the digest does not match the " + std::string(table));
   }
-  if (!IsDigestCurrent(dedup_.sequenced())) {
-    return Broken("the digest does not match the sequenced requests");
-  }
-  if (!IsDigestCurrent(state_.transfers)) {
-    return Broken("the digest does not match the transfers");
-  }
-  if (!IsDigestCurrent(state_.migrations)) {
-    return Broken("the digest does not match the moves of symbols");
-  }
-  if (!IsDigestCurrent(state_.countdowns)) {
-    return Broken("the digest of the countdowns differs from their state");
-  }
-  if (state_.profiles.FullDigest(accounts) != state_.profiles.digest()) {
-    return Broken("the digest of the accounts' terms differs from their state");
-  }
-  return Status::Ok();
+  return dedup_.sequenced().FullDigest() == dedup_.sequenced().digest()
+             ? Status::Ok()
+             : Broken("the digest does not match the sequenced requests");
 }
 
 Status Auditor::AuditPerpetuals() const {

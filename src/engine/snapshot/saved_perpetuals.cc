@@ -40,12 +40,13 @@ bool SaveOrders(const EngineState& state, const PerpetualState& perpetual, const
                 SnapshotWriter& writer) {
   return ForEachOpen(state.orders, symbol, [&](OrderSlot slot) {
     const ContractOrder& fields = perpetual.OrderAt(slot);
-    return writer.Write(BytesOf(SavedPerpetualOrder{
-        .id = state.orders[slot].id,
-        .other_id = fields.other_id,
-        .side = static_cast<std::uint32_t>(fields.side),
-        .is_reducing = static_cast<std::uint16_t>(fields.is_reducing),
-        .is_on_mark = static_cast<std::uint16_t>(state.orders.attributes.Of(slot).on_mark)}));
+    return WriteRecord(
+        writer, SavedPerpetualOrder{.id = state.orders[slot].id,
+                                    .other_id = fields.other_id,
+                                    .side = static_cast<std::uint32_t>(fields.side),
+                                    .is_reducing = static_cast<std::uint16_t>(fields.is_reducing),
+                                    .is_on_mark = static_cast<std::uint16_t>(
+                                        state.orders.attributes.Of(slot).on_mark)});
   });
 }
 
@@ -125,13 +126,13 @@ std::uint32_t CountPerpetuals(const EngineState& state) {
 bool SavePerpetuals(const EngineState& state, const PerpetualMarkets& perpetuals,
                     SnapshotWriter& writer) {
   const PerpetualState& perpetual = perpetuals.state();
-  if (!writer.Write(BytesOf(SavedPerpetuals{.has_work = perpetual.has_work ? 1U : 0U,
-                                            .awaits_funds = perpetual.awaits_funds ? 1U : 0U}))) {
+  if (!WriteRecord(writer, SavedPerpetuals{.has_work = perpetual.has_work ? 1U : 0U,
+                                           .awaits_funds = perpetual.awaits_funds ? 1U : 0U})) {
     return false;
   }
   for (const SymbolSlot slot : state.symbols.slots()) {
-    if (perpetual.IsContract(slot) && !(writer.Write(BytesOf(std::uint64_t{slot})) &&
-                                        writer.Write(BytesOf(perpetual.Contract(slot))))) {
+    if (perpetual.IsContract(slot) && !(WriteRecord(writer, std::uint64_t{slot}) &&
+                                        WriteRecord(writer, perpetual.Contract(slot)))) {
       return false;
     }
   }

@@ -29,11 +29,6 @@
 namespace lockstep {
 namespace {
 
-template <class Record>
-bool Write(SnapshotWriter& writer, const Record& record) {
-  return writer.Write(BytesOf(record));
-}
-
 // Stops, and returns false, as soon as the visitor returns false.
 template <class Slot, class Visitor>
 bool ForEachSlot(SlotRange<Slot> slots, Visitor&& visitor) {
@@ -49,20 +44,20 @@ bool ForEachSlot(SlotRange<Slot> slots, Visitor&& visitor) {
 
 bool SaveDefinitions(const EngineState& state, SnapshotWriter& writer) {
   const auto save_asset = [&](std::uint32_t slot) {
-    return Write(writer, Saved(state.assets[slot], state.ledger.Totals(slot)));
+    return WriteRecord(writer, Saved(state.assets[slot], state.ledger.Totals(slot)));
   };
   const auto save_symbol = [&](SymbolSlot slot) {
-    return Write(writer, Saved(state.symbols[slot].record));
+    return WriteRecord(writer, Saved(state.symbols[slot].record));
   };
   const auto save_account = [&](AccountSlot slot) {
-    return Write(writer, Saved(state.accounts[slot]));
+    return WriteRecord(writer, Saved(state.accounts[slot]));
   };
   const auto save_pair = [&](std::uint32_t slot) {
     const AccountSymbol& pair = state.orders.pairs[slot];
-    return Write(writer, SavedPair{pair.account, pair.symbol});
+    return WriteRecord(writer, SavedPair{pair.account, pair.symbol});
   };
   const auto save_source = [&](const FundingSource& source) {
-    return Write(writer, SavedSource{source.id, source.last_number});
+    return WriteRecord(writer, SavedSource{source.id, source.last_number});
   };
   return ForEachSlot(state.assets.slots(), save_asset) &&
          ForEachSlot(state.symbols.slots(), save_symbol) &&
@@ -84,13 +79,14 @@ bool ForEachBalance(const EngineState& state, Visitor&& visitor) {
 }
 
 bool SaveBalances(const EngineState& state, SnapshotWriter& writer) {
-  return ForEachBalance(state, [&](const SavedBalance& saved) { return Write(writer, saved); });
+  return ForEachBalance(state,
+                        [&](const SavedBalance& saved) { return WriteRecord(writer, saved); });
 }
 
 // ---- orders ----
 
 bool SaveRestingOrders(const EngineState& state, SnapshotWriter& writer) {
-  const auto save = [&](OrderSlot slot) { return Write(writer, Saved(state.orders[slot])); };
+  const auto save = [&](OrderSlot slot) { return WriteRecord(writer, Saved(state.orders[slot])); };
   return std::ranges::all_of(state.symbols.all(), [&](const Symbol& symbol) {
     return ForEachResting(state.orders, symbol, save);
   });
@@ -111,22 +107,23 @@ bool SaveAttributes(const OrderTable& orders, OrderSlot slot, SnapshotWriter& wr
   const OrderPlacement placement = orders.attributes.PlacementOf(slot);
   const bool trails = attributes.trailing_delta != 0;
   const bool is_iceberg = attributes.display_quantity != 0;
-  return Write(writer, SavedTrigger{.order_id = orders[slot].id,
-                                    .price_ticks = attributes.stop_price,
-                                    .working_ns = attributes.working_ns,
-                                    .symbol = orders[slot].symbol,
-                                    .stage = static_cast<std::uint8_t>(placement.stage),
-                                    .trails = static_cast<std::uint8_t>(trails),
-                                    .is_iceberg = static_cast<std::uint8_t>(is_iceberg),
-                                    .peg = attributes.peg}) &&
-         (!trails || Write(writer, SavedTrail{.since_ns = attributes.trailing_ns,
-                                              .extreme_ticks = placement.extreme_ticks,
-                                              .delta = attributes.trailing_delta,
-                                              .reserved = 0})) &&
+  return WriteRecord(writer, SavedTrigger{.order_id = orders[slot].id,
+                                          .price_ticks = attributes.stop_price,
+                                          .working_ns = attributes.working_ns,
+                                          .symbol = orders[slot].symbol,
+                                          .stage = static_cast<std::uint8_t>(placement.stage),
+                                          .trails = static_cast<std::uint8_t>(trails),
+                                          .is_iceberg = static_cast<std::uint8_t>(is_iceberg),
+                                          .peg = attributes.peg}) &&
+         (!trails || WriteRecord(writer, SavedTrail{.since_ns = attributes.trailing_ns,
+                                                    .extreme_ticks = placement.extreme_ticks,
+                                                    .delta = attributes.trailing_delta,
+                                                    .reserved = 0})) &&
          (!is_iceberg ||
-          Write(writer, SavedIceberg{.display_lots = attributes.display_quantity,
-                                     .hidden_lots = orders.attributes.HiddenLots(slot)})) &&
-         (attributes.peg == 0 || Write(writer, SavedPeg{.named_ticks = attributes.named_price}));
+          WriteRecord(writer, SavedIceberg{.display_lots = attributes.display_quantity,
+                                           .hidden_lots = orders.attributes.HiddenLots(slot)})) &&
+         (attributes.peg == 0 ||
+          WriteRecord(writer, SavedPeg{.named_ticks = attributes.named_price}));
 }
 
 // Writes the orders outside the book, then the attributes of all extended orders.
@@ -134,7 +131,7 @@ bool SaveExtendedOrders(const EngineState& state, SnapshotWriter& writer) {
   const OrderTable& orders = state.orders;
   const auto save_waiting = [&](const Symbol& symbol) {
     return ForEachWaiting(orders, symbol,
-                          [&](OrderSlot slot) { return Write(writer, Saved(orders[slot])); });
+                          [&](OrderSlot slot) { return WriteRecord(writer, Saved(orders[slot])); });
   };
   const auto save_attributes = [&](const Symbol& symbol) {
     return ForEachOpen(orders, symbol, [&](OrderSlot slot) {
@@ -148,7 +145,7 @@ bool SaveExtendedOrders(const EngineState& state, SnapshotWriter& writer) {
 
 bool SaveLists(const EngineState& state, SnapshotWriter& writer) {
   const auto save = [&](std::uint32_t list) {
-    return Write(writer, Saved(state.orders.lists[list]));
+    return WriteRecord(writer, Saved(state.orders.lists[list]));
   };
   return std::ranges::all_of(state.symbols.all(), [&](const Symbol& symbol) {
     return ForEachList(state.orders, symbol, save);
@@ -158,7 +155,7 @@ bool SaveLists(const EngineState& state, SnapshotWriter& writer) {
 // ---- remembered requests ----
 
 bool SaveRequests(const Deduplicator& deduplicator, std::uint32_t rules, SnapshotWriter& writer) {
-  const auto save = [&](const RequestResult& result) { return Write(writer, Saved(result)); };
+  const auto save = [&](const RequestResult& result) { return WriteRecord(writer, Saved(result)); };
   return deduplicator.table().ForEach(save) &&
          (rules < kRulesOfSequencedRequests || deduplicator.sequenced().Write(writer));
 }
@@ -173,10 +170,10 @@ bool SaveAuctions(const EngineState& state, SnapshotWriter& writer) {
   return ForEachSlot(state.symbols.slots(), [&](SymbolSlot slot) {
     const AuctionTimes& auction = state.symbols[slot].auction;
     return !HasAuctionRecord(state.symbols[slot]) ||
-           Write(writer, SavedAuction{.symbol = slot,
-                                      .is_extended = auction.is_extended ? 1U : 0U,
-                                      .ends_ns = auction.ends_ns,
-                                      .reference_ticks = auction.reference_ticks});
+           WriteRecord(writer, SavedAuction{.symbol = slot,
+                                            .is_extended = auction.is_extended ? 1U : 0U,
+                                            .ends_ns = auction.ends_ns,
+                                            .reference_ticks = auction.reference_ticks});
   });
 }
 
@@ -184,7 +181,7 @@ bool SaveCountdowns(const EngineState& state, SnapshotWriter& writer) {
   const auto save = [&](AccountSlot slot) {
     const std::int64_t ends_ns = state.countdowns.Of(slot).ends_ns;
     return ends_ns == 0 ||
-           Write(writer, SavedCountdown{.ends_ns = ends_ns, .account = slot, .reserved = 0});
+           WriteRecord(writer, SavedCountdown{.ends_ns = ends_ns, .account = slot, .reserved = 0});
   };
   return state.countdowns.count() == 0 || ForEachSlot(state.accounts.slots(), save);
 }
@@ -192,7 +189,8 @@ bool SaveCountdowns(const EngineState& state, SnapshotWriter& writer) {
 bool SaveFeeTiers(const AccountProfileTable& profiles, SnapshotWriter& writer) {
   const auto save = [&](std::uint32_t number) {
     const FeeTier& tier = profiles.Tier(number);
-    return Write(writer, SavedFeeTier{tier.volume, tier.rates.maker_ppm, tier.rates.taker_ppm});
+    return WriteRecord(writer,
+                       SavedFeeTier{tier.volume, tier.rates.maker_ppm, tier.rates.taker_ppm});
   };
   return profiles.currency().asset == 0 ||
          ForEachSlot(SlotRange<std::uint32_t>{AccountProfileTable::kTiers}, save);
@@ -208,26 +206,27 @@ bool ForEachProfile(const EngineState& state, Visitor&& visitor) {
 }
 
 bool SaveProfiles(const EngineState& state, SnapshotWriter& writer) {
-  return ForEachProfile(
-      state, [&](AccountSlot slot) { return Write(writer, Saved(state.profiles.Of(slot), slot)); });
+  return ForEachProfile(state, [&](AccountSlot slot) {
+    return WriteRecord(writer, Saved(state.profiles.Of(slot), slot));
+  });
 }
 
 bool SaveLimits(const EngineState& state, SnapshotWriter& writer) {
   return ForEachSlot(state.symbols.slots(), [&](SymbolSlot slot) {
     const SymbolLimits& limits = state.symbols[slot].limits;
     return !state.symbols[slot].has_limits ||
-           Write(writer, SavedLimits{.max_position = limits.max_position,
-                                     .symbol = slot,
-                                     .max_trigger_orders = limits.max_trigger_orders,
-                                     .max_icebergs = limits.max_icebergs,
-                                     .max_order_lists = limits.max_order_lists});
+           WriteRecord(writer, SavedLimits{.max_position = limits.max_position,
+                                           .symbol = slot,
+                                           .max_trigger_orders = limits.max_trigger_orders,
+                                           .max_icebergs = limits.max_icebergs,
+                                           .max_order_lists = limits.max_order_lists});
   });
 }
 
 // Writes what rules 8 add outside the perpetual contracts: see docs/solvency.md.
 bool SaveSolvency(const EngineState& state, SnapshotWriter& writer) {
   const auto save_floor = [&](std::uint32_t asset) {
-    return Write(writer, state.ledger.Totals(asset).fee_floor);
+    return WriteRecord(writer, state.ledger.Totals(asset).fee_floor);
   };
   return ForEachSlot(state.assets.slots(), save_floor) &&
          state.applied_numbers.Write(writer, state.sources.count());

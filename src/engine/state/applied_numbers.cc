@@ -59,7 +59,7 @@ std::uint64_t AppliedNumbers::DigestOf(std::uint32_t source) const {
 
 bool AppliedNumbers::Write(SnapshotWriter& writer, std::uint32_t sources) const {
   return std::ranges::all_of(std::span(rings_, sources), [&](const Ring& ring) {
-    return writer.Write(BytesOf(ring.counts)) &&
+    return WriteRecord(writer, ring.counts) &&
            (ring.counts.added == 0 || writer.Write(std::as_bytes(UsedOf(ring))));
   });
 }

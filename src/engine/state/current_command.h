@@ -10,6 +10,8 @@
 #include "lockstep_sbe/ExecType.h"
 #include "lockstep_sbe/OrderStatus.h"
 #include "lockstep_sbe/RejectReason.h"
+#include "protocol/rules.h"
+#include "protocol/transfers.h"
 
 namespace lockstep {
 
@@ -34,6 +36,11 @@ struct CommandHeaderView {
 struct CommandContext : CommandHeaderView {
   std::uint32_t symbol_id;  // from the command, whether or not such a symbol exists
   std::uint16_t template_id;
+
+  // Whether a lack of funds is reported as FUNDS_MISSING, so that the sender can transfer them in.
+  [[nodiscard]] bool MayTransfer(std::uint32_t rules) const {
+    return (flags & kCommandMayTransfer) != 0 && rules >= kRulesOfTransfers;
+  }
 };
 
 // The result of the current command, which the Deduplicator stores as a RequestOutcome.

@@ -69,7 +69,7 @@ std::uint64_t MigrationTable::FullDigest() const {
 
 bool MigrationTable::Write(SnapshotWriter& writer) const {
   for (std::uint32_t slot = 1; slot <= count_; ++slot) {
-    if (!writer.Write(BytesOf(migrations_[slot]))) {
+    if (!WriteRecord(writer, migrations_[slot])) {
       return false;
     }
   }

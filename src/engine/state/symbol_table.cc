@@ -57,6 +57,9 @@ std::uint64_t SymbolDigest(const Symbol& symbol) {
 void SetRecord(Symbol& symbol, const SymbolRecord& record, const AssetTable& assets) {
   symbol.record = record;
   symbol.Prepare(assets[record.base_asset].scale, assets[record.quote_asset].scale);
+  for (std::size_t counter = 0; counter < kSymbolCounters; ++counter) {
+    symbol.counter_keys[counter] = Mix(record.id, counter) | 1;
+  }
 }
 
 }  // namespace

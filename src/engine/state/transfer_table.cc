@@ -192,7 +192,7 @@ bool Transfers::Write(SnapshotWriter& writer) const {
                        .last_received = pair.last_received,
                        .settled = pair.settled};
     std::ranges::copy(pair.name, saved.name);
-    if (!writer.Write(BytesOf(saved))) {
+    if (!WriteRecord(writer, saved)) {
       return false;
     }
   }
@@ -200,15 +200,15 @@ bool Transfers::Write(SnapshotWriter& writer) const {
     for (const std::uint32_t oldest : {pairs_[pair].open.oldest, pairs_[pair].refused.oldest}) {
       for (std::uint32_t slot = oldest; slot != 0; slot = transfers_[slot].newer) {
         const Transfer& transfer = transfers_[slot];
-        if (!writer.Write(BytesOf(SavedTransfer{.number = transfer.number,
-                                                .account = transfer.account,
-                                                .amount = transfer.amount,
-                                                .sent_log_position = transfer.sent_log_position,
-                                                .sent_ns = transfer.sent_ns,
-                                                .asset = transfer.asset,
-                                                .pair = transfer.pair,
-                                                .reason = transfer.reason,
-                                                .reserved = {}}))) {
+        if (!WriteRecord(writer, SavedTransfer{.number = transfer.number,
+                                               .account = transfer.account,
+                                               .amount = transfer.amount,
+                                               .sent_log_position = transfer.sent_log_position,
+                                               .sent_ns = transfer.sent_ns,
+                                               .asset = transfer.asset,
+                                               .pair = transfer.pair,
+                                               .reason = transfer.reason,
+                                               .reserved = {}})) {
           return false;
         }
       }

@@ -13,8 +13,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kHour = 3'600 * kNsPerSecond;
-constexpr std::int64_t kMidnight = 20'000 * 24 * kHour;
+constexpr std::int64_t kMidnight = 20'000 * kNsPerDay;
 constexpr std::int64_t kIndex = 6'000'000'000'000;
 constexpr std::array<FeedSpec, 3> kFeeds = {{{.feed = 1, .weight = 1, .is_own_market = false},
                                              {.feed = 2, .weight = 1, .is_own_market = false},
@@ -107,28 +106,28 @@ TEST(ContractPrices, TheMarkIsFrozenWhileTheIndexIsStale) {
 }
 
 TEST(ContractPrices, FundingIsDueOnce) {
-  Contract contract(kMidnight + 4 * kHour - 10 * kNsPerSecond);
+  Contract contract(kMidnight + 4 * kNsPerHour - 10 * kNsPerSecond);
   constexpr std::int64_t kBasis = kIndex / 1'000;  // 0.1 %
-  contract.PassUntil(kMidnight + 8 * kHour - kNsPerSecond, kBasis);
+  contract.PassUntil(kMidnight + 8 * kNsPerHour - kNsPerSecond, kBasis);
   EXPECT_EQ(contract.prices.last_funding_rate(), 0);
   EXPECT_EQ(contract.prices.estimated_funding_rate(), 50'000);
-  EXPECT_EQ(contract.prices.next_funding_ns(), kMidnight + 8 * kHour);
+  EXPECT_EQ(contract.prices.next_funding_ns(), kMidnight + 8 * kNsPerHour);
   EXPECT_EQ(contract.Second(kIndex, 0),
-            (DueFunding{.rate = 50'000, .due_ns = kMidnight + 8 * kHour}));
+            (DueFunding{.rate = 50'000, .due_ns = kMidnight + 8 * kNsPerHour}));
   EXPECT_EQ(contract.prices.last_funding_rate(), 50'000);
-  EXPECT_EQ(contract.prices.next_funding_ns(), kMidnight + 16 * kHour);
+  EXPECT_EQ(contract.prices.next_funding_ns(), kMidnight + 16 * kNsPerHour);
   // This second's sample is the first one of the new period.
   EXPECT_EQ(contract.prices.estimated_funding_rate(), 10'000);
   EXPECT_EQ(contract.Second(kIndex, 0), std::nullopt);
 }
 
 TEST(ContractPrices, FundingIsDueWhileTheIndexIsStale) {
-  Contract contract(kMidnight + 8 * kHour - 5 * kNsPerSecond);
+  Contract contract(kMidnight + 8 * kNsPerHour - 5 * kNsPerSecond);
   for (int second = 1; second < 5; ++second) {
     EXPECT_EQ(contract.SilentSecond(kIndex), std::nullopt);
   }
   EXPECT_EQ(contract.SilentSecond(kIndex),
-            (DueFunding{.rate = 0, .due_ns = kMidnight + 8 * kHour}));
+            (DueFunding{.rate = 0, .due_ns = kMidnight + 8 * kNsPerHour}));
 }
 
 TEST(ContractPrices, ASampleIsTakenEveryFiveSeconds) {

@@ -12,7 +12,6 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kPriceDecimals = 8;
-constexpr std::int64_t kHourNs = 3'600 * kNsPerSecond;
 constexpr std::int64_t kHoursADay = 24;
 // Rates are published for this many hours.
 constexpr std::int64_t kRateHours = 8;
@@ -22,7 +21,7 @@ constexpr std::int64_t kImpactNotional = 200;  // whole units of the quote asset
 constexpr std::int64_t kMaxLeverage = 1'000;
 
 // All samples of the longest period fit into an int64.
-static_assert(kMaxPremium <= INT64_MAX / (kHoursADay * kHourNs / kPremiumSampleNs));
+static_assert(kMaxPremium <= INT64_MAX / (kNsPerDay / kPremiumSampleNs));
 
 }  // namespace
 
@@ -71,7 +70,7 @@ std::int64_t FundingRateOf(std::int64_t sum, std::int64_t count, const FundingSp
 
 void FundingPeriod::Open(const FundingSpec& spec, std::int64_t now_ns) {
   LOCKSTEP_ASSERT(spec.IsValid());
-  const std::int64_t interval_ns = spec.hours * kHourNs;
+  const std::int64_t interval_ns = spec.hours * kNsPerHour;
   spec_ = spec;
   next_spec_ = spec;
   begins_ns_ = now_ns / interval_ns * interval_ns;
@@ -90,7 +89,7 @@ std::int64_t FundingPeriod::RateWith(std::int64_t still_possible) const {
   const std::int64_t all = (ends_ns_ - begins_ns_) / kPremiumSampleNs;
   return count_ == 0 || 2 * (count_ + still_possible) < all
              ? 0
-             : FundingRateOf(sum_, count_, spec_, (ends_ns_ - begins_ns_) / kHourNs);
+             : FundingRateOf(sum_, count_, spec_, (ends_ns_ - begins_ns_) / kNsPerHour);
 }
 
 std::int64_t FundingPeriod::End(std::int64_t now_ns, std::int64_t cap) {

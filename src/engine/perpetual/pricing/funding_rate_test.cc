@@ -12,8 +12,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kHour = 3'600 * kNsPerSecond;
-constexpr std::int64_t kMidnight = 20'000 * 24 * kHour;
+constexpr std::int64_t kMidnight = 20'000 * kNsPerDay;
 constexpr FundingSpec kSpec = {.hours = 8, .interest = 10'000, .cap = 300'000, .max_leverage = 125};
 
 FundingSpec Every(std::int64_t hours) {
@@ -121,39 +120,39 @@ TEST(FundingRate, ValidatesTheSpec) {
 // ---- the period ----
 
 TEST(FundingPeriod, EndsEveryEightHours) {
-  FundingPeriod period = PeriodFrom(kMidnight + 3 * kHour);
-  EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kHour);
-  EXPECT_FALSE(period.IsDue(kMidnight + 8 * kHour - 1));
-  EXPECT_TRUE(period.IsDue(kMidnight + 8 * kHour));
+  FundingPeriod period = PeriodFrom(kMidnight + 3 * kNsPerHour);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kNsPerHour);
+  EXPECT_FALSE(period.IsDue(kMidnight + 8 * kNsPerHour - 1));
+  EXPECT_TRUE(period.IsDue(kMidnight + 8 * kNsPerHour));
   // Exactly at a due time, the next one counts.
-  EXPECT_EQ(PeriodFrom(kMidnight).ends_ns(), kMidnight + 8 * kHour);
-  period.End(kMidnight + 8 * kHour);
-  EXPECT_EQ(period.ends_ns(), kMidnight + 16 * kHour);
+  EXPECT_EQ(PeriodFrom(kMidnight).ends_ns(), kMidnight + 8 * kNsPerHour);
+  period.End(kMidnight + 8 * kNsPerHour);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 16 * kNsPerHour);
 }
 
 TEST(FundingPeriod, NeedsHalfOfTheSamples) {
   FundingPeriod period = PeriodFrom(kMidnight);
   AddSamples(period, 2'879, 100'000);
   FundingPeriod other = period;
-  EXPECT_EQ(other.End(kMidnight + 8 * kHour), 0);
+  EXPECT_EQ(other.End(kMidnight + 8 * kNsPerHour), 0);
   period.AddSample(100'000);
-  EXPECT_EQ(period.End(kMidnight + 8 * kHour), 50'000);
+  EXPECT_EQ(period.End(kMidnight + 8 * kNsPerHour), 50'000);
   EXPECT_EQ(period.last_rate(), 50'000);
   // The next period begins without samples.
-  EXPECT_EQ(period.End(kMidnight + 16 * kHour), 0);
+  EXPECT_EQ(period.End(kMidnight + 16 * kNsPerHour), 0);
 }
 
 TEST(FundingPeriod, EstimatesFromTheSamplesSoFar) {
-  FundingPeriod period = PeriodFrom(kMidnight + 3 * kHour);
-  EXPECT_EQ(period.EstimatedRate(kMidnight + 3 * kHour), 0);
+  FundingPeriod period = PeriodFrom(kMidnight + 3 * kNsPerHour);
+  EXPECT_EQ(period.EstimatedRate(kMidnight + 3 * kNsPerHour), 0);
   period.AddSample(200'000);
-  EXPECT_EQ(period.EstimatedRate(kMidnight + 3 * kHour), 150'000);
+  EXPECT_EQ(period.EstimatedRate(kMidnight + 3 * kNsPerHour), 150'000);
   // Half of all samples can be reached until 4 h before the end.
-  EXPECT_EQ(period.EstimatedRate(kMidnight + 4 * kHour + 4 * kNsPerSecond), 150'000);
-  EXPECT_EQ(period.EstimatedRate(kMidnight + 4 * kHour + 5 * kNsPerSecond), 0);
+  EXPECT_EQ(period.EstimatedRate(kMidnight + 4 * kNsPerHour + 4 * kNsPerSecond), 150'000);
+  EXPECT_EQ(period.EstimatedRate(kMidnight + 4 * kNsPerHour + 5 * kNsPerSecond), 0);
   AddSamples(period, 2'879, 200'000);
-  EXPECT_EQ(period.EstimatedRate(kMidnight + 8 * kHour - 1), 150'000);
-  EXPECT_EQ(period.End(kMidnight + 8 * kHour), 150'000);
+  EXPECT_EQ(period.EstimatedRate(kMidnight + 8 * kNsPerHour - 1), 150'000);
+  EXPECT_EQ(period.End(kMidnight + 8 * kNsPerHour), 150'000);
 }
 
 TEST(FundingPeriod, ANewSpecAppliesFromTheNextPeriod) {
@@ -162,38 +161,38 @@ TEST(FundingPeriod, ANewSpecAppliesFromTheNextPeriod) {
   FundingSpec spec = Every(4);
   spec.cap = 1'000'000;
   period.SetNextSpec(spec);
-  EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kHour);
-  EXPECT_EQ(period.End(kMidnight + 8 * kHour), 300'000);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kNsPerHour);
+  EXPECT_EQ(period.End(kMidnight + 8 * kNsPerHour), 300'000);
   EXPECT_EQ(period.spec(), spec);
-  EXPECT_EQ(period.ends_ns(), kMidnight + 12 * kHour);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 12 * kNsPerHour);
   AddSamples(period, 2'880, 2'000'000);
-  EXPECT_EQ(period.End(kMidnight + 12 * kHour), 975'000);
+  EXPECT_EQ(period.End(kMidnight + 12 * kNsPerHour), 975'000);
 }
 
 TEST(FundingPeriod, TheFirstOfALongerIntervalMayBeShort) {
   FundingPeriod period = PeriodFrom(kMidnight, Every(4));
   period.SetNextSpec(kSpec);
-  period.End(kMidnight + 4 * kHour);
+  period.End(kMidnight + 4 * kNsPerHour);
   // 4 h until 08:00: half of the rate of 8 h, and half of the samples.
-  EXPECT_EQ(period.begins_ns(), kMidnight + 4 * kHour);
-  EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kHour);
+  EXPECT_EQ(period.begins_ns(), kMidnight + 4 * kNsPerHour);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kNsPerHour);
   AddSamples(period, 1'440, 0);
-  EXPECT_EQ(period.End(kMidnight + 8 * kHour), 5'000);
-  EXPECT_EQ(period.ends_ns(), kMidnight + 16 * kHour);
+  EXPECT_EQ(period.End(kMidnight + 8 * kNsPerHour), 5'000);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 16 * kNsPerHour);
 }
 
 TEST(FundingPeriod, AnIdleLogSkipsFundings) {
   FundingPeriod period = PeriodFrom(kMidnight);
   AddSamples(period, 4'000, 0);
-  EXPECT_EQ(period.End(kMidnight + 30 * kHour), 10'000);
-  EXPECT_EQ(period.begins_ns(), kMidnight + 24 * kHour);
-  EXPECT_EQ(period.ends_ns(), kMidnight + 32 * kHour);
+  EXPECT_EQ(period.End(kMidnight + 30 * kNsPerHour), 10'000);
+  EXPECT_EQ(period.begins_ns(), kMidnight + 24 * kNsPerHour);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 32 * kNsPerHour);
 }
 
 TEST(FundingPeriod, HandlesMaxSamples) {
   FundingPeriod period = PeriodFrom(kMidnight, Every(24));
   AddSamples(period, 17'280, kMaxPremium);
-  EXPECT_EQ(period.End(kMidnight + 24 * kHour), 300'000);
+  EXPECT_EQ(period.End(kMidnight + 24 * kNsPerHour), 300'000);
 }
 
 }  // namespace

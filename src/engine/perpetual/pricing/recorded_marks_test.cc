@@ -23,7 +23,6 @@ namespace {
 
 using testing_futures::Units;
 
-constexpr std::int64_t kHour = 3'600 * kNsPerSecond;
 constexpr std::int64_t kFundingTime = 1'680'652'800 * kNsPerSecond;  // 2023-04-05 00:00 UTC
 
 // A second in which a mark was published, with the book at that time.
@@ -204,7 +203,7 @@ TEST(RecordedMarks, AContractFollowsTheRecordedMarket) {
   RecordProperty("mean", std::to_string(distances.mean()));
   RecordProperty("largest", std::to_string(distances.largest()));
   EXPECT_EQ(fundings, std::vector{kFundingTime});
-  EXPECT_EQ(prices.next_funding_ns(), kFundingTime + 8 * kHour);
+  EXPECT_EQ(prices.next_funding_ns(), kFundingTime + 8 * kNsPerHour);
   EXPECT_GT(distances.count(), 300);
   EXPECT_LE(distances.mean(), Units("0.5"));
   EXPECT_LE(distances.largest(), Units("2"));

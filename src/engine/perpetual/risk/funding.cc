@@ -6,24 +6,20 @@
 #include "base/assert.h"
 #include "base/int128.h"
 #include "engine/config/safeguards.h"
+#include "engine/perpetual/pricing/funding_rate.h"
 #include "engine/perpetual/pricing/rounding.h"
 #include "engine/perpetual/risk/risk_host.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
 
 namespace lockstep {
-namespace {
-
-constexpr std::int64_t kRateUnit = 100'000'000;
-
-}  // namespace
 
 std::int64_t FundingDue(const FuturesContract& contract, const Position& position) {
   if (position.funding_index == contract.funding_index) {
     return 0;
   }
   return ToAmount(DivideUp(position.lots * (contract.funding_index - position.funding_index),
-                           static_cast<Int128>(contract.spec.LotsPerUnit()) * kRateUnit));
+                           static_cast<Int128>(contract.spec.LotsPerUnit()) * kWholeRate));
 }
 
 std::int64_t SettleFunding(FuturesState& state, std::uint32_t position) {

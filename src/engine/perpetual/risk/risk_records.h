@@ -12,12 +12,17 @@
 
 #include "base/int128.h"
 #include "engine/perpetual/risk/contract_spec.h"
+#include "lockstep_sbe/HoldingSide.h"
 
 namespace lockstep {
 
 // An account has one position per contract (kBoth) in one-way mode, and a long and a short position
 // in hedge mode.
-enum class PositionSide : std::uint8_t { kBoth = 0, kLong = 1, kShort = 2 };
+enum class PositionSide : std::uint8_t {
+  kBoth = sbe::HoldingSide::BOTH,
+  kLong = sbe::HoldingSide::LONG,
+  kShort = sbe::HoldingSide::SHORT,
+};
 
 // The unit of liquidation: one isolated position, or all cross positions of an account.
 struct MarginGroup {

@@ -4,7 +4,6 @@
 #include <bit>
 #include <cstdint>
 #include <span>
-#include <type_traits>
 
 #include "base/int128.h"
 #include "base/state_machine.h"
@@ -19,11 +18,6 @@
 namespace lockstep {
 namespace {
 
-template <class T>
-bool Write(SnapshotWriter& writer, const T& record) {
-  static_assert(std::has_unique_object_representations_v<T>);
-  return writer.Write(BytesOf(record));
-}
 // Writes the end record of a sequence.
 template <class T>
 bool WriteEnd(SnapshotWriter& writer) {
@@ -58,10 +52,10 @@ bool WriteContract(const FuturesState& state, std::uint32_t number, SnapshotWrit
                       .max_leverage = spec.tiers[i].max_leverage,
                       .rate_ppm = spec.tiers[i].rate_ppm};
   }
-  return Write(writer, saved) &&
+  return WriteRecord(writer, saved) &&
          (!state.safeguards().HasAny() ||
-          Write(writer, SavedSettlement{.settled_mark = contract.settled_mark,
-                                        .old_debt = contract.old_debt}));
+          WriteRecord(writer, SavedSettlement{.settled_mark = contract.settled_mark,
+                                              .old_debt = contract.old_debt}));
 }
 
 bool WriteContractAccount(const FuturesState& state, std::uint32_t slot, SnapshotWriter& writer) {
@@ -83,7 +77,7 @@ bool WriteContractAccount(const FuturesState& state, std::uint32_t slot, Snapsho
     saved.lows[i] = low == nullptr ? RiskThresholds::kNoLow : -low->key;
     saved.highs[i] = high == nullptr ? RiskThresholds::kNoHigh : high->key;
   }
-  return Write(writer, saved);
+  return WriteRecord(writer, saved);
 }
 
 bool WriteAccount(const FuturesState& state, std::uint32_t account, SnapshotWriter& writer) {
@@ -92,11 +86,12 @@ bool WriteAccount(const FuturesState& state, std::uint32_t account, SnapshotWrit
       record.margin_status == MarginStatus::kHealthy) {
     return true;
   }
-  bool is_written = Write(writer, SavedFuturesAccount{.account = account,
-                                                      .contract_accounts = record.contract_accounts,
-                                                      .is_hedged = record.is_hedged,
-                                                      .margin_status = record.margin_status,
-                                                      .wallet = record.wallet});
+  bool is_written =
+      WriteRecord(writer, SavedFuturesAccount{.account = account,
+                                              .contract_accounts = record.contract_accounts,
+                                              .is_hedged = record.is_hedged,
+                                              .margin_status = record.margin_status,
+                                              .wallet = record.wallet});
   std::uint32_t oldest = record.first_contract_account;
   while (oldest != 0 && state.ContractAccountAt(oldest).next != 0) {
     oldest = state.ContractAccountAt(oldest).next;
@@ -111,18 +106,18 @@ bool WritePositions(const FuturesState& state, std::uint32_t contract, SnapshotW
   std::uint32_t position = state.Contract(contract).first;
   for (; position != 0; position = state.PositionAt(position).next) {
     const Position& record = state.PositionAt(position);
-    if (!Write(writer,
-               SavedPosition{.account = state.ContractAccountOf(position).account,
-                             .is_short = static_cast<std::uint16_t>(position % 2),
-                             .is_next_visit = state.Contract(contract).next_visit == position,
-                             .lots = record.lots,
-                             .cost = record.cost,
-                             .isolated = record.isolated,
-                             .number = record.number,
-                             .funding_index = Halves(record.funding_index)})) {
+    if (!WriteRecord(writer,
+                     SavedPosition{.account = state.ContractAccountOf(position).account,
+                                   .is_short = static_cast<std::uint16_t>(position % 2),
+                                   .is_next_visit = state.Contract(contract).next_visit == position,
+                                   .lots = record.lots,
+                                   .cost = record.cost,
+                                   .isolated = record.isolated,
+                                   .number = record.number,
+                                   .funding_index = Halves(record.funding_index)})) {
       return false;
     }
-    if (state.counts_realised() && !Write(writer, SavedTotals{.realised = record.realised})) {
+    if (state.counts_realised() && !WriteRecord(writer, SavedTotals{.realised = record.realised})) {
       return false;
     }
   }
@@ -134,12 +129,13 @@ bool WriteMarginChecks(const FuturesState& state, SnapshotWriter& writer) {
   for (const MarginGroupQueue::List list : MarginGroupQueue::kLists) {
     state.check_queue.ForEach(list, [&](std::uint32_t number) {
       const MarginGroup group = MarginGroupByNumber(state, number);
-      is_written = is_written &&
-                   Write(writer, SavedMarginCheck{.account = group.account,
-                                                  .contract = group.contract,
-                                                  .is_short = group.side == PositionSide::kShort,
-                                                  .list = list,
-                                                  .reserved = {}});
+      is_written =
+          is_written &&
+          WriteRecord(writer, SavedMarginCheck{.account = group.account,
+                                               .contract = group.contract,
+                                               .is_short = group.side == PositionSide::kShort,
+                                               .list = list,
+                                               .reserved = {}});
       return is_written;
     });
   }
@@ -154,14 +150,14 @@ bool WriteFutures(const FuturesState& state, SnapshotWriter& writer) {
                                 : state.counts_realised()   ? kFuturesVersionWithTotals
                                                             : kFuturesVersion;
   bool is_written =
-      Write(writer, SavedFutures{.version = version,
-                                 .next_threshold_contract = state.next_threshold_contract,
-                                 .opened = state.positions_opened,
-                                 .fees = Halves(state.sums().fees),
-                                 .paid_in = Halves(state.sums().paid_in)});
+      WriteRecord(writer, SavedFutures{.version = version,
+                                       .next_threshold_contract = state.next_threshold_contract,
+                                       .opened = state.positions_opened,
+                                       .fees = Halves(state.sums().fees),
+                                       .paid_in = Halves(state.sums().paid_in)});
   if (is_written && version == kFuturesVersionWithSafeguards) {
-    is_written = Write(writer, SavedSolvency{.is_settled = state.is_settled ? 1U : 0U,
-                                             .fee_floor = Halves(state.fee_floor)});
+    is_written = WriteRecord(writer, SavedSolvency{.is_settled = state.is_settled ? 1U : 0U,
+                                                   .fee_floor = Halves(state.fee_floor)});
   }
   for (std::uint32_t contract = 1; is_written && contract <= contracts; ++contract) {
     is_written = !state.Contract(contract).Exists() || WriteContract(state, contract, writer);
