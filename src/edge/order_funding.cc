@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "base/time_units.h"
-#include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"
 #include "net/http_request.h"
 #include "protocol/text/json_reader.h"

@@ -1,26 +1,13 @@
 #include "engine/look_ahead.h"
 
-#include <cstddef>
-#include <cstdint>
 #include <cstring>
 #include <iterator>
-#include <span>
 
-#include "engine/book/order_book.h"
-#include "engine/book/order_id_index.h"
-#include "engine/book/records.h"
-#include "engine/book/symbol.h"
 #include "engine/commands/command_shape.h"
-#include "engine/dedup/request_table.h"
-#include "engine/dedup/sequenced_requests.h"
-#include "engine/memory/hash.h"
-#include "engine/state/current_command.h"
 #include "lockstep_sbe/AmendOrder.h"
 #include "lockstep_sbe/CancelOrder.h"
 #include "lockstep_sbe/ReplaceOrder.h"
-#include "protocol/entry.h"
 #include "protocol/request_window.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

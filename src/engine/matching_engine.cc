@@ -1,21 +1,9 @@
 #include "engine/matching_engine.h"
 
-#include <cstddef>
-#include <cstdint>
 #include <cstring>
-#include <memory>
-#include <span>
-#include <vector>
 
 #include "base/assert.h"
-#include "base/event_sink.h"
 #include "base/os/large_buffer.h"
-#include "base/pool_fill.h"
-#include "base/state_machine.h"
-#include "base/status.h"
-#include "base/strong_id.h"
-#include "engine/config/engine_limits.h"
-#include "engine/config/pool_sizes.h"
 #include "engine/dispatcher.h"
 #include "engine/engine_parts.h"
 #include "engine/perpetual/perpetual_markets.h"
@@ -24,10 +12,8 @@
 #include "engine/snapshot/snapshot_header.h"
 #include "engine/snapshot/snapshot_loader.h"
 #include "engine/snapshot/snapshot_saver.h"
-#include "engine/state/debt.h"
 #include "engine/state/engine_state.h"
 #include "engine/state/ledger.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

@@ -1,32 +1,12 @@
 #include "engine/queries.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <span>
-#include <string_view>
 
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
 #include "engine/checks/order_checks.h"
 #include "engine/commands/command_shape.h"
-#include "engine/events/event_writer.h"
-#include "engine/events/reporter.h"
 #include "engine/snapshot/snapshot_saver.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/asset_table.h"
-#include "engine/state/current_command.h"
-#include "engine/state/ledger.h"
-#include "engine/state/new_order.h"
-#include "engine/state/order_table.h"
 #include "engine/state/order_visits.h"
-#include "engine/state/transfer_table.h"
 #include "lockstep_sbe/BookAction.h"
-#include "lockstep_sbe/Query.h"
-#include "protocol/entry.h"
-#include "protocol/query_kind.h"
-#include "protocol/shape.h"
 
 namespace lockstep {
 namespace {

@@ -2,7 +2,6 @@
 
 #include <rapidjson/document.h>
 
-#include <cstddef>
 #include <utility>
 
 #include "auth/crypto/base64.h"

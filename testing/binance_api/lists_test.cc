@@ -3,7 +3,6 @@
 
 #include <string>
 
-#include "protocol/order_attributes.h"
 #include "protocol/rules.h"
 #include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/commands.h"

@@ -4,7 +4,6 @@
 
 #include "lockstep_sbe/CommandHeader.h"
 #include "protocol/entry.h"
-#include "protocol/order_attributes.h"
 #include "protocol/request_window.h"
 #include "protocol/rules.h"
 #include "protocol/transfers.h"

@@ -4,7 +4,6 @@
 #include <rapidjson/document.h>
 
 #include <stdexcept>
-#include <string_view>
 
 #include "protocol/text/json_reader.h"
 

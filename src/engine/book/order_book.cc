@@ -1,17 +1,7 @@
 #include "engine/book/order_book.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 #include <utility>
-
-#include "engine/book/price_index.h"
-#include "engine/book/price_window.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/slot_pool.h"
 
 namespace lockstep {
 namespace {

@@ -3,14 +3,7 @@
 #include <emmintrin.h>
 
 #include <bit>
-#include <cstddef>
-#include <cstdint>
 #include <cstring>
-
-#include "base/assert.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/node_ref.h"
-#include "engine/memory/slot_pool.h"
 
 #ifdef __SSE2__
 #include <emmintrin.h>
@@ -18,8 +11,6 @@
 
 #include <bit>
 #include <cstring>
-
-#include "base/assert.h"
 
 namespace lockstep {
 namespace {

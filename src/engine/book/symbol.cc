@@ -1,12 +1,8 @@
 #include "engine/book/symbol.h"
 
 #include <algorithm>
-#include <cstdint>
 
-#include "base/int128.h"
-#include "base/limits.h"
 #include "base/power_of_ten.h"
-#include "engine/book/records.h"
 
 namespace lockstep {
 

@@ -1,13 +1,9 @@
 #include "engine/book/trail_index.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <span>
 #include <utility>
 
 #include "base/int128.h"
-#include "engine/book/slots.h"
 
 namespace lockstep {
 

@@ -1,8 +1,5 @@
 #include "engine/book/trigger_index.h"
 
-#include <cstdint>
-
-#include "engine/book/slots.h"
 #include "engine/memory/hash.h"
 
 namespace lockstep {

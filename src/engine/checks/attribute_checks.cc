@@ -1,21 +1,8 @@
 #include "engine/checks/attribute_checks.h"
 
-#include <cstdint>
-
-#include "base/limits.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/book/trail_index.h"
 #include "engine/checks/book_probe.h"
 #include "engine/checks/filter_checks.h"
 #include "engine/checks/order_checks.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/new_order.h"
-#include "lockstep_sbe/TradingStatus.h"
-#include "protocol/order_attributes.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

@@ -1,20 +1,7 @@
 #include "engine/checks/book_probe.h"
 
-#include <algorithm>
-#include <cstdint>
 #include <span>
 #include <utility>
-
-#include "base/limits.h"
-#include "engine/book/order_book.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/book/trigger_index.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/new_order.h"
-#include "engine/state/order_table.h"
-#include "protocol/order_attributes.h"
 
 namespace lockstep {
 

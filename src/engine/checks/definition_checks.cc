@@ -1,15 +1,6 @@
 #include "engine/checks/definition_checks.h"
 
 #include <algorithm>
-#include <cstdint>
-
-#include "base/limits.h"
-#include "engine/book/records.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/engine_state.h"
-#include "lockstep_sbe/TradingStatus.h"
-#include "protocol/rules.h"
-#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 namespace {

@@ -1,12 +1,5 @@
 #include "engine/checks/filter_checks.h"
 
-#include <cstdint>
-
-#include "base/limits.h"
-#include "engine/book/records.h"
-#include "engine/book/symbol.h"
-#include "engine/state/current_command.h"
-
 namespace lockstep {
 
 RejectReason CheckPriceFilters(const Symbol& symbol, std::int64_t price) {

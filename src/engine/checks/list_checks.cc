@@ -6,17 +6,10 @@
 #include <span>
 #include <string_view>
 
-#include "engine/book/records.h"
-#include "engine/book/symbol.h"
 #include "engine/checks/attribute_checks.h"
 #include "engine/checks/book_probe.h"
 #include "engine/checks/filter_checks.h"
 #include "engine/checks/placement_checks.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/new_order.h"
-#include "engine/state/order_table.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

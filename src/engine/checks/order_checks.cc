@@ -1,23 +1,10 @@
 #include "engine/checks/order_checks.h"
 
 #include <algorithm>
-#include <cstdint>
-#include <string_view>
 
-#include "base/limits.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
 #include "engine/checks/book_probe.h"
 #include "engine/checks/filter_checks.h"
 #include "engine/checks/placement_checks.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/ledger.h"
-#include "engine/state/new_order.h"
-#include "engine/state/order_table.h"
-#include "lockstep_sbe/TradingStatus.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

@@ -1,23 +1,9 @@
 #include "engine/checks/placement_checks.h"
 
 #include <algorithm>
-#include <cstddef>
 #include <cstdint>
-#include <span>
 
-#include "base/limits.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
 #include "engine/checks/book_probe.h"
-#include "engine/config/pool_sizes.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/ledger.h"
-#include "engine/state/new_order.h"
-#include "engine/state/order_table.h"
-#include "engine/state/pair_table.h"
-#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 

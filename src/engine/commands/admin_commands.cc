@@ -1,43 +1,10 @@
 #include "engine/commands/admin_commands.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <span>
 
-#include "base/limits.h"
-#include "base/power_of_ten.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
 #include "engine/checks/definition_checks.h"
 #include "engine/commands/command_decoder.h"
-#include "engine/config/pool_sizes.h"
-#include "engine/config/safeguards.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/applied_numbers.h"
-#include "engine/state/asset_table.h"
-#include "engine/state/current_command.h"
-#include "engine/state/ledger.h"
-#include "engine/state/migration_table.h"
-#include "engine/state/symbol_table.h"
-#include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/AccountTerm.h"
-#include "lockstep_sbe/ActivateRules.h"
-#include "lockstep_sbe/CreateAccount.h"
-#include "lockstep_sbe/CreateAsset.h"
-#include "lockstep_sbe/CreateSymbol.h"
-#include "lockstep_sbe/SetAccountStatus.h"
-#include "lockstep_sbe/SetAccountTerms.h"
-#include "lockstep_sbe/SetFeeTier.h"
-#include "lockstep_sbe/SetPoolSizes.h"
-#include "lockstep_sbe/SetSymbolRules.h"
-#include "lockstep_sbe/SetSymbolStatus.h"
-#include "lockstep_sbe/SymbolRole.h"
-#include "lockstep_sbe/TradingStatus.h"
-#include "protocol/entry.h"
-#include "protocol/rules.h"
-#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 

@@ -2,21 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <cstddef>
-#include <cstdint>
-#include <span>
 #include <string_view>
 
-#include "engine/book/records.h"
-#include "engine/state/list_table.h"
-#include "engine/state/new_order.h"
-#include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/ListedOrder.h"
-#include "lockstep_sbe/PlaceOrderList.h"
-#include "lockstep_sbe/SymbolFilters.h"
-#include "protocol/order_attributes.h"
 #include "protocol/rules.h"
-#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 namespace {

@@ -1,19 +1,9 @@
 #include "engine/commands/fast_reprice.h"
 
-#include <cstddef>
 #include <cstdint>
-#include <span>
 
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/events/event_writer.h"
 #include "engine/events/reporter.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
 #include "lockstep_sbe/BookAction.h"
-#include "lockstep_sbe/ReplaceOrder.h"
-#include "protocol/entry.h"
 
 namespace lockstep {
 

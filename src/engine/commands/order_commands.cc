@@ -1,41 +1,10 @@
 #include "engine/commands/order_commands.h"
 
-#include <cstddef>
-#include <cstdint>
-#include <span>
-#include <string_view>
-
-#include "base/limits.h"
-#include "base/time_units.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
 #include "engine/checks/attribute_checks.h"
 #include "engine/checks/list_checks.h"
-#include "engine/checks/order_checks.h"
 #include "engine/checks/placement_checks.h"
 #include "engine/commands/command_decoder.h"
-#include "engine/events/event_writer.h"
-#include "engine/matching/taker.h"
-#include "engine/state/attribute_table.h"
-#include "engine/state/countdowns.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/list_table.h"
-#include "engine/state/new_order.h"
-#include "engine/state/order_table.h"
-#include "lockstep_sbe/AmendOrder.h"
-#include "lockstep_sbe/CancelAll.h"
-#include "lockstep_sbe/CancelAllAfter.h"
-#include "lockstep_sbe/CancelOrder.h"
-#include "lockstep_sbe/CancelOrderList.h"
-#include "lockstep_sbe/CancelReplace.h"
 #include "lockstep_sbe/CancelReplaceMode.h"
-#include "lockstep_sbe/NewOrder.h"
-#include "lockstep_sbe/PlaceOrderList.h"
-#include "lockstep_sbe/ReplaceOrder.h"
-#include "protocol/contracts.h"
-#include "protocol/entry.h"
 
 namespace lockstep {
 namespace {

@@ -2,34 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <cstddef>
-#include <cstdint>
-#include <span>
 
-#include "base/limits.h"
-#include "base/time_units.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
-#include "engine/perpetual/perpetual_state.h"
-#include "engine/perpetual/pricing/contract_prices.h"
-#include "engine/perpetual/pricing/feed_index.h"
 #include "engine/perpetual/risk/accounts.h"
-#include "engine/perpetual/risk/contract_spec.h"
-#include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/order_margin.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
-#include "engine/state/asset_table.h"
-#include "engine/state/current_command.h"
-#include "lockstep_sbe/AccountStatus.h"
-#include "lockstep_sbe/ChangeHolding.h"
-#include "lockstep_sbe/HoldingChange.h"
-#include "lockstep_sbe/PostPrice.h"
-#include "lockstep_sbe/SetContract.h"
-#include "protocol/contracts.h"
-#include "protocol/entry.h"
 
 namespace lockstep {
 namespace {

@@ -1,23 +1,6 @@
 #include "engine/commands/transfer_commands.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <span>
-#include <string_view>
-
-#include "base/limits.h"
-#include "engine/book/slots.h"
-#include "engine/config/pool_sizes.h"
-#include "engine/events/event_writer.h"
-#include "engine/state/current_command.h"
-#include "engine/state/transfer_table.h"
-#include "lockstep_sbe/AccountStatus.h"
-#include "lockstep_sbe/TransferIn.h"
-#include "lockstep_sbe/TransferOut.h"
-#include "lockstep_sbe/TransferState.h"
-#include "protocol/entry.h"
-#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {

@@ -1,9 +1,6 @@
 #include "engine/config/engine_limits.h"
 
 #include <cstddef>
-#include <cstdint>
-
-#include "engine/config/pool_sizes.h"
 
 namespace lockstep {
 namespace {

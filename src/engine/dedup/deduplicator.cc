@@ -1,18 +1,5 @@
 #include "engine/dedup/deduplicator.h"
 
-#include <cstddef>
-#include <cstdint>
-
-#include "engine/config/engine_limits.h"
-#include "engine/config/pool_sizes.h"
-#include "engine/dedup/request_quota.h"
-#include "engine/dedup/request_table.h"
-#include "engine/dedup/sequenced_requests.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/request_outcome.h"
 #include "protocol/request_window.h"
 
 namespace lockstep {

@@ -1,14 +1,7 @@
 #include "engine/dedup/request_table.h"
 
-#include <cstddef>
-#include <cstdint>
-
 #include "base/limits.h"
 #include "base/time_units.h"
-#include "engine/dedup/request_quota.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
-#include "engine/memory/hash_index.h"
 
 namespace lockstep {
 namespace {

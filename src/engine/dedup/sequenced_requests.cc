@@ -1,17 +1,7 @@
 #include "engine/dedup/sequenced_requests.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 
-#include "base/state_machine.h"
-#include "base/status.h"
-#include "base/time_units.h"
-#include "engine/dedup/request_quota.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
-#include "engine/memory/hash_index.h"
-#include "engine/memory/slot_pool.h"
 #include "engine/state/snapshot_io.h"
 
 namespace lockstep {

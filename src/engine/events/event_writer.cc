@@ -1,24 +1,6 @@
 #include "engine/events/event_writer.h"
 
-#include <cstddef>
-#include <cstdint>
-#include <cstring>
-#include <span>
-#include <string_view>
-
-#include "base/limits.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/memory/slot_pool.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/ledger.h"
-#include "engine/state/list_table.h"
-#include "engine/state/migration_table.h"
-#include "engine/state/request_outcome.h"
-#include "engine/state/transfer_table.h"
 #include "lockstep_sbe/AccountDefinition.h"
-#include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/AuctionReport.h"
@@ -29,7 +11,6 @@
 #include "lockstep_sbe/BookUpdate.h"
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/ContingencyType.h"
-#include "lockstep_sbe/EventHeader.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/FeeTier.h"
 #include "lockstep_sbe/FundsMissing.h"
@@ -37,27 +18,16 @@
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/OrderListStatus.h"
-#include "lockstep_sbe/OrderStatus.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/Reject.h"
-#include "lockstep_sbe/RejectReason.h"
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/RulesActivated.h"
-#include "lockstep_sbe/Side.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/SymbolPart.h"
-#include "lockstep_sbe/SymbolRole.h"
 #include "lockstep_sbe/Trade.h"
-#include "lockstep_sbe/TradingStatus.h"
 #include "lockstep_sbe/TransferPair.h"
 #include "lockstep_sbe/TransferReport.h"
 #include "lockstep_sbe/TransferRow.h"
-#include "lockstep_sbe/TransferState.h"
-#include "protocol/commands.h"
-#include "protocol/entry.h"
-#include "protocol/order_attributes.h"
-#include "protocol/symbol_limits.h"
-#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {

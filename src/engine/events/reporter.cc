@@ -1,18 +1,5 @@
 #include "engine/events/reporter.h"
 
-#include <cstdint>
-#include <string_view>
-
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/events/event_writer.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/ledger.h"
-#include "engine/state/list_table.h"
-#include "engine/state/new_order.h"
 #include "lockstep_sbe/BookAction.h"
 
 namespace lockstep {

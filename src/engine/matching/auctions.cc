@@ -1,23 +1,12 @@
 #include "engine/matching/auctions.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <utility>
 
-#include "base/limits.h"
-#include "base/time_units.h"
-#include "engine/book/order_book.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/events/reporter.h"
 #include "engine/matching/matcher.h"
 #include "engine/matching/taker.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/order_table.h"
 #include "lockstep_sbe/AuctionState.h"
 #include "lockstep_sbe/BookAction.h"
-#include "lockstep_sbe/TradingStatus.h"
 
 namespace lockstep {
 namespace {

@@ -3,29 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <cstdint>
 #include <span>
-#include <string_view>
 
-#include "base/time_units.h"
-#include "engine/book/order_book.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/book/trail_index.h"
 #include "engine/checks/filter_checks.h"
-#include "engine/events/event_writer.h"
-#include "engine/events/reporter.h"
 #include "engine/matching/matcher.h"
-#include "engine/matching/taker.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/list_table.h"
-#include "engine/state/new_order.h"
 #include "engine/state/order_locks.h"
-#include "engine/state/order_table.h"
 #include "lockstep_sbe/OrderListStatus.h"
-#include "protocol/order_attributes.h"
 
 namespace lockstep {
 

@@ -1,25 +1,11 @@
 #include "engine/matching/matcher.h"
 
 #include <algorithm>
-#include <cstdint>
 
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
 #include "engine/checks/book_probe.h"
-#include "engine/events/event_writer.h"
-#include "engine/events/reporter.h"
-#include "engine/matching/perpetual_hooks.h"
 #include "engine/matching/spot_settlement.h"
-#include "engine/matching/taker.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/asset_table.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/new_order.h"
 #include "lockstep_sbe/BookAction.h"
 #include "lockstep_sbe/Liquidity.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

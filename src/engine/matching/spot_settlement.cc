@@ -1,16 +1,6 @@
 #include "engine/matching/spot_settlement.h"
 
 #include <algorithm>
-#include <cstdint>
-
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/config/safeguards.h"
-#include "engine/matching/taker.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/ledger.h"
 
 namespace lockstep {
 namespace {

@@ -1,27 +1,12 @@
 #include "engine/matching/stop_orders.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <span>
 #include <tuple>
 
-#include "engine/book/order_book.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/book/trail_index.h"
-#include "engine/book/trigger_index.h"
 #include "engine/checks/book_probe.h"
-#include "engine/events/event_writer.h"
-#include "engine/events/reporter.h"
 #include "engine/matching/matcher.h"
-#include "engine/matching/taker.h"
-#include "engine/state/attribute_table.h"
-#include "engine/state/engine_state.h"
 #include "engine/state/order_locks.h"
-#include "engine/state/order_table.h"
-#include "lockstep_sbe/TradingStatus.h"
-#include "protocol/order_attributes.h"
 
 namespace lockstep {
 namespace {

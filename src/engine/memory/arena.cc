@@ -2,8 +2,6 @@
 
 #include <sys/mman.h>
 
-#include <cstddef>
-
 #include "base/assert.h"
 #include "base/os/linux_numbers.h"
 

@@ -1,15 +1,6 @@
 #include "engine/migration/handover.h"
 
-#include <cstdint>
-
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/events/event_writer.h"
-#include "engine/events/reporter.h"
-#include "engine/state/engine_state.h"
 #include "engine/state/order_locks.h"
-#include "engine/state/order_table.h"
 #include "engine/state/order_visits.h"
 #include "lockstep_sbe/BookAction.h"
 

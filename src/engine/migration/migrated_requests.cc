@@ -2,16 +2,8 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 
-#include "engine/dedup/deduplicator.h"
-#include "engine/dedup/request_table.h"
-#include "engine/dedup/sequenced_requests.h"
-#include "engine/events/event_writer.h"
-#include "engine/state/current_command.h"
-#include "engine/state/request_outcome.h"
 #include "protocol/request_window.h"
-#include "protocol/symbol_parts.h"
 
 namespace lockstep {
 namespace {

@@ -1,36 +1,12 @@
 #include "engine/migration/migration_commands.h"
 
-#include <cstddef>
-#include <cstdint>
-#include <span>
 #include <string_view>
 
-#include "base/limits.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/config/pool_sizes.h"
-#include "engine/dedup/deduplicator.h"
-#include "engine/events/event_writer.h"
 #include "engine/migration/handover.h"
 #include "engine/migration/migrated_requests.h"
-#include "engine/migration/symbol_exporter.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/migration_table.h"
 #include "engine/state/order_locks.h"
-#include "engine/state/order_table.h"
 #include "engine/state/order_visits.h"
-#include "lockstep_sbe/ImportAhead.h"
-#include "lockstep_sbe/ImportChunk.h"
 #include "lockstep_sbe/MoveStep.h"
-#include "lockstep_sbe/MoveSymbol.h"
-#include "lockstep_sbe/SymbolRole.h"
-#include "lockstep_sbe/TradingStatus.h"
-#include "protocol/entry.h"
-#include "protocol/query_kind.h"
-#include "protocol/symbol_parts.h"
-#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {

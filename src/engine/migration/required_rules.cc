@@ -1,9 +1,6 @@
 #include "engine/migration/required_rules.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <span>
 #include <utility>
 
 #include "engine/book/records.h"

@@ -3,28 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <cstdint>
 #include <cstring>
 
-#include "base/limits.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/events/event_writer.h"
-#include "engine/memory/hash.h"
 #include "engine/migration/handover.h"
-#include "engine/state/asset_table.h"
-#include "engine/state/attribute_table.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/list_table.h"
-#include "engine/state/migration_table.h"
 #include "engine/state/order_locks.h"
-#include "engine/state/order_table.h"
 #include "engine/state/order_visits.h"
-#include "lockstep_sbe/AccountStatus.h"
-#include "lockstep_sbe/SymbolRole.h"
-#include "protocol/order_attributes.h"
-#include "protocol/query_kind.h"
 #include "protocol/symbol_parts.h"
 
 namespace lockstep {

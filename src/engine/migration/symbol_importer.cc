@@ -1,39 +1,16 @@
 #include "engine/migration/symbol_importer.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 #include <iterator>
-#include <span>
 #include <string_view>
 #include <utility>
 
-#include "base/limits.h"
-#include "engine/book/order_book.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
 #include "engine/checks/attribute_checks.h"
 #include "engine/checks/definition_checks.h"
 #include "engine/checks/order_checks.h"
-#include "engine/config/pool_sizes.h"
 #include "engine/migration/handover.h"
 #include "engine/migration/required_rules.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/account_table.h"
-#include "engine/state/current_command.h"
-#include "engine/state/ledger.h"
-#include "engine/state/list_table.h"
-#include "engine/state/migration_table.h"
-#include "engine/state/new_order.h"
-#include "engine/state/order_table.h"
-#include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/BookAction.h"
-#include "lockstep_sbe/TradingStatus.h"
-#include "protocol/order_attributes.h"
-#include "protocol/rules.h"
-#include "protocol/symbol_limits.h"
-#include "protocol/symbol_parts.h"
 
 namespace lockstep {
 namespace {

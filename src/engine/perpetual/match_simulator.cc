@@ -1,31 +1,6 @@
 #include "engine/perpetual/match_simulator.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-
-#include "base/limits.h"
-#include "base/power_of_ten.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/checks/book_probe.h"
-#include "engine/config/engine_limits.h"
-#include "engine/config/safeguards.h"
-#include "engine/matching/perpetual_hooks.h"
-#include "engine/matching/taker.h"
-#include "engine/memory/arena.h"
-#include "engine/perpetual/perpetual_state.h"
-#include "engine/perpetual/pricing/funding_rate.h"
-#include "engine/perpetual/risk/contract_spec.h"
-#include "engine/perpetual/risk/fill_trial.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/trade_settlement.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/new_order.h"
-#include "protocol/contracts.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 

@@ -1,29 +1,12 @@
 #include "engine/perpetual/perpetual_checks.h"
 
 #include <algorithm>
-#include <cstdint>
 
-#include "base/limits.h"
-#include "base/power_of_ten.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
 #include "engine/checks/attribute_checks.h"
-#include "engine/checks/book_probe.h"
 #include "engine/checks/filter_checks.h"
 #include "engine/checks/order_checks.h"
 #include "engine/checks/placement_checks.h"
-#include "engine/config/safeguards.h"
 #include "engine/perpetual/liquidation/liquidation.h"
-#include "engine/perpetual/perpetual_state.h"
-#include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/order_margin.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/state/current_command.h"
-#include "engine/state/new_order.h"
-#include "lockstep_sbe/TradingStatus.h"
-#include "protocol/contracts.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

@@ -1,27 +1,8 @@
 #include "engine/perpetual/perpetual_markets.h"
 
-#include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <memory>
 #include <string_view>
-#include <vector>
 
-#include "engine/book/slots.h"
-#include "engine/config/engine_limits.h"
-#include "engine/events/event_writer.h"
-#include "engine/events/reporter.h"
-#include "engine/matching/matcher.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
-#include "engine/perpetual/perpetual_orders.h"
-#include "engine/perpetual/perpetual_state.h"
-#include "engine/perpetual/pricing/rounding.h"
-#include "engine/perpetual/risk/risk_state.h"
-#include "engine/state/current_command.h"
-#include "engine/state/debt.h"
-#include "engine/state/engine_state.h"
-#include "protocol/contracts.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 

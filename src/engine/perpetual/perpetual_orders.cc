@@ -1,32 +1,8 @@
 #include "engine/perpetual/perpetual_orders.h"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
-#include <cstddef>
-#include <cstdint>
 #include <string_view>
-
-#include "base/limits.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/config/safeguards.h"
-#include "engine/events/event_writer.h"
-#include "engine/matching/matcher.h"
-#include "engine/matching/taker.h"
-#include "engine/memory/arena.h"
-#include "engine/perpetual/perpetual_state.h"
-#include "engine/perpetual/risk/risk_host.h"
-#include "engine/perpetual/risk/risk_state.h"
-#include "engine/perpetual/risk/trade_settlement.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/current_command.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/new_order.h"
-#include "lockstep_sbe/HoldingChange.h"
-#include "lockstep_sbe/TradingStatus.h"
-#include "protocol/order_attributes.h"
 
 namespace lockstep {
 

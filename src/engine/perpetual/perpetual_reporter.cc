@@ -1,31 +1,16 @@
 #include "engine/perpetual/perpetual_reporter.h"
 
-#include <cstdint>
-
-#include "base/limits.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/events/event_writer.h"
 #include "engine/perpetual/liquidation/deleveraging.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
-#include "engine/perpetual/perpetual_state.h"
-#include "engine/perpetual/pricing/contract_prices.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
-#include "engine/state/current_command.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/FuturesWalletRow.h"
-#include "lockstep_sbe/HoldingChange.h"
 #include "lockstep_sbe/HoldingRow.h"
-#include "lockstep_sbe/HoldingSide.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/PricePosted.h"
-#include "protocol/commands.h"
 #include "protocol/position_totals.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 

@@ -1,31 +1,9 @@
 #include "engine/perpetual/perpetual_state.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 
-#include "base/limits.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/config/engine_limits.h"
-#include "engine/config/pool_sizes.h"
-#include "engine/config/safeguards.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/liquidation/margin_checks.h"
-#include "engine/perpetual/pricing/rounding.h"
-#include "engine/perpetual/risk/contract_spec.h"
-#include "engine/perpetual/risk/order_margin.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/new_order.h"
-#include "engine/state/order_table.h"
-#include "lockstep_sbe/TradingStatus.h"
-#include "protocol/order_attributes.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

@@ -1,31 +1,14 @@
 #include "engine/perpetual/risk_cycle.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <optional>
 #include <utility>
 
-#include "base/limits.h"
-#include "base/power_of_ten.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/config/safeguards.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
 #include "engine/perpetual/liquidation/margin_checks.h"
-#include "engine/perpetual/pricing/contract_prices.h"
-#include "engine/perpetual/pricing/funding_rate.h"
 #include "engine/perpetual/risk/funding.h"
-#include "engine/perpetual/risk/risk_host.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
-#include "engine/state/current_command.h"
 #include "engine/state/order_visits.h"
-#include "lockstep_sbe/HoldingChange.h"
-#include "lockstep_sbe/TradingStatus.h"
-#include "protocol/contracts.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

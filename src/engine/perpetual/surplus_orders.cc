@@ -1,18 +1,10 @@
 #include "engine/perpetual/surplus_orders.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 #include <functional>
-#include <span>
 #include <tuple>
 
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/config/safeguards.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/state/current_command.h"
-#include "engine/state/order_table.h"
 #include "engine/state/order_visits.h"
 
 namespace lockstep {

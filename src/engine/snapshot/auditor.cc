@@ -1,25 +1,11 @@
 #include "engine/snapshot/auditor.h"
 
-#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
 
-#include "base/status.h"
-#include "engine/book/order_book.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/config/safeguards.h"
-#include "engine/perpetual/perpetual_state.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
-#include "engine/state/ledger.h"
 #include "engine/state/order_locks.h"
-#include "engine/state/order_table.h"
 #include "engine/state/order_visits.h"
-#include "engine/state/pair_table.h"
-#include "engine/state/transfer_table.h"
 
 namespace lockstep {
 namespace {

@@ -1,22 +1,10 @@
 #include "engine/snapshot/saved_perpetuals.h"
 
 #include <algorithm>
-#include <cstdint>
 
-#include "base/state_machine.h"
-#include "base/status.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/perpetual/perpetual_markets.h"
-#include "engine/perpetual/perpetual_state.h"
-#include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_snapshot.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/order_table.h"
 #include "engine/state/order_visits.h"
 #include "engine/state/snapshot_io.h"
-#include "protocol/order_attributes.h"
 
 namespace lockstep {
 namespace {

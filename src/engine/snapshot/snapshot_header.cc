@@ -2,13 +2,9 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <span>
 #include <string>
 
-#include "base/state_machine.h"
-#include "base/status.h"
-#include "engine/config/pool_sizes.h"
 #include "engine/state/list_table.h"
 #include "engine/state/snapshot_io.h"
 

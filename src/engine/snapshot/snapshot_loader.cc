@@ -5,31 +5,11 @@
 #include <cstdint>
 #include <span>
 
-#include "base/limits.h"
-#include "base/power_of_ten.h"
-#include "base/state_machine.h"
-#include "base/status.h"
-#include "base/time_units.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
 #include "engine/checks/attribute_checks.h"
-#include "engine/config/pool_sizes.h"
-#include "engine/dedup/deduplicator.h"
-#include "engine/perpetual/perpetual_markets.h"
 #include "engine/snapshot/saved_perpetuals.h"
-#include "engine/snapshot/snapshot_header.h"
 #include "engine/snapshot/snapshot_records.h"
 #include "engine/snapshot/snapshot_saver.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/order_table.h"
-#include "engine/state/pair_table.h"
 #include "engine/state/snapshot_io.h"
-#include "engine/state/source_table.h"
-#include "engine/state/symbol_table.h"
-#include "protocol/order_attributes.h"
-#include "protocol/rules.h"
-#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 namespace {

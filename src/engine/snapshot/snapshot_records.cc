@@ -2,17 +2,8 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <cstring>
 #include <iterator>
-
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/dedup/request_table.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/ledger.h"
-#include "engine/state/list_table.h"
-#include "engine/state/request_outcome.h"
 
 namespace lockstep {
 

@@ -1,30 +1,11 @@
 #include "engine/snapshot/snapshot_saver.h"
 
 #include <algorithm>
-#include <cstdint>
 
-#include "base/state_machine.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/config/pool_sizes.h"
-#include "engine/dedup/deduplicator.h"
-#include "engine/dedup/request_table.h"
-#include "engine/perpetual/perpetual_markets.h"
 #include "engine/snapshot/saved_perpetuals.h"
-#include "engine/snapshot/snapshot_header.h"
 #include "engine/snapshot/snapshot_records.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/attribute_table.h"
-#include "engine/state/engine_state.h"
-#include "engine/state/ledger.h"
-#include "engine/state/order_table.h"
 #include "engine/state/order_visits.h"
 #include "engine/state/snapshot_io.h"
-#include "engine/state/source_table.h"
-#include "protocol/order_attributes.h"
-#include "protocol/rules.h"
-#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 namespace {

@@ -1,7 +1,6 @@
 #include "engine/state/account_profiles.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <cstring>
 #include <numeric>
 

@@ -1,11 +1,8 @@
 #include "engine/state/applied_numbers.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <span>
 
-#include "base/state_machine.h"
-#include "base/status.h"
 #include "engine/memory/hash.h"
 #include "engine/state/snapshot_io.h"
 

@@ -1,18 +1,5 @@
 #include "engine/state/attribute_table.h"
 
-#include <cstddef>
-#include <cstdint>
-
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/book/trail_index.h"
-#include "engine/book/trigger_index.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
-#include "engine/state/pair_table.h"
-#include "protocol/order_attributes.h"
-
 namespace lockstep {
 
 AttributeTable::AttributeTable(Arena& arena, std::size_t order_slots, std::uint64_t hash_seed,

@@ -1,9 +1,5 @@
 #include "engine/state/countdowns.h"
 
-#include <cstddef>
-#include <cstdint>
-
-#include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
 
 namespace lockstep {

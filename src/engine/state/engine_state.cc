@@ -1,31 +1,6 @@
 #include "engine/state/engine_state.h"
 
-#include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <string_view>
 #include <utility>
-
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/config/engine_limits.h"
-#include "engine/config/pool_sizes.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/account_table.h"
-#include "engine/state/applied_numbers.h"
-#include "engine/state/asset_table.h"
-#include "engine/state/countdowns.h"
-#include "engine/state/ledger.h"
-#include "engine/state/migration_table.h"
-#include "engine/state/order_table.h"
-#include "engine/state/source_table.h"
-#include "engine/state/symbol_table.h"
-#include "engine/state/transfer_table.h"
-#include "protocol/rules.h"
-#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 

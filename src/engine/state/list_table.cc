@@ -1,14 +1,5 @@
 #include "engine/state/list_table.h"
 
-#include <cstddef>
-#include <cstdint>
-#include <string_view>
-
-#include "engine/book/slots.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
-#include "engine/state/pair_table.h"
-
 namespace lockstep {
 
 ListTable::ListTable(Arena& arena, std::uint32_t max_orders, std::uint64_t seed, PairTable& pairs)

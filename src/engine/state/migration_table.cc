@@ -1,15 +1,9 @@
 #include "engine/state/migration_table.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <string_view>
 
-#include "base/state_machine.h"
-#include "base/status.h"
 #include "engine/memory/hash.h"
 #include "engine/state/snapshot_io.h"
-#include "lockstep_sbe/SymbolRole.h"
 
 namespace lockstep {
 

@@ -1,27 +1,8 @@
 #include "engine/state/order_table.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <string_view>
 
-#include "engine/book/order_book.h"
-#include "engine/book/order_id_index.h"
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/book/trigger_index.h"
-#include "engine/config/engine_limits.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
-#include "engine/memory/hash_index.h"
-#include "engine/state/attribute_table.h"
-#include "engine/state/list_table.h"
-#include "engine/state/new_order.h"
 #include "engine/state/order_visits.h"
-#include "engine/state/pair_table.h"
-#include "engine/state/symbol_table.h"
-#include "protocol/order_attributes.h"
 
 namespace lockstep {
 namespace {

@@ -1,18 +1,6 @@
 #include "engine/state/symbol_table.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-
-#include "engine/book/records.h"
-#include "engine/book/slots.h"
-#include "engine/book/symbol.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
-#include "engine/memory/hash_index.h"
-#include "engine/state/account_profiles.h"
-#include "engine/state/asset_table.h"
-#include "protocol/symbol_limits.h"
 
 namespace lockstep {
 namespace {

@@ -1,18 +1,8 @@
 #include "engine/state/transfer_table.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <string_view>
 
-#include "base/state_machine.h"
-#include "base/status.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
-#include "engine/memory/hash_index.h"
-#include "engine/memory/slot_pool.h"
 #include "engine/state/snapshot_io.h"
-#include "protocol/transfers.h"
 
 namespace lockstep {
 namespace {

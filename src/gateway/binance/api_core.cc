@@ -4,7 +4,6 @@
 #include <string>
 #include <utility>
 
-#include "gateway/api/cluster_routing.h"
 #include "gateway/binance/cross_loop_reply.h"
 #include "net/io_thread.h"
 

@@ -11,7 +11,7 @@ namespace {
 
 // Returns a handler that calls `(group.*method)(call, reader, arguments...)`.
 template <class Group, class Method, class... Arguments>
-EndpointHandler Bind(Group& group, Method method, Arguments... arguments) {
+EndpointHandler Bind(Group& group, Method method, const Arguments&... arguments) {
   return [&group, method, arguments...](const ApiCall& call, ParameterReader& reader) {
     (group.*method)(call, reader, arguments...);
   };

@@ -1,20 +1,10 @@
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 
-#include <cstddef>
-#include <cstdint>
 #include <cstdlib>
 
-#include "base/assert.h"
-#include "base/int128.h"
-#include "engine/config/safeguards.h"
 #include "engine/perpetual/liquidation/liquidation.h"
-#include "engine/perpetual/pricing/rounding.h"
-#include "engine/perpetual/risk/contract_spec.h"
 #include "engine/perpetual/risk/funding.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/risk_host.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 
 namespace lockstep {

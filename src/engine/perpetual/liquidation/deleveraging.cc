@@ -3,20 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <cstdint>
 #include <cstdlib>
 #include <span>
 
-#include "base/int128.h"
-#include "engine/config/safeguards.h"
 #include "engine/perpetual/liquidation/takeover.h"
-#include "engine/perpetual/pricing/rounding.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/margin_group_queue.h"
-#include "engine/perpetual/risk/price_heaps.h"
-#include "engine/perpetual/risk/risk_host.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 
 namespace lockstep {

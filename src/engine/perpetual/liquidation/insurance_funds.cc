@@ -1,17 +1,10 @@
 #include "engine/perpetual/liquidation/insurance_funds.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <cstdlib>
 
-#include "base/int128.h"
-#include "engine/config/safeguards.h"
-#include "engine/perpetual/liquidation/deleveraging.h"
 #include "engine/perpetual/liquidation/liquidation.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/risk_host.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 
 namespace lockstep {

@@ -2,19 +2,10 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <cstdlib>
 
-#include "base/int128.h"
-#include "base/limits.h"
-#include "base/power_of_ten.h"
 #include "engine/perpetual/liquidation/takeover.h"
-#include "engine/perpetual/pricing/rounding.h"
-#include "engine/perpetual/risk/contract_spec.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/risk_host.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 
 namespace lockstep {

@@ -1,21 +1,13 @@
 #include "engine/perpetual/liquidation/margin_checks.h"
 
 #include <algorithm>
-#include <cstdint>
 
-#include "base/int128.h"
-#include "engine/config/safeguards.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/liquidation/deleveraging.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
 #include "engine/perpetual/liquidation/liquidation.h"
 #include "engine/perpetual/liquidation/takeover.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/margin_group_queue.h"
-#include "engine/perpetual/risk/price_heaps.h"
-#include "engine/perpetual/risk/risk_host.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 #include "engine/perpetual/risk/risk_thresholds.h"
 
 namespace lockstep {

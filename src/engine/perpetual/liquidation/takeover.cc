@@ -1,21 +1,9 @@
 #include "engine/perpetual/liquidation/takeover.h"
 
 #include <algorithm>
-#include <array>
-#include <cstddef>
-#include <cstdint>
 #include <cstdlib>
-#include <span>
 #include <tuple>
 
-#include "base/assert.h"
-#include "base/int128.h"
-#include "engine/config/safeguards.h"
-#include "engine/perpetual/pricing/rounding.h"
-#include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/risk_host.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 
 namespace lockstep {

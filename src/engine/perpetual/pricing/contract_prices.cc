@@ -1,16 +1,6 @@
 #include "engine/perpetual/pricing/contract_prices.h"
 
-#include <algorithm>
-#include <cstdint>
-#include <optional>
-#include <span>
-
 #include "base/int128.h"
-#include "base/time_units.h"
-#include "engine/config/safeguards.h"
-#include "engine/perpetual/pricing/feed_index.h"
-#include "engine/perpetual/pricing/funding_rate.h"
-#include "engine/perpetual/pricing/mark_price.h"
 
 namespace lockstep {
 

@@ -1,10 +1,6 @@
 #include "engine/perpetual/pricing/feed_index.h"
 
 #include <algorithm>
-#include <array>
-#include <cstddef>
-#include <cstdint>
-#include <span>
 
 #include "base/assert.h"
 #include "base/limits.h"

@@ -1,12 +1,10 @@
 #include "engine/perpetual/pricing/funding_rate.h"
 
 #include <algorithm>
-#include <cstdint>
 
 #include "base/assert.h"
 #include "base/int128.h"
 #include "base/power_of_ten.h"
-#include "base/time_units.h"
 
 namespace lockstep {
 namespace {

@@ -1,8 +1,6 @@
 #include "engine/perpetual/pricing/mark_price.h"
 
 #include <algorithm>
-#include <cstdint>
-#include <span>
 
 #include "base/int128.h"
 #include "base/limits.h"

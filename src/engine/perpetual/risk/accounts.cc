@@ -1,16 +1,10 @@
 #include "engine/perpetual/risk/accounts.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <cstdlib>
 
-#include "base/int128.h"
-#include "engine/perpetual/risk/contract_spec.h"
 #include "engine/perpetual/risk/funding.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/order_margin.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 
 namespace lockstep {
 namespace {

@@ -1,14 +1,7 @@
 #include "engine/perpetual/risk/contract_spec.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 #include <cstdlib>
-#include <span>
-
-#include "base/int128.h"
-#include "base/limits.h"
-#include "engine/perpetual/pricing/rounding.h"
 
 namespace lockstep {
 namespace {

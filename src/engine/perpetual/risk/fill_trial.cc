@@ -2,16 +2,9 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <cstdlib>
 
-#include "base/int128.h"
-#include "engine/config/safeguards.h"
-#include "engine/perpetual/risk/fill_booking.h"
 #include "engine/perpetual/risk/funding.h"
-#include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 
 namespace lockstep {
 namespace {

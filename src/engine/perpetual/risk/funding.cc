@@ -1,16 +1,6 @@
 #include "engine/perpetual/risk/funding.h"
 
-#include <cstddef>
-#include <cstdint>
-
-#include "base/assert.h"
-#include "base/int128.h"
-#include "engine/config/safeguards.h"
 #include "engine/perpetual/pricing/funding_rate.h"
-#include "engine/perpetual/pricing/rounding.h"
-#include "engine/perpetual/risk/risk_host.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 
 namespace lockstep {
 

@@ -3,17 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <cstdint>
-#include <cstdlib>
 
-#include "base/int128.h"
-#include "base/limits.h"
-#include "engine/config/safeguards.h"
-#include "engine/perpetual/pricing/rounding.h"
-#include "engine/perpetual/risk/contract_spec.h"
 #include "engine/perpetual/risk/funding.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 
 namespace lockstep {
 namespace {

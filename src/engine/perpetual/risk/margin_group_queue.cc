@@ -1,7 +1,5 @@
 #include "engine/perpetual/risk/margin_group_queue.h"
 
-#include <cstdint>
-
 namespace lockstep {
 
 void MarginGroupQueue::Append(List list, std::uint32_t group) {

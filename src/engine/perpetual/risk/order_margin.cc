@@ -1,17 +1,9 @@
 #include "engine/perpetual/risk/order_margin.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <cstdlib>
 
-#include "base/assert.h"
-#include "base/int128.h"
-#include "base/limits.h"
-#include "engine/perpetual/pricing/rounding.h"
-#include "engine/perpetual/risk/contract_spec.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 
 namespace lockstep {
 namespace {

@@ -1,11 +1,8 @@
 #include "engine/perpetual/risk/price_heaps.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 
 #include "base/assert.h"
-#include "engine/memory/arena.h"
 
 namespace lockstep {
 

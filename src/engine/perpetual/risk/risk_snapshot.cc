@@ -1,17 +1,8 @@
 #include "engine/perpetual/risk/risk_snapshot.h"
 
-#include <array>
 #include <bit>
-#include <cstdint>
 #include <span>
 
-#include "base/int128.h"
-#include "base/state_machine.h"
-#include "engine/perpetual/risk/contract_spec.h"
-#include "engine/perpetual/risk/margin_group_queue.h"
-#include "engine/perpetual/risk/price_heaps.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 #include "engine/perpetual/risk/risk_thresholds.h"
 #include "engine/state/snapshot_io.h"
 

@@ -1,20 +1,7 @@
 #include "engine/perpetual/risk/risk_state.h"
 
 #include <algorithm>
-#include <cstddef>
-#include <cstdint>
 #include <cstdlib>
-
-#include "base/int128.h"
-#include "engine/memory/arena.h"
-#include "engine/memory/hash.h"
-#include "engine/memory/hash_index.h"
-#include "engine/memory/slot_pool.h"
-#include "engine/perpetual/pricing/rounding.h"
-#include "engine/perpetual/risk/contract_spec.h"
-#include "engine/perpetual/risk/margin_group_queue.h"
-#include "engine/perpetual/risk/price_heaps.h"
-#include "engine/perpetual/risk/risk_records.h"
 
 namespace lockstep {
 namespace {

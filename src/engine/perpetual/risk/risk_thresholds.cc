@@ -1,17 +1,7 @@
 #include "engine/perpetual/risk/risk_thresholds.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <cstdlib>
-
-#include "base/int128.h"
-#include "base/limits.h"
-#include "engine/perpetual/pricing/rounding.h"
-#include "engine/perpetual/risk/contract_spec.h"
-#include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/price_heaps.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 
 namespace lockstep {
 namespace {

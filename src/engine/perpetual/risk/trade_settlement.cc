@@ -1,18 +1,9 @@
 #include "engine/perpetual/risk/trade_settlement.h"
 
 #include <algorithm>
-#include <cstdint>
-#include <optional>
 
-#include "base/int128.h"
-#include "engine/config/safeguards.h"
-#include "engine/perpetual/pricing/rounding.h"
-#include "engine/perpetual/risk/contract_spec.h"
 #include "engine/perpetual/risk/fill_booking.h"
 #include "engine/perpetual/risk/funding.h"
-#include "engine/perpetual/risk/risk_host.h"
-#include "engine/perpetual/risk/risk_records.h"
-#include "engine/perpetual/risk/risk_state.h"
 
 namespace lockstep {
 namespace {

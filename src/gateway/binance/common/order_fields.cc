@@ -2,7 +2,6 @@
 
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/generated_order_id.h"
-#include "protocol/order_attributes.h"
 #include "protocol/rules.h"
 
 namespace lockstep {

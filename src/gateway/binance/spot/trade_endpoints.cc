@@ -10,7 +10,6 @@
 #include "gateway/binance/spot/commission.h"
 #include "gateway/binance/spot/order_parameters.h"
 #include "gateway/binance/spot/order_responses.h"
-#include "protocol/order_attributes.h"
 #include "protocol/rules.h"
 
 namespace lockstep {

@@ -2,10 +2,8 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <utility>
 #include <vector>
 
-#include "gateway/api/cluster_routing.h"
 #include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/history_range.h"
 
