@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "gateway/api/cluster_routing.h"  // IWYU pragma: keep
 #include "gateway/binance/cross_loop_reply.h"
 #include "net/io_thread.h"
 

@@ -28,14 +28,13 @@ class HistoryAccess final : public OutcomeRebuilder {
                   then = std::move(then)](const HistoryView& view) mutable {
                    auto result = lookup(view);
                    // The captures are moved, so that the loop destroys them.
-                   if (view.status().ok()) {
-                     trading.Post([result = std::move(result), call = std::move(call),
-                                   then = std::move(then)] { then(call, result); });
-                   } else {
-                     trading.Post([call = std::move(call), then = std::move(then)] {
-                       call.Reject(MakeError(ErrorKind::kDisconnected));
-                     });
-                   }
+                   trading.Post([complete = view.status().ok(), result = std::move(result),
+                                 call = std::move(call), then = std::move(then)] {
+                     if (!complete) {
+                       return call.Reject(MakeError(ErrorKind::kDisconnected));
+                     }
+                     then(call, result);
+                   });
                  });
   }
 

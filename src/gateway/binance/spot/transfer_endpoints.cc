@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <vector>
 
+#include "gateway/api/cluster_routing.h"  // IWYU pragma: keep
 #include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/history_range.h"
 
