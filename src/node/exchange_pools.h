@@ -15,8 +15,8 @@
 
 #include "base/clock.h"
 #include "base/status.h"
-#include "engine/matching_engine.h"
 #include "engine/config/pool_sizes.h"
+#include "engine/matching_engine.h"
 #include "sequencer/state_machine_driver.h"
 
 namespace lockstep {
