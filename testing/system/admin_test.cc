@@ -234,7 +234,7 @@ TEST_F(AdminTest, AuditLogContinuesAfterACrashAndSetsATornLineAside) {
   ASSERT_EQ(exchange_->Terminate().value_or(-1), 0);
   const Finished verified = RunLockstep({"admin", "audit", "verify", AuditPath()});
   EXPECT_EQ(verified.exit_code, 0);
-  EXPECT_THAT(verified.output, HasSubstr("4 lines, hash chain intact"));
+  EXPECT_THAT(verified.output, HasSubstr("4 lines, each follows from the one before"));
 }
 
 // The deposit numbers in the INTENT lines.

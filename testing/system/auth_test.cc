@@ -169,7 +169,7 @@ TEST_F(AuthTest, CommandLineWorksWhileTheServiceRuns) {
   const std::string log = directory() + "/auth.log";
   std::ofstream(log) << auth({"log"}).output;
   EXPECT_THAT(RunLockstep({"admin", "audit", "verify", log}).output,
-              HasSubstr("hash chain intact"));
+              HasSubstr("each follows from the one before"));
   EXPECT_EQ(auth_->Terminate().value_or(-1), 0);
   EXPECT_EQ(auth({"rotate-master-key"}).exit_code, 0);
   ASSERT_NO_FATAL_FAILURE(StartAuth());

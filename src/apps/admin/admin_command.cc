@@ -90,7 +90,7 @@ int VerifyAuditFile(const std::string& path) {
     PrintAdminError(scan.error().message());
     return scan.error().code() == StatusCode::kNotFound ? kExitBadInput : kExitFailed;
   }
-  std::printf("%llu lines, hash chain intact; last hash %s\n",
+  std::printf("%llu lines, each follows from the one before; last hash %s\n",
               static_cast<unsigned long long>(scan->last.number), scan->last.hash.c_str());
   if (scan->torn_bytes != 0) {
     std::printf("%lld trailing bytes are not a complete line\n",
