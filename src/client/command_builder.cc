@@ -112,21 +112,14 @@ std::span<const std::byte> CommandBuilder::NewOrder(const NewOrderFields& fields
   codec.selfTradePrevention(fields.self_trade_prevention);
   // Truncate to one byte over the limit, so that the exchange still rejects the id with a reason.
   codec.putClientOrderId(fields.client_order_id.substr(0, limits::kMaxClientOrderIdBytes + 1));
-  const OrderAttributes attributes{.stop_price = fields.stop_price_ticks,
-                                   .working_ns = 0,
-                                   .trailing_ns = 0,
-                                   .trailing_delta = fields.trailing_delta,
-                                   .peg = fields.peg,
-                                   .reserved = {},
-                                   .list_id = 0,
-                                   .display_quantity = fields.display_lots,
-                                   .named_price = 0,
-                                   .holding_side = static_cast<std::uint8_t>(fields.holding_side),
-                                   .reduce_only = fields.reduce_only,
-                                   .on_mark = fields.on_mark};
-  if (attributes.stop_price != 0 || attributes.BytesInCommand() > sizeof(attributes.stop_price)) {
-    codec.putTerms(reinterpret_cast<const char*>(&attributes), attributes.BytesInCommand());
-  }
+  AppendAttributes({.stop_price = fields.stop_price_ticks,
+                    .trailing_delta = fields.trailing_delta,
+                    .peg = fields.peg,
+                    .display_quantity = fields.display_lots,
+                    .holding_side = static_cast<std::uint8_t>(fields.holding_side),
+                    .reduce_only = fields.reduce_only,
+                    .on_mark = fields.on_mark},
+                   codec);
   return End(codec);
 }
 

@@ -30,8 +30,8 @@ constexpr std::size_t kLeavingSymbolOffset = 1;
 constexpr std::size_t kLogPositionOffset = kLeavingSymbolOffset + 4;
 constexpr std::string_view kMarker = "leaving";
 
-template <class Moved>
-void Add(const Moved& part, HistoryPage& page) {
+template <class Part>
+void Add(const Part& part, HistoryPage& page) {
   std::ranges::copy(BytesOfPart(part), page.parts.emplace_back().begin());
 }
 
@@ -53,15 +53,12 @@ void AddRow(std::string_view key, std::string_view value, HistoryPage& page) {
 }
 
 MigratedOrder PartOf(AccountId account, OrderId id, const StoredOrder& order) {
-  MigratedOrder moved{
-      .kind = MigratedOrder::kKind,
+  MigratedOrder part{
       .side = static_cast<std::uint8_t>(order.side),
       .type = static_cast<std::uint8_t>(order.type),
       .time_in_force = static_cast<std::uint8_t>(order.time_in_force),
       .self_trade_prevention = static_cast<std::uint8_t>(order.self_trade_prevention),
       .client_id_length = static_cast<std::uint8_t>(order.client_order_id.size()),
-      .account_status = 0,
-      .is_placed = 0,
       .account = account.value(),
       .id = id.value(),
       .price_ticks = order.price,
@@ -70,20 +67,10 @@ MigratedOrder PartOf(AccountId account, OrderId id, const StoredOrder& order) {
       .cumulative_quote = order.cumulative_quote,
       .prevented_lots = order.prevented_quantity,
       .created_ns = order.created_ns,
-      .client_id = {},
-      .locked_asset = 0,
-      .locked = 0,
-      .before = 0,
-      .stop_ticks = order.stop_price,
-      .working_ns = order.working_ns,
-      .stage = order.IsWorking() ? std::uint8_t{0} : std::uint8_t{1},
-      .is_listed = 0,
-      .has_iceberg = 0,
-      .reserved = 0,
-      .trailing_delta = order.trailing_delta,
-      .extreme_ticks = 0};
-  order.client_order_id.copy(moved.client_id, sizeof(moved.client_id));
-  return moved;
+      .stage = order.IsWorking() ? std::uint8_t{0} : std::uint8_t{1}};
+  PutAttributes(order.attributes, part);
+  order.client_order_id.copy(part.client_id, sizeof(part.client_id));
+  return part;
 }
 
 HistoryKey ChangeKey(SymbolId symbol, std::int64_t log_position, std::uint32_t number) {
@@ -240,8 +227,8 @@ Status SymbolExport::AddOrder(const HistoryKey& key, HistoryPage& page) const {
   StoredOrder order;
   Status status = DecodeOrder(value, order);
   // Open icebergs, pegged orders and members of order lists follow once the symbol is frozen.
-  const bool has_iceberg = order.display_quantity != 0 || order.peg != 0;
-  if (status.ok() && !(order.is_open && (order.list_id != 0 || has_iceberg))) {
+  const bool follows_later = order.attributes.list_id != 0 || order.attributes.HasModifier();
+  if (status.ok() && !(order.is_open && follows_later)) {
     Add(PartOf(AccountId(KeyNumber64(key.view(), 1)), OrderId(KeyNumber64(key.view(), 1 + 8 + 4)),
                order),
         page);

@@ -1,7 +1,8 @@
 // An order's optional attributes beyond price and quantity: those of conditional, iceberg and
 // pegged orders, of order lists and of perpetual contracts.
 //
-// NewOrder, CancelReplace and ExecutionReport carry them as a TrailingRecord.
+// NewOrder, CancelReplace and ExecutionReport carry them as a TrailingRecord, and history stores
+// them in the same layout.
 #pragma once
 
 #include <cstddef>
@@ -45,26 +46,26 @@ struct Peg {
 };
 
 struct OrderAttributes {
-  std::int64_t stop_price;  // ticks
-  std::int64_t working_ns;  // when the order started working; 0: not yet. Not in commands
+  std::int64_t stop_price = 0;  // ticks
+  std::int64_t working_ns = 0;  // when the order started working; 0: not yet. Not in commands
   // ---- trailing stops only ----
-  std::int64_t trailing_ns;      // when trailing started; 0: not trailing. Not in commands
-  std::uint32_t trailing_delta;  // in basis points
-  std::uint8_t peg;              // Peg::Byte
-  std::uint8_t reserved[3];
+  std::int64_t trailing_ns = 0;      // when trailing started; 0: not trailing. Not in commands
+  std::uint32_t trailing_delta = 0;  // in basis points
+  std::uint8_t peg = 0;              // Peg::Byte
+  std::uint8_t reserved[3] = {};
   // ---- orders in an order list only. Not in commands ----
-  std::uint64_t list_id;
+  std::uint64_t list_id = 0;
   // ---- iceberg orders only ----
-  std::int64_t display_quantity;  // max lots visible in the book at a time
+  std::int64_t display_quantity = 0;  // max lots visible in the book at a time
   // ---- pegged orders only. Not in commands ----
-  std::int64_t named_price;  // ticks: the limit price given in the command; 0: none
+  std::int64_t named_price = 0;  // ticks: the limit price given in the command; 0: none
   // ---- perpetual contracts only ----
   std::uint8_t holding_side = 0;  // sbe::HoldingSide
   std::uint8_t reduce_only = 0;
   std::uint8_t in_contract = 0;  // 1: an order in a contract. Not in commands
   std::uint8_t on_mark = 0;      // 1: triggers on the mark price, not the last price
   std::uint8_t is_forced = 0;    // 1: placed by a liquidation or fund. Not in commands
-  std::uint8_t reserved24[3] = {};
+  std::uint8_t reserved2[3] = {};
   std::int64_t profit = 0;  // realised PnL of the reported trade. Not in commands
   // Links a conditional order and the order that it became on triggering, both ways. Not in
   // commands
@@ -73,6 +74,22 @@ struct OrderAttributes {
   // excluding the incoming order. Not in commands
   std::int64_t open_buys = 0;
   std::int64_t open_sells = 0;
+
+  friend bool operator==(const OrderAttributes&, const OrderAttributes&) = default;
+
+  [[nodiscard]] bool HasTrigger() const { return stop_price != 0 || trailing_delta != 0; }
+  // Whether a command sets an attribute that any type of spot order may have.
+  [[nodiscard]] bool HasModifier() const { return display_quantity != 0 || peg != 0; }
+  // Whether the order has no attributes at all.
+  [[nodiscard]] bool IsPlain() const {
+    return !HasTrigger() && !HasModifier() && list_id == 0 && in_contract == 0;
+  }
+  // A report's attributes without those that describe its trade or the account.
+  [[nodiscard]] OrderAttributes OfOrder() const {
+    OrderAttributes order = *this;
+    order.profit = order.open_buys = order.open_sells = 0;
+    return order;
+  }
 
   // The encoded size of the attributes in a report (Bytes) and in a command (BytesInCommand).
   [[nodiscard]] std::uint8_t Bytes() const {
@@ -105,6 +122,16 @@ template <class Codec>
   requires requires(Codec codec) { codec.buffer(); }
 OrderAttributes AttributesOf(Codec& codec, int data_fields) {
   return AttributesOf(std::as_bytes(std::span(codec.buffer(), codec.bufferLength())), data_fields);
+}
+
+// Appends the attributes to a command, after its other data fields. A plain order needs none.
+template <class Codec>
+void AppendAttributes(const OrderAttributes& attributes, Codec& codec) {
+  // The shortest encoding has only the stop price.
+  const std::uint8_t bytes = attributes.BytesInCommand();
+  if (attributes.stop_price != 0 || bytes > sizeof(attributes.stop_price)) {
+    codec.putTerms(reinterpret_cast<const char*>(&attributes), bytes);
+  }
 }
 
 }  // namespace lockstep

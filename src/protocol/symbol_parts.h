@@ -14,6 +14,7 @@
 #include "lockstep_sbe/CancelOrderList.h"
 #include "lockstep_sbe/NewOrder.h"
 #include "lockstep_sbe/RejectReason.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 
@@ -93,55 +94,88 @@ static_assert(sizeof(MigratedFilters) == kSymbolPartBytes);
 // An open order and its locked funds.
 struct MigratedOrder {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kOrder;
-  SymbolPartKind kind;
-  std::uint8_t side;
-  std::uint8_t type;
-  std::uint8_t time_in_force;
-  std::uint8_t self_trade_prevention;
-  std::uint8_t client_id_length;
-  std::uint8_t account_status;  // may still change, so the hash excludes it; 0: unknown
-  std::uint8_t is_placed;       // in transit only; 1: queued directly behind `before`
-  std::uint64_t account;
-  std::uint64_t id;
-  std::int64_t price_ticks;
-  std::int64_t leaves_lots;  // 0: no longer open
-  std::int64_t quantity_lots;
-  std::int64_t cumulative_quote;
-  std::int64_t prevented_lots;
-  std::int64_t created_ns;
-  char client_id[limits::kMaxClientOrderIdBytes];
-  std::uint32_t locked_asset;  // asset id; the target recalculates the lock
-  std::int64_t locked;
-  std::uint64_t before;  // in transit only: the order ahead in the queue; 0: none
+  SymbolPartKind kind = kKind;
+  std::uint8_t side = 0;
+  std::uint8_t type = 0;
+  std::uint8_t time_in_force = 0;
+  std::uint8_t self_trade_prevention = 0;
+  std::uint8_t client_id_length = 0;
+  std::uint8_t account_status = 0;  // may still change, so the hash excludes it; 0: unknown
+  std::uint8_t is_placed = 0;       // in transit only; 1: queued directly behind `before`
+  std::uint64_t account = 0;
+  std::uint64_t id = 0;
+  std::int64_t price_ticks = 0;
+  std::int64_t leaves_lots = 0;  // 0: no longer open
+  std::int64_t quantity_lots = 0;
+  std::int64_t cumulative_quote = 0;
+  std::int64_t prevented_lots = 0;
+  std::int64_t created_ns = 0;
+  char client_id[limits::kMaxClientOrderIdBytes] = {};
+  std::uint32_t locked_asset = 0;  // asset id; the target recalculates the lock
+  std::int64_t locked = 0;
+  std::uint64_t before = 0;  // in transit only: the order ahead in the queue; 0: none
   // ---- conditional orders only ----
-  std::int64_t stop_ticks;
-  std::int64_t working_ns;  // when the order started working; 0: not yet
+  std::int64_t stop_ticks = 0;
+  std::int64_t working_ns = 0;  // when the order started working; 0: not yet
   // 0: in the book; 1: untriggered; 2: triggered, trades next; 3: pending on another order of its
   // list; 4: that order has filled, enters next; 6: waiting for the end of an auction.
-  std::uint8_t stage;
-  std::uint8_t is_listed;  // 1: part of an order list, whose record follows all orders
+  std::uint8_t stage = 0;
+  std::uint8_t is_listed = 0;  // 1: part of an order list, whose record follows all orders
   // 1: a MigratedIceberg follows, and the amounts here cover only the visible part.
-  std::uint8_t has_iceberg;
-  std::uint8_t reserved;
+  std::uint8_t has_iceberg = 0;
+  std::uint8_t reserved = 0;
   // ---- trailing stops only ----
-  std::uint32_t trailing_delta;  // in basis points
-  std::int64_t extreme_ticks;    // 0: not trailing; otherwise trailing since working_ns
+  std::uint32_t trailing_delta = 0;  // in basis points
+  std::int64_t extreme_ticks = 0;    // 0: not trailing; otherwise trailing since working_ns
 };
 static_assert(sizeof(MigratedOrder) == kSymbolPartBytes);
 
 // The additional fields of an iceberg or pegged order.
 struct MigratedIceberg {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kIceberg;
-  SymbolPartKind kind;
-  std::uint8_t peg;  // Peg::Byte; 0: not pegged
-  std::uint8_t reserved[6];
-  std::uint64_t id;           // order id
-  std::int64_t display_lots;  // max visible quantity; 0: all
-  std::int64_t hidden_lots;   // currently hidden
-  std::int64_t named_ticks;   // a pegged order's limit price; 0: none
-  std::uint8_t reserved2[120];
+  SymbolPartKind kind = kKind;
+  std::uint8_t peg = 0;  // Peg::Byte; 0: not pegged
+  std::uint8_t reserved[6] = {};
+  std::uint64_t id = 0;           // order id
+  std::int64_t display_lots = 0;  // max visible quantity; 0: all
+  std::int64_t hidden_lots = 0;   // currently hidden
+  std::int64_t named_ticks = 0;   // a pegged order's limit price; 0: none
+  std::uint8_t reserved2[120] = {};
 };
 static_assert(sizeof(MigratedIceberg) == kSymbolPartBytes);
+
+// ---- an order's attributes in its two parts. A new attribute needs a line in each direction ----
+
+// Requires that `extreme_ticks` is set.
+inline void PutAttributes(const OrderAttributes& attributes, MigratedOrder& part) {
+  part.stop_ticks = attributes.stop_price;
+  part.working_ns = part.extreme_ticks != 0 ? attributes.trailing_ns : attributes.working_ns;
+  part.trailing_delta = attributes.trailing_delta;
+}
+
+inline void PutAttributes(const OrderAttributes& attributes, MigratedIceberg& part) {
+  part.peg = attributes.peg;
+  part.display_lots = attributes.display_quantity;
+  part.named_ticks = attributes.named_price;
+}
+
+inline OrderAttributes AttributesOf(const MigratedOrder& part) {
+  OrderAttributes attributes{};
+  attributes.stop_price = part.stop_ticks;
+  attributes.trailing_delta = part.trailing_delta;
+  (part.extreme_ticks != 0 ? attributes.trailing_ns : attributes.working_ns) = part.working_ns;
+  return attributes;
+}
+
+// Adds the second part's fields to the attributes of the first.
+inline OrderAttributes AttributesOf(const MigratedIceberg& part, OrderAttributes attributes) {
+  attributes.peg = part.peg;
+  attributes.display_quantity = part.display_lots;
+  attributes.named_price = part.named_ticks;
+  return attributes;
+}
+
+// ---- the other parts ----
 
 // The symbol's auction state. Sent only if there is any.
 struct MigratedAuction {

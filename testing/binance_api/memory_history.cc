@@ -146,7 +146,7 @@ std::vector<StoredFill> MemoryHistory::Fills(AccountId account, SymbolId symbol,
     if (fill.account == account && fill.symbol == symbol &&
         (!order_id || fill.order_id == *order_id)) {
       rows.push_back(fill);
-      rows.back().list_id = Order(account, symbol, fill.order_id)->list_id;
+      rows.back().list_id = Order(account, symbol, fill.order_id)->attributes.list_id;
     }
   }
   return Cut(

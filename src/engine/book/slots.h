@@ -8,9 +8,13 @@
 
 namespace lockstep {
 
-enum OrderSlot : std::uint32_t { kNoOrder = 0 };
-enum AccountSlot : std::uint32_t { kNoAccount = 0 };
-enum SymbolSlot : std::uint16_t { kNoSymbol = 0 };
+enum OrderSlot : std::uint32_t {};
+enum AccountSlot : std::uint32_t {};
+enum SymbolSlot : std::uint16_t {};
+
+inline constexpr OrderSlot kNoOrder{};
+inline constexpr AccountSlot kNoAccount{};
+inline constexpr SymbolSlot kNoSymbol{};
 
 // The slots from 1 to `count`, for a range-based for loop.
 template <class Slot>

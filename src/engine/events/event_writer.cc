@@ -33,9 +33,9 @@ namespace lockstep {
 namespace {
 
 // The variable-length fields of each event must fit into the space that Begin claims, which is
-// counted in client order ids. An ExecutionReport has two ids, and attributes as long as three.
-constexpr std::size_t kExecutionDataFields = 5;
-static_assert(1 + sizeof(OrderAttributes) <= 3 * (1 + limits::kMaxClientOrderIdBytes));
+// counted in client order ids. An ExecutionReport has two ids, and then its attributes.
+constexpr std::size_t kExecutionDataFields =
+    3 + sizeof(OrderAttributes) / (1 + limits::kMaxClientOrderIdBytes);
 static_assert(sizeof(SymbolLimits) <= limits::kMaxClientOrderIdBytes);
 static_assert(kMaxClusterNameBytes <= limits::kMaxClientOrderIdBytes);
 

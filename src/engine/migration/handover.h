@@ -17,7 +17,7 @@ namespace lockstep {
 
 // Whether a MigratedIceberg follows the order's own part.
 inline bool HasIcebergPart(const OrderTable& orders, OrderSlot slot) {
-  return orders.attributes.IsIceberg(slot) || orders.attributes.IsPegged(slot);
+  return orders[slot].is_extended && orders.attributes.Of(slot).HasModifier();
 }
 
 void WriteDefinitionImage(const Reporter& reporter, const Symbol& symbol);

@@ -87,17 +87,14 @@ MigratedSymbol DefinitionPart(const AssetTable& assets, const Symbol& symbol, st
 
 MigratedOrder OrderPart(const EngineState& state, const Symbol& symbol, OrderSlot slot) {
   const Order& order = state.orders[slot];
-  const OrderAttributes attributes = state.orders.attributes.Of(slot);
   const OrderPlacement placement = state.orders.attributes.PlacementOf(slot);
   MigratedOrder part{
-      .kind = MigratedOrder::kKind,
       .side = order.side,
       .type = order.type,
       .time_in_force = order.time_in_force,
       .self_trade_prevention = order.self_trade_prevention,
       .client_id_length = order.client_id_length,
       .account_status = state.accounts[order.account].status,
-      .is_placed = 0,
       .account = state.accounts[order.account].id,
       .id = order.id,
       .price_ticks = order.price_ticks,
@@ -106,18 +103,13 @@ MigratedOrder OrderPart(const EngineState& state, const Symbol& symbol, OrderSlo
       .cumulative_quote = order.cumulative_quote,
       .prevented_lots = order.prevented_lots,
       .created_ns = order.created_ns,
-      .client_id = {},
       .locked_asset = state.assets[symbol.LockedAsset(order.side)].id,
       .locked = AttributedLock(state.orders, symbol, slot),
-      .before = 0,
-      .stop_ticks = attributes.stop_price,
-      .working_ns = std::max(attributes.working_ns, attributes.trailing_ns),
       .stage = static_cast<std::uint8_t>(order.stage),
       .is_listed = placement.list != 0 ? std::uint8_t{1} : std::uint8_t{0},
       .has_iceberg = HasIcebergPart(state.orders, slot) ? std::uint8_t{1} : std::uint8_t{0},
-      .reserved = 0,
-      .trailing_delta = attributes.trailing_delta,
       .extreme_ticks = placement.extreme_ticks};
+  PutAttributes(state.orders.attributes.Of(slot), part);
   std::memcpy(part.client_id, order.client_id, order.client_id_length);
   return part;
 }
@@ -132,15 +124,9 @@ MigratedAuction AuctionPart(const Symbol& symbol) {
 }
 
 MigratedIceberg IcebergPart(const OrderTable& orders, OrderSlot slot) {
-  const OrderAttributes attributes = orders.attributes.Of(slot);
-  return {.kind = MigratedIceberg::kKind,
-          .peg = attributes.peg,
-          .reserved = {},
-          .id = orders[slot].id,
-          .display_lots = attributes.display_quantity,
-          .hidden_lots = orders.attributes.HiddenLots(slot),
-          .named_ticks = attributes.named_price,
-          .reserved2 = {}};
+  MigratedIceberg part{.id = orders[slot].id, .hidden_lots = orders.attributes.HiddenLots(slot)};
+  PutAttributes(orders.attributes.Of(slot), part);
+  return part;
 }
 
 MigratedList ListPart(const EngineState& state, std::uint32_t slot) {

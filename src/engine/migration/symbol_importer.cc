@@ -101,14 +101,6 @@ bool MayBecome(const AccountTable& accounts, const Order& order, const MigratedO
          (order.client_id_length == 0 || part.client_id_length != 0);
 }
 
-OrderAttributes ToAttributes(const MigratedOrder& part) {
-  OrderAttributes attributes{};
-  attributes.stop_price = part.stop_ticks;
-  attributes.trailing_delta = part.trailing_delta;
-  (part.extreme_ticks != 0 ? attributes.trailing_ns : attributes.working_ns) = part.working_ns;
-  return attributes;
-}
-
 }  // namespace
 
 RejectReason SymbolImporter::ImportDefinition(const MigratedSymbol& part,
@@ -251,7 +243,7 @@ RejectReason SymbolImporter::ImportIceberg(const MigratedIceberg& part) {
   const OrderSlot slot = FindOrder(part.id);
   const Order& order = orders[slot];
   const bool is_peg = part.peg != 0;
-  if (slot == 0 || !order.is_extended || (part.display_lots <= 0 && !is_peg) ||
+  if (slot == 0 || !order.is_extended || !AttributesOf(part, {}).HasModifier() ||
       (is_peg && !Peg::IsValid(part.peg)) || part.named_ticks < 0 ||
       (part.named_ticks != 0 && !is_peg) ||
       !IsValidIceberg(order, order.stage, part.display_lots, part.hidden_lots)) {
@@ -260,11 +252,7 @@ RejectReason SymbolImporter::ImportIceberg(const MigratedIceberg& part) {
   if (HasIcebergPart(orders, slot)) {
     return RejectReason::NONE;  // a repeated part
   }
-  OrderAttributes attributes = orders.attributes.Of(slot);
-  attributes.display_quantity = part.display_lots;
-  attributes.peg = part.peg;
-  attributes.named_price = part.named_ticks;
-  orders.attributes.Amend(slot, attributes);
+  orders.attributes.Amend(slot, AttributesOf(part, orders.attributes.Of(slot)));
   orders.RestoreHiddenLots(slot, part.hidden_lots);
   return RejectReason::NONE;
 }
@@ -348,7 +336,7 @@ OrderSlot SymbolImporter::AddOrder(Symbol& symbol, std::uint32_t pair, const Mig
   const OrderSlot slot = orders.Restore(image);
   const auto stage = static_cast<Stage>(part.stage);
   if (image.HasTrigger() || part.is_listed != 0 || part.has_iceberg != 0) {
-    orders.attributes.Add(symbol, slot, ToAttributes(part),
+    orders.attributes.Add(symbol, slot, AttributesOf(part),
                           {.stage = stage, .extreme_ticks = part.extreme_ticks});
   }
   if (stage == Stage::kBook) {

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "engine/checks/attribute_checks.h"
+#include "engine/snapshot/saved_attributes.h"
 #include "engine/snapshot/saved_perpetuals.h"
 #include "engine/snapshot/snapshot_records.h"
 #include "engine/snapshot/snapshot_saver.h"
@@ -13,27 +14,6 @@
 
 namespace lockstep {
 namespace {
-
-// Reads `count` records and passes each one to `load`, which returns a Status. Stops at an error.
-template <class Record, class Load>
-Status ReadEach(SnapshotReader& reader, std::uint64_t count, Load&& load) {
-  for (std::uint64_t i = 0; i < count; ++i) {
-    Record record{};
-    if (Status status = ReadRecord(reader, record); !status.ok()) {
-      return status;
-    }
-    if (Status status = load(record); !status.ok()) {
-      return status;
-    }
-  }
-  return Status::Ok();
-}
-
-// Reads a record that follows another one only if `is_present`.
-template <class Record>
-Status ReadOptional(SnapshotReader& reader, bool is_present, Record& record) {
-  return is_present ? ReadRecord(reader, record) : Status::Ok();
-}
 
 // What the loaders of all sections work on.
 struct Loading {
@@ -156,63 +136,8 @@ Status LoadWaitingOrders(const Loading& in) {
   });
 }
 
-// A SavedTrigger and the records that follow it. Absent records are zero.
-struct AttributeRecords {
-  SavedTrigger trigger;
-  SavedTrail trail;
-  SavedIceberg iceberg;
-  SavedPeg peg;
-};
-
-bool AreValidFor(const Order& order, const AttributeRecords& records) {
-  const auto& [trigger, trail, iceberg, peg] = records;
-  const auto stage = static_cast<Stage>(trigger.stage);
-  const bool has_trigger = trigger.price_ticks != 0 || trail.delta != 0;
-  const bool is_trailing = trail.since_ns != 0;
-  return !order.is_extended && trigger.price_ticks >= 0 &&
-         (order.stage == Stage::kBook) == (stage == Stage::kBook) &&
-         (stage <= Stage::kReleased || stage == Stage::kDeferred) &&
-         order.HasTrigger() == has_trigger &&
-         (has_trigger || (stage != Stage::kWaiting && stage != Stage::kTriggered)) &&
-         is_trailing == (trail.extreme_ticks > 0) &&
-         (!is_trailing || (trail.delta != 0 && stage == Stage::kWaiting)) &&
-         (trigger.peg == 0 || (Peg::IsValid(trigger.peg) && peg.named_ticks >= 0)) &&
-         IsValidIceberg(order, stage, iceberg.display_lots, iceberg.hidden_lots);
-}
-
-Status RestoreAttributes(EngineState& state, const AttributeRecords& records) {
-  const auto& [trigger, trail, iceberg, peg] = records;
-  const auto symbol = static_cast<SymbolSlot>(trigger.symbol);
-  const OrderSlot slot = state.symbols.slots().Contains(trigger.symbol)
-                             ? state.orders.Find(symbol, trigger.order_id)
-                             : kNoOrder;
-  if (slot == 0 || !AreValidFor(state.orders[slot], records)) {
-    return Corrupt("invalid trigger");
-  }
-  OrderAttributes attributes{};
-  attributes.stop_price = trigger.price_ticks;
-  attributes.working_ns = trigger.working_ns;
-  attributes.trailing_ns = trail.since_ns;
-  attributes.trailing_delta = trail.delta;
-  attributes.display_quantity = iceberg.display_lots;
-  attributes.peg = trigger.peg;
-  attributes.named_price = peg.named_ticks;
-  state.orders.attributes.Add(
-      state.symbols[symbol], slot, attributes,
-      {.stage = static_cast<Stage>(trigger.stage), .extreme_ticks = trail.extreme_ticks});
-  state.orders.RestoreHiddenLots(slot, iceberg.hidden_lots);
-  return Status::Ok();
-}
-
-Status LoadAttributes(const Loading& in) {
-  SnapshotReader& reader = in.reader;
-  return ReadEach<SavedTrigger>(reader, in.header.extended_orders, [&](const SavedTrigger& saved) {
-    AttributeRecords records{.trigger = saved, .trail = {}, .iceberg = {}, .peg = {}};
-    Status status = ReadOptional(reader, saved.trails != 0, records.trail);
-    status = status.ok() ? ReadOptional(reader, saved.is_iceberg != 0, records.iceberg) : status;
-    status = status.ok() ? ReadOptional(reader, saved.peg != 0, records.peg) : status;
-    return status.ok() ? RestoreAttributes(in.state, records) : status;
-  });
+Status LoadExtendedOrders(const Loading& in) {
+  return LoadAttributes(in.state, in.reader, in.header.extended_orders);
 }
 
 Status LoadLists(const Loading& in) {
@@ -388,7 +313,7 @@ constexpr std::array kSteps = {LoadAssets,        LoadSymbols,    LoadAccounts,
                                LoadPairs,         LoadSources,    LoadBalances,
                                LoadRestingOrders, LoadRequests,   LoadSequencedRequests,
                                LoadTransfers,     LoadMigrations, LoadWaitingOrders,
-                               LoadAttributes,    LoadLists,      LoadAuctions,
+                               LoadExtendedOrders,    LoadLists,      LoadAuctions,
                                LoadCountdowns,    LoadFeeTiers,   LoadProfiles,
                                LinkOwners,        LoadLimits,     LoadContracts,
                                LoadSolvency,      VerifyDigest};

@@ -117,42 +117,6 @@ struct SavedOrder {
 };
 static_assert(sizeof(SavedOrder) == 128);
 
-// The attributes of an extended order. The records of orders outside the book follow the order of
-// the queues in which they wait.
-struct SavedTrigger {
-  std::uint64_t order_id;
-  std::int64_t price_ticks;  // the stop price; 0: none
-  std::int64_t working_ns;
-  std::uint32_t symbol;  // slot
-  std::uint8_t stage;    // 0 in the book, 1 waiting, 2 triggered, 3 pending, 4 released, 6 deferred
-  std::uint8_t trails;   // 1: a SavedTrail follows
-  std::uint8_t is_iceberg;  // 1: a SavedIceberg follows
-  std::uint8_t peg;         // Peg::Byte. Not 0: a SavedPeg follows
-};
-static_assert(sizeof(SavedTrigger) == 32);
-
-// A trailing stop. Its SavedTrigger has price 0 if the order has no stop price.
-struct SavedTrail {
-  std::int64_t since_ns;       // 0: not trailing now
-  std::int64_t extreme_ticks;  // 0: not trailing now
-  std::uint32_t delta;         // in basis points
-  std::uint32_t reserved;
-};
-static_assert(sizeof(SavedTrail) == 24);
-
-// An iceberg order. Its SavedOrder has only the visible lots.
-struct SavedIceberg {
-  std::int64_t display_lots;  // the max visible lots
-  std::int64_t hidden_lots;
-};
-static_assert(sizeof(SavedIceberg) == 16);
-
-// A pegged order.
-struct SavedPeg {
-  std::int64_t named_ticks;  // the price in its command; 0: none
-};
-static_assert(sizeof(SavedPeg) == 8);
-
 // An order list with open orders.
 struct SavedList {
   std::uint64_t id;

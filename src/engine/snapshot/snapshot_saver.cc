@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/snapshot/saved_attributes.h"
 #include "engine/snapshot/saved_perpetuals.h"
 #include "engine/snapshot/snapshot_records.h"
 #include "engine/state/order_visits.h"
@@ -81,30 +82,6 @@ std::uint32_t CountWaitingOrders(const EngineState& state) {
     }
   }
   return count;
-}
-
-bool SaveAttributes(const OrderTable& orders, OrderSlot slot, SnapshotWriter& writer) {
-  const OrderAttributes attributes = orders.attributes.Of(slot);
-  const OrderPlacement placement = orders.attributes.PlacementOf(slot);
-  const bool trails = attributes.trailing_delta != 0;
-  const bool is_iceberg = attributes.display_quantity != 0;
-  return WriteRecord(writer, SavedTrigger{.order_id = orders[slot].id,
-                                          .price_ticks = attributes.stop_price,
-                                          .working_ns = attributes.working_ns,
-                                          .symbol = orders[slot].symbol,
-                                          .stage = static_cast<std::uint8_t>(placement.stage),
-                                          .trails = static_cast<std::uint8_t>(trails),
-                                          .is_iceberg = static_cast<std::uint8_t>(is_iceberg),
-                                          .peg = attributes.peg}) &&
-         (!trails || WriteRecord(writer, SavedTrail{.since_ns = attributes.trailing_ns,
-                                                    .extreme_ticks = placement.extreme_ticks,
-                                                    .delta = attributes.trailing_delta,
-                                                    .reserved = 0})) &&
-         (!is_iceberg ||
-          WriteRecord(writer, SavedIceberg{.display_lots = attributes.display_quantity,
-                                           .hidden_lots = orders.attributes.HiddenLots(slot)})) &&
-         (attributes.peg == 0 ||
-          WriteRecord(writer, SavedPeg{.named_ticks = attributes.named_price}));
 }
 
 // Writes the orders outside the book, then the attributes of all extended orders.

@@ -54,9 +54,7 @@ struct OrderRequest {
     return type >= kLimitMaker || (type == kLimit && time_in_force == kGoodTillCancel);
   }
   // Whether a spot order needs a row in the AttributeTable.
-  [[nodiscard]] bool IsExtended() const {
-    return HasTrigger() || attributes.display_quantity != 0 || attributes.peg != 0;
-  }
+  [[nodiscard]] bool IsExtended() const { return HasTrigger() || attributes.HasModifier(); }
 };
 
 // The orders of a PlaceOrderList.

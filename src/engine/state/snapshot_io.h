@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <span>
 #include <string>
 #include <type_traits>
@@ -25,6 +26,27 @@ template <class T>
 template <class T>
 Status ReadRecord(SnapshotReader& reader, T& record) {
   return reader.Read(std::as_writable_bytes(std::span<T, 1>(&record, 1)));
+}
+
+// Reads `count` records and passes each one to `load`, which returns a Status. Stops at an error.
+template <class Record, class Load>
+Status ReadEach(SnapshotReader& reader, std::uint64_t count, Load&& load) {
+  for (std::uint64_t i = 0; i < count; ++i) {
+    Record record{};
+    if (Status status = ReadRecord(reader, record); !status.ok()) {
+      return status;
+    }
+    if (Status status = load(record); !status.ok()) {
+      return status;
+    }
+  }
+  return Status::Ok();
+}
+
+// Reads a record that follows another one only if `is_present`.
+template <class Record>
+Status ReadOptional(SnapshotReader& reader, bool is_present, Record& record) {
+  return is_present ? ReadRecord(reader, record) : Status::Ok();
 }
 
 inline Status Corrupt(const char* what) {

@@ -30,7 +30,7 @@ StoredOrder ToStoredOrder(sbe::ExecutionReport& report) {
 
 void CommandOutcome::AddReport(sbe::ExecutionReport& report) {
   StoredOrder order = ToStoredOrder(report);
-  if (order.list_id != 0) {
+  if (order.attributes.list_id != 0) {
     const auto place = std::ranges::lower_bound(listed, order.order_id, {}, &StoredOrder::order_id);
     if (place != listed.end() && place->order_id == order.order_id) {
       *place = order;

@@ -28,6 +28,7 @@
 #include "lockstep_sbe/TimeInForce.h"
 #include "lockstep_sbe/TransferState.h"
 #include "protocol/candle.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 
@@ -51,36 +52,29 @@ struct StoredOrder {
   std::int64_t cumulative_quantity = 0;
   std::int64_t cumulative_quote = 0;
   std::int64_t prevented_quantity = 0;
-  std::int64_t stop_price = 0;  // the trigger price; 0: none
-  // When a conditional, listed, iceberg or pegged order started working; 0: not yet.
-  std::int64_t working_ns = 0;
-  std::int64_t trailing_ns = 0;       // when the stop started trailing; 0: it is not trailing
-  std::uint32_t trailing_delta = 0;   // in basis points; 0: not a trailing stop
-  std::uint64_t list_id = 0;          // 0: not in an order list
-  std::int64_t display_quantity = 0;  // the max visible quantity; 0: not an iceberg
-  std::uint8_t peg = 0;               // Peg::Byte; 0: not pegged
-  std::int64_t named_price = 0;       // the price in a pegged order's command; 0: none
-  bool in_contract = false;           // a perpetual order; the next five fields apply only then
-  sbe::HoldingSide::Value holding_side = sbe::HoldingSide::BOTH;
-  bool reduce_only = false;
-  bool on_mark = false;         // triggers on the mark price
-  bool is_forced = false;       // placed by a liquidation or an insurance fund
-  OrderId other_order_id;       // links a conditional order and the order it triggered, both ways
-  std::int64_t created_ns = 0;  // engine time of the log entry that created the order
-  std::int64_t updated_ns = 0;  // engine time of the order's last event
+  OrderAttributes attributes{};  // without the fields that describe only one report
+  std::int64_t created_ns = 0;   // engine time of the log entry that created the order
+  std::int64_t updated_ns = 0;   // engine time of the order's last event
   bool is_open = false;
 
-  [[nodiscard]] bool HasTrigger() const { return stop_price != 0 || trailing_delta != 0; }
-  [[nodiscard]] bool IsExtended() const {
-    return HasTrigger() || list_id != 0 || display_quantity != 0 || peg != 0 || in_contract;
-  }
+  [[nodiscard]] bool HasTrigger() const { return attributes.HasTrigger(); }
   // The price that the client specified; 0: none.
   [[nodiscard]] std::int64_t NamedPrice() const {
-    return peg != 0 ? named_price : type == sbe::OrderType::MARKET ? 0 : price;
+    return attributes.peg != 0              ? attributes.named_price
+           : type == sbe::OrderType::MARKET ? 0
+                                            : price;
   }
   // Whether the order can trade, and since when.
-  [[nodiscard]] bool IsWorking() const { return !IsExtended() || working_ns != 0; }
-  [[nodiscard]] std::int64_t WorkingNs() const { return IsExtended() ? working_ns : created_ns; }
+  [[nodiscard]] bool IsWorking() const {
+    return attributes.IsPlain() || attributes.working_ns != 0;
+  }
+  [[nodiscard]] std::int64_t WorkingNs() const {
+    return attributes.IsPlain() ? created_ns : attributes.working_ns;
+  }
+  // Perpetual contracts only.
+  [[nodiscard]] sbe::HoldingSide::Value PositionSide() const {
+    return static_cast<sbe::HoldingSide::Value>(attributes.holding_side);
+  }
 
   friend bool operator==(const StoredOrder&, const StoredOrder&) = default;
 };

@@ -23,7 +23,7 @@ void ReadState(sbe::ExecutionReport& report, StoredOrder& order) {
   order.cumulative_quantity = report.cumulativeQuantity();
   order.cumulative_quote = report.cumulativeQuote();
   order.prevented_quantity = report.preventedQuantity();
-  ApplyAttributes(AttributesOf(report, 2), order);
+  order.attributes = AttributesOf(report, 2).OfOrder();
   order.created_ns = report.createdNs();
   order.updated_ns = report.header().timestampNs();
 }

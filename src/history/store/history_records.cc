@@ -40,24 +40,6 @@ struct OrderRecord {
 };
 static_assert(sizeof(OrderRecord) == 88);
 
-OrderAttributes AttributesOf(const StoredOrder& order) {
-  return {.stop_price = order.stop_price,
-          .working_ns = order.working_ns,
-          .trailing_ns = order.trailing_ns,
-          .trailing_delta = order.trailing_delta,
-          .peg = order.peg,
-          .reserved = {},
-          .list_id = order.list_id,
-          .display_quantity = order.display_quantity,
-          .named_price = order.named_price,
-          .holding_side = static_cast<std::uint8_t>(order.holding_side),
-          .reduce_only = order.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
-          .in_contract = order.in_contract ? std::uint8_t{1} : std::uint8_t{0},
-          .on_mark = order.on_mark ? std::uint8_t{1} : std::uint8_t{0},
-          .is_forced = order.is_forced ? std::uint8_t{1} : std::uint8_t{0},
-          .other_order_id = order.other_order_id.value()};
-}
-
 struct PreventionRecord {
   std::uint8_t version;
   std::uint8_t flags;
@@ -267,28 +249,10 @@ Status Read(std::string_view bytes, Record& record) {
 
 }  // namespace
 
-void ApplyAttributes(const OrderAttributes& attributes, StoredOrder& order) {
-  order.stop_price = attributes.stop_price;
-  order.working_ns = attributes.working_ns;
-  order.trailing_ns = attributes.trailing_ns;
-  order.trailing_delta = attributes.trailing_delta;
-  order.list_id = attributes.list_id;
-  order.display_quantity = attributes.display_quantity;
-  order.peg = attributes.peg;
-  order.named_price = attributes.named_price;
-  order.in_contract = attributes.in_contract != 0;
-  order.holding_side = static_cast<sbe::HoldingSide::Value>(attributes.holding_side);
-  order.reduce_only = attributes.reduce_only != 0;
-  order.on_mark = attributes.on_mark != 0;
-  order.is_forced = attributes.is_forced != 0;
-  order.other_order_id = OrderId(attributes.other_order_id);
-}
-
 void EncodeOrder(const StoredOrder& order, std::string& out) {
   LOCKSTEP_ASSERT(order.client_order_id.size() <= UINT8_MAX &&
                   order.cancel_client_order_id.size() <= UINT8_MAX);
-  const OrderAttributes attributes = AttributesOf(order);
-  const std::size_t attribute_bytes = order.IsExtended() ? attributes.Bytes() : 0;
+  const std::size_t attribute_bytes = order.attributes.IsPlain() ? 0 : order.attributes.Bytes();
   Put(
       OrderRecord{
           .version = kHistoryRecordVersion,
@@ -315,7 +279,7 @@ void EncodeOrder(const StoredOrder& order, std::string& out) {
       out);
   out += order.client_order_id;
   out += order.cancel_client_order_id;
-  out.append(reinterpret_cast<const char*>(&attributes), attribute_bytes);
+  out.append(reinterpret_cast<const char*>(&order.attributes), attribute_bytes);
 }
 
 Status DecodeOrder(std::string_view bytes, StoredOrder& order) {
@@ -330,10 +294,9 @@ Status DecodeOrder(std::string_view bytes, StoredOrder& order) {
   }
   order.client_order_id = texts.substr(0, record.client_id_bytes);
   order.cancel_client_order_id = texts.substr(record.client_id_bytes, record.cancel_id_bytes);
-  OrderAttributes attributes{};
-  std::memcpy(&attributes, texts.data() + ids,
-              std::min<std::size_t>(record.attribute_bytes, sizeof(attributes)));
-  ApplyAttributes(attributes, order);
+  order.attributes = {};
+  std::memcpy(&order.attributes, texts.data() + ids,
+              std::min<std::size_t>(record.attribute_bytes, sizeof(OrderAttributes)));
   order.side = static_cast<sbe::Side::Value>(record.side);
   order.type = static_cast<sbe::OrderType::Value>(record.type);
   order.time_in_force = static_cast<sbe::TimeInForce::Value>(record.time_in_force);

@@ -17,7 +17,6 @@
 #include "base/status.h"
 #include "history/api/history.h"
 #include "protocol/candle.h"
-#include "protocol/order_attributes.h"
 
 namespace lockstep {
 
@@ -65,9 +64,6 @@ void EncodeNumber(std::uint64_t number, std::string& out);
 [[nodiscard]] Status DecodeCandle(std::string_view bytes, Candle& candle);
 [[nodiscard]] Status DecodeClientId(std::string_view bytes, StoredClientId& id);
 [[nodiscard]] Status DecodeNumber(std::string_view bytes, std::uint64_t& number);
-
-// Copies the optional order attributes into `order`.
-void ApplyAttributes(const OrderAttributes& attributes, StoredOrder& order);
 
 // Whether an order with this status can still trade.
 [[nodiscard]] constexpr bool IsOpenStatus(sbe::OrderStatus::Value status) {

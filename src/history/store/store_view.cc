@@ -128,7 +128,7 @@ std::vector<StoredFill> StoreView::Fills(AccountId account, SymbolId symbol,
   if (ValueOr(HasOrderLists(store_, account, symbol))) {
     for (StoredFill& fill : fills) {
       const auto order = Order(account, symbol, fill.order_id);
-      fill.list_id = order ? order->list_id : 0;
+      fill.list_id = order ? order->attributes.list_id : 0;
     }
   }
   return fills;
@@ -159,11 +159,11 @@ std::vector<StoredOrderList> StoreView::OrderLists(AccountId account,
 std::vector<StoredOrderList> StoreView::OpenOrderLists(AccountId account) const {
   std::vector<StoredOrderList> lists;
   for (const StoredOrder& order : OpenOrders(account, std::nullopt)) {
-    const auto is_same = [&](const StoredOrderList& list) { return list.list_id == order.list_id; };
-    if (order.list_id == 0 || std::ranges::any_of(lists, is_same)) {
+    const auto is_same = [&](const StoredOrderList& list) { return list.list_id == order.attributes.list_id; };
+    if (order.attributes.list_id == 0 || std::ranges::any_of(lists, is_same)) {
       continue;
     }
-    if (auto list = OrderList(account, order.list_id)) {
+    if (auto list = OrderList(account, order.attributes.list_id)) {
       lists.push_back(std::move(*list));
     }
   }

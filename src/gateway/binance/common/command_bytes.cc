@@ -10,15 +10,6 @@ namespace lockstep {
 
 namespace {
 
-template <class Codec>
-void PutAttributes(const OrderAttributes& attributes, Codec& codec) {
-  // The shortest encoding has only the stop price. A plain order needs no attributes at all.
-  const std::uint8_t bytes = attributes.BytesInCommand();
-  if (attributes.stop_price != 0 || bytes > sizeof(attributes.stop_price)) {
-    codec.putTerms(reinterpret_cast<const char*>(&attributes), bytes);
-  }
-}
-
 void PutListed(const PlaceRequest& request, sbe::ListedOrder& order) {
   order.price(request.price)
       .quantity(request.quantity)
@@ -53,7 +44,7 @@ CommandBytes CommandBytes::Place(const PlaceRequest& request, const RequestId& i
   codec.symbol(request.symbol->id.value()).side(request.side).orderType(request.type);
   codec.timeInForce(request.time_in_force).selfTradePrevention(request.self_trade_prevention);
   codec.putClientOrderId(request.client_order_id);
-  PutAttributes(request.attributes, codec);
+  AppendAttributes(request.attributes, codec);
   command.End(codec);
   return command;
 }
@@ -120,7 +111,7 @@ CommandBytes CommandBytes::CancelReplace(const CancelReplaceRequest& request, co
   codec.mode(request.mode);
   codec.putCancelClientOrderId(request.cancel.order.client_order_id);
   codec.putClientOrderId(place.client_order_id);
-  PutAttributes(place.attributes, codec);
+  AppendAttributes(place.attributes, codec);
   command.End(codec);
   return command;
 }

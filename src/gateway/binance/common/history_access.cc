@@ -59,7 +59,7 @@ void RebuildCancelReplace(const HistoryView& view, AccountId account, SymbolId s
 void RebuildList(const HistoryView& view, AccountId account, SymbolId symbol,
                  const ReplayedRequest& replayed, CommandOutcome& outcome) {
   const auto first = view.Order(account, symbol, replayed.order_id);
-  outcome.list = first ? view.OrderList(account, first->list_id) : std::nullopt;
+  outcome.list = first ? view.OrderList(account, first->attributes.list_id) : std::nullopt;
   const std::size_t orders = outcome.list ? outcome.list->order_client_ids.size() : 0;
   for (std::size_t index = 0; index < orders; ++index) {
     if (auto order = view.Order(account, symbol, OrderId(replayed.order_id.value() + index))) {
@@ -90,7 +90,7 @@ void RebuildFrom(const HistoryView& view, AccountId account, SymbolId symbol,
   }
   for (StoredChange& change :
        view.Changes(account, symbol, replayed.first_position, replayed.first_command_index)) {
-    const bool is_in_list = change.order.list_id != 0;
+    const bool is_in_list = change.order.attributes.list_id != 0;
     if (IsOpen(change.order.status) && is_in_list && change.order.order_id != replayed.order_id) {
       continue;  // the other leg of an OCO, which was amended too
     }
@@ -103,10 +103,10 @@ void RebuildFrom(const HistoryView& view, AccountId account, SymbolId symbol,
   }
   for (const StoredOrder& order : outcome.cancelled) {
     const bool is_new =
-        order.list_id != 0 && std::ranges::none_of(outcome.ended_lists, [&](const auto& list) {
-          return list.list_id == order.list_id;
+        order.attributes.list_id != 0 && std::ranges::none_of(outcome.ended_lists, [&](const auto& list) {
+          return list.list_id == order.attributes.list_id;
         });
-    if (auto list = is_new ? view.OrderList(account, order.list_id) : std::nullopt) {
+    if (auto list = is_new ? view.OrderList(account, order.attributes.list_id) : std::nullopt) {
       outcome.ended_lists.push_back(std::move(*list));
     }
   }

@@ -25,9 +25,9 @@ struct AlgoPair {
 
 AlgoPair WithPlaced(const HistoryView& view, const StoredOrder& order) {
   return {.conditional = order,
-          .placed = order.other_order_id.IsNone()
+          .placed = order.attributes.other_order_id == 0
                         ? std::nullopt
-                        : view.Order(order.account, order.symbol, order.other_order_id)};
+                        : view.Order(order.account, order.symbol, OrderId(order.attributes.other_order_id))};
 }
 
 void WriteAlgoPair(JsonWriter& json, const AlgoPair& pair, const SymbolInfo& symbol) {
@@ -67,7 +67,7 @@ std::optional<AlgoPair> FindAlgo(const HistoryView& view, AccountId account,
     // The order that the trigger created has the same client id.
     if (order && !order->HasTrigger()) {
       order = wanted.client_id.empty() ? std::nullopt
-                                       : view.Order(account, symbol, order->other_order_id);
+                                       : view.Order(account, symbol, OrderId(order->attributes.other_order_id));
     }
     if (order && (!best || std::pair(order->is_open, order->created_ns) >
                                std::pair(best->is_open, best->created_ns))) {
@@ -162,7 +162,7 @@ void AlgoEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {
        only](const HistoryView& view) {
         std::vector<StoredOrder> orders = view.OpenOrders(account, only_symbol);
         std::erase_if(orders, [only](const StoredOrder& order) {
-          return !order.in_contract || !order.HasTrigger() ||
+          return order.attributes.in_contract == 0 || !order.HasTrigger() ||
                  (only != 0 && AlgoIdOf(order) != only);
         });
         return orders;

@@ -71,8 +71,8 @@ OpenNotional OpenNotionalOf(sbe::ExecutionReport& report, const StoredOrder& ord
       report.execType() == sbe::ExecType::NEW || report.liquidity() == sbe::Liquidity::TAKER ||
       (report.execType() == sbe::ExecType::REPLACED && report.endReason() != sbe::EndReason::AMEND);
   const bool may_open =
-      !order.reduce_only &&
-      order.holding_side != (is_buy ? sbe::HoldingSide::SHORT : sbe::HoldingSide::LONG);
+      order.attributes.reduce_only == 0 &&
+      order.PositionSide() != (is_buy ? sbe::HoldingSide::SHORT : sbe::HoldingSide::LONG);
   if (is_incoming && may_open && report.timeInForce() == sbe::TimeInForce::GTC) {
     (is_buy ? open.buys : open.sells) +=
         report.leavesQuantity() * order.price *
@@ -88,7 +88,7 @@ void WriteOrderMembers(JsonWriter& json, const StoredOrder& order, std::string_v
   json.Field("s", DisplayName(symbol.name));
   json.Field("c", order.client_order_id);
   json.Field("S", ApiName(order.side));
-  json.Field("o", order.is_forced ? "LIQUIDATION" : FuturesTypeName(order));
+  json.Field("o", order.attributes.is_forced != 0 ? "LIQUIDATION" : FuturesTypeName(order));
   json.Field("f", FuturesTimeInForceName(order));
   json.DecimalField("q", order.quantity, symbol.quantity_scale);
   json.DecimalField("p", order.price, symbol.price_scale);
@@ -108,10 +108,10 @@ void WriteOrderMembers(JsonWriter& json, const StoredOrder& order, std::string_v
   json.DecimalField("b", open.buys, kContractScale);
   json.DecimalField("a", open.sells, kContractScale);
   json.Field("m", fill.is_maker);
-  json.Field("R", order.reduce_only);
+  json.Field("R", order.attributes.reduce_only != 0);
   json.Field("wt", "CONTRACT_PRICE");
   json.Field("ot", FuturesTypeName(order));
-  json.Field("ps", ApiName(order.holding_side));
+  json.Field("ps", ApiName(order.PositionSide()));
   json.Field("cp", false);
   json.DecimalField("rp", fill.profit, kContractScale);
   json.Field("pP", false);
@@ -133,20 +133,20 @@ void WriteAlgoMembers(JsonWriter& json, const StoredOrder& order, const SymbolIn
   json.Field("o", AlgoTypeName(order.type));
   json.Field("s", DisplayName(symbol.name));
   json.Field("S", ApiName(order.side));
-  json.Field("ps", ApiName(order.holding_side));
+  json.Field("ps", ApiName(order.PositionSide()));
   json.Field("f", FuturesTimeInForceName(order));
   json.DecimalField("q", closes ? 0 : order.quantity, symbol.quantity_scale);
   json.Field("X", AlgoStatusName(order, nullptr));
-  json.Field("ai", order.other_order_id.IsNone() ? std::string()
-                                                 : std::to_string(order.other_order_id.value()));
-  json.DecimalField("tp", order.stop_price, symbol.price_scale);
+  json.Field("ai", order.attributes.other_order_id == 0 ? std::string()
+                                                 : std::to_string(order.attributes.other_order_id));
+  json.DecimalField("tp", order.attributes.stop_price, symbol.price_scale);
   json.DecimalField("p", HasLimitPrice(order.type) ? order.price : 0, symbol.price_scale);
   json.Field("V", ApiName(order.self_trade_prevention));
-  json.Field("wt", order.on_mark ? "MARK_PRICE" : "CONTRACT_PRICE");
+  json.Field("wt", order.attributes.on_mark != 0 ? "MARK_PRICE" : "CONTRACT_PRICE");
   json.Field("pm", "NONE");
   json.Field("cp", closes);
   json.Field("pP", false);
-  json.Field("R", order.reduce_only);
+  json.Field("R", order.attributes.reduce_only != 0);
   json.TimeField("tt", order.status == sbe::OrderStatus::EXPIRED ? order.updated_ns : 0);
   json.Field("gtd", 0);
   json.EndObject();
@@ -170,26 +170,26 @@ void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrde
   json.Field("orderType", AlgoTypeName(order.type));
   json.Field("symbol", DisplayName(symbol.name));
   json.Field("side", ApiName(order.side));
-  json.Field("positionSide", ApiName(order.holding_side));
+  json.Field("positionSide", ApiName(order.PositionSide()));
   json.Field("timeInForce", FuturesTimeInForceName(order));
   json.DecimalField("quantity", closes ? 0 : order.quantity, symbol.quantity_scale);
   json.Field("algoStatus", AlgoStatusName(order, placed));
-  json.Field("actualOrderId", order.other_order_id.IsNone()
+  json.Field("actualOrderId", order.attributes.other_order_id == 0
                                   ? std::string()
-                                  : std::to_string(order.other_order_id.value()));
+                                  : std::to_string(order.attributes.other_order_id));
   json.DecimalField("actualPrice",
                     placed == nullptr ? 0
                                       : AveragePriceOf(placed->cumulative_quote,
                                                        placed->cumulative_quantity, symbol),
                     kContractScale);
-  json.DecimalField("triggerPrice", order.stop_price, symbol.price_scale);
+  json.DecimalField("triggerPrice", order.attributes.stop_price, symbol.price_scale);
   json.DecimalField("price", HasLimitPrice(order.type) ? order.price : 0, symbol.price_scale);
   json.Field("selfTradePreventionMode", ApiName(order.self_trade_prevention));
-  json.Field("workingType", order.on_mark ? "MARK_PRICE" : "CONTRACT_PRICE");
+  json.Field("workingType", order.attributes.on_mark != 0 ? "MARK_PRICE" : "CONTRACT_PRICE");
   json.Field("priceMatch", "NONE");
   json.Field("closePosition", closes);
   json.Field("priceProtect", false);
-  json.Field("reduceOnly", order.reduce_only);
+  json.Field("reduceOnly", order.attributes.reduce_only != 0);
   json.TimeField("createTime", order.created_ns);
   json.TimeField("updateTime", order.updated_ns);
   json.TimeField("triggerTime", order.status == sbe::OrderStatus::EXPIRED ? order.updated_ns : 0);
@@ -206,7 +206,7 @@ StoredOrder ClosingAsOrder(const StoredClosing& closing, std::string_view client
   order.status = sbe::OrderStatus::FILLED;
   order.quantity = order.cumulative_quantity = std::abs(closing.quantity);
   order.cumulative_quote = closing.notional;
-  order.holding_side = closing.holding_side;
+  order.attributes.holding_side = closing.holding_side;
   order.created_ns = order.updated_ns = closing.time_ns;
   return order;
 }
@@ -229,10 +229,10 @@ void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolI
   json.DecimalField("cumQuote", order.cumulative_quote, symbol.quote.scale);
   json.Field("timeInForce", FuturesTimeInForceName(order));
   json.Field("type", type);
-  json.Field("reduceOnly", order.reduce_only);
+  json.Field("reduceOnly", order.attributes.reduce_only != 0);
   json.Field("closePosition", false);
   json.Field("side", ApiName(order.side));
-  json.Field("positionSide", ApiName(order.holding_side));
+  json.Field("positionSide", ApiName(order.PositionSide()));
   json.Field("stopPrice", "0");
   json.Field("workingType", "CONTRACT_PRICE");
   json.Field("priceProtect", false);
@@ -305,7 +305,7 @@ void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewaySta
                      update.change() == PositionChangeKind::DELEVERAGING ? kDeleveragingClientId
                      : update.change() == PositionChangeKind::DELISTING  ? "settlement_autoclose-"
                                                                          : kTakeoverClientId);
-  order.is_forced = update.change() == PositionChangeKind::TAKEOVER;
+  order.attributes.is_forced = update.change() == PositionChangeKind::TAKEOVER ? 1 : 0;
   BeginFuturesEvent(json, "ORDER_TRADE_UPDATE", state.clock.WallNs(), order.updated_ns);
   WriteOrderMembers(json, order, "CALCULATED", fill, {},
                     *state.reference.FindSymbol(SymbolId(update.header().symbol())));

@@ -156,7 +156,7 @@ void FuturesOrderEndpoints::OpenOrders(const ApiCall& call, ParameterReader& rea
       [account = call.identity.account, only_symbol](const HistoryView& view) {
         std::vector<StoredOrder> orders = view.OpenOrders(account, only_symbol);
         std::erase_if(orders, [](const StoredOrder& order) {
-          return !order.in_contract || order.HasTrigger();
+          return order.attributes.in_contract == 0 || order.HasTrigger();
         });
         return orders;
       },

@@ -37,7 +37,7 @@ void WriteFee(JsonWriter& json, const StoredFill& fill, const ReferenceData& ref
 void WriteIds(JsonWriter& json, const SymbolInfo& symbol, const StoredOrder& order) {
   json.Field("symbol", symbol.name);
   json.Field("orderId", order.order_id.value());
-  WriteOptionalId(json, "orderListId", order.list_id);
+  WriteOptionalId(json, "orderListId", order.attributes.list_id);
 }
 
 void WriteAmounts(JsonWriter& json, const SymbolInfo& symbol, const StoredOrder& order) {
@@ -54,12 +54,12 @@ void WriteKind(JsonWriter& json, const StoredOrder& order) {
 }
 
 void WriteTrailingStop(JsonWriter& json, const StoredOrder& order) {
-  if (order.trailing_delta == 0) {
+  if (order.attributes.trailing_delta == 0) {
     return;
   }
-  json.Field("trailingDelta", order.trailing_delta);
-  if (order.trailing_ns != 0) {
-    json.TimeField("trailingTime", order.trailing_ns);
+  json.Field("trailingDelta", order.attributes.trailing_delta);
+  if (order.attributes.trailing_ns != 0) {
+    json.TimeField("trailingTime", order.attributes.trailing_ns);
   } else {
     json.Field("trailingTime", -1);
   }
@@ -77,10 +77,10 @@ constexpr PegKeys kEventPegKeys = {"gP", "gOT", "gOV", "gp"};
 
 void WritePeg(JsonWriter& json, const SymbolInfo& symbol, const StoredOrder& order,
               const PegKeys& keys = kResponsePegKeys) {
-  if (order.peg == 0) {
+  if (order.attributes.peg == 0) {
     return;
   }
-  const Peg peg = Peg::From(order.peg);
+  const Peg peg = Peg::From(order.attributes.peg);
   json.Field(keys.price_type, ApiName(peg));
   if (peg.offset != 0) {
     json.Field(keys.offset_type, kPegOffsetType);
@@ -92,11 +92,11 @@ void WritePeg(JsonWriter& json, const SymbolInfo& symbol, const StoredOrder& ord
 }
 
 void WriteOptionalFields(JsonWriter& json, const SymbolInfo& symbol, const StoredOrder& order) {
-  if (order.stop_price != 0) {
-    json.DecimalField("stopPrice", order.stop_price, symbol.price_scale);
+  if (order.attributes.stop_price != 0) {
+    json.DecimalField("stopPrice", order.attributes.stop_price, symbol.price_scale);
   }
-  if (order.display_quantity != 0) {
-    json.DecimalField("icebergQty", order.display_quantity, symbol.quantity_scale);
+  if (order.attributes.display_quantity != 0) {
+    json.DecimalField("icebergQty", order.attributes.display_quantity, symbol.quantity_scale);
   }
   WriteTrailingStop(json, order);
   WritePeg(json, symbol, order);
@@ -242,7 +242,7 @@ void WriteCancelled(JsonWriter& json, const StoredOrder& order, std::string_view
   json.Field("symbol", symbol.name);
   json.Field("origClientOrderId", order.client_order_id);
   json.Field("orderId", order.order_id.value());
-  WriteOptionalId(json, "orderListId", order.list_id);
+  WriteOptionalId(json, "orderListId", order.attributes.list_id);
   json.Field("clientOrderId", cancel_id);
   json.TimeField("transactTime", order.updated_ns);
   WriteAmounts(json, symbol, order);
@@ -290,10 +290,10 @@ void WriteQueriedOrder(JsonWriter& json, const StoredOrder& order, const Referen
   WriteAmounts(json, symbol, order);
   json.DecimalField("cummulativeQuoteQty", order.cumulative_quote, symbol.quote.scale);
   WriteKind(json, order);
-  json.DecimalField("stopPrice", order.stop_price, symbol.price_scale);
+  json.DecimalField("stopPrice", order.attributes.stop_price, symbol.price_scale);
   WriteTrailingStop(json, order);
   WritePeg(json, symbol, order);
-  json.DecimalField("icebergQty", order.display_quantity, symbol.quantity_scale);
+  json.DecimalField("icebergQty", order.attributes.display_quantity, symbol.quantity_scale);
   json.TimeField("time", order.created_ns);
   json.TimeField("updateTime", order.updated_ns);
   json.Field("isWorking", order.IsWorking());
@@ -323,9 +323,9 @@ void WriteExecutionReport(JsonWriter& json, sbe::ExecutionReport& report, const 
   json.Field("f", ApiName(order.time_in_force, order.type));
   json.DecimalField("q", order.quantity, symbol.quantity_scale);
   json.DecimalField("p", order.NamedPrice(), symbol.price_scale);
-  json.DecimalField("P", order.stop_price, symbol.price_scale);
-  json.DecimalField("F", order.display_quantity, symbol.quantity_scale);
-  WriteOptionalId(json, "g", order.list_id);
+  json.DecimalField("P", order.attributes.stop_price, symbol.price_scale);
+  json.DecimalField("F", order.attributes.display_quantity, symbol.quantity_scale);
+  WriteOptionalId(json, "g", order.attributes.list_id);
   json.Field("C", ids.original);
   json.Field("x", ApiName(type));
   json.Field("X", ApiName(order.status));
@@ -350,10 +350,10 @@ void WriteExecutionReport(JsonWriter& json, sbe::ExecutionReport& report, const 
     json.TimeField("W", order.WorkingNs());
   }
   json.Field("V", ApiName(order.self_trade_prevention));
-  if (order.trailing_delta != 0) {
-    json.Field("d", order.trailing_delta);
-    if (order.trailing_ns != 0) {
-      json.TimeField("D", order.trailing_ns);
+  if (order.attributes.trailing_delta != 0) {
+    json.Field("d", order.attributes.trailing_delta);
+    if (order.attributes.trailing_ns != 0) {
+      json.TimeField("D", order.attributes.trailing_ns);
     }
   }
   WritePeg(json, symbol, order, kEventPegKeys);

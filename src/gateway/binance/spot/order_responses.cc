@@ -148,14 +148,14 @@ ApiResponse CancelAllResponse(const ResponseStyle& style, const RequestId& id,
   };
   json.BeginArray();
   for (const StoredOrder& order : outcome.cancelled) {
-    if (order.list_id == 0) {
+    if (order.attributes.list_id == 0) {
       write(order);
     }
   }
   for (const StoredOrderList& list : outcome.ended_lists) {
     WriteOrderList(json, list, style.reference, [&] {
       for (const StoredOrder& order : outcome.cancelled) {
-        if (order.list_id == list.list_id) {
+        if (order.attributes.list_id == list.list_id) {
           write(order);
         }
       }
@@ -208,7 +208,7 @@ ApiResponse PlaceListResponse(const ResponseStyle& style, const CommandOutcome& 
   JsonWriter json(response.body, style.microseconds);
   WriteOrderList(json, *outcome.list, style.reference, [&] {
     for (const StoredOrder& order : outcome.listed) {
-      if (order.list_id != outcome.list->list_id) {
+      if (order.attributes.list_id != outcome.list->list_id) {
         continue;
       }
       const bool has_fills = outcome.placed && outcome.placed->order_id == order.order_id;
@@ -228,7 +228,7 @@ ApiResponse CancelListResponse(const ResponseStyle& style, const CancelListReque
   JsonWriter json(response.body, style.microseconds);
   WriteOrderList(json, *outcome.list, style.reference, [&] {
     for (const StoredOrder& order : outcome.listed) {
-      if (order.list_id == outcome.list->list_id) {
+      if (order.attributes.list_id == outcome.list->list_id) {
         WriteCancelled(json, order, request.client_order_id, style.reference);
       }
     }
