@@ -44,7 +44,7 @@ int ReportChecks(const std::vector<MachineCheck>& checks) {
   }
   const auto faults = std::ranges::count(checks, CheckOutcome::kFault, &MachineCheck::outcome);
   const auto advice = std::ranges::count(checks, CheckOutcome::kAdvice, &MachineCheck::outcome);
-  fmt::print("\n{} checks: {} faults, {} pieces of advice\n", checks.size(), faults, advice);
+  fmt::print("\n{} checks: {} faults, {} with advice\n", checks.size(), faults, advice);
   return faults == 0 ? 0 : kExitFailed;
 }
 

@@ -58,7 +58,7 @@ Status AuditLog::Enqueue(QueueItem& line) {
   }
   const std::scoped_lock lock(mutex_);
   if (line.kind != Kind::kOutcome && queued_bytes_ + bytes > kMaxQueuedBytes) {
-    return {StatusCode::kUnavailable, "too many lines wait to be written"};
+    return {StatusCode::kUnavailable, "too many lines are waiting to be written"};
   }
   queued_bytes_ += bytes;
   queue_.push_back(std::move(line));

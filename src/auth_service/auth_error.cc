@@ -16,7 +16,7 @@ constexpr std::array kRows = {
     Row{AuthErrorKind::kNameTaken, 409, -9102, "This name is taken."},
     Row{AuthErrorKind::kWrongLogin, 401, -9103, "Wrong name or password."},
     Row{AuthErrorKind::kCodeNeeded, 401, -9104,
-        "'code' must contain a code of the authenticator or a recovery code."},
+        "'code' must be an authenticator code or a recovery code."},
     Row{AuthErrorKind::kWrongCode, 401, -9105, "The code is wrong or was already used."},
     Row{AuthErrorKind::kNotLoggedIn, 401, -9106,
         "The token is missing, wrong or expired, or its session has ended."},
@@ -27,11 +27,11 @@ constexpr std::array kRows = {
     Row{AuthErrorKind::kConflict, 409, -9111, "{}"},
     Row{AuthErrorKind::kBusy, 503, -9112, "Too many passwords are being checked; try again."},
     Row{AuthErrorKind::kStoreFailed, 503, -9113,
-        "The store of users and keys has failed. The request was probably not executed."},
+        "The user store has failed. The request was probably not executed."},
     Row{AuthErrorKind::kNoSuchEndpoint, 404, -9114, "No such endpoint."},
     Row{AuthErrorKind::kWrongMethod, 405, -9115, "This endpoint does not support this method."},
     Row{AuthErrorKind::kFeedRefused, 403, -9116,
-        "The question is not sealed with the feed's secret."},
+        "The request is not sealed with the feed's secret."},
 };
 
 static_assert(IsIndexedByKind(kRows), "the table is indexed by kind");

@@ -120,7 +120,7 @@ TEST_F(SessionTokensTest, GatewaysLearnOfEveryEndedSession) {
   ends("logged out", tokens,
        [&] { EXPECT_EQ(Code(users().EndSession(caller_, "alice", who(tokens).session)), 0); });
   tokens = LogIn();
-  ends("a spent refresh token came again", tokens, [&] {
+  ends("a refresh token was reused", tokens, [&] {
     ASSERT_TRUE(users().Refresh(caller_, tokens.refresh_token));
     EXPECT_NE(Code(users().Refresh(caller_, tokens.refresh_token)), 0);
   });

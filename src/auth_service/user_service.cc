@@ -33,7 +33,7 @@ AuthResult<std::string> UserName(std::string_view text) {
 AuthResult<std::string> Label(std::string_view text) {
   const bool good = std::ranges::none_of(text, [](unsigned char c) { return c < ' '; });
   if (!good || text.empty() || text.size() > kMaxLabelBytes) {
-    return Refuse(AuthErrorKind::kBadRequest, "A label must be a text of 1 to 64 bytes.");
+    return Refuse(AuthErrorKind::kBadRequest, "A label must be 1 to 64 bytes of text.");
   }
   return std::string(text);
 }

@@ -149,7 +149,7 @@ TEST_F(UserServiceTest, ASpentRefreshTokenEndsTheSession) {
   EXPECT_EQ(Code(users().Refresh(caller_, second->refresh_token)), kNotLoggedIn);
   EXPECT_EQ(Code(users().Authenticate(second->access_token)), kNotLoggedIn);
   EXPECT_EQ(Code(users().Authenticate(other.access_token)), 0);
-  EXPECT_THAT(Log(), HasSubstr("a spent refresh token came again"));
+  EXPECT_THAT(Log(), HasSubstr("a refresh token was reused"));
 }
 
 TEST_F(UserServiceTest, ASessionEndsAfterAMonthWithoutUse) {

@@ -179,7 +179,7 @@ AuthResult<Tokens> UserService::Refresh(const Caller& caller, std::string_view r
                   [&](const UserSession& one) { return one.id == token->session; });
       transaction.Write(record, ToJson(user));
       LogDone(transaction, caller, "END_SESSION", user.name,
-              {{"session", token->session}, {"why", "a spent refresh token came again"}});
+              {{"session", token->session}, {"why", "a refresh token was reused"}});
       return false;
     }
     if (session->refresh_hash != hash) {

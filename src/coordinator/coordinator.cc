@@ -220,7 +220,7 @@ class Coordinator::Impl final : public HttpHandler {
     } else if (request.method() == HttpMethod::kDelete) {
       actions_.Run("CALL_OFF_MOVE", request, responder, [this](ParameterReader& reader) {
         return ChangeTask([symbol = std::string(reader.Mandatory("symbol"))](PartitionMap& map) {
-          return AbortMigration(map, symbol, "an operator has called it off");
+          return AbortMigration(map, symbol, "cancelled by an operator");
         });
       });
     } else {

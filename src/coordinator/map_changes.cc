@@ -65,7 +65,7 @@ Status RemoveSymbol(PartitionMap& map, std::string_view symbol) {
   if (const ListedMigration* const migration = map.FindMigration(symbol);
       migration != nullptr && migration->phase != MigrationPhase::kSettled) {
     return {StatusCode::kAlreadyExists,
-            std::string(symbol) + " is moving to cluster " + migration->to};
+            std::string(symbol) + " is migrating to cluster " + migration->to};
   }
   const auto removed = std::erase_if(
       map.symbols, [symbol](const PlacedSymbol& one) { return one.symbol == symbol; });
@@ -81,13 +81,13 @@ Status BeginMigration(PartitionMap& map, std::string_view symbol, std::string_vi
   }
   if (placed->market == kPerpetualMarket) {
     return {StatusCode::kInvalidArgument,
-            std::string(symbol) + " cannot move: it shares its margin with the other contracts"};
+            std::string(symbol) + " cannot migrate: it shares its margin with the other contracts"};
   }
   const ListedMigration* const last = map.FindMigration(symbol);
   if (last != nullptr && last->phase != MigrationPhase::kSettled) {
     return last->to == to ? Status::Ok()
                           : Status(StatusCode::kAlreadyExists,
-                                   std::string(symbol) + " is moving to cluster " + last->to);
+                                   std::string(symbol) + " is migrating to cluster " + last->to);
   }
   if (map.FindCluster(to) == nullptr || placed->cluster == to) {
     return {StatusCode::kInvalidArgument,
@@ -111,7 +111,7 @@ Status BeginMigration(PartitionMap& map, std::string_view symbol, std::string_vi
 Status AbortMigration(PartitionMap& map, std::string_view symbol, std::string_view reason) {
   const auto migration = std::ranges::find(map.migrations, symbol, &ListedMigration::symbol);
   if (migration == map.migrations.end() || migration->phase == MigrationPhase::kSettled) {
-    return {StatusCode::kNotFound, std::string(symbol) + " is not moving"};
+    return {StatusCode::kNotFound, std::string(symbol) + " is not migrating"};
   }
   if (migration->phase != MigrationPhase::kMigrating) {
     return {StatusCode::kAlreadyExists,

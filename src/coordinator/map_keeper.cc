@@ -25,7 +25,7 @@ std::vector<std::byte> ToBytes(const std::string& text) {
 
 std::unexpected<Status> StoreUnavailable(const Status& problem) {
   return Error(StatusCode::kUnavailable,
-               "the map cannot be changed at present: " + problem.message());
+               "the map cannot be changed right now: " + problem.message());
 }
 
 }  // namespace

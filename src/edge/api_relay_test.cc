@@ -108,8 +108,7 @@ TEST_F(ApiRelayTest, SubscriptionSurvivesAClusterOutageThatNoCoordinatorReports)
   b_.reset();
   Open();
   EXPECT_EQ(Request(kSubscribe), R"({"id":1,"status":200,"result":[{"symbol":"A"}]})");
-  EXPECT_THAT(Request(kPlaceOnB),
-              HasSubstr("Cluster B does not answer at present: nothing was done"));
+  EXPECT_THAT(Request(kPlaceOnB), HasSubstr("Cluster B is not responding: nothing was done"));
   // No request waits for B any more, and the client's socket is still open.
   EXPECT_EQ(Request(R"({"id":2,"method":"ticker.price","params":{}})"),
             R"({"id":2,"status":200,"result":[{"symbol":"A"}]})");

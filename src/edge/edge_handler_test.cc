@@ -117,7 +117,7 @@ TEST_F(EdgeHandlerTest, RequestForAnyClusterSkipsOneThatIsDown) {
   EXPECT_EQ(merged.headers[0].first, "X-Lockstep-Missing");
   EXPECT_EQ(merged.headers[0].second, "A");
   EXPECT_THAT(Request("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost).body,
-              HasSubstr("Cluster A does not answer at present: nothing was done"));
+              HasSubstr("Cluster A is not responding: nothing was done"));
 }
 
 // Each header appears once, even if several clusters responded. The weight comes from the cluster

@@ -140,7 +140,7 @@ class FileSource final : public PriceSource {
 
   Result<std::optional<VenuePrice>> NewestUntil(std::int64_t end_ns) override {
     if (next_ == rows_.size()) {
-      return Error(StatusCode::kNotFound, "the file is at its end");
+      return Error(StatusCode::kNotFound, "end of file");
     }
     SleepUntil(clock_, end_ns);
     while (next_ < rows_.size() && rows_[next_].time_ns - rows_.front().time_ns <=

@@ -301,7 +301,7 @@ void HistoryWriter::OnWriteFailure(const Status& status, std::int64_t took_ns) {
     has_write_failure_ = true;
   }
   if (is_new) {
-    warn_("cannot store at present, retrying: " + status.message());
+    warn_("cannot write, retrying: " + status.message());
   }
 }
 

@@ -182,7 +182,7 @@ Admission ClusterNode::AwaitAdmission(std::int64_t recorded_position) {
       HealOrExit(response.why_not, Peers());
     }
     if (parts_.clock.MonotonicNs() - reported_ns > kReportIntervalNs) {
-      std::fprintf(stderr, "cluster: waiting to take part: %s\n", response.why_not.c_str());
+      std::fprintf(stderr, "cluster: waiting to join: %s\n", response.why_not.c_str());
       reported_ns = parts_.clock.MonotonicNs();
     }
     const timespec pause = {0, 20 * kNsPerMs};
@@ -361,10 +361,11 @@ void ClusterNode::CheckClock() {
   }
   const bool leads = RequireLeader().ok();
   if (leads || !std::exchange(is_clock_reported_, true)) {
-    std::fprintf(
-        stderr, "cluster: this node's clock is %.3f s %s the majority's: %s. Correct it (NTP)\n",
-        std::abs(static_cast<double>(offset_ns)) / static_cast<double>(kNsPerSecond),
-        offset_ns > 0 ? "ahead of" : "behind", leads ? "it is stepping down" : "it must not lead");
+    std::fprintf(stderr,
+                 "cluster: this node's clock is %.3f s %s the majority's: %s. Correct it (NTP)\n",
+                 std::abs(static_cast<double>(offset_ns)) / static_cast<double>(kNsPerSecond),
+                 offset_ns > 0 ? "ahead of" : "behind",
+                 leads ? "it is stepping down" : "it may not be the leader");
   }
   if (leads) {
     wants_restart_.store(true);

@@ -85,8 +85,7 @@ HttpResult ClusterCalls::UnavailableResponse(const std::string& cluster, bool ma
   if (may_have_executed) {
     error = MakeError(ErrorKind::kTimeout);
     error.message = "Cluster " + cluster +
-                    " does not answer at present: execution status unknown. Send the same request "
-                    "again.";
+                    " is not responding: execution status unknown. Retry the same request.";
   }
   HttpResult response{.status = error.status, .body = {}, .headers = {{"Retry-After", "1"}}};
   AppendErrorJson(response.body, error);

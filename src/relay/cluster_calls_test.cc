@@ -75,8 +75,7 @@ TEST_F(ClusterCallsTest, ReportsNotExecutedOnlyWhenThatIsCertain) {
   state_ = TwoWebNodes(node.port(), 1);
   EXPECT_EQ(PlaceOrder("A").body, kNothingDone);
   EXPECT_FALSE(calls_.IsSilent("A"));
-  EXPECT_THAT(PlaceOrder("B").body,
-              HasSubstr("Cluster B does not answer at present: nothing was done"));
+  EXPECT_THAT(PlaceOrder("B").body, HasSubstr("Cluster B is not responding: nothing was done"));
   EXPECT_TRUE(calls_.IsSilent("B"));
 }
 

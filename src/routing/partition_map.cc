@@ -166,7 +166,7 @@ std::string ValidationError(const PartitionMap& map) {
     const bool is_settled = migration.phase == MigrationPhase::kSettled;
     if (!is_settled && (!names.contains(migration.symbol) || !clusters.contains(migration.from) ||
                         !clusters.contains(migration.to))) {
-      return "symbol " + migration.symbol + " is moving from cluster " + migration.from +
+      return "symbol " + migration.symbol + " is migrating from cluster " + migration.from +
              " to cluster " + migration.to;
     }
   }

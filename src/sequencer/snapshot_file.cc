@@ -161,8 +161,8 @@ Status SnapshotFileReader::ReadHeader() {
     return Corrupt("invalid snapshot header");
   }
   if (header.version != kVersion || header.chunk_bytes != kSnapshotChunkBytes) {
-    return {StatusCode::kUnimplemented, path_ + ": version " + std::to_string(header.version) +
-                                            " of snapshots cannot be read by this program"};
+    return {StatusCode::kUnimplemented, path_ + ": this program cannot read snapshot version " +
+                                            std::to_string(header.version)};
   }
   metadata_.position = header.position;
   metadata_.written_ns = header.written_ns;

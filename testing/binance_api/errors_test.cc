@@ -132,7 +132,7 @@ TEST(BinanceErrors, OtherEndpointErrors) {
       {kGet, "/api/v3/klines", "symbol=BTCUSDT&interval=7m", 400,
        Error(-1120, "Invalid interval.")},
       {kGet, "/api/v3/nothing", "", 404, Error(-1000, "No such endpoint.")},
-      {kPut, kOrder, "", 405, Error(-1000, "This endpoint does not take this method.")},
+      {kPut, kOrder, "", 405, Error(-1000, "This endpoint does not support this method.")},
       {kGet, "/api/v3/myTrades", "symbol=BTCUSDT&startTime=0&endTime=172800000", 400,
        Error(-1127, "More than 24 hours between startTime and endTime.")},
       {kGet, "/api/v3/exchangeInfo", "symbols=%5B%22BTCUSDT%22%2C%22BTCUSDT%22%5D", 400,

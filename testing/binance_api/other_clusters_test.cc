@@ -39,8 +39,8 @@ TEST_F(OtherClusters, AnOrderIsRedirectedToTheOwnersLeaderWithTheMapEpoch) {
   EXPECT_EQ(response.status, 307U);
   EXPECT_EQ(response.Header("Location"), "http://b-1:8080/api/v3/order");
   EXPECT_EQ(response.body,
-            std::string(R"({"code":-1008,"msg":"Nothing was done: ETHUSDT is traded on another )") +
-                R"(cluster. Send it to http://b-1:8080.",)" + kNodesOfB + "}");
+            std::string(R"({"code":-1008,"msg":"Nothing was done: ETHUSDT trades on another )") +
+                R"(cluster. Send the request to http://b-1:8080.",)" + kNodesOfB + "}");
   const TestResponse own = fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker);
   EXPECT_EQ(own.status, 200U) << own.body;
   EXPECT_EQ(own.Header("X-Lockstep-Cluster"), "A");
@@ -84,9 +84,8 @@ TEST_F(OtherClusters, AnUnreachableClusterGives503) {
   const TestResponse response = fixture_.Signed(kPost, kOrder, Bid("ETHUSDT"), fixture_.maker);
   EXPECT_EQ(response.status, 503U);
   EXPECT_EQ(response.Header("Retry-After"), "1");
-  EXPECT_EQ(response.body,
-            R"({"code":-1001,"msg":"Cluster B does not answer at present: nothing was done. )"
-            R"(Send the same request again."})");
+  EXPECT_EQ(response.body, R"({"code":-1001,"msg":"Cluster B is not responding: nothing was done. )"
+                           R"(Retry the same request."})");
   EXPECT_EQ(fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker).status, 200U);
 }
 
@@ -135,10 +134,11 @@ TEST_F(OtherClusters, AWebSocketErrorNamesTheOwnerInItsData) {
   view_.Set(testing_support::TwoClusters());
   const auto socket = fixture_.Connect("returnRateLimits=false");
   fixture_.SendText(*socket, R"({"id":1,"method":"depth","params":{"symbol":"ETHUSDT"}})");
-  EXPECT_EQ(socket->Take(),
-            std::string(R"({"id":1,"status":503,"error":{"code":-1008,"msg":"Nothing was done: )") +
-                R"(ETHUSDT is traded on another cluster. Send it to http://b-1:8080.","data":{)" +
-                kNodesOfB + "}}}");
+  EXPECT_EQ(
+      socket->Take(),
+      std::string(R"({"id":1,"status":503,"error":{"code":-1008,"msg":"Nothing was done: )") +
+          R"(ETHUSDT trades on another cluster. Send the request to http://b-1:8080.","data":{)" +
+          kNodesOfB + "}}}");
 }
 
 }  // namespace

@@ -23,10 +23,11 @@ TEST_F(RedirectTest, AFollowerSendsEverySignedRequestToTheLeader) {
   const TestResponse placed = fixture.Send(kPost, kOrder, {}, body, fixture.maker.api_key);
   EXPECT_EQ(placed.status, 307U);
   EXPECT_EQ(placed.Header("Location"), "http://node-b:8082/api/v3/order");
-  EXPECT_EQ(placed.body,
-            R"({"code":-1008,"msg":"Nothing was done: this node does not lead. Send it to )"
-            R"(http://node-b:8082.","leader":2,"term":7,"rest":"http://node-b:8082",)"
-            R"("sbe":"node-b:9092"})");
+  EXPECT_EQ(
+      placed.body,
+      R"({"code":-1008,"msg":"Nothing was done: this node is not the leader. Send the request to )"
+      R"(http://node-b:8082.","leader":2,"term":7,"rest":"http://node-b:8082",)"
+      R"("sbe":"node-b:9092"})");
 
   const std::string query = fixture.Sign("symbol=BTCUSDT&orderId=1", fixture.maker);
   const TestResponse cancelled = fixture.Send(kDelete, kOrder, query, {}, fixture.maker.api_key);
@@ -113,9 +114,10 @@ TEST_F(RedirectTest, WithoutALeaderARequestIsHeldThenGets503) {
     fixture.RunUntilResponse(*response);
     EXPECT_EQ(response->status, 503U);
     EXPECT_EQ(response->Header("Retry-After"), "1");
-    EXPECT_EQ(response->body,
-              R"({"code":-1001,"msg":"Nothing was done: no leader is known at present. Send the )"
-              R"(same request again.","leader":-1,"term":0,"rest":null,"sbe":null})");
+    EXPECT_EQ(
+        response->body,
+        R"({"code":-1001,"msg":"Nothing was done: the cluster has no leader right now. Retry )"
+        R"(the same request.","leader":-1,"term":0,"rest":null,"sbe":null})");
   }
   EXPECT_EQ(counters().no_leader.load(), 3U);
   EXPECT_EQ(counters().held_now.load(), 0U);

@@ -198,7 +198,7 @@ PUBLIC_REJECTIONS = {
     "/api/v3/ticker/24hr": ({"symbol": "ETHUSDT", "symbols": '["BTCUSDT"]'}, 400, -1128, "Combination of optional parameters invalid."),
     "/api/v3/ticker/price": ({"symbols": "BTCUSDT"}, 400, -1135, "JSON sent for parameter 'symbols' is not valid"),
     "/api/v3/nowhere": ({}, 404, -1000, "No such endpoint."),
-    "/api/v3/order/cancelReplace": ({}, 405, -1000, "This endpoint does not take this method."),
+    "/api/v3/order/cancelReplace": ({}, 405, -1000, "This endpoint does not support this method."),
 }
 
 

@@ -123,7 +123,7 @@ async def test_a_follower_in_the_wrong_cluster_redirects_to_the_right_leader(clu
         # The same bytes from another client return the same order.
         command = ["curl", "-sS", "-L", "-H", f"X-MBX-APIKEY: {client.key}", "--data", request["data"], request["url"]]
         same = {"code": -1001}
-        while same.get("code") == -1001:  # "Send the same request again."
+        while same.get("code") == -1001:  # "Retry the same request."
             same = json.loads(subprocess.run(command, check=True, capture_output=True, text=True).stdout)
         assert same == response.json()
         trader = ccxt_at(follower, clusters.keys["maker"])

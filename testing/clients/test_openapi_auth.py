@@ -157,7 +157,7 @@ def test_tokens_verify_against_the_published_key_set(service):
     ("[]", "The body is not a JSON object."),
     ("{", "The body is not a JSON object."),
     ('{"name":"dave"}', "'password' is missing."),
-    ('{"name":7,"password":"x"}', "'name' must be a text."),
+    ('{"name":7,"password":"x"}', "'name' must be a string."),
     ('{"name":"dave","password":"x","pasword":"y"}', "Unknown field 'pasword'."),
 ])
 def test_an_invalid_body_is_rejected_with_the_reason(service, body, why):

@@ -40,10 +40,10 @@ class DataLossTest : public FaultTest {
 
   void ExpectMarketWaitsForTheLeader() {
     Start(witness_);
-    AwaitHeld(witness_, "member " + std::to_string(leader_) + " must answer first");
+    AwaitHeld(witness_, "member " + std::to_string(leader_) + " must respond first");
     EXPECT_EQ(MetricOf(witness_, "lockstep_cluster_log_in_doubt"), 1);
     EXPECT_THAT(HttpGet(cluster().http_address(witness_), "/healthz").body,
-                HasSubstr("must answer first"));
+                HasSubstr("must respond first"));
     EXPECT_FALSE(cluster().AwaitLeader(1'500, leader_));
     ASSERT_TRUE(network().Heal().ok());
     AwaitTrading(100);
@@ -110,7 +110,7 @@ TEST_F(DataLossTest, TwoNewDisksDoNotStartAnEmptyMarket) {
   }
   Start(0);
   Start(1);
-  AwaitHeld(0, "member 2 must answer first");
+  AwaitHeld(0, "member 2 must respond first");
   EXPECT_FALSE(cluster().AwaitLeader(1'500));
   Start(2);
   AwaitCompleteLogs();
@@ -126,7 +126,7 @@ TEST_F(DataLossTest, OperatorAcceptsTheLossOfAMember) {
   ASSERT_TRUE(network().Heal().ok());
   LoseDisk(witness_);
   Start(witness_);
-  AwaitHeld(witness_, "must answer first");
+  AwaitHeld(witness_, "must respond first");
   const Finished unconfirmed = RunCluster("recover", witness_);
   EXPECT_EQ(unconfirmed.exit_code, 1);
   EXPECT_THAT(unconfirmed.output, HasSubstr("is LOST"));
@@ -204,7 +204,7 @@ TEST_F(PowerTest, WithoutFileSyncRecoveryWaitsForAllMembers) {
   LosePowerEverywhere();
   Start(1);
   Start(2);
-  AwaitHeld(1, "member 0 must answer first");
+  AwaitHeld(1, "member 0 must respond first");
   Start(0);
   AwaitCompleteLogs();
   ExpectEqualDigests();
@@ -217,7 +217,7 @@ TEST_F(PowerTest, RecoversFromAPowerLossSoonAfterTheFirstStart) {
   }
   Start(0);
   Start(1);
-  EXPECT_THAT(AwaitHeld(0, "member 2 must answer first"), HasSubstr("founded by all"));
+  EXPECT_THAT(AwaitHeld(0, "member 2 must respond first"), HasSubstr("founded by all"));
   LosePowerEverywhere();
   StartCluster();
   ASSERT_TRUE(

@@ -133,7 +133,7 @@ void FullDiskTest::FillAndMakeSpace(HistoryOptions options) {
   market.Lead();
   FillUntilItFails(*recorder, market);
   EXPECT_GT(recorder->GetSummary().write_errors, 0U);
-  EXPECT_THAT(Warnings(), HasSubstr("cannot store at present"));
+  EXPECT_THAT(Warnings(), HasSubstr("cannot write, retrying"));
   for (int i = 0; i < 50; ++i) {
     market.ApplyRandomEntry(20);
   }

@@ -25,18 +25,18 @@ sbe::CommandHeader HeaderOf(std::span<const std::byte> command) {
 }  // namespace
 
 SimulatedClient::SimulatedClient(ClientSetup setup, ClientWork work, Timeline& timeline,
-                                 Network& network, Chronicle& chronicle, Verdict& verdict)
+                                 Network& network, LogChecker& log_checker, Verdict& verdict)
     : setup_(std::move(setup)),
       work_(std::move(work)),
       timeline_(timeline),
       network_(network),
-      chronicle_(chronicle),
+      log_checker_(log_checker),
       verdict_(verdict),
       host_(*this),
       commands_(host_.RandomNumber()),
       sequenced_ids_(host_.RandomNumber()),
       next_events_(setup_.nodes.size()),
-      market_(chronicle, verdict),
+      market_(log_checker, verdict),
       client_({.nodes = setup_.nodes, .credentials = setup_.credentials, .host = &host_},
               {.on_event = [this](std::size_t node,
                                   std::span<const std::byte> message) { OnEvent(node, message); },
@@ -110,7 +110,7 @@ void SimulatedClient::SendRequests() {
   }
   if (TemplateIdOf(request) == sbe::Query::sbeTemplateId()) {
     const RequestId id = commands_.last_request_id();
-    queries_[id] = chronicle_.Reported(setup_.account);
+    queries_[id] = log_checker_.Reported(setup_.account);
     client_.Submit(id, request);
     return;
   }
@@ -122,7 +122,7 @@ void SimulatedClient::SendRequests() {
   const RequestId id = {header.requestIdHigh(), header.requestIdLow()};
   // A request for the migrating symbol may be rejected now and executed later.
   if (setup_.uses_sequenced_ids && SymbolOf(command, TemplateIdOf(command)) != kMigratingSymbol) {
-    chronicle_.RequireInOrder(setup_.account, id);
+    log_checker_.RequireInOrder(setup_.account, id);
   }
   client_.Submit(id, command);
   requests_.emplace(id, std::move(command));
@@ -146,7 +146,7 @@ void SimulatedClient::OnOutcome(const RequestId& id, Outcome outcome,
   if (outcome == Outcome::kNeverExecuted && maybe_executed_.contains(id)) {
     return Repeat(id);  // the outcome only covers the last retry
   }
-  chronicle_.OnOutcome(setup_.account, id, outcome);
+  log_checker_.OnOutcome(setup_.account, id, outcome);
   if (outcome == Outcome::kMoved && peer_ != nullptr) {
     return HandOver(id);
   }
@@ -172,7 +172,7 @@ void SimulatedClient::OnOutcome(const RequestId& id, Outcome outcome,
 }
 
 void SimulatedClient::Repeat(const RequestId& id) {
-  chronicle_.AllowOutOfOrder(setup_.account, id);
+  log_checker_.AllowOutOfOrder(setup_.account, id);
   maybe_executed_.insert(id);
   sequenced_ids_.GiveUp(id);
   if (peer_ != nullptr) {
@@ -239,7 +239,7 @@ void SimulatedClient::OnEvent(std::size_t node, std::span<const std::byte> messa
   if (EventHeaderOf(message).account() != setup_.account.value()) {
     return;
   }
-  chronicle_.OnPrivateEvent(message);
+  log_checker_.OnPrivateEvent(message);
   std::uint64_t& next = next_events_[node];
   if (next != 0 && sequence != next) {
     verdict_.Fail("account " + std::to_string(setup_.account.value()) + " received event " +

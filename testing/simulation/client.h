@@ -2,7 +2,7 @@
 // and resends unanswered requests. If an outcome is unknown, this client retries until it gets a
 // response, as docs/protocol.md prescribes.
 //
-// The client reports every response to the chronicle. It checks that each connection delivers the
+// The client reports every response to the log checker. It checks that each connection delivers the
 // account's private events without gaps or duplicates.
 // Threads: one.
 #pragma once
@@ -24,8 +24,8 @@
 #include "client/cluster_client.h"
 #include "client/command_builder.h"
 #include "client/sequenced_ids.h"
-#include "testing/simulation/chronicle.h"
 #include "testing/simulation/cluster.h"
+#include "testing/simulation/log_checker.h"
 #include "testing/simulation/market_watcher.h"
 #include "testing/simulation/network.h"
 #include "testing/simulation/pace.h"
@@ -56,7 +56,7 @@ struct ClientSetup {
 class SimulatedClient {
  public:
   SimulatedClient(ClientSetup setup, ClientWork work, Timeline& timeline, Network& network,
-                  Chronicle& chronicle, Verdict& verdict);
+                  LogChecker& log_checker, Verdict& verdict);
   SimulatedClient(const SimulatedClient&) = delete;
   SimulatedClient& operator=(const SimulatedClient&) = delete;
 
@@ -120,7 +120,7 @@ class SimulatedClient {
   const ClientWork work_;
   Timeline& timeline_;
   Network& network_;
-  Chronicle& chronicle_;
+  LogChecker& log_checker_;
   Verdict& verdict_;
   const Host host_;
   CommandBuilder commands_;

@@ -34,14 +34,14 @@ std::span<const std::byte> NewRules() {
 
 SimulatedCluster::SimulatedCluster(ClusterSetup setup, const KeyStore& keys, Timeline& timeline,
                                    Network& network, Verdict& verdict,
-                                   const Chronicle::Books& books)
+                                   const LogChecker::Books& books)
     : setup_(std::move(setup)),
       map_(setup_.map),
       keys_(keys),
       timeline_(timeline),
       network_(network),
       verdict_(verdict),
-      chronicle_(setup_.name, verdict, books) {
+      log_checker_(setup_.name, verdict, books) {
   std::vector<MemberAddress> members;
   for (std::int32_t member = 0; member < setup_.members; ++member) {
     members.push_back(
@@ -125,7 +125,7 @@ void SimulatedCluster::Start(std::int32_t member) {
                 .cluster = setup_.name,
                 .map = map_,
                 .pace = setup_.pace},
-      timeline_, network_, chronicle_, verdict_);
+      timeline_, network_, log_checker_, verdict_);
   Print(Name(member) + " starts");
   at.heard.clear();
   SeekVoteFloor(member);
@@ -368,8 +368,9 @@ void SimulatedCluster::CountVolume(std::uint32_t asset) {
 // ---- final checks ----
 
 bool SimulatedCluster::IsCaughtUp() const {
-  return std::ranges::all_of(
-      machines_, [this](const auto& known) { return known->node->applied() == chronicle_.size(); });
+  return std::ranges::all_of(machines_, [this](const auto& known) {
+    return known->node->applied() == log_checker_.size();
+  });
 }
 
 bool SimulatedCluster::IsBookOf(const MarketWatcher& market, std::uint32_t symbol) const {

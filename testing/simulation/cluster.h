@@ -1,5 +1,5 @@
 // One simulated cluster: its machines, the network between them, and the faults injected into them.
-// The cluster's chronicle holds the true contents of its log.
+// The cluster's log checker holds the true contents of its log.
 //
 // Threads: one.
 #pragma once
@@ -15,7 +15,7 @@
 #include "protocol/symbol_limits.h"
 #include "routing/partition_state.h"
 #include "sequencer/members/node_status.h"
-#include "testing/simulation/chronicle.h"
+#include "testing/simulation/log_checker.h"
 #include "testing/simulation/market_watcher.h"
 #include "testing/simulation/network.h"
 #include "testing/simulation/node.h"
@@ -46,13 +46,13 @@ class SimulatedCluster {
  public:
   // All reference arguments must outlive the cluster.
   SimulatedCluster(ClusterSetup setup, const KeyStore& keys, Timeline& timeline, Network& network,
-                   Verdict& verdict, const Chronicle::Books& books);
+                   Verdict& verdict, const LogChecker::Books& books);
   SimulatedCluster(const SimulatedCluster&) = delete;
   SimulatedCluster& operator=(const SimulatedCluster&) = delete;
 
   [[nodiscard]] const std::string& name() const { return setup_.name; }
   [[nodiscard]] const ClusterAddresses& addresses() const { return addresses_; }
-  [[nodiscard]] Chronicle& chronicle() { return chronicle_; }
+  [[nodiscard]] LogChecker& log_checker() { return log_checker_; }
   [[nodiscard]] std::uint64_t crashes() const { return crashes_; }
 
   // Submits a command to the leader, as a gateway does, without waiting for a response. The command
@@ -121,7 +121,7 @@ class SimulatedCluster {
   Timeline& timeline_;
   Network& network_;
   Verdict& verdict_;
-  Chronicle chronicle_;
+  LogChecker log_checker_;
   ClusterAddresses addresses_;
   std::vector<std::unique_ptr<Machine>> machines_;
   std::uint64_t crashes_ = 0;

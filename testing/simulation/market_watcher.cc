@@ -50,7 +50,7 @@ void MarketWatcher::OnTrade(std::span<const std::byte> message) {
                   std::to_string(trade.tradeId()) + " instead of " + std::to_string(next));
   }
   next = trade.tradeId() + 1;
-  if (!chronicle_.HasTrade(message)) {
+  if (!log_checker_.HasTrade(message)) {
     verdict_.Fail("a subscriber of symbol " + std::to_string(symbol) + " received trade " +
                   std::to_string(trade.tradeId()) + ", which does not match the log");
   }

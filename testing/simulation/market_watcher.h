@@ -11,14 +11,14 @@
 #include <span>
 
 #include "market_data/depth_replica.h"
-#include "testing/simulation/chronicle.h"
+#include "testing/simulation/log_checker.h"
 
 namespace lockstep::simulation {
 
 class MarketWatcher {
  public:
-  MarketWatcher(const Chronicle& chronicle, Verdict& verdict)
-      : chronicle_(chronicle), verdict_(verdict) {}
+  MarketWatcher(const LogChecker& log_checker, Verdict& verdict)
+      : log_checker_(log_checker), verdict_(verdict) {}
 
   // Ignores messages other than market data.
   void OnMessage(std::span<const std::byte> message);
@@ -29,7 +29,7 @@ class MarketWatcher {
  private:
   void OnTrade(std::span<const std::byte> message);
 
-  const Chronicle& chronicle_;
+  const LogChecker& log_checker_;
   Verdict& verdict_;
   // By symbol.
   std::map<std::uint32_t, DepthReplica> books_;

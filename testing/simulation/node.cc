@@ -39,8 +39,8 @@ class SimulatedNode::Witness final : public StateMachine {
     // Skip query responses and leadership events: they are not part of the log.
     node_.witness_reader_.Poll([](std::span<const std::byte> /*event*/) {}, SIZE_MAX);
     node_.driver_.Apply(position, timestamp_ns, entry);
-    node_.chronicle_.OnEntry(node_.cursor_, position, timestamp_ns, entry, node_.driver_.digest(),
-                             node_.witness_reader_);
+    node_.log_checker_.OnEntry(node_.cursor_, position, timestamp_ns, entry, node_.driver_.digest(),
+                               node_.witness_reader_);
   }
   void OnLeadership(std::int64_t term, std::int32_t leader) override {
     node_.driver_.OnLeadership(term, leader);
@@ -58,13 +58,13 @@ class SimulatedNode::Witness final : public StateMachine {
 };
 
 SimulatedNode::SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network& network,
-                             Chronicle& chronicle, Verdict& verdict)
+                             LogChecker& log_checker, Verdict& verdict)
     : name_(setup.name),
       address_(setup.addresses.Find(setup.member)->SbeAddress()),
       disk_(setup.disk),
       timeline_(timeline),
       network_(network),
-      chronicle_(chronicle),
+      log_checker_(log_checker),
       clock_(setup.machine_clock),
       membership_(leadership_, setup.addresses, setup.member),
       // The readers run on the same thread, so waiting for them would deadlock.
@@ -134,7 +134,7 @@ SimulatedNode::SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network
   if (const Status recovered = sequencer_.Recover(*witness_); !recovered.ok()) {
     verdict.Fail(name_ + " cannot load its snapshot: " + recovered.message());
   }
-  chronicle_.OnSnapshot(cursor_, sequencer_.applied_position(), driver_.digest());
+  log_checker_.OnSnapshot(cursor_, sequencer_.applied_position(), driver_.digest());
   Schedule(kSequencer, 0);
   Tick();
 }

@@ -28,8 +28,8 @@
 #include "sequencer/log_clock.h"
 #include "sequencer/sequencer_thread.h"
 #include "sequencer/state_machine_driver.h"
-#include "testing/simulation/chronicle.h"
 #include "testing/simulation/gateway.h"
+#include "testing/simulation/log_checker.h"
 #include "testing/simulation/pace.h"
 #include "testing/simulation/planted.h"
 #include "testing/simulation/simulated_sequencer.h"
@@ -56,8 +56,8 @@ class SimulatedNode {
  public:
   // Loads the newest snapshot. Starts listening once the log on its disk has been applied, as
   // ExchangeProcess::AwaitMarket does.
-  SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network& network, Chronicle& chronicle,
-                Verdict& verdict);
+  SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network& network,
+                LogChecker& log_checker, Verdict& verdict);
   SimulatedNode(const SimulatedNode&) = delete;
   SimulatedNode& operator=(const SimulatedNode&) = delete;
 
@@ -73,13 +73,13 @@ class SimulatedNode {
 
   [[nodiscard]] SimulatedSequencer& sequencer() { return sequencer_; }
   [[nodiscard]] bool AcceptsCommands() const { return membership_.AcceptsCommands(); }
-  // The number of chronicle entries that this replica has applied.
+  // The number of log entries that this replica has applied.
   [[nodiscard]] std::size_t applied() const { return cursor_.next; }
   [[nodiscard]] const MatchingEngine& engine() const { return engine_; }
   [[nodiscard]] const EventsRouter& router() const { return router_; }
 
  private:
-  // Sits between the engine thread and the driver, and reports each entry to the chronicle.
+  // Sits between the engine thread and the driver, and reports each entry to the log checker.
   class Witness;
   static constexpr std::int64_t kListens = -1;
   static constexpr std::int64_t kAfterDoubt = -2;
@@ -99,7 +99,7 @@ class SimulatedNode {
   const SimulatedDisk& disk_;
   Timeline& timeline_;
   Network& network_;
-  Chronicle& chronicle_;
+  LogChecker& log_checker_;
   const SmoothClock clock_;
   const std::uint64_t boot_id_ = static_cast<std::uint64_t>(clock_.WallNs());
   Leadership leadership_;
@@ -122,7 +122,7 @@ class SimulatedNode {
   EventsRouter router_;
   PartitionView partition_;
   SimulatedGateway gateway_;
-  Chronicle::Cursor cursor_;
+  LogChecker::Cursor cursor_;
   std::int64_t listens_from_;  // a log position; kListens: listening; kAfterDoubt: not yet known
   std::int64_t paused_until_ns_ = 0;
   std::array<std::int64_t, kThreads> next_run_ns_;  // INT64_MAX: not scheduled

@@ -46,8 +46,8 @@ void PerpetualMarket::Open() {
 
 void PerpetualMarket::RunOnce() {
   timeline_.After(timeline_.Between(kNsPerMs, pace_.max_sleep_ns * 8), [this] { RunOnce(); });
-  if (!cluster_.chronicle().positions().has_contract()) {
-    if (cluster_.chronicle().rules() == kNewestRules) {
+  if (!cluster_.log_checker().positions().has_contract()) {
+    if (cluster_.log_checker().rules() == kNewestRules) {
       Open();
     }
     return;
@@ -74,7 +74,7 @@ std::span<const std::byte> PerpetualMarket::Request(std::uint64_t account,
   const auto change = [&](What::Value what, std::int64_t value) {
     return commands.ChangeHolding(kContractSymbol, what, value, sbe::HoldingSide::BOTH);
   };
-  if (cluster_.chronicle().positions().WalletOf(account) < 20 * kUsdt) {
+  if (cluster_.log_checker().positions().WalletOf(account) < 20 * kUsdt) {
     return change(What::WALLET, timeline_.Between(1, 300 * kUsdt));
   }
   switch (timeline_.Below(30)) {

@@ -1,4 +1,4 @@
-// The outcome of each request in a simulation run, in whichever cluster it executed. All chronicles
+// The outcome of each request in a simulation run, in whichever cluster it executed. All log_checkers
 // share this book, because a symbol may migrate while its requests are in flight.
 #pragma once
 

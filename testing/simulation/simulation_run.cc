@@ -48,9 +48,9 @@ SimulationRun::SimulationRun(const SimulationOptions& options)
                           .map = options.clusters > 1 ? MapFor(NameOf(number)) : nullptr,
                           .pace = options.pace},
              keys_, timeline_, network_, verdict_,
-             Chronicle::Books{.transfer_book = transfer_book_,
-                              .migrations = migrations_,
-                              .requests = requests_})});
+             LogChecker::Books{.transfer_book = transfer_book_,
+                               .migrations = migrations_,
+                               .requests = requests_})});
   }
   for (Market& market : markets_) {
     AddClients(market);
@@ -112,11 +112,11 @@ SimulationReport SimulationRun::Run() {
     if (verdict_.fault().empty()) {
       market.cluster->Audit();
     }
-    const Chronicle& chronicle = market.cluster->chronicle();
-    report.hash ^= chronicle.hash();
-    report.commands += chronicle.commands();
-    report.trades += chronicle.trades();
-    const PositionBook& positions = chronicle.positions();
+    const LogChecker& log_checker = market.cluster->log_checker();
+    report.hash ^= log_checker.hash();
+    report.commands += log_checker.commands();
+    report.trades += log_checker.trades();
+    const PositionBook& positions = log_checker.positions();
     report.liquidations += positions.CountOf(sbe::HoldingChange::LIQUIDATION_FEE) +
                            positions.CountOf(sbe::HoldingChange::TAKEOVER);
     report.deleveragings += positions.CountOf(sbe::HoldingChange::DELEVERAGING);
@@ -186,7 +186,7 @@ void SimulationRun::AddClients(Market& market) {
   for (const MemberAddress& member : market.cluster->addresses().members()) {
     nodes.emplace_back(member.SbeAddress());
   }
-  Chronicle& chronicle = market.cluster->chronicle();
+  LogChecker& log_checker = market.cluster->log_checker();
   Pace operators = options_.pace;
   operators.max_pause_ns = 2 * kNsPerMs;
   market.clients.push_back(std::make_unique<SimulatedClient>(
@@ -204,7 +204,7 @@ void SimulationRun::AddClients(Market& market) {
                      [&market](Outcome outcome) {
                        market.steps += outcome == Outcome::kNeverExecuted ? 0U : 1U;
                      }},
-      timeline_, network_, chronicle, verdict_));
+      timeline_, network_, log_checker, verdict_));
   for (std::int32_t trader = 1; trader <= options_.traders; ++trader) {
     const AccountId account(static_cast<std::uint64_t>(trader));
     market.clients.push_back(std::make_unique<SimulatedClient>(
@@ -219,7 +219,7 @@ void SimulationRun::AddClients(Market& market) {
                        [this, &market](SimulatedClient& client, CommandBuilder& commands) {
                          return NextTraderRequest(market, client, commands);
                        }},
-        timeline_, network_, chronicle, verdict_));
+        timeline_, network_, log_checker, verdict_));
   }
 }
 
@@ -316,7 +316,7 @@ std::span<const std::byte> SimulationRun::NextTraderRequest(const Market& market
   if (market.steps < StepsToOpen(market)) {
     return {};
   }
-  if (market.cluster->chronicle().positions().has_contract() && timeline_.OneIn(2)) {
+  if (market.cluster->log_checker().positions().has_contract() && timeline_.OneIn(2)) {
     return perpetual_->Request(client.account().value(), commands);
   }
   const std::uint32_t symbols = markets_.size() > 1 ? kMigratingSymbol : kSymbols;
@@ -393,7 +393,7 @@ std::span<const std::byte> SimulationRun::NextTraderRequest(const Market& market
 
 bool SimulationRun::HasRules(std::uint32_t rules) const {
   return std::ranges::all_of(
-      markets_, [rules](const Market& any) { return any.cluster->chronicle().rules() >= rules; });
+      markets_, [rules](const Market& any) { return any.cluster->log_checker().rules() >= rules; });
 }
 
 // A bracket: a stop loss and a take profit, sometimes with an entry order.

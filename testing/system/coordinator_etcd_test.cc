@@ -213,7 +213,7 @@ TEST_F(CoordinatorEtcdTest, TradingSurvivesTheLossOfACoordinatorAndEtcd) {
   etcd_->Kill(0);
   const RestResponse refused = AddCluster(1, "C");
   EXPECT_EQ(refused.status, 503U);
-  EXPECT_THAT(refused.body, HasSubstr("the map cannot be changed at present: etcd"));
+  EXPECT_THAT(refused.body, HasSubstr("the map cannot be changed right now: etcd"));
   EXPECT_EQ(MapOf(1), last);
   const HttpResponse health = AwaitHttpStatus(coordinators_->address(1), "/healthz", 503);
   EXPECT_EQ(health.status, 503);

@@ -183,7 +183,7 @@ TEST_F(SdkClustersTest, ClusterOutageDoesNotAffectTheOtherCluster) {
   for (const std::string& address : {a_->http_address(), (*edge)->http_address()}) {
     const HttpResponse response = AwaitHttpStatus(address, of_b, 503);
     EXPECT_EQ(response.status, 503) << response.body;
-    EXPECT_THAT(response.body, HasSubstr("Cluster B does not answer at present"));
+    EXPECT_THAT(response.body, HasSubstr("Cluster B is not responding"));
     EXPECT_EQ(HttpGet(address, of_a).status, 200);
   }
 }

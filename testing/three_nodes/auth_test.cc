@@ -98,7 +98,7 @@ TEST_F(AuthClusterTest, InterruptedKeyFeedResumesWhereItStopped) {
   StartTraders();
   auth().Pause();
   ASSERT_EQ(RunLockstep({"auth", "--data", AuthData(), "key", "revoke", old.api_key}).exit_code, 0);
-  AwaitLine("the Auth service has not answered for");
+  AwaitLine("the Auth service has not responded for");
   EXPECT_TRUE(LogsOn(0, old)) << "the nodes have not been notified";
   AwaitAcknowledged(50);
   auth().Resume();

@@ -22,7 +22,7 @@ TEST_F(ClusterClockTest, NodeWithSecondsOfSkewDoesNotLead) {
   cluster().SetExecutable(member, testing_support::BuildDirectory() + "/lockstep_early");
   ASSERT_TRUE(cluster().Start(member).ok());
   ASSERT_TRUE(cluster().AwaitReady(member).ok()) << cluster().Tail();
-  AwaitLine("ahead of the majority's: it must not lead");
+  AwaitLine("ahead of the majority's: it may not be the leader");
   // The offset resets to 0 whenever another node has not responded promptly for a second.
   double offset = 0;
   EXPECT_TRUE(Await([&] {

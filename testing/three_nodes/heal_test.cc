@@ -113,7 +113,7 @@ TEST_F(HealTest, HealingResumesAfterAKill) {
   cluster().Pause(other);
   cluster().Kill(follower);
   ASSERT_TRUE(cluster().Start(follower).ok());
-  AwaitLine("heal: no majority can do without this node's data yet");
+  AwaitLine("heal: the majority still needs this node's data");
   EXPECT_TRUE(std::filesystem::exists(cluster().data_directory(follower) + "/archive"));
   EXPECT_FALSE(std::filesystem::exists(EvidenceOf(follower)));
   cluster().Kill(follower);

@@ -45,7 +45,7 @@ TEST_F(LostPartsTest, LossOnAllNodesDoesNotStartAnEmptyMarket) {
   for (int member = 0; member < kNodes; ++member) {
     ASSERT_TRUE(cluster().Start(member).ok());
   }
-  AwaitLine("heal: no majority can do without this node's data yet: no other node leads");
+  AwaitLine("heal: the majority still needs this node's data: no other node is the leader");
   for (int member = 0; member < kNodes; ++member) {
     EXPECT_TRUE(std::filesystem::exists(cluster().data_directory(member) + "/history"));
     EXPECT_FALSE(std::filesystem::exists(cluster().data_directory(member) + "/archive"));

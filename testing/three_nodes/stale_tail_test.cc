@@ -120,7 +120,7 @@ TEST_F(ClusterStaleTailTest, IsKeptOutByTheJoinGate) {
   LeaveATail(Former::kIsKilled);
   ASSERT_FALSE(HasFatalFailure());
   RestartWithInboundBlocked("lockstep");
-  AwaitLine("waiting to take part: the log here ends at position");
+  AwaitLine("waiting to join: the log here ends at position");
   CheckOrderWithoutAFollower();
 }
 

@@ -78,7 +78,7 @@ std::string StepText(const UpgradePlan& plan, const std::vector<SurveyedNode>& a
     case UpgradeStep::kAwaitLeader:
       return "Next: wait until a node accepts orders. Stop no node meanwhile.\n";
     case UpgradeStep::kReplace:
-      return "Next: replace the program of " + name +
+      return "Next: upgrade the program on " + name +
              ".\n"
              "  1. Stop the node with SIGTERM, and wait until its process has exited.\n"
              "  2. Install the new program. Leave settings and data as they are.\n"
@@ -133,9 +133,10 @@ int Activate(const ClusterArguments& arguments, const SurveyedNode* leader) {
     return kExitFailed;
   }
   if (!HasProgram(*leader->status, kThisProgram)) {
-    PrintClusterError(fmt::format(
-        "the rules cannot be activated yet: member {} at {} leads and has another program",
-        leader->addresses.id, leader->addresses.rest));
+    PrintClusterError(
+        fmt::format("the rules cannot be activated yet: member {} at {} is the leader and runs a "
+                    "different version",
+                    leader->addresses.id, leader->addresses.rest));
     return kExitFailed;
   }
   RestParameters parameters;

@@ -41,7 +41,8 @@ int RunCommandLine(int argc, char** argv,
     if (unknown.empty()) {
       root.exit(error);
     } else {
-      std::fprintf(stderr, "lockstep: unknown word '%s'\nRun with --help for more information.\n",
+      std::fprintf(stderr,
+                   "lockstep: unknown argument '%s'\nRun with --help for more information.\n",
                    unknown.front().c_str());
     }
     return kExitBadInput;

@@ -173,7 +173,7 @@ void KeyFeed::FetchChanges() {
   if (!head) {
     OnFailure(head.error());
   } else if (head->restart) {
-    Log("keys: the Auth service's store has another history than the keys known here: reading all "
+    Log("keys: the Auth service's store does not match the keys known here: reading all "
         "keys again");
     position_ = {};
     StartResync();
@@ -192,7 +192,7 @@ void KeyFeed::AdvancePosition(const FeedHead& head, std::int64_t requested_ns) {
   }
   fresh_ns_ = requested_ns;
   if (std::exchange(alarmed_, false)) {
-    Log("keys: the Auth service responds again");
+    Log("keys: the Auth service is responding again");
   }
   RecordContact(Contact::kMade);
 }
@@ -213,7 +213,7 @@ void KeyFeed::CheckAge(const std::string& reason) {
     Log("keys: the known keys are " + Seconds(age_ns) +
         " old: keys of the Auth service are not accepted until it responds (" + reason + ")");
   } else if (age_ns > options_.alarm_age_ns && !alarmed_) {
-    Log("keys: the Auth service has not answered for " + Seconds(age_ns) +
+    Log("keys: the Auth service has not responded for " + Seconds(age_ns) +
         ": the known keys stay valid (" + reason + ")");
     alarmed_ = true;
   }

@@ -204,7 +204,7 @@ TEST_F(KeyFeedTest, StartsFromItsCopyWhileTheServiceIsDown) {
   ASSERT_NE(feed->keys().Find("kept"), nullptr);
   EXPECT_EQ(feed->keys().Find("revoked"), nullptr) << "a revocation outlives the process";
   clock_.AdvanceNs(6 * kNsPerSecond);
-  AwaitLine("has not answered for 6 s");
+  AwaitLine("has not responded for 6 s");
   EXPECT_NE(feed->keys().Find("kept"), nullptr);
   // After reconnecting, the feed receives only the changes that it missed.
   changes_.clear();

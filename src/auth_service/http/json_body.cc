@@ -46,7 +46,7 @@ std::optional<std::string> JsonBody::OptionalText(const char* name) {
     return std::nullopt;
   }
   if (!IsText(*value)) {
-    Fail("'" + std::string(name) + "' must be a text.");
+    Fail("'" + std::string(name) + "' must be a string.");
     return std::nullopt;
   }
   return std::string(JsonStringView(*value));
@@ -78,7 +78,7 @@ std::optional<std::vector<std::string>> JsonBody::OptionalTexts(const char* name
     return std::nullopt;
   }
   if (!list->IsArray() || !std::all_of(list->Begin(), list->End(), IsText)) {
-    Fail("'" + std::string(name) + "' must be a list of texts.");
+    Fail("'" + std::string(name) + "' must be a list of strings.");
     return std::nullopt;
   }
   std::vector<std::string> texts;

@@ -23,8 +23,8 @@ struct OtherKind {
 constexpr std::array<OtherKind, 10> kOtherKinds = {{
     {"\xFF\xFE\0\0"sv, "text in UTF-32: save it as UTF-8"},
     {"\0\0\xFE\xFF"sv, "text in UTF-32: save it as UTF-8"},
-    {"PK\x03\x04"sv, "a ZIP archive, or a workbook of a spreadsheet: unpack it, or save it as CSV"},
-    {"\xD0\xCF\x11\xE0"sv, "an old workbook of Excel: save it as CSV"},
+    {"PK\x03\x04"sv, "a ZIP archive, or a spreadsheet: unpack it, or save it as CSV"},
+    {"\xD0\xCF\x11\xE0"sv, "an old Excel workbook: save it as CSV"},
     {"PAR1"sv, "a Parquet file: write it as CSV"},
     {"\x1F\x8B"sv, "compressed by gzip: unpack it (gzip -d)"},
     {"\x28\xB5\x2F\xFD"sv, "compressed by Zstandard: unpack it (zstd -d)"},

@@ -130,7 +130,8 @@ void OrderBook::Remove(Symbol& symbol, OrderSlot order) {
   }
 }
 
-void OrderBook::Move(Symbol& symbol, OrderSlot order, std::int64_t price_ticks, std::int64_t lots) {
+void OrderBook::Requeue(Symbol& symbol, OrderSlot order, std::int64_t price_ticks,
+                        std::int64_t lots) {
   Order& moving = orders[order];
   BookHalf& half = symbol.Side(moving.side);
   const std::int64_t old_price = moving.price_ticks;

@@ -48,7 +48,7 @@ class OrderBook {
   // Removes the order from the book; it stays in its slot.
   void Remove(Symbol& symbol, OrderSlot order);
   // Equivalent to Remove, setting the new price and leaves, and Rest.
-  void Move(Symbol& symbol, OrderSlot order, std::int64_t price_ticks, std::int64_t lots);
+  void Requeue(Symbol& symbol, OrderSlot order, std::int64_t price_ticks, std::int64_t lots);
   // Reduces a resting order, which keeps its priority. Requires lots <= leaves. If no lots remain,
   // the caller must remove the order next.
   void Reduce(Symbol& symbol, OrderSlot order, std::int64_t lots) {

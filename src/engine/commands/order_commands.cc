@@ -222,7 +222,7 @@ RejectReason OrderCommands::ReplaceOrder(std::span<const std::byte> command) {
 
   // An iceberg always enters the book again, so that it shows a slice of its new quantity.
   if (!replacement.crosses && !attributes.IsIceberg(slot) && !symbol.is_contract) {
-    matcher_.Move(symbol, slot, replacement);
+    matcher_.Requeue(symbol, slot, replacement);
     return RejectReason::NONE;
   }
   const Taker taker = matcher_.Resubmit(symbol, slot, replacement);

@@ -306,7 +306,7 @@ Status SequencedRequests::ReadSeries(SnapshotReader& reader) {
                         .low = record.top};
   if (record.blocks == 0 || record.blocks > kBlocks ||
       blocks_.in_use() + record.blocks > max_blocks_ || Find(request) != 0) {
-    return Corrupt("invalid series of requests");
+    return Corrupt("invalid request series");
   }
   const std::uint32_t slot = series_.Take();
   Series& series = series_[slot];
@@ -322,7 +322,7 @@ Status SequencedRequests::ReadSeries(SnapshotReader& reader) {
         (i == 0 ? links.position != PositionOf(record.top)
                 : StepsTo(first_position, links.position) <=
                       StepsTo(first_position, block_links_[last].position))) {
-      return Corrupt("invalid results of a series of requests");
+      return Corrupt("invalid results in a request series");
     }
     const std::uint32_t block = TakeBlock(links.position, links.holder);
     if (Status status = ReadRecord(reader, blocks_[block]); !status.ok()) {

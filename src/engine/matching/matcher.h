@@ -52,7 +52,7 @@ class Matcher {
   // ---- changes and cancels (order_changes.cc) ----
 
   // Moves a resting order to the back of a price level without matching it.
-  void Move(Symbol& symbol, OrderSlot slot, const Replacement& replacement);
+  void Requeue(Symbol& symbol, OrderSlot slot, const Replacement& replacement);
   // Takes a resting order out of the book and matches it with its new values. The caller passes the
   // result to StopOrders.
   Taker Resubmit(Symbol& symbol, OrderSlot slot, const Replacement& replacement);

@@ -23,14 +23,14 @@
 
 namespace lockstep {
 
-void Matcher::Move(Symbol& symbol, OrderSlot slot, const Replacement& replacement) {
+void Matcher::Requeue(Symbol& symbol, OrderSlot slot, const Replacement& replacement) {
   EngineState& state = state_;
   const Order& order = state.orders[slot];
   const std::int64_t old_price = order.price_ticks;
   const std::int64_t old_leaves = order.leaves_lots;
   state.orders.CountBuyLots(slot, replacement.quantity_lots - replacement.old_quantity_lots);
-  state.orders.Move(symbol, slot, replacement.price_ticks, replacement.leaves_lots,
-                    replacement.quantity_lots);
+  state.orders.Requeue(symbol, slot, replacement.price_ticks, replacement.leaves_lots,
+                       replacement.quantity_lots);
   state.ledger.Lock(order.account, symbol.LockedAsset(order.side), replacement.extra_lock);
 
   const OrderStatus status = OpenStatus(order);

@@ -161,13 +161,13 @@ Status Auditor::AuditConservation(std::uint32_t asset) const {
   }
   if (state_.safeguards().Has(Safeguard::kRebateCap) && totals.fees < totals.fee_floor) {
     return Broken("asset " + std::to_string(state_.assets[asset].id) +
-                  ": the fee account has paid more rebates than it has got fees");
+                  ": the fee account has paid more in rebates than it has collected in fees");
   }
   held += perpetuals_.PaidIn(asset);
   return held == totals.net_deposits
              ? Status::Ok()
              : Broken("asset " + std::to_string(state_.assets[asset].id) +
-                      ": balances, fees and open transfers do not add up to what came in");
+                      ": balances, fees and open transfers do not add up to net deposits");
 }
 
 // The counts that SymbolLimits applies to match the pair's open orders.
@@ -188,7 +188,7 @@ Status Auditor::AuditCounts(std::uint32_t pair) const {
   return counts == orders.pairs.Counts(pair)
              ? Status::Ok()
              : Broken("account " + std::to_string(state_.accounts[owner.account].id) +
-                      ": its limits count other orders than it has open");
+                      ": its open order counts do not match its orders");
 }
 
 Status Auditor::AuditDigests() const {
@@ -206,10 +206,11 @@ Status Auditor::AuditPerpetuals() const {
   }
   const FuturesState& risk = perpetuals_.state().risk;
   if (risk.Imbalance() != 0) {
-    return BrokenPerpetuals("the sum of all money is not what came in");
+    return BrokenPerpetuals("the futures balances do not add up to net deposits");
   }
   if (risk.Has(Safeguard::kRebateCap) && risk.sums().fees < risk.fee_floor) {
-    return BrokenPerpetuals("the fee account has paid more rebates than it has got fees");
+    return BrokenPerpetuals(
+        "the fee account has paid more in rebates than it has collected in fees");
   }
   for (const SymbolSlot symbol : state_.symbols.slots()) {
     if (state_.symbols[symbol].is_contract) {

@@ -53,7 +53,7 @@ Status LoadContract(const EngineState& state, PerpetualState& perpetual, Snapsho
     return Corrupt("invalid contract");
   }
   if (perpetual.asset() != 0 && perpetual.asset() != state.symbols[slot].record.quote_asset) {
-    return Corrupt("contracts with different money");
+    return Corrupt("contracts with different settlement assets");
   }
   perpetual.Contract(slot) = contract;
   perpetual.MakeContract(slot);
@@ -74,7 +74,7 @@ bool IsValid(const OrderTable& orders, OrderSlot slot, const SavedPerpetualOrder
 Status LoadOrders(EngineState& state, PerpetualState& perpetual, SymbolSlot contract,
                   SnapshotReader& reader) {
   if (!perpetual.risk.Contract(contract).Exists()) {
-    return Corrupt("a contract without terms");
+    return Corrupt("a contract without a specification");
   }
   Symbol& symbol = state.symbols[contract];
   std::uint32_t count = 0;
@@ -89,7 +89,7 @@ Status LoadOrders(EngineState& state, PerpetualState& perpetual, SymbolSlot cont
     }
     const OrderSlot slot = state.orders.Find(contract, saved.id);
     if (slot == kNoOrder || !IsValid(state.orders, slot, saved)) {
-      return Corrupt("invalid order of a contract");
+      return Corrupt("invalid perpetual order");
     }
     perpetual.AddOrder(slot, {.profit = 0,
                               .funding = 0,

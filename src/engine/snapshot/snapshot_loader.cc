@@ -147,7 +147,7 @@ Status LoadLists(const Loading& in) {
     if (std::ranges::max(saved.id_lengths) > limits::kMaxClientOrderIdBytes ||
         !orders.pairs.slots().Contains(saved.pair) ||
         !orders.RestoreList(ListFrom(saved), saved.open)) {
-      return Corrupt("invalid list of orders");
+      return Corrupt("invalid order list");
     }
     return Status::Ok();
   });
@@ -257,7 +257,7 @@ Status LoadProfiles(const Loading& in) {
     if (!in.state.accounts.slots().Contains(account) || in.state.profiles.IsUsed(account) ||
         saved.traded < 0 || saved.series > in.header.fee_series || saved.has_own_fees > 1 ||
         !AreValid(profile.own)) {
-      return Corrupt("invalid terms of an account");
+      return Corrupt("invalid account profile");
     }
     in.state.profiles.Load(account, profile);
     return Status::Ok();
@@ -273,7 +273,7 @@ Status LoadLimits(const Loading& in) {
                               .max_order_lists = saved.max_order_lists,
                               .reserved = 0};
     if (!in.state.symbols.slots().Contains(saved.symbol) || !AreValid(limits)) {
-      return Corrupt("invalid limits of a symbol");
+      return Corrupt("invalid symbol limits");
     }
     in.state.SetLimits(in.state.symbols[static_cast<SymbolSlot>(saved.symbol)], limits);
     return Status::Ok();
@@ -309,14 +309,14 @@ Status VerifyDigest(const Loading& in) {
 }
 
 // In the order of the file.
-constexpr std::array kSteps = {LoadAssets,        LoadSymbols,    LoadAccounts,
-                               LoadPairs,         LoadSources,    LoadBalances,
-                               LoadRestingOrders, LoadRequests,   LoadSequencedRequests,
-                               LoadTransfers,     LoadMigrations, LoadWaitingOrders,
-                               LoadExtendedOrders,    LoadLists,      LoadAuctions,
-                               LoadCountdowns,    LoadFeeTiers,   LoadProfiles,
-                               LinkOwners,        LoadLimits,     LoadContracts,
-                               LoadSolvency,      VerifyDigest};
+constexpr std::array kSteps = {LoadAssets,         LoadSymbols,    LoadAccounts,
+                               LoadPairs,          LoadSources,    LoadBalances,
+                               LoadRestingOrders,  LoadRequests,   LoadSequencedRequests,
+                               LoadTransfers,      LoadMigrations, LoadWaitingOrders,
+                               LoadExtendedOrders, LoadLists,      LoadAuctions,
+                               LoadCountdowns,     LoadFeeTiers,   LoadProfiles,
+                               LinkOwners,         LoadLimits,     LoadContracts,
+                               LoadSolvency,       VerifyDigest};
 
 }  // namespace
 

@@ -78,7 +78,7 @@ Status MigrationTable::Read(SnapshotReader& reader, std::uint32_t count) {
     }
     if (migration.symbol == 0 || migration.role < sbe::SymbolRole::OPEN ||
         migration.role > sbe::SymbolRole::LEAVING || Find(migration.symbol) != 0) {
-      return Corrupt("invalid move of a symbol");
+      return Corrupt("invalid symbol migration");
     }
     Add(migration);
   }

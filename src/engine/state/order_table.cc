@@ -216,18 +216,18 @@ void OrderTable::Activate(Symbol& symbol, OrderSlot slot, std::int64_t now_ns) {
   attributes.StartWorking(symbol, slot, now_ns);
 }
 
-void OrderTable::Move(Symbol& symbol, OrderSlot slot, std::int64_t price_ticks,
-                      std::int64_t leaves_lots, std::int64_t quantity_lots) {
+void OrderTable::Requeue(Symbol& symbol, OrderSlot slot, std::int64_t price_ticks,
+                         std::int64_t leaves_lots, std::int64_t quantity_lots) {
   Update(slot, [&](Order& order, OrderBook& book) {
     order.quantity_lots = quantity_lots;
-    book.Move(symbol, slot, price_ticks, leaves_lots);
+    book.Requeue(symbol, slot, price_ticks, leaves_lots);
   });
 }
 
 void OrderTable::Reprice(Symbol& symbol, OrderSlot slot, std::int64_t price_ticks) {
   const Order& order = book_.orders[slot];
   const std::int64_t old_price_ticks = order.price_ticks;
-  book_.Move(symbol, slot, price_ticks, order.leaves_lots);
+  book_.Requeue(symbol, slot, price_ticks, order.leaves_lots);
   // Both terms share all inputs but the price, so the compiler computes those once.
   digest_ += DigestOf(order, price_ticks) - DigestOf(order, old_price_ticks);
 }

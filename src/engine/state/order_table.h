@@ -91,9 +91,9 @@ class OrderTable {
   // Makes an extended order that is outside the book a taker.
   void Activate(Symbol& symbol, OrderSlot slot, std::int64_t now_ns);
   // Moves a plain resting order to the back of a price level, with new leaves and quantity.
-  void Move(Symbol& symbol, OrderSlot slot, std::int64_t price_ticks, std::int64_t leaves_lots,
-            std::int64_t quantity_lots);
-  // Like Move, for a change of price alone.
+  void Requeue(Symbol& symbol, OrderSlot slot, std::int64_t price_ticks, std::int64_t leaves_lots,
+               std::int64_t quantity_lots);
+  // Like Requeue, for a change of price alone.
   void Reprice(Symbol& symbol, OrderSlot slot, std::int64_t price_ticks);
   // Fills a resting order. Returns true if no lots remain; the order is then a taker.
   bool Execute(Symbol& symbol, OrderSlot slot, std::int64_t lots, std::int64_t quote);
@@ -115,7 +115,7 @@ class OrderTable {
   void SetClientId(OrderSlot slot, std::string_view client_id);
 
   // Updates OpenCounts::buy_lots after the leaves of an attached order have changed by `lots`. The
-  // methods above do this themselves, except for Move and Update.
+  // methods above do this themselves, except for Requeue, Reprice and Update.
   void CountBuyLots(OrderSlot slot, std::int64_t lots) {
     if (counts_buy_lots_) [[unlikely]] {
       AddBuyLots(slot, lots);

@@ -123,7 +123,7 @@ void AdminExecutor::OnIntent(const RequestKey& key, const Result<std::uint64_t>&
       parts_.audit.Conclude({.intent = *number,
                              .result = "REFUSED",
                              .code = MakeError(ErrorKind::kTimeout).code,
-                             .reason = "given up before it was begun"});
+                             .reason = "abandoned before it started"});
     }
     return;
   }
@@ -278,7 +278,7 @@ void AdminExecutor::PassToLeaderRouter(ActionInFlight& action) {
   parts_.audit.Conclude({.intent = action.intent,
                          .result = "REFUSED",
                          .code = error.code,
-                         .reason = "this node does not lead"});
+                         .reason = "this node is not the leader"});
   rules_changing_.erase(action.action.rules_of.value());
   const std::int64_t until_ns = parts_.in_flight.HeldUntil(action);
   for (const auto& waiter : actions_.Release(action)) {

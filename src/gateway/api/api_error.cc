@@ -32,20 +32,20 @@ constexpr std::array<ErrorRow<ErrorKind>, kErrorKinds> kErrors = {{
      "Server is currently overloaded with other requests. Please try again in a few minutes."},
     // Shares kBusy's code: the request had no effect, and the client may resend it elsewhere.
     {ErrorKind::kNotLeader, 307, -1008,
-     "Nothing was done: this node does not lead. Send it to {}."},
+     "Nothing was done: this node is not the leader. Send the request to {}."},
     // Clients retry on this code.
     {ErrorKind::kNoLeader, 503, -1001,
-     "Nothing was done: no leader is known at present. Send the same request again."},
+     "Nothing was done: the cluster has no leader right now. Retry the same request."},
     {ErrorKind::kOtherCluster, 307, -1008,
-     "Nothing was done: {} is traded on another cluster. Send it to {}."},
+     "Nothing was done: {} trades on another cluster. Send the request to {}."},
     {ErrorKind::kSeveralClusters, 400, -1128,
-     "{} and {} are traded on different clusters: ask for each in a request of its own, or ask an "
+     "{} and {} are traded on different clusters: request each one separately, or use an "
      "edge for both."},
     {ErrorKind::kOwnerUnknown, 503, -1001,
-     "Nothing was done: it is not known at present which cluster trades this symbol. Send the same "
-     "request again."},
+     "Nothing was done: the cluster that trades this symbol is not known yet. Retry the same "
+     "request."},
     {ErrorKind::kClusterUnreachable, 503, -1001,
-     "Cluster {} does not answer at present: nothing was done. Send the same request again."},
+     "Cluster {} is not responding: nothing was done. Retry the same request."},
     {ErrorKind::kFilterFailure, 400, -1013, "Filter failure: {}"},
     {ErrorKind::kInvalidPrice, 400, -1013, "Invalid price."},
     {ErrorKind::kInvalidQuantity, 400, -1013, "Invalid quantity."},
@@ -124,7 +124,7 @@ constexpr std::array<ErrorRow<ErrorKind>, kErrorKinds> kErrors = {{
     {ErrorKind::kFundsElsewhere, 500, -2010,
      "Account has insufficient balance for requested action."},
     {ErrorKind::kNotFound, 404, -1000, "No such endpoint."},
-    {ErrorKind::kMethodNotAllowed, 405, -1000, "This endpoint does not take this method."},
+    {ErrorKind::kMethodNotAllowed, 405, -1000, "This endpoint does not support this method."},
 }};
 
 static_assert(IsIndexedByKind(kErrors), "the table is indexed by kind");

@@ -43,7 +43,7 @@ void WebSocketApiSession::CloseIfStale(std::uint64_t ingress_epoch) {
     return;
   }
   is_ending_ = true;
-  channel_.Close(kCloseServiceRestart, "this node does not lead any more");
+  channel_.Close(kCloseServiceRestart, "this node is no longer the leader");
 }
 
 void WebSocketApiSession::CheckKeys() {

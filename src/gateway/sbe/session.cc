@@ -370,7 +370,7 @@ void Session::CheckKeyStillValid() {
     return;
   }
   if (!key->addresses.Admits(transport_.PeerAddress())) {
-    Close(Error::BAD_CREDENTIALS, "the API key may not be used from this address any more");
+    Close(Error::BAD_CREDENTIALS, "the API key is no longer allowed from this address");
     return;
   }
   if (!MayRead() && (key->permissions & kPermissionRead) != 0) {
@@ -524,7 +524,7 @@ void Session::RespondMigrating(const PrivateEvent& event) {
                           .template_id = template_id,
                           .closing = false,
                           .retry_after_ms = kMigratingRetryMs,
-                          .text = "the symbol is moving to another cluster"})
+                          .text = "the symbol is migrating to another cluster"})
            .bytes());
 }
 

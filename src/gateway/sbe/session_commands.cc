@@ -103,7 +103,7 @@ void SessionCommands::OnAnnounced(const Result<std::uint64_t>& intent) {
   } else {
     session_.RejectMessage(
         oldest->message, Error::STORAGE_FAILED,
-        "not done, the audit log cannot be written: " + intent.error().message());
+        "not executed, the audit log cannot be written: " + intent.error().message());
     held_.erase(oldest);
   }
   SendHeld();
@@ -123,7 +123,7 @@ void SessionCommands::SendHeld() {
       services_.audited->Rejected(
           held.intent,
           services_.in_flight.AcceptsCommands() ? Error::BACK_PRESSURED : Error::NOT_LEADER,
-          "the gateway takes none now");
+          "the gateway is not accepting commands");
     }
   }
 }
@@ -275,7 +275,7 @@ void SessionCommands::OnResolution(Resolution resolution,
     }
     if (services_.audited != nullptr) {
       services_.audited->NotDone(session_.id(), command.request_id, Error::NOT_LEADER,
-                                 "it never reached the log: this node did not lead any more");
+                                 "it never reached the log: this node was no longer the leader");
     }
     if (session_.state() == Session::State::kActive) {
       RedirectToLeader(command.request_id, command.template_id);

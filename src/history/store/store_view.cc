@@ -159,7 +159,9 @@ std::vector<StoredOrderList> StoreView::OrderLists(AccountId account,
 std::vector<StoredOrderList> StoreView::OpenOrderLists(AccountId account) const {
   std::vector<StoredOrderList> lists;
   for (const StoredOrder& order : OpenOrders(account, std::nullopt)) {
-    const auto is_same = [&](const StoredOrderList& list) { return list.list_id == order.attributes.list_id; };
+    const auto is_same = [&](const StoredOrderList& list) {
+      return list.list_id == order.attributes.list_id;
+    };
     if (order.attributes.list_id == 0 || std::ranges::any_of(lists, is_same)) {
       continue;
     }

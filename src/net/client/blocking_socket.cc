@@ -35,7 +35,8 @@ Status BlockingSocket::FinishConnecting(Deadline deadline) {
               socket_.WhyNotConnected()};
     }
     if (progress == Progress::kWouldBlock && !Wait(POLLIN, deadline)) {
-      return {StatusCode::kUnavailable, "connect to " + authority_ + ": no answer in time"};
+      return {StatusCode::kUnavailable,
+              "connect to " + authority_ + ": timed out waiting for a response"};
     }
   }
 }
@@ -82,7 +83,7 @@ Result<std::size_t> BlockingSocket::Read(std::span<char> into, Deadline deadline
       return Error(StatusCode::kIoError, authority_ + ": " + socket_.error());
     }
     if (!Wait(POLLIN, deadline)) {
-      return Error(StatusCode::kUnavailable, authority_ + ": no answer in time");
+      return Error(StatusCode::kUnavailable, authority_ + ": timed out waiting for a response");
     }
   }
 }

@@ -99,8 +99,8 @@ class HttpClient::Impl {
 
     void CheckTimeout(std::int64_t now_ns) {
       if (request_ != nullptr && request_->deadline_ns <= now_ns) {
-        Fail(is_connected() ? Status(StatusCode::kIoError, "no answer in time")
-                            : Status(StatusCode::kUnavailable, "no connection in time"));
+        Fail(is_connected() ? Status(StatusCode::kIoError, "timed out waiting for a response")
+                            : Status(StatusCode::kUnavailable, "timed out connecting"));
       } else if (request_ == nullptr && idle_since_ns_ + kIdleNs <= now_ns) {
         Close();
       }

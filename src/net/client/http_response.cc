@@ -81,7 +81,7 @@ std::size_t HttpResponseParser::ConsumeLine(std::string_view bytes) {
   line_ += piece;
   // Checked before the line is complete: a server with another protocol may never end it.
   if (part_ == Part::kStatusLine && !line_.starts_with(kVersion.substr(0, line_.size()))) {
-    Fail("the server does not answer in HTTP/1");
+    Fail("the response is not HTTP/1");
   } else if (head_bytes_ > kMaxHeadBytes) {
     Fail("the response's headers are too large");
   } else if (end != std::string_view::npos) {
@@ -155,7 +155,7 @@ void HttpResponseParser::OnHeadersEnd() {
           (keeps_connection_ || ListsToken(value, "keep-alive")) && !ListsToken(value, "close");
     } else if (EqualsIgnoringCase(name, "Transfer-Encoding")) {
       if (is_chunked || !EqualsIgnoringCase(value, "chunked")) {
-        return Fail("the response is encoded in a way that was not asked for");
+        return Fail("the response uses an encoding that was not requested");
       }
       is_chunked = true;
     } else if (EqualsIgnoringCase(name, "Content-Length")) {

@@ -48,7 +48,7 @@ Result<std::vector<SocketAddress>> ResolveAll(const Address& address) {
   }
   if (failed == EAI_AGAIN) {
     return Error(StatusCode::kUnavailable,
-                 address.HostAndPort() + ": no name server answers for '" + address.host + "'");
+                 address.HostAndPort() + ": no name server responded for '" + address.host + "'");
   }
   return Error(StatusCode::kInvalidArgument, address.HostAndPort() + ": the name '" + address.host +
                                                  "' is unknown: " + gai_strerror(failed));

@@ -62,8 +62,7 @@ class Healer {
       const HealResponse response =
           FindHealDonors(own_, others_.Fresh(kFreshStatusNs), config_.members.size());
       if (response.donors.empty()) {
-        Wait("no majority can do without this node's data yet: " + response.why_not,
-             kPollIntervalNs);
+        Wait("the majority still needs this node's data: " + response.why_not, kPollIntervalNs);
         continue;
       }
       // After a failure, for example at a donor on an older release, try the other donors first.

@@ -72,7 +72,7 @@ Status AeronSequencer::CheckOptions() const {
                std::to_string(kMaxMtu) + ", not " + std::to_string(options_.mtu));
   }
   if (options_.timeouts.canvass_timeout_ns < 2 * options_.timeouts.heartbeat_timeout_ns) {
-    return bad("the canvass time-out must be at least twice the heartbeat time-out");
+    return bad("the canvass timeout must be at least twice the heartbeat timeout");
   }
   return Status::Ok();
 }

@@ -71,8 +71,8 @@ Result<Segment> ReadSegmentHeader(const std::string& directory, const std::strin
     return Error(StatusCode::kCorruption, path + ": offset 0: invalid log segment header");
   }
   if (header.version < kFirstVersion || header.version > kNewestVersion) {
-    return Error(StatusCode::kUnimplemented, path + ": version " + std::to_string(header.version) +
-                                                 " of the log cannot be read by this program");
+    return Error(StatusCode::kUnimplemented,
+                 path + ": this program cannot read log version " + std::to_string(header.version));
   }
   if (header.base != ParsePositionFileName(name, kSegmentEnding)) {
     return Error(StatusCode::kCorruption,

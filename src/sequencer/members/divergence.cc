@@ -121,9 +121,9 @@ DivergenceFinding CompareSums(std::span<const DigestAt> own,
 const char* Describe(LogFinding log) {
   switch (log) {
     case LogFinding::kSame:
-      return "the state differs: both have executed the same entries of the log";
+      return "the state differs, although both nodes executed the same log entries";
     case LogFinding::kDiffers:
-      return "the log differs: this node has executed other entries";
+      return "the log differs: this node executed different entries";
     case LogFinding::kNotKnown:
       break;
   }

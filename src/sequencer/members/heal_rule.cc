@@ -31,7 +31,7 @@ HealResponse FindHealDonors(const Newcomer& own, std::span<const NodeStatus> oth
     return node.role == "leader" ? node.term : INT64_MIN;
   });
   if (leader == others.end() || leader->role != "leader") {
-    return Deny("no other node leads");
+    return Deny("no other node is the leader");
   }
   const std::string leader_text = "member " + std::to_string(leader->member) + ", which leads";
   // A node without a log of its own can adopt a log with any base.

@@ -40,7 +40,7 @@ JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> other
   const std::size_t majority = cluster_size / 2 + 1;
   if (others.size() + 1 < majority) {
     return Deny("only " + std::to_string(others.size()) + " of " +
-                std::to_string(cluster_size - 1) + " other nodes answer");
+                std::to_string(cluster_size - 1) + " other nodes respond");
   }
   if (std::ranges::find(others, newcomer.member, &NodeStatus::leader) != others.end()) {
     return Deny("another node still considers this node the leader");

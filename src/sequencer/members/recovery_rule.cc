@@ -50,7 +50,7 @@ RecoveryResponse FindVoteFloor(const RecoveringNode& node, std::span<const NodeS
     return {.floor = floor};
   }
   return {.why_not = fmt::format(
-              "{} {} must answer first, {}", missing.size() == 1 ? "member" : "members",
+              "{} {} must respond first, {}", missing.size() == 1 ? "member" : "members",
               fmt::join(missing, " and "),
               is_new ? "because a cluster is founded by all its members (or use --found)"
                      : "because acknowledged orders may exist only there (or use `lockstep cluster "

@@ -15,7 +15,7 @@ KnownRules RulesKnownByAll(std::uint32_t own, std::span<const MemberAddresses> o
     if (newest < known.by_all) {
       known.by_all = newest;
       known.limit = peer == peers.end()
-                        ? fmt::format("member {} at {} does not answer", other.id, other.rest)
+                        ? fmt::format("member {} at {} is not responding", other.id, other.rest)
                         : fmt::format("the program of member {} at {} knows rules only up to {}",
                                       other.id, other.rest, newest);
     }

@@ -36,7 +36,7 @@ TEST(RulesKnown, AnUnresponsiveMemberCountsAsTheOldestProgram) {
   const KnownRules known =
       RulesKnownByAll(2, kOthers, std::vector<NodeStatus>{StatusWithRules(0, 2)});
   EXPECT_EQ(known.by_all, 0U);
-  EXPECT_EQ(known.limit, "member 2 at c:1 does not answer");
+  EXPECT_EQ(known.limit, "member 2 at c:1 is not responding");
 }
 
 }  // namespace

@@ -59,7 +59,7 @@ class FuturesReader {
     has_totals_ = futures.version >= kFuturesVersionWithTotals;
     has_safeguards_ = futures.version == kFuturesVersionWithSafeguards;
     if (futures.version < kFuturesVersion || futures.version > kFuturesVersionWithSafeguards) {
-      return Corrupt("unknown version of the futures");
+      return Corrupt("unknown futures state version");
     }
     if (has_totals_) {
       state_.CountRealised();
@@ -111,7 +111,7 @@ class FuturesReader {
       const FuturesContract& market = state_.Contract(contract);
       is_balanced = is_balanced && (market.net_lots == 0 || market.is_closing);
     }
-    return is_balanced ? Status::Ok() : Corrupt("the futures do not balance");
+    return is_balanced ? Status::Ok() : Corrupt("the futures ledger does not balance");
   }
 
   Status ReadSolvency() {
@@ -157,7 +157,7 @@ class FuturesReader {
     }
     if (!spec.SetTiers(std::span(tiers).first(saved.tier_count)) || !spec.IsValid() ||
         saved.mark <= 0 || !IsAmount(saved.mark) || !IsAmount(saved.pot)) {
-      return Corrupt("invalid terms of a futures contract");
+      return Corrupt("invalid contract specification");
     }
     FuturesContract& contract = state_.Contract(saved.contract);
     contract.spec = spec;
@@ -203,7 +203,7 @@ class FuturesReader {
                  : state_.FindContractAccount(account, saved.contract) != 0 ||
                        !state_.HasRoomFor(account, saved.contract)) ||
         saved.leverage < 1) {
-      return Corrupt("a futures account has more than fits");
+      return Corrupt("a futures account exceeds its limits");
     }
     const std::uint32_t slot = state_.OpenContractAccount(account, saved.contract);
     ContractAccount& contract_account = state_.ContractAccountAt(slot);
@@ -213,7 +213,7 @@ class FuturesReader {
       if (saved.open_buys[i] < 0 || saved.open_sells[i] < 0 ||
           saved.lows[i] < RiskThresholds::kNoLow || saved.highs[i] < 0 ||
           saved.margin_statuses[i] > MarginStatus::kCalled) {
-        return Corrupt("impossible open orders, alarms or standing");
+        return Corrupt("invalid open notional, risk threshold or margin status");
       }
       contract_account.margin_statuses[i] = saved.margin_statuses[i];
       contract_account.positions[i].open_buys = saved.open_buys[i];
@@ -264,7 +264,7 @@ class FuturesReader {
                       .contract = saved.contract,
                       .side = saved.is_short != 0 ? PositionSide::kShort : PositionSide::kBoth};
     if (FuturesState::IsFund(saved.account) || !IsAccount(saved.account)) {
-      return Corrupt("an unknown account is looked at");
+      return Corrupt("a margin check names an unknown account");
     }
     std::uint32_t position = 0;
     if (saved.contract != 0) {

@@ -34,7 +34,8 @@ constexpr std::array kRows = {
         "upgrade."},
     Row{AdminErrorKind::kAccountDisabled, 409, -9013, "The account is disabled."},
     Row{AdminErrorKind::kNumberPassed, 409, -9014,
-        "This was never applied, and its source has passed the number. Use a new number."},
+        "This was never applied, and its source has already used a higher number. Use a new "
+        "number."},
     Row{AdminErrorKind::kNumberForgotten, 409, -9015,
         "The number is too old to tell whether this was applied. Check the audit log."},
     Row{AdminErrorKind::kUnsafeParameters, 400, -9016, "These parameters are unsafe: {}."},

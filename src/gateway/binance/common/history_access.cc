@@ -102,10 +102,10 @@ void RebuildFrom(const HistoryView& view, AccountId account, SymbolId symbol,
     }
   }
   for (const StoredOrder& order : outcome.cancelled) {
-    const bool is_new =
-        order.attributes.list_id != 0 && std::ranges::none_of(outcome.ended_lists, [&](const auto& list) {
-          return list.list_id == order.attributes.list_id;
-        });
+    const bool is_new = order.attributes.list_id != 0 &&
+                        std::ranges::none_of(outcome.ended_lists, [&](const auto& list) {
+                          return list.list_id == order.attributes.list_id;
+                        });
     if (auto list = is_new ? view.OrderList(account, order.attributes.list_id) : std::nullopt) {
       outcome.ended_lists.push_back(std::move(*list));
     }

@@ -27,7 +27,8 @@ AlgoPair WithPlaced(const HistoryView& view, const StoredOrder& order) {
   return {.conditional = order,
           .placed = order.attributes.other_order_id == 0
                         ? std::nullopt
-                        : view.Order(order.account, order.symbol, OrderId(order.attributes.other_order_id))};
+                        : view.Order(order.account, order.symbol,
+                                     OrderId(order.attributes.other_order_id))};
 }
 
 void WriteAlgoPair(JsonWriter& json, const AlgoPair& pair, const SymbolInfo& symbol) {
@@ -66,8 +67,9 @@ std::optional<AlgoPair> FindAlgo(const HistoryView& view, AccountId account,
                                            : std::nullopt;
     // The order that the trigger created has the same client id.
     if (order && !order->HasTrigger()) {
-      order = wanted.client_id.empty() ? std::nullopt
-                                       : view.Order(account, symbol, OrderId(order->attributes.other_order_id));
+      order = wanted.client_id.empty()
+                  ? std::nullopt
+                  : view.Order(account, symbol, OrderId(order->attributes.other_order_id));
     }
     if (order && (!best || std::pair(order->is_open, order->created_ns) >
                                std::pair(best->is_open, best->created_ns))) {

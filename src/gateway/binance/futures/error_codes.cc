@@ -39,7 +39,7 @@ constexpr std::array kRows = std::to_array<Row>({
     {Reason::HAS_HOLDING, -4048, "Margin type cannot be changed if there exists position."},
     {Reason::NO_HOLDING, -4054, "Cannot add position margin: position is 0."},
     {Reason::WRONG_HOLDING_SIDE, -4061, "Order's position side does not match user's setting."},
-    {Reason::ONLY_REDUCING, -4105, "Only reducing orders are accepted at present."},
+    {Reason::ONLY_REDUCING, -4105, "Only reduce-only orders are currently accepted."},
     {Reason::DUPLICATE_CLIENT_ORDER_ID, -4116, "ClientOrderId is duplicated."},
     {Reason::LOWER_ISOLATED_LEVERAGE, -4161,
      "Leverage reduction is not supported in Isolated Margin Mode with open positions."},
@@ -47,8 +47,8 @@ constexpr std::array kRows = std::to_array<Row>({
      "Order's notional must be no smaller than the smallest notional (unless you choose reduce "
      "only)."},
     {Reason::TOO_MANY_HOLDINGS, -2027, "The account has too many positions."},
-    {Reason::UNKNOWN_FEED, -1002, "This account is no feed of the contract."},
-    {Reason::OLD_PRICE, -1130, "The number must be above that of the feed's last price."},
+    {Reason::UNKNOWN_FEED, -1002, "This account is not a price feed of the contract."},
+    {Reason::OLD_PRICE, -1130, "The sequence number must exceed the feed's last one."},
     {Reason::WOULD_TAKE_LIQUIDITY, -5022,
      "Due to the order could not be executed as maker, the Post Only order will be rejected."},
 });

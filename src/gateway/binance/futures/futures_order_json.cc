@@ -137,8 +137,9 @@ void WriteAlgoMembers(JsonWriter& json, const StoredOrder& order, const SymbolIn
   json.Field("f", FuturesTimeInForceName(order));
   json.DecimalField("q", closes ? 0 : order.quantity, symbol.quantity_scale);
   json.Field("X", AlgoStatusName(order, nullptr));
-  json.Field("ai", order.attributes.other_order_id == 0 ? std::string()
-                                                 : std::to_string(order.attributes.other_order_id));
+  json.Field("ai", order.attributes.other_order_id == 0
+                       ? std::string()
+                       : std::to_string(order.attributes.other_order_id));
   json.DecimalField("tp", order.attributes.stop_price, symbol.price_scale);
   json.DecimalField("p", HasLimitPrice(order.type) ? order.price : 0, symbol.price_scale);
   json.Field("V", ApiName(order.self_trade_prevention));

@@ -85,7 +85,7 @@ class ListenKeyStreams::Listener final : public WebSocketSession {
     // Sending may have closed the connection of a slow client.
     if (stream_ != nullptr) {
       OnClosed();
-      channel_.Close(kPolicyViolation, "the key is not valid any more");
+      channel_.Close(kPolicyViolation, "the key is no longer valid");
     }
   }
 

@@ -109,7 +109,8 @@ void AccountEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) 
       call,
       [account = call.identity.account, only_symbol](const HistoryView& view) {
         std::vector<StoredOrder> orders = view.OpenOrders(account, only_symbol);
-        std::erase_if(orders, [](const StoredOrder& order) { return order.attributes.in_contract != 0; });
+        std::erase_if(orders,
+                      [](const StoredOrder& order) { return order.attributes.in_contract != 0; });
         return orders;
       },
       OrderWriter(state_.reference));

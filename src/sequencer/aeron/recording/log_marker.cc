@@ -39,7 +39,7 @@ std::string MarkerPath(const std::string& data_directory) {
 const char* Describe(LogDoubt doubt) {
   switch (doubt) {
     case LogDoubt::kNewData:
-      return "its data are new or a copy";
+      return "its data is new or was copied";
     case LogDoubt::kPowerLoss:
       return "its machine or disk restarted before the log was synced";
     case LogDoubt::kDamage:

@@ -335,7 +335,7 @@ class Segment {
 
   [[nodiscard]] Result<std::int64_t> Damaged(std::int64_t offset) const {
     return Error(StatusCode::kCorruption,
-                 fmt::format("{}: the frame at offset {} is not what was written", path_, offset));
+                 fmt::format("{}: the frame at offset {} is corrupt", path_, offset));
   }
 
   [[nodiscard]] bool IsFrame(std::span<const std::byte> bytes, std::int64_t offset) const {

@@ -1,7 +1,7 @@
 // The ground truth of one simulated cluster: the committed log, as the first replica executed it.
 // Every other replica and every response to a client must agree with it.
 //
-// After each entry, the chronicle checks conservation: for each asset, balances plus fees equal
+// After each entry, the log checker checks conservation: for each asset, balances plus fees equal
 // deposits minus withdrawals. It derives the totals from events alone, without reading any engine.
 //
 // The run's Verdict records the first mismatch.
@@ -28,7 +28,7 @@
 
 namespace lockstep::simulation {
 
-class Chronicle {
+class LogChecker {
  public:
   // A replica's progress through the log.
   struct Cursor {
@@ -43,7 +43,7 @@ class Chronicle {
     RequestBook& requests;
   };
   // `cluster` is the cluster's name.
-  Chronicle(std::string cluster, Verdict& verdict, const Books& books)
+  LogChecker(std::string cluster, Verdict& verdict, const Books& books)
       : cluster_(std::move(cluster)), verdict_(verdict), books_(books), positions_(verdict) {}
 
   // A replica has executed the entry. `events`: the entry's events, without responses to queries.

@@ -1,4 +1,4 @@
-#include "testing/simulation/chronicle.h"
+#include "testing/simulation/log_checker.h"
 
 #include <algorithm>
 #include <array>
@@ -45,9 +45,9 @@ bool HasReply(std::uint16_t template_id) {
 
 }  // namespace
 
-void Chronicle::OnEntry(Cursor& cursor, std::int64_t log_position, std::int64_t timestamp_ns,
-                        std::span<const std::byte> entry, std::uint64_t digest,
-                        EventRing::Reader& events) {
+void LogChecker::OnEntry(Cursor& cursor, std::int64_t log_position, std::int64_t timestamp_ns,
+                         std::span<const std::byte> entry, std::uint64_t digest,
+                         EventRing::Reader& events) {
   const bool is_first = cursor.next == entries_.size();
   const std::uint64_t before = cursor.next == 0 ? 0 : entries_[cursor.next - 1].hash;
   std::uint32_t sum = Crc32c(entry, Crc32c(std::as_bytes(std::span(&timestamp_ns, 1))));
@@ -85,7 +85,7 @@ void Chronicle::OnEntry(Cursor& cursor, std::int64_t log_position, std::int64_t 
   ++cursor.next;
 }
 
-void Chronicle::OnSnapshot(Cursor& cursor, std::int64_t log_position, std::uint64_t digest) {
+void LogChecker::OnSnapshot(Cursor& cursor, std::int64_t log_position, std::uint64_t digest) {
   const auto after = std::ranges::upper_bound(entries_, log_position, {}, &Entry::log_position);
   cursor.next = static_cast<std::size_t>(after - entries_.begin());
   if (cursor.next != 0 && entries_[cursor.next - 1].digest != digest) {
@@ -96,7 +96,7 @@ void Chronicle::OnSnapshot(Cursor& cursor, std::int64_t log_position, std::uint6
 
 // ---- the first execution of an entry ----
 
-Chronicle::Result Chronicle::ResultOf(std::span<const std::byte> reject) {
+LogChecker::Result LogChecker::ResultOf(std::span<const std::byte> reject) {
   switch (Decode<sbe::Reject>(reject).reason()) {
     case sbe::RejectReason::MALFORMED_COMMAND:
     case sbe::RejectReason::REQUEST_ID_REUSED:
@@ -110,7 +110,7 @@ Chronicle::Result Chronicle::ResultOf(std::span<const std::byte> reject) {
   }
 }
 
-void Chronicle::ReadCommands(std::span<const std::byte> entry) {
+void LogChecker::ReadCommands(std::span<const std::byte> entry) {
   requests_.clear();
   messages_.clear();
   EntryReader reader(entry);
@@ -125,7 +125,7 @@ void Chronicle::ReadCommands(std::span<const std::byte> entry) {
   outcomes_.assign(requests_.size(), Result::kNone);
 }
 
-void Chronicle::HandleEvent(std::span<const std::byte> event) {
+void LogChecker::HandleEvent(std::span<const std::byte> event) {
   const std::uint16_t template_id = ReadMessageHeader(event).template_id;
   const sbe::EventHeader header = EventHeaderOf(event);
   // Triggered orders trade at the start of an entry; no command causes those events.
@@ -176,7 +176,7 @@ void Chronicle::HandleEvent(std::span<const std::byte> event) {
   }
 }
 
-void Chronicle::HandleMigratedOrder(std::span<const std::byte> update) {
+void LogChecker::HandleMigratedOrder(std::span<const std::byte> update) {
   auto codec = Decode<sbe::BookUpdate>(update);
   if (codec.action() == sbe::BookAction::REMOVE) {
     const MigratedOrder order = books_.migrations.OnDeparture(
@@ -185,7 +185,7 @@ void Chronicle::HandleMigratedOrder(std::span<const std::byte> update) {
   }
 }
 
-void Chronicle::HandleTrade(std::span<const std::byte> event) {
+void LogChecker::HandleTrade(std::span<const std::byte> event) {
   const std::uint64_t id = Decode<sbe::Trade>(event).tradeId();
   const std::uint32_t symbol = EventHeaderOf(event).symbol();
   std::vector<std::uint32_t>& sums =
@@ -196,21 +196,21 @@ void Chronicle::HandleTrade(std::span<const std::byte> event) {
   sums.push_back(Crc32c(event));
 }
 
-bool Chronicle::HasTrade(std::span<const std::byte> trade) const {
+bool LogChecker::HasTrade(std::span<const std::byte> trade) const {
   const std::uint64_t id = Decode<sbe::Trade>(trade).tradeId();
   const auto sums = trade_sums_.find(EventHeaderOf(trade).symbol());
   return sums != trade_sums_.end() && id != 0 && id <= sums->second.size() &&
          sums->second[id - 1] == Crc32c(trade);
 }
 
-void Chronicle::SetBalance(std::uint64_t account, std::uint32_t asset, std::int64_t amount) {
+void LogChecker::SetBalance(std::uint64_t account, std::uint32_t asset, std::int64_t amount) {
   std::int64_t& balance = accounts_[account].balances[asset];
   totals_[asset] += amount - balance;
   balance = amount;
 }
 
-void Chronicle::HandleNumbered(std::span<const std::byte> event, std::uint64_t account,
-                               std::uint64_t sequence) {
+void LogChecker::HandleNumbered(std::span<const std::byte> event, std::uint64_t account,
+                                std::uint64_t sequence) {
   std::vector<std::uint32_t>& events = accounts_[account].events;
   if (sequence != events.size() + 1) {
     verdict_.Fail("account " + std::to_string(account) + " has the private sequence " +
@@ -220,7 +220,7 @@ void Chronicle::HandleNumbered(std::span<const std::byte> event, std::uint64_t a
   events.push_back(SumWithoutStamps(event));
 }
 
-void Chronicle::CloseEntry() {
+void LogChecker::CloseEntry() {
   for (const auto& [asset, total] : totals_) {
     if (total != 0) {
       verdict_.Fail("asset " + std::to_string(asset) + " has " + std::to_string(total) +
@@ -254,7 +254,7 @@ void Chronicle::CloseEntry() {
 
 // ---- what clients learn ----
 
-void Chronicle::OnOutcome(AccountId account, const RequestId& id, Outcome outcome) {
+void LogChecker::OnOutcome(AccountId account, const RequestId& id, Outcome outcome) {
   const Request request = {.account = account, .id = id};
   const auto known = books_.requests.results.find(request);
   const Result result = known == books_.requests.results.end() ? Result::kNone : known->second;
@@ -288,7 +288,7 @@ void Chronicle::OnOutcome(AccountId account, const RequestId& id, Outcome outcom
   }
 }
 
-void Chronicle::OnPrivateEvent(std::span<const std::byte> message) {
+void LogChecker::OnPrivateEvent(std::span<const std::byte> message) {
   const std::uint64_t sequence = ReplyHeaderOf(message).privateSequence();
   const std::uint64_t account = EventHeaderOf(message).account();
   Account& of = accounts_[account];
