@@ -117,9 +117,7 @@ Result<AuditFile> AuditFile::Open(const std::string& path) {
     return std::unexpected(fd.error());
   }
   const std::string directory = std::filesystem::path(path).parent_path().string();
-  if (Status status = SyncDirectory(directory.empty() ? "." : directory); !status.ok()) {
-    return std::unexpected(status);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(directory.empty() ? "." : directory));
   AuditFile file(path, std::move(*fd));
   std::uint64_t number = 0;
   const auto scan = Scan(file.fd_.get(), path, [&](std::string_view, std::int64_t offset) {
@@ -132,9 +130,7 @@ Result<AuditFile> AuditFile::Open(const std::string& path) {
   file.bytes_ = scan->good_bytes;
   file.reserved_bytes_ = scan->good_bytes;
   if (scan->torn_bytes != 0) {
-    if (Status status = file.SetTailAside(*scan); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(file.SetTailAside(*scan));
   }
   return file;
 }
@@ -152,16 +148,11 @@ Status AuditFile::SetTailAside(const AuditScan& scan) {
     if (!read) {
       return read.error();
     }
-    if (Status status =
-            WriteAt(fd->get(), aside, AsBytes(std::string_view(buffer).substr(0, *read)), done);
-        !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(
+        WriteAt(fd->get(), aside, AsBytes(std::string_view(buffer).substr(0, *read)), done));
     done += static_cast<std::int64_t>(*read);
   }
-  if (Status status = SyncData(fd->get(), aside); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(SyncData(fd->get(), aside));
   if (ftruncate(fd_.get(), scan.good_bytes) != 0) {
     return IoError(path_, "ftruncate", errno);
   }
@@ -215,13 +206,9 @@ Status AuditFile::Repair() {
 
 Status AuditFile::Append(std::string_view lines, const AuditLink& last,
                          std::int64_t reserve_bytes) {
-  if (Status repaired = Repair(); !repaired.ok()) {
-    return repaired;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Repair());
   const std::int64_t end = bytes_ + static_cast<std::int64_t>(lines.size());
-  if (Status status = Reserve(end + reserve_bytes); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Reserve(end + reserve_bytes));
   if (Status status = WriteAt(fd_.get(), path_, AsBytes(lines), bytes_); !status.ok()) {
     is_clean_ = ftruncate(fd_.get(), bytes_) == 0;
     reserved_bytes_ = bytes_;

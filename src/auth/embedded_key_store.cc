@@ -67,10 +67,7 @@ Result<std::unique_ptr<EmbeddedKeyStore>> EmbeddedKeyStore::Open(const std::stri
     return std::unexpected(key.error());
   }
   std::unique_ptr<EmbeddedKeyStore> store(new EmbeddedKeyStore(path, std::move(*key)));
-  const Status loaded = store->Load();
-  if (!loaded.ok()) {
-    return std::unexpected(loaded);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(store->Load());
   return store;
 }
 
@@ -161,10 +158,7 @@ Result<ApiCredentials> EmbeddedKeyStore::Create(AccountId account, std::uint32_t
   ApiCredentials credentials{RandomCredential(), RandomCredential()};
   auto entries = Snapshot()->entries;
   entries.push_back({account, permissions, true, credentials.api_key, credentials.api_secret});
-  const Status replaced = Replace(std::move(entries));
-  if (!replaced.ok()) {
-    return std::unexpected(replaced);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Replace(std::move(entries)));
   return credentials;
 }
 

@@ -14,9 +14,7 @@ RevokedKeys::RevokedKeys(std::string path, MasterKey key, const KeyStore& keys)
 Result<std::unique_ptr<RevokedKeys>> RevokedKeys::Open(std::string path, MasterKey key,
                                                        const KeyStore& keys) {
   std::unique_ptr<RevokedKeys> revoked(new RevokedKeys(std::move(path), std::move(key), keys));
-  if (Status loaded = revoked->Load(); !loaded.ok()) {
-    return std::unexpected(loaded);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(revoked->Load());
   return revoked;
 }
 

@@ -86,9 +86,7 @@ Result<AuthService::MasterKeys> AuthService::LoadMasterKeys(const std::string& d
 Result<std::unique_ptr<AuthService>> AuthService::Open(const AuthPlace& place,
                                                        const UserSettings& settings,
                                                        const Clock& clock) {
-  if (Status created = MakeDirectories(place.directory); !created.ok()) {
-    return std::unexpected(created);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(place.directory));
   auto store = OpenRecordStore(StorePlaceOf(place), clock);
   if (!store) {
     return std::unexpected(store.error());
@@ -110,9 +108,7 @@ Result<std::unique_ptr<AuthService>> AuthService::Open(const AuthPlace& place,
   if (!begun) {
     return std::unexpected(service->vault_.Problem());
   }
-  if (Status noted = RegisterRecordStore(StorePlaceOf(place), *service->store_); !noted.ok()) {
-    return std::unexpected(noted);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(RegisterRecordStore(StorePlaceOf(place), *service->store_));
   return service;
 }
 
@@ -145,12 +141,8 @@ Result<std::size_t> AuthService::RotateMasterKey(const AuthPlace& place, const C
     return sealed;
   }
   if (in_files) {
-    if (Status renamed = RenameFile(NextKeyPath(directory), KeyPath(directory)); !renamed.ok()) {
-      return std::unexpected(renamed);
-    }
-    if (Status synced = SyncDirectory(directory); !synced.ok()) {
-      return std::unexpected(synced);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(RenameFile(NextKeyPath(directory), KeyPath(directory)));
+    LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(directory));
   }
   return sealed;
 }

@@ -163,9 +163,7 @@ Result<Vault::OpenedChanges> Vault::ListChanged(const std::string& prefix, std::
   for (StoredRecord& record : changed->records) {
     auto text = Open(record);
     if (!text) {
-      if (Status ours = CheckMasterKey(); !ours.ok()) {
-        return std::unexpected(ours);
-      }
+      LOCKSTEP_RETURN_IF_ERROR(CheckMasterKey());
       RecordDamaged(record.name, text.error());
       text = std::string();
     }
@@ -229,9 +227,7 @@ Result<std::size_t> Vault::ResealWithNextKey() {
                         .expected_version = record.version});
       Wipe(*text);
     }
-    if (Status written = store_.Commit(writes); !written.ok()) {
-      return std::unexpected(written);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(store_.Commit(writes));
     count += writes.size();
   }
 }

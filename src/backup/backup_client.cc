@@ -102,10 +102,7 @@ Result<BackupManifest> BackupClient::AwaitManifest() {
 Status BackupClient::FetchFile(const std::string& directory, const BackupFile& file,
                                const std::function<void(std::int64_t)>& on_bytes) {
   const std::string path = directory + "/" + file.name;
-  if (Status made = MakeDirectories(std::filesystem::path(path).parent_path().string());
-      !made.ok()) {
-    return made;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(std::filesystem::path(path).parent_path().string()));
   const auto written = OpenFile(path, O_WRONLY | O_CREAT | O_EXCL);
   if (!written) {
     return written.error();
@@ -123,9 +120,7 @@ Status BackupClient::FetchFile(const std::string& directory, const BackupFile& f
       return {StatusCode::kCorruption, address_ + ": " + file.name + " ends early"};
     }
     const auto part = std::as_bytes(std::span(*bytes));
-    if (Status status = WriteAt(written->get(), path, part, offset); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(WriteAt(written->get(), path, part, offset));
     checksum = Crc32c(part, checksum);
     offset += static_cast<std::int64_t>(part.size());
     on_bytes(static_cast<std::int64_t>(part.size()));
@@ -145,9 +140,7 @@ Result<BackupManifest> BackupClient::Fetch(const std::string& directory, const P
     return manifest;
   }
   const std::int64_t total = manifest->TotalBytes();
-  if (Status space = CheckFreeSpace(directory, total); !space.ok()) {
-    return std::unexpected(space);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(CheckFreeSpace(directory, total));
   std::int64_t done = 0;
   for (const BackupFile& file : manifest->files) {
     const Status fetched = FetchFile(directory, file, [&](std::int64_t bytes) {

@@ -170,9 +170,7 @@ Result<BackupManifest> ReadBackupManifest(const std::string& directory) {
 }
 
 Status WriteBackupManifest(const std::string& directory, const BackupManifest& manifest) {
-  if (Status synced = SyncFileSystem(directory); !synced.ok()) {
-    return synced;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(SyncFileSystem(directory));
   return ReplaceTextFile(directory + "/" + kBackupManifestName, ToJson(manifest));
 }
 

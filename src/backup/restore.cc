@@ -170,9 +170,7 @@ Result<bool> FinishRestore(const std::string& data_directory) {
                                                             : std::unexpected(manifest.error());
   }
   for (const std::string_view part : kParts) {
-    if (Status status = ReplacePart(data_directory, *manifest, part); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReplacePart(data_directory, *manifest, part));
   }
   Status status = SyncDirectory(data_directory);
   if (status.ok()) {

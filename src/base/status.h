@@ -47,4 +47,24 @@ using Result = std::expected<T, Status>;
   return std::unexpected<Status>(Status(code, std::move(message)));
 }
 
+// A failed Status on its way to the caller. It converts to Status and to any Result<T>.
+struct PropagatedError {
+  Status status;
+
+  operator Status() && { return std::move(status); }
+  template <class T>
+  operator Result<T>() && {
+    return std::unexpected(std::move(status));
+  }
+};
+
 }  // namespace lockstep
+
+// Evaluates a Status. If it is an error, returns it from the enclosing function, whose return type
+// must be Status or Result<T>.
+#define LOCKSTEP_RETURN_IF_ERROR(...)                                                  \
+  do {                                                                                 \
+    if (::lockstep::Status evaluated_status = (__VA_ARGS__); !evaluated_status.ok()) { \
+      return ::lockstep::PropagatedError{std::move(evaluated_status)};                 \
+    }                                                                                  \
+  } while (false)

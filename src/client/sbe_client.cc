@@ -122,9 +122,7 @@ Status SbeClient::Impl::SendLogon(const Credentials& credentials, const LogonOpt
 
 Result<LogonResponse> SbeClient::Impl::Logon(const Credentials& credentials,
                                              const LogonOptions& options, std::int64_t timeout_ms) {
-  if (Status status = SendLogon(credentials, options); !status.ok()) {
-    return std::unexpected(status);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(SendLogon(credentials, options));
   const auto message = Receive(timeout_ms);
   if (!message) {
     return std::unexpected(message.error());
@@ -173,9 +171,7 @@ Status SbeClient::Impl::Flush() {
   }
   while (out_sent_ < out_.size()) {
     const std::size_t before = out_.size() - out_sent_;
-    if (Status status = WriteSome(); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(WriteSome());
     if (out_.size() - out_sent_ < before) {
       continue;
     }
@@ -321,9 +317,7 @@ Result<std::unique_ptr<SbeClient>> SbeClient::Connect(const std::string& address
     return std::unexpected(stream.error());
   }
   auto impl = std::make_unique<Impl>(host, std::move(*stream), true);
-  if (Status status = impl->AwaitChallenge(timeout_ms); !status.ok()) {
-    return std::unexpected(status);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(impl->AwaitChallenge(timeout_ms));
   return std::unique_ptr<SbeClient>(new SbeClient(std::move(impl)));
 }
 

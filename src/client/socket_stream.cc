@@ -96,9 +96,7 @@ Result<std::size_t> SocketStream::Write(std::span<const std::byte> bytes) {
   if (!websocket_->end().ok()) {
     return std::unexpected(Ended());
   }
-  if (Status flushed = Flush(); !flushed.ok()) {
-    return std::unexpected(flushed);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Flush());
   if (!websocket_->is_open() || !websocket_->unsent().empty()) {
     return std::size_t{0};
   }

@@ -115,9 +115,7 @@ Result<std::uint64_t> MapKeeper::Commit(const Change& change) {
       return StoreUnavailable(stored.error());
     }
     PartitionMap changed = stored->map;
-    if (Status status = change(changed); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(change(changed));
     if (changed == stored->map) {
       return changed.epoch;
     }

@@ -94,9 +94,7 @@ bool MatchingEngine::WriteSnapshot(SnapshotWriter& writer) const {
 
 Status MatchingEngine::LoadSnapshot(SnapshotReader& reader) {
   SnapshotHeader header{};
-  if (Status status = ReadSnapshotHeader(reader, settings_.newest_rules, header); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ReadSnapshotHeader(reader, settings_.newest_rules, header));
   EngineLimits larger = settings_;
   larger.SetSizes(LargerOf(larger.Sizes(), header.NeededSizes()));
   if (larger.Sizes() != parts().state.engine_limits().Sizes()) {

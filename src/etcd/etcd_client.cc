@@ -126,9 +126,7 @@ Result<EtcdCommit> EtcdClient::Commit(std::span<const EtcdCondition> conditions,
   std::vector<EtcdCondition> all(conditions.begin(), conditions.end());
   all.emplace_back();
   for (;;) {
-    if (Status renewed = RenewLease(); !renewed.ok()) {
-      return std::unexpected(renewed);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(RenewLease());
     // Require the marker to be as this client last saw it. An abandoned attempt that arrives late,
     // after another transaction, then has no effect.
     all.back() = mark_;

@@ -51,9 +51,7 @@ class EtcdWatch::Impl {
     }
     // The first line acknowledges the request; the next one says whether the watch is active.
     while (!created_) {
-      if (Status read = Read(deadline); !read.ok()) {
-        return read;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(Read(deadline));
     }
     return Status::Ok();
   }
@@ -138,9 +136,7 @@ Result<std::unique_ptr<EtcdWatch>> EtcdWatch::Open(const std::string& member, co
                                                    std::int64_t from_revision,
                                                    std::int64_t timeout_ms) {
   auto impl = std::make_unique<Impl>(member);
-  if (Status opened = impl->Open(keys, from_revision, timeout_ms); !opened.ok()) {
-    return std::unexpected(opened);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(impl->Open(keys, from_revision, timeout_ms));
   return std::unique_ptr<EtcdWatch>(new EtcdWatch(std::move(impl)));
 }
 

@@ -59,9 +59,7 @@ Status PriceFile::Begin() {
 
 Result<bool> PriceFile::Next(VenuePrice& price) {
   if (!has_started_) {
-    if (Status status = Begin(); !status.ok()) {
-      return std::unexpected(std::move(status));
-    }
+    LOCKSTEP_RETURN_IF_ERROR(Begin());
     has_started_ = true;
   }
   VenuePrice next = {.symbol = symbol_, .price = 0, .time_ns = 0};
@@ -105,9 +103,7 @@ Result<bool> PriceFile::NextRow(VenuePrice& price) {
     return std::unexpected(std::move(status));
   }
   std::int64_t units = 0;
-  if (Status status = table_.ReadNumber(kPrice, kTextDecimals, units); !status.ok()) {
-    return std::unexpected(std::move(status));
-  }
+  LOCKSTEP_RETURN_IF_ERROR(table_.ReadNumber(kPrice, kTextDecimals, units));
   if (units == 0) {
     return std::unexpected(lines_->LineError("the price is 0"));
   }

@@ -179,9 +179,7 @@ Result<Prices> ReadVenueMessage(Venue venue, std::string_view text) {
     return Prices();
   }
   rapidjson::Document message;
-  if (Status parsed = ParseJsonObject(text, message); !parsed.ok()) {
-    return std::unexpected(std::move(parsed));
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ParseJsonObject(text, message));
   switch (venue) {
     case Venue::kBinance:
       return ReadBinance(message);

@@ -90,9 +90,7 @@ Status Backlog::PushToSpool(std::span<const std::byte> block) {
 
 Status Backlog::ReadFromSpool(std::vector<std::byte>& block) {
   Status corrupt(StatusCode::kCorruption, "the spool file does not contain what was written to it");
-  if (Status read = spool_.Read(packed_read_); !read.ok()) {
-    return read;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(spool_.Read(packed_read_));
   std::uint64_t bytes = 0;
   if (packed_read_.size() < sizeof(bytes)) {
     return corrupt;
@@ -125,18 +123,14 @@ Result<bool> Backlog::Pop(std::vector<std::byte>& block) {
       }
       // Everything has been read. While this lock is held and appending_ is false, no thread
       // appends.
-      if (Status rewound = spool_.Rewind(); !rewound.ok()) {
-        return std::unexpected(rewound);
-      }
+      LOCKSTEP_RETURN_IF_ERROR(spool_.Rewind());
       spool_end_ = 0;
       spool_read_ = 0;
       spooling_ = false;
       return false;
     }
   }
-  if (Status read = ReadFromSpool(block); !read.ok()) {
-    return std::unexpected(read);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ReadFromSpool(block));
   const std::lock_guard lock(mutex_);
   spool_read_ = spool_.read_end();
   spool_bytes_ = spool_end_ - spool_read_;

@@ -17,20 +17,15 @@ HistoryKey MarkerCountKey() { return HistoryKey::OfMeta("count of markers"); }
 Status Completeness::Load(const HistoryStore& store) {
   std::string value;
   const auto found = store.Get(MarkerCountKey(), value);
-  if (Status read = !found   ? found.error()
-                    : *found ? DecodeNumber(value, markers_)
-                             : Status::Ok();
-      !read.ok()) {
-    return read;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(!found   ? found.error()
+                           : *found ? DecodeNumber(value, markers_)
+                                    : Status::Ok());
   std::uint64_t present = 0;
   HistoryCursor markers(store, MarkerPrefix());
   for (bool has = markers.SeekToFirst(); has; has = markers.Next()) {
     ++present;
   }
-  if (Status read = markers.status(); !read.ok()) {
-    return read;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(markers.status());
   if (present != markers_) {
     return {StatusCode::kCorruption, "a database file is missing"};
   }

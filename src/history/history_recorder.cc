@@ -34,9 +34,7 @@ Result<std::unique_ptr<HistoryRecorder>> HistoryRecorder::Open(const HistoryOpti
   const std::string& spool_directory =
       options.spool_directory.empty() ? options.directory : options.spool_directory;
   auto backlog = std::make_unique<Backlog>(spool_directory + kSpoolName, options.backlog);
-  if (Status opened = backlog->Open(); !opened.ok()) {
-    return std::unexpected(opened);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(backlog->Open());
   auto writer = std::make_unique<HistoryWriter>(
       **store, *backlog, options.rows_per_file, options.keep_seconds,
       options.warn ? options.warn : HistoryWriter::WarningHandler(WarnOnStderr));

@@ -169,9 +169,7 @@ void HistoryWriter::Retry() {
 // The failed write may or may not have been stored, so its rows are written again.
 Status HistoryWriter::Reopen() {
   if (!store_.Problem().ok()) {
-    if (Status reopened = store_.Reopen(); !reopened.ok()) {
-      return reopened;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(store_.Reopen());
     is_unchecked_ = true;
   }
   const auto log_position = row_writer_.ReadLogPosition();
@@ -185,9 +183,7 @@ Status HistoryWriter::Reopen() {
 
 Status HistoryWriter::RollBackTo(std::int64_t log_position) {
   const std::int64_t before = stored_position();
-  if (Status loaded = row_writer_.RollBackTo(log_position); !loaded.ok()) {
-    return loaded;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(row_writer_.RollBackTo(log_position));
   has_hole_ = true;
   durable_position_ = std::min(durable_position_.load(), log_position);
   if (!lost_.load()) {

@@ -94,18 +94,14 @@ Result<std::int64_t> RowWriter::ReadLogPosition() const {
   }
   std::uint64_t log_position = 0;
   if (*found) {
-    if (Status status = DecodeNumber(value, log_position); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(DecodeNumber(value, log_position));
   }
   return static_cast<std::int64_t>(log_position);
 }
 
 Status RowWriter::RollBackTo(std::int64_t log_position) {
   OpenOrderIndex open;
-  if (Status loaded = open.Load(store_); !loaded.ok()) {
-    return loaded;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(open.Load(store_));
   open_ = std::move(open);
   in_entry_ = false;
   rows_.Clear();
@@ -247,9 +243,7 @@ Status RowWriter::WritePending() {
     FinishBatch();
   }
   const bool as_file = rows_.size() >= rows_per_file_ / 2;
-  if (Status written = as_file ? store_.WriteFile(rows_) : store_.Write(rows_); !written.ok()) {
-    return written;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(as_file ? store_.WriteFile(rows_) : store_.Write(rows_));
   rows_stored_ += rows_.size();
   rows_.Clear();
   folded_rows_ = 0;

@@ -120,9 +120,7 @@ Status SymbolExport::Load() {
   HistoryCursor cursor(store_, marker);
   for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
     std::uint64_t log_position = 0;
-    if (Status status = DecodeNumber(cursor.value(), log_position); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(DecodeNumber(cursor.value(), log_position));
     exports_[SymbolId(KeyNumber32(cursor.key(), marker.view().size()))].since =
         static_cast<std::int64_t>(log_position);
   }
@@ -203,11 +201,8 @@ Status SymbolExport::ReadOpenOrders(SymbolId symbol, Export& state, HistoryPage&
       std::ranges::upper_bound(state.orders, last, {}, &std::pair<OrderId, AccountId>::first);
   for (; next != state.orders.end() && page.parts.size() < kPartsInPage; ++next) {
     const auto& [id, account] = *next;
-    if (Status status =
-            AddOrder(HistoryKey::OfOrder(HistoryTable::kOrders, account, symbol, id), page);
-        !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(
+        AddOrder(HistoryKey::OfOrder(HistoryTable::kOrders, account, symbol, id), page));
     page.after.last = HistoryKey(HistoryTable::kOrders).Put64(id.value()).view().substr(1);
   }
   if (next == state.orders.end()) {
@@ -263,9 +258,7 @@ Status SymbolExport::ReadRows(SymbolId symbol, Export& state, HistoryPage& page)
       last = cursor.key();
       more = cursor.Next();
     }
-    if (Status status = cursor.status(); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(cursor.status());
     if (page.parts.size() < kPartsInPage && ++table != kTables.end()) {
       last = static_cast<char>(*table);
     }
@@ -296,9 +289,7 @@ Status SymbolExport::ReadChanges(SymbolId symbol, std::int64_t stored, HistoryPa
       AddRow(key.view(), value, page);
     }
     if (static_cast<HistoryTable>(key.view().front()) == HistoryTable::kOrders) {
-      if (Status status = AddOrder(key, page); !status.ok()) {
-        return status;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(AddOrder(key, page));
     }
     const auto batch = [](std::string_view change) {
       return KeyNumber64(change, kLogPositionOffset);

@@ -89,9 +89,7 @@ Status SymbolImport::ImportRow(SymbolId symbol, std::string_view row, RowBatch& 
 
 Status SymbolImport::ImportOrder(const HistoryKey& key, std::string_view value, RowBatch& rows) {
   StoredOrder order;
-  if (Status status = DecodeOrder(value, order); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(DecodeOrder(value, order));
   const AccountId account(KeyNumber64(key.view(), 1));
   const SymbolId symbol(KeyNumber32(key.view(), 1 + 8));
   const OrderId order_id(KeyNumber64(key.view(), 1 + 8 + 4));

@@ -75,9 +75,7 @@ Result<std::unique_ptr<Listener>> Listener::Open(ListenerOptions options, IoThre
   }
   std::unique_ptr<Listener> listener(
       new Listener(std::move(options), loop, counters, std::move(on_accept)));
-  if (Status bound = listener->Bind(); !bound.ok()) {
-    return std::unexpected(bound);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(listener->Bind());
   if (certificate != nullptr) {
     listener->handshaker_ = std::make_unique<TlsHandshaker>(
         std::move(certificate), listener->options_.handshaker, counters,

@@ -94,9 +94,7 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
     return Error(StatusCode::kIoError, config.data_directory + ": " + error.message());
   }
   if (!config.members.empty()) {
-    if (Status whole = FinishReseed(config.data_directory); !whole.ok()) {
-      return std::unexpected(whole);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(FinishReseed(config.data_directory));
   }
   auto keys = NodeKeys::Open(config, config.dev && BeginsNewMarket(config));
   if (!keys) {
@@ -157,9 +155,7 @@ Status ExchangeProcess::OpenHistory() {
     return history.error();
   }
   history_ = std::move(*history);
-  if (Status status = PrepareHistoryReplay(config_, history_->stored_position()); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(PrepareHistoryReplay(config_, history_->stored_position()));
   auto seed = ReadMarketSeed(*history_);
   if (!seed) {
     return seed.error();
@@ -238,9 +234,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
       loop->Start();
     }
   }
-  if (Status status = partition_.Follow(OwnCluster().nodes.front().rest); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(partition_.Follow(OwnCluster().nodes.front().rest));
   if (cluster_ != nullptr) {
     cluster_->Start();
   }
@@ -248,23 +242,17 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   router_.Start();
   history_->Start();
   sbe_.Start();
-  if (Status status = Recover(); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Recover());
   engine_thread_.Start(journal_ != nullptr ? journal_->recovery().replay_ns : 0);
   sequencer_thread_.Start();
   if (cluster_ != nullptr) {
     cluster_->SetPhase("serving");
   }
   if (config_.dev && !IsInCluster()) {
-    if (Status status = ApplyDevSetup(); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ApplyDevSetup());
   }
   AwaitMarket();
-  if (Status fits = pools_.Check(); !fits.ok()) {
-    return fits;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(pools_.Check());
   std::fprintf(stderr, "pools: %s\n", pools_.Describe().c_str());
   if (!IsInCluster()) {
     // Log the pool sizes before the first client command. Until the log has them, a replay takes
@@ -272,9 +260,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
     pools_.Step(pools_.wanted(),
                 [this](std::span<const std::byte> command) { return commands_.TryWrite(command); });
   }
-  if (Status status = sbe_.Listen(); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(sbe_.Listen());
   // The reference data belongs to the trading loop.
   first_trading_loop().Post(
       [this] { partition_.Begin(OwnCluster(), binance_->shared().reference.symbols()); });
@@ -455,9 +441,7 @@ Status ExchangeProcess::Recover() {
     driver_.SetReplayedUpTo(held);
   }
   driver_.SetSilentUpTo(stored - (IsInCluster() ? kRepublishInClusterBytes : kRepublishBytes));
-  if (Status status = sequencer_->Recover(driver_); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(sequencer_->Recover(driver_));
   // The log after the snapshot may be empty.
   const SnapshotStore snapshots(SnapshotDirectoryOf(config_.data_directory), nullptr);
   if (const auto newest =
@@ -477,9 +461,7 @@ Status ExchangeProcess::ApplyDevSetup() {
   const std::int64_t deadline_ns = clock_.MonotonicNs() + kDevSetupNs;
   const timespec pause = {0, kNsPerMs};
   while (!dev_setup_.is_settled()) {
-    if (Status status = dev_setup_.Step(); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(dev_setup_.Step());
     if (clock_.MonotonicNs() > deadline_ns) {
       return {StatusCode::kUnavailable, "the engine did not list its accounts in time"};
     }

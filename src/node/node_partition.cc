@@ -26,9 +26,7 @@ Result<std::vector<WebRoute>> NodePartition::MakeCoordinator(const Host& host) {
     return std::unexpected(store.error());
   }
   store_ = std::move(*store);
-  if (Status noted = RegisterRecordStore(place, *store_); !noted.ok()) {
-    return std::unexpected(noted);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(RegisterRecordStore(place, *store_));
   coordinator_ =
       std::make_unique<Coordinator>(Coordinator::Dependencies{.clock = clock_,
                                                               .keys = host.keys,
@@ -36,9 +34,7 @@ Result<std::vector<WebRoute>> NodePartition::MakeCoordinator(const Host& host) {
                                                               .loop = host.loop,
                                                               .store = *store_,
                                                               .operator_key = host.operator_key});
-  if (Status started = coordinator_->Start(); !started.ok()) {
-    return std::unexpected(started);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(coordinator_->Start());
   return coordinator_->Routes();
 }
 

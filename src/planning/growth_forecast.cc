@@ -145,9 +145,7 @@ Result<std::vector<PrometheusSample>> ParsePrometheusResponse(std::string_view j
 Result<std::vector<ForecastRow>> ForecastGrowth(const PrometheusQuery& run_query, double window_s) {
   std::vector<ForecastRow> rows;
   for (const WatchedLimit& limit : kLimits) {
-    if (Status status = AddRows(limit, run_query, window_s, rows); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(AddRows(limit, run_query, window_s, rows));
   }
   std::ranges::sort(rows, {},
                     [](const ForecastRow& row) { return std::tuple(row.days_left, -row.full); });

@@ -43,9 +43,7 @@ Result<std::string> Get(RestClient& client, std::string_view path,
 Result<std::unique_ptr<PartitionFollower>> PartitionFollower::Start(Options options,
                                                                     const Clock& clock) {
   std::unique_ptr<PartitionFollower> follower(new PartitionFollower(std::move(options), clock));
-  if (Status read = follower->ReadCopy(); !read.ok()) {
-    return std::unexpected(read);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(follower->ReadCopy());
   follower->thread_ = std::thread([raw = follower.get()] { raw->Run(); });
   return follower;
 }
@@ -159,9 +157,7 @@ Status PartitionFollower::Poll(RestClient& client) {
   bool is_new = false;
   // Ignore a lower epoch: it comes from a Coordinator that has not read the newest map yet.
   if (reports->epoch > known_.map.epoch) {
-    if (Status fetched = FetchMap(client); !fetched.ok()) {
-      return fetched;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(FetchMap(client));
     is_new = true;
   }
   if (reports->exchange_info_version != info_version_) {

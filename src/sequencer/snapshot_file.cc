@@ -144,10 +144,7 @@ Result<SnapshotFileReader> SnapshotFileReader::Open(const std::string& path) {
     return std::unexpected(file.error());
   }
   SnapshotFileReader reader(std::move(*file), path);
-  Status header = reader.ReadHeader();
-  if (!header.ok()) {
-    return std::unexpected(header);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(reader.ReadHeader());
   return reader;
 }
 
@@ -224,10 +221,7 @@ Status SnapshotFileReader::Read(std::span<std::byte> bytes) {
   while (!bytes.empty()) {
     if (chunk_at_ == chunk_.size()) {
       if (!ended_) {
-        Status next = NextChunk();
-        if (!next.ok()) {
-          return next;
-        }
+        LOCKSTEP_RETURN_IF_ERROR(NextChunk());
       }
       if (ended_) {
         return Corrupt("the state machine reads past the end of the snapshot");
@@ -246,10 +240,7 @@ Status SnapshotFileReader::Finish() {
     return Corrupt("the state machine left bytes unread");
   }
   if (!ended_) {
-    Status next = NextChunk();
-    if (!next.ok()) {
-      return next;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(NextChunk());
   }
   if (!ended_) {
     return Corrupt("the state machine left bytes unread");
@@ -263,10 +254,7 @@ Status SnapshotFileReader::Finish() {
 
 Status SnapshotFileReader::SkipAll() {
   while (!ended_) {
-    Status next = NextChunk();
-    if (!next.ok()) {
-      return next;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(NextChunk());
     chunk_at_ = chunk_.size();
   }
   return Finish();
@@ -277,10 +265,7 @@ Result<SnapshotMetadata> VerifySnapshotFile(const std::string& path) {
   if (!reader) {
     return std::unexpected(reader.error());
   }
-  Status finished = reader->SkipAll();
-  if (!finished.ok()) {
-    return std::unexpected(finished);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(reader->SkipAll());
   return reader->metadata();
 }
 

@@ -34,10 +34,7 @@ Status RemovePositionFiles(const std::string& directory, std::string_view suffix
   }
   for (const std::string& name : *names) {
     if (ParsePositionFileName(name, suffix) >= 0) {
-      Status removed = RemoveFile(directory + "/" + name);
-      if (!removed.ok()) {
-        return removed;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(RemoveFile(directory + "/" + name));
     }
   }
   return Status::Ok();
@@ -167,10 +164,7 @@ Result<std::int64_t> SnapshotStore::RemoveOld() const {
   for (const std::int64_t position : *positions) {
     const std::string path = PathOf(position);
     if (good == 2) {
-      Status removed = RemoveFile(path);
-      if (!removed.ok()) {
-        return std::unexpected(removed);
-      }
+      LOCKSTEP_RETURN_IF_ERROR(RemoveFile(path));
       continue;
     }
     const auto verified = VerifySnapshotFile(path);

@@ -36,9 +36,7 @@ Status AddToContents(const std::string& directory, const std::string& name) {
   if (!file) {
     return file.error();
   }
-  if (Status chowned = ChownToDirectoryOwner(file->get(), path); !chowned.ok()) {
-    return chowned;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ChownToDirectoryOwner(file->get(), path));
   // Use a single write, so that lines from two processes cannot interleave.
   const std::string line = name + "\n";
   if (!std::cmp_equal(write(file->get(), line.data(), line.size()), line.size())) {

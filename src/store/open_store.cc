@@ -62,15 +62,10 @@ Result<std::unique_ptr<RecordStore>> OpenRecordStore(const StoreLocation& locati
                                                      const Clock& clock) {
   if (!location.etcd.members.empty()) {
     auto store = std::make_unique<EtcdStore>(location.etcd, clock);
-    if (Status checked = location.begin_anew ? Status::Ok() : CheckEtcd(location, *store);
-        !checked.ok()) {
-      return std::unexpected(checked);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(location.begin_anew ? Status::Ok() : CheckEtcd(location, *store));
     return store;
   }
-  if (Status checked = location.begin_anew ? Status::Ok() : CheckFile(location); !checked.ok()) {
-    return std::unexpected(checked);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(location.begin_anew ? Status::Ok() : CheckFile(location));
   return SqliteStore::Open(location.directory + "/" + location.file);
 }
 

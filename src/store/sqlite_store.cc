@@ -111,17 +111,13 @@ class SqliteStore::Impl {
   Impl& operator=(const Impl&) = delete;
 
   Status Open() {
-    if (Status created = CreateFile(); !created.ok()) {
-      return created;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(CreateFile());
     if (sqlite3_open_v2(path_.c_str(), &database_, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX,
                         nullptr) != SQLITE_OK) {
       return Failure();
     }
     sqlite3_busy_timeout(database_, kBusyMs);
-    if (Status format = CheckFormat(); !format.ok()) {
-      return format;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(CheckFormat());
     if (!Run(kSetUp)) {
       return Failure();
     }
@@ -342,9 +338,7 @@ SqliteStore::~SqliteStore() = default;
 
 Result<std::unique_ptr<SqliteStore>> SqliteStore::Open(const std::string& path) {
   auto impl = std::make_unique<Impl>(path);
-  if (Status opened = impl->Open(); !opened.ok()) {
-    return std::unexpected(opened);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(impl->Open());
   return std::unique_ptr<SqliteStore>(new SqliteStore(std::move(impl)));
 }
 

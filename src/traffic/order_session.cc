@@ -57,33 +57,25 @@ Status OrderSession::Send(std::span<const std::byte> command, Expected expected)
   if (expected == Expected::kUntilEnd) {
     // Reports of this order could be confused with those of other orders, so no other command may
     // be in flight.
-    if (Status status = Drain(); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(Drain());
     awaiting_end_ = true;
   }
   ++outstanding_;
   ++sent_count_;
-  if (Status status = client_->Queue(command); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(client_->Queue(command));
   if (outstanding_ < window_) {
     return Status::Ok();
   }
   // Wait until half the window is free, so that commands travel in few large packets.
   while (outstanding_ > window_ / 2) {
-    if (Status status = ReceiveOne(kResponseTimeoutMs); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReceiveOne(kResponseTimeoutMs));
   }
   return Status::Ok();
 }
 
 Status OrderSession::CancelAll(std::uint32_t symbol) {
   // Its reports look like those of a single cancel, so no other command may be in flight.
-  if (Status status = Drain(); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Drain());
   cancel_all_done_ = false;
   is_cancelling_all_ = true;
   ++sent_count_;
@@ -101,9 +93,7 @@ Status OrderSession::Drain() {
 
 Status OrderSession::AwaitEvents(const std::function<bool()>& done) {
   while (!done()) {
-    if (Status status = ReceiveOne(kResponseTimeoutMs); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReceiveOne(kResponseTimeoutMs));
   }
   return Status::Ok();
 }
@@ -112,9 +102,7 @@ Status OrderSession::Barrier() {
   barrier_passed_ = false;
   // The query names no order, so its response is a single message, which arrives after all earlier
   // events.
-  if (Status status = client_->Queue(commands_.Query(QueryKind::kOrder)); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(client_->Queue(commands_.Query(QueryKind::kOrder)));
   return AwaitEvents([this] { return barrier_passed_; });
 }
 

@@ -29,9 +29,7 @@ Status RejectToStatus(std::span<const std::byte> message) {
 Status SendAndWait(SbeClient& client, std::span<const std::byte> message,
                    const std::function<bool(std::span<const std::byte>)>& on_message,
                    std::int64_t timeout_ms) {
-  if (Status status = client.Send(message); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(client.Send(message));
   for (;;) {
     const auto response = client.Receive(timeout_ms);
     if (!response) {
@@ -40,9 +38,7 @@ Status SendAndWait(SbeClient& client, std::span<const std::byte> message,
     if (on_message(*response)) {
       return Status::Ok();
     }
-    if (Status reject_status = RejectToStatus(*response); !reject_status.ok()) {
-      return reject_status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(RejectToStatus(*response));
   }
 }
 

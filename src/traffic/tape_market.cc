@@ -96,13 +96,8 @@ Result<TapeMarket> EnsureMarket(SbeClient& client, CommandBuilder& commands,
     }
     return found->second;
   }
-  if (Status status = EnsureAsset(client, commands, *data, spec.base, spec.quantity_scale);
-      !status.ok()) {
-    return std::unexpected(status);
-  }
-  if (Status status = EnsureAsset(client, commands, *data, spec.quote, kQuoteScale); !status.ok()) {
-    return std::unexpected(status);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(EnsureAsset(client, commands, *data, spec.base, spec.quantity_scale));
+  LOCKSTEP_RETURN_IF_ERROR(EnsureAsset(client, commands, *data, spec.quote, kQuoteScale));
   TapeMarket info;
   for (const auto& [name, other] : data->symbols) {
     info.symbol = std::max(info.symbol, other.symbol);
@@ -115,16 +110,13 @@ Result<TapeMarket> EnsureMarket(SbeClient& client, CommandBuilder& commands,
   info.price_scale = spec.price_scale;
   info.quantity_scale = spec.quantity_scale;
   info.is_new = true;
-  const Status status = Request<sbe::SymbolDefinition>(
+  LOCKSTEP_RETURN_IF_ERROR(Request<sbe::SymbolDefinition>(
       client, commands.CreateSymbol({.symbol = info.symbol,
                                      .name = spec.symbol,
                                      .base_asset = info.base_asset,
                                      .quote_asset = info.quote_asset,
                                      .price_scale = info.price_scale,
-                                     .quantity_scale = info.quantity_scale}));
-  if (!status.ok()) {
-    return std::unexpected(status);
-  }
+                                     .quantity_scale = info.quantity_scale})));
   return info;
 }
 

@@ -117,10 +117,8 @@ Status Top::Open(const TopArguments& arguments) {
 
 Status Top::Subscribe() {
   for (const FeedKind kind : {FeedKind::kDepth, FeedKind::kTrades}) {
-    Status status = client_->Send(commands_.Subscribe(symbol_, static_cast<std::uint8_t>(kind)));
-    if (!status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(
+        client_->Send(commands_.Subscribe(symbol_, static_cast<std::uint8_t>(kind))));
   }
   return Status::Ok();
 }
@@ -142,9 +140,7 @@ Result<bool> Top::Receive() {
                                                  sbe::SessionError::c_str(reject->sessionError()));
     }
     if (!model_.OnMessage(*message, clock_.WallNs())) {
-      if (Status status = Subscribe(); !status.ok()) {
-        return std::unexpected(status);
-      }
+      LOCKSTEP_RETURN_IF_ERROR(Subscribe());
     }
   }
   return true;
@@ -171,9 +167,7 @@ void Top::Sleep(bool keys) const {
 Status Top::Watch() {
   const Terminal terminal;
   while (stop_requested == 0) {
-    if (Status status = PingWhenDue(); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(PingWhenDue());
     const auto more = Receive();
     if (!more) {
       return more.error();
@@ -202,9 +196,7 @@ Status Top::ShowOnce() {
     if (passed_ns >= kOnceLimitNs) {
       return {StatusCode::kUnavailable, "no book arrived"};
     }
-    if (Status status = PingWhenDue(); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(PingWhenDue());
     const auto more = Receive();
     if (!more) {
       return more.error();

@@ -77,9 +77,7 @@ Result<MasterKey> MasterKey::LoadOrCreate(const std::string& path) {
   auto key = Load(path);
   if (!key && key.error().code() == StatusCode::kNotFound) {
     key = Random();
-    if (const Status written = key->Save(path); !written.ok()) {
-      return std::unexpected(written);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(key->Save(path));
   }
   return key;
 }

@@ -46,10 +46,8 @@ Result<KeyCopy> KeyCopy::Create(const std::string& path, const MasterKey& key) {
   }
   KeyCopy copy(path, std::move(file), key);
   copy.written_path_ = temporary;
-  const Status written = WriteAt(copy.file_.get(), temporary, std::as_bytes(std::span(kMagic)), 0);
-  if (!written.ok()) {
-    return std::unexpected(written);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(
+      WriteAt(copy.file_.get(), temporary, std::as_bytes(std::span(kMagic)), 0));
   copy.bytes_ = kMagic.size();
   return copy;
 }
@@ -61,10 +59,7 @@ Result<KeyCopy> KeyCopy::Open(const std::string& path, const MasterKey& key,
     return std::unexpected(file.error());
   }
   KeyCopy copy(path, std::move(*file), key);
-  const Status read = copy.ReadFrames(on_frame);
-  if (!read.ok()) {
-    return std::unexpected(read);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(copy.ReadFrames(on_frame));
   return copy;
 }
 
@@ -139,20 +134,14 @@ Status KeyCopy::Append(std::span<const std::byte> plain, bool durable) {
   frame.reserve(kLengthBoxBytes + plain.size() + kSealBytes);
   AppendBox(frame, length);
   AppendBox(frame, plain);
-  if (Status written = WriteAt(file_.get(), written_path_, frame, bytes_); !written.ok()) {
-    return written;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(WriteAt(file_.get(), written_path_, frame, bytes_));
   bytes_ += static_cast<std::int64_t>(frame.size());
   return durable ? SyncData(file_.get(), written_path_) : Status::Ok();
 }
 
 Status KeyCopy::Publish() {
-  if (Status synced = SyncData(file_.get(), written_path_); !synced.ok()) {
-    return synced;
-  }
-  if (Status renamed = RenameFile(written_path_, path_); !renamed.ok()) {
-    return renamed;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(SyncData(file_.get(), written_path_));
+  LOCKSTEP_RETURN_IF_ERROR(RenameFile(written_path_, path_));
   written_path_ = path_;
   return SyncParentDirectory(path_);
 }

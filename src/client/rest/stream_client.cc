@@ -30,20 +30,14 @@ class StreamClient::Impl {
       if (!websocket_.end().ok()) {
         return websocket_.end();
       }
-      if (Status written = Write(deadline); !written.ok()) {
-        return written;
-      }
-      if (Status read = Read(deadline); !read.ok()) {
-        return read;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(Write(deadline));
+      LOCKSTEP_RETURN_IF_ERROR(Read(deadline));
     }
     return Status::Ok();
   }
 
   Status Send(std::string_view text, std::int64_t timeout_ms) {
-    if (Status end = End(); !end.ok()) {
-      return end;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(End());
     websocket_.Send(text);
     if (Status written = Write(DeadlineAfter(timeout_ms)); !written.ok()) {
       end_ = {StatusCode::kIoError, written.message()};  // a partial message may have been sent
@@ -55,9 +49,7 @@ class StreamClient::Impl {
   }
 
   Result<std::string_view> Receive(std::int64_t timeout_ms) {
-    if (Status status = AwaitMessage(DeadlineAfter(timeout_ms)); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(AwaitMessage(DeadlineAfter(timeout_ms)));
     return *std::exchange(next_, std::nullopt);
   }
 
@@ -76,9 +68,7 @@ class StreamClient::Impl {
       if (next_) {
         return Status::Ok();
       }
-      if (Status end = End(); !end.ok()) {
-        return end;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(End());
       if (Status read = Read(deadline); !read.ok()) {
         end_ = read.code() == StatusCode::kIoError ? read : end_;
         return read;
@@ -157,9 +147,7 @@ Result<std::unique_ptr<StreamClient>> OpenUserDataStream(const std::string& addr
       R"(","method":"userDataStream.subscribe.signature","params":{"apiKey":")" +
       credentials.api_key + R"(","timestamp":)" + timestamp + R"(,"signature":")" +
       SignatureOf(signed_text, credentials.api_secret) + R"("}})";
-  if (Status status = (*stream)->Send(request, timeout_ms); !status.ok()) {
-    return std::unexpected(status);
-  }
+  LOCKSTEP_RETURN_IF_ERROR((*stream)->Send(request, timeout_ms));
   const auto response = (*stream)->Receive(timeout_ms);
   if (!response) {
     return std::unexpected(response.error());

@@ -296,9 +296,7 @@ Status SequencedRequests::Read(SnapshotReader& reader) {
 
 Status SequencedRequests::ReadSeries(SnapshotReader& reader) {
   SeriesRecord record{};
-  if (Status status = ReadRecord(reader, record); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, record));
   const Request request{.hash = HashOf(RequestPrefix(hash_seed_, record.account, record.high)),
                         .second = record.second,
                         .account = record.account,
@@ -314,9 +312,7 @@ Status SequencedRequests::ReadSeries(SnapshotReader& reader) {
   std::uint32_t last = 0;
   for (std::uint32_t i = 0; i < record.blocks; ++i) {
     BlockRecord links{};
-    if (Status status = ReadRecord(reader, links); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, links));
     const std::uint32_t first_position = i == 0 ? 0 : block_links_[series.block].position;
     if (links.position >= kBlocks || !quota_.IsHolder(links.holder) ||
         (i == 0 ? links.position != PositionOf(record.top)
@@ -325,9 +321,7 @@ Status SequencedRequests::ReadSeries(SnapshotReader& reader) {
       return Corrupt("invalid results in a request series");
     }
     const std::uint32_t block = TakeBlock(links.position, links.holder);
-    if (Status status = ReadRecord(reader, blocks_[block]); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, blocks_[block]));
     if (i == 0) {
       series.block = block;
     } else {

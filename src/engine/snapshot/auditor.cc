@@ -17,27 +17,17 @@ Status BrokenPerpetuals(const std::string& what) { return Broken("perpetual cont
 }  // namespace
 
 Status Auditor::Audit() const {
-  if (Status status = AuditBooks(); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(AuditBooks());
   for (const std::uint32_t asset : state_.assets.slots()) {
     for (const AccountSlot account : state_.accounts.slots()) {
-      if (Status status = AuditLocks(account, asset); !status.ok()) {
-        return status;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(AuditLocks(account, asset));
     }
-    if (Status status = AuditConservation(asset); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(AuditConservation(asset));
   }
   for (const std::uint32_t pair : state_.orders.pairs.slots()) {
-    if (Status status = AuditCounts(pair); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(AuditCounts(pair));
   }
-  if (Status status = AuditDigests(); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(AuditDigests());
   return AuditPerpetuals();
 }
 
@@ -45,9 +35,7 @@ Status Auditor::AuditBooks() const {
   std::uint32_t orders_seen = 0;
   for (const Symbol& symbol : state_.symbols.all()) {
     for (const std::uint8_t side : {kBuy, kSell}) {
-      if (Status status = AuditBook(symbol, side, orders_seen); !status.ok()) {
-        return status;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(AuditBook(symbol, side, orders_seen));
     }
     const LevelAt& bid = symbol.Side(kBuy).best;
     if (bid.slot != 0 && symbol.Crosses(kBuy, bid.price_ticks) && symbol.auction.ends_ns == 0 &&
@@ -214,9 +202,7 @@ Status Auditor::AuditPerpetuals() const {
   }
   for (const SymbolSlot symbol : state_.symbols.slots()) {
     if (state_.symbols[symbol].is_contract) {
-      if (Status status = AuditContract(symbol); !status.ok()) {
-        return status;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(AuditContract(symbol));
     }
   }
   return Status::Ok();

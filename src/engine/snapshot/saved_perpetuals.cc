@@ -41,12 +41,8 @@ bool SaveOrders(const EngineState& state, const PerpetualState& perpetual, const
 Status LoadContract(const EngineState& state, PerpetualState& perpetual, SnapshotReader& reader) {
   std::uint64_t saved_slot = 0;
   ContractRecord contract{};
-  if (Status status = ReadRecord(reader, saved_slot); !status.ok()) {
-    return status;
-  }
-  if (Status status = ReadRecord(reader, contract); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, saved_slot));
+  LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, contract));
   const auto slot = static_cast<SymbolSlot>(saved_slot);
   if (!state.symbols.slots().Contains(saved_slot) || perpetual.IsContract(slot) ||
       !state.accounts.slots().Contains(contract.fund)) {
@@ -84,9 +80,7 @@ Status LoadOrders(EngineState& state, PerpetualState& perpetual, SymbolSlot cont
   });
   for (; count != 0; --count) {
     SavedPerpetualOrder saved{};
-    if (Status status = ReadRecord(reader, saved); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, saved));
     const OrderSlot slot = state.orders.Find(contract, saved.id);
     if (slot == kNoOrder || !IsValid(state.orders, slot, saved)) {
       return Corrupt("invalid perpetual order");
@@ -137,24 +131,16 @@ Status LoadPerpetuals(EngineState& state, PerpetualMarkets& perpetuals, Snapshot
   perpetuals.Open();
   PerpetualState& perpetual = perpetuals.state();
   SavedPerpetuals saved{};
-  if (Status status = ReadRecord(reader, saved); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, saved));
   perpetual.has_work = saved.has_work != 0;
   perpetual.awaits_funds = saved.awaits_funds != 0;
   for (std::uint32_t i = 0; i < count; ++i) {
-    if (Status status = LoadContract(state, perpetual, reader); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(LoadContract(state, perpetual, reader));
   }
-  if (Status status = ReadFutures(perpetual.risk, reader); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ReadFutures(perpetual.risk, reader));
   for (const SymbolSlot slot : state.symbols.slots()) {
     if (perpetual.IsContract(slot)) {
-      if (Status status = LoadOrders(state, perpetual, slot, reader); !status.ok()) {
-        return status;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(LoadOrders(state, perpetual, slot, reader));
     }
   }
   return Status::Ok();

@@ -39,9 +39,7 @@ Status ReadSnapshotHeader(SnapshotReader& reader, std::uint32_t newest_rules,
                           SnapshotHeader& header) {
   header = {};
   const auto bytes = std::as_writable_bytes(std::span<SnapshotHeader, 1>(&header, 1));
-  if (Status status = reader.Read(bytes.first(kFirstHeaderBytes)); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(reader.Read(bytes.first(kFirstHeaderBytes)));
   if (header.magic != SnapshotHeader::kMagic) {
     return Corrupt("this is not a snapshot (wrong magic number)");
   }
@@ -50,11 +48,8 @@ Status ReadSnapshotHeader(SnapshotReader& reader, std::uint32_t newest_rules,
             "engine snapshot: version " + std::to_string(header.version) +
                 "; this program can read up to version " + std::to_string(kNewestVersion)};
   }
-  if (Status status =
-          reader.Read(bytes.first(HeaderBytes(header.version)).subspan(kFirstHeaderBytes));
-      !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(
+      reader.Read(bytes.first(HeaderBytes(header.version)).subspan(kFirstHeaderBytes)));
   if (header.rules > newest_rules) {
     return {StatusCode::kUnimplemented, "engine snapshot: it has rules " +
                                             std::to_string(header.rules) +

@@ -332,9 +332,7 @@ Status SnapshotLoader::Load(const SnapshotHeader& header, SnapshotReader& reader
 
   const Loading loading{state_, deduplicator_, perpetuals_, header, reader};
   for (const auto step : kSteps) {
-    if (Status status = step(loading); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(step(loading));
   }
   return Status::Ok();
 }

@@ -73,9 +73,7 @@ bool MigrationTable::Write(SnapshotWriter& writer) const {
 Status MigrationTable::Read(SnapshotReader& reader, std::uint32_t count) {
   for (std::uint32_t i = 0; i < count; ++i) {
     SymbolMigration migration{};
-    if (Status status = ReadRecord(reader, migration); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, migration));
     if (migration.symbol == 0 || migration.role < sbe::SymbolRole::OPEN ||
         migration.role > sbe::SymbolRole::LEAVING || Find(migration.symbol) != 0) {
       return Corrupt("invalid symbol migration");

@@ -33,12 +33,8 @@ template <class Record, class Load>
 Status ReadEach(SnapshotReader& reader, std::uint64_t count, Load&& load) {
   for (std::uint64_t i = 0; i < count; ++i) {
     Record record{};
-    if (Status status = ReadRecord(reader, record); !status.ok()) {
-      return status;
-    }
-    if (Status status = load(record); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, record));
+    LOCKSTEP_RETURN_IF_ERROR(load(record));
   }
   return Status::Ok();
 }

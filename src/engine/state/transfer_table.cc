@@ -210,9 +210,7 @@ bool Transfers::Write(SnapshotWriter& writer) const {
 Status Transfers::Read(SnapshotReader& reader, std::uint32_t pairs, std::uint32_t transfers) {
   for (std::uint32_t i = 0; i < pairs; ++i) {
     SavedCluster saved{};
-    if (Status status = ReadRecord(reader, saved); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, saved));
     Pair pair{};
     std::ranges::copy(saved.name, pair.name);
     if (!IsClusterName(pair.Name()) || FindPair(pair.Name()) != 0) {
@@ -226,9 +224,7 @@ Status Transfers::Read(SnapshotReader& reader, std::uint32_t pairs, std::uint32_
   }
   for (std::uint32_t i = 0; i < transfers; ++i) {
     SavedTransfer saved{};
-    if (Status status = ReadRecord(reader, saved); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, saved));
     if (saved.pair == 0 || saved.pair > pair_count_ || saved.amount <= 0 ||
         Find(saved.pair, saved.number, saved.reason != 0) != 0) {
       return Corrupt("invalid transfer");

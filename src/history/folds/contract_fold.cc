@@ -103,9 +103,7 @@ Result<ContractFold::Candles*> ContractFold::CandlesOf(SymbolId symbol) {
       if (stored.SeekToLast()) {
         candles[series][base] = stored.candle();
       }
-      if (Status status = stored.status(); !status.ok()) {
-        return std::unexpected(status);
-      }
+      LOCKSTEP_RETURN_IF_ERROR(stored.status());
     }
   }
   return &candles_.emplace(symbol.value(), candles).first->second;

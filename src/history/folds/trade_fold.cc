@@ -20,9 +20,7 @@ Result<TradeFold::Market*> TradeFold::Of(SymbolId symbol) {
     if (rows.SeekToLast()) {
       market.candles[base] = rows.candle();
     }
-    if (Status status = rows.status(); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(rows.status());
   }
   return &markets_.emplace(symbol.value(), market).first->second;
 }

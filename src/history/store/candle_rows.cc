@@ -93,9 +93,7 @@ Result<std::vector<Candle>> ReadCandles(const HistoryStore& store, SymbolId symb
   const bool has_any = rows.SeekToFirst();
   const std::int64_t oldest_ns = rows.candle().open_ns;
   if (!has_any || !rows.SeekToLast()) {
-    if (Status status = rows.status(); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(rows.status());
     return candles;
   }
   const std::int64_t newest_ns = std::max(now_ns, rows.candle().open_ns);
@@ -119,9 +117,7 @@ Result<std::vector<Candle>> ReadCandles(const HistoryStore& store, SymbolId symb
     close = candles.back().close;
     open_ns = next_ns;
   }
-  if (Status status = rows.status(); !status.ok()) {
-    return std::unexpected(status);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(rows.status());
   return candles;
 }
 

@@ -284,9 +284,7 @@ void EncodeOrder(const StoredOrder& order, std::string& out) {
 
 Status DecodeOrder(std::string_view bytes, StoredOrder& order) {
   OrderRecord record{};
-  if (Status status = ReadStart(bytes, record); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ReadStart(bytes, record));
   const std::string_view texts = bytes.substr(sizeof(OrderRecord));
   const std::size_t ids = std::size_t{record.client_id_bytes} + record.cancel_id_bytes;
   if (texts.size() != ids + record.attribute_bytes) {
@@ -332,9 +330,7 @@ void EncodePrevention(const StoredPrevention& prevention, std::string& out) {
 
 Status DecodePrevention(std::string_view bytes, StoredPrevention& prevention) {
   PreventionRecord record{};
-  if (Status status = Read(bytes, record); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Read(bytes, record));
   prevention.is_maker = (record.flags & kMaker) != 0;
   prevention.mode = static_cast<sbe::SelfTradePrevention::Value>(record.mode);
   prevention.counter_order_id = OrderId(record.counter_order_id);
@@ -362,9 +358,7 @@ void EncodeAmendment(const StoredAmendment& amendment, std::string& out) {
 
 Status DecodeAmendment(std::string_view bytes, StoredAmendment& amendment) {
   AmendmentRecord record{};
-  if (Status status = ReadStart(bytes, record); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ReadStart(bytes, record));
   const std::string_view texts = bytes.substr(sizeof(record));
   if (texts.size() != std::size_t{record.old_id_bytes} + record.new_id_bytes) {
     return {StatusCode::kCorruption, "history: an amendment row has wrong client id lengths"};
@@ -399,9 +393,7 @@ void EncodeOrderList(const StoredOrderList& list, std::string& out) {
 
 Status DecodeOrderList(std::string_view bytes, StoredOrderList& list) {
   OrderListRecord record{};
-  if (Status status = ReadStart(bytes, record); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ReadStart(bytes, record));
   std::string_view texts = bytes.substr(sizeof(OrderListRecord));
   const std::size_t needed =
       std::accumulate(record.id_bytes.begin(), record.id_bytes.end(), std::size_t{0});
@@ -438,9 +430,7 @@ void EncodeTransfer(const StoredTransfer& transfer, std::string& out) {
 
 Status DecodeTransfer(std::string_view bytes, StoredTransfer& transfer) {
   TransferRecord record{};
-  if (Status status = Read(bytes, record); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Read(bytes, record));
   transfer.state = static_cast<sbe::TransferState::Value>(record.state);
   transfer.asset = AssetId(record.asset);
   transfer.amount = record.amount;
@@ -458,9 +448,7 @@ Status DecodeChange(std::string_view bytes, StoredChange& change) {
     return {StatusCode::kCorruption, "history: a change row is truncated"};
   }
   const std::size_t order_bytes = bytes.size() - sizeof(change.execution_id);
-  if (Status status = DecodeOrder(bytes.substr(0, order_bytes), change.order); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(DecodeOrder(bytes.substr(0, order_bytes), change.order));
   std::memcpy(&change.execution_id, bytes.data() + order_bytes, sizeof(change.execution_id));
   return Status::Ok();
 }
@@ -488,10 +476,8 @@ Status DecodeFill(std::string_view bytes, StoredFill& fill) {
   FillRecord record{};
   PositionFillRecord perpetual{};
   const bool has_position = bytes.size() == sizeof(record) + sizeof(perpetual);
-  if (Status status = Read(bytes.substr(0, has_position ? sizeof(record) : bytes.size()), record);
-      !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(
+      Read(bytes.substr(0, has_position ? sizeof(record) : bytes.size()), record));
   if (has_position) {
     std::memcpy(&perpetual, bytes.data() + sizeof(record), sizeof(perpetual));
   }
@@ -523,9 +509,7 @@ void EncodeTrade(const StoredTrade& trade, std::string& out) {
 
 Status DecodeTrade(std::string_view bytes, StoredTrade& trade) {
   TradeRecord record{};
-  if (Status status = Read(bytes, record); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Read(bytes, record));
   trade.aggregate_trade_id = record.aggregate_trade_id;
   trade.price = record.price;
   trade.quantity = record.quantity;
@@ -548,9 +532,7 @@ void EncodeAggregateTrade(const StoredAggregateTrade& trade, std::string& out) {
 
 Status DecodeAggregateTrade(std::string_view bytes, StoredAggregateTrade& trade) {
   AggregateTradeRecord record{};
-  if (Status status = Read(bytes, record); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Read(bytes, record));
   trade.price = record.price;
   trade.quantity = record.quantity;
   trade.first_trade_id = TradeId(record.first_trade_id);
@@ -633,9 +615,7 @@ void EncodeCandle(const Candle& candle, std::string& out) {
 
 Status DecodeCandle(std::string_view bytes, Candle& candle) {
   CandleRecord record{};
-  if (Status status = Read(bytes, record); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Read(bytes, record));
   candle.open = record.open;
   candle.high = record.high;
   candle.low = record.low;
@@ -660,9 +640,7 @@ void EncodeClientId(const StoredClientId& id, std::string& out) {
 
 Status DecodeClientId(std::string_view bytes, StoredClientId& id) {
   ClientIdRecord record{};
-  if (Status status = Read(bytes, record); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Read(bytes, record));
   id.order_id = OrderId(record.order_id);
   id.time_ns = std::int64_t{record.time_seconds} * kNsPerSecond;
   return Status::Ok();

@@ -27,9 +27,7 @@ Result<std::vector<SymbolId>> SymbolsOf(const HistoryStore& store, AccountId acc
            cursor.Seek(HistoryKey::Prefix(HistoryTable::kOrderLists, account,
                                           SymbolId(symbol.value() + 1)));
   }
-  if (const Status status = cursor.status(); !status.ok()) {
-    return std::unexpected(status);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(cursor.status());
   return symbols;
 }
 
@@ -48,9 +46,7 @@ Result<std::optional<StoredOrderList>> Read(const HistoryStore& store, AccountId
   list.account = account;
   list.symbol = symbol;
   list.list_id = list_id;
-  if (const Status status = DecodeOrderList(value, list); !status.ok()) {
-    return std::unexpected(status);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(DecodeOrderList(value, list));
   return list;
 }
 
@@ -98,9 +94,7 @@ Result<std::optional<StoredOrderList>> FindOrderListByClientId(const HistoryStor
       continue;
     }
     StoredClientId id;
-    if (const Status status = DecodeClientId(value, id); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(DecodeClientId(value, id));
     auto list = Read(store, account, symbol, id.order_id.value());
     if (!list) {
       return list;

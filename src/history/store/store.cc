@@ -193,13 +193,9 @@ HistoryStore::~HistoryStore() = default;
 
 Result<std::unique_ptr<HistoryStore>> HistoryStore::Open(const std::string& directory,
                                                          std::int64_t keep_seconds) {
-  if (Status made = MakeDirectories(directory); !made.ok()) {
-    return std::unexpected(made);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
   std::unique_ptr<HistoryStore> store(new HistoryStore(directory, keep_seconds));
-  if (Status opened = store->OpenDatabase(true); !opened.ok()) {
-    return std::unexpected(opened);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(store->OpenDatabase(true));
   return store;
 }
 
@@ -279,9 +275,7 @@ Status HistoryStore::Reopen() {
   if (!lock) {
     return {StatusCode::kUnavailable, directory_ + ": is being copied"};
   }
-  if (Status room = CheckDiskSpace(); !room.ok()) {
-    return room;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(CheckDiskSpace());
   db_.reset();
   const Status before = write_error_->First();
   write_error_->Clear();
@@ -301,9 +295,7 @@ Status HistoryStore::TrackWrite(const rocksdb::Status& status) const {
 }
 
 Status HistoryStore::Write(const RowBatch& rows) {
-  if (Status problem = Problem(); !problem.ok()) {
-    return problem;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Problem());
   rocksdb::WriteBatch batch;
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const RowBatch::Row row = rows[i];
@@ -317,9 +309,7 @@ Status HistoryStore::Write(const RowBatch& rows) {
 }
 
 Status HistoryStore::WriteFile(const RowBatch& rows) {
-  if (Status problem = Problem(); !problem.ok()) {
-    return problem;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Problem());
   rocksdb::Options options = db_->GetOptions();
   options.compression = rocksdb::kNoCompression;
   options.compression_per_level.clear();

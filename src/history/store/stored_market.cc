@@ -27,11 +27,8 @@ Status ReadCurrent(const HistoryStore& store, SymbolId symbol, CandleInterval in
 Status ReadSeed(const HistoryStore& store, StoredMarket& seed) {
   const std::int64_t trade_ns = seed.last_trade.time_ns;
   for (std::size_t i = 0; i < seed.current.size(); ++i) {
-    Status status =
-        ReadCurrent(store, seed.symbol, static_cast<CandleInterval>(i), trade_ns, seed.current[i]);
-    if (!status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(
+        ReadCurrent(store, seed.symbol, static_cast<CandleInterval>(i), trade_ns, seed.current[i]));
   }
   CandleRows minutes(store, seed.symbol, CandleInterval::k1m);
   const std::int64_t first_ns =
@@ -56,14 +53,10 @@ Result<std::vector<NewestTrade>> FindNewestTrades(const HistoryStore& store) {
       break;
     }
     newest.trade.trade_id = TradeId(KeyNumber64(cursor.key(), kTradeOffset));
-    if (Status status = DecodeTrade(cursor.value(), newest.trade); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(DecodeTrade(cursor.value(), newest.trade));
     more = cursor.Seek(last);
   }
-  if (Status status = cursor.status(); !status.ok()) {
-    return std::unexpected(status);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(cursor.status());
   return trades;
 }
 
@@ -94,9 +87,7 @@ Result<std::vector<StoredMarket>> LoadStoredMarkets(const HistoryStore& store) {
     StoredMarket& seed = seeds.emplace_back();
     seed.symbol = newest.symbol;
     seed.last_trade = newest.trade;
-    if (Status status = ReadSeed(store, seed); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReadSeed(store, seed));
   }
   return seeds;
 }

@@ -18,9 +18,7 @@ Result<BlockingSocket> BlockingSocket::Connect(const std::string& address, Deadl
     return std::unexpected(started.error());
   }
   BlockingSocket socket(std::move(*started), server->HostAndPort());
-  if (Status connected = socket.FinishConnecting(deadline); !connected.ok()) {
-    return std::unexpected(connected);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(socket.FinishConnecting(deadline));
   return socket;
 }
 

@@ -71,9 +71,7 @@ Result<std::unique_ptr<ServerCertificate>> ServerCertificate::Load(const Certifi
   }
   std::unique_ptr<ServerCertificate> certificate(new ServerCertificate(files));
   certificate->seen_ = certificate->ReadFingerprint();
-  if (Status loaded = certificate->LoadFiles(); !loaded.ok()) {
-    return std::unexpected(loaded);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(certificate->LoadFiles());
   return certificate;
 }
 
@@ -149,9 +147,7 @@ Result<bool> ServerCertificate::ReloadIfChanged() {
     return false;
   }
   seen_ = now;
-  if (Status loaded = LoadFiles(); !loaded.ok()) {
-    return std::unexpected(loaded);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(LoadFiles());
   return true;
 }
 

@@ -14,9 +14,7 @@ Result<std::unique_ptr<WebServer>> WebServer::Start(const WebServerOptions& opti
                                                     const WebServices& services,
                                                     std::vector<WebRoute> routes) {
   auto impl = std::make_unique<Impl>(options, services, std::move(routes));
-  if (Status status = impl->Listen(); !status.ok()) {
-    return std::unexpected(status);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(impl->Listen());
   impl->Run();
   return std::unique_ptr<WebServer>(new WebServer(std::move(impl)));
 }

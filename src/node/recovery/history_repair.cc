@@ -38,9 +38,7 @@ Status SetHistoryAside(const std::string& data_directory) {
 }
 
 Status DiscardHistory(const std::string& data_directory) {
-  if (Status moved = SetHistoryAside(data_directory); !moved.ok()) {
-    return moved;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(SetHistoryAside(data_directory));
   // RocksDB lets a process lock a path only once, and this process may have the old history open.
   const std::string fresh = data_directory + "/history.new";
   std::error_code ignored;

@@ -57,15 +57,11 @@ Status ReplayToEnd(const std::string& data_directory, OfflineExchange& exchange)
   log_options.directory = data_directory;
   log_options.clock = &exchange.clock;
   exchange.log = std::make_unique<JournalSequencer>(std::move(log_options));
-  if (Status recovered = exchange.log->Recover(exchange.driver); !recovered.ok()) {
-    return recovered;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(exchange.log->Recover(exchange.driver));
   const std::int64_t position = exchange.log->applied_position();
   exchange.history->Recovered(position);
   exchange.history->Stop();
-  if (Status problem = exchange.history->Problem(); !problem.ok()) {
-    return problem;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(exchange.history->Problem());
   return exchange.history->stored_position() == position
              ? Status::Ok()
              : Status(StatusCode::kCorruption,
@@ -77,9 +73,7 @@ Status ReplayToEnd(const std::string& data_directory, OfflineExchange& exchange)
 Status WriteState(const OfflineExchange& exchange, std::int64_t position,
                   const std::string& directory) {
   const std::string snapshots = SnapshotDirectoryOf(directory);
-  if (Status made = MakeDirectories(snapshots); !made.ok()) {
-    return made;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(snapshots));
   const std::string path = SnapshotStore(snapshots, {}).PathOf(position);
   const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_EXCL);
   if (!file) {

@@ -113,15 +113,12 @@ Status StartNewLog(const ExchangeConfig& config) {
   if (HasHistory(data)) {
     // Later rows have order and trade ids that the market will reuse.
     const auto end = EndOfHistory(data);
-    const Status fits = !end ? end.error() : *end > begin ? SetHistoryAside(data) : Status::Ok();
-    if (!fits.ok()) {
-      return fits;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(!end           ? end.error()
+                             : *end > begin ? SetHistoryAside(data)
+                                            : Status::Ok());
   }
   const std::string directory = LogDirectoryOf(data);
-  if (Status made = MakeDirectories(directory); !made.ok()) {
-    return made;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
   const std::atomic<bool> never{false};
   const auto first =
       CreateSegment(directory, begin, config.journal.segment_bytes, SystemClock().WallNs(), never);
@@ -226,9 +223,7 @@ std::string LostPartOf(const std::string& data) {
 }  // namespace
 
 Status CheckExchangeParts(const ExchangeConfig& config) {
-  if (Status audit = CheckAuditLog(config); !audit.ok()) {
-    return audit;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(CheckAuditLog(config));
   return ContainsFile(LogDirectoryOf(config.data_directory), kSegmentEnding)
              ? CheckHistory(config)
              : CheckWithoutLog(config);
@@ -236,9 +231,7 @@ Status CheckExchangeParts(const ExchangeConfig& config) {
 
 Status CheckNodeParts(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
-  if (Status audit = CheckAuditLog(config); !audit.ok()) {
-    return audit;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(CheckAuditLog(config));
   const std::string lost = LostPartOf(data);
   if (lost.empty()) {
     return Status::Ok();

@@ -16,9 +16,7 @@ Result<std::unique_ptr<AuthServer>> AuthServer::Start(const AuthServerConfig& co
     return std::unexpected(lock.error());
   }
   std::unique_ptr<AuthServer> server(new AuthServer(config, std::move(*lock)));
-  if (Status running = server->Run(); !running.ok()) {
-    return std::unexpected(running);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(server->Run());
   return server;
 }
 

@@ -18,9 +18,7 @@ Result<std::unique_ptr<CoordinatorServer>> CoordinatorServer::Start(
     return std::unexpected(lock.error());
   }
   std::unique_ptr<CoordinatorServer> server(new CoordinatorServer(config, std::move(*lock)));
-  if (Status running = server->Run(); !running.ok()) {
-    return std::unexpected(running);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(server->Run());
   return server;
 }
 
@@ -49,9 +47,7 @@ Status CoordinatorServer::Run() {
     return store.error();
   }
   store_ = std::move(*store);
-  if (Status noted = RegisterRecordStore(place, *store_); !noted.ok()) {
-    return noted;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(RegisterRecordStore(place, *store_));
   auto audit = AuditLog::Open(config_.data_directory + "/audit.log", clock_);
   if (!audit) {
     return audit.error();
@@ -64,9 +60,7 @@ Status CoordinatorServer::Run() {
                                 .loop = loop_,
                                 .store = *store_,
                                 .operator_key = [this] { return keys_->OperatorKey(); }});
-  if (Status started = coordinator_->Start(); !started.ok()) {
-    return started;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(coordinator_->Start());
   keys_->AddMetrics(metrics_);
   std::vector<WebRoute> routes = coordinator_->Routes();
   std::ranges::move(RoutesOf(*page_), std::back_inserter(routes));

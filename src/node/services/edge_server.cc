@@ -33,9 +33,7 @@ EdgeServer::EdgeServer(const EdgeServerConfig& config)
 Result<std::unique_ptr<EdgeServer>> EdgeServer::Start(const EdgeServerConfig& config) {
   ForbidCoreFiles();
   std::unique_ptr<EdgeServer> server(new EdgeServer(config));
-  if (Status running = server->Run(); !running.ok()) {
-    return std::unexpected(running);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(server->Run());
   return server;
 }
 

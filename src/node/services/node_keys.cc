@@ -38,9 +38,7 @@ Result<FileDescriptor> LockKeyDirectory(const std::string& directory) {
 }
 
 Result<std::unique_ptr<EmbeddedKeyStore>> OpenLocalKeys(const std::string& directory) {
-  if (Status made = MakeDirectories(directory); !made.ok()) {
-    return std::unexpected(made);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
   const auto lock = LockKeyDirectory(directory);
   if (!lock) {
     return std::unexpected(lock.error());
@@ -63,9 +61,7 @@ Status NodeKeys::EnsureDevAccounts(const AccountNumbers& absent) {
   if (!lock) {
     return lock.error();
   }
-  if (Status loaded = local_->Load(); !loaded.ok()) {
-    return loaded;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(local_->Load());
   auto accounts = EnsureDevKeys(*local_, directory_, dev_feeds_, absent);
   if (!accounts) {
     return accounts.error();
@@ -86,16 +82,11 @@ Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, b
     // other member has responded.
     const bool is_first_start = std::ranges::none_of(
         wanted, [&](std::uint64_t account) { return keys->local_->HasKeyOf(AccountId(account)); });
-    const Status made =
-        keys->EnsureDevAccounts(is_new_market && is_first_start ? wanted : AccountNumbers());
-    if (!made.ok()) {
-      return std::unexpected(made);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(
+        keys->EnsureDevAccounts(is_new_market && is_first_start ? wanted : AccountNumbers()));
   }
   if (!config.auth.service.empty()) {
-    if (Status connected = keys->Connect(config); !connected.ok()) {
-      return std::unexpected(connected);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(keys->Connect(config));
   } else if (keys->local_->size() == 0 && !config.dev) {
     std::fprintf(stderr,
                  "keys: %s/keys.sealed has none, so no user or operator can log on; with "
@@ -133,9 +124,7 @@ Result<std::unique_ptr<KeySource>> NodeKeys::MakeSource(const ExchangeConfig& co
     return std::make_unique<RemoteKeySource>(config.auth.service, feed_secret_->Copy());
   }
   const std::string directory = config.data_directory + "/auth";
-  if (Status made = MakeDirectories(directory); !made.ok()) {
-    return std::unexpected(made);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
   // Take the same lock as a standalone service, so that a master key rotation detects the running
   // service.
   auto lock = LockDataDirectory(directory, clock_, kKeysLockWaitNs);

@@ -16,9 +16,7 @@ constexpr std::int64_t kServiceLockWaitNs = 5'000'000'000;
 }  // namespace
 
 Result<FileDescriptor> ClaimDirectory(const std::string& directory) {
-  if (Status made = MakeDirectories(directory); !made.ok()) {
-    return std::unexpected(made);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
   return LockDataDirectory(directory, SystemClock(), kServiceLockWaitNs);
 }
 

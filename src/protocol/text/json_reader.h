@@ -182,9 +182,7 @@ template <class Record, class Read>
   }
   JsonReader reader(document);
   Record record;
-  if (Status status = read(reader, record); !status.ok()) {
-    return std::unexpected(std::move(status));
-  }
+  LOCKSTEP_RETURN_IF_ERROR(read(reader, record));
   if (!reader.wrong().empty()) {
     return Error(StatusCode::kCorruption, std::string(what) + " has no valid " + reader.wrong());
   }

@@ -376,9 +376,7 @@ Result<Line> ParseLine(std::string_view text_line) {
     return std::unexpected(UnknownWord(words[0], text_line, "is not a message"));
   }
   for (std::size_t i = 1; i < words.size(); ++i) {
-    if (Status status = ParseItem(words[i], text_line, line); !status.ok()) {
-      return std::unexpected(std::move(status));
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ParseItem(words[i], text_line, line));
   }
   return line;
 }

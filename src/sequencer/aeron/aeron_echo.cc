@@ -14,9 +14,7 @@ Status RunAeronEcho(const AeronOptions& options, const AeronEchoLoad& load) {
   JavaMachineOptions java = options.java;
   // This process runs long enough to benefit from Java's optimising compiler.
   java.extra_options.emplace_back("-XX:TieredStopAtLevel=4");
-  if (Status created = JavaMachine::Create(java); !created.ok()) {
-    return created;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(JavaMachine::Create(java));
   const std::string settings =
       AeronSettingsText(options) +
       fmt::format(

@@ -79,10 +79,7 @@ Status JournalSequencer::Recover(StateMachine& state) {
 }
 
 Status JournalSequencer::LockDirectory() {
-  Status created = MakeDirectories(log_directory_);
-  if (!created.ok()) {
-    return created;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(log_directory_));
   auto lock = LockDataDirectory(options_.directory, *options_.clock, options_.lock_wait_ns);
   if (!lock) {
     return lock.error();
@@ -93,10 +90,7 @@ Status JournalSequencer::LockDirectory() {
 }
 
 Status JournalSequencer::LoadSnapshot(StateMachine& state) {
-  Status prepared = snapshots_.Prepare();
-  if (!prepared.ok()) {
-    return prepared;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(snapshots_.Prepare());
   const auto loaded = snapshots_.LoadNewest(state);
   if (!loaded) {
     return loaded.error();
@@ -146,10 +140,7 @@ Status JournalSequencer::OpenLog(std::vector<Segment>& segments, const LogEnd& e
                   std::to_string(end.torn_end - end.position) +
                   " bytes, never acknowledged, is cut off");
   }
-  Status cut = CutTail(segments, end);
-  if (!cut.ok()) {
-    return cut;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(CutTail(segments, end));
   auto file = OpenFile(last.path, O_RDWR);
   if (!file) {
     return file.error();

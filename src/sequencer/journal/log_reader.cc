@@ -168,10 +168,7 @@ Status Reader::DecideTail(const char* reason) {
   }
   LoadedSegment later;
   for (std::size_t i = end_.segment + 1; i < segments_.size() && proof < 0; ++i) {
-    Status loaded = later.Load(segments_[i]);
-    if (!loaded.ok()) {
-      return loaded;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(later.Load(segments_[i]));
     proof = FindProof(segments_[i], later, segments_[i].FirstFrame(), bad);
     proof_path = segments_[i].path;
     proof_base = segments_[i].base;
@@ -241,19 +238,13 @@ Result<LogEnd> ReadLog(const std::vector<Segment>& segments, std::int64_t start,
 Status CutTail(const std::vector<Segment>& segments, const LogEnd& end) {
   // Remove the last segment first, so that no segment in the middle is ever missing.
   for (std::size_t i = segments.size(); i-- > end.keep_segments;) {
-    Status removed = RemoveFile(segments[i].path);
-    if (!removed.ok()) {
-      return removed;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(RemoveFile(segments[i].path));
   }
   // If the previous process was killed between write and sync, the data just read may be only in
   // the page cache. Its last write may also have completed the previous segment, so sync both.
   for (std::size_t i = end.segment == 0 ? 0 : end.segment - 1; i <= end.segment; ++i) {
     const std::int64_t from = i == end.segment ? end.position : segments[i].End();
-    Status zeroed = ZeroRange(segments[i], from, i == end.segment ? end.torn_end : from);
-    if (!zeroed.ok()) {
-      return zeroed;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ZeroRange(segments[i], from, i == end.segment ? end.torn_end : from));
   }
   return Status::Ok();
 }

@@ -34,10 +34,7 @@ Status Until(const Clock& clock, const JournalSequencer& journal, const char* wh
 }
 
 Status TakeSnapshot(JournalSequencer& journal, const StateMachine& state, const Clock& clock) {
-  Status taken = journal.TakeSnapshot(state);
-  if (!taken.ok()) {
-    return taken;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(journal.TakeSnapshot(state));
   return Until(clock, journal, "a snapshot", [&] {
     journal.Commit();  // syncs the log if the snapshot waits for it
     return journal.snapshot_position() == journal.applied_position();
@@ -51,12 +48,8 @@ Status ActivateRules(JournalSequencer& journal, StateMachine& state, std::uint32
   if (state.Rules().number >= rules) {
     return Status::Ok();
   }
-  if (Status taken = TakeSnapshot(journal, state, clock); !taken.ok()) {
-    return taken;
-  }
-  if (Status closed = journal.CloseToOlderPrograms(); !closed.ok()) {
-    return closed;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(TakeSnapshot(journal, state, clock));
+  LOCKSTEP_RETURN_IF_ERROR(journal.CloseToOlderPrograms());
   std::array<std::byte, kMessageHeaderBytes + sbe::ActivateRules::sbeBlockLength()> command{};
   Encode<sbe::ActivateRules>(command.data(), command.size()).rules(rules).knownByAll(rules);
   std::array<std::byte, kEntryHeaderBytes + kCommandPrefixBytes + command.size()> buffer{};

@@ -175,10 +175,8 @@ Status RemoveSegmentsBefore(const std::string& directory, std::int64_t position)
   }
   bool any = false;
   for (std::size_t i = 0; i + 1 < bases.size() && bases[i + 1] <= position; ++i) {
-    Status removed = RemoveFile(directory + "/" + PositionFileName(bases[i], kSegmentEnding));
-    if (!removed.ok()) {
-      return removed;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(
+        RemoveFile(directory + "/" + PositionFileName(bases[i], kSegmentEnding)));
     any = true;
   }
   return any ? SyncDirectory(directory) : Status::Ok();

@@ -98,9 +98,7 @@ Status BitstampReader::DetectFormat() {
 
 Result<bool> BitstampReader::Next(TapeEvent& event) {
   if (format_ == Format::kUnknown) {
-    if (Status found = DetectFormat(); !found.ok()) {
-      return std::unexpected(found);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(DetectFormat());
   }
   if (format_ == Format::kTable) {
     const auto more = table_.Next();

@@ -45,14 +45,10 @@ Status BitstampReplay::SwitchTo(OrderSession& session) {
 
 Status BitstampReplay::Settle() {
   for (OrderSession* session : {market_.maker, market_.taker}) {
-    if (Status status = session->Drain(); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(session->Drain());
   }
   for (OrderSession* session : {market_.maker, market_.taker}) {
-    if (Status status = session->Barrier(); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(session->Barrier());
   }
   return Status::Ok();
 }
@@ -81,9 +77,7 @@ Status BitstampReplay::Add(const TapeEvent& event) {
   }
   const bool crosses = Crosses(event.is_buy, event.price_ticks);
   OrderSession& session = crosses ? *market_.taker : *market_.maker;
-  if (Status status = SwitchTo(session); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(SwitchTo(session));
   Order& order = orders_[event.order_id];
   order = {
       &session,           event.is_buy, event.price_ticks, event.quantity_lots, event.quantity_lots,
@@ -120,9 +114,7 @@ Status BitstampReplay::Change(const TapeEvent& event) {
   if (event.quantity_lots == 0) {
     return Cancel(event);
   }
-  if (Status status = SwitchTo(*order.session); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(SwitchTo(*order.session));
   CommandBuilder& commands = order.session->commands();
   const std::string name = std::to_string(event.order_id);
   const std::int64_t new_quantity = order.quantity - order.leaves + event.quantity_lots;
@@ -149,9 +141,7 @@ Status BitstampReplay::Cancel(const TapeEvent& event) {
     return Status::Ok();
   }
   OrderSession& session = *found->second.session;
-  if (Status status = SwitchTo(session); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(SwitchTo(session));
   RemoveFromBook(found->second);
   orders_.erase(found);
   const std::string name = std::to_string(event.order_id);

@@ -184,21 +184,15 @@ Status FundTraders(SbeClient& admin, std::array<ReplayTrader, 2>& traders, Comma
       const std::int64_t withdrawn = std::min(shortfall, funds[other].free[asset] - wanted);
       if (withdrawn > 0) {
         const std::uint64_t account = traders[other].account;
-        Status status =
+        LOCKSTEP_RETURN_IF_ERROR(
             AdjustBalance(admin, Withdrawal(account, asset, withdrawn, kFirstSource + account,
-                                            ++funds[other].last_number));
-        if (!status.ok()) {
-          return status;
-        }
+                                            ++funds[other].last_number)));
         funds[other].free[asset] -= withdrawn;
       }
       const std::uint64_t account = traders[i].account;
-      Status status =
+      LOCKSTEP_RETURN_IF_ERROR(
           AdjustBalance(admin, commands.Deposit(account, asset, shortfall, kFirstSource + account,
-                                                ++funds[i].last_number));
-      if (!status.ok()) {
-        return status;
-      }
+                                                ++funds[i].last_number)));
       funds[i].free[asset] = wanted;
     }
   }

@@ -66,9 +66,7 @@ Result<bool> LineReader::Next(std::string_view& line) {
       ++line_number_;
       return std::unexpected(LineError("the line is longer than 1 MiB: is it the right file?"));
     }
-    if (Status filled = Fill(); !filled.ok()) {
-      return std::unexpected(filled);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(Fill());
   }
 }
 

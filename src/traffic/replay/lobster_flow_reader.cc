@@ -36,15 +36,11 @@ Result<bool> LobsterFlowReader::Next(TapeEvent& event) {
       return more;
     }
     std::size_t kind = 0;
-    if (Status status = table_.ReadWord(kKind, kind); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(table_.ReadWord(kKind, kind));
     if (kind >= kActions.size()) {
       continue;
     }
-    if (Status status = ParseRow(kind, event); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ParseRow(kind, event));
     if (const char* const problem = Track(event); *problem != '\0') {
       return std::unexpected(
           lines_->LineError("order " + std::to_string(event.order_id) + " " + problem));

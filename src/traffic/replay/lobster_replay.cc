@@ -99,9 +99,7 @@ void LobsterReplay::Forget(std::uint64_t order_id) {
 }
 
 Status LobsterReplay::Execute(const TapeEvent& event) {
-  if (Status status = SendTakerOrder(event); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(SendTakerOrder(event));
   Compare(event);
   Order& executed = orders_.at(event.order_id);
   executed.tape_leaves -= event.quantity_lots;
@@ -116,9 +114,7 @@ Status LobsterReplay::Execute(const TapeEvent& event) {
       return order.tape_leaves == order.exchange_leaves;
     });
     if (!agrees) {
-      if (Status status = ReenterLevel(key, event.order_id); !status.ok()) {
-        return status;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(ReenterLevel(key, event.order_id));
     }
   }
   if (executed.tape_leaves <= 0) {
@@ -128,9 +124,7 @@ Status LobsterReplay::Execute(const TapeEvent& event) {
 }
 
 Status LobsterReplay::SendTakerOrder(const TapeEvent& event) {
-  if (Status status = market_.maker->Drain(); !status.ok()) {
-    return status;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(market_.maker->Drain());
   taker_fills_ = 0;
   makers_.clear();
   OrderSession& taker = *market_.taker;
@@ -168,9 +162,7 @@ Status LobsterReplay::ReenterLevel(const LevelKey& key, std::uint64_t executed_o
   const std::vector<std::uint64_t>& ids = levels_.at(key);
   for (const std::uint64_t id : ids) {
     if (orders_.at(id).exchange_leaves > 0) {
-      if (Status status = SendCancel(id); !status.ok()) {
-        return status;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(SendCancel(id));
     }
   }
   for (const std::uint64_t id : ids) {
@@ -178,9 +170,7 @@ Status LobsterReplay::ReenterLevel(const LevelKey& key, std::uint64_t executed_o
     if (id == executed_order && order.tape_leaves <= 0) {
       continue;
     }
-    if (Status status = Enter(id, order); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(Enter(id, order));
   }
   return Status::Ok();
 }

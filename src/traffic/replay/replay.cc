@@ -22,12 +22,8 @@ Status Pace(std::int64_t due_ns, const Clock& clock, const ReplayMarket& market)
     if (wait_ms <= 0) {
       return Status::Ok();
     }
-    if (Status status = market.taker->Idle(0); !status.ok()) {
-      return status;
-    }
-    if (Status status = market.maker->Idle(std::min(wait_ms, kMaxPauseMs)); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(market.taker->Idle(0));
+    LOCKSTEP_RETURN_IF_ERROR(market.maker->Idle(std::min(wait_ms, kMaxPauseMs)));
   }
 }
 
@@ -89,17 +85,13 @@ Result<ReplayReport> RunReplay(TapeReader& tape, Replay& replay, const ReplayMar
     }
     if (report.rows % kRowsBetweenProgress == 0) {
       // The taker may have nothing to send for a long time, so keep its session alive.
-      if (Status alive = market.taker->Idle(0); !alive.ok()) {
-        return std::unexpected(alive);
-      }
+      LOCKSTEP_RETURN_IF_ERROR(market.taker->Idle(0));
       if (options.on_progress) {
         options.on_progress(tape.Progress(), report.rows);
       }
     }
   }
-  if (Status status = replay.Finish(); !status.ok()) {
-    return std::unexpected(status);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(replay.Finish());
   report.seconds = static_cast<double>(clock.MonotonicNs() - started_ns) / 1e9;
   report.commands = market.maker->sent_count() + market.taker->sent_count();
   report.unexpected_rejects = market.maker->reject_count() + market.taker->reject_count();

@@ -72,9 +72,7 @@ std::size_t TableReader::Split(std::string_view line, char separator) {
 
 Result<bool> TableReader::Next() {
   if (!has_started_) {
-    if (Status status = Begin(); !status.ok()) {
-      return std::unexpected(status);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(Begin());
     has_started_ = true;
   }
   std::string_view line;

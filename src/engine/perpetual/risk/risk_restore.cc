@@ -124,9 +124,7 @@ class FuturesReader {
 
   Status ReadSettlement(FuturesContract& contract) {
     SavedSettlement saved{};
-    if (Status status = ReadRecord(reader_, saved); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader_, saved));
     if (saved.settled_mark <= 0 || !IsAmount(saved.settled_mark) || !IsAmount(saved.old_debt)) {
       return Corrupt("an impossible settled mark or debt");
     }
@@ -249,9 +247,7 @@ class FuturesReader {
 
   Status AddTotals(std::uint32_t position) {
     SavedTotals saved{};
-    if (Status status = ReadRecord(reader_, saved); !status.ok()) {
-      return status;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader_, saved));
     if (!IsAmount(saved.realised)) {
       return Corrupt("a position has realised an impossible profit");
     }

@@ -108,10 +108,7 @@ Result<std::vector<std::string>> JavaHomes(const std::string& setting) {
   const char* const variable = std::getenv("JAVA_HOME");
   const std::string home = !setting.empty() || variable == nullptr ? setting : variable;
   if (!home.empty()) {
-    if (Status checked = CheckNamed(setting.empty() ? "JAVA_HOME" : "java_home", home);
-        !checked.ok()) {
-      return std::unexpected(checked);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(CheckNamed(setting.empty() ? "JAVA_HOME" : "java_home", home));
     return std::vector{home};
   }
   auto homes = InstalledJavas(kInstalled);

@@ -40,9 +40,7 @@ Result<LogState> LogGuard::Open(std::int64_t wall_ns) {
     return std::unexpected(log_base.error());
   }
   log_base_ = *log_base;
-  if (Status read = ReadMarker(); !read.ok()) {
-    return std::unexpected(read);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(ReadMarker());
   auto terms = RecordingLog::Read(directory_);
   if (!terms) {
     return std::unexpected(terms.error());
@@ -86,9 +84,7 @@ void LogGuard::Doubt(LogDoubt doubt) {
 // Data from an earlier version has no marker, and is trusted.
 Status LogGuard::ReadMarker() {
   for (const char* folder : {"/archive", "/cluster"}) {
-    if (Status created = MakeDirectories(directory_ + folder); !created.ok()) {
-      return created;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory_ + folder));
   }
   const auto read = ReadLogMarker(directory_);
   if (!read && read.error().code() == StatusCode::kCorruption) {
@@ -208,14 +204,10 @@ Status LogGuard::Update(std::int64_t term, std::int64_t committed) {
 Status LogGuard::SyncTerms() const {
   for (const char* name :
        {"/archive/archive.catalog", "/cluster/recording.log", "/cluster/node-state.dat"}) {
-    if (Status synced = SyncFile(directory_ + name); !synced.ok()) {
-      return synced;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(SyncFile(directory_ + name));
   }
   for (const char* folder : {"/archive", "/cluster", ""}) {
-    if (Status synced = SyncDirectory(directory_ + folder); !synced.ok()) {
-      return synced;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(directory_ + folder));
   }
   return Status::Ok();
 }
@@ -226,11 +218,8 @@ Status LogGuard::Sync() const {
     return names.error();
   }
   for (const std::string& name : *names) {
-    if (Status synced =
-            name.ends_with(".rec") ? SyncFile(directory_ + "/archive/" + name) : Status::Ok();
-        !synced.ok()) {
-      return synced;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(name.ends_with(".rec") ? SyncFile(directory_ + "/archive/" + name)
+                                                    : Status::Ok());
   }
   return SyncTerms();
 }
@@ -242,9 +231,7 @@ Status LogGuard::ChecksumSnapshots() const {
 }
 
 Status LogGuard::Close() {
-  if (Status synced = Sync(); !synced.ok()) {
-    return synced;
-  }
+  LOCKSTEP_RETURN_IF_ERROR(Sync());
   const std::scoped_lock lock(mutex_);
   marker_.doubt = doubt_.load();
   marker_.is_synced = true;

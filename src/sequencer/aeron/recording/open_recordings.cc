@@ -126,9 +126,7 @@ class Segment {
     FrameHeader next{};
     bool is_readable = true;
     while (at < recording_.segment_bytes) {
-      if (const Status read = ReadHeader(at, next); !read.ok()) {
-        return std::unexpected(read);
-      }
+      LOCKSTEP_RETURN_IF_ERROR(ReadHeader(at, next));
       is_readable = IsInPlace(next, at);
       if (!is_readable) {
         break;
@@ -156,9 +154,7 @@ class Segment {
     FrameHeader last{};
     for (FrameHeader header{}; base_ + at < until;
          at += AlignedUp(header.length, kFrameAlignment)) {
-      if (const Status read = ReadHeader(at, header); !read.ok()) {
-        return std::unexpected(read);
-      }
+      LOCKSTEP_RETURN_IF_ERROR(ReadHeader(at, header));
       if (header.length == 0) {
         // The gap may begin within the previous frame.
         const std::int64_t last_at = at - AlignedUp(last.length, kFrameAlignment);
@@ -188,9 +184,7 @@ class Segment {
           lseek(file_.get(), at, SEEK_DATA) < 0 && errno == ENXIO) {
         break;
       }
-      if (const Status read = ReadHeader(at, header); !read.ok()) {
-        return std::unexpected(read);
-      }
+      LOCKSTEP_RETURN_IF_ERROR(ReadHeader(at, header));
       if (IsInPlace(header, at)) {
         return true;
       }
@@ -203,9 +197,7 @@ class Segment {
     const std::int64_t offset = position - base_;
     const std::int64_t page = AlignedUp(offset, kPageBytes);
     std::vector<std::byte> rest(static_cast<std::size_t>(page - offset));
-    if (const Status read = Read(rest, offset); !read.ok()) {
-      return read;
-    }
+    LOCKSTEP_RETURN_IF_ERROR(Read(rest, offset));
     if (IsZero(rest) && lseek(file_.get(), page, SEEK_DATA) < 0 && errno == ENXIO) {
       return Status::Ok();
     }
@@ -242,9 +234,7 @@ class Segment {
     if (piece_.empty() || offset - piece_at_ > std::ssize(piece_) - std::int64_t{sizeof(header)}) {
       piece_.resize(kPieceBytes);
       piece_at_ = offset;
-      if (const Status read = Read(piece_, offset); !read.ok()) {
-        return read;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(Read(piece_, offset));
     }
     std::memcpy(&header, &piece_[static_cast<std::size_t>(offset - piece_at_)], sizeof(header));
     return Status::Ok();
@@ -278,9 +268,7 @@ class Segment {
       return false;
     }
     std::vector<std::byte> bytes(static_cast<std::size_t>(header.length));
-    if (const Status read = Read(bytes, offset); !read.ok()) {
-      return std::unexpected(read);
-    }
+    LOCKSTEP_RETURN_IF_ERROR(Read(bytes, offset));
     const std::span<const std::byte> frame(bytes);
     const bool is_entry = IsEntryFrame(header, frame);
     const auto logged = is_entry ? frame.subspan(kAeronHeaderBytes) : frame.first(0);
@@ -456,10 +444,7 @@ class Recording {
       if (!segment) {
         return segment.error();
       }
-      const Status cut = base > end ? RemoveFile(segment->path()) : segment->CutAt(end);
-      if (!cut.ok()) {
-        return cut;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(base > end ? RemoveFile(segment->path()) : segment->CutAt(end));
     }
     return Status::Ok();
   }
@@ -606,11 +591,8 @@ Status CloseRecordings(const std::string& directory, std::int64_t wall_ns,
     if (recording.stop_position != *end) {
       recording.stop_position = *end;
       recording.stop_ms = wall_ns / 1'000'000;
-      const Status written =
-          WriteAt(file->get(), path, std::as_bytes(std::span(&recording, 1)), offset);
-      if (!written.ok()) {
-        return written;
-      }
+      LOCKSTEP_RETURN_IF_ERROR(
+          WriteAt(file->get(), path, std::as_bytes(std::span(&recording, 1)), offset));
     }
   }
   return Status::Ok();
