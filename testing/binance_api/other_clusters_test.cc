@@ -69,8 +69,8 @@ TEST_F(OtherClusters, ASymbolListMustBelongToOneCluster) {
   const TestResponse both = send("%5B%22ETHUSDT%22,%22BTCUSDT%22%5D");
   EXPECT_EQ(both.status, 400U);
   EXPECT_EQ(both.body,
-            R"({"code":-1128,"msg":"BTCUSDT and ETHUSDT are traded on different clusters: ask for )"
-            R"(each in a request of its own, or ask an edge for both."})");
+            R"({"code":-1128,"msg":"BTCUSDT and ETHUSDT are traded on different clusters: request )"
+            R"(each one separately, or use an edge for both."})");
   EXPECT_THAT(send("%5B%22XRPUSDT%22%5D").body, HasSubstr("-1121"));
 }
 

@@ -211,7 +211,7 @@ TEST_F(KeyFeedTest, StartsFromItsCopyWhileTheServiceIsDown) {
   service_.Put("kept", 1, false);
   service_.Put("while cut off", 3);
   service_.SetDown(false);
-  AwaitLine("responds again");
+  AwaitLine("is responding again");
   AwaitKey(*feed, "kept", false);
   AwaitKey(*feed, "while cut off", true);
   feed->Stop();

@@ -288,9 +288,10 @@ void HttpConnection::Dispatch(std::string_view rest) {
   }
   const bool serves = services_.is_serving() || (route != nullptr && route->always_serves);
   if (!has_slot() || !serves) {
-    Respond(has_slot() ? MakeErrorReply(503, kCodeUnavailable,
-                                        "The exchange is starting or shutting down.")
-                       : TooManyConnections());
+    Respond(has_slot()
+                ? MakeErrorReply(503, kCodeUnavailable,
+                                 "The exchange is not serving: it is starting or shutting down.")
+                : TooManyConnections());
   } else if (route == nullptr) {
     Respond(MakeErrorReply(404, kCodeUnknown, "There is nothing at this path."));
   } else if (route->websocket != nullptr && IsWebSocketUpgrade(request)) {

@@ -47,7 +47,7 @@ TEST(RecoveryRule, TheFloorIsTheMostCompleteLogAndTheNewestTerm) {
 
 TEST(RecoveryRule, WithThreeMembersBothOthersMustRespond) {
   EXPECT_THAT(FindVoteFloor({}, std::vector{Complete(1, 4, 500)}, kOfThree).why_not,
-              HasSubstr("member 2 must answer"));
+              HasSubstr("member 2 must respond"));
   NodeStatus starting = Complete(2, 0, 0);
   starting.log.reset();
   EXPECT_FALSE(FindVoteFloor({}, std::vector{Complete(1, 4, 500), starting}, kOfThree).floor);
