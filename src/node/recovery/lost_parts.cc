@@ -66,7 +66,7 @@ bool HistoryHasRows(const std::string& data) {
 }
 
 Status Lost(const std::string& part, const std::string& advice) {
-  return {StatusCode::kNotFound, part + " existed before but is now missing. " + advice};
+  return {StatusCode::kNotFound, part + " is missing, although it existed before. " + advice};
 }
 
 Status CheckAuditLog(const ExchangeConfig& config) {
