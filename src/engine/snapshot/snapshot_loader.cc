@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <span>
 
-#include "engine/checks/attribute_checks.h"
 #include "engine/snapshot/saved_attributes.h"
 #include "engine/snapshot/saved_perpetuals.h"
 #include "engine/snapshot/snapshot_records.h"

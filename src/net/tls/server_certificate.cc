@@ -10,7 +10,6 @@
 #include <cstddef>
 #include <cstring>
 #include <ctime>
-#include <expected>
 #include <string_view>
 #include <utility>
 

@@ -1,6 +1,5 @@
 #include "net/web/web_server.h"
 
-#include <expected>
 #include <utility>
 
 #include "net/web/web_server_impl.h"

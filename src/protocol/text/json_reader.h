@@ -10,10 +10,8 @@
 #include <rapidjson/writer.h>
 
 #include <cstdint>
-#include <expected>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "base/status.h"
