@@ -100,7 +100,8 @@ TEST_P(TrailIndexTest, FindsTheNearestTriggerOfAllOrders) {
     } else {
       price += std::int64_t{below(41)} - 20;
       Trade(price);
-      while (const OrderSlot triggered = trails_.FirstTriggered(side_, price)) {
+      while (trails_.FirstTriggered(side_, price) != kNoOrder) {
+        const OrderSlot triggered = trails_.FirstTriggered(side_, price);
         free.push_back(triggered);
         End(triggered);
       }

@@ -90,7 +90,8 @@ void Auctions::Uncross(Symbol& symbol, const Clearing& clearing) {
                .is_extended = false});
   reporter_.Unsolicited([&] {
     reporter_.events().WriteAuctionReport(symbol, sbe::AuctionState::DONE, clearing);
-    while (const OrderSlot slot = symbol.deferred.first) {
+    while (symbol.deferred.first != kNoOrder) {
+      const OrderSlot slot = symbol.deferred.first;
       // A deferred order without a trigger is a released leg of a list.
       state_.orders.attributes.SetStage(
           symbol, slot, state_.orders[slot].HasTrigger() ? Stage::kTriggered : Stage::kReleased);

@@ -112,8 +112,9 @@ void StopOrders::TrailAndTrigger(Symbol& symbol, std::int64_t price_ticks) {
     }
   }
   for (const std::uint8_t side : {kBuy, kSell}) {
-    while (const OrderSlot slot = trails.FirstTriggered(symbol.TrailsOf(side), price_ticks)) {
-      select(slot);
+    const TrailSide& trailing = symbol.TrailsOf(side);
+    while (trails.FirstTriggered(trailing, price_ticks) != kNoOrder) {
+      select(trailing.tops.first);
     }
   }
 
