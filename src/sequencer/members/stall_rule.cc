@@ -11,8 +11,7 @@ bool StallRule::HasStalled(const ElectionProgress& own, std::span<const NodeStat
   const std::int64_t passed_ns = std::min(now_ns - std::exchange(last_ns_, now_ns), kNsPerSecond);
   const auto free_members =
       1 + static_cast<std::size_t>(std::ranges::count(others, false, &NodeStatus::is_held));
-  // Before the first entry, the node may be loading a large snapshot.
-  if (std::exchange(last_, own) != own || !own.is_electing || own.applied == 0) {
+  if (std::exchange(last_, own) != own || !own.is_electing) {
     stalled_ns_ = 0;
   } else if (free_members > cluster_size_ / 2) {
     stalled_ns_ += passed_ns;

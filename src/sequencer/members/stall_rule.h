@@ -31,8 +31,8 @@ class StallRule {
 
   explicit StallRule(std::size_t cluster_size) : cluster_size_(cluster_size) {}
 
-  // Call this a few times a second, with monotonic time. `others` holds the members that have
-  // responded recently.
+  // Call this a few times a second, with monotonic time, once the node has loaded its snapshot.
+  // `others` holds the members that have responded recently.
   [[nodiscard]] bool HasStalled(const ElectionProgress& own, std::span<const NodeStatus> others,
                                 std::int64_t now_ns);
 

@@ -43,9 +43,10 @@ TEST_F(StallRuleTest, ANodeWithALeaderOrWithoutAMajorityWaits) {
   EXPECT_FALSE(StallsWithin(100));
 }
 
-TEST_F(StallRuleTest, LoadingASnapshotIsNeverAStall) {
+TEST_F(StallRuleTest, TheFirstElectionOfANewClusterCanStall) {
   own_.applied = 0;
-  EXPECT_FALSE(StallsWithin(100));
+  EXPECT_FALSE(StallsWithin(30));
+  EXPECT_TRUE(StallsWithin(1));
 }
 
 TEST_F(StallRuleTest, AProcessPauseDoesNotCount) {
