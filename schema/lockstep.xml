@@ -146,6 +146,8 @@
       <validValue name="DELISTED">16</validValue>
       <validValue name="TRIGGERED">17</validValue>
       <validValue name="NO_EQUITY">18</validValue>
+      <validValue name="GOOD_TILL_DATE">19</validValue>
+      <validValue name="PRICE_PROTECTION">20</validValue>
     </enum>
     <enum name="Liquidity" encodingType="uint8">
       <validValue name="NONE">0</validValue>
@@ -415,7 +417,7 @@
   <sbe:message name="CancelAllAfter" id="9" description="Cancels all of the account's open orders after countdownMs, unless another CancelAllAfter arrives first. 0 stops the countdown">
     <field name="header" id="1" type="CommandHeader"/>
     <field name="countdownMs" id="2" type="uint32"/>
-    <field name="reserved" id="3" type="uint32"/>
+    <field name="symbol" id="3" type="uint32" description="A contract with its own countdown, since rules 8; 0: all symbols"/>
   </sbe:message>
   <sbe:message name="AmendOrder" id="4" description="Reduces an order's total quantity. The order keeps its id and its queue position">
     <field name="header" id="1" type="CommandHeader"/>
@@ -432,7 +434,10 @@
     <field name="newPrice" id="3" type="int64"/>
     <field name="newQuantity" id="4" type="int64"/>
     <field name="symbol" id="5" type="uint32"/>
-    <field name="reserved" id="6" type="uint32"/>
+    <field name="peg" id="8" type="uint8" description="Contracts, since rules 8: with newPrice 0, the book level that gives the new price"/>
+    <field name="side" id="9" type="Side" description="Contracts, since rules 8: the side that the order must have; NONE: any"/>
+    <field name="reduceOnly" id="10" type="uint8" description="Contracts, since rules 8: if not 0, the order must be a reducing one"/>
+    <field name="reserved" id="6" type="uint8"/>
     <data name="origClientOrderId" id="7" type="varString"/>
   </sbe:message>
   <sbe:message name="CancelReplace" id="6" description="Cancels one order and places another, in a single command">

@@ -118,7 +118,11 @@ std::span<const std::byte> CommandBuilder::NewOrder(const NewOrderFields& fields
                     .display_quantity = fields.display_lots,
                     .holding_side = static_cast<std::uint8_t>(fields.holding_side),
                     .reduce_only = fields.reduce_only,
-                    .on_mark = fields.on_mark},
+                    .on_mark = fields.on_mark,
+                    .post_only = fields.post_only,
+                    .price_protect = fields.price_protect,
+                    .ends_with_position = fields.ends_with_position,
+                    .expires_s = fields.expires_s},
                    codec);
   return End(codec);
 }
@@ -160,9 +164,10 @@ std::span<const std::byte> CommandBuilder::CancelAll(std::uint32_t symbol) {
   return End(codec);
 }
 
-std::span<const std::byte> CommandBuilder::CancelAllAfter(std::uint32_t countdown_ms) {
+std::span<const std::byte> CommandBuilder::CancelAllAfter(std::uint32_t countdown_ms,
+                                                          std::uint32_t contract) {
   auto codec = BeginOrderCommand<sbe::CancelAllAfter>();
-  codec.countdownMs(countdown_ms);
+  codec.countdownMs(countdown_ms).symbol(contract);
   return End(codec);
 }
 

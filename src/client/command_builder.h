@@ -47,6 +47,10 @@ struct NewOrderFields {
   sbe::HoldingSide::Value holding_side = sbe::HoldingSide::BOTH;
   bool reduce_only = false;
   bool on_mark = false;
+  bool post_only = false;
+  bool price_protect = false;
+  bool ends_with_position = false;
+  std::int64_t expires_s = 0;  // Unix time; 0: never
 };
 
 // `second` is required if there is no working order.
@@ -100,7 +104,7 @@ class CommandBuilder {
   std::span<const std::byte> PlaceOrderList(const OrderListFields& fields);
   std::span<const std::byte> CancelOrder(std::uint32_t symbol, const OrderRef& order);
   std::span<const std::byte> CancelAll(std::uint32_t symbol);
-  std::span<const std::byte> CancelAllAfter(std::uint32_t countdown_ms);
+  std::span<const std::byte> CancelAllAfter(std::uint32_t countdown_ms, std::uint32_t contract = 0);
   // `new_quantity_lots` is the new total, including the executed part. The order keeps its time
   // priority.
   std::span<const std::byte> AmendOrder(std::uint32_t symbol, const OrderRef& order,

@@ -8,7 +8,7 @@
 namespace lockstep {
 
 inline constexpr sbe::RejectReason::Value kLastRejectReason = sbe::RejectReason::NUMBER_FORGOTTEN;
-inline constexpr sbe::EndReason::Value kLastEndReason = sbe::EndReason::NO_EQUITY;
+inline constexpr sbe::EndReason::Value kLastEndReason = sbe::EndReason::PRICE_PROTECTION;
 
 // Whether a command rejected for this reason definitely had no effect. A request that is too old to
 // be remembered may have been executed earlier.

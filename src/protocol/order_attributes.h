@@ -16,6 +16,9 @@ namespace lockstep {
 // Binance's limits for trailingDelta, in basis points.
 inline constexpr std::uint32_t kMinTrailingDelta = 10;
 inline constexpr std::uint32_t kMaxTrailingDelta = 2'000;
+// A conditional order with price protection expires if it triggers while the last price is further
+// than this from the mark price. Binance calls it triggerProtect.
+inline constexpr std::int64_t kPriceProtectionPpm = 50'000;
 // The max number of parts of an iceberg order, like Binance's ICEBERG_PARTS.
 inline constexpr std::int64_t kMaxParts = 100;
 
@@ -65,8 +68,11 @@ struct OrderAttributes {
   std::uint8_t in_contract = 0;  // 1: an order in a contract. Not in commands
   std::uint8_t on_mark = 0;      // 1: triggers on the mark price, not the last price
   std::uint8_t is_forced = 0;    // 1: placed by a liquidation or fund. Not in commands
-  std::uint8_t reserved2[3] = {};
-  std::int64_t profit = 0;  // realised PnL of the reported trade. Not in commands
+  // The next three are for conditional orders only.
+  std::uint8_t post_only = 0;           // 1: triggering places a LIMIT_MAKER order
+  std::uint8_t price_protect = 0;       // 1: expires if it triggers far from the mark price
+  std::uint8_t ends_with_position = 0;  // 1: cancelled once there is nothing left to reduce
+  std::int64_t profit = 0;              // realised PnL of the reported trade. Not in commands
   // Links a conditional order and the order that it became on triggering, both ways. Not in
   // commands
   std::uint64_t other_order_id = 0;
@@ -74,12 +80,17 @@ struct OrderAttributes {
   // excluding the incoming order. Not in commands
   std::int64_t open_buys = 0;
   std::int64_t open_sells = 0;
+  std::int64_t expires_s = 0;  // the order expires at this Unix time in seconds; 0: never
 
   friend bool operator==(const OrderAttributes&, const OrderAttributes&) = default;
 
   [[nodiscard]] bool HasTrigger() const { return stop_price != 0 || trailing_delta != 0; }
   // Whether a command sets an attribute that any type of spot order may have.
   [[nodiscard]] bool HasModifier() const { return display_quantity != 0 || peg != 0; }
+  // Whether a command sets an attribute that a spot order would silently lose.
+  [[nodiscard]] bool NeedsContract() const {
+    return expires_s != 0 || (post_only | price_protect | ends_with_position) != 0;
+  }
   // Whether the order has no attributes at all.
   [[nodiscard]] bool IsPlain() const {
     return !HasTrigger() && !HasModifier() && list_id == 0 && in_contract == 0;
@@ -93,23 +104,26 @@ struct OrderAttributes {
 
   // The encoded size of the attributes in a report (Bytes) and in a command (BytesInCommand).
   [[nodiscard]] std::uint8_t Bytes() const {
-    return (open_buys | open_sells) != 0 ? 96
-           : other_order_id != 0         ? 80
-           : in_contract != 0            ? 72
-           : peg != 0                    ? 56
-           : display_quantity != 0       ? 48
-           : list_id != 0                ? 40
-           : trailing_delta != 0         ? 32
-                                         : 16;
+    return expires_s != 0                  ? 104
+           : (open_buys | open_sells) != 0 ? 96
+           : other_order_id != 0           ? 80
+           : in_contract != 0              ? 72
+           : peg != 0                      ? 56
+           : display_quantity != 0         ? 48
+           : list_id != 0                  ? 40
+           : trailing_delta != 0           ? 32
+                                           : 16;
   }
   [[nodiscard]] std::uint8_t BytesInCommand() const {
-    return (holding_side | reduce_only | on_mark) != 0 ? 64
-           : display_quantity != 0                     ? 48
-           : (trailing_delta | peg) != 0               ? 32
-                                                       : 8;
+    const bool has_flags = (holding_side | reduce_only | on_mark) != 0 || NeedsContract();
+    return expires_s != 0                ? 104
+           : has_flags                   ? 64
+           : display_quantity != 0       ? 48
+           : (trailing_delta | peg) != 0 ? 32
+                                         : 8;
   }
 };
-static_assert(sizeof(OrderAttributes) == 96);
+static_assert(sizeof(OrderAttributes) == 104);
 
 // Returns the attributes that follow `data_fields` other data fields. Requires a well-formed
 // message.

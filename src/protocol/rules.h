@@ -53,5 +53,8 @@ inline constexpr std::uint32_t kRulesOfPositionTotals = 7;  // positions accumul
 
 // No account can withdraw funds that were never deposited: the safeguards of docs/solvency.md.
 inline constexpr std::uint32_t kRulesOfSolvency = 8;
+// In contracts: trailing stops, pegs, expiry dates, price protection, post-only stops, stops that
+// end with their position, a countdown per contract, and replacements that cancel their order.
+inline constexpr std::uint32_t kRulesOfContractOrders = 8;
 
 }  // namespace lockstep

@@ -203,8 +203,16 @@ Message ContractGenerator::RandomOrder(const model::ModelEngine& model) {
   } else if (order.type == kLimit) {
     order.time_in_force = random_.Pick<std::uint8_t>({kGtc, kGtc, kGtc, kGtc, kIoc, kFok});
   }
-  if (random_.Chance(10)) {
+  if (random_.Chance(order.reduce_only ? 30 : 10)) {
     AddTrigger(market, order);
+  }
+  if (random_.Chance(5)) {
+    order.expires_s =
+        now_ns_ / kNsPerSecond + random_.Pick<std::int64_t>({0, 1, 2, 5, 30, INT64_MAX / 2});
+  }
+  if (random_.Chance(5)) {
+    order.peg = RandomPeg();
+    order.price = random_.Chance(95) ? 0 : order.price;
   }
   return Bytes(order);
 }
@@ -217,6 +225,17 @@ void ContractGenerator::AddTrigger(const Market& market, NewOrder& order) {
   order.trigger = RandomPrice(market);
   order.on_mark = random_.Chance(50);
   order.quantity = random_.Chance(15) ? kWholePosition : order.quantity;
+  order.post_only = random_.Chance(10);
+  order.price_protect = random_.Chance(25);
+  order.ends_with_position = random_.Chance(order.reduce_only ? 50 : 5);
+  if (random_.Chance(30)) {
+    order.trailing_delta = random_.Pick<std::uint32_t>({9, 10, 10, 11, 50, 100, 2'000});
+    order.trigger = random_.Chance(50) ? 0 : order.trigger;
+  }
+}
+
+std::uint8_t ContractGenerator::RandomPeg() {
+  return random_.Pick<std::uint8_t>({1, 1, 2, 5, 102, 128, 128, 132});
 }
 
 Message ContractGenerator::ChangeOrder(const model::ModelEngine& model) {
@@ -246,12 +265,16 @@ Message ContractGenerator::ChangeOrder(const model::ModelEngine& model) {
                             .order_id = order.id,
                             .new_quantity = quantity});
   }
-  return Bytes(ReplaceOrder{.account = order.account,
-                            .symbol = market.id,
-                            .order_id = order.id,
-                            .new_price = random_.Chance(80) ? RandomPrice(market) : 0,
-                            .new_quantity = random_.Chance(40) ? quantity : 0,
-                            .origin = RandomOrigin()});
+  return Bytes(
+      ReplaceOrder{.account = order.account,
+                   .symbol = market.id,
+                   .order_id = order.id,
+                   .new_price = random_.Chance(80) ? RandomPrice(market) : 0,
+                   .new_quantity = random_.Chance(40) ? quantity : 0,
+                   .origin = RandomOrigin(),
+                   .peg = random_.Chance(50) ? RandomPeg() : std::uint8_t{0},
+                   .side = As<std::uint8_t>(random_.Chance(80) ? 0 : random_.Between(1, 2)),
+                   .reduce_only = random_.Chance(10)});
 }
 
 Message ContractGenerator::ChangeSettings(const model::ModelEngine& model) {
@@ -348,7 +371,10 @@ Message ContractGenerator::AdminCommand() {
                          .status = As<std::uint8_t>(random_.Chance(92) ? 1 : 2)});
   }
   if (what < 930) {
-    return Bytes(CancelAllAfter{.account = RandomAccount(), .countdown_ms = 5'000});
+    return Bytes(
+        CancelAllAfter{.account = RandomAccount(),
+                       .countdown_ms = random_.Pick<std::uint32_t>({0, 5'000, 5'000, 5'000}),
+                       .symbol = random_.Pick<std::uint32_t>({0, market.id, market.id, 999})});
   }
   if (what < 960) {
     return Bytes(SetAccountTerms{.target = RandomAccount(),

@@ -45,6 +45,7 @@ class ContractGenerator {
   Message AnyCommand(const model::ModelEngine& model);
   Message RandomOrder(const model::ModelEngine& model);
   void AddTrigger(const Market& market, NewOrder& order);
+  std::uint8_t RandomPeg();
   Message ChangeOrder(const model::ModelEngine& model);
   Message ChangeSettings(const model::ModelEngine& model);
   Message AdminCommand();

@@ -18,6 +18,13 @@ void EventWriter::PutContractAttributes(sbe::ExecutionReport& event, const Order
   OrderAttributes attributes{};
   attributes.stop_price = order.trigger;
   attributes.working_ns = order.working_ns;
+  attributes.trailing_ns = order.trailing_ns;
+  attributes.trailing_delta = order.delta;
+  attributes.peg = order.peg;
+  attributes.post_only = order.post_only ? 1 : 0;
+  attributes.price_protect = order.price_protect ? 1 : 0;
+  attributes.ends_with_position = order.ends_with_position ? 1 : 0;
+  attributes.expires_s = order.expires_s;
   attributes.holding_side = static_cast<std::uint8_t>(order.position_side);
   attributes.reduce_only = order.reduce_only ? 1 : 0;
   attributes.in_contract = 1;

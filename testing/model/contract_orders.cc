@@ -29,7 +29,8 @@ Order Contracts::OrderOf(const OrderRequest& request, std::uint64_t account) con
 // ---- §3 ----
 
 Reason Contracts::CheckAToB(const OrderRequest& request) const {
-  if (request.delta != 0 || request.display != 0 || request.peg != 0) {
+  if (request.display != 0 || (engine_.rules_ < 8 && (request.delta != 0 || request.peg != 0)) ||
+      (request.price_protect && !request.HasTrigger())) {
     return INVALID_ORDER_TYPE;
   }
   if (request.type == sbe::OrderType::MARKET && request.quote_quantity > 0) {
@@ -44,7 +45,35 @@ Reason Contracts::CheckAToB(const OrderRequest& request) const {
              : NONE;
 }
 
+Reason Contracts::CheckLifetimeAndPeg(const Symbol& symbol, OrderRequest& request) const {
+  const bool refines_gtc =
+      request.expires_s != 0 || request.post_only || request.ends_with_position;
+  if ((refines_gtc && request.time_in_force != sbe::TimeInForce::GTC) ||
+      (request.expires_s != 0 && request.expires_s <= engine_.now_ns_ / 1'000'000'000) ||
+      (request.post_only && !request.HasTriggeredLimit()) ||
+      (request.ends_with_position && !(request.HasTrigger() && request.IsReducing()))) {
+    return INVALID_TIME_IN_FORCE;
+  }
+  if (request.peg == 0) {
+    return NONE;
+  }
+  if (request.side != sbe::Side::BUY && request.side != sbe::Side::SELL) {
+    return INVALID_SIDE;
+  }
+  const bool has_limit = request.HasTriggeredLimit() || request.type == sbe::OrderType::LIMIT ||
+                         request.type == sbe::OrderType::LIMIT_MAKER;
+  if (!has_limit || !ModelEngine::IsLevel(request.peg) || request.price != 0) {
+    return INVALID_PEG;
+  }
+  if (request.HasTrigger()) {
+    return NONE;
+  }
+  request.price = ModelEngine::PriceOfPeg(symbol, request);
+  return request.price == 0 ? NOTHING_TO_PEG_TO : NONE;
+}
+
 Reason Contracts::CheckCToD(const Symbol& symbol, OrderRequest request) const {
+  request.peg = request.HasTrigger() ? request.peg : 0;  // the peg has set the price already
   if (!symbol.IsOpenForOrders()) {
     return MARKET_CLOSED;
   }
@@ -201,8 +230,14 @@ Reason Contracts::CheckConditional(const Symbol& symbol, const Order& order) con
       (order.position_side == sbe::HoldingSide::BOTH)) {
     return WRONG_HOLDING_SIDE;
   }
+  if (order.ends_with_position && ledger_.Closable(KeyOf(order), order.IsBuy()) == 0) {
+    return NO_HOLDING;
+  }
   if (!order.on_mark && symbol.last_trade_price == 0) {
     return NOT_IN_THIS_PHASE;
+  }
+  if (order.trigger == 0) {
+    return NONE;
   }
   const bool is_triggered =
       order.on_mark
@@ -214,6 +249,9 @@ Reason Contracts::CheckConditional(const Symbol& symbol, const Order& order) con
 void Contracts::NewOrder(Symbol& symbol, const OrderRequest& request) {
   Order order = OrderOf(request, engine_.context_.account);
   Reason reason = CheckAToB(order);
+  if (reason == NONE) {
+    reason = CheckLifetimeAndPeg(symbol, order);
+  }
   if (reason == NONE) {
     reason = order.HasTrigger() ? CheckConditional(symbol, order) : CheckCToD(symbol, order);
   }
@@ -246,7 +284,11 @@ void Contracts::NewOrder(Symbol& symbol, const OrderRequest& request) {
   }
   engine_.account_symbols_.insert({order.account, symbol.id});
   if (order.HasTrigger()) {
-    order.price = order.HasTriggeredLimit() ? order.price : order.trigger;
+    order.price = order.HasClientLimit() ? order.price : order.trigger;
+    if (order.price == 0) {
+      order.price = order.on_mark ? std::max<std::int64_t>(1, MarkTicks(symbol, order.IsBuy()))
+                                  : symbol.last_trade_price;
+    }
     return engine_.PlaceConditional(symbol, order);
   }
   engine_.AcceptAndMatch(symbol, order);
@@ -270,11 +312,22 @@ Reason Contracts::CheckReplacement(Symbol& symbol, const Order& before, const Or
 
 void Contracts::ActivateNext(Symbol& symbol) {
   Order triggered = symbol.orders.at(symbol.next.front());
+  const Wide mark = futures_.contracts.at(symbol.id).mark;
+  const Wide last = symbol.last_trade_price * PowerOfTen(8 - symbol.price_scale);
+  if (triggered.price_protect && last != 0 && Absolute(last - mark) * 20 > mark) {
+    engine_.EndResting(symbol, triggered.id, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
+                       sbe::EndReason::PRICE_PROTECTION, {});
+    return;
+  }
   OrderRequest request = triggered;
   request.trigger = 0;
-  request.on_mark = false;
-  request.type = triggered.HasTriggeredLimit() ? sbe::OrderType::LIMIT : sbe::OrderType::MARKET;
+  request.delta = 0;
+  request.on_mark = request.post_only = request.price_protect = request.ends_with_position = false;
+  request.type = triggered.post_only ? sbe::OrderType::LIMIT_MAKER : sbe::OrderType::LIMIT;
+  request.price = request.peg != 0 ? ModelEngine::PriceOfPeg(symbol, request) : request.price;
   if (!triggered.HasTriggeredLimit()) {
+    request.type = sbe::OrderType::MARKET;
+    request.expires_s = 0;
     request.price = 0;
     request.time_in_force = sbe::TimeInForce::IOC;
   }
@@ -285,6 +338,7 @@ void Contracts::ActivateNext(Symbol& symbol) {
   Order order = OrderOf(request, triggered.account);
   order.other_id = triggered.id;
   const bool passes = engine_.accounts_.at(order.account).status == sbe::AccountStatus::ACTIVE &&
+                      !(triggered.post_only && symbol.Crosses(order.IsBuy(), order.price)) &&
                       CheckCToD(symbol, order) == NONE && CheckFToL(symbol, order) == NONE;
   triggered.other_id = passes ? symbol.last_order_id + 1 : 0;
   engine_.RemoveFromBook(symbol, triggered);
@@ -438,8 +492,11 @@ void Contracts::CancelExcess(std::uint64_t account) {
 void Contracts::CancelLarger(std::uint64_t account, Symbol& symbol) {
   std::vector<const Order*> larger;
   for (const auto& [id, order] : symbol.orders) {
-    if (order.account == account && order.IsReducing() && !order.HasTrigger() &&
-        order.leaves > ledger_.Closable(KeyOf(order), order.IsBuy())) {
+    if (order.account != account || !order.IsReducing()) {
+      continue;
+    }
+    const std::int64_t closable = ledger_.Closable(KeyOf(order), order.IsBuy());
+    if (order.HasTrigger() ? order.ends_with_position && closable == 0 : order.leaves > closable) {
       larger.push_back(&order);
     }
   }

@@ -34,7 +34,7 @@ void Contracts::BeginEntry(bool is_new_second) {
   if (!futures_.has_work) {
     return;
   }
-  bool is_done = true;
+  bool is_done = ExpireOrders();
   for (const std::uint32_t id : InOrder()) {
     is_done = Visit(id) && is_done;
     is_done = (futures_.has_safeguards || Close(id)) && is_done;
@@ -45,7 +45,7 @@ void Contracts::BeginEntry(bool is_new_second) {
     for (const std::uint32_t id : InOrder()) {
       if (!futures_.contracts.at(id).prices.is_stale) {
         RunFund(id);
-        TriggerByMark(id);
+        engine_.CheckTriggers(engine_.symbols_.at(id), 0, true);
       }
     }
     for (auto& [id, contract] : futures_.contracts) {
@@ -133,20 +133,27 @@ void Contracts::EmptyPot(std::uint32_t id) {
   ledger_.AddBalance(FundOf(id), std::exchange(futures_.contracts.at(id).pot, 0));
 }
 
-void Contracts::TriggerByMark(std::uint32_t id) {
-  Symbol& symbol = engine_.symbols_.at(id);
-  std::set<std::tuple<bool, std::int64_t, std::uint64_t>> triggered;
-  for (const auto& [order_id, order] : symbol.orders) {
-    if (order.stage == Stage::kUntriggered && order.on_mark &&
-        order.IsTriggeredByMark(futures_.contracts.at(id).mark, symbol.price_scale)) {
-      triggered.emplace(!order.TriggersOnRise(),
-                        order.TriggersOnRise() ? order.trigger : -order.trigger, order_id);
+std::int64_t Contracts::MarkTicks(const Symbol& symbol, bool is_rising) const {
+  const Wide tick = PowerOfTen(8 - symbol.price_scale);
+  const Wide mark = futures_.contracts.at(symbol.id).mark;
+  return Narrow(is_rising ? RoundDown(mark, tick) : RoundUp(mark, tick));
+}
+
+bool Contracts::ExpireOrders() {
+  std::set<std::tuple<std::int64_t, std::uint64_t, std::uint32_t>> due;
+  for (const auto& [contract, spec] : futures_.contracts) {
+    for (const auto& [id, order] : engine_.symbols_.at(contract).orders) {
+      if (order.expires_s != 0 && order.expires_s <= engine_.now_ns_ / 1'000'000'000) {
+        due.emplace(order.expires_s, id, contract);
+      }
     }
   }
-  for (const auto& [falls, trigger, order_id] : triggered) {
-    symbol.orders.at(order_id).stage = Stage::kTriggered;
-    symbol.next.push_back(order_id);
+  for (std::uint32_t i = 0; i < engine_.limits_.positions_in_entry && !due.empty(); ++i) {
+    const auto [expires_s, id, contract] = due.extract(due.begin()).value();
+    engine_.EndResting(engine_.symbols_.at(contract), id, sbe::ExecType::EXPIRED,
+                       sbe::OrderStatus::EXPIRED, sbe::EndReason::GOOD_TILL_DATE, {});
   }
+  return due.empty();
 }
 
 // ---- §8 ----
@@ -171,14 +178,17 @@ std::uint64_t Contracts::FirstToCancel(const Symbol& symbol) {
       return ids.front();
     }
   }
-  std::set<std::tuple<bool, bool, std::int64_t, std::uint64_t>> waiting;
+  std::set<std::tuple<bool, bool, bool, std::int64_t, std::uint32_t, std::uint64_t>> waiting;
   for (const auto& [id, order] : symbol.orders) {
-    if (order.stage == Stage::kUntriggered) {
-      waiting.emplace(order.on_mark, !order.TriggersOnRise(),
-                      order.TriggersOnRise() ? order.trigger : -order.trigger, id);
+    if (order.stage == Stage::kUntriggered && order.extreme == 0) {
+      waiting.emplace(false, order.on_mark, !order.TriggersOnRise(),
+                      order.TriggersOnRise() ? order.trigger : -order.trigger, 0, id);
+    } else if (order.stage == Stage::kUntriggered) {
+      waiting.emplace(true, order.on_mark, order.IsBuy(),
+                      order.IsBuy() ? -order.extreme : order.extreme, order.delta, id);
     }
   }
-  return !waiting.empty()      ? std::get<3>(*waiting.begin())
+  return !waiting.empty()      ? std::get<5>(*waiting.begin())
          : symbol.next.empty() ? 0
                                : symbol.next.front();
 }

@@ -57,6 +57,9 @@ class Contracts {
   // Both return the number of rows.
   std::uint32_t QueryPositions();
   std::uint32_t WriteDefinitions(bool image);
+  // The mark price, rounded down for a trigger on a rise, and up for a trigger on a fall.
+  [[nodiscard]] std::int64_t MarkTicks(const Symbol& symbol, bool is_rising) const;
+  [[nodiscard]] Reason CheckD(const Symbol& symbol, const OrderRequest& request) const;
 
  private:
   using Change = sbe::HoldingChange::Value;
@@ -79,8 +82,8 @@ class Contracts {
 
   // The letters refer to the checks of §3.
   [[nodiscard]] Reason CheckAToB(const OrderRequest& request) const;
+  [[nodiscard]] Reason CheckLifetimeAndPeg(const Symbol& symbol, OrderRequest& request) const;
   [[nodiscard]] Reason CheckCToD(const Symbol& symbol, OrderRequest request) const;
-  [[nodiscard]] Reason CheckD(const Symbol& symbol, const OrderRequest& request) const;
   [[nodiscard]] Reason CheckFToL(const Symbol& symbol, const Order& order) const;
   [[nodiscard]] Reason CheckKToL(const Order& order, Wide lots, Wide notional) const;
   [[nodiscard]] Reason CheckConditional(const Symbol& symbol, const Order& order) const;
@@ -128,7 +131,8 @@ class Contracts {
                                                        std::int64_t fund_lots) const;
   // Returns true if the second pass closed any lots.
   bool Deleverage(std::uint32_t id, std::int64_t wanted);
-  void TriggerByMark(std::uint32_t id);
+  // Returns false if more orders are due.
+  bool ExpireOrders();
   // Closes lots without a trade, and reports the change. The insurance fund is the counterparty,
   // except in a delisting.
   void CloseOffBook(const PositionKey& key, Change change, std::int64_t lots, Wide notional);

@@ -201,7 +201,7 @@ class ModelEngine {
   void ApplyPegPrice(Symbol& symbol, Order& order);
   // Checks the triggers against the first and last price of the last taker.
   void CheckTriggersOnTrades(Symbol& symbol);
-  void CheckTriggers(Symbol& symbol, std::int64_t price);
+  void CheckTriggers(Symbol& symbol, std::int64_t trade_price, bool on_mark = false);
   void RunTriggered(Symbol& symbol);
   // Called after a command that may have traded.
   void AfterTrades(Symbol& symbol);
@@ -276,6 +276,7 @@ class ModelEngine {
                               EndReason reason, OrderGroup group = OrderGroup::kAll);
   void CancelAllAfter(std::span<const std::byte> command);
   void EndCountdowns();
+  static bool IsLevel(std::uint8_t peg) { return peg <= 101 || (peg >= 128 && peg <= 228); }
   void AmendOrder(std::span<const std::byte> command);
   [[nodiscard]] static Reason CheckSmallerQuantity(const Symbol& symbol, std::int64_t price,
                                                    std::int64_t quantity);
@@ -342,8 +343,9 @@ class ModelEngine {
   // Since rules 8, by source: the last number before activation, then the number, account, asset
   // and amount of each deposit or withdrawal.
   std::map<std::uint64_t, std::vector<std::array<Wide, 4>>> applied_;
-  std::map<std::uint64_t, std::int64_t> countdowns_;  // cancel deadlines, by account
-  std::vector<PeerCluster> clusters_;                 // in the order of first use
+  // Cancel deadlines, by account and contract. Contract 0 stands for all symbols.
+  std::map<std::pair<std::uint64_t, std::uint32_t>, std::int64_t> countdowns_;
+  std::vector<PeerCluster> clusters_;  // in the order of first use
   std::map<RequestKey, RememberedRequest> requests_;
   std::map<SeriesKey, Series> series_;
   // Every (account, symbol) pair that has ever had an order.

@@ -102,6 +102,10 @@ Reason ModelEngine::CheckSteps1To21(OrderRequest& request) {
   if (symbol->is_contract) {
     return INVALID_ORDER_TYPE;  // only NewOrder can place a contract order
   }
+  if (request.expires_s != 0 || request.post_only || request.price_protect ||
+      request.ends_with_position) {
+    return INVALID_ORDER_TYPE;
+  }
   if (!symbol->IsOpenForOrders()) {
     return MARKET_CLOSED;
   }

@@ -200,10 +200,20 @@ void ModelEngine::CancelAllAfter(std::span<const std::byte> command) {
   if (!accounts_.contains(context_.account)) {
     return Reject(UNKNOWN_ACCOUNT);
   }
-  const std::int64_t countdown_ms = Decode<sbe::CancelAllAfter>(command).countdownMs();
-  countdowns_.erase(context_.account);
-  if (countdown_ms != 0) {
-    countdowns_[context_.account] = now_ns_ + countdown_ms * 1'000'000;
+  const auto codec = Decode<sbe::CancelAllAfter>(command);
+  const std::pair key(context_.account, rules_ >= 8 ? codec.symbol() : 0);
+  if (key.second != 0) {
+    if (!futures_.contracts.contains(key.second)) {
+      return Reject(UNKNOWN_SYMBOL);
+    }
+    if (!account_symbols_.contains(key) && account_symbols_.size() >= limits_.max_account_symbols) {
+      return Reject(EXCHANGE_FULL);
+    }
+    account_symbols_.insert(key);
+  }
+  countdowns_.erase(key);
+  if (codec.countdownMs() != 0) {
+    countdowns_[key] = now_ns_ + std::int64_t{codec.countdownMs()} * 1'000'000;
   }
   events_.CancelAllReport(ResponseAddress(), 0);
 }
@@ -216,11 +226,11 @@ void ModelEngine::EndCountdowns() {
     if (first->second > now_ns_) {
       return;
     }
-    const std::uint64_t account = first->first;
+    const auto [account, contract] = first->first;
     countdowns_.erase(first);
     std::vector<Symbol*> open;
     for (auto& [id, symbol] : symbols_) {
-      if (symbol.status != sbe::TradingStatus::CLOSED) {
+      if (symbol.status != sbe::TradingStatus::CLOSED && (contract == 0 || contract == id)) {
         open.push_back(&symbol);
       }
     }
@@ -337,11 +347,32 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   if (codec.newPrice() < 0) {
     return Reject(INVALID_PRICE, before.id);
   }
-  if (codec.newQuantity() < 0 || codec.newQuantity() > limits::kMaxAmount) {
+  if (codec.newQuantity() < 0) {
     return Reject(INVALID_QUANTITY, before.id);
+  }
+  const bool is_new_contract = symbol.is_contract && rules_ >= 8;
+  if (is_new_contract && codec.sideRaw() != 0 && codec.sideRaw() != before.side) {
+    return Reject(INVALID_SIDE, before.id);
+  }
+  if (is_new_contract && codec.reduceOnly() != 0 && !before.IsReducing()) {
+    return Reject(WRONG_HOLDING_SIDE, before.id);
   }
   Order after = before;
   after.price = codec.newPrice() != 0 ? codec.newPrice() : before.price;
+  after.peg = symbol.is_contract ? 0 : before.peg;
+  if (rules_ >= 8 && codec.newPrice() == 0 && codec.peg() != 0) {
+    if (!symbol.is_contract || !IsLevel(codec.peg())) {
+      return Reject(INVALID_PEG, before.id);
+    }
+    after.peg = codec.peg();
+    after.price = PriceOfPeg(symbol, after);
+    if (after.price == 0) {
+      return Reject(NOTHING_TO_PEG_TO, before.id);
+    }
+  }
+  if (codec.newQuantity() > limits::kMaxAmount) {
+    return Reject(INVALID_QUANTITY, before.id);
+  }
   after.quantity = codec.newQuantity() != 0 ? codec.newQuantity() : before.quantity;
   const bool new_price = after.price != before.price;
   const bool new_quantity = after.quantity != before.quantity;
@@ -350,7 +381,8 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   }
   const std::int64_t used = before.quantity - before.leaves;
   if (after.quantity <= used) {
-    return Reject(INVALID_QUANTITY, before.id);
+    return is_new_contract ? CancelResting(symbol, before.id, sbe::EndReason::CANCEL_REPLACE, {})
+                           : Reject(INVALID_QUANTITY, before.id);
   }
   after.leaves = after.quantity - used;
   Reason reason = new_price ? CheckPriceFilters(symbol, after.price) : kPass;
@@ -368,7 +400,9 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   }
   bool crosses = symbol.Crosses(after.IsBuy(), after.price);
   if (crosses && after.type == sbe::OrderType::LIMIT_MAKER) {
-    return Reject(WOULD_TAKE_LIQUIDITY, before.id);
+    return is_new_contract && Contracts(*this).CheckD(symbol, after) == kPass
+               ? CancelResting(symbol, before.id, sbe::EndReason::CANCEL_REPLACE, {})
+               : Reject(WOULD_TAKE_LIQUIDITY, before.id);
   }
   if (crosses && symbol.status == sbe::TradingStatus::POST_ONLY) {
     return Reject(POST_ONLY_MARKET, before.id);

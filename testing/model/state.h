@@ -79,6 +79,10 @@ struct OrderRequest {
   sbe::HoldingSide::Value position_side = sbe::HoldingSide::BOTH;
   bool reduce_only = false;
   bool on_mark = false;
+  bool post_only = false;
+  bool price_protect = false;
+  bool ends_with_position = false;
+  std::int64_t expires_s = 0;
 
   [[nodiscard]] bool IsReducing() const {
     return reduce_only || position_side == (side == sbe::Side::BUY ? sbe::HoldingSide::SHORT

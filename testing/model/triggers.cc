@@ -48,6 +48,12 @@ void ModelEngine::ReadAttributes(const OrderAttributes& attributes, OrderRequest
   request.reduce_only = attributes.reduce_only != 0;
   request.on_mark = attributes.on_mark != 0 && request.HasTrigger() &&
                     futures_.contracts.contains(request.symbol);
+  if (rules_ >= 8) {
+    request.post_only = attributes.post_only != 0;
+    request.price_protect = attributes.price_protect != 0;
+    request.ends_with_position = attributes.ends_with_position != 0;
+    request.expires_s = attributes.expires_s;
+  }
 }
 
 bool ModelEngine::IsTriggeredAt(const OrderRequest& order, std::int64_t price) const {
@@ -139,12 +145,11 @@ Reason ModelEngine::CheckPegged(const Symbol& symbol, OrderRequest& request, boo
     return INVALID_SIDE;
   }
   const bool is_opposite = request.peg >= 128;
-  const bool is_level = request.peg <= 101 || (is_opposite && request.peg <= 228);
   const bool may_peg = request.HasTriggeredLimit() ||
                        (request.type == sbe::OrderType::LIMIT &&
                         (is_opposite || request.time_in_force == sbe::TimeInForce::GTC)) ||
                        (request.type == sbe::OrderType::LIMIT_MAKER && !is_opposite);
-  if (!is_level || !may_peg) {
+  if (!IsLevel(request.peg) || !may_peg) {
     return INVALID_PEG;
   }
   request.named = request.price;
@@ -197,7 +202,9 @@ void ModelEngine::PlaceConditional(Symbol& symbol, const OrderRequest& request) 
   order.created_ns = now_ns_;
   order.stage = Stage::kUntriggered;
   if (order.trigger == 0) {
-    order.extreme = symbol.last_trade_price;
+    order.extreme =
+        order.on_mark ? std::max<std::int64_t>(1, Contracts(*this).MarkTicks(symbol, order.IsBuy()))
+                      : symbol.last_trade_price;
     order.trailing_ns = now_ns_;
   }
   Lock(symbol, order, order.leaves);
@@ -210,18 +217,22 @@ void ModelEngine::PlaceConditional(Symbol& symbol, const OrderRequest& request) 
   RecordOutcome(order);
 }
 
-// Queues the orders that this price triggers.
-void ModelEngine::CheckTriggers(Symbol& symbol, std::int64_t price) {
+// Queues the orders that this price triggers. With `on_mark`, the mark price takes its place.
+void ModelEngine::CheckTriggers(Symbol& symbol, std::int64_t trade_price, bool on_mark) {
+  const auto price_for = [&](bool is_rising) {
+    return on_mark ? Contracts(*this).MarkTicks(symbol, is_rising) : trade_price;
+  };
   // Sort key: rising before falling, then the order in which the price passes the triggers, then
   // id.
   std::set<std::tuple<bool, std::int64_t, std::uint64_t>> triggered;
   for (auto& [id, order] : symbol.orders) {
-    if (order.stage != Stage::kUntriggered || order.on_mark) {
+    if (order.stage != Stage::kUntriggered || order.on_mark != on_mark) {
       continue;
     }
     const bool is_sell = order.side == sbe::Side::SELL;
+    const std::int64_t price = std::max<std::int64_t>(1, price_for(!is_sell));
     if (order.extreme == 0) {
-      if (!IsTriggeredAt(order, price)) {
+      if (!IsTriggeredAt(order, price_for(order.TriggersOnRise()))) {
         continue;
       }
       if (order.delta == 0) {
@@ -250,7 +261,7 @@ void ModelEngine::CheckTriggers(Symbol& symbol, std::int64_t price) {
       TakeListLock(symbol, order);
       ExpireOther(symbol, order);
     }
-    if (order.delta != 0 && !order.HasClientLimit()) {
+    if (order.delta != 0 && !order.HasClientLimit() && !symbol.is_contract) {
       Release(symbol, order, order.leaves);
       order.price = LimitOf(symbol, order, falls ? -trigger : trigger);
       Lock(symbol, order, order.leaves);

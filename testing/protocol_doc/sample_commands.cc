@@ -64,7 +64,7 @@ std::vector<SampleMessage> SampleCommands() {
   }));
   samples.push_back(Make<sbe::CancelAllAfter>("CancelAllAfter", [](sbe::CancelAllAfter& m) {
     FillCommandHeader(m.header());
-    m.countdownMs(10'000).reserved(0);
+    m.countdownMs(10'000).symbol(0);
   }));
   samples.push_back(Make<sbe::AmendOrder>("AmendOrder", [](sbe::AmendOrder& m) {
     FillCommandHeader(m.header());
@@ -75,7 +75,7 @@ std::vector<SampleMessage> SampleCommands() {
   samples.push_back(Make<sbe::ReplaceOrder>("ReplaceOrder", [](sbe::ReplaceOrder& m) {
     FillCommandHeader(m.header());
     m.orderId(42).newPrice(4'350'125).newQuantity(100'000).symbol(1);
-    m.reserved(0);
+    m.peg(0).side(sbe::Side::NONE).reduceOnly(0).reserved(0);
     m.putOrigClientOrderId(std::string_view("my-order-1"));
   }));
   samples.push_back(Make<sbe::CancelReplace>("CancelReplace", [](sbe::CancelReplace& m) {

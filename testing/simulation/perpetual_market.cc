@@ -7,6 +7,7 @@
 #include "lockstep_sbe/CreateSymbol.h"
 #include "lockstep_sbe/PostPrice.h"
 #include "protocol/contracts.h"
+#include "protocol/order_attributes.h"
 #include "protocol/rules.h"
 #include "testing/simulation/command_factory.h"
 #include "testing/simulation/transfer_commands.h"
@@ -92,6 +93,8 @@ std::span<const std::byte> PerpetualMarket::Request(std::uint64_t account,
     case 6:
     case 7:
       return commands.CancelAll(kContractSymbol);
+    case 8:
+      return commands.CancelAllAfter(1'000, kContractSymbol);
     default:
       return Order(commands);
   }
@@ -110,6 +113,18 @@ std::span<const std::byte> PerpetualMarket::Order(CommandBuilder& commands) {
     order.order_type = sbe::OrderType::STOP_LOSS_LIMIT;
     order.stop_price_ticks = near();
     order.on_mark = timeline_.OneIn(2);
+    order.trailing_delta = timeline_.OneIn(3) ? kMinTrailingDelta : 0;
+    order.post_only = timeline_.OneIn(8);
+    order.price_protect = timeline_.OneIn(4);
+    order.ends_with_position = order.reduce_only;
+  }
+  if (timeline_.OneIn(8)) {
+    order.expires_s =
+        (MachineClock::kBeginNs + timeline_.now_ns()) / kNsPerSecond + timeline_.Between(1, 3);
+  }
+  if (timeline_.OneIn(16)) {
+    order.peg = Peg{.is_opposite = timeline_.OneIn(2)}.Byte();
+    order.price_ticks = 0;
   }
   return commands.NewOrder(order);
 }

@@ -67,9 +67,12 @@ void PutAttributes(Codec& codec, const NewOrder& order) {
       .named_price = 0,
       .holding_side = order.holding_side,
       .reduce_only = order.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
-      .on_mark = order.on_mark ? std::uint8_t{1} : std::uint8_t{0}};
-  if (order.trigger != 0 || order.trailing_delta != 0 || order.display != 0 || order.peg != 0 ||
-      order.holding_side != 0 || order.reduce_only || order.on_mark) {
+      .on_mark = static_cast<std::uint8_t>(order.on_mark),
+      .post_only = static_cast<std::uint8_t>(order.post_only),
+      .price_protect = static_cast<std::uint8_t>(order.price_protect),
+      .ends_with_position = static_cast<std::uint8_t>(order.ends_with_position),
+      .expires_s = order.expires_s};
+  if (attributes != OrderAttributes{}) {
     codec.putTerms(reinterpret_cast<const char*>(&attributes), attributes.BytesInCommand());
   }
 }
@@ -154,7 +157,7 @@ Command Bytes(const CancelAll& command) {
 Command Bytes(const CancelAllAfter& command) {
   Buffer buffer{};
   auto codec = Begin<sbe::CancelAllAfter>(buffer, command.account, command.origin);
-  codec.countdownMs(command.countdown_ms);
+  codec.countdownMs(command.countdown_ms).symbol(command.symbol);
   return Finish(buffer, codec);
 }
 
@@ -173,7 +176,10 @@ Command Bytes(const ReplaceOrder& command) {
   codec.orderId(command.order_id)
       .newPrice(command.new_price)
       .newQuantity(command.new_quantity)
-      .symbol(command.symbol);
+      .symbol(command.symbol)
+      .peg(command.peg)
+      .reduceOnly(static_cast<std::uint8_t>(command.reduce_only))
+      .side(Raw<sbe::Side>(command.side));
   codec.putOrigClientOrderId(std::string_view(command.orig_client_order_id));
   return Finish(buffer, codec);
 }

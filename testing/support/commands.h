@@ -62,7 +62,11 @@ struct NewOrder {
   std::uint8_t peg = 0;
   std::uint8_t holding_side = 0;
   bool reduce_only = false;
-  bool on_mark = false;  // if `trigger` to `on_mark` are all 0, no attributes are encoded
+  bool on_mark = false;
+  bool post_only = false;
+  bool price_protect = false;
+  bool ends_with_position = false;
+  std::int64_t expires_s = 0;  // if all fields from `trigger` on are 0, no attributes are encoded
 };
 
 struct CancelOrder {
@@ -87,6 +91,7 @@ struct CancelAllAfter {
   std::uint64_t account = 1;
   std::uint32_t countdown_ms = 0;
   Origin origin{};
+  std::uint32_t symbol = 0;
 };
 
 struct AmendOrder {
@@ -107,6 +112,9 @@ struct ReplaceOrder {
   std::int64_t new_quantity = 0;
   std::string orig_client_order_id{};
   Origin origin{};
+  std::uint8_t peg = 0;
+  std::uint8_t side = 0;
+  bool reduce_only = false;
 };
 
 struct CancelReplace {

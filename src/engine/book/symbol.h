@@ -134,6 +134,7 @@ struct Symbol {
   // Perpetual contracts only: the stop orders that watch the mark price.
   TriggerTree mark_rising;
   TriggerTree mark_falling;
+  TrailSide mark_trails[2];
 
   // How much the digest changes when the counter increases by one.
   [[nodiscard]] std::uint64_t CounterKey(SymbolCounter counter) const {
@@ -152,14 +153,18 @@ struct Symbol {
     return is_on_mark ? mark_falling : falling;
   }
 
-  [[nodiscard]] TrailSide& TrailsOf(std::uint8_t side) { return trails[side & 1U]; }
-  [[nodiscard]] const TrailSide& TrailsOf(std::uint8_t side) const { return trails[side & 1U]; }
+  [[nodiscard]] TrailSide& TrailsOf(std::uint8_t side, bool is_on_mark = false) {
+    return is_on_mark ? mark_trails[side & 1U] : trails[side & 1U];
+  }
+  [[nodiscard]] const TrailSide& TrailsOf(std::uint8_t side, bool is_on_mark = false) const {
+    return is_on_mark ? mark_trails[side & 1U] : trails[side & 1U];
+  }
 
   // Any order outside the book; kNoOrder if there is none.
   [[nodiscard]] OrderSlot FirstWaiting() const {
     for (const OrderSlot first :
          {rising.first, falling.first, mark_rising.first, mark_falling.first, trails[0].nearest,
-          trails[1].nearest, triggered.first}) {
+          trails[1].nearest, mark_trails[0].nearest, mark_trails[1].nearest, triggered.first}) {
       if (first != 0) {
         return first;
       }

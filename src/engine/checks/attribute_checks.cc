@@ -90,7 +90,7 @@ RejectReason CheckIceberg(const Symbol& symbol, const OrderRequest& request) {
 
 RejectReason CheckSpotOrder(const EngineState& state, AccountSlot account, const Symbol& symbol,
                             OrderRequest& request, bool is_pending) {
-  if (symbol.is_contract) {
+  if (symbol.is_contract || request.attributes.NeedsContract()) {
     return RejectReason::INVALID_ORDER_TYPE;
   }
   RejectReason reason = RejectReason::NONE;

@@ -23,6 +23,12 @@ void CopyKnownAttributes(std::uint32_t rules, const OrderAttributes& sent, Order
   known.holding_side = sent.holding_side;
   known.reduce_only = sent.reduce_only != 0 ? 1 : 0;
   known.on_mark = sent.on_mark != 0 ? 1 : 0;
+  if (rules >= kRulesOfContractOrders) {
+    known.post_only = sent.post_only != 0 ? 1 : 0;
+    known.price_protect = sent.price_protect != 0 ? 1 : 0;
+    known.ends_with_position = sent.ends_with_position != 0 ? 1 : 0;
+    known.expires_s = sent.expires_s;
+  }
 }
 
 OrderRequest DecodeListedOrder(std::uint32_t rules, const sbe::ListedOrder& order,

@@ -80,7 +80,7 @@ RejectReason OrderCommands::NewOrder(std::span<const std::byte> command) {
   request.client_id = codec.getClientOrderIdAsStringView();
   if (request.HasTrigger() || codec.sbePosition() < command.size()) [[unlikely]] {
     DecodeAttributes(state_.rules(), command, 1, request);
-    if (request.IsExtended()) {
+    if (request.IsExtended() || request.attributes.NeedsContract()) {
       return NewExtendedOrder(codec.symbol(), request);
     }
   }
@@ -197,6 +197,8 @@ RejectReason OrderCommands::ReplaceOrder(std::span<const std::byte> command) {
 
   const OrderSlot slot = named.slot;
   const Order& order = state_.orders[slot];
+  const bool has_new_rules = state_.rules() >= kRulesOfContractOrders;
+  const std::uint8_t peg = has_new_rules && codec.newPrice() == 0 ? codec.peg() : 0;
   const AttributeTable& attributes = state_.orders.attributes;
   const std::int64_t quantity = order.quantity_lots + attributes.HiddenLots(slot);
   Replacement replacement{
@@ -209,27 +211,27 @@ RejectReason OrderCommands::ReplaceOrder(std::span<const std::byte> command) {
     reason = RejectReason::INVALID_PRICE;
   } else if (codec.newQuantity() < 0) {
     reason = RejectReason::INVALID_QUANTITY;
+  } else if (symbol.is_contract) [[unlikely]] {
+    return perpetuals_.orders().Replace(slot, replacement,
+                                        has_new_rules
+                                            ? ReplaceOptions{.peg = peg,
+                                                             .side = codec.sideRaw(),
+                                                             .must_reduce = codec.reduceOnly() != 0}
+                                            : ReplaceOptions());
   } else {
-    reason = CheckReplacement(state_, symbol, order, replacement);
-  }
-  if (reason == RejectReason::NONE && symbol.is_contract) {
-    reason = perpetuals_.orders().BeginReplacement(slot, replacement.price_ticks,
-                                                   replacement.leaves_lots);
+    reason =
+        peg != 0 ? RejectReason::INVALID_PEG : CheckReplacement(state_, symbol, order, replacement);
   }
   if (reason != RejectReason::NONE) {
     return reporter_.RejectOrder(reason, {}, slot);
   }
 
   // An iceberg always enters the book again, so that it shows a slice of its new quantity.
-  if (!replacement.crosses && !attributes.IsIceberg(slot) && !symbol.is_contract) {
+  if (!replacement.crosses && !attributes.IsIceberg(slot)) {
     matcher_.Requeue(symbol, slot, replacement);
-    return RejectReason::NONE;
+  } else {
+    matcher_.stops().AfterTaker(matcher_.Resubmit(symbol, slot, replacement));
   }
-  const Taker taker = matcher_.Resubmit(symbol, slot, replacement);
-  if (symbol.is_contract) [[unlikely]] {
-    perpetuals_.orders().EndMatches(current_.parties.pair);
-  }
-  matcher_.stops().AfterTaker(taker);
   return RejectReason::NONE;
 }
 
@@ -370,24 +372,37 @@ RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
   if (account == 0) {
     return reporter_.RejectOrder(RejectReason::UNKNOWN_ACCOUNT, {});
   }
-  const std::uint32_t countdown_ms = Decode<sbe::CancelAllAfter>(command).countdownMs();
-  state_.countdowns.Set(
-      {.ends_ns = countdown_ms == 0 ? 0 : state_.clock.now_ns + countdown_ms * kNsPerMs,
-       .account_id = current_.context.account,
-       .account = account});
+  const auto codec = Decode<sbe::CancelAllAfter>(command);
+  std::uint32_t pair = 0;
+  if (codec.symbol() != 0 && state_.rules() >= kRulesOfContractOrders) {
+    // Spot symbols can migrate, and a countdown would not follow them.
+    const SymbolSlot symbol = state_.symbols.Find(codec.symbol());
+    if (symbol == kNoSymbol || !state_.symbols[symbol].is_contract) {
+      return reporter_.RejectOrder(RejectReason::UNKNOWN_SYMBOL, {});
+    }
+    pair = state_.orders.pairs.Find(account, symbol);
+    if (pair == 0 && !state_.HasRoomForPair()) {
+      return reporter_.RejectOrder(RejectReason::EXCHANGE_FULL, {});
+    }
+    pair = pair != 0 ? pair : state_.orders.pairs.Add(account, symbol);
+  }
+  const std::uint32_t countdown_ms = codec.countdownMs();
+  state_.SetCountdown(account, pair,
+                      countdown_ms == 0 ? 0 : state_.clock.now_ns + countdown_ms * kNsPerMs);
   reporter_.events().WriteCancelAllReport(0, 0);
   return RejectReason::NONE;
 }
 
 void OrderCommands::EndCountdowns() {
-  Countdowns& countdowns = state_.countdowns;
+  DeadlineHeap& countdowns = state_.countdowns;
   reporter_.Unsolicited([&] {
     std::uint64_t cancels = 0;
     while (countdowns.NextDeadlineNs() <= state_.clock.now_ns && cancels < kMaxCancelsPerEntry) {
-      Countdowns::Countdown ended = countdowns.First();
-      ended.ends_ns = 0;
-      countdowns.Set(ended);
-      cancels += 1 + matcher_.CancelAll(AccountSlot{ended.account}, kNoSymbol, 0, OrderGroup::kAll,
+      const DeadlineHeap::Deadline ended = countdowns.First();
+      countdowns.Remove(ended.slot);
+      const SymbolSlot symbol =
+          ended.symbol_id == 0 ? kNoSymbol : state_.symbols.Find(ended.symbol_id);
+      cancels += 1 + matcher_.CancelAll(state_.accounts.Find(ended.id), symbol, 0, OrderGroup::kAll,
                                         EndReason::DISCONNECT);
     }
   });

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 #include <tuple>
+#include <utility>
 
 #include "engine/checks/book_probe.h"
 #include "engine/matching/matcher.h"
@@ -67,7 +68,8 @@ void StopOrders::TriggerAt(Symbol& symbol, std::int64_t price_ticks) {
     return;
   }
   if (state_.orders.attributes.totals().trailing != 0) {
-    TrailAndTrigger(symbol, price_ticks);
+    TrailAndTrigger(symbol,
+                    {.is_mark = false, .floor_ticks = price_ticks, .ceiling_ticks = price_ticks});
   } else {
     TriggerIn(symbol, symbol.rising, price_ticks);
     TriggerIn(symbol, symbol.falling, price_ticks);
@@ -86,19 +88,23 @@ void StopOrders::TriggerIn(Symbol& symbol, const TriggerTree& tree, std::int64_t
 
 // Fixed and trailing stops are in separate indexes, so this collects both kinds and then sorts them
 // into the sequence in which the price crossed their triggers.
-void StopOrders::TrailAndTrigger(Symbol& symbol, std::int64_t price_ticks) {
+void StopOrders::TrailAndTrigger(Symbol& symbol, const WatchedPrice& price) {
   const OrderTable& orders = state_.orders;
   AttributeTable& attributes = state_.orders.attributes;
   const TriggerIndex& triggers = attributes.triggers();
   const TrailIndex& trails = attributes.trails();
-  attributes.Trail(symbol, price_ticks);
+  for (const std::uint8_t side : {kBuy, kSell}) {
+    attributes.Trail(symbol.TrailsOf(side, price.is_mark), price.FollowedBy(side));
+  }
 
   std::uint32_t count = 0;
   const auto select = [&](OrderSlot slot) {
     attributes.SetStage(symbol, slot, Stage::kSelected);
     orders.scratch()[count++] = slot;
   };
-  for (const TriggerTree* const tree : {&symbol.rising, &symbol.falling}) {
+  for (const auto& [tree, price_ticks] :
+       {std::pair(price.is_mark ? &symbol.mark_rising : &symbol.rising, price.floor_ticks),
+        std::pair(price.is_mark ? &symbol.mark_falling : &symbol.falling, price.ceiling_ticks)}) {
     while (triggers.IsTriggered(*tree, price_ticks)) {
       const OrderSlot slot = tree->first;
       if (trails[slot].delta == 0) {
@@ -107,13 +113,14 @@ void StopOrders::TrailAndTrigger(Symbol& symbol, std::int64_t price_ticks) {
       }
       // The stop starts to trail at its stop price, and has also seen the current price.
       const std::int64_t stop = trails[slot].stop_ticks;
+      const std::uint8_t side = orders[slot].side;
       attributes.StartTrailing(symbol, slot, state_.clock.now_ns,
-                               MorePassive(orders[slot].side, stop, price_ticks));
+                               MorePassive(side, stop, price.FollowedBy(side)));
     }
   }
   for (const std::uint8_t side : {kBuy, kSell}) {
-    const TrailSide& trailing = symbol.TrailsOf(side);
-    while (trails.FirstTriggered(trailing, price_ticks) != kNoOrder) {
+    const TrailSide& trailing = symbol.TrailsOf(side, price.is_mark);
+    while (trails.FirstTriggered(trailing, price.FollowedBy(side)) != kNoOrder) {
       select(trailing.tops.first);
     }
   }
@@ -132,7 +139,7 @@ void StopOrders::TrailAndTrigger(Symbol& symbol, std::int64_t price_ticks) {
     }
     attributes.SetStage(symbol, slot, Stage::kTriggered);
     matcher_.lists().ResolveOco(slot);
-    if (trails[slot].delta != 0) {
+    if (trails[slot].delta != 0 && !symbol.is_contract) {
       SetProtectionPrice(symbol, slot, triggers[slot].price_ticks);
     }
   }

@@ -4,6 +4,7 @@
 // One log entry activates only a limited number of queued orders; the next entry continues.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 
 #include "engine/book/slots.h"
@@ -16,6 +17,18 @@
 namespace lockstep {
 
 class Matcher;
+
+// The last price or the mark price. The mark may lie between two ticks.
+struct WatchedPrice {
+  bool is_mark;
+  std::int64_t floor_ticks;    // for the orders that a rising price triggers
+  std::int64_t ceiling_ticks;  // for the orders that a falling price triggers
+
+  // The price that the trailing stops of one side follow.
+  [[nodiscard]] std::int64_t FollowedBy(std::uint8_t side) const {
+    return std::max<std::int64_t>(1, side == kBuy ? floor_ticks : ceiling_ticks);
+  }
+};
 
 class StopOrders {
  public:
@@ -36,8 +49,8 @@ class StopOrders {
   void TriggerByTrades(const Taker& taker);
   // Only queues the stops that a trade at this price triggers.
   void TriggerAt(Symbol& symbol, std::int64_t price_ticks);
-  // Queues the stops of one tree that this price triggers. None of them may be trailing stops.
-  void TriggerIn(Symbol& symbol, const TriggerTree& tree, std::int64_t price_ticks);
+  // Only queues the stops that the mark price triggers.
+  void TriggerByMark(Symbol& symbol, const WatchedPrice& mark) { TrailAndTrigger(symbol, mark); }
 
   // Activates queued orders, as far as the budget and the symbol's status allow.
   void RunTriggered(Symbol& symbol);
@@ -50,8 +63,10 @@ class StopOrders {
 
  private:
   [[gnu::noinline]] void TriggerAndRun(const Taker& taker);
-  // TriggerAt for an engine that has trailing stops.
-  void TrailAndTrigger(Symbol& symbol, std::int64_t price_ticks);
+  // Queues the stops of one tree that this price triggers. None of them may be trailing stops.
+  void TriggerIn(Symbol& symbol, const TriggerTree& tree, std::int64_t price_ticks);
+  // Moves the trailing stops that watch this price, and queues all stops that it triggers.
+  void TrailAndTrigger(Symbol& symbol, const WatchedPrice& price);
   // Activates the first queued order of a spot symbol.
   void Activate(Symbol& symbol, OrderSlot slot);
   // Makes a released stop wait for its trigger.

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "base/time_units.h"
 #include "engine/checks/attribute_checks.h"
+#include "engine/checks/book_probe.h"
 #include "engine/checks/filter_checks.h"
 #include "engine/checks/order_checks.h"
 #include "engine/checks/placement_checks.h"
@@ -12,9 +14,11 @@ namespace lockstep {
 namespace {
 
 // Rejects the features of spot orders that contracts lack, and an invalid position side.
-RejectReason CheckAttributes(const OrderRequest& request) {
-  if (request.attributes.trailing_delta != 0 || request.attributes.display_quantity != 0 ||
-      request.attributes.peg != 0) {
+RejectReason CheckAttributes(std::uint32_t rules, const OrderRequest& request) {
+  const OrderAttributes& attributes = request.attributes;
+  if (attributes.display_quantity != 0 ||
+      (rules < kRulesOfContractOrders && (attributes.trailing_delta != 0 || attributes.peg != 0)) ||
+      (attributes.price_protect != 0 && !request.HasTrigger())) {
     return RejectReason::INVALID_ORDER_TYPE;
   }
   if (request.IsBudget()) {
@@ -29,6 +33,37 @@ RejectReason CheckAttributes(const OrderRequest& request) {
     return RejectReason::WRONG_HOLDING_SIDE;
   }
   return RejectReason::NONE;
+}
+
+// Checks the attributes that refine the time in force GTC.
+bool HasValidLifetime(const EngineState& engine, const OrderRequest& request) {
+  const OrderAttributes& attributes = request.attributes;
+  const bool is_gtc = request.time_in_force == kGoodTillCancel;
+  return (attributes.expires_s == 0 ||
+          (is_gtc && attributes.expires_s > engine.clock.now_ns / kNsPerSecond)) &&
+         (attributes.post_only == 0 ||
+          (is_gtc && request.HasTrigger() && HasLimit(request.type))) &&
+         (attributes.ends_with_position == 0 ||
+          (is_gtc && request.HasTrigger() && IsReducing(request)));
+}
+
+// A conditional order gets its price when it triggers.
+RejectReason PricePeggedOrder(const EngineState& engine, const Symbol& symbol,
+                              OrderRequest& request) {
+  const bool may_peg = request.HasTrigger() ? HasLimit(request.type)
+                                            : request.type == kLimit || request.type == kLimitMaker;
+  if (request.side != kBuy && request.side != kSell) {
+    return RejectReason::INVALID_SIDE;
+  }
+  if (!may_peg || !Peg::IsValid(request.attributes.peg) || request.price_ticks != 0) {
+    return RejectReason::INVALID_PEG;
+  }
+  if (request.HasTrigger()) {
+    return RejectReason::NONE;
+  }
+  request.price_ticks =
+      FindPegPrice(engine.orders.book(), symbol, request.side, request.attributes.peg);
+  return request.price_ticks == 0 ? RejectReason::NOTHING_TO_PEG_TO : RejectReason::NONE;
 }
 
 }  // namespace
@@ -73,7 +108,13 @@ RejectReason ToRejectReason(FuturesRejection rejection) {
 
 RejectReason PerpetualChecks::CheckNewOrder(const OrderParties& parties,
                                             OrderRequest& request) const {
-  RejectReason reason = CheckAttributes(request);
+  RejectReason reason = CheckAttributes(engine_.rules(), request);
+  if (reason == RejectReason::NONE && !HasValidLifetime(engine_, request)) {
+    reason = RejectReason::INVALID_TIME_IN_FORCE;
+  }
+  if (reason == RejectReason::NONE && request.attributes.peg != 0) {
+    reason = PricePeggedOrder(engine_, engine_.symbols[parties.symbol], request);
+  }
   if (reason == RejectReason::NONE) {
     reason = request.HasTrigger() ? CheckStop(parties, request) : CheckForm(parties, request);
   }
@@ -141,7 +182,12 @@ RejectReason PerpetualChecks::CheckStop(const OrderParties& parties,
       (PositionSideOf(request) != PositionSide::kBoth)) {
     return RejectReason::WRONG_HOLDING_SIDE;
   }
-  if (request.attributes.on_mark == 0) {
+  if (request.attributes.ends_with_position != 0 &&
+      ReducibleLots(state_.risk, parties.account, parties.symbol, PositionSideOf(request),
+                    request.side == kBuy) == 0) {
+    return RejectReason::NO_HOLDING;
+  }
+  if (request.attributes.on_mark == 0 || request.attributes.stop_price == 0) {
     return CheckStopPrice(symbol, request);
   }
   const bool is_rising = TriggersOnRise(request.type, request.side);
@@ -247,6 +293,15 @@ RejectReason PerpetualChecks::CheckMargin(AccountSlot account, SymbolSlot slot,
 }
 
 // ---- prices ----
+
+bool PerpetualChecks::IsLastFarFromMark(SymbolSlot slot) const {
+  const SymbolRecord& record = engine_.symbols[slot].record;
+  const Int128 mark = state_.risk.Contract(slot).mark;
+  const Int128 gap =
+      Int128{record.last_price_ticks} * PowerOfTen(kContractScale - record.price_scale) - mark;
+  return record.last_price_ticks != 0 &&
+         std::max(gap, -gap) * limits::kPpm > mark * kPriceProtectionPpm;
+}
 
 std::int64_t PerpetualChecks::MarketLimit(SymbolSlot symbol, std::uint8_t side) const {
   return state_.risk.Has(Safeguard::kMarketBound)

@@ -39,6 +39,8 @@ class PerpetualChecks {
   [[nodiscard]] std::int64_t MarketLimit(SymbolSlot symbol, std::uint8_t side) const;
   // The mark price in ticks, rounded so that a stop triggers exactly when the mark has reached it.
   [[nodiscard]] std::int64_t MarkTicks(SymbolSlot slot, bool is_rising) const;
+  // Whether price protection stops a conditional order now.
+  [[nodiscard]] bool IsLastFarFromMark(SymbolSlot slot) const;
 
  private:
   [[nodiscard]] RejectReason CheckStop(const OrderParties& parties,

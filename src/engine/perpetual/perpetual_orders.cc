@@ -4,6 +4,9 @@
 #include <charconv>
 #include <string_view>
 
+#include "engine/checks/book_probe.h"
+#include "engine/checks/order_checks.h"
+
 namespace lockstep {
 
 PerpetualOrders::PerpetualOrders(Arena& arena, EngineState& engine, CurrentCommand& current,
@@ -31,8 +34,13 @@ RejectReason PerpetualOrders::NewOrder(OrderRequest request) {
     return RejectReason::NONE;
   }
   // Every open order has a price.
-  request.price_ticks =
-      HasLimit(request.type) ? request.price_ticks : request.attributes.stop_price;
+  if (request.price_ticks == 0) {
+    const OrderAttributes& attributes = request.attributes;
+    request.price_ticks = attributes.stop_price != 0 ? attributes.stop_price
+                          : attributes.on_mark != 0
+                              ? MarkOf(parties.symbol).FollowedBy(request.side)
+                              : engine_.symbols[parties.symbol].record.last_price_ticks;
+  }
   const Order& order = engine_.orders[Accept(parties, request, 0)];
   reporter_.ReportOrder(engine_.symbols[parties.symbol], order, OrderReport::New());
   current_.outcome.RecordOrder(order, OrderStatus::NEW);
@@ -45,13 +53,21 @@ OrderSlot PerpetualOrders::Accept(OrderParties& parties, const OrderRequest& req
   state_.AddOrder(slot, {.profit = 0,
                          .funding = 0,
                          .other_id = other_id,
+                         .expires_s = request.attributes.expires_s,
                          .side = PositionSideOf(request),
                          .is_reducing = IsReducing(request),
-                         .is_forced = forced_ != nullptr});
+                         .is_forced = forced_ != nullptr,
+                         .is_post_only = request.attributes.post_only != 0,
+                         .has_price_protection = request.attributes.price_protect != 0,
+                         .ends_with_position = request.attributes.ends_with_position != 0});
   OrderAttributes attributes{};
+  attributes.trailing_delta = request.attributes.trailing_delta;
+  attributes.peg = request.attributes.peg;
   attributes.stop_price = request.attributes.stop_price;
   attributes.on_mark = request.attributes.on_mark;
-  engine_.orders.Accept(slot, attributes, request.HasTrigger() ? Stage::kWaiting : Stage::kBook, 0);
+  engine_.orders.Accept(
+      slot, attributes, request.HasTrigger() ? Stage::kWaiting : Stage::kBook, 0,
+      attributes.trailing_delta != 0 ? MarkOf(parties.symbol).FollowedBy(request.side) : 0);
   return slot;
 }
 
@@ -61,6 +77,58 @@ Taker PerpetualOrders::Place(OrderParties& parties, const OrderRequest& request,
       matcher_.Activate(engine_.symbols[parties.symbol], Accept(parties, request, other_id));
   surplus_.EndMatches(parties.pair);
   return taker;
+}
+
+RejectReason PerpetualOrders::Replace(OrderSlot slot, Replacement replacement,
+                                      const ReplaceOptions& options) {
+  const Order& order = engine_.orders[slot];
+  Symbol& symbol = engine_.symbols[order.symbol];
+  if (options.side != 0 && options.side != order.side) {
+    return reporter_.RejectOrder(RejectReason::INVALID_SIDE, {}, slot);
+  }
+  if (options.must_reduce && !state_.OrderAt(slot).is_reducing) {
+    return reporter_.RejectOrder(RejectReason::WRONG_HOLDING_SIDE, {}, slot);
+  }
+  if (options.peg != 0) {
+    if (!Peg::IsValid(options.peg)) {
+      return reporter_.RejectOrder(RejectReason::INVALID_PEG, {}, slot);
+    }
+    replacement.price_ticks = FindPegPrice(engine_.orders.book(), symbol, order.side, options.peg);
+    if (replacement.price_ticks == 0) {
+      return reporter_.RejectOrder(RejectReason::NOTHING_TO_PEG_TO, {}, slot);
+    }
+  }
+  RejectReason reason = CheckReplacement(engine_, symbol, order, replacement);
+  // Like Binance, cancel an order that has nothing left to fill, or that may not take and would.
+  const bool is_used_up = replacement.quantity_lots <= order.quantity_lots - order.leaves_lots;
+  const bool would_take = reason == RejectReason::WOULD_TAKE_LIQUIDITY &&
+                          checks_.CheckMarkBand(order.symbol, order.side,
+                                                replacement.price_ticks) == RejectReason::NONE;
+  if ((is_used_up || would_take) && engine_.rules() >= kRulesOfContractOrders) {
+    matcher_.Cancel(slot, EndReason::CANCEL_REPLACE);
+    return RejectReason::NONE;
+  }
+  if (reason == RejectReason::NONE) {
+    reason = BeginReplacement(slot, replacement.price_ticks, replacement.leaves_lots);
+  }
+  if (reason != RejectReason::NONE) {
+    return reporter_.RejectOrder(reason, {}, slot);
+  }
+  OrderAttributes attributes = engine_.orders.attributes.Of(slot);
+  attributes.peg = options.peg;
+  engine_.orders.attributes.Amend(slot, attributes);
+  const std::uint32_t pair = order.account_symbol;
+  const Taker taker = matcher_.Resubmit(symbol, slot, replacement);
+  surplus_.EndMatches(pair);
+  matcher_.stops().AfterTaker(taker);
+  return RejectReason::NONE;
+}
+
+bool PerpetualOrders::ExpireOrders(std::uint32_t max_orders) {
+  for (std::uint32_t i = 0; i < max_orders && state_.FirstExpired() != kNoOrder; ++i) {
+    matcher_.End(state_.FirstExpired(), 0, OrderReport::Expired(EndReason::GOOD_TILL_DATE));
+  }
+  return state_.FirstExpired() == kNoOrder;
 }
 
 RejectReason PerpetualOrders::BeginReplacement(OrderSlot slot, std::int64_t price_ticks,
@@ -130,11 +198,15 @@ void PerpetualOrders::PlaceForced(const ForcedOrder& order, ForcedTrades& trades
 
 // ---- stops ----
 
+WatchedPrice PerpetualOrders::MarkOf(SymbolSlot slot) const {
+  return {.is_mark = true,
+          .floor_ticks = checks_.MarkTicks(slot, true),
+          .ceiling_ticks = checks_.MarkTicks(slot, false)};
+}
+
 void PerpetualOrders::TriggerByMark(SymbolSlot slot) {
-  Symbol& symbol = engine_.symbols[slot];
   if (!state_.risk.Contract(slot).is_stale) {
-    matcher_.stops().TriggerIn(symbol, symbol.mark_rising, checks_.MarkTicks(slot, true));
-    matcher_.stops().TriggerIn(symbol, symbol.mark_falling, checks_.MarkTicks(slot, false));
+    matcher_.stops().TriggerByMark(engine_.symbols[slot], MarkOf(slot));
   }
 }
 
@@ -146,12 +218,21 @@ OrderRequest PerpetualOrders::RequestAfterTrigger(OrderSlot slot) const {
                        .quantity_lots = order.leaves_lots,
                        .quote_quantity = 0,
                        .side = order.side,
-                       .type = has_limit ? kLimit : kMarket,
+                       .type = fields.is_post_only ? kLimitMaker
+                               : has_limit         ? kLimit
+                                                   : kMarket,
                        .time_in_force = has_limit ? order.time_in_force : kImmediateOrCancel,
                        .self_trade_prevention = order.self_trade_prevention,
                        .client_id = {}};
   request.attributes.holding_side = static_cast<std::uint8_t>(fields.side);
   request.attributes.reduce_only = fields.IsReduceOnly() ? 1 : 0;
+  request.attributes.expires_s = has_limit ? fields.expires_s : 0;
+  request.attributes.peg = engine_.orders.attributes.Of(slot).peg;
+  if (request.attributes.peg != 0) {
+    // If the level does not exist, the price is 0 and the order fails its checks.
+    request.price_ticks = FindPegPrice(engine_.orders.book(), engine_.symbols[order.symbol],
+                                       order.side, request.attributes.peg);
+  }
   if (fields.is_reducing) {
     const std::int64_t room =
         state_.Reducible(slot) - state_.LotsAhead(order.account_symbol, request, kNoOrder);
@@ -163,9 +244,15 @@ OrderRequest PerpetualOrders::RequestAfterTrigger(OrderSlot slot) const {
 void PerpetualOrders::ActivateStop(OrderSlot slot) {
   const Order stop = engine_.orders[slot];  // a copy, because the new order may reuse the slot
   OrderParties parties{.account = stop.account, .symbol = stop.symbol, .pair = stop.account_symbol};
+  if (state_.OrderAt(slot).has_price_protection && checks_.IsLastFarFromMark(stop.symbol)) {
+    matcher_.End(slot, 0, OrderReport::Expired(EndReason::PRICE_PROTECTION));
+    return;
+  }
   OrderRequest request = RequestAfterTrigger(slot);
+  const bool would_take = request.type == kLimitMaker &&
+                          engine_.symbols[stop.symbol].Crosses(request.side, request.price_ticks);
   const bool is_accepted =
-      engine_.accounts[stop.account].IsActive() &&
+      engine_.accounts[stop.account].IsActive() && !would_take &&
       checks_.CheckForm(parties, request) == RejectReason::NONE &&
       checks_.CheckMargin(stop.account, stop.symbol, request) == RejectReason::NONE;
   state_.OrderAt(slot).other_id =

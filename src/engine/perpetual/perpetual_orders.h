@@ -30,6 +30,13 @@
 
 namespace lockstep {
 
+// The fields of ReplaceOrder that only contracts have.
+struct ReplaceOptions {
+  std::uint8_t peg = 0;   // Peg::Byte of the level that gives the new price; 0: none
+  std::uint8_t side = 0;  // the side that the order must have; 0: any
+  bool must_reduce = false;
+};
+
 class PerpetualOrders final : public PerpetualHooks {
  public:
   static std::size_t ArenaBytes(const EngineLimits& engine_limits) {
@@ -45,11 +52,8 @@ class PerpetualOrders final : public PerpetualHooks {
 
   // Validates and places an order for the current command's parties, or writes its Reject.
   RejectReason NewOrder(OrderRequest request);
-  // Checks a new price and new leaves for a resting order. On success the order's margin is free
-  // until it rests again; a rejection changes nothing and writes no event.
-  RejectReason BeginReplacement(OrderSlot slot, std::int64_t price_ticks, std::int64_t lots);
-  // Runs after a replaced order of this pair has finished matching, before any stop triggers.
-  void EndMatches(std::uint32_t pair) { surplus_.EndMatches(pair); }
+  // Validates and replaces a resting order, or writes its Reject.
+  RejectReason Replace(OrderSlot slot, Replacement replacement, const ReplaceOptions& options);
 
   // ---- for the RiskCycle ----
 
@@ -57,6 +61,8 @@ class PerpetualOrders final : public PerpetualHooks {
   void PlaceForced(const ForcedOrder& order, ForcedTrades& trades);
   // Queues the stops that the contract's mark price triggers.
   void TriggerByMark(SymbolSlot slot);
+  // Ends the orders whose expiry date has come. Returns false if more than `max_orders` were due.
+  [[nodiscard]] bool ExpireOrders(std::uint32_t max_orders);
   [[nodiscard]] MatchSimulator& simulator() { return simulator_; }
   [[nodiscard]] SurplusOrders& surplus() { return surplus_; }
 
@@ -84,6 +90,10 @@ class PerpetualOrders final : public PerpetualHooks {
   OrderSlot Accept(OrderParties& parties, const OrderRequest& request, std::uint64_t other_id);
   // Creates and matches a validated order. The caller passes the result to StopOrders.
   Taker Place(OrderParties& parties, const OrderRequest& request, std::uint64_t other_id = 0);
+  // Checks a new price and new leaves for a resting order. On success the order's margin is free
+  // until it rests again; a rejection changes nothing and writes no event.
+  RejectReason BeginReplacement(OrderSlot slot, std::int64_t price_ticks, std::int64_t lots);
+  [[nodiscard]] WatchedPrice MarkOf(SymbolSlot slot) const;
   // The order that replaces a triggered stop, without its client order id.
   [[nodiscard]] OrderRequest RequestAfterTrigger(OrderSlot slot) const;
 

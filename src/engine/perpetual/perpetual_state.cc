@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/time_units.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/liquidation/margin_checks.h"
 
@@ -21,7 +22,8 @@ std::size_t PerpetualState::ArenaBytes(const EngineLimits& engine_limits) {
          Arena::BytesFor<ContractRecord>(engine_limits.max_symbols + 1) +
          Arena::BytesFor<ContractOrder>(OrderTable::Slots(engine_limits) + 1) +
          Arena::BytesFor<std::uint32_t>(engine_limits.max_account_symbols + 1) +
-         Arena::BytesFor<std::uint32_t>(engine_limits.max_accounts + 1);
+         Arena::BytesFor<std::uint32_t>(engine_limits.max_accounts + 1) +
+         DeadlineHeap::ArenaBytes(OrderTable::Slots(engine_limits));
 }
 
 PerpetualState::PerpetualState(Arena& arena, EngineState& engine)
@@ -30,7 +32,8 @@ PerpetualState::PerpetualState(Arena& arena, EngineState& engine)
       contracts_(arena.Array<ContractRecord>(engine.engine_limits().max_symbols + 1)),
       orders_(arena.Array<ContractOrder>(OrderTable::Slots(engine.engine_limits()) + 1)),
       reducing_(arena.Array<std::uint32_t>(engine.engine_limits().max_account_symbols + 1)),
-      open_orders_(arena.Array<std::uint32_t>(engine.engine_limits().max_accounts + 1)) {
+      open_orders_(arena.Array<std::uint32_t>(engine.engine_limits().max_accounts + 1)),
+      expiries_(arena, OrderTable::Slots(engine.engine_limits())) {
   OnSizesChanged();
   OnRulesActivated();
 }
@@ -84,12 +87,22 @@ void PerpetualState::AddOrder(OrderSlot slot, const ContractOrder& fields) {
   orders_[slot] = fields;
   reducing_[order.account_symbol] += fields.is_reducing ? 1U : 0U;
   ++open_orders_[order.account];
+  if (fields.expires_s != 0) {
+    // Nanoseconds overflow in the year 2262, so all later dates count as that one.
+    expiries_.Set({.ends_ns = std::min(fields.expires_s, INT64_MAX / kNsPerSecond) * kNsPerSecond,
+                   .id = order.id,
+                   .symbol_id = engine_.symbols[order.symbol].record.id,
+                   .slot = slot});
+  }
 }
 
 void PerpetualState::RemoveOrder(OrderSlot slot) {
   const Order& order = engine_.orders[slot];
   reducing_[order.account_symbol] -= orders_[slot].is_reducing ? 1U : 0U;
   --open_orders_[order.account];
+  if (orders_[slot].expires_s != 0) {
+    expiries_.Remove(slot);
+  }
 }
 
 void PerpetualState::AddRestingLots(OrderSlot slot, std::int64_t lots) {
@@ -138,6 +151,10 @@ void PerpetualState::AddAttributes(OrderSlot slot, OrderAttributes& attributes) 
   attributes.reduce_only = fields.IsReduceOnly() ? 1 : 0;
   attributes.in_contract = 1;
   attributes.is_forced = fields.is_forced ? 1 : 0;
+  attributes.post_only = fields.is_post_only ? 1 : 0;
+  attributes.price_protect = fields.has_price_protection ? 1 : 0;
+  attributes.ends_with_position = fields.ends_with_position ? 1 : 0;
+  attributes.expires_s = fields.expires_s;
   attributes.profit = fields.profit;
   attributes.other_order_id = fields.other_id;
   const Order& order = engine_.orders[slot];
@@ -195,7 +212,7 @@ void PerpetualState::OnSymbolRulesChanged(SymbolSlot slot) {
 }
 
 std::uint64_t PerpetualState::Digest() const {
-  std::uint64_t digest = risk.digest();
+  std::uint64_t digest = risk.digest() + expiries_.digest();
   for (const SymbolSlot slot : engine_.symbols.slots()) {
     if (IsContract(slot)) {
       const ContractRecord& contract = contracts_[slot];

@@ -19,6 +19,7 @@
 #include "engine/perpetual/risk/order_margin.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
+#include "engine/state/deadline_heap.h"
 #include "engine/state/engine_state.h"
 #include "engine/state/new_order.h"
 #include "protocol/contracts.h"
@@ -32,9 +33,14 @@ struct ContractOrder {
   std::int64_t profit;
   std::int64_t funding;
   std::uint64_t other_id;  // OrderAttributes::other_order_id
+  std::int64_t expires_s;  // 0: never
   PositionSide side;
   bool is_reducing;  // the order may only reduce the position
   bool is_forced;    // placed by a liquidation or a fund; such an order never rests
+  // As in OrderAttributes.
+  bool is_post_only;
+  bool has_price_protection;
+  bool ends_with_position;
 
   // The reduceOnly flag, which an order in hedge mode never has.
   [[nodiscard]] bool IsReduceOnly() const { return is_reducing && side == PositionSide::kBoth; }
@@ -120,6 +126,11 @@ class PerpetualState final : public PerpetualAttributeSource {
   // orders at its price or better, except for `without`. Always 0 before rules 8.
   [[nodiscard]] std::int64_t LotsAhead(std::uint32_t pair, const OrderRequest& request,
                                        OrderSlot without) const;
+  // An order whose expiry date has come, earliest date first; kNoOrder if there is none.
+  [[nodiscard]] OrderSlot FirstExpired() const {
+    return expiries_.NextDeadlineNs() <= engine_.clock.now_ns ? OrderSlot{expiries_.First().slot}
+                                                              : kNoOrder;
+  }
   void AddAttributes(OrderSlot slot, OrderAttributes& attributes) const override;
 
   // ---- changes in the EngineState that this state follows ----
@@ -144,6 +155,7 @@ class PerpetualState final : public PerpetualAttributeSource {
   ContractOrder* orders_;       // by order slot
   std::uint32_t* reducing_;     // by pair
   std::uint32_t* open_orders_;  // by account
+  DeadlineHeap expiries_;       // by order slot
   std::uint32_t asset_ = 0;
 };
 

@@ -50,7 +50,7 @@ void RiskCycle::Run(bool is_new_second) {
   // Since rules 8 a delisted contract closes last. Otherwise the winners would be paid before a fund
   // has recovered its deficit from them.
   const bool closes_last = state_.risk.Has(Safeguard::kDeficitsFirst);
-  bool is_done = true;
+  bool is_done = orders_.ExpireOrders(engine_.engine_limits().positions_in_entry);
   for (const SymbolSlot slot : engine_.symbols.slots()) {
     if (state_.IsContract(slot)) {
       is_done =

@@ -25,8 +25,10 @@ void SurplusOrders::CancelLarger(std::uint32_t pair, OrderSlot taker) {
   for (OrderSlot slot = engine_.orders.pairs[pair].oldest; slot != 0;
        slot = engine_.orders[slot].newer) {
     const Order& order = engine_.orders[slot];
-    if (slot != taker && state_.OrderAt(slot).is_reducing && !order.HasTrigger() &&
-        order.leaves_lots > state_.Reducible(slot)) {
+    const ContractOrder& fields = state_.OrderAt(slot);
+    if (slot != taker && fields.is_reducing &&
+        (order.HasTrigger() ? fields.ends_with_position && state_.Reducible(slot) == 0
+                            : order.leaves_lots > state_.Reducible(slot))) {
       engine_.orders.scratch()[count++] = slot;
     }
   }

@@ -35,6 +35,7 @@ class SurplusOrders {
         maker_pairs_(arena.Array<std::uint32_t>(engine.engine_limits().max_orders)) {}
 
   // Cancels each reducing order of the pair, except for `taker`, that is larger than the position.
+  // If no position is left, also cancels the conditional orders that end with it.
   void CancelLarger(std::uint32_t pair, OrderSlot taker);
   // Cancels the pair's last reducing orders until the others together fit the position.
   void CancelUncovered(std::uint32_t pair);

@@ -24,7 +24,7 @@ struct SavedTrail {
   std::int64_t since_ns;       // 0: not trailing now
   std::int64_t extreme_ticks;  // 0: not trailing now
   std::uint32_t delta;         // in basis points
-  std::uint32_t reserved;
+  std::uint32_t is_on_mark;
 };
 static_assert(sizeof(SavedTrail) == 24);
 
@@ -79,6 +79,7 @@ Status RestoreAttributes(EngineState& state, const AttributeRecords& records) {
   attributes.working_ns = trigger.working_ns;
   attributes.trailing_ns = trail.since_ns;
   attributes.trailing_delta = trail.delta;
+  attributes.on_mark = trail.is_on_mark != 0 ? 1 : 0;
   attributes.display_quantity = iceberg.display_lots;
   attributes.peg = trigger.peg;
   attributes.named_price = peg.named_ticks;
@@ -107,7 +108,7 @@ bool SaveAttributes(const OrderTable& orders, OrderSlot slot, SnapshotWriter& wr
          (!trails || WriteRecord(writer, SavedTrail{.since_ns = attributes.trailing_ns,
                                                     .extreme_ticks = placement.extreme_ticks,
                                                     .delta = attributes.trailing_delta,
-                                                    .reserved = 0})) &&
+                                                    .is_on_mark = attributes.on_mark})) &&
          (!is_iceberg ||
           WriteRecord(writer, SavedIceberg{.display_lots = attributes.display_quantity,
                                            .hidden_lots = orders.attributes.HiddenLots(slot)})) &&

@@ -18,8 +18,12 @@ static_assert(sizeof(SavedPerpetuals) == 8);
 struct SavedPerpetualOrder {
   std::uint64_t id;
   std::uint64_t other_id;
-  std::uint32_t side;  // of the position
-  std::uint16_t is_reducing;
+  std::uint8_t side;  // of the position
+  std::uint8_t is_post_only;
+  std::uint8_t has_price_protection;
+  std::uint8_t ends_with_position;
+  std::uint8_t is_reducing;
+  std::uint8_t expires;  // 1: the expiry date follows, in seconds, as an int64
   std::uint16_t is_on_mark;
 };
 static_assert(sizeof(SavedPerpetualOrder) == 24);
@@ -28,13 +32,18 @@ bool SaveOrders(const EngineState& state, const PerpetualState& perpetual, const
                 SnapshotWriter& writer) {
   return ForEachOpen(state.orders, symbol, [&](OrderSlot slot) {
     const ContractOrder& fields = perpetual.OrderAt(slot);
-    return WriteRecord(
-        writer, SavedPerpetualOrder{.id = state.orders[slot].id,
-                                    .other_id = fields.other_id,
-                                    .side = static_cast<std::uint32_t>(fields.side),
-                                    .is_reducing = static_cast<std::uint16_t>(fields.is_reducing),
-                                    .is_on_mark = static_cast<std::uint16_t>(
-                                        state.orders.attributes.Of(slot).on_mark)});
+    const SavedPerpetualOrder saved{
+        .id = state.orders[slot].id,
+        .other_id = fields.other_id,
+        .side = static_cast<std::uint8_t>(fields.side),
+        .is_post_only = static_cast<std::uint8_t>(fields.is_post_only),
+        .has_price_protection = static_cast<std::uint8_t>(fields.has_price_protection),
+        .ends_with_position = static_cast<std::uint8_t>(fields.ends_with_position),
+        .is_reducing = static_cast<std::uint8_t>(fields.is_reducing),
+        .expires = static_cast<std::uint8_t>(fields.expires_s != 0),
+        .is_on_mark = state.orders.attributes.Of(slot).on_mark};
+    return WriteRecord(writer, saved) &&
+           (saved.expires == 0 || WriteRecord(writer, fields.expires_s));
   });
 }
 
@@ -59,13 +68,14 @@ Status LoadContract(const EngineState& state, PerpetualState& perpetual, Snapsho
 bool IsValid(const OrderTable& orders, OrderSlot slot, const SavedPerpetualOrder& saved) {
   const Order& order = orders[slot];
   const OrderAttributes attributes = orders.attributes.Of(slot);
-  return order.is_extended && attributes.on_mark == 0 && attributes.trailing_delta == 0 &&
-         saved.side <= static_cast<std::uint32_t>(PositionSide::kShort) &&
+  return order.is_extended &&
+         attributes.on_mark == (attributes.trailing_delta != 0 ? saved.is_on_mark : 0) &&
+         saved.side <= static_cast<std::uint8_t>(PositionSide::kShort) &&
          order.HasTrigger() != (order.stage == Stage::kBook) &&
          (saved.is_on_mark == 0 || order.HasTrigger());
 }
 
-// Every stop order was loaded as one that watches trades. A traversal therefore visits the orders in
+// Every fixed stop was loaded as one that watches trades. A traversal therefore visits the orders in
 // another sequence than the saved one, so each record finds its order by id.
 Status LoadOrders(EngineState& state, PerpetualState& perpetual, SymbolSlot contract,
                   SnapshotReader& reader) {
@@ -81,17 +91,23 @@ Status LoadOrders(EngineState& state, PerpetualState& perpetual, SymbolSlot cont
   for (; count != 0; --count) {
     SavedPerpetualOrder saved{};
     LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, saved));
+    std::int64_t expires_s = 0;
+    LOCKSTEP_RETURN_IF_ERROR(ReadOptional(reader, saved.expires != 0, expires_s));
     const OrderSlot slot = state.orders.Find(contract, saved.id);
-    if (slot == kNoOrder || !IsValid(state.orders, slot, saved)) {
+    if (slot == kNoOrder || expires_s < 0 || !IsValid(state.orders, slot, saved)) {
       return Corrupt("invalid perpetual order");
     }
     perpetual.AddOrder(slot, {.profit = 0,
                               .funding = 0,
                               .other_id = saved.other_id,
+                              .expires_s = expires_s,
                               .side = static_cast<PositionSide>(saved.side),
                               .is_reducing = saved.is_reducing != 0,
-                              .is_forced = false});
-    if (saved.is_on_mark != 0) {
+                              .is_forced = false,
+                              .is_post_only = saved.is_post_only != 0,
+                              .has_price_protection = saved.has_price_protection != 0,
+                              .ends_with_position = saved.ends_with_position != 0});
+    if (saved.is_on_mark != state.orders.attributes.Of(slot).on_mark) {
       state.orders.attributes.WatchMarkPrice(symbol, slot);
     }
   }

@@ -215,12 +215,14 @@ Status LoadCountdowns(const Loading& in) {
   EngineState& state = in.state;
   const auto load = [&](const SavedCountdown& saved) {
     const auto account = static_cast<AccountSlot>(saved.account);
-    if (!state.accounts.slots().Contains(account) || saved.ends_ns <= 0 ||
-        state.countdowns.Of(account).ends_ns != 0) {
+    const PairTable& pairs = state.orders.pairs;
+    const bool has_pair = saved.pair == 0 || (pairs.slots().Contains(saved.pair) &&
+                                              pairs[saved.pair].account == account);
+    if (!state.accounts.slots().Contains(account) || !has_pair || saved.ends_ns <= 0 ||
+        state.countdowns.EndsNs(state.CountdownSlot(account, saved.pair)) != 0) {
       return Corrupt("invalid countdown");
     }
-    state.countdowns.Set(
-        {.ends_ns = saved.ends_ns, .account_id = state.accounts[account].id, .account = account});
+    state.SetCountdown(account, saved.pair, saved.ends_ns);
     return Status::Ok();
   };
   return ReadEach<SavedCountdown>(in.reader, in.header.countdowns, load);

@@ -146,7 +146,7 @@ static_assert(sizeof(SavedAuction) == 24);
 struct SavedCountdown {
   std::int64_t ends_ns;
   std::uint32_t account;  // slot
-  std::uint32_t reserved;
+  std::uint32_t pair;     // slot; 0: the countdown covers all symbols
 };
 static_assert(sizeof(SavedCountdown) == 16);
 

@@ -136,12 +136,17 @@ bool SaveAuctions(const EngineState& state, SnapshotWriter& writer) {
 }
 
 bool SaveCountdowns(const EngineState& state, SnapshotWriter& writer) {
-  const auto save = [&](AccountSlot slot) {
-    const std::int64_t ends_ns = state.countdowns.Of(slot).ends_ns;
+  const auto save = [&](AccountSlot account, std::uint32_t pair) {
+    const std::int64_t ends_ns = state.countdowns.EndsNs(state.CountdownSlot(account, pair));
     return ends_ns == 0 ||
-           WriteRecord(writer, SavedCountdown{.ends_ns = ends_ns, .account = slot, .reserved = 0});
+           WriteRecord(writer,
+                       SavedCountdown{.ends_ns = ends_ns, .account = account, .pair = pair});
   };
-  return state.countdowns.count() == 0 || ForEachSlot(state.accounts.slots(), save);
+  const PairTable& pairs = state.orders.pairs;
+  return state.countdowns.count() == 0 ||
+         (ForEachSlot(state.accounts.slots(), [&](AccountSlot slot) { return save(slot, 0); }) &&
+          ForEachSlot(pairs.slots(),
+                      [&](std::uint32_t pair) { return save(pairs[pair].account, pair); }));
 }
 
 bool SaveFeeTiers(const AccountProfileTable& profiles, SnapshotWriter& writer) {

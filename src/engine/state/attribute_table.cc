@@ -85,7 +85,7 @@ void AttributeTable::Add(Symbol& symbol, OrderSlot slot, const OrderAttributes& 
   trail.stop_ticks = attributes.stop_price;
   trail.since_ns = attributes.trailing_ns;
   trail.delta = static_cast<std::uint16_t>(attributes.trailing_delta);
-  trail.is_on_mark = attributes.on_mark != 0 && symbol.is_contract && order.HasTrigger();
+  trail.is_on_mark = attributes.on_mark != 0;
   Store(slot, attributes);
 
   Enqueue(symbol, slot, placement.stage, placement.extreme_ticks);
@@ -138,7 +138,7 @@ void AttributeTable::Enqueue(Symbol& symbol, OrderSlot slot, Stage stage,
     case Stage::kWaiting:
       symbol.quiet_prices = {};
       if (extreme_ticks != 0) {
-        trails_.Begin(symbol.TrailsOf(order.side), slot, extreme_ticks);
+        trails_.Begin(symbol.TrailsOf(order.side, trails_[slot].is_on_mark), slot, extreme_ticks);
       } else {
         triggers_.Add(symbol.TreeOf(order, trails_[slot].is_on_mark), slot);
       }
@@ -165,7 +165,7 @@ void AttributeTable::Dequeue(Symbol& symbol, OrderSlot slot) {
   switch (order.stage) {
     case Stage::kWaiting:
       if (trails_[slot].since_ns != 0) {
-        trails_.End(symbol.TrailsOf(order.side), slot);
+        trails_.End(symbol.TrailsOf(order.side, trails_[slot].is_on_mark), slot);
       } else {
         triggers_.Remove(symbol.TreeOf(order, trails_[slot].is_on_mark), slot);
       }
@@ -203,15 +203,10 @@ void AttributeTable::StartTrailing(Symbol& symbol, OrderSlot slot, std::int64_t 
     Dequeue(symbol, slot);
     orders_[slot].stage = Stage::kWaiting;
     trails_[slot].since_ns = now_ns;
-    trails_.Begin(symbol.TrailsOf(orders_[slot].side), slot, extreme_ticks);
+    trails_.Begin(symbol.TrailsOf(orders_[slot].side, trails_[slot].is_on_mark), slot,
+                  extreme_ticks);
     symbol.quiet_prices = {};
   });
-}
-
-void AttributeTable::Trail(Symbol& symbol, std::int64_t price_ticks) {
-  for (TrailSide& side : symbol.trails) {
-    trails_.Follow(side, price_ticks);
-  }
 }
 
 void AttributeTable::StartWorking(Symbol& symbol, OrderSlot slot, std::int64_t now_ns) {

@@ -90,8 +90,8 @@ class AttributeTable {
   // Makes a trailing stop trail from `extreme_ticks`.
   void StartTrailing(Symbol& symbol, OrderSlot slot, std::int64_t now_ns,
                      std::int64_t extreme_ticks);
-  // Moves the symbol's trailing stops after a trade at this price.
-  void Trail(Symbol& symbol, std::int64_t price_ticks);
+  // Moves the trailing stops of one side with the price that they watch.
+  void Trail(TrailSide& side, std::int64_t price_ticks) { trails_.Follow(side, price_ticks); }
   // Dequeues an order that may trade from now on.
   void StartWorking(Symbol& symbol, OrderSlot slot, std::int64_t now_ns);
   // Dequeues an order that is ending. Its final report still shows the stage.

@@ -14,7 +14,8 @@ std::size_t EngineState::ArenaBytes(const EngineLimits& engine_limits) {
          AppliedNumbers::ArenaBytes(engine_limits.max_sources) +
          Transfers::ArenaBytes({max_accounts, engine_limits.max_sources}) +
          MigrationTable::ArenaBytes(engine_limits.max_symbols) +
-         Countdowns::ArenaBytes(max_accounts) + AccountProfileTable::ArenaBytes(max_accounts);
+         DeadlineHeap::ArenaBytes(std::size_t{max_accounts} + engine_limits.max_account_symbols) +
+         AccountProfileTable::ArenaBytes(max_accounts);
 }
 
 EngineState::EngineState(Arena& arena, const EngineLimits& engine_limits)
@@ -27,7 +28,8 @@ EngineState::EngineState(Arena& arena, const EngineLimits& engine_limits)
       applied_numbers(arena, engine_limits.max_sources),
       transfers(arena, {engine_limits.max_accounts, engine_limits.max_sources}),
       migrations(arena, engine_limits.max_symbols),
-      countdowns(arena, engine_limits.max_accounts),
+      countdowns(arena,
+                 std::size_t{engine_limits.max_accounts} + engine_limits.max_account_symbols),
       profiles(arena, engine_limits.max_accounts),
       limits_(engine_limits),
       sizes_(InitialSizes(engine_limits)) {}

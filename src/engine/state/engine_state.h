@@ -23,7 +23,7 @@
 #include "engine/state/account_table.h"
 #include "engine/state/applied_numbers.h"
 #include "engine/state/asset_table.h"
-#include "engine/state/countdowns.h"
+#include "engine/state/deadline_heap.h"
 #include "engine/state/ledger.h"
 #include "engine/state/list_table.h"
 #include "engine/state/migration_table.h"
@@ -124,6 +124,20 @@ class EngineState {
                 symbol.Lock(order.side, order.price_ticks, lots));
   }
 
+  // ---- countdowns ----
+
+  // An account has one countdown for all symbols, under pair 0, and one per contract.
+  [[nodiscard]] std::uint32_t CountdownSlot(AccountSlot account, std::uint32_t pair) const {
+    return pair == 0 ? std::uint32_t{account} : engine_limits().max_accounts + pair;
+  }
+  // An `ends_ns` of 0 stops the countdown.
+  void SetCountdown(AccountSlot account, std::uint32_t pair, std::int64_t ends_ns) {
+    countdowns.Set({.ends_ns = ends_ns,
+                    .id = accounts[account].id,
+                    .symbol_id = pair == 0 ? 0 : symbols[orders.pairs[pair].symbol].record.id,
+                    .slot = CountdownSlot(account, pair)});
+  }
+
   // ---- the digest ----
 
   [[nodiscard]] std::uint64_t Digest() const;
@@ -142,7 +156,7 @@ class EngineState {
   AppliedNumbers applied_numbers;
   Transfers transfers;
   MigrationTable migrations;
-  Countdowns countdowns;
+  DeadlineHeap countdowns;  // of CancelAllAfter, by CountdownSlot
   AccountProfileTable profiles;
 
  private:

@@ -59,6 +59,7 @@ void OrderTable::OpenBook(SymbolSlot slot) {
   symbol.falling = kFalling;
   symbol.mark_falling = kFalling;
   symbol.TrailsOf(kSell).tops = kFalling;
+  symbol.TrailsOf(kSell, true).tops = kFalling;
 }
 
 // ---- indexes ----
@@ -135,17 +136,18 @@ OrderSlot OrderTable::Create(const OrderParties& parties, const OrderRequest& re
 }
 
 void OrderTable::Accept(OrderSlot slot, const OrderAttributes& requested, Stage stage,
-                        std::uint32_t list) {
+                        std::uint32_t list, std::int64_t mark_ticks) {
   const Order& order = book_.orders[slot];
   Symbol& symbol = symbols_[order.symbol];
+  OrderAttributes accepted = requested;
+  accepted.on_mark = symbol.is_contract && order.HasTrigger() ? requested.on_mark : 0;
+  OrderPlacement placement{.stage = stage, .extreme_ticks = 0, .list = list};
   if (stage == Stage::kWaiting && requested.trailing_delta != 0 && requested.stop_price == 0) {
     // Without a stop price, a trailing stop trails immediately.
-    OrderAttributes trailing = requested;
-    trailing.trailing_ns = order.created_ns;
-    attributes.Add(symbol, slot, trailing, {stage, symbol.record.last_price_ticks, list});
-  } else {
-    attributes.Add(symbol, slot, requested, {stage, 0, list});
+    accepted.trailing_ns = order.created_ns;
+    placement.extreme_ticks = accepted.on_mark != 0 ? mark_ticks : symbol.record.last_price_ticks;
   }
+  attributes.Add(symbol, slot, accepted, placement);
   Index(slot);
   pairs.Link(book_.orders, slot);
   CountBuyLots(slot, order.leaves_lots);

@@ -73,7 +73,9 @@ class OrderTable {
                    std::int64_t now_ns);
   [[nodiscard]] Order& MutableTaker(OrderSlot slot) { return book_.orders[slot]; }
   // Attaches and books a newly created order as an extended one, outside the order book.
-  void Accept(OrderSlot slot, const OrderAttributes& requested, Stage stage, std::uint32_t list);
+  // A trailing stop on the mark price starts from `mark_ticks`.
+  void Accept(OrderSlot slot, const OrderAttributes& requested, Stage stage, std::uint32_t list,
+              std::int64_t mark_ticks = 0);
   // Books a taker at the back of its price level. An iceberg shows its display quantity.
   void Rest(Symbol& symbol, OrderSlot slot, bool is_attached);
   // Books an attached taker at the front of its price level. An iceberg shows `shown_lots`.

@@ -49,9 +49,11 @@ bool ForEachWaiting(const OrderTable& orders, const Symbol& symbol, Visitor&& vi
       }
     }
   }
-  if (!trails.ForEach(symbol.TrailsOf(kBuy), orders.scratch(), visitor) ||
-      !trails.ForEach(symbol.TrailsOf(kSell), orders.scratch(), visitor)) {
-    return false;
+  for (const bool is_on_mark : {false, true}) {
+    if (!trails.ForEach(symbol.TrailsOf(kBuy, is_on_mark), orders.scratch(), visitor) ||
+        !trails.ForEach(symbol.TrailsOf(kSell, is_on_mark), orders.scratch(), visitor)) {
+      return false;
+    }
   }
   for (const OrderSlot first :
        {symbol.triggered.first, symbol.pending.first, symbol.deferred.first}) {

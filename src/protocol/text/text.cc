@@ -31,7 +31,7 @@ struct TrailerField {
   std::size_t offset;
   std::size_t bytes;
 };
-constexpr std::array<TrailerField, 14> kAttributes = {
+constexpr std::array<TrailerField, 18> kAttributes = {
     {{.key = "trigger", .offset = offsetof(OrderAttributes, stop_price), .bytes = 8},
      {.key = "working", .offset = offsetof(OrderAttributes, working_ns), .bytes = 8},
      {.key = "trailing", .offset = offsetof(OrderAttributes, trailing_ns), .bytes = 8},
@@ -43,6 +43,10 @@ constexpr std::array<TrailerField, 14> kAttributes = {
      {.key = "holding", .offset = offsetof(OrderAttributes, holding_side), .bytes = 1},
      {.key = "reduce_only", .offset = offsetof(OrderAttributes, reduce_only), .bytes = 1},
      {.key = "on_mark", .offset = offsetof(OrderAttributes, on_mark), .bytes = 1},
+     {.key = "post_only", .offset = offsetof(OrderAttributes, post_only), .bytes = 1},
+     {.key = "protect", .offset = offsetof(OrderAttributes, price_protect), .bytes = 1},
+     {.key = "with_position", .offset = offsetof(OrderAttributes, ends_with_position), .bytes = 1},
+     {.key = "expires", .offset = offsetof(OrderAttributes, expires_s), .bytes = 8},
      {.key = "forced", .offset = offsetof(OrderAttributes, is_forced), .bytes = 1},
      {.key = "profit", .offset = offsetof(OrderAttributes, profit), .bytes = 8},
      {.key = "other_order", .offset = offsetof(OrderAttributes, other_order_id), .bytes = 8}}};
