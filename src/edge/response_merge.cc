@@ -90,6 +90,8 @@ ResponseMerge FindMerge(EndpointId id) {
       return &MergeAccounts;
     case EndpointId::kExchangeInfo:
       return &MergeExchangeInfo;
+    case EndpointId::kAssetDetail:
+      return &MergeObjects;
     case EndpointId::kOrderList:
       return &TakeFirst;
     case EndpointId::kCancelAllAfter:
@@ -120,6 +122,17 @@ std::string MergeArrays(const std::vector<std::string>& responses) {
     }
   }
   return merged + "]";
+}
+
+std::string MergeObjects(const std::vector<std::string>& responses) {
+  return SerializeJson(FoldObjects(responses, [](rapidjson::Document& first, Json& other) {
+    auto& allocator = first.GetAllocator();
+    for (const auto& [name, value] : other.GetObject()) {
+      if (!first.HasMember(name)) {
+        first.AddMember(Json(name, allocator), Json(value, allocator), allocator);
+      }
+    }
+  }));
 }
 
 std::string MergeAccounts(const std::vector<std::string>& responses) {

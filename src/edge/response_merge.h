@@ -25,6 +25,8 @@ using ResponseMerge = std::string (*)(const std::vector<std::string>&);
 
 // Concatenates arrays.
 [[nodiscard]] std::string MergeArrays(const std::vector<std::string>& responses);
+// Returns an object with the members of all responses. The first response with a name wins.
+[[nodiscard]] std::string MergeObjects(const std::vector<std::string>& responses);
 
 // GET account: the first response, with each asset's balances summed and the latest updateTime.
 [[nodiscard]] std::string MergeAccounts(const std::vector<std::string>& responses);

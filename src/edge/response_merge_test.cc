@@ -12,6 +12,12 @@ TEST(ResponseMerge, ConcatenatesArraysAndSkipsNonArrays) {
   EXPECT_EQ(MergeArrays({}), "[]");
 }
 
+TEST(ResponseMerge, ListsEachAssetOfAnyClusterOnce) {
+  EXPECT_EQ(FindMerge(EndpointId::kAssetDetail)({R"({"BTC":{"a":1},"USDT":{"a":2}})", "not JSON",
+                                                 R"({"ETH":{"a":3},"USDT":{"a":4}})"}),
+            R"({"BTC":{"a":1},"USDT":{"a":2},"ETH":{"a":3}})");
+}
+
 TEST(ResponseMerge, SumsBalancesPerAsset) {
   EXPECT_EQ(
       MergeAccounts(

@@ -72,6 +72,7 @@ struct Identity {
   RequestId request_id;  // the same for the same signed bytes (or nonce) at one endpoint
   bool by_ed25519 = false;
   bool by_token = false;  // if true, api_key is the session id
+  bool has_ip_allowlist = false;
 };
 
 // A request without its parameters, which the endpoint reads immediately. An endpoint that responds

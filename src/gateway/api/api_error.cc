@@ -129,6 +129,35 @@ constexpr std::array<ErrorRow<ErrorKind>, kErrorKinds> kErrors = {{
 
 static_assert(IsIndexedByKind(kErrors), "the table is indexed by kind");
 
+struct FuturesErrorRow {
+  ErrorKind kind;
+  std::string_view argument;  // the parameter or filter that the row applies to; empty: any
+  int code;
+  std::string_view text;
+};
+
+constexpr auto kFuturesErrors = std::to_array<FuturesErrorRow>({
+    {ErrorKind::kTooPrecise, "", -1111, "Precision is over the maximum defined for this asset."},
+    {ErrorKind::kInvalidJsonParameter, "", -1130, "Data sent for parameter '{}' is not valid."},
+    {ErrorKind::kInvalidPrice, "", -4001, "Price less than 0."},
+    {ErrorKind::kInvalidQuantity, "", -4003, "Quantity less than or equal to zero."},
+    {ErrorKind::kFilterFailure, "PRICE_FILTER", -4002, "Price greater than max price."},
+    {ErrorKind::kFilterFailure, "LOT_SIZE", -4005, "Quantity greater than max quantity."},
+    {ErrorKind::kInvalidSymbol, "pair", -4144, "Invalid pair."},
+    {ErrorKind::kInvalidParameter, "startTime", -1023, "Start time is greater than end time."},
+    {ErrorKind::kInvalidParameter, "newOrderRespType", -1136, "Invalid newOrderRespType."},
+    {ErrorKind::kInvalidParameter, "workingType", -4031, "Invalid parameter working type."},
+    {ErrorKind::kInvalidParameter, "orderIdList", -4032, "Exceed maximum cancel order size."},
+    {ErrorKind::kInvalidParameter, "origClientOrderIdList", -4032,
+     "Exceed maximum cancel order size."},
+    {ErrorKind::kInvalidParameter, "positionSide", -4060, "Invalid position side."},
+    {ErrorKind::kInvalidParameter, "batchOrders", -4082, "Invalid number of batch place orders."},
+    {ErrorKind::kInvalidParameter, "contractType", -4104, "Invalid contract type."},
+    {ErrorKind::kInvalidParameter, "priceMatch", -5037, "Invalid price match."},
+    {ErrorKind::kInvalidParameter, "selfTradePreventionMode", -5039,
+     "Invalid self trade prevention mode."},
+});
+
 ErrorKind RejectionKind(RejectedAction action) {
   switch (action) {
     case RejectedAction::kPlace:
@@ -149,6 +178,18 @@ ApiError MakeError(ErrorKind kind, std::string_view first, std::string_view seco
           .status = row.status,
           .code = row.code,
           .message = FormatErrorText(row.text, {first, second})};
+}
+
+ApiError MakeFuturesError(ErrorKind kind, std::string_view first, std::string_view second) {
+  ApiError error = MakeError(kind, first, second);
+  for (const FuturesErrorRow& row : kFuturesErrors) {
+    if (row.kind == kind && (row.argument.empty() || row.argument == first)) {
+      error.code = row.code;
+      error.message = FormatErrorText(row.text, {first});
+      break;
+    }
+  }
+  return error;
 }
 
 ApiError MakeError(sbe::RejectReason::Value reason, RejectedAction action) {

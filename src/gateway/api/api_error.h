@@ -109,6 +109,10 @@ using ApiResult = std::expected<T, ApiError>;
 [[nodiscard]] ApiError MakeError(ErrorKind kind, std::string_view first = {},
                                  std::string_view second = {});
 
+// Like MakeError, but with the code and text of Binance's futures where they differ from spot's.
+[[nodiscard]] ApiError MakeFuturesError(ErrorKind kind, std::string_view first = {},
+                                        std::string_view second = {});
+
 // Translates an engine reject reason into Binance's error. The code depends on the action.
 enum class RejectedAction : std::uint8_t { kPlace, kCancel, kAmend };
 [[nodiscard]] ApiError MakeError(sbe::RejectReason::Value reason, RejectedAction action);

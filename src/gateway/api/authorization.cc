@@ -266,7 +266,8 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const Credentia
                   .permissions = found->permissions,
                   .api_key = std::string(key),
                   .request_id = id,
-                  .by_ed25519 = found->ed25519 != nullptr};
+                  .by_ed25519 = found->ed25519 != nullptr,
+                  .has_ip_allowlist = !found->addresses.ranges().empty()};
 }
 
 ApiResult<Identity> Authorization::CheckKey(std::string_view key, std::string_view peer,
@@ -326,6 +327,7 @@ ApiResult<Identity> Authorization::CheckLogon(const Identity& logon, std::string
   }
   Identity identity = logon;
   identity.permissions = found->permissions;
+  identity.has_ip_allowlist = !found->addresses.ranges().empty();
   identity.request_id =
       has_time ? HashOf({"logon", logon.api_key, id, payload}, required.endpoint) : NewRequestId();
   ReadNonce(reader, required.endpoint, identity.request_id);

@@ -118,6 +118,17 @@ enum class EndpointId : std::uint8_t {
   kPremiumKlines,
   kOpenInterest,
   kInsuranceFunds,
+  kFuturesOpenOrder,
+  kMarginHistory,
+  kFuturesAmendments,
+  kOpenInterestHistory,
+  kContinuousKlines,
+  kConstituents,
+  kSystemStatus,
+  kApiRestrictions,
+  kAssetDetail,
+  kMyFilters,
+  kAllocations,
 };
 static_assert(static_cast<int>(EndpointId::kPlaceOrder) == 12 &&
               static_cast<int>(EndpointId::kCancelOpenOrders) == 19 &&
@@ -144,14 +155,14 @@ struct Endpoint {
   std::string_view path;  // "/api/v3/order"
   std::string_view name;  // "order.place"; empty: not available over the WebSocket API
   Security security;
-  std::uint32_t weight;  // the base weight; RequestWeight adjusts it for the parameters
+  std::uint32_t weight;  // with one symbol and the default limit; see RequestWeight
 };
 
 [[nodiscard]] std::span<const Endpoint> Endpoints();
 
 // Returns whether the endpoint belongs to the futures API.
 [[nodiscard]] constexpr bool IsFutures(const Endpoint& endpoint) {
-  return endpoint.path.starts_with("/fapi/");
+  return endpoint.path.starts_with("/fapi/") || endpoint.path.starts_with("/futures/");
 }
 
 struct EndpointMatch {

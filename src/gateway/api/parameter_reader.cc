@@ -35,11 +35,23 @@ bool IsClientOrderId(std::string_view text) {
          });
 }
 
+// Futures have no error of their own for this, whatever the parameter.
+ApiError OutOfRange(std::string_view name) { return MakeError(ErrorKind::kInvalidParameter, name); }
+
+// The futures error for a decimal that is malformed or negative.
+ErrorKind BadFuturesDecimal(std::string_view name, std::string_view text) {
+  if (text.starts_with('-') && name == "price") {
+    return ErrorKind::kInvalidPrice;
+  }
+  return text.starts_with('-') && name == "quantity" ? ErrorKind::kInvalidQuantity
+                                                     : ErrorKind::kMandatoryParameter;
+}
+
 }  // namespace
 
 void ParameterReader::Fail(ErrorKind kind, std::string_view first, std::string_view second) {
   if (!failed()) {
-    error_ = MakeError(kind, first, second);
+    error_ = is_futures() ? MakeFuturesError(kind, first, second) : MakeError(kind, first, second);
   }
 }
 
@@ -91,7 +103,7 @@ std::optional<std::int64_t> ParameterReader::Integer(std::string_view name) {
     return std::nullopt;
   }
   if (error != std::errc()) {
-    Fail(ErrorKind::kInvalidParameter, name);
+    Fail(OutOfRange(name));
     return std::nullopt;
   }
   return value;
@@ -121,7 +133,7 @@ std::optional<std::int64_t> ParameterReader::TimeNs(std::string_view name) {
     return std::nullopt;
   }
   if (*value > kMaxMicroseconds) {
-    Fail(ErrorKind::kInvalidParameter, name);
+    Fail(OutOfRange(name));
     return std::nullopt;
   }
   return *value < kMinMicroseconds ? std::min(*value, INT64_MAX / kNsPerMs) * kNsPerMs
@@ -158,10 +170,11 @@ std::optional<std::int64_t> ParameterReader::Decimal(std::string_view name, int 
     case DecimalError::kNone:
       return units;
     case DecimalError::kMalformed:
-      Fail(ErrorKind::kIllegalCharacters, name, kDecimalRange);
+      Fail(is_futures() ? BadFuturesDecimal(name, *text) : ErrorKind::kIllegalCharacters, name,
+           kDecimalRange);
       break;
     case DecimalError::kTooPrecise:
-      if (ParseDecimal(*text, kTextDecimals, units) == DecimalError::kTooPrecise) {
+      if (is_futures() || ParseDecimal(*text, kTextDecimals, units) == DecimalError::kTooPrecise) {
         Fail(ErrorKind::kTooPrecise, name);
       } else {
         Fail(ErrorKind::kFilterFailure, filter);
@@ -176,6 +189,12 @@ std::optional<std::int64_t> ParameterReader::Decimal(std::string_view name, int 
 
 std::optional<std::string_view> ParameterReader::ClientOrderId(std::string_view name) {
   const auto text = Optional(name);
+  if (text && is_futures() && text->size() > limits::kMaxClientOrderIdBytes) {
+    Fail({.kind = ErrorKind::kIllegalCharacters,
+          .code = -4015,
+          .message = "Client order id length should not be more than 36 chars."});
+    return std::nullopt;
+  }
   if (text && !IsClientOrderId(*text)) {
     Fail(ErrorKind::kIllegalCharacters, name, kClientOrderIdRange);
     return std::nullopt;
@@ -183,18 +202,17 @@ std::optional<std::string_view> ParameterReader::ClientOrderId(std::string_view 
   return text;
 }
 
-const SymbolInfo* ParameterReader::FindSymbol(std::string_view name) {
-  if (!IsInSymbolRange(name)) {
+const SymbolInfo* ParameterReader::FindSymbol(std::string_view name, std::string_view parameter) {
+  if (!is_futures() && !IsInSymbolRange(name)) {
     Fail(ErrorKind::kIllegalCharacters, "symbol", kSymbolRange);
     return nullptr;
   }
-  const bool is_futures = symbols_ == SymbolScope::kFutures;
   const SymbolInfo* const symbol =
-      is_futures ? reference_.FindSymbol(std::string(name).append(kPerpetualSuffix))
-                 : reference_.FindSymbol(name);
+      is_futures() ? reference_.FindSymbol(std::string(name).append(kPerpetualSuffix))
+                   : reference_.FindSymbol(name);
   if (symbol == nullptr ||
-      (symbols_ != SymbolScope::kAll && symbol->perpetual.has_value() != is_futures)) {
-    Fail(ErrorKind::kInvalidSymbol);
+      (symbols_ != SymbolScope::kAll && symbol->perpetual.has_value() != is_futures())) {
+    Fail(ErrorKind::kInvalidSymbol, parameter);
     return nullptr;
   }
   return symbol;
@@ -202,7 +220,7 @@ const SymbolInfo* ParameterReader::FindSymbol(std::string_view name) {
 
 const SymbolInfo* ParameterReader::Symbol(std::string_view parameter) {
   const std::string_view name = Mandatory(parameter);
-  return failed() ? nullptr : FindSymbol(name);
+  return failed() ? nullptr : FindSymbol(name, parameter);
 }
 
 const SymbolInfo* ParameterReader::OptionalSymbol() {
@@ -271,8 +289,14 @@ void ParameterReader::IgnoreOthers() {
 
 void ParameterReader::CheckAllRead() {
   const auto& all = parameters_.all();
-  const auto read = std::ranges::count(all, true, &Parameter::was_read);
-  if (static_cast<std::size_t>(read) != all.size()) {
+  const auto unread = std::ranges::find(all, false, &Parameter::was_read);
+  if (unread == all.end()) {
+    return;
+  }
+  if (is_futures()) {
+    Fail(ErrorKind::kNotRequired, unread->name);
+  } else {
+    const auto read = std::ranges::count(all, true, &Parameter::was_read);
     Fail(ErrorKind::kUnreadParameters, std::to_string(read), std::to_string(all.size()));
   }
 }

@@ -3,6 +3,9 @@
 // Shape: after an error, every read returns an empty value and changes nothing. So an endpoint
 // reads its parameters top to bottom without branching, and the first failed read determines the
 // error. The caller checks error() once, before it acts.
+//
+// With SymbolScope::kFutures, errors have the codes and texts of Binance's futures
+// (MakeFuturesError). The methods below name spot's.
 #pragma once
 
 #include <cstdint>
@@ -76,12 +79,13 @@ class ParameterReader {
   void Ignore(std::string_view name);
   // Accepts all unread parameters.
   void IgnoreOthers();
-  // Fails with kUnreadParameters if a parameter has not been read.
+  // Fails with kUnreadParameters if a parameter has not been read; for futures, with kNotRequired.
   void CheckAllRead();
 
  private:
   Parameter* Consume(std::string_view name);
-  const SymbolInfo* FindSymbol(std::string_view name);
+  const SymbolInfo* FindSymbol(std::string_view name, std::string_view parameter = "symbol");
+  [[nodiscard]] bool is_futures() const { return symbols_ == SymbolScope::kFutures; }
 
   Parameters& parameters_;
   const ReferenceData& reference_;

@@ -6,6 +6,7 @@
 
 #include "gateway/api/cluster_routing.h"  // IWYU pragma: keep
 #include "gateway/binance/cross_loop_reply.h"
+#include "gateway/binance/futures/documented_parameters.h"
 #include "net/io_thread.h"
 
 namespace lockstep {
@@ -61,6 +62,12 @@ std::optional<ApiError> ApiCore::Authorize(ApiCall& call, ParameterReader& reade
 
 void ApiCore::Run(ApiCall& call, Parameters& parameters, const SignedText& text,
                   const CredentialHeaders& headers) {
+  if (IsFutures(*call.endpoint)) {
+    if (const auto error = NormalizeFuturesParameters(call.endpoint->id, parameters)) {
+      call.Reject(*error);
+      return;
+    }
+  }
   if (call.endpoint->security != Security::kPublic) {
     if (IsCommand(call.endpoint->security)) {
       parts_.submitter.Prefetch(text.signature);

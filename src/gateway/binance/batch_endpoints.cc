@@ -3,12 +3,13 @@
 #include <rapidjson/document.h>
 
 #include <algorithm>
-#include <array>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "gateway/binance/futures/documented_parameters.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
@@ -79,7 +80,7 @@ rapidjson::Document ReadList(ParameterReader& reader, std::string_view name,
 }
 
 // Returns false if a member is not a valid parameter, or names a different symbol.
-bool AddMembers(const Json& order, std::string_view symbol, Parameters& to) {
+bool AddSpotMembers(const Json& order, std::string_view symbol, Parameters& to) {
   if (!order.IsObject()) {
     return false;
   }
@@ -90,6 +91,23 @@ bool AddMembers(const Json& order, std::string_view symbol, Parameters& to) {
     const bool is_known = JsonStringView(name) == "symbol" && text == symbol;
     if ((!value.IsString() && !value.IsBool()) ||
         (!is_known && !to.AddCopy(JsonStringView(name), text))) {
+      return false;
+    }
+  }
+  return true;
+}
+
+// Binance's Python SDK sends null for each field that is not set, and an object of its own.
+bool AddFuturesMembers(const Json& order, Parameters& to) {
+  if (!order.IsObject()) {
+    return false;
+  }
+  for (const auto& [name, value] : order.GetObject()) {
+    // No documented parameter accepts an object or an array, so their contents do not matter.
+    const std::string_view text = value.IsString() ? JsonStringView(value)
+                                  : value.IsBool() ? (value.IsTrue() ? "true" : "false")
+                                                   : "{}";
+    if (!value.IsNull() && !to.AddCopy(JsonStringView(name), text)) {
       return false;
     }
   }
@@ -110,10 +128,18 @@ void BatchEndpoints::Run(const ApiCall& call, std::vector<Parameters> orders,
     part.identity.request_id.low += index + 1;
     part.may_transfer = false;
     part.reply = std::make_shared<PartReply>(batch, index);
-    if (!submitter_.RespondIfDuplicate(part)) {
-      ParameterReader reader(orders[index], state_.reference, SymbolScopeOf(*call.endpoint));
-      handler(part, reader);
+    if (submitter_.RespondIfDuplicate(part)) {
+      continue;
     }
+    const auto error = IsFutures(*call.endpoint)
+                           ? NormalizeFuturesBatchOrder(call.endpoint->id, orders[index])
+                           : std::nullopt;
+    if (error) {
+      part.Reject(*error);
+      continue;
+    }
+    ParameterReader reader(orders[index], state_.reference, SymbolScopeOf(*call.endpoint));
+    handler(part, reader);
   }
 }
 
@@ -121,13 +147,15 @@ void BatchEndpoints::SubmitEach(const ApiCall& call, ParameterReader& reader,
                                 const EndpointHandler& handler) {
   constexpr std::string_view kOrders = "batchOrders";
   const SymbolInfo* const common = IsFutures(*call.endpoint) ? nullptr : reader.Symbol();
-  const std::string_view symbol = common == nullptr ? std::string_view() : common->name;
   const rapidjson::Document list = ReadList(reader, kOrders, reader.Mandatory(kOrders));
   std::vector<Parameters> orders;
   for (std::size_t i = 0; !reader.failed() && i < list.Size(); ++i) {
     Parameters& order = orders.emplace_back();
-    if ((common != nullptr && !order.AddCopy("symbol", symbol)) ||
-        !AddMembers(list[static_cast<rapidjson::SizeType>(i)], symbol, order)) {
+    const Json& members = list[static_cast<rapidjson::SizeType>(i)];
+    const bool is_valid = common == nullptr ? AddFuturesMembers(members, order)
+                                            : order.AddCopy("symbol", common->name) &&
+                                                  AddSpotMembers(members, common->name, order);
+    if (!is_valid) {
       reader.Fail(ErrorKind::kInvalidJsonParameter, kOrders);
     }
   }
@@ -139,12 +167,8 @@ void BatchEndpoints::SubmitEach(const ApiCall& call, ParameterReader& reader,
 void BatchEndpoints::CancelEach(const ApiCall& call, ParameterReader& reader,
                                 const EndpointHandler& handler) {
   const SymbolInfo* const symbol = reader.Symbol();
-  // For futures, ccxt and python-binance send these names in lower case.
-  constexpr std::array<std::string_view, 4> kNames = {
-      "origClientOrderIdList", "origclientorderidlist", "orderidlist", "orderIdList"};
-  const std::string_view name = *std::find_if(
-      kNames.begin(), kNames.end() - 1, [&](std::string_view one) { return reader.Has(one); });
-  const bool by_client_id = name.starts_with("orig");
+  const bool by_client_id = reader.Has("origClientOrderIdList");
+  const std::string_view name = by_client_id ? "origClientOrderIdList" : "orderIdList";
   const rapidjson::Document list = ReadList(reader, name, reader.Mandatory(name));
   std::vector<Parameters> orders;
   for (std::size_t i = 0; !reader.failed() && i < list.Size(); ++i) {

@@ -18,6 +18,7 @@
 #include "gateway/binance/spot/list_endpoints.h"
 #include "gateway/binance/spot/trade_endpoints.h"
 #include "gateway/binance/spot/transfer_endpoints.h"
+#include "gateway/binance/spot/wallet_endpoints.h"
 
 namespace lockstep {
 
@@ -51,6 +52,7 @@ class EndpointHandlers {
   ListEndpoints lists_{context_};
   AccountEndpoints account_{context_};
   TransferEndpoints transfer_{context_};
+  WalletEndpoints wallet_{context_};
   FuturesOrderEndpoints futures_orders_{context_};
   AlgoEndpoints algo_{context_};
   FuturesAccountEndpoints futures_account_{context_};

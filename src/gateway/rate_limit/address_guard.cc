@@ -17,8 +17,8 @@ namespace {
 // signed.
 constexpr std::array<std::string_view, 5> kInternalPaths = {
     "/cluster", "/coordinator", "/auth/v1/feed", "/admin/v1/moves", "/admin/v1/transfers"};
-constexpr std::array<std::string_view, 6> kSelfChargingPaths = {"/api",  "/sapi",   "/fapi",
-                                                                "/dapi", "/ws-api", "/ws-fapi"};
+constexpr std::array<std::string_view, 7> kSelfChargingPaths = {
+    "/api", "/sapi", "/fapi", "/futures", "/dapi", "/ws-api", "/ws-fapi"};
 constexpr std::array<std::string_view, 7> kWeightlessPaths = {
     "/ws", "/stream", "/fstream", "/public", "/market", "/sbe", "/metrics"};
 

@@ -1,7 +1,9 @@
 #include "gateway/rate_limit/request_weight.h"
 
 #include <algorithm>
+#include <string_view>
 
+#include "base/ascii.h"
 #include "base/strings.h"
 
 namespace lockstep {
@@ -45,9 +47,75 @@ std::uint32_t Ticker24hWeight(Parameters& parameters) {
   return count <= 100 ? 40 : kAll;
 }
 
+// Futures accept a name in any case, and treat an empty value as missing.
+std::string_view FuturesValue(const Parameters& parameters, std::string_view name) {
+  for (const Parameter& parameter : parameters.all()) {
+    if (!parameter.value.empty() && EqualsIgnoringCase(parameter.name, name)) {
+      return parameter.value;
+    }
+  }
+  return {};
+}
+
+// Binance's futures end at 1,000 levels. A deeper book costs as much as on spot.
+std::uint32_t FuturesDepthWeight(std::uint32_t limit) {
+  if (limit <= 100) {
+    return limit <= 50 ? 2 : 5;
+  }
+  if (limit <= 1'000) {
+    return limit <= 500 ? 10 : 20;
+  }
+  return DepthWeight(limit);
+}
+
+std::uint32_t FuturesKlinesWeight(std::uint32_t limit) {
+  if (limit < 500) {
+    return limit < 100 ? 1 : 2;
+  }
+  return limit <= 1'000 ? 5 : 10;
+}
+
+std::uint32_t FuturesWeight(const Endpoint& endpoint, const Parameters& parameters) {
+  const auto by_limit = [&](std::uint32_t (*weight_of)(std::uint32_t)) {
+    const std::string_view limit = FuturesValue(parameters, "limit");
+    return limit.empty() ? endpoint.weight
+                         : weight_of(LeadingNumber<std::uint32_t>(limit, UINT32_MAX));
+  };
+  const auto without_symbol = [&](std::uint32_t weight) {
+    return FuturesValue(parameters, "symbol").empty() ? weight : endpoint.weight;
+  };
+  switch (endpoint.id) {
+    case EndpointId::kDepth:
+      return by_limit(&FuturesDepthWeight);
+    case EndpointId::kKlines:
+    case EndpointId::kContinuousKlines:
+    case EndpointId::kMarkKlines:
+    case EndpointId::kIndexKlines:
+    case EndpointId::kPremiumKlines:
+      return by_limit(&FuturesKlinesWeight);
+    case EndpointId::kTickerPrice:
+      return without_symbol(2);
+    case EndpointId::kBookTicker:
+      return without_symbol(5);
+    case EndpointId::kPremiumIndex:
+      return without_symbol(10);
+    case EndpointId::kTicker24h:
+    case EndpointId::kFuturesOpenOrders:
+    case EndpointId::kOpenAlgoOrders:
+      return without_symbol(40);
+    case EndpointId::kForcedOrders:
+      return without_symbol(50);
+    default:
+      return endpoint.weight;
+  }
+}
+
 }  // namespace
 
 std::uint32_t RequestWeight(const Endpoint& endpoint, Parameters& parameters) {
+  if (IsFutures(endpoint)) {
+    return FuturesWeight(endpoint, parameters);
+  }
   switch (endpoint.id) {
     case EndpointId::kDepth:
       return DepthWeight(LimitOf(parameters));
@@ -61,6 +129,10 @@ std::uint32_t RequestWeight(const Endpoint& endpoint, Parameters& parameters) {
       return parameters.Has("symbol") ? endpoint.weight : 2 * endpoint.weight;
     case EndpointId::kOpenOrders:
       return parameters.Has("symbol") ? endpoint.weight : 80;
+    case EndpointId::kTestOrder: {
+      const Parameter* const rates = parameters.Find("computeCommissionRates");
+      return rates != nullptr && EqualsIgnoringCase(rates->value, "true") ? 20 : endpoint.weight;
+    }
     case EndpointId::kMyTrades:
       return parameters.Has("orderId") ? 5 : endpoint.weight;
     case EndpointId::kPreventedMatches:

@@ -12,6 +12,7 @@
 #include "base/strong_id.h"
 #include "gateway/rate_limit/rate_limits.h"
 #include "protocol/contract_mark.h"
+#include "protocol/contracts.h"
 #include "protocol/reference_data.h"
 #include "routing/partition_view.h"
 
@@ -27,6 +28,7 @@ struct GatewayState {
   std::function<std::int64_t()> engine_position = nullptr;
   std::map<SymbolId, ContractMark> marks = {};  // the latest mark of each contract
   const PartitionView* partition = nullptr;     // null: there are no other clusters
+  std::map<SymbolId, FeedRows> feeds = {};      // the price feeds of each contract
 
   [[nodiscard]] ContractMark MarkOf(SymbolId symbol) const {
     const auto known = marks.find(symbol);

@@ -21,6 +21,7 @@ namespace lockstep {
 namespace {
 
 constexpr std::uint32_t kDefaultDepth = 100;
+constexpr std::uint32_t kDefaultFuturesDepth = 500;
 constexpr std::uint32_t kMaxDepth = 5'000;
 constexpr std::size_t kMaxTickers = 100;  // per window ticker request
 
@@ -116,10 +117,12 @@ void MarketEndpoints::QueryTickers(const ApiCall& call, ParameterReader& reader,
 
 void MarketEndpoints::Depth(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  MarketQuery query{.kind = MarketQueryKind::kDepth,
-                    .symbols = {},
-                    .as_array = false,
-                    .limit = reader.Limit("limit", kDefaultDepth, kMaxDepth)};
+  MarketQuery query{
+      .kind = MarketQueryKind::kDepth,
+      .symbols = {},
+      .as_array = false,
+      .limit = reader.Limit(
+          "limit", IsFutures(*call.endpoint) ? kDefaultFuturesDepth : kDefaultDepth, kMaxDepth)};
   ReadSymbolStatus(reader, symbol);
   if (symbol != nullptr) {
     query.symbols = {symbol->id};
@@ -226,12 +229,25 @@ void MarketEndpoints::AggregateTrades(const ApiCall& call, ParameterReader& read
 }
 
 void MarketEndpoints::Klines(const ApiCall& call, ParameterReader& reader) {
-  const SymbolInfo* const symbol = reader.Symbol();
+  RespondWithKlines(call, reader, reader.Symbol());
+}
+
+void MarketEndpoints::ContinuousKlines(const ApiCall& call, ParameterReader& reader) {
+  const SymbolInfo* const symbol = reader.Symbol("pair");
+  if (reader.Mandatory("contractType") != "PERPETUAL") {
+    reader.Fail(ErrorKind::kInvalidParameter, "contractType");
+  }
+  RespondWithKlines(call, reader, symbol);
+}
+
+void MarketEndpoints::RespondWithKlines(const ApiCall& call, ParameterReader& reader,
+                                        const SymbolInfo* symbol) {
   const auto interval = ParseCandleInterval(reader.Mandatory("interval"));
   if (!interval) {
     reader.Fail(ErrorKind::kInvalidInterval);
   }
-  const HistoryRange range = ReadRange(reader, {});
+  const HistoryRange range =
+      ReadRange(reader, {.max_limit = IsFutures(*call.endpoint) ? kMaxFuturesKlines : kMaxRows});
   if (const auto zone = reader.Optional("timeZone"); zone && *zone != "0" && *zone != "0:00") {
     reader.Fail(ErrorKind::kInvalidParameter, "timeZone");
   }

@@ -24,8 +24,12 @@ class MarketEndpoints : public EndpointGroup {
   void Trades(const ApiCall& call, ParameterReader& reader, bool historical);
   void AggregateTrades(const ApiCall& call, ParameterReader& reader);
   void Klines(const ApiCall& call, ParameterReader& reader);
+  // A pair has one contract, which is perpetual, so these are the klines of that contract.
+  void ContinuousKlines(const ApiCall& call, ParameterReader& reader);
 
  private:
+  // `symbol` is null only if `reader` has failed.
+  void RespondWithKlines(const ApiCall& call, ParameterReader& reader, const SymbolInfo* symbol);
   void QueryFeed(const ApiCall& call, ParameterReader& reader, MarketQuery query);
   // Adds the symbols that symbol, symbols and symbolStatus select to `query`, and runs it.
   void QueryTickers(const ApiCall& call, ParameterReader& reader, MarketQuery query);

@@ -10,6 +10,8 @@
 
 namespace lockstep {
 
+inline constexpr std::uint32_t kMaxFuturesKlines = 1'500;
+
 struct KlineRow {
   Candle candle;
   std::int64_t close_ns = 0;  // the open time of the next candle

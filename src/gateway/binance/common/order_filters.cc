@@ -25,7 +25,16 @@ Int128 NotionalOf(const PlaceRequest& request) {
   return exponent >= 0 ? product * PowerOfTen(exponent) : product / PowerOfTen(-exponent);
 }
 
-Reason::Value FirstFailure(const PlaceRequest& request) {
+// Returns whether a futures order can only reduce a position.
+bool IsReducing(const PlaceRequest& request) {
+  const auto closed =
+      request.side == sbe::Side::BUY ? sbe::HoldingSide::SHORT : sbe::HoldingSide::LONG;
+  return request.attributes.reduce_only != 0 || request.attributes.holding_side == closed;
+}
+
+}  // namespace
+
+Reason::Value FindFilterFailure(const PlaceRequest& request) {
   const FilterInfo& filters = request.symbol->filters;
   const sbe::TradingStatus::Value status = request.symbol->status;
   if (status != sbe::TradingStatus::TRADING && status != sbe::TradingStatus::POST_ONLY &&
@@ -57,7 +66,7 @@ Reason::Value FirstFailure(const PlaceRequest& request) {
   // The engine checks the notional of a quantity-based MARKET order against the book.
   if (request.price != 0 || request.quote_quantity != 0) {
     const Int128 notional = NotionalOf(request);
-    if (filters.min_notional != 0 && notional < filters.min_notional) {
+    if (filters.min_notional != 0 && notional < filters.min_notional && !IsReducing(request)) {
       return Reason::NOTIONAL_TOO_SMALL;
     }
     if (filters.max_notional != 0 && notional > filters.max_notional) {
@@ -74,10 +83,8 @@ Reason::Value FirstFailure(const PlaceRequest& request) {
   return Reason::NONE;
 }
 
-}  // namespace
-
 std::optional<ApiError> CheckFilters(const PlaceRequest& request) {
-  const Reason::Value reason = FirstFailure(request);
+  const Reason::Value reason = FindFilterFailure(request);
   if (reason == Reason::NONE) {
     return std::nullopt;
   }

@@ -6,9 +6,13 @@
 
 #include "gateway/api/api_error.h"
 #include "gateway/binance/common/order_request.h"
+#include "lockstep_sbe/RejectReason.h"
 
 namespace lockstep {
 
+// Returns the reason for which the engine would reject the order; NONE if it passes.
+[[nodiscard]] sbe::RejectReason::Value FindFilterFailure(const PlaceRequest& request);
+// The same, as a spot error.
 [[nodiscard]] std::optional<ApiError> CheckFilters(const PlaceRequest& request);
 
 }  // namespace lockstep

@@ -8,7 +8,6 @@
 #include "base/limits.h"
 #include "base/power_of_ten.h"
 #include "gateway/api/parameter_reader.h"
-#include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/market_json.h"
 #include "protocol/contracts.h"
 
@@ -18,7 +17,51 @@ namespace {
 // Binance's delivery date for a perpetual contract.
 constexpr std::int64_t kNoDeliveryMs = 4'133'404'800'000;
 
+// Binance also has TRADING_CANCEL_ONLY, but NautilusTrader loads no contract at all if one of them
+// has that status.
+std::string_view ContractStatus(const SymbolInfo& symbol) {
+  switch (symbol.status) {
+    case sbe::TradingStatus::TRADING:
+    case sbe::TradingStatus::POST_ONLY:
+      return "TRADING";
+    case sbe::TradingStatus::CLOSED:
+      return "CLOSE";
+    case sbe::TradingStatus::CANCEL_ONLY:
+      return symbol.perpetual->closes_ns != 0 ? "SETTLING" : "TRADING_HALT";
+    default:
+      return "TRADING_HALT";
+  }
+}
+
 }  // namespace
+
+void WriteConstituents(JsonWriter& json, const SymbolInfo& symbol, const FeedRows& feeds,
+                       std::int64_t now_ns) {
+  std::int64_t total_weight = 0;
+  for (const FeedRow& feed : feeds) {
+    total_weight += feed.weight;
+  }
+  json.BeginObject();
+  json.Field("symbol", DisplayName(symbol.name));
+  json.TimeField("time", now_ns);
+  json.BeginArray("constituents");
+  for (const FeedRow& feed : feeds) {
+    if (feed.account == 0) {
+      continue;
+    }
+    json.BeginObject();
+    json.Field("exchange", "feed-" + std::to_string(feed.account));
+    json.Field("symbol", DisplayName(symbol.name));
+    json.Field("price", "-1");  // Binance's value for a price that it does not publish
+    json.DecimalField(
+        "weight",
+        feed.weight * PowerOfTen(kContractScale) / std::max<std::int64_t>(total_weight, 1),
+        kContractScale);
+    json.EndObject();
+  }
+  json.EndArray();
+  json.EndObject();
+}
 
 void WriteBrackets(JsonWriter& json, const SymbolInfo& symbol) {
   const TierRows& tiers = symbol.perpetual->tiers;
@@ -67,7 +110,7 @@ void WriteFuturesSymbol(JsonWriter& json, const SymbolInfo& symbol) {
                                  ? kNoDeliveryMs
                                  : symbol.perpetual->closes_ns / 1'000'000);
   json.Field("onboardDate", 0);
-  json.Field("status", ApiName(symbol.status));
+  json.Field("status", ContractStatus(symbol));
   json.DecimalField("maintMarginPercent", symbol.perpetual->tiers.front().maintenance_ppm, 4);
   json.DecimalField("requiredMarginPercent",
                     limits::kPpm / std::max(1, symbol.perpetual->tiers.front().max_leverage), 4);

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
+#include <span>
 #include <string>
+#include <utility>
 
 namespace lockstep {
 namespace {
@@ -51,7 +54,38 @@ constexpr std::array kRows = std::to_array<Row>({
     {Reason::OLD_PRICE, -1130, "The sequence number must exceed the feed's last one."},
     {Reason::WOULD_TAKE_LIQUIDITY, -5022,
      "Due to the order could not be executed as maker, the Post Only order will be rejected."},
+    {Reason::INVALID_PRICE, -4001, "Price less than 0."},
+    {Reason::INVALID_QUANTITY, -4003, "Quantity less than or equal to zero."},
+    {Reason::NOTIONAL_TOO_LARGE, -4005, "Order's notional is greater than the max notional."},
+    {Reason::INVALID_TRIGGER, -1130, "Data sent for parameter 'triggerPrice' is not valid."},
+    {Reason::INVALID_CLIENT_ORDER_ID, -4015, "Client order id is not valid."},
+    {Reason::TOO_MANY_TRIGGER_ORDERS, -4045, "Reach max stop order limit."},
+    {Reason::INVALID_SELF_TRADE_PREVENTION, -5039, "Invalid self trade prevention mode."},
 });
+
+// These rows take precedence over kRows. kPlaceRows also apply to a modification, after its own.
+constexpr std::array kPlaceRows = std::to_array<Row>({
+    {Reason::MARKET_CLOSED, -4140, "Invalid symbol status for opening position."},
+    {Reason::POST_ONLY_MARKET, -4140, "Invalid symbol status: only GTX orders are accepted."},
+    {Reason::UNKNOWN_ACCOUNT, -4088, "User can not place order currently."},
+    {Reason::ACCOUNT_DISABLED, -4088, "User can not place order currently."},
+});
+constexpr std::array kCancelRows = std::to_array<Row>({
+    {Reason::ORDER_ID_MISMATCH, -2011, "Unknown order sent."},
+});
+constexpr std::array kModifyRows = std::to_array<Row>({
+    {Reason::UNKNOWN_ORDER, -2013, "Order does not exist."},
+    {Reason::ORDER_ID_MISMATCH, -2013, "Order does not exist."},
+    {Reason::MARKET_CLOSED, -5024,
+     "Symbol is not in trading status. Order amendment is not permitted."},
+    {Reason::NOTIONAL_TOO_SMALL, -5029,
+     "Order's notional must be no smaller than the smallest notional."},
+});
+
+std::optional<ApiError> FindError(std::span<const Row> rows, Reason::Value reason) {
+  const auto row = std::ranges::find(rows, reason, &Row::reason);
+  return row == rows.end() ? std::nullopt : std::optional(FuturesError(row->code, row->text));
+}
 
 }  // namespace
 
@@ -63,8 +97,15 @@ ApiError FuturesError(int code, std::string_view text) {
 }
 
 ApiError FuturesError(Reason::Value reason, RejectedAction action) {
-  const auto* const row = std::ranges::find(kRows, reason, &Row::reason);
-  return row == kRows.end() ? MakeError(reason, action) : FuturesError(row->code, row->text);
+  const bool cancels = action == RejectedAction::kCancel;
+  auto error = action == RejectedAction::kAmend ? FindError(kModifyRows, reason) : std::nullopt;
+  if (!error) {
+    error = cancels ? FindError(kCancelRows, reason) : FindError(kPlaceRows, reason);
+  }
+  if (!error) {
+    error = FindError(kRows, reason);
+  }
+  return error ? std::move(*error) : MakeError(reason, cancels ? action : RejectedAction::kPlace);
 }
 
 ApiResponse FuturesFailure(const CommandOutcome& outcome, RejectedAction action) {

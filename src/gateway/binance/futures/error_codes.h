@@ -10,6 +10,7 @@
 
 namespace lockstep {
 
+// Translates an engine reject reason. `action` is kAmend for the modification of an order.
 [[nodiscard]] ApiError FuturesError(sbe::RejectReason::Value reason, RejectedAction action);
 // Returns an error with HTTP status 400.
 [[nodiscard]] ApiError FuturesError(int code, std::string_view text);

@@ -96,7 +96,8 @@ void FuturesMarketEndpoints::FundingRates(const ApiCall& call, ParameterReader& 
     StoredFunding funding;
   };
   const SymbolInfo* const one = reader.OptionalSymbol();
-  const HistoryRange range = ReadRange(reader, {.default_limit = 100});
+  const bool has_times = reader.Has("startTime") || reader.Has("endTime");
+  const HistoryRange range = ReadRange(reader, {.default_limit = has_times ? 100U : 200U});
   if (!ValidateParameters(call, reader)) {
     return;
   }
@@ -147,7 +148,7 @@ void FuturesMarketEndpoints::Klines(const ApiCall& call, ParameterReader& reader
   if (interval == CandleInterval::k1s) {
     reader.Fail(ErrorKind::kInvalidInterval);
   }
-  const HistoryRange range = ReadRange(reader, {.max_limit = 1'500});
+  const HistoryRange range = ReadRange(reader, {.max_limit = kMaxFuturesKlines});
   if (!ValidateParameters(call, reader)) {
     return;
   }
@@ -173,6 +174,15 @@ void FuturesMarketEndpoints::OpenInterest(const ApiCall& call, ParameterReader& 
     json.Field("symbol", DisplayName(symbol->name));
     json.TimeField("time", mark.time_ns);
   });
+}
+
+void FuturesMarketEndpoints::Constituents(const ApiCall& call, ParameterReader& reader) {
+  const SymbolInfo* const symbol = reader.Symbol();
+  if (ValidateParameters(call, reader)) {
+    call.SendJson([&](JsonWriter& json) {
+      WriteConstituents(json, *symbol, state_.feeds[symbol->id], state_.clock.WallNs());
+    });
+  }
 }
 
 void FuturesMarketEndpoints::InsuranceFunds(const ApiCall& call, ParameterReader& reader) {

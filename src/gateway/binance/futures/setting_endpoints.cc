@@ -1,6 +1,7 @@
 #include "gateway/binance/futures/setting_endpoints.h"
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -36,29 +37,27 @@ bool ReadIsDeposit(ParameterReader& reader) {
 
 void SettingEndpoints::Change(const ApiCall& call, const PositionRequest& request,
                               ChangeResponses responses) {
-  submitter_.Submit(
-      call, request.symbol, CommandBytes::ChangeHolding(request, call.identity.request_id),
-      [responses = std::move(responses),
-       &reference = state_.reference](const CommandOutcome& outcome) {
-        if (outcome.missing) {
-          return MissingFundsResponse(reference, *outcome.missing);
-        }
-        if (outcome.WasRejected()) {
-          const sbe::RejectReason::Value reason = outcome.rejects.front();
-          const ApiError& own = reason == sbe::RejectReason::NOTHING_TO_CHANGE ? responses.no_change
-                                : reason == sbe::RejectReason::HAS_OPEN_ORDERS
-                                    ? responses.has_orders
-                                : reason == sbe::RejectReason::HAS_HOLDING ? responses.has_position
-                                                                           : ApiError{};
-          return ErrorResponse(own.code != 0 ? own : FuturesError(reason, RejectedAction::kPlace));
-        }
-        if (!outcome.position_change) {
-          return ErrorResponse(MakeError(ErrorKind::kUnexpectedResponse));
-        }
-        return ApiResponse{.body = JsonObject([&](JsonWriter& json) {
-                             responses.done(json, *outcome.position_change);
-                           })};
-      });
+  submitter_.Submit(call, request.symbol,
+                    CommandBytes::ChangeHolding(request, call.identity.request_id),
+                    [responses = std::move(responses),
+                     &reference = state_.reference](const CommandOutcome& outcome) {
+                      if (outcome.missing) {
+                        return MissingFundsResponse(reference, *outcome.missing);
+                      }
+                      if (outcome.WasRejected()) {
+                        const sbe::RejectReason::Value reason = outcome.rejects.front();
+                        const auto own = responses.errors.find(reason);
+                        return ErrorResponse(own != responses.errors.end()
+                                                 ? own->second
+                                                 : FuturesError(reason, RejectedAction::kPlace));
+                      }
+                      if (!outcome.position_change) {
+                        return ErrorResponse(MakeError(ErrorKind::kUnexpectedResponse));
+                      }
+                      return ApiResponse{.body = JsonObject([&](JsonWriter& json) {
+                                           responses.done(json, *outcome.position_change);
+                                         })};
+                    });
 }
 
 void SettingEndpoints::SetLeverage(const ApiCall& call, ParameterReader& reader) {
@@ -68,11 +67,15 @@ void SettingEndpoints::SetLeverage(const ApiCall& call, ParameterReader& reader)
     return;
   }
   Change(call, {.symbol = symbol->id, .change = sbe::HoldingChange::LEVERAGE, .value = leverage},
-         {.done = [symbol, leverage](JsonWriter& json, const ChangedPosition&) {
-           json.Field("leverage", leverage);
-           json.Field("maxNotionalValue", MaxNotional(*symbol, static_cast<int>(leverage)));
-           json.Field("symbol", DisplayName(symbol->name));
-         }});
+         {.done =
+              [symbol, leverage](JsonWriter& json, const ChangedPosition&) {
+                json.Field("leverage", leverage);
+                json.Field("maxNotionalValue", MaxNotional(*symbol, static_cast<int>(leverage)));
+                json.Field("symbol", DisplayName(symbol->name));
+              },
+          .errors = {
+              {sbe::RejectReason::INVALID_LEVERAGE,
+               FuturesError(-4028, "Leverage " + std::to_string(leverage) + " is not valid")}}});
 }
 
 void SettingEndpoints::SetMarginType(const ApiCall& call, ParameterReader& reader) {
@@ -84,12 +87,13 @@ void SettingEndpoints::SetMarginType(const ApiCall& call, ParameterReader& reade
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  Change(
-      call,
-      {.symbol = symbol->id,
-       .change = sbe::HoldingChange::MARGIN_TYPE,
-       .value = type == "ISOLATED" ? 1 : 0},
-      {.done = WriteSuccess, .no_change = FuturesError(-4046, "No need to change margin type.")});
+  Change(call,
+         {.symbol = symbol->id,
+          .change = sbe::HoldingChange::MARGIN_TYPE,
+          .value = type == "ISOLATED" ? 1 : 0},
+         {.done = WriteSuccess,
+          .errors = {{sbe::RejectReason::NOTHING_TO_CHANGE,
+                      FuturesError(-4046, "No need to change margin type.")}}});
 }
 
 void SettingEndpoints::SetPositionMode(const ApiCall& call, ParameterReader& reader) {
@@ -103,17 +107,22 @@ void SettingEndpoints::SetPositionMode(const ApiCall& call, ParameterReader& rea
           .change = sbe::HoldingChange::POSITION_MODE,
           .value = is_hedged ? 1 : 0},
          {.done = WriteSuccess,
-          .no_change = FuturesError(-4059, "No need to change position side."),
-          .has_orders =
-              FuturesError(-4067, "Position side cannot be changed if there exists open orders."),
-          .has_position =
-              FuturesError(-4068, "Position side cannot be changed if there exists position.")});
+          .errors = {
+              {sbe::RejectReason::NOTHING_TO_CHANGE,
+               FuturesError(-4059, "No need to change position side.")},
+              {sbe::RejectReason::HAS_OPEN_ORDERS,
+               FuturesError(-4067, "Position side cannot be changed if there exists open orders.")},
+              {sbe::RejectReason::HAS_HOLDING,
+               FuturesError(-4068, "Position side cannot be changed if there exists position.")}}});
 }
 
 void SettingEndpoints::AdjustMargin(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const sbe::HoldingSide::Value side = ReadPositionSide(reader);
   const std::int64_t amount = ReadMarginAmount(reader);
+  if (amount == 0) {
+    reader.Fail(FuturesError(-4055, "Amount must be positive."));
+  }
   const bool is_deposit = ReadIsDeposit(reader);
   if (!ValidateParameters(call, reader)) {
     return;
@@ -123,12 +132,16 @@ void SettingEndpoints::AdjustMargin(const ApiCall& call, ParameterReader& reader
           .change = sbe::HoldingChange::MARGIN,
           .value = is_deposit ? amount : -amount,
           .side = side},
-         {.done = [amount, is_deposit](JsonWriter& json, const ChangedPosition&) {
-           json.DecimalField("amount", amount, kContractScale);
-           json.Field("code", 200);
-           json.Field("msg", "Successfully modify position margin.");
-           json.Field("type", is_deposit ? 1 : 2);
-         }});
+         {.done =
+              [amount, is_deposit](JsonWriter& json, const ChangedPosition&) {
+                json.DecimalField("amount", amount, kContractScale);
+                json.Field("code", 200);
+                json.Field("msg", "Successfully modify position margin.");
+                json.Field("type", is_deposit ? 1 : 2);
+              },
+          .errors = {{sbe::RejectReason::MARGIN_INSUFFICIENT,
+                      is_deposit ? FuturesError(-4050, "Cross balance insufficient.")
+                                 : FuturesError(-4051, "Isolated balance insufficient.")}}});
 }
 
 void SettingEndpoints::PayInsuranceFund(const ApiCall& call, ParameterReader& reader) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 
 #include "gateway/binance/common/endpoint_group.h"
 
@@ -22,13 +23,11 @@ class SettingEndpoints : public EndpointGroup {
   void TransferWallet(const ApiCall& call, ParameterReader& reader, bool is_deposit);
 
  private:
-  // `done` writes the members of a successful response. The errors, if set, replace the default
-  // ones for NOTHING_TO_CHANGE, HAS_OPEN_ORDERS and HAS_HOLDING.
+  // `done` writes the members of a successful response. `errors` replace the default errors for
+  // these reject reasons.
   struct ChangeResponses {
     std::function<void(JsonWriter&, const ChangedPosition&)> done;
-    ApiError no_change = {};
-    ApiError has_orders = {};
-    ApiError has_position = {};
+    std::map<sbe::RejectReason::Value, ApiError> errors = {};
   };
   void Change(const ApiCall& call, const PositionRequest& request, ChangeResponses responses);
 };

@@ -8,6 +8,7 @@
 #include "gateway/binance/common/history_range.h"
 #include "gateway/binance/common/order_fields.h"
 #include "gateway/binance/spot/commission.h"
+#include "gateway/binance/spot/exchange_info.h"
 #include "gateway/binance/spot/order_json.h"
 #include "gateway/rate_limit/rate_limit_json.h"
 #include "protocol/text/json_writer.h"
@@ -179,6 +180,30 @@ void AccountEndpoints::PreventedMatches(const ApiCall& call, ParameterReader& re
 void AccountEndpoints::MyTrades(const ApiCall& call, ParameterReader& reader) {
   RespondWithTrades(call, reader, kMaxRangeHours, [this](JsonWriter& json, const StoredFill& fill) {
     WriteMyTrade(json, fill, state_.reference);
+  });
+}
+
+void AccountEndpoints::Allocations(const ApiCall& call, ParameterReader& reader) {
+  reader.Symbol();
+  reader.Integer("orderId");
+  static_cast<void>(
+      ReadRange(reader, {.from_id_name = "fromAllocationId", .max_hours = kMaxRangeHours}));
+  if (ValidateParameters(call, reader)) {
+    call.reply->Send({.body = "[]"});
+  }
+}
+
+void AccountEndpoints::MyFilters(const ApiCall& call, ParameterReader& reader) {
+  const SymbolInfo* const symbol = reader.Symbol();
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  call.SendObject([&](JsonWriter& json) {
+    json.RawField("exchangeFilters", "[]");
+    json.BeginArray("symbolFilters");
+    WriteSymbolFilters(json, *symbol, state_.reference.rules());
+    json.EndArray();
+    json.RawField("assetFilters", "[]");
   });
 }
 

@@ -15,6 +15,10 @@ class AccountEndpoints : public EndpointGroup {
   void Amendments(const ApiCall& call, ParameterReader& reader);
   void PreventedMatches(const ApiCall& call, ParameterReader& reader);
   void MyTrades(const ApiCall& call, ParameterReader& reader);
+  // Only smart order routing creates allocations, so a valid request gets an empty list.
+  void Allocations(const ApiCall& call, ParameterReader& reader);
+  // No account has filters of its own, so these are the symbol's.
+  void MyFilters(const ApiCall& call, ParameterReader& reader);
   void Account(const ApiCall& call, ParameterReader& reader);
   void OrderRateLimit(const ApiCall& call, ParameterReader& reader);
   void Commission(const ApiCall& call, ParameterReader& reader);

@@ -93,6 +93,10 @@ void WriteLimits(JsonWriter& json, const SymbolInfo& symbol) {
   }
 }
 
+bool MayTrail(const SymbolInfo& symbol, std::uint32_t rules) {
+  return rules >= kRulesOfTrails && symbol.status != sbe::TradingStatus::POST_ONLY;
+}
+
 void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules,
                  bool with_permission_sets) {
   json.BeginObject();
@@ -116,7 +120,7 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   }
   // Order lists are allowed under the same condition as trailing stops.
   static_assert(kRulesOfLists == kRulesOfTrails);
-  const bool may_trail = rules >= kRulesOfTrails && symbol.status != sbe::TradingStatus::POST_ONLY;
+  const bool may_trail = MayTrail(symbol, rules);
   json.Field("icebergAllowed", rules >= kRulesOfIcebergs);
   json.Field("ocoAllowed", may_trail);
   json.Field("otoAllowed", may_trail);
@@ -129,16 +133,7 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   json.Field("isSpotTradingAllowed", true);
   json.Field("isMarginTradingAllowed", false);
   json.BeginArray("filters");
-  WritePriceAndLotFilters(json, symbol);
-  WriteNotional(json, symbol);
-  WritePercentPrice(json, symbol.filters);
-  if (rules >= kRulesOfIcebergs) {
-    WriteIcebergParts(json);
-  }
-  if (may_trail) {
-    WriteTrailingDelta(json);
-  }
-  WriteLimits(json, symbol);
+  WriteSymbolFilters(json, symbol, rules);
   json.EndArray();
   WriteStrings(json, "permissions", {});
   json.BeginArray("permissionSets");
@@ -223,6 +218,19 @@ void WriteAll(JsonWriter& json, const Selection& selection, const GatewayState& 
 }
 
 }  // namespace
+
+void WriteSymbolFilters(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules) {
+  WritePriceAndLotFilters(json, symbol);
+  WriteNotional(json, symbol);
+  WritePercentPrice(json, symbol.filters);
+  if (rules >= kRulesOfIcebergs) {
+    WriteIcebergParts(json);
+  }
+  if (MayTrail(symbol, rules)) {
+    WriteTrailingDelta(json);
+  }
+  WriteLimits(json, symbol);
+}
 
 void HandleExchangeInfo(const ApiCall& call, ParameterReader& reader, const GatewayState& state) {
   const Selection selection = ReadSelection(reader);

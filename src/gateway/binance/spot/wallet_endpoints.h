@@ -1,0 +1,20 @@
+// The queries of Binance's wallet API (/sapi) that bots send before they trade: whether the
+// exchange works, what their key may do, and which assets exist.
+#pragma once
+
+#include "gateway/binance/common/endpoint_group.h"
+
+namespace lockstep {
+
+class WalletEndpoints : public EndpointGroup {
+ public:
+  using EndpointGroup::EndpointGroup;
+
+  // Reports maintenance while this node refuses commands: its disk has failed, or it is stopping.
+  void SystemStatus(const ApiCall& call, ParameterReader& reader);
+  void ApiRestrictions(const ApiCall& call, ParameterReader& reader);
+  // Covers one asset, or all of this cluster. An unknown asset gives an empty object.
+  void AssetDetail(const ApiCall& call, ParameterReader& reader);
+};
+
+}  // namespace lockstep
