@@ -6,6 +6,9 @@ info:
   description: |
     docs/futures.md is the user guide. Requests are signed as described in openapi.yaml. testing/clients/test_openapi_futures.py
     calls every operation on a running exchange and checks each response against its schema.
+
+    Unknown parameters are ignored, empty ones count as missing, and names may be in any case. x-weight is the request weight with
+    a symbol and the default limit; docs/api.md has the others.
 servers:
   - url: http://127.0.0.1:8080
 tags:
@@ -445,6 +448,55 @@ paths:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
           content: {application/json: {schema: {$ref: '#/components/schemas/FuturesOrders'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/openOrder:
+    get:
+      operationId: futuresOpenOrder
+      tags: [orders]
+      summary: An open order.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/orderId'
+        - $ref: '#/components/parameters/origClientOrderId'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesOrder'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/rateLimit/order:
+    get:
+      operationId: futuresOrderRateLimit
+      tags: [account]
+      summary: The account's order rate limits, with its current counts. Spot orders count too.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {type: array, items: {$ref: './openapi.yaml#/components/schemas/CountedRateLimit'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '418': {$ref: '#/components/responses/Banned'}
@@ -1184,7 +1236,7 @@ paths:
       operationId: markPriceKlines
       tags: [market]
       summary: Mark price candles, for intervals of 1m and above.
-      x-weight: 2
+      x-weight: 5
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
         - $ref: '#/components/parameters/intervalRequired'
@@ -1207,7 +1259,7 @@ paths:
       operationId: indexPriceKlines
       tags: [market]
       summary: Index price candles, for intervals of 1m and above.
-      x-weight: 2
+      x-weight: 5
       parameters:
         - $ref: '#/components/parameters/pairRequired'
         - $ref: '#/components/parameters/intervalRequired'
@@ -1230,7 +1282,7 @@ paths:
       operationId: premiumIndexKlines
       tags: [market]
       summary: Premium index candles, for intervals of 1m and above.
-      x-weight: 2
+      x-weight: 5
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
         - $ref: '#/components/parameters/intervalRequired'
@@ -1267,6 +1319,25 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/constituents:
+    get:
+      operationId: constituents
+      tags: [market]
+      summary: The feeds of the index, with their weights.
+      x-weight: 2
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Constituents'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /fapi/v1/insuranceBalance:
     get:
       operationId: insuranceBalance
@@ -1286,12 +1357,36 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/continuousKlines:
+    get:
+      operationId: continuousKlines
+      tags: [market]
+      summary: The candles of a pair's perpetual contract.
+      x-weight: 5
+      parameters:
+        - $ref: '#/components/parameters/pairRequired'
+        - {name: contractType, in: query, required: true, schema: {type: string, enum: [PERPETUAL]}}
+        - $ref: '#/components/parameters/intervalRequired'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesKlines'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /fapi/v1/depth:
     get:
       operationId: futuresDepth
       tags: [market]
       summary: The order book.
-      x-weight: 5
+      x-weight: 10
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
         - $ref: '#/components/parameters/limit'
@@ -1314,6 +1409,27 @@ paths:
       x-weight: 5
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesTrades'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/historicalTrades:
+    get:
+      operationId: futuresHistoricalTrades
+      tags: [market]
+      summary: Trades starting from a given id.
+      x-weight: 200
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/fromId'
         - $ref: '#/components/parameters/limit'
       responses:
         '200':
@@ -1354,7 +1470,7 @@ paths:
       operationId: futuresKlines
       tags: [market]
       summary: Candles.
-      x-weight: 2
+      x-weight: 5
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
         - $ref: '#/components/parameters/intervalRequired'
@@ -2155,7 +2271,7 @@ components:
               contractType: {type: string}
               deliveryDate: {$ref: './openapi.yaml#/components/schemas/Time'}
               onboardDate: {type: integer}
-              status: {type: string}
+              status: {enum: [TRADING, TRADING_HALT, SETTLING, CLOSE]}
               maintMarginPercent: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               requiredMarginPercent: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               baseAsset: {type: string}
@@ -2341,6 +2457,24 @@ components:
     FundingInfos:
       type: array
       items: {$ref: '#/components/schemas/FundingInfo'}
+    Constituents:
+      type: object
+      additionalProperties: false
+      required: [symbol, time, constituents]
+      properties:
+        symbol: {type: string}
+        time: {$ref: './openapi.yaml#/components/schemas/Time'}
+        constituents:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [exchange, symbol, price, weight]
+            properties:
+              exchange: {type: string, pattern: '^feed-[0-9]+$', description: "The feed's account."}
+              symbol: {type: string}
+              price: {const: '-1', description: "A feed's price is not published."}
+              weight: {$ref: './openapi.yaml#/components/schemas/Decimal'}
     OpenInterest:
       type: object
       additionalProperties: false

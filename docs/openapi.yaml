@@ -942,6 +942,30 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v3/myFilters:
+    get:
+      operationId: myFilters
+      tags: [account]
+      summary: The filters for the account's orders on a symbol. They are the same for all accounts.
+      x-weight: 40
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MyFilters'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v3/myAllocations:
     get:
       operationId: allocations
@@ -951,6 +975,11 @@ paths:
       security: [{ApiKey: []}, {Token: []}]
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/orderId'
+        - {name: fromAllocationId, in: query, schema: {type: integer, minimum: 0}}
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit500'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestampRequired'
         - $ref: '#/components/parameters/signatureRequired'
@@ -1120,6 +1149,26 @@ paths:
       operationId: trades
       tags: [market]
       summary: The most recent trades, oldest first.
+      x-weight: 25
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/limit500'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/Trade'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/trades:
+    get:
+      operationId: tradesV1
+      tags: [market]
+      summary: The same as /api/v3/trades, for old clients.
       x-weight: 25
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
@@ -1404,6 +1453,70 @@ paths:
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
           content: {application/json: {schema: {$ref: '#/components/schemas/EmptyMarket'}}}
         '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/system/status:
+    get:
+      operationId: systemStatus
+      tags: [market]
+      summary: Whether this node accepts commands.
+      x-weight: 1
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SystemStatus'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/account/apiRestrictions:
+    get:
+      operationId: apiRestrictions
+      tags: [account]
+      summary: What the API key or access token of this request may do.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ApiRestrictions'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/asset/assetDetail:
+    get:
+      operationId: assetDetail
+      tags: [account]
+      summary: One asset, or all assets. An unknown asset gives an empty object.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - {name: asset, in: query, schema: {type: string}}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AssetDetail'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -2477,6 +2590,55 @@ components:
         permissionSets: {type: array, items: {type: array, items: {const: SPOT}}}
         defaultSelfTradePreventionMode: {$ref: '#/components/schemas/SelfTradePrevention'}
         allowedSelfTradePreventionModes: {type: array, items: {$ref: '#/components/schemas/SelfTradePrevention'}}
+    MyFilters:
+      type: object
+      additionalProperties: false
+      required: [exchangeFilters, symbolFilters, assetFilters]
+      properties:
+        exchangeFilters: {$ref: '#/components/schemas/EmptyList'}
+        symbolFilters: {type: array, items: {$ref: '#/components/schemas/Filter'}}
+        assetFilters: {$ref: '#/components/schemas/EmptyList'}
+    SystemStatus:
+      type: object
+      additionalProperties: false
+      required: [status, msg]
+      properties:
+        status: {enum: [0, 1], description: "1: the node's disk has failed, or the node is stopping."}
+        msg: {enum: [normal, system_maintenance]}
+    ApiRestrictions:
+      type: object
+      additionalProperties: false
+      required:
+        [ipRestrict, createTime, enableReading, enableSpotAndMarginTrading, enableFutures, permitsUniversalTransfer, enableWithdrawals,
+         enableInternalTransfer, enableMargin, enableVanillaOptions, enablePortfolioMarginTrading, enableFixApiTrade, enableFixReadOnly]
+      properties:
+        ipRestrict: {type: boolean, description: The key has an IP allowlist.}
+        createTime: {const: 0}
+        enableReading: {type: boolean, description: The READ permission.}
+        enableSpotAndMarginTrading: {type: boolean, description: The TRADE permission.}
+        enableFutures: {type: boolean, description: The TRADE permission.}
+        permitsUniversalTransfer: {type: boolean, description: The TRANSFER permission.}
+        enableWithdrawals: {type: boolean, description: The ADMIN permission.}
+        enableInternalTransfer: {const: false}
+        enableMargin: {const: false}
+        enableVanillaOptions: {const: false}
+        enablePortfolioMarginTrading: {const: false}
+        enableFixApiTrade: {const: false}
+        enableFixReadOnly: {const: false}
+    AssetDetail:
+      type: object
+      additionalProperties: false
+      patternProperties:
+        '^[A-Z0-9]+$':
+          type: object
+          additionalProperties: false
+          required: [minWithdrawAmount, withdrawFee, withdrawStatus, depositStatus, depositTip]
+          properties:
+            minWithdrawAmount: {$ref: '#/components/schemas/Decimal'}
+            withdrawFee: {const: 0}
+            withdrawStatus: {const: false}
+            depositStatus: {const: false}
+            depositTip: {type: string}
     Filter:
       oneOf:
         - $ref: '#/components/schemas/PriceFilter'

@@ -29,6 +29,8 @@ TEST(BinanceFailures, AStorageFailureRejectsNewOrdersAndHoldsThoseInFlight) {
   const TestResponse rejected = fixture.Signed(kPost, kOrder, Limit("101"), fixture.maker);
   EXPECT_EQ(rejected.status, 503U);
   EXPECT_EQ(rejected.body, kBusy);
+  EXPECT_EQ(fixture.Send(HttpMethod::kGet, "/sapi/v1/system/status", "").body,
+            R"({"status":1,"msg":"system_maintenance"})");
   EXPECT_EQ(in_flight->status, 0U) << "held until the result is known";
   fixture.clock.AdvanceNs(901 * kNsPerMs);
   fixture.RunUntilResponse(*in_flight);

@@ -72,6 +72,11 @@ def test_an_ip_restricted_key_works_only_from_its_address(clusters, service):
         assert (rejected.status_code, rejected.json()["code"]) == (401, -2015), rejected.text
 
 
+def test_an_ip_restricted_key_reports_its_restrictions(clusters, service):
+    restrictions = Rest(clusters.edge, service["keys"], HOME).signed("GET", "/sapi/v1/account/apiRestrictions")
+    assert {name for name, value in restrictions.items() if value} == {"ipRestrict", "enableReading", "enableSpotAndMarginTrading", "enableFutures"}
+
+
 def test_a_client_cannot_spoof_an_allowed_address(clusters, service):
     for address in (clusters.edge, clusters.address("A")):
         for claim in (HOME, f"{HOME}, {PROXY}"):

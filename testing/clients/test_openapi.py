@@ -234,6 +234,12 @@ def walk_account(call, order_id):
     call("commission", symbol=SYMBOL, recvWindow=5000)
     assert len(call("tradeFees", recvWindow=5000)) == 2
     assert [fee["symbol"] for fee in call("tradeFees", symbol=SYMBOL)] == [SYMBOL]
+    assert call("myFilters", symbol=SYMBOL, recvWindow=5000)["symbolFilters"] == call("exchangeInfo", symbol=SYMBOL)["symbols"][0]["filters"]
+    allowed = {name for name, value in call("apiRestrictions", recvWindow=5000).items() if value}
+    assert allowed == {"enableReading", "enableSpotAndMarginTrading", "enableFutures", "permitsUniversalTransfer"}
+    assert set(call("assetDetail", recvWindow=5000)) == {balance["asset"] for balance in call("account")["balances"]}
+    assert list(call("assetDetail", asset="BTC")) == ["BTC"]
+    assert call("systemStatus") == {"status": 0, "msg": "normal"}
 
 
 def walk_market(call):
@@ -247,6 +253,7 @@ def walk_market(call):
     wait_until(lambda: call("depth", symbol=SYMBOL)["asks"])
     assert call("depth", symbol=SYMBOL, limit=5, symbolStatus="TRADING")["bids"]
     assert call("trades", symbol=SYMBOL, limit=2)
+    assert call("tradesV1", symbol=SYMBOL, limit=2) == call("trades", symbol=SYMBOL, limit=2)
     assert call("historicalTrades", symbol=SYMBOL, fromId=1, limit=2)
     half_a_day = {"startTime": now_ms() - 12 * 3600 * 1000, "endTime": now_ms()}
     assert call("aggregateTrades", symbol=SYMBOL, fromId=1, limit=2)
@@ -273,7 +280,8 @@ def walk_startup(call):
         call(operation)
     for operation in ("currencies", "marginPairs", "isolatedMarginPairs"):
         call(operation, recvWindow=5000)
-    call("allocations", symbol=SYMBOL, recvWindow=5000)
+    assert call("allocations", symbol=SYMBOL, orderId=1, fromAllocationId=1, startTime=1, endTime=2, limit=5, recvWindow=5000) == []
+    assert call("allocations", 400, symbol="NOSUCH")["code"] == -1121
     call("health")
     call("leader")  # a node without a cluster is its own leader
     call("metrics")

@@ -6,7 +6,7 @@ import time
 import pytest
 from documents import OPENAPI_FUTURES, ROOT, endpoint_table, is_futures_path, open_objects, operations, resolve
 from exchange import Exchange, wait_until
-from futures import Market
+from futures import FEEDS, Market
 from openapi_spec_validator import validate
 from rest import now_ms
 from test_openapi import Caller
@@ -53,6 +53,8 @@ def walk_orders(call, other):
     placed = call("placeFuturesOrder", **limit("BUY", "50000", newClientOrderId="mine", **every))
     for name in ({"orderId": placed["orderId"]}, {"origClientOrderId": "mine"}):
         assert call("futuresOrder", symbol=SYMBOL, recvWindow=5000, **name)["status"] == "NEW"
+        assert call("futuresOpenOrder", symbol=SYMBOL, recvWindow=5000, **name)["orderId"] == placed["orderId"]
+    assert call("futuresOrderRateLimit", recvWindow=5000)[-1]["rateLimitType"] == "ORDERS"
     assert call("futuresOpenOrders", symbol=SYMBOL, recvWindow=5000) == call("futuresOpenOrders")
     assert call("cancelFuturesOrder", symbol=SYMBOL, orderId=placed["orderId"], recvWindow=5000)["status"] == "CANCELED"
     call("placeFuturesOrder", **limit("BUY", "50000", newClientOrderId="again", timeInForce="GTX"))
@@ -110,9 +112,14 @@ def walk_market(call):
     call("futuresDepth", symbol=SYMBOL, limit=5)
     half_a_day = last_hours()
     assert call("futuresTrades", symbol=SYMBOL, limit=2)
+    assert [trade["id"] for trade in call("futuresHistoricalTrades", symbol=SYMBOL, fromId=2, limit=2)] == [2, 3]
     assert call("futuresAggregateTrades", symbol=SYMBOL, fromId=1, limit=2)
     assert call("futuresAggregateTrades", symbol=SYMBOL, **half_a_day)
     assert call("futuresKlines", symbol=SYMBOL, interval="1m", limit=2, **half_a_day)
+    first_candle = {"interval": "1s", "limit": 1} | half_a_day
+    assert call("continuousKlines", pair=SYMBOL, contractType="PERPETUAL", **first_candle) == call("futuresKlines", symbol=SYMBOL, **first_candle) != []
+    feeds = call("constituents", symbol=SYMBOL)["constituents"]
+    assert [(feed["exchange"], feed["weight"]) for feed in feeds] == [(f"feed-{account}", "0.33333333") for account in FEEDS]
     for operation, name in (("markPriceKlines", "symbol"), ("indexPriceKlines", "pair"), ("premiumIndexKlines", "symbol")):
         wait_until(lambda operation=operation, name=name: call(operation, interval="1m", limit=2, **{name: SYMBOL}, **last_hours()) or time.sleep(0.2))
     call("fundingRates", symbol=SYMBOL, limit=2, **half_a_day)

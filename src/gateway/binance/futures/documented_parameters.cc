@@ -24,7 +24,8 @@ std::string_view DocumentedNames(EndpointId endpoint) {
              "activatePrice activationPrice callbackRate newOrderRespType selfTradePreventionMode "
              "goodTillDate";
     case kFuturesModify:
-      return "symbol orderId origClientOrderId side quantity price priceMatch modifyId reduceOnly";
+      return "symbol orderId origClientOrderId side quantity price priceMatch modifyId reduceOnly "
+             "stopPrice";
     case kFuturesCancel:
     case kFuturesOrder:
     case kFuturesOpenOrder:

@@ -17,5 +17,18 @@ TEST(FuturesErrors, NoRejectionIsReportedAsAnUnknownOutcome) {
   }
 }
 
+TEST(FuturesErrors, NoRejectionHasACodeThatOnlySpotUses) {
+  using enum RejectedAction;
+  using Reason = sbe::RejectReason;
+  for (const Reason::Value reason :
+       {Reason::INVALID_PRICE, Reason::INVALID_QUANTITY, Reason::PRICE_NOT_ON_TICK,
+        Reason::NOTIONAL_TOO_LARGE, Reason::MARKET_CLOSED, Reason::ACCOUNT_DISABLED}) {
+    EXPECT_LE(FuturesError(reason, kPlace).code, -4000) << reason;
+    EXPECT_LE(FuturesError(reason, kAmend).code, -4000) << reason;
+  }
+  EXPECT_EQ(FuturesError(Reason::ORDER_ID_MISMATCH, kCancel).code, -2011);
+  EXPECT_EQ(FuturesError(Reason::ORDER_ID_MISMATCH, kAmend).code, -2013);
+}
+
 }  // namespace
 }  // namespace lockstep
