@@ -260,6 +260,7 @@ components:
         myTrades: {type: array, items: {$ref: './openapi.yaml#/components/schemas/OwnTrade'}}
         myPreventedMatches: {type: array, items: {$ref: './openapi.yaml#/components/schemas/PreventedMatch'}}
         myAllocations: {$ref: './openapi.yaml#/components/schemas/EmptyList'}
+        myFilters: {$ref: './openapi.yaml#/components/schemas/MyFilters'}
         account.status: {$ref: './openapi.yaml#/components/schemas/Account'}
         account.rateLimits.orders: {type: array, items: {$ref: './openapi.yaml#/components/schemas/CountedRateLimit'}}
         account.commission: {$ref: './openapi.yaml#/components/schemas/Commission'}

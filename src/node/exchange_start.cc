@@ -393,7 +393,7 @@ Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
   std::vector<WebRoute> routes = std::move(*coordinator);
   std::ranges::move(RoutesOf(*page_), std::back_inserter(routes));
   traced_rest_ = traces_.InFrontOf(binance_->rest());
-  for (const char* path : {"/api", "/sapi", "/fapi", "/dapi"}) {
+  for (const char* path : {"/api", "/sapi", "/fapi", "/futures", "/dapi"}) {
     routes.push_back({.path = path, .http = traced_rest_.get(), .on_each_loop = true});
   }
   routes.push_back({.path = "/trace", .http = &traces_});

@@ -288,7 +288,7 @@ def test_every_method_matches_its_schema(api, maker, taker):
     call("order.cancel", symbol=SYMBOL, orderId=replaced["newOrderResponse"]["orderId"], returnRateLimits=False)
     call("order.place", **order("BUY", 50000))
     call_lists(call)
-    for method in ("openOrders.status", "allOrders", "myTrades", "myAllocations", "account.commission", "openOrders.cancelAll"):
+    for method in ("openOrders.status", "allOrders", "myTrades", "myAllocations", "myFilters", "account.commission", "openOrders.cancelAll"):
         call(method, symbol=SYMBOL)
     call("openOrders.cancelAllAfter", countdownTime=0)
     call("myPreventedMatches", symbol=SYMBOL, orderId=placed["orderId"])

@@ -13,6 +13,7 @@
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolDefinition.h"
+#include "protocol/contracts.h"
 #include "protocol/entry.h"
 
 namespace lockstep {
@@ -95,9 +96,14 @@ void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::by
     case sbe::RulesActivated::sbeTemplateId():
     case sbe::AssetDefinition::sbeTemplateId():
     case sbe::FeeTier::sbeTemplateId():
-    case sbe::ContractDefinition::sbeTemplateId():
       state_.reference.Apply(message);
       break;
+    case sbe::ContractDefinition::sbeTemplateId(): {
+      state_.reference.Apply(message);
+      const auto contract = Decode<sbe::ContractDefinition>(message);
+      state_.feeds[SymbolId(contract.symbol())] = RowsFrom<FeedRows>(contract.feeds());
+      break;
+    }
     case sbe::MarkPrice::sbeTemplateId():
       state_.marks[SymbolId(Decode<sbe::MarkPrice>(message).header().symbol())] = MarkOf(message);
       break;

@@ -120,6 +120,9 @@ void WebSocketApiSession::OnText(std::string_view text, std::int64_t received_ns
 bool WebSocketApiSession::RunSessionMethod(ApiCall& call, Parameters& parameters,
                                            const SignedText& text) {
   ParameterReader reader(parameters, owner_.core_.state().reference);
+  if (options_.is_futures && !IsFutures(*call.endpoint)) {
+    reader.IgnoreOthers();  // the session methods, like all of futures, ignore unknown parameters
+  }
   switch (call.endpoint->id) {
     case EndpointId::kSubscribeUserData:
       Subscribe(call, reader, text);

@@ -59,7 +59,7 @@ Status EdgeServer::Run() {
   }
   follower_ = std::move(*follower);
   std::vector<WebRoute> routes = RoutesOf(page_);
-  for (const char* path : {"/api", "/sapi", "/fapi", "/dapi"}) {
+  for (const char* path : {"/api", "/sapi", "/fapi", "/futures", "/dapi"}) {
     routes.push_back({.path = path, .http = traced_rest_.get()});
   }
   routes.push_back({.path = "/trace", .http = &traces_});

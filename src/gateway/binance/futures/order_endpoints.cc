@@ -74,8 +74,10 @@ void FuturesOrderEndpoints::Submit(const ApiCall& call, const PlaceRequest& requ
 void FuturesOrderEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
   const PlaceRequest request = ReadFuturesOrder(reader, call.identity.request_id);
   if (ValidateParameters(call, reader)) {
-    const auto error = CheckFilters(request);
-    call.reply->Send(error ? ErrorResponse(*error) : ApiResponse{.body = "{}"});
+    const sbe::RejectReason::Value reason = FindFilterFailure(request);
+    call.reply->Send(reason == sbe::RejectReason::NONE
+                         ? ApiResponse{.body = "{}"}
+                         : ErrorResponse(FuturesError(reason, RejectedAction::kPlace)));
   }
 }
 
@@ -87,11 +89,8 @@ void FuturesOrderEndpoints::Modify(const ApiCall& call, ParameterReader& reader)
   submitter_.Submit(
       call, request.symbol->id, CommandBytes::Replace(request, call.identity.request_id),
       [symbol = request.symbol, microseconds = call.microseconds](const CommandOutcome& outcome) {
-        if (WasRejectedFor(outcome, sbe::RejectReason::UNKNOWN_ORDER)) {
-          return ErrorResponse(MakeError(ErrorKind::kNoSuchOrder));
-        }
         return outcome.amended ? OrderResponse(*outcome.amended, *symbol, microseconds)
-                               : FuturesFailure(outcome, RejectedAction::kPlace);
+                               : FuturesFailure(outcome, RejectedAction::kAmend);
       });
 }
 
