@@ -208,7 +208,7 @@ components:
     Id: {type: integer, minimum: 0}
     Levels: {type: array, items: {$ref: './asyncapi.yaml#/components/schemas/Level'}}
     PositionSide: {enum: [BOTH, LONG, SHORT]}
-    TimeInForce: {enum: [GTC, IOC, FOK, GTX]}
+    TimeInForce: {enum: [GTC, IOC, FOK, GTX, GTD, GTE_GTC]}
     DepthUpdate:
       type: object
       additionalProperties: false
@@ -329,8 +329,8 @@ components:
         si: {const: 0}
         ss: {const: 0}
         V: {type: string}
-        pm: {const: NONE}
-        gtd: {const: 0}
+        pm: {type: string, description: The order's priceMatch.}
+        gtd: {type: integer, description: The order's goodTillDate.}
         er: {description: 'Why the order ended. 1: self-trade; 2: IOC remainder; 4: the position was reduced; 5: liquidation, or insufficient equity; 7: delisted; 9: no liquidity.', enum: ['0', '1', '2', '4', '5', '7', '9']}
     AlgoUpdate:
       type: object
@@ -349,7 +349,7 @@ components:
         caid: {type: string}
         aid: {$ref: '#/components/schemas/Id'}
         at: {const: CONDITIONAL}
-        o: {enum: [STOP, STOP_MARKET, TAKE_PROFIT, TAKE_PROFIT_MARKET]}
+        o: {enum: [STOP, STOP_MARKET, TAKE_PROFIT, TAKE_PROFIT_MARKET, TRAILING_STOP_MARKET]}
         s: {type: string}
         S: {$ref: '#/components/schemas/Side'}
         ps: {$ref: '#/components/schemas/PositionSide'}
@@ -361,12 +361,14 @@ components:
         p: {$ref: '#/components/schemas/Decimal'}
         V: {type: string}
         wt: {enum: [MARK_PRICE, CONTRACT_PRICE]}
-        pm: {const: NONE}
+        pm: {type: string, description: The order's priceMatch.}
         cp: {description: 'Whether the order closes the whole position.', type: boolean}
-        pP: {const: false}
+        pP: {type: boolean}
+        AP: {type: string, description: The activation price of a trailing stop.}
+        cr: {type: string, description: The callback rate of a trailing stop.}
         R: {type: boolean}
         tt: {description: 'When the order triggered, or 0.', type: integer}
-        gtd: {const: 0}
+        gtd: {type: integer, description: The order's goodTillDate.}
     AccountUpdate:
       type: object
       additionalProperties: false

@@ -37,6 +37,7 @@ paths:
         - $ref: '#/components/parameters/selfTradePreventionMode'
         - $ref: '#/components/parameters/newOrderRespType'
         - $ref: '#/components/parameters/priceMatch'
+        - $ref: '#/components/parameters/goodTillDate'
         - $ref: '#/components/parameters/closePosition'
         - $ref: '#/components/parameters/priceProtect'
         - $ref: '#/components/parameters/workingType'
@@ -119,7 +120,10 @@ paths:
         - $ref: '#/components/parameters/origClientOrderId'
         - $ref: '#/components/parameters/sideRequired'
         - $ref: '#/components/parameters/quantityRequired'
-        - $ref: '#/components/parameters/priceRequired'
+        - $ref: '#/components/parameters/price'
+        - $ref: '#/components/parameters/priceMatch'
+        - $ref: '#/components/parameters/wasReduceOnly'
+        - $ref: '#/components/parameters/modifyId'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestampRequired'
         - $ref: '#/components/parameters/signatureRequired'
@@ -240,7 +244,7 @@ paths:
     post:
       operationId: futuresCountdown
       tags: [orders]
-      summary: Cancel all of the account's orders on this cluster, unless this request is repeated in time.
+      summary: Cancel the account's orders in the contract, or without a symbol all its orders, unless this request is repeated in time.
       x-weight: 10
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -273,10 +277,15 @@ paths:
         - $ref: '#/components/parameters/symbolRequired'
         - $ref: '#/components/parameters/sideRequired'
         - $ref: '#/components/parameters/triggeredTypeRequired'
-        - $ref: '#/components/parameters/triggerPriceRequired'
+        - $ref: '#/components/parameters/triggerPrice'
+        - $ref: '#/components/parameters/activatePrice'
+        - $ref: '#/components/parameters/callbackRate'
         - $ref: '#/components/parameters/quantity'
         - $ref: '#/components/parameters/price'
-        - $ref: '#/components/parameters/timeInForce'
+        - $ref: '#/components/parameters/priceMatch'
+        - $ref: '#/components/parameters/algoTimeInForce'
+        - $ref: '#/components/parameters/goodTillDate'
+        - $ref: '#/components/parameters/priceProtect'
         - $ref: '#/components/parameters/positionSide'
         - $ref: '#/components/parameters/reduceOnly'
         - $ref: '#/components/parameters/watchedPrice'
@@ -1652,7 +1661,13 @@ components:
     symbol: {name: symbol, in: query, description: 'Without the .P suffix.', schema: {type: string, pattern: '^[A-Z0-9_.-]{1,20}$'}}
     sideRequired: {name: side, in: query, required: true, schema: {type: string, enum: [BUY, SELL]}}
     typeRequired: {name: type, in: query, required: true, schema: {type: string, enum: [LIMIT, MARKET]}}
-    timeInForce: {name: timeInForce, in: query, description: 'Mandatory for LIMIT.', schema: {type: string, enum: [GTC, IOC, FOK, GTX]}}
+    timeInForce: {name: timeInForce, in: query, description: 'Mandatory for LIMIT.', schema: {type: string, enum: [GTC, IOC, FOK, GTX, GTD]}}
+    algoTimeInForce: {name: timeInForce, in: query, description: 'GTE_GTC ends with the position.', schema: {type: string, enum: [GTC, IOC, FOK, GTX, GTD, GTE_GTC]}}
+    goodTillDate: {name: goodTillDate, in: query, description: 'For GTD: milliseconds, over 600 s ahead. Cut to whole seconds.', schema: {type: integer}}
+    activatePrice: {name: activatePrice, in: query, description: 'Where a trailing stop starts. Default: at once.', schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
+    callbackRate: {name: callbackRate, in: query, description: 'Of a trailing stop: 0.1 to 10 percent.', schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
+    modifyId: {name: modifyId, in: query, description: 'Returned in the response.', schema: {type: integer, minimum: 0}}
+    wasReduceOnly: {name: reduceOnly, in: query, description: 'If true, the order must be a reducing one.', schema: {type: boolean}}
     quantityRequired: {name: quantity, in: query, required: true, schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
     priceRequired: {name: price, in: query, description: 'Mandatory for LIMIT.', required: true, schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
     price: {name: price, in: query, description: 'Mandatory for LIMIT.', schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
@@ -1663,9 +1678,9 @@ components:
     origClientOrderId: {name: origClientOrderId, in: query, schema: {type: string, pattern: '^[\.A-Z\:/a-z0-9_-]{1,36}$'}}
     selfTradePreventionMode: {name: selfTradePreventionMode, in: query, description: 'Default: EXPIRE_MAKER.', schema: {type: string, enum: [NONE, EXPIRE_TAKER, EXPIRE_MAKER, EXPIRE_BOTH, DECREMENT]}}
     newOrderRespType: {name: newOrderRespType, in: query, description: 'All values give the same response.', schema: {type: string, enum: [ACK, RESULT]}}
-    priceMatch: {name: priceMatch, in: query, schema: {type: string, enum: [NONE]}}
+    priceMatch: {name: priceMatch, in: query, description: 'A book level that replaces price.', schema: {type: string, enum: [NONE, OPPONENT, OPPONENT_5, OPPONENT_10, OPPONENT_20, QUEUE, QUEUE_5, QUEUE_10, QUEUE_20]}}
     closePosition: {name: closePosition, in: query, schema: {type: boolean, enum: [false]}}
-    priceProtect: {name: priceProtect, in: query, schema: {type: boolean, enum: [false]}}
+    priceProtect: {name: priceProtect, in: query, description: 'Expire if triggered while the last price is over 5 % from the mark.', schema: {type: boolean}}
     workingType: {name: workingType, in: query, description: 'Has no effect.', schema: {type: string, enum: [CONTRACT_PRICE, MARK_PRICE]}}
     orderId: {name: orderId, in: query, schema: {type: integer, minimum: 0}}
     fromId: {name: fromId, in: query, schema: {type: integer, minimum: 0}}
@@ -1682,8 +1697,8 @@ components:
     feedTime: {name: feedTime, in: query, description: 'In milliseconds. Default: the current time.', schema: {type: integer, minimum: 1}}
     quantity: {name: quantity, in: query, description: 'Mandatory unless closePosition is set.', schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
     algoTypeRequired: {name: algoType, in: query, required: true, schema: {type: string, enum: [CONDITIONAL]}}
-    triggeredTypeRequired: {name: type, in: query, required: true, schema: {type: string, enum: [STOP, STOP_MARKET, TAKE_PROFIT, TAKE_PROFIT_MARKET]}}
-    triggerPriceRequired: {name: triggerPrice, in: query, required: true, schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
+    triggeredTypeRequired: {name: type, in: query, required: true, schema: {type: string, enum: [STOP, STOP_MARKET, TAKE_PROFIT, TAKE_PROFIT_MARKET, TRAILING_STOP_MARKET]}}
+    triggerPrice: {name: triggerPrice, in: query, description: 'Mandatory, except for a trailing stop.', schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
     watchedPrice: {name: workingType, in: query, description: 'The price that triggers the order. Default: the last trade price.', schema: {type: string, enum: [CONTRACT_PRICE, MARK_PRICE]}}
     closeAll: {name: closePosition, in: query, description: 'Close the whole position when the order triggers. Only for the market order types.', schema: {type: boolean}}
     algoId: {name: algoId, in: query, schema: {type: integer, minimum: 0}}
@@ -1730,6 +1745,7 @@ components:
         priceMatch: {type: string}
         selfTradePreventionMode: {type: string}
         goodTillDate: {type: integer}
+        modifyId: {type: integer}
         updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
     FuturesOrder:
       type: object
@@ -2324,6 +2340,7 @@ components:
       additionalProperties: false
       required: [countdownTime]
       properties:
+        symbol: {type: string}
         countdownTime: {type: string}
     AlgoOrder:
       type: object
@@ -2355,6 +2372,8 @@ components:
         reduceOnly: {type: boolean}
         createTime: {$ref: './openapi.yaml#/components/schemas/Time'}
         updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
+        activatePrice: {type: string}
+        callbackRate: {type: string}
         triggerTime: {type: integer}
         goodTillDate: {type: integer}
     AlgoOrders:

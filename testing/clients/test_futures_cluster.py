@@ -44,6 +44,7 @@ async def test_a_stop_survives_a_failover(clusters):
         await maker.create_order(SYMBOL, "limit", "buy", 1, 59_000)
         await taker.create_order(SYMBOL, "market", "buy", 0.5)
         stop = await taker.create_order(SYMBOL, "market", "sell", 0.5, None, {"stopLossPrice": 59_000, "reduceOnly": True})
+        trailing = await maker.create_order(SYMBOL, "market", "buy", 0.1, None, {"trailingPercent": 5, "reduceOnly": True})
         assert (await asyncio.wait_for(taker.watch_mark_price(SYMBOL), 20))["indexPrice"] == 60_000
 
         async def watch_for_the_stop():
@@ -63,5 +64,7 @@ async def test_a_stop_survives_a_failover(clusters):
         await asyncio.wait_for(stop_filled, 20)
         assert (await taker.fetch_order(stop["id"], SYMBOL, {"trigger": True}))["info"]["algoStatus"] == "FINISHED"
         assert await taker.fetch_positions([SYMBOL]) == []
+        assert (await maker.fetch_order(trailing["id"], SYMBOL, {"trigger": True}))["info"]["callbackRate"] == "5.00"
+        await maker.cancel_order(trailing["id"], SYMBOL, {"trigger": True})
         for _ in range(2):  # one event per period, even though the mark price is unchanged
             assert (await asyncio.wait_for(taker.watch_mark_price(SYMBOL), 20))["indexPrice"] == 60_000

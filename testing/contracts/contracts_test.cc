@@ -441,6 +441,47 @@ TEST(ContractsTest, AMarkPriceStopClosesTheWholePositionWhenItTriggers) {
   ExpectHealthy(market);
 }
 
+sbe::EndReason::Value EndReasonOf(const Events& events) {
+  const std::vector<std::byte> report = LastOf<sbe::ExecutionReport>(events);
+  return Decode<sbe::ExecutionReport>(report).endReason();
+}
+
+TEST(ContractsTest, AnOrderExpiresAtItsDate) {
+  ContractMarket market(1);
+  NewOrder order = Order(1, kBuy, 59'000, 1);
+  order.expires_s = market.now_ns / kNsPerSecond;
+  EXPECT_EQ(ReasonOf(market.Send(Bytes(order))), RejectReason::INVALID_TIME_IN_FORCE);
+  order.expires_s += 2;
+  EXPECT_EQ(ReasonOf(market.Send(Bytes(order))), RejectReason::NONE);
+  market.AdvanceSecond(60'000 * kUsdt);
+  Restore(market);
+  EXPECT_EQ(EndReasonOf(market.AdvanceSecond(60'000 * kUsdt)), sbe::EndReason::GOOD_TILL_DATE);
+}
+
+TEST(ContractsTest, PriceProtectionEndsAStopThatTriggersFarFromTheMark) {
+  for (const std::int64_t last : {57'000, 56'999}) {
+    ContractMarket market(3);
+    market.Send(Bytes(Order(1, kSell, 60'000, 1)));
+    market.Send(Bytes(Order(3, kBuy, 60'000, 1)));
+    NewOrder stop = Stop(2, kSell, 59'000, 1);
+    stop.price_protect = true;
+    market.Send(Bytes(stop));
+    market.Send(Bytes(Order(3, kBuy, last, 1)));
+    // At exactly 5 % the stop places its order, which finds no bid.
+    EXPECT_EQ(EndReasonOf(market.Send(Bytes(Order(1, kSell, last, 1)))),
+              last == 57'000 ? sbe::EndReason::NO_LIQUIDITY : sbe::EndReason::PRICE_PROTECTION);
+  }
+}
+
+TEST(ContractsTest, AnAccountsHeartbeatDoesNotRenewItsCountdownForAContract) {
+  ContractMarket market(1);
+  market.Send(Bytes(Order(1, kBuy, 59'000, 1)));
+  market.Send(Bytes(testing::CancelAllAfter{.countdown_ms = 1'000, .symbol = kPerpetual}));
+  market.Send(Bytes(testing::CancelAllAfter{.countdown_ms = 60'000}));
+  Restore(market);
+  EXPECT_EQ(EndReasonOf(market.AdvanceSecond(60'000 * kUsdt)), sbe::EndReason::DISCONNECT);
+}
+
 TEST(ContractsTest, AStopNeedsMarginOnlyWhenItTriggers) {
   ContractMarket market(3, 1'000 * kUsdt);
   market.Send(Bytes(Order(1, kSell, 60'000, 1)));

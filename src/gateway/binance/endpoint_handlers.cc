@@ -136,9 +136,9 @@ std::vector<EndpointHandlers::Row> EndpointHandlers::FuturesTable() {
       {kFuturesCancelBatch, Bind(batch_, &BatchEndpoints::CancelEach, cancel)},
       {kFuturesTest, Bind(futures_orders_, &Orders::Test)},
       {kFuturesCancelAll, Bind(futures_orders_, &Orders::CancelAll, OrderGroup::kInBook)},
-      {kFuturesCountdown, Bind(*this, &EndpointHandlers::FuturesCountdown)},
-      {kFuturesOrder, Bind(futures_orders_, &Orders::OrderStatus)},
-      {kFuturesOpenOrder, Bind(futures_orders_, &Orders::OrderStatus)},
+      {kFuturesCountdown, Bind(futures_orders_, &Orders::Countdown)},
+      {kFuturesOrder, Bind(futures_orders_, &Orders::OrderStatus, /*only_open=*/false)},
+      {kFuturesOpenOrder, Bind(futures_orders_, &Orders::OrderStatus, /*only_open=*/true)},
       {kFuturesOpenOrders, Bind(futures_orders_, &Orders::OpenOrders)},
       {kFuturesAllOrders, Bind(futures_orders_, &Orders::AllOrders)},
       {kForcedOrders, Bind(futures_orders_, &Orders::ForcedOrders)},
@@ -190,11 +190,6 @@ void EndpointHandlers::UniversalTransfer(const ApiCall& call, ParameterReader& r
     return settings_.TransferWallet(call, reader, type == "MAIN_UMFUTURE");
   }
   transfer_.Transfer(call, reader);
-}
-
-void EndpointHandlers::FuturesCountdown(const ApiCall& call, ParameterReader& reader) {
-  static_cast<void>(reader.OptionalSymbol());  // the countdown covers all symbols
-  trade_.CancelAllAfter(call, reader);
 }
 
 }  // namespace lockstep

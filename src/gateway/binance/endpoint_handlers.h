@@ -42,8 +42,6 @@ class EndpointHandlers {
   [[nodiscard]] std::vector<Row> FuturesTable();
   // /sapi/v1/asset/transfer, whose `type` selects the futures wallet or another cluster.
   void UniversalTransfer(const ApiCall& call, ParameterReader& reader);
-  // /fapi/v1/countdownCancelAll, which shares the spot countdown.
-  void FuturesCountdown(const ApiCall& call, ParameterReader& reader);
 
   const EndpointContext context_;
   MarketEndpoints market_;

@@ -75,16 +75,18 @@ CommandBytes CommandBytes::Replace(const ReplaceRequest& request, const RequestI
   codec.orderId(request.order.order_id.value())
       .newPrice(request.price)
       .newQuantity(request.quantity);
+  codec.peg(request.peg).side(request.side).reduceOnly(request.must_reduce ? 1 : 0);
   codec.symbol(request.symbol->id.value());
   codec.putOrigClientOrderId(request.order.client_order_id);
   command.End(codec);
   return command;
 }
 
-CommandBytes CommandBytes::CancelAllAfter(std::uint32_t countdown_ms, const RequestId& id) {
+CommandBytes CommandBytes::CancelAllAfter(std::uint32_t countdown_ms, const RequestId& id,
+                                          SymbolId contract) {
   CommandBytes command;
   auto codec = command.Begin<sbe::CancelAllAfter>(id);
-  codec.countdownMs(countdown_ms);
+  codec.countdownMs(countdown_ms).symbol(contract.value());
   command.End(codec);
   return command;
 }

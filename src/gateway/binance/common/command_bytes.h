@@ -23,7 +23,8 @@ class CommandBytes {
   static CommandBytes CancelAll(SymbolId symbol, sbe::Side::Value side, const RequestId& id,
                                 OrderGroup group = OrderGroup::kAll);
   static CommandBytes Replace(const ReplaceRequest& request, const RequestId& id);
-  static CommandBytes CancelAllAfter(std::uint32_t countdown_ms, const RequestId& id);
+  static CommandBytes CancelAllAfter(std::uint32_t countdown_ms, const RequestId& id,
+                                     SymbolId contract = SymbolId(0));
   static CommandBytes Amend(const AmendRequest& request, const RequestId& id);
   static CommandBytes CancelReplace(const CancelReplaceRequest& request, const RequestId& id);
   static CommandBytes PlaceList(const PlaceListRequest& request, const RequestId& id);

@@ -60,6 +60,10 @@ struct ReplaceRequest {
   OrderIds order;
   std::int64_t price = 0;
   std::int64_t quantity = 0;  // including the executed quantity
+  // As in the schema's ReplaceOrder.
+  std::uint8_t peg = 0;
+  sbe::Side::Value side = sbe::Side::NONE;
+  bool must_reduce = false;
 };
 
 struct CancelReplaceRequest {

@@ -26,19 +26,28 @@ inline constexpr std::array<std::pair<std::string_view, sbe::OrderType::Value>, 
      {"TAKE_PROFIT_MARKET", sbe::OrderType::TAKE_PROFIT},
      {"TAKE_PROFIT", sbe::OrderType::TAKE_PROFIT_LIMIT}}};
 
+// In the engine, a TAKE_PROFIT order with a trailing delta.
+inline constexpr std::string_view kTrailingType = "TRAILING_STOP_MARKET";
+
 inline std::optional<sbe::OrderType::Value> ParseAlgoType(std::string_view text) {
+  if (text == kTrailingType) {
+    return sbe::OrderType::TAKE_PROFIT;
+  }
   const auto* const found =
       std::ranges::find_if(kAlgoTypes, [text](const auto& one) { return one.first == text; });
   return found == kAlgoTypes.end() ? std::nullopt : std::optional(found->second);
 }
-// Empty if the type has no trigger.
-inline std::string_view AlgoTypeName(sbe::OrderType::Value type) {
-  const auto* const found =
-      std::ranges::find_if(kAlgoTypes, [type](const auto& one) { return one.second == type; });
-  return found == kAlgoTypes.end() ? std::string_view() : found->first;
-}
 inline bool HasLimitPrice(sbe::OrderType::Value type) {
   return type == sbe::OrderType::STOP_LOSS_LIMIT || type == sbe::OrderType::TAKE_PROFIT_LIMIT;
+}
+// Empty if the order has no trigger.
+inline std::string_view AlgoTypeName(const StoredOrder& order) {
+  if (order.attributes.trailing_delta != 0 && !HasLimitPrice(order.type)) {
+    return kTrailingType;
+  }
+  const auto* const found =
+      std::ranges::find_if(kAlgoTypes, [&](const auto& one) { return one.second == order.type; });
+  return found == kAlgoTypes.end() ? std::string_view() : found->first;
 }
 
 // `placed` is the order that the trigger created; null if there is none or it is unknown.
@@ -48,6 +57,10 @@ inline std::string_view AlgoStatusName(const StoredOrder& order, const StoredOrd
   }
   if (order.end_reason == sbe::EndReason::REJECTED) {
     return "REJECTED";
+  }
+  if (order.status == sbe::OrderStatus::EXPIRED ||
+      order.end_reason == sbe::EndReason::HOLDING_REDUCED) {
+    return "EXPIRED";
   }
   return order.is_open ? "NEW" : "CANCELED";
 }

@@ -10,6 +10,7 @@
 #include "gateway/api/parameter_reader.h"
 #include "gateway/binance/common/market_json.h"
 #include "protocol/contracts.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 namespace {
@@ -124,15 +125,16 @@ void WriteFuturesSymbol(JsonWriter& json, const SymbolInfo& symbol) {
   json.Field("underlyingType", "COIN");
   json.BeginArray("underlyingSubType");
   json.EndArray();
+  static_assert(kPriceProtectionPpm == 50'000);
   json.Field("triggerProtect", "0.0500");
   json.DecimalField("liquidationFee", symbol.perpetual->liquidation_fee_ppm, kPpmScale);
   static_assert(kMarketBoundPpm == 50'000);
   json.Field("marketTakeBound", "0.05");
-  json.ListField("orderTypes",
-                 std::initializer_list<std::string_view>{"LIMIT", "MARKET", "STOP", "STOP_MARKET",
-                                                         "TAKE_PROFIT", "TAKE_PROFIT_MARKET"});
+  json.ListField("orderTypes", std::initializer_list<std::string_view>{
+                                   "LIMIT", "MARKET", "STOP", "STOP_MARKET", "TAKE_PROFIT",
+                                   "TAKE_PROFIT_MARKET", "TRAILING_STOP_MARKET"});
   json.ListField("timeInForce",
-                 std::initializer_list<std::string_view>{"GTC", "IOC", "FOK", "GTX"});
+                 std::initializer_list<std::string_view>{"GTC", "IOC", "FOK", "GTX", "GTD"});
   json.BeginArray("filters");
   WritePriceAndLotFilters(json, symbol);
   json.BeginObject();

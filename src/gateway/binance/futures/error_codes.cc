@@ -54,6 +54,7 @@ constexpr std::array kRows = std::to_array<Row>({
     {Reason::OLD_PRICE, -1130, "The sequence number must exceed the feed's last one."},
     {Reason::WOULD_TAKE_LIQUIDITY, -5022,
      "Due to the order could not be executed as maker, the Post Only order will be rejected."},
+    {Reason::NOTHING_TO_PEG_TO, -5041, "No depth matches this BBO order."},
     {Reason::INVALID_PRICE, -4001, "Price less than 0."},
     {Reason::INVALID_QUANTITY, -4003, "Quantity less than or equal to zero."},
     {Reason::NOTIONAL_TOO_LARGE, -4005, "Order's notional is greater than the max notional."},
@@ -67,6 +68,7 @@ constexpr std::array kRows = std::to_array<Row>({
 constexpr std::array kPlaceRows = std::to_array<Row>({
     {Reason::MARKET_CLOSED, -4140, "Invalid symbol status for opening position."},
     {Reason::POST_ONLY_MARKET, -4140, "Invalid symbol status: only GTX orders are accepted."},
+    {Reason::NO_HOLDING, -4509, "Time in Force (TIF) GTE can only be used with open positions."},
     {Reason::UNKNOWN_ACCOUNT, -4088, "User can not place order currently."},
     {Reason::ACCOUNT_DISABLED, -4088, "User can not place order currently."},
 });
@@ -76,6 +78,7 @@ constexpr std::array kCancelRows = std::to_array<Row>({
 constexpr std::array kModifyRows = std::to_array<Row>({
     {Reason::UNKNOWN_ORDER, -2013, "Order does not exist."},
     {Reason::ORDER_ID_MISMATCH, -2013, "Order does not exist."},
+    {Reason::WRONG_HOLDING_SIDE, -5047, "The original order is not a reduce-only order."},
     {Reason::MARKET_CLOSED, -5024,
      "Symbol is not in trading status. Order amendment is not permitted."},
     {Reason::NOTIONAL_TOO_SMALL, -5029,

@@ -8,6 +8,7 @@
 #include "gateway/api/command_outcome.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/futures/algo_enum_names.h"
+#include "gateway/binance/futures/order_option_names.h"
 #include "history/folds/report_fields.h"
 #include "protocol/contracts.h"
 #include "protocol/order_attributes.h"
@@ -21,9 +22,25 @@ using PositionChangeKind = sbe::HoldingChange;
 std::string_view FuturesTypeName(const StoredOrder& order) {
   return order.type == sbe::OrderType::LIMIT_MAKER ? "LIMIT" : ApiName(order.type);
 }
-std::string_view FuturesTimeInForceName(const StoredOrder& order) {
-  return order.type == sbe::OrderType::LIMIT_MAKER ? "GTX"
-                                                   : ApiName(order.time_in_force, order.type);
+
+// A conditional order without a limit of its own carries another price in the engine.
+std::int64_t AlgoLimitOf(const StoredOrder& order) {
+  return HasLimitPrice(order.type) && order.attributes.peg == 0 ? order.price : 0;
+}
+
+std::int64_t TriggerNsOf(const StoredOrder& order) {
+  const bool has_triggered = order.status == sbe::OrderStatus::EXPIRED &&
+                             order.end_reason != sbe::EndReason::GOOD_TILL_DATE;
+  return has_triggered ? order.updated_ns : 0;
+}
+
+// Without an activation price, the order's price is the one at which it started to trail.
+void WriteTrail(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol,
+                std::string_view price_name, std::string_view rate_name) {
+  if (AlgoTypeName(order) == kTrailingType) {
+    json.DecimalField(price_name, order.price, symbol.price_scale);
+    json.DecimalField(rate_name, order.attributes.trailing_delta, 2);
+  }
 }
 
 // Returns Binance's code for the reason that an order expired.
@@ -118,8 +135,8 @@ void WriteOrderMembers(JsonWriter& json, const StoredOrder& order, std::string_v
   json.Field("si", 0);
   json.Field("ss", 0);
   json.Field("V", ApiName(order.self_trade_prevention));
-  json.Field("pm", "NONE");
-  json.Field("gtd", 0);
+  json.Field("pm", PriceMatchName(order));
+  json.Field("gtd", GoodTillDateOf(order));
   json.Field("er", ExpiryCode(order));
   json.EndObject();
 }
@@ -130,7 +147,7 @@ void WriteAlgoMembers(JsonWriter& json, const StoredOrder& order, const SymbolIn
   json.Field("caid", order.client_order_id);
   json.Field("aid", AlgoIdOf(order));
   json.Field("at", "CONDITIONAL");
-  json.Field("o", AlgoTypeName(order.type));
+  json.Field("o", AlgoTypeName(order));
   json.Field("s", DisplayName(symbol.name));
   json.Field("S", ApiName(order.side));
   json.Field("ps", ApiName(order.PositionSide()));
@@ -141,15 +158,16 @@ void WriteAlgoMembers(JsonWriter& json, const StoredOrder& order, const SymbolIn
                        ? std::string()
                        : std::to_string(order.attributes.other_order_id));
   json.DecimalField("tp", order.attributes.stop_price, symbol.price_scale);
-  json.DecimalField("p", HasLimitPrice(order.type) ? order.price : 0, symbol.price_scale);
+  json.DecimalField("p", AlgoLimitOf(order), symbol.price_scale);
   json.Field("V", ApiName(order.self_trade_prevention));
   json.Field("wt", order.attributes.on_mark != 0 ? "MARK_PRICE" : "CONTRACT_PRICE");
-  json.Field("pm", "NONE");
+  json.Field("pm", PriceMatchName(order));
   json.Field("cp", closes);
-  json.Field("pP", false);
+  json.Field("pP", order.attributes.price_protect != 0);
+  WriteTrail(json, order, symbol, "AP", "cr");
   json.Field("R", order.attributes.reduce_only != 0);
-  json.TimeField("tt", order.status == sbe::OrderStatus::EXPIRED ? order.updated_ns : 0);
-  json.Field("gtd", 0);
+  json.TimeField("tt", TriggerNsOf(order));
+  json.Field("gtd", GoodTillDateOf(order));
   json.EndObject();
 }
 
@@ -168,7 +186,7 @@ void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrde
   json.Field("algoId", AlgoIdOf(order));
   json.Field("clientAlgoId", order.client_order_id);
   json.Field("algoType", "CONDITIONAL");
-  json.Field("orderType", AlgoTypeName(order.type));
+  json.Field("orderType", AlgoTypeName(order));
   json.Field("symbol", DisplayName(symbol.name));
   json.Field("side", ApiName(order.side));
   json.Field("positionSide", ApiName(order.PositionSide()));
@@ -184,17 +202,18 @@ void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrde
                                                        placed->cumulative_quantity, symbol),
                     kContractScale);
   json.DecimalField("triggerPrice", order.attributes.stop_price, symbol.price_scale);
-  json.DecimalField("price", HasLimitPrice(order.type) ? order.price : 0, symbol.price_scale);
+  json.DecimalField("price", AlgoLimitOf(order), symbol.price_scale);
   json.Field("selfTradePreventionMode", ApiName(order.self_trade_prevention));
   json.Field("workingType", order.attributes.on_mark != 0 ? "MARK_PRICE" : "CONTRACT_PRICE");
-  json.Field("priceMatch", "NONE");
+  json.Field("priceMatch", PriceMatchName(order));
   json.Field("closePosition", closes);
-  json.Field("priceProtect", false);
+  json.Field("priceProtect", order.attributes.price_protect != 0);
+  WriteTrail(json, order, symbol, "activatePrice", "callbackRate");
   json.Field("reduceOnly", order.attributes.reduce_only != 0);
   json.TimeField("createTime", order.created_ns);
   json.TimeField("updateTime", order.updated_ns);
-  json.TimeField("triggerTime", order.status == sbe::OrderStatus::EXPIRED ? order.updated_ns : 0);
-  json.Field("goodTillDate", 0);
+  json.TimeField("triggerTime", TriggerNsOf(order));
+  json.Field("goodTillDate", GoodTillDateOf(order));
   json.EndObject();
 }
 
@@ -213,7 +232,7 @@ StoredOrder ClosingAsOrder(const StoredClosing& closing, std::string_view client
 }
 
 void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol,
-                       bool with_time) {
+                       bool with_time, std::optional<std::int64_t> modify_id) {
   const std::string_view type = FuturesTypeName(order);
   json.BeginObject();
   json.Field("orderId", order.order_id.value());
@@ -238,9 +257,12 @@ void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolI
   json.Field("workingType", "CONTRACT_PRICE");
   json.Field("priceProtect", false);
   json.Field("origType", type);
-  json.Field("priceMatch", "NONE");
+  json.Field("priceMatch", PriceMatchName(order));
   json.Field("selfTradePreventionMode", ApiName(order.self_trade_prevention));
-  json.Field("goodTillDate", 0);
+  json.Field("goodTillDate", GoodTillDateOf(order));
+  if (modify_id) {
+    json.Field("modifyId", *modify_id);
+  }
   if (with_time) {
     json.TimeField("time", order.created_ns);
   }

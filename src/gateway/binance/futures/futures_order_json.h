@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "gateway/binance/common/gateway_state.h"
@@ -24,9 +25,9 @@ namespace lockstep {
 inline constexpr std::string_view kTakeoverClientId = "autoclose-";
 inline constexpr std::string_view kDeleveragingClientId = "adl_autoclose";
 
-// Queries set `with_time`, which adds the order's creation time.
+// Queries set `with_time`, which adds the order's creation time. A modification echoes its id.
 void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol,
-                       bool with_time);
+                       bool with_time, std::optional<std::int64_t> modify_id = std::nullopt);
 // `placed` is the order that the trigger created; null if there is none.
 void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrder* placed,
                     const SymbolInfo& symbol);

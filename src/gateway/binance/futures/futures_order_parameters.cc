@@ -3,29 +3,72 @@
 #include <cstdint>
 #include <string_view>
 
+#include "base/time_units.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/order_fields.h"
 #include "gateway/binance/futures/algo_enum_names.h"
 #include "gateway/binance/futures/error_codes.h"
+#include "gateway/binance/futures/order_option_names.h"
 #include "protocol/contracts.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
 
-// GTX is LIMIT_MAKER in the engine.
-void ReadTimeInForce(ParameterReader& reader, PlaceRequest& request) {
-  if (request.type == sbe::OrderType::MARKET) {
-    request.time_in_force = sbe::TimeInForce::IOC;
-    reader.Ignore("timeInForce");  // clients send it with every order
-    return;
+constexpr std::int64_t kMinLifetimeMs = 600'000;  // of a GTD order
+constexpr int kCallbackRateScale = 2;             // a percentage in basis points
+constexpr std::int64_t kMaxCallbackRate = 1'000;
+
+void RequireNewRules(ParameterReader& reader) {
+  if (reader.rules() < kRulesOfContractOrders) {
+    reader.Fail(ErrorKind::kUnsupportedOperation);
   }
-  if (reader.Mandatory("timeInForce") == "GTX") {
+}
+
+bool HasLimit(const PlaceRequest& request) {
+  return request.type == sbe::OrderType::LIMIT || HasLimitPrice(request.type);
+}
+
+// Returns the date in seconds.
+std::int64_t ReadGoodTillDate(ParameterReader& reader, std::int64_t received_ns) {
+  // Measuring from the request's timestamp gives a retry the same result as the first attempt.
+  const std::int64_t sent_ms = reader.TimeNs("timestamp").value_or(received_ns) / kNsPerMs;
+  const std::int64_t date_ms = reader.MandatoryInteger("goodTillDate");
+  if (date_ms <= sent_ms + kMinLifetimeMs || date_ms >= kMaxGoodTillSecond * 1'000) {
+    reader.Fail(FuturesError(-5040,
+                             "The goodTillDate timestamp must be greater than the current time "
+                             "plus 600 seconds and smaller than 253402300799000."));
+  }
+  return date_ms / 1'000;
+}
+
+// Requires the order's type. Clients send GTC with every order, even with a MARKET order.
+void ReadTimeInForce(ParameterReader& reader, std::int64_t received_ns, PlaceRequest& request) {
+  const bool is_market = request.type == sbe::OrderType::MARKET;
+  const bool is_conditional = !is_market && request.type != sbe::OrderType::LIMIT;
+  const std::string_view text = request.type == sbe::OrderType::LIMIT
+                                    ? reader.Mandatory("timeInForce")
+                                    : reader.Optional("timeInForce").value_or("GTC");
+  OrderAttributes& attributes = request.attributes;
+  request.time_in_force = is_market ? sbe::TimeInForce::IOC : sbe::TimeInForce::GTC;
+  if (const auto plain = ParseTimeInForce(text); plain && HasLimit(request)) {
+    request.time_in_force = *plain;
+  } else if (text == "GTX" && request.type == sbe::OrderType::LIMIT) {
     request.type = sbe::OrderType::LIMIT_MAKER;
-    request.time_in_force = sbe::TimeInForce::GTC;
-    return;
+  } else if (text == "GTX" && HasLimit(request)) {
+    attributes.post_only = 1;
+  } else if (text == "GTD" && !is_market) {
+    attributes.expires_s = ReadGoodTillDate(reader, received_ns);
+  } else if (text == "GTE_GTC" && is_conditional) {
+    attributes.ends_with_position = 1;
+  } else if (text == "FOK" || text == "GTX" || text == "GTD") {
+    reader.Forbid("timeInForce");
+  } else if (text != "GTC" && text != "IOC") {
+    reader.Fail(ErrorKind::kInvalidTimeInForce);
   }
-  request.time_in_force =
-      ReadEnum(reader, "timeInForce", &ParseTimeInForce, ErrorKind::kInvalidTimeInForce);
+  if (attributes.expires_s == 0 && reader.Integer("goodTillDate").value_or(0) != 0) {
+    reader.Forbid("goodTillDate");
+  }
 }
 
 void ForbidIfTrue(ParameterReader& reader, std::string_view name) {
@@ -34,11 +77,77 @@ void ForbidIfTrue(ParameterReader& reader, std::string_view name) {
   }
 }
 
-void ReadPrice(ParameterReader& reader, bool has_limit, PlaceRequest& request) {
-  if (has_limit) {
-    request.price = ReadAmount(reader, "price", request.symbol->price_scale, kPriceFilter);
+// A limit price, or the book level that gives it.
+struct Limit {
+  std::int64_t price = 0;
+  std::uint8_t peg = 0;
+};
+
+Limit ReadLimit(ParameterReader& reader, const SymbolInfo& symbol, bool has_limit) {
+  const auto peg = ParsePriceMatch(reader.Optional("priceMatch").value_or("NONE"));
+  if (!peg) {
+    reader.Fail(FuturesError(-5037, "Invalid price match."));
+  } else if (*peg != 0 && !has_limit) {
+    reader.Fail(
+        FuturesError(-5038, "Price match only supports order type: LIMIT, STOP AND TAKE_PROFIT."));
+  } else if (*peg == 0 && has_limit) {
+    return {.price = ReadAmount(reader, "price", symbol.price_scale, kPriceFilter)};
+  }
+  reader.Forbid("price");
+  return {.peg = peg.value_or(0)};
+}
+
+// Requires the order's type.
+void ReadPriceAndLifetime(ParameterReader& reader, const ApiCall& call, PlaceRequest& request) {
+  const bool has_limit = HasLimit(request);
+  ReadTimeInForce(reader, call.received_ns, request);
+  const Limit limit = ReadLimit(reader, *request.symbol, has_limit);
+  request.price = limit.price;
+  request.attributes.peg = limit.peg;
+}
+
+// A trailing stop starts to trail at its activation price, as a take-profit order would trigger.
+void ReadTrail(ParameterReader& reader, PlaceRequest& request) {
+  if (!reader.Has("callbackRate")) {
+    reader.Fail(ErrorKind::kMandatoryParameter, "callbackRate");
+  }
+  const std::int64_t rate =
+      reader.Decimal("callbackRate", kCallbackRateScale, kPriceFilter).value_or(0);
+  if (rate < kMinTrailingDelta || rate > kMaxCallbackRate) {
+    reader.Fail(FuturesError(-2007, "Invalid callBack rate."));
+    return;
+  }
+  request.attributes.trailing_delta = static_cast<std::uint32_t>(rate);
+  const std::string_view name = reader.Has("activatePrice") ? "activatePrice" : "activationPrice";
+  if (reader.Has(name)) {
+    request.attributes.stop_price =
+        ReadAmount(reader, name, request.symbol->price_scale, kPriceFilter);
+  }
+}
+
+bool ReadIsOnMark(ParameterReader& reader) {
+  const std::string_view watched = reader.Optional("workingType").value_or("CONTRACT_PRICE");
+  if (watched != "CONTRACT_PRICE" && watched != "MARK_PRICE") {
+    reader.Fail(ErrorKind::kInvalidParameter, "workingType");
+  }
+  return watched == "MARK_PRICE";
+}
+
+void ReadTrigger(ParameterReader& reader, bool is_trailing, PlaceRequest& request) {
+  if (is_trailing) {
+    ReadTrail(reader, request);
   } else {
-    reader.Forbid("price");
+    request.attributes.stop_price =
+        ReadAmount(reader, "triggerPrice", request.symbol->price_scale, kPriceFilter);
+  }
+  request.attributes.on_mark = ReadIsOnMark(reader) ? 1 : 0;
+  request.attributes.price_protect = reader.Boolean("priceProtect").value_or(false) ? 1 : 0;
+}
+
+// Under older rules the engine would drop these attributes.
+void CheckRules(ParameterReader& reader, const OrderAttributes& attributes) {
+  if (attributes.NeedsContract() || attributes.peg != 0 || attributes.trailing_delta != 0) {
+    RequireNewRules(reader);
   }
 }
 
@@ -59,10 +168,6 @@ PlaceRequest ReadCommon(ParameterReader& reader, const RequestId& id, std::strin
                                       ? ReadSelfTradePrevention(reader)
                                       : sbe::SelfTradePrevention::EXPIRE_MAKER;
   request.response_type = ReadResponseType(reader, ResponseType::kResult);
-  if (reader.Optional("priceMatch").value_or("NONE") != "NONE") {
-    reader.Fail(ErrorKind::kInvalidParameter, "priceMatch");
-  }
-  ForbidIfTrue(reader, "priceProtect");
   return request;
 }
 
@@ -78,10 +183,10 @@ sbe::HoldingSide::Value ReadPositionSide(ParameterReader& reader) {
                            : sbe::HoldingSide::BOTH;
 }
 
-PlaceRequest ReadFuturesOrder(ParameterReader& reader, const RequestId& id) {
-  PlaceRequest request = ReadCommon(reader, id, "newClientOrderId");
+PlaceRequest ReadFuturesOrder(ParameterReader& reader, const ApiCall& call) {
+  PlaceRequest request = ReadCommon(reader, call.identity.request_id, "newClientOrderId");
   const std::string_view type = reader.Mandatory("type");
-  if (ParseAlgoType(type) || type == "TRAILING_STOP_MARKET") {
+  if (ParseAlgoType(type)) {
     reader.Fail(FuturesError(-4120,
                              "Order type not supported for this endpoint. Please use the Algo "
                              "Order API endpoints instead."));
@@ -92,18 +197,18 @@ PlaceRequest ReadFuturesOrder(ParameterReader& reader, const RequestId& id) {
   if (reader.failed()) {
     return request;
   }
-  ReadTimeInForce(reader, request);
   request.quantity = ReadAmount(reader, "quantity", request.symbol->quantity_scale, kLotSize);
-  ReadPrice(reader,
-            request.type == sbe::OrderType::LIMIT || request.type == sbe::OrderType::LIMIT_MAKER,
-            request);
+  ReadPriceAndLifetime(reader, call, request);
   ForbidIfTrue(reader, "closePosition");
-  reader.Ignore("workingType");
+  // Clients send these two with every order. Without a trigger they mean nothing.
+  static_cast<void>(ReadIsOnMark(reader));
+  static_cast<void>(reader.Boolean("priceProtect"));
+  CheckRules(reader, request.attributes);
   return request;
 }
 
-PlaceRequest ReadAlgoOrder(ParameterReader& reader, const RequestId& id) {
-  PlaceRequest request = ReadCommon(reader, id, "clientAlgoId");
+PlaceRequest ReadAlgoOrder(ParameterReader& reader, const ApiCall& call) {
+  PlaceRequest request = ReadCommon(reader, call.identity.request_id, "clientAlgoId");
   if (reader.Mandatory("algoType") != "CONDITIONAL") {
     reader.Fail(ErrorKind::kInvalidParameter, "algoType");
   }
@@ -111,20 +216,10 @@ PlaceRequest ReadAlgoOrder(ParameterReader& reader, const RequestId& id) {
   if (reader.failed()) {
     return request;
   }
-  const bool has_limit = HasLimitPrice(request.type);
-  ReadPrice(reader, has_limit, request);
-  request.time_in_force =
-      has_limit && reader.Has("timeInForce")
-          ? ReadEnum(reader, "timeInForce", &ParseTimeInForce, ErrorKind::kInvalidTimeInForce)
-          : sbe::TimeInForce::GTC;
-  reader.Ignore("timeInForce");  // clients send it with every order
-  request.attributes.stop_price =
-      ReadAmount(reader, "triggerPrice", request.symbol->price_scale, kPriceFilter);
-  const std::string_view watched = reader.Optional("workingType").value_or("CONTRACT_PRICE");
-  if (watched != "CONTRACT_PRICE" && watched != "MARK_PRICE") {
-    reader.Fail(ErrorKind::kInvalidParameter, "workingType");
-  }
-  request.attributes.on_mark = watched == "MARK_PRICE" ? 1 : 0;
+  const bool is_trailing = reader.Mandatory("type") == kTrailingType;
+  ReadPriceAndLifetime(reader, call, request);
+  ReadTrigger(reader, is_trailing, request);
+  CheckRules(reader, request.attributes);
   if (!reader.Boolean("closePosition").value_or(false)) {
     request.quantity = ReadAmount(reader, "quantity", request.symbol->quantity_scale, kLotSize);
     return request;
@@ -132,7 +227,10 @@ PlaceRequest ReadAlgoOrder(ParameterReader& reader, const RequestId& id) {
   const auto side = static_cast<sbe::HoldingSide::Value>(request.attributes.holding_side);
   const bool opens =
       side == (request.side == sbe::Side::BUY ? sbe::HoldingSide::LONG : sbe::HoldingSide::SHORT);
-  if (has_limit || opens) {
+  if (is_trailing) {
+    reader.Fail(FuturesError(
+        -4136, "Target strategy invalid for orderType TRAILING_STOP_MARKET,closePosition true"));
+  } else if (HasLimit(request) || opens) {
     reader.Fail(ErrorKind::kInvalidParameter, "closePosition");
   }
   reader.Ignore("quantity");
@@ -145,19 +243,20 @@ ReplaceRequest ReadModification(ParameterReader& reader) {
   ReplaceRequest request;
   request.symbol = reader.Symbol();
   request.order = ReadOrderIds(reader);
-  static_cast<void>(ReadEnum(reader, "side", &ParseSide, ErrorKind::kInvalidSide));
-  if (!reader.failed()) {
-    request.quantity = ReadAmount(reader, "quantity", request.symbol->quantity_scale, kLotSize);
-    request.price = ReadAmount(reader, "price", request.symbol->price_scale, kPriceFilter);
+  if (!request.order.order_id.IsNone()) {
+    request.order.client_order_id.clear();  // on futures, orderId prevails
   }
-  // The engine would read 0 as "unchanged".
-  if (request.quantity == 0 || request.price == 0) {
-    reader.Fail(ErrorKind::kInvalidParameter, request.quantity == 0 ? "quantity" : "price");
+  request.side = ReadEnum(reader, "side", &ParseSide, ErrorKind::kInvalidSide);
+  request.must_reduce = reader.Boolean("reduceOnly").value_or(false);
+  if (reader.failed()) {
+    return request;
   }
-  // ccxt also sends the parameters of a new order.
-  for (const std::string_view name : {"type", "timeInForce", "newClientOrderId", "newOrderRespType",
-                                      "reduceOnly", "positionSide"}) {
-    reader.Ignore(name);
+  request.quantity = ReadAmount(reader, "quantity", request.symbol->quantity_scale, kLotSize);
+  const Limit limit = ReadLimit(reader, *request.symbol, true);
+  request.price = limit.price;
+  request.peg = limit.peg;
+  if (limit.peg != 0) {
+    RequireNewRules(reader);
   }
   return request;
 }

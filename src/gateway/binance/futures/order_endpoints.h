@@ -19,7 +19,8 @@ class FuturesOrderEndpoints : public EndpointGroup {
   void Cancel(const ApiCall& call, ParameterReader& reader);
   void Test(const ApiCall& call, ParameterReader& reader);
   void CancelAll(const ApiCall& call, ParameterReader& reader, OrderGroup group);
-  void OrderStatus(const ApiCall& call, ParameterReader& reader);
+  void Countdown(const ApiCall& call, ParameterReader& reader);
+  void OrderStatus(const ApiCall& call, ParameterReader& reader, bool only_open);
   void OpenOrders(const ApiCall& call, ParameterReader& reader);
   void AllOrders(const ApiCall& call, ParameterReader& reader);
   void ForcedOrders(const ApiCall& call, ParameterReader& reader);
