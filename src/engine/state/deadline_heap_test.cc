@@ -1,4 +1,4 @@
-#include "engine/state/countdowns.h"
+#include "engine/state/deadline_heap.h"
 
 #include <gtest/gtest.h>
 
@@ -14,37 +14,37 @@
 namespace lockstep {
 namespace {
 
-// Compares the heap with a map. Most countdowns share their deadline with others.
-TEST(Countdowns, ReturnsTheEarliestDeadlineFirst) {
+// Compares the heap with a map. Most deadlines share their time with others.
+TEST(DeadlineHeap, ReturnsTheEarliestDeadlineFirst) {
   constexpr std::uint32_t kAccounts = 200;
-  Arena arena(Countdowns::ArenaBytes(kAccounts), false);
-  Countdowns countdowns(arena, kAccounts);
+  Arena arena(DeadlineHeap::ArenaBytes(kAccounts), false);
+  DeadlineHeap heap(arena, kAccounts);
   std::map<std::uint32_t, std::int64_t> wanted;
   std::mt19937 random(20);
   const auto below = [&](std::uint32_t end) { return static_cast<std::uint32_t>(random() % end); };
   const auto id_of = [](std::uint32_t account) { return std::uint64_t{1'000} - account; };
   std::size_t ended = 0;
   for (int step = 0; step < 50'000; ++step) {
-    // The number of countdowns goes up and down.
+    // The number of deadlines goes up and down.
     const bool ends_one = below(100) < (step / 5'000 % 2 == 0 ? 20U : 80U);
     const std::uint32_t account = 1 + below(kAccounts);
     const std::int64_t ends_ns = ends_one ? 0 : 1 + below(50);
-    countdowns.Set({.ends_ns = ends_ns, .account_id = id_of(account), .account = account});
+    heap.Set({.ends_ns = ends_ns, .id = id_of(account), .symbol_id = 0, .slot = account});
     ended += wanted.erase(account);
     if (ends_ns != 0) {
       wanted[account] = ends_ns;
     }
-    ASSERT_EQ(countdowns.count(), wanted.size());
-    ASSERT_EQ(countdowns.digest(), countdowns.FullDigest());
+    ASSERT_EQ(heap.count(), wanted.size());
+    ASSERT_EQ(heap.digest(), countdowns.FullDigest());
     if (wanted.empty()) {
-      ASSERT_EQ(countdowns.NextDeadlineNs(), INT64_MAX);
+      ASSERT_EQ(heap.NextDeadlineNs(), INT64_MAX);
       continue;
     }
     const auto first = std::ranges::min_element(
         wanted, {}, [&](const auto& one) { return std::tuple(one.second, id_of(one.first)); });
-    ASSERT_EQ(countdowns.First().account, first->first);
-    ASSERT_EQ(countdowns.NextDeadlineNs(), first->second);
-    ASSERT_EQ(countdowns.Of(account).ends_ns, ends_ns);
+    ASSERT_EQ(heap.First().slot, first->first);
+    ASSERT_EQ(heap.NextDeadlineNs(), first->second);
+    ASSERT_EQ(heap.EndsNs(account), ends_ns);
   }
   EXPECT_GT(ended, 10'000U);
 }
