@@ -8,12 +8,13 @@ namespace lockstep {
 
 using Progress = ClientSocket::Progress;
 
-Result<BlockingSocket> BlockingSocket::Connect(const std::string& address, Deadline deadline) {
+Result<BlockingSocket> BlockingSocket::Connect(const std::string& address, Deadline deadline,
+                                               ServerKind kind) {
   const auto server = ParseAddress(address);
   if (!server) {
     return std::unexpected(server.error());
   }
-  auto started = ClientSocket::Begin(*server);
+  auto started = ClientSocket::Begin(*server, kind);
   if (!started) {
     return std::unexpected(started.error());
   }

@@ -16,6 +16,7 @@
 
 #include "base/status.h"
 #include "net/client/client_socket.h"
+#include "net/tls/trust.h"
 
 namespace lockstep {
 
@@ -28,8 +29,8 @@ using Deadline = std::chrono::steady_clock::time_point;
 class BlockingSocket {
  public:
   // `address` is in ParseAddress format. The deadline does not apply to the DNS lookup.
-  [[nodiscard]] static Result<BlockingSocket> Connect(const std::string& address,
-                                                      Deadline deadline);
+  [[nodiscard]] static Result<BlockingSocket> Connect(const std::string& address, Deadline deadline,
+                                                      ServerKind kind = ServerKind::kOwn);
 
   // Writes all of `bytes`. After an error, some of them may have been sent.
   [[nodiscard]] Status Write(std::string_view bytes, Deadline deadline);

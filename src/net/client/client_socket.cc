@@ -7,10 +7,9 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <chrono>
 #include <cstring>
 #include <utility>
-
-#include "net/tls/trust.h"
 
 namespace lockstep {
 namespace {
@@ -21,10 +20,10 @@ constexpr std::int64_t kMaxWaitMs = 3'600'000;
 }  // namespace
 
 Result<ClientSocket> ClientSocket::Begin(const Address& server,
-                                         std::vector<SocketAddress> addresses) {
+                                         std::vector<SocketAddress> addresses, ServerKind kind) {
   std::shared_ptr<SSL_CTX> trust;
   if (server.IsSecure()) {
-    auto settings = ClientTlsSettings();
+    auto settings = ClientTlsSettings(kind);
     if (!settings) {
       return std::unexpected(settings.error());
     }
@@ -35,9 +34,10 @@ Result<ClientSocket> ClientSocket::Begin(const Address& server,
   return socket;
 }
 
-Result<ClientSocket> ClientSocket::Begin(const Address& server) {
+Result<ClientSocket> ClientSocket::Begin(const Address& server, ServerKind kind) {
   auto addresses = ResolveAll(server);
-  return addresses ? Begin(server, std::move(*addresses)) : std::unexpected(addresses.error());
+  return addresses ? Begin(server, std::move(*addresses), kind)
+                   : std::unexpected(addresses.error());
 }
 
 ClientSocket::ClientSocket(Address server, std::vector<SocketAddress> addresses,
@@ -56,8 +56,9 @@ bool ClientSocket::TryNextAddress() {
         FileDescriptor(socket(address.family(), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
     const int on = 1;
     setsockopt(socket_.get(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
-    if (socket_.IsOpen() &&
-        (connect(socket_.get(), address.data(), address.length) == 0 || errno == EINPROGRESS)) {
+    // After a signal, too, the connection attempt goes on in the background.
+    if (socket_.IsOpen() && (connect(socket_.get(), address.data(), address.length) == 0 ||
+                             errno == EINPROGRESS || errno == EINTR)) {
       return true;
     }
     error_ = std::strerror(errno);
@@ -176,7 +177,16 @@ bool ClientSocket::Wait(short events, std::int64_t timeout_ms) const {
   if (WantsToWrite()) {
     entry.events |= POLLOUT;
   }
-  return poll(&entry, 1, static_cast<int>(std::clamp<std::int64_t>(timeout_ms, 0, kMaxWaitMs))) > 0;
+  std::chrono::milliseconds left(std::clamp<std::int64_t>(timeout_ms, 0, kMaxWaitMs));
+  const auto deadline = std::chrono::steady_clock::now() + left;
+  for (;;) {
+    const int ready = poll(&entry, 1, static_cast<int>(std::max<std::int64_t>(left.count(), 0)));
+    if (ready >= 0 || errno != EINTR) {
+      return ready > 0;
+    }
+    left =
+        std::chrono::ceil<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now());
+  }
 }
 
 void ClientSocket::Close() {

@@ -1,4 +1,4 @@
-// A non-blocking outbound connection, in plaintext or TLS 1.3.
+// A non-blocking outbound connection, in plaintext or TLS.
 //
 // Usage: call Connect each time the socket becomes ready, until it returns kDone; then Read and
 // Write. If Connect fails, TryNextAddress moves on to the host's next address.
@@ -21,6 +21,7 @@
 #include "net/address.h"
 #include "net/client/resolve.h"
 #include "net/tls/tls_session.h"
+#include "net/tls/trust.h"
 
 namespace lockstep {
 
@@ -36,9 +37,11 @@ class ClientSocket {
   // scheme implies TLS, the server must present a certificate for its host that trust.h accepts.
   // kInvalidArgument: no trusted certificates could be loaded.
   [[nodiscard]] static Result<ClientSocket> Begin(const Address& server,
-                                                  std::vector<SocketAddress> addresses);
+                                                  std::vector<SocketAddress> addresses,
+                                                  ServerKind kind = ServerKind::kOwn);
   // Resolves `server` first, which may block. Can also return the errors of ResolveAll.
-  [[nodiscard]] static Result<ClientSocket> Begin(const Address& server);
+  [[nodiscard]] static Result<ClientSocket> Begin(const Address& server,
+                                                  ServerKind kind = ServerKind::kOwn);
   ClientSocket(ClientSocket&&) = default;
   ClientSocket& operator=(ClientSocket&&) = default;
   ~ClientSocket() { Close(); }
@@ -55,7 +58,7 @@ class ClientSocket {
   // If true, call Connect or Read when the descriptor becomes writable.
   [[nodiscard]] bool WantsToWrite() const;
   // Waits for one of `events` (POLLIN, POLLOUT), and also for writability if WantsToWrite. Returns
-  // false on timeout.
+  // false on timeout. A signal does not end the wait.
   [[nodiscard]] bool Wait(short events, std::int64_t timeout_ms) const;
 
   // A human-readable reason for kFailed.

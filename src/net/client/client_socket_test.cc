@@ -2,10 +2,15 @@
 
 #include <gtest/gtest.h>
 #include <poll.h>
+#include <pthread.h>
 #include <sys/socket.h>
 
 #include <array>
+#include <atomic>
+#include <chrono>
+#include <csignal>
 #include <string_view>
+#include <thread>
 #include <vector>
 
 #include "base/os/posix_file.h"
@@ -50,6 +55,30 @@ TEST(ClientSocketTest, TriesAllAddressesOfAHost) {
   EXPECT_EQ(std::string_view(bytes.data()), "hello");
   EXPECT_FALSE(socket->TryNextAddress()) << "already connected";
   EXPECT_EQ(socket->Read(bytes).progress, Progress::kWouldBlock);
+}
+
+TEST(ClientSocketTest, SignalsNeitherEndNorExtendAWait) {
+  const LocalListener open;
+  auto socket = ClientSocket::Begin({.host = "x", .port = 1}, {AddressOf(open)});
+  ASSERT_TRUE(socket);
+  ASSERT_EQ(Connect(*socket), Progress::kDone) << socket->error();
+  const FileDescriptor peer = open.Accept();
+  const auto previous = std::signal(SIGUSR1, [](int) {});
+  std::atomic<bool> is_done = false;
+  std::thread interrupter([&is_done, waiter = pthread_self()] {
+    while (!is_done) {
+      pthread_kill(waiter, SIGUSR1);
+      std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    }
+  });
+  const auto start = std::chrono::steady_clock::now();
+  EXPECT_FALSE(socket->Wait(POLLIN, 200));
+  EXPECT_GE(std::chrono::steady_clock::now() - start, std::chrono::milliseconds(200));
+  EXPECT_EQ(send(peer.get(), "x", 1, 0), 1);
+  EXPECT_TRUE(socket->Wait(POLLIN, 60'000));
+  is_done = true;
+  interrupter.join();
+  std::signal(SIGUSR1, previous);
 }
 
 TEST(ClientSocketTest, ReportsTheErrorWhenAllAddressesFail) {

@@ -4,8 +4,10 @@
 #include <unistd.h>
 
 #include <array>
+#include <cerrno>
 #include <cstring>
 #include <memory>
+#include <string>
 
 namespace lockstep {
 namespace {
@@ -30,8 +32,11 @@ Result<std::vector<SocketAddress>> ResolveAll(const Address& address) {
   hints.ai_socktype = SOCK_STREAM;
   hints.ai_flags = AI_NUMERICSERV;
   addrinfo* response = nullptr;
-  const int failed =
-      getaddrinfo(address.host.c_str(), std::to_string(address.port).c_str(), &hints, &response);
+  const std::string port = std::to_string(address.port);
+  int failed = 0;
+  do {
+    failed = getaddrinfo(address.host.c_str(), port.c_str(), &hints, &response);
+  } while (failed == EAI_SYSTEM && errno == EINTR);
   const std::unique_ptr<addrinfo, FreeResolved> found(response);
   std::vector<SocketAddress> addresses;
   for (const int family : {AF_INET, AF_INET6}) {

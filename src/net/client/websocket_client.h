@@ -39,6 +39,9 @@ class WebSocketClient {
   // protocol.
   [[nodiscard]] const Status& end() const { return end_; }
 
+  // The server's response to the handshake, for the status and headers of a refusal.
+  [[nodiscard]] const HttpResponseParser& response() const { return response_; }
+
   // The bytes to write now, oldest first. After the WebSocket ends, they include the close frame.
   [[nodiscard]] std::string_view unsent() const { return std::string_view(out_).substr(sent_); }
   void Sent(std::size_t bytes);

@@ -1,6 +1,7 @@
 #include "net/tls/trust.h"
 
 #include <openssl/ssl.h>
+#include <openssl/x509.h>
 #include <openssl/x509_vfy.h>
 #include <sys/stat.h>
 
@@ -18,6 +19,8 @@ namespace lockstep {
 namespace {
 
 constexpr const char* kCertFileVariable = "SSL_CERT_FILE";
+// Like all ciphers of TLS 1.3, these have forward secrecy and authenticated encryption.
+constexpr const char* kTls12Ciphers = "ECDHE+AESGCM:ECDHE+CHACHA20";
 
 // File metadata that reveals a change.
 using Fingerprint = std::array<std::int64_t, 4>;
@@ -31,16 +34,22 @@ Fingerprint ReadFingerprint(const char* file) {
           seen.st_mtim.tv_nsec};
 }
 
-Result<std::shared_ptr<SSL_CTX>> MakeSettings(const char* file) {
+Result<std::shared_ptr<SSL_CTX>> MakeSettings(ServerKind kind, const char* file) {
   std::shared_ptr<SSL_CTX> settings(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
   if (settings == nullptr) {
     return Error(StatusCode::kIoError, "cannot initialize OpenSSL");
   }
-  if (file == nullptr) {
-    if (SSL_CTX_set_default_verify_paths(settings.get()) != 1) {
-      return Error(StatusCode::kInvalidArgument, "cannot load the system's CA certificates");
-    }
-  } else {
+  const bool is_third_party = kind == ServerKind::kThirdParty;
+  if ((file == nullptr || is_third_party) &&
+      SSL_CTX_set_default_verify_paths(settings.get()) != 1) {
+    return Error(StatusCode::kInvalidArgument, "cannot load the system's CA certificates");
+  }
+  if (file != nullptr && is_third_party) {
+    // SSL_CERT_FILE has displaced the system's bundle from the default paths. Some systems have no
+    // bundle, only a directory.
+    SSL_CTX_load_verify_file(settings.get(), X509_get_default_cert_file());
+  }
+  if (file != nullptr) {
     const auto trusted = ReadCertificates(file);
     if (!trusted) {
       return std::unexpected(trusted.error());
@@ -49,9 +58,10 @@ Result<std::shared_ptr<SSL_CTX>> MakeSettings(const char* file) {
       X509_STORE_add_cert(SSL_CTX_get_cert_store(settings.get()), certificate.get());
     }
   }
-  SSL_CTX_set_min_proto_version(settings.get(), TLS1_3_VERSION);
+  SSL_CTX_set_min_proto_version(settings.get(), is_third_party ? TLS1_2_VERSION : TLS1_3_VERSION);
+  SSL_CTX_set_cipher_list(settings.get(), kTls12Ciphers);
   SSL_CTX_set_verify(settings.get(), SSL_VERIFY_PEER, nullptr);
-  SSL_CTX_set_options(settings.get(), SSL_OP_IGNORE_UNEXPECTED_EOF);
+  SSL_CTX_set_options(settings.get(), SSL_OP_IGNORE_UNEXPECTED_EOF | SSL_OP_NO_RENEGOTIATION);
   return settings;
 }
 
@@ -59,11 +69,11 @@ Result<std::shared_ptr<SSL_CTX>> MakeSettings(const char* file) {
 
 Status TrustOnly(const std::string& file) {
   setenv(kCertFileVariable, file.c_str(), 1);
-  const auto settings = ClientTlsSettings();
+  const auto settings = ClientTlsSettings(ServerKind::kOwn);
   return settings ? Status::Ok() : settings.error();
 }
 
-Result<std::shared_ptr<SSL_CTX>> ClientTlsSettings() {
+Result<std::shared_ptr<SSL_CTX>> ClientTlsSettings(ServerKind kind) {
   // Cache the settings: loading the system's CA certificates takes milliseconds, which is too long
   // for an event loop.
   struct Cache {
@@ -72,13 +82,15 @@ Result<std::shared_ptr<SSL_CTX>> ClientTlsSettings() {
     std::shared_ptr<SSL_CTX> settings;
   };
   static std::mutex mutex;
-  static Cache cache;
+  static Cache own;
+  static Cache third_party;
+  Cache& cache = kind == ServerKind::kOwn ? own : third_party;
   const char* const file = std::getenv(kCertFileVariable);
   const std::string name = file == nullptr ? "" : file;
   const Fingerprint seen = ReadFingerprint(file);
   const std::lock_guard lock(mutex);
   if (cache.settings == nullptr || cache.file != name || cache.seen != seen) {
-    auto created = MakeSettings(file);
+    auto created = MakeSettings(kind, file);
     if (!created && cache.settings != nullptr && cache.file == name) {
       return cache.settings;  // the file is being replaced, so it may be missing or incomplete
     }

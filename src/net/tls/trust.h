@@ -4,6 +4,7 @@
 
 #include <openssl/types.h>
 
+#include <cstdint>
 #include <memory>
 #include <string>
 
@@ -11,14 +12,22 @@
 
 namespace lockstep {
 
-// Makes this process trust only the CAs (or individual certificates) in the PEM file `file`. Call
+enum class ServerKind : std::uint8_t {
+  // A server of this deployment. It must speak TLS 1.3.
+  kOwn,
+  // A third party's server, such as another venue. It may speak TLS 1.2, and the system's CAs are
+  // trusted in addition to those in SSL_CERT_FILE.
+  kThirdParty,
+};
+
+// For its own servers, makes this process trust only the CAs (or individual certificates) in the PEM file `file`. Call
 // it before starting any thread. kInvalidArgument: the file contains no certificate.
 [[nodiscard]] Status TrustOnly(const std::string& file);
 
-// Returns the shared context for TLS 1.3 clients, which verifies the server's certificate. It is
+// Returns the shared context for TLS clients, which verifies the server's certificate. It is
 // reloaded when the file changes. kInvalidArgument: the file contains no certificate.
 // Threads: any.
-[[nodiscard]] Result<std::shared_ptr<SSL_CTX>> ClientTlsSettings();
+[[nodiscard]] Result<std::shared_ptr<SSL_CTX>> ClientTlsSettings(ServerKind kind);
 
 // Requires the server's certificate to match `host`, a name or a numeric address. A name is also
 // sent as SNI. Call it before the handshake.
