@@ -43,10 +43,13 @@ void AddFeederCommand(CLI::App& root, int& exit_code) {
       ->capture_default_str();
   feeder.add_option("--symbol", options->symbol, "The contract")->required();
   feeder
-      .add_option("--feed", options->feeds,
-                  "Once per feed: its key file and its source: binance:BTCUSDT, coinbase:BTC-USDT, "
-                  "kraken:BTC/USDT, bitstamp:btcusdt, okx:BTC-USDT, optionally followed by "
-                  "@ADDRESS to use another server; or file:prices.csv")
+      .add_option(
+          "--feed", options->feeds,
+          "Once per feed: its key file and its source: binance:BTCUSDT, bitget:BTCUSDT, "
+          "bitstamp:btcusdt, bybit:BTCUSDT, coinbase:BTC-USDT, gate:BTC_USDT, kraken:BTC/USDT, "
+          "kucoin:BTC-USDT or okx:BTC-USDT, optionally followed by @ADDRESS to use another server; "
+          "or file:prices.csv, optionally followed by ,time=COLUMN,price=COLUMN. "
+          "Append ,multiply=1000 or ,divide=kraken:USDT/USD to convert the price")
       ->type_name("KEY SOURCE")
       ->required();
   feeder.add_option("--interval-ms", options->interval_ms, "Time between a feed's updates")

@@ -4,6 +4,7 @@
 #include <rapidjson/document.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <memory>
 #include <string_view>
@@ -17,6 +18,7 @@
 #include "client/rest/rest_request.h"
 #include "feeder/json_fields.h"
 #include "feeder/price_source.h"
+#include "feeder/venue_price.h"
 #include "protocol/contracts.h"
 
 namespace lockstep {
@@ -24,6 +26,8 @@ namespace {
 
 constexpr std::int64_t kResponseWaitMs = 1'000;
 constexpr std::uint32_t kRecvWindowMs = 5'000;
+// The exchange drops a price 10 s after its timestamp, so an older one would hardly count.
+constexpr std::int64_t kMaxPriceAgeNs = 8 * kNsPerSecond;
 
 Result<Credentials> ReadFeedKey(const std::string& path) {
   const auto text = ReadTextFile(path);
@@ -57,33 +61,52 @@ class Feed {
 
   void Run(const std::atomic<bool>& stop) {
     while (!stop.load()) {
-      const auto price =
-          source_->NewestUntil(clock_.MonotonicNs() + options_.interval_ms * kNsPerMs);
-      if (!price) {
-        ReportStatus(price.error().message());
-        if (price.error().code() == StatusCode::kNotFound) {
-          return;
-        }
-      } else if (*price) {
-        ReportStatus(Post(**price));
+      const std::int64_t next_ns = clock_.MonotonicNs() + options_.interval_ms * kNsPerMs;
+      const auto price = source_->Current();
+      if (!price && price.error().code() == StatusCode::kNotFound) {
+        return ReportStatus(price.error().message());
       }
+      const auto amount = price ? AmountToPost(*price) : std::unexpected(price.error());
+      if (!amount) {
+        ReportStatus("posts nothing: " + amount.error().message());
+      } else if (std::pair(*amount, price->time_ns) != last_accepted_ &&
+                 clock_.MonotonicNs() >= resume_ns_) {
+        ReportStatus(Post(*amount, price->time_ns));
+      }
+      std::this_thread::sleep_for(std::chrono::nanoseconds(next_ns - clock_.MonotonicNs()));
     }
   }
 
   [[nodiscard]] std::uint64_t accepted() const { return accepted_; }
 
  private:
+  // Returns the price in units of 1e-8, or why it is of no use to the index.
+  [[nodiscard]] Result<std::int64_t> AmountToPost(const VenuePrice& price) const {
+    if (clock_.WallNs() - price.time_ns > kMaxPriceAgeNs) {
+      return Error(
+          StatusCode::kUnavailable,
+          "the venue's last price or heartbeat is more than 8 s old by this machine's clock");
+    }
+    const auto amount = price.price.ToAmount();
+    if (!amount) {
+      return Error(StatusCode::kInvalidArgument, "the price is too large for the index");
+    }
+    if (*amount == 0) {
+      return Error(StatusCode::kInvalidArgument,
+                   "the price rounds to 0 at 8 decimals; add ,multiply=1000 or more to the source");
+    }
+    return *amount;
+  }
+
   // Returns the outcome as a status line.
-  std::string Post(const VenuePrice& price) {
+  std::string Post(std::int64_t amount, std::int64_t time_ns) {
     const std::int64_t now_ns = clock_.WallNs();
     // Sequence numbers must increase, even across restarts.
     number_ = std::max(number_ + 1, static_cast<std::uint64_t>(now_ns));
     RestParameters parameters;
-    parameters.Add("symbol", DisplayName(options_.symbol)).AddAmount("price", price.price);
+    parameters.Add("symbol", DisplayName(options_.symbol)).AddAmount("price", amount);
     parameters.Add("number", number_);
-    if (price.time_ns != 0) {
-      parameters.Add("feedTime", static_cast<std::uint64_t>(price.time_ns / kNsPerMs));
-    }
+    parameters.Add("feedTime", static_cast<std::uint64_t>(time_ns / kNsPerMs));
     const RestRequest request =
         MakeSignedRequest(RestMethod::kPost, "/fapi/v1/feedPrice", parameters, key_,
                           now_ns / kNsPerUs, kRecvWindowMs);
@@ -92,9 +115,12 @@ class Feed {
       const auto response = rest_->Send(request, kResponseWaitMs);
       if (response && response->status == 200) {
         ++accepted_;
+        last_accepted_ = {amount, time_ns};
         return "posts prices";
       }
       if (response && response->status / 100 == 4 && response->body.starts_with(R"({"code":)")) {
+        // Ignoring a rate limit would get this address banned.
+        resume_ns_ = clock_.MonotonicNs() + response->retry_after_s * kNsPerSecond;
         return "the exchange rejects the price: " + response->body;
       }
       // A follower redirects, and the leader is one of the other addresses.
@@ -121,6 +147,8 @@ class Feed {
   std::size_t address_ = 0;  // index of the address that `rest_` uses
   std::uint64_t number_ = 0;
   std::uint64_t accepted_ = 0;
+  std::pair<std::int64_t, std::int64_t> last_accepted_;  // amount and time
+  std::int64_t resume_ns_ = 0;  // on the monotonic clock: the end of a rate limit
   std::string last_status_;
 };
 

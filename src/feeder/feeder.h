@@ -1,9 +1,8 @@
 // Posts prices from several sources to the index of a perpetual contract. Each feed has its own
 // key.
 //
-// A feed posts only when its source has sent a new price. If a source is silent or broken, the
-// engine expires the feed's price, so no stale price props up the index.
-// Threads: one per feed while RunFeeder runs.
+// A feed posts only when its source has sent or confirmed a price. If a source is silent or broken, the engine expires the feed's price, so no stale price props up the index.
+// Threads: one per feed and one per venue connection, while RunFeeder runs.
 #pragma once
 
 #include <atomic>
@@ -23,7 +22,7 @@ struct FeederOptions {
   // Per feed: the file with apiKey and secretKey, and the source (see price_source.h).
   std::vector<std::pair<std::string, std::string>> feeds;
   std::int64_t interval_ms = 500;
-  // Receives a line when a feed starts posting or its error changes. Called from any thread.
+  // Receives a line when a feed starts posting, or has a new reason not to. Called from any thread.
   std::function<void(const std::string&)> on_status;
 };
 

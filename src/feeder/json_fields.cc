@@ -1,9 +1,7 @@
 #include "feeder/json_fields.h"
 
-#include "base/limits.h"
 #include "base/os/text_encoding.h"
 #include "feeder/utc_time.h"
-#include "protocol/decimal.h"
 #include "protocol/text/json_reader.h"
 #include "traffic/replay/numbers.h"
 
@@ -29,6 +27,27 @@ void JsonFields::Fail(const char* name, std::string_view why) {
   }
 }
 
+bool JsonFields::Has(const char* name) const {
+  const rapidjson::Value* const value = FindJsonMember(object_, name);
+  return value != nullptr && !value->IsNull();
+}
+
+JsonFields JsonFields::Object(const char* name) const {
+  static const rapidjson::Value missing;
+  const rapidjson::Value* const value = FindJsonMember(object_, name);
+  return JsonFields(value != nullptr ? *value : missing);
+}
+
+rapidjson::Value::ConstArray JsonFields::List(const char* name) {
+  static const rapidjson::Value missing(rapidjson::kArrayType);
+  const rapidjson::Value* const value = FindJsonMember(object_, name);
+  if (value == nullptr || !value->IsArray()) {
+    Fail(name, "is not a list");
+    return missing.GetArray();
+  }
+  return value->GetArray();
+}
+
 std::string_view JsonFields::Find(const char* name) const { return FindJsonString(object_, name); }
 
 std::string_view JsonFields::Text(const char* name) {
@@ -39,37 +58,18 @@ std::string_view JsonFields::Text(const char* name) {
   return text;
 }
 
-std::int64_t JsonFields::PriceIfAny(const char* name) {
+WideDecimal JsonFields::NumberIfAny(const char* name) {
   const std::string_view text = Find(name);
-  std::int64_t price = 0;
-  if (text.empty()) {
-    return 0;
+  const auto number = WideDecimal::Parse(text);
+  if (!number && !text.empty()) {
+    Fail(name, text.starts_with('-') ? "is below 0" : "is not a decimal number");
   }
-  switch (ParseDecimal(text, kTextDecimals, price)) {
-    case DecimalError::kNone:
-      break;
-    case DecimalError::kMalformed:
-      Fail(name, text.find_first_of("eE") != std::string_view::npos
-                     ? "is in scientific notation: its digits may be incomplete"
-                     : "is not a decimal number");
-      return 0;
-    case DecimalError::kTooPrecise:
-      Fail(name, "has more than 8 decimals");
-      return 0;
-    case DecimalError::kOutOfRange:
-      Fail(name, "is too large");
-      return 0;
-  }
-  if (price < 0 || price > limits::kMaxAmount) {
-    Fail(name, price < 0 ? "is below 0" : "is too large");
-    return 0;
-  }
-  return price;
+  return number.value_or(WideDecimal());
 }
 
-std::int64_t JsonFields::Price(const char* name) {
-  const std::int64_t price = PriceIfAny(name);
-  if (price == 0) {
+WideDecimal JsonFields::Price(const char* name) {
+  const WideDecimal price = NumberIfAny(name);
+  if (price.IsZero()) {
     Fail(name, "is not above 0");
   }
   return price;

@@ -13,6 +13,7 @@
 #include <string_view>
 
 #include "base/status.h"
+#include "feeder/wide_decimal.h"
 
 namespace lockstep {
 
@@ -24,14 +25,20 @@ class JsonFields {
   // `object` must belong to a document parsed by ParseJsonObject.
   explicit JsonFields(const rapidjson::Value& object) : object_(object) {}
 
+  // Whether the field exists and is not null.
+  [[nodiscard]] bool Has(const char* name) const;
+  // The fields of a nested object; none if it is missing. They have their own status.
+  [[nodiscard]] JsonFields Object(const char* name) const;
+  // The field is required, but the list may be empty.
+  rapidjson::Value::ConstArray List(const char* name);
   // Returns an empty view if there is no such string field.
   [[nodiscard]] std::string_view Find(const char* name) const;
   // The field is required and must not be empty.
   std::string_view Text(const char* name);
-  // In units of 1e-8. The field is required and must be positive.
-  std::int64_t Price(const char* name);
+  // The field is required and must be positive.
+  WideDecimal Price(const char* name);
   // Like Price, but returns 0 if the field is missing, empty or 0.
-  std::int64_t PriceIfAny(const char* name);
+  WideDecimal NumberIfAny(const char* name);
   // A required Unix time in ms, or in µs or ns if the value is large enough.
   std::int64_t EpochTime(const char* name);
   // A required RFC 3339 timestamp.

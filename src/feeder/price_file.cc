@@ -1,142 +1,220 @@
 #include "feeder/price_file.h"
 
+#include <fmt/format.h>
 #include <rapidjson/document.h>
 
+#include <algorithm>
+#include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <string_view>
 #include <utility>
 
-#include "base/ascii.h"
 #include "base/os/text_encoding.h"
+#include "base/strings.h"
 #include "feeder/json_fields.h"
-#include "feeder/utc_time.h"
-#include "protocol/decimal.h"
+#include "feeder/price_columns.h"
+#include "feeder/price_fields.h"
+#include "feeder/zip_archive.h"
+#include "protocol/text/json_reader.h"
+#include "traffic/replay/line_reader.h"
 
 namespace lockstep {
 namespace {
 
-enum Column : std::uint8_t { kTime, kPrice, kSymbol };
+// Room for a title, a few lines about the export, the header and two rows.
+constexpr std::size_t kHeadLines = 24;
 
-bool IsBlank(std::string_view line) {
-  return line.find_first_not_of(" \t") == std::string_view::npos;
+// Collects the prices of one symbol from the rows of a file. Its errors name no file or line.
+class PriceCollector {
+ public:
+  explicit PriceCollector(const PriceFileOptions& options)
+      : options_(options), wanted_(NameKey(options.symbol)) {}
+
+  Status AddRow(std::string_view line, const PriceTable& table) {
+    // The header repeats where several files were concatenated.
+    if (line == table.header) {
+      return Status::Ok();
+    }
+    const PriceColumns& columns = table.columns;
+    RowFields fields = SplitRow(line, table.separator);
+    while (fields.size() > columns.count && fields.back().empty()) {
+      fields.pop_back();
+    }
+    // A row that ends with its price, before the other columns, may have been cut off within it.
+    const bool is_cut = fields.size() == columns.price + 1 && fields.size() < columns.count &&
+                        (columns.symbol != fields.size() || columns.count > fields.size() + 1);
+    if (fields.size() > columns.count || is_cut) {
+      return {StatusCode::kCorruption,
+              fmt::format("the row has {} columns; expected {}", fields.size(), columns.count)};
+    }
+    return Add(fields, columns, table.separator);
+  }
+
+  Status AddObject(std::string_view line) {
+    rapidjson::Document document;
+    LOCKSTEP_RETURN_IF_ERROR(ParseJsonObject(line, document));
+    RowFields names;
+    RowFields fields;
+    for (const auto& member : std::as_const(document).GetObject()) {
+      names.push_back(JsonStringView(member.name));
+      fields.push_back(member.value.IsString() ? JsonStringView(member.value) : std::string_view());
+    }
+    const auto columns = FindNamedColumns(names, options_);
+    if (!columns) {
+      return columns.error();
+    }
+    // In JSON an exponent loses no digits, whatever the case of its letter.
+    std::string price(fields[columns->price]);
+    std::ranges::replace(price, 'E', 'e');
+    fields[columns->price] = price;
+    return Add(fields, *columns, ',');
+  }
+
+  // If no row had the wanted symbol: the file's only symbol, provided that it may stand in.
+  [[nodiscard]] std::optional<std::string> OnlyOtherSymbol() const {
+    return prices_.empty() && !has_several_ && may_stand_in_ ? std::optional(other_) : std::nullopt;
+  }
+  [[nodiscard]] const std::string& other_symbol() const { return other_; }
+  [[nodiscard]] std::vector<VenuePrice> TakePrices() { return std::move(prices_); }
+
+ private:
+  Status Add(const RowFields& fields, const PriceColumns& columns, char separator) {
+    const auto field = [&fields](std::size_t column) {
+      return column < fields.size() ? fields[column] : std::string_view();
+    };
+    if (const std::string_view symbol = field(columns.symbol);
+        !symbol.empty() && NameKey(symbol) != wanted_) {
+      has_several_ = has_several_ || (!other_.empty() && other_ != symbol);
+      may_stand_in_ = columns.has_foreign_symbols || wanted_.empty();
+      other_ = symbol;
+      return Status::Ok();
+    }
+    const std::string_view time = field(columns.time);
+    const bool is_time_of_day = time.find(':') <= 2 && !field(columns.date).empty();
+    const auto time_ns = is_time_of_day
+                             ? ReadTimeField(fmt::format("{} {}", field(columns.date), time))
+                             : ReadTimeField(time);
+    const auto price = ReadPriceField(field(columns.price), separator, options_.decimal_sign);
+    if (!time_ns || !price) {
+      return time_ns ? price.error() : time_ns.error();
+    }
+    if (!prices_.empty() && *time_ns < prices_.back().time_ns) {
+      return {StatusCode::kCorruption,
+              "the price is older than the one before; sort the rows by time"};
+    }
+    prices_.push_back({.price = *price, .time_ns = *time_ns});
+    return Status::Ok();
+  }
+
+  const PriceFileOptions& options_;
+  const std::string wanted_;
+  std::vector<VenuePrice> prices_;
+  std::string other_;  // the last symbol that was skipped
+  bool has_several_ = false;
+  bool may_stand_in_ = false;
+};
+
+// Skips empty lines, and a spreadsheet's empty rows.
+Result<bool> NextFilledLine(LineReader& lines, std::string_view& line) {
+  auto more = lines.Next(line);
+  while (more && *more && Trimmed(line, " \t,;|\"").empty()) {
+    more = lines.Next(line);
+  }
+  return more;
+}
+
+Status CollectPrices(const std::string& path, const PriceFileOptions& options,
+                     PriceCollector& collector) {
+  const auto lines = LineReader::Open(path);
+  if (!lines) {
+    return lines.error();
+  }
+  std::vector<std::string> head;
+  std::vector<std::uint64_t> numbers;
+  std::string_view line;
+  auto more = NextFilledLine(**lines, line);
+  for (; more && *more && head.size() < kHeadLines; more = NextFilledLine(**lines, line)) {
+    head.emplace_back(line);
+    numbers.push_back((*lines)->line_number());
+  }
+  if (!more || head.empty()) {
+    return more ? Status::Ok() : more.error();
+  }
+  const auto at_line = [&path](std::uint64_t number, const Status& status) {
+    return status.ok() ? status
+                       : Status(StatusCode::kCorruption,
+                                fmt::format("{}:{}: {}", path, number, status.message()));
+  };
+  const std::string_view first = Trimmed(head.front());
+  if (first == "[" || first.starts_with("[[") || first.starts_with("[{")) {
+    return at_line(numbers.front(), {StatusCode::kCorruption,
+                                     "the file is a JSON array: save one object per line instead"});
+  }
+  const bool has_objects = first.starts_with('{');
+  std::size_t bad_line = 0;
+  const auto table = has_objects ? PriceTable() : FindPriceTable(head, options, bad_line);
+  if (!table) {
+    return at_line(numbers[bad_line], table.error());
+  }
+  const auto add = [&](std::uint64_t number, std::string_view text) {
+    return at_line(number,
+                   has_objects ? collector.AddObject(text) : collector.AddRow(text, *table));
+  };
+  for (std::size_t i = table->first_row; i < head.size(); ++i) {
+    LOCKSTEP_RETURN_IF_ERROR(add(numbers[i], head[i]));
+  }
+  for (; more && *more; more = NextFilledLine(**lines, line)) {
+    LOCKSTEP_RETURN_IF_ERROR(add((*lines)->line_number(), line));
+  }
+  return more ? Status::Ok() : more.error();
+}
+
+Result<std::vector<VenuePrice>> ReadUnzipped(const std::string& path, PriceFileOptions options) {
+  PriceCollector collector(options);
+  LOCKSTEP_RETURN_IF_ERROR(CollectPrices(path, options, collector));
+  if (const auto symbol = collector.OnlyOtherSymbol()) {
+    options.symbol = *symbol;
+    PriceCollector second(options);
+    LOCKSTEP_RETURN_IF_ERROR(CollectPrices(path, options, second));
+    if (auto prices = second.TakePrices(); !prices.empty()) {
+      return prices;
+    }
+  }
+  std::vector<VenuePrice> prices = collector.TakePrices();
+  if (!prices.empty()) {
+    return prices;
+  }
+  std::string message = path + " has no price";
+  message += options.symbol.empty() ? "" : " of " + options.symbol;
+  if (!collector.other_symbol().empty()) {
+    message += fmt::format(": add the file's symbol to the source, as in ,symbol={}",
+                           PrintableText(collector.other_symbol()));
+  }
+  return Error(StatusCode::kInvalidArgument, message);
 }
 
 }  // namespace
 
-PriceFile::PriceFile(std::unique_ptr<LineReader> lines, std::string_view symbol)
-    : lines_(std::move(lines)),
-      symbol_(symbol),
-      lower_symbol_(LowerCase(symbol)),
-      words_{lower_symbol_},
-      columns_{{{.name = "time"},
-                {.name = "price"},
-                {.name = "symbol", .words = words_, .may_be_missing = true}}},
-      table_(*lines_, "prices", columns_) {}
-
-Result<std::unique_ptr<PriceFile>> PriceFile::Open(const std::string& path,
-                                                   std::string_view symbol) {
-  auto lines = LineReader::Open(path);
-  if (!lines) {
-    return std::unexpected(lines.error());
+Result<std::vector<VenuePrice>> ReadPriceFile(const std::string& path,
+                                              const PriceFileOptions& options) {
+  const auto zipped = OpenZippedFile(path);
+  if (!zipped) {
+    return std::unexpected(zipped.error());
   }
-  return std::unique_ptr<PriceFile>(new PriceFile(std::move(*lines), symbol));
-}
-
-Status PriceFile::Begin() {
-  std::string_view line;
-  do {
-    const auto more = lines_->Next(line);
-    if (!more) {
-      return more.error();
-    }
-    if (!*more) {
-      return Status::Ok();
-    }
-  } while (IsBlank(line));
-  has_objects_ = line.substr(line.find_first_not_of(" \t")).starts_with('{');
-  lines_->Repeat();
-  return Status::Ok();
-}
-
-Result<bool> PriceFile::Next(VenuePrice& price) {
-  if (!has_started_) {
-    LOCKSTEP_RETURN_IF_ERROR(Begin());
-    has_started_ = true;
+  if (!zipped->IsOpen()) {
+    return ReadUnzipped(path, options);
   }
-  VenuePrice next = {.symbol = symbol_, .price = 0, .time_ns = 0};
-  while (next.price == 0) {
-    const auto more = has_objects_ ? NextObject(next) : NextRow(next);
-    if (!more || !*more) {
-      return more;
-    }
+  const std::string alias = fmt::format("/proc/self/fd/{}", zipped->get());
+  auto prices = ReadUnzipped(alias, options);
+  if (prices) {
+    return prices;
   }
-  price = std::move(next);
-  return true;
-}
-
-Result<bool> PriceFile::NextRow(VenuePrice& price) {
-  const auto more = table_.Next();
-  if (!more || !*more) {
-    return more;
+  std::string message = prices.error().message();
+  if (const std::size_t at = message.find(alias); at != std::string::npos) {
+    message.replace(at, alias.size(), path);
   }
-  if (const std::string_view symbol = table_.Field(kSymbol);
-      !symbol.empty() && !EqualsIgnoringCase(symbol, symbol_)) {
-    return true;
-  }
-  const std::string_view time = table_.Field(kTime);
-  const std::string_view amount = table_.Field(kPrice);
-  for (const std::string_view field : {time, amount}) {
-    if (field.find_first_of("eE") != std::string_view::npos) {
-      return std::unexpected(
-          lines_->LineError("'" + PrintableText(field) +
-                            "' is in scientific notation, which may have lost digits: show the "
-                            "column as plain numbers, and save again"));
-    }
-  }
-  if (time.find_first_of("-:") != std::string_view::npos) {
-    const auto time_ns = ParseUtcTime(time);
-    if (!time_ns) {
-      return std::unexpected(lines_->LineError("time '" + PrintableText(time) +
-                                               "' is not a time such as 2026-05-01T12:00:00Z"));
-    }
-    price.time_ns = *time_ns;
-  } else if (Status status = table_.ReadTime(kTime, price.time_ns); !status.ok()) {
-    return std::unexpected(std::move(status));
-  }
-  std::int64_t units = 0;
-  LOCKSTEP_RETURN_IF_ERROR(table_.ReadNumber(kPrice, kTextDecimals, units));
-  if (units == 0) {
-    return std::unexpected(lines_->LineError("the price is 0"));
-  }
-  price.price = units;
-  return true;
-}
-
-Result<bool> PriceFile::NextObject(VenuePrice& price) {
-  std::string_view line;
-  do {
-    const auto more = lines_->Next(line);
-    if (!more || !*more) {
-      return more;
-    }
-  } while (IsBlank(line));
-  rapidjson::Document document;
-  if (const Status parsed = ParseJsonObject(line, document); !parsed.ok()) {
-    return std::unexpected(lines_->LineError(parsed.message()));
-  }
-  JsonFields fields(document);
-  if (const std::string_view symbol = fields.Find("symbol");
-      !symbol.empty() && !EqualsIgnoringCase(symbol, symbol_)) {
-    return true;
-  }
-  const bool is_utc = fields.Text("time").find_first_of("-:") != std::string_view::npos;
-  const std::int64_t time_ns = is_utc ? fields.UtcTime("time") : fields.EpochTime("time");
-  const std::int64_t units = fields.Price("price");
-  if (!fields.status().ok()) {
-    return std::unexpected(lines_->LineError(fields.status().message()));
-  }
-  price.time_ns = time_ns;
-  price.price = units;
-  return true;
+  return Error(prices.error().code(), message);
 }
 
 }  // namespace lockstep

@@ -4,231 +4,172 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
-#include <chrono>
 #include <cstddef>
-#include <thread>
+#include <cstdint>
+#include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
-#include "base/time_units.h"
-#include "client/rest/stream_client.h"
 #include "feeder/price_file.h"
-#include "net/address.h"
+#include "feeder/venue_source.h"
+#include "feeder/venues.h"
+#include "feeder/wide_decimal.h"
 
 namespace lockstep {
 namespace {
 
 constexpr std::string_view kFileScheme = "file:";
-// OKX closes a connection after this much silence. At other venues it suggests a dead connection.
-constexpr std::int64_t kMaxSilenceNs = 30 * kNsPerSecond;
-// Venues rate-limit connections per address: Binance allows 300 in 5 minutes.
-constexpr std::int64_t kReconnectDelayNs = 3 * kNsPerSecond;
-
-// In path and request, % stands for the symbol.
-struct VenueRow {
-  std::string_view name;
-  Venue venue;
-  bool has_lower_symbols;
-  std::string_view address;
-  std::string_view path;
-  std::string_view request;
-};
-
-constexpr std::array<VenueRow, 5> kVenueRows = {{
-    {"binance", Venue::kBinance, true, "wss://stream.binance.com:9443", "/ws/%@bookTicker", ""},
-    {"coinbase", Venue::kCoinbase, false, "wss://ws-feed.exchange.coinbase.com", "/",
-     R"({"type":"subscribe","product_ids":["%"],"channels":["ticker"]})"},
-    {"kraken", Venue::kKraken, false, "wss://ws.kraken.com", "/v2",
-     R"({"method":"subscribe","params":{"channel":"ticker","symbol":["%"],"event_trigger":"bbo"}})"},
-    {"bitstamp", Venue::kBitstamp, true, "wss://ws.bitstamp.net", "/",
-     R"({"event":"bts:subscribe","data":{"channel":"live_trades_%"}})"},
-    {"okx", Venue::kOkx, false, "wss://ws.okx.com", "/ws/v5/public",
-     R"({"op":"subscribe","args":[{"channel":"tickers","instId":"%"}]})"},
-}};
-
-std::string InCase(std::string_view text, bool is_lower) {
-  std::string changed(text);
-  for (char& letter : changed) {
-    const auto byte = static_cast<unsigned char>(letter);
-    letter = static_cast<char>(is_lower ? std::tolower(byte) : std::toupper(byte));
-  }
-  return changed;
-}
-
-std::string WithSymbol(std::string_view pattern, std::string_view symbol) {
-  std::string text(pattern);
-  const std::size_t at = text.find('%');
-  return at == std::string::npos ? text : text.replace(at, 1, symbol);
-}
-
-void SleepUntil(const Clock& clock, std::int64_t end_ns) {
-  std::this_thread::sleep_for(std::chrono::nanoseconds(end_ns - clock.MonotonicNs()));
-}
-
-class VenueSource final : public PriceSource {
- public:
-  VenueSource(Subscription subscription, const Clock& clock)
-      : subscription_(std::move(subscription)), clock_(clock) {}
-
-  Result<std::optional<VenuePrice>> NewestUntil(std::int64_t end_ns) override {
-    std::optional<VenuePrice> newest;
-    Status status =
-        stream_ == nullptr && clock_.MonotonicNs() >= connect_ns_ ? Connect() : Status::Ok();
-    while (status.ok() && stream_ != nullptr && clock_.MonotonicNs() < end_ns) {
-      status = Read(end_ns, newest);
-    }
-    SleepUntil(clock_, end_ns);
-    if (!status.ok()) {
-      stream_.reset();
-      return std::unexpected(status);
-    }
-    return newest;
-  }
-
- private:
-  Status Connect() {
-    last_message_ns_ = clock_.MonotonicNs();
-    connect_ns_ = last_message_ns_ + kReconnectDelayNs;
-    auto stream = StreamClient::Open(subscription_.address, subscription_.path);
-    if (!stream) {
-      return stream.error();
-    }
-    stream_ = std::move(*stream);
-    return subscription_.request.empty() ? Status::Ok() : stream_->Send(subscription_.request);
-  }
-
-  Status Read(std::int64_t end_ns, std::optional<VenuePrice>& newest) {
-    const std::int64_t now_ns = clock_.MonotonicNs();
-    const auto message =
-        stream_->Receive(std::max<std::int64_t>(end_ns - now_ns, 0) / kNsPerMs + 1);
-    if (!message) {
-      if (message.error().code() != StatusCode::kUnavailable) {
-        return message.error();
-      }
-      return now_ns - last_message_ns_ < kMaxSilenceNs
-                 ? Status::Ok()
-                 : Status(StatusCode::kUnavailable, "the venue has sent nothing for 30 s");
-    }
-    last_message_ns_ = now_ns;
-    auto prices = ReadVenueMessage(subscription_.venue, *message);
-    if (!prices) {
-      return prices.error();
-    }
-    if (!prices->empty()) {
-      newest = std::move(prices->back());
-    }
-    return Status::Ok();
-  }
-
-  const Subscription subscription_;
-  const Clock& clock_;
-  std::unique_ptr<StreamClient> stream_;
-  std::int64_t connect_ns_ = 0;  // earliest time of the next connection attempt
-  std::int64_t last_message_ns_ = 0;
-};
+constexpr std::string_view kMultiply = "multiply=";
+constexpr std::string_view kDivide = "divide=";
 
 class FileSource final : public PriceSource {
  public:
-  struct Row {
-    std::int64_t time_ns;
-    std::int64_t price;
-  };
+  FileSource(std::vector<VenuePrice> rows, const Clock& clock)
+      : rows_(std::move(rows)), clock_(clock) {}
 
-  FileSource(std::vector<Row> rows, const Clock& clock)
-      : rows_(std::move(rows)), clock_(clock), started_ns_(clock.MonotonicNs()) {}
-
-  Result<std::optional<VenuePrice>> NewestUntil(std::int64_t end_ns) override {
+  Result<VenuePrice> Current() override {
     if (next_ == rows_.size()) {
       return Error(StatusCode::kNotFound, "end of file");
     }
-    SleepUntil(clock_, end_ns);
-    while (next_ < rows_.size() && rows_[next_].time_ns - rows_.front().time_ns <=
-                                       std::max<std::int64_t>(end_ns - started_ns_, 0)) {
+    const std::int64_t now_ns = clock_.MonotonicNs();
+    started_ns_ = next_ == 0 ? now_ns : started_ns_;
+    while (next_ < rows_.size() &&
+           rows_[next_].time_ns - rows_.front().time_ns <= now_ns - started_ns_) {
       ++next_;
     }
-    return VenuePrice{.symbol = {}, .price = rows_[next_ - 1].price, .time_ns = 0};
+    return VenuePrice{.price = rows_[next_ - 1].price, .time_ns = clock_.WallNs()};
   }
 
  private:
-  const std::vector<Row> rows_;
+  const std::vector<VenuePrice> rows_;
   const Clock& clock_;
-  const std::int64_t started_ns_;
+  std::int64_t started_ns_ = 0;
   std::size_t next_ = 0;
 };
 
-Result<std::vector<FileSource::Row>> ReadRows(const std::string& path, std::string_view symbol) {
-  const auto file = PriceFile::Open(path, symbol);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
-  std::vector<FileSource::Row> rows;
-  VenuePrice price{};
-  Result<bool> has_row = (*file)->Next(price);
-  for (; has_row && *has_row; has_row = (*file)->Next(price)) {
-    if (!rows.empty() && price.time_ns < rows.back().time_ns) {
-      return Error(StatusCode::kInvalidArgument,
-                   fmt::format("{}: price {} is older than the one before; sort the rows by time",
-                               path, rows.size() + 1));
-    }
-    rows.push_back({.time_ns = price.time_ns, .price = price.price});
-  }
-  if (!has_row) {
-    return std::unexpected(has_row.error());
-  }
-  if (rows.empty()) {
-    return Error(StatusCode::kInvalidArgument, fmt::format("{} has no price of {}", path, symbol));
-  }
-  return rows;
-}
-
-}  // namespace
-
-Result<Subscription> ParseSubscription(std::string_view source) {
-  const std::size_t colon = source.find(':');
-  const auto* const row =
-      std::ranges::find(kVenueRows, InCase(source.substr(0, colon), true), &VenueRow::name);
-  if (colon == std::string_view::npos || row == kVenueRows.end()) {
-    return Error(StatusCode::kInvalidArgument,
-                 fmt::format("'{}' is not a source such as binance:BTCUSDT, coinbase:BTC-USDT, "
-                             "kraken:BTC/USDT, bitstamp:btcusdt, okx:BTC-USDT or file:prices.csv",
-                             source));
-  }
-  const std::string_view rest = source.substr(colon + 1);
-  const std::size_t at = rest.find('@');
-  const std::string symbol = InCase(rest.substr(0, at), row->has_lower_symbols);
-  const auto is_symbol_char = [](unsigned char letter) {
-    return std::isalnum(letter) != 0 || letter == '-' || letter == '/' || letter == '_';
+// Multiplies or divides a source's price by a constant, or by the price of a second source.
+class ConvertedSource final : public PriceSource {
+ public:
+  struct Conversion {
+    bool divides = false;
+    std::string name;
+    WideDecimal constant = {};
+    std::unique_ptr<PriceSource> source = {};  // null for a constant
   };
-  if (symbol.empty() || !std::ranges::all_of(symbol, is_symbol_char)) {
-    return Error(StatusCode::kInvalidArgument,
-                 fmt::format("'{}': a symbol has letters, digits, '-', '/' and '_'", source));
+
+  ConvertedSource(std::unique_ptr<PriceSource> source, Conversion conversion)
+      : source_(std::move(source)), conversion_(std::move(conversion)) {}
+
+  Result<VenuePrice> Current() override {
+    auto price = source_->Current();
+    const Result<VenuePrice> rate =
+        conversion_.source != nullptr
+            ? conversion_.source->Current()
+            : VenuePrice{.price = conversion_.constant, .time_ns = INT64_MAX};
+    if (!price) {
+      return price;
+    }
+    if (!rate) {
+      return Error(rate.error().code(), conversion_.name + ": " + rate.error().message());
+    }
+    return VenuePrice{.price = conversion_.divides ? price->price.DividedBy(rate->price)
+                                                   : price->price.Times(rate->price),
+                      .time_ns = std::min(price->time_ns, rate->time_ns)};
   }
-  const auto address =
-      ParseAddress(at == std::string_view::npos ? row->address : rest.substr(at + 1));
-  if (!address) {
-    return std::unexpected(address.error());
+
+ private:
+  const std::unique_ptr<PriceSource> source_;
+  const Conversion conversion_;
+};
+
+// Splits at each comma that one of `keys` follows. Other commas may be part of a path.
+template <class Keys>
+std::vector<std::string_view> SplitBefore(std::string_view text, const Keys& keys) {
+  std::vector<std::string_view> parts;
+  std::size_t begin = 0;
+  for (std::size_t at = text.find(','); at != std::string_view::npos; at = text.find(',', at + 1)) {
+    const std::string_view rest = text.substr(at + 1);
+    if (std::ranges::any_of(keys, [rest](std::string_view key) { return rest.starts_with(key); })) {
+      parts.push_back(text.substr(begin, at - begin));
+      begin = at + 1;
+    }
   }
-  return Subscription{.venue = row->venue,
-                      .address = address->Url(),
-                      .path = WithSymbol(row->path, symbol),
-                      .request = WithSymbol(row->request, symbol)};
+  parts.push_back(text.substr(begin));
+  return parts;
 }
 
-Result<std::unique_ptr<PriceSource>> OpenPriceSource(std::string_view source,
+std::string_view OptionValue(std::string_view option) {
+  return option.substr(option.find('=') + 1);
+}
+
+Result<std::unique_ptr<PriceSource>> OpenFileSource(std::string_view text, std::string_view symbol,
+                                                    const Clock& clock) {
+  constexpr std::array<std::string_view, 4> kKeys = {"time=", "price=", "symbol=", "decimal="};
+  const std::vector<std::string_view> parts = SplitBefore(text, kKeys);
+  PriceFileOptions options = {.symbol = std::string(symbol)};
+  for (std::size_t i = 1; i < parts.size(); ++i) {
+    const std::string_view value = OptionValue(parts[i]);
+    if (parts[i] == "decimal=point" || parts[i] == "decimal=comma") {
+      options.decimal_sign = value == "point" ? '.' : ',';
+    } else if (value.empty() || parts[i].starts_with("decimal=")) {
+      return Error(StatusCode::kInvalidArgument,
+                   fmt::format("'{}' is not an option such as time=1, price=close, symbol=BTCUSD, "
+                               "decimal=point or decimal=comma",
+                               parts[i]));
+    } else if (parts[i].starts_with("symbol=")) {
+      options.symbol = value;
+    } else {
+      (parts[i].starts_with("time=") ? options.time_column : options.price_column) = value;
+    }
+  }
+  auto rows = ReadPriceFile(std::string(parts.front()), options);
+  if (!rows) {
+    return std::unexpected(rows.error());
+  }
+  return std::make_unique<FileSource>(std::move(*rows), clock);
+}
+
+Result<std::unique_ptr<PriceSource>> OpenVenueOrFile(std::string_view source,
                                                      std::string_view symbol, const Clock& clock) {
   if (source.starts_with(kFileScheme)) {
-    auto rows = ReadRows(std::string(source.substr(kFileScheme.size())), symbol);
-    if (!rows) {
-      return std::unexpected(rows.error());
-    }
-    return std::make_unique<FileSource>(std::move(*rows), clock);
+    return OpenFileSource(source.substr(kFileScheme.size()), symbol, clock);
   }
   auto subscription = ParseSubscription(source);
   if (!subscription) {
     return std::unexpected(subscription.error());
   }
   return std::make_unique<VenueSource>(std::move(*subscription), clock);
+}
+
+}  // namespace
+
+Result<std::unique_ptr<PriceSource>> OpenPriceSource(std::string_view source,
+                                                     std::string_view symbol, const Clock& clock) {
+  const std::vector<std::string_view> parts = SplitBefore(source, std::array{kMultiply, kDivide});
+  auto opened = OpenVenueOrFile(parts.front(), symbol, clock);
+  for (std::size_t i = 1; i < parts.size() && opened; ++i) {
+    const std::string_view value = OptionValue(parts[i]);
+    ConvertedSource::Conversion conversion = {.divides = parts[i].starts_with(kDivide),
+                                              .name = std::string(value)};
+    if (value.contains(':')) {
+      // The contract's symbol is not the second pair's.
+      auto rate = OpenVenueOrFile(value, {}, clock);
+      if (!rate) {
+        return rate;
+      }
+      conversion.source = std::move(*rate);
+    } else {
+      conversion.constant = WideDecimal::Parse(value).value_or(WideDecimal());
+      if (conversion.constant.IsZero()) {
+        return Error(StatusCode::kInvalidArgument,
+                     fmt::format("'{}' needs a number above 0, or a source such as kraken:USDT/USD",
+                                 parts[i]));
+      }
+    }
+    opened = std::make_unique<ConvertedSource>(std::move(*opened), std::move(conversion));
+  }
+  return opened;
 }
 
 }  // namespace lockstep

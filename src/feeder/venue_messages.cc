@@ -1,198 +1,337 @@
 #include "feeder/venue_messages.h"
 
-#include <rapidjson/document.h>
-
-#include <string>
-#include <utility>
-
+#include "base/ascii.h"
 #include "base/os/text_encoding.h"
-#include "feeder/json_fields.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
 
-using Prices = std::vector<VenuePrice>;
+using MessageKind = VenueMessage::Kind;
 
-// Returns 0 if there is neither a mid nor a last price.
-std::int64_t MidOrLast(std::int64_t bid, std::int64_t ask, std::int64_t last) {
-  return bid > 0 && bid <= ask ? bid + (ask - bid) / 2 : last;
+constexpr VenueMessage kVenueHeartbeat = {.kind = MessageKind::kHeartbeat};
+
+// Returns `message`, unless one of the fields was invalid.
+Result<VenueMessage> Checked(const JsonFields& fields, const VenueMessage& message) {
+  return fields.status().ok() ? Result<VenueMessage>(message) : std::unexpected(fields.status());
 }
 
-Result<Prices> SinglePrice(const JsonFields& fields, std::string_view symbol, std::int64_t price,
-                           std::int64_t time_ns) {
-  if (!fields.status().ok()) {
-    return std::unexpected(fields.status());
-  }
-  Prices prices;
-  if (price > 0) {
-    prices.push_back({.symbol = std::string(symbol), .price = price, .time_ns = time_ns});
-  }
-  return prices;
+Result<VenueMessage> Priced(const JsonFields& fields, std::optional<WideDecimal> price,
+                            std::int64_t time_ns) {
+  return Checked(fields, {.kind = MessageKind::kPrice, .price = price, .time_ns = time_ns});
 }
 
-Result<Prices> VenueError(std::string_view reason) {
+std::optional<WideDecimal> MidOrLast(JsonFields& fields, const char* bid, const char* ask,
+                                     const char* last) {
+  const WideDecimal best_bid = fields.NumberIfAny(bid);
+  if (const auto mid = MidPrice(best_bid, fields.NumberIfAny(ask))) {
+    return mid;
+  }
+  const WideDecimal last_price = fields.NumberIfAny(last);
+  return last_price.IsZero() ? std::nullopt : std::optional(last_price);
+}
+
+Result<VenueMessage> VenueError(std::string_view reason) {
   return Error(StatusCode::kUnavailable, "the venue reports '" + PrintableText(reason) + "'");
 }
 
-// Reads each object in the message's `data` array.
+// Returns the string at `index` of a list, or an empty view.
+std::string_view ItemText(const rapidjson::Value& list, rapidjson::SizeType index) {
+  return list.IsArray() && index < list.Size() && list[index].IsString()
+             ? JsonStringView(list[index])
+             : std::string_view();
+}
+
+// Applies a list whose price is at `index`, followed by the quantity.
+Status SetLevel(VenueBook& book, VenueBook::Side side, const rapidjson::Value& level,
+                rapidjson::SizeType index) {
+  const auto price = WideDecimal::Parse(ItemText(level, index));
+  const auto quantity = WideDecimal::Parse(ItemText(level, index + 1));
+  if (!price || !quantity) {
+    return {StatusCode::kInvalidArgument, "the level '" + PrintableText(ItemText(level, index)) +
+                                              "', '" + PrintableText(ItemText(level, index + 1)) +
+                                              "' is not a price and a quantity"};
+  }
+  book.Set(side, *price, *quantity);
+  return Status::Ok();
+}
+
+// Reads each object in the message's `data` list, and returns the last price.
 template <class Read>
-Result<Prices> ReadEach(const rapidjson::Value& message, const Read& read) {
-  const rapidjson::Value* const list = FindJsonMember(message, "data");
-  if (list == nullptr || !list->IsArray()) {
-    return Error(StatusCode::kInvalidArgument, "the message has no list 'data'");
-  }
-  Prices all;
-  for (const rapidjson::Value& item : list->GetArray()) {
-    Result<Prices> prices = read(JsonFields(item));
-    if (!prices) {
-      return prices;
+Result<VenueMessage> ReadEach(JsonFields& message, const Read& read) {
+  VenueMessage last;
+  for (const rapidjson::Value& item : message.List("data")) {
+    JsonFields fields(item);
+    Result<VenueMessage> one = read(fields);
+    if (!one) {
+      return one;
     }
-    for (VenuePrice& price : *prices) {
-      all.push_back(std::move(price));
-    }
+    last = one->kind == MessageKind::kPrice ? *one : last;
   }
-  return all;
-}
-
-// ---- Binance ----
-
-Result<Prices> ReadBinance(const rapidjson::Value& message) {
-  if (const rapidjson::Value* const error = FindJsonMember(message, "error"); error != nullptr) {
-    return VenueError(JsonFields(*error).Find("msg"));
-  }
-  // A combined stream wraps its events: {"stream":"btcusdt@trade","data":{…}}.
-  const rapidjson::Value* const data = FindJsonMember(message, "data");
-  JsonFields fields(data != nullptr ? *data : message);
-  if (!fields.Find("msg").empty()) {
-    return VenueError(fields.Find("msg"));
-  }
-  const std::string_view event = fields.Find("e");
-  if (event == "trade" || event == "aggTrade") {
-    const std::string_view origin = fields.Find("X");
-    if (!origin.empty() && origin != "MARKET") {
-      return Prices();
-    }
-    const std::string_view symbol = fields.Text("s");
-    const std::int64_t price = fields.Price("p");
-    return SinglePrice(fields, symbol, price, fields.EpochTime("T"));
-  }
-  // The spot bookTicker has neither an event name nor a timestamp.
-  if (event == "bookTicker" || (event.empty() && !fields.Find("u").empty())) {
-    const std::string_view symbol = fields.Text("s");
-    static_cast<void>(fields.Text("b"));
-    static_cast<void>(fields.Text("a"));
-    const std::int64_t mid = MidOrLast(fields.PriceIfAny("b"), fields.PriceIfAny("a"), 0);
-    return SinglePrice(fields, symbol, mid, event.empty() ? 0 : fields.EpochTime("T"));
-  }
-  return Prices();
-}
-
-// ---- Coinbase ----
-
-Result<Prices> ReadCoinbase(const rapidjson::Value& message) {
-  JsonFields fields(message);
-  const std::string_view type = fields.Text("type");
-  if (type == "error") {
-    return VenueError(fields.Find("reason").empty() ? fields.Find("message")
-                                                    : fields.Find("reason"));
-  }
-  if (type != "ticker") {
-    return SinglePrice(fields, {}, 0, 0);
-  }
-  const std::string_view symbol = fields.Text("product_id");
-  const std::int64_t last = fields.Price("price");
-  const std::int64_t price =
-      MidOrLast(fields.PriceIfAny("best_bid"), fields.PriceIfAny("best_ask"), last);
-  return SinglePrice(fields, symbol, price, fields.UtcTime("time"));
-}
-
-// ---- Kraken ----
-
-Result<Prices> ReadKraken(const rapidjson::Value& message) {
-  const JsonFields head(message);
-  if (!head.Find("error").empty()) {
-    return VenueError(head.Find("error"));
-  }
-  if (head.Find("channel") != "ticker") {
-    return Prices();
-  }
-  return ReadEach(message, [](JsonFields fields) {
-    const std::string_view symbol = fields.Text("symbol");
-    const std::int64_t price =
-        MidOrLast(fields.PriceIfAny("bid"), fields.PriceIfAny("ask"), fields.PriceIfAny("last"));
-    // Older messages have no timestamp.
-    const bool has_time = !fields.Find("timestamp").empty();
-    return SinglePrice(fields, symbol, price, has_time ? fields.UtcTime("timestamp") : 0);
-  });
-}
-
-// ---- Bitstamp ----
-
-Result<Prices> ReadBitstamp(const rapidjson::Value& message) {
-  constexpr std::string_view kChannel = "live_trades_";
-  const JsonFields head(message);
-  const std::string_view event = head.Find("event");
-  const std::string_view channel = head.Find("channel");
-  const rapidjson::Value* const data = FindJsonMember(message, "data");
-  if (event == "bts:error") {
-    return VenueError(data != nullptr ? JsonFields(*data).Find("message") : std::string_view());
-  }
-  if (event != "trade" || !channel.starts_with(kChannel)) {
-    return Prices();
-  }
-  if (data == nullptr) {
-    return Error(StatusCode::kInvalidArgument, "the message has no data");
-  }
-  JsonFields fields(*data);
-  // `price` holds the same value as a JSON number, which may be rounded.
-  const std::int64_t price = fields.Price(fields.Find("price_str").empty() ? "price" : "price_str");
-  return SinglePrice(fields, channel.substr(kChannel.size()), price,
-                     fields.EpochTime("microtimestamp"));
-}
-
-// ---- OKX ----
-
-Result<Prices> ReadOkx(const rapidjson::Value& message) {
-  const JsonFields head(message);
-  if (head.Find("event") == "error") {
-    return VenueError(head.Find("msg"));
-  }
-  const rapidjson::Value* const subscription = FindJsonMember(message, "arg");
-  if (!head.Find("event").empty() || subscription == nullptr ||
-      JsonFields(*subscription).Find("channel") != "tickers") {
-    return Prices();
-  }
-  return ReadEach(message, [](JsonFields fields) {
-    const std::string_view symbol = fields.Text("instId");
-    const std::int64_t price = MidOrLast(fields.PriceIfAny("bidPx"), fields.PriceIfAny("askPx"),
-                                         fields.PriceIfAny("last"));
-    return SinglePrice(fields, symbol, price, fields.EpochTime("ts"));
-  });
+  return Checked(message, last);
 }
 
 }  // namespace
 
-Result<Prices> ReadVenueMessage(Venue venue, std::string_view text) {
-  // OKX replies to a ping in plain text, not JSON.
-  if (venue == Venue::kOkx && text == "pong") {
-    return Prices();
+Result<VenueMessage> VenueReader::Read(std::string_view text) {
+  if (text == "pong" && (venue_ == Venue::kOkx || venue_ == Venue::kBitget)) {
+    return kVenueHeartbeat;
   }
   rapidjson::Document message;
   LOCKSTEP_RETURN_IF_ERROR(ParseJsonObject(text, message));
-  switch (venue) {
+  switch (venue_) {
     case Venue::kBinance:
       return ReadBinance(message);
-    case Venue::kCoinbase:
-      return ReadCoinbase(message);
-    case Venue::kKraken:
-      return ReadKraken(message);
+    case Venue::kBitget:
+      return ReadBitget(message);
     case Venue::kBitstamp:
       return ReadBitstamp(message);
+    case Venue::kBybit:
+      return ReadBybit(message);
+    case Venue::kCoinbase:
+      return ReadCoinbase(message);
+    case Venue::kGate:
+      return ReadGate(message);
+    case Venue::kKraken:
+      return ReadKraken(message);
+    case Venue::kKucoin:
+      return ReadKucoin(message);
     case Venue::kOkx:
       return ReadOkx(message);
   }
   return Error(StatusCode::kUnimplemented, "unknown venue");
+}
+
+bool VenueReader::IsOurs(std::string_view name, std::string_view prefix) const {
+  return name.starts_with(prefix) && EqualsIgnoringCase(name.substr(prefix.size()), symbol_);
+}
+
+Result<VenueMessage> VenueReader::ReadBestPrices(JsonFields& fields, std::int64_t time_ns) {
+  if (!IsOurs(fields.Text("s"))) {
+    return Checked(fields, {});
+  }
+  has_book_ = true;
+  const WideDecimal bid = fields.NumberIfAny("b");
+  return Priced(fields, MidPrice(bid, fields.NumberIfAny("a")), time_ns);
+}
+
+Result<VenueMessage> VenueReader::ReplaceBook(JsonFields& fields, const char* bids,
+                                              const char* asks, std::int64_t time_ns) {
+  book_ = {};
+  has_book_ = true;
+  return UpdateBook(fields, bids, asks, time_ns);
+}
+
+Result<VenueMessage> VenueReader::UpdateBook(JsonFields& fields, const char* bids, const char* asks,
+                                             std::int64_t time_ns) {
+  for (const Json& level : fields.List(bids)) {
+    LOCKSTEP_RETURN_IF_ERROR(SetLevel(book_, VenueBook::Side::kBid, level, 0));
+  }
+  for (const Json& level : fields.List(asks)) {
+    LOCKSTEP_RETURN_IF_ERROR(SetLevel(book_, VenueBook::Side::kAsk, level, 0));
+  }
+  return Priced(fields, book_.Mid(), time_ns);
+}
+
+Result<VenueMessage> VenueReader::ReadBinance(const Json& message) {
+  const JsonFields head(message);
+  if (head.Has("error")) {
+    return VenueError(head.Object("error").Find("msg"));
+  }
+  if (head.Has("result")) {
+    return kVenueHeartbeat;
+  }
+  // A combined stream wraps its events: {"stream":"btcusdt@trade","data":{…}}.
+  JsonFields fields = head.Has("data") ? head.Object("data") : head;
+  if (fields.Has("msg")) {
+    return VenueError(fields.Find("msg"));
+  }
+  const std::string_view event = fields.Find("e");
+  // The spot bookTicker has neither an event name nor a timestamp.
+  if (event == "bookTicker" || (event.empty() && fields.Has("u"))) {
+    return ReadBestPrices(fields, event.empty() ? 0 : fields.EpochTime("T"));
+  }
+  // On futures, a takeover by the insurance fund has another origin.
+  const bool is_trade = (event == "trade" || event == "aggTrade") &&
+                        (!fields.Has("X") || fields.Find("X") == "MARKET");
+  if (!is_trade || has_book_ || !IsOurs(fields.Text("s"))) {
+    return Checked(fields, {});
+  }
+  const WideDecimal price = fields.Price("p");
+  return Priced(fields, price, fields.EpochTime("T"));
+}
+
+Result<VenueMessage> VenueReader::ReadBitget(const Json& message) {
+  JsonFields head(message);
+  if (head.Find("event") == "error") {
+    return VenueError(head.Find("msg"));
+  }
+  const JsonFields subscription = head.Object("arg");
+  if (head.Has("event") || subscription.Find("channel") != "books5" ||
+      !IsOurs(subscription.Find("instId"))) {
+    return VenueMessage();
+  }
+  return ReadEach(head, [this](JsonFields& fields) {
+    return ReplaceBook(fields, "bids", "asks", fields.EpochTime("ts"));
+  });
+}
+
+Result<VenueMessage> VenueReader::ReadBitstamp(const Json& message) {
+  const JsonFields head(message);
+  const std::string_view event = head.Find("event");
+  JsonFields fields = head.Object("data");
+  if (event == "bts:error") {
+    return VenueError(fields.Find("message"));
+  }
+  if (event == "bts:request_reconnect") {
+    return Error(StatusCode::kUnavailable, "the venue asks for a new connection");
+  }
+  if (event == "bts:heartbeat") {
+    return fields.Find("status") == "success" ? kVenueHeartbeat : VenueMessage();
+  }
+  if (event == "data" && IsOurs(head.Find("channel"), "order_book_")) {
+    return ReplaceBook(fields, "bids", "asks", fields.EpochTime("microtimestamp"));
+  }
+  if (event != "trade" || has_book_ || !IsOurs(head.Find("channel"), "live_trades_")) {
+    return VenueMessage();
+  }
+  // `price` holds the same value as a JSON number, which may be rounded.
+  const WideDecimal price = fields.Price(fields.Has("price_str") ? "price_str" : "price");
+  return Priced(fields, price, fields.EpochTime("microtimestamp"));
+}
+
+Result<VenueMessage> VenueReader::ReadBybit(const Json& message) {
+  JsonFields head(message);
+  if (const Json* const success = FindJsonMember(message, "success");
+      success != nullptr && success->IsFalse()) {
+    return VenueError(head.Find("ret_msg"));
+  }
+  if (head.Find("ret_msg") == "pong" || head.Find("op") == "pong") {
+    return kVenueHeartbeat;
+  }
+  const bool is_snapshot = head.Find("type") == "snapshot";
+  if (!IsOurs(head.Find("topic"), "orderbook.1.") || (!is_snapshot && !has_book_)) {
+    return VenueMessage();
+  }
+  const std::int64_t time_ns = head.EpochTime("ts");
+  LOCKSTEP_RETURN_IF_ERROR(head.status());
+  JsonFields fields = head.Object("data");
+  return is_snapshot ? ReplaceBook(fields, "b", "a", time_ns)
+                     : UpdateBook(fields, "b", "a", time_ns);
+}
+
+Result<VenueMessage> VenueReader::ReadCoinbase(const Json& message) {
+  JsonFields fields(message);
+  const std::string_view type = fields.Text("type");
+  if (type == "error") {
+    return VenueError(fields.Find(fields.Find("reason").empty() ? "message" : "reason"));
+  }
+  if (!IsOurs(fields.Find("product_id"))) {
+    return Checked(fields, {});
+  }
+  if (type == "heartbeat") {
+    return Checked(fields, {.kind = MessageKind::kHeartbeat, .time_ns = fields.UtcTime("time")});
+  }
+  if (type == "snapshot") {
+    return ReplaceBook(fields, "bids", "asks", fields.Has("time") ? fields.UtcTime("time") : 0);
+  }
+  if (type == "l2update" && has_book_) {
+    for (const Json& change : fields.List("changes")) {
+      const std::string_view side = ItemText(change, 0);
+      if (side != "buy" && side != "sell") {
+        return Error(StatusCode::kInvalidArgument,
+                     "the side '" + PrintableText(side) + "' is neither buy nor sell");
+      }
+      LOCKSTEP_RETURN_IF_ERROR(SetLevel(
+          book_, side == "buy" ? VenueBook::Side::kBid : VenueBook::Side::kAsk, change, 1));
+    }
+    return Priced(fields, book_.Mid(), fields.UtcTime("time"));
+  }
+  if (type == "ticker" && !has_book_) {
+    const auto price = MidOrLast(fields, "best_bid", "best_ask", "price");
+    return Priced(fields, price, fields.UtcTime("time"));
+  }
+  return Checked(fields, {});
+}
+
+Result<VenueMessage> VenueReader::ReadGate(const Json& message) {
+  const JsonFields head(message);
+  if (head.Has("error")) {
+    return VenueError(head.Object("error").Find("message"));
+  }
+  if (head.Find("channel") == "spot.pong") {
+    return kVenueHeartbeat;
+  }
+  if (head.Find("channel") != "spot.book_ticker" || head.Find("event") != "update") {
+    return VenueMessage();
+  }
+  JsonFields fields = head.Object("result");
+  return ReadBestPrices(fields, fields.EpochTime("t"));
+}
+
+Result<VenueMessage> VenueReader::ReadKraken(const Json& message) {
+  JsonFields head(message);
+  const std::string_view channel = head.Find("channel");
+  if (head.Has("error")) {
+    return VenueError(head.Find("error"));
+  }
+  if (channel == "heartbeat" || head.Find("method") == "pong") {
+    return kVenueHeartbeat;
+  }
+  if (channel == "status") {
+    // During maintenance the heartbeats go on, while the book stands still.
+    return ReadEach(head, [](const JsonFields& fields) {
+      const std::string_view system = fields.Find("system");
+      return system == "maintenance" || system == "cancel_only" ? VenueError(system)
+                                                                : VenueMessage();
+    });
+  }
+  if (channel != "ticker") {
+    return VenueMessage();
+  }
+  return ReadEach(head, [this](JsonFields& fields) {
+    if (!IsOurs(fields.Text("symbol"))) {
+      return Checked(fields, {});
+    }
+    const auto price = MidOrLast(fields, "bid", "ask", "last");
+    return Priced(fields, price, fields.Has("timestamp") ? fields.UtcTime("timestamp") : 0);
+  });
+}
+
+Result<VenueMessage> VenueReader::ReadKucoin(const Json& message) {
+  const JsonFields head(message);
+  const std::string_view type = head.Find("type");
+  if (type == "error") {
+    return VenueError(head.Find("data"));
+  }
+  if (type == "welcome") {
+    return VenueMessage{.kind = MessageKind::kWelcome};
+  }
+  if (type == "pong") {
+    return kVenueHeartbeat;
+  }
+  if (type != "message" || !IsOurs(head.Find("topic"), "/spotMarket/level2Depth5:")) {
+    return VenueMessage();
+  }
+  JsonFields fields = head.Object("data");
+  return ReplaceBook(fields, "bids", "asks", fields.EpochTime("timestamp"));
+}
+
+Result<VenueMessage> VenueReader::ReadOkx(const Json& message) {
+  JsonFields head(message);
+  if (head.Find("event") == "error") {
+    return VenueError(head.Find("msg"));
+  }
+  if (head.Has("event") || head.Object("arg").Find("channel") != "tickers") {
+    return VenueMessage();
+  }
+  return ReadEach(head, [this](JsonFields& fields) {
+    if (!IsOurs(fields.Text("instId"))) {
+      return Checked(fields, {});
+    }
+    const auto price = MidOrLast(fields, "bidPx", "askPx", "last");
+    return Priced(fields, price, fields.EpochTime("ts"));
+  });
 }
 
 }  // namespace lockstep

@@ -2,16 +2,14 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
+
+#include "feeder/wide_decimal.h"
 
 namespace lockstep {
 
 struct VenuePrice {
-  std::string symbol;    // the venue's own symbol name
-  std::int64_t price;    // in 1e-8 of the quote asset; from 1 to limits::kMaxAmount
-  std::int64_t time_ns;  // the venue's timestamp, since 1970; 0 if the message has none
-
-  friend bool operator==(const VenuePrice&, const VenuePrice&) = default;
+  WideDecimal price;     // above 0
+  std::int64_t time_ns;  // since 1970: when the price was last known to hold
 };
 
 }  // namespace lockstep

@@ -1,0 +1,37 @@
+// Splits the lines of a price file, and reads times and prices as people and their tools write them.
+//
+// Errors: kCorruption quotes the field and says what to change.
+// Threads: any.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/status.h"
+#include "feeder/wide_decimal.h"
+
+namespace lockstep {
+
+using RowFields = std::vector<std::string_view>;
+
+// Drops the quotes and spaces around each field, and keeps empty fields. A run of spaces is one
+// separator.
+[[nodiscard]] RowFields SplitRow(std::string_view line, char separator);
+
+// Reduces a column name or a symbol to what tells it from others: "Close Time (UTC)" and
+// "close_time" become "closetime".
+[[nodiscard]] std::string NameKey(std::string_view name);
+
+// Returns nanoseconds. Reads a Unix time whose magnitude gives its unit, or a date that starts with
+// the year, with or without a time of day and a time zone.
+[[nodiscard]] Result<std::int64_t> ReadTimeField(std::string_view field);
+
+// `decimal_sign` is '.', ',' or 0 if unknown; in that case 1,234 is rejected as ambiguous, and so is
+// 1.234 unless commas separate the columns. An exponent is rejected after a capital E: spreadsheets
+// write that form, and drop digits when they do.
+[[nodiscard]] Result<WideDecimal> ReadPriceField(std::string_view field, char separator,
+                                                 char decimal_sign);
+
+}  // namespace lockstep
