@@ -217,10 +217,10 @@ TEST_F(HostileTest, RandomBytesGetAResponseOrAClose) {
   std::mt19937_64 random(7);
   const std::vector<std::string> starts = {
       "", "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n",
-      "POST /api HTTP/1.1\r\nContent-Length: 10\r\n\r\n",
-      "POST /api HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\nA\r\n",
-      "GET /ws HTTP/1.1\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: "
-      "13\r\n"
+      "POST /api HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\n",
+      "POST /api HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nA\r\n",
+      "GET /ws HTTP/1.1\r\nHost: x\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+      "Sec-WebSocket-Version: 13\r\n"
       "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n"};
   for (int round = 0; round < 500; ++round) {
     RawConnection connection(port());

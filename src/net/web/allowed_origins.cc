@@ -40,8 +40,7 @@ bool IsSameOrigin(std::string_view origin, std::string_view host) {
 
 // True for a GET or HEAD that is neither a WebSocket handshake nor authenticated.
 bool ReadsPublicData(const HttpRequest& request) {
-  const bool is_read =
-      request.method() == HttpMethod::kGet || request.method() == HttpMethod::kHead;
+  const bool is_read = request.method() == HttpMethod::kGet;
   return is_read && request.Header("Upgrade").empty() && request.Header("X-MBX-APIKEY").empty() &&
          request.Header("Authorization").empty() && !request.query().contains("signature=");
 }

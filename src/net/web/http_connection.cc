@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "base/ascii.h"
 #include "base/counter.h"
 #include "base/status.h"
 #include "net/web/response_head.h"
@@ -86,8 +87,7 @@ HttpReply Preflight() {
 // Whether the response gets CORS headers. Responses to reads get them even without an Origin,
 // because a cache may later serve them to a page.
 bool NeedsCorsHeaders(const HttpRequest& request) {
-  const bool is_read =
-      request.method() == HttpMethod::kGet || request.method() == HttpMethod::kHead;
+  const bool is_read = request.method() == HttpMethod::kGet;
   return request.path() != "/metrics" && (is_read || !request.Header("Origin").empty());
 }
 
@@ -107,17 +107,10 @@ HttpReply TooManyConnections() {
   return MakeErrorReply(503, kCodeUnavailable, "Too many connections.");
 }
 
-std::string_view ParseErrorText(unsigned status) {
-  switch (status) {
-    case 413:
-      return "The body is too large.";
-    case 431:
-      return "The header is too large.";
-    case 505:
-      return "Only HTTP/1.0 and HTTP/1.1 are supported.";
-    default:
-      return "This is not HTTP.";
-  }
+HttpReply UpgradeRequired(std::string_view text) {
+  HttpReply reply = MakeErrorReply(426, kCodeUnknown, text);
+  reply.headers = {{"Upgrade", "websocket"}, {"Connection", "Upgrade"}};
+  return reply;
 }
 
 }  // namespace
@@ -209,9 +202,13 @@ std::size_t HttpConnection::ParseRequest(std::string_view bytes) {
       }
       break;
     case RequestParser::State::kBad:
-      Refuse(parser_->bad_status());
+      Refuse(parser_->bad_status(), parser_->bad_cause());
       break;
     case RequestParser::State::kNeedsMore:
+      if (!parser_->has_begun() && consumed == bytes.size()) {
+        loop().ReturnParser(std::move(parser_));  // after an empty line, the connection is idle
+        break;
+      }
       if (is_first_part) {
         SetDeadline(loop().NowNs() + loop().limits().request_timeout_ns);
       }
@@ -229,7 +226,7 @@ std::size_t HttpConnection::ParseRequest(std::string_view bytes) {
 bool HttpConnection::Buffer(std::string_view rest) {
   // No other limit covers chunk extensions and trailers.
   if (parser_ && rest.size() > loop().limits().max_header_bytes + loop().scratch().size()) {
-    Refuse(431);
+    Refuse(431, "The header is too large.");
     return false;
   }
   buffered_.assign(rest);
@@ -254,15 +251,11 @@ void HttpConnection::Dispatch(std::string_view rest) {
   state_ = State::kResponding;
   SetDeadline(loop().NowNs() + loop().limits().response_timeout_ns);
   is_http_1_1_ = request.is_http_1_1();
-  is_head_ = request.method() == HttpMethod::kHead;
+  is_head_ = request.is_head();
   any_origin_ = false;
   // A connection over the limit gets only one response.
   keep_alive_ = request.keep_alive() && has_slot();
-  if (!request.has_known_version()) {
-    Refuse(505);
-    return;
-  }
-  if (RespondToProbe(request)) {
+  if (RespondIfUnsupported(request) || RespondToProbe(request)) {
     return;
   }
   if (!services_.origins().Admits(request)) {
@@ -272,7 +265,8 @@ void HttpConnection::Dispatch(std::string_view rest) {
   }
   const WebRoute* route = services_.routes().Find(request.path());
   // Respond before checking rate limits, because a page cannot see why its preflight failed.
-  if (route != nullptr && has_slot() && request.method() == HttpMethod::kOptions) {
+  if ((route != nullptr || request.path() == "*") && has_slot() &&
+      request.method() == HttpMethod::kOptions) {
     any_origin_ = true;
     Respond(Preflight());
     return;
@@ -299,9 +293,7 @@ void HttpConnection::Dispatch(std::string_view rest) {
   } else if (route->http != nullptr) {
     Handle(*route);
   } else {
-    HttpReply reply = MakeErrorReply(426, kCodeUnknown, "This path is for WebSockets.");
-    reply.headers = {{"Upgrade", "websocket"}};
-    Respond(std::move(reply));
+    Respond(UpgradeRequired("This path is for WebSockets."));
   }
 }
 
@@ -319,12 +311,35 @@ void HttpConnection::Handle(const WebRoute& route) {
   });
 }
 
+bool HttpConnection::RespondIfUnsupported(const ParsedRequest& request) {
+  if (!request.has_valid_host()) {
+    Refuse(400, "The request needs exactly one Host header, of the form host:port.");
+    return true;
+  }
+  const std::string scheme = LowerCase(request.scheme());
+  const bool needs_tls = scheme == "https" || scheme == "wss";
+  if (request.method() == HttpMethod::kOther) {
+    keep_alive_ = false;  // the bytes after a CONNECT are not HTTP
+    Respond(MakeErrorReply(501, kCodeUnknown,
+                           "Only GET, HEAD, POST, PUT, DELETE and OPTIONS are supported."));
+  } else if (!scheme.empty() && scheme != "http" && scheme != "ws" && !needs_tls) {
+    Respond(MakeErrorReply(421, kCodeUnknown, "The URL's scheme must be http or https."));
+  } else if (needs_tls && tls() == nullptr && !is_proxy_) {
+    Respond(MakeErrorReply(421, kCodeUnknown, "This port has no TLS: use http:// or ws://."));
+  } else if (request.method() == HttpMethod::kPut && !request.Header("Content-Range").empty()) {
+    Respond(MakeErrorReply(400, kCodeUnknown, "A PUT with Content-Range is not supported."));
+  } else {
+    return false;
+  }
+  return true;
+}
+
 bool HttpConnection::RespondToProbe(const ParsedRequest& request) {
   const bool leader = request.path() == "/leaderz";
   if (!leader && request.path() != "/healthz") {
     return false;
   }
-  if (request.method() != HttpMethod::kGet && !is_head_) {
+  if (request.method() != HttpMethod::kGet) {
     Respond(MethodNotAllowed());
     return true;
   }
@@ -335,7 +350,7 @@ bool HttpConnection::RespondToProbe(const ParsedRequest& request) {
 }
 
 void HttpConnection::RespondWithMetrics(const ParsedRequest& request) {
-  if (request.method() != HttpMethod::kGet && !is_head_) {
+  if (request.method() != HttpMethod::kGet) {
     Respond(MethodNotAllowed());
     return;
   }
@@ -363,9 +378,11 @@ void HttpConnection::UpgradeTo(const WebRoute& route, const ParsedRequest& reque
     HandOver(route, std::move(*accepted), rest);
     return;
   }
-  const bool version = accepted.error().code() == StatusCode::kUnimplemented;
-  HttpReply reply = MakeErrorReply(version ? 426 : 400, kCodeUnknown, accepted.error().message());
-  reply.headers = {{"Sec-WebSocket-Version", "13"}};
+  const std::string& cause = accepted.error().message();
+  HttpReply reply = accepted.error().code() == StatusCode::kUnimplemented
+                        ? UpgradeRequired(cause)
+                        : MakeErrorReply(400, kCodeUnknown, cause);
+  reply.headers.emplace_back("Sec-WebSocket-Version", "13");
   Respond(std::move(reply));
 }
 
@@ -384,13 +401,13 @@ void HttpConnection::HandOver(const WebRoute& route, std::string response, std::
                                  .max_messages_per_second = route.max_messages_per_second});
 }
 
-void HttpConnection::Refuse(unsigned status) {
+void HttpConnection::Refuse(unsigned status, std::string_view cause) {
   Count(loop().counters().malformed);
   state_ = State::kResponding;
   keep_alive_ = false;
-  is_head_ = false;
+  is_head_ = parser_->request().is_head();
   parser_.reset();
-  Respond(MakeErrorReply(status, kCodeUnknown, ParseErrorText(status)));
+  Respond(MakeErrorReply(status, kCodeUnknown, cause));
 }
 
 // ---- output ----
@@ -412,7 +429,8 @@ void HttpConnection::Respond(HttpReply reply) {
                       .keep_alive = keep_alive_,
                       .any_origin = any_origin_,
                       .date = loop().Date()});
-  WriteResponse(head, is_head_ ? std::string() : std::move(reply.body));
+  WriteResponse(head,
+                is_head_ || !HasContent(reply.status) ? std::string() : std::move(reply.body));
 }
 
 void HttpConnection::WriteResponse(std::string_view head, std::string body) {

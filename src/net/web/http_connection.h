@@ -73,12 +73,15 @@ class HttpConnection final : public TcpConnection {
   // `rest`: the bytes after the request.
   void Dispatch(std::string_view rest);
   void Handle(const WebRoute& route);
+  // Responds to a request that no route could serve, whatever its path.
+  [[nodiscard]] bool RespondIfUnsupported(const ParsedRequest& request);
   [[nodiscard]] bool RespondToProbe(const ParsedRequest& request);
   void RespondWithMetrics(const ParsedRequest& request);
   [[nodiscard]] std::string ClientOf(const ParsedRequest& request) const;
   void UpgradeTo(const WebRoute& route, const ParsedRequest& request, std::string_view rest);
   void HandOver(const WebRoute& route, std::string response, std::string_view rest);
-  void Refuse(unsigned status);
+  // Rejects a malformed request and closes the connection.
+  void Refuse(unsigned status, std::string_view cause);
   void WriteResponse(std::string_view head, std::string body);
   void OnWritten();
   void Linger();

@@ -6,6 +6,11 @@
 #include <boost/beast/http/field.hpp>
 #include <boost/beast/http/verb.hpp>
 
+#include "base/ascii.h"
+#include "base/strings.h"
+#include "net/http_request.h"
+#include "net/web/request_target.h"
+
 namespace lockstep {
 
 namespace http = boost::beast::http;
@@ -20,9 +25,8 @@ std::string_view ToStd(boost::beast::string_view text) { return {text.data(), te
 HttpMethod ToHttpMethod(http::verb verb) {
   switch (verb) {
     case http::verb::get:
-      return HttpMethod::kGet;
     case http::verb::head:
-      return HttpMethod::kHead;
+      return HttpMethod::kGet;
     case http::verb::post:
       return HttpMethod::kPost;
     case http::verb::put:
@@ -42,30 +46,23 @@ bool MayBePartialLastChunk(std::string_view bytes) {
   return bytes.size() < kShortestEnd.size() && bytes.starts_with('0');
 }
 
-unsigned ToHttpStatus(const boost::beast::error_code& error) {
-  if (error == http::error::header_limit) {
-    return 431;
+// Returns the offset of the digits of "HTTP/1.1" in a request line, or nullopt if the line has no
+// version of that form.
+std::optional<std::size_t> FindVersionDigits(std::string_view line) {
+  constexpr std::string_view kName = " HTTP/";
+  const std::size_t space = line.find(' ', line.find(' ') + 1);
+  if (space == std::string_view::npos || !line.substr(space).starts_with(kName)) {
+    return std::nullopt;
   }
-  if (error == http::error::body_limit) {
-    return 413;
-  }
-  return error == http::error::bad_version ? 505 : 400;
+  const std::string_view digits = line.substr(space + kName.size(), 3);
+  return digits.size() == 3 && IsDigit(digits[0]) && digits[1] == '.' && IsDigit(digits[2])
+             ? std::optional(space + kName.size())
+             : std::nullopt;
 }
 
 }  // namespace
 
 // ---- ParsedRequest ----
-
-std::string_view ParsedRequest::path() const {
-  const std::string_view target = View(target_);
-  return target.substr(0, target.find('?'));
-}
-
-std::string_view ParsedRequest::query() const {
-  const std::string_view target = View(target_);
-  const std::size_t mark = target.find('?');
-  return mark == std::string_view::npos ? std::string_view() : target.substr(mark + 1);
-}
 
 bool ParsedRequest::IsNamed(const Field& field, std::string_view name) const {
   const std::string_view candidate = View(field.name);
@@ -74,6 +71,9 @@ bool ParsedRequest::IsNamed(const Field& field, std::string_view name) const {
 }
 
 std::string_view ParsedRequest::Header(std::string_view name) const {
+  if (authority_.length != 0 && EqualsIgnoringCase(name, "Host")) {
+    return View(authority_);
+  }
   for (const Field& field : fields_) {
     if (IsNamed(field, name)) {
       return View(field.value);
@@ -107,7 +107,8 @@ void ParsedRequest::Clear() {
     text_.shrink_to_fit();
     body_.shrink_to_fit();
   }
-  target_ = {};
+  scheme_ = authority_ = path_ = query_ = {};
+  is_head_ = false;
   upgrade_ = false;
 }
 
@@ -116,7 +117,8 @@ void ParsedRequest::Clear() {
 void RequestParser::Begin(std::uint32_t max_header_bytes, std::size_t max_body_bytes) {
   request_.Clear();
   state_ = State::kNeedsMore;
-  expects_continue_ = false;
+  max_header_bytes_ = max_header_bytes;
+  has_begun_ = has_request_line_ = has_transfer_coding_ = expects_continue_ = false;
   beast_.emplace(*this);
   beast_->eager(true);
   beast_->header_limit(max_header_bytes);
@@ -125,30 +127,98 @@ void RequestParser::Begin(std::uint32_t max_header_bytes, std::size_t max_body_b
 
 std::size_t RequestParser::Feed(std::string_view bytes) {
   std::size_t consumed = 0;
-  while (state_ == State::kNeedsMore && consumed < bytes.size()) {
-    if (beast_->is_header_done() && beast_->chunked() &&
-        MayBePartialLastChunk(bytes.substr(consumed))) {
+  if (!has_begun_) {
+    // Some clients send a line break after a body.
+    while (bytes.substr(consumed).starts_with("\r\n")) {
+      consumed += 2;
+    }
+    has_begun_ = consumed < bytes.size() && bytes.substr(consumed) != "\r";
+  }
+  while (has_begun_ && state_ == State::kNeedsMore && consumed < bytes.size()) {
+    const std::string_view rest = bytes.substr(consumed);
+    if (beast_->is_header_done() && beast_->chunked() && MayBePartialLastChunk(rest)) {
       break;
     }
     boost::beast::error_code error;
-    const std::size_t used =
-        beast_->put(boost::asio::buffer(bytes.data() + consumed, bytes.size() - consumed), error);
+    const std::size_t used = Put(rest, error);
     consumed += used;
     if (error == http::error::need_more) {
       break;
     }
     if (error) {
-      state_ = State::kBad;
-      bad_status_ = ToHttpStatus(error);
+      OnError(error, rest);
     } else if (beast_->is_done()) {
       state_ = State::kComplete;
-      request_.keep_alive_ = beast_->keep_alive();
-      request_.upgrade_ = beast_->upgrade();
     } else if (used == 0) {
       break;
     }
   }
   return consumed;
+}
+
+std::size_t RequestParser::Put(std::string_view bytes, boost::beast::error_code& error) {
+  const std::size_t used = beast_->put(boost::asio::buffer(bytes.data(), bytes.size()), error);
+  const auto digits = error == http::error::bad_version ? FindVersionDigits(bytes) : std::nullopt;
+  if (!digits || bytes[*digits] != '1' || bytes[*digits + 2] <= '1') {
+    return used;
+  }
+  // A later minor version counts as 1.1 (RFC 9110 §2.5), but Beast rejects it.
+  std::string changed(bytes);
+  changed[*digits + 2] = '1';
+  return beast_->put(boost::asio::buffer(changed), error);
+}
+
+void RequestParser::OnError(const boost::beast::error_code& error, std::string_view bytes) {
+  if (state_ == State::kBad) {
+    return;  // a callback has named the cause
+  }
+  const auto digits = error == http::error::bad_version ? FindVersionDigits(bytes) : std::nullopt;
+  if (digits && bytes[*digits] != '1') {
+    Fail(505, "Only HTTP/1.0 and HTTP/1.1 are supported.");
+  } else if (error == http::error::body_limit) {
+    Fail(413, "The body is too large.");
+  } else if (error != http::error::header_limit) {
+    Fail(400, "This is not HTTP.");
+  } else if (has_request_line_ || bytes.substr(0, max_header_bytes_).contains('\n')) {
+    Fail(431, "The header is too large.");
+  } else {
+    Fail(414, "The request's target is too long.");
+  }
+}
+
+void RequestParser::Fail(unsigned status, std::string_view cause) {
+  state_ = State::kBad;
+  bad_status_ = status;
+  bad_cause_ = cause;
+}
+
+void RequestParser::CheckHost() {
+  std::size_t hosts = 0;
+  bool is_valid = true;
+  for (const ParsedRequest::Field& field : request_.fields_) {
+    if (request_.IsNamed(field, "Host")) {
+      ++hosts;
+      is_valid = IsAuthority(request_.View(field.value));
+    }
+  }
+  request_.has_valid_host_ = hosts == 0 ? !request_.is_http_1_1_ : hosts == 1 && is_valid;
+}
+
+void RequestParser::CheckTransferCoding(bool is_chunked) {
+  if (!has_transfer_coding_) {
+    return;
+  }
+  // In both cases, a proxy may disagree about where the request ends (RFC 9112 §6.1, §6.3).
+  if (!request_.is_http_1_1_) {
+    return Fail(400, "HTTP/1.0 has no Transfer-Encoding.");
+  }
+  if (!is_chunked) {
+    return Fail(400, "Transfer-Encoding must end with chunked.");
+  }
+  const std::string codings = request_.CombinedHeader("Transfer-Encoding");
+  if (!EqualsIgnoringCase(Trimmed(codings, ", \t"), "chunked")) {
+    Fail(501, "The only supported Transfer-Encoding is chunked.");
+  }
 }
 
 bool RequestParser::ConsumeExpectContinue() {
@@ -171,32 +241,60 @@ std::size_t RequestParser::held_bytes() const {
   return request_.text_.capacity() + request_.body_.capacity();
 }
 
-void RequestParser::Beast::on_request_impl(verb method, view, view target, int version, code&) {
-  owner_.request_.method_ = ToHttpMethod(method);
-  owner_.request_.version_ = version;
-  owner_.request_.target_ = owner_.request_.Store(ToStd(target));
+void RequestParser::Beast::on_request_impl(verb method, view, view target, int version,
+                                           code& error) {
+  ParsedRequest& request = owner_.request_;
+  owner_.has_request_line_ = true;
+  request.method_ = ToHttpMethod(method);
+  request.is_head_ = method == verb::head;
+  request.is_http_1_1_ = version == 11;
+  if (method == verb::connect) {
+    return;  // the target is host:port, and the server rejects the method
+  }
+  const auto parts = ParseRequestTarget(ToStd(target));
+  if (!parts || (parts->path == "*" && method != verb::options)) {
+    owner_.Fail(400, "The request's target must be a path or a URL, without a user name or '#'.");
+    error = http::error::bad_target;
+    return;
+  }
+  request.scheme_ = request.Store(parts->scheme);
+  request.authority_ = request.Store(parts->authority);
+  request.path_ = request.Store(parts->path);
+  request.query_ = request.Store(parts->query);
 }
 
 void RequestParser::Beast::on_response_impl(int, view, int, code&) {}
 
 void RequestParser::Beast::on_field_impl(field name, view name_text, view value, code& error) {
-  // With an unknown transfer coding, the end of the request cannot be found.
-  if (name == field::transfer_encoding && !boost::beast::iequals(value, "chunked")) {
-    error = http::error::bad_transfer_encoding;
-    return;
-  }
-  if (name == field::expect && boost::beast::iequals(value, "100-continue")) {
-    owner_.expects_continue_ = true;
-  }
   // No handler reads trailers, which follow a chunked body.
   if (is_header_done()) {
     return;
+  }
+  // Beast's limit covers only the lines that arrive together.
+  if (owner_.request_.text_.size() + name_text.size() + value.size() > owner_.max_header_bytes_) {
+    error = http::error::header_limit;
+    return;
+  }
+  if (name == field::transfer_encoding) {
+    owner_.has_transfer_coding_ = true;
+  }
+  if (name == field::expect && ListsToken(ToStd(value), "100-continue")) {
+    owner_.expects_continue_ = true;
   }
   const auto stored_name = owner_.request_.Store(ToStd(name_text));
   owner_.request_.fields_.push_back({stored_name, owner_.request_.Store(ToStd(value))});
 }
 
-void RequestParser::Beast::on_header_impl(code&) {}
+// Beast also applies trailers to its flags, so read the flags before any trailer arrives.
+void RequestParser::Beast::on_header_impl(code& error) {
+  owner_.request_.keep_alive_ = keep_alive();
+  owner_.request_.upgrade_ = upgrade();
+  owner_.CheckHost();
+  owner_.CheckTransferCoding(chunked());
+  if (owner_.state_ == State::kBad) {
+    error = http::error::bad_transfer_encoding;
+  }
+}
 
 void RequestParser::Beast::on_body_init_impl(const boost::optional<std::uint64_t>&, code&) {}
 

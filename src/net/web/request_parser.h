@@ -19,11 +19,14 @@
 namespace lockstep {
 
 // One request. It owns a copy of its bytes.
+//
+// Handlers see a HEAD request as a GET, because only the response's body differs. If the target is
+// a whole URL, they see its path and query, and its authority as the Host header.
 class ParsedRequest final : public HttpRequest {
  public:
   [[nodiscard]] HttpMethod method() const override { return method_; }
-  [[nodiscard]] std::string_view path() const override;
-  [[nodiscard]] std::string_view query() const override;
+  [[nodiscard]] std::string_view path() const override { return View(path_); }
+  [[nodiscard]] std::string_view query() const override { return View(query_); }
   [[nodiscard]] std::string_view body() const override { return body_; }
   [[nodiscard]] std::string_view Header(std::string_view name) const override;
   // Returns all values of a repeated header, joined with commas.
@@ -32,8 +35,12 @@ class ParsedRequest final : public HttpRequest {
   [[nodiscard]] std::int64_t received_ns() const override { return received_ns_; }
   [[nodiscard]] std::size_t loop() const override { return loop_; }
 
-  [[nodiscard]] bool is_http_1_1() const { return version_ == 11; }
-  [[nodiscard]] bool has_known_version() const { return version_ == 10 || version_ == 11; }
+  [[nodiscard]] bool is_head() const { return is_head_; }
+  [[nodiscard]] bool is_http_1_1() const { return is_http_1_1_; }
+  // Empty unless the target is a whole URL.
+  [[nodiscard]] std::string_view scheme() const { return View(scheme_); }
+  // Whether the request has one valid Host header, or is HTTP/1.0 and has none.
+  [[nodiscard]] bool has_valid_host() const { return has_valid_host_; }
   [[nodiscard]] bool keep_alive() const { return keep_alive_; }
   [[nodiscard]] bool asks_for_upgrade() const { return upgrade_; }
 
@@ -57,12 +64,17 @@ class ParsedRequest final : public HttpRequest {
   void Clear();
 
   HttpMethod method_ = HttpMethod::kOther;
-  int version_ = 0;
+  bool is_head_ = false;
+  bool is_http_1_1_ = true;
+  bool has_valid_host_ = false;
   bool keep_alive_ = false;
   bool upgrade_ = false;
-  Part target_;
+  Part scheme_;
+  Part authority_;
+  Part path_;
+  Part query_;
   std::vector<Field> fields_;
-  std::string text_;  // target, then names and values
+  std::string text_;  // the target's parts, then names and values
   std::string body_;
   std::string peer_address_;
   std::int64_t received_ns_ = 0;
@@ -81,12 +93,15 @@ class RequestParser {
   std::size_t Feed(std::string_view bytes);
 
   [[nodiscard]] State state() const { return state_; }
-  // Valid in state kBad: 400, 413, 431 or 505.
+  // False while the input has had nothing but empty lines, which may precede a request.
+  [[nodiscard]] bool has_begun() const { return has_begun_; }
+  // Valid in state kBad: 400, 413, 414, 431, 501 or 505, and the cause, in static storage.
   [[nodiscard]] unsigned bad_status() const { return bad_status_; }
+  [[nodiscard]] std::string_view bad_cause() const { return bad_cause_; }
   // Returns true once for a request whose client is waiting for 100 Continue.
   [[nodiscard]] bool ConsumeExpectContinue();
 
-  // Valid in state kComplete.
+  // Valid in state kComplete. In state kBad, only is_head() is.
   [[nodiscard]] const ParsedRequest& request() const { return request_; }
   void SetOrigin(std::string_view peer_address, std::int64_t received_ns, std::size_t loop = 0);
   [[nodiscard]] ParsedRequest TakeRequest() { return std::move(request_); }
@@ -125,10 +140,23 @@ class RequestParser {
     RequestParser& owner_;
   };
 
+  // Passes bytes to Beast, and returns the number that it consumed.
+  std::size_t Put(std::string_view bytes, boost::beast::error_code& error);
+  // `bytes`: the input that caused the error.
+  void OnError(const boost::beast::error_code& error, std::string_view bytes);
+  void Fail(unsigned status, std::string_view cause);
+  void CheckHost();
+  void CheckTransferCoding(bool is_chunked);
+
   std::optional<Beast> beast_;
   ParsedRequest request_;
   State state_ = State::kNeedsMore;
   unsigned bad_status_ = 0;
+  std::string_view bad_cause_;
+  std::uint32_t max_header_bytes_ = 0;
+  bool has_begun_ = false;
+  bool has_request_line_ = false;
+  bool has_transfer_coding_ = false;
   bool expects_continue_ = false;
 };
 

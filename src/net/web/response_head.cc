@@ -13,9 +13,18 @@
 namespace lockstep {
 namespace {
 
-constexpr std::string_view kCacheControl = "Cache-Control";
+constexpr unsigned kUnauthorized = 401;
+constexpr unsigned kBanned = 418;  // Binance's use of a status that Beast does not know
+
+bool HasHeader(const HttpReply& reply, std::string_view name) {
+  return std::ranges::any_of(reply.headers,
+                             [name](const auto& header) { return header.first == name; });
+}
 
 std::string_view ReasonPhrase(unsigned status) {
+  if (status == kBanned) {
+    return "I'm a teapot";
+  }
   const auto reason =
       boost::beast::http::obsolete_reason(boost::beast::http::int_to_status(status));
   return {reason.data(), reason.size()};
@@ -29,6 +38,8 @@ void AppendNumber(std::string& to, std::uint64_t number) {
 
 }  // namespace
 
+bool HasContent(unsigned status) { return status != kHttpNoContent && status != kHttpNotModified; }
+
 void AppendResponseHead(std::string& head, const HttpReply& reply, const ResponseFraming& framing) {
   head += framing.is_http_1_1 ? "HTTP/1.1 " : "HTTP/1.0 ";
   AppendNumber(head, reply.status);
@@ -37,16 +48,19 @@ void AppendResponseHead(std::string& head, const HttpReply& reply, const Respons
   head += "\r\nServer: lockstep\r\nDate: ";
   head += framing.date;
   head += "\r\n";
-  if (reply.status != kHttpNoContent) {
+  if (HasContent(reply.status)) {
     head += "Content-Type: ";
     head += reply.content_type;
     head += "\r\nContent-Length: ";
     AppendNumber(head, reply.body.size());
     head += "\r\n";
   }
-  if (std::ranges::none_of(reply.headers,
-                           [](const auto& header) { return header.first == kCacheControl; })) {
+  if (!HasHeader(reply, "Cache-Control")) {
     head += "Cache-Control: no-store\r\n";
+  }
+  // A 401 must name a scheme (RFC 9110 §15.5.2). A token works wherever a signature does.
+  if (reply.status == kUnauthorized) {
+    head += "WWW-Authenticate: Bearer realm=\"lockstep\"\r\n";
   }
   if (framing.any_origin) {
     head += "Access-Control-Allow-Origin: *\r\nAccess-Control-Expose-Headers: *\r\n";

@@ -16,6 +16,9 @@ struct ResponseFraming {
   std::string_view date;    // from HttpDate
 };
 
+// Whether a response with this status may have a body.
+[[nodiscard]] bool HasContent(unsigned status);
+
 // Appends the status line and headers of `reply` to `head`, including the final blank line. Omits
 // any header whose value contains a line break, to prevent header injection.
 void AppendResponseHead(std::string& head, const HttpReply& reply, const ResponseFraming& framing);

@@ -33,7 +33,7 @@ TEST_F(WebBoundsTest, OversizedHeadersAndBodiesAreRejected) {
   Start({.max_header_bytes = 1'024, .max_body_bytes = 100});
   EXPECT_THAT(Exchange("GET /healthz HTTP/1.1\r\nX: " + std::string(5'000, 'a')),
               StartsWith("HTTP/1.1 431 "));
-  EXPECT_THAT(Exchange("GET /" + std::string(200'000, 'a')), StartsWith("HTTP/1.1 431 "));
+  EXPECT_THAT(Exchange("GET /" + std::string(200'000, 'a')), StartsWith("HTTP/1.1 414 "));
   EXPECT_THAT(Exchange("POST /healthz HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\n"),
               StartsWith("HTTP/1.1 413 "));
   EXPECT_THAT(Exchange("POST /healthz HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"

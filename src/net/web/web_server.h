@@ -6,12 +6,14 @@
 //   /healthz  200 "ok", or 503 with the reason
 //   /leaderz  200 "leader" on the node that serves orders, 503 with the reason on the others
 //   /metrics  the metrics in Prometheus format
-//   204       OPTIONS on a route
-//   400, 413, 431, 505  a request that cannot be parsed; closes the connection
+//   204       OPTIONS on a route, and OPTIONS *
+//   400, 413, 414, 431, 505  a request that cannot be parsed; closes the connection
 //   403       a page whose origin is not allowed (allowed_origins.h)
 //   404       a path without a route
 //   405       /healthz, /leaderz and /metrics with a method other than GET and HEAD
+//   421       a URL whose scheme this port does not serve
 //   426       a WebSocket path without an upgrade
+//   501       an unsupported method or transfer coding; closes the connection
 //   503       before SetServing, or over the connection limit
 //
 // Lifetime: the owner stops all loops, then destroys the server, then the loops and handlers.

@@ -20,12 +20,13 @@ bool IsKey(std::string_view key) {
 }  // namespace
 
 bool IsWebSocketUpgrade(const ParsedRequest& request) {
-  return request.asks_for_upgrade() && ListsToken(request.Header("Upgrade"), "websocket");
+  return request.is_http_1_1() && request.asks_for_upgrade() &&
+         ListsToken(request.CombinedHeader("Upgrade"), "websocket");
 }
 
 Result<std::string> AcceptWebSocket(const ParsedRequest& request, std::string_view date) {
-  if (request.method() != HttpMethod::kGet || !request.is_http_1_1()) {
-    return Error(StatusCode::kInvalidArgument, "a WebSocket handshake requires GET and HTTP/1.1");
+  if (request.method() != HttpMethod::kGet || request.is_head()) {
+    return Error(StatusCode::kInvalidArgument, "a WebSocket handshake requires GET");
   }
   if (request.Header("Sec-WebSocket-Version") != "13") {
     return Error(StatusCode::kUnimplemented, "only Sec-WebSocket-Version 13 is supported");

@@ -9,7 +9,7 @@
 
 namespace lockstep {
 
-// True for any WebSocket upgrade request, even an invalid one.
+// True for any WebSocket upgrade request, even an invalid one. HTTP/1.0 has no upgrades.
 [[nodiscard]] bool IsWebSocketUpgrade(const ParsedRequest& request);
 
 // Builds the 101 response; `date` comes from HttpDate. kUnimplemented: a version other than 13.

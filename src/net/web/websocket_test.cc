@@ -71,10 +71,10 @@ TEST_F(WebSocketTest, HandshakeFollowsTheRfc) {
   EXPECT_THAT(response, HasSubstr("\r\nSec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n"));
   EXPECT_EQ(connection.ReadText(), "at /ws/any%20thing/at//all");
   EXPECT_THAT(Connection(port()).Upgrade("/wsx"), StartsWith("HTTP/1.1 404 "));
-  EXPECT_THAT(Exchange("GET /ws HTTP/1.1\r\nConnection: close\r\n\r\n"),
+  EXPECT_THAT(Exchange("GET /ws HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"),
               StartsWith("HTTP/1.1 426 "));
   const std::string upgrade =
-      "GET /ws HTTP/1.1\r\nUpgrade: websocket\r\nConnection: Upgrade, close\r\n";
+      "GET /ws HTTP/1.1\r\nHost: x\r\nUpgrade: websocket\r\nConnection: Upgrade, close\r\n";
   EXPECT_THAT(Exchange(upgrade + "Sec-WebSocket-Version: 8\r\n\r\n"),
               HasSubstr("\r\nSec-WebSocket-Version: 13\r\n"));
   EXPECT_THAT(Exchange(upgrade + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: short\r\n\r\n"),
@@ -127,8 +127,8 @@ TEST_F(WebSocketTest, FramesPipelinedAfterTheHandshakeAreNotLost) {
   StartEcho();
   Connection connection(port());
   connection.Send(
-      "GET /ws HTTP/1.1\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: "
-      "13\r\n"
+      "GET /ws HTTP/1.1\r\nHost: x\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+      "Sec-WebSocket-Version: 13\r\n"
       "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n" +
       ClientText("early") + ClientText("later").substr(0, 5));
   EXPECT_THAT(connection.ReadResponse(), StartsWith("HTTP/1.1 101 "));
