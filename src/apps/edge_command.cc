@@ -15,6 +15,9 @@ void AddEdgeCommand(CLI::App& root, int& exit_code) {
   edge.add_option("--coordinator", config->coordinators,
                   "The Coordinator's address:port, or several separated by commas")
       ->required();
+  edge.add_option("--auth", config->auth_services,
+                  "The Auth service's address:port, or several separated by commas. The edge then "
+                  "offers registration, login and API key management");
   AddHttpOptions(edge, config->http);
   edge.add_option(
       "--map", config->map_path,

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "edge/funded_requests.h"
 #include "edge/response_merge.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/cluster_routing.h"
@@ -27,25 +28,21 @@ constexpr const char* kApiPath = "/ws-api/v3";
 // Methods that go to every cluster: they concern the whole account, the session or all symbols.
 bool GoesToAllClusters(EndpointId id) {
   switch (id) {
-    case EndpointId::kAccount:
-    case EndpointId::kOpenOrders:
-    case EndpointId::kCancelAllAfter:
     case EndpointId::kSubscribeUserData:
     case EndpointId::kUnsubscribeUserData:
     case EndpointId::kSubscribeBySession:
     case EndpointId::kLogon:
     case EndpointId::kLogout:
-    case EndpointId::kTicker24h:
-    case EndpointId::kTickerPrice:
-    case EndpointId::kBookTicker:
       return true;
-    default:
+    case EndpointId::kExchangeInfo:  // every node knows the markets of all clusters
       return false;
+    default:
+      return FindMerge(id) != nullptr;
   }
 }
 
 // Whether the request fails unless every cluster confirms it.
-bool NeedsAllClusters(EndpointId id) { return FindMerge(id) == &TakeCommon; }
+bool NeedsAllClusters(ResponseMerge merge) { return merge == &TakeCommon; }
 
 bool Subscribes(EndpointId id) {
   return id == EndpointId::kSubscribeUserData || id == EndpointId::kSubscribeBySession ||
@@ -121,23 +118,23 @@ class ApiRelay::Client final : public WebSocketSession {
       AppendErrorJson(error, MakeError(ErrorKind::kNoLeader));
       return channel_->SendText(ErrorResponse(request.id, error));
     }
-    PendingRequest pending{.id = request.id,
-                           .endpoint = endpoint == nullptr ? EndpointId::kPing : endpoint->id,
-                           .missing = {},
-                           .responses = {}};
-    for (const Part& part : parts) {
-      pending.missing.insert(part.cluster);
+    const EndpointId id = endpoint == nullptr ? EndpointId::kPing : endpoint->id;
+    if (endpoint != nullptr && PlacesSpotOrders(*endpoint) &&
+        funded_ids_.insert(request.id).second) {
+      return PlaceFunded(request, parts.front());
     }
-    pending_.push_back(std::move(pending));
-    const bool subscribes = endpoint != nullptr && Subscribes(endpoint->id);
-    is_subscribed_ = is_subscribed_ || subscribes;
-    for (const Part& part : parts) {
-      if (subscribes) {
+    if (id == EndpointId::kLogon || id == EndpointId::kLogout) {
+      ++logon_changes_;
+    }
+    if (Subscribes(id)) {
+      is_subscribed_ = true;
+      for (const Part& part : parts) {
         subscribed_at_.insert(part.cluster);
       }
-      owner_.deps_.upstream.loop().Post(
-          [upstream = UpstreamFor(part.cluster), text = part.text] { upstream->Send(text); });
     }
+    // Any other request has several parts only if it lists symbols, with one result for each.
+    const bool has_own_merge = GoesToAllClusters(id) || FindMerge(id) != nullptr;
+    Send({.id = request.id, .merge = has_own_merge ? FindMerge(id) : &MergeArrays}, parts);
   }
 
   // Tries to reach the clusters that the subscription is missing.
@@ -164,10 +161,11 @@ class ApiRelay::Client final : public WebSocketSession {
  private:
   struct PendingRequest {
     std::string id;
-    EndpointId endpoint;
-    std::set<std::string> missing;                 // clusters
-    std::map<std::string, std::string> responses;  // by cluster
-    std::string absent = {};                       // a required cluster that failed to respond
+    ResponseMerge merge = nullptr;
+    SocketOrderLink::Done done = nullptr;               // null: the client gets the response
+    std::set<std::string> missing = {};                 // clusters
+    std::map<std::string, std::string> responses = {};  // by cluster
+    std::string absent = {};                            // a required cluster that failed to respond
   };
 
   struct Part {
@@ -204,7 +202,7 @@ class ApiRelay::Client final : public WebSocketSession {
     for (const PartitionCluster& cluster : state->map().clusters) {
       if (!state->IsDown(cluster.name) && !owner_.awaited_.contains(cluster.name)) {
         parts.push_back({.cluster = cluster.name, .text = std::string(text)});
-      } else if (endpoint != nullptr && NeedsAllClusters(endpoint->id)) {
+      } else if (endpoint != nullptr && NeedsAllClusters(FindMerge(endpoint->id))) {
         return {};
       }
     }
@@ -212,6 +210,40 @@ class ApiRelay::Client final : public WebSocketSession {
       parts.resize(1);
     }
     return parts;
+  }
+
+  void Send(PendingRequest pending, const std::vector<Part>& parts) {
+    for (const Part& part : parts) {
+      pending.missing.insert(part.cluster);
+      owner_.deps_.upstream.loop().Post(
+          [upstream = UpstreamFor(part.cluster), text = part.text] { upstream->Send(text); });
+    }
+    pending_.push_back(std::move(pending));
+  }
+
+  void PlaceFunded(const WebSocketRequest& request, const Part& order) {
+    SocketOrderLink link;
+    // After another logon, an unsigned order could be placed for a different account.
+    link.send = [alive = alive_, is_signed = request.parameters.Has("signature"),
+                 logon_changes = logon_changes_](const std::string& cluster, const std::string& id,
+                                                 std::string message, SocketOrderLink::Done done) {
+      Client* const client = *alive;
+      if (client == nullptr || client->is_closing_ ||
+          (!is_signed && client->logon_changes_ != logon_changes)) {
+        return false;
+      }
+      client->Send({.id = id, .done = std::move(done)},
+                   {{.cluster = cluster, .text = std::move(message)}});
+      return true;
+    };
+    link.respond = [alive = alive_, id = request.id](const std::string& response) {
+      if (Client* const client = *alive) {
+        client->funded_ids_.erase(id);
+        client->channel_->SendText(response);
+      }
+    };
+    owner_.funding_.Place({.owner = order.cluster, .client = std::string(channel_->peer_address())},
+                          MakeSocketOrder(std::move(link), order.cluster, request.id, order.text));
   }
 
   std::shared_ptr<ClusterSocket> UpstreamFor(const std::string& cluster) {
@@ -238,12 +270,27 @@ class ApiRelay::Client final : public WebSocketSession {
     return upstream;
   }
 
+  // Requests may share an id, and their responses may come in any order. A shortfall belongs to the
+  // funded order among them, so that order keeps waiting while another request can take a response.
+  std::vector<PendingRequest>::iterator FindPending(const std::string& cluster,
+                                                    const std::string& response) {
+    const std::string_view id = ResponseId(response);
+    if (id.empty()) {
+      return pending_.end();
+    }
+    const auto find = [&](bool is_funded) {
+      return std::ranges::find_if(pending_, [&](const PendingRequest& one) {
+        return one.id == id && (one.done != nullptr) == is_funded && one.missing.contains(cluster);
+      });
+    };
+    const bool is_shortfall = !ReadSocketShortfalls(response).empty();
+    const auto found = find(is_shortfall);
+    return found == pending_.end() ? find(!is_shortfall) : found;
+  }
+
   void OnUpstreamText(const std::string& cluster, const std::string& text) {
-    const std::string_view id = ResponseId(text);
-    const auto pending = std::ranges::find_if(pending_, [&](const PendingRequest& one) {
-      return one.id == id && one.missing.contains(cluster);
-    });
-    if (id.empty() || pending == pending_.end()) {
+    const auto pending = FindPending(cluster, text);
+    if (pending == pending_.end()) {
       return channel_->SendText(text);  // an event
     }
     pending->responses[cluster] = text;
@@ -258,27 +305,28 @@ class ApiRelay::Client final : public WebSocketSession {
       owner_.Await(cluster);
     }
     const bool closes = was_open && is_subscribed_;
-    std::vector<std::string> responses;
+    is_closing_ = is_closing_ || closes;
+    std::vector<std::pair<SocketOrderLink::Done, std::string>> responses;
     for (PendingRequest& pending : std::exchange(pending_, {})) {
       const bool is_affected = pending.missing.erase(cluster) != 0;
-      if (is_affected && NeedsAllClusters(pending.endpoint)) {
+      if (is_affected && NeedsAllClusters(pending.merge)) {
         pending.absent = cluster;
       }
       if (closes || (is_affected && was_open)) {
-        responses.push_back(TimeoutResponse(pending.id, cluster, true));
+        responses.emplace_back(pending.done, TimeoutResponse(pending.id, cluster, true));
       } else if (!pending.missing.empty()) {
         pending_.push_back(std::move(pending));
       } else if (pending.responses.empty()) {
-        responses.push_back(TimeoutResponse(pending.id, cluster, false));
+        responses.emplace_back(pending.done, TimeoutResponse(pending.id, cluster, false));
       } else {
-        responses.push_back(MergeResponses(pending));  // from the other clusters
+        responses.emplace_back(pending.done, MergeResponses(pending));  // from the other clusters
       }
     }
     // The channel may close this session during a call; `alive` detects that.
     const auto alive = alive_;
-    for (std::string& response : responses) {
+    for (auto& [done, response] : responses) {
       if (*alive != nullptr) {
-        channel_->SendText(std::move(response));
+        Deliver(done, std::move(response));
       }
     }
     if (closes && *alive != nullptr) {
@@ -289,7 +337,16 @@ class ApiRelay::Client final : public WebSocketSession {
   void RespondIfComplete(std::vector<PendingRequest>::iterator pending) {
     if (pending->missing.empty()) {
       std::string response = MergeResponses(*pending);
+      const SocketOrderLink::Done done = std::move(pending->done);
       pending_.erase(pending);
+      Deliver(done, std::move(response));
+    }
+  }
+
+  void Deliver(const SocketOrderLink::Done& done, std::string response) {
+    if (done != nullptr) {
+      done(response);
+    } else {
       channel_->SendText(std::move(response));
     }
   }
@@ -306,7 +363,7 @@ class ApiRelay::Client final : public WebSocketSession {
     for (auto& [cluster, response] : pending.responses) {
       responses.push_back(std::move(response));
     }
-    return MergeResults(responses, FindMerge(pending.endpoint));
+    return MergeResults(responses, pending.merge);
   }
 
   ApiRelay& owner_;
@@ -315,12 +372,17 @@ class ApiRelay::Client final : public WebSocketSession {
   const std::shared_ptr<Client*> alive_;
   std::map<std::string, std::shared_ptr<ClusterSocket>> upstreams_;  // by cluster
   std::vector<PendingRequest> pending_;                              // oldest first
+  std::set<std::string> funded_ids_;  // of the funded orders that have no response yet
+  std::uint64_t logon_changes_ = 0;
+  bool is_closing_ = false;
   bool is_subscribed_ = false;
   std::set<std::string> subscribed_at_;  // clusters with a subscription on the current connections
 };
 
-ApiRelay::ApiRelay(IoThread& trading, Connector& upstream, const Clock& clock, State state)
-    : deps_{.trading = trading, .upstream = upstream, .clock = clock, .state = std::move(state)} {
+ApiRelay::ApiRelay(IoThread& trading, Connector& upstream, const Clock& clock, State state,
+                   OrderFunding& funding)
+    : deps_{.trading = trading, .upstream = upstream, .clock = clock, .state = std::move(state)},
+      funding_(funding) {
   trading.Every(kTick, [this] {
     for (Client* const client : std::vector<Client*>(clients_.begin(), clients_.end())) {
       client->OnTick();

@@ -1,8 +1,12 @@
-// The WebSocket API for clients that know only one address. Each message is forwarded unchanged to
-// the leader of the cluster that can serve it; one socket carries all clusters' user data streams.
+// The WebSocket API for clients that know only one address. Each message is forwarded to the leader
+// of the cluster that can serve it; one socket carries all clusters' user data streams.
 //
 // A client has one connection to each cluster that it uses, opened on demand. Account-wide requests
 // go to all clusters and their responses are merged, omitting unreachable clusters.
+//
+// An order may draw on the account's other wallets (order_funding.h). Later requests overtake it
+// while it waits for funds. Only the id ties a shortfall to its order, so an order is not funded
+// while an earlier order with its id has no response.
 //
 // When a connection to a cluster closes:
 // - Outstanding requests fail with "execution status unknown".
@@ -24,6 +28,7 @@
 
 #include "base/clock.h"
 #include "edge/cluster_socket.h"
+#include "edge/order_funding.h"
 #include "net/client/connector.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
@@ -36,7 +41,8 @@ class ApiRelay final : public WebSocketHandler {
   using State = std::function<std::shared_ptr<const PartitionState>()>;
 
   // `state` is called on both loops.
-  ApiRelay(IoThread& trading, Connector& upstream, const Clock& clock, State state);
+  ApiRelay(IoThread& trading, Connector& upstream, const Clock& clock, State state,
+           OrderFunding& funding);
   ~ApiRelay() override;
   ApiRelay(const ApiRelay&) = delete;
   ApiRelay& operator=(const ApiRelay&) = delete;
@@ -52,6 +58,7 @@ class ApiRelay final : public WebSocketHandler {
   void OnClusterRecovered(const std::string& cluster);
 
   const ClusterSocket::Dependencies deps_;
+  OrderFunding& funding_;
   std::set<Client*> clients_;
   std::map<std::string, std::shared_ptr<ClusterSocket>> awaited_;  // by cluster
 };

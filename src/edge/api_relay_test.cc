@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "edge/order_funding.h"
 #include "gateway/api/websocket_request.h"
 #include "net/client/connector.h"
 #include "net/io_thread.h"
@@ -82,7 +83,8 @@ class ApiRelayTest : public ::testing::Test {
   IoThread loop_;
   IoThread upstream_;
   Connector connector_{upstream_};
-  ApiRelay relay_{loop_, connector_, clock_, [this] { return state_; }};
+  OrderFunding funding_{loop_, clock_, [this] { return state_; }};
+  ApiRelay relay_{loop_, connector_, clock_, [this] { return state_; }, funding_};
   FakeChannel channel_;
   std::unique_ptr<WebSocketSession> session_;
 };
@@ -133,6 +135,18 @@ TEST_F(ApiRelayTest, TickerRequestIsSplitByCluster) {
   EXPECT_EQ(Request(one), R"({"id":4,"status":200,"result":[{"symbol":"B"}]})");
   EXPECT_THAT(a_->received(), SizeIs(1));
   EXPECT_EQ(b_->received().back(), one);
+}
+
+TEST_F(ApiRelayTest, EveryMergedQueryCoversAllClusters) {
+  Open();
+  for (const char* request :
+       {R"("openOrderLists.status"})", R"("allOrderLists"})", R"("openOrders.status"})",
+        R"("ticker","params":{"symbols":["BTCUSDT","ETHUSDT"]}})",
+        R"("ticker.tradingDay","params":{"symbols":["BTCUSDT","ETHUSDT"]}})"}) {
+    EXPECT_EQ(Request(std::string(R"({"id":1,"method":)") + request),
+              R"({"id":1,"status":200,"result":[{"symbol":"A"},{"symbol":"B"}]})")
+        << request;
+  }
 }
 
 TEST_F(ApiRelayTest, RequestFailsWithoutAMap) {

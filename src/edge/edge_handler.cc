@@ -9,6 +9,8 @@
 #include <utility>
 
 #include "client/rest/rest_request.h"
+#include "edge/funded_requests.h"
+#include "gateway/api/authorization.h"
 #include "gateway/api/cluster_routing.h"
 #include "gateway/api/parameters.h"
 #include "gateway/api/request_traces.h"
@@ -21,10 +23,16 @@ namespace {
 using Recipient = ClusterCalls::Recipient;
 
 constexpr std::string_view kUsedWeight = "X-MBX-USED-WEIGHT-1M";
-constexpr std::array<std::string_view, 9> kReturnedHeaders = {
-    "Retry-After",           "X-MBX-USED-WEIGHT",    kUsedWeight,
-    "X-MBX-ORDER-COUNT-10S", "X-MBX-ORDER-COUNT-1D", "X-Lockstep-Position",
-    "X-Lockstep-Age-Ms",     "X-Lockstep-Cluster",   RequestTraces::kTraceHeader};
+constexpr std::array<std::string_view, 10> kReturnedHeaders = {"Allow",
+                                                               "Retry-After",
+                                                               "X-MBX-USED-WEIGHT",
+                                                               kUsedWeight,
+                                                               "X-MBX-ORDER-COUNT-10S",
+                                                               "X-MBX-ORDER-COUNT-1D",
+                                                               "X-Lockstep-Position",
+                                                               "X-Lockstep-Age-Ms",
+                                                               "X-Lockstep-Cluster",
+                                                               RequestTraces::kTraceHeader};
 
 HttpReply ToReply(HttpResult response) {
   HttpReply reply{.status = response.status, .body = std::move(response.body)};
@@ -68,7 +76,24 @@ std::string TargetWithSymbols(std::string_view path, const Parameters& parameter
   return MakePublicRequest(path, changed.Add("symbols", FormatSymbolList(names))).target;
 }
 
+// Whether a cluster would take each copy of the request for a new command.
+bool LacksRequestId(const HttpRequest& request, const Endpoint& endpoint,
+                    const Parameters& parameters) {
+  return IsCommand(endpoint.security) && !ReadCredentialHeaders(request).token.empty() &&
+         !parameters.Has("signature") && !parameters.Has("nonce") && !parameters.Has("timestamp");
+}
+
 }  // namespace
+
+std::set<std::string> EdgeHandler::Roots() {
+  std::set<std::string> roots;
+  for (const Endpoint& endpoint : Endpoints()) {
+    if (!endpoint.path.empty()) {
+      roots.emplace(endpoint.path.substr(0, endpoint.path.find('/', 1)));
+    }
+  }
+  return roots;
+}
 
 void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
   const auto state = state_();
@@ -79,8 +104,11 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
   if (const auto error = parameters.AddUrlEncoded(request.query(), request.body())) {
     return Reject(*responder, *error);
   }
-  const auto relayed = std::make_shared<const RelayedRequest>(ToRelayedRequest(request));
+  const auto relayed = std::make_shared<RelayedRequest>(ToRelayedRequest(request));
   const EndpointMatch match = FindEndpoint(request.method(), request.path());
+  if (match.endpoint != nullptr && LacksRequestId(request, *match.endpoint, parameters)) {
+    relayed->target.append(request.query().empty() ? "?" : "&").append("nonce=" + NewNonce());
+  }
   const bool is_public = match.endpoint == nullptr || match.endpoint->security == Security::kPublic;
   const Recipient recipient = is_public ? Recipient::kAny : Recipient::kLeader;
 
@@ -92,11 +120,14 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
     const PlacedSymbol* const placed =
         state->FindSymbol(contract ? std::string_view(*contract) : symbol->value);
     if (placed != nullptr && funding_ != nullptr && match.endpoint != nullptr &&
-        (match.endpoint->id == EndpointId::kPlaceOrder ||
-         FundsFuturesWallet(*match.endpoint, parameters))) {
-      return funding_->Place(placed->cluster, relayed, [responder](HttpResult response) {
-        responder->Send(ToReply(std::move(response)));
-      });
+        (PlacesSpotOrders(*match.endpoint) || FundsFuturesWallet(*match.endpoint, parameters))) {
+      return funding_->Place(
+          {.owner = placed->cluster,
+           .client = std::string(request.peer_address()),
+           .is_batch = match.endpoint->id == EndpointId::kPlaceBatch},
+          MakeRestOrder(calls_, placed->cluster, relayed, [responder](HttpResult response) {
+            responder->Send(ToReply(std::move(response)));
+          }));
     }
     return placed == nullptr
                ? SendToAny(relayed, recipient, responder)
@@ -112,7 +143,7 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
   }
   const ResponseMerge merge = match.endpoint == nullptr ? nullptr : FindMerge(match.endpoint->id);
   if (const Parameter* const symbols = parameters.Find("symbols");
-      symbols != nullptr && is_public && merge != nullptr) {
+      symbols != nullptr && is_public && match.endpoint != nullptr) {
     const auto by_cluster = SymbolsByCluster(symbols->value, *state);
     if (by_cluster.size() > 1) {
       std::vector<Part> parts;
@@ -121,7 +152,7 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
         part->target = TargetWithSymbols(request.path(), parameters, names);
         parts.push_back({.cluster = cluster, .request = std::move(part)});
       }
-      return SendToAll(parts, recipient, merge, responder);
+      return SendToAll(parts, recipient, merge == nullptr ? &MergeArrays : merge, responder);
     }
     if (by_cluster.size() == 1) {
       return Forward({.cluster = by_cluster.begin()->first, .request = relayed}, recipient,

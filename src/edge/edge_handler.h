@@ -1,13 +1,18 @@
-// REST for clients that know only one address. Each request is forwarded unchanged to the cluster
-// that can serve it; requests that span clusters go to all, and the responses are merged.
+// REST for clients that know only one address. Each request is forwarded to the cluster that can
+// serve it; requests that span clusters go to all, and the responses are merged.
 //
 // A request for a symbol goes to the owning cluster, and to its leader if the request is signed.
 // Account-wide and all-symbol queries return whatever the clusters respond; the X-Lockstep-Missing
 // header lists the clusters that did not.
+//
+// A signed request is never changed. A command with a token and neither `nonce` nor `timestamp`
+// gets a nonce, so that the edge's own retries execute it only once.
+//
 // Threads: the loop thread.
 #pragma once
 
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -26,6 +31,9 @@ class EdgeHandler final : public HttpHandler {
   // With a null `funding`, an order can use only the funds on its own cluster.
   EdgeHandler(ClusterCalls& calls, ClusterCalls::State state, OrderFunding* funding = nullptr)
       : calls_(calls), state_(std::move(state)), funding_(funding) {}
+
+  // The first segments of all REST endpoints' paths, such as "/api". Route them to this handler.
+  [[nodiscard]] static std::set<std::string> Roots();
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 

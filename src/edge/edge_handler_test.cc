@@ -141,6 +141,24 @@ TEST_F(EdgeHandlerTest, UsedWeightIsForwarded) {
   EXPECT_THAT(Request("/api/v3/ticker/price").headers, headers("12"));
 }
 
+TEST_F(EdgeHandlerTest, EveryListOfSymbolsIsSplitByCluster) {
+  for (const std::string path : {"/api/v3/ticker", "/api/v3/ticker/tradingDay"}) {
+    EXPECT_EQ(Request(path + R"(?symbols=["BTCUSDT","ETHUSDT"])").body,
+              R"([{"symbol":"A"},{"symbol":"B"}])");
+  }
+}
+
+TEST_F(EdgeHandlerTest, NodeLearnsOfTheEdgeAndClientOfTheAllowedMethods) {
+  const WebNode node([](const HttpRequest& request) {
+    return HttpReply{
+        .status = 405, .body = std::string(request.Header("Via")), .headers = {{"Allow", "GET"}}};
+  });
+  state_ = TwoWebNodes(node.port(), b_->port());
+  const HttpReply reply = Request("/api/v3/depth?symbol=BTCUSDT", HttpMethod::kPost);
+  EXPECT_EQ(reply.body, "1.1 lockstep");
+  EXPECT_THAT(reply.headers, ElementsAre(Pair("Allow", "GET")));
+}
+
 TEST_F(EdgeHandlerTest, NothingIsSentWithoutAMap) {
   state_ = nullptr;
   EXPECT_EQ(Request("/api/v3/time").status, 503U);

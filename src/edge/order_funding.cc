@@ -2,14 +2,10 @@
 
 #include <algorithm>
 #include <chrono>
-#include <string_view>
-#include <utility>
+#include <set>
 #include <vector>
 
 #include "base/time_units.h"
-#include "gateway/api/cluster_routing.h"
-#include "net/http_request.h"
-#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
@@ -17,137 +13,162 @@ namespace {
 constexpr std::chrono::milliseconds kPause{20};
 // Some clients give up after 5 s.
 constexpr std::int64_t kTimeoutNs = 3 * kNsPerSecond;
-// The HTTP status of the gateway's kFundsElsewhere error.
-constexpr unsigned kFundsElsewhere = 500;
+// Most transfers arrive within this time.
+constexpr std::int64_t kTransferNs = 200 * kNsPerMs;
 
-struct Shortfall {
-  std::string asset;
-  std::int64_t units = 0;
+// The progress of fetching one asset for one request.
+class AssetNeed {
+ public:
+  explicit AssetNeed(std::vector<std::string> sources) : sources_(std::move(sources)) {}
+
+  // Records the newest shortfall, and returns the units to fetch now. `funded_count`: see
+  // OrderFunding::funded_counts_.
+  //
+  // No cluster says that a transfer has arrived; only a smaller shortfall shows it. But another
+  // order may have taken the funds. So fetch again if the wallet is in use and the shortfall
+  // persists. An idle wallet means a stalled transfer, which more transfers would not help.
+  std::int64_t Update(std::int64_t missing, std::uint64_t funded_count, std::int64_t now_ns) {
+    is_in_use_ = is_in_use_ || missing != missing_ || funded_count != funded_count_;
+    in_transit_ -= std::clamp<std::int64_t>(missing_ - missing, 0, in_transit_);
+    missing_ = missing;
+    funded_count_ = funded_count;
+    if (sources_.empty()) {
+      return 0;
+    }
+    return is_in_use_ && now_ns - fetched_ns_ >= kTransferNs ? missing : missing - in_transit_;
+  }
+
+  // A source that sends less than `wanted` has no more.
+  void OnFetched(std::int64_t wanted, std::int64_t sent, std::int64_t now_ns) {
+    in_transit_ += sent;
+    fetched_ns_ = now_ns;
+    is_in_use_ = false;
+    if (sent < wanted) {
+      sources_.pop_back();
+    }
+  }
+
+  // The cluster to ask next; null if none has funds left.
+  [[nodiscard]] const std::string* source() const {
+    return sources_.empty() ? nullptr : &sources_.back();
+  }
+  [[nodiscard]] std::int64_t in_transit() const { return in_transit_; }
+
+ private:
+  std::vector<std::string> sources_;
+  std::int64_t missing_ = 0;
+  std::int64_t in_transit_ = 0;  // an estimate
+  std::int64_t fetched_ns_ = 0;
+  std::uint64_t funded_count_ = 0;
+  bool is_in_use_ = false;  // the wallet has changed since the last fetch
 };
-
-// Returns 0 units if the response reports no shortfall.
-Shortfall ParseShortfall(const HttpResult& response) {
-  if (response.status != kFundsElsewhere) {
-    return {};
-  }
-  const auto read =
-      ReadJson<Shortfall>(response.body, "the response", [](JsonReader& from, Shortfall& to) {
-        if (const auto* const missing = from.Find("missing")) {
-          const JsonReader reader(*missing);
-          reader.Take("asset", to.asset);
-          reader.Take("units", to.units);
-        }
-        return Status::Ok();
-      });
-  return read ? *read : Shortfall();
-}
-
-std::int64_t ParseUnitsSent(const HttpResult& response) {
-  struct Sent {
-    std::int64_t units = 0;
-  };
-  if (response.status != kHttpOk) {
-    return 0;
-  }
-  const auto read = ReadJson<Sent>(response.body, "the response", [](JsonReader& from, Sent& to) {
-    to.units = from.Number("units");
-    return Status::Ok();
-  });
-  return read ? read->units : 0;
-}
-
-std::shared_ptr<const RelayedRequest> WithHeader(const RelayedRequest& order,
-                                                 std::string_view header, std::string value) {
-  auto request = std::make_shared<RelayedRequest>(order);
-  request->headers.emplace_back(header, std::move(value));
-  return request;
-}
 
 }  // namespace
 
+bool PlacesSpotOrders(const Endpoint& endpoint) {
+  switch (endpoint.id) {
+    case EndpointId::kPlaceOrder:
+    case EndpointId::kCancelReplace:
+    case EndpointId::kPlaceBatch:
+    case EndpointId::kPlaceOldOco:
+    case EndpointId::kPlaceOco:
+    case EndpointId::kPlaceOto:
+    case EndpointId::kPlaceOtoco:
+    case EndpointId::kPlaceOpo:
+    case EndpointId::kPlaceOpoco:
+      return true;
+    default:
+      return false;
+  }
+}
+
 struct OrderFunding::Order {
-  std::string owner;
-  std::shared_ptr<const RelayedRequest> request;
-  ClusterCalls::Done done;
+  Placement placement;
+  std::shared_ptr<FundedRequest> request;
   std::int64_t until_ns = 0;
-  std::string asset;
-  std::vector<std::string> sources;  // clusters not yet tried
-  std::int64_t first_shortfall = 0;
-  std::int64_t fetched = 0;
+  std::vector<std::string> sources;
+  std::map<std::string, AssetNeed> needs;                // by asset
+  std::set<std::pair<std::string, std::int64_t>> asked;  // the source and units of each fetch
+  std::shared_ptr<std::uint64_t> funded_count;           // null before the first shortfall
 };
 
-void OrderFunding::Place(const std::string& owner,
-                         const std::shared_ptr<const RelayedRequest>& order,
-                         ClusterCalls::Done done) {
-  auto placed = std::make_shared<Order>();
-  placed->owner = owner;
-  placed->request = order;
-  placed->done = std::move(done);
-  placed->until_ns = clock_.MonotonicNs() + kTimeoutNs;
+void OrderFunding::Place(Placement placement, std::shared_ptr<FundedRequest> request) {
+  auto order = std::make_shared<Order>();
+  order->placement = std::move(placement);
+  order->request = std::move(request);
+  order->until_ns = clock_.MonotonicNs() + kTimeoutNs;
   if (const auto state = state_()) {
     for (const PartitionCluster& cluster : state->map().clusters) {
-      if (cluster.name != owner && !state->IsDown(cluster.name)) {
-        placed->sources.push_back(cluster.name);
+      if (cluster.name != order->placement.owner && !state->IsDown(cluster.name)) {
+        order->sources.push_back(cluster.name);
       }
     }
   }
-  if (placed->sources.empty()) {
-    return Finish(placed);
+  if (order->sources.empty()) {
+    return order->request->Finish();
   }
-  Attempt(placed);
+  Attempt(order);
 }
 
 void OrderFunding::Attempt(const std::shared_ptr<Order>& order) {
-  calls_.Send(order->owner, ClusterCalls::Recipient::kLeader,
-              WithHeader(*order->request, kMayTransferHeader, "1"),
-              [this, order](HttpResult response) {
-                const Shortfall missing = ParseShortfall(response);
-                if (missing.units == 0) {
-                  return order->done(std::move(response));
-                }
-                order->asset = missing.asset;
-                OnShortfall(order, missing.units);
-              });
+  order->request->Attempt([this, order](const Shortfalls& shortfalls) {
+    if (!shortfalls.empty()) {
+      OnShortfalls(order, shortfalls);
+    } else if (order->funded_count != nullptr) {
+      ++*order->funded_count;
+    }
+  });
 }
 
-void OrderFunding::OnShortfall(const std::shared_ptr<Order>& order, std::int64_t missing) {
-  if (order->first_shortfall == 0) {
-    order->first_shortfall = missing;
+void OrderFunding::OnShortfalls(const std::shared_ptr<Order>& order, const Shortfalls& shortfalls) {
+  const std::int64_t now_ns = clock_.MonotonicNs();
+  if (now_ns >= order->until_ns) {
+    return order->request->Finish();
   }
-  // The rest of the fetched funds is still in transit.
-  const std::int64_t arrived = std::max<std::int64_t>(0, order->first_shortfall - missing);
-  const std::int64_t in_transit = order->fetched - std::min(order->fetched, arrived);
-  if (missing > in_transit) {
-    return Fetch(order, missing - in_transit);
+  if (order->funded_count == nullptr) {
+    order->funded_count = FundedCountOf(order->placement);
   }
-  if (clock_.MonotonicNs() >= order->until_ns) {
-    return Finish(order);
+  bool expects_funds = false;
+  for (const auto& [asset, missing] : shortfalls) {
+    AssetNeed& need = order->needs.try_emplace(asset, order->sources).first->second;
+    if (const std::int64_t units = need.Update(missing, *order->funded_count, now_ns); units > 0) {
+      return Fetch(order, asset, units);
+    }
+    expects_funds = expects_funds || need.in_transit() >= (order->placement.is_batch ? 1 : missing);
+  }
+  if (!expects_funds) {
+    return order->request->Finish();  // the wallets together do not hold enough
   }
   loop_.After(kPause, [this, order] { Attempt(order); });
 }
 
-void OrderFunding::Fetch(const std::shared_ptr<Order>& order, std::int64_t units) {
-  if (order->sources.empty()) {
-    return Finish(order);  // the wallets together do not hold enough
+void OrderFunding::Fetch(const std::shared_ptr<Order>& order, const std::string& asset,
+                         std::int64_t units) {
+  const std::string source = *order->needs.at(asset).source();
+  FundsFetch fetch{.to = order->placement.owner, .asset = asset, .units = units};
+  // A cluster takes a second fetch of the same amount for a retry, and would send nothing.
+  while (!order->asked.emplace(source, fetch.units).second) {
+    ++fetch.units;
   }
-  const std::string source = order->sources.back();
-  order->sources.pop_back();
-  const FundsFetch fetch{.to = order->owner, .asset = order->asset, .units = units};
-  calls_.Send(source, ClusterCalls::Recipient::kLeader,
-              WithHeader(*order->request, kFetchHeader, ToText(fetch)),
-              [this, order, units](const HttpResult& response) {
-                const std::int64_t sent = std::min(ParseUnitsSent(response), units);
-                order->fetched += sent;
-                if (sent < units) {
-                  return Fetch(order, units - sent);
-                }
-                Attempt(order);
-              });
+  order->request->Fetch(source, fetch, [this, order, asset, units](std::int64_t sent) {
+    AssetNeed& need = order->needs.at(asset);
+    need.OnFetched(units, sent, clock_.MonotonicNs());
+    if (sent < units && need.source() != nullptr) {
+      return Fetch(order, asset, units - sent);
+    }
+    Attempt(order);
+  });
 }
 
-// Without kMayTransferHeader, the response is final.
-void OrderFunding::Finish(const std::shared_ptr<Order>& order) {
-  calls_.Send(order->owner, ClusterCalls::Recipient::kLeader, order->request, order->done);
+std::shared_ptr<std::uint64_t> OrderFunding::FundedCountOf(const Placement& placement) {
+  const std::pair key(placement.owner, placement.client);
+  auto count = funded_counts_[key].lock();
+  if (count == nullptr) {
+    std::erase_if(funded_counts_, [](const auto& entry) { return entry.second.expired(); });
+    count = std::make_shared<std::uint64_t>(0);
+    funded_counts_[key] = count;
+  }
+  return count;
 }
 
 }  // namespace lockstep

@@ -1,46 +1,77 @@
 // Places an order that needs more funds than the account has on the symbol's cluster, by first
 // transferring the shortfall from the account's other wallets.
 //
-// The symbol's cluster responds to such an order with the shortfall, and allows a retry. The same
-// signed request then goes to the other clusters in turn, asking them to send funds. A Coordinator
-// completes the transfer, while this class keeps retrying the order. If the account's total balance
-// is insufficient, the last attempt gets the usual rejection.
+// The symbol's cluster responds to such an order with the shortfall, executes nothing, and allows a
+// retry. The order's credentials then go to the other clusters in turn, asking them to send funds.
+// A Coordinator completes the transfer, while this class keeps retrying the order. If the account's
+// total balance is insufficient, the last attempt gets the usual rejection.
 //
 // Threads: the loop thread.
-// Lifetime: same as ClusterCalls.
+// Lifetime: destroy it after the loop has stopped.
 #pragma once
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
+#include <utility>
 
 #include "base/clock.h"
+#include "gateway/api/cluster_routing.h"
+#include "gateway/api/endpoint.h"
 #include "net/io_thread.h"
-#include "relay/cluster_calls.h"
+#include "routing/partition_state.h"
 
 namespace lockstep {
 
+// Whether the endpoint places spot orders: singly, in a list or a batch, or in place of another.
+[[nodiscard]] bool PlacesSpotOrders(const Endpoint& endpoint);
+
+// The missing units of each asset, by name. Only a batch can lack more than one asset.
+using Shortfalls = std::map<std::string, std::int64_t>;
+
+// A client's request and its transport. Callbacks run on the loop, at most once.
+class FundedRequest {
+ public:
+  virtual ~FundedRequest() = default;
+  // Sends the request to the symbol's cluster, which may report shortfalls. If it reports none, the
+  // client has its response.
+  virtual void Attempt(std::function<void(const Shortfalls&)> done) = 0;
+  // Asks the cluster `source` for funds, and reports the units that it sent.
+  virtual void Fetch(const std::string& source, const FundsFetch& fetch,
+                     std::function<void(std::int64_t units)> done) = 0;
+  // Sends the request for the last time. The client gets the response, whatever it is.
+  virtual void Finish() = 0;
+};
+
 class OrderFunding {
  public:
-  OrderFunding(IoThread& loop, ClusterCalls& calls, const Clock& clock, ClusterCalls::State state)
-      : loop_(loop), calls_(calls), clock_(clock), state_(std::move(state)) {}
+  using State = std::function<std::shared_ptr<const PartitionState>()>;
+  struct Placement {
+    std::string owner;      // the cluster that trades the symbol
+    std::string client;     // the client's address
+    bool is_batch = false;  // a part of the missing funds may be enough for some of the orders
+  };
 
-  // `owner`: the cluster that trades the order's symbol. Calls `done` once, on the loop.
-  void Place(const std::string& owner, const std::shared_ptr<const RelayedRequest>& order,
-             ClusterCalls::Done done);
+  OrderFunding(IoThread& loop, const Clock& clock, State state)
+      : loop_(loop), clock_(clock), state_(std::move(state)) {}
+
+  void Place(Placement placement, std::shared_ptr<FundedRequest> request);
 
  private:
   struct Order;
   void Attempt(const std::shared_ptr<Order>& order);
-  void OnShortfall(const std::shared_ptr<Order>& order, std::int64_t missing);
-  void Fetch(const std::shared_ptr<Order>& order, std::int64_t units);
-  void Finish(const std::shared_ptr<Order>& order);
+  void OnShortfalls(const std::shared_ptr<Order>& order, const Shortfalls& shortfalls);
+  void Fetch(const std::shared_ptr<Order>& order, const std::string& asset, std::int64_t units);
+  [[nodiscard]] std::shared_ptr<std::uint64_t> FundedCountOf(const Placement& placement);
 
   IoThread& loop_;
-  ClusterCalls& calls_;
   const Clock& clock_;
-  const ClusterCalls::State state_;
+  const State state_;
+  // By owner and client: how many orders were placed after a shortfall. An entry expires with the
+  // last order that waits for funds.
+  std::map<std::pair<std::string, std::string>, std::weak_ptr<std::uint64_t>> funded_counts_;
 };
 
 }  // namespace lockstep

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <random>
 #include <string_view>
 
 #include "base/time_units.h"
@@ -73,7 +74,18 @@ RelayedRequest ToRelayedRequest(const HttpRequest& request) {
   }
   // A node that trusts this process rate-limits the client's address instead of the relay's.
   relayed.headers.emplace_back("X-Forwarded-For", request.peer_address());
+  relayed.headers.emplace_back("Via", "1.1 lockstep");  // RFC 9110 §7.6.3
   return relayed;
+}
+
+std::string NewNonce() {
+  constexpr int kWords = 4;  // 128 bits
+  thread_local std::random_device random;
+  std::string nonce = "relay";
+  for (int i = 0; i < kWords; ++i) {
+    nonce.append("-").append(std::to_string(random()));
+  }
+  return nonce;
 }
 
 ClusterCalls::ClusterCalls(IoThread& loop, HttpClient& client, const Clock& clock, State state,
@@ -90,6 +102,10 @@ HttpResult ClusterCalls::UnavailableResponse(const std::string& cluster, bool ma
   HttpResult response{.status = error.status, .body = {}, .headers = {{"Retry-After", "1"}}};
   AppendErrorJson(response.body, error);
   return response;
+}
+
+bool ClusterCalls::IsUnknown(const HttpResult& response) {
+  return response.status == kHttpUnavailable && response.body.contains(kStatusUnknown);
 }
 
 void ClusterCalls::Send(const std::string& cluster, Recipient recipient,
@@ -173,7 +189,7 @@ void ClusterCalls::OnResponse(const std::shared_ptr<Call>& call, Result<HttpResu
     return Retry(call);
   }
   if (response->status == kHttpUnavailable) {
-    call->may_have_executed = call->may_have_executed || response->body.contains(kStatusUnknown);
+    call->may_have_executed = call->may_have_executed || IsUnknown(*response);
     call->last = std::move(*response);
     call->avoid = call->address;
     return Retry(call);

@@ -37,6 +37,9 @@ struct RelayedRequest {
 };
 [[nodiscard]] RelayedRequest ToRelayedRequest(const HttpRequest& request);
 
+// Returns a random value for the `nonce` parameter, which makes an unsigned request safe to resend.
+[[nodiscard]] std::string NewNonce();
+
 class ClusterCalls {
  public:
   struct Limits {
@@ -71,6 +74,8 @@ class ClusterCalls {
   // means that a node received the request but did not respond.
   [[nodiscard]] static HttpResult UnavailableResponse(const std::string& cluster,
                                                       bool may_have_executed);
+  // Whether the response says that the request may or may not have been executed.
+  [[nodiscard]] static bool IsUnknown(const HttpResult& response);
 
  private:
   struct Call;

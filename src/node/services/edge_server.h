@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "base/clock.h"
 #include "base/status.h"
@@ -16,6 +17,7 @@
 #include "edge/contract_relay.h"
 #include "edge/edge_handler.h"
 #include "edge/order_funding.h"
+#include "edge/token_logon.h"
 #include "edge/upstream_feed.h"
 #include "gateway/api/request_traces.h"
 #include "gateway/streams/stream_sessions.h"
@@ -23,9 +25,11 @@
 #include "net/client/http_client.h"
 #include "net/io_thread.h"
 #include "net/web/metrics.h"
+#include "net/web/route_table.h"
 #include "net/web/web_server.h"
 #include "node/services/service_setup.h"
 #include "pages/page_handler.h"
+#include "relay/auth_relay.h"
 #include "relay/cluster_calls.h"
 #include "routing/partition_follower.h"
 #include "routing/partition_view.h"
@@ -33,7 +37,8 @@
 namespace lockstep {
 
 struct EdgeServerConfig {
-  std::string coordinators;  // address:port, or several separated by commas
+  std::string coordinators;   // address:port, or several separated by commas
+  std::string auth_services;  // likewise; empty: no registration or login
   HttpPortOptions http = {.address = "127.0.0.1:8000"};
   std::string map_path;  // file for the last map; empty: the map is not saved
 };
@@ -52,6 +57,8 @@ class EdgeServer {
  private:
   explicit EdgeServer(const EdgeServerConfig& config);
   [[nodiscard]] Status Run();
+  // kInvalidArgument: an Auth service's address is invalid.
+  [[nodiscard]] Status AddAuthRoutes(std::vector<WebRoute>& routes);
   // Reports that the edge cannot serve because it has no map yet.
   [[nodiscard]] std::optional<std::string> Trouble() const;
 
@@ -72,6 +79,9 @@ class EdgeServer {
   UpstreamFeed feed_;
   ApiRelay api_;
   ContractRelay contracts_;
+  TokenLogon spot_logon_{api_};
+  TokenLogon futures_logon_{contracts_};
+  std::optional<AuthRelay> auth_;
   StreamSessions sessions_;
   PageHandler page_{BuiltPageFiles(), {}};
   std::unique_ptr<PartitionFollower> follower_;

@@ -1,0 +1,143 @@
+"""A user who knows only an edge registers, logs in and trades ETHUSDT on cluster B with funds that
+were deposited on cluster A."""
+
+import itertools
+import json
+import subprocess
+from concurrent.futures import ThreadPoolExecutor
+from decimal import Decimal
+
+import pytest
+import requests
+from clusters import Clusters
+from documents import OPENAPI, OPENAPI_FUTURES
+from exchange import LOCKSTEP, wait_until
+from local_processes import free_ports
+from rest import Rest, now_ms
+from websockets.exceptions import ConnectionClosed
+from websockets.sync.client import connect
+
+DEPOSITS = itertools.count(1)
+BUY = {"symbol": "ETHUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "price": "100", "quantity": "1"}
+
+
+class WithAuth(Clusters):
+    """The first edge relays to an Auth service; the second does not."""
+
+    def __init__(self, data):
+        self.auth = f"127.0.0.1:{free_ports(10)}"
+        subprocess.run([LOCKSTEP, "auth", "feed-secret", f"{data}/secret"], check=True, capture_output=True)
+        self.auth_arguments = ["auth", "--data", f"{data}/auth", "serve", "--listen", self.auth, "--feed-secret", f"{data}/secret"]
+        super().__init__(nodes=1, edges=2, sections=f'[auth]\nservice = "{self.auth}"\nsecret = "{data}/secret"\n')
+
+    def start_edge(self, edge=0):
+        if edge > 0:
+            super().start_edge(edge)
+            return
+        self._run("auth", *self.auth_arguments)
+        self._run("edge0", "edge", "--coordinator", self.coordinator, "--listen", self.edge, "--auth", self.auth)
+        wait_until(lambda: self._responds(f"http://{self.edge}/.well-known/jwks.json"))
+
+
+class User:
+    def __init__(self, clusters):
+        self.clusters = clusters
+        self.headers = {}
+        login = {"name": "olga", "password": "a long enough password"}
+        self.auth("POST", "user", login)
+        self.headers = {"Authorization": f"Bearer {self.auth('POST', 'login', login)['accessToken']}"}
+        key = self.auth("POST", "key", {"permissions": ["READ", "TRADE"]})
+        key["apiSecret"] = key["secretKey"]
+        self.account = key["accountId"]
+        self.rest = Rest(clusters.edge, key)
+        for name in "AB":
+            node = Rest(clusters.address(name), key)
+            wait_until(lambda node=node: node.call("GET", "/api/v3/account", {"timestamp": now_ms()}, signed=True).status_code == 200)
+
+    def auth(self, method, path, body=None):
+        response = requests.request(method, f"http://{self.clusters.edge}/auth/v1/{path}", json=body, headers=self.headers, timeout=20)
+        assert response.status_code == 200, response.text
+        return response.json()
+
+    def deposit(self, cluster, asset, amount):
+        operator = Rest(self.clusters.address(cluster), self.clusters.keys["admin"])
+        deposit = {"accountId": self.account, "asset": asset, "amount": amount, "source": 1000, "number": next(DEPOSITS)}
+        wait_until(lambda: operator.call("POST", "/admin/v1/deposit", {"timestamp": now_ms()} | deposit, signed=True).status_code == 200)
+
+    def free(self, cluster, asset):
+        node = Rest(self.clusters.address(cluster), {"apiKey": self.rest.key, "apiSecret": self.rest.secret})
+        return sum(Decimal(row["free"]) for row in node.signed("GET", "/api/v3/account")["balances"] if row["asset"] == asset)
+
+    def open_orders(self):
+        return self.rest.signed("GET", "/api/v3/openOrders", symbol="ETHUSDT")
+
+    def socket(self):
+        return connect(f"ws://{self.clusters.edge}/ws-api/v3", additional_headers=self.headers, proxy=None)
+
+
+@pytest.fixture(scope="module")
+def clusters(tmp_path_factory):
+    running = WithAuth(tmp_path_factory.mktemp("auth"))
+    yield running
+    running.stop()
+
+
+@pytest.fixture(scope="module")
+def user(clusters):
+    return User(clusters)
+
+
+def ask(socket, method, **parameters):
+    socket.send(json.dumps({"id": 1, "method": method, "params": parameters}))
+    return json.loads(socket.recv(20))
+
+
+def test_the_session_shows_the_users_own_client(user):
+    assert "python-requests" in json.dumps(user.auth("GET", "sessions"))
+
+
+def test_the_auth_services_errors_pass_through(clusters):
+    response = requests.get(f"http://{clusters.edge}/auth/v1/user", timeout=20)
+    assert (response.status_code, response.json()["code"]) == (401, -9106)
+
+
+def test_a_token_in_the_handshake_logs_the_websocket_on(user):
+    with user.socket() as socket:
+        assert ask(socket, "account.status")["result"]["uid"] == user.account
+
+
+def test_a_bad_token_in_the_handshake_closes_the_websocket(clusters):
+    with connect(f"ws://{clusters.edge}/ws-api/v3", additional_headers={"Authorization": "Bearer wrong"}, proxy=None) as socket:
+        refusal = json.loads(socket.recv(20))
+        assert (refusal["id"], refusal["status"], refusal["error"]["code"]) == (None, 401, -1002)
+        with pytest.raises(ConnectionClosed, match="1008"):
+            socket.recv(20)
+
+
+@pytest.mark.parametrize(("edge", "path", "cause"), [
+    (1, "/auth/v1/user", "without --auth"), (1, "/.well-known/jwks.json", "without --auth"), (0, "/auth/v1/feed", "key feed"),
+    (0, "/admin/v1/symbols", "to a node"), (0, "/cluster/v1/status", "to a node"), (0, "/sbe", "to a node")])
+def test_a_path_that_the_edge_does_not_serve_names_the_cause(clusters, edge, path, cause):
+    response = requests.get(f"http://{clusters.edges[edge]}{path}", timeout=20)
+    assert response.status_code == 404 and cause in response.json()["msg"]
+
+
+def test_every_documented_endpoint_reaches_a_node(clusters):
+    with requests.Session() as session:
+        for path, methods in (OPENAPI["paths"] | OPENAPI_FUTURES["paths"]).items():
+            for method in methods.keys() & {"get", "post", "put", "delete"}:
+                assert session.request(method, f"http://{clusters.edge}{path}", timeout=20).status_code != 404, path
+
+
+def test_concurrent_orders_that_count_on_the_same_free_balance_are_all_funded(user):
+    user.deposit("A", "USDT", 10_000)
+    user.deposit("B", "USDT", 60)
+    before = len(user.open_orders())
+
+    def place(_):
+        return requests.post(f"http://{user.clusters.edge}/api/v3/order", data=BUY, headers=user.headers, timeout=20)
+
+    with ThreadPoolExecutor(3) as pool:
+        responses = list(pool.map(place, range(3)))
+    assert [response.status_code for response in responses] == [200] * 3, [response.text for response in responses]
+    assert len(user.open_orders()) == before + 3
