@@ -77,6 +77,31 @@ channels:
     title: Mini tickers for all contracts that have changed
     messages:
       allMiniTickers: {$ref: '#/components/messages/allMiniTickers'}
+  allTickers:
+    address: '/fstream/ws/!ticker@arr'
+    title: Tickers for all contracts that have changed, every 1 s
+    messages:
+      allTickers: {$ref: '#/components/messages/allTickers'}
+  allBookTickers:
+    address: '/fstream/ws/!bookTicker'
+    title: Best bid and ask of each contract, in its own message, every 1 s while they change
+    messages:
+      bookTicker: {$ref: '#/components/messages/bookTicker'}
+  rpiDepth:
+    address: '/fstream/ws/{symbol}@rpiDepth@500ms'
+    title: The same as @depth@500ms, because there are no RPI orders
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+    messages:
+      depthUpdate: {$ref: '#/components/messages/depthUpdate'}
+  continuousKline:
+    address: '/fstream/ws/{symbol}_perpetual@continuousKline_{interval}'
+    title: The current candle, every 250 ms while it changes
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+      interval: {$ref: '#/components/parameters/interval'}
+    messages:
+      continuousKline: {$ref: '#/components/messages/continuousKline'}
   markPrice:
     address: '/fstream/ws/{symbol}@markPrice{markSpeed}'
     title: Mark price, index price and next funding
@@ -107,7 +132,10 @@ channels:
   userData:
     address: '/fstream/private/ws/{listenKey}'
     title: One account's user data events
-    description: '`/fstream/private/ws?listenKey=…` is equivalent. Only the leader serves this stream.'
+    description: |
+      `/fstream/private/ws?listenKey=…` is equivalent, and `/fstream/private/stream?listenKey=…` wraps each event with its listenKey.
+      A URL may have several listenKeys, each followed by `events=A/B` to select its events. TRADE_LITE is sent only if it is
+      selected. SUBSCRIBE adds listenKeys to a connection. Every node serves this stream.
     parameters:
       listenKey: {description: The listenKey from POST /fapi/v1/listenKey.}
     messages:
@@ -130,6 +158,10 @@ operations:
   sendTicker: {action: send, channel: {$ref: '#/channels/ticker'}}
   sendMiniTicker: {action: send, channel: {$ref: '#/channels/miniTicker'}}
   sendAllMiniTickers: {action: send, channel: {$ref: '#/channels/allMiniTickers'}}
+  sendAllTickers: {action: send, channel: {$ref: '#/channels/allTickers'}}
+  sendAllBookTickers: {action: send, channel: {$ref: '#/channels/allBookTickers'}}
+  sendRpiDepth: {action: send, channel: {$ref: '#/channels/rpiDepth'}}
+  sendContinuousKline: {action: send, channel: {$ref: '#/channels/continuousKline'}}
   sendMarkPrice: {action: send, channel: {$ref: '#/channels/markPrice'}}
   sendAllMarkPrices: {action: send, channel: {$ref: '#/channels/allMarkPrices'}}
   sendForceOrder: {action: send, channel: {$ref: '#/channels/forceOrder'}}
@@ -145,9 +177,9 @@ operations:
 components:
   parameters:
     symbol: {description: 'In lower case, without ".p".', examples: [btcusdt]}
-    speed: {description: 'The minimum time between messages. Default: 250 ms. Omitting it and specifying 250 ms select the same stream, which keeps one name per connection.', enum: ['', '@100ms', '@250ms', '@500ms'], default: ''}
+    speed: {description: 'The minimum time between messages. Default: 250 ms. 0 ms sends every change at once.', enum: ['', '@0ms', '@100ms', '@250ms', '@500ms'], default: ''}
     levels: {description: 'Levels per side.', enum: ['5', '10', '20']}
-    markSpeed: {description: 'Default: every 3 s.', enum: ['', '@1s'], default: ''}
+    markSpeed: {description: 'Default: every 3 s.', enum: ['', '@1s', '@3s'], default: ''}
     interval: {enum: [1s, 1m, 3m, 5m, 15m, 30m, 1h, 2h, 4h, 6h, 8h, 12h, 1d, 3d, 1w, 1M]}
   messages:
     trade:
@@ -166,6 +198,10 @@ components:
       payload: {$ref: './asyncapi.yaml#/components/schemas/MiniTicker'}
     allMiniTickers:
       payload: {$ref: './asyncapi.yaml#/components/schemas/AllMiniTickers'}
+    allTickers:
+      payload: {type: array, minItems: 1, items: {$ref: './asyncapi.yaml#/components/schemas/Ticker'}}
+    continuousKline:
+      payload: {$ref: '#/components/schemas/ContinuousKline'}
     markPrice:
       payload: {$ref: '#/components/schemas/MarkPrice'}
     allMarkPrices:
@@ -237,6 +273,37 @@ components:
         B: {$ref: '#/components/schemas/Decimal'}
         a: {$ref: '#/components/schemas/Decimal'}
         A: {$ref: '#/components/schemas/Decimal'}
+    ContinuousKline:
+      type: object
+      additionalProperties: false
+      required: [e, E, ps, ct, k]
+      properties:
+        e: {const: continuous_kline}
+        E: {$ref: '#/components/schemas/Time'}
+        ps: {type: string}
+        ct: {const: PERPETUAL}
+        k: {$ref: '#/components/schemas/ContinuousCandle'}
+    ContinuousCandle:
+      type: object
+      additionalProperties: false
+      required: [t, T, i, f, L, o, c, h, l, v, n, x, q, V, Q, B]
+      properties:
+        t: {$ref: '#/components/schemas/Time'}
+        T: {$ref: '#/components/schemas/Time'}
+        i: {type: string}
+        f: {description: 'The first trade id; -1 without trades.', type: integer}
+        L: {description: 'The last trade id; -1 without trades.', type: integer}
+        o: {$ref: '#/components/schemas/Decimal'}
+        c: {$ref: '#/components/schemas/Decimal'}
+        h: {$ref: '#/components/schemas/Decimal'}
+        l: {$ref: '#/components/schemas/Decimal'}
+        v: {$ref: '#/components/schemas/Decimal'}
+        q: {$ref: '#/components/schemas/Decimal'}
+        V: {$ref: '#/components/schemas/Decimal'}
+        Q: {$ref: '#/components/schemas/Decimal'}
+        n: {$ref: '#/components/schemas/Id'}
+        x: {description: 'Whether the candle is closed.', type: boolean}
+        B: {const: '0'}
     MarkPrice:
       type: object
       additionalProperties: false
@@ -278,6 +345,7 @@ components:
     UserEvent:
       oneOf:
         - $ref: '#/components/schemas/OrderTradeUpdate'
+        - $ref: '#/components/schemas/TradeLite'
         - $ref: '#/components/schemas/AlgoUpdate'
         - $ref: '#/components/schemas/AccountUpdate'
         - $ref: '#/components/schemas/AccountConfigUpdate'
@@ -332,6 +400,24 @@ components:
         pm: {const: NONE}
         gtd: {const: 0}
         er: {description: 'Why the order ended. 1: self-trade; 2: IOC remainder; 4: the position was reduced; 5: liquidation, or insufficient equity; 7: delisted; 9: no liquidity.', enum: ['0', '1', '2', '4', '5', '7', '9']}
+    TradeLite:
+      type: object
+      additionalProperties: false
+      required: [e, E, T, s, q, p, m, c, S, L, l, t, i]
+      properties:
+        e: {const: TRADE_LITE}
+        E: {$ref: '#/components/schemas/Time'}
+        T: {$ref: '#/components/schemas/Time'}
+        s: {type: string}
+        m: {type: boolean}
+        c: {type: string}
+        S: {$ref: '#/components/schemas/Side'}
+        q: {$ref: '#/components/schemas/Decimal'}
+        p: {$ref: '#/components/schemas/Decimal'}
+        L: {$ref: '#/components/schemas/Decimal'}
+        l: {$ref: '#/components/schemas/Decimal'}
+        t: {$ref: '#/components/schemas/Id'}
+        i: {$ref: '#/components/schemas/Id'}
     AlgoUpdate:
       type: object
       additionalProperties: false
@@ -355,7 +441,10 @@ components:
         ps: {$ref: '#/components/schemas/PositionSide'}
         f: {$ref: '#/components/schemas/TimeInForce'}
         q: {$ref: '#/components/schemas/Decimal'}
-        X: {type: string}
+        X: {description: 'FINISHED follows TRIGGERED when the placed order has ended.', type: string}
+        ap: {description: 'With FINISHED: the average price of the placed order.', $ref: '#/components/schemas/Decimal'}
+        aq: {description: 'With FINISHED: its filled quantity.', $ref: '#/components/schemas/Decimal'}
+        act: {description: 'With FINISHED: its type.', enum: [LIMIT, MARKET]}
         ai: {description: 'The id of the order that was placed on triggering; empty before that.', type: string}
         tp: {description: 'The trigger price.', $ref: '#/components/schemas/Decimal'}
         p: {$ref: '#/components/schemas/Decimal'}

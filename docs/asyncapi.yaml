@@ -10,7 +10,8 @@ info:
     There are two ways to receive a market stream. You can connect to its address as listed here (`/ws/a/b` opens several
     streams), or send SUBSCRIBE with its name, which is the address without `/ws/`. Names that start with `/topic/` work only with
     SUBSCRIBE. `/ws` sends raw messages, and `/stream` wraps them with the stream name; `/stream?streams=a/b` subscribes on
-    connect.
+    connect. A name that is not listed here is rejected: SUBSCRIBE gets error 2, and a URL gets status 400. With
+    `timeUnit=MICROSECOND` in the URL, times are in microseconds.
 
     A message is sent only after the log entry that caused it is durable. Streams that have a current value (best prices, tickers,
     candles, partial depth) start with that value.
@@ -123,6 +124,34 @@ channels:
       arraySpeed: {$ref: '#/components/parameters/arraySpeed'}
     messages:
       allMiniTickers: {$ref: '#/components/messages/allMiniTickers'}
+  allTickers:
+    address: '/ws/!ticker@arr'
+    title: Tickers for all symbols that have changed, every 1 s
+    messages:
+      allTickers: {$ref: '#/components/messages/allTickers'}
+  windowTicker:
+    address: '/ws/{symbol}@ticker_{window}'
+    title: Statistics of a rolling window, every 1 s while they change
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+      window: {$ref: '#/components/parameters/window'}
+    messages:
+      windowTicker: {$ref: '#/components/messages/windowTicker'}
+  allWindowTickers:
+    address: '/ws/!ticker_{window}@arr'
+    title: Rolling window statistics for all symbols that have changed, every 1 s
+    parameters:
+      window: {$ref: '#/components/parameters/window'}
+    messages:
+      allWindowTickers: {$ref: '#/components/messages/allWindowTickers'}
+  offsetKline:
+    address: '/ws/{symbol}@kline_{offsetInterval}@+08:00'
+    title: The current candle in UTC+8, for the intervals whose candles are the same as in UTC
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+      offsetInterval: {$ref: '#/components/parameters/offsetInterval'}
+    messages:
+      kline: {$ref: '#/components/messages/kline'}
   avgPrice:
     address: '/ws/{symbol}@avgPrice'
     title: The five-minute average price, every 1 s while it changes
@@ -177,6 +206,10 @@ operations:
   sendTicker: {action: send, channel: {$ref: '#/channels/ticker'}}
   sendMiniTicker: {action: send, channel: {$ref: '#/channels/miniTicker'}}
   sendAllMiniTickers: {action: send, channel: {$ref: '#/channels/allMiniTickers'}}
+  sendAllTickers: {action: send, channel: {$ref: '#/channels/allTickers'}}
+  sendWindowTicker: {action: send, channel: {$ref: '#/channels/windowTicker'}}
+  sendAllWindowTickers: {action: send, channel: {$ref: '#/channels/allWindowTickers'}}
+  sendOffsetKline: {action: send, channel: {$ref: '#/channels/offsetKline'}}
   sendAvgPrice: {action: send, channel: {$ref: '#/channels/avgPrice'}}
   call:
     action: receive
@@ -196,7 +229,9 @@ components:
     topicSymbol: {description: 'In upper or lower case.', examples: [BTCUSDT]}
     speed: {description: 'The minimum time between messages. Default: 1000 ms.', enum: ['', '@1000ms', '@100ms'], default: ''}
     levels: {description: 'Levels per side.', enum: ['5', '10', '20']}
-    arraySpeed: {description: 'Has no effect; 1000 ms is the only speed.', enum: ['', '@1000ms'], default: ''}
+    arraySpeed: {description: 'The minimum time between messages. Default: 1000 ms.', enum: ['', '@1000ms', '@3000ms'], default: ''}
+    window: {description: 'The window starts on a whole minute, so it is up to a minute longer.', enum: [1h, 4h, 1d]}
+    offsetInterval: {enum: [1s, 1m, 3m, 5m, 15m, 30m, 1h, 2h, 4h, 8h]}
     interval: {enum: [1s, 1m, 3m, 5m, 15m, 30m, 1h, 2h, 4h, 6h, 8h, 12h, 1d, 3d, 1w, 1M]}
   messages:
     trade:
@@ -219,6 +254,12 @@ components:
       payload: {$ref: '#/components/schemas/MiniTicker'}
     allMiniTickers:
       payload: {$ref: '#/components/schemas/AllMiniTickers'}
+    allTickers:
+      payload: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Ticker'}}
+    windowTicker:
+      payload: {$ref: '#/components/schemas/WindowTicker'}
+    allWindowTickers:
+      payload: {type: array, minItems: 1, items: {$ref: '#/components/schemas/WindowTicker'}}
     avgPrice:
       payload: {$ref: '#/components/schemas/AvgPrice'}
     wrapped:
@@ -422,6 +463,28 @@ components:
         F: {type: integer, minimum: -1}
         L: {type: integer, minimum: -1}
         n: {type: integer, minimum: 0}
+    WindowTicker:
+      type: object
+      additionalProperties: false
+      required: [e, E, s, p, P, w, c, o, h, l, v, q, O, C, F, L, n]
+      properties:
+        e: {enum: [1hTicker, 4hTicker, 1dTicker]}
+        E: {$ref: '#/components/schemas/Time'}
+        s: {type: string}
+        p: {$ref: '#/components/schemas/Decimal'}
+        P: {type: string, pattern: '^-?[0-9]+\.[0-9]{3}$'}
+        w: {$ref: '#/components/schemas/Decimal'}
+        c: {$ref: '#/components/schemas/Decimal'}
+        o: {$ref: '#/components/schemas/Decimal'}
+        h: {$ref: '#/components/schemas/Decimal'}
+        l: {$ref: '#/components/schemas/Decimal'}
+        v: {$ref: '#/components/schemas/Decimal'}
+        q: {$ref: '#/components/schemas/Decimal'}
+        O: {$ref: '#/components/schemas/Time'}
+        C: {$ref: '#/components/schemas/Time'}
+        F: {type: integer, minimum: -1}
+        L: {type: integer, minimum: -1}
+        n: {type: integer, minimum: 0}
     MiniTicker:
       type: object
       additionalProperties: false
@@ -472,6 +535,9 @@ components:
         - $ref: '#/components/schemas/Ticker'
         - $ref: '#/components/schemas/MiniTicker'
         - $ref: '#/components/schemas/AllMiniTickers'
+        - $ref: '#/components/schemas/WindowTicker'
+        - {type: array, minItems: 1, items: {$ref: '#/components/schemas/Ticker'}}
+        - {type: array, minItems: 1, items: {$ref: '#/components/schemas/WindowTicker'}}
         - $ref: '#/components/schemas/AvgPrice'
         - $ref: '#/components/schemas/Auction'
     Wrapped:

@@ -1,7 +1,6 @@
 #include "edge/cluster_socket.h"
 
 #include <chrono>
-#include <string_view>
 #include <utility>
 
 namespace lockstep {
@@ -43,7 +42,8 @@ void ClusterSocket::Connect() {
                                      events->text(text);
                                    });
                                  },
-                             .ended = [this] { OnEnd(); }});
+                             .ended = [this] { OnEnd(); },
+                             .refused = [this](std::string_view body) { OnRefused(body); }});
 }
 
 void ClusterSocket::Send(std::string text) {
@@ -71,8 +71,15 @@ void ClusterSocket::OnOpen() {
   }
 }
 
+void ClusterSocket::OnRefused(std::string_view body) {
+  if (events_->refused) {
+    is_refused_ = true;
+    deps_.trading.Post([events = events_, text = std::string(body)] { events->refused(text); });
+  }
+}
+
 void ClusterSocket::OnEnd() {
-  if (is_open_) {
+  if (is_open_ || is_refused_) {
     return End();
   }
   deps_.upstream.loop().After(kRetry, [self = shared_from_this()] { self->Connect(); });

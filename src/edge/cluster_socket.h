@@ -11,6 +11,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/clock.h"
@@ -35,6 +36,8 @@ class ClusterSocket : public std::enable_shared_from_this<ClusterSocket> {
     // If `was_open`, the cluster may have executed what was sent. Otherwise no leader was found in
     // time, and nothing was sent.
     std::function<void(bool was_open)> ended;
+    // Precedes `ended` if a node rejects the handshake with status 400. If null, the socket retries.
+    std::function<void(const std::string& body)> refused = nullptr;
   };
   // Timeouts for finding a leader. The short one is for a cluster that recently had none.
   static constexpr std::int64_t kConnectTimeoutNs = 3'000'000'000;
@@ -53,6 +56,7 @@ class ClusterSocket : public std::enable_shared_from_this<ClusterSocket> {
 
  private:
   void OnOpen();
+  void OnRefused(std::string_view body);
   void OnEnd();
   void End();
 
@@ -67,6 +71,7 @@ class ClusterSocket : public std::enable_shared_from_this<ClusterSocket> {
   std::vector<std::string> waiting_;
   std::size_t tries_ = 0;
   bool is_open_ = false;
+  bool is_refused_ = false;
   bool is_closed_ = false;
 };
 

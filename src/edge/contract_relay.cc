@@ -4,6 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "gateway/streams/stream_request.h"
+
 namespace lockstep {
 namespace {
 
@@ -17,6 +19,14 @@ class RelayedContractSession final : public WebSocketSession {
     events.text = [client = client_](const std::string& text) {
       if (*client != nullptr) {
         (*client)->SendText(text);
+      }
+    };
+    events.refused = [client = client_](const std::string& body) {
+      if (WebSocketChannel* const refused = std::exchange(*client, nullptr)) {
+        if (body.ends_with('}')) {
+          refused->SendText(R"({"error":)" + body + R"(,"id":null})");
+        }
+        refused->Close(kCloseInvalidListenKey, "the exchange has rejected this URL");
       }
     };
     events.ended = [client = client_](bool /*was_open*/) {

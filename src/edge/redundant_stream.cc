@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "edge/stream_numbers.h"
+#include "gateway/streams/stream_payload.h"
 
 namespace lockstep {
 namespace {
@@ -14,17 +15,6 @@ constexpr std::string_view kSymbol = "\"s\":\"";
 // Two messages with the same value differ only in these members: timestamps and book update ids.
 constexpr std::array<std::string_view, 5> kVolatileKeys = {
     "\"E\":", "\"O\":", "\"C\":", "\"u\":", "\"lastUpdateId\":"};
-
-// Splits an array into its objects, which contain no nested objects and no braces in strings.
-std::vector<std::string_view> SplitArray(std::string_view array) {
-  std::vector<std::string_view> elements;
-  for (std::size_t at = array.find('{'); at != std::string_view::npos; at = array.find('{', at)) {
-    const std::size_t end = std::min(array.find('}', at), array.size() - 1) + 1;
-    elements.push_back(array.substr(at, end - at));
-    at = end;
-  }
-  return elements;
-}
 
 std::string_view SymbolOf(std::string_view element) {
   const std::size_t at = element.find(kSymbol);
@@ -52,6 +42,9 @@ RedundantStream::RedundantStream(std::string_view name) : is_periodic_(name.cont
     is_exact_ = false;
   } else if (name.starts_with('!')) {
     form_ = Form::kArray;
+    part_name_ = is_periodic_                      ? "@markPrice"
+                 : name.starts_with("!bookTicker") ? "@bookTicker"
+                                                   : "@value";
   } else if (const std::string_view key = SequenceKeyOf(name); !key.empty()) {
     form_ = key == kLastUpdateKey ? Form::kDiffs : Form::kEvents;
     key_ = key;
@@ -85,13 +78,14 @@ std::int64_t RedundantStream::BehindSince() const {
 }
 
 bool RedundantStream::IsWholeValue(std::string_view payload) const {
-  return form_ == Form::kArray ? SplitArray(payload).size() == parts_.size() : IsValueStream();
+  return form_ == Form::kArray ? SplitTickerArray(payload).size() == parts_.size()
+                               : IsValueStream();
 }
 
 RedundantStream& RedundantStream::PartOf(std::string_view element) {
   auto& part = parts_[std::string(SymbolOf(element))];
   if (part == nullptr) {
-    part = std::make_unique<RedundantStream>(is_periodic_ ? "@markPrice" : "@value");
+    part = std::make_unique<RedundantStream>(part_name_);
   }
   return *part;
 }
@@ -107,7 +101,7 @@ std::string RedundantStream::Next(std::int64_t number, std::string payload) {
 std::optional<std::string> RedundantStream::OnPrimary(std::string_view payload) {
   if (form_ == Form::kArray) {
     std::vector<std::string> changed;
-    for (const std::string_view element : SplitArray(payload)) {
+    for (const std::string_view element : SplitTickerArray(payload)) {
       if (auto next = PartOf(element).OnPrimary(element)) {
         changed.push_back(std::move(*next));
       }
@@ -141,7 +135,7 @@ std::optional<std::string> RedundantStream::OnPrimary(std::string_view payload) 
 
 void RedundantStream::OnBackup(std::string_view payload, std::int64_t now_ns) {
   if (form_ == Form::kArray) {
-    for (const std::string_view element : SplitArray(payload)) {
+    for (const std::string_view element : SplitTickerArray(payload)) {
       PartOf(element).OnBackup(element, now_ns);
     }
     return;

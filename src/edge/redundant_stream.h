@@ -76,7 +76,8 @@ class RedundantStream {
   std::int64_t last_ = 0;   // number of the last delivered message
   std::string last_value_;  // the last delivered value; empty for events
   std::deque<Buffered> buffered_;
-  // For an array stream: one stream per symbol.
+  // For an array stream: one stream per symbol, each of the kind `part_name_`.
+  std::string_view part_name_;
   std::map<std::string, std::unique_ptr<RedundantStream>, std::less<>> parts_;
 };
 

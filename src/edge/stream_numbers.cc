@@ -17,7 +17,9 @@ std::string_view SequenceKeyOf(std::string_view stream) {
   if (kind == "aggTrade") {
     return "\"a\":";
   }
-  return kind == "depth" || kind.starts_with("depth@") ? kLastUpdateKey : std::string_view();
+  return kind == "depth" || kind.starts_with("depth@") || kind.starts_with("rpiDepth@")
+             ? kLastUpdateKey
+             : std::string_view();
 }
 
 std::int64_t NumberIn(std::string_view payload, std::string_view key) {

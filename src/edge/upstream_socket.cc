@@ -1,5 +1,6 @@
 #include "edge/upstream_socket.h"
 
+#include <cstddef>
 #include <cstdint>
 #include <utility>
 
@@ -57,6 +58,9 @@ class UpstreamSocket::Connection final : public ClientConnection {
     const auto events = events_;  // the owner may close this socket in any callback
     const bool was_open = websocket_.is_open();
     websocket_.Receive(bytes);
+    if (!was_open && events->refused) {
+      ReadRefusal(bytes, *events);
+    }
     if (!was_open && websocket_.is_open()) {
       events->opened();
     }
@@ -70,6 +74,20 @@ class UpstreamSocket::Connection final : public ClientConnection {
         End();
       }
       return;
+    }
+  }
+
+  // Reports the handshake's response once it is complete, if it blames the request.
+  void ReadRefusal(std::string_view bytes, const Events& events) {
+    constexpr std::string_view kEndOfHeader = "\r\n\r\n";
+    if (websocket_.is_open()) {
+      return;
+    }
+    response_.append(bytes);
+    const std::size_t end = response_.find(kEndOfHeader);
+    if (!websocket_.end().ok() && end != std::string::npos &&
+        response_.starts_with("HTTP/1.1 400")) {
+      events.refused(std::string_view(response_).substr(end + kEndOfHeader.size()));
     }
   }
 
@@ -118,6 +136,7 @@ class UpstreamSocket::Connection final : public ClientConnection {
 
   const SystemClock clock_;
   WebSocketClient websocket_;
+  std::string response_;                  // to the handshake, until the WebSocket is open
   std::shared_ptr<const Events> events_;  // null: closed
   std::int64_t last_received_ns_ = 0;
 };

@@ -24,6 +24,8 @@ class UpstreamSocket {
     std::function<void()> opened;
     std::function<void(std::string_view)> text;
     std::function<void()> ended;
+    // Precedes `ended` if the node rejects the handshake with status 400. May be null.
+    std::function<void(std::string_view body)> refused = nullptr;
   };
 
   // `address` is ws:// or wss://host:port. `client` is the address of the client that the WebSocket

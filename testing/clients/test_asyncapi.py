@@ -75,12 +75,13 @@ def test_the_document_is_valid_and_strict():
 
 
 def test_the_document_lists_every_stream():
-    names = (ROOT / "src/market_data/streams/stream_name.cc").read_text()
+    names = (ROOT / "src/market_data/stream_name.cc").read_text()
     names = re.sub(r"constexpr std::array k\w*Contract\w* = \{.*?\n\};", "", names, flags=re.DOTALL)  # asyncapi-futures.yaml covers these streams
     intervals = re.findall(r'\{"(\d+\w)", ', (ROOT / "src/protocol/candle.cc").read_text())
-    per_symbol = re.findall(r'NamedKind\{"([^"]+)"', names)
-    assert len(intervals) == 16 and len(per_symbol) == 18
+    per_symbol = re.findall(r'NamedKind\{"([^"!]+)"', names)
+    assert len(intervals) == 16 and len(per_symbol) == 21
     known = {f"btcusdt@{name}" for name in per_symbol} | {f"btcusdt@kline_{interval}" for interval in intervals}
+    known |= {f"btcusdt@kline_{interval}@+08:00" for interval in intervals if interval not in ("6h", "12h", "1d", "3d", "1w", "1M")}
     known |= set(re.findall(r'"(!\w+@[^"]+)"', names)) | {topic + SYMBOL for topic in re.findall(r'"(/topic/[^"]+)"', names)}
     assert {name for _, _, name in streams()} == known
 

@@ -64,16 +64,15 @@ def test_the_document_is_valid_and_strict():
 
 
 def test_the_document_lists_every_futures_only_stream():
-    source = (ROOT / "src/market_data/streams/stream_name.cc").read_text()
+    source = (ROOT / "src/market_data/stream_name.cc").read_text()
     tables = "".join(re.findall(r"constexpr std::array k\w*Contract\w* = \{.*?\n\};", source, flags=re.DOTALL))
     known = {name.replace(".p@", "@") if name.startswith("!") else f"btcusdt@{name}" for name in re.findall(r'NamedKind\{"([^"]+)"', tables)}
-    assert len(known) == 15 and known <= set(streams())
+    assert len(known) == 28 and known - set(streams()) == {"!bookTicker@arr"}  # clients get this array's elements as !bookTicker
 
 
-@pytest.mark.parametrize("excluded", [r"@depth\d*$", "@250ms"])  # two names for the same stream
-def test_every_stream_matches_its_schema(market, excluded):
+def test_every_stream_matches_its_schema(market):
     messages = streams()
-    waiting = {name for name in messages if not re.search(excluded, name)}
+    waiting = set(messages)
     with connect(f"ws://{market.exchange.address}/fstream/stream", max_queue=None) as socket:
         socket.send(json.dumps({"method": "SUBSCRIBE", "params": sorted(waiting), "id": 1}))
         assert json.loads(socket.recv(timeout=TIMEOUT_S)) == {"result": None, "id": 1}
@@ -129,7 +128,8 @@ def test_every_user_event_matches_its_schema(market):
     taker = market.taker
     listen_key = taker.call("POST", "/fapi/v1/listenKey", {}).json()["listenKey"]
     events = []
-    with connect(f"ws://{market.exchange.address}/fstream/private/ws/{listen_key}") as socket:
+    kinds = {resolve(kind, ASYNCAPI_FUTURES)["properties"]["e"]["const"] for kind in ASYNCAPI_FUTURES["components"]["schemas"]["UserEvent"]["oneOf"]}
+    with connect(f"ws://{market.exchange.address}/fstream/private/ws/{listen_key}?events={'/'.join(kinds)}") as socket:
         def await_event(is_wanted):
             while not any(is_wanted(event) for event in events):
                 events.append(json.loads(socket.recv(timeout=TIMEOUT_S)))
@@ -150,8 +150,7 @@ def test_every_user_event_matches_its_schema(market):
         assert [(float(one["pa"]), float(one["cr"])) for one in trades] == [(0.3, 0), (0.2, -1), (0, -5), (0.1, 0)]
         move_to(market, 59_330)
         await_event(lambda event: event["e"] == "ACCOUNT_UPDATE" and event["a"]["m"] == "INSURANCE_CLEAR")
-        subprocess.run([LOCKSTEP, "admin", "--keys", str(market.exchange.data / "dev-keys.json"), "key", "revoke", listen_key, "--node", market.exchange.address],
+        subprocess.run([LOCKSTEP, "admin", "--keys", str(market.exchange.data / "dev-keys.json"), "key", "revoke", taker.key, "--node", market.exchange.address],
                        capture_output=True, timeout=TIMEOUT_S, check=True)
         await_event(lambda event: event["e"] == "listenKeyExpired")
-    kinds = [resolve(kind, ASYNCAPI_FUTURES) for kind in ASYNCAPI_FUTURES["components"]["schemas"]["UserEvent"]["oneOf"]]
-    assert {event["e"] for event in events} == {kind["properties"]["e"]["const"] for kind in kinds}
+    assert {event["e"] for event in events} == kinds

@@ -226,4 +226,13 @@ std::expected<StreamRequest, StreamRequestError> ParseStreamRequest(std::string_
   return request;
 }
 
+std::string StreamResultText(std::string_view result_json, std::string_view id) {
+  return std::string(R"({"result":)").append(result_json).append(R"(,"id":)").append(id) + '}';
+}
+
+std::string StreamErrorText(const StreamRequestError& error) {
+  return R"({"error":{"code":)" + std::to_string(error.code) + R"(,"msg":)" +
+         JsonString(error.text) + R"(},"id":)" + error.id + "}";
+}
+
 }  // namespace lockstep

@@ -38,6 +38,12 @@ struct StreamRequestError {
   std::string id = "null";
 };
 
+// The close code for a listenKey that is not valid, or no longer.
+inline constexpr std::uint16_t kCloseInvalidListenKey = 1008;
+
+[[nodiscard]] std::string StreamResultText(std::string_view result_json, std::string_view id);
+[[nodiscard]] std::string StreamErrorText(const StreamRequestError& error);
+
 [[nodiscard]] std::expected<StreamRequest, StreamRequestError> ParseStreamRequest(
     std::string_view text);
 

@@ -1,14 +1,17 @@
 #include "gateway/streams/stream_session.h"
 
 #include <algorithm>
-#include <set>
+#include <iterator>
 #include <utility>
 
 #include "base/ascii.h"
+#include "gateway/streams/stream_payload.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
+
+constexpr std::string_view kTooManyStreams = "Invalid request: too many streams on this connection";
 
 // Restricts the characters of stream and topic names. A name from a URL may contain any bytes, and
 // ends up in error texts and in requests to other nodes.
@@ -31,25 +34,40 @@ std::shared_ptr<const std::string> WrapperFor(std::string_view name) {
 
 }  // namespace
 
+std::string NameError(const std::string& name, const StreamPath& path, const StreamLimits& limits) {
+  if (name.empty() || name.size() > limits.max_name_bytes) {
+    return "Invalid request: invalid stream name length";
+  }
+  if (!HasNameCharacters(name)) {
+    return "Invalid request: invalid characters in stream name";
+  }
+  // An edge subscribes for many clients in one request, and may be of another version. One name
+  // that this node does not know must not cost all of them their streams.
+  return path.any_cluster ? std::string() : StreamNameError(name, path.of_futures);
+}
+
 StreamSession::StreamSession(SubscriberId subscriber, const StreamPath& path,
                              WebSocketChannel& channel, StreamServices& services)
-    : subscriber_(subscriber),
-      channel_(channel),
-      services_(services),
-      combined_(path.combined),
-      any_cluster_(path.any_cluster),
-      of_futures_(path.of_futures) {
+    : subscriber_(subscriber), channel_(channel), services_(services), path_(path) {
+  path_.names = {};
+  path_.listen_keys = {};
   services_.sessions.emplace(subscriber_.value(), this);
   if (std::string problem = SubscriptionError(path.names); !problem.empty()) {
     SendError({.code = 2, .text = std::move(problem), .id = "null"});
     return;
   }
   Subscribe(path.names);
+  if (!path.listen_keys.empty() && services_.user_streams != nullptr) {
+    OpenUserStreams(path.listen_keys);
+  }
 }
 
 void StreamSession::OnClosed() {
   services_.sessions.erase(subscriber_.value());
   services_.total_streams -= names_.size();
+  if (std::exchange(has_user_streams_, false)) {
+    services_.user_streams->Close(subscriber_);
+  }
   if (services_.feed != nullptr && !names_.empty()) {
     services_.feed->ForgetStreams(subscriber_, *services_.sink);
   }
@@ -63,55 +81,96 @@ void StreamSession::OnText(std::string_view text, std::int64_t) {
 void StreamSession::Handle(const StreamRequest& request) {
   switch (request.method) {
     case StreamMethod::kSubscribe:
-      if (std::string problem = SubscriptionError(request.names); !problem.empty()) {
-        SendError({.code = 2, .text = std::move(problem), .id = request.id});
-        return;
-      }
-      SendResult("null", request.id);
-      Subscribe(request.names);
-      break;
     case StreamMethod::kUnsubscribe:
-      SendResult("null", request.id);
-      Unsubscribe(request.names);
+      ChangeSubscriptions(request);
       break;
     case StreamMethod::kListSubscriptions:
       SendResult(NamesJson(), request.id);
       break;
     case StreamMethod::kSetProperty:
-      combined_ = request.combined;
+      path_.combined = request.combined;
       SendResult("null", request.id);
       break;
     case StreamMethod::kGetProperty:
-      SendResult(combined_ ? "true" : "false", request.id);
+      SendResult(path_.combined ? "true" : "false", request.id);
       break;
   }
 }
 
+void StreamSession::ChangeSubscriptions(StreamRequest request) {
+  const bool subscribes = request.method == StreamMethod::kSubscribe;
+  std::vector<std::string> keys;
+  std::ranges::copy_if(request.names, std::back_inserter(keys), IsListenKey);
+  std::erase_if(request.names, IsListenKey);
+  if (subscribes) {
+    std::string problem = !keys.empty() && services_.user_streams == nullptr
+                              ? std::string(kNoUserStreams)
+                              : SubscriptionError(request.names);
+    if (problem.empty() &&
+        listen_keys_.size() + keys.size() > services_.limits.max_streams_per_connection) {
+      problem = kTooManyStreams;
+    }
+    if (!problem.empty()) {
+      return SendError({.code = 2, .text = std::move(problem), .id = request.id});
+    }
+    if (!keys.empty() && !has_user_streams_) {
+      OpenUserStreams({});
+    }
+  }
+  if (keys.empty() || !has_user_streams_) {
+    SendResult("null", request.id);
+  } else {
+    std::string text = JsonObject([&](JsonWriter& json) {
+      json.Field("method", subscribes ? "SUBSCRIBE" : "UNSUBSCRIBE");
+      json.ListField("params", keys);
+    });
+    text.insert(text.size() - 1, R"(,"id":)" + request.id);
+    services_.user_streams->Send(subscriber_, std::move(text));
+    for (std::string& key : keys) {
+      if (subscribes) {
+        listen_keys_.insert(std::move(key));
+      } else {
+        listen_keys_.erase(key);
+      }
+    }
+  }
+  subscribes ? Subscribe(request.names) : Unsubscribe(request.names);
+}
+
+void StreamSession::OpenUserStreams(const std::vector<ListenKeyRequest>& keys) {
+  for (const ListenKeyRequest& request : keys) {
+    listen_keys_.insert(request.key);
+  }
+  has_user_streams_ = true;
+  services_.user_streams->Open(subscriber_, ListenKeyQuery(keys),
+                               std::string(channel_.peer_address()));
+}
+
+void StreamSession::OnUserText(std::string_view text) {
+  constexpr std::string_view kData = R"(","data":)";
+  if (!path_.combined && text.starts_with(R"({"stream":)")) {
+    text.remove_prefix(text.find(kData) + kData.size());
+    text.remove_suffix(1);
+  }
+  channel_.SendText(std::string(text));
+}
+
 void StreamSession::SendResult(std::string_view result, std::string_view id) {
-  std::string text = R"({"result":)";
-  text += result;
-  text += R"(,"id":)";
-  text += id;
-  text += '}';
-  channel_.SendText(std::move(text));
+  channel_.SendText(StreamResultText(result, id));
 }
 
 void StreamSession::SendError(const StreamRequestError& error) {
-  channel_.SendText(R"({"error":{"code":)" + std::to_string(error.code) + R"(,"msg":)" +
-                    JsonString(error.text) + R"(},"id":)" + error.id + "}");
+  channel_.SendText(StreamErrorText(error));
 }
 
 std::string StreamSession::SubscriptionError(const std::vector<std::string>& names) const {
   std::set<std::string> added;
   for (const std::string& name : names) {
-    if (name.empty() || name.size() > services_.limits.max_name_bytes) {
-      return "Invalid request: invalid stream name length";
+    if (std::string problem = NameError(name, path_, services_.limits); !problem.empty()) {
+      return problem;
     }
-    if (!HasNameCharacters(name)) {
-      return "Invalid request: invalid characters in stream name";
-    }
-    std::string feed_name = ToFeedName(name, of_futures_);
-    if (services_.partition != nullptr && !any_cluster_) {
+    std::string feed_name = ToFeedName(name, path_.of_futures);
+    if (services_.partition != nullptr && !path_.any_cluster) {
       const auto found = services_.partition->Find(SymbolOfStream(feed_name));
       if (found.place == PartitionView::Place::kElsewhere) {
         return OtherClusterText(name, *found.cluster);
@@ -122,7 +181,7 @@ std::string StreamSession::SubscriptionError(const std::vector<std::string>& nam
     }
   }
   if (names_.size() + added.size() > services_.limits.max_streams_per_connection) {
-    return "Invalid request: too many streams on this connection";
+    return std::string(kTooManyStreams);
   }
   if (services_.total_streams + added.size() > services_.limits.max_total_streams) {
     return "Invalid request: too many streams on this server";
@@ -133,7 +192,7 @@ std::string StreamSession::SubscriptionError(const std::vector<std::string>& nam
 void StreamSession::Subscribe(const std::vector<std::string>& names) {
   std::set<std::string> requested;
   for (const std::string& name : names) {
-    std::string feed_name = ToFeedName(name, of_futures_);
+    std::string feed_name = ToFeedName(name, path_.of_futures);
     if (!requested.insert(feed_name).second) {
       continue;  // a duplicate name would double the feed's work
     }
@@ -152,7 +211,7 @@ void StreamSession::Subscribe(const std::vector<std::string>& names) {
 
 void StreamSession::Unsubscribe(const std::vector<std::string>& names) {
   for (const std::string& name : names) {
-    std::string feed_name = ToFeedName(name, of_futures_);
+    std::string feed_name = ToFeedName(name, path_.of_futures);
     if (names_.erase(feed_name) == 0) {
       continue;
     }
@@ -169,6 +228,10 @@ std::string StreamSession::NamesJson() const {
     list += list.size() == 1 ? "" : ",";
     list += JsonString(subscription.name);
   }
+  for (const std::string& key : listen_keys_) {
+    list += list.size() == 1 ? "" : ",";
+    list += JsonString(key);
+  }
   return list + "]";
 }
 
@@ -181,25 +244,44 @@ void StreamSession::OnMessage(Delivery& delivery, bool is_last) {
   Subscription& subscription = subscribed->second;
   // An edge fills gaps itself, from another node or cluster.
   if (subscription.last_number != 0 && message.range.first > subscription.last_number + 1 &&
-      !any_cluster_) {
+      !path_.any_cluster) {
     channel_.Close(kCloseServiceRestart, "a stream has a gap");
     return;
   }
   subscription.last_number = message.range.last;
-  WebSocketText text{
-      .prefix = {}, .text = {delivery.message, &message.payload}, .suffix = {}, .owner = nullptr};
-  if (combined_) {
-    if (subscription.name == message.stream) {
-      if (!delivery.wrapping) {
-        delivery.wrapping = WrapperFor(message.stream);
-      }
-      text.owner = delivery.wrapping;
-    } else {
-      text.owner = WrapperFor(subscription.name);
+  std::shared_ptr<const std::string> wrapper;
+  if (path_.combined && subscription.name == message.stream) {
+    if (!delivery.wrapping) {
+      delivery.wrapping = WrapperFor(message.stream);
     }
-    text.prefix = *text.owner;
-    text.suffix = "}";
+    wrapper = delivery.wrapping;
+  } else if (path_.combined) {
+    wrapper = WrapperFor(subscription.name);
   }
+  const auto text_of = [&wrapper](std::shared_ptr<const std::string> payload) {
+    return WebSocketText{.prefix = wrapper ? std::string_view(*wrapper) : std::string_view(),
+                         .text = std::move(payload),
+                         .suffix = wrapper ? "}" : "",
+                         .owner = wrapper};
+  };
+  if (subscription.name == kAllBookTickers) {
+    if (delivery.elements.empty()) {
+      for (const std::string_view element : SplitTickerArray(message.payload)) {
+        delivery.elements.push_back(std::make_shared<const std::string>(element));
+      }
+    }
+    for (const auto& element : delivery.elements) {
+      channel_.Send(text_of(element));
+    }
+    return;
+  }
+  if (path_.microseconds && !delivery.in_microseconds) {
+    delivery.in_microseconds =
+        std::make_shared<const std::string>(WithMicroseconds(message.payload));
+  }
+  WebSocketText text = text_of(
+      path_.microseconds ? delivery.in_microseconds
+                         : std::shared_ptr<const std::string>(delivery.message, &message.payload));
   is_last ? channel_.SendNow(std::move(text)) : channel_.Send(std::move(text));
 }
 

@@ -4,6 +4,9 @@
 // response to SUBSCRIBE is queued before the feed gets the subscription, so it precedes the first
 // event.
 //
+// A listenKey among the names is passed on to the user data handler (user_stream_bridge.h), which
+// then sends the response.
+//
 // A numbered stream never has a gap: the session closes the connection with code 1012 instead.
 //
 // Threads: the stream loop.
@@ -14,6 +17,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -21,14 +25,12 @@
 
 #include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_request.h"
+#include "gateway/streams/user_stream_bridge.h"
 #include "market_data/stream_feed.h"
 #include "net/web_handler.h"
 #include "routing/partition_view.h"
 
 namespace lockstep {
-
-// {"e":"leader","E":…,"leader":…,"term":…,"rest":…,"sbe":…}: the leader of the cluster.
-inline constexpr std::string_view kLeaderTopic = "/topic/cluster/leader";
 
 struct StreamLimits {
   // The same as Binance's limit.
@@ -40,6 +42,13 @@ struct StreamLimits {
   std::size_t max_name_bytes = 64;
 };
 
+inline constexpr std::string_view kNoUserStreams =
+    "Invalid request: a listenKey needs the path /private";
+
+// Returns why `name` is not a market stream's name for a client on `path`; empty if it is one.
+[[nodiscard]] std::string NameError(const std::string& name, const StreamPath& path,
+                                    const StreamLimits& limits);
+
 // The state that one handler's sessions share. Outlives the sessions.
 struct StreamServices {
   StreamLimits limits;
@@ -50,6 +59,7 @@ struct StreamServices {
   // The last message on kLeaderTopic; null: none yet.
   std::shared_ptr<const StreamMessage> leader = nullptr;
   const PartitionView* partition = nullptr;  // null: all symbols belong to this node
+  UserStreamBridge* user_streams = nullptr;  // null: listenKeys are rejected
 };
 
 class StreamSession final : public WebSocketSession {
@@ -65,9 +75,15 @@ class StreamSession final : public WebSocketSession {
   struct Delivery {
     std::shared_ptr<const StreamMessage> message;
     std::shared_ptr<const std::string> wrapping;  // {"stream":"…","data":
+    // The payload in microseconds, and an array's elements. The first session that needs them builds them.
+    std::shared_ptr<const std::string> in_microseconds = nullptr;
+    std::vector<std::shared_ptr<const std::string>> elements = {};
   };
   // `is_last`: no other message follows in this loop iteration, so write this one immediately.
   void OnMessage(Delivery& delivery, bool is_last = false);
+  // Passes on a response or a wrapped event of the user data handler.
+  void OnUserText(std::string_view text);
+  void Close(std::uint16_t code, std::string_view reason) { channel_.Close(code, reason); }
 
  private:
   struct Subscription {
@@ -76,6 +92,9 @@ class StreamSession final : public WebSocketSession {
   };
 
   void Handle(const StreamRequest& request);
+  // Handles SUBSCRIBE and UNSUBSCRIBE.
+  void ChangeSubscriptions(StreamRequest request);
+  void OpenUserStreams(const std::vector<ListenKeyRequest>& keys);
   void SendResult(std::string_view result, std::string_view id);
   void SendError(const StreamRequestError& error);
   // Returns the reason why `names` cannot all be added; empty if they can.
@@ -87,9 +106,9 @@ class StreamSession final : public WebSocketSession {
   const SubscriberId subscriber_;
   WebSocketChannel& channel_;
   StreamServices& services_;
-  bool combined_;
-  bool any_cluster_;
-  bool of_futures_;
+  StreamPath path_;                // without its initial subscriptions
+  bool has_user_streams_ = false;  // the bridge has a connection for this client
+  std::set<std::string> listen_keys_;
   std::map<std::string, Subscription, std::less<>> names_;  // keyed by feed name
 };
 

@@ -1,22 +1,46 @@
 #include "gateway/streams/stream_sessions.h"
 
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "base/time_units.h"
-#include "gateway/streams/stream_path.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
+namespace {
+
+HttpReply StreamRefusal(unsigned status, std::string_view text) {
+  return {.status = status, .body = R"({"code":-1130,"msg":)" + JsonString(text) + "}"};
+}
+
+}  // namespace
 
 StreamSessions::StreamSessions(IoThread& loop, StreamFeed* feed, const StreamLimits& limits)
     : loop_(loop), services_{.limits = limits, .feed = feed, .sink = this, .sessions = {}} {}
 
 std::optional<HttpReply> StreamSessions::Refuse(const HttpRequest& request) {
+  const StreamPath path = ParseStreamPath(request.path(), request.query());
+  if (!path.exists) {
+    return StreamRefusal(404, "Invalid request: a stream's path continues with /ws or /stream");
+  }
+  for (const std::string& name : path.names) {
+    if (const std::string problem = NameError(name, path, services_.limits); !problem.empty()) {
+      return StreamRefusal(400, problem);
+    }
+  }
+  if (!path.listen_keys.empty()) {
+    return user_streams_ ? user_streams_->Refuse(request) : StreamRefusal(400, kNoUserStreams);
+  }
+  return Redirect(request, path);
+}
+
+std::optional<HttpReply> StreamSessions::Redirect(const HttpRequest& request,
+                                                  const StreamPath& path) const {
   if (services_.partition == nullptr) {
     return std::nullopt;
   }
   PartitionView::Found owner;
-  const StreamPath path = ParseStreamPath(request.path(), request.query());
   for (const std::string& name : path.names) {
     const auto found = services_.partition->Find(SymbolOfStream(ToFeedName(name, path.of_futures)));
     if (found.place != PartitionView::Place::kElsewhere ||
@@ -38,6 +62,31 @@ std::unique_ptr<WebSocketSession> StreamSessions::Open(const HttpRequest& reques
   return std::make_unique<StreamSession>(SubscriberId(next_subscriber_++),
                                          ParseStreamPath(request.path(), request.query()), channel,
                                          services_);
+}
+
+void StreamSessions::ServeUserStreams(WebSocketHandler& handler, IoThread& handler_loop,
+                                      const Clock& clock) {
+  const auto find = [this](SubscriberId client) {
+    const auto found = services_.sessions.find(client.value());
+    return found == services_.sessions.end() ? nullptr : found->second;
+  };
+  services_.user_streams = &user_streams_.emplace(UserStreamBridge::Dependencies{
+      .handler = handler,
+      .handler_loop = handler_loop,
+      .stream_loop = loop_,
+      .clock = clock,
+      .on_text =
+          [find](SubscriberId client, std::string_view text) {
+            if (StreamSession* const session = find(client)) {
+              session->OnUserText(text);
+            }
+          },
+      .on_close =
+          [find](SubscriberId client, std::uint16_t code, std::string_view reason) {
+            if (StreamSession* const session = find(client)) {
+              session->Close(code, reason);
+            }
+          }});
 }
 
 void StreamSessions::DeliverStream(std::span<const SubscriberId> subscribers,

@@ -15,7 +15,9 @@
 #include "base/clock.h"
 #include "base/threads/mailbox.h"
 #include "gateway/cluster_membership.h"
+#include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_session.h"
+#include "gateway/streams/user_stream_bridge.h"
 #include "market_data/stream_feed.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
@@ -30,6 +32,7 @@ class StreamSessions final : public WebSocketHandler, public StreamSink {
   StreamSessions(const StreamSessions&) = delete;
   StreamSessions& operator=(const StreamSessions&) = delete;
 
+  // Returns 404 for an unknown path, and 400 for an unknown stream or listenKey in the URL.
   // Redirects with 307 if one other cluster owns all streams in the URL.
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request) override;
   [[nodiscard]] std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,
@@ -40,6 +43,9 @@ class StreamSessions final : public WebSocketHandler, public StreamSink {
   // Rejects subscriptions to other clusters' symbols, which would get no messages here. Call before
   // the loop starts. `partition` outlives this object.
   void FollowMap(const PartitionView& partition) { services_.partition = &partition; }
+  // Accepts listenKeys as stream names. `handler` serves /private on `handler_loop`. Call before the
+  // loop starts. All arguments outlive this object.
+  void ServeUserStreams(WebSocketHandler& handler, IoThread& handler_loop, const Clock& clock);
   // Enables kLeaderTopic: subscribers get a message when they subscribe and at each leader change.
   // Call before the loop starts. `cluster` and `clock` outlive this object.
   void FollowLeader(ClusterMembership& cluster, const Clock& clock);
@@ -54,12 +60,15 @@ class StreamSessions final : public WebSocketHandler, public StreamSink {
     std::shared_ptr<const StreamMessage> message;
   };
 
+  [[nodiscard]] std::optional<HttpReply> Redirect(const HttpRequest& request,
+                                                  const StreamPath& path) const;
   void DeliverPending();
   void Deliver(Pending& pending, bool is_last);
   void NotifyLeader(std::int32_t member);
 
   IoThread& loop_;
   StreamServices services_;
+  std::optional<UserStreamBridge> user_streams_;
   std::uint64_t next_subscriber_ = 1;
   ClusterMembership* cluster_ = nullptr;  // null: the node is standalone
   const Clock* clock_ = nullptr;

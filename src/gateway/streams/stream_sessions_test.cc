@@ -183,26 +183,60 @@ TEST_F(StreamSessionsTest, TopicsKeepTheirNames) {
 TEST_F(StreamSessionsTest, StreamsAreBounded) {
   sessions_ = std::make_unique<StreamSessions>(
       loop_, &feed_, StreamLimits{.max_streams_per_connection = 3, .max_total_streams = 4});
-  Client& first = Open("/ws/a/b");
-  EXPECT_THAT(first.Request(R"({"method":"SUBSCRIBE","params":["c","d"],"id":1})"),
+  Client& first = Open("/ws/a@trade/b@trade");
+  EXPECT_THAT(first.Request(R"({"method":"SUBSCRIBE","params":["c@trade","d@trade"],"id":1})"),
               testing::HasSubstr("too many streams on this connection"));
-  EXPECT_EQ(feed_.subscribers("c"), 0U);
-  EXPECT_EQ(first.Request(R"({"method":"SUBSCRIBE","params":["c","b","a"],"id":1})"),
-            R"({"result":null,"id":1})");
-  Client& second = Open("/ws/a/b");
+  EXPECT_EQ(feed_.subscribers("c@trade"), 0U);
+  EXPECT_EQ(
+      first.Request(R"({"method":"SUBSCRIBE","params":["c@trade","b@trade","a@trade"],"id":1})"),
+      R"({"result":null,"id":1})");
+  Client& second = Open("/ws/a@trade/b@trade");
   EXPECT_THAT(second.channel.Take(), testing::HasSubstr(R"({"error":{"code":2,)"));
   first.session->OnClosed();
   first.session.reset();
-  EXPECT_EQ(feed_.subscribers("a"), 0U);
-  EXPECT_EQ(second.Request(R"({"method":"SUBSCRIBE","params":["a","b"],"id":1})"),
+  EXPECT_EQ(feed_.subscribers("a@trade"), 0U);
+  EXPECT_EQ(second.Request(R"({"method":"SUBSCRIBE","params":["a@trade","b@trade"],"id":1})"),
             R"({"result":null,"id":1})");
-  EXPECT_THAT(second.Request(R"({"method":"SUBSCRIBE","params":[")" + std::string(65, 'x') +
+  EXPECT_THAT(second.Request(R"({"method":"SUBSCRIBE","params":[")" + std::string(65, '@') +
                              R"("],"id":1})"),
               testing::HasSubstr("invalid stream name length"));
   for (const char* address : {"/ws/%FF", "/ws/a@x%22", "/ws/a%20b", "/ws/a%5C"}) {
     EXPECT_THAT(Open(address).channel.Take(), testing::HasSubstr("invalid characters"));
   }
-  EXPECT_THAT(Open("/ws/a@kline_1d@+08:00").channel.sent, IsEmpty());
+  EXPECT_THAT(Open("/ws/a@kline_1h@+08:00").channel.sent, IsEmpty());
+}
+
+TEST_F(StreamSessionsTest, UnknownStreamIsRejectedUnlessTheClientIsAnEdge) {
+  constexpr std::string_view kSubscribe =
+      R"({"method":"SUBSCRIBE","params":["a@trade","a@markPrice"],"id":1})";
+  EXPECT_EQ(
+      Open("/ws").Request(kSubscribe),
+      R"({"error":{"code":2,"msg":"Invalid request: there is no spot stream a@markPrice"},"id":1})");
+  EXPECT_EQ(feed_.subscribers("a@trade"), 0U);
+  EXPECT_EQ(Open("/stream?cluster=any").Request(kSubscribe), R"({"result":null,"id":1})");
+  EXPECT_THAT(sessions_->Refuse(FakeRequest("/ws/A@trade")).value_or(HttpReply()).body,
+              testing::HasSubstr("lower case"));
+  EXPECT_EQ(sessions_->Refuse(FakeRequest("/fstream/a@trade")).value_or(HttpReply()).status, 404U);
+}
+
+TEST_F(StreamSessionsTest, AllBookTickersArriveOneByOne) {
+  Client& client = Open("/public/stream?streams=!bookTicker");
+  feed_.Publish("!bookTicker.p@arr", R"([{"s":"A"},{"s":"B"}])");
+  RunLoop();
+  EXPECT_THAT(client.channel.sent, ElementsAre(R"({"stream":"!bookTicker","data":{"s":"A"}})",
+                                               R"({"stream":"!bookTicker","data":{"s":"B"}})"));
+}
+
+TEST_F(StreamSessionsTest, TimeUnitConvertsTimesButNotIds) {
+  Client& micro = Open("/ws/a@trade/a@kline_1s?timeUnit=MICROSECOND");
+  Client& milli = Open("/ws/a@trade");
+  feed_.Publish("a@trade", R"({"E":12,"t":7,"T":11})");
+  feed_.Publish("a@kline_1s", R"({"E":2100,"k":{"t":1000,"T":1999,"L":7}})");
+  RunLoop();
+  EXPECT_THAT(micro.channel.sent,
+              ElementsAre(R"({"E":12000,"t":7,"T":11000})",
+                          R"({"E":2100000,"k":{"t":1000000,"T":1999999,"L":7}})"));
+  EXPECT_THAT(milli.channel.sent, ElementsAre(R"({"E":12,"t":7,"T":11})"));
 }
 
 TEST_F(StreamSessionsTest, LeaderTopicReportsEachChangeAndTheCurrentLeaderOnSubscribe) {
@@ -321,7 +355,7 @@ TEST_F(StreamSessionsTest, NoSubscriberIsAlwaysLast) {
 TEST_F(StreamSessionsTest, ClientsGetResponsesWithoutAFeed) {
   sessions_ = std::make_unique<StreamSessions>(loop_, nullptr);
   Client& client = Open("/ws/a@trade");
-  EXPECT_EQ(client.Request(R"({"method":"SUBSCRIBE","params":["b"],"id":1})"),
+  EXPECT_EQ(client.Request(R"({"method":"SUBSCRIBE","params":["b@trade"],"id":1})"),
             R"({"result":null,"id":1})");
 }
 

@@ -10,33 +10,19 @@
 
 namespace lockstep {
 
-void BookTickerStream::OnEntry(const MarketEntry& /*entry*/) {
-  const BestPrices best = market_.Best();
-  if (best == sent_) {
-    return;
-  }
-  sent_ = best;
-  Append(Begin(), best);
-  Send();
-}
-
-void BookTickerStream::OnSubscriber() {
-  Append(Begin(), market_.Best());
-  Send();
-}
-
-void BookTickerStream::Append(std::string& out, const BestPrices& best) const {
-  const SymbolText& text = market_.text();
+void AppendBookTicker(std::string& out, const SymbolMarket& market, const BestPrices& best,
+                      std::int64_t time_ns) {
+  const SymbolText& text = market.text();
   out += '{';
-  if (market_.is_contract()) {
+  if (market.is_contract()) {
     out += R"("e":"bookTicker","E":)";
-    AppendMs(out, now().wall_ns);
+    AppendMs(out, time_ns);
     out += R"(,"T":)";
-    AppendMs(out, now().wall_ns);
+    AppendMs(out, time_ns);
     out += ',';
   }
   out += R"("u":)";
-  AppendInteger(out, market_.book().symbol_sequence());
+  AppendInteger(out, market.book().symbol_sequence());
   out += R"(,"s":)";
   text.AppendName(out);
   out += R"(,"b":)";
@@ -50,13 +36,28 @@ void BookTickerStream::Append(std::string& out, const BestPrices& best) const {
   out += '}';
 }
 
+void BookTickerStream::OnEntry(const MarketEntry& /*entry*/) {
+  const BestPrices best = market_.Best();
+  if (best == sent_) {
+    return;
+  }
+  sent_ = best;
+  AppendBookTicker(Begin(), market_, best, now().wall_ns);
+  Send();
+}
+
+void BookTickerStream::OnSubscriber() {
+  AppendBookTicker(Begin(), market_, market_.Best(), now().wall_ns);
+  Send();
+}
+
 void BookTickerStream::OnSilentAdvance(std::uint64_t /*symbol_sequence*/) {
   sent_ = market_.Best();
 }
 
 void PartialDepthStream::OnEntry(const MarketEntry& entry) {
   if (!entry.changes.empty()) {
-    WakeWhenPeriodEnds(period_ns_);
+    period_ns_ == 0 ? OnTimer() : WakeWhenPeriodEnds(period_ns_);
   }
 }
 

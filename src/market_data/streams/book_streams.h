@@ -1,6 +1,7 @@
 // The top of the book.
 // - <s>@bookTicker: the best bid and offer, after each entry that changed them
-// - <s>@depth5, 10, 20: that many levels, once per period if any of them changed
+// - <s>@depth5, 10, 20: that many levels, once per period if any of them changed. With
+//   @0ms, after each entry that changed them
 #pragma once
 
 #include <cstddef>
@@ -10,6 +11,10 @@
 #include "market_data/streams/stream.h"
 
 namespace lockstep {
+
+// Writes a bookTicker message. Only a contract's message has a time.
+void AppendBookTicker(std::string& out, const SymbolMarket& market, const BestPrices& best,
+                      std::int64_t time_ns);
 
 class BookTickerStream final : public Stream {
  public:
@@ -21,8 +26,6 @@ class BookTickerStream final : public Stream {
   void OnSilentAdvance(std::uint64_t symbol_sequence) override;
 
  private:
-  void Append(std::string& out, const BestPrices& best) const;
-
   const SymbolMarket& market_;
   BestPrices sent_;  // the prices that all subscribers know
 };

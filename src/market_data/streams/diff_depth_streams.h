@@ -1,6 +1,6 @@
 // Incremental book updates.
 // - <s>@depth, <s>@depth@100ms: the changed levels, once per period if there are any
-// - /topic/market/depth/S: the changed levels after every entry
+// - <s>@depth@0ms, /topic/market/depth/S: the changed levels after every entry
 //
 // U and u are symbol sequences. Each message's U is the previous message's u + 1, even if entries
 // between them changed no level. The first U is the sequence at the first subscription + 1. So if a

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "market_data/stream_name.h"
 #include "market_data/streams/market/json_text.h"
 #include "market_data/streams/market/symbol_market.h"
-#include "market_data/streams/stream_name.h"
 #include "market_data/streams/stream_outbox.h"
 #include "protocol/candle.h"
 
@@ -12,7 +12,11 @@ namespace lockstep {
 
 KlineStream::KlineStream(const SymbolMarket& market, const StreamKey& key, const StreamTopic& topic,
                          StreamContext& context)
-    : Stream(topic, context), market_(market), interval_(key.interval), period_ns_(key.period_ns) {
+    : Stream(topic, context),
+      market_(market),
+      is_continuous_(key.kind == StreamKind::kContinuousKline),
+      interval_(key.interval),
+      period_ns_(key.period_ns) {
   const Candle candle = market_.CurrentCandle(interval_);
   if (candle.trade_count == 0) {
     return;
@@ -88,16 +92,18 @@ void KlineStream::SendCandle(const Candle& candle, std::int64_t time_ns, bool is
 void KlineStream::Append(std::string& out, const Candle& candle, std::int64_t time_ns,
                          bool is_closed) const {
   const SymbolText& text = market_.text();
-  out += R"({"e":"kline","E":)";
+  out += is_continuous_ ? R"({"e":"continuous_kline","E":)" : R"({"e":"kline","E":)";
   AppendMs(out, time_ns);
-  out += R"(,"s":)";
+  out += is_continuous_ ? R"(,"ps":)" : R"(,"s":)";
   text.AppendName(out);
-  out += R"(,"k":{"t":)";
+  out += is_continuous_ ? R"(,"ct":"PERPETUAL","k":{"t":)" : R"(,"k":{"t":)";
   AppendMs(out, candle.open_ns);
   out += R"(,"T":)";
   AppendMs(out, EndNs(candle) - 1);
-  out += R"(,"s":)";
-  text.AppendName(out);
+  if (!is_continuous_) {
+    out += R"(,"s":)";
+    text.AppendName(out);
+  }
   out += R"(,"i":")";
   out += CandleIntervalText(interval_);
   if (candle.trade_count == 0) {

@@ -1,5 +1,5 @@
 // <s>@kline_<interval>: the current candle, once per period if it changed, and a final time, with x
-// true, when it closes.
+// true, when it closes. A contract's continuousKline has the same candles in another format.
 //
 // A candle closes when a trade falls into a later candle (the message is sent before that trade is
 // added), or kGraceNs after its end by the wall clock, which gives entries time to arrive. If a
@@ -35,6 +35,7 @@ class KlineStream final : public Stream {
   void Append(std::string& out, const Candle& candle, std::int64_t time_ns, bool is_closed) const;
 
   const SymbolMarket& market_;
+  bool is_continuous_;
   CandleInterval interval_;
   std::int64_t period_ns_;
   bool changed_ = false;              // since the last message

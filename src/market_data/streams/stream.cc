@@ -28,11 +28,12 @@ std::unique_ptr<Stream> MakeSymbolStream(const StreamKey& key, SymbolMarket& mar
     case StreamKind::kBookTicker:
       return std::make_unique<BookTickerStream>(market, topic, context);
     case StreamKind::kKline:
+    case StreamKind::kContinuousKline:
       return std::make_unique<KlineStream>(market, key, topic, context);
     case StreamKind::kTicker:
-      return std::make_unique<TickerStream>(market, key.period_ns, topic, context);
     case StreamKind::kMiniTicker:
-      return std::make_unique<MiniTickerStream>(market, key.period_ns, topic, context);
+    case StreamKind::kWindowTicker:
+      return std::make_unique<TickerStream>(market, key, topic, context);
     case StreamKind::kAveragePrice:
       return std::make_unique<AveragePriceStream>(market, key.period_ns, topic, context);
     case StreamKind::kAuction:
@@ -41,10 +42,8 @@ std::unique_ptr<Stream> MakeSymbolStream(const StreamKey& key, SymbolMarket& mar
       return std::make_unique<MarkStream>(market, key.period_ns, topic, context);
     case StreamKind::kForcedOrder:
       return std::make_unique<ForcedOrderStream>(key.period_ns, topic, context);
-    case StreamKind::kAllMiniTickers:
-      break;
   }
-  LOCKSTEP_ASSERT(false && "an all-symbols stream has no single symbol");
+  LOCKSTEP_ASSERT(false && "unknown stream kind");
   return nullptr;
 }
 
@@ -57,7 +56,7 @@ std::unique_ptr<Stream> MakeAllSymbolsStream(const StreamKey& key,
   if (key.kind == StreamKind::kForcedOrder) {
     return std::make_unique<ForcedOrderStream>(key.period_ns, topic, context);
   }
-  return std::make_unique<AllMiniTickersStream>(markets, key.period_ns, topic, context);
+  return std::make_unique<AllTickersStream>(markets, key, topic, context);
 }
 
 }  // namespace lockstep

@@ -14,8 +14,8 @@
 
 #include "lockstep_sbe/AuctionState.h"
 #include "market_data/depth_fold.h"
+#include "market_data/stream_name.h"
 #include "market_data/streams/market/symbol_market.h"
-#include "market_data/streams/stream_name.h"
 #include "market_data/streams/stream_outbox.h"
 #include "market_data/streams/stream_timers.h"
 

@@ -1,9 +1,13 @@
 #include "market_data/streams/ticker_streams.h"
 
 #include <algorithm>
+#include <string_view>
+#include <utility>
 
+#include "market_data/streams/book_streams.h"
 #include "market_data/streams/market/json_text.h"
 #include "market_data/streams/market/symbol_market.h"
+#include "market_data/streams/market/ticker_window.h"
 #include "market_data/streams/stream_outbox.h"
 #include "protocol/decimal.h"
 
@@ -31,73 +35,24 @@ void AppendRange(std::string& out, const SymbolText& text, const TickerStatistic
   text.AppendQuote(out, statistics.quote_volume);
 }
 
-void AppendMiniTicker(std::string& out, const SymbolText& text, const TickerStatistics& statistics,
-                      std::int64_t time_ns) {
-  out += R"({"e":"24hrMiniTicker","E":)";
+void BeginTicker(std::string& out, std::string_view event, const SymbolText& text,
+                 std::int64_t time_ns) {
+  out.append(R"({"e":")").append(event).append(R"(","E":)");
   AppendMs(out, time_ns);
   out += R"(,"s":)";
   text.AppendName(out);
-  AppendPriceField(out, R"(,"c":)", text, statistics.last);
-  AppendRange(out, text, statistics);
-  out += '}';
 }
 
-}  // namespace
-
-// ---- <s>@ticker ----
-
-TickerStream::TickerStream(SymbolMarket& market, std::int64_t period_ns, const StreamTopic& topic,
-                           StreamContext& context)
-    : WindowStream(period_ns, topic, context), market_(market), sent_best_(market.Best()) {
-  const TickerStatistics statistics = market_.Statistics(now().wall_ns);
-  sent_ = TickerVersion(market_, statistics);
-  WakeAtWallTime(statistics.next_change_ns);
-}
-
-void TickerStream::OnEntry(const MarketEntry& entry) {
-  if (!entry.trades.empty() || !entry.changes.empty()) {
-    WakeWhenPeriodEnds(period_ns());
-  }
-}
-
-void TickerStream::OnTimer() {
-  const TickerStatistics statistics = market_.Statistics(now().wall_ns);
-  const TickerVersion version(market_, statistics);
-  const BestPrices best = market_.Best();
-  if (version != sent_ || best != sent_best_) {
-    sent_ = version;
-    sent_best_ = best;
-    Append(Begin(), statistics, best);
-    Send();
-  }
-  WakeAtWallTime(statistics.next_change_ns);
-}
-
-void TickerStream::OnSubscriber() {
-  Append(Begin(), market_.Statistics(now().wall_ns), market_.Best());
-  Send();
-}
-
-void TickerStream::Append(std::string& out, const TickerStatistics& statistics,
-                          const BestPrices& best) const {
-  const SymbolText& text = market_.text();
-  out += R"({"e":"24hrTicker","E":)";
-  AppendMs(out, now().wall_ns);
-  out += R"(,"s":)";
-  text.AppendName(out);
+void AppendChange(std::string& out, const SymbolText& text, const TickerStatistics& statistics) {
   AppendPriceField(out, R"(,"p":)", text, statistics.change);
   out += R"(,"P":)";
   AppendThousandths(out, statistics.change_thousandths_percent);
   out += R"(,"w":)";
   AppendWideDecimal(out, statistics.average, kTextDecimals);
-  AppendPriceField(out, R"(,"x":)", text, statistics.previous_close);
-  AppendPriceField(out, R"(,"c":)", text, statistics.last);
-  AppendQuantityField(out, R"(,"Q":)", text, statistics.last_quantity);
-  AppendPriceField(out, R"(,"b":)", text, best.bid_ticks);
-  AppendQuantityField(out, R"(,"B":)", text, best.bid_lots);
-  AppendPriceField(out, R"(,"a":)", text, best.ask_ticks);
-  AppendQuantityField(out, R"(,"A":)", text, best.ask_lots);
-  AppendRange(out, text, statistics);
+}
+
+// Writes the window's times and trade ids.
+void AppendWindow(std::string& out, const TickerStatistics& statistics) {
   out += R"(,"O":)";
   AppendMs(out, statistics.open_time_ns);
   out += R"(,"C":)";
@@ -108,86 +63,144 @@ void TickerStream::Append(std::string& out, const TickerStatistics& statistics,
   AppendInteger(out, statistics.last_trade_id);
   out += R"(,"n":)";
   AppendInteger(out, statistics.trade_count);
+}
+
+std::string WindowEventName(std::int64_t minutes) {
+  return minutes == TickerWindow::kWindowMinutes ? "1dTicker"
+                                                 : std::to_string(minutes / 60) + "hTicker";
+}
+
+}  // namespace
+
+TickerFormat::Value TickerFormat::Read(SymbolMarket& market, std::int64_t wall_ns) const {
+  Value value;
+  if (kind_ != StreamKind::kBookTicker) {
+    value.statistics = kind_ == StreamKind::kWindowTicker
+                           ? market.Statistics(wall_ns, window_minutes_)
+                           : market.Statistics(wall_ns);
+    value.version.last_trade_id = market.last().trade_id;
+    value.version.trade_count = value.statistics.trade_count;
+  }
+  if (ShowsBestPrices()) {
+    value.version.best = market.Best();
+  }
+  return value;
+}
+
+void TickerFormat::Append(std::string& out, const SymbolMarket& market, const Value& value,
+                          std::int64_t wall_ns) const {
+  const SymbolText& text = market.text();
+  const TickerStatistics& statistics = value.statistics;
+  const BestPrices& best = value.version.best;
+  if (kind_ == StreamKind::kBookTicker) {
+    return AppendBookTicker(out, market, best, wall_ns);
+  }
+  if (kind_ == StreamKind::kMiniTicker) {
+    BeginTicker(out, "24hrMiniTicker", text, wall_ns);
+    AppendPriceField(out, R"(,"c":)", text, statistics.last);
+    AppendRange(out, text, statistics);
+  } else if (kind_ == StreamKind::kWindowTicker) {
+    BeginTicker(out, WindowEventName(window_minutes_), text, wall_ns);
+    AppendChange(out, text, statistics);
+    AppendPriceField(out, R"(,"c":)", text, statistics.last);
+    AppendRange(out, text, statistics);
+    AppendWindow(out, statistics);
+  } else {
+    BeginTicker(out, "24hrTicker", text, wall_ns);
+    AppendChange(out, text, statistics);
+    AppendPriceField(out, R"(,"x":)", text, statistics.previous_close);
+    AppendPriceField(out, R"(,"c":)", text, statistics.last);
+    AppendQuantityField(out, R"(,"Q":)", text, statistics.last_quantity);
+    AppendPriceField(out, R"(,"b":)", text, best.bid_ticks);
+    AppendQuantityField(out, R"(,"B":)", text, best.bid_lots);
+    AppendPriceField(out, R"(,"a":)", text, best.ask_ticks);
+    AppendQuantityField(out, R"(,"A":)", text, best.ask_lots);
+    AppendRange(out, text, statistics);
+    AppendWindow(out, statistics);
+  }
   out += '}';
 }
 
-// ---- <s>@miniTicker ----
+// ---- one symbol ----
 
-MiniTickerStream::MiniTickerStream(SymbolMarket& market, std::int64_t period_ns,
-                                   const StreamTopic& topic, StreamContext& context)
-    : WindowStream(period_ns, topic, context), market_(market) {
-  const TickerStatistics statistics = market_.Statistics(now().wall_ns);
-  sent_ = TickerVersion(market_, statistics);
-  WakeAtWallTime(statistics.next_change_ns);
+TickerStream::TickerStream(SymbolMarket& market, const StreamKey& key, const StreamTopic& topic,
+                           StreamContext& context)
+    : Stream(topic, context), market_(market), format_(key), period_ns_(key.period_ns) {
+  const TickerFormat::Value value = format_.Read(market_, now().wall_ns);
+  sent_ = value.version;
+  WakeAtWallTime(value.statistics.next_change_ns);
 }
 
-void MiniTickerStream::OnTimer() {
-  const TickerStatistics statistics = market_.Statistics(now().wall_ns);
-  const TickerVersion version(market_, statistics);
-  if (version != sent_) {
-    sent_ = version;
-    AppendMiniTicker(Begin(), market_.text(), statistics, now().wall_ns);
+void TickerStream::OnEntry(const MarketEntry& entry) {
+  if (format_.MayChangeWith(entry)) {
+    WakeWhenPeriodEnds(period_ns_);
+  }
+}
+
+void TickerStream::OnTimer() {
+  const TickerFormat::Value value = format_.Read(market_, now().wall_ns);
+  if (value.version != sent_) {
+    sent_ = value.version;
+    format_.Append(Begin(), market_, value, now().wall_ns);
     Send();
   }
-  WakeAtWallTime(statistics.next_change_ns);
+  WakeAtWallTime(value.statistics.next_change_ns);
 }
 
-void MiniTickerStream::OnSubscriber() {
-  AppendMiniTicker(Begin(), market_.text(), market_.Statistics(now().wall_ns), now().wall_ns);
+void TickerStream::OnSubscriber() {
+  format_.Append(Begin(), market_, format_.Read(market_, now().wall_ns), now().wall_ns);
   Send();
 }
 
-// ---- !miniTicker@arr ----
+// ---- all symbols ----
 
-AllMiniTickersStream::AllMiniTickersStream(const std::vector<SymbolMarket*>& markets,
-                                           std::int64_t period_ns, const StreamTopic& topic,
-                                           StreamContext& context)
-    : WindowStream(period_ns, topic, context), markets_(markets) {
+AllTickersStream::AllTickersStream(const std::vector<SymbolMarket*>& markets, const StreamKey& key,
+                                   const StreamTopic& topic, StreamContext& context)
+    : Stream(topic, context), markets_(markets), format_(key), period_ns_(key.period_ns) {
   std::int64_t next_change_ns = INT64_MAX;
   for (SymbolMarket* market : markets_) {
-    const TickerStatistics statistics = market->Statistics(now().wall_ns);
-    sent_[market] = TickerVersion(*market, statistics);
-    next_change_ns = std::min(next_change_ns, statistics.next_change_ns);
+    const TickerFormat::Value value = format_.Read(*market, now().wall_ns);
+    sent_[market] = value.version;
+    next_change_ns = std::min(next_change_ns, value.statistics.next_change_ns);
   }
   WakeAtWallTime(next_change_ns);
 }
 
-void AllMiniTickersStream::OnTimer() {
+void AllTickersStream::OnEntry(const MarketEntry& entry) {
+  if (format_.MayChangeWith(entry)) {
+    WakeWhenPeriodEnds(period_ns_);
+  }
+}
+
+void AllTickersStream::OnTimer() {
   std::int64_t next_change_ns = INT64_MAX;
   std::string& out = Begin();
-  out += '[';
   for (SymbolMarket* market : markets_) {
-    const TickerStatistics statistics = market->Statistics(now().wall_ns);
-    next_change_ns = std::min(next_change_ns, statistics.next_change_ns);
-    const TickerVersion version(*market, statistics);
-    TickerVersion& sent = sent_[market];
-    if (version == sent) {
-      continue;
+    const TickerFormat::Value value = format_.Read(*market, now().wall_ns);
+    next_change_ns = std::min(next_change_ns, value.statistics.next_change_ns);
+    if (std::exchange(sent_[market], value.version) != value.version) {
+      out += out.empty() ? '[' : ',';
+      format_.Append(out, *market, value, now().wall_ns);
     }
-    sent = version;
-    if (out.back() != '[') {
-      out += ',';
-    }
-    AppendMiniTicker(out, market->text(), statistics, now().wall_ns);
   }
-  out += ']';
-  if (out != "[]") {
+  if (!out.empty()) {
+    out += ']';
     Send();
     value_.clear();
   }
   WakeAtWallTime(next_change_ns);
 }
 
-void AllMiniTickersStream::OnSubscriber() {
+void AllTickersStream::OnSubscriber() {
   if (markets_.empty()) {
     return;
   }
-  if (value_.empty() || now().monotonic_ns - value_ns_ >= period_ns()) {
+  if (value_.empty() || now().monotonic_ns - value_ns_ >= period_ns_) {
     value_.clear();
     value_ns_ = now().monotonic_ns;
     for (SymbolMarket* market : markets_) {
       value_ += value_.empty() ? '[' : ',';
-      AppendMiniTicker(value_, market->text(), market->Statistics(now().wall_ns), now().wall_ns);
+      format_.Append(value_, *market, format_.Read(*market, now().wall_ns), now().wall_ns);
     }
     value_ += ']';
   }
@@ -199,11 +212,17 @@ void AllMiniTickersStream::OnSubscriber() {
 
 AveragePriceStream::AveragePriceStream(SymbolMarket& market, std::int64_t period_ns,
                                        const StreamTopic& topic, StreamContext& context)
-    : WindowStream(period_ns, topic, context), market_(market) {
+    : Stream(topic, context), market_(market), period_ns_(period_ns) {
   const AveragePrice average = market_.Average(now().wall_ns);
   sent_price_ = average.price;
   sent_trade_ns_ = average.last_trade_ns;
   WakeAtWallTime(average.next_change_ns);
+}
+
+void AveragePriceStream::OnEntry(const MarketEntry& entry) {
+  if (!entry.trades.empty()) {
+    WakeWhenPeriodEnds(period_ns_);
+  }
 }
 
 void AveragePriceStream::OnTimer() {

@@ -1,6 +1,7 @@
-// Statistics of the last 24 hours (<s>@ticker, <s>@miniTicker, !miniTicker@arr) and of the last
-// five minutes (<s>@avgPrice). Each is sent once per period if it changed, through a trade or
-// because old trades left the window. The ticker is also sent if the best prices changed.
+// Statistics of the last 24 hours (<s>@ticker, <s>@miniTicker), of a rolling window
+// (<s>@ticker_1h) and of the last five minutes (<s>@avgPrice), and the tickers of all symbols
+// (!ticker@arr). Each is sent once per period if it changed, through a trade or because old trades
+// left the window. A ticker that shows the best prices is also sent if they changed.
 #pragma once
 
 #include <cstdint>
@@ -12,40 +13,46 @@
 
 namespace lockstep {
 
-// If two versions of a symbol's ticker are equal, its statistics differ only in the time.
+// If two versions of a symbol's ticker are equal, its messages differ only in the time.
 struct TickerVersion {
   std::uint64_t last_trade_id = 0;
   std::uint64_t trade_count = 0;
-
-  TickerVersion() = default;
-  TickerVersion(const SymbolMarket& market, const TickerStatistics& statistics)
-      : last_trade_id(market.last().trade_id), trade_count(statistics.trade_count) {}
+  BestPrices best;  // all 0 if the ticker does not show them
 
   friend bool operator==(const TickerVersion&, const TickerVersion&) = default;
 };
 
-// A statistic over a rolling window. It changes with each trade, and when old trades expire.
-class WindowStream : public Stream {
+// One kind of ticker: what it shows of a symbol, and its JSON.
+class TickerFormat {
  public:
-  WindowStream(std::int64_t period_ns, const StreamTopic& topic, StreamContext& context)
-      : Stream(topic, context), period_ns_(period_ns) {}
+  struct Value {
+    TickerStatistics statistics;
+    TickerVersion version;
+  };
 
-  void OnEntry(const MarketEntry& entry) override {
-    if (!entry.trades.empty()) {
-      WakeWhenPeriodEnds(period_ns_);
-    }
+  // The key's kind is kTicker, kMiniTicker, kWindowTicker or kBookTicker.
+  explicit TickerFormat(const StreamKey& key)
+      : kind_(key.kind), window_minutes_(key.window_minutes) {}
+
+  [[nodiscard]] bool MayChangeWith(const MarketEntry& entry) const {
+    return !entry.trades.empty() || (ShowsBestPrices() && !entry.changes.empty());
   }
-
- protected:
-  [[nodiscard]] std::int64_t period_ns() const { return period_ns_; }
+  [[nodiscard]] Value Read(SymbolMarket& market, std::int64_t wall_ns) const;
+  void Append(std::string& out, const SymbolMarket& market, const Value& value,
+              std::int64_t wall_ns) const;
 
  private:
-  const std::int64_t period_ns_;
+  [[nodiscard]] bool ShowsBestPrices() const {
+    return kind_ == StreamKind::kTicker || kind_ == StreamKind::kBookTicker;
+  }
+
+  StreamKind kind_;
+  std::int64_t window_minutes_;
 };
 
-class TickerStream final : public WindowStream {
+class TickerStream final : public Stream {
  public:
-  TickerStream(SymbolMarket& market, std::int64_t period_ns, const StreamTopic& topic,
+  TickerStream(SymbolMarket& market, const StreamKey& key, const StreamTopic& topic,
                StreamContext& context);
 
   void OnSubscriber() override;
@@ -53,39 +60,28 @@ class TickerStream final : public WindowStream {
   void OnTimer() override;
 
  private:
-  void Append(std::string& out, const TickerStatistics& statistics, const BestPrices& best) const;
-
   SymbolMarket& market_;
-  TickerVersion sent_;
-  BestPrices sent_best_;
-};
-
-class MiniTickerStream final : public WindowStream {
- public:
-  MiniTickerStream(SymbolMarket& market, std::int64_t period_ns, const StreamTopic& topic,
-                   StreamContext& context);
-
-  void OnSubscriber() override;
-  void OnTimer() override;
-
- private:
-  SymbolMarket& market_;
+  const TickerFormat format_;
+  const std::int64_t period_ns_;
   TickerVersion sent_;
 };
 
-// Sends an array of the symbols whose statistics changed; a subscription's first message has all
+// Sends an array of the symbols whose ticker changed; a subscription's first message has all
 // symbols. OnEntry is called for the entries of every symbol.
-class AllMiniTickersStream final : public WindowStream {
+class AllTickersStream final : public Stream {
  public:
   // `markets` always lists all symbols, and must outlive the stream.
-  AllMiniTickersStream(const std::vector<SymbolMarket*>& markets, std::int64_t period_ns,
-                       const StreamTopic& topic, StreamContext& context);
+  AllTickersStream(const std::vector<SymbolMarket*>& markets, const StreamKey& key,
+                   const StreamTopic& topic, StreamContext& context);
 
   void OnSubscriber() override;
+  void OnEntry(const MarketEntry& entry) override;
   void OnTimer() override;
 
  private:
   const std::vector<SymbolMarket*>& markets_;
+  const TickerFormat format_;
+  const std::int64_t period_ns_;
   std::map<const SymbolMarket*, TickerVersion> sent_;
   // The cached message for new subscribers, if any. It may be long, so it is reused within a period
   // until the next update.
@@ -93,18 +89,20 @@ class AllMiniTickersStream final : public WindowStream {
   std::int64_t value_ns_ = 0;  // monotonic
 };
 
-class AveragePriceStream final : public WindowStream {
+class AveragePriceStream final : public Stream {
  public:
   AveragePriceStream(SymbolMarket& market, std::int64_t period_ns, const StreamTopic& topic,
                      StreamContext& context);
 
   void OnSubscriber() override;
+  void OnEntry(const MarketEntry& entry) override;
   void OnTimer() override;
 
  private:
   void Append(std::string& out, const AveragePrice& average) const;
 
   const SymbolMarket& market_;
+  const std::int64_t period_ns_;
   Int128 sent_price_ = 0;
   std::int64_t sent_trade_ns_ = 0;
 };

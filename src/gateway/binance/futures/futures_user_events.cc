@@ -1,13 +1,19 @@
 #include "gateway/binance/futures/futures_user_events.h"
 
+#include <algorithm>
+#include <array>
+#include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <utility>
 
 #include "base/int128.h"
 #include "base/power_of_ten.h"
+#include "gateway/api/command_outcome.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/futures/futures_order_json.h"
+#include "history/folds/report_fields.h"
 #include "lockstep_sbe/MarginCall.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
@@ -121,10 +127,49 @@ void WriteMarginCall(JsonWriter& json, sbe::MarginCall& call, const GatewayState
   json.EndObject();
 }
 
+void WriteTradeLite(JsonWriter& json, const StoredOrder& order, const StoredFill& fill,
+                    const SymbolInfo& symbol, std::int64_t now_ns) {
+  BeginFuturesEvent(json, "TRADE_LITE", now_ns, order.updated_ns);
+  json.Field("s", DisplayName(symbol.name));
+  json.DecimalField("q", order.quantity, symbol.quantity_scale);
+  json.DecimalField("p", order.price, symbol.price_scale);
+  json.Field("m", fill.is_maker);
+  json.Field("c", order.client_order_id);
+  json.Field("S", ApiName(order.side));
+  json.DecimalField("L", AveragePriceOf(fill.quote, fill.quantity, symbol), kContractScale);
+  json.DecimalField("l", fill.quantity, symbol.quantity_scale);
+  json.Field("t", fill.trade_id.value());
+  json.Field("i", order.order_id.value());
+  json.EndObject();
+}
+
+// Writes the last ALGO_UPDATE of a conditional order. `triggered` is the text of its TRIGGERED
+// event, whose members it repeats, and `placed` the order that the trigger created, now ended.
+void WriteAlgoFinished(JsonWriter& json, std::string_view triggered, const StoredOrder& placed,
+                       const SymbolInfo& symbol, std::int64_t now_ns) {
+  constexpr std::string_view kStatus = R"("X":"TRIGGERED")";
+  const std::string result = JsonObject([&](JsonWriter& members) {
+    members.Field("X", "FINISHED");
+    members.DecimalField(
+        "ap", AveragePriceOf(placed.cumulative_quote, placed.cumulative_quantity, symbol),
+        kContractScale);
+    members.DecimalField("aq", placed.cumulative_quantity, symbol.quantity_scale);
+    members.Field("act", placed.type == sbe::OrderType::MARKET ? "MARKET" : "LIMIT");
+  });
+  const std::size_t start = triggered.find('{', 1);
+  std::string order(triggered.substr(start, triggered.size() - 1 - start));
+  order.replace(order.find(kStatus), kStatus.size(), result, 1, result.size() - 2);
+  BeginFuturesEvent(json, "ALGO_UPDATE", now_ns, placed.updated_ns);
+  json.RawField("o", order);
+  json.EndObject();
+}
+
 class FuturesEventWriter final : public UserEventWriter {
  public:
-  FuturesEventWriter(const GatewayState& state, std::string envelope)
-      : UserEventWriter(std::move(envelope), /*microseconds=*/false), state_(state) {}
+  FuturesEventWriter(const GatewayState& state, ListenKeyRequest request, std::string envelope)
+      : UserEventWriter(std::move(envelope), /*microseconds=*/false),
+        state_(state),
+        request_(std::move(request)) {}
 
   void OnEvent(const PrivateEvent& event, UserStream& stream) override {
     if (event.template_id == sbe::ExecutionReport::sbeTemplateId()) {
@@ -132,20 +177,20 @@ class FuturesEventWriter final : public UserEventWriter {
       const SymbolInfo* const symbol =
           state_.reference.FindSymbol(SymbolId(report.header().symbol()));
       if (symbol != nullptr && symbol->perpetual) {
-        stream.Send([&](JsonWriter& json) {
-          WriteOrderUpdate(json, report, *symbol, state_.clock.WallNs());
-        });
+        OnReport(event, *symbol, stream);
       }
     } else if (event.template_id == sbe::HoldingUpdate::sbeTemplateId()) {
       auto update = Decode<sbe::HoldingUpdate>(event.message());
-      if (update.closedQuantity() != 0) {
+      if (update.closedQuantity() != 0 && Wants("ORDER_TRADE_UPDATE")) {
         stream.Send([&](JsonWriter& json) { WriteClosing(json, update, state_); });
       }
       // Binance has no event for a position mode change.
-      if (update.change() != PositionChangeKind::POSITION_MODE) {
+      if (update.change() != PositionChangeKind::POSITION_MODE &&
+          Wants(update.change() == PositionChangeKind::LEVERAGE ? "ACCOUNT_CONFIG_UPDATE"
+                                                                : "ACCOUNT_UPDATE")) {
         stream.Send([&](JsonWriter& json) { WriteAccountUpdate(json, update, state_); });
       }
-    } else if (event.template_id == sbe::MarginCall::sbeTemplateId()) {
+    } else if (event.template_id == sbe::MarginCall::sbeTemplateId() && Wants("MARGIN_CALL")) {
       auto call = Decode<sbe::MarginCall>(event.message());
       stream.Send([&](JsonWriter& json) { WriteMarginCall(json, call, state_); });
     }
@@ -156,26 +201,69 @@ class FuturesEventWriter final : public UserEventWriter {
       json.BeginObject();
       json.Field("e", "listenKeyExpired");
       json.TimeField("E", state_.clock.WallNs());
-      json.Field("listenKey", stream.identity().api_key);
+      json.Field("listenKey", request_.key);
       json.EndObject();
     });
   }
 
  private:
+  [[nodiscard]] bool Wants(std::string_view event) const {
+    return request_.events.empty()
+               ? event != "TRADE_LITE"
+               : std::ranges::find(request_.events, event) != request_.events.end();
+  }
+
+  void OnReport(const PrivateEvent& event, const SymbolInfo& symbol, UserStream& stream) {
+    // A decoder reads its variable-length fields only once, so each reader gets its own.
+    const auto write_update = [&](JsonWriter& json) {
+      auto unread = Decode<sbe::ExecutionReport>(event.message());
+      WriteOrderUpdate(json, unread, symbol, state_.clock.WallNs());
+    };
+    auto report = Decode<sbe::ExecutionReport>(event.message());
+    const StoredOrder order = ToStoredOrder(report);
+    const std::int64_t now_ns = state_.clock.WallNs();
+    if (report.execType() == sbe::ExecType::TRADE && Wants("TRADE_LITE")) {
+      auto unread = Decode<sbe::ExecutionReport>(event.message());
+      const StoredFill fill = FillOf(unread);
+      stream.Send([&](JsonWriter& json) { WriteTradeLite(json, order, fill, symbol, now_ns); });
+    }
+    if (Wants(order.HasTrigger() ? "ALGO_UPDATE" : "ORDER_TRADE_UPDATE")) {
+      stream.Send(write_update);
+    }
+    if (order.end_reason == sbe::EndReason::TRIGGERED && Wants("ALGO_UPDATE")) {
+      JsonWriter json(triggered_[{symbol.id, order.attributes.other_order_id}],
+                      /*microseconds=*/false);
+      write_update(json);
+    } else if (!order.is_open) {
+      if (const auto algo = triggered_.extract({symbol.id, order.order_id.value()})) {
+        stream.Send([&](JsonWriter& json) {
+          WriteAlgoFinished(json, algo.mapped(), order, symbol, now_ns);
+        });
+      }
+    }
+  }
+
   const GatewayState& state_;
+  const ListenKeyRequest request_;
+  // The TRIGGERED event of each conditional order whose placed order is open, by that order's id.
+  std::map<std::pair<SymbolId, std::uint64_t>, std::string> triggered_;
 };
 
 }  // namespace
 
+bool IsFuturesEventName(std::string_view name) {
+  constexpr auto kNames = std::to_array<std::string_view>(
+      {"ORDER_TRADE_UPDATE", "ALGO_UPDATE", "ACCOUNT_UPDATE", "ACCOUNT_CONFIG_UPDATE",
+       "MARGIN_CALL", "TRADE_LITE", "listenKeyExpired", "CONDITIONAL_ORDER_TRIGGER_REJECT",
+       "STRATEGY_UPDATE", "GRID_UPDATE"});
+  return std::ranges::find(kNames, name) != kNames.end();
+}
+
 std::unique_ptr<UserEventWriter> NewFuturesEventWriter(const GatewayState& state,
-                                                       std::string_view stream_name) {
-  std::string envelope;
-  if (!stream_name.empty()) {
-    envelope = R"({"stream":)";
-    JsonWriter::AppendQuoted(envelope, stream_name);
-    envelope += R"(,"data":)";
-  }
-  return std::make_unique<FuturesEventWriter>(state, std::move(envelope));
+                                                       ListenKeyRequest request, bool is_wrapped) {
+  std::string envelope =
+      is_wrapped ? R"({"stream":)" + JsonString(request.key) + R"(,"data":)" : "";
+  return std::make_unique<FuturesEventWriter>(state, std::move(request), std::move(envelope));
 }
 
 }  // namespace lockstep

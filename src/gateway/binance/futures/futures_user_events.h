@@ -6,11 +6,18 @@
 
 #include "gateway/binance/common/gateway_state.h"
 #include "gateway/binance/common/user_streams.h"
+#include "gateway/streams/stream_path.h"
 
 namespace lockstep {
 
-// Unless `stream_name` is empty, each event is wrapped as {"stream":stream_name,"data":…}.
+// Whether Binance's user data stream has an event of this name. Some of them never occur here.
+[[nodiscard]] bool IsFuturesEventName(std::string_view name);
+
+// Writes the events that `request` names, and always listenKeyExpired. A request without names gets
+// every event except TRADE_LITE, which repeats a part of ORDER_TRADE_UPDATE. With `is_wrapped`,
+// each event is wrapped as {"stream":listenKey,"data":…}.
 [[nodiscard]] std::unique_ptr<UserEventWriter> NewFuturesEventWriter(const GatewayState& state,
-                                                                     std::string_view stream_name);
+                                                                     ListenKeyRequest request,
+                                                                     bool is_wrapped);
 
 }  // namespace lockstep

@@ -1,31 +1,48 @@
 #include "gateway/binance/futures/listen_key_streams.h"
 
+#include <algorithm>
+#include <cstddef>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "gateway/api/parameters.h"
+#include "auth/key_store.h"
 #include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/futures_user_events.h"
+#include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_request.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
 
-bool IsWrapped(const HttpRequest& request) { return request.path().contains("/private/stream"); }
+constexpr std::size_t kMaxKeysPerConnection = 200;
+constexpr std::string_view kOnlyListenKeys =
+    "Invalid request: /private serves listenKeys, not market streams";
+constexpr std::string_view kTooManyKeys = "Invalid request: too many listenKeys on this connection";
 
-// Empty if the client will send the key later.
-std::string ListenKeyOf(const HttpRequest& request) {
-  Parameters parameters;
-  if (!parameters.AddUrlEncoded(request.query())) {
-    for (const std::string_view name : {"listenKey", "streams"}) {
-      if (const Parameter* const named = parameters.Find(name)) {
-        return std::string(named->value);
-      }
+// A key that occurs more than once gets the events of all its occurrences.
+std::vector<ListenKeyRequest> MergeRepeatedKeys(std::vector<ListenKeyRequest> requests) {
+  std::ranges::sort(requests, {}, &ListenKeyRequest::key);
+  std::vector<ListenKeyRequest> merged;
+  for (ListenKeyRequest& request : requests) {
+    if (merged.empty() || merged.back().key != request.key) {
+      merged.push_back(std::move(request));
+    } else if (auto& events = merged.back().events; events.empty() || request.events.empty()) {
+      events.clear();
+    } else {
+      events.insert(events.end(), request.events.begin(), request.events.end());
     }
   }
-  const std::string_view path = request.path();
-  return std::string(IsWrapped(request) ? "" : path.substr(path.rfind('/') + 1));
+  return merged;
+}
+
+HttpReply HandshakeRefusal(int code, std::string_view text) {
+  const ApiError error = FuturesError(code, text);
+  HttpReply reply{.status = error.status, .body = {}};
+  AppendErrorJson(reply.body, error);
+  return reply;
 }
 
 }  // namespace
@@ -33,69 +50,106 @@ std::string ListenKeyOf(const HttpRequest& request) {
 class ListenKeyStreams::Listener final : public WebSocketSession {
  public:
   Listener(ListenKeyStreams& owner, WebSocketChannel& channel, bool is_wrapped)
-      : owner_(owner), channel_(channel), is_wrapped_(is_wrapped) {}
+      : owner_(owner), channel_(channel), is_wrapped_(is_wrapped) {
+    owner_.listeners_.insert(this);
+  }
   ~Listener() override { OnClosed(); }
   Listener(const Listener&) = delete;
   Listener& operator=(const Listener&) = delete;
 
-  // Returns false if the key is invalid. No stream may be open.
-  bool Listen(const std::string& key, std::int64_t now_ns) {
-    const auto identity = owner_.IdentityOf(key, channel_.peer_address(), now_ns);
-    if (identity) {
-      stream_ = owner_.streams_.Open(
-          *identity, channel_,
-          NewFuturesEventWriter(owner_.state_, is_wrapped_ ? key : std::string()));
-      owner_.listeners_.insert(this);
+  // Returns false if the key is invalid.
+  bool Listen(const ListenKeyRequest& request, std::int64_t now_ns) {
+    const auto identity = owner_.IdentityOf(request.key, channel_.peer_address(), now_ns);
+    if (identity && !streams_.contains(request.key)) {
+      streams_[request.key] = owner_.streams_.Open(
+          *identity, channel_, NewFuturesEventWriter(owner_.state_, request, is_wrapped_));
     }
     return identity.has_value();
   }
 
   void OnText(std::string_view text, std::int64_t received_ns) override {
     const auto request = ParseStreamRequest(text);
-    const std::string id = request ? request->id : request.error().id;
-    const bool names_one = request && request->names.size() == 1;
-    const bool is_own =
-        names_one && stream_ != nullptr && stream_->identity().api_key == request->names.front();
-    if (is_own && request->method == StreamMethod::kUnsubscribe) {
-      OnClosed();
-    } else if (!names_one || request->method != StreamMethod::kSubscribe ||
-               (stream_ != nullptr && !is_own)) {
-      channel_.SendText(R"({"error":{"code":2,"msg":"Invalid request: a connection has one )"
-                        R"(listenKey"},"id":)" +
-                        id + "}");
-      return;
-    } else if (!is_own && !Listen(request->names.front(), received_ns)) {
-      channel_.Close(kPolicyViolation, "this listenKey does not exist");
-      return;
+    if (!request) {
+      return channel_.SendText(StreamErrorText(request.error()));
     }
-    channel_.SendText(R"({"result":null,"id":)" + id + "}");
+    if (const std::string_view problem = ProblemWith(*request); !problem.empty()) {
+      return channel_.SendText(
+          StreamErrorText({.code = 2, .text = std::string(problem), .id = request->id}));
+    }
+    for (const std::string& key : request->names) {
+      if (request->method == StreamMethod::kUnsubscribe) {
+        End(key);
+      } else if (!Listen({.key = key}, received_ns)) {
+        // An edge passes on messages, but not the close code.
+        channel_.SendText(
+            StreamErrorText({.code = 2, .text = std::string(kNoSuchListenKey), .id = request->id}));
+        return channel_.Close(kCloseInvalidListenKey, "this listenKey does not exist");
+      }
+    }
+    channel_.SendText(StreamResultText(ResultOf(request->method), request->id));
   }
   void OnClosed() override {
     owner_.listeners_.erase(this);
-    if (stream_ != nullptr) {
-      owner_.streams_.Close(std::move(stream_));
+    for (auto& [key, stream] : std::exchange(streams_, {})) {
+      owner_.streams_.Close(std::move(stream));
     }
   }
 
-  void CheckKey() {
-    if (owner_.authorization_.StillValid(stream_->identity(), channel_.peer_address())) {
-      return;
+  // Ends the streams of invalid keys, and the connection with its last stream.
+  void CheckKeys() {
+    std::vector<std::string> invalid;
+    for (const auto& [key, stream] : streams_) {
+      if (!owner_.authorization_.StillValid(stream->identity(), channel_.peer_address())) {
+        stream->SendTerminated();
+        invalid.push_back(key);
+      }
     }
-    stream_->SendTerminated();
-    // Sending may have closed the connection of a slow client.
-    if (stream_ != nullptr) {
-      OnClosed();
-      channel_.Close(kPolicyViolation, "the key is no longer valid");
+    for (const std::string& key : invalid) {
+      End(key);
+    }
+    if (!invalid.empty() && streams_.empty()) {
+      channel_.Close(kCloseInvalidListenKey, "the key is no longer valid");
     }
   }
 
  private:
-  static constexpr std::uint16_t kPolicyViolation = 1008;
+  // Empty if the request can be served.
+  [[nodiscard]] std::string_view ProblemWith(const StreamRequest& request) const {
+    if (request.method == StreamMethod::kSetProperty && request.combined != is_wrapped_) {
+      return "Invalid request: the path decides whether user data is combined";
+    }
+    if (request.method != StreamMethod::kSubscribe) {
+      return {};
+    }
+    if (!std::ranges::all_of(request.names, IsApiKeyFormat)) {
+      return kOnlyListenKeys;
+    }
+    return streams_.size() + request.names.size() > kMaxKeysPerConnection ? kTooManyKeys : "";
+  }
+
+  [[nodiscard]] std::string ResultOf(StreamMethod method) const {
+    if (method == StreamMethod::kGetProperty) {
+      return is_wrapped_ ? "true" : "false";
+    }
+    if (method != StreamMethod::kListSubscriptions) {
+      return "null";
+    }
+    std::string list;
+    JsonWriter json(list, /*microseconds=*/false);
+    json.List(streams_, [&](const auto& stream) { json.Value(stream.first); });
+    return list;
+  }
+
+  void End(const std::string& key) {
+    if (auto ended = streams_.extract(key)) {
+      owner_.streams_.Close(std::move(ended.mapped()));
+    }
+  }
 
   ListenKeyStreams& owner_;
   WebSocketChannel& channel_;
   const bool is_wrapped_;
-  std::unique_ptr<UserStream> stream_;  // null before the subscription and after it ends
+  std::map<std::string, std::unique_ptr<UserStream>> streams_;  // by listenKey
 };
 
 std::optional<Identity> ListenKeyStreams::IdentityOf(std::string_view key, std::string_view address,
@@ -110,22 +164,35 @@ std::optional<Identity> ListenKeyStreams::IdentityOf(std::string_view key, std::
 }
 
 std::optional<HttpReply> ListenKeyStreams::Refuse(const HttpRequest& request) {
-  const std::string key = ListenKeyOf(request);
-  if (key.empty() || IdentityOf(key, request.peer_address(), request.received_ns())) {
-    return std::nullopt;
+  const StreamPath path = ParseStreamPath(request.path(), request.query());
+  if (path.is_private && !path.names.empty()) {
+    return IsApiKeyFormat(path.names.front()) ? HandshakeRefusal(-1125, kNoSuchListenKey)
+                                              : HandshakeRefusal(-1130, kOnlyListenKeys);
   }
-  const ApiError error = FuturesError(-1125, "This listenKey does not exist.");
-  HttpReply reply{.status = error.status, .body = {}};
-  AppendErrorJson(reply.body, error);
-  return reply;
+  if (path.listen_keys.size() > kMaxKeysPerConnection) {
+    return HandshakeRefusal(-1130, kTooManyKeys);
+  }
+  for (const ListenKeyRequest& wanted : path.listen_keys) {
+    if (!std::ranges::all_of(wanted.events, IsFuturesEventName)) {
+      return HandshakeRefusal(-1130, "Invalid request: 'events' has an unknown event name");
+    }
+    if (!IdentityOf(wanted.key, request.peer_address(), request.received_ns())) {
+      return HandshakeRefusal(-1125, kNoSuchListenKey);
+    }
+  }
+  return std::nullopt;
 }
 
 std::unique_ptr<WebSocketSession> ListenKeyStreams::Open(const HttpRequest& request,
                                                          WebSocketChannel& channel) {
-  auto listener = std::make_unique<Listener>(*this, channel, IsWrapped(request));
-  const std::string key = ListenKeyOf(request);
-  return key.empty() || listener->Listen(key, request.received_ns()) ? std::move(listener)
-                                                                     : nullptr;
+  StreamPath path = ParseStreamPath(request.path(), request.query());
+  auto listener = std::make_unique<Listener>(*this, channel, path.combined);
+  for (const ListenKeyRequest& wanted : MergeRepeatedKeys(std::move(path.listen_keys))) {
+    if (!listener->Listen(wanted, request.received_ns())) {
+      return nullptr;
+    }
+  }
+  return listener;
 }
 
 void ListenKeyStreams::OnTick() {
@@ -136,7 +203,7 @@ void ListenKeyStreams::OnTick() {
   // A listener may be destroyed during the loop.
   for (Listener* listener : std::vector(listeners_.begin(), listeners_.end())) {
     if (listeners_.contains(listener)) {
-      listener->CheckKey();
+      listener->CheckKeys();
     }
   }
 }

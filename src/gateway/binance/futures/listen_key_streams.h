@@ -1,6 +1,6 @@
 // The futures user data stream: /private/ws?listenKey=…, /private/ws/<key> and
-// /private/stream?listenKey=…. A client may also connect to /private/stream without a key, and send
-// the key with SUBSCRIBE.
+// /private/stream?listenKey=…. A URL may have several keys, each followed by `events=A/B` to select
+// its events. A client may also connect without a key, and send keys with SUBSCRIBE.
 //
 // The listenKey is the API key itself, and is valid for as long as that key. That is as safe as
 // Binance, which issues a listenKey to anyone who knows the API key. Every node knows the key, even
@@ -24,6 +24,8 @@
 
 namespace lockstep {
 
+inline constexpr std::string_view kNoSuchListenKey = "This listenKey does not exist.";
+
 class ListenKeyStreams final : public WebSocketHandler {
  public:
   // All arguments must outlive this object.
@@ -31,7 +33,7 @@ class ListenKeyStreams final : public WebSocketHandler {
                    AddressGuard& guard, UserStreams& streams)
       : state_(state), authorization_(authorization), guard_(guard), streams_(streams) {}
 
-  // Returns 400 with -1125 for an invalid key.
+  // Returns 400 with -1125 for an invalid key, and with -1130 for an unknown event or a market stream.
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request) override;
   [[nodiscard]] std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,
                                                        WebSocketChannel& channel) override;

@@ -48,10 +48,12 @@ BestPrices SymbolMarket::Best() const {
   return best;
 }
 
-TickerStatistics SymbolMarket::Statistics(std::int64_t wall_ns) {
+TickerStatistics SymbolMarket::Statistics(std::int64_t wall_ns, std::int64_t window_minutes) {
   const std::int64_t now_ns = std::max(wall_ns, last_.time_ns);
-  const TickerWindow::Totals totals =
-      window_.TotalsAt(now_ns, candles_.Present(CandleInterval::k1m));
+  const Candle present = candles_.Present(CandleInterval::k1m);
+  const TickerWindow::Totals totals = window_minutes < TickerWindow::kWindowMinutes
+                                          ? window_.RecentTotalsAt(now_ns, present, window_minutes)
+                                          : window_.TotalsAt(now_ns, present);
   TickerStatistics statistics;
   statistics.SetPrice(last_.price_ticks);
   statistics.last_quantity = last_.quantity_lots;

@@ -71,7 +71,8 @@ class SymbolMarket {
   [[nodiscard]] BestPrices Best() const;
 
   // As of `wall_ns`, or of the last trade if that is later.
-  [[nodiscard]] TickerStatistics Statistics(std::int64_t wall_ns);
+  [[nodiscard]] TickerStatistics Statistics(
+      std::int64_t wall_ns, std::int64_t window_minutes = TickerWindow::kWindowMinutes);
   [[nodiscard]] AveragePrice Average(std::int64_t wall_ns) const;
 
  private:

@@ -125,6 +125,15 @@ void ExpectStatistics(SymbolMarket& market, const std::vector<TradeTick>& trades
     EXPECT_TRUE(statistics.average == AverageOf(day));
     EXPECT_GT(statistics.next_change_ns, now_ns);
   }
+  const Candle hour = Recount(trades, minute_ns - 60 * kMinute);
+  const TickerStatistics rolling = market.Statistics(now_ns, 60);
+  EXPECT_EQ(rolling.trade_count, hour.trade_count);
+  if (hour.trade_count != 0) {
+    EXPECT_EQ(rolling.open, hour.open);
+    EXPECT_EQ(rolling.high, hour.high);
+    EXPECT_EQ(rolling.low, hour.low);
+    EXPECT_TRUE(rolling.average == AverageOf(hour));
+  }
   const Candle recent = Recount(trades, minute_ns - 4 * kMinute);
   EXPECT_TRUE(market.Average(now_ns).price ==
               (recent.trade_count == 0 ? Int128{last} * 1'000'000 : AverageOf(recent)));

@@ -93,6 +93,31 @@ TickerWindow::Totals TickerWindow::TotalsAt(std::int64_t now_ns, const Candle& p
   return totals;
 }
 
+TickerWindow::Totals TickerWindow::RecentTotalsAt(std::int64_t now_ns, const Candle& present,
+                                                  std::int64_t minutes) const {
+  Totals totals;
+  totals.start_ns = StartNs(now_ns, minutes);
+  const auto take = [&](const Candle& minute) {
+    if (totals.trade_count == 0) {
+      totals.open = totals.high = totals.low = minute.open;
+      totals.first_trade_id = minute.first_trade_id;
+      totals.next_change_ns = LeavesAt(minute, minutes);
+    }
+    totals.high = std::max(totals.high, minute.high);
+    totals.low = std::min(totals.low, minute.low);
+    totals.volume += minute.volume;
+    totals.quote_volume += minute.quote_volume;
+    totals.trade_count += minute.trade_count;
+    totals.last_trade_id = minute.last_trade_id;
+  };
+  std::for_each(std::ranges::lower_bound(minutes_, totals.start_ns, {}, &Candle::open_ns),
+                minutes_.end(), take);
+  if (present.trade_count > 0 && present.open_ns >= totals.start_ns) {
+    take(present);
+  }
+  return totals;
+}
+
 TickerWindow::Average TickerWindow::AverageAt(std::int64_t now_ns, const Candle& present) const {
   constexpr std::int64_t kBefore = kAverageMinutes - 1;
   const std::int64_t start_ns = StartNs(now_ns, kBefore);

@@ -50,6 +50,10 @@ class TickerWindow {
   // The totals at `now_ns`. `present` is the last trade's minute, which has not been added yet and
   // may be earlier than the minute of `now_ns`.
   [[nodiscard]] Totals TotalsAt(std::int64_t now_ns, const Candle& present);
+  // The same for a shorter window: the current minute and the `minutes` before it. Leaves
+  // previous_close at 0. Cost: O(minutes).
+  [[nodiscard]] Totals RecentTotalsAt(std::int64_t now_ns, const Candle& present,
+                                      std::int64_t minutes) const;
   [[nodiscard]] Average AverageAt(std::int64_t now_ns, const Candle& present) const;
 
  private:

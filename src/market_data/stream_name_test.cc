@@ -1,4 +1,4 @@
-#include "market_data/streams/stream_name.h"
+#include "market_data/stream_name.h"
 
 #include <gtest/gtest.h>
 
@@ -60,9 +60,21 @@ TEST(StreamName, ParsesValidNames) {
         .period_ns = 2'000 * kNsPerMs,
         .interval = CandleInterval::k1M}},
       {"!miniTicker@arr",
-       {.kind = StreamKind::kAllMiniTickers, .symbol = {}, .period_ns = 1'000 * kNsPerMs}},
+       {.kind = StreamKind::kMiniTicker, .symbol = {}, .period_ns = 1'000 * kNsPerMs}},
       {"!miniTicker@arr@1000ms",
-       {.kind = StreamKind::kAllMiniTickers, .symbol = {}, .period_ns = 1'000 * kNsPerMs}},
+       {.kind = StreamKind::kMiniTicker, .symbol = {}, .period_ns = 1'000 * kNsPerMs}},
+      {"x.p@depth", {.kind = StreamKind::kDiffDepth, .symbol = "x.p", .period_ns = 250 * kNsPerMs}},
+      {"x.p@depth@0ms", {.kind = StreamKind::kDiffDepth, .symbol = "x.p"}},
+      {"x@ticker_4h",
+       {.kind = StreamKind::kWindowTicker,
+        .symbol = "x",
+        .period_ns = kNsPerSecond,
+        .window_minutes = 240}},
+      {"!ticker.p@arr",
+       {.kind = StreamKind::kTicker,
+        .symbol = {},
+        .period_ns = kNsPerSecond,
+        .of_contracts = true}},
       {"/topic/market/trade/BTCUSDT", {.kind = StreamKind::kTrade, .symbol = "btcusdt"}},
       {"/topic/market/depth/BTCUSDT", {.kind = StreamKind::kDiffDepth, .symbol = "btcusdt"}},
   };
@@ -95,9 +107,13 @@ TEST(StreamName, RejectsInvalidNames) {
                                       "btcusdt@depth@100ms@100ms",
                                       "btcusdt@kline_",
                                       "btcusdt@kline_2m",
-                                      "btcusdt@kline_1m@+08:00",
+                                      "btcusdt@kline_6h@+08:00",
+                                      "btcusdt@kline_1d@+08:00",
+                                      "btcusdt@depth@0ms",
+                                      "btcusdt@markPrice",
                                       "!miniTicker",
-                                      "!ticker@arr",
+                                      "!ticker_2h@arr",
+                                      "!x@trade",
                                       "/topic",
                                       "/topic/market/trade/",
                                       "/topic/market/kline/BTCUSDT",
