@@ -141,3 +141,87 @@ def test_concurrent_orders_that_count_on_the_same_free_balance_are_all_funded(us
         responses = list(pool.map(place, range(3)))
     assert [response.status_code for response in responses] == [200] * 3, [response.text for response in responses]
     assert len(user.open_orders()) == before + 3
+
+
+@pytest.fixture
+def poor_on_b(user):
+    """Leaves the user without open orders, with plenty of funds on A and none on B."""
+    user.rest.call("DELETE", "/api/v3/openOrders", {"timestamp": now_ms(), "symbol": "ETHUSDT"}, signed=True)
+    operator = Rest(user.clusters.address("B"), user.clusters.keys["admin"])
+    for asset, amount in (("USDT", 10_000), ("ETH", 10)):
+        user.deposit("A", asset, amount)
+        if free := user.free("B", asset):
+            operator.signed("POST", "/admin/v1/transfer", accountId=user.account, asset=asset, amount=free, to="A")
+    return user
+
+
+def signed(user, **parameters):
+    parameters |= {"apiKey": user.rest.key, "timestamp": now_ms()}
+    return parameters | {"signature": user.rest.sign("&".join(f"{name}={value}" for name, value in sorted(parameters.items())))}
+
+
+def test_a_signed_order_on_the_websocket_api_is_funded_and_placed_once(poor_on_b):
+    order = signed(poor_on_b, **BUY, recvWindow=60_000)
+    with connect(f"ws://{poor_on_b.clusters.edge}/ws-api/v3", proxy=None) as socket:
+        first, again = (ask(socket, "order.place", **order) for _ in range(2))
+    assert first["result"]["status"] == "NEW" and again["result"] == first["result"]
+    assert (len(poor_on_b.open_orders()), poor_on_b.free("B", "USDT")) == (1, 0)
+
+
+def test_pipelined_orders_of_a_logged_on_websocket_are_each_placed_once(poor_on_b):
+    poor_on_b.deposit("B", "USDT", 60)
+    with poor_on_b.socket() as socket:
+        for number in range(3):
+            socket.send(json.dumps({"id": number, "method": "order.place", "params": BUY}))
+        responses = [json.loads(socket.recv(20)) for _ in range(3)]
+    assert {response["id"]: response["status"] for response in responses} == dict.fromkeys(range(3), 200), responses
+    assert len(poor_on_b.open_orders()) == 3
+
+
+def test_an_order_that_all_wallets_cannot_cover_gets_the_usual_rejection(poor_on_b):
+    with poor_on_b.socket() as socket:
+        response = ask(socket, "order.place", **BUY | {"quantity": "5000"})
+    assert (response["status"], response["error"]) == (400, {"code": -2010, "msg": "Account has insufficient balance for requested action."})
+
+
+def test_a_batch_gets_both_assets_and_places_each_order_once(poor_on_b):
+    poor_on_b.deposit("B", "USDT", 150)
+    batch = {"symbol": "ETHUSDT", "batchOrders": json.dumps([BUY, BUY, BUY | {"side": "SELL", "price": "200"}, BUY])}
+    response = requests.post(f"http://{poor_on_b.clusters.edge}/api/v3/batchOrders", data=batch, headers=poor_on_b.headers, timeout=20)
+    assert [order.get("status") for order in response.json()] == ["NEW"] * 4, response.text
+    assert len(poor_on_b.open_orders()) == 4
+
+
+@pytest.mark.parametrize("target", ["A", "NOWHERE"])
+def test_a_node_sends_no_funds_to_itself_or_to_an_unknown_cluster(poor_on_b, target):
+    headers = poor_on_b.headers | {"X-Lockstep-Fetch": f"{target} USDT 100"}
+    response = requests.post(f"http://{poor_on_b.clusters.address('A')}/api/v3/order", data=BUY, headers=headers, timeout=20)
+    assert response.status_code == 400 and "cluster" in response.json()["msg"]
+
+
+WORKING = {"symbol": "ETHUSDT", "workingType": "LIMIT", "workingSide": "BUY", "workingPrice": "100", "workingQuantity": "1", "workingTimeInForce": "GTC"}
+PENDING = {"pendingType": "LIMIT", "pendingSide": "SELL", "pendingPrice": "200", "pendingTimeInForce": "GTC"}
+OCO = {"symbol": "ETHUSDT", "side": "BUY", "quantity": "1", "belowType": "LIMIT_MAKER", "belowPrice": "100",
+       "aboveType": "STOP_LOSS_LIMIT", "aboveStopPrice": "120", "abovePrice": "121", "aboveTimeInForce": "GTC"}
+
+
+@pytest.mark.parametrize("on_socket", [False, True])
+@pytest.mark.parametrize(("kind", "parameters"), [("oto", WORKING | PENDING | {"pendingQuantity": "1"}), ("opo", WORKING | PENDING), ("oco", OCO)])
+def test_an_order_list_is_funded(poor_on_b, kind, parameters, on_socket):
+    if on_socket:
+        with poor_on_b.socket() as socket:
+            response = ask(socket, f"orderList.place.{kind}", **parameters)
+            assert response["status"] == 200, response
+    else:
+        poor_on_b.rest.signed("POST", f"/api/v3/orderList/{kind}", **parameters)
+    assert (len(poor_on_b.open_orders()), poor_on_b.free("B", "USDT")) == (2, 0)
+
+
+def test_cancel_replace_fetches_only_what_the_cancel_does_not_free(poor_on_b):
+    first = poor_on_b.rest.signed("POST", "/api/v3/order", **BUY)
+    replace = BUY | {"cancelReplaceMode": "STOP_ON_FAILURE"}
+    second = poor_on_b.rest.signed("POST", "/api/v3/order/cancelReplace", **replace | {"cancelOrderId": first["orderId"], "quantity": "2"})
+    with poor_on_b.socket() as socket:
+        third = ask(socket, "order.cancelReplace", **replace | {"cancelOrderId": second["newOrderResponse"]["orderId"], "quantity": "3"})
+    assert (third["result"]["cancelResult"], third["result"]["newOrderResult"]) == ("SUCCESS", "SUCCESS")
+    assert ([Decimal(order["origQty"]) for order in poor_on_b.open_orders()], poor_on_b.free("B", "USDT")) == ([3], 0)

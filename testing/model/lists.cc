@@ -194,6 +194,13 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
     return Reject(reason);
   }
   if (const Reason reason = CheckListPlacement(symbol, request); reason != kPass) {
+    if (reason == INSUFFICIENT_BALANCE && context_.may_transfer && rules_ >= 8) {
+      const OrderRequest& first = request.orders.front();
+      const OrderRequest& last = request.orders.back();
+      const bool last_costs_more =
+          !request.has_working && FundsFor(symbol, last) > FundsFor(symbol, first);
+      return ReportMissingFunds(symbol, last_costs_more ? last : first);
+    }
     return Reject(reason);
   }
 

@@ -324,7 +324,10 @@ class ModelEngine {
   [[nodiscard]] PeerCluster* FindCluster(const std::string& name);
   [[nodiscard]] std::size_t CountTransfers(
       std::map<std::uint64_t, Transfer> PeerCluster::* kind) const;
-  void ReportMissingFunds(const Symbol& symbol, const OrderRequest& request);
+  // `freed`: what the command would release before it places the order.
+  void ReportMissingFunds(const Symbol& symbol, const OrderRequest& request, Wide freed = 0);
+  // What cancelling the order, and with it its list, releases for an order of `side`.
+  [[nodiscard]] Wide FreedByCancel(Symbol& symbol, const Order& cancelled, Side side) const;
   // Writes the query's rows and returns their number.
   std::uint32_t QueryTransfers(const std::string& only, std::uint64_t after, std::uint32_t max_rows,
                                bool& more);

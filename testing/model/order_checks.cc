@@ -372,8 +372,24 @@ Wide ModelEngine::FreeFor(const Symbol& symbol, const OrderRequest& request) {
 }
 
 // §11: orders that may pull funds from other clusters.
-void ModelEngine::ReportMissingFunds(const Symbol& symbol, const OrderRequest& request) {
-  const Wide missing = FundsFor(symbol, request) - FreeFor(symbol, request);
+Wide ModelEngine::FreedByCancel(Symbol& symbol, const Order& cancelled, Side side) const {
+  const OrderList* const list = ListOf(symbol, cancelled);
+  const std::uint64_t end = list == nullptr ? cancelled.id + 1 : list->End();
+  Wide freed = 0;
+  for (std::uint64_t id = list == nullptr ? cancelled.id : list->first_order; id < end; ++id) {
+    const auto found = symbol.orders.find(id);
+    if (found != symbol.orders.end() && found->second.side == side) {
+      const Order& order = found->second;
+      freed += order.has_lock ? Multiply(order.leaves, LockPerLot(symbol, order)) : 0;
+      freed += list != nullptr && id + 1 == end ? list->locked : 0;
+    }
+  }
+  return freed;
+}
+
+void ModelEngine::ReportMissingFunds(const Symbol& symbol, const OrderRequest& request,
+                                     Wide freed) {
+  const Wide missing = FundsFor(symbol, request) - FreeFor(symbol, request) - freed;
   if (missing > limits::kMaxAmount) {
     return Reject(INSUFFICIENT_BALANCE);
   }

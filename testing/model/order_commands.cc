@@ -476,6 +476,14 @@ void ModelEngine::CancelReplace(std::span<const std::byte> command) {
       return Reject(reason);
     }
   }
+  if (context_.may_transfer && rules_ >= 8 && (named.order != nullptr || allow_failure)) {
+    const Wide freed =
+        named.order == nullptr ? 0 : FreedByCancel(symbol, *named.order, request.side);
+    const Wide missing = FundsFor(symbol, request) - FreeFor(symbol, request) - freed;
+    if (missing > 0 && missing <= limits::kMaxAmount) {
+      return ReportMissingFunds(symbol, request, freed);
+    }
+  }
   // (b)
   if (named.order != nullptr) {
     CancelResting(symbol, named.order->id, sbe::EndReason::CANCEL_REPLACE, {});

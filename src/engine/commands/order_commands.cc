@@ -1,10 +1,14 @@
 #include "engine/commands/order_commands.h"
 
+#include <algorithm>
+
 #include "engine/checks/attribute_checks.h"
 #include "engine/checks/list_checks.h"
 #include "engine/checks/placement_checks.h"
 #include "engine/commands/command_decoder.h"
+#include "engine/state/order_locks.h"
 #include "lockstep_sbe/CancelReplaceMode.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -123,18 +127,26 @@ RejectReason OrderCommands::NewExtendedOrder(std::uint32_t symbol_id, OrderReque
 
 RejectReason OrderCommands::RejectNewOrder(RejectReason reason, const OrderRequest& request) {
   if (reason == RejectReason::INSUFFICIENT_BALANCE &&
-      current_.context.MayTransfer(state_.rules())) {
-    const AccountSlot account = current_.parties.account;
-    const std::uint32_t asset = CurrentSymbol().LockedAsset(request.side);
-    const Int128 missing = RequiredFunds(state_, account, CurrentSymbol(), request) -
-                           state_.ledger.Of(account, asset).free;
-    if (missing <= limits::kMaxAmount) {
-      reporter_.events().WriteFundsMissing(state_.assets[asset].id,
-                                           static_cast<std::int64_t>(missing));
-      reason = RejectReason::FUNDS_MISSING;
-    }
+      current_.context.MayTransfer(state_.rules()) &&
+      ReportShortfall(request.side,
+                      RequiredFunds(state_, current_.parties.account, CurrentSymbol(), request))) {
+    reason = RejectReason::FUNDS_MISSING;
   }
   return reporter_.RejectOrder(reason, request.client_id);
+}
+
+bool OrderCommands::MayFundList() const {
+  return current_.context.MayTransfer(state_.rules()) && state_.rules() >= kRulesOfFundedLists;
+}
+
+bool OrderCommands::ReportShortfall(std::uint8_t side, Int128 needed) {
+  const std::uint32_t asset = CurrentSymbol().LockedAsset(side);
+  const Int128 missing = needed - state_.ledger.Of(current_.parties.account, asset).free;
+  if (missing <= 0 || missing > limits::kMaxAmount) {
+    return false;
+  }
+  reporter_.events().WriteFundsMissing(state_.assets[asset].id, static_cast<std::int64_t>(missing));
+  return true;
 }
 
 // ---- changes to one order ----
@@ -235,6 +247,27 @@ RejectReason OrderCommands::ReplaceOrder(std::span<const std::byte> command) {
   return RejectReason::NONE;
 }
 
+namespace {
+
+// The amount that cancelling an order, and with it its list, frees for an order of `side`.
+std::int64_t FreedByCancel(const OrderTable& orders, const Symbol& symbol, OrderSlot cancelled,
+                           std::uint8_t side) {
+  const auto lock_of = [&](OrderSlot slot) {
+    return slot != 0 && orders[slot].side == side ? AttributedLock(orders, symbol, slot) : 0;
+  };
+  const std::uint32_t list = cancelled == 0 ? 0 : orders.attributes.ListOf(cancelled);
+  if (list == 0) {
+    return lock_of(cancelled);
+  }
+  std::int64_t freed = 0;
+  for (const OrderSlot slot : orders.lists[list].orders) {
+    freed += lock_of(slot);
+  }
+  return freed;
+}
+
+}  // namespace
+
 RejectReason OrderCommands::CancelReplace(std::span<const std::byte> command) {
   auto codec = Decode<sbe::CancelReplace>(command);
   OrderRequest request = DecodeOrder(codec);
@@ -258,6 +291,16 @@ RejectReason OrderCommands::CancelReplace(std::span<const std::byte> command) {
     if (reason != RejectReason::NONE) {
       return reporter_.RejectOrder(reason, request.client_id);
     }
+  }
+  // The edge resends the whole command, so the shortfall must be known before the cancel.
+  if (MayFundList() && (named.slot != 0 || allow_failure) &&
+      ReportShortfall(
+          request.side,
+          RequiredFunds(state_, parties.account, CurrentSymbol(), request) -
+              FreedByCancel(state_.orders, CurrentSymbol(), named.slot, request.side))) {
+    return reporter_.RejectOrder(RejectReason::FUNDS_MISSING, request.client_id);
+  }
+  if (named.slot != 0) {
     matcher_.Cancel(named.slot, EndReason::CANCEL_REPLACE);
   } else {
     reporter_.RejectOrder(named.reason, request.client_id);
@@ -291,6 +334,14 @@ RejectReason OrderCommands::PlaceOrderList(std::span<const std::byte> command) {
   RejectReason reason = FindParties(codec.symbol(), 0, true);
   if (reason == RejectReason::NONE) {
     reason = CheckOrderList(state_, current_.parties, list);
+  }
+  if (reason == RejectReason::INSUFFICIENT_BALANCE && MayFundList()) {
+    Int128 needed = 0;
+    for (const OrderRequest& order : list.Immediate()) {
+      needed =
+          std::max(needed, RequiredFunds(state_, current_.parties.account, CurrentSymbol(), order));
+    }
+    reason = ReportShortfall(list.orders[0].side, needed) ? RejectReason::FUNDS_MISSING : reason;
   }
   if (reason != RejectReason::NONE) {
     return reporter_.RejectOrder(reason, list.client_id);

@@ -67,6 +67,11 @@ class OrderCommands {
   [[gnu::noinline]] RejectReason NewExtendedOrder(std::uint32_t symbol_id, OrderRequest request);
   // Rejects a NewOrder. If another cluster may hold the missing funds, also reports their amount.
   [[gnu::noinline]] RejectReason RejectNewOrder(RejectReason reason, const OrderRequest& request);
+  // Whether the current order list or CancelReplace may report a shortfall.
+  [[nodiscard]] bool MayFundList() const;
+  // If the free balance for an order of `side` is below `needed`, by no more than a transfer can
+  // carry, writes FundsMissing and returns true.
+  bool ReportShortfall(std::uint8_t side, Int128 needed);
 
   EngineState& state_;
   CurrentCommand& current_;

@@ -36,10 +36,16 @@ namespace lockstep {
                                                              const Parameters& parameters,
                                                              const PartitionState* state);
 
+// Returns whether the endpoint is a command on a spot market, which an edge may have to fund.
+[[nodiscard]] constexpr bool TradesSpot(const Endpoint& endpoint) {
+  return endpoint.security == Security::kTrade && !IsFutures(endpoint);
+}
+
 // Headers that an edge sends to a node. With the first, an underfunded order gets a response with
 // the missing amount, and may be resent. With the second, the node does not place the order but
 // transfers the account's funds: "B USDT 250000000" sends up to that many units to cluster B. The
-// signed order is the user's authorization for the transfer.
+// signed order is the user's authorization for the transfer. On the WebSocket API, the request's
+// members "mayTransfer" and "fetch" have the same meaning.
 inline constexpr std::string_view kMayTransferHeader = "X-Lockstep-May-Transfer";
 inline constexpr std::string_view kFetchHeader = "X-Lockstep-Fetch";
 

@@ -79,6 +79,11 @@ class RequestHandler {
       request_.method = text;
       return token == Token::kString;
     }
+    if (depth_ == 1 && key_ == "mayTransfer") {
+      request_.may_transfer = text == "true";
+    } else if (depth_ == 1 && key_ == "fetch") {
+      request_.fetch = text;
+    }
     // "params": null counts as missing; other keys are ignored.
     return depth_ == 1 && (key_ != "params" || token == Token::kNull);
   }

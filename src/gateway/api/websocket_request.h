@@ -14,6 +14,9 @@ struct WebSocketRequest {
   std::string id = "null";  // the original JSON token, which the response echoes
   std::string method;
   Parameters parameters;
+  // Only an edge sends these two members (cluster_routing.h).
+  bool may_transfer = false;
+  std::string fetch;
 };
 
 // Parses `text`, which must be valid UTF-8, into an empty request. Returns false if it is not a

@@ -15,6 +15,9 @@
 namespace lockstep {
 namespace {
 
+// Only this error's details go into a batch's response: they tell an edge the shortfall.
+constexpr unsigned kFundsElsewhereStatus = 500;
+
 // Collects the responses to the orders of one batch.
 struct BatchResponses {
   ApiCall call;
@@ -30,6 +33,10 @@ void SendAll(BatchResponses& batch) {
   }
   ApiResponse response{.status = 200, .body = "["};
   for (ApiResponse& part : batch.parts) {
+    if (part.status == kFundsElsewhereStatus && !part.details.empty()) {
+      part.body.back() = ',';
+      part.body.append(part.details).push_back('}');
+    }
     response.body += (response.body.size() > 1 ? "," : "") + part.body;
     response.order_counts = part.order_counts ? part.order_counts : response.order_counts;
     response.log = part.log.position > response.log.position ? part.log : response.log;
@@ -126,7 +133,6 @@ void BatchEndpoints::Run(const ApiCall& call, std::vector<Parameters> orders,
     ApiCall part = call;
     // The batch itself has the id that precedes these.
     part.identity.request_id.low += index + 1;
-    part.may_transfer = false;
     part.reply = std::make_shared<PartReply>(batch, index);
     if (submitter_.RespondIfDuplicate(part)) {
       continue;

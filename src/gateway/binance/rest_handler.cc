@@ -124,8 +124,7 @@ void RestHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
         partition != nullptr || (core_.leader_router().is_clustered() && !is_public)) {
       reply->SetTarget(request);
       reply->SetPartition(partition);
-      if (match.endpoint->id == EndpointId::kPlaceOrder ||
-          FundsFuturesWallet(*match.endpoint, parameters)) {
+      if (TradesSpot(*match.endpoint) || FundsFuturesWallet(*match.endpoint, parameters)) {
         call.may_transfer = !request.Header(kMayTransferHeader).empty();
         call.fetch = ParseFundsFetch(request.Header(kFetchHeader));
       }

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "gateway/api/cluster_routing.h"
 #include "gateway/binance/spot/user_events.h"
 #include "gateway/rate_limit/request_weight.h"
 #include "protocol/text/json_writer.h"
@@ -86,6 +87,10 @@ void WebSocketApiSession::OnText(std::string_view text, std::int64_t received_ns
   call.peer = channel_.peer_address();
   call.microseconds = options_.microseconds;
   call.logon = logon_ ? &*logon_ : nullptr;
+  if (endpoint != nullptr && state.partition != nullptr && TradesSpot(*endpoint)) {
+    call.may_transfer = request.may_transfer;
+    call.fetch = ParseFundsFetch(request.fetch);
+  }
   const std::string id = request.id;
   call.id = id;
   bool with_limits = options_.return_rate_limits;

@@ -180,6 +180,9 @@ ApiResponse AmendResponse(const ResponseStyle& style, const CommandOutcome& outc
 
 ApiResponse CancelReplaceResponse(const ResponseStyle& style, const CancelReplaceRequest& request,
                                   const CommandOutcome& outcome) {
+  if (outcome.missing) {
+    return MissingFundsResponse(style.reference, *outcome.missing);
+  }
   const bool cancelled = !outcome.cancelled.empty();
   if ((!cancelled && !outcome.WasRejected()) || IsIncomplete(outcome)) {
     return Unexpected();
@@ -201,6 +204,9 @@ ApiResponse CancelReplaceResponse(const ResponseStyle& style, const CancelReplac
 
 ApiResponse PlaceListResponse(const ResponseStyle& style, const CommandOutcome& outcome,
                               ResponseType response_type) {
+  if (outcome.missing) {
+    return MissingFundsResponse(style.reference, *outcome.missing);
+  }
   if (!outcome.list) {
     return FailureResponse(outcome, RejectedAction::kPlace);
   }

@@ -146,6 +146,12 @@ void TransferEndpoints::Fetch(const ApiCall& call) {
   if (asset == nullptr) {
     return call.Reject(MakeError(ErrorKind::kInvalidParameter, "asset"));
   }
+  // No Coordinator would complete a transfer to this cluster itself, or to an unknown one.
+  const auto map = state_.partition == nullptr ? nullptr : state_.partition->state();
+  if (map == nullptr || map->map().FindCluster(call.fetch->to) == nullptr ||
+      call.fetch->to == state_.partition->own()) {
+    return call.Reject(MakeError(ErrorKind::kInvalidParameter, "cluster"));
+  }
   submitter_.Submit(call, SymbolId(),
                     CommandBytes::TransferOut({.asset = asset->id,
                                                .amount = call.fetch->units,
