@@ -537,7 +537,7 @@ components:
         up: {$ref: '#/components/schemas/Signed'}
         mm: {description: 'The maintenance margin.', $ref: '#/components/schemas/Decimal'}
     ListenKeyExpired:
-      description: The API key was revoked, and the connection closes.
+      description: The listenKey has expired or was deleted, or its API key was revoked. The connection closes with its last listenKey.
       type: object
       additionalProperties: false
       required: [e, E, listenKey]

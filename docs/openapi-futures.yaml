@@ -1078,7 +1078,7 @@ paths:
     post:
       operationId: openListenKey
       tags: [account]
-      summary: Get the listenKey for the user data stream. No signature is required.
+      summary: Create a listenKey for the user data stream, or renew the existing one. It expires after 60 minutes. No signature is required.
       x-weight: 1
       security: [{ApiKey: []}]
       responses:
@@ -1096,7 +1096,7 @@ paths:
     put:
       operationId: keepListenKey
       tags: [account]
-      summary: Returns the same listenKey, which is valid as long as its API key.
+      summary: Renew the listenKey for 60 minutes. Fails with -1125 if it has expired.
       x-weight: 1
       security: [{ApiKey: []}]
       responses:
@@ -1114,7 +1114,7 @@ paths:
     delete:
       operationId: closeListenKey
       tags: [account]
-      summary: Has no effect. To end the stream, close its connection or revoke the key.
+      summary: Revoke the listenKey. Its streams end with listenKeyExpired.
       x-weight: 1
       security: [{ApiKey: []}]
       responses:

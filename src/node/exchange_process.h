@@ -162,6 +162,8 @@ class ExchangeProcess {
   // The first loop also serves the admin API.
   const std::vector<std::unique_ptr<IoThread>> trading_loops_;
   const std::vector<std::unique_ptr<IoThread>> stream_loops_;
+  const std::shared_ptr<ListenKeys> listen_keys_ = std::make_shared<ListenKeys>();
+  std::unique_ptr<HttpHandler> listen_key_sync_;
   std::unique_ptr<BinanceGateway> binance_;
   RequestTraces traces_{log_clock_};
   std::unique_ptr<HttpHandler> traced_rest_;

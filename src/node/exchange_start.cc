@@ -16,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "auth/feed/listen_key_sync.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "gateway/sbe/sbe_server.h"
@@ -32,6 +33,7 @@
 #include "node/metrics/web_metrics.h"
 #include "node/recovery/history_repair.h"
 #include "node/services/exchange_dev.h"
+#include "node/services/member_key.h"
 #include "node/services/node_keys.h"
 #include "node/services/service_setup.h"
 #include "sequencer/journal/journal_options.h"
@@ -190,6 +192,11 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
                                 .gateway = sbe_.counters()});
   log_time_watch_.AddMetrics(metrics_);
   AddDiskMetrics(metrics_, config_.data_directory);
+  auto listen_key_sync = StartListenKeySync(config_, *listen_keys_, log_clock_);
+  if (!listen_key_sync) {
+    return listen_key_sync.error();
+  }
+  listen_key_sync_ = std::move(*listen_key_sync);
   MakeBinanceGateway();
   MakeAdminGateway();
   MakeClusterNode();
@@ -313,6 +320,7 @@ void ExchangeProcess::MakeBinanceGateway() {
                   .engine_position = [this] { return driver_.applied_position(); },
                   .partition = partition_.view(),
                   .more_loops = std::move(more_loops),
+                  .listen_keys = listen_keys_,
               });
 }
 
@@ -329,6 +337,7 @@ void ExchangeProcess::MakeStreamSessions() {
     if (membership_ != nullptr) {
       sessions.FollowLeader(*membership_, clock_);
     }
+    sessions.ServeUserStreams(binance_->listeners(), first_trading_loop(), log_clock_);
     handlers.push_back(&sessions);
   }
   stream_handler_ = std::make_unique<WebSocketHandlersByLoop>(std::move(handlers));
@@ -407,6 +416,8 @@ Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
   if (cluster_handler_ != nullptr) {
     // Served during startup too, so that the other nodes can see this one.
     routes.push_back({.path = "/cluster", .http = cluster_handler_.get(), .always_serves = true});
+    routes.push_back(
+        {.path = kListenKeySyncPath, .http = listen_key_sync_.get(), .always_serves = true});
   } else {
     routes.push_back({.path = "/cluster", .http = &standalone_status_});
   }

@@ -9,6 +9,8 @@ from clusters import Clusters
 from exchange import wait_until
 from futures import Feeds, accepts_orders, await_user_stream, open_contract, usdm
 from rest import Rest
+from websockets.exceptions import InvalidStatus
+from websockets.sync.client import connect
 
 SYMBOL = "BTC/USDT:USDT"
 
@@ -27,6 +29,14 @@ def clusters():
         running.stop()
 
 
+def accepts(address, listen_key):
+    try:
+        with connect(f"ws://{address}/private/ws/{listen_key}"):
+            return True
+    except InvalidStatus:
+        return False
+
+
 async def test_a_stop_survives_a_failover(clusters):
     rest = Rest(clusters.edge, clusters.keys["maker"])
     wait_until(lambda: rest.call("GET", "/fapi/v1/premiumIndex", {"symbol": "BTCUSDT"}).ok)
@@ -36,6 +46,10 @@ async def test_a_stop_survives_a_failover(clusters):
     with pytest.raises(subprocess.CalledProcessError) as rejected:
         clusters.admin("symbol", "move", "BTCUSDT.P", "--to", "A")
     assert "shares its margin" in rejected.value.stderr
+
+    nodes = [clusters.address("B", member) for member in range(3)]
+    listen_key = rest.call("POST", "/fapi/v1/listenKey", {}).json()["listenKey"]
+    wait_until(lambda: all(accepts(node, listen_key) for node in nodes))
 
     async with usdm(clusters.edge, clusters.keys["maker"]) as maker, usdm(clusters.edge, clusters.keys["taker"]) as taker:
         assert (await maker.fetch_balance())["USDT"]["total"] == 1_500_000
@@ -60,6 +74,9 @@ async def test_a_stop_survives_a_failover(clusters):
             await asyncio.wait_for(stop_filled, 20)
         stop_filled = asyncio.create_task(watch_for_the_stop())  # with the same listenKey
         await await_user_stream(taker)
+        assert rest.call("PUT", "/fapi/v1/listenKey", {}).json() == {"listenKey": listen_key}
+        assert rest.call("DELETE", "/fapi/v1/listenKey", {}).ok
+        wait_until(lambda: not any(accepts(node, listen_key) for node in nodes if node != nodes[leader]))
         await taker.create_order_ws(SYMBOL, "limit", "sell", 0.1, 59_000, {"reduceOnly": True})
         await asyncio.wait_for(stop_filled, 20)
         assert (await taker.fetch_order(stop["id"], SYMBOL, {"trigger": True}))["info"]["algoStatus"] == "FINISHED"

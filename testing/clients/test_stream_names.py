@@ -177,3 +177,14 @@ def test_a_conditional_order_finishes_with_its_placed_order(venue):
         finished = receive(socket)["o"]
     assert (new["X"], triggered["X"]) == ("NEW", "TRIGGERED")
     assert finished == triggered | {"X": "FINISHED", "ap": "59900.00000000", "aq": "0.00200000", "act": "LIMIT"}
+
+
+def test_a_listen_key_works_on_market_paths(venue, host):
+    key = venue.listen_key(venue.taker)
+    with connect(f"{host}/fstream?listenKey={key}") as nautilus, connect(f"{host}/fstream/ws/{key}") as unrouted, connect(f"{host}/fstream") as sdk:
+        for socket in (nautilus, unrouted, sdk):
+            assert request(socket, "SUBSCRIBE", key) == {"result": None, "id": 7}
+        venue.trade()
+        assert receive(nautilus)["e"] == receive(unrouted)["e"] == "ORDER_TRADE_UPDATE"
+        assert receive(sdk)["stream"] == key
+    assert refusal_of(f"{host}/fstream?listenKey={'a' * 64}")["code"] == -1125

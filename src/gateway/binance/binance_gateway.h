@@ -21,6 +21,7 @@
 #include <vector>
 
 #include "auth/key_store.h"
+#include "auth/listen_keys.h"
 #include "base/clock.h"
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"
@@ -71,6 +72,7 @@ class BinanceGateway {
     PartitionView* partition = nullptr;
     // The loops besides the first, which uses `reader` and `trading`.
     std::vector<Loop> more_loops = {};
+    std::shared_ptr<ListenKeys> listen_keys = std::make_shared<ListenKeys>();
   };
 
   BinanceGateway(const BinanceGatewayConfig& config, const Dependencies& surroundings);

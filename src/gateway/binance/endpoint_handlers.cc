@@ -27,8 +27,10 @@ EndpointHandler FixedResponse(std::string_view body) {
 }  // namespace
 
 EndpointHandlers::EndpointHandlers(const EndpointContext& context, StreamFeed& feed,
-                                   IoThread& trading)
-    : context_(context), market_(context, feed, trading) {
+                                   ListenKeys& listen_keys, IoThread& trading)
+    : context_(context),
+      market_(context, feed, trading),
+      listen_keys_(listen_keys, context.state.clock, trading) {
   // The WebSocket session handles its own methods, so they have no row.
   handlers_.fill([](const ApiCall& call, ParameterReader& /*reader*/) {
     call.Reject(MakeError(ErrorKind::kUnsupportedOperation));
@@ -161,8 +163,8 @@ std::vector<EndpointHandlers::Row> EndpointHandlers::FuturesTable() {
       {kDeleveragingRanks, Bind(futures_account_, &Accounts::DeleveragingRanks)},
       {kFuturesCommission, Bind(futures_account_, &Accounts::Commission)},
       {kIncome, Bind(futures_account_, &Accounts::Income)},
-      {kListenKey, Bind(futures_account_, &Accounts::ListenKey)},
-      {kCloseListenKey, Bind(futures_account_, &Accounts::ListenKey)},
+      {kListenKey, Bind(listen_keys_, &ListenKeyEndpoints::OpenOrRenew)},
+      {kCloseListenKey, Bind(listen_keys_, &ListenKeyEndpoints::Close)},
       {kSetLeverage, Bind(settings_, &SettingEndpoints::SetLeverage)},
       {kSetMarginType, Bind(settings_, &SettingEndpoints::SetMarginType)},
       {kSetPositionMode, Bind(settings_, &SettingEndpoints::SetPositionMode)},

@@ -12,6 +12,7 @@
 #include "gateway/binance/futures/algo_endpoints.h"
 #include "gateway/binance/futures/futures_account_endpoints.h"
 #include "gateway/binance/futures/futures_market_endpoints.h"
+#include "gateway/binance/futures/listen_key_endpoints.h"
 #include "gateway/binance/futures/order_endpoints.h"
 #include "gateway/binance/futures/setting_endpoints.h"
 #include "gateway/binance/spot/account_endpoints.h"
@@ -24,7 +25,8 @@ namespace lockstep {
 
 class EndpointHandlers {
  public:
-  EndpointHandlers(const EndpointContext& context, StreamFeed& feed, IoThread& trading);
+  EndpointHandlers(const EndpointContext& context, StreamFeed& feed, ListenKeys& listen_keys,
+                   IoThread& trading);
   EndpointHandlers(const EndpointHandlers&) = delete;
   EndpointHandlers& operator=(const EndpointHandlers&) = delete;
 
@@ -45,6 +47,7 @@ class EndpointHandlers {
 
   const EndpointContext context_;
   MarketEndpoints market_;
+  ListenKeyEndpoints listen_keys_;
   BatchEndpoints batch_{context_};
   TradeEndpoints trade_{context_};
   ListEndpoints lists_{context_};

@@ -50,11 +50,12 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       queries_(SessionId(sessions.first_fixed + 1), ingress_, egress_, shared.counters),
       streams_(SessionId(sessions.first_stream), sessions.stream_step, egress_, trading_,
                shared.counters),
+      listen_keys_(around.listen_keys),
       authorization_(around.keys, around.clock),
       guard_(state_.limits, shared.counters.addresses_banned),
       handlers_(
           {.state = state_, .submitter = submitter_, .history = history_, .queries = queries_},
-          around.feed, trading_),
+          around.feed, *listen_keys_, trading_),
       core_({.state = state_,
              .authorization = authorization_,
              .submitter = submitter_,
@@ -66,7 +67,7 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
              .loop = trading_}),
       rest_(core_),
       websocket_(core_, streams_, in_flight_),
-      listeners_(state_, authorization_, guard_, streams_) {
+      listeners_(state_, authorization_, *listen_keys_, guard_, streams_) {
   shared.owner_loops.Add({.loop = &trading_, .core = &core_});
   trading_.Watch(
       reader_.waker(), [this] { egress_.Poll(kMaxEventsPerPoll); },

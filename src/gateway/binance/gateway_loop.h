@@ -92,6 +92,7 @@ class GatewayLoop final : public EventObserver {
   OrderSubmitter submitter_;
   EngineQueries queries_;
   UserStreams streams_;
+  const std::shared_ptr<ListenKeys> listen_keys_;
   Authorization authorization_;
   AddressGuard guard_;
   EndpointHandlers handlers_;

@@ -54,7 +54,9 @@ EdgeServer::EdgeServer(const EdgeServerConfig& config)
                   .upstream = connector_,
                   .clock = clock_,
                   .state = [this] { return view_.state(); }}),
-      sessions_(stream_, &feed_) {}
+      sessions_(stream_, &feed_) {
+  sessions_.ServeUserStreams(contracts_, trading_, clock_);
+}
 
 Result<std::unique_ptr<EdgeServer>> EdgeServer::Start(const EdgeServerConfig& config) {
   ForbidCoreFiles();

@@ -37,6 +37,23 @@ Result<Credentials> MemberCredentials(const ExchangeConfig& config) {
   return Credentials{.api_key = NameOf(config.member), .api_secret = std::move(*secret)};
 }
 
+Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(const ExchangeConfig& config,
+                                                          ListenKeys& keys, const Clock& clock) {
+  const auto digits = SharedSecret(config);
+  auto secret = digits ? MasterKey::FromHex(*digits) : std::unexpected(digits.error());
+  if (!secret) {
+    return std::unexpected(secret.error());
+  }
+  std::vector<std::string> peers;
+  for (const ClusterMember& member : config.members) {
+    if (member.id != config.member) {
+      peers.push_back(member.rest);
+    }
+  }
+  return std::make_unique<ListenKeySync>(keys, clock, std::move(*secret),
+                                         config.data_directory + "/listen-keys.sealed", peers);
+}
+
 MemberKeys::MemberKeys(const ExchangeConfig& config) {
   const auto secret = SharedSecret(config);
   if (!secret) {

@@ -11,7 +11,10 @@
 #include <string_view>
 #include <vector>
 
+#include "auth/feed/listen_key_sync.h"
 #include "auth/key_store.h"
+#include "auth/listen_keys.h"
+#include "base/clock.h"
 #include "base/status.h"
 #include "client/credentials.h"
 #include "node/config/exchange_config.h"
@@ -20,6 +23,11 @@ namespace lockstep {
 
 // This node's key. Returns the errors of MasterKey::Load.
 [[nodiscard]] Result<Credentials> MemberCredentials(const ExchangeConfig& config);
+
+// Saves the node's listenKeys and shares them with the other members, sealed with the members'
+// secret. Returns the errors of MasterKey::Load.
+[[nodiscard]] Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(
+    const ExchangeConfig& config, ListenKeys& keys, const Clock& clock);
 
 // The keys of all members. They belong to no account.
 // Threads: any.

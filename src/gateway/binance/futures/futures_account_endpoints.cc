@@ -257,17 +257,4 @@ void FuturesAccountEndpoints::Income(const ApiCall& call, ParameterReader& reade
       });
 }
 
-// A listenKey never expires, so there is nothing to extend or close; see listen_key_streams.h.
-void FuturesAccountEndpoints::ListenKey(const ApiCall& call, ParameterReader& reader) {
-  reader.IgnoreOthers();  // some clients sign these requests, or send the listenKey
-  if (call.identity.by_token) {
-    return call.Reject(MakeError(ErrorKind::kBadApiKeyFormat));
-  }
-  call.SendObject([&](JsonWriter& json) {
-    if (call.endpoint->id == EndpointId::kListenKey) {
-      json.Field("listenKey", call.identity.api_key);
-    }
-  });
-}
-
 }  // namespace lockstep

@@ -22,7 +22,6 @@ class FuturesAccountEndpoints : public EndpointGroup {
   void DeleveragingRanks(const ApiCall& call, ParameterReader& reader);
   void Commission(const ApiCall& call, ParameterReader& reader);
   void Income(const ApiCall& call, ParameterReader& reader);
-  void ListenKey(const ApiCall& call, ParameterReader& reader);
 
  private:
   // Queries the account's positions, and responds with the JSON that `write` produces. There is a

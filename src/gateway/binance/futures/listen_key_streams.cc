@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "auth/key_store.h"
+#include "base/time_units.h"
 #include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/futures_user_events.h"
 #include "gateway/streams/stream_path.h"
@@ -99,7 +100,9 @@ class ListenKeyStreams::Listener final : public WebSocketSession {
   void CheckKeys() {
     std::vector<std::string> invalid;
     for (const auto& [key, stream] : streams_) {
-      if (!owner_.authorization_.StillValid(stream->identity(), channel_.peer_address())) {
+      const Identity& identity = stream->identity();
+      if (!owner_.authorization_.StillValid(identity, channel_.peer_address()) ||
+          (key != identity.api_key && !owner_.keys_.ApiKeyOf(key, owner_.state_.clock.WallNs()))) {
         stream->SendTerminated();
         invalid.push_back(key);
       }
@@ -154,8 +157,13 @@ class ListenKeyStreams::Listener final : public WebSocketSession {
 
 std::optional<Identity> ListenKeyStreams::IdentityOf(std::string_view key, std::string_view address,
                                                      std::int64_t now_ns) {
-  auto identity = authorization_.CheckKey(key, address, now_ns);
+  const auto api_key = keys_.ApiKeyOf(key, state_.clock.WallNs());
+  auto identity =
+      authorization_.CheckKey(api_key ? std::string_view(*api_key) : key, address, now_ns);
   if (identity) {
+    if (!api_key) {
+      keys_.NoteDirectUse(identity->api_key, state_.clock.WallNs());
+    }
     return std::move(*identity);
   }
   // A client that guesses keys must hit a rate limit.
@@ -197,9 +205,12 @@ std::unique_ptr<WebSocketSession> ListenKeyStreams::Open(const HttpRequest& requ
 
 void ListenKeyStreams::OnTick() {
   const std::uint64_t generation = authorization_.generation();
-  if (std::exchange(checked_generation_, generation) == generation) {
+  const std::int64_t second = state_.clock.WallNs() / kNsPerSecond;
+  if (generation == checked_generation_ && second == checked_second_) {
     return;
   }
+  checked_generation_ = generation;
+  checked_second_ = second;
   // A listener may be destroyed during the loop.
   for (Listener* listener : std::vector(listeners_.begin(), listeners_.end())) {
     if (listeners_.contains(listener)) {
