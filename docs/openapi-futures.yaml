@@ -383,6 +383,7 @@ paths:
         - $ref: '#/components/parameters/startTime'
         - $ref: '#/components/parameters/endTime'
         - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/page'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestampRequired'
         - $ref: '#/components/parameters/signatureRequired'
@@ -426,7 +427,7 @@ paths:
     get:
       operationId: forceOrders
       tags: [orders]
-      summary: The account's liquidations and auto-deleveraging events. Events without an order have id 0.
+      summary: The account's liquidations, takeovers, auto-deleveragings and delisting settlements.
       x-weight: 20
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -502,11 +503,11 @@ paths:
     get:
       operationId: futuresOrders
       tags: [orders]
-      summary: All orders on a contract, open or closed.
+      summary: All orders on one contract or on all contracts, open or closed. `orderId` needs `symbol`.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
-        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/symbol'
         - $ref: '#/components/parameters/orderId'
         - $ref: '#/components/parameters/startTime'
         - $ref: '#/components/parameters/endTime'
@@ -526,11 +527,40 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/orderAmendment:
+    get:
+      operationId: orderModifications
+      tags: [orders]
+      summary: The modifications of one order.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/orderId'
+        - $ref: '#/components/parameters/origClientOrderId'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OrderModifications'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /fapi/v1/userTrades:
     get:
       operationId: futuresUserTrades
       tags: [orders]
-      summary: The account's trades.
+      summary: The account's trades, including takeovers, auto-deleveragings and delisting settlements.
       x-weight: 5
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -914,6 +944,34 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/positionMargin/history:
+    get:
+      operationId: marginChanges
+      tags: [account]
+      summary: Margin that the account has added to or removed from isolated positions.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/marginChangeType'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MarginChanges'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /fapi/v1/income:
     get:
       operationId: income
@@ -927,6 +985,7 @@ paths:
         - $ref: '#/components/parameters/startTime'
         - $ref: '#/components/parameters/endTime'
         - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/page'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestampRequired'
         - $ref: '#/components/parameters/signatureRequired'
@@ -1136,6 +1195,29 @@ paths:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
           content: {application/json: {schema: {$ref: '#/components/schemas/PremiumIndex'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /futures/data/openInterestHist:
+    get:
+      operationId: openInterestHistory
+      tags: [market]
+      summary: The open interest at the end of each period.
+      x-weight: 1
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/periodRequired'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OpenInterestHistory'}}}
         '400': {$ref: '#/components/responses/Refused'}
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
@@ -1576,8 +1658,11 @@ components:
     orderIdList: {name: orderIdList, in: query, description: 'A JSON array.', schema: {type: string}}
     origClientOrderIdList: {name: origClientOrderIdList, in: query, description: 'A JSON array.', schema: {type: string}}
     countdownTimeRequired: {name: countdownTime, in: query, description: 'In milliseconds. 0 stops the countdown.', required: true, schema: {type: integer, minimum: 0}}
-    autoCloseType: {name: autoCloseType, in: query, description: 'Default: both.', schema: {type: string, enum: [LIQUIDATION, ADL]}}
+    autoCloseType: {name: autoCloseType, in: query, description: 'Default: both, and delisting settlements.', schema: {type: string, enum: [LIQUIDATION, ADL]}}
     incomeType: {name: incomeType, in: query, schema: {type: string, enum: [TRANSFER, REALIZED_PNL, FUNDING_FEE, COMMISSION, INSURANCE_CLEAR]}}
+    page: {name: page, in: query, description: 'Counts from the oldest row if startTime is sent, otherwise from the newest. Pages reach 250,000 rows deep.', schema: {type: integer, minimum: 1}}
+    marginChangeType: {name: type, in: query, description: '1: added, 2: removed. Default: both.', schema: {type: integer, enum: [1, 2]}}
+    periodRequired: {name: period, in: query, required: true, schema: {type: string, enum: [5m, 15m, 30m, 1h, 2h, 4h, 6h, 12h, 1d]}}
     pairRequired: {name: pair, in: query, description: 'The symbol.', required: true, schema: {type: string}}
     recvWindow: {name: recvWindow, in: query, description: 'Milliseconds.', schema: {type: integer, minimum: 1, maximum: 60000}}
     timestampRequired: {name: timestamp, in: query, description: 'In milliseconds. Not needed with an access token.', required: true, schema: {type: integer}}
@@ -2266,6 +2351,59 @@ components:
         time: {$ref: './openapi.yaml#/components/schemas/Time'}
         tranId: {type: integer}
         tradeId: {type: string}
+    BeforeAndAfter:
+      type: object
+      additionalProperties: false
+      required: [before, after]
+      properties:
+        before: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+        after: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+    OrderModifications:
+      type: array
+      items:
+        type: object
+        additionalProperties: false
+        required: [amendmentId, symbol, pair, orderId, clientOrderId, time, amendment]
+        properties:
+          amendmentId: {type: integer}
+          symbol: {type: string}
+          pair: {type: string}
+          orderId: {type: integer}
+          clientOrderId: {type: string}
+          time: {type: integer}
+          amendment:
+            type: object
+            additionalProperties: false
+            required: [price, origQty, count]
+            properties:
+              price: {$ref: '#/components/schemas/BeforeAndAfter'}
+              origQty: {$ref: '#/components/schemas/BeforeAndAfter'}
+              count: {type: integer}
+    MarginChanges:
+      type: array
+      items:
+        type: object
+        additionalProperties: false
+        required: [symbol, type, deltaType, amount, asset, time, positionSide]
+        properties:
+          symbol: {type: string}
+          type: {type: integer, enum: [1, 2]}
+          deltaType: {type: string, enum: [USER_ADJUST]}
+          amount: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+          asset: {type: string}
+          time: {type: integer}
+          positionSide: {type: string}
+    OpenInterestHistory:
+      type: array
+      items:
+        type: object
+        additionalProperties: false
+        required: [symbol, sumOpenInterest, sumOpenInterestValue, timestamp]
+        properties:
+          symbol: {type: string}
+          sumOpenInterest: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+          sumOpenInterestValue: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+          timestamp: {type: integer, description: The end of the period.}
     Incomes:
       type: array
       items: {$ref: '#/components/schemas/Income'}

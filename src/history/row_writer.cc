@@ -69,6 +69,7 @@ RowWriter::RowWriter(HistoryStore& store, std::size_t rows_per_file, std::int64_
       orders_(open_),
       trades_(store),
       contracts_(store),
+      modifications_(store),
       retention_(store, keep_seconds),
       imports_(store, open_, trades_),
       exports_(store, open_) {}
@@ -120,6 +121,7 @@ Status RowWriter::OnEvent(std::span<const std::byte> event) {
       return Status::Ok();
     case sbe::ExecutionReport::sbeTemplateId():
       in_entry_ = true;
+      LOCKSTEP_RETURN_IF_ERROR(modifications_.OnReport(event, rows_));
       orders_.Apply(event, rows_);
       contracts_.OnReport(event, rows_);
       return Status::Ok();

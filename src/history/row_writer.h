@@ -21,6 +21,7 @@
 #include "history/api/history.h"
 #include "history/completeness.h"
 #include "history/folds/contract_fold.h"
+#include "history/folds/modification_fold.h"
 #include "history/folds/order_fold.h"
 #include "history/folds/trade_fold.h"
 #include "history/store/open_order_index.h"
@@ -95,6 +96,7 @@ class RowWriter {
   OrderFold orders_;
   TradeFold trades_;
   ContractFold contracts_;
+  ModificationFold modifications_;
   Retention retention_;
   SymbolImport imports_;
   SymbolExport exports_;

@@ -71,12 +71,28 @@ class MemoryHistory final : public History, private HistoryView {
                                     const HistoryRange&) const override {
     return {};
   }
-  std::vector<StoredClosing> Closings(AccountId, SymbolId, ClosingKind,
+  std::vector<StoredFill> ContractFills(AccountId, SymbolId, std::optional<OrderId>,
+                                        const HistoryRange&) const override {
+    return {};
+  }
+  std::vector<StoredModification> Modifications(AccountId, SymbolId, OrderId,
+                                                const HistoryRange&) const override {
+    return {};
+  }
+  std::vector<StoredClosing> Closings(AccountId, SymbolId, std::optional<ClosingKind>,
                                       const HistoryRange&) const override {
     return {};
   }
-  std::vector<StoredIncome> Incomes(AccountId, SymbolId, IncomeKind,
+  std::vector<StoredIncome> Incomes(AccountId, std::optional<SymbolId>, std::optional<IncomeKind>,
                                     const HistoryRange&) const override {
+    return {};
+  }
+  std::vector<StoredMarginChange> MarginChanges(AccountId, SymbolId, MarginDirection,
+                                                const HistoryRange&) const override {
+    return {};
+  }
+  std::vector<StoredOpenInterest> OpenInterests(SymbolId, CandleInterval, const HistoryRange&,
+                                                std::int64_t) const override {
     return {};
   }
   std::vector<StoredFunding> Fundings(SymbolId, const HistoryRange&) const override { return {}; }

@@ -174,9 +174,9 @@ async def test_a_takeover_and_a_deleveraging_are_forced_orders(market):
 
     def listed(rest, **filters):
         rows = rest.signed("GET", "/fapi/v1/forceOrders", **filters)
-        return [(row["orderId"], row["clientOrderId"], row["side"], float(row["executedQty"]), float(row["avgPrice"])) for row in rows]
+        return [(row["clientOrderId"].removesuffix(str(row["orderId"])), row["side"], float(row["executedQty"]), float(row["avgPrice"])) for row in rows]
 
     wait_until(lambda: listed(market.maker))
-    assert listed(market.taker) == listed(market.taker, autoCloseType="LIQUIDATION") == [(0, "autoclose-", "SELL", 0.1, 58_830)]
-    assert listed(market.maker) == listed(market.maker, autoCloseType="ADL") == [(0, "adl_autoclose", "BUY", 0.1, 58_830)]
+    assert listed(market.taker) == listed(market.taker, autoCloseType="LIQUIDATION") == [("autoclose-", "SELL", 0.1, 58_830)]
+    assert listed(market.maker) == listed(market.maker, autoCloseType="ADL") == [("adl_autoclose", "BUY", 0.1, 58_830)]
     assert listed(market.taker, autoCloseType="ADL") == listed(market.maker, autoCloseType="LIQUIDATION") == []

@@ -83,7 +83,7 @@ def walk_account(call):
     assert call("symbolConfig", symbol=SYMBOL, recvWindow=5000)[0]["leverage"] == 25
     call("accountConfig", recvWindow=5000)
     assert call("adlQuantile", symbol=SYMBOL, recvWindow=5000)
-    assert call("income", symbol=SYMBOL, incomeType="COMMISSION", limit=5, recvWindow=5000, **last_hours())
+    assert call("income", symbol=SYMBOL, incomeType="COMMISSION", limit=5, page=1, recvWindow=5000, **last_hours())
     call("futuresTransfer", asset="USDT", amount="10", type=2, recvWindow=5000)
     assert call("setPositionMode", 400, dualSidePosition=True)["code"] == -4067
 
@@ -94,6 +94,7 @@ def walk_settings(call):
     assert call("setMarginType", 400, symbol=SYMBOL, marginType="ISOLATED")["code"] == -4046
     call("placeFuturesOrder", symbol=SYMBOL, side="BUY", type="MARKET", quantity="0.01")
     call("positionMargin", symbol=SYMBOL, positionSide="BOTH", amount="5", type=1, recvWindow=5000)
+    assert call("marginChanges", symbol=SYMBOL, type=1, limit=5, recvWindow=5000, **last_hours())
     call("placeFuturesOrder", symbol=SYMBOL, side="SELL", type="MARKET", quantity="0.01", reduceOnly=True)
     for is_hedged in (True, False):
         call("setPositionMode", dualSidePosition=is_hedged, recvWindow=5000)
@@ -115,6 +116,7 @@ def walk_market(call):
     assert call("futuresKlines", symbol=SYMBOL, interval="1m", limit=2, **half_a_day)
     for operation, name in (("markPriceKlines", "symbol"), ("indexPriceKlines", "pair"), ("premiumIndexKlines", "symbol")):
         wait_until(lambda operation=operation, name=name: call(operation, interval="1m", limit=2, **{name: SYMBOL}, **last_hours()) or time.sleep(0.2))
+    call("openInterestHistory", symbol=SYMBOL, period="5m", limit=2, **half_a_day)
     call("fundingRates", symbol=SYMBOL, limit=2, **half_a_day)
     assert call("fundingInfo")[0]["fundingIntervalHours"] == 8
     wait_until(lambda: call("openInterest", symbol=SYMBOL)["openInterest"] == "0.30000000" or time.sleep(0.2))
@@ -131,6 +133,7 @@ def walk_changes(call):
     for price, name in (("50002", {"orderId": one["orderId"]}), ("50003", {"origClientOrderId": "one"})):
         changed = call("modifyFuturesOrder", symbol=SYMBOL, side="BUY", quantity="0.02", price=price, recvWindow=5000, **name)
         assert (changed["orderId"], float(changed["price"])) == (one["orderId"], float(price))
+        assert call("orderModifications", symbol=SYMBOL, limit=5, recvWindow=5000, **name, **last_hours())
     change = {"symbol": SYMBOL, "side": "BUY", "orderId": two["orderId"], "quantity": "0.005", "price": "50001"}
     assert call("modifyFuturesBatch", batchOrders=json.dumps([change]), recvWindow=5000)[0]["origQty"] == "0.00500000"
     for names in ({"orderIdList": json.dumps([one["orderId"]])}, {"origClientOrderIdList": '["two"]'}):
@@ -152,7 +155,7 @@ def walk_triggers(call):
     call("cancelAlgoOrders", symbol=SYMBOL, recvWindow=5000)
     assert call("openAlgoOrders") == []
     assert call("futuresOpenOrders"), "resting orders must stay open"
-    assert len(call("allAlgoOrders", symbol=SYMBOL, limit=10, recvWindow=5000, **last_hours())) == 3
+    assert len(call("allAlgoOrders", symbol=SYMBOL, limit=10, page=1, recvWindow=5000, **last_hours())) == 3
     assert len(call("allAlgoOrders", symbol=SYMBOL, algoId=second["algoId"])) == 2
     assert call("placeFuturesOrder", 400, symbol=SYMBOL, side="BUY", type="STOP_MARKET", quantity="0.01")["code"] == -4120
     assert call("forceOrders", symbol=SYMBOL, autoCloseType="LIQUIDATION", limit=5, recvWindow=5000, **last_hours()) == []

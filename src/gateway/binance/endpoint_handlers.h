@@ -11,6 +11,7 @@
 #include "gateway/binance/common/market_endpoints.h"
 #include "gateway/binance/futures/algo_endpoints.h"
 #include "gateway/binance/futures/futures_account_endpoints.h"
+#include "gateway/binance/futures/futures_history_endpoints.h"
 #include "gateway/binance/futures/futures_market_endpoints.h"
 #include "gateway/binance/futures/order_endpoints.h"
 #include "gateway/binance/futures/setting_endpoints.h"
@@ -54,6 +55,7 @@ class EndpointHandlers {
   TransferEndpoints transfer_{context_};
   WalletEndpoints wallet_{context_};
   FuturesOrderEndpoints futures_orders_{context_};
+  FuturesHistoryEndpoints futures_history_{context_};
   AlgoEndpoints algo_{context_};
   FuturesAccountEndpoints futures_account_{context_};
   SettingEndpoints settings_{context_};

@@ -206,25 +206,61 @@ enum class IncomeKind : std::uint8_t { kTransfer = 1, kProfit, kFunding, kFee, k
 struct StoredIncome {
   SymbolId symbol;  // none: a transfer
   IncomeKind kind = IncomeKind::kTransfer;
-  std::int64_t position = 0;  // log position of the entry
-  std::int64_t amount = 0;    // in 1e-8; negative: the account paid
-  TradeId trade_id;           // none: not caused by a trade
+  std::uint64_t id = 0;     // identifies the row among the account's income; below 2^53
+  std::int64_t amount = 0;  // in 1e-8; negative: the account paid
+  TradeId trade_id;         // none: not caused by a trade or a closing
   std::int64_t time_ns = 0;
 
   friend bool operator==(const StoredIncome&, const StoredIncome&) = default;
 };
 
-enum class ClosingKind : std::uint8_t { kTakeover = 1, kDeleveraging };
+enum class ClosingKind : std::uint8_t { kTakeover = 1, kDeleveraging, kDelisting };
 
-// Lots of a position that were force-closed without an order.
+// Lots of a position that were force-closed without an order; see closings.h.
 struct StoredClosing {
   SymbolId symbol;
   sbe::HoldingSide::Value holding_side = sbe::HoldingSide::BOTH;
   std::int64_t quantity = 0;  // negative: the position was short
   std::int64_t notional = 0;  // in 1e-8
   std::int64_t time_ns = 0;
+  std::int64_t profit = 0;  // realised PnL, in 1e-8
+  std::uint64_t id = 0;
+  ClosingKind kind = ClosingKind::kTakeover;
 
   friend bool operator==(const StoredClosing&, const StoredClosing&) = default;
+};
+
+// A change of the price or quantity of an order in a perpetual contract.
+struct StoredModification {
+  std::uint64_t execution_id = 0;
+  std::uint32_t count = 0;  // 1: the order's first modification
+  std::int64_t old_price = 0;
+  std::int64_t new_price = 0;
+  std::int64_t old_quantity = 0;
+  std::int64_t new_quantity = 0;
+  std::int64_t time_ns = 0;
+
+  friend bool operator==(const StoredModification&, const StoredModification&) = default;
+};
+
+enum class MarginDirection : std::uint8_t { kAdded = 1, kRemoved };
+
+// Margin that the account moved between its wallet and an isolated position.
+struct StoredMarginChange {
+  sbe::HoldingSide::Value holding_side = sbe::HoldingSide::BOTH;
+  std::int64_t amount = 0;  // in 1e-8; negative: removed from the position
+  std::int64_t time_ns = 0;
+
+  friend bool operator==(const StoredMarginChange&, const StoredMarginChange&) = default;
+};
+
+// A perpetual contract's open interest at the end of a period.
+struct StoredOpenInterest {
+  std::int64_t time_ns = 0;   // the end of the period
+  std::int64_t quantity = 0;  // lots of all long positions
+  std::int64_t mark = 0;      // in 1e-8
+
+  friend bool operator==(const StoredOpenInterest&, const StoredOpenInterest&) = default;
 };
 
 // One funding event of a perpetual contract. Rate and mark price are in 1e-8.
@@ -247,6 +283,11 @@ struct HistoryRange {
   std::optional<std::int64_t> start_ns;
   std::optional<std::int64_t> end_ns;
   std::size_t limit = 500;
+  // Rows to pass over first, at the end where the query starts. Only for Incomes, and for OrdersIn
+  // of conditional orders.
+  std::size_t skip = 0;
+
+  [[nodiscard]] bool HasLowerBound() const { return from_id || start_ns; }
 };
 
 class HistoryView {
@@ -257,6 +298,7 @@ class HistoryView {
   // reached. kIoError, kCorruption, kUnimplemented: a row is unreadable. Check after the last call.
   [[nodiscard]] virtual Status status() const = 0;
 
+  // Also finds the order of a closing.
   [[nodiscard]] virtual std::optional<StoredOrder> Order(AccountId account, SymbolId symbol,
                                                          OrderId order_id) const = 0;
   // The newest order with this client order id, open or not.
@@ -314,19 +356,38 @@ class HistoryView {
                                                       CandleInterval interval,
                                                       const HistoryRange& range,
                                                       std::int64_t now_ns) const = 0;
-  // Like Orders.
+  // Like Orders. kPlain includes the orders of closings, each before the other orders of its time.
   [[nodiscard]] virtual std::vector<StoredOrder> OrdersIn(ContractOrders list, AccountId account,
                                                           SymbolId symbol,
                                                           const HistoryRange& range) const = 0;
-  // These three are sorted by time, and ignore from_id.
+  // Like Fills, with the fills of closings, each before the other fills of its time. A page with a
+  // lower bound exceeds the limit by one row rather than split a self-trade, whose rows share an id.
+  [[nodiscard]] virtual std::vector<StoredFill> ContractFills(AccountId account, SymbolId symbol,
+                                                              std::optional<OrderId> order_id,
+                                                              const HistoryRange& range) const = 0;
+  // Sorted by execution id.
+  [[nodiscard]] virtual std::vector<StoredModification> Modifications(
+      AccountId account, SymbolId symbol, OrderId order_id, const HistoryRange& range) const = 0;
+
+  // The rest are sorted by time, and ignore from_id. An empty filter selects all rows.
   [[nodiscard]] virtual std::vector<StoredClosing> Closings(AccountId account, SymbolId symbol,
-                                                            ClosingKind kind,
+                                                            std::optional<ClosingKind> kind,
                                                             const HistoryRange& range) const = 0;
-  [[nodiscard]] virtual std::vector<StoredIncome> Incomes(AccountId account, SymbolId symbol,
-                                                          IncomeKind kind,
+  // Rows of equal time keep the order in which they were booked.
+  [[nodiscard]] virtual std::vector<StoredIncome> Incomes(AccountId account,
+                                                          std::optional<SymbolId> symbol,
+                                                          std::optional<IncomeKind> kind,
                                                           const HistoryRange& range) const = 0;
+  [[nodiscard]] virtual std::vector<StoredMarginChange> MarginChanges(
+      AccountId account, SymbolId symbol, MarginDirection direction,
+      const HistoryRange& range) const = 0;
   [[nodiscard]] virtual std::vector<StoredFunding> Fundings(SymbolId symbol,
                                                             const HistoryRange& range) const = 0;
+  // One row for each period that has ended by `now_ns` and in which the contract had a mark price.
+  // `period` is between 5 minutes and a day.
+  [[nodiscard]] virtual std::vector<StoredOpenInterest> OpenInterests(
+      SymbolId symbol, CandleInterval period, const HistoryRange& range,
+      std::int64_t now_ns) const = 0;
 };
 
 class History {

@@ -3,9 +3,11 @@
 #include <optional>
 #include <utility>
 
+#include "history/folds/report_fields.h"
 #include "history/store/candle_rows.h"
 #include "history/store/history_records.h"
 #include "history/store/keys.h"
+#include "history/store/open_interest_rows.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MarkPrice.h"
@@ -14,6 +16,23 @@
 #include "protocol/order_attributes.h"
 
 namespace lockstep {
+namespace {
+
+void PutMarginChange(sbe::HoldingUpdate& update, std::string& value, RowBatch& rows) {
+  auto& header = update.header();
+  EncodeMarginChange(
+      {.holding_side = update.side(), .amount = update.amount(), .time_ns = header.timestampNs()},
+      value);
+  const MarginDirection direction =
+      update.amount() > 0 ? MarginDirection::kAdded : MarginDirection::kRemoved;
+  rows.Put(
+      HistoryKey::OfMarginChanges(AccountId(header.account()), SymbolId(header.symbol()), direction)
+          .Put64(static_cast<std::uint64_t>(header.position()))
+          .Put32(header.commandIndex()),
+      value);
+}
+
+}  // namespace
 
 void ContractFold::OnReport(std::span<const std::byte> event, RowBatch& rows) {
   auto report = Decode<sbe::ExecutionReport>(event);
@@ -45,19 +64,15 @@ void ContractFold::OnPositionUpdate(std::span<const std::byte> event, RowBatch& 
     incomes_ = 0;
     closings_ = 0;
   }
-  if ((header.flags() & kEventForced) != 0) {
-    EncodeClosing({.symbol = {},
-                   .holding_side = update.side(),
-                   .quantity = update.closedQuantity(),
-                   .notional = update.closedNotional(),
-                   .time_ns = header.timestampNs()},
-                  value_);
-    const ClosingKind kind =
-        update.change() == Change::TAKEOVER ? ClosingKind::kTakeover : ClosingKind::kDeleveraging;
-    rows.Put(HistoryKey::OfClosings(AccountId(header.account()), SymbolId(header.symbol()), kind)
+  TradeId trade_id(update.tradeId());
+  if ((header.flags() & kEventForced) != 0 || update.change() == Change::DELISTING) {
+    const StoredClosing closing = ClosingOf(update);
+    EncodeClosing(closing, value_);
+    rows.Put(HistoryKey::OfClosings(AccountId(header.account()), closing.symbol, closing.kind)
                  .Put64(static_cast<std::uint64_t>(log_position_))
                  .Put32(closings_++),
              value_);
+    trade_id = TradeId(closing.id);
   }
   const auto add = [&](IncomeKind kind, std::int64_t amount) {
     if (amount == 0) {
@@ -66,9 +81,8 @@ void ContractFold::OnPositionUpdate(std::span<const std::byte> event, RowBatch& 
     const SymbolId symbol(kind == IncomeKind::kTransfer ? 0 : header.symbol());
     EncodeIncome({.symbol = symbol,
                   .kind = kind,
-                  .position = log_position_,
                   .amount = amount,
-                  .trade_id = TradeId(kind == IncomeKind::kFunding ? 0 : update.tradeId()),
+                  .trade_id = kind == IncomeKind::kFunding ? TradeId() : trade_id,
                   .time_ns = header.timestampNs()},
                  value_);
     rows.Put(HistoryKey::OfIncomes(AccountId(header.account()), symbol, kind)
@@ -87,6 +101,8 @@ void ContractFold::OnPositionUpdate(std::span<const std::byte> event, RowBatch& 
       return add(IncomeKind::kTransfer, update.amount());
     case Change::FUND:
       return add(IncomeKind::kTransfer, -update.amount());
+    case Change::MARGIN:
+      return PutMarginChange(update, value_, rows);
     default:
       return;  // the account's total balance is unchanged
   }
@@ -123,6 +139,8 @@ Status ContractFold::OnMarkPrice(std::span<const std::byte> event, RowBatch& row
                  .Put64(static_cast<std::uint64_t>(time_ns)),
              value_);
   }
+  EncodeOpenInterest({.quantity = mark.openInterest(), .mark = mark.mark()}, value_);
+  rows.Put(OpenInterestKeyAt(symbol, time_ns), value_);
   const std::array<std::optional<std::int64_t>, kSeries.size()> prices = {
       mark.mark(), mark.index() != 0 ? std::optional(mark.index()) : std::nullopt,
       mark.hasPremium() != 0 ? std::optional(mark.premium()) : std::nullopt};

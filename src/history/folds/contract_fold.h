@@ -1,5 +1,5 @@
 // Turns the events of perpetual contracts into rows: income, funding, candles of the mark price,
-// index price and premium, order indexes, and forced closes.
+// index price and premium, open interest, order indexes, margin changes and closings.
 //
 // The current candles are kept in memory, and loaded at a contract's first mark price after
 // startup.

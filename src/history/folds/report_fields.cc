@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "history/api/closings.h"
 #include "history/store/history_records.h"
 #include "protocol/order_attributes.h"
 
@@ -103,6 +104,21 @@ StoredFill FillOf(sbe::ExecutionReport& report) {
           .list_id = 0,
           .holding_side = static_cast<sbe::HoldingSide::Value>(attributes.holding_side),
           .profit = attributes.profit};
+}
+
+StoredClosing ClosingOf(sbe::HoldingUpdate& update) {
+  auto& header = update.header();
+  return {.symbol = SymbolId(header.symbol()),
+          .holding_side = update.side(),
+          .quantity = update.closedQuantity(),
+          .notional = update.closedNotional(),
+          .time_ns = header.timestampNs(),
+          .profit = update.profit(),
+          // The risk cycle runs once in an entry, and numbers its events as one command does.
+          .id = ClosingIdOf(header.timestampNs(), header.position(), header.eventIndex()),
+          .kind = update.change() == sbe::HoldingChange::TAKEOVER       ? ClosingKind::kTakeover
+                  : update.change() == sbe::HoldingChange::DELEVERAGING ? ClosingKind::kDeleveraging
+                                                                        : ClosingKind::kDelisting};
 }
 
 }  // namespace lockstep

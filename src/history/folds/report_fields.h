@@ -1,10 +1,11 @@
-// Converts execution reports and order list reports into history's records.
+// Converts execution reports, order list reports and position updates into history's records.
 //
 // Threads: pure.
 #pragma once
 
 #include "history/api/history.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/OrderListReport.h"
 
 namespace lockstep {
@@ -27,5 +28,8 @@ void ReadState(sbe::ExecutionReport& report, StoredOrder& order);
 
 // The fill in a TRADE report.
 [[nodiscard]] StoredFill FillOf(sbe::ExecutionReport& report);
+
+// The closing in the update of a takeover, deleveraging or delisting.
+[[nodiscard]] StoredClosing ClosingOf(sbe::HoldingUpdate& update);
 
 }  // namespace lockstep

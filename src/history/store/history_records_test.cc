@@ -90,6 +90,26 @@ TEST(RecordsTest, PerpetualFillKeepsItsRealisedPnl) {
   EXPECT_EQ(back, fill);
 }
 
+TEST(RecordsTest, AClosingRoundTripsAndItsShortFormIsReadable) {
+  StoredClosing closing{.symbol = {},
+                        .holding_side = sbe::HoldingSide::SHORT,
+                        .quantity = -1,
+                        .notional = 2,
+                        .time_ns = 3,
+                        .profit = -4,
+                        .id = 6};
+  std::string bytes;
+  EncodeClosing(closing, bytes);
+  StoredClosing back;
+  ASSERT_TRUE(DecodeClosing(bytes, back).ok());
+  EXPECT_EQ(back, closing);
+  EXPECT_FALSE(DecodeClosing(bytes.substr(0, 40), back).ok());
+  ASSERT_TRUE(DecodeClosing(bytes.substr(0, 32), back).ok());
+  closing.profit = 0;
+  closing.id = 0;
+  EXPECT_EQ(back, closing);
+}
+
 TEST(RecordsTest, TradesRoundTrip) {
   std::string bytes;
   StoredTrade trade;

@@ -58,6 +58,14 @@ std::int64_t TimeOfRow(HistoryTable table, std::string_view value) {
     case HistoryTable::kClosings:
       return TimeIn<StoredClosing>(value, DecodeClosing,
                                    [](const StoredClosing& closing) { return closing.time_ns; });
+    case HistoryTable::kModifications:
+      return TimeIn<StoredModification>(
+          value, DecodeModification,
+          [](const StoredModification& modification) { return modification.time_ns; });
+    case HistoryTable::kMarginChanges:
+      return TimeIn<StoredMarginChange>(
+          value, DecodeMarginChange,
+          [](const StoredMarginChange& change) { return change.time_ns; });
     case HistoryTable::kContractOrders:
       return TimeIn<std::uint64_t>(value, DecodeNumber, [](std::uint64_t created_ns) {
         return static_cast<std::int64_t>(created_ns);

@@ -113,6 +113,12 @@ HistoryKey HistoryKey::OfIncomes(AccountId account, SymbolId symbol, IncomeKind 
   return Prefix(HistoryTable::kIncomes, account, symbol).Put8(static_cast<std::uint8_t>(kind));
 }
 
+HistoryKey HistoryKey::OfMarginChanges(AccountId account, SymbolId symbol,
+                                       MarginDirection direction) {
+  return Prefix(HistoryTable::kMarginChanges, account, symbol)
+      .Put8(static_cast<std::uint8_t>(direction));
+}
+
 HistoryKey HistoryKey::OfContractOrders(AccountId account, SymbolId symbol, ContractOrders list) {
   return Prefix(HistoryTable::kContractOrders, account, symbol)
       .Put8(static_cast<std::uint8_t>(list));

@@ -22,7 +22,9 @@ namespace lockstep {
 // The first byte of each key.
 enum class HistoryTable : char {
   kAggregateTrades = 'a',      // symbol, aggregate trade id
+  kModifications = 'b',        // account, symbol, order id, execution id
   kClientIds = 'c',            // account, symbol, client order id
+  kMarginChanges = 'd',        // account, symbol, direction, log position, command index
   kAmendments = 'e',           // account, symbol, order id, execution id
   kFills = 'f',                // account, symbol, trade id, order id
   kFillsOfOrders = 'g',        // account, symbol, order id, trade id
@@ -43,6 +45,7 @@ enum class HistoryTable : char {
   kPreventedMatches = 'v',     // account, symbol, match id, order id
   kPreventionsOfOrders = 'w',  // account, symbol, order id, match id
   kTransfers = 'x',            // account, length and name of the other cluster, number
+  kOpenInterests = 'y',        // symbol, start of the five minutes
 };
 
 class HistoryKey {
@@ -85,6 +88,7 @@ class HistoryKey {
   // Key prefixes of a perpetual contract's rows.
   static HistoryKey OfIncomes(AccountId account, SymbolId symbol, IncomeKind kind);
   static HistoryKey OfClosings(AccountId account, SymbolId symbol, ClosingKind kind);
+  static HistoryKey OfMarginChanges(AccountId account, SymbolId symbol, MarginDirection direction);
   static HistoryKey OfContractOrders(AccountId account, SymbolId symbol, ContractOrders list);
   // The key prefix of an account's transfers to another cluster. Requires cluster.size() <=
   // kMaxClusterNameBytes.

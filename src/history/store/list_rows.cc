@@ -121,10 +121,9 @@ Result<std::vector<StoredOrderList>> ReadOrderLists(const HistoryStore& store, A
       return DecodeOrderList(value, list);
     };
     const auto time_of = [](const StoredOrderList& list) { return list.created_ns; };
-    auto found =
-        RowRange<StoredOrderList, decltype(decode), decltype(time_of)>(
-            store, HistoryKey::Prefix(HistoryTable::kOrderLists, account, symbol), decode, time_of)
-            .Read(range);
+    auto found = ReadRowRange<StoredOrderList>(
+        store, HistoryKey::Prefix(HistoryTable::kOrderLists, account, symbol), range, decode,
+        time_of);
     if (!found) {
       return found;
     }

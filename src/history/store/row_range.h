@@ -1,7 +1,7 @@
 // Reads pages of orders, fills or trades. Their ids are assigned in time order, so rows that are
 // sorted by id are also sorted by time.
 //
-// Cost: at most two binary searches (about twenty seeks each), then one step for each returned row.
+// Cost: at most two binary searches (about twenty seeks each), then one step for each skipped or returned row.
 // Threads: the same as HistoryStore.
 #pragma once
 
@@ -31,7 +31,7 @@ class RowRange {
   [[nodiscard]] Result<std::vector<Row>> Read(const HistoryRange& range) {
     std::vector<Row> rows;
     if (range.limit != 0) {
-      if (range.from_id || range.start_ns) {
+      if (range.HasLowerBound()) {
         ReadOldest(range, rows);
       } else {
         ReadNewest(range, rows);
@@ -96,10 +96,13 @@ class RowRange {
       }
       first = std::max(first, *since);
     }
+    bool more = cursor_.Seek(KeyOf(first));
+    for (std::size_t skipped = 0; more && skipped < range.skip; ++skipped) {
+      more = cursor_.Next();
+    }
     Row row;
-    for (bool more = cursor_.Seek(KeyOf(first));
-         more && rows.size() < range.limit && DecodeRow(row) &&
-         time_of_(row) <= range.end_ns.value_or(INT64_MAX);
+    for (; more && rows.size() < range.limit && DecodeRow(row) &&
+           time_of_(row) <= range.end_ns.value_or(INT64_MAX);
          more = cursor_.Next()) {
       rows.push_back(std::move(row));
       row = Row();
@@ -118,6 +121,9 @@ class RowRange {
     } else {
       more = cursor_.SeekToLast();
     }
+    for (std::size_t skipped = 0; more && skipped < range.skip; ++skipped) {
+      more = cursor_.Prev();
+    }
     Row row;
     for (; more && rows.size() < range.limit && DecodeRow(row); more = cursor_.Prev()) {
       rows.push_back(std::move(row));
@@ -132,5 +138,11 @@ class RowRange {
   TimeOf time_of_;
   Status status_;
 };
+
+template <class Row, class Decode, class TimeOf>
+Result<std::vector<Row>> ReadRowRange(const HistoryStore& store, const HistoryKey& prefix,
+                                      const HistoryRange& range, Decode decode, TimeOf time_of) {
+  return RowRange<Row, Decode, TimeOf>(store, prefix, decode, time_of).Read(range);
+}
 
 }  // namespace lockstep

@@ -66,6 +66,7 @@ class RowsOfOneKind final : public rocksdb::SliceTransform {
       case HistoryTable::kAggregateTrades:
       case HistoryTable::kTrades:
       case HistoryTable::kCandles:
+      case HistoryTable::kOpenInterests:
         return 1 + sizeof(std::uint32_t);
       default:
         return 1 + sizeof(std::uint64_t) + sizeof(std::uint32_t);

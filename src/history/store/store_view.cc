@@ -5,10 +5,15 @@
 #include <cstdint>
 #include <string>
 
+#include "history/api/closings.h"
+#include "history/api/merge_range.h"
 #include "history/store/candle_rows.h"
+#include "history/store/closing_rows.h"
 #include "history/store/history_records.h"
+#include "history/store/income_rows.h"
 #include "history/store/keys.h"
 #include "history/store/list_rows.h"
+#include "history/store/open_interest_rows.h"
 #include "history/store/row_range.h"
 
 namespace lockstep {
@@ -18,12 +23,6 @@ namespace {
 // symbol.
 constexpr std::size_t kPrivateIds = 1 + 8 + 4;
 constexpr std::size_t kPublicIds = 1 + 4;
-
-template <class Row, class Decode, class TimeOf>
-Result<std::vector<Row>> ReadRange(const HistoryStore& store, const HistoryKey& prefix,
-                                   const HistoryRange& range, Decode decode, TimeOf time_of) {
-  return RowRange<Row, Decode, TimeOf>(store, prefix, decode, time_of).Read(range);
-}
 
 HistoryRange ByTime(HistoryRange range) {
   range.from_id.reset();
@@ -52,7 +51,8 @@ std::optional<StoredOrder> StoreView::Order(AccountId account, SymbolId symbol,
   std::string value;
   const HistoryKey key = HistoryKey::OfOrder(HistoryTable::kOrders, account, symbol, order_id);
   if (!ValueOr(store_.Get(key, value))) {
-    return std::nullopt;
+    const auto closing = ValueOr(FindClosing(store_, account, symbol, order_id.value()));
+    return closing ? std::optional(OrderOfClosing(account, *closing)) : std::nullopt;
   }
   StoredOrder order;
   order.account = account;
@@ -90,7 +90,7 @@ std::vector<StoredOrder> StoreView::Orders(AccountId account, SymbolId symbol,
     order.order_id = OrderId(KeyNumber64(key, kPrivateIds));
     return DecodeOrder(value, order);
   };
-  return ValueOr(ReadRange<StoredOrder>(
+  return ValueOr(ReadRowRange<StoredOrder>(
       store_, HistoryKey::Prefix(HistoryTable::kOrders, account, symbol), range, decode,
       [](const StoredOrder& order) { return order.created_ns; }));
 }
@@ -123,8 +123,8 @@ std::vector<StoredFill> StoreView::Fills(AccountId account, SymbolId symbol,
     fill.trade_id = TradeId(order_id ? second : first);
     return DecodeFill(value, fill);
   };
-  auto fills = ValueOr(ReadRange<StoredFill>(store_, prefix, range, decode,
-                                             [](const StoredFill& fill) { return fill.time_ns; }));
+  auto fills = ValueOr(ReadRowRange<StoredFill>(
+      store_, prefix, range, decode, [](const StoredFill& fill) { return fill.time_ns; }));
   if (ValueOr(HasOrderLists(store_, account, symbol))) {
     for (StoredFill& fill : fills) {
       const auto order = Order(account, symbol, fill.order_id);
@@ -188,7 +188,7 @@ std::vector<StoredPrevention> StoreView::Preventions(AccountId account, SymbolId
     prevention.match = KeyNumber64(key, prefix.view().size());
     return DecodePrevention(value, prevention);
   };
-  const auto matches = ValueOr(ReadRange<StoredPrevention>(
+  const auto matches = ValueOr(ReadRowRange<StoredPrevention>(
       store_, prefix, range, decode,
       [](const StoredPrevention& prevention) { return prevention.time_ns; }));
   for (const StoredPrevention& match : matches) {
@@ -220,7 +220,7 @@ std::vector<StoredAmendment> StoreView::Amendments(AccountId account, SymbolId s
     amendment.execution_id = KeyNumber64(key, prefix.view().size());
     return DecodeAmendment(value, amendment);
   };
-  return ValueOr(ReadRange<StoredAmendment>(
+  return ValueOr(ReadRowRange<StoredAmendment>(
       store_, prefix, range, decode,
       [](const StoredAmendment& amendment) { return amendment.time_ns; }));
 }
@@ -249,9 +249,9 @@ std::vector<StoredTransfer> StoreView::Transfers(AccountId account, std::string_
     transfer.number = KeyNumber64(key, prefix.view().size());
     return DecodeTransfer(value, transfer);
   };
-  return ValueOr(
-      ReadRange<StoredTransfer>(store_, prefix, range, decode,
-                                [](const StoredTransfer& transfer) { return transfer.time_ns; }));
+  return ValueOr(ReadRowRange<StoredTransfer>(
+      store_, prefix, range, decode,
+      [](const StoredTransfer& transfer) { return transfer.time_ns; }));
 }
 
 std::vector<StoredTrade> StoreView::Trades(SymbolId symbol, const HistoryRange& range) const {
@@ -259,9 +259,9 @@ std::vector<StoredTrade> StoreView::Trades(SymbolId symbol, const HistoryRange& 
     trade.trade_id = TradeId(KeyNumber64(key, kPublicIds));
     return DecodeTrade(value, trade);
   };
-  return ValueOr(ReadRange<StoredTrade>(store_, HistoryKey::Prefix(HistoryTable::kTrades, symbol),
-                                        range, decode,
-                                        [](const StoredTrade& trade) { return trade.time_ns; }));
+  return ValueOr(
+      ReadRowRange<StoredTrade>(store_, HistoryKey::Prefix(HistoryTable::kTrades, symbol), range,
+                                decode, [](const StoredTrade& trade) { return trade.time_ns; }));
 }
 
 std::vector<StoredAggregateTrade> StoreView::AggregateTrades(SymbolId symbol,
@@ -271,7 +271,7 @@ std::vector<StoredAggregateTrade> StoreView::AggregateTrades(SymbolId symbol,
     trade.aggregate_trade_id = KeyNumber64(key, kPublicIds);
     return DecodeAggregateTrade(value, trade);
   };
-  return ValueOr(ReadRange<StoredAggregateTrade>(
+  return ValueOr(ReadRowRange<StoredAggregateTrade>(
       store_, HistoryKey::Prefix(HistoryTable::kAggregateTrades, symbol), range, decode,
       [](const StoredAggregateTrade& trade) { return trade.time_ns; }));
 }
@@ -289,6 +289,22 @@ std::vector<Candle> StoreView::CandlesOf(PriceSeries series, SymbolId symbol,
 
 std::vector<StoredOrder> StoreView::OrdersIn(ContractOrders list, AccountId account,
                                              SymbolId symbol, const HistoryRange& range) const {
+  if (list != ContractOrders::kPlain) {
+    return ListedOrders(list, account, symbol, range);
+  }
+  const MixedPage page = ValueOr(ReadMixedPage(store_, account, symbol, MixedList::kOrders, range));
+  std::vector<StoredOrder> orders;
+  orders.reserve(page.closings.size());
+  for (const StoredClosing& closing : page.closings) {
+    orders.push_back(OrderOfClosing(account, closing));
+  }
+  MergeRange(orders, ListedOrders(list, account, symbol, page.others), range,
+             &StoredOrder::created_ns);
+  return orders;
+}
+
+std::vector<StoredOrder> StoreView::ListedOrders(ContractOrders list, AccountId account,
+                                                 SymbolId symbol, const HistoryRange& range) const {
   struct Listed {
     OrderId id;
     std::uint64_t created_ns = 0;
@@ -300,7 +316,7 @@ std::vector<StoredOrder> StoreView::OrdersIn(ContractOrders list, AccountId acco
   };
   std::vector<StoredOrder> orders;
   for (const Listed& listed :
-       ValueOr(ReadRange<Listed>(store_, prefix, range, decode, [](const Listed& row) {
+       ValueOr(ReadRowRange<Listed>(store_, prefix, range, decode, [](const Listed& row) {
          return static_cast<std::int64_t>(row.created_ns);
        }))) {
     if (auto order = Order(account, symbol, listed.id)) {
@@ -310,30 +326,70 @@ std::vector<StoredOrder> StoreView::OrdersIn(ContractOrders list, AccountId acco
   return orders;
 }
 
-std::vector<StoredClosing> StoreView::Closings(AccountId account, SymbolId symbol, ClosingKind kind,
-                                               const HistoryRange& range) const {
-  const auto decode = [&](std::string_view /*key*/, std::string_view value,
-                          StoredClosing& closing) {
-    closing.symbol = symbol;
-    return DecodeClosing(value, closing);
-  };
-  return ValueOr(ReadRange<StoredClosing>(
-      store_, HistoryKey::OfClosings(account, symbol, kind), ByTime(range), decode,
-      [](const StoredClosing& closing) { return closing.time_ns; }));
+std::vector<StoredFill> StoreView::ContractFills(AccountId account, SymbolId symbol,
+                                                 std::optional<OrderId> order_id,
+                                                 const HistoryRange& range) const {
+  if (order_id) {
+    const auto closing = ValueOr(FindClosing(store_, account, symbol, order_id->value()));
+    if (!closing) {
+      return Fills(account, symbol, order_id, range);
+    }
+    const bool is_in_range = closing->id >= range.from_id.value_or(0) &&
+                             closing->time_ns >= range.start_ns.value_or(0) &&
+                             closing->time_ns <= range.end_ns.value_or(INT64_MAX);
+    return is_in_range ? std::vector{FillOfClosing(account, *closing)} : std::vector<StoredFill>();
+  }
+  // The extra row shows whether the page would end inside a self-trade.
+  HistoryRange wider = range;
+  wider.limit += range.HasLowerBound() && range.limit != 0 ? 1U : 0U;
+  const MixedPage page = ValueOr(ReadMixedPage(store_, account, symbol, MixedList::kFills, wider));
+  std::vector<StoredFill> fills;
+  fills.reserve(page.closings.size());
+  for (const StoredClosing& closing : page.closings) {
+    fills.push_back(FillOfClosing(account, closing));
+  }
+  MergeRange(fills, Fills(account, symbol, std::nullopt, page.others), wider, &StoredFill::time_ns);
+  if (fills.size() > range.limit && fills.back().trade_id != fills[range.limit - 1].trade_id) {
+    fills.pop_back();
+  }
+  return fills;
 }
 
-std::vector<StoredIncome> StoreView::Incomes(AccountId account, SymbolId symbol, IncomeKind kind,
-                                             const HistoryRange& range) const {
-  const HistoryKey prefix = HistoryKey::OfIncomes(account, symbol, kind);
-  const auto decode = [&](std::string_view key, std::string_view value, StoredIncome& income) {
-    income.symbol = symbol;
-    income.kind = kind;
-    income.position = static_cast<std::int64_t>(KeyNumber64(key, prefix.view().size()));
-    return DecodeIncome(value, income);
+std::vector<StoredModification> StoreView::Modifications(AccountId account, SymbolId symbol,
+                                                         OrderId order_id,
+                                                         const HistoryRange& range) const {
+  const HistoryKey prefix =
+      HistoryKey::OfOrder(HistoryTable::kModifications, account, symbol, order_id);
+  const auto decode = [&](std::string_view key, std::string_view value,
+                          StoredModification& modification) {
+    modification.execution_id = KeyNumber64(key, prefix.view().size());
+    return DecodeModification(value, modification);
   };
-  return ValueOr(
-      ReadRange<StoredIncome>(store_, prefix, ByTime(range), decode,
-                              [](const StoredIncome& income) { return income.time_ns; }));
+  return ValueOr(ReadRowRange<StoredModification>(
+      store_, prefix, range, decode,
+      [](const StoredModification& modification) { return modification.time_ns; }));
+}
+
+std::vector<StoredClosing> StoreView::Closings(AccountId account, SymbolId symbol,
+                                               std::optional<ClosingKind> kind,
+                                               const HistoryRange& range) const {
+  return ValueOr(ReadClosings(store_, account, symbol, kind, range));
+}
+
+std::vector<StoredIncome> StoreView::Incomes(AccountId account, std::optional<SymbolId> symbol,
+                                             std::optional<IncomeKind> kind,
+                                             const HistoryRange& range) const {
+  return ValueOr(ReadIncomes(store_, account, symbol, kind, range));
+}
+
+std::vector<StoredMarginChange> StoreView::MarginChanges(AccountId account, SymbolId symbol,
+                                                         MarginDirection direction,
+                                                         const HistoryRange& range) const {
+  const auto decode = [](std::string_view /*key*/, std::string_view value,
+                         StoredMarginChange& change) { return DecodeMarginChange(value, change); };
+  return ValueOr(ReadRowRange<StoredMarginChange>(
+      store_, HistoryKey::OfMarginChanges(account, symbol, direction), ByTime(range), decode,
+      [](const StoredMarginChange& change) { return change.time_ns; }));
 }
 
 std::vector<StoredFunding> StoreView::Fundings(SymbolId symbol, const HistoryRange& range) const {
@@ -341,9 +397,15 @@ std::vector<StoredFunding> StoreView::Fundings(SymbolId symbol, const HistoryRan
     funding.time_ns = static_cast<std::int64_t>(KeyNumber64(key, kPublicIds));
     return DecodeFunding(value, funding);
   };
-  return ValueOr(ReadRange<StoredFunding>(
+  return ValueOr(ReadRowRange<StoredFunding>(
       store_, HistoryKey::Prefix(HistoryTable::kFundings, symbol), ByTime(range), decode,
       [](const StoredFunding& funding) { return funding.time_ns; }));
+}
+
+std::vector<StoredOpenInterest> StoreView::OpenInterests(SymbolId symbol, CandleInterval period,
+                                                         const HistoryRange& range,
+                                                         std::int64_t now_ns) const {
+  return ValueOr(ReadOpenInterests(store_, symbol, period, range, now_ns));
 }
 
 }  // namespace lockstep

@@ -65,19 +65,36 @@ class StoreView final : public HistoryView {
   [[nodiscard]] std::vector<StoredOrder> OrdersIn(ContractOrders list, AccountId account,
                                                   SymbolId symbol,
                                                   const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredFill> ContractFills(AccountId account, SymbolId symbol,
+                                                      std::optional<OrderId> order_id,
+                                                      const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredModification> Modifications(
+      AccountId account, SymbolId symbol, OrderId order_id,
+      const HistoryRange& range) const override;
   [[nodiscard]] std::vector<StoredClosing> Closings(AccountId account, SymbolId symbol,
-                                                    ClosingKind kind,
+                                                    std::optional<ClosingKind> kind,
                                                     const HistoryRange& range) const override;
-  [[nodiscard]] std::vector<StoredIncome> Incomes(AccountId account, SymbolId symbol,
-                                                  IncomeKind kind,
+  [[nodiscard]] std::vector<StoredIncome> Incomes(AccountId account, std::optional<SymbolId> symbol,
+                                                  std::optional<IncomeKind> kind,
                                                   const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredMarginChange> MarginChanges(
+      AccountId account, SymbolId symbol, MarginDirection direction,
+      const HistoryRange& range) const override;
   [[nodiscard]] std::vector<StoredFunding> Fundings(SymbolId symbol,
                                                     const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredOpenInterest> OpenInterests(SymbolId symbol,
+                                                              CandleInterval period,
+                                                              const HistoryRange& range,
+                                                              std::int64_t now_ns) const override;
 
  private:
   template <class Value>
   Value ValueOr(Result<Value> result) const;
   void Record(const Status& status) const;
+  // OrdersIn without the closings.
+  [[nodiscard]] std::vector<StoredOrder> ListedOrders(ContractOrders list, AccountId account,
+                                                      SymbolId symbol,
+                                                      const HistoryRange& range) const;
   // Appends each order's report of the prevented match.
   void ReadMatch(AccountId account, SymbolId symbol, std::uint64_t match,
                  std::vector<StoredPrevention>& preventions) const;

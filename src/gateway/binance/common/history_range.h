@@ -1,43 +1,32 @@
-// The paging parameters of history queries: the first id, startTime, endTime and limit.
+// The paging parameters of history queries: the first id, startTime, endTime, limit and page.
 #pragma once
 
-#include <algorithm>
-#include <cstddef>
 #include <cstdint>
-#include <iterator>
 #include <string_view>
-#include <vector>
 
 #include "gateway/api/parameter_reader.h"
 #include "history/api/history.h"
+#include "history/api/merge_range.h"
 
 namespace lockstep {
 
 // The default and the maximum number of rows in a response.
 inline constexpr std::uint32_t kDefaultRows = 500;
 inline constexpr std::uint32_t kMaxRows = 1'000;
+// History steps over the rows of all earlier pages, and other queries wait meanwhile.
+inline constexpr std::uint32_t kMaxSkippedRows = 250'000;
+// The maximum time between startTime and endTime in queries of futures orders and trades.
+inline constexpr int kMaxFuturesRangeHours = 7 * 24;
 
 struct RangeParameters {
   std::string_view from_id_name = {};  // empty: the endpoint has no such parameter
   std::uint32_t default_limit = kDefaultRows;
   std::uint32_t max_limit = kMaxRows;
-  int max_hours = 0;  // between startTime and endTime; 0: unlimited
+  int max_hours = 0;       // between startTime and endTime; 0: unlimited
+  bool has_pages = false;  // whether the endpoint takes `page`, which counts from 1
 };
 
-// Errors: kInvalidParameter if endTime is before startTime, kLookupTooBig beyond `max_hours`.
+// Errors: kInvalidParameter if endTime is before startTime, or if `page` is 0 or starts beyond kMaxSkippedRows; kLookupTooBig beyond `max_hours`.
 [[nodiscard]] HistoryRange ReadRange(ParameterReader& reader, const RangeParameters& parameters);
-
-// Merges `more` into `rows`, both sorted by time, and keeps the rows that a single query with
-// `range` would have returned.
-template <class Row>
-void MergeRange(std::vector<Row>& rows, const std::vector<Row>& more, const HistoryRange& range,
-                std::int64_t Row::* time_ns) {
-  std::vector<Row> merged;
-  merged.reserve(rows.size() + more.size());
-  std::ranges::merge(rows, more, std::back_inserter(merged), {}, time_ns, time_ns);
-  const auto kept = static_cast<std::ptrdiff_t>(std::min(merged.size(), range.limit));
-  const auto first = range.start_ns ? merged.begin() : merged.end() - kept;
-  rows.assign(first, first + kept);
-}
 
 }  // namespace lockstep

@@ -12,7 +12,6 @@
 #include "gateway/binance/futures/contract_list.h"
 #include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/futures_order_json.h"
-#include "gateway/binance/futures/order_endpoints.h"
 
 namespace lockstep {
 namespace {
@@ -176,13 +175,15 @@ void AlgoEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {
 
 void AlgoEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  HistoryRange range =
-      ReadRange(reader, {.from_id_name = "algoId", .max_hours = kMaxFuturesRangeHours});
+  HistoryRange range = ReadRange(
+      reader, {.from_id_name = "algoId", .max_hours = kMaxFuturesRangeHours, .has_pages = true});
   if (!ValidateParameters(call, reader)) {
     return;
   }
   if (range.from_id) {
-    *range.from_id %= kAlgoIdsPerContract;
+    // An id below the contract's range selects all its orders, and an id above the range none.
+    const std::uint64_t first = symbol->id.value() * kAlgoIdsPerContract;
+    range.from_id = *range.from_id > first ? *range.from_id - first : 0;
   }
   history_.RespondWithRows(
       call,

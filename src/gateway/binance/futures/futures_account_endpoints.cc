@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -36,6 +37,12 @@ constexpr std::array<std::pair<std::string_view, IncomeKind>, 5> kIncomeTypes = 
 std::string_view IncomeTypeName(IncomeKind kind) {
   return std::ranges::find_if(kIncomeTypes, [kind](const auto& one) { return one.second == kind; })
       ->first;
+}
+
+std::optional<IncomeKind> ParseIncomeType(std::string_view text) {
+  const auto* const found =
+      std::ranges::find_if(kIncomeTypes, [text](const auto& one) { return one.first == text; });
+  return found == kIncomeTypes.end() ? std::nullopt : std::optional(found->second);
 }
 
 // The engine returns no rows for a contract that the account has not used, so this adds them.
@@ -215,30 +222,20 @@ void FuturesAccountEndpoints::Commission(const ApiCall& call, ParameterReader& r
 
 void FuturesAccountEndpoints::Income(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
-  // Binance has more income types. Asking for one of those returns an empty list.
-  const std::string text(reader.Optional("incomeType").value_or(""));
-  const HistoryRange range = ReadRange(reader, {.default_limit = 100});
+  const auto type = reader.Optional("incomeType");
+  const HistoryRange range = ReadRange(reader, {.default_limit = 100, .has_pages = true});
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  std::vector<SymbolId> ids = ListContractIds(state_.reference, one);
-  if (one == nullptr) {
-    ids.emplace_back();  // transfers belong to no contract
+  const std::optional<IncomeKind> kind = type.and_then(ParseIncomeType);
+  if (type && !kind) {
+    // Binance has more income types, such as rebates and bonuses, which no account here receives.
+    return call.reply->Send({.body = "[]"});
   }
   history_.RespondWithRows(
       call,
-      [account = call.identity.account, ids, text, range](const HistoryView& view) {
-        std::vector<StoredIncome> rows;
-        for (const SymbolId id : ids) {
-          for (const auto& [name, kind] : kIncomeTypes) {
-            if (text.empty() || text == name) {
-              MergeRange(rows, view.Incomes(account, id, kind, range), range,
-                         &StoredIncome::time_ns);
-            }
-          }
-        }
-        return rows;
-      },
+      [account = call.identity.account, id = one == nullptr ? std::nullopt : std::optional(one->id),
+       kind, range](const HistoryView& view) { return view.Incomes(account, id, kind, range); },
       [this](JsonWriter& json, const StoredIncome& row) {
         const AssetInfo* const margin_asset = state_.reference.FindMarginAsset();
         json.BeginObject();
@@ -250,8 +247,7 @@ void FuturesAccountEndpoints::Income(const ApiCall& call, ParameterReader& reade
         json.Field("asset", margin_asset == nullptr ? std::string_view() : margin_asset->name);
         json.Field("info", IncomeTypeName(row.kind));
         json.TimeField("time", row.time_ns);
-        json.Field("tranId",
-                   is_trade ? row.trade_id.value() : static_cast<std::uint64_t>(row.position));
+        json.Field("tranId", row.id);
         json.Field("tradeId", is_trade ? std::to_string(row.trade_id.value()) : std::string());
         json.EndObject();
       });

@@ -1,6 +1,5 @@
 #include "gateway/binance/futures/futures_order_json.h"
 
-#include <cstdlib>
 #include <string>
 
 #include "base/int128.h"
@@ -8,14 +7,13 @@
 #include "gateway/api/command_outcome.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/futures/algo_enum_names.h"
+#include "history/api/closings.h"
 #include "history/folds/report_fields.h"
 #include "protocol/contracts.h"
 #include "protocol/order_attributes.h"
 
 namespace lockstep {
 namespace {
-
-using PositionChangeKind = sbe::HoldingChange;
 
 // Binance futures express a post-only order as a LIMIT order with time in force GTX.
 std::string_view FuturesTypeName(const StoredOrder& order) {
@@ -198,20 +196,6 @@ void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrde
   json.EndObject();
 }
 
-StoredOrder ClosingAsOrder(const StoredClosing& closing, std::string_view client_order_id) {
-  StoredOrder order;
-  order.symbol = closing.symbol;
-  order.client_order_id = client_order_id;
-  order.side = closing.quantity > 0 ? sbe::Side::SELL : sbe::Side::BUY;
-  order.type = sbe::OrderType::MARKET;
-  order.status = sbe::OrderStatus::FILLED;
-  order.quantity = order.cumulative_quantity = std::abs(closing.quantity);
-  order.cumulative_quote = closing.notional;
-  order.attributes.holding_side = closing.holding_side;
-  order.created_ns = order.updated_ns = closing.time_ns;
-  return order;
-}
-
 void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol,
                        bool with_time) {
   const std::string_view type = FuturesTypeName(order);
@@ -248,25 +232,6 @@ void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolI
   json.EndObject();
 }
 
-void WriteFuturesTrade(JsonWriter& json, const StoredFill& fill, const SymbolInfo& symbol) {
-  json.BeginObject();
-  json.Field("symbol", DisplayName(symbol.name));
-  json.Field("id", fill.trade_id.value());
-  json.Field("orderId", fill.order_id.value());
-  json.Field("side", fill.is_buyer ? "BUY" : "SELL");
-  json.DecimalField("price", fill.price, symbol.price_scale);
-  json.DecimalField("qty", fill.quantity, symbol.quantity_scale);
-  json.DecimalField("realizedPnl", fill.profit, kContractScale);
-  json.DecimalField("quoteQty", fill.quote, symbol.quote.scale);
-  json.DecimalField("commission", fill.fee, symbol.quote.scale);
-  json.Field("commissionAsset", symbol.quote.name);
-  json.TimeField("time", fill.time_ns);
-  json.Field("positionSide", ApiName(fill.holding_side));
-  json.Field("buyer", fill.is_buyer);
-  json.Field("maker", fill.is_maker);
-  json.EndObject();
-}
-
 // ---- stream events ----
 
 void BeginFuturesEvent(JsonWriter& json, std::string_view name, std::int64_t now_ns,
@@ -293,23 +258,12 @@ void WriteOrderUpdate(JsonWriter& json, sbe::ExecutionReport& report, const Symb
 }
 
 void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewayState& state) {
-  StoredFill fill;
-  fill.quantity = std::abs(update.closedQuantity());
-  fill.quote = update.closedNotional();
-  fill.profit = update.profit();
-  StoredOrder order =
-      ClosingAsOrder({.symbol = SymbolId(update.header().symbol()),
-                      .holding_side = update.side(),
-                      .quantity = update.closedQuantity(),
-                      .notional = update.closedNotional(),
-                      .time_ns = update.header().timestampNs()},
-                     update.change() == PositionChangeKind::DELEVERAGING ? kDeleveragingClientId
-                     : update.change() == PositionChangeKind::DELISTING  ? "settlement_autoclose-"
-                                                                         : kTakeoverClientId);
-  order.attributes.is_forced = update.change() == PositionChangeKind::TAKEOVER ? 1 : 0;
-  BeginFuturesEvent(json, "ORDER_TRADE_UPDATE", state.clock.WallNs(), order.updated_ns);
-  WriteOrderMembers(json, order, "CALCULATED", fill, {},
-                    *state.reference.FindSymbol(SymbolId(update.header().symbol())));
+  const AccountId account(update.header().account());
+  const StoredClosing closing = ClosingOf(update);
+  BeginFuturesEvent(json, "ORDER_TRADE_UPDATE", state.clock.WallNs(), closing.time_ns);
+  WriteOrderMembers(json, OrderOfClosing(account, closing), "CALCULATED",
+                    FillOfClosing(account, closing), {},
+                    *state.reference.FindSymbol(closing.symbol));
   json.EndObject();
 }
 

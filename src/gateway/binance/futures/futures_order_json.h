@@ -1,4 +1,4 @@
-// Futures orders and trades as Binance JSON, for responses and stream events. Units are those of
+// Futures orders as Binance JSON, for responses and stream events. Units are those of
 // StoredOrder.
 #pragma once
 
@@ -17,20 +17,12 @@ namespace lockstep {
 [[nodiscard]] std::int64_t AveragePriceOf(std::int64_t notional, std::int64_t lots,
                                           const SymbolInfo& symbol);
 
-// Presents a position that was closed without an order as a filled order with id 0. Binance clients
-// recognise such orders by the client order ids below.
-[[nodiscard]] StoredOrder ClosingAsOrder(const StoredClosing& closing,
-                                         std::string_view client_order_id);
-inline constexpr std::string_view kTakeoverClientId = "autoclose-";
-inline constexpr std::string_view kDeleveragingClientId = "adl_autoclose";
-
 // Queries set `with_time`, which adds the order's creation time.
 void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol,
                        bool with_time);
 // `placed` is the order that the trigger created; null if there is none.
 void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrder* placed,
                     const SymbolInfo& symbol);
-void WriteFuturesTrade(JsonWriter& json, const StoredFill& fill, const SymbolInfo& symbol);
 
 // Opens a stream event's object. `now_ns` is the event time ("E"), `time_ns` the engine's ("T").
 void BeginFuturesEvent(JsonWriter& json, std::string_view name, std::int64_t now_ns,

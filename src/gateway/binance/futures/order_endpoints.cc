@@ -4,10 +4,8 @@
 #include <string_view>
 #include <vector>
 
-#include "gateway/binance/common/history_range.h"
 #include "gateway/binance/common/order_fields.h"
 #include "gateway/binance/common/order_filters.h"
-#include "gateway/binance/futures/contract_list.h"
 #include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/futures_order_json.h"
 #include "gateway/binance/futures/futures_order_parameters.h"
@@ -161,66 +159,6 @@ void FuturesOrderEndpoints::OpenOrders(const ApiCall& call, ParameterReader& rea
         return orders;
       },
       FuturesOrderWriter(state_.reference));
-}
-
-void FuturesOrderEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
-  const SymbolInfo* const symbol = reader.Symbol();
-  const HistoryRange range =
-      ReadRange(reader, {.from_id_name = "orderId", .max_hours = kMaxFuturesRangeHours});
-  if (!ValidateParameters(call, reader)) {
-    return;
-  }
-  history_.RespondWithRows(
-      call,
-      [account = call.identity.account, id = symbol->id, range](const HistoryView& view) {
-        return view.OrdersIn(ContractOrders::kPlain, account, id, range);
-      },
-      FuturesOrderWriter(state_.reference));
-}
-
-void FuturesOrderEndpoints::ForcedOrders(const ApiCall& call, ParameterReader& reader) {
-  const SymbolInfo* const one = reader.OptionalSymbol();
-  const auto kind = reader.Optional("autoCloseType");
-  if (kind && kind != "LIQUIDATION" && kind != "ADL") {
-    reader.Fail(ErrorKind::kInvalidParameter, "autoCloseType");
-  }
-  const HistoryRange range = ReadRange(reader, {.default_limit = 50, .max_limit = 100});
-  if (!ValidateParameters(call, reader)) {
-    return;
-  }
-  history_.RespondWithRows(
-      call,
-      [account = call.identity.account, ids = ListContractIds(state_.reference, one), range,
-       has_liquidations = kind != "ADL",
-       has_deleveragings = kind != "LIQUIDATION"](const HistoryView& view) {
-        std::vector<StoredOrder> orders;
-        const auto add_closings = [&](SymbolId id, ClosingKind closed, std::string_view name) {
-          std::vector<StoredOrder> shown;
-          for (const StoredClosing& closing : view.Closings(account, id, closed, range)) {
-            shown.push_back(ClosingAsOrder(closing, name));
-          }
-          MergeRange(orders, shown, range, &StoredOrder::created_ns);
-        };
-        for (const SymbolId id : ids) {
-          if (has_liquidations) {
-            MergeRange(orders, view.OrdersIn(ContractOrders::kForced, account, id, range), range,
-                       &StoredOrder::created_ns);
-            add_closings(id, ClosingKind::kTakeover, kTakeoverClientId);
-          }
-          if (has_deleveragings) {
-            add_closings(id, ClosingKind::kDeleveraging, kDeleveragingClientId);
-          }
-        }
-        return orders;
-      },
-      FuturesOrderWriter(state_.reference));
-}
-
-void FuturesOrderEndpoints::Trades(const ApiCall& call, ParameterReader& reader) {
-  RespondWithTrades(call, reader, kMaxFuturesRangeHours,
-                    [this](JsonWriter& json, const StoredFill& fill) {
-                      WriteFuturesTrade(json, fill, SymbolById(fill.symbol));
-                    });
 }
 
 }  // namespace lockstep

@@ -1,12 +1,9 @@
-// The endpoints that place, modify, cancel and query futures orders, and list their trades.
+// The endpoints that place, modify, cancel and query futures orders.
 #pragma once
 
 #include "gateway/binance/common/endpoint_group.h"
 
 namespace lockstep {
-
-// The maximum time between startTime and endTime in queries of orders and trades.
-inline constexpr int kMaxFuturesRangeHours = 7 * 24;
 
 class FuturesOrderEndpoints : public EndpointGroup {
  public:
@@ -21,9 +18,6 @@ class FuturesOrderEndpoints : public EndpointGroup {
   void CancelAll(const ApiCall& call, ParameterReader& reader, OrderGroup group);
   void OrderStatus(const ApiCall& call, ParameterReader& reader);
   void OpenOrders(const ApiCall& call, ParameterReader& reader);
-  void AllOrders(const ApiCall& call, ParameterReader& reader);
-  void ForcedOrders(const ApiCall& call, ParameterReader& reader);
-  void Trades(const ApiCall& call, ParameterReader& reader);
 
  private:
   void Submit(const ApiCall& call, const PlaceRequest& request);

@@ -1,0 +1,32 @@
+// Presents a position that was closed without an order as Binance does: as a filled order with one
+// trade.
+//
+// The engine assigns no ids to a closing. Its order and its trade share an id that is derived from
+// the event alone, so every node and the user data stream agree on it. The id is even, lies between
+// 2^52 and 2^53, and contains the second of the closing. A client that pages on with id + 1 thereby
+// names the place to resume at, although the ids of later orders and trades are smaller.
+// Threads: pure.
+#pragma once
+
+#include <cstdint>
+
+#include "base/strong_id.h"
+#include "history/api/history.h"
+
+namespace lockstep {
+
+// `number` tells apart the closings of one log entry. Two closings of different entries within one
+// second get the same id with a probability of 2^-19.
+[[nodiscard]] std::uint64_t ClosingIdOf(std::int64_t time_ns, std::int64_t log_position,
+                                        std::uint64_t number);
+// Whether `id` is in the range of the closings' ids.
+[[nodiscard]] bool IsClosingId(std::uint64_t id);
+// The start of the second that `id` contains. Requires IsClosingId(id).
+[[nodiscard]] std::int64_t SecondOfClosingNs(std::uint64_t id);
+
+// Binance clients recognise the kind of closing by the order's client id.
+[[nodiscard]] StoredOrder OrderOfClosing(AccountId account, const StoredClosing& closing);
+// The fill has no price in ticks, because a closing's price can lie between two ticks.
+[[nodiscard]] StoredFill FillOfClosing(AccountId account, const StoredClosing& closing);
+
+}  // namespace lockstep
