@@ -57,6 +57,7 @@ nav:
       - Web UI: docs/web.md
       - API: docs/api.md
       - docs/futures.md
+      - docs/feeder.md
       - docs/auth.md
       - C++ client: examples/README.md
   - Operate:
@@ -74,6 +75,7 @@ nav:
   - Reference:
       - Matching rules: docs/matching.md
       - Futures rules: docs/futures-rules.md
+      - docs/binance-differences.md
       - docs/solvency.md
       - Binary protocol: docs/protocol.md
       - docs/benchmarks.md

@@ -1218,7 +1218,7 @@ paths:
     post:
       operationId: feedPrice
       tags: [feeds]
-      summary: "Post a price for a contract's index. This is an extension to Binance's API; docs/futures.md describes feeds."
+      summary: "Post a price for a contract's index. This is an extension to Binance's API; docs/feeder.md describes feeds."
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:

@@ -50,18 +50,23 @@ check_released() {
   fi
   compile release programs lockstep_class_archive lockstep_sdk
   quietly install-sdk cmake --install build/release --component sdk --prefix "$sdk"
+  # These two checks mostly wait, so the linter fills its cache on the idle cores meanwhile.
+  [ -z "$lints_later" ] || { prepare_lint && { nice -n 19 tools/checks/tidy.py >/dev/null 2>&1 & }; }
   stage released-data "$released/check_data.py" build/release/lockstep
   stage released-interface "$released/check_interface.py" build/release/lockstep . --sdk "$sdk"
 }
 
 check_tidy() {
   local outcome=0
+  wait
   prepare_lint
   say "linting C++"
   tools/checks/tidy.py --progress 2>&1 | progress tidy || outcome=$?
   stage tidy replay_outcome build/logs/tidy.log "$outcome"
 }
 
+lints_later=
+[ $# -gt 0 ] || lints_later=yes
 setup check
 say "checking"
 run_chosen check "format shell web python structure site planted objects released tidy" "$@"

@@ -49,7 +49,7 @@ start_clusters() {  # nodes data
   "${admin[@]}" symbol place BTCUSDT --id 1 --cluster A
   "${admin[@]}" symbol place ETHUSDT --id 2 --cluster B
   open_perpetual "$coordinator" "$data/keys" --id 3 --cluster C
-  start_process "$data/edge.log" "$lockstep" edge --coordinator "127.0.0.1:$coordinator" --listen "127.0.0.1:$edge" --map "$data/edge-map"
+  start_process "$data/edge.log" "$lockstep" edge --coordinator "127.0.0.1:$coordinator" --listen "127.0.0.1:$edge" --map "$data/edge-map" --auth "127.0.0.1:$auth"
   await_ready "${demo_pids[-1]}" "$data/edge.log"
 }
 
