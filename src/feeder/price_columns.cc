@@ -11,7 +11,6 @@
 #include "base/os/text_encoding.h"
 #include "base/strings.h"
 #include "base/time_units.h"
-#include "feeder/wide_decimal.h"
 
 namespace lockstep {
 namespace {
@@ -92,7 +91,12 @@ RowFields WithoutEmptyEnd(RowFields fields) {
   return fields;
 }
 
-bool IsDataRow(const RowFields& fields, char separator) {
+bool IsDataRow(const RowFields& all_fields, char separator) {
+  const RowFields fields = WithoutEmptyEnd(all_fields);
+  // A row that lacks its price is no title, but a date alone may be one.
+  if (fields.size() == 1 && all_fields.size() > 1) {
+    return IsCalendarTime(fields[0]) && (fields[0].contains(':') || !fields[0].contains('-'));
+  }
   const auto values = std::ranges::count_if(fields, IsValueField);
   // A title may contain numbers: "Prices of 2026-05-01 12:00".
   return fields.size() >= 2 && (separator == ' ' ? values >= 2 && IsValueField(fields[0])
@@ -175,7 +179,7 @@ Result<PriceColumns> FindUnnamedColumns(const RowFields& row, const PriceFileOpt
     }
   }
   // The documented order, with times that count from the start of the recording or an invalid field.
-  if (row.size() == 2 && !IsCalendarTime(row[1])) {
+  if (row.size() == 1 || (row.size() == 2 && !IsCalendarTime(row[1]))) {
     return PriceColumns{.time = 0, .price = 1, .count = 2};
   }
   return Error(
@@ -254,7 +258,7 @@ Result<PriceTable> FindPriceTable(std::span<const std::string> lines,
                                   const PriceFileOptions& options, std::size_t& bad_line) {
   for (std::size_t line = 0; line < lines.size(); ++line) {
     for (const char separator : kRowSeparators) {
-      if (IsDataRow(WithoutEmptyEnd(SplitRow(lines[line], separator)), separator)) {
+      if (IsDataRow(SplitRow(lines[line], separator), separator)) {
         return DescribeTable(lines, line, separator, options, bad_line);
       }
     }

@@ -17,6 +17,8 @@ namespace {
 constexpr std::size_t kDateChars = 10;    // 2026-05-01
 constexpr std::size_t kMinuteChars = 16;  // 2026-05-01T12:00
 constexpr std::size_t kGroupDigits = 3;
+// A spreadsheet rounds to at most this many digits when it chooses scientific notation.
+constexpr std::ptrdiff_t kSpreadsheetDigits = 6;
 
 std::unexpected<Status> BadField(std::string_view column, std::string_view field,
                                  std::string_view why) {
@@ -143,7 +145,8 @@ Result<WideDecimal> ReadPriceField(std::string_view field, char separator, char 
                     field.starts_with('-') ? "is below 0"
                                            : fmt::format("is not a number such as 236{}47", sign));
   }
-  if (field.contains('E')) {
+  if (field.contains('E') &&
+      std::ranges::count_if(field.substr(0, field.find('E')), IsDigit) <= kSpreadsheetDigits) {
     return BadField("price", field,
                     "is in scientific notation, which may have lost digits: show the column as "
                     "plain numbers, and save again");

@@ -29,8 +29,7 @@ using RowFields = std::vector<std::string_view>;
 [[nodiscard]] Result<std::int64_t> ReadTimeField(std::string_view field);
 
 // `decimal_sign` is '.', ',' or 0 if unknown; in that case 1,234 is rejected as ambiguous, and so is
-// 1.234 unless commas separate the columns. An exponent is rejected after a capital E: spreadsheets
-// write that form, and drop digits when they do.
+// 1.234 unless commas separate the columns. A capital E after six digits or fewer is rejected: spreadsheets write that form, and drop digits when they do.
 [[nodiscard]] Result<WideDecimal> ReadPriceField(std::string_view field, char separator,
                                                  char decimal_sign);
 

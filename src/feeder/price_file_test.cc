@@ -57,6 +57,7 @@ TEST(PriceFile, ReadsCommonTableFormats) {
     EXPECT_EQ(Read(text), kBoth) << text;
   }
   EXPECT_EQ(Read("1777636800,61000.149999999994"), "61000.149999999994@0 ");
+  EXPECT_EQ(Read("2026-05-01,\n1777636800,6.100015E+04"), "61000.15@0 ");
   EXPECT_EQ(Read("0,1\n1000,2\n"), "1@-1777636800000 2@-1777636799000 ");
 }
 
@@ -152,6 +153,7 @@ TEST(PriceFile, ErrorNamesTheInvalidLine) {
   EXPECT_THAT(second("01/05/2026 12:00,1"), HasSubstr("with the year first"));
   EXPECT_THAT(second("1777636700000,1"), HasSubstr("FILE:3: the price is older"));
   EXPECT_THAT(Read("1777636800,cheap\n1777636801,5\n"), HasSubstr("FILE:1: price 'cheap'"));
+  EXPECT_EQ(Read("1777636800,\n1777636801,5\n"), "FILE:1: the row has no price");
   EXPECT_EQ(Read(""), "FILE has no price of BTCUSDT");
   EXPECT_THAT(Read("time,price\n"), HasSubstr("no price"));
   EXPECT_THAT(ReadPriceFile("/nowhere/prices.csv", {}).error().message(),
