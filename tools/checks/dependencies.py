@@ -63,7 +63,7 @@ LAYERS = {
     "market_data/streams": "market .",
     "history": "api store folds .",
     "client": ". rest",
-    "gateway/binance": "common spot|futures .",
+    "gateway/binance": "common spot|futures listen_keys .",
     "gateway/admin": "actions .",
     "auth_service": ". http",
     "traffic": ". replay",

@@ -23,7 +23,7 @@
 #include "gateway/binance/common/order_submitter.h"
 #include "gateway/binance/common/user_streams.h"
 #include "gateway/binance/endpoint_handlers.h"
-#include "gateway/binance/futures/listen_key_streams.h"
+#include "gateway/binance/listen_keys/listen_key_streams.h"
 #include "gateway/binance/owner_loops.h"
 #include "gateway/binance/rest_handler.h"
 #include "gateway/binance/websocket_api.h"

@@ -1,4 +1,4 @@
-#include "gateway/binance/futures/listen_key_endpoints.h"
+#include "gateway/binance/listen_keys/listen_key_endpoints.h"
 
 #include <chrono>
 #include <optional>
@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "gateway/binance/futures/error_codes.h"
-#include "gateway/binance/futures/listen_key_streams.h"
+#include "gateway/binance/listen_keys/listen_key_streams.h"
 #include "net/http_request.h"
 #include "protocol/text/json_writer.h"
 

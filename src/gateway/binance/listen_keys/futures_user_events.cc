@@ -1,4 +1,4 @@
-#include "gateway/binance/futures/futures_user_events.h"
+#include "gateway/binance/listen_keys/futures_user_events.h"
 
 #include <algorithm>
 #include <array>

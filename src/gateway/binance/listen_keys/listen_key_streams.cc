@@ -1,4 +1,4 @@
-#include "gateway/binance/futures/listen_key_streams.h"
+#include "gateway/binance/listen_keys/listen_key_streams.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -10,7 +10,7 @@
 #include "auth/key_store.h"
 #include "base/time_units.h"
 #include "gateway/binance/futures/error_codes.h"
-#include "gateway/binance/futures/futures_user_events.h"
+#include "gateway/binance/listen_keys/futures_user_events.h"
 #include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_request.h"
 #include "protocol/text/json_writer.h"
