@@ -205,6 +205,14 @@ OCO = {"symbol": "ETHUSDT", "side": "BUY", "quantity": "1", "belowType": "LIMIT_
        "aboveType": "STOP_LOSS_LIMIT", "aboveStopPrice": "120", "abovePrice": "121", "aboveTimeInForce": "GTC"}
 
 
+@pytest.fixture(scope="module")
+def last_price(clusters):
+    """A stop order needs a last price."""
+    for account, side in (("maker", "SELL"), ("taker", "BUY")):
+        Rest(clusters.edge, clusters.keys[account]).signed("POST", "/api/v3/order", **BUY | {"side": side, "price": "110"})
+
+
+@pytest.mark.usefixtures("last_price")
 @pytest.mark.parametrize("on_socket", [False, True])
 @pytest.mark.parametrize(("kind", "parameters"), [("oto", WORKING | PENDING | {"pendingQuantity": "1"}), ("opo", WORKING | PENDING), ("oco", OCO)])
 def test_an_order_list_is_funded(poor_on_b, kind, parameters, on_socket):

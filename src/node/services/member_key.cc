@@ -39,7 +39,13 @@ Result<Credentials> MemberCredentials(const ExchangeConfig& config) {
 
 Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(const ExchangeConfig& config,
                                                           ListenKeys& keys, const Clock& clock) {
-  const auto digits = SharedSecret(config);
+  auto digits = SharedSecret(config);
+  if (!digits) {
+    // Without an Auth service, a missing `auth.secret` does not keep a node from starting.
+    ExchangeConfig without_secret = config;
+    without_secret.auth.secret.clear();
+    digits = SharedSecret(without_secret);
+  }
   auto secret = digits ? MasterKey::FromHex(*digits) : std::unexpected(digits.error());
   if (!secret) {
     return std::unexpected(secret.error());
