@@ -35,7 +35,7 @@ TEST(DeadlineHeap, ReturnsTheEarliestDeadlineFirst) {
       wanted[account] = ends_ns;
     }
     ASSERT_EQ(heap.count(), wanted.size());
-    ASSERT_EQ(heap.digest(), countdowns.FullDigest());
+    ASSERT_EQ(heap.digest(), heap.FullDigest());
     if (wanted.empty()) {
       ASSERT_EQ(heap.NextDeadlineNs(), INT64_MAX);
       continue;

@@ -20,7 +20,7 @@ struct Totals {
   std::int64_t isolated = 0;
 };
 
-Totals TotalsOf(const AccountPositions& account) {
+Totals SumPositions(const AccountPositions& account) {
   Totals totals;
   for (const AccountPosition& position : account.rows) {
     totals.initial += position.initial_margin;
@@ -136,7 +136,7 @@ void WritePositionRisk(JsonWriter& json, const AccountPosition& position, const 
 
 void WriteFuturesAccount(JsonWriter& json, const AccountPositions& account,
                          const ReferenceData& reference, int version, std::int64_t time_ns) {
-  const Totals totals = TotalsOf(account);
+  const Totals totals = SumPositions(account);
   json.BeginObject();
   if (version == 2) {
     json.Field("feeTier", 0);
@@ -168,7 +168,7 @@ void WriteFuturesAccount(JsonWriter& json, const AccountPositions& account,
 
 void WriteFuturesBalance(JsonWriter& json, const AccountPositions& account,
                          const ReferenceData& reference, std::int64_t time_ns) {
-  const Totals totals = TotalsOf(account);
+  const Totals totals = SumPositions(account);
   json.BeginArray();
   json.BeginObject();
   json.Field("accountAlias", "");
