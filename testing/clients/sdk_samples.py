@@ -158,6 +158,7 @@ SAMPLES = {
                                         AT_MARKET | {"type": "STOP_MARKET", "closePosition": True, "quantity": None, "reduceOnly": None}),
     **{name: [open_futures_order] for name in ("GET /fapi/v1/order", "DELETE /fapi/v1/order", "GET /fapi/v1/openOrder")},
     **{f"{verb} /fapi/v1/algoOrder": [open_algo_order] for verb in ("GET", "DELETE")},
+    **{name: [lambda call: call("POST", "/fapi/v1/listenKey")] for name in ("PUT /fapi/v1/listenKey", "futures userDataStream.ping")},
     "GET /fapi/v1/orderAmendment": [amended_order],
     "POST /fapi/v1/batchOrders": [lambda _call: {"batchOrders": json.dumps([FUTURES_BID])}],
     "PUT /fapi/v1/batchOrders": [lambda call: {"batchOrders": json.dumps([open_futures_order(call)])}],

@@ -81,7 +81,7 @@ async def test_a_stop_survives_a_failover(clusters):
         await asyncio.wait_for(stop_filled, 20)
         assert (await taker.fetch_order(stop["id"], SYMBOL, {"trigger": True}))["info"]["algoStatus"] == "FINISHED"
         assert await taker.fetch_positions([SYMBOL]) == []
-        assert (await maker.fetch_order(trailing["id"], SYMBOL, {"trigger": True}))["info"]["callbackRate"] == "5.00"
+        assert (await maker.fetch_order(trailing["id"], SYMBOL, {"trigger": True}))["info"]["callbackRate"] == "5.00000000"
         await maker.cancel_order(trailing["id"], SYMBOL, {"trigger": True})
         for _ in range(2):  # one event per period, even though the mark price is unchanged
             assert (await asyncio.wait_for(taker.watch_mark_price(SYMBOL), 20))["indexPrice"] == 60_000

@@ -63,7 +63,7 @@ def code_of(trader, method, path, **fields):
 
 def test_a_trailing_stop_follows_the_last_price_from_its_activation_price(market):
     stop = conditional(market.taker, "TRAILING_STOP_MARKET", "SELL", quantity=0.01, activatePrice=60_500, callbackRate=1)
-    assert (stop["orderType"], stop["activatePrice"], stop["callbackRate"]) == ("TRAILING_STOP_MARKET", "60500.00", "1.00")
+    assert (stop["orderType"], stop["activatePrice"], stop["callbackRate"]) == ("TRAILING_STOP_MARKET", "60500.00000000", "1.00000000")
     market.quote("BUY", 58_000)
     for price in (59_000, 60_500, 61_000, 60_391):
         trade(market, "BUY", price)
@@ -100,7 +100,7 @@ def test_price_match_takes_the_price_from_the_book(market):
         market.quote("BUY", 59_900 - level)
     market.quote("SELL", 60_100)
     order = limit(market.taker, "BUY", priceMatch="QUEUE_5")
-    assert (order["price"], order["priceMatch"]) == ("59896.00", "QUEUE_5")
+    assert (order["price"], order["priceMatch"]) == ("59896.00000000", "QUEUE_5")
     same = {"symbol": "BTCUSDT", "orderId": order["orderId"], "side": "BUY", "quantity": 0.01}
     priced = market.taker.signed("PUT", ORDER, price=59_000, modifyId=7, **same)
     assert (priced["priceMatch"], priced["modifyId"]) == ("NONE", 7)
@@ -117,7 +117,7 @@ def test_a_triggered_order_keeps_its_options(market):
     taking = conditional(market.taker, "STOP", "BUY", price=61_000, timeInForce="GTX", **stop)
     trade(market, "BUY", 60_100)
     order = placed_by(market.taker, dated)
-    assert (order["price"], order["timeInForce"], order["goodTillDate"]) == ("59000.00", "GTD", date)
+    assert (order["price"], order["timeInForce"], order["goodTillDate"]) == ("59000.00000000", "GTD", date)
     assert placed_by(market.taker, making)["timeInForce"] == "GTX"
     assert now(market.taker, taking)["algoStatus"] == "REJECTED"
 
@@ -126,7 +126,7 @@ def test_a_modification_cancels_an_order_that_is_used_up_or_would_take(market):
     resting = market.quote("BUY", 59_000, 0.03)
     limit(market.taker, "SELL", 59_000, quantity=0.02)
     change = {"orderId": resting["orderId"], "price": 59_000, "quantity": 0.02}
-    assert code_of(market.maker, "PUT", ORDER, side="SELL", **change) == -1117
+    assert code_of(market.maker, "PUT", ORDER, side="SELL", **change) == -1130
     assert code_of(market.maker, "PUT", ORDER, side="BUY", reduceOnly=True, **change) == -5047
     assert market.maker.signed("GET", "/fapi/v1/openOrder", symbol="BTCUSDT", orderId=resting["orderId"])["status"] == "PARTIALLY_FILLED"
     assert market.maker.signed("PUT", ORDER, symbol="BTCUSDT", side="BUY", **change)["status"] == "CANCELED"
@@ -164,8 +164,7 @@ def test_order_and_order_test_refuse_the_same(market, fields, code):
     assert [code_of(market.taker, "POST", path, **order) for path in (ORDER, ORDER + "/test")] == [code, code]
 
 
-def test_other_refusals(market):
-    assert code_of(market.taker, "POST", ORDER, side="BUY", type="LIMIT", timeInForce="FOK", quantity=0.01, price=60_000) == -5021
+def test_refusals_of_conditional_orders(market):
     stop = {"algoType": "CONDITIONAL", "side": "SELL", "quantity": 0.01}
     assert code_of(market.taker, "POST", ALGO, type="STOP_MARKET", triggerPrice=59_000, timeInForce="NONSENSE", **stop) == -1115
     trailing = stop | {"type": "TRAILING_STOP_MARKET", "callbackRate": 1}

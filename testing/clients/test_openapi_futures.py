@@ -58,6 +58,7 @@ def walk_orders(call, other):
     assert call("futuresOpenOrders", symbol=SYMBOL, recvWindow=5000) == call("futuresOpenOrders")
     assert call("cancelFuturesOrder", symbol=SYMBOL, orderId=placed["orderId"], recvWindow=5000)["status"] == "CANCELED"
     call("placeFuturesOrder", **limit("BUY", "50000", newClientOrderId="again", timeInForce="GTX"))
+    call("placeFuturesOrder", **limit("BUY", "50000", timeInForce="GTD", goodTillDate=now_ms() + 3_600_000))
     call("cancelFuturesOrder", symbol=SYMBOL, origClientOrderId="again")
     call("placeFuturesOrder", **limit("BUY", "50000"))
     call("cancelFuturesOrders", symbol=SYMBOL, recvWindow=5000)
@@ -138,7 +139,8 @@ def walk_changes(call):
     one, two, rejected = call("placeFuturesBatch", batchOrders=json.dumps(orders), recvWindow=5000)
     assert rejected["code"] < 0
     for price, name in (("50002", {"orderId": one["orderId"]}), ("50003", {"origClientOrderId": "one"})):
-        changed = call("modifyFuturesOrder", symbol=SYMBOL, side="BUY", quantity="0.02", price=price, recvWindow=5000, **name)
+        changed = call("modifyFuturesOrder", symbol=SYMBOL, side="BUY", quantity="0.02", price=price, priceMatch="NONE", reduceOnly=False,
+                       modifyId=1, recvWindow=5000, **name)
         assert (changed["orderId"], float(changed["price"])) == (one["orderId"], float(price))
         assert call("orderModifications", symbol=SYMBOL, limit=5, recvWindow=5000, **name, **last_hours())
     change = {"symbol": SYMBOL, "side": "BUY", "orderId": two["orderId"], "quantity": "0.005", "price": "50001"}
@@ -164,6 +166,9 @@ def walk_triggers(call):
     assert call("futuresOpenOrders"), "resting orders must stay open"
     assert len(call("allAlgoOrders", symbol=SYMBOL, limit=10, page=1, recvWindow=5000, **last_hours())) == 3
     assert len(call("allAlgoOrders", symbol=SYMBOL, algoId=second["algoId"])) == 2
+    call("placeAlgoOrder", algoType="CONDITIONAL", symbol=SYMBOL, side="BUY", type="TRAILING_STOP_MARKET", quantity="0.01", activatePrice="50000",
+         callbackRate="1", priceProtect=True, priceMatch="NONE", timeInForce="GTD", goodTillDate=now_ms() + 3_600_000)
+    call("cancelAlgoOrders", symbol=SYMBOL)
     assert call("placeFuturesOrder", 400, symbol=SYMBOL, side="BUY", type="STOP_MARKET", quantity="0.01")["code"] == -4120
     assert call("forceOrders", symbol=SYMBOL, autoCloseType="LIQUIDATION", limit=5, recvWindow=5000, **last_hours()) == []
 

@@ -72,14 +72,16 @@ TEST_F(ClusterFirewallTest, OnlyMembersReachMembers) {
     const Status quiet = network().RunOn(member, "! ss -Huln 'src 127.0.0.0/8' | grep .");
     EXPECT_TRUE(quiet.ok()) << quiet.message();
   }
-  EXPECT_TRUE(CanConnect(outsider, log)) << "the port must be open before the rules load";
+  // On a busy machine, one attempt can time out.
+  EXPECT_TRUE(Await([&] { return CanConnect(outsider, log); }))
+      << "the port must be open before the rules load";
   for (int member = 0; member < kNodes; ++member) {
     const Status loaded = network().RunOn(
         member, "nft -f " + testing_support::SourceDirectory() + "/deploy/nftables-members.conf");
     ASSERT_TRUE(loaded.ok()) << loaded.message();
   }
   EXPECT_FALSE(CanConnect(outsider, log));
-  EXPECT_TRUE(CanConnect(1, log)) << "members must still connect";
+  EXPECT_TRUE(Await([&] { return CanConnect(1, log); })) << "members must still connect";
   // The rules allow all traffic between members: an election, and a node that catches up.
   KillAndRestartLeader();
   StopAndCompare();

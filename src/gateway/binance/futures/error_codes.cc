@@ -78,6 +78,7 @@ constexpr std::array kCancelRows = std::to_array<Row>({
 constexpr std::array kModifyRows = std::to_array<Row>({
     {Reason::UNKNOWN_ORDER, -2013, "Order does not exist."},
     {Reason::ORDER_ID_MISMATCH, -2013, "Order does not exist."},
+    {Reason::INVALID_SIDE, -1130, "The order has the other side."},
     {Reason::WRONG_HOLDING_SIDE, -5047, "The original order is not a reduce-only order."},
     {Reason::MARKET_CLOSED, -5024,
      "Symbol is not in trading status. Order amendment is not permitted."},
