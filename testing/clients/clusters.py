@@ -21,10 +21,11 @@ class Clusters:
     `sections`: extra TOML settings for the nodes. `proxies`: the trusted proxies of nodes and edges.
     `origins`: the web origins that nodes and edges allow. `certificate`: a directory with chain.pem
     and key.pem, which turns on TLS for the nodes. `ca`: the certificates that the other processes
-    trust; default: that chain.
+    trust; default: that chain. `names`: the clusters to start.
     """
 
-    def __init__(self, nodes, edges=1, sections="", proxies=None, origins=None, certificate=None, ca=None):
+    def __init__(self, nodes, edges=1, sections="", proxies=None, origins=None, certificate=None, ca=None, names="AB"):
+        self.symbols = {name: SYMBOLS[name] for name in names}
         self.nodes = nodes
         self.sections = sections
         self.options = (["--trusted-proxies", proxies] if proxies else []) + (["--allowed-origins", origins] if origins else [])
@@ -34,7 +35,7 @@ class Clusters:
         self.directory = tempfile.TemporaryDirectory(prefix="lockstep-clusters-")
         self.data = pathlib.Path(self.directory.name)
         first = free_ports(90)
-        self.http = {(name, member): first + 30 * index + 10 * member for index, name in enumerate(SYMBOLS) for member in range(nodes)}
+        self.http = {(name, member): first + 30 * index + 10 * member for index, name in enumerate(names) for member in range(nodes)}
         self.coordinator = f"127.0.0.1:{first + 60}"
         self.edges = [f"127.0.0.1:{first + 70 + edge}" for edge in range(edges)]
         self.edge = self.edges[0]
@@ -43,7 +44,7 @@ class Clusters:
             for node in self.http:
                 self._write_settings(node)
                 self.start(node)
-            for name in SYMBOLS:
+            for name in names:
                 self.await_leader(name)
             self.start_coordinator()
             self._place()
@@ -51,7 +52,7 @@ class Clusters:
                 self.start_edge(edge)
             if self.ca == f"{certificate}/chain.pem" or not certificate:
                 self.await_nodes()
-                wait_until(lambda: all(self._ready(edge) == {"BTCUSDT", "ETHUSDT"} for edge in self.edges))
+                wait_until(lambda: all(self._ready(edge) == {symbol for symbol, _ in self.symbols.values()} for edge in self.edges))
         except BaseException:
             print(self.tail())
             self.stop()
@@ -116,7 +117,7 @@ class Clusters:
 
     def _place(self):
         self.keys = json.loads((self.data / "keys/dev-keys.json").read_text())
-        for name, (symbol, number) in SYMBOLS.items():
+        for name, (symbol, number) in self.symbols.items():
             ports = [self.http[name, member] for member in range(self.nodes)]
             scheme = "https://" if self.certificate else ""
             self.admin("cluster", "set", name, *(f"{scheme}127.0.0.1:{port}/127.0.0.1:{port + 1}" for port in ports))
@@ -140,7 +141,7 @@ class Clusters:
     def await_nodes(self):
         """Waits until every node serves or redirects both symbols. Nodes receive the map at different times."""
         for node in self.http:
-            for symbol, _ in SYMBOLS.values():
+            for symbol, _ in self.symbols.values():
                 wait_until(lambda: self._responds(f"{self.scheme}://{self.address(*node)}/api/v3/depth?symbol={symbol}&limit=5"))
 
     def kill(self, label):

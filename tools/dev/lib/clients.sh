@@ -35,11 +35,25 @@ provide_nautilus() {
   done
 }
 
+build_go_bot() {  # go
+  say "building the go-binance bot into build/clients/go"
+  (cd testing/clients/futures_bots && GOTOOLCHAIN=local CGO_ENABLED=0 "$1" build -buildvcs=false -o ../../../build/clients/go/go_binance_bot .)
+}
+
+# Go is optional. Without it, the go-binance test is skipped.
+provide_go_bot() {
+  local go
+  go=$(PATH=$PATH:/usr/local/go/bin command -v go) || return 0
+  unless_done build/clients/go/installed testing/clients/futures_bots/go* -- build_go_bot "$go" ||
+    fail "the go-binance bot could not be built: is Go 1.19 or newer, and is its module proxy reachable?"
+}
+
 provide_clients() {  # test-file…
   provide_python_packages "ccxt, python-binance and pytest" build/clients/python python3 testing/clients/requirements.txt
   # freqtrade pins package versions that conflict with the other clients.
   ! grep -q freqtrade "$@" || provide_python_packages freqtrade build/freqtrade python3 testing/clients/requirements-freqtrade.txt
   ! grep -q nautilus "$@" || provide_nautilus
+  ! grep -q go_binance "$@" || provide_go_bot
   unless_done build/clients/node/installed testing/clients/package*.json -- install_node_clients
   cp testing/clients/*.mjs build/clients/node
 }
