@@ -160,13 +160,14 @@ class Trader:
     def await_stream(self, syncs):
         """Waits for a snapshot after the first `syncs`. Nothing confirms that a user data stream is live, so cents are paid in until one is reported."""
         wait_until(lambda: self.send("book")["syncs"] > syncs)
-        updates = self.send("book")["updates"]
+        snapshot = self.send("book")
+        assert self.at_exchange().items() <= snapshot.items(), self.name
 
         def reports_a_cent():
             self.account.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount="0.01", type=1)
             time.sleep(0.1)
             book = self.send("book")
-            return book["updates"] > updates and book["wallet"] == self.at_exchange()["wallet"]
+            return book["updates"] > snapshot["updates"] and book["wallet"] == self.at_exchange()["wallet"]
 
         wait_until(reports_a_cent)
 

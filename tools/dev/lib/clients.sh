@@ -37,7 +37,9 @@ provide_nautilus() {
 
 build_go_bot() {  # go
   say "building the go-binance bot into build/clients/go"
-  (cd testing/clients/futures_bots && GOTOOLCHAIN=local CGO_ENABLED=0 "$1" build -buildvcs=false -o ../../../build/clients/go/go_binance_bot .)
+  # Go first compiles its standard library, which is faster without optimisation and debug information.
+  env -C testing/clients/futures_bots GOTOOLCHAIN=local CGO_ENABLED=0 "$1" build -buildvcs=false -gcflags='all=-N -l -dwarf=false' \
+    -o "$PWD/build/clients/go/go_binance_bot" .
 }
 
 # Go is optional. Without it, the go-binance test is skipped.
