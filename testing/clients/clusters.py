@@ -21,10 +21,12 @@ class Clusters:
     `sections`: extra TOML settings for the nodes. `proxies`: the trusted proxies of nodes and edges.
     `origins`: the web origins that nodes and edges allow. `certificate`: a directory with chain.pem
     and key.pem, which turns on TLS for the nodes. `ca`: the certificates that the other processes
-    trust; default: that chain. `names`: the clusters to start.
+    trust; default: that chain. `names`: the clusters to start. `consensus`: extra TOML
+    settings for the [cluster] section.
     """
 
-    def __init__(self, nodes, edges=1, sections="", proxies=None, origins=None, certificate=None, ca=None, names="AB"):
+    def __init__(self, nodes, edges=1, sections="", proxies=None, origins=None, certificate=None, ca=None, names="AB", consensus=""):
+        self.consensus = consensus
         self.symbols = {name: SYMBOLS[name] for name in names}
         self.nodes = nodes
         self.sections = sections
@@ -76,7 +78,7 @@ class Clusters:
         if self.certificate:
             text += f'[tls]\ncertificate = "{self.certificate}/chain.pem"\nkey = "{self.certificate}/key.pem"\nca = "{self.certificate}/chain.pem"\n'
         if self.nodes > 1:
-            text += f'[cluster]\nmember = {member}\ndriver_directory = "{self._driver_directory(node)}"\n'
+            text += f'[cluster]\nmember = {member}\ndriver_directory = "{self._driver_directory(node)}"\n{self.consensus}\n'
             for other in range(self.nodes):
                 at = self.http[name, other]
                 text += (f'[[cluster.members]]\nid = {other}\nhost = "127.0.0.1"\nport = {at + 2}\n'

@@ -14,12 +14,12 @@ BEFORE_FUNDING, AFTER_FUNDING = HOUR_S - 300, HOUR_S + 10
 
 
 class SleepingMachine:
-    """Controls the clock in testing/support/machine_clock.c. The clock starts at `second_of_hour`."""
+    """Controls the clock in testing/support/machine_clock.c. The clock starts 10 minutes past the hour."""
 
-    def __init__(self, directory, second_of_hour=600):
+    def __init__(self, directory):
         library, times = directory / "machine_clock.so", directory / "times"
         subprocess.run(["cc", "-shared", "-fPIC", "-O2", "-o", library, ROOT / "testing/support/machine_clock.c"], check=True)
-        self.set_s = second_of_hour - int(time.time()) % HOUR_S
+        self.set_s = 600 - int(time.time()) % HOUR_S
         self.slept_s = 0
         self.hour_start_s = (int(time.time()) + self.set_s) // HOUR_S * HOUR_S
         times.write_bytes(struct.pack("qq", self.set_s * 10**9, 0))

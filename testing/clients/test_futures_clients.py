@@ -30,6 +30,7 @@ COMMANDS = {
     "ccxt": [sys.executable, BOTS / "ccxt_bot.py"],
     "nautilus": [ROOT / "build/nautilus/bin/python", BOTS / "nautilus_bot.py"],
 }
+SAMPLES_FROM = 1_400  # the second of the hour. A funding rate needs premium samples for half of the hour
 NEEDS = {"go-binance": "Go", "nautilus": "Python 3.12 or newer"}
 INSTALLED = [name for name in COMMANDS if name not in NEEDS or COMMANDS[name][0].exists()]
 
@@ -43,7 +44,9 @@ class ClusterWithAuth(Clusters):
         self.auth = f"127.0.0.1:{free_ports(10)}"
         self.secret = data / "secret"
         subprocess.run([LOCKSTEP, "auth", "feed-secret", self.secret], check=True, capture_output=True)
-        super().__init__(nodes=3, names="A", sections=f'[auth]\nservice = "{self.auth}"\nsecret = "{self.secret}"\n')
+        # With the default time-outs, a busy machine would change the leader in the middle of every step.
+        super().__init__(nodes=3, names="A", sections=f'[auth]\nservice = "{self.auth}"\nsecret = "{self.secret}"\n',
+                         consensus="heartbeat_timeout_ms = 1000\nheartbeat_interval_ms = 100\nelection_timeout_ms = 300")
 
     def start_auth(self):
         self._run("auth", "auth", "--data", self.data / "auth", "serve", "--listen", self.auth, "--feed-secret", self.secret)
@@ -74,19 +77,22 @@ class Market:
         self.feeder.start()
 
     def post_prices(self):
-        for feed in self.feeds:
-            succeeds(feed, "POST", "/fapi/v1/feedPrice", symbol=SYMBOL, price=self.price)
+        return all(succeeds(feed, "POST", "/fapi/v1/feedPrice", symbol=SYMBOL, price=self.price) for feed in self.feeds)
 
     def keep_feeding(self):
         while not self.stopped.wait(0.3):
             with self.clock_lock:
                 self.post_prices()
 
+    def skip_to(self, second_of_hour):
+        with self.clock_lock:
+            self.machine.sleep(max(0, second_of_hour - int(self.machine.second_of_hour())))
+
     def pass_until(self, second_of_hour):
         with self.clock_lock:
             while self.machine.second_of_hour() < second_of_hour:
                 self.machine.sleep(5)
-                self.post_prices()
+                wait_until(self.post_prices)
 
     def quote(self, side, price, quantity):
         """Waits for a live index, without which the contract rejects the order."""
@@ -226,7 +232,7 @@ def play(market, traders):
 def traders(tmp_path_factory):
     """Plays the scenario once for all installed clients."""
     data = tmp_path_factory.mktemp("futures-clients")
-    machine = SleepingMachine(data, second_of_hour=1_400)  # a funding rate needs premium samples for half of the hour
+    machine = SleepingMachine(data)
     real_ms = rest.now_ms
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(rest, "now_ms", lambda: real_ms() + machine.ahead_ms())
@@ -236,6 +242,7 @@ def traders(tmp_path_factory):
         try:
             market.open()
             keys = {name: market.register(name) for name in INSTALLED}
+            market.skip_to(SAMPLES_FROM)
             market.pass_until(BEFORE_FUNDING)
             for name in INSTALLED:
                 started[name] = Trader(name, market, keys[name])
