@@ -47,7 +47,7 @@ provide_go_bot() {
   local go
   go=$(PATH=$PATH:/usr/local/go/bin command -v go) || return 0
   unless_done build/clients/go/installed testing/clients/futures_bots/go* -- build_go_bot "$go" ||
-    fail "the go-binance bot could not be built: is Go 1.19 or newer, and is its module proxy reachable?"
+    say "the go-binance bot could not be built, so its test is skipped: is Go 1.19 or newer, and is its module proxy reachable?"
 }
 
 provide_clients() {  # test-file…
