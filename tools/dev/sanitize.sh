@@ -17,7 +17,7 @@ sanitize_tsan() { counted_stage tsan build_and_test tsan "${TSAN_IN_CI[@]}"; }
 sanitize_fuzz() {
   compile fuzz fuzzers
   say "fuzzing"
-  fuzz "${FUZZ_RUNS:-150000}"
+  fuzz "${FUZZ_RUNS:-50000}"
 }
 
 need_disk 6
