@@ -193,25 +193,6 @@ void ModelEngine::ApplyPegPrice(Symbol& symbol, Order& order) {
   }
 }
 
-void ModelEngine::MakeMarketOrder(const Symbol& symbol, Order& order) {
-  Release(symbol, order, order.leaves);
-  const Wide last = symbol.last_trade_price;
-  const Wide per_lot = LockedIn(symbol, order).free / order.leaves;
-  const auto is_allowed = [&](std::int64_t price) {
-    const Wide up = symbol.filters.bid_up_ppm;
-    return symbol.notional.Ceil(price, 1) <= per_lot &&
-           (up == 0 || Wide{price} * limits::kPpm <= last * up);
-  };
-  std::int64_t highest = 0;
-  for (std::int64_t bit = (limits::kMaxAmount + 1) / 2; bit != 0; bit /= 2) {
-    highest += is_allowed(highest + bit) ? bit : 0;
-  }
-  const Wide lowest = RoundUp(last * symbol.filters.ask_down_ppm, limits::kPpm);
-  order.price = Narrow(std::clamp<Wide>(order.IsBuy() ? highest : lowest, 1, limits::kMaxAmount));
-  order.time_in_force = sbe::TimeInForce::IOC;
-  Lock(symbol, order, order.leaves);
-}
-
 void ModelEngine::PlaceConditional(Symbol& symbol, const OrderRequest& request) {
   Order order;
   static_cast<OrderRequest&>(order) = request;
@@ -320,15 +301,11 @@ void ModelEngine::RunTriggered(Symbol& symbol) {
       ArmTrigger(symbol, next.id);
       continue;
     }
-    const bool is_market_stop = rules_ >= 8 && next.HasTrigger() && !next.HasTriggeredLimit();
-    if (symbol.IsCollecting() && (next.time_in_force != sbe::TimeInForce::GTC || is_market_stop)) {
+    if (symbol.IsCollecting() && next.time_in_force != sbe::TimeInForce::GTC) {
       next.stage = Stage::kDeferred;
       symbol.deferred.push_back(next.id);
       symbol.next.pop_front();
       continue;
-    }
-    if (is_market_stop) {
-      MakeMarketOrder(symbol, next);
     }
     if (next.peg != 0) {
       ApplyPegPrice(symbol, next);

@@ -60,9 +60,9 @@ struct StoredOrder {
   [[nodiscard]] bool HasTrigger() const { return attributes.HasTrigger(); }
   // The price that the client specified; 0: none.
   [[nodiscard]] std::int64_t NamedPrice() const {
-    const bool is_market = type == sbe::OrderType::MARKET || type == sbe::OrderType::STOP_LOSS ||
-                           type == sbe::OrderType::TAKE_PROFIT;
-    return attributes.peg != 0 ? attributes.named_price : is_market ? 0 : price;
+    return attributes.peg != 0              ? attributes.named_price
+           : type == sbe::OrderType::MARKET ? 0
+                                            : price;
   }
   // Whether the order can trade, and since when.
   [[nodiscard]] bool IsWorking() const {
