@@ -1,6 +1,5 @@
 // Funded orders when clusters respond in ways that real ones do only by unlucky timing. ETHUSDT is
 // on B, and A holds the other wallet. testing/clients has the tests with real clusters.
-#include "edge/funded_requests.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
