@@ -63,8 +63,10 @@ PlacedSymbol ReadPlacement(ParameterReader& reader) {
 
 HttpReply ToReply(HttpResult response) {
   HttpReply reply{.status = response.status, .body = std::move(response.body)};
-  if (const std::string_view wait = response.Header("Retry-After"); !wait.empty()) {
-    reply.headers.emplace_back("Retry-After", std::string(wait));
+  for (const std::string_view name : {"Retry-After", "Allow"}) {
+    if (const std::string_view value = response.Header(name); !value.empty()) {
+      reply.headers.emplace_back(name, value);
+    }
   }
   return reply;
 }
@@ -204,7 +206,7 @@ class Coordinator::Impl final : public HttpHandler {
                      });
                    });
     } else {
-      AuditedActions::Reject(*responder, MakeError(ErrorKind::kMethodNotAllowed));
+      AuditedActions::Reject(*responder, MakeRouteError("PUT, DELETE"));
     }
   }
 
@@ -224,7 +226,7 @@ class Coordinator::Impl final : public HttpHandler {
         });
       });
     } else {
-      AuditedActions::Reject(*responder, MakeError(ErrorKind::kMethodNotAllowed));
+      AuditedActions::Reject(*responder, MakeRouteError("POST, DELETE"));
     }
   }
 

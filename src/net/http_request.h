@@ -26,6 +26,18 @@ enum class HttpMethod : std::uint8_t { kGet, kHead, kPost, kPut, kDelete, kOptio
 // Returns the method's name, such as "GET". kOther is sent as GET.
 [[nodiscard]] std::string_view NameOf(HttpMethod method);
 
+// Returns the methods of the endpoints with this path, as the Allow header of a 405 lists them
+// (RFC 9110 §15.5.6).
+[[nodiscard]] std::string AllowedMethods(const auto& endpoints, std::string_view path) {
+  std::string allow;
+  for (const auto& endpoint : endpoints) {
+    if (endpoint.path == path && endpoint.method != HttpMethod::kOther) {
+      allow.append(allow.empty() ? "" : ", ").append(NameOf(endpoint.method));
+    }
+  }
+  return allow;
+}
+
 // Header names and values, in wire order.
 using HttpHeaders = std::vector<std::pair<std::string, std::string>>;
 

@@ -212,6 +212,9 @@ TEST(AdminRejections, UnknownPathsAndMethods) {
   EXPECT_EQ(fixture.Signed(kGet, "/admin/v1/nothing", "", fixture.admin).status, 404U);
   EXPECT_EQ(fixture.Signed(kGet, kDeposit, "", fixture.admin).status, 405U);
   EXPECT_EQ(fixture.Signed(HttpMethod::kDelete, kAccount, "", fixture.admin).status, 405U);
+  EXPECT_EQ(fixture.Signed(kGet, kDeposit, "", fixture.admin).Header("Allow"), "POST");
+  EXPECT_EQ(fixture.Signed(HttpMethod::kPut, "/api/v3/order", "", fixture.maker).Header("Allow"),
+            "POST, DELETE, GET");
   EXPECT_TRUE(fixture.AuditLines().empty());
 }
 

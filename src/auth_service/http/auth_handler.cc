@@ -77,17 +77,19 @@ void AuthHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
     feed_->Handle(request.query(), std::move(responder));
     return;
   }
-  AuthErrorKind refusal = AuthErrorKind::kNoSuchEndpoint;
   for (const AuthEndpoint& endpoint : AuthEndpoints()) {
-    if (endpoint.path == request.path()) {
-      if (endpoint.method == request.method()) {
-        Post(endpoint, request, responder);
-        return;
-      }
-      refusal = AuthErrorKind::kWrongMethod;
+    if (endpoint.path == request.path() && endpoint.method == request.method()) {
+      Post(endpoint, request, responder);
+      return;
     }
   }
-  responder->Send(ReplyOf(MakeAuthError(refusal)));
+  std::string allow = AllowedMethods(AuthEndpoints(), request.path());
+  HttpReply reply = ReplyOf(
+      MakeAuthError(allow.empty() ? AuthErrorKind::kNoSuchEndpoint : AuthErrorKind::kWrongMethod));
+  if (!allow.empty()) {
+    reply.headers.emplace_back("Allow", std::move(allow));
+  }
+  responder->Send(std::move(reply));
 }
 
 void AuthHandler::Post(const AuthEndpoint& endpoint, const HttpRequest& request,

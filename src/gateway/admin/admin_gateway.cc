@@ -33,6 +33,9 @@ class HttpApiReply final : public ApiReply {
     if (response.retry_after_s != 0) {
       reply.headers.emplace_back("Retry-After", std::to_string(response.retry_after_s));
     }
+    if (!response.allow.empty()) {
+      reply.headers.emplace_back("Allow", std::move(response.allow));
+    }
     if (!response.redirect_to.empty()) {
       reply.headers.emplace_back("Location", response.redirect_to + target_);
     }
@@ -87,8 +90,7 @@ class AdminGateway::Impl final : public HttpHandler {
     call.reply = std::make_shared<HttpApiReply>(
         std::move(responder), router_.is_clustered() ? TargetOf(request) : std::string());
     if (match.endpoint == nullptr) {
-      call.Reject(
-          MakeError(match.path_known ? ErrorKind::kMethodNotAllowed : ErrorKind::kNotFound));
+      call.Reject(MakeRouteError(AllowedMethods(AdminEndpoints(), request.path())));
       return;
     }
     Run(*match.endpoint, call, request);

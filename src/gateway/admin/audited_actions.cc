@@ -18,6 +18,9 @@ void AuditedActions::Reject(HttpResponder& responder, const ApiError& error) {
   HttpReply reply;
   reply.status = error.status;
   AppendErrorJson(reply.body, error);
+  if (!error.allow.empty()) {
+    reply.headers.emplace_back("Allow", error.allow);
+  }
   responder.Send(std::move(reply));
 }
 

@@ -138,7 +138,7 @@ void ClusterHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResp
   };
   if (request.path() == kStatusPath) {
     if (request.method() != HttpMethod::kGet) {
-      return AuditedActions::Reject(*responder, MakeError(ErrorKind::kMethodNotAllowed));
+      return AuditedActions::Reject(*responder, MakeRouteError("GET"));
     }
     HttpReply reply;
     reply.body = control_.StatusJson();
@@ -159,9 +159,11 @@ void ClusterHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResp
       read->respond(control_, trading_, reader, responder);
     });
   }
-  AuditedActions::Reject(*responder, MakeError(action == kActions.end() && read == kReads.end()
-                                                   ? ErrorKind::kNotFound
-                                                   : ErrorKind::kMethodNotAllowed));
+  std::string allow = read == kReads.end() ? "" : "GET";
+  if (action != kActions.end()) {
+    allow += allow.empty() ? "POST" : ", POST";
+  }
+  AuditedActions::Reject(*responder, MakeRouteError(std::move(allow)));
 }
 
 }  // namespace lockstep

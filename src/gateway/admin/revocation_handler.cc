@@ -33,9 +33,8 @@ RevocationHandler::RevocationHandler(const Dependencies& deps)
 void RevocationHandler::Handle(const HttpRequest& request,
                                std::shared_ptr<HttpResponder> responder) {
   if (request.path() != kPath || request.method() != HttpMethod::kPost) {
-    return AuditedActions::Reject(
-        *responder,
-        MakeError(request.path() == kPath ? ErrorKind::kMethodNotAllowed : ErrorKind::kNotFound));
+    return AuditedActions::Reject(*responder,
+                                  MakeRouteError(request.path() == kPath ? "POST" : ""));
   }
   actions_.Run("REVOKE_KEY", request, responder, [this](ParameterReader& reader) {
     std::string key(reader.Mandatory("key"));

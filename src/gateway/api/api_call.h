@@ -41,10 +41,11 @@ struct ApiResponse {
   // WebSocket API puts them into "data".
   std::string details = {};
   LogTimestamps log = {};
+  std::string allow = {};  // as in ApiError
 };
 
 [[nodiscard]] inline ApiResponse ErrorResponse(const ApiError& error) {
-  ApiResponse response{.status = error.status, .body = {}};
+  ApiResponse response{.status = error.status, .body = {}, .allow = error.allow};
   AppendErrorJson(response.body, error);
   return response;
 }

@@ -180,6 +180,12 @@ ApiError MakeError(ErrorKind kind, std::string_view first, std::string_view seco
           .message = FormatErrorText(row.text, {first, second})};
 }
 
+ApiError MakeRouteError(std::string allow) {
+  ApiError error = MakeError(allow.empty() ? ErrorKind::kNotFound : ErrorKind::kMethodNotAllowed);
+  error.allow = std::move(allow);
+  return error;
+}
+
 ApiError MakeFuturesError(ErrorKind kind, std::string_view first, std::string_view second) {
   ApiError error = MakeError(kind, first, second);
   for (const FuturesErrorRow& row : kFuturesErrors) {

@@ -101,6 +101,7 @@ struct ApiError {
   unsigned status = 400;  // the HTTP status, which the WebSocket API also returns
   int code = 0;
   std::string message;
+  std::string allow = {};  // for a 405: the methods that the path supports
 };
 
 template <class T>
@@ -108,6 +109,9 @@ using ApiResult = std::expected<T, ApiError>;
 
 [[nodiscard]] ApiError MakeError(ErrorKind kind, std::string_view first = {},
                                  std::string_view second = {});
+
+// Returns 405 for a path that supports the methods in `allow`, and 404 if there are none.
+[[nodiscard]] ApiError MakeRouteError(std::string allow);
 
 // Like MakeError, but with the code and text of Binance's futures where they differ from spot's.
 [[nodiscard]] ApiError MakeFuturesError(ErrorKind kind, std::string_view first = {},

@@ -52,6 +52,9 @@ class RestReply final : public ApiReply {
     if (response.retry_after_s != 0) {
       reply.headers.emplace_back("Retry-After", std::to_string(response.retry_after_s));
     }
+    if (!response.allow.empty()) {
+      reply.headers.emplace_back("Allow", std::move(response.allow));
+    }
     if (!response.redirect_to.empty()) {
       reply.headers.emplace_back("Location", response.redirect_to + target_);
     }
@@ -139,7 +142,7 @@ void RestHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
     return;
   }
   if (match.endpoint == nullptr) {
-    call.Reject(MakeError(match.path_known ? ErrorKind::kMethodNotAllowed : ErrorKind::kNotFound));
+    call.Reject(MakeRouteError(AllowedMethods(Endpoints(), request.path())));
     return;
   }
   if (!error) {
