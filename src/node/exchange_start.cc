@@ -302,6 +302,7 @@ void ExchangeProcess::MakeBinanceGateway() {
   BinanceGatewayConfig config;
   config.node = NodeId(NodeOf(config_));
   config.rate_limits = config_.rate_limits;
+  config.rejects_unfilled_fok = config_.rejects_unfilled_fok;
   std::vector<BinanceGateway::Loop> more_loops;
   for (std::size_t i = 1; i < trading_loops_.size(); ++i) {
     more_loops.push_back({.reader = *trading_readers_[i], .trading = *trading_loops_[i]});

@@ -1,5 +1,7 @@
 """The options of futures orders have the effect that Binance documents, or are refused with its error code."""
 
+import pathlib
+
 import pytest
 from exchange import Exchange, wait_until
 from futures import Market
@@ -170,3 +172,17 @@ def test_refusals_of_conditional_orders(market):
     trailing = stop | {"type": "TRAILING_STOP_MARKET", "callbackRate": 1}
     for fields, code in (({"callbackRate": 10.1}, -2007), ({"activatePrice": 59_000}, -2021), ({"closePosition": True}, -4136)):
         assert code_of(market.taker, "POST", ALGO, **(trailing | fields)) == code
+
+
+def test_an_unfillable_fok_order_expires_by_default(market):
+    assert limit(market.taker, "BUY", 59_000, timeInForce="FOK", newOrderRespType="RESULT")["status"] == "EXPIRED"
+
+
+def test_new_installations_reject_an_unfillable_fok_order():
+    market = Market(Exchange("--dev-feeds", "--config", str(pathlib.Path(__file__).parents[2] / "deploy/exchange.toml")))
+    try:
+        market.quote("SELL", 60_000, 0.01)
+        assert code_of(market.taker, "POST", ORDER, side="BUY", type="LIMIT", timeInForce="FOK", price=60_000, quantity=0.02) == -5021
+        assert limit(market.taker, "BUY", 60_000, timeInForce="FOK")["status"] == "FILLED"
+    finally:
+        market.stop()

@@ -13,7 +13,8 @@ demo() {  # [--keep]
   sbe=${DEMO_SBE_PORT:-$(choose_port 9001)}
   trap stop_demo EXIT
   trap 'exit 130' INT TERM
-  start_process "$data/exchange.log" "$lockstep" exchange --dev --dev-feeds --auth --data "$data" --listen "127.0.0.1:$http" --sbe "127.0.0.1:$sbe"
+  start_process "$data/exchange.log" "$lockstep" exchange --config deploy/exchange.toml --dev --dev-feeds --auth --data "$data" \
+    --listen "127.0.0.1:$http" --sbe "127.0.0.1:$sbe"
   exchange=${demo_pids[0]}
   await_ready "$exchange" "$data/exchange.log"
   # If a port was given as 0, the exchange has picked one.

@@ -48,6 +48,7 @@ struct BinanceGatewayConfig {
   RateLimitSettings rate_limits;
   OrderSubmitterLimits orders;
   LeaderRouterLimits leader_routing;
+  bool rejects_unfilled_fok = false;  // see GatewayState
 };
 
 class BinanceGateway {

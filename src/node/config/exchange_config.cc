@@ -324,6 +324,7 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"exchange", "keys", Text(config.key_directory)},
       {"exchange", "trusted_proxies", Proxies(config.trusted_proxies)},
       {"exchange", "allowed_origins", Origins(config.allowed_origins)},
+      {"exchange", "reject_unfilled_fok", Flag(config.rejects_unfilled_fok)},
       {"exchange", "gateway_loops",
        Number(1, kMaxGatewayLoops,
               [&config](std::int64_t value) {

@@ -109,6 +109,7 @@ struct ExchangeConfig {
   EngineThreadOptions engine_thread;
   EngineLimits engine;
   RateLimitSettings rate_limits;
+  bool rejects_unfilled_fok = false;  // -5021 instead of an expired futures order
   // Applies to the HTTP port. Behind an untrusted proxy, all clients count as one address.
   std::size_t connections_per_address = WebLimits().max_connections_per_address;
   std::size_t ingress_ring_bytes = std::size_t{4} << 20U;

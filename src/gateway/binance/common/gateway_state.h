@@ -29,6 +29,8 @@ struct GatewayState {
   std::map<SymbolId, ContractMark> marks = {};  // the latest mark of each contract
   const PartitionView* partition = nullptr;     // null: there are no other clusters
   std::map<SymbolId, FeedRows> feeds = {};      // the price feeds of each contract
+  // Whether an unfillable futures FOK order gets -5021, instead of a response with status EXPIRED.
+  bool rejects_unfilled_fok = false;
 
   [[nodiscard]] ContractMark MarkOf(SymbolId symbol) const {
     const auto known = marks.find(symbol);

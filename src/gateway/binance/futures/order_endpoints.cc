@@ -76,15 +76,23 @@ void FuturesOrderEndpoints::PlaceAlgo(const ApiCall& call, ParameterReader& read
 }
 
 void FuturesOrderEndpoints::Submit(const ApiCall& call, const PlaceRequest& request) {
-  SubmitOrders(call, request.symbol->id, CommandBytes::Place(request, call.identity.request_id), 1,
-               [symbol = request.symbol, type = request.type, side = request.side,
-                microseconds = call.microseconds](const CommandOutcome& outcome) {
-                 if (WasRejectedFor(outcome, sbe::RejectReason::PRICE_OUTSIDE_BAND)) {
-                   return ErrorResponse(BandError(type, side));
-                 }
-                 return outcome.placed ? OrderResponse(*outcome.placed, *symbol, microseconds)
-                                       : FuturesFailure(outcome, RejectedAction::kPlace);
-               });
+  SubmitOrders(
+      call, request.symbol->id, CommandBytes::Place(request, call.identity.request_id), 1,
+      [symbol = request.symbol, type = request.type, side = request.side,
+       rejects_unfilled = state_.rejects_unfilled_fok,
+       microseconds = call.microseconds](const CommandOutcome& outcome) {
+        if (WasRejectedFor(outcome, sbe::RejectReason::PRICE_OUTSIDE_BAND)) {
+          return ErrorResponse(BandError(type, side));
+        }
+        if (rejects_unfilled && outcome.placed &&
+            outcome.placed->end_reason == sbe::EndReason::FILL_OR_KILL) {
+          return ErrorResponse(FuturesError(-5021,
+                                            "Due to the order could not be filled immediately, the "
+                                            "FOK order has been rejected."));
+        }
+        return outcome.placed ? OrderResponse(*outcome.placed, *symbol, microseconds)
+                              : FuturesFailure(outcome, RejectedAction::kPlace);
+      });
 }
 
 void FuturesOrderEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
