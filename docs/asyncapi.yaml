@@ -693,6 +693,8 @@ components:
         W: {$ref: '#/components/schemas/Time'}
         d: {description: 'The trailing delta, in basis points.', type: integer, minimum: 1}
         D: {description: 'When the order started trailing.', $ref: '#/components/schemas/Time'}
+        j: {description: The order's strategyId., type: integer}
+        J: {description: The order's strategyType., type: integer}
         gP: {description: 'Only for pegged orders, as are the next three fields.', enum: [PRIMARY_PEG, MARKET_PEG]}
         gOT: {const: PRICE_LEVEL}
         gOV: {type: integer, minimum: 1, maximum: 100}

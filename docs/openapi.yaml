@@ -1862,12 +1862,12 @@ components:
     strategyId:
       name: strategyId
       in: query
-      description: Accepted and ignored.
+      description: The client's own label, which responses and events return unless it is 0.
       schema: {type: integer}
     strategyType:
       name: strategyType
       in: query
-      description: Accepted and ignored.
+      description: A second label, like strategyId.
       schema: {type: integer}
     recvWindow:
       name: recvWindow
@@ -2178,6 +2178,8 @@ components:
         trailingDelta: {type: integer, description: Only for trailing stops.}
         icebergQty: {$ref: '#/components/schemas/Decimal'}
         trailingTime: {type: integer, description: 'When the order started trailing, or -1 if it is not trailing.'}
+        strategyId: {type: integer}
+        strategyType: {type: integer}
         pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only for pegged orders.}
         pegOffsetType: {type: string, enum: [PRICE_LEVEL]}
         pegOffsetValue: {type: integer}
@@ -2212,6 +2214,8 @@ components:
         trailingDelta: {type: integer, description: Only for trailing stops.}
         icebergQty: {$ref: '#/components/schemas/Decimal'}
         trailingTime: {type: integer, description: 'When the order started trailing, or -1 if it is not trailing.'}
+        strategyId: {type: integer}
+        strategyType: {type: integer}
         pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only for pegged orders.}
         pegOffsetType: {type: string, enum: [PRICE_LEVEL]}
         pegOffsetValue: {type: integer}
@@ -2259,6 +2263,8 @@ components:
         trailingDelta: {type: integer, description: Only for trailing stops.}
         icebergQty: {$ref: '#/components/schemas/Decimal'}
         trailingTime: {type: integer, description: 'When the order started trailing, or -1 if it is not trailing.'}
+        strategyId: {type: integer}
+        strategyType: {type: integer}
         pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only for pegged orders.}
         pegOffsetType: {type: string, enum: [PRICE_LEVEL]}
         pegOffsetValue: {type: integer}
@@ -2339,6 +2345,8 @@ components:
         stopPrice: {$ref: '#/components/schemas/Decimal'}
         trailingDelta: {type: integer, description: Only for trailing stops.}
         trailingTime: {type: integer, description: 'When the order started trailing, or -1 if it is not trailing.'}
+        strategyId: {type: integer}
+        strategyType: {type: integer}
         pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only for pegged orders.}
         pegOffsetType: {type: string, enum: [PRICE_LEVEL]}
         pegOffsetValue: {type: integer}
@@ -2387,6 +2395,8 @@ components:
         trailingDelta: {type: integer, description: Only for trailing stops.}
         icebergQty: {$ref: '#/components/schemas/Decimal'}
         trailingTime: {type: integer, description: 'When the order started trailing, or -1 if it is not trailing.'}
+        strategyId: {type: integer}
+        strategyType: {type: integer}
         pegPriceType: {type: string, enum: [PRIMARY_PEG, MARKET_PEG], description: Only for pegged orders.}
         pegOffsetType: {type: string, enum: [PRICE_LEVEL]}
         pegOffsetValue: {type: integer}

@@ -473,6 +473,7 @@
     <data name="workingClientOrderId" id="8" type="varString"/>
     <data name="firstClientOrderId" id="9" type="varString"/>
     <data name="secondClientOrderId" id="10" type="varString"/>
+    <data name="labels" id="14" type="varString" description="Since rules 8: strategyId and strategyType of working, first and second, as six int64. Lists without labels omit this field"/>
   </sbe:message>
   <sbe:message name="CancelOrderList" id="8" description="Cancels all orders in the list identified by orderListId, origListClientOrderId or both. If both are set, they must match">
     <field name="header" id="1" type="CommandHeader"/>

@@ -221,7 +221,7 @@ Status SymbolExport::AddOrder(const HistoryKey& key, HistoryPage& page) const {
   }
   StoredOrder order;
   Status status = DecodeOrder(value, order);
-  // Open icebergs, pegged orders and members of order lists follow once the symbol is frozen.
+  // Open orders with a modifier and members of order lists follow once the symbol is frozen.
   const bool follows_later = order.attributes.list_id != 0 || order.attributes.HasModifier();
   if (status.ok() && !(order.is_open && follows_later)) {
     Add(PartOf(AccountId(KeyNumber64(key.view(), 1)), OrderId(KeyNumber64(key.view(), 1 + 8 + 4)),

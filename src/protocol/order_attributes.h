@@ -5,6 +5,7 @@
 // them in the same layout.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -48,6 +49,18 @@ struct Peg {
   static constexpr std::uint8_t kFirstOpposite = 128;
 };
 
+// The client's own labels of a spot order, which the engine only returns. 0: none.
+struct StrategyLabels {
+  std::int64_t id = 0;
+  std::int64_t type = 0;
+
+  friend bool operator==(const StrategyLabels&, const StrategyLabels&) = default;
+  [[nodiscard]] bool IsSet() const { return (id | type) != 0; }
+};
+
+// The TrailingRecord of a PlaceOrderList: for its working order, and its first and second leg.
+using ListLabels = std::array<StrategyLabels, 3>;
+
 struct OrderAttributes {
   std::int64_t stop_price = 0;  // ticks
   std::int64_t working_ns = 0;  // when the order started working; 0: not yet. Not in commands
@@ -81,12 +94,16 @@ struct OrderAttributes {
   std::int64_t open_buys = 0;
   std::int64_t open_sells = 0;
   std::int64_t expires_s = 0;  // the order expires at this Unix time in seconds; 0: never
+  // ---- spot orders only ----
+  StrategyLabels strategy = {};
 
   friend bool operator==(const OrderAttributes&, const OrderAttributes&) = default;
 
   [[nodiscard]] bool HasTrigger() const { return stop_price != 0 || trailing_delta != 0; }
   // Whether a command sets an attribute that any type of spot order may have.
-  [[nodiscard]] bool HasModifier() const { return display_quantity != 0 || peg != 0; }
+  [[nodiscard]] bool HasModifier() const {
+    return display_quantity != 0 || peg != 0 || strategy.IsSet();
+  }
   // Whether a command sets an attribute that a spot order would silently lose.
   [[nodiscard]] bool NeedsContract() const {
     return expires_s != 0 || (post_only | price_protect | ends_with_position) != 0;
@@ -104,7 +121,8 @@ struct OrderAttributes {
 
   // The encoded size of the attributes in a report (Bytes) and in a command (BytesInCommand).
   [[nodiscard]] std::uint8_t Bytes() const {
-    return expires_s != 0                  ? 104
+    return strategy.IsSet()                ? 120
+           : expires_s != 0                ? 104
            : (open_buys | open_sells) != 0 ? 96
            : other_order_id != 0           ? 80
            : in_contract != 0              ? 72
@@ -116,14 +134,15 @@ struct OrderAttributes {
   }
   [[nodiscard]] std::uint8_t BytesInCommand() const {
     const bool has_flags = (holding_side | reduce_only | on_mark) != 0 || NeedsContract();
-    return expires_s != 0                ? 104
+    return strategy.IsSet()              ? 120
+           : expires_s != 0              ? 104
            : has_flags                   ? 64
            : display_quantity != 0       ? 48
            : (trailing_delta | peg) != 0 ? 32
                                          : 8;
   }
 };
-static_assert(sizeof(OrderAttributes) == 104);
+static_assert(sizeof(OrderAttributes) == 120);
 
 // Returns the attributes that follow `data_fields` other data fields. Requires a well-formed
 // message.
@@ -145,6 +164,14 @@ void AppendAttributes(const OrderAttributes& attributes, Codec& codec) {
   const std::uint8_t bytes = attributes.BytesInCommand();
   if (attributes.stop_price != 0 || bytes > sizeof(attributes.stop_price)) {
     codec.putTerms(reinterpret_cast<const char*>(&attributes), bytes);
+  }
+}
+
+// Appends the labels to a PlaceOrderList, after its other data fields. Most lists have none.
+template <class Codec>
+void AppendLabels(const ListLabels& labels, Codec& codec) {
+  if (labels != ListLabels{}) {
+    codec.putLabels(reinterpret_cast<const char*>(labels.data()), sizeof(labels));
   }
 }
 

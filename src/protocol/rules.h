@@ -56,6 +56,11 @@ inline constexpr std::uint32_t kRulesOfSolvency = 8;
 // In contracts: trailing stops, pegs, expiry dates, price protection, post-only stops, stops that
 // end with their position, a countdown per contract, and replacements that cancel their order.
 inline constexpr std::uint32_t kRulesOfContractOrders = 8;
+// A spot STOP_LOSS or TAKE_PROFIT trades up to the price band, and never rests.
+inline constexpr std::uint32_t kRulesOfMarketStops = 8;
+inline constexpr std::uint32_t kRulesOfLabels = 8;  // spot orders keep their StrategyLabels
+// A replacement cannot give an iceberg more than kMaxParts slices.
+inline constexpr std::uint32_t kRulesOfReplacedIcebergs = 8;
 
 // Order lists and CancelReplace report a shortfall to an edge, as NewOrder does.
 inline constexpr std::uint32_t kRulesOfFundedLists = 8;

@@ -130,7 +130,7 @@ struct MigratedOrder {
 };
 static_assert(sizeof(MigratedOrder) == kSymbolPartBytes);
 
-// The additional fields of an iceberg or pegged order.
+// The additional fields of an iceberg, pegged or labelled order.
 struct MigratedIceberg {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kIceberg;
   SymbolPartKind kind = kKind;
@@ -140,7 +140,8 @@ struct MigratedIceberg {
   std::int64_t display_lots = 0;  // max visible quantity; 0: all
   std::int64_t hidden_lots = 0;   // currently hidden
   std::int64_t named_ticks = 0;   // a pegged order's limit price; 0: none
-  std::uint8_t reserved2[120] = {};
+  StrategyLabels strategy = {};
+  std::uint8_t reserved2[104] = {};
 };
 static_assert(sizeof(MigratedIceberg) == kSymbolPartBytes);
 
@@ -157,6 +158,7 @@ inline void PutAttributes(const OrderAttributes& attributes, MigratedIceberg& pa
   part.peg = attributes.peg;
   part.display_lots = attributes.display_quantity;
   part.named_ticks = attributes.named_price;
+  part.strategy = attributes.strategy;
 }
 
 inline OrderAttributes AttributesOf(const MigratedOrder& part) {
@@ -172,6 +174,7 @@ inline OrderAttributes AttributesOf(const MigratedIceberg& part, OrderAttributes
   attributes.peg = part.peg;
   attributes.display_quantity = part.display_lots;
   attributes.named_price = part.named_ticks;
+  attributes.strategy = part.strategy;
   return attributes;
 }
 

@@ -74,3 +74,19 @@ async def test_the_stream_reports_the_list(exchange, market):
     assert (started["g"], started["c"], started["l"], finished["L"]) == (placed["orderListId"], "OCO", "EXEC_STARTED", "ALL_DONE")
     assert {event["g"] for event in events if event["e"] == "executionReport"} == {placed["orderListId"]}
     await client.close_connection()
+
+
+def test_orders_keep_their_strategy_labels(market):
+    maker, trader = market
+
+    def labels(order):
+        return order.get("strategyId"), order.get("strategyType")
+
+    placed = oco(trader, aboveStrategyId=2**62, belowStrategyId=7, belowStrategyType=1_000_001)
+    expected = [(7, 1_000_001), (2**62, None)]
+    assert [labels(order) for order in placed["orderReports"]] == expected
+    assert [labels(order) for order in trader.get_open_orders(symbol=SYMBOL)] == expected
+    maker.order_limit_sell(symbol=SYMBOL, quantity="0.1", price="62000")
+    bought = trader.create_order(symbol=SYMBOL, side="BUY", type="MARKET", quoteOrderQty="6200", strategyId=8, strategyType=1_000_002)
+    assert (bought["status"], labels(bought)) == ("FILLED", (8, 1_000_002))
+    assert labels(trader.get_order(symbol=SYMBOL, orderId=bought["orderId"])) == (8, 1_000_002)

@@ -42,6 +42,16 @@ async def test_a_stop_sells_when_the_price_falls(market):
     assert sum(trade["amount"] for trade in await trader.fetch_my_trades(SYMBOL, params={"orderId": stop["id"]})) == pytest.approx(0.2)
 
 
+async def test_a_market_stop_trades_across_a_gap_and_never_rests(market):
+    maker, trader = market
+    stop = await trader.create_order(SYMBOL, "market", "sell", 0.3, None, {"stopLossPrice": 60000})
+    await maker.create_order(SYMBOL, "limit", "buy", 0.1, 56500)  # more than 5 % below the trigger
+    await trade_at(maker, trader, 59000)
+    sold = await trader.fetch_order(stop["id"], SYMBOL)
+    assert (sold["status"], sold["filled"], sold["average"]) == ("expired", 0.1, 56500)
+    assert (await trader.fetch_order_book(SYMBOL))["asks"] == []
+
+
 async def test_ccxt_unified_trigger_parameters(market):
     maker, trader = market
     profit = await trader.create_order(SYMBOL, "market", "sell", 0.1, None, {"takeProfitPrice": 65000})

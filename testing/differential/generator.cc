@@ -174,10 +174,13 @@ Message Generator::AnyCommand(const model::ModelEngine& model) {
         .origin = RandomOrigin()});
   }
   if (dice < 800) {
-    const std::int64_t new_quantity =
-        random_.Chance(50)
-            ? 0
-            : WrappingSum(target.quantity - target.leaves, WrappingSum(RandomQuantity(), -1));
+    std::int64_t new_quantity = random_.Chance(50) ? 0
+                                                   : WrappingSum(target.quantity - target.leaves,
+                                                                 WrappingSum(RandomQuantity(), -1));
+    // Before rules 8 an iceberg may grow to any number of slices, and a taker visits each one.
+    if (target.display != 0 && new_quantity / 200 > target.display) {
+      new_quantity = target.display * random_.Between(99, 102);
+    }
     return Bytes(
         ReplaceOrder{.account = target.account,
                      .symbol = target.symbol,
@@ -253,6 +256,9 @@ NewOrder Generator::RandomOrder(const model::ModelEngine& model) {
   if (order.type != kMarket && random_.Chance(12)) {
     order.peg = RandomPeg();
     order.price = random_.Chance(70) ? 0 : order.price;
+  }
+  if (random_.Chance(10)) {
+    order.strategy = {.id = random_.Between(0, 3), .type = random_.Between(0, 1) * 1'000'000};
   }
   if (random_.Chance(4)) {  // set one field that does not belong to this type
     switch (random_.Between(0, 8)) {
@@ -499,6 +505,7 @@ Generator::Target Generator::RandomTarget(const model::ModelEngine& model) {
     target.price = order->second.price;
     target.quantity = order->second.quantity;
     target.leaves = order->second.leaves;
+    target.display = order->second.display;
     if (random_.Chance(92)) {
       target.account = order->second.account;
     }

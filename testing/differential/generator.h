@@ -73,6 +73,7 @@ class Generator {
     std::int64_t price = 0;
     std::int64_t quantity = 0;
     std::int64_t leaves = 0;
+    std::int64_t display = 0;
   };
   Target RandomTarget(const model::ModelEngine& model);
   // Falls back to the order's own price if the opposite side is empty.

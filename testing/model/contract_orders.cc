@@ -29,7 +29,8 @@ Order Contracts::OrderOf(const OrderRequest& request, std::uint64_t account) con
 // ---- §3 ----
 
 Reason Contracts::CheckAToB(const OrderRequest& request) const {
-  if (request.display != 0 || (engine_.rules_ < 8 && (request.delta != 0 || request.peg != 0)) ||
+  if (request.display != 0 || request.strategy.IsSet() ||
+      (engine_.rules_ < 8 && (request.delta != 0 || request.peg != 0)) ||
       (request.price_protect && !request.HasTrigger())) {
     return INVALID_ORDER_TYPE;
   }

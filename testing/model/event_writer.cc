@@ -99,12 +99,21 @@ void EventWriter::Report(const EventAddress& address, const Order& order,
                                        order.delta | std::int64_t{order.peg} << 32,
                                        static_cast<std::int64_t>(order.list),
                                        order.display,
-                                       order.named};
-    const auto length = static_cast<std::uint8_t>(order.peg != 0       ? 56
-                                                  : order.display != 0 ? 48
-                                                  : order.list != 0    ? 40
-                                                  : order.delta != 0   ? 32
-                                                                       : 16);
+                                       order.named,
+                                       0,
+                                       0,
+                                       0,
+                                       0,
+                                       0,
+                                       0,
+                                       order.strategy.id,
+                                       order.strategy.type};
+    const auto length = static_cast<std::uint8_t>(order.strategy.IsSet() ? 120
+                                                  : order.peg != 0       ? 56
+                                                  : order.display != 0   ? 48
+                                                  : order.list != 0      ? 40
+                                                  : order.delta != 0     ? 32
+                                                                         : 16);
     event.putTerms(reinterpret_cast<const char*>(attributes), length);
   }
   Add(bytes, event);

@@ -166,15 +166,18 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
   const std::string working_id = codec.getWorkingClientOrderIdAsString();
   const std::string first_id = codec.getFirstClientOrderIdAsString();
   const std::string second_id = codec.getSecondClientOrderIdAsString();
-  const auto add = [&](const sbe::ListedOrder& order, const std::string& id, std::uint8_t peg) {
+  const auto labels = rules_ >= 8 ? TrailingRecord<ListLabels>(command, 4) : ListLabels{};
+  const auto add = [&](const sbe::ListedOrder& order, const std::string& id, std::uint8_t peg,
+                       const StrategyLabels& strategy) {
     if (order.orderType() != 0) {
       request.orders.push_back(ReadListed(order, context_.symbol, id, peg, rules_));
+      request.orders.back().strategy = strategy;
     }
   };
-  add(codec.working(), working_id, codec.workingPeg());
+  add(codec.working(), working_id, codec.workingPeg(), labels[0]);
   request.has_working = !request.orders.empty();
-  add(codec.first(), first_id, codec.firstPeg());
-  add(codec.second(), second_id, codec.secondPeg());
+  add(codec.first(), first_id, codec.firstPeg(), labels[1]);
+  add(codec.second(), second_id, codec.secondPeg(), labels[2]);
   request.pays = rules_ >= 5 && request.has_working;
   for (std::size_t i = 1; i < request.orders.size(); ++i) {
     request.pays = request.pays && request.orders[i].quantity == 0;

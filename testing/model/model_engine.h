@@ -199,6 +199,7 @@ class ModelEngine {
   // Returns 0 if the book has no such level.
   [[nodiscard]] static std::int64_t PriceOfPeg(const Symbol& symbol, const OrderRequest& request);
   void ApplyPegPrice(Symbol& symbol, Order& order);
+  void MakeMarketOrder(const Symbol& symbol, Order& order);
   // Checks the triggers against the first and last price of the last taker.
   void CheckTriggersOnTrades(Symbol& symbol);
   void CheckTriggers(Symbol& symbol, std::int64_t trade_price, bool on_mark = false);

@@ -132,6 +132,9 @@ Reason ModelEngine::CheckDisplay(const Symbol& symbol, const OrderRequest& reque
 Reason ModelEngine::CheckSteps5To21(const Symbol& symbol, OrderRequest& request,
                                     bool pending) const {
   const Reason reason = CheckVisible(symbol, request, pending);
+  if (rules_ >= 8 && !symbol.is_contract && request.HasTrigger() && !request.HasTriggeredLimit()) {
+    request.time_in_force = sbe::TimeInForce::IOC;
+  }
   return reason == kPass && request.display != 0 ? CheckDisplay(symbol, request) : reason;
 }
 

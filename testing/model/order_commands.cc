@@ -422,6 +422,10 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   if (new_lock > LockedIn(symbol, before).free + old_lock) {
     return Reject(INSUFFICIENT_BALANCE, before.id);
   }
+  if (rules_ >= 8 && after.display != 0 && after.quantity > before.quantity &&
+      after.quantity > Wide{after.display} * 100) {
+    return Reject(TOO_MANY_PARTS, before.id);
+  }
   reason = symbol.is_contract ? Contracts(*this).CheckReplacement(symbol, before, after) : kPass;
   if (reason != kPass) {
     return Reject(reason, before.id);

@@ -19,6 +19,7 @@
 #include "lockstep_sbe/Side.h"
 #include "lockstep_sbe/TimeInForce.h"
 #include "lockstep_sbe/TradingStatus.h"
+#include "protocol/order_attributes.h"
 #include "protocol/symbol_limits.h"
 #include "testing/model/arithmetic.h"
 
@@ -73,6 +74,7 @@ struct OrderRequest {
   std::int64_t display = 0;  // §15; 0: fully visible
   std::uint8_t peg = 0;      // §18
   std::int64_t named = 0;    // a pegged order's limit price, as submitted
+  StrategyLabels strategy = {};
   std::string client_order_id;
   // docs/futures-rules.md §3.
   bool in_contract = false;
@@ -99,7 +101,7 @@ struct OrderRequest {
   }
   // Whether the order's execution reports carry order attributes.
   [[nodiscard]] bool IsExtended() const {
-    return HasTrigger() || display != 0 || peg != 0 || in_contract;
+    return HasTrigger() || display != 0 || peg != 0 || strategy.IsSet() || in_contract;
   }
   // Whether the client specified the limit price.
   [[nodiscard]] bool HasClientLimit() const {

@@ -53,6 +53,7 @@ void ModelEngine::ReadAttributes(const OrderAttributes& attributes, OrderRequest
     request.price_protect = attributes.price_protect != 0;
     request.ends_with_position = attributes.ends_with_position != 0;
     request.expires_s = attributes.expires_s;
+    request.strategy = attributes.strategy;
   }
 }
 
@@ -193,6 +194,24 @@ void ModelEngine::ApplyPegPrice(Symbol& symbol, Order& order) {
   }
 }
 
+void ModelEngine::MakeMarketOrder(const Symbol& symbol, Order& order) {
+  Release(symbol, order, order.leaves);
+  const Wide last = symbol.last_trade_price;
+  const Wide per_lot = LockedIn(symbol, order).free / order.leaves;
+  const auto is_allowed = [&](std::int64_t price) {
+    const Wide up = symbol.filters.bid_up_ppm;
+    return symbol.notional.Ceil(price, 1) <= per_lot &&
+           (up == 0 || Wide{price} * limits::kPpm <= last * up);
+  };
+  std::int64_t highest = 0;
+  for (std::int64_t bit = (limits::kMaxAmount + 1) / 2; bit != 0; bit /= 2) {
+    highest += is_allowed(highest + bit) ? bit : 0;
+  }
+  const Wide lowest = RoundUp(last * symbol.filters.ask_down_ppm, limits::kPpm);
+  order.price = Narrow(std::clamp<Wide>(order.IsBuy() ? highest : lowest, 1, limits::kMaxAmount));
+  Lock(symbol, order, order.leaves);
+}
+
 void ModelEngine::PlaceConditional(Symbol& symbol, const OrderRequest& request) {
   Order order;
   static_cast<OrderRequest&>(order) = request;
@@ -306,6 +325,10 @@ void ModelEngine::RunTriggered(Symbol& symbol) {
       symbol.deferred.push_back(next.id);
       symbol.next.pop_front();
       continue;
+    }
+    if (next.HasTrigger() && !next.HasTriggeredLimit() &&
+        next.time_in_force == sbe::TimeInForce::IOC) {
+      MakeMarketOrder(symbol, next);
     }
     if (next.peg != 0) {
       ApplyPegPrice(symbol, next);

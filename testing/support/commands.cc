@@ -71,7 +71,8 @@ void PutAttributes(Codec& codec, const NewOrder& order) {
       .post_only = static_cast<std::uint8_t>(order.post_only),
       .price_protect = static_cast<std::uint8_t>(order.price_protect),
       .ends_with_position = static_cast<std::uint8_t>(order.ends_with_position),
-      .expires_s = order.expires_s};
+      .expires_s = order.expires_s,
+      .strategy = order.strategy};
   if (attributes != OrderAttributes{}) {
     codec.putTerms(reinterpret_cast<const char*>(&attributes), attributes.BytesInCommand());
   }
@@ -207,6 +208,7 @@ Command Bytes(const PlaceOrderList& command) {
       .putWorkingClientOrderId(std::string_view(command.working.client_order_id))
       .putFirstClientOrderId(std::string_view(command.first.client_order_id))
       .putSecondClientOrderId(std::string_view(command.second.client_order_id));
+  AppendLabels({command.working.strategy, command.first.strategy, command.second.strategy}, codec);
   return Finish(buffer, codec);
 }
 

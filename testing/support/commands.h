@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "protocol/contracts.h"
+#include "protocol/order_attributes.h"
 #include "protocol/symbol_limits.h"
 
 namespace lockstep::testing {
@@ -66,7 +67,8 @@ struct NewOrder {
   bool post_only = false;
   bool price_protect = false;
   bool ends_with_position = false;
-  std::int64_t expires_s = 0;  // if all fields from `trigger` on are 0, no attributes are encoded
+  std::int64_t expires_s = 0;
+  StrategyLabels strategy = {};  // if all fields from `trigger` on are 0, no attributes are encoded
 };
 
 struct CancelOrder {

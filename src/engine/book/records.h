@@ -46,10 +46,9 @@ constexpr bool TriggersOnRise(std::uint8_t type, std::uint8_t side) {
 constexpr bool HasLimit(std::uint8_t type) {
   return type == kStopLossLimit || type == kTakeProfitLimit;
 }
+constexpr bool IsMarketStop(std::uint8_t type) { return type == kStopLoss || type == kTakeProfit; }
 // Whether an order of this type trades at the market price, immediately or once triggered.
-constexpr bool IsMarketType(std::uint8_t type) {
-  return type == kMarket || type == kStopLoss || type == kTakeProfit;
-}
+constexpr bool IsMarketType(std::uint8_t type) { return type == kMarket || IsMarketStop(type); }
 
 // Where an open order is. Only conditional orders and members of order lists leave kBook.
 enum class Stage : std::uint8_t {

@@ -35,8 +35,10 @@ struct TrailRow {
   std::uint8_t peg;          // Peg::Byte; 0: not pegged
   bool is_on_mark;           // perpetuals only: the stop watches the mark price
   std::int64_t named_ticks;  // the price in a pegged order's command; 0: none
+  std::int64_t strategy_id;  // StrategyLabels
+  std::int64_t strategy_type;
 };
-static_assert(sizeof(TrailRow) == 48);
+static_assert(sizeof(TrailRow) == 64);
 
 // The trailing stops of one side of a symbol.
 struct TrailSide {

@@ -70,6 +70,11 @@ RejectReason CheckPeggedOrder(const EngineState& state, AccountSlot account, con
   return CheckPlainOrder(state, account, symbol, request);
 }
 
+RejectReason CheckSlices(std::int64_t quantity_lots, std::int64_t display_lots) {
+  return (quantity_lots - 1) / display_lots >= kMaxParts ? RejectReason::TOO_MANY_PARTS
+                                                         : RejectReason::NONE;
+}
+
 RejectReason CheckIceberg(const Symbol& symbol, const OrderRequest& request) {
   const std::int64_t display = request.attributes.display_quantity;
   if (IsMarketType(request.type) || request.time_in_force != kGoodTillCancel) {
@@ -82,8 +87,7 @@ RejectReason CheckIceberg(const Symbol& symbol, const OrderRequest& request) {
   if (reason != RejectReason::NONE) {
     return reason;
   }
-  return (request.quantity_lots - 1) / display >= kMaxParts ? RejectReason::TOO_MANY_PARTS
-                                                            : RejectReason::NONE;
+  return CheckSlices(request.quantity_lots, display);
 }
 
 }  // namespace
@@ -98,6 +102,10 @@ RejectReason CheckSpotOrder(const EngineState& state, AccountSlot account, const
     reason = CheckPeggedOrder(state, account, symbol, request, is_pending);
   } else if (request.HasTrigger() && state.rules() >= kRulesOfTriggers) {
     reason = CheckStopOrder(state, symbol, request, is_pending);
+    // The time in force tells these stops from those of older rules, whose remainder rests.
+    if (IsMarketStop(request.type) && state.rules() >= kRulesOfMarketStops) {
+      request.time_in_force = kImmediateOrCancel;
+    }
   } else {
     reason = CheckPlainOrder(state, account, symbol, request);
   }
@@ -185,6 +193,15 @@ RejectReason CheckStopPrice(const Symbol& symbol, const OrderRequest& request) {
   }
   const bool triggers = TriggersOnRise(request.type, request.side) ? last >= stop : last <= stop;
   return stop != 0 && triggers ? RejectReason::TRIGGER_REACHED : RejectReason::NONE;
+}
+
+RejectReason CheckIcebergReplacement(const EngineState& state, OrderSlot slot,
+                                     const Replacement& replacement) {
+  return state.rules() >= kRulesOfReplacedIcebergs &&
+                 replacement.quantity_lots > replacement.old_quantity_lots
+             ? CheckSlices(replacement.quantity_lots,
+                           state.orders.attributes.Of(slot).display_quantity)
+             : RejectReason::NONE;
 }
 
 bool IsValidIceberg(const Order& order, Stage stage, std::int64_t display_lots,

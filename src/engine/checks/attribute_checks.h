@@ -33,4 +33,8 @@ namespace lockstep {
 [[nodiscard]] bool IsValidIceberg(const Order& order, Stage stage, std::int64_t display_lots,
                                   std::int64_t hidden_lots);
 
+// A taker visits each slice, so an iceberg must not grow beyond kMaxParts. Requires an iceberg.
+[[nodiscard]] RejectReason CheckIcebergReplacement(const EngineState& state, OrderSlot slot,
+                                                   const Replacement& replacement);
+
 }  // namespace lockstep

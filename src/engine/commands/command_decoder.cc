@@ -29,10 +29,12 @@ void CopyKnownAttributes(std::uint32_t rules, const OrderAttributes& sent, Order
     known.ends_with_position = sent.ends_with_position != 0 ? 1 : 0;
     known.expires_s = sent.expires_s;
   }
+  known.strategy = rules >= kRulesOfLabels ? sent.strategy : StrategyLabels();
 }
 
 OrderRequest DecodeListedOrder(std::uint32_t rules, const sbe::ListedOrder& order,
-                               std::string_view client_id, std::uint8_t peg) {
+                               std::string_view client_id, std::uint8_t peg,
+                               const StrategyLabels& labels) {
   OrderRequest request{.price_ticks = order.price(),
                        .quantity_lots = order.quantity(),
                        .quote_quantity = 0,
@@ -46,6 +48,7 @@ OrderRequest DecodeListedOrder(std::uint32_t rules, const sbe::ListedOrder& orde
   sent.trailing_delta = order.trailingDelta();
   sent.display_quantity = order.displayQuantity();
   sent.peg = peg;
+  sent.strategy = labels;
   static_assert(kRulesOfLists >= kRulesOfTriggers && kRulesOfLists >= kRulesOfTrails);
   CopyKnownAttributes(rules, sent, request);
   return request;
@@ -69,10 +72,13 @@ OrderListRequest DecodeOrderList(std::uint32_t rules, sbe::PlaceOrderList& codec
                                                                   &codec.second()};
   const std::array<std::uint8_t, kMaxListed> pegs = {codec.workingPeg(), codec.firstPeg(),
                                                      codec.secondPeg()};
+  const auto labels =
+      TrailingRecord<ListLabels>(std::as_bytes(std::span(codec.buffer(), codec.bufferLength())), 4);
   for (std::size_t i = 0; i < orders.size(); ++i) {
     if (orders[i]->orderType() != 0) {
       list.has_working = list.has_working || i == 0;
-      list.orders[list.count++] = DecodeListedOrder(rules, *orders[i], client_ids[i], pegs[i]);
+      list.orders[list.count++] =
+          DecodeListedOrder(rules, *orders[i], client_ids[i], pegs[i], labels[i]);
     }
   }
   // Legs without a quantity sell what the working order buys. Until that order is filled, they have

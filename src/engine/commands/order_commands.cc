@@ -234,6 +234,9 @@ RejectReason OrderCommands::ReplaceOrder(std::span<const std::byte> command) {
     reason =
         peg != 0 ? RejectReason::INVALID_PEG : CheckReplacement(state_, symbol, order, replacement);
   }
+  if (reason == RejectReason::NONE && attributes.IsIceberg(slot)) [[unlikely]] {
+    reason = CheckIcebergReplacement(state_, slot, replacement);
+  }
   if (reason != RejectReason::NONE) {
     return reporter_.RejectOrder(reason, {}, slot);
   }

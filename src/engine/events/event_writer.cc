@@ -33,9 +33,7 @@ namespace lockstep {
 namespace {
 
 // The variable-length fields of each event must fit into the space that Begin claims, which is
-// counted in client order ids. An ExecutionReport has two ids, and then its attributes.
-constexpr std::size_t kExecutionDataFields =
-    3 + sizeof(OrderAttributes) / (1 + limits::kMaxClientOrderIdBytes);
+// counted in client order ids.
 static_assert(sizeof(SymbolLimits) <= limits::kMaxClientOrderIdBytes);
 static_assert(kMaxClusterNameBytes <= limits::kMaxClientOrderIdBytes);
 
@@ -88,8 +86,8 @@ void EventWriter::WriteExecution(const Symbol& symbol, const Order& order, const
   const std::int64_t leaves = order.leaves_lots;
   const std::int64_t cumulative = order.CumulativeLots();
   const bool is_open = !report.ended && order.quantity_lots != 0;
-  auto event = Begin<sbe::ExecutionReport, kExecutionDataFields>(owner.account, symbol.record.id,
-                                                                 symbol.record.sequence);
+  auto event = Begin<sbe::ExecutionReport, 2, 1 + sizeof(OrderAttributes)>(
+      owner.account, symbol.record.id, symbol.record.sequence);
   FillReply(event, owner.private_sequence, owner.account == context_->account);
   event.orderId(order.id)
       .executionId(owner.execution_id)

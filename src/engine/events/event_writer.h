@@ -198,12 +198,12 @@ class EventWriter {
 
   // ---- building blocks, also for the events of perpetual/ ----
 
-  // Claims space for an event with up to `kDataFields` client order ids, and writes its
-  // EventHeader.
-  template <class Codec, std::size_t kDataFields = 0>
+  // Claims space for an event with up to `kDataFields` client order ids and `kMoreBytes`, and
+  // writes its EventHeader.
+  template <class Codec, std::size_t kDataFields = 0, std::size_t kMoreBytes = 0>
   Codec Begin(std::uint64_t account, std::uint32_t symbol_id, std::uint64_t symbol_sequence) {
     constexpr std::size_t kSpace = kMessageHeaderBytes + Codec::sbeBlockLength() +
-                                   kDataFields * (1 + limits::kMaxClientOrderIdBytes);
+                                   kDataFields * (1 + limits::kMaxClientOrderIdBytes) + kMoreBytes;
     static_assert(kSpace <= limits::kMaxEventBytes);
     last_event_ = sink_->Claim(kSpace);
     Codec codec = Encode<Codec>(last_event_, kSpace);

@@ -56,6 +56,9 @@ void Matcher::Place(OrderParties& parties, const OrderRequest& request) {
   Symbol& symbol = state.symbols[parties.symbol];
   const OrderSlot slot = state.CreateOrder(parties, request);
   Order& order = state.orders.MutableTaker(slot);
+  if (request.attributes.strategy.IsSet()) [[unlikely]] {
+    state.orders.Label(slot, request.attributes.strategy);
+  }
 
   const std::int64_t unit_lock =
       request.type == kMarket ? 0 : symbol.Lock(request.side, request.price_ticks, 1);
@@ -286,7 +289,7 @@ void Matcher::EndTaker(const Taker& taker, OrderStatus status) {
   if (taker.is_attached) {
     Forget(taker.slot);
   } else {
-    state_.orders.Free(taker.slot);
+    state_.orders.Discard(taker.slot);
   }
 }
 

@@ -38,6 +38,23 @@ Range FindQuietPrices(const AttributeTable& attributes, const Symbol& symbol) {
   return min <= max ? Range{min, static_cast<std::uint64_t>(max - min)} : Range{};
 }
 
+// The edge of the price band, or for a buy the highest price that its owner can pay for all lots.
+std::int64_t MarketStopLimit(const EngineState& state, const Symbol& symbol, OrderSlot slot) {
+  const Order& order = state.orders[slot];
+  const Filters& filters = symbol.record.filters;
+  const Int128 last = symbol.record.last_price_ticks;
+  Int128 limit = (last * filters.ask_down_ppm + limits::kPpm - 1) / limits::kPpm;
+  if (order.side == kBuy) {
+    const Int128 funds = Int128{OwnLock(state.orders, symbol, slot)} +
+                         state.ledger.Of(order.account, symbol.record.quote_asset).free;
+    limit = funds / order.leaves_lots * symbol.notional_denominator / symbol.notional_numerator;
+    if (filters.bid_up_ppm != 0) {
+      limit = std::min(limit, last * filters.bid_up_ppm / limits::kPpm);
+    }
+  }
+  return static_cast<std::int64_t>(std::clamp<Int128>(limit, 1, limits::kMaxAmount));
+}
+
 }  // namespace
 
 StopOrders::StopOrders(Matcher& matcher, EngineState& state, const Reporter& reporter)
@@ -185,6 +202,9 @@ void StopOrders::Activate(Symbol& symbol, OrderSlot slot) {
   if (symbol.IsInAuction() && order.time_in_force != kGoodTillCancel) {
     attributes.SetStage(symbol, slot, Stage::kDeferred);
     return;
+  }
+  if (IsMarketStop(order.type) && order.time_in_force == kImmediateOrCancel) {
+    SetPrice(symbol, slot, MarketStopLimit(state_, symbol, slot));
   }
   if (attributes.IsPegged(slot)) {
     SetPegPrice(symbol, slot);

@@ -593,7 +593,7 @@ TEST_F(MigrationTest, PerAccountLimitsMigrate) {
 TEST_F(MigrationTest, PeggedOrdersAndMarketLegsMigrate) {
   for (Cluster* const cluster : {&a_, &b_}) {
     cluster->Send<sbe::ActivateRules>(
-        [](auto& c) { c.rules(kRulesOfPegs).knownByAll(kRulesOfPegs); });
+        [](auto& c) { c.rules(kRulesOfLabels).knownByAll(kRulesOfLabels); });
   }
   const auto last_report = [this](std::uint64_t order) {
     std::optional<sbe::ExecutionReport> last;
@@ -615,6 +615,7 @@ TEST_F(MigrationTest, PeggedOrdersAndMarketLegsMigrate) {
     OrderAttributes attributes{};
     attributes.stop_price = 95;
     attributes.peg = Peg{}.Byte();
+    attributes.strategy = {.id = 7, .type = 1'000'000};
     c.putTerms(reinterpret_cast<const char*>(&attributes), attributes.BytesInCommand());
   });
   a_.Send<sbe::PlaceOrderList>([](auto& c) {  // orders 5 and 6
@@ -640,6 +641,7 @@ TEST_F(MigrationTest, PeggedOrdersAndMarketLegsMigrate) {
   ASSERT_TRUE(stop.has_value());
   EXPECT_EQ(stop->price(), 101);
   EXPECT_EQ(AttributesOf(*stop, 2).named_price, 90);
+  EXPECT_EQ(AttributesOf(*stop, 2).strategy, (StrategyLabels{.id = 7, .type = 1'000'000}));
 }
 
 TEST_F(MigrationTest, OnlyTheLatestCopierMaySendParts) {

@@ -23,12 +23,20 @@ std::uint32_t RulesForOrder(const MigratedOrder& order) {
     return 0;
   }
   return std::max({RulesIf(order.type > kLimitMaker, kRulesOfTriggers),
+                   RulesIf(IsMarketStop(order.type) && order.time_in_force == kImmediateOrCancel,
+                           kRulesOfMarketStops),
                    RulesIf(order.trailing_delta != 0, kRulesOfTrails),
                    RulesIf(order.is_listed != 0, kRulesOfLists),
                    RulesIf(order.has_iceberg != 0, kRulesOfIcebergs),
                    RulesIf(order.stage == std::to_underlying(Stage::kDeferred), kRulesOfAuctions),
                    RulesIf(order.type == kMarket, kRulesOfMarketLegs),
                    RulesIf(order.self_trade_prevention == kTransfer, kRulesOfAccountProfiles)});
+}
+
+// The order's own part has already required kRulesOfIcebergs.
+std::uint32_t RulesForModifiers(const MigratedIceberg& part) {
+  return std::max(RulesIf(part.peg != 0, kRulesOfPegs),
+                  RulesIf(part.strategy.IsSet(), kRulesOfLabels));
 }
 
 }  // namespace
@@ -40,8 +48,7 @@ std::uint32_t RequiredRules(std::span<const std::byte> part) {
     case SymbolPartKind::kOrder:
       return RulesForOrder(PartAs<MigratedOrder>(part));
     case SymbolPartKind::kIceberg:
-      // The order's own part has already required kRulesOfIcebergs.
-      return RulesIf(PartAs<MigratedIceberg>(part).peg != 0, kRulesOfPegs);
+      return RulesForModifiers(PartAs<MigratedIceberg>(part));
     case SymbolPartKind::kList:
       return PartAs<MigratedList>(part).working > 1 ? kRulesOfPayments : kRulesOfLists;
     case SymbolPartKind::kAuction:

@@ -16,7 +16,7 @@ namespace {
 // Rejects the features of spot orders that contracts lack, and an invalid position side.
 RejectReason CheckAttributes(std::uint32_t rules, const OrderRequest& request) {
   const OrderAttributes& attributes = request.attributes;
-  if (attributes.display_quantity != 0 ||
+  if (attributes.display_quantity != 0 || attributes.strategy.IsSet() ||
       (rules < kRulesOfContractOrders && (attributes.trailing_delta != 0 || attributes.peg != 0)) ||
       (attributes.price_protect != 0 && !request.HasTrigger())) {
     return RejectReason::INVALID_ORDER_TYPE;

@@ -14,10 +14,13 @@ struct SavedTrigger {
   std::uint32_t symbol;  // slot
   std::uint8_t stage;    // 0 in the book, 1 waiting, 2 triggered, 3 pending, 4 released, 6 deferred
   std::uint8_t trails;   // 1: a SavedTrail follows
-  std::uint8_t is_iceberg;  // 1: a SavedIceberg follows
-  std::uint8_t peg;         // Peg::Byte. Not 0: a SavedPeg follows
+  std::uint8_t extras;   // kHasIceberg and kHasLabels
+  std::uint8_t peg;      // Peg::Byte. Not 0: a SavedPeg follows
 };
 static_assert(sizeof(SavedTrigger) == 32);
+
+constexpr unsigned kHasIceberg = 1;  // a SavedIceberg follows
+constexpr unsigned kHasLabels = 2;   // StrategyLabels follow, after all other records
 
 // A trailing stop. Its SavedTrigger has price 0 if the order has no stop price.
 struct SavedTrail {
@@ -47,10 +50,11 @@ struct AttributeRecords {
   SavedTrail trail;
   SavedIceberg iceberg;
   SavedPeg peg;
+  StrategyLabels labels;
 };
 
 bool AreValidFor(const Order& order, const AttributeRecords& records) {
-  const auto& [trigger, trail, iceberg, peg] = records;
+  const auto& [trigger, trail, iceberg, peg, labels] = records;
   const auto stage = static_cast<Stage>(trigger.stage);
   const bool has_trigger = trigger.price_ticks != 0 || trail.delta != 0;
   const bool is_trailing = trail.since_ns != 0;
@@ -66,7 +70,7 @@ bool AreValidFor(const Order& order, const AttributeRecords& records) {
 }
 
 Status RestoreAttributes(EngineState& state, const AttributeRecords& records) {
-  const auto& [trigger, trail, iceberg, peg] = records;
+  const auto& [trigger, trail, iceberg, peg, labels] = records;
   const auto symbol = static_cast<SymbolSlot>(trigger.symbol);
   const OrderSlot slot = state.symbols.slots().Contains(trigger.symbol)
                              ? state.orders.Find(symbol, trigger.order_id)
@@ -83,6 +87,7 @@ Status RestoreAttributes(EngineState& state, const AttributeRecords& records) {
   attributes.display_quantity = iceberg.display_lots;
   attributes.peg = trigger.peg;
   attributes.named_price = peg.named_ticks;
+  attributes.strategy = labels;
   state.orders.attributes.Add(
       state.symbols[symbol], slot, attributes,
       {.stage = static_cast<Stage>(trigger.stage), .extreme_ticks = trail.extreme_ticks});
@@ -97,13 +102,15 @@ bool SaveAttributes(const OrderTable& orders, OrderSlot slot, SnapshotWriter& wr
   const OrderPlacement placement = orders.attributes.PlacementOf(slot);
   const bool trails = attributes.trailing_delta != 0;
   const bool is_iceberg = attributes.display_quantity != 0;
+  const bool has_labels = attributes.strategy.IsSet();
+  const unsigned extras = (is_iceberg ? kHasIceberg : 0) | (has_labels ? kHasLabels : 0);
   return WriteRecord(writer, SavedTrigger{.order_id = orders[slot].id,
                                           .price_ticks = attributes.stop_price,
                                           .working_ns = attributes.working_ns,
                                           .symbol = orders[slot].symbol,
                                           .stage = static_cast<std::uint8_t>(placement.stage),
                                           .trails = static_cast<std::uint8_t>(trails),
-                                          .is_iceberg = static_cast<std::uint8_t>(is_iceberg),
+                                          .extras = static_cast<std::uint8_t>(extras),
                                           .peg = attributes.peg}) &&
          (!trails || WriteRecord(writer, SavedTrail{.since_ns = attributes.trailing_ns,
                                                     .extreme_ticks = placement.extreme_ticks,
@@ -113,15 +120,19 @@ bool SaveAttributes(const OrderTable& orders, OrderSlot slot, SnapshotWriter& wr
           WriteRecord(writer, SavedIceberg{.display_lots = attributes.display_quantity,
                                            .hidden_lots = orders.attributes.HiddenLots(slot)})) &&
          (attributes.peg == 0 ||
-          WriteRecord(writer, SavedPeg{.named_ticks = attributes.named_price}));
+          WriteRecord(writer, SavedPeg{.named_ticks = attributes.named_price})) &&
+         (!has_labels || WriteRecord(writer, attributes.strategy));
 }
 
 Status LoadAttributes(EngineState& state, SnapshotReader& reader, std::uint64_t count) {
   return ReadEach<SavedTrigger>(reader, count, [&](const SavedTrigger& saved) {
-    AttributeRecords records{.trigger = saved, .trail = {}, .iceberg = {}, .peg = {}};
+    AttributeRecords records{.trigger = saved, .trail = {}, .iceberg = {}, .peg = {}, .labels = {}};
     Status status = ReadOptional(reader, saved.trails != 0, records.trail);
-    status = status.ok() ? ReadOptional(reader, saved.is_iceberg != 0, records.iceberg) : status;
+    status = status.ok() ? ReadOptional(reader, (saved.extras & kHasIceberg) != 0, records.iceberg)
+                         : status;
     status = status.ok() ? ReadOptional(reader, saved.peg != 0, records.peg) : status;
+    status = status.ok() ? ReadOptional(reader, (saved.extras & kHasLabels) != 0, records.labels)
+                         : status;
     return status.ok() ? RestoreAttributes(state, records) : status;
   });
 }

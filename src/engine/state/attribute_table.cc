@@ -29,6 +29,7 @@ OrderAttributes AttributeTable::Of(OrderSlot slot) const {
     attributes.display_quantity = trigger.display_lots;
     attributes.peg = trail.peg;
     attributes.named_price = trail.named_ticks;
+    attributes.strategy = {.id = trail.strategy_id, .type = trail.strategy_type};
   }
   return attributes;
 }
@@ -37,6 +38,8 @@ void AttributeTable::Store(OrderSlot slot, const OrderAttributes& attributes) {
   triggers_[slot].display_lots = attributes.display_quantity;
   trails_[slot].peg = attributes.peg;
   trails_[slot].named_ticks = attributes.named_price;
+  trails_[slot].strategy_id = attributes.strategy.id;
+  trails_[slot].strategy_type = attributes.strategy.type;
 }
 
 // A trailing stop's extreme price is left out: it depends only on trades, which the digest covers.
@@ -51,7 +54,9 @@ std::uint64_t AttributeTable::DigestOf(OrderSlot slot) const {
          static_cast<std::uint64_t>(trigger.display_lots) *
              Mix(order.id + 1, static_cast<std::uint64_t>(trigger.hidden_lots)) +
          trail.peg * Mix(order.id + 2, static_cast<std::uint64_t>(trail.named_ticks)) +
-         (trail.is_on_mark ? Mix(order.id, 3) : 0);
+         (trail.is_on_mark ? Mix(order.id, 3) : 0) +
+         static_cast<std::uint64_t>(trail.strategy_id) * Mix(order.id, 4) +
+         static_cast<std::uint64_t>(trail.strategy_type) * Mix(order.id, 5);
 }
 
 // ---- rows ----

@@ -1,8 +1,8 @@
 // The optional fields of extended orders, and the queues in which orders wait outside the book.
 //
 // An order is extended (Order::is_extended) if it has a trigger, belongs to an order list, is an
-// iceberg, is pegged, or trades a perpetual contract. Plain orders never touch this table. The rest
-// of the engine sees a row as an OrderAttributes; only this class knows how the row is packed.
+// iceberg, is pegged or labelled, or trades a perpetual contract. Plain orders never touch this
+// table. The rest of the engine sees a row as an OrderAttributes; only this class packs it.
 //
 // While an iceberg rests, its Order has only the visible quantity and leaves; the hidden lots are
 // here. The book, the matching loop and book updates therefore need no special case for icebergs.

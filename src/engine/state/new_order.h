@@ -53,8 +53,10 @@ struct OrderRequest {
   [[nodiscard]] bool MayRest() const {
     return type >= kLimitMaker || (type == kLimit && time_in_force == kGoodTillCancel);
   }
-  // Whether a spot order needs a row in the AttributeTable.
-  [[nodiscard]] bool IsExtended() const { return HasTrigger() || attributes.HasModifier(); }
+  // Whether a spot order has attributes that affect its validation or matching.
+  [[nodiscard]] bool IsExtended() const {
+    return HasTrigger() || attributes.display_quantity != 0 || attributes.peg != 0;
+  }
 };
 
 // The orders of a PlaceOrderList.

@@ -175,6 +175,19 @@ void OrderTable::RestAtFront(Symbol& symbol, OrderSlot slot, std::int64_t shown_
   digest_ += DigestOf(order, order.price_ticks);
 }
 
+void OrderTable::Label(OrderSlot slot, const StrategyLabels& labels) {
+  const Order& order = book_.orders[slot];
+  attributes.Add(symbols_[order.symbol], slot, {.working_ns = order.created_ns, .strategy = labels},
+                 {});
+}
+
+void OrderTable::Discard(OrderSlot slot) {
+  if (book_.orders[slot].is_extended) [[unlikely]] {
+    attributes.Remove(slot);
+  }
+  Free(slot);
+}
+
 // Clearing the owner keeps a stale guess of the look-ahead from matching the freed slot.
 void OrderTable::Free(OrderSlot slot) {
   book_.orders[slot].account = kNoAccount;

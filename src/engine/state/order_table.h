@@ -80,8 +80,10 @@ class OrderTable {
   void Rest(Symbol& symbol, OrderSlot slot, bool is_attached);
   // Books an attached taker at the front of its price level. An iceberg shows `shown_lots`.
   void RestAtFront(Symbol& symbol, OrderSlot slot, std::int64_t shown_lots);
+  // Gives an unattached taker a row of attributes that holds only its labels.
+  [[gnu::cold, gnu::noinline]] void Label(OrderSlot slot, const StrategyLabels& labels);
   // Frees the slot of an unattached taker.
-  void Free(OrderSlot slot);
+  void Discard(OrderSlot slot);
   // Detaches an attached taker, and frees its slot.
   void Erase(OrderSlot slot);
 
@@ -152,6 +154,7 @@ class OrderTable {
  private:
   static std::uint64_t DigestOf(const Order& order, std::int64_t price_ticks);
   void Index(OrderSlot slot);
+  void Free(OrderSlot slot);
   [[gnu::cold, gnu::noinline]] void AddBuyLots(OrderSlot slot, std::int64_t lots);
 
   SymbolTable& symbols_;

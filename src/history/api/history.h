@@ -60,9 +60,13 @@ struct StoredOrder {
   [[nodiscard]] bool HasTrigger() const { return attributes.HasTrigger(); }
   // The price that the client specified; 0: none.
   [[nodiscard]] std::int64_t NamedPrice() const {
-    return attributes.peg != 0              ? attributes.named_price
-           : type == sbe::OrderType::MARKET ? 0
-                                            : price;
+    const bool is_market_stop =
+        (type == sbe::OrderType::STOP_LOSS || type == sbe::OrderType::TAKE_PROFIT) &&
+        time_in_force == sbe::TimeInForce::IOC;
+    if (attributes.peg != 0) {
+      return attributes.named_price;
+    }
+    return type == sbe::OrderType::MARKET || is_market_stop ? 0 : price;
   }
   // Whether the order can trade, and since when.
   [[nodiscard]] bool IsWorking() const {

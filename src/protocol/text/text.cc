@@ -10,6 +10,7 @@
 #include "base/strings.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/PlaceOrderList.h"
 #include "protocol/order_attributes.h"
 #include "protocol/position_totals.h"
 #include "protocol/symbol_limits.h"
@@ -25,13 +26,13 @@ using text::MessageText;
 constexpr std::string_view kRawWord = "raw";
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
-// A field of a trailing record: OrderAttributes, SymbolLimits or PositionTotals.
+// A field of a trailing record: OrderAttributes, ListLabels, SymbolLimits or PositionTotals.
 struct TrailerField {
   std::string_view key;
   std::size_t offset;
   std::size_t bytes;
 };
-constexpr std::array<TrailerField, 18> kAttributes = {
+constexpr std::array<TrailerField, 20> kAttributes = {
     {{.key = "trigger", .offset = offsetof(OrderAttributes, stop_price), .bytes = 8},
      {.key = "working", .offset = offsetof(OrderAttributes, working_ns), .bytes = 8},
      {.key = "trailing", .offset = offsetof(OrderAttributes, trailing_ns), .bytes = 8},
@@ -47,9 +48,19 @@ constexpr std::array<TrailerField, 18> kAttributes = {
      {.key = "protect", .offset = offsetof(OrderAttributes, price_protect), .bytes = 1},
      {.key = "with_position", .offset = offsetof(OrderAttributes, ends_with_position), .bytes = 1},
      {.key = "expires", .offset = offsetof(OrderAttributes, expires_s), .bytes = 8},
+     {.key = "strategy", .offset = offsetof(OrderAttributes, strategy), .bytes = 8},
+     {.key = "strategy_type", .offset = offsetof(OrderAttributes, strategy) + 8, .bytes = 8},
      {.key = "forced", .offset = offsetof(OrderAttributes, is_forced), .bytes = 1},
      {.key = "profit", .offset = offsetof(OrderAttributes, profit), .bytes = 8},
      {.key = "other_order", .offset = offsetof(OrderAttributes, other_order_id), .bytes = 8}}};
+
+constexpr std::array<TrailerField, 6> kListLabels = {
+    {{.key = "working_strategy", .offset = 0, .bytes = 8},
+     {.key = "working_strategy_type", .offset = 8, .bytes = 8},
+     {.key = "first_strategy", .offset = 16, .bytes = 8},
+     {.key = "first_strategy_type", .offset = 24, .bytes = 8},
+     {.key = "second_strategy", .offset = 32, .bytes = 8},
+     {.key = "second_strategy_type", .offset = 40, .bytes = 8}}};
 
 constexpr std::array<TrailerField, 4> kLimits = {
     {{.key = "max_position", .offset = offsetof(SymbolLimits, max_position), .bytes = 8},
@@ -63,9 +74,16 @@ constexpr std::array<TrailerField, 1> kTotals = {
 // Large enough for any trailing record.
 using Trailer = std::array<std::byte, std::max(sizeof(OrderAttributes), sizeof(SymbolLimits))>;
 
+bool IsOrderList(const MessageText& message) {
+  return message.shape.template_id == sbe::PlaceOrderList::sbeTemplateId();
+}
+
 std::span<const TrailerField> TrailerFields(const MessageText& message) {
   if (message.shape.template_id == sbe::HoldingUpdate::sbeTemplateId()) {
     return kTotals;
+  }
+  if (IsOrderList(message)) {
+    return kListLabels;
   }
   return message.is_extended                    ? std::span<const TrailerField>(kAttributes)
          : message.block_offset_of_filters != 0 ? std::span<const TrailerField>(kLimits)
@@ -81,7 +99,7 @@ std::int64_t ValueOf(const TrailerField& item, const Trailer& trailer) {
 // Returns how many bytes of the trailing record a message carries.
 std::size_t SizeOf(const Trailer& trailer, const MessageText& message) {
   if (!message.is_extended) {
-    return sizeof(SymbolLimits);
+    return IsOrderList(message) ? sizeof(ListLabels) : sizeof(SymbolLimits);
   }
   const auto order = std::bit_cast<OrderAttributes>(trailer);
   return message.shape.template_id == sbe::ExecutionReport::sbeTemplateId()

@@ -124,22 +124,27 @@ CommandBytes CommandBytes::PlaceList(const PlaceListRequest& request, const Requ
   codec.symbol(request.symbol->id.value());
   std::string working_id;
   std::string second_id;
+  ListLabels labels{};
   if (request.working) {
     PutListed(*request.working, codec.working());
     codec.workingPeg(request.working->attributes.peg);
+    labels[0] = request.working->attributes.strategy;
     working_id = request.working->client_order_id;
   }
   PutListed(request.legs.front(), codec.first());
   codec.firstPeg(request.legs.front().attributes.peg);
+  labels[1] = request.legs.front().attributes.strategy;
   if (request.legs.size() > 1) {
     PutListed(request.legs.back(), codec.second());
     codec.secondPeg(request.legs.back().attributes.peg);
+    labels[2] = request.legs.back().attributes.strategy;
     second_id = request.legs.back().client_order_id;
   }
   codec.putListClientOrderId(request.client_id)
       .putWorkingClientOrderId(working_id)
       .putFirstClientOrderId(request.legs.front().client_order_id)
       .putSecondClientOrderId(second_id);
+  AppendLabels(labels, codec);
   command.End(codec);
   return command;
 }

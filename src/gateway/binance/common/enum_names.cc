@@ -88,7 +88,9 @@ std::string_view ApiName(const Peg& peg) { return peg.is_opposite ? "MARKET_PEG"
 std::string_view ApiName(sbe::Side::Value side) { return NameOf(kSides, side); }
 std::string_view ApiName(sbe::OrderType::Value type) { return NameOf(kOrderTypes, type); }
 std::string_view ApiName(sbe::TimeInForce::Value time_in_force, sbe::OrderType::Value type) {
-  return type == sbe::OrderType::MARKET ? "GTC" : NameOf(kTimesInForce, time_in_force);
+  const bool is_market = type == sbe::OrderType::MARKET || type == sbe::OrderType::STOP_LOSS ||
+                         type == sbe::OrderType::TAKE_PROFIT;
+  return is_market ? "GTC" : NameOf(kTimesInForce, time_in_force);
 }
 std::string_view ApiName(sbe::SelfTradePrevention::Value mode) {
   return NameOf(kSelfTradePreventions, mode);

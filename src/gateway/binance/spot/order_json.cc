@@ -91,6 +91,18 @@ void WritePeg(JsonWriter& json, const SymbolInfo& symbol, const StoredOrder& ord
   }
 }
 
+void WriteStrategy(JsonWriter& json, const StoredOrder& order,
+                   std::string_view id_key = "strategyId",
+                   std::string_view type_key = "strategyType") {
+  const StrategyLabels& labels = order.attributes.strategy;
+  if (labels.id != 0) {
+    json.Field(id_key, labels.id);
+  }
+  if (labels.type != 0) {
+    json.Field(type_key, labels.type);
+  }
+}
+
 void WriteOptionalFields(JsonWriter& json, const SymbolInfo& symbol, const StoredOrder& order) {
   if (order.attributes.stop_price != 0) {
     json.DecimalField("stopPrice", order.attributes.stop_price, symbol.price_scale);
@@ -100,6 +112,7 @@ void WriteOptionalFields(JsonWriter& json, const SymbolInfo& symbol, const Store
   }
   WriteTrailingStop(json, order);
   WritePeg(json, symbol, order);
+  WriteStrategy(json, order);
 }
 
 void WriteWorkingTime(JsonWriter& json, const StoredOrder& order) {
@@ -293,6 +306,7 @@ void WriteQueriedOrder(JsonWriter& json, const StoredOrder& order, const Referen
   json.DecimalField("stopPrice", order.attributes.stop_price, symbol.price_scale);
   WriteTrailingStop(json, order);
   WritePeg(json, symbol, order);
+  WriteStrategy(json, order);
   json.DecimalField("icebergQty", order.attributes.display_quantity, symbol.quantity_scale);
   json.TimeField("time", order.created_ns);
   json.TimeField("updateTime", order.updated_ns);
@@ -357,6 +371,7 @@ void WriteExecutionReport(JsonWriter& json, sbe::ExecutionReport& report, const 
     }
   }
   WritePeg(json, symbol, order, kEventPegKeys);
+  WriteStrategy(json, order, "j", "J");
   if (type == Exec::TRADE_PREVENTION) {
     WritePreventedMatch(json, report, symbol);
   }

@@ -161,10 +161,10 @@ std::uint8_t ReadPeg(ParameterReader& reader, const ParameterNames& names,
   return peg.Byte();
 }
 
-// Strategy ids are only the client's own labels.
-void IgnoreStrategy(ParameterReader& reader, const ParameterNames& names) {
-  reader.Ignore(names.strategy_id);
-  reader.Ignore(names.strategy_type);
+// Under older rules the engine drops the labels.
+StrategyLabels ReadStrategy(ParameterReader& reader, const ParameterNames& names) {
+  return {.id = reader.Integer(names.strategy_id).value_or(0),
+          .type = reader.Integer(names.strategy_type).value_or(0)};
 }
 
 // Reads the optional fields of a single order or a list order. Type and time in force must be set.
@@ -173,7 +173,7 @@ void ReadOptionalFields(ParameterReader& reader, const ParameterNames& names,
   request.attributes.display_quantity =
       ReadDisplayQuantity(reader, names.iceberg_quantity, request);
   request.attributes.peg = ReadPeg(reader, names, request);
-  IgnoreStrategy(reader, names);
+  request.attributes.strategy = ReadStrategy(reader, names);
 }
 
 // ---- single orders ----
@@ -289,8 +289,8 @@ std::vector<PlaceRequest> ReadOldOcoLegs(ParameterReader& reader, const PlaceReq
   stop.client_order_id = ReadOrGenerateId(reader, "stopClientOrderId", id, 2);
   limit.attributes.display_quantity = ReadDisplayQuantity(reader, "limitIcebergQty", limit);
   stop.attributes.display_quantity = ReadDisplayQuantity(reader, "stopIcebergQty", stop);
-  IgnoreStrategy(reader, {.prefix = "limit"});
-  IgnoreStrategy(reader, {.prefix = "stop"});
+  limit.attributes.strategy = ReadStrategy(reader, {.prefix = "limit"});
+  stop.attributes.strategy = ReadStrategy(reader, {.prefix = "stop"});
   return {std::move(stop), std::move(limit)};
 }
 
