@@ -85,7 +85,7 @@ void ClusterNode::Start() {
   if (const Status enough = CheckSocketBuffers(); !enough.ok()) {
     std::fprintf(stderr, "cluster: %s\n", enough.message().c_str());
   }
-  peers_.Start();
+  peers_.Start([this](std::int32_t member) { parts_.sequencer.ReportExit(member); });
   backup_.Start();
 }
 

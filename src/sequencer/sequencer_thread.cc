@@ -87,7 +87,7 @@ void SequencerThread::Sleep() {
   // Commands that must wait in the ring are no reason to stay awake.
   if ((IsSlowed() || !ring_.IsNotified()) && !sequencer_.HasWork() &&
       !stopping_.load(std::memory_order_acquire)) {
-    waker.Wait(sleep_ns);
+    sequencer_.Sleep(waker, sleep_ns);
   }
   waker.Disarm();
 }

@@ -59,6 +59,8 @@ class RestClient::Impl {
     return response;
   }
 
+  [[nodiscard]] int connection() const { return socket_ ? socket_->descriptor() : -1; }
+
  private:
   Result<RestResponse> Attempt(const RestRequest& request, std::int64_t timeout_ms) {
     const Deadline deadline = DeadlineAfter(timeout_ms);
@@ -124,6 +126,8 @@ RestClient::~RestClient() = default;
 Result<RestResponse> RestClient::Send(const RestRequest& request, std::int64_t timeout_ms) {
   return impl_->Send(request, timeout_ms);
 }
+
+int RestClient::connection() const { return impl_->connection(); }
 
 Result<RestResponse> RestClient::SendWithRetries(const RestRequest& request,
                                                  std::int64_t retry_for_ms) {

@@ -43,6 +43,9 @@ class RestClient {
   [[nodiscard]] Result<RestResponse> SendWithRetries(const RestRequest& request,
                                                      std::int64_t retry_for_ms = 30'000);
 
+  // The socket of the open connection, to wait for its end; -1: there is none.
+  [[nodiscard]] int connection() const;
+
  private:
   class Impl;
   std::unique_ptr<Impl> impl_;

@@ -42,6 +42,7 @@ class BlockingSocket {
 
   // Host and port, for the Host header and for messages.
   [[nodiscard]] const std::string& authority() const { return authority_; }
+  [[nodiscard]] int descriptor() const { return socket_.descriptor(); }
 
  private:
   BlockingSocket(ClientSocket socket, std::string authority)

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <bit>
 #include <cstdlib>
 #include <string>
 #include <utility>
@@ -76,13 +77,18 @@ std::expected<std::int64_t, AppendError> AeronConsensus::Append(std::span<const 
 }
 
 std::size_t AeronConsensus::Commit() {
-  threads_.BeginConsensusCycle();
+  threads_.BeginConsensusCycle(block_.module_state == kAeronStateActive);
   if (MustSkipCycle() || IsAheadInReplay()) {
     return 0;
   }
   const std::int64_t began_ns = options_.clock->MonotonicNs();
   AeronTurn turn{.uncounted_ns = threads_.listening_clock().OnDutyCycle(began_ns),
-                 .vote_floor = vote_floor_};
+                 .vote_floor = vote_floor_,
+                 .runs_io = threads_.consensus_runs_io() ? 1 : 0};
+  const std::int64_t committed = block_.commit_position;
+  for (std::uint32_t exited = exited_.exchange(0); exited != 0; exited &= exited - 1) {
+    pacer_.OnExit(std::countr_zero(exited), began_ns - turn.uncounted_ns);
+  }
   pacer_.SetRoundTrip(round_trip_ns_.load(std::memory_order_relaxed));
   pacer_.Prepare(turn, began_ns - turn.uncounted_ns);
   const int work = AeronNode::Duty(block_, turn);
@@ -98,8 +104,10 @@ std::size_t AeronConsensus::Commit() {
   pacer_.OnDutyCycle(block_, now_ns - turn.uncounted_ns);
   snapshots_.MeasurePause(block_.ready != 0 && block_.module_state == kAeronStateSnapshot, now_ns);
   SnapshotIfDue();
-  if (work > 0) {
+  if (work > 0 && turn.runs_io == 0) {
     threads_.WakeIo();
+    threads_.WakeService();
+  } else if (block_.commit_position != committed) {
     threads_.WakeService();
   }
   return static_cast<std::size_t>(work);
@@ -207,6 +215,11 @@ void AeronConsensus::SnapshotIfDue() {
 
 // ---- any thread ----
 
+void AeronConsensus::ReportExit(std::int32_t member) {
+  exited_.fetch_or(1U << static_cast<unsigned>(member));
+  threads_.WakeConsensus();
+}
+
 void AeronConsensus::Report(std::string_view text, bool is_fatal) {
   if (stopping_.load()) {
     return;
@@ -217,7 +230,12 @@ void AeronConsensus::Report(std::string_view text, bool is_fatal) {
     is_fatal = true;
   }
   // The consensus module reports on the sequencer thread.
-  if (text.starts_with("consensus module: ") && lost_.OnFailedElection(text)) {
+  const bool is_from_module = text.starts_with("consensus module: ");
+  if (is_from_module) {
+    // The module reports why it starts an election, and then waits for the driver and the archive.
+    threads_.SetInElection(true);
+  }
+  if (is_from_module && lost_.OnFailedElection(text)) {
     options_.warn(
         "this process cannot join the leader's log again, so it exits; after a restart the node "
         "can follow");

@@ -45,6 +45,7 @@ class AeronConsensus final : public AeronConsensusHost {
   // ---- any thread ----
   void SetEntryForm(std::uint32_t form) { entry_form_.store(std::min(form, kNewestEntryForm)); }
   void SetRoundTrip(std::int64_t round_trip_ns) { round_trip_ns_.store(round_trip_ns); }
+  void ReportExit(std::int32_t member);
   void RequestSnapshot() { snapshot_requested_.store(true); }
   // Suppresses all further reports. Returns false if they were already suppressed.
   [[nodiscard]] bool BeginStop() { return !stopping_.exchange(true); }
@@ -96,6 +97,8 @@ class AeronConsensus final : public AeronConsensusHost {
   std::atomic<std::int64_t> log_position_{-1};  // -1: not known yet
   std::atomic<std::int64_t> newest_term_{-1};
   std::atomic<std::int64_t> round_trip_ns_{0};
+  std::atomic<std::uint32_t> exited_{
+      0};  // one bit for each member whose exit the pacer has not seen
   std::atomic<bool> stopping_{false};
 };
 

@@ -68,6 +68,9 @@ class AeronSequencer final : public Sequencer {
   std::size_t Commit() override { return consensus_.Commit(); }
   [[nodiscard]] bool HasWork() const override { return threads_.HasConsensusWork(); }
   [[nodiscard]] std::int64_t MaxSleepNs() const override { return threads_.MaxConsensusSleepNs(); }
+  void Sleep(Waker& waker, std::int64_t timeout_ns) override {
+    threads_.SleepConsensus(waker, timeout_ns);
+  }
 
   // ---- engine thread ----
   std::size_t ApplyCommitted(StateMachine& /*state*/, std::size_t /*limit*/) override { return 0; }
@@ -89,6 +92,8 @@ class AeronSequencer final : public Sequencer {
   void SetVoteFloor(const LogState& floor) { consensus_.SetVoteFloor(floor); }
   // Sets the longest round trip to another member; election time-outs adapt to it.
   void SetRoundTrip(std::int64_t round_trip_ns) { consensus_.SetRoundTrip(round_trip_ns); }
+  // Reports that another member's process has exited. If it led, the election starts early.
+  void ReportExit(std::int32_t member) { consensus_.ReportExit(member); }
   // Call this a few times a second: see LogGuard::Update. May block on disk I/O.
   [[nodiscard]] Status UpdateLogMarker();
   // If this node is the leader, all nodes soon take a snapshot at the same position.

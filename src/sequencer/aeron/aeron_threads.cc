@@ -3,6 +3,12 @@
 #include "base/threads/thread_kind.h"
 
 namespace lockstep {
+namespace {
+
+// The I/O thread takes over if the sequencer thread begins no duty cycle for this long.
+constexpr std::int64_t kBlockedNs = 20'000'000;
+
+}  // namespace
 
 void AeronThreads::SetUrgency(const char* thread, bool& is_urgent) const {
   if (traffic_.IsDense(options_.clock->MonotonicNs()) == is_urgent) {
@@ -13,9 +19,39 @@ void AeronThreads::SetUrgency(const char* thread, bool& is_urgent) const {
 
 // ---- sequencer thread ----
 
-void AeronThreads::BeginConsensusCycle() {
+void AeronThreads::BeginConsensusCycle(bool is_active) {
+  const std::int64_t now_ns = options_.clock->MonotonicNs();
+  consensus_began_ns_.store(now_ns, std::memory_order_relaxed);
+  if (is_active && !in_election_.load(std::memory_order_relaxed) && !traffic_.IsDense(now_ns) &&
+      options_.cores.driver == kNoCore && options_.file_sync_level == 0) {
+    consensus_runs_io_.store(true, std::memory_order_relaxed);
+  } else {
+    ReturnIo();
+  }
   consensus_work_seen_ = consensus_work_.load(std::memory_order_acquire);
   SetUrgency("sequencer", consensus_is_urgent_);
+}
+
+void AeronThreads::SetInElection(bool in_election) {
+  in_election_.store(in_election, std::memory_order_relaxed);
+  if (in_election) {
+    ReturnIo();
+  }
+}
+
+void AeronThreads::ReturnIo() {
+  if (consensus_runs_io()) {
+    consensus_runs_io_.store(false);
+    WakeIo();
+  }
+}
+
+void AeronThreads::SleepConsensus(Waker& waker, std::int64_t timeout_ns) {
+  if (consensus_runs_io()) {
+    sockets_.Wait(waker.fd(), timeout_ns);
+  } else {
+    waker.Wait(timeout_ns);
+  }
 }
 
 bool AeronThreads::HasConsensusWork() const {
@@ -27,19 +63,30 @@ bool AeronThreads::HasConsensusWork() const {
 void AeronThreads::OnIoThread() {
   SetUrgency("aeron-io", io_is_urgent_);
   PinToCore(options_.cores.driver);
-  sockets_.Add(io_waker_.fd());
+}
+
+bool AeronThreads::IoIsServed() const {
+  return consensus_runs_io() &&
+         options_.clock->MonotonicNs() - consensus_began_ns_.load(std::memory_order_relaxed) <
+             kBlockedNs;
 }
 
 void AeronThreads::WaitForIo() {
+  if (IoIsServed()) {
+    for (io_waker_.Arm(); IoIsServed(); io_waker_.Arm()) {
+      io_waker_.Wait(kBlockedNs);
+      io_waker_.Disarm();
+    }
+    return;
+  }
   SetUrgency("aeron-io", io_is_urgent_);
   if (options_.cores.driver != kNoCore || StaysAwake()) {
     YieldCore();
     return;
   }
-  FindNewSockets();
   io_waker_.Arm();
   if (io_work_.load(std::memory_order_acquire) == io_work_seen_) {
-    sockets_.Wait(MaxSleepNs(options_.io_idle_ns));
+    sockets_.Wait(io_waker_.fd(), MaxSleepNs(options_.io_idle_ns));
   }
   io_waker_.Disarm();
   io_work_seen_ = io_work_.load(std::memory_order_acquire);
@@ -47,14 +94,7 @@ void AeronThreads::WaitForIo() {
 
 std::uint64_t AeronThreads::ReadablePorts() {
   listening_clock_.OnIoCycle(options_.clock->MonotonicNs());
-  FindNewSockets();
-  return sockets_.Wait(0);
-}
-
-void AeronThreads::FindNewSockets() {
-  if (sockets_changed_.load(std::memory_order_relaxed) && sockets_changed_.exchange(false)) {
-    sockets_.FindSockets();
-  }
+  return sockets_.Readable();
 }
 
 // ---- service thread ----

@@ -21,6 +21,7 @@ class SocketWaiterTest : public testing::Test {
     const std::uint16_t port = BindToLoopback(socket_.get());
     EXPECT_TRUE(ConnectToLoopback(socket_.get(), port));  // to itself
     port_ = port;
+    waiter_.Watch(socket_.get(), port);
   }
 
   FileDescriptor socket_{socket(AF_INET, SOCK_DGRAM, 0)};
@@ -30,19 +31,19 @@ class SocketWaiterTest : public testing::Test {
 };
 
 TEST_F(SocketWaiterTest, ReportsDatagramsUntilTheyAreRead) {
-  waiter_.FindSockets();
-  EXPECT_EQ(waiter_.Wait(0), 0);
+  EXPECT_EQ(waiter_.Readable(), 0);
   ASSERT_EQ(send(socket_.get(), "ping", 4, 0), 4);
-  EXPECT_EQ(waiter_.Wait(kLongNs), port_);
-  EXPECT_EQ(waiter_.Wait(0), port_);
+  waiter_.Wait(-1, kLongNs);
+  EXPECT_EQ(waiter_.Readable(), port_);
+  EXPECT_EQ(waiter_.Readable(), port_);
   ASSERT_EQ(recv(socket_.get(), bytes_.data(), bytes_.size(), 0), 4);
-  EXPECT_EQ(waiter_.Wait(0), 0);
+  EXPECT_EQ(waiter_.Readable(), 0);
 }
 
 TEST_F(SocketWaiterTest, WakesOnAnotherDescriptorWithoutReportingAPort) {
   const FileDescriptor other(eventfd(1, 0));
-  waiter_.Add(other.get());
-  EXPECT_EQ(waiter_.Wait(kLongNs), 0);
+  waiter_.Wait(other.get(), INT64_MAX);
+  EXPECT_EQ(waiter_.Readable(), 0);
 }
 
 }  // namespace

@@ -1,7 +1,6 @@
 #include "sequencer/members/peer_watcher.h"
 
 #include <algorithm>
-#include <chrono>
 #include <cstddef>
 #include <cstdio>
 #include <utility>
@@ -10,12 +9,13 @@
 #include "base/threads/thread_kind.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
+#include "sequencer/members/exit_watch.h"
 
 namespace lockstep {
 namespace {
 
-constexpr auto kInterval = std::chrono::milliseconds(250);
-constexpr auto kHurriedInterval = std::chrono::milliseconds(20);
+constexpr std::int64_t kIntervalMs = 250;
+constexpr std::int64_t kHurriedIntervalMs = 20;
 constexpr std::int64_t kTimeoutMs = 1'000;
 // A response that took longer than this says too little about the peer's clock.
 constexpr std::int64_t kMaxClockSampleNs = 200'000'000;
@@ -30,22 +30,20 @@ PeerWatcher::PeerWatcher(const std::vector<MemberAddresses>& peers, const Clock&
   }
 }
 
-void PeerWatcher::Start() {
+void PeerWatcher::Start(std::function<void(std::int32_t)> on_exit) {
+  on_exit_ = std::move(on_exit);
   for (Peer& peer : peers_) {
     peer.heard_ns = clock_.MonotonicNs();
     peer.thread = std::thread([this, &peer] {
-      ConfigureThread("peer-watch", ThreadKind::kBackground);
+      ConfigureThread("peer-watch", ThreadKind::kLowLatency);
       Watch(peer);
     });
   }
 }
 
 void PeerWatcher::Stop() {
-  {
-    const std::lock_guard lock(mutex_);
-    stopping_ = true;
-  }
-  changed_.notify_all();
+  stopping_ = true;
+  WakeAll();
   for (Peer& peer : peers_) {
     if (peer.thread.joinable()) {
       peer.thread.join();
@@ -54,18 +52,24 @@ void PeerWatcher::Stop() {
 }
 
 void PeerWatcher::PollFaster() {
-  {
-    const std::scoped_lock lock(mutex_);
-    is_hurried_ = true;
-  }
-  changed_.notify_all();
+  is_hurried_ = true;
+  WakeAll();
 }
 
-bool PeerWatcher::Pause() {
-  std::unique_lock lock(mutex_);
-  const bool hurried = is_hurried_;
-  changed_.wait_for(lock, hurried ? kHurriedInterval : kInterval,
-                    [this, hurried] { return stopping_ || is_hurried_ != hurried; });
+void PeerWatcher::WakeAll() {
+  for (Peer& peer : peers_) {
+    peer.waker.Notify();
+  }
+}
+
+bool PeerWatcher::Pause(Peer& peer, int connection) {
+  peer.waker.Arm();
+  if (!stopping_ &&
+      AwaitExit(connection, peer.waker.fd(), is_hurried_ ? kHurriedIntervalMs : kIntervalMs) &&
+      on_exit_) {
+    on_exit_(peer.addresses.id);
+  }
+  peer.waker.Disarm();
   return !stopping_;
 }
 
@@ -102,7 +106,7 @@ void PeerWatcher::Watch(Peer& peer) {
       }
       peer.last = std::move(*status);
     }
-  } while (Pause());
+  } while (Pause(peer, client.connection()));
 }
 
 std::vector<NodeStatus> PeerWatcher::Fresh(std::int64_t max_age_ns) const {

@@ -5,16 +5,16 @@
 #pragma once
 
 #include <atomic>
-#include <condition_variable>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <mutex>
 #include <optional>
-#include <string>
 #include <thread>
 #include <vector>
 
 #include "base/clock.h"
+#include "base/threads/waker.h"
 #include "sequencer/members/node_status.h"
 #include "sequencer/members/purge_rule.h"
 
@@ -28,7 +28,8 @@ class PeerWatcher {
   PeerWatcher(const PeerWatcher&) = delete;
   PeerWatcher& operator=(const PeerWatcher&) = delete;
 
-  void Start();
+  // Calls `on_exit(member)` on the peer's thread when its process exits (exit_watch.h).
+  void Start(std::function<void(std::int32_t)> on_exit = nullptr);
   void Stop();
   // Polls many times a second from now on, because this node is waiting for the next leader.
   void PollFaster();
@@ -51,17 +52,19 @@ class PeerWatcher {
     std::int64_t clock_read_ns = INT64_MIN;  // monotonic; when the offset was measured
     // Of the latest responses. The shortest is the best estimate of pure network time.
     std::deque<std::int64_t> round_trips_ns;
+    Waker waker;  // ends a pause
     std::thread thread;
   };
   void Watch(Peer& peer);
-  // False: Stop was called.
-  bool Pause();
+  // Waits until the next poll is due. False: Stop was called.
+  bool Pause(Peer& peer, int connection);
+  void WakeAll();
 
   const Clock& clock_;
-  mutable std::mutex mutex_;
-  std::condition_variable changed_;
-  bool stopping_ = false;
-  bool is_hurried_ = false;
+  std::function<void(std::int32_t)> on_exit_;
+  std::atomic<bool> stopping_{false};
+  std::atomic<bool> is_hurried_{false};
+  mutable std::mutex mutex_;  // guards what the peers have reported
   std::vector<Peer> peers_;
 };
 

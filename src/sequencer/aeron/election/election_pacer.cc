@@ -12,6 +12,7 @@ constexpr std::int64_t kMaxFailures =
     kFreeFailures + std::countr_zero(static_cast<std::uint64_t>(ElectionPacer::kMaxBackoff));
 // To join a log, the members exchange a request, a set-up frame and a status.
 constexpr std::int64_t kRoundTripsPerStep = 4;
+constexpr std::int64_t kMissedHeartbeats = 2;  // after the leader's exit
 
 }  // namespace
 
@@ -22,12 +23,28 @@ std::int64_t ElectionPacer::StepTimeoutNs() const {
   return is_slow_start_ ? std::max(usual_ns, timeouts_.canvass_timeout_ns) : usual_ns;
 }
 
+void ElectionPacer::OnExit(std::int32_t member, std::int64_t now_ns) {
+  if (last_.election == kAeronElectionClosed && member == last_.leader) {
+    exited_leader_ = member;
+    exited_ns_ = now_ns;
+  }
+}
+
 void ElectionPacer::Prepare(AeronTurn& turn, std::int64_t now_ns) {
   const std::int64_t ballot_ns =
       std::max(timeouts_.election_timeout_ns, round_trip_ns_ + timeouts_.election_timeout_ns / 2);
   turn.election_timeout_ns = ballot_ns * backoff_;
   turn.step_timeout_ns = StepTimeoutNs();
   turn.heartbeat_timeout_ns = timeouts_.heartbeat_timeout_ns * backoff_;
+  // By then the usual time-out has passed, or the leader has proved to be alive.
+  if (now_ns - exited_ns_ >= timeouts_.heartbeat_timeout_ns) {
+    exited_leader_ = -1;
+  }
+  turn.exited_leader = exited_leader_;
+  if (exited_leader_ >= 0) {
+    turn.heartbeat_timeout_ns =
+        std::min(turn.heartbeat_timeout_ns, kMissedHeartbeats * timeouts_.heartbeat_interval_ns);
+  }
   const std::int64_t patience_ns = std::max(kLeaderPatienceNs, turn.step_timeout_ns * 3 / 2);
   const bool gives_up = waits_since_ns_ != kNotWaiting && now_ns - waits_since_ns_ >= patience_ns;
   turn.gives_up = gives_up ? 1 : 0;
@@ -67,6 +84,7 @@ void ElectionPacer::AdjustBackoff(const AeronBlock& block, std::int64_t now_ns) 
     }
   } else if (is_closed) {
     is_slow_start_ = false;
+    exited_leader_ = -1;
     term_began_ns_ = now_ns;
     relaxed_ns_ = now_ns;
   } else if (last_.election == kAeronElectionClosed) {

@@ -5,6 +5,8 @@
 //   replicate.
 // - The time-outs grow with the round trip between the members. They double while elections fail or
 //   terms are short, and halve again while a term lasts.
+// - If the leader's process has exited, it holds no lease, so the election starts early. Two missed
+//   heartbeats are still required, because a proxy that exits looks like the node behind it.
 //
 // Threads: the sequencer thread.
 // Times are monotonic, and advance only while the node is listening (listening_clock.h).
@@ -33,7 +35,10 @@ class ElectionPacer {
   void ExpectSlowStart() { is_slow_start_ = true; }
   void SetRoundTrip(std::int64_t round_trip_ns) { round_trip_ns_ = round_trip_ns; }
 
-  // Sets the time-outs and `gives_up` for the consensus module's next duty cycle.
+  // Call this when another member's process has exited.
+  void OnExit(std::int32_t member, std::int64_t now_ns);
+
+  // Sets the time-outs, `gives_up` and `exited_leader` for the consensus module's next duty cycle.
   void Prepare(AeronTurn& turn, std::int64_t now_ns);
   // Call this after each duty cycle.
   void OnDutyCycle(const AeronBlock& block, std::int64_t now_ns);
@@ -55,6 +60,8 @@ class ElectionPacer {
   std::int64_t round_trip_ns_ = 0;
   std::int64_t waits_since_ns_ = kNotWaiting;  // as a leader
   std::int64_t yields_until_ns_ = 0;
+  std::int64_t exited_leader_ = -1;
+  std::int64_t exited_ns_ = 0;
   std::int64_t failures_ = 0;
   std::int64_t backoff_ = 1;
   std::int64_t term_began_ns_ = 0;

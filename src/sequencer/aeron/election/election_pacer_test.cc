@@ -53,6 +53,26 @@ TEST_F(ElectionPacerTest, ALeaderStepsDownOnlyIfNothingIsCommitted) {
   EXPECT_EQ(CycleAfter(ElectionPacer::kLeaderPatienceNs, Leading(109, 1'000)).gives_up, 1);
 }
 
+TEST_F(ElectionPacerTest, OnlyTheLeadersExitShortensTheTimeout) {
+  const AeronBlock follows{.election = kAeronElectionClosed, .leader = 2};
+  CycleAfter(0, follows);
+  pacer_.OnExit(1, now_ns_);
+  EXPECT_EQ(CycleAfter(0, follows).heartbeat_timeout_ns, 150 * kNsPerMs);
+  pacer_.OnExit(2, now_ns_);
+  EXPECT_EQ(CycleAfter(0, follows).heartbeat_timeout_ns, 30 * kNsPerMs);
+  EXPECT_EQ(CycleAfter(30 * kNsPerMs, {.election = kAeronElectionCanvass}).exited_leader, 2);
+  EXPECT_EQ(CycleAfter(kNsPerMs, follows).heartbeat_timeout_ns, 150 * kNsPerMs) << "a new term";
+}
+
+TEST_F(ElectionPacerTest, ForgetsTheExitOfALeaderThatKeepsSendingHeartbeats) {
+  const AeronBlock follows{.election = kAeronElectionClosed, .leader = 2};
+  CycleAfter(0, follows);
+  pacer_.OnExit(2, now_ns_);
+  const AeronTurn later = CycleAfter(150 * kNsPerMs, follows);
+  EXPECT_EQ(later.exited_leader, -1);
+  EXPECT_EQ(later.heartbeat_timeout_ns, 150 * kNsPerMs);
+}
+
 TEST_F(ElectionPacerTest, TimeoutsGrowWhileElectionsFailAndShrinkAgain) {
   for (const std::int64_t expected_ms : {40, 80, 160, 320, 320}) {
     EXPECT_EQ(FailBallot().election_timeout_ns, expected_ms * kNsPerMs);

@@ -10,7 +10,7 @@
 #include "sequencer/aeron/jvm/java_machine.h"
 
 // Java reads and writes these structures as longs.
-static_assert(sizeof(lockstep::AeronBlock) == 88 && sizeof(lockstep::AeronTurn) == 64);
+static_assert(sizeof(lockstep::AeronBlock) == 88 && sizeof(lockstep::AeronTurn) == 80);
 
 namespace lockstep {
 namespace {
@@ -42,7 +42,9 @@ void JNICALL WaitForIo(JNIEnv* /*env*/, jclass /*type*/) { host.threads->WaitFor
 void JNICALL WaitForCommits(JNIEnv* /*env*/, jclass /*type*/) { host.threads->WaitForCommits(); }
 void JNICALL OnServiceThread(JNIEnv* /*env*/, jclass /*type*/) { host.threads->OnServiceThread(); }
 void JNICALL OnIoThread(JNIEnv* /*env*/, jclass /*type*/) { host.threads->OnIoThread(); }
-void JNICALL OnSocketsChange(JNIEnv* /*env*/, jclass /*type*/) { host.threads->OnSocketsChange(); }
+void JNICALL WatchSocket(JNIEnv* /*env*/, jclass /*type*/, jint fd, jint port) {
+  host.threads->WatchSocket(fd, static_cast<std::uint16_t>(port));
+}
 jlong JNICALL ReadablePorts(JNIEnv* /*env*/, jclass /*type*/) {
   return static_cast<jlong>(host.threads->ReadablePorts());
 }
@@ -109,7 +111,7 @@ Status BindNatives(JNIEnv* env) {
       Native("waitForCommits", "()V", &WaitForCommits),
       Native("onServiceThread", "()V", &OnServiceThread),
       Native("onIoThread", "()V", &OnIoThread),
-      Native("onSocketsChange", "()V", &OnSocketsChange),
+      Native("watchSocket", "(II)V", &WatchSocket),
       Native("readablePorts", "()J", &ReadablePorts),
       Native("wakeService", "()V", &WakeService),
       Native("wakeConsensus", "()V", &WakeConsensus),

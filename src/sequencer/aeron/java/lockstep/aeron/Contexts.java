@@ -13,6 +13,8 @@ import java.io.File;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** Shared settings of a member's components: channels, buffers, time-outs. Callers add the rest. */
 final class Contexts {
@@ -89,6 +91,18 @@ final class Contexts {
                     .epochClock(SteadyClock::millis)
                     .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)))
         .ownsAeronClient(true);
+  }
+
+  /** The client that a service container would create, with another idle strategy. */
+  static Aeron client(final Settings settings, final ErrorHandler errors, final IdleStrategy idle) {
+    return Aeron.connect(
+        new Aeron.Context()
+            .aeronDirectoryName(settings.text("aeron.dir"))
+            .errorHandler(errors)
+            .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+            .idleStrategy(idle)
+            .awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE)
+            .epochClock(SteadyClock::millis));
   }
 
   static ClusteredServiceContainer.Context service(

@@ -26,6 +26,8 @@ final class ElectionControl {
   private final Field heartbeatTimeout;
   private final Field endInElection;
   private final Field candidateTerm;
+  private final Field absentLeader;
+  private final Field slowTickDeadline;
   private final Method enterElection;
   private final Method failElection;
   private long heartbeatTimeoutNs;
@@ -42,6 +44,8 @@ final class ElectionControl {
     enterElection = Internals.method(agent.getClass(), "enterElection", boolean.class, String.class);
     endInElection = Internals.field(election.getType(), "appendPosition");
     candidateTerm = Internals.field(election.getType(), "candidateTermId");
+    absentLeader = Internals.field(election.getType(), "gracefulClosedLeaderId");
+    slowTickDeadline = Internals.field(agent.getClass(), "slowTickDeadlineNs");
     failElection = Internals.method(election.getType(), "handleError", long.class, Throwable.class);
   }
 
@@ -55,6 +59,14 @@ final class ElectionControl {
     context.leaderHeartbeatTimeoutNs(turn.stepTimeoutNs());
     if (isElecting) {
       applyFloor(turn);
+    }
+    if (isElecting || turn.exitedLeader() != Aeron.NULL_VALUE) {
+      // Otherwise the module checks the heartbeat and hears from the driver only every 10 ms.
+      slowTickDeadline.setLong(agent, 0);
+    }
+    if (turn.exitedLeader() != Aeron.NULL_VALUE && election.get(agent) != null) {
+      // As after a leader's orderly stop, the canvass and the ballot end once all others agree.
+      absentLeader.setInt(election.get(agent), turn.exitedLeader());
     }
     if (turn.givesUp()) {
       stepDown();

@@ -5,7 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 
 /**
- * Reflective access to private members of Aeron's consensus module. Callers look them up at
+ * Reflective access to private members of Aeron's components. Callers look them up at
  * startup, so an Aeron version that lacks one stops the node then, not during an election.
  */
 final class Internals {
@@ -20,9 +20,15 @@ final class Internals {
   }
 
   static Field field(final Class<?> type, final String name) throws NoSuchFieldException {
-    final Field field = type.getDeclaredField(name);
-    field.setAccessible(true);
-    return field;
+    for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
+      for (final Field field : owner.getDeclaredFields()) {
+        if (field.getName().equals(name)) {
+          field.setAccessible(true);
+          return field;
+        }
+      }
+    }
+    throw new NoSuchFieldException(type.getName() + "." + name);
   }
 
   static Method method(final Class<?> type, final String name, final Class<?>... parameters)

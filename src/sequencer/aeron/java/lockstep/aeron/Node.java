@@ -8,14 +8,11 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.media.PortManager;
-import io.aeron.driver.media.UdpChannel;
-import io.aeron.driver.media.WildcardPortManager;
 import java.io.File;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -33,6 +30,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class Node {
   private static final long INNER_WAIT_NS = 100_000;
   private static final int MAX_UNSIGNALLED_CYCLES = 8;
+  // A snapshot waits for the driver's helper, but not for the client's thread.
+  private static final long DRIVER_HELPER_PAUSE_NS = 10_000_000;
+  private static final long CLIENT_PAUSE_NS = 100_000_000;
 
   // A result of awaitAdmission; see admission.h.
   private static final int NEVER_ADMITTED = 0;
@@ -52,7 +52,7 @@ final class Node {
   private static final int BLOCK_BYTES = 88;
 
   private static MediaDriver driver;
-  private static DriverTurns driverTurns;
+  private static IoCycles io;
   private static Archive archive;
   private static ClusteredServiceContainer container;
   private static ConsensusModule module;
@@ -109,18 +109,34 @@ final class Node {
   }
 
   /**
-   * For the driver's helper thread, which resolves the addresses of new channels. Elections wait
-   * for the helper; between elections there are few new channels.
+   * For the driver's helper thread, which resolves the addresses of new channels, and for the
+   * thread of the service's Aeron client. Elections wait for both; between elections they have
+   * little to do.
    */
   private static final class HelperIdle extends InnerIdle {
-    private static final long PAUSE_NS = 10_000_000;
     private static final long ELECTION_PAUSE_NS = 500_000;
     private static final long START_PAUSE_NS = 2_000_000;
+    private static final List<HelperIdle> ALL = new CopyOnWriteArrayList<>();
+
+    private final long pauseNs;
+    private volatile Thread thread;
+
+    HelperIdle(final long pauseNs) {
+      this.pauseNs = pauseNs;
+      ALL.add(this);
+    }
+
+    static void wakeAll() {
+      for (final HelperIdle helper : ALL) {
+        LockSupport.unpark(helper.thread);
+      }
+    }
 
     @Override
     public void idle() {
+      thread = Thread.currentThread();
       final long electionPauseNs = hasSeenLeader ? ELECTION_PAUSE_NS : START_PAUSE_NS;
-      LockSupport.parkNanos(isElecting ? electionPauseNs : PAUSE_NS);
+      LockSupport.parkNanos(isElecting ? electionPauseNs : pauseNs);
     }
   }
 
@@ -167,27 +183,6 @@ final class Node {
     }
   }
 
-  /** Notifies C++ when the driver opens or closes a socket, because C++ waits for these sockets. */
-  private static final class WatchedPorts implements PortManager {
-    private final PortManager ports;
-
-    WatchedPorts(final boolean isSender) {
-      ports = new WildcardPortManager(WildcardPortManager.EMPTY_PORT_RANGE, isSender);
-    }
-
-    @Override
-    public InetSocketAddress getManagedPort(
-        final UdpChannel channel, final InetSocketAddress bindAddress) throws BindException {
-      Natives.onSocketsChange();
-      return ports.getManagedPort(channel, bindAddress);
-    }
-
-    @Override
-    public void freeManagedPort(final InetSocketAddress bindAddress) {
-      ports.freeManagedPort(bindAddress);
-    }
-  }
-
   static void start(final String text) throws Exception {
     final Settings settings = new Settings(text);
     memberId = settings.integer("member");
@@ -208,15 +203,15 @@ final class Node {
             false);
   }
 
-  private static void startDriver(final Settings settings) {
+  private static void startDriver(final Settings settings) throws ReflectiveOperationException {
+    final DriverSockets sockets = new DriverSockets();
     driver =
-        MediaDriver.launch(
+        sockets.launch(
             QuietSockets.use(Contexts.driver(settings, errors("media driver")))
-                .asyncExecutorIdleStrategy(new HelperIdle())
-                .receiverPortManager(new WatchedPorts(false))
-                .senderPortManager(new WatchedPorts(true)));
-    driverTurns = new DriverTurns(driver.sharedAgentInvoker());
+                .asyncExecutorIdleStrategy(new HelperIdle(DRIVER_HELPER_PAUSE_NS)));
+    final DriverTurns driverTurns = new DriverTurns(driver.sharedAgentInvoker());
     archive = Archive.launch(Contexts.archive(settings, driverTurns, errors("archive")));
+    io = new IoCycles(driver, sockets, driverTurns, archive);
     ioThread = new Thread(Node::runIo, "aeron-io");
     ioThread.setDaemon(true);
     ioThread.start();
@@ -224,13 +219,9 @@ final class Node {
 
   private static void runIo() {
     Natives.onIoThread();
-    final AgentInvoker driverInvoker = driver.sharedAgentInvoker();
-    final AgentInvoker archiveInvoker = archive.invoker();
     int unsignalled = 0;
     while (!stopping) {
-      QuietSockets.readable = Natives.readablePorts();
-      driverTurns.begin();
-      final boolean worked = archiveInvoker.invoke() > 0;
+      final boolean worked = io.run(isElecting && hasSeenLeader) > 0;
       unsignalled += worked ? 1 : 0;
       // Recording a packet takes several duty cycles: wake the consensus module only after the
       // last.
@@ -240,10 +231,6 @@ final class Node {
       }
       if (!worked) {
         Natives.waitForIo();
-      }
-      if (driverInvoker.isClosed() || archiveInvoker.isClosed()) {
-        Natives.report("the media driver or the archive has stopped", true);
-        return;
       }
     }
   }
@@ -282,6 +269,8 @@ final class Node {
     container =
         ClusteredServiceContainer.launch(
             Contexts.service(settings, errors("service"))
+                .aeron(Contexts.client(settings, errors("service"), new HelperIdle(CLIENT_PAUSE_NS)))
+                .ownsAeronClient(true)
                 .clusteredService(service)
                 .isRespondingService(false)
                 .idleStrategySupplier(ServiceIdle::new)
@@ -334,7 +323,8 @@ final class Node {
       rules.correctPositions();
       catchUpTerm.beforeTurn();
     }
-    int work = consensus.invoke();
+    int work = turn.runsIo() ? io.run(false) : 0;
+    work += consensus.invoke();
     if (consensus.isClosed()) {
       return -1;
     }
@@ -344,6 +334,9 @@ final class Node {
         context.electionStateCounter().get() != ElectionState.CLOSED.code();
     final boolean hadElection = isElecting;
     isElecting = hasElection;
+    if (hasElection && !hadElection) {
+      HelperIdle.wakeAll();
+    }
     final boolean leads = role == Cluster.Role.LEADER.code() && !hasElection;
     leadsFromStart |= leads && !hasSeenLeader;
     if (!hasElection && !hasSeenLeader) {

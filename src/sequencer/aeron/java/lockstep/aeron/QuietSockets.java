@@ -20,8 +20,8 @@ final class QuietSockets {
   private static final int PORT_BITS = 16;
 
   /**
-   * The readable sockets in this duty cycle; see Natives.readablePorts. Used by the driver's
-   * thread. Before that thread exists, -1 makes the starting thread read all sockets.
+   * The readable sockets in this duty cycle; see Natives.readablePorts. Set by IoCycles. Before
+   * its first cycle, -1 makes the starting thread read all sockets.
    */
   static long readable = -1;
 
@@ -42,7 +42,7 @@ final class QuietSockets {
     return readable == -1;
   }
 
-  private static int portOf(final DatagramChannel channel) {
+  static int portOf(final DatagramChannel channel) {
     try {
       return ((InetSocketAddress) channel.getLocalAddress()).getPort();
     } catch (final IOException ex) {

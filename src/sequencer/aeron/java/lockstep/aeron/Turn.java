@@ -4,7 +4,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The parameters that C++ sets for one duty cycle of the consensus module: see AeronTurn. */
 final class Turn {
-  private static final int BYTES = 64;
+  private static final int BYTES = 80;
 
   private final UnsafeBuffer fields = new UnsafeBuffer(0, 0);
 
@@ -42,5 +42,13 @@ final class Turn {
 
   long floorNewestTerm() {
     return fields.getLong(56);
+  }
+
+  int exitedLeader() {
+    return (int) fields.getLong(64);
+  }
+
+  boolean runsIo() {
+    return fields.getLong(72) != 0;
   }
 }
