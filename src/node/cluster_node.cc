@@ -285,6 +285,7 @@ std::string ClusterNode::StatusJson() const {
   status.history_fault = history_watch_.Describe();
   status.history_sums = parts_.history.trail().Recent();
   status.round_trip_ns = peers_.LongestRoundTripNs(kFreshNs);
+  status.is_direct = IsReachedDirectly(parts_.config);
   return ToJson(status);
 }
 

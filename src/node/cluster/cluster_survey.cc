@@ -9,6 +9,7 @@
 #include "base/clock.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
+#include "net/address.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
@@ -37,6 +38,20 @@ std::vector<MemberAddresses> MembersOf(const ExchangeConfig& config, bool with_o
     }
   }
   return addresses;
+}
+
+bool IsReachedDirectly(const ExchangeConfig& config) {
+  const auto own = std::ranges::find(config.members, config.member, &ClusterMember::id);
+  if (own == config.members.end()) {
+    return false;
+  }
+  const auto listen = ParseListenAddress(config.http_address);
+  const auto rest = ParseAddress(own->rest);
+  if (!listen || !rest || listen->port != rest->port) {
+    return false;
+  }
+  const bool listens_everywhere = listen->host == "::" || listen->host == "0.0.0.0";
+  return rest->host == (listens_everywhere ? own->host : listen->host);
 }
 
 void PrintClusterError(const std::string& text) {

@@ -28,6 +28,8 @@ struct SurveyedNode {
 
 // The members in the settings, without this node unless `with_own`.
 [[nodiscard]] std::vector<MemberAddresses> MembersOf(const ExchangeConfig& config, bool with_own);
+// Whether this node's `rest` address is certain to be its own HTTP port.
+[[nodiscard]] bool IsReachedDirectly(const ExchangeConfig& config);
 
 void PrintClusterError(const std::string& text);
 

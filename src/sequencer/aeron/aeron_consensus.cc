@@ -85,7 +85,7 @@ std::size_t AeronConsensus::Commit() {
   AeronTurn turn{.uncounted_ns = threads_.listening_clock().OnDutyCycle(began_ns),
                  .vote_floor = vote_floor_,
                  .runs_io = threads_.consensus_runs_io() ? 1 : 0};
-  const std::int64_t committed = block_.commit_position;
+  const AeronBlock before = block_;
   for (std::uint32_t exited = exited_.exchange(0); exited != 0; exited &= exited - 1) {
     pacer_.OnExit(std::countr_zero(exited), began_ns - turn.uncounted_ns);
   }
@@ -107,7 +107,8 @@ std::size_t AeronConsensus::Commit() {
   if (work > 0 && turn.runs_io == 0) {
     threads_.WakeIo();
     threads_.WakeService();
-  } else if (block_.commit_position != committed) {
+  } else if (block_.commit_position != before.commit_position ||
+             block_.module_state != before.module_state) {
     threads_.WakeService();
   }
   return static_cast<std::size_t>(work);

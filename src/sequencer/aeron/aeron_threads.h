@@ -8,6 +8,7 @@
 // Threads: see the headings here and in AeronThreadHost.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstdint>
 
@@ -42,7 +43,10 @@ class AeronThreads final : public AeronThreadHost {
   void SleepConsensus(Waker& waker, std::int64_t timeout_ns);
   [[nodiscard]] bool HasConsensusWork() const;
   [[nodiscard]] std::int64_t MaxConsensusSleepNs() const {
-    return StaysAwake() ? 0 : MaxSleepNs(options_.idle_ns);
+    // A leader wakes at least twice in each heartbeat interval.
+    const std::int64_t usual_ns =
+        std::min(options_.idle_ns, options_.timeouts.heartbeat_interval_ns / 2);
+    return StaysAwake() ? 0 : MaxSleepNs(usual_ns);
   }
   [[nodiscard]] ListeningClock& listening_clock() { return listening_clock_; }
   void SetInElection(bool in_election);

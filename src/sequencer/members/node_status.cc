@@ -58,6 +58,7 @@ void WriteRecovery(const NodeStatus& status, JsonWriter& json) {
     json.Field("sum", Hex(at.digest));
   });
   json.Field("roundTripNs", status.round_trip_ns);
+  json.Field("isDirect", status.is_direct);
 }
 
 void ReadRecovery(const JsonReader& reader, NodeStatus& status) {
@@ -81,6 +82,7 @@ void ReadRecovery(const JsonReader& reader, NodeStatus& status) {
     at.digest = FromHex(sum);
   });
   reader.Take("roundTripNs", status.round_trip_ns);
+  reader.Take("isDirect", status.is_direct);
 }
 
 }  // namespace

@@ -63,6 +63,7 @@ struct NodeStatus {
   std::string history_fault{};           // what the node's history lacks; empty: nothing
   std::vector<DigestAt> history_sums{};  // see history/history_trail.h
   std::int64_t round_trip_ns = 0;        // to the farthest responding member; 0: none responds
+  bool is_direct = false;  // no proxy can stand between its `rest` address and its HTTP port
 };
 
 [[nodiscard]] std::string ToJson(const NodeStatus& status);

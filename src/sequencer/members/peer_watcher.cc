@@ -63,9 +63,11 @@ void PeerWatcher::WakeAll() {
 }
 
 bool PeerWatcher::Pause(Peer& peer, int connection) {
+  // A proxy that exits looks like the node behind it. Only this thread writes `last`.
+  const int watched = peer.last && peer.last->is_direct ? connection : -1;
   peer.waker.Arm();
   if (!stopping_ &&
-      AwaitExit(connection, peer.waker.fd(), is_hurried_ ? kHurriedIntervalMs : kIntervalMs) &&
+      AwaitExit(watched, peer.waker.fd(), is_hurried_ ? kHurriedIntervalMs : kIntervalMs) &&
       on_exit_) {
     on_exit_(peer.addresses.id);
   }

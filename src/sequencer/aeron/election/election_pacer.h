@@ -6,7 +6,7 @@
 // - The time-outs grow with the round trip between the members. They double while elections fail or
 //   terms are short, and halve again while a term lasts.
 // - If the leader's process has exited, it holds no lease, so the election starts early. Two missed
-//   heartbeats are still required, because a proxy that exits looks like the node behind it.
+//   heartbeats are still required, so that a wrong report cannot end a healthy term.
 //
 // Threads: the sequencer thread.
 // Times are monotonic, and advance only while the node is listening (listening_clock.h).

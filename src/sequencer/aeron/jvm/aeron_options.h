@@ -91,9 +91,9 @@ struct AeronOptions {
   std::int64_t lock_wait_ns = 3'000'000'000;
   AeronCores cores;
   // The max sleep of an idle thread that is not pinned to a core:
-  std::int64_t idle_ns = 5'000'000;          // the consensus module
+  std::int64_t idle_ns = 8'000'000;          // the consensus module
   std::int64_t io_idle_ns = 8'000'000;       // media driver and archive
-  std::int64_t engine_idle_ns = 10'000'000;  // the engine
+  std::int64_t engine_idle_ns = 40'000'000;  // the engine
   // The max sleep of all three during an election, which consists of many small steps.
   std::int64_t election_idle_ns = 500'000;
   // The max sleep during a process's first election, when other nodes that start on the same
