@@ -2,6 +2,8 @@
 
 #include <time.h>
 
+#include <CLI/CLI.hpp>
+#include <filesystem>
 #include <utility>
 
 #include "base/os/program_folder.h"
@@ -11,7 +13,11 @@ namespace lockstep {
 
 Status StartBenchCluster(const BenchClusterOptions& options, std::unique_ptr<LocalCluster>& cluster,
                          KeysFile& keys) {
-  auto created = LocalCluster::Make({.executable = BesideProgram("lockstep"),
+  // A bare file name would be looked up in PATH.
+  const std::string program = options.program.empty()
+                                  ? BesideProgram("lockstep")
+                                  : std::filesystem::absolute(options.program).string();
+  auto created = LocalCluster::Make({.executable = program,
                                      .directory = options.directory,
                                      .members = options.members,
                                      .cluster_settings = options.cluster_settings,
@@ -29,6 +35,14 @@ Status StartBenchCluster(const BenchClusterOptions& options, std::unique_ptr<Loc
   }
   keys = *read;
   return Status::Ok();
+}
+
+CLI::Option* AddProgramOption(CLI::App& command, std::string& program) {
+  return command
+      .add_option("--program", program,
+                  "The lockstep executable that the nodes run, for example an earlier release; "
+                  "default: this build")
+      ->check(CLI::ExistingFile);
 }
 
 void SleepNs(std::int64_t ns) {

@@ -1,4 +1,4 @@
-// Starts a local cluster of this build for a benchmark.
+// Starts a local cluster for a benchmark.
 //
 // Threads: one caller.
 #pragma once
@@ -11,9 +11,15 @@
 #include "client/credentials.h"
 #include "testing/launch/local_cluster.h"
 
+namespace CLI {
+class App;
+class Option;
+}  // namespace CLI
+
 namespace lockstep {
 
 struct BenchClusterOptions {
+  std::string program{};  // empty: the `lockstep` beside this program
   std::string directory{};
   int members = 3;
   std::string cluster_settings{};  // extra lines for the [cluster] section
@@ -24,6 +30,9 @@ struct BenchClusterOptions {
 // that started, or is null if none did.
 [[nodiscard]] Status StartBenchCluster(const BenchClusterOptions& options,
                                        std::unique_ptr<LocalCluster>& cluster, KeysFile& keys);
+
+// Adds --program, which lets the same client measure another build.
+CLI::Option* AddProgramOption(CLI::App& command, std::string& program);
 
 void SleepNs(std::int64_t ns);
 

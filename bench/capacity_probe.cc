@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <array>
 #include <atomic>
-#include <charconv>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -14,7 +13,6 @@
 #include <fstream>
 #include <map>
 #include <memory>
-#include <string_view>
 #include <system_error>
 #include <thread>
 #include <utility>
@@ -28,11 +26,11 @@
 #include "bench/bench_socket.h"
 #include "bench/cpu_time.h"
 #include "bench/open_order_memory.h"
+#include "bench/process_metrics.h"
 #include "bench/rest_load.h"
 #include "bench/signed_orders.h"
 #include "bench/window_load.h"
 #include "client/credentials.h"
-#include "client/rest/rest_client.h"
 #include "client/sbe_client.h"
 #include "testing/launch/local_exchange.h"
 
@@ -76,22 +74,6 @@ struct Usage {
     return static_cast<std::int64_t>(all / std::max(1.0, count));
   }
 };
-
-std::map<std::string, double> ParseMetrics(std::string_view text) {
-  std::map<std::string, double> metrics;
-  while (!text.empty()) {
-    const std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), line.size() + 1));
-    const std::size_t value_at = line.rfind(' ');
-    if (line.starts_with('#') || value_at == std::string_view::npos) {
-      continue;
-    }
-    double value = 0;
-    std::from_chars(line.data() + value_at + 1, line.data() + line.size(), value);
-    metrics[std::string(line.substr(0, line.find_first_of("{ ")))] += value;
-  }
-  return metrics;
-}
 
 std::int64_t DirectoryBytes(const std::string& directory) {
   std::int64_t bytes = 0;
@@ -312,13 +294,12 @@ class CapacityProbe {
   }
 
   Result<Reading> Read() {
-    RestClient client(exchange_->http_address());
-    const auto response = client.Send(MakePublicRequest("/metrics"));
-    if (!response) {
-      return std::unexpected(response.error());
+    auto metrics = FetchMetrics(exchange_->http_address());
+    if (!metrics) {
+      return std::unexpected(metrics.error());
     }
     return Reading{.cpu_seconds = CpuSecondsByThread(exchange_->pid()),
-                   .metrics = ParseMetrics(response->body)};
+                   .metrics = std::move(*metrics)};
   }
 
   // Waits until history has stored everything committed so far. Returns the seconds that took.

@@ -6,6 +6,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <cstdio>
 #include <filesystem>
@@ -19,8 +20,11 @@
 #include "base/histogram.h"
 #include "base/status.h"
 #include "bench/bench_callback.h"
+#include "bench/bench_cluster.h"
+#include "bench/cluster_flood.h"
 #include "bench/cluster_member.h"
 #include "bench/cluster_orders.h"
+#include "bench/cpu_time.h"
 
 namespace lockstep {
 namespace {
@@ -28,7 +32,7 @@ namespace {
 struct ClusterArguments {
   ClusterOrdersOptions orders;
   MemberLoad load;
-  std::vector<std::string> parts = {"echo", "engine", "orders"};
+  std::vector<std::string> parts;  // empty: all that can be measured
   std::string directory;
   std::vector<int> cores;
   bool file_sync = false;
@@ -50,30 +54,70 @@ std::string Row(const std::string& name, const Histogram& histogram) {
                      Us(histogram.Max()));
 }
 
+std::string FloodText(const FloodFigures& flood) {
+  std::string text = fmt::format(
+      "{:.0f} orders/s lasting: every node's history had stored {} orders after {:.2f} s\n",
+      flood.stored.PerSecond(), flood.stored.accepted, flood.stored.seconds);
+  text += fmt::format("{:.0f} orders/s acknowledged for the first {}; lasting to first: {:.2f}\n",
+                      flood.first.PerSecond(), flood.first.accepted, flood.LastingToFirst());
+  text += fmt::format("{:.0f} orders/s acknowledged overall; {} rejected, {} leader change(s)\n",
+                      flood.acknowledged.PerSecond(), flood.rejected, flood.leader_changes);
+  text += fmt::format("{:>14}{:>9}{:>10}   memory of the nodes, MB\n", "acknowledged", "seconds",
+                      "orders/s");
+  const auto memory = [](const FloodSample& sample) {
+    std::string row;
+    for (const std::int64_t bytes : sample.resident_bytes) {
+      row += fmt::format("{:>8}", bytes / 1'000'000);
+    }
+    return row;
+  };
+  FloodSample last;
+  for (const FloodSample& sample : flood.progress) {
+    const FloodSample step = {.seconds = sample.seconds - last.seconds,
+                              .accepted = sample.accepted - last.accepted};
+    text += fmt::format("{:>14}{:>9.2f}{:>10.0f}{}\n", sample.accepted, sample.seconds,
+                        step.PerSecond(), memory(sample));
+    last = sample;
+  }
+  return text + fmt::format("{:>14}{:>9.2f}{:>10}{}\n", "all stored", flood.stored.seconds, "",
+                            memory(flood.stored));
+}
+
+std::string CpuText(const FloodFigures& flood) {
+  std::map<std::string, std::string> rows;
+  std::string sums;
+  for (std::size_t node = 0; node < flood.node_us.size(); ++node) {
+    for (const auto& [name, us] : flood.node_us[node]) {
+      if (us < 0.005) {
+        continue;
+      }
+      std::string& row = rows[name];
+      row.resize(9 * node, ' ');
+      row += fmt::format("{:>9.2f}", us);
+    }
+    sums += fmt::format("{:>9.2f}", SumOf(flood.node_us[node]));
+  }
+  std::string text = "CPU microseconds per order, by thread and node:\n";
+  for (const auto& [name, row] : rows) {
+    text += fmt::format("  {:<18}{}\n", name, row);
+  }
+  text += fmt::format("  {:<18}{}\n", "(whole node)", sums);
+  return text + fmt::format("  {:<18}{:>9.2f}\n", "(load generator)", flood.client_us);
+}
+
 std::string OrdersText(const ClusterOrdersOptions& options, const ClusterOrdersFigures& figures) {
   std::string text =
       fmt::format("{:<44}{:>9}{:>9}{:>9}{:>9}\n",
                   fmt::format("{} member(s), over SBE; microseconds", options.members), "p50",
                   "p90", "p99", "max");
-  text += Row(fmt::format("round trip at {:.0f} orders/s", options.rate), figures.round_trip_ns);
-  text += Row(fmt::format("round trip with {} in flight", options.in_flight),
-              figures.flood.round_trip_ns);
-  text +=
-      fmt::format("{:.0f} orders/s acknowledged, {} rejected; all nodes had them {:.3f} s later\n",
-                  figures.flood.PerSecond(), figures.flood.rejected, figures.lag_seconds);
-  std::map<std::string, std::string> rows;
-  for (std::size_t node = 0; node < figures.node_us.size(); ++node) {
-    for (const auto& [name, us] : figures.node_us[node]) {
-      std::string& row = rows[name];
-      row.resize(9 * node, ' ');
-      row += fmt::format("{:>9.2f}", us);
-    }
+  if (options.seconds > 0) {
+    text += Row(fmt::format("round trip at {:.0f} orders/s", options.rate), figures.round_trip_ns);
   }
-  text += "CPU microseconds per order, by thread and node:\n";
-  for (const auto& [name, row] : rows) {
-    text += fmt::format("  {:<18}{}\n", name, row);
+  if (options.flood.orders > 0) {
+    text += Row(fmt::format("round trip with {} in flight", options.flood.in_flight),
+                figures.flood.round_trip_ns);
+    text += FloodText(figures.flood) + CpuText(figures.flood);
   }
-  text += fmt::format("  {:<18}{:>9.2f}\n", "(load generator)", figures.client_us);
   for (const double cores : figures.idle_cores) {
     text += fmt::format("an idle node uses {:.1f} % of a core\n", 100 * cores);
   }
@@ -81,13 +125,37 @@ std::string OrdersText(const ClusterOrdersOptions& options, const ClusterOrdersF
     text += fmt::format(
         "restart after kill -9 with {} orders logged: one node {:.2f} s; all {:.2f} s, first "
         "response after {:.2f} s\n",
-        options.orders, figures.restart_one_seconds, figures.restart_all_seconds,
+        options.flood.orders, figures.restart_one_seconds, figures.restart_all_seconds,
         figures.first_response_seconds);
   }
   return text;
 }
 
+std::string FloodJson(const FloodFigures& flood) {
+  const auto json_of = [](const FloodSample& sample) {
+    return fmt::format(R"({{"seconds":{:.3f},"orders":{},"resident_bytes":[{}]}})", sample.seconds,
+                       sample.accepted, fmt::join(sample.resident_bytes, ","));
+  };
+  std::vector<std::string> progress(flood.progress.size());
+  std::ranges::transform(flood.progress, progress.begin(), json_of);
+  std::string nodes;
+  for (const auto& threads : flood.node_us) {
+    std::string fields;
+    for (const auto& [name, us] : threads) {
+      fields += fmt::format(R"({}"{}":{:.3f})", fields.empty() ? "" : ",", name, us);
+    }
+    nodes += fmt::format("{}{{{}}}", nodes.empty() ? "" : ",", fields);
+  }
+  return fmt::format(
+      R"({{"lasting_per_second":{:.0f},"first_per_second":{:.0f},"lasting_to_first":{:.3f},)"
+      R"("leader_changes":{},"progress":[{}],"stored":{},"node_cpu_us":[{}],"client_cpu_us":{:.3f}}})",
+      flood.stored.PerSecond(), flood.first.PerSecond(), flood.LastingToFirst(),
+      flood.leader_changes, fmt::join(progress, ","), json_of(flood.stored), nodes,
+      flood.client_us);
+}
+
 std::string OrdersJson(const ClusterOrdersOptions& options, const ClusterOrdersFigures& figures) {
+  const FloodFigures& flood = figures.flood;
   std::string idle;
   for (const double cores : figures.idle_cores) {
     idle += fmt::format("{}{:.4f}", idle.empty() ? "" : ",", cores);
@@ -95,11 +163,13 @@ std::string OrdersJson(const ClusterOrdersOptions& options, const ClusterOrdersF
   return fmt::format(
       R"({{"members":{},"rate":{:.0f},"round_trip_us":{},"in_flight":{},"orders_per_second":{:.0f},)"
       R"("rejected":{},"in_flight_round_trip_us":{},"lag_s":{:.3f},"idle_cores":[{}],)"
-      R"("logged_orders":{},"restart_one_s":{:.3f},"restart_all_s":{:.3f},"first_answer_s":{:.3f}}})",
-      options.members, options.rate, JsonOf(figures.round_trip_ns), options.in_flight,
-      figures.flood.PerSecond(), figures.flood.rejected, JsonOf(figures.flood.round_trip_ns),
-      figures.lag_seconds, idle, options.orders, figures.restart_one_seconds,
-      figures.restart_all_seconds, figures.first_response_seconds);
+      R"("logged_orders":{},"restart_one_s":{:.3f},"restart_all_s":{:.3f},"first_answer_s":{:.3f},)"
+      R"("flood":{}}})",
+      options.members, options.rate, JsonOf(figures.round_trip_ns), options.flood.in_flight,
+      flood.acknowledged.PerSecond(), flood.rejected, JsonOf(flood.round_trip_ns),
+      flood.applied_seconds - flood.acknowledged.seconds, idle, options.flood.orders,
+      figures.restart_one_seconds, figures.restart_all_seconds, figures.first_response_seconds,
+      FloodJson(flood));
 }
 
 // Formats the results of the gateway-less node and of the bare cluster.
@@ -135,9 +205,16 @@ Status Measure(ClusterArguments& arguments) {
   if (arguments.file_sync) {
     orders.cluster_settings += "file_sync = 1\n";
   }
+  if (arguments.parts.empty()) {
+    arguments.parts = orders.program.empty() ? std::vector<std::string>{"echo", "engine", "orders"}
+                                             : std::vector<std::string>{"orders"};
+  }
   const auto wants = [&](const char* part) {
     return std::ranges::find(arguments.parts, part) != arguments.parts.end();
   };
+  if (!orders.program.empty() && (wants("echo") || wants("engine"))) {
+    return {StatusCode::kInvalidArgument, "--program works only with --parts orders"};
+  }
   std::map<std::string, MemberFigures> members;
   for (const auto& [name, kind] :
        {std::pair("echo", MemberKind::kEcho), std::pair("engine", MemberKind::kEngine)}) {
@@ -153,8 +230,12 @@ Status Measure(ClusterArguments& arguments) {
     }
     members[name] = *figures;
   }
-  std::string text =
-      arguments.json ? "{" + MembersJson(members) : MembersText(orders.members, members);
+  std::string text;
+  if (arguments.json) {
+    text = "{" + MembersJson(members);
+  } else if (!members.empty()) {
+    text = MembersText(orders.members, members);
+  }
   if (wants("orders")) {
     const auto figures = MeasureClusterOrders(orders);
     if (!figures) {
@@ -187,15 +268,27 @@ void AddClusterBench(CLI::App& bench, int& exit_code) {
                   "orders: complete nodes, over the binary protocol")
       ->delimiter(',')
       ->check(CLI::IsMember({"echo", "engine", "orders"}));
+  AddProgramOption(cluster, orders.program);
+  cluster
+      .add_option("--warm-up-seconds", orders.warm_up_seconds,
+                  "Duration of the unmeasured load that complete nodes get first")
+      ->check(CLI::NonNegativeNumber)
+      ->capture_default_str();
   cluster.add_option("--rate", orders.rate, "Orders per second while round trips are measured")
+      ->check(CLI::PositiveNumber)
       ->capture_default_str();
-  cluster.add_option("--seconds", orders.seconds, "Duration of that measurement")
-      ->capture_default_str();
-  cluster.add_option("--orders", orders.orders, "Orders in the throughput run, sent at full speed")
+  cluster.add_option("--seconds", orders.seconds, "Duration of that measurement; 0 skips it")
+      ->check(CLI::NonNegativeNumber)
       ->capture_default_str();
   cluster
-      .add_option("--in-flight", orders.in_flight,
-                  "Maximum orders in flight during the throughput run")
+      .add_option("--orders", orders.flood.orders,
+                  "Orders in the flood, which runs at full speed and ends when every node's "
+                  "history has stored them; 0 skips it")
+      ->capture_default_str();
+  cluster
+      .add_option("--in-flight", orders.flood.in_flight,
+                  "Maximum orders in flight during the flood")
+      ->check(CLI::PositiveNumber)
       ->capture_default_str();
   cluster
       .add_option("--cores", arguments->cores,
@@ -207,7 +300,7 @@ void AddClusterBench(CLI::App& bench, int& exit_code) {
       "--file-sync", arguments->file_sync,
       "Each node syncs an entry before it acknowledges it, as with the settings in deploy/");
   cluster.add_flag(
-      "--trades", orders.trades,
+      "--trades", orders.flood.trades,
       "Every order trades; by default an order rests, and the next command cancels it");
   cluster
       .add_option("--idle-seconds", orders.idle_seconds,

@@ -1,16 +1,13 @@
 #include "bench/cluster_orders.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <cstdio>
 #include <expected>
 #include <filesystem>
-#include <map>
 #include <memory>
-#include <span>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -20,6 +17,7 @@
 #include "base/status.h"
 #include "base/time_units.h"
 #include "bench/bench_cluster.h"
+#include "bench/cluster_flood.h"
 #include "bench/cpu_time.h"
 #include "bench/open_loop.h"
 #include "bench/window_load.h"
@@ -35,8 +33,9 @@ namespace {
 
 constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
 constexpr std::int64_t kTimeoutNs = 60'000 * kNsPerMs;
-// Sent before the measurement, to warm up every code path.
-constexpr std::uint64_t kWarmUpOrders = 20'000;
+// The warm-up sends at most this many orders at full speed, so that Java compiles its hot code.
+constexpr std::uint64_t kWarmUpOrders = 200'000;
+constexpr double kWarmUpOrdersPerSecond = 20'000;
 constexpr double kQuietCores = 0.2;
 
 class ClusterOrders {
@@ -53,8 +52,9 @@ class ClusterOrders {
 
   Status Run() {
     Status status = Prepare();
-    for (const auto step : {&ClusterOrders::RoundTrips, &ClusterOrders::Idle, &ClusterOrders::Flood,
-                            &ClusterOrders::Restarts}) {
+    for (const auto step :
+         {&ClusterOrders::WarmUp, &ClusterOrders::RoundTrips, &ClusterOrders::Idle,
+          &ClusterOrders::Flood, &ClusterOrders::Restarts}) {
       status = status.ok() ? (this->*step)() : status;
     }
     if (!status.ok() && cluster_ != nullptr) {
@@ -67,14 +67,17 @@ class ClusterOrders {
 
  private:
   Status Prepare() {
-    Status status = StartBenchCluster({.directory = options_.directory,
+    Status status = StartBenchCluster({.program = options_.program,
+                                       .directory = options_.directory,
                                        .members = options_.members,
                                        .cluster_settings = options_.cluster_settings},
                                       cluster_, keys_);
     if (status.ok()) {
       status = Connect();
     }
-    return status.ok() ? AwaitMarket() : status;
+    status = status.ok() ? AwaitMarket() : status;
+    clients_.clear();
+    return status;
   }
 
   Status Connect() {
@@ -106,17 +109,41 @@ class ClusterOrders {
     }
   }
 
-  Result<WindowFigures> Window(std::uint64_t orders) {
-    std::array<SbeClient*, 2> clients = {clients_[0].get(), clients_[1].get()};
-    return RunWindow(std::span(clients).first(options_.trades ? 2 : 1), kSymbol, orders,
-                     options_.in_flight);
+  // A node also touches its rings and prepares log files during its first seconds.
+  Status WarmUp() {
+    const std::int64_t start_ns = clock_.MonotonicNs();
+    FloodOptions burst = options_.flood;
+    burst.orders =
+        std::min(kWarmUpOrders, EvenCount(kWarmUpOrdersPerSecond * options_.warm_up_seconds));
+    if (burst.orders == 0) {
+      return Status::Ok();
+    }
+    if (const auto flood = FloodCluster(*cluster_, keys_, burst); !flood) {
+      return flood.error();
+    }
+    // Thin traffic takes other code paths than a flood, so it always gets a part of the time.
+    const auto steady =
+        AtRate(std::max(options_.warm_up_seconds - Since(start_ns), options_.warm_up_seconds / 5));
+    return steady ? Status::Ok() : steady.error();
+  }
+
+  // An even number of commands leaves no order in the book.
+  static std::uint64_t EvenCount(double count) { return static_cast<std::uint64_t>(count / 2) * 2; }
+
+  // Uses a new session, which has no unread events of earlier orders.
+  Result<OpenLoopFigures> AtRate(double seconds) {
+    if (Status status = Connect(); !status.ok()) {
+      return std::unexpected(status);
+    }
+    // RunOpenLoop rounds the number of orders down.
+    const double orders = static_cast<double>(EvenCount(options_.rate * seconds)) + 0.5;
+    auto figures = RunOpenLoop(*clients_[0], kSymbol, options_.rate, orders / options_.rate);
+    clients_.clear();
+    return figures;
   }
 
   Status RoundTrips() {
-    if (auto warm = Window(kWarmUpOrders); !warm) {
-      return warm.error();
-    }
-    auto figures = RunOpenLoop(*clients_[0], kSymbol, options_.rate, options_.seconds);
+    auto figures = AtRate(options_.seconds);
     if (!figures) {
       return figures.error();
     }
@@ -125,41 +152,28 @@ class ClusterOrders {
   }
 
   Status Flood() {
-    std::vector<std::map<std::string, double>> before;
-    before.reserve(static_cast<std::size_t>(cluster_->size()));
-    for (int member = 0; member < cluster_->size(); ++member) {
-      before.push_back(CpuSecondsByThread(cluster_->pid(member)));
+    if (options_.flood.orders == 0) {
+      return Status::Ok();
     }
-    const double own_before = SumOf(CpuSecondsByThread(getpid()));
-    auto flood = Window(options_.orders);
+    const std::size_t first_line = cluster_->LineCount();
+    auto flood = FloodCluster(*cluster_, keys_, options_.flood);
     if (!flood) {
       return flood.error();
     }
-    const double us_per_order = 1e6 / static_cast<double>(options_.orders);
-    for (int member = 0; member < cluster_->size(); ++member) {
-      auto used = UsedBetween(before[static_cast<std::size_t>(member)],
-                              CpuSecondsByThread(cluster_->pid(member)));
-      for (auto& [name, seconds] : used) {
-        seconds *= us_per_order;
-      }
-      figures_.node_us.push_back(std::move(used));
+    if (flood->leader_changes > 0) {
+      std::fputs(cluster_->Tail(cluster_->LineCount() - first_line).c_str(), stderr);
     }
-    figures_.client_us = (SumOf(CpuSecondsByThread(getpid())) - own_before) * us_per_order;
     figures_.flood = std::move(*flood);
-    const std::int64_t end_ns = clock_.MonotonicNs();
-    Status caught_up = AwaitApplied(Committed());
-    figures_.lag_seconds = Since(end_ns);
-    return caught_up;
+    return Status::Ok();
   }
 
   Status Idle() {
     if (options_.idle_seconds <= 0) {
       return Status::Ok();
     }
-    clients_.clear();
     AwaitQuiet();
     figures_.idle_cores = CoresUsed(static_cast<std::int64_t>(options_.idle_seconds * 1e9));
-    return Connect();
+    return Status::Ok();
   }
 
   // Cores that each node uses during the next `time_ns`.
@@ -190,7 +204,6 @@ class ClusterOrders {
     if (!options_.restarts) {
       return Status::Ok();
     }
-    clients_.clear();
     AwaitQuiet();
     const auto leader = cluster_->AwaitLeader();
     if (!leader) {

@@ -2,40 +2,31 @@
 // throughput, idle CPU use and restart time.
 #pragma once
 
-#include <cstddef>
-#include <cstdint>
-#include <map>
 #include <string>
 #include <vector>
 
 #include "base/histogram.h"
 #include "base/status.h"
-#include "bench/window_load.h"
+#include "bench/cluster_flood.h"
 
 namespace lockstep {
 
 struct ClusterOrdersOptions {
+  std::string program;    // empty: this build
   std::string directory;  // created, and removed at the end
   int members = 3;
   std::string cluster_settings;  // extra lines for the [cluster] section
-  double rate = 1'000;           // orders a second while round trips are measured
-  double seconds = 5;
-  std::uint64_t orders = 1'000'000;  // sent at full speed
-  std::size_t in_flight = 5'000;
-  bool trades = false;  // every order trades; otherwise every second command is a cancel
+  double warm_up_seconds = 10;
+  double rate = 1'000;  // orders a second while round trips are measured
+  double seconds = 5;   // 0: no round trips
+  FloodOptions flood;   // 0 orders: no flood
   double idle_seconds = 5;
   bool restarts = true;
 };
 
 struct ClusterOrdersFigures {
   Histogram round_trip_ns;
-  WindowFigures flood;
-  // CPU microseconds per order at the highest rate, by node and thread. client_us is the same
-  // figure for the load generator.
-  std::vector<std::map<std::string, double>> node_us;
-  double client_us = 0;
-  // From the last response until every node has applied the whole log.
-  double lag_seconds = 0;
+  FloodFigures flood;
   std::vector<double> idle_cores;  // per node
   // Restart time after kill -9, for one node and for all: until "ready" is printed and the whole
   // log is applied. 0: not measured.

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
+#include <sstream>
 #include <string>
 #include <system_error>
 
@@ -25,6 +26,19 @@ std::map<std::string, double> CpuSecondsByThread(pid_t process) {
     }
   }
   return seconds;
+}
+
+double CpuSecondsWithChildren(pid_t process) {
+  // proc_pid_stat(5): field 2, the name, ends with the last ')'. Fields 14 to 17 are the times.
+  std::string line;
+  std::getline(std::ifstream("/proc/" + std::to_string(process) + "/stat"), line);
+  std::istringstream fields(line.substr(line.rfind(')') + 1));
+  double ticks = 0;
+  std::string field;
+  for (int number = 3; number <= 17 && fields >> field; ++number) {
+    ticks += number >= 14 ? std::stod(field) : 0;
+  }
+  return ticks / static_cast<double>(sysconf(_SC_CLK_TCK));
 }
 
 std::map<std::string, double> UsedBetween(const std::map<std::string, double>& before,

@@ -13,6 +13,10 @@ namespace lockstep {
 // process has exited.
 [[nodiscard]] std::map<std::string, double> CpuSecondsByThread(pid_t process);
 
+// CPU seconds of the whole process, including threads that have ended and children that it has
+// waited for. The resolution is a clock tick. Returns 0 if the process has exited.
+[[nodiscard]] double CpuSecondsWithChildren(pid_t process);
+
 // The time used between two readings. Omits threads that used none.
 [[nodiscard]] std::map<std::string, double> UsedBetween(const std::map<std::string, double>& before,
                                                         const std::map<std::string, double>& after);

@@ -1,7 +1,6 @@
 #include "bench/endurance_bench.h"
 
 #include <fmt/format.h>
-#include <sys/types.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -9,7 +8,6 @@
 #include <cstdint>
 #include <cstdio>
 #include <filesystem>
-#include <fstream>
 #include <memory>
 #include <string>
 #include <system_error>
@@ -18,8 +16,13 @@
 #include "base/status.h"
 #include "base/time_units.h"
 #include "bench/bench_cluster.h"
+#include "bench/cpu_time.h"
 #include "bench/endurance_load.h"
+#include "client/command_builder.h"
 #include "client/credentials.h"
+#include "client/sbe_client.h"
+#include "client/wire.h"
+#include "lockstep_sbe/BalanceUpdate.h"
 #include "testing/launch/local_cluster.h"
 
 namespace lockstep {
@@ -30,20 +33,14 @@ constexpr std::int64_t kMinuteNs = 60 * kNsPerSecond;
 constexpr std::int64_t kMarketTimeoutNs = kMinuteNs;
 
 struct EnduranceArguments {
+  std::string program;
   std::string directory;
   int minutes = 60;
   std::size_t in_flight = 5'000;
   int keep_seconds = 300;
+  bool trades = false;
+  bool kills = true;
 };
-
-// Resident memory in MB; 0 if the process has exited.
-std::uint64_t ResidentMb(pid_t process) {
-  std::ifstream file("/proc/" + std::to_string(process) + "/statm");
-  std::uint64_t all = 0;
-  std::uint64_t resident = 0;
-  file >> all >> resident;
-  return resident * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE)) / 1'000'000;
-}
 
 class EnduranceBench {
  public:
@@ -64,7 +61,8 @@ class EnduranceBench {
   Status Run() {
     KeysFile keys;
     if (Status started = StartBenchCluster(
-            {.directory = directory_,
+            {.program = arguments_.program,
+             .directory = directory_,
              .members = kMembers,
              .more_settings =
                  "[history]\nkeep_seconds = " + std::to_string(arguments_.keep_seconds) + "\n"},
@@ -72,8 +70,11 @@ class EnduranceBench {
         !started.ok()) {
       return started;
     }
+    if (arguments_.trades) {
+      LOCKSTEP_RETURN_IF_ERROR(DepositFees(keys.admin));
+    }
     load_ = std::make_unique<EnduranceLoad>(cluster_->sbe_addresses(), keys.maker,
-                                            arguments_.in_flight);
+                                            arguments_.in_flight, arguments_.trades);
     for (const std::int64_t start_ns = clock_.MonotonicNs(); !load_->has_started();) {
       if (clock_.MonotonicNs() - start_ns > kMarketTimeoutNs) {
         return {StatusCode::kUnavailable, "no order was executed\n" + cluster_->Tail()};
@@ -97,10 +98,42 @@ class EnduranceBench {
   }
 
  private:
-  // Kills the leader at the beginning of the minute.
-  Status OneMinute(int minute) {
-    const std::int64_t start_ns = clock_.MonotonicNs();
-    const std::uint64_t before = load_->executed();
+  // The funds of --dev pay the fees of 100 million trades, which is less than an hour. These
+  // deposits pay for a thousand times as many.
+  Status DepositFees(const Credentials& admin) {
+    constexpr std::int64_t kUnit = 100'000'000;
+    constexpr std::uint32_t kUsdt = 1;
+    constexpr std::uint32_t kBtc = 2;
+    LOCKSTEP_RETURN_IF_ERROR(Deposit(admin, kUsdt, 1'000'000'000 * kUnit));
+    return Deposit(admin, kBtc, 1'000'000 * kUnit);
+  }
+
+  // Retries until the first leader has created the maker's account. The asset also numbers the
+  // deposit, so that a retry cannot credit it twice.
+  Status Deposit(const Credentials& admin, std::uint32_t asset, std::int64_t amount) {
+    constexpr std::uint64_t kMaker = 1;
+    constexpr std::uint64_t kDepositSource = 2;
+    CommandBuilder commands;
+    for (const std::int64_t start_ns = clock_.MonotonicNs();
+         clock_.MonotonicNs() - start_ns < kMarketTimeoutNs; SleepNs(10 * kNsPerMs)) {
+      const auto leader = cluster_->AwaitLeader();
+      if (!leader) {
+        return leader.error();
+      }
+      auto client = SbeClient::ConnectAs(cluster_->sbe_address(*leader), admin);
+      if (!client ||
+          !(*client)->Send(commands.Deposit(kMaker, asset, amount, kDepositSource, asset)).ok()) {
+        continue;
+      }
+      const auto response = (*client)->Receive(kMarketTimeoutNs / kNsPerMs);
+      if (response && As<sbe::BalanceUpdate>(*response)) {
+        return Status::Ok();
+      }
+    }
+    return {StatusCode::kUnavailable, "the deposit was not credited\n" + cluster_->Tail()};
+  }
+
+  Status KillLeader() {
     const auto leader = cluster_->AwaitLeader();
     if (!leader) {
       return leader.error();
@@ -108,14 +141,25 @@ class EnduranceBench {
     cluster_->Kill(*leader);
     Status back = cluster_->Start(*leader);
     back = back.ok() ? cluster_->AwaitReady(*leader) : back;
-    if (!back.ok()) {
-      return {back.code(), "the killed node did not return: " + back.message()};
+    return back.ok() ? back
+                     : Status(back.code(), "the killed node did not return: " + back.message());
+  }
+
+  Status OneMinute(int minute) {
+    const std::int64_t start_ns = clock_.MonotonicNs();
+    const std::uint64_t before = load_->executed();
+    if (arguments_.kills) {
+      LOCKSTEP_RETURN_IF_ERROR(KillLeader());
     }
     SleepNs(start_ns + kMinuteNs - clock_.MonotonicNs());
     const double seconds = static_cast<double>(clock_.MonotonicNs() - start_ns) / 1e9;
     std::string memory;
     for (int member = 0; member < cluster_->size(); ++member) {
-      memory += fmt::format("{:>8}", ResidentMb(cluster_->pid(member)));
+      if (!cluster_->IsRunning(member)) {
+        return {StatusCode::kUnavailable,
+                "node " + std::to_string(member) + " has exited\n" + cluster_->Tail()};
+      }
+      memory += fmt::format("{:>8}", ResidentBytes(cluster_->pid(member)) / 1'000'000);
     }
     fmt::print("{:>6} {:>12.0f} {:>17} {} {:>16.1f}\n", minute,
                static_cast<double>(load_->executed() - before) / seconds,
@@ -146,6 +190,13 @@ void AddEnduranceBench(CLI::App& bench, int& exit_code) {
       .add_option("--keep-seconds", arguments->keep_seconds,
                   "How long history keeps an order, 300 or more; 0: forever")
       ->capture_default_str();
+  endurance.add_flag(
+      "--trades", arguments->trades,
+      "Every order trades; by default an order rests, and the next command cancels it");
+  endurance.add_flag(
+      "--kills,!--no-kills", arguments->kills,
+      "Kill the leader every minute; only --no-kills shows whether memory stays level");
+  AddProgramOption(endurance, arguments->program);
   endurance.add_option("--dir", arguments->directory,
                        "Directory for the nodes' data; default: the system's temporary directory");
   endurance.callback([arguments, &exit_code] {

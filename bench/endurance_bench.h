@@ -1,6 +1,6 @@
-// lockstep bench endurance: runs a three-node cluster on this machine at full speed, and kills the
-// leader (SIGKILL) every minute. Shows that memory stays flat, and proves that each command
-// executed exactly once.
+// lockstep bench endurance: runs a three-node cluster on this machine at full speed, kills the
+// leader (SIGKILL) every minute, and proves that each command executed exactly once. A restart frees
+// a node's memory, so only a run with --no-kills shows whether memory stays level.
 #pragma once
 
 namespace CLI {

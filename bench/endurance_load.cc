@@ -27,7 +27,7 @@ namespace {
 constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
 constexpr const char* kOrder = "endurance";
 constexpr int kTries = 500;
-constexpr std::uint64_t kRepeatEvery = 1'000;  // even: an order, not a cancel
+constexpr std::uint64_t kRepeatEvery = 1'000;  // even: the first command of a pair
 
 std::string RejectReasonText(std::span<const std::byte> message) {
   auto reject = As<sbe::Reject>(message);
@@ -37,8 +37,9 @@ std::string RejectReasonText(std::span<const std::byte> message) {
 }  // namespace
 
 EnduranceLoad::EnduranceLoad(const std::vector<std::string>& addresses,
-                             const Credentials& credentials, std::size_t in_flight)
+                             const Credentials& credentials, std::size_t in_flight, bool trades)
     : in_flight_(in_flight),
+      trades_(trades),
       client_(
           NoDeadlineOptions(addresses, credentials),
           {.on_event = nullptr,
@@ -64,7 +65,7 @@ void EnduranceLoad::Run() {
   const std::uint64_t before = last_sequence_;
   commands_.UseSequencedIds();
   last_response_ns_ = clock_.MonotonicNs();
-  // The last command is a cancel, so that the book is left as it was.
+  // The last pair is completed, so that the book is left as it was.
   while (!stopping_.load() || submitted_ % 2 != 0 || client_.in_flight() != 0) {
     const std::size_t wanted = stopping_.load() ? submitted_ % 2 : in_flight_;
     while (client_.in_flight() < wanted) {
@@ -73,14 +74,16 @@ void EnduranceLoad::Run() {
     client_.Poll(1);
   }
   // The node that serves the query may lag behind the node that acknowledged the commands.
+  // A trade produces four events: each order is reported as new and as filled.
+  const std::uint64_t expected = executed_.load() * (trades_ ? 2 : 1);
   std::uint64_t events = QueryLastSequence() - before;
-  for (int i = 0; i < kTries && events < executed_.load(); ++i) {
+  for (int i = 0; i < kTries && events < expected; ++i) {
     client_.Poll(10);
     events = QueryLastSequence() - before;
   }
-  if (events != executed_.load()) {
-    Fail(std::to_string(executed_.load()) + " commands were acknowledged, but " +
-         std::to_string(events) + " were executed");
+  if (events != expected) {
+    Fail(std::to_string(executed_.load()) + " commands were acknowledged, but they produced " +
+         std::to_string(events) + " events instead of " + std::to_string(expected));
   }
 }
 
@@ -113,12 +116,13 @@ std::uint64_t EnduranceLoad::QueryLastSequence() {
 void EnduranceLoad::SubmitNext() {
   const bool places = submitted_ % 2 == 0;
   const auto command =
-      places ? commands_.NewOrder({.symbol = kSymbol,
-                                   .side = sbe::Side::BUY,
-                                   .price_ticks = 100'000,
-                                   .quantity_lots = 1'000,
-                                   .client_order_id = kOrder})
-             : commands_.CancelOrder(kSymbol, {.order_id = 0, .client_order_id = kOrder});
+      places || trades_
+          ? commands_.NewOrder({.symbol = kSymbol,
+                                .side = places ? sbe::Side::BUY : sbe::Side::SELL,
+                                .price_ticks = 100'000,
+                                .quantity_lots = 1'000,
+                                .client_order_id = places ? kOrder : ""})
+          : commands_.CancelOrder(kSymbol, {.order_id = 0, .client_order_id = kOrder});
   const RequestId id = commands_.last_request_id();
   if (submitted_ % kRepeatEvery == 0) {
     repetitions_.push_back({.id = id, .command = {command.begin(), command.end()}});

@@ -1,10 +1,11 @@
 // The load for `lockstep bench endurance`: a client that keeps a constant number of commands in
 // flight, and proves that each executed exactly once.
 //
-// Each order rests far from the market, and the next command cancels it. The proof:
+// Each order rests far from the market, and the next command cancels it or, with `trades`, fills it
+// with an order of the same account. The proof:
 //
-// - Each executed command produces one private event, so the account's private sequence must grow
-//   by the number of commands.
+// - Each pair of commands produces a fixed number of private events, so the account's private
+//   sequence counts the executed commands.
 // - Some commands are resent after their response, and must get their original result.
 //
 // Threads: runs its own thread. Only the creating thread calls the public methods.
@@ -30,7 +31,7 @@ namespace lockstep {
 class EnduranceLoad {
  public:
   EnduranceLoad(const std::vector<std::string>& addresses, const Credentials& credentials,
-                std::size_t in_flight);
+                std::size_t in_flight, bool trades);
   ~EnduranceLoad();
   EnduranceLoad(const EnduranceLoad&) = delete;
   EnduranceLoad& operator=(const EnduranceLoad&) = delete;
@@ -70,6 +71,7 @@ class EnduranceLoad {
   void Fail(const std::string& fault);
 
   const std::size_t in_flight_;
+  const bool trades_;
   SystemClock clock_;
   CommandBuilder commands_;
   ClusterClient client_;

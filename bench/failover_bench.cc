@@ -38,6 +38,7 @@ constexpr std::int64_t kStallNs = 20 * kNsPerMs;
 constexpr std::int64_t kTimeoutNs = 60'000 * kNsPerMs;
 
 struct FailoverArguments {
+  std::string program;
   std::string directory;
   int runs = 10;
   double rate = 1'000;
@@ -92,8 +93,9 @@ class FailoverBench {
     directory_ = arguments_.directory.empty() ? std::filesystem::temp_directory_path().string()
                                               : arguments_.directory;
     directory_ += "/lockstep-failover-" + std::to_string(getpid());
-    if (Status started =
-            StartBenchCluster({.directory = directory_, .members = kMembers}, cluster_, keys_);
+    if (Status started = StartBenchCluster(
+            {.program = arguments_.program, .directory = directory_, .members = kMembers}, cluster_,
+            keys_);
         !started.ok()) {
       return started;
     }
@@ -227,6 +229,7 @@ void AddFailoverBench(CLI::App& bench, int& exit_code) {
       ->capture_default_str();
   failover.add_option("--dir", arguments->directory,
                       "Directory for the nodes' data; default: the system's temporary directory");
+  AddProgramOption(failover, arguments->program);
   failover.add_flag("--json", arguments->json, "Print one JSON object instead of tables");
   SetBenchCallback(failover, exit_code, [arguments] { return FailoverBench(*arguments).Run(); });
 }

@@ -41,7 +41,8 @@ class WindowLoad {
     }
   }
 
-  Result<WindowFigures> Run(std::uint64_t orders, std::size_t window) {
+  Result<WindowFigures> Run(std::uint64_t orders, std::size_t window,
+                            const WindowProgress& progress) {
     const std::int64_t start_ns = clock_.MonotonicNs();
     Status status;
     while (status.ok() && answered_ < orders) {
@@ -50,15 +51,17 @@ class WindowLoad {
       for (Trader& trader : traders_) {
         status = status.ok() ? ReadResponses(trader) : status;
       }
-      if (status.ok() && answered_ == before) {
-        status = Wait();
+      figures_.accepted = answered_ - figures_.rejected;
+      if (answered_ == before) {
+        status = status.ok() ? Wait() : status;
+      } else if (progress) {
+        progress(figures_);
       }
     }
     if (!status.ok()) {
       return std::unexpected(status);
     }
     figures_.seconds = static_cast<double>(clock_.MonotonicNs() - start_ns) / 1e9;
-    figures_.accepted = answered_ - figures_.rejected;
     return std::move(figures_);
   }
 
@@ -176,8 +179,9 @@ Status ConnectTraders(const std::string& sbe_address, const KeysFile& keys,
 }
 
 Result<WindowFigures> RunWindow(std::span<SbeClient* const> clients, std::uint32_t symbol,
-                                std::uint64_t orders, std::size_t window) {
-  return WindowLoad(clients, symbol).Run(orders, window);
+                                std::uint64_t orders, std::size_t window,
+                                const WindowProgress& progress) {
+  return WindowLoad(clients, symbol).Run(orders, window, progress);
 }
 
 }  // namespace lockstep

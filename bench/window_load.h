@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <span>
 #include <string>
@@ -29,6 +30,9 @@ struct WindowFigures {
   [[nodiscard]] double PerSecond() const { return static_cast<double>(accepted) / seconds; }
 };
 
+// Receives the figures so far, except `seconds`, whenever more responses have arrived.
+using WindowProgress = std::function<void(const WindowFigures&)>;
+
 // Logs on the maker and the taker, in this order.
 [[nodiscard]] Status ConnectTraders(const std::string& sbe_address, const KeysFile& keys,
                                     std::vector<std::unique_ptr<SbeClient>>& clients);
@@ -38,6 +42,7 @@ struct WindowFigures {
 // kIoError: the gateway rejected a command.
 [[nodiscard]] Result<WindowFigures> RunWindow(std::span<SbeClient* const> clients,
                                               std::uint32_t symbol, std::uint64_t orders,
-                                              std::size_t window);
+                                              std::size_t window,
+                                              const WindowProgress& progress = {});
 
 }  // namespace lockstep

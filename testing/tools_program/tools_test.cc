@@ -28,6 +28,31 @@ TEST(ToolsTest, BenchForwardsArgumentsAndExitCode) {
   EXPECT_THAT(measured.output, HasSubstr("round_trip"));
 }
 
+TEST(ToolsTest, ClusterFloodEndsWithEveryOrderStored) {
+  const TemporaryDirectory directory;
+  const Finished measured =
+      RunLockstep({"bench", "cluster", "--program", Executable(), "--members=1", "--trades",
+                   "--orders=2000", "--warm-up-seconds=0.1", "--seconds=0", "--idle-seconds=0",
+                   "--no-restarts", "--dir", directory.path()});
+  EXPECT_EQ(measured.exit_code, 0) << measured.output;
+  EXPECT_THAT(measured.output, HasSubstr("history had stored 2000 orders"));
+  EXPECT_THAT(measured.output, HasSubstr("; 0 rejected"));
+}
+
+TEST(ToolsTest, ClusterBenchmarksRunTheGivenProgram) {
+  const TemporaryDirectory directory;
+  for (const char* const name : {"cluster", "failover", "endurance"}) {
+    const Finished failed =
+        RunLockstep({"bench", name, "--program", "/bin/false", "--dir", directory.path()});
+    EXPECT_EQ(failed.exit_code, 1) << name;
+    EXPECT_THAT(failed.output, HasSubstr("exited before it was ready")) << name;
+  }
+  const Finished refused =
+      RunLockstep({"bench", "cluster", "--program", Executable(), "--parts", "echo"});
+  EXPECT_EQ(refused.exit_code, 1);
+  EXPECT_THAT(refused.output, HasSubstr("--program works only with --parts orders"));
+}
+
 TEST(ToolsTest, ReportsThatTheToolsAreMissing) {
   const TemporaryDirectory directory;
   const std::string server = directory.Path("lockstep");
