@@ -69,6 +69,8 @@ class ClusterFlood {
   static constexpr std::uint32_t kBtcUsdt = 1;  // created by --dev
   static constexpr std::uint64_t kFirstOrders = 500'000;
   static constexpr std::uint64_t kSteps = 10;
+  // A longer flood reports its progress on stderr.
+  static constexpr double kSilentSeconds = 10;
   static constexpr std::int64_t kStallLimitNs = 60 * kNsPerSecond;
   // Each poll costs the node CPU time, and the nodes need it.
   static constexpr std::int64_t kPollNs = 25 * kNsPerMs;
@@ -131,6 +133,10 @@ class ClusterFlood {
     if (const std::uint64_t step = Answered() * kSteps / options_.orders; step > sampled_step_) {
       sampled_step_ = step;
       figures_.progress.push_back(Sample());
+      if (Seconds() > kSilentSeconds) {
+        std::fprintf(stderr, "%d %% acknowledged after %.1f s\n",
+                     static_cast<int>(step * 100 / kSteps), Seconds());
+      }
     }
   }
 
