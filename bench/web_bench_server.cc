@@ -16,6 +16,7 @@
 #include "market_data/feed.h"
 #include "market_data/stream_feed.h"
 #include "net/web/route_table.h"
+#include "net/web/web_limits.h"
 #include "net/web/web_server.h"
 #include "net/web_handler.h"
 
@@ -72,18 +73,19 @@ Result<std::unique_ptr<WebBenchServer>> WebBenchServer::Start(int loops) {
     }
     return more;
   };
-  auto server = WebServer::Start({.port = 0},
-                                 {.clock = bench->clock_,
-                                  .trading = *bench->trading_.front(),
-                                  .stream = *bench->streams_.front(),
-                                  .metrics = bench->metrics_,
-                                  .trouble = [] { return std::optional<std::string>(); },
-                                  .more_trading = all_but_first(bench->trading_),
-                                  .more_streams = all_but_first(bench->streams_)},
-                                 {{.path = "/api", .http = &bench->handler_, .on_each_loop = true},
-                                  {.path = "/ws",
-                                   .websocket = bench->stream_handler_.get(),
-                                   .websocket_loop = WebLoopName::kStream}});
+  auto server = WebServer::Start(
+      {.port = 0, .limits = {.max_connections_per_address = WebLimits().max_connections}},
+      {.clock = bench->clock_,
+       .trading = *bench->trading_.front(),
+       .stream = *bench->streams_.front(),
+       .metrics = bench->metrics_,
+       .trouble = [] { return std::optional<std::string>(); },
+       .more_trading = all_but_first(bench->trading_),
+       .more_streams = all_but_first(bench->streams_)},
+      {{.path = "/api", .http = &bench->handler_, .on_each_loop = true},
+       {.path = "/ws",
+        .websocket = bench->stream_handler_.get(),
+        .websocket_loop = WebLoopName::kStream}});
   if (!server) {
     return std::unexpected(server.error());
   }

@@ -45,6 +45,8 @@ struct WsBenchArguments {
   std::vector<int> subscribers = {1, 100, 1'000};
   double frames_per_second = 20'000;  // across all subscribers
   double seconds = 5;
+  int busy_subscribers = 1'000;
+  double busy_events_per_second = 1'000;  // 0: no run with a busy stream
   int loops = 1;
   bool json = false;
 };
@@ -53,8 +55,25 @@ struct WsFigures {
   int subscribers = 0;
   bool is_bare = false;  // a bare send() loop instead of the real server
   double events_per_second = 0;
-  Histogram latency_ns;  // one sample per event and subscriber
+  Histogram latency_ns;         // one sample per event and subscriber
+  double cpu_ns_per_frame = 0;  // in all threads but the subscribers'
 };
+
+struct WsLoad {
+  int subscribers = 0;
+  double events_per_second = 0;
+  double seconds = 0;
+};
+
+std::int64_t CpuClockNs(clockid_t clock) {
+  timespec time{};
+  clock_gettime(clock, &time);
+  return time.tv_sec * kNsPerSecond + time.tv_nsec;
+}
+
+std::int64_t OtherThreadsCpuNs() {
+  return CpuClockNs(CLOCK_PROCESS_CPUTIME_ID) - CpuClockNs(CLOCK_THREAD_CPUTIME_ID);
+}
 
 // Reads the sockets of all subscribers on one thread.
 class Subscribers {
@@ -141,52 +160,54 @@ void PublishAll(const Publish& publish, std::uint64_t events, double events_per_
   }
 }
 
-Result<WsFigures> MeasureWith(const Publish& publish, int subscribers, Subscribers& readers,
-                              const WsBenchArguments& arguments) {
+Result<WsFigures> MeasureWith(const Publish& publish, Subscribers& readers, const WsLoad& load) {
   WsFigures figures;
-  figures.subscribers = subscribers;
-  // Limit the rate for a single subscriber to one event every 250 µs.
-  figures.events_per_second = std::min(arguments.frames_per_second / subscribers, 4'000.0);
-  const auto events = static_cast<std::uint64_t>(figures.events_per_second * arguments.seconds);
+  figures.subscribers = load.subscribers;
+  figures.events_per_second = load.events_per_second;
+  const auto events =
+      std::max<std::uint64_t>(static_cast<std::uint64_t>(load.events_per_second * load.seconds), 1);
+  const std::int64_t cpu_before_ns = OtherThreadsCpuNs();
   std::thread publisher([&] { PublishAll(publish, events, figures.events_per_second); });
-  const std::uint64_t wanted = events * static_cast<std::uint64_t>(subscribers);
+  const std::uint64_t wanted = events * static_cast<std::uint64_t>(load.subscribers);
   const std::uint64_t got = readers.Read(wanted, figures.latency_ns);
   publisher.join();
   if (got != wanted) {
     return Error(StatusCode::kIoError, fmt::format("only {} of {} frames arrived", got, wanted));
   }
+  figures.cpu_ns_per_frame =
+      static_cast<double>(OtherThreadsCpuNs() - cpu_before_ns) / static_cast<double>(wanted);
   return figures;
 }
 
-Result<WsFigures> Run(int subscribers, const WsBenchArguments& arguments) {
-  auto server = WebBenchServer::Start(arguments.loops);
+Result<WsFigures> RunServer(const WsLoad& load, int loops) {
+  auto server = WebBenchServer::Start(loops);
   if (!server) {
     return std::unexpected(server.error());
   }
   Subscribers readers;
-  if (Status status = readers.Connect((*server)->port(), subscribers); !status.ok()) {
+  if (Status status = readers.Connect((*server)->port(), load.subscribers); !status.ok()) {
     return std::unexpected(status);
   }
   BenchFeed& feed = (*server)->feed();
-  while (feed.subscribers() < static_cast<std::size_t>(subscribers)) {
+  while (feed.subscribers() < static_cast<std::size_t>(load.subscribers)) {
     usleep(1'000);
   }
-  return MeasureWith([&feed](std::string payload) { feed.Publish(std::move(payload)); },
-                     subscribers, readers, arguments);
+  return MeasureWith([&feed](std::string payload) { feed.Publish(std::move(payload)); }, readers,
+                     load);
 }
 
-Result<WsFigures> RunBare(int subscribers, const WsBenchArguments& arguments) {
-  auto bare = BareBroadcast::Start(subscribers);
+Result<WsFigures> RunBare(const WsLoad& load) {
+  auto bare = BareBroadcast::Start(load.subscribers);
   if (!bare) {
     return std::unexpected(bare.error());
   }
   Subscribers readers;
-  if (Status status = readers.Connect((*bare)->port(), subscribers); !status.ok()) {
+  if (Status status = readers.Connect((*bare)->port(), load.subscribers); !status.ok()) {
     return std::unexpected(status);
   }
   (*bare)->AwaitSubscribers();
-  auto figures = MeasureWith([&](const std::string& payload) { (*bare)->Publish(payload); },
-                             subscribers, readers, arguments);
+  auto figures =
+      MeasureWith([&](const std::string& payload) { (*bare)->Publish(payload); }, readers, load);
   if (figures) {
     figures->is_bare = true;
   }
@@ -196,17 +217,17 @@ Result<WsFigures> RunBare(int subscribers, const WsBenchArguments& arguments) {
 double Us(std::int64_t ns) { return static_cast<double>(ns) / 1'000; }
 
 void PrintTable(const std::vector<WsFigures>& all) {
-  std::string text =
-      fmt::format("{:<36}{:>10}{:>10}{:>10}{:>11}\n", "microseconds", "p50", "p99", "p99.9", "max");
+  std::string text = fmt::format("{:<36}{:>11}{:>11}{:>11}{:>11}{:>11}\n", "microseconds", "p50",
+                                 "p99", "p99.9", "max", "CPU/frame");
   for (const WsFigures& figures : all) {
     const Histogram& latency = figures.latency_ns;
-    text +=
-        fmt::format("{:<36}{:>10.1f}{:>10.1f}{:>10.1f}{:>11.1f}\n",
-                    figures.is_bare ? "… a bare loop of send()"
-                                    : fmt::format("{} subscribers, {:.0f} events/s",
-                                                  figures.subscribers, figures.events_per_second),
-                    Us(latency.Percentile(50)), Us(latency.Percentile(99)),
-                    Us(latency.Percentile(99.9)), Us(latency.Max()));
+    text += fmt::format(
+        "{:<36}{:>11.1f}{:>11.1f}{:>11.1f}{:>11.1f}{:>11.2f}\n",
+        figures.is_bare ? "… a bare loop of send()"
+                        : fmt::format("{} subscribers, {:.0f} events/s", figures.subscribers,
+                                      figures.events_per_second),
+        Us(latency.Percentile(50)), Us(latency.Percentile(99)), Us(latency.Percentile(99.9)),
+        Us(latency.Max()), figures.cpu_ns_per_frame / 1'000);
   }
   std::fputs(text.c_str(), stdout);
 }
@@ -218,23 +239,49 @@ std::string JsonOf(const std::vector<WsFigures>& all, bool is_bare) {
       continue;
     }
     const Histogram& latency = figures.latency_ns;
-    text +=
-        fmt::format(R"({}{{"subscribers":{},"events_per_second":{:.0f},"p50":{:.1f},"p99":{:.1f},)"
-                    R"("p999":{:.1f},"max":{:.1f},"count":{}}})",
-                    text.empty() ? "" : ",", figures.subscribers, figures.events_per_second,
-                    Us(latency.Percentile(50)), Us(latency.Percentile(99)),
-                    Us(latency.Percentile(99.9)), Us(latency.Max()), latency.count());
+    text += fmt::format(
+        R"({}{{"subscribers":{},"events_per_second":{:.0f},"p50":{:.1f},"p99":{:.1f},)"
+        R"("p999":{:.1f},"max":{:.1f},"count":{},"cpu_per_frame":{:.2f}}})",
+        text.empty() ? "" : ",", figures.subscribers, figures.events_per_second,
+        Us(latency.Percentile(50)), Us(latency.Percentile(99)), Us(latency.Percentile(99.9)),
+        Us(latency.Max()), latency.count(), figures.cpu_ns_per_frame / 1'000);
   }
   return text;
 }
 
-void Print(const std::vector<WsFigures>& all, bool json) {
+// `busy`: the server's and the bare loop's figures for the busy stream, or nothing.
+void Print(std::vector<WsFigures> all, const std::vector<WsFigures>& busy, bool json) {
+  const double ratio = busy.empty() ? 0 : busy[0].cpu_ns_per_frame / busy[1].cpu_ns_per_frame;
   if (json) {
-    fmt::print(R"({{"unit":"us","runs":[{}],"bare":[{}]}}{})", JsonOf(all, false),
-               JsonOf(all, true), "\n");
-  } else {
-    PrintTable(all);
+    fmt::print(R"({{"unit":"us","runs":[{}],"bare":[{}]{}}}{})", JsonOf(all, false),
+               JsonOf(all, true),
+               busy.empty() ? std::string()
+                            : fmt::format(R"(,"busy":{{"run":{},"bare":{},"cpu_ratio":{:.3f}}})",
+                                          JsonOf(busy, false), JsonOf(busy, true), ratio),
+               "\n");
+    return;
   }
+  all.insert(all.end(), busy.begin(), busy.end());
+  PrintTable(all);
+  if (!busy.empty()) {
+    fmt::print("CPU time for the busy stream, to a bare loop of send(): {:.3f}\n", ratio);
+  }
+}
+
+Status RunBoth(const WsLoad& load, double bare_seconds, int loops, std::vector<WsFigures>& into) {
+  auto server = RunServer(load, loops);
+  if (!server) {
+    return server.error();
+  }
+  auto bare = RunBare({.subscribers = load.subscribers,
+                       .events_per_second = load.events_per_second,
+                       .seconds = bare_seconds});
+  if (!bare) {
+    return bare.error();
+  }
+  into.push_back(std::move(*server));
+  into.push_back(std::move(*bare));
+  return Status::Ok();
 }
 
 Status Measure(const WsBenchArguments& arguments) {
@@ -242,15 +289,21 @@ Status Measure(const WsBenchArguments& arguments) {
   prctl(PR_SET_TIMERSLACK, 1);
   std::vector<WsFigures> all;
   for (const int subscribers : arguments.subscribers) {
-    for (const auto& run : {Run, RunBare}) {
-      auto figures = run(subscribers, arguments);
-      if (!figures) {
-        return figures.error();
-      }
-      all.push_back(std::move(*figures));
-    }
+    // Limit the rate for a single subscriber to one event every 250 µs.
+    const double rate = std::min(arguments.frames_per_second / subscribers, 4'000.0);
+    LOCKSTEP_RETURN_IF_ERROR(RunBoth(
+        {.subscribers = subscribers, .events_per_second = rate, .seconds = arguments.seconds},
+        arguments.seconds, arguments.loops, all));
   }
-  Print(all, arguments.json);
+  std::vector<WsFigures> busy;
+  if (arguments.busy_events_per_second > 0) {
+    // The bare loop falls several times behind, so it gets a fifth of the events.
+    LOCKSTEP_RETURN_IF_ERROR(RunBoth({.subscribers = arguments.busy_subscribers,
+                                      .events_per_second = arguments.busy_events_per_second,
+                                      .seconds = arguments.seconds},
+                                     arguments.seconds / 5, arguments.loops, busy));
+  }
+  Print(std::move(all), busy, arguments.json);
   return Status::Ok();
 }
 
@@ -258,7 +311,7 @@ Status Measure(const WsBenchArguments& arguments) {
 
 void AddWsBench(CLI::App& bench, int& exit_code) {
   CLI::App& ws = *bench.add_subcommand(
-      "ws", "Latency of a market event from the feed to each WebSocket subscriber");
+      "ws", "Latency and CPU time of a market event from the feed to each WebSocket subscriber");
   auto arguments = std::make_shared<WsBenchArguments>();
   ws.add_option("--subscribers", arguments->subscribers, "Subscriber counts, one run each")
       ->delimiter(',');
@@ -266,6 +319,14 @@ void AddWsBench(CLI::App& bench, int& exit_code) {
                 "Frames a second for all subscribers together; at most 4,000 events a second")
       ->capture_default_str();
   ws.add_option("--seconds", arguments->seconds, "Duration of each run")->capture_default_str();
+  ws.add_option("--busy-subscribers", arguments->busy_subscribers,
+                "Subscribers in the last run, whose stream is busy")
+      ->check(CLI::PositiveNumber)
+      ->capture_default_str();
+  ws.add_option("--busy-events", arguments->busy_events_per_second,
+                "Events a second in the last run; 0 omits the run")
+      ->check(CLI::NonNegativeNumber)
+      ->capture_default_str();
   ws.add_option("--loops", arguments->loops, "Stream loops that share the subscribers")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();

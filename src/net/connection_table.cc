@@ -24,15 +24,18 @@ void ConnectionTable::CheckDeadlinesEvery(std::chrono::milliseconds interval) {
 void ConnectionTable::Add(const std::shared_ptr<TcpConnection>& connection) {
   connection->index_ = connections_.size();
   connections_.push_back(connection);
+  deadlines_ns_.push_back(connection->deadline_ns_);
   connection->Attach();
 }
 
 void ConnectionTable::Remove(TcpConnection& connection) {
-  const std::size_t index = connection.index_;
+  const std::size_t index = std::exchange(connection.index_, TcpConnection::kNotInTable);
   // Keep it alive until this function returns: the table may hold the last reference.
   const std::shared_ptr<TcpConnection> removed =
       std::exchange(connections_[index], std::move(connections_.back()));
   connections_.pop_back();
+  deadlines_ns_[index] = deadlines_ns_.back();
+  deadlines_ns_.pop_back();
   if (index < connections_.size()) {
     connections_[index]->index_ = index;
   }
@@ -49,7 +52,7 @@ void ConnectionTable::CheckDeadlines() {
   const std::int64_t now_ns = NowNs();
   // Iterate backwards, because removing a connection moves the last one into its index.
   for (std::size_t i = connections_.size(); i-- > 0;) {
-    if (i < connections_.size() && connections_[i]->deadline_ns() <= now_ns) {
+    if (i < connections_.size() && deadlines_ns_[i] <= now_ns) {
       const std::shared_ptr<TcpConnection> connection = connections_[i];
       connection->OnDeadline(now_ns);
     }

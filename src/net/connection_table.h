@@ -33,6 +33,9 @@ class ConnectionTable {
   void Add(const std::shared_ptr<TcpConnection>& connection);
   void Remove(TcpConnection& connection);
   void CloseConnections();
+  void SetDeadline(std::size_t index, std::int64_t monotonic_ns) {
+    deadlines_ns_[index] = monotonic_ns;
+  }
 
   // The contents are valid until the next connection reads.
   [[nodiscard]] std::span<char> scratch() { return scratch_; }
@@ -48,6 +51,8 @@ class ConnectionTable {
   const Clock& clock_;
   const TrafficCounters traffic_;
   std::vector<std::shared_ptr<TcpConnection>> connections_;  // each stores its own index
+  // By the same index, so that the timer need not read 100,000 connections from memory.
+  std::vector<std::int64_t> deadlines_ns_;
   std::vector<char> scratch_;
 };
 

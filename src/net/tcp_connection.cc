@@ -31,6 +31,13 @@ void TcpConnection::Attach() {
   }
 }
 
+void TcpConnection::SetDeadline(std::int64_t monotonic_ns) {
+  deadline_ns_ = monotonic_ns;
+  if (index_ != kNotInTable) {
+    table_.SetDeadline(index_, monotonic_ns);
+  }
+}
+
 void TcpConnection::Close() {
   if (!std::exchange(open_, false)) {
     return;

@@ -29,7 +29,6 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   TcpConnection(const TcpConnection&) = delete;
   TcpConnection& operator=(const TcpConnection&) = delete;
 
-  [[nodiscard]] std::int64_t deadline_ns() const { return deadline_ns_; }
   // Called by the table's timer when the deadline has passed.
   virtual void OnDeadline(std::int64_t now_ns) = 0;
   // Called after the loop has stopped. Closes the connection and runs any deferred cleanup now.
@@ -70,7 +69,8 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   // See ConnectionLimits::Slot::ChargeTo.
   [[nodiscard]] bool ChargeTo(std::string_view client) { return slot_.ChargeTo(client); }
 
-  void SetDeadline(std::int64_t monotonic_ns) { deadline_ns_ = monotonic_ns; }
+  void SetDeadline(std::int64_t monotonic_ns);
+  [[nodiscard]] int descriptor() const { return socket_.get(); }
   [[nodiscard]] ConnectionTable& table() const { return table_; }
   [[nodiscard]] const std::string& peer() const { return peer_address_; }
   [[nodiscard]] TlsSession* tls() const { return tls_.get(); }
@@ -78,7 +78,9 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   [[nodiscard]] TlsSession::Progress ContinueHandshake();
 
  private:
-  friend class ConnectionTable;  // index_, Attach
+  friend class ConnectionTable;  // deadline_ns_, index_, Attach
+
+  static constexpr std::size_t kNotInTable = SIZE_MAX;
 
   void Attach();
   void OnReady(Readiness ready) override;
@@ -92,7 +94,7 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   ConnectionSlot slot_;
   std::unique_ptr<TlsSession> tls_;  // null for plaintext
   std::int64_t deadline_ns_ = INT64_MAX;
-  std::size_t index_ = 0;
+  std::size_t index_ = kNotInTable;
   bool open_ = true;
   bool may_read_ = false;   // data may be pending that the loop will not report again
   bool has_ended_ = false;  // the loop will not report EOF again

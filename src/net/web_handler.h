@@ -91,6 +91,11 @@ class WebSocketChannel {
   virtual void Send(WebSocketText message) = 0;
   // Like Send, for the last message of this iteration: writes immediately if the queue is empty.
   virtual void SendNow(WebSocketText message) { Send(std::move(message)); }
+  // Like Send, but the write may wait for more messages until `write_ns` on the system's monotonic
+  // clock. Messages keep their order: one that must leave earlier takes the waiting ones along.
+  virtual void SendBy(WebSocketText message, std::int64_t /*write_ns*/) {
+    Send(std::move(message));
+  }
   void SendText(std::string text) {
     Send({.prefix = {},
           .text = std::make_shared<const std::string>(std::move(text)),

@@ -48,9 +48,13 @@ std::string NameError(const std::string& name, const StreamPath& path, const Str
 
 StreamSession::StreamSession(SubscriberId subscriber, const StreamPath& path,
                              WebSocketChannel& channel, StreamServices& services)
-    : subscriber_(subscriber), channel_(channel), services_(services), path_(path) {
-  path_.names = {};
-  path_.listen_keys = {};
+    : subscriber_(subscriber),
+      channel_(channel),
+      services_(services),
+      combined_(path.combined),
+      any_cluster_(path.any_cluster),
+      of_futures_(path.of_futures),
+      microseconds_(path.microseconds) {
   services_.sessions.emplace(subscriber_.value(), this);
   if (std::string problem = SubscriptionError(path.names); !problem.empty()) {
     SendError({.code = 2, .text = std::move(problem), .id = "null"});
@@ -65,7 +69,7 @@ StreamSession::StreamSession(SubscriberId subscriber, const StreamPath& path,
 void StreamSession::OnClosed() {
   services_.sessions.erase(subscriber_.value());
   services_.total_streams -= names_.size();
-  if (std::exchange(has_user_streams_, false)) {
+  if (std::exchange(listen_keys_, nullptr) != nullptr) {
     services_.user_streams->Close(subscriber_);
   }
   if (services_.feed != nullptr && !names_.empty()) {
@@ -88,11 +92,11 @@ void StreamSession::Handle(const StreamRequest& request) {
       SendResult(NamesJson(), request.id);
       break;
     case StreamMethod::kSetProperty:
-      path_.combined = request.combined;
+      combined_ = request.combined;
       SendResult("null", request.id);
       break;
     case StreamMethod::kGetProperty:
-      SendResult(path_.combined ? "true" : "false", request.id);
+      SendResult(combined_ ? "true" : "false", request.id);
       break;
   }
 }
@@ -106,18 +110,18 @@ void StreamSession::ChangeSubscriptions(StreamRequest request) {
     std::string problem = !keys.empty() && services_.user_streams == nullptr
                               ? std::string(kNoUserStreams)
                               : SubscriptionError(request.names);
-    if (problem.empty() &&
-        listen_keys_.size() + keys.size() > services_.limits.max_streams_per_connection) {
+    const std::size_t held_keys = listen_keys_ == nullptr ? 0 : listen_keys_->size();
+    if (problem.empty() && held_keys + keys.size() > services_.limits.max_streams_per_connection) {
       problem = kTooManyStreams;
     }
     if (!problem.empty()) {
       return SendError({.code = 2, .text = std::move(problem), .id = request.id});
     }
-    if (!keys.empty() && !has_user_streams_) {
+    if (!keys.empty() && listen_keys_ == nullptr) {
       OpenUserStreams({});
     }
   }
-  if (keys.empty() || !has_user_streams_) {
+  if (keys.empty() || listen_keys_ == nullptr) {
     SendResult("null", request.id);
   } else {
     std::string text = JsonObject([&](JsonWriter& json) {
@@ -128,9 +132,9 @@ void StreamSession::ChangeSubscriptions(StreamRequest request) {
     services_.user_streams->Send(subscriber_, std::move(text));
     for (std::string& key : keys) {
       if (subscribes) {
-        listen_keys_.insert(std::move(key));
+        listen_keys_->insert(std::move(key));
       } else {
-        listen_keys_.erase(key);
+        listen_keys_->erase(key);
       }
     }
   }
@@ -138,17 +142,17 @@ void StreamSession::ChangeSubscriptions(StreamRequest request) {
 }
 
 void StreamSession::OpenUserStreams(const std::vector<ListenKeyRequest>& keys) {
+  listen_keys_ = std::make_unique<std::set<std::string>>();
   for (const ListenKeyRequest& request : keys) {
-    listen_keys_.insert(request.key);
+    listen_keys_->insert(request.key);
   }
-  has_user_streams_ = true;
   services_.user_streams->Open(subscriber_, ListenKeyQuery(keys),
                                std::string(channel_.peer_address()));
 }
 
 void StreamSession::OnUserText(std::string_view text) {
   constexpr std::string_view kData = R"(","data":)";
-  if (!path_.combined && text.starts_with(R"({"stream":)")) {
+  if (!combined_ && text.starts_with(R"({"stream":)")) {
     text.remove_prefix(text.find(kData) + kData.size());
     text.remove_suffix(1);
   }
@@ -164,13 +168,16 @@ void StreamSession::SendError(const StreamRequestError& error) {
 }
 
 std::string StreamSession::SubscriptionError(const std::vector<std::string>& names) const {
+  StreamPath path;
+  path.any_cluster = any_cluster_;
+  path.of_futures = of_futures_;
   std::set<std::string> added;
   for (const std::string& name : names) {
-    if (std::string problem = NameError(name, path_, services_.limits); !problem.empty()) {
+    if (std::string problem = NameError(name, path, services_.limits); !problem.empty()) {
       return problem;
     }
-    std::string feed_name = ToFeedName(name, path_.of_futures);
-    if (services_.partition != nullptr && !path_.any_cluster) {
+    std::string feed_name = ToFeedName(name, of_futures_);
+    if (services_.partition != nullptr && !any_cluster_) {
       const auto found = services_.partition->Find(SymbolOfStream(feed_name));
       if (found.place == PartitionView::Place::kElsewhere) {
         return OtherClusterText(name, *found.cluster);
@@ -192,7 +199,7 @@ std::string StreamSession::SubscriptionError(const std::vector<std::string>& nam
 void StreamSession::Subscribe(const std::vector<std::string>& names) {
   std::set<std::string> requested;
   for (const std::string& name : names) {
-    std::string feed_name = ToFeedName(name, path_.of_futures);
+    std::string feed_name = ToFeedName(name, of_futures_);
     if (!requested.insert(feed_name).second) {
       continue;  // a duplicate name would double the feed's work
     }
@@ -211,7 +218,7 @@ void StreamSession::Subscribe(const std::vector<std::string>& names) {
 
 void StreamSession::Unsubscribe(const std::vector<std::string>& names) {
   for (const std::string& name : names) {
-    std::string feed_name = ToFeedName(name, path_.of_futures);
+    std::string feed_name = ToFeedName(name, of_futures_);
     if (names_.erase(feed_name) == 0) {
       continue;
     }
@@ -228,14 +235,16 @@ std::string StreamSession::NamesJson() const {
     list += list.size() == 1 ? "" : ",";
     list += JsonString(subscription.name);
   }
-  for (const std::string& key : listen_keys_) {
-    list += list.size() == 1 ? "" : ",";
-    list += JsonString(key);
+  if (listen_keys_ != nullptr) {
+    for (const std::string& key : *listen_keys_) {
+      list += list.size() == 1 ? "" : ",";
+      list += JsonString(key);
+    }
   }
   return list + "]";
 }
 
-void StreamSession::OnMessage(Delivery& delivery, bool is_last) {
+void StreamSession::OnMessage(Delivery& delivery) {
   const StreamMessage& message = *delivery.message;
   const auto subscribed = names_.find(message.stream);
   if (subscribed == names_.end()) {
@@ -244,18 +253,18 @@ void StreamSession::OnMessage(Delivery& delivery, bool is_last) {
   Subscription& subscription = subscribed->second;
   // An edge fills gaps itself, from another node or cluster.
   if (subscription.last_number != 0 && message.range.first > subscription.last_number + 1 &&
-      !path_.any_cluster) {
+      !any_cluster_) {
     channel_.Close(kCloseServiceRestart, "a stream has a gap");
     return;
   }
   subscription.last_number = message.range.last;
   std::shared_ptr<const std::string> wrapper;
-  if (path_.combined && subscription.name == message.stream) {
+  if (combined_ && subscription.name == message.stream) {
     if (!delivery.wrapping) {
       delivery.wrapping = WrapperFor(message.stream);
     }
     wrapper = delivery.wrapping;
-  } else if (path_.combined) {
+  } else if (combined_) {
     wrapper = WrapperFor(subscription.name);
   }
   const auto text_of = [&wrapper](std::shared_ptr<const std::string> payload) {
@@ -271,18 +280,23 @@ void StreamSession::OnMessage(Delivery& delivery, bool is_last) {
       }
     }
     for (const auto& element : delivery.elements) {
-      channel_.Send(text_of(element));
+      SendMessage(delivery, text_of(element));
     }
     return;
   }
-  if (path_.microseconds && !delivery.in_microseconds) {
+  if (microseconds_ && !delivery.in_microseconds) {
     delivery.in_microseconds =
         std::make_shared<const std::string>(WithMicroseconds(message.payload));
   }
   WebSocketText text = text_of(
-      path_.microseconds ? delivery.in_microseconds
-                         : std::shared_ptr<const std::string>(delivery.message, &message.payload));
-  is_last ? channel_.SendNow(std::move(text)) : channel_.Send(std::move(text));
+      microseconds_ ? delivery.in_microseconds
+                    : std::shared_ptr<const std::string>(delivery.message, &message.payload));
+  delivery.writes_now ? channel_.SendNow(std::move(text)) : SendMessage(delivery, std::move(text));
+}
+
+void StreamSession::SendMessage(const Delivery& delivery, WebSocketText text) {
+  delivery.write_ns ? channel_.SendBy(std::move(text), *delivery.write_ns)
+                    : channel_.Send(std::move(text));
 }
 
 }  // namespace lockstep

@@ -17,6 +17,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -35,8 +36,8 @@ namespace lockstep {
 struct StreamLimits {
   // The same as Binance's limit.
   std::size_t max_streams_per_connection = 1'024;
-  // Across all connections: enough for ten thousand clients. Each stream costs one entry here and
-  // one in the feed.
+  // Across all connections of a loop: ten for each of 100,000 clients. Each stream costs one entry
+  // here and one in the feed.
   std::size_t max_total_streams = 1'000'000;
   // Lockstep's own topics have the longest names.
   std::size_t max_name_bytes = 64;
@@ -78,9 +79,11 @@ class StreamSession final : public WebSocketSession {
     // The payload in microseconds, and an array's elements. The first session that needs them builds them.
     std::shared_ptr<const std::string> in_microseconds = nullptr;
     std::vector<std::shared_ptr<const std::string>> elements = {};
+    // At most one is set. Otherwise the message is written at the end of this loop iteration.
+    bool writes_now = false;
+    std::optional<std::int64_t> write_ns = std::nullopt;  // see WebSocketChannel::SendBy
   };
-  // `is_last`: no other message follows in this loop iteration, so write this one immediately.
-  void OnMessage(Delivery& delivery, bool is_last = false);
+  void OnMessage(Delivery& delivery);
   // Passes on a response or a wrapped event of the user data handler.
   void OnUserText(std::string_view text);
   void Close(std::uint16_t code, std::string_view reason) { channel_.Close(code, reason); }
@@ -95,6 +98,7 @@ class StreamSession final : public WebSocketSession {
   // Handles SUBSCRIBE and UNSUBSCRIBE.
   void ChangeSubscriptions(StreamRequest request);
   void OpenUserStreams(const std::vector<ListenKeyRequest>& keys);
+  void SendMessage(const Delivery& delivery, WebSocketText text);
   void SendResult(std::string_view result, std::string_view id);
   void SendError(const StreamRequestError& error);
   // Returns the reason why `names` cannot all be added; empty if they can.
@@ -106,9 +110,13 @@ class StreamSession final : public WebSocketSession {
   const SubscriberId subscriber_;
   WebSocketChannel& channel_;
   StreamServices& services_;
-  StreamPath path_;                // without its initial subscriptions
-  bool has_user_streams_ = false;  // the bridge has a connection for this client
-  std::set<std::string> listen_keys_;
+  // The options of StreamPath, without its lists, which would enlarge every idle WebSocket.
+  bool combined_;
+  const bool any_cluster_;
+  const bool of_futures_;
+  const bool microseconds_;
+  // Null unless the bridge has a connection for this client.
+  std::unique_ptr<std::set<std::string>> listen_keys_;
   std::map<std::string, Subscription, std::less<>> names_;  // keyed by feed name
 };
 

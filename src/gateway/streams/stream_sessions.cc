@@ -10,6 +10,9 @@
 namespace lockstep {
 namespace {
 
+// Fewer subscribers are served sooner by direct writes than by one batch of writes.
+constexpr std::size_t kMinBatchedSubscribers = 16;
+
 HttpReply StreamRefusal(unsigned status, std::string_view text) {
   return {.status = status, .body = R"({"code":-1130,"msg":)" + JsonString(text) + "}"};
 }
@@ -98,25 +101,32 @@ void StreamSessions::DeliverStream(std::span<const SubscriberId> subscribers,
 
 void StreamSessions::DeliverPending() {
   pending_.Take(delivering_);
+  const std::int64_t now_ns = SystemClock().MonotonicNs();
   for (Pending& pending : delivering_) {
-    Deliver(pending, &pending == &delivering_.back());
+    Deliver(pending, &pending == &delivering_.back(), now_ns);
   }
   delivering_.clear();
 }
 
 // Writing to a thousand sockets takes milliseconds, so each message starts with a different
 // subscriber. Over time, all subscribers see the same delay.
-void StreamSessions::Deliver(Pending& pending, bool is_last) {
+void StreamSessions::Deliver(Pending& pending, bool is_last, std::int64_t now_ns) {
   // Golden-ratio steps cover the list evenly, whatever its length.
   constexpr std::uint32_t kStep = 2'654'435'769;
   first_receiver_ += kStep;
   const std::size_t count = pending.subscribers.size();
   std::size_t next = (std::uint64_t{first_receiver_} * count) >> 32U;
   StreamSession::Delivery delivery{.message = std::move(pending.message), .wrapping = nullptr};
+  if (const std::int64_t write_ns = pacer_.WriteTime(delivery.message->stream, count, now_ns);
+      write_ns > now_ns) {
+    delivery.write_ns = write_ns;
+  } else {
+    delivery.writes_now = is_last && count < kMinBatchedSubscribers;
+  }
   for (std::size_t i = 0; i < count; ++i) {
     const auto session = services_.sessions.find(pending.subscribers[next].value());
     if (session != services_.sessions.end()) {
-      session->second->OnMessage(delivery, is_last);
+      session->second->OnMessage(delivery);
     }
     next = next + 1 == count ? 0 : next + 1;
   }

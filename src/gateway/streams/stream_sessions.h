@@ -1,5 +1,5 @@
 // The market stream clients: opens a session for each WebSocket on a stream path, and delivers the
-// feed's messages to the sessions.
+// feed's messages to the sessions. A busy stream's messages share writes (stream_pacer.h).
 //
 // Lifetime: outlives the server that opens its sessions, and the feed's thread.
 // Threads: Open and the sessions run on the stream loop, DeliverStream on the feed's thread. The
@@ -15,6 +15,7 @@
 #include "base/clock.h"
 #include "base/threads/mailbox.h"
 #include "gateway/cluster_membership.h"
+#include "gateway/streams/stream_pacer.h"
 #include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_session.h"
 #include "gateway/streams/user_stream_bridge.h"
@@ -63,7 +64,7 @@ class StreamSessions final : public WebSocketHandler, public StreamSink {
   [[nodiscard]] std::optional<HttpReply> Redirect(const HttpRequest& request,
                                                   const StreamPath& path) const;
   void DeliverPending();
-  void Deliver(Pending& pending, bool is_last);
+  void Deliver(Pending& pending, bool is_last, std::int64_t now_ns);
   void NotifyLeader(std::int32_t member);
 
   IoThread& loop_;
@@ -78,6 +79,7 @@ class StreamSessions final : public WebSocketHandler, public StreamSink {
   Mailbox<Pending> pending_;
   // Loop thread only:
   std::vector<Pending> delivering_;
+  StreamPacer pacer_;
   std::uint32_t first_receiver_ = 0;  // for the next message, as a fraction of 2^32
 };
 

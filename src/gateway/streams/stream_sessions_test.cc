@@ -404,6 +404,32 @@ TEST_F(StreamSessionsOverSockets, ResponseComesFirstAndNothingIsLost) {
   publisher.join();
 }
 
+// Enough subscribers for the messages to wait, and for their writes to need two batches.
+TEST_F(StreamSessionsOverSockets, BusyStreamReachesEverySubscriberInOrder) {
+  constexpr std::size_t kClients = 100;
+  constexpr int kMessages = 200;
+  std::vector<std::unique_ptr<RawConnection>> clients;
+  for (std::size_t i = 0; i < kClients; ++i) {
+    clients.push_back(std::make_unique<RawConnection>(port_.port()));
+    clients.back()->Upgrade("/ws/a@trade");
+  }
+  const auto message = [](int i) {
+    return std::to_string(i) + std::string(static_cast<std::size_t>(i * i % 5'003), '.');
+  };
+  for (int i = 0; i < kMessages; ++i) {
+    feed_.Publish("a@trade", message(i));
+    if (i % 10 == 0) {
+      clients.pop_back();
+    }
+    ASSERT_EQ(clients.front()->ReadText(), message(i));
+  }
+  for (std::size_t client = 1; client < clients.size(); ++client) {
+    for (int i = 0; i < kMessages; ++i) {
+      ASSERT_EQ(clients[client]->ReadText(), message(i));
+    }
+  }
+}
+
 // Sends more than the socket accepts: the rest of a message waits, and later ones queue behind it.
 TEST_F(StreamSessionsOverSockets, LateReaderGetsEachMessageIntact) {
   constexpr char kLast = 'g';

@@ -8,6 +8,8 @@
 #include <thread>
 #include <utility>
 
+#include "base/clock.h"
+#include "base/time_units.h"
 #include "net/web_handler.h"
 
 namespace lockstep {
@@ -27,6 +29,15 @@ class EchoSession final : public WebSocketSession {
     EXPECT_FALSE(closed_);
     if (text == "close") {
       channel_.Close(4001, "as asked");
+      return;
+    }
+    if (text.starts_with("soon") || text.starts_with("held")) {
+      const std::int64_t wait_ns = text.starts_with("soon") ? kNsPerMs : 3'600 * kNsPerSecond;
+      channel_.SendBy({.prefix = {},
+                       .text = std::make_shared<const std::string>(text),
+                       .suffix = {},
+                       .owner = nullptr},
+                      SystemClock().MonotonicNs() + wait_ns);
       return;
     }
     channel_.SendText(std::string(text == "who" ? channel_.peer_address() : text));

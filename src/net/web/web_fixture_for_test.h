@@ -112,7 +112,8 @@ class FunctionHandler final : public HttpHandler {
 };
 
 // Echoes each text message. "close" closes the WebSocket with 4001, "twice" is echoed twice, and
-// "who" returns the peer's address. The query string "slow" delays Open.
+// "who" returns the peer's address. An echo of "soon…" may wait for a millisecond, and one of
+// "held…" for an hour. The query string "slow" delays Open.
 class EchoHandler final : public WebSocketHandler {
  public:
   std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,

@@ -1,6 +1,7 @@
 #include "net/web/web_loop.h"
 
 #include <chrono>
+#include <span>
 #include <utility>
 
 #include "net/web/websocket_connection.h"
@@ -32,6 +33,7 @@ void WebLoop::StartTicking() {
 void WebLoop::CloseAll() {
   CloseConnections();
   to_flush_.clear();
+  waiting_.clear();
 }
 
 void WebLoop::FlushSoon(std::shared_ptr<WebSocketConnection> connection) {
@@ -41,12 +43,41 @@ void WebLoop::FlushSoon(std::shared_ptr<WebSocketConnection> connection) {
   to_flush_.push_back(std::move(connection));
 }
 
+void WebLoop::FlushAt(std::int64_t write_ns, std::shared_ptr<WebSocketConnection> connection) {
+  Connections& connections = waiting_[write_ns];
+  if (connections.empty()) {
+    const std::chrono::nanoseconds delay(write_ns - SystemClock().MonotonicNs());
+    thread().After(std::chrono::ceil<std::chrono::milliseconds>(delay), [this, write_ns] {
+      const auto due = waiting_.extract(write_ns);
+      for (const auto& waiting : due.mapped()) {
+        waiting->OnWriteTime(write_ns);
+      }
+    });
+  }
+  connections.push_back(std::move(connection));
+}
+
 void WebLoop::FlushPending() {
+  SendBatch& batch = batch_ ? *batch_ : batch_.emplace();
   flushing_.swap(to_flush_);
   for (const auto& connection : flushing_) {
-    connection->Flush();
+    if (connection->queued_bytes() > batch.room().size()) {
+      SendBatched(batch);
+    }
+    if (connection->FlushInto(batch)) {
+      batched_.push_back(connection.get());
+    }
   }
+  SendBatched(batch);
   flushing_.clear();
+}
+
+void WebLoop::SendBatched(SendBatch& batch) {
+  const std::span<const SendBatch::Outcome> outcomes = batch.SendAll();
+  for (std::size_t i = 0; i < outcomes.size(); ++i) {
+    batched_[i]->OnBatchSent(outcomes[i]);
+  }
+  batched_.clear();
 }
 
 std::unique_ptr<RequestParser> WebLoop::TakeParser() {

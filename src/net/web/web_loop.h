@@ -6,7 +6,10 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +17,7 @@
 #include "base/clock.h"
 #include "net/connection_table.h"
 #include "net/io_thread.h"
+#include "net/send_batch.h"
 #include "net/web/http_date.h"
 #include "net/web/request_parser.h"
 #include "net/web/web_counters.h"
@@ -41,6 +45,8 @@ class WebLoop final : public ConnectionTable {
   // Flushes the connection at the end of this iteration, so that everything queued during the
   // iteration goes out in one system call.
   void FlushSoon(std::shared_ptr<WebSocketConnection> connection);
+  // Calls the connection's OnWriteTime at `write_ns` on the system's monotonic clock.
+  void FlushAt(std::int64_t write_ns, std::shared_ptr<WebSocketConnection> connection);
 
   [[nodiscard]] std::unique_ptr<RequestParser> TakeParser();
   void ReturnParser(std::unique_ptr<RequestParser> parser);
@@ -60,13 +66,19 @@ class WebLoop final : public ConnectionTable {
   [[nodiscard]] WebCounters& counters() { return counters_; }
 
  private:
+  using Connections = std::vector<std::shared_ptr<WebSocketConnection>>;
+
   void FlushPending();
+  void SendBatched(SendBatch& batch);
 
   const std::size_t number_;
   const WebLimits& limits_;
   WebCounters& counters_;
-  std::vector<std::shared_ptr<WebSocketConnection>> to_flush_;
-  std::vector<std::shared_ptr<WebSocketConnection>> flushing_;
+  Connections to_flush_;
+  Connections flushing_;
+  std::map<std::int64_t, Connections> waiting_;  // by write time; each entry has a timer
+  std::optional<SendBatch> batch_;               // made on first use
+  std::vector<WebSocketConnection*> batched_;    // in the order of batch_
   std::vector<std::unique_ptr<RequestParser>> spare_parsers_;
   std::string head_;
   HttpDate date_;

@@ -15,6 +15,8 @@ namespace {
 
 // The max number of iovecs per system call. A message needs up to four.
 constexpr std::size_t kMaxPartsPerWrite = 256;
+// A longer queue gains little from more messages in its write.
+constexpr std::size_t kMaxWaitingBytes = std::size_t{64} << 10U;
 constexpr std::string_view kSlowConsumer = "slow consumer";
 
 }  // namespace
@@ -169,19 +171,47 @@ bool WebSocketConnection::Throttled(bool is_message, std::int64_t now_ns) {
 
 // ---- output ----
 
-void WebSocketConnection::Send(WebSocketText message) {
+bool WebSocketConnection::QueueMessage(WebSocketText message) {
   if (!is_open() || state_ != State::kOpen) {
-    return;
+    return false;
   }
   const std::size_t before = queue_.size();
   queue_.Push(std::move(message), message_opcode_);
-  QueueChanged(before);
+  loop_.outbound_bytes += queue_.size() - before;
   const WebLimits& limits = loop_.limits();
   const bool unfair = loop_.outbound_bytes > limits.max_total_outbound_bytes &&
                       queue_.size() > limits.fair_outbound_bytes;
   if (queue_.size() > limits.max_outbound_bytes || unfair) {
     Count(loop_.counters().slow_consumers);
     BeginClose(WebSocketCode::kPolicy, kSlowConsumer, State::kClosing);
+    return false;
+  }
+  return true;
+}
+
+void WebSocketConnection::Send(WebSocketText message) {
+  if (QueueMessage(std::move(message))) {
+    ScheduleFlush();
+  }
+}
+
+void WebSocketConnection::SendBy(WebSocketText message, std::int64_t write_ns) {
+  if (!QueueMessage(std::move(message))) {
+    return;
+  }
+  // Waiting must not make a client look slow.
+  if (queue_.size() > std::min(kMaxWaitingBytes, loop_.limits().fair_outbound_bytes / 2)) {
+    ScheduleFlush();
+  } else if (write_ns < write_ns_) {
+    write_ns_ = write_ns;
+    loop_.FlushAt(write_ns, Self());
+  }
+}
+
+void WebSocketConnection::OnWriteTime(std::int64_t write_ns) {
+  if (write_ns_ <= write_ns) {
+    write_ns_ = INT64_MAX;
+    ScheduleFlush();
   }
 }
 
@@ -222,13 +252,47 @@ void WebSocketConnection::Queue(WebSocketOpcode opcode, std::string payload) {
 
 void WebSocketConnection::QueueChanged(std::size_t before) {
   loop_.outbound_bytes = loop_.outbound_bytes - before + queue_.size();
+  ScheduleFlush();
+}
+
+void WebSocketConnection::ScheduleFlush() {
   if (!blocked_ && !queue_.empty() && !std::exchange(flush_scheduled_, true)) {
-    loop_.FlushSoon(std::static_pointer_cast<WebSocketConnection>(shared_from_this()));
+    loop_.FlushSoon(Self());
   }
 }
 
-void WebSocketConnection::Flush() {
+std::shared_ptr<WebSocketConnection> WebSocketConnection::Self() {
+  return std::static_pointer_cast<WebSocketConnection>(shared_from_this());
+}
+
+bool WebSocketConnection::FlushInto(SendBatch& batch) {
   flush_scheduled_ = false;
+  if (!is_open() || queue_.empty() || tls() != nullptr || queue_.size() > batch.room().size()) {
+    Flush();
+    return false;
+  }
+  batch.Add(descriptor(), queue_.CopyTo(batch.room()));
+  return true;
+}
+
+void WebSocketConnection::OnBatchSent(SendBatch::Outcome outcome) {
+  if (outcome.failed) {
+    TcpConnection::Close();
+    return;
+  }
+  Count(loop_.traffic().bytes_sent, outcome.bytes);
+  OnWritten(outcome.bytes);
+  Flush();  // writes any rest, or waits for room
+}
+
+void WebSocketConnection::OnWritten(std::size_t bytes) {
+  const std::size_t before = queue_.size();
+  Count(loop_.counters().messages_sent, queue_.Consume(bytes));
+  loop_.outbound_bytes -= before - queue_.size();
+}
+
+void WebSocketConnection::Flush() {
+  write_ns_ = INT64_MAX;
   while (is_open() && !queue_.empty()) {
     std::array<iovec, kMaxPartsPerWrite> parts;
     const std::size_t count = queue_.Gather(parts);
@@ -241,9 +305,7 @@ void WebSocketConnection::Flush() {
       TcpConnection::Close();
       return;
     }
-    const std::size_t before = queue_.size();
-    Count(loop_.counters().messages_sent, queue_.Consume(written.bytes));
-    loop_.outbound_bytes = loop_.outbound_bytes - before + queue_.size();
+    OnWritten(written.bytes);
     if (written.bytes < offered) {
       blocked_ = true;
       AwaitWritable();

@@ -2,8 +2,8 @@
 // messages.
 //
 // It implements RFC 6455 directly, because Beast's stream needs one system call per message. Here,
-// everything queued for a peer in one loop iteration goes out in one gathered write, and SendNow
-// bypasses the queue altogether.
+// everything queued for a peer in one loop iteration goes out in one write, and SendNow bypasses
+// the queue altogether.
 //
 // Threads: loop thread only, except that any thread may call Open.
 #pragma once
@@ -15,6 +15,7 @@
 #include <string_view>
 
 #include "net/accepted_socket.h"
+#include "net/send_batch.h"
 #include "net/tcp_connection.h"
 #include "net/throttle.h"
 #include "net/web/request_parser.h"
@@ -46,13 +47,19 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
 
   void Send(WebSocketText message) override;
   void SendNow(WebSocketText message) override;
+  void SendBy(WebSocketText message, std::int64_t write_ns) override;
   void Close(std::uint16_t code, std::string_view reason) override;
   [[nodiscard]] std::size_t queued_bytes() const override { return queue_.size(); }
   [[nodiscard]] std::string_view peer_address() const override { return peer(); }
   [[nodiscard]] std::size_t loop() const override { return loop_.number(); }
 
-  // Writes the queue until it is empty or the socket is full.
-  void Flush();
+  // Carries out a scheduled flush. Copies the queue to `batch` if the bytes fit and need no
+  // encryption, and returns true; OnBatchSent must then follow before any other call. Otherwise
+  // writes the queue itself.
+  [[nodiscard]] bool FlushInto(SendBatch& batch);
+  void OnBatchSent(SendBatch::Outcome outcome);
+  // Schedules a flush if a message may not wait beyond `write_ns`.
+  void OnWriteTime(std::int64_t write_ns);
   void OnDeadline(std::int64_t now_ns) override;
   void CloseOnShutdown() override;
 
@@ -76,7 +83,14 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
   void ReplyToClose(WebSocketCode code);
   void BeginClose(WebSocketCode code, std::string_view reason, State next);
   void Queue(WebSocketOpcode opcode, std::string payload);
+  // Returns false if the connection is closing, or now closes because its peer is too slow.
+  [[nodiscard]] bool QueueMessage(WebSocketText message);
   void QueueChanged(std::size_t before);
+  void ScheduleFlush();
+  // Writes the queue until it is empty or the socket is full.
+  void Flush();
+  void OnWritten(std::size_t bytes);
+  [[nodiscard]] std::shared_ptr<WebSocketConnection> Self();
   void EndSession();
   void ScheduleDeadline();
   WebLoop& loop_;
@@ -92,6 +106,8 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
   bool flush_scheduled_ = false;
   bool blocked_ = false;  // the socket is full, or the handshake is not yet answered
   bool in_table_ = true;
+  std::int64_t write_ns_ =
+      INT64_MAX;  // the earliest that SendBy has asked for since the last flush
   std::int64_t ends_at_ns_;
   std::int64_t ping_at_ns_;
   std::int64_t pong_due_ns_;

@@ -7,8 +7,8 @@
 namespace lockstep {
 namespace {
 
-// The frame capacity that an empty queue retains.
-constexpr std::size_t kKeptFrames = 4;
+// The most frames for which a queue makes room in advance.
+constexpr std::size_t kMaxReservedFrames = 32;
 // Written frames are erased once there are this many and they fill half the vector.
 constexpr std::size_t kCompactAt = 256;
 
@@ -30,10 +30,13 @@ std::size_t WebSocketQueue::Frame::bytes() const {
 void WebSocketQueue::Push(WebSocketText message, WebSocketOpcode opcode) {
   const std::size_t length =
       message.prefix.size() + (message.text ? message.text->size() : 0) + message.suffix.size();
+  if (frames_.empty()) {
+    frames_.reserve(std::min(last_burst_ + last_burst_ / 4, kMaxReservedFrames));
+  }
   Frame& frame = frames_.emplace_back();
   frame.message = std::move(message);
   frame.header = MakeWebSocketHeader(opcode, length);
-  size_ += frame.bytes() + kFrameCost;
+  size_ += frame.header.size + length + kFrameCost;
 }
 
 void WebSocketQueue::PushControl(WebSocketOpcode opcode, std::string payload) {
@@ -64,6 +67,19 @@ std::size_t WebSocketQueue::Gather(std::span<iovec> vectors) const {
   return count;
 }
 
+std::size_t WebSocketQueue::CopyTo(std::span<char> into) const {
+  auto end = into.begin();
+  std::size_t skip = written_;
+  for (const Frame& frame : std::span(frames_).subspan(next_)) {
+    for (const std::string_view part : frame.Parts()) {
+      const std::size_t skipped = std::min(skip, part.size());
+      skip -= skipped;
+      end = std::copy(part.begin() + skipped, part.end(), end);
+    }
+  }
+  return static_cast<std::size_t>(end - into.begin());
+}
+
 std::size_t WebSocketQueue::Consume(std::size_t bytes) {
   std::size_t messages = 0;
   while (next_ < frames_.size()) {
@@ -82,11 +98,8 @@ std::size_t WebSocketQueue::Consume(std::size_t bytes) {
     ++next_;
   }
   if (next_ == frames_.size()) {
-    next_ = 0;
-    frames_.clear();
-    if (frames_.capacity() > kKeptFrames) {
-      frames_.shrink_to_fit();
-    }
+    last_burst_ = std::exchange(next_, 0);
+    frames_ = std::vector<Frame>();
   } else if (next_ >= kCompactAt && next_ * 2 >= frames_.size()) {
     frames_.erase(frames_.begin(), frames_.begin() + static_cast<std::ptrdiff_t>(next_));
     next_ = 0;

@@ -1,7 +1,6 @@
-// One WebSocket's queue of outbound frames. Their payloads are shared with other sockets and never
-// copied.
+// One WebSocket's queue of outbound frames. Their payloads are shared with other sockets.
 //
-// Shape: a vector and the index of the next frame. The memory is freed after a burst.
+// Shape: a vector and the index of the next frame. An empty queue holds no memory.
 // Threads: loop thread only.
 #pragma once
 
@@ -31,6 +30,8 @@ class WebSocketQueue {
   // Points `vectors` at the oldest unsent bytes and returns how many it filled. They are valid
   // until the queue changes.
   [[nodiscard]] std::size_t Gather(std::span<iovec> vectors) const;
+  // Copies all unsent bytes, and returns their number. `into` must have at least size() bytes.
+  [[nodiscard]] std::size_t CopyTo(std::span<char> into) const;
   // Removes the oldest `bytes` after a write. Returns the number of messages that this completes.
   std::size_t Consume(std::size_t bytes);
   // Removes all frames except a partially written one.
@@ -53,6 +54,7 @@ class WebSocketQueue {
   std::size_t next_ = 0;     // frames with a lower index were written
   std::size_t written_ = 0;  // bytes of frames_[next_] already written
   std::size_t size_ = 0;
+  std::size_t last_burst_ = 0;  // the number of frames when the queue last ran empty
 };
 
 }  // namespace lockstep

@@ -1,6 +1,7 @@
 // Tests WebSockets and their limits over real sockets.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sys/socket.h>
 
 #include <cstddef>
 #include <cstdint>
@@ -209,6 +210,41 @@ TEST_F(WebSocketTest, ClosesASlowConsumer) {
   while (echo_.open() != 0) {
     std::this_thread::yield();
   }
+}
+
+TEST_F(WebSocketTest, WaitingMessagesLeaveInOrderWithTheNextMessageThatIsDue) {
+  StartEcho();
+  Connection connection(port());
+  Open(connection);
+  for (const char* due : {"now", "soon"}) {
+    const std::uint64_t received = counters().messages_received.load();
+    connection.Send(ClientText("held 1") + ClientText("held 2"));
+    while (counters().messages_received.load() < received + 2) {
+      std::this_thread::yield();
+    }
+    // Another client's round trip gives the loop the chance to write.
+    Connection other(port());
+    Open(other);
+    char byte = 0;
+    EXPECT_EQ(recv(connection.fd(), &byte, 1, MSG_DONTWAIT | MSG_PEEK), -1);
+    connection.Send(ClientText(due));
+    EXPECT_EQ(connection.ReadText(), "held 1");
+    EXPECT_EQ(connection.ReadText(), "held 2");
+    EXPECT_EQ(connection.ReadText(), due);
+  }
+}
+
+TEST_F(WebSocketTest, LongQueueDoesNotWaitAndClosingSendsWhatWaits) {
+  StartEcho();
+  Connection connection(port());
+  Open(connection);
+  const std::string large = "held" + std::string(40'000, 'x');
+  connection.Send(ClientText(large) + ClientText(large));
+  EXPECT_TRUE(connection.ReadText() == large);
+  EXPECT_TRUE(connection.ReadText() == large);
+  connection.Send(ClientText("held") + ClientText("close"));
+  EXPECT_EQ(connection.ReadText(), "held");
+  EXPECT_EQ(connection.ReadFrame().value_or(ServerFrame{}).close_code(), 4001U);
 }
 
 TEST_F(WebSocketTest, ClosesAClientThatIgnoresPings) {
