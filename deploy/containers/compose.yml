@@ -8,7 +8,7 @@ x-node: &node
   restart: on-failure
   stop_grace_period: 30s # the leader hands over before it exits
   shm_size: 256m
-  ulimits: {nice: 40, nofile: 65536} # a node raises the priority of its consensus threads
+  ulimits: {nice: 40, nofile: 131072} # a node raises the priority of its consensus threads
 
 services:
   # Creates the feed secret that the Auth service and all nodes share.

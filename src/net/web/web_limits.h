@@ -9,10 +9,10 @@ namespace lockstep {
 
 struct WebLimits {
   // ---- connections ----
-  // Enough for ten thousand subscribers and some REST clients. WebServer lowers it to fit the
-  // process's file descriptor limit.
-  std::size_t max_connections = 10'500;
-  // A flood needs more than ten addresses to take all slots. Trusted proxies are exempt. Clients
+  // Enough for 100,000 subscribers and some REST clients. WebServer lowers it to fit the process's
+  // file descriptor limit.
+  std::size_t max_connections = 105'000;
+  // A flood needs more than a hundred addresses to take all slots. Trusted proxies are exempt. Clients
   // behind any other proxy share its address, so this limit is configurable.
   std::size_t max_connections_per_address = 1'000;
   // This many connections over either limit are still accepted, and the newest evicts the oldest.
@@ -48,8 +48,8 @@ struct WebLimits {
   // One WebSocket message, with all its fragments. A SUBSCRIBE for 1,024 streams is about 32 KiB.
   std::size_t max_message_bytes = std::size_t{64} << 10U;
   // The total of incomplete requests and messages on one loop. A request that arrives in one
-  // segment is never buffered, so only slow senders hit this limit. Without it, ten thousand
-  // connections could hold 800 MB.
+  // segment is never buffered, so only slow senders hit this limit. Without it, 100,000
+  // connections could hold 8 GB.
   std::size_t max_held_bytes = std::size_t{64} << 20U;
   // The send backlog of one WebSocket. A slow consumer that exceeds it is closed (1008).
   std::size_t max_outbound_bytes = std::size_t{8} << 20U;
