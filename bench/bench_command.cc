@@ -7,6 +7,7 @@
 #include "bench/cluster_bench.h"
 #include "bench/cluster_member.h"
 #include "bench/contract_bench.h"
+#include "bench/edge_bench.h"
 #include "bench/endurance_bench.h"
 #include "bench/engine_bench.h"
 #include "bench/failover_bench.h"
@@ -31,6 +32,7 @@ void AddBenchCommand(CLI::App& root, int& exit_code) {
   AddAuthBench(bench, exit_code);
   AddClusterBench(bench, exit_code);
   AddClusterMember(bench, exit_code);
+  AddEdgeBench(bench, exit_code);
   AddEnduranceBench(bench, exit_code);
   AddEngineBench(bench, exit_code);
   AddTriggerBench(bench, exit_code);

@@ -1,17 +1,13 @@
 #include "bench/rest_bench.h"
 
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdint>
-#include <filesystem>
 #include <fstream>
 #include <memory>
 #include <string>
-#include <system_error>
-#include <utility>
 #include <vector>
 
 #include "base/os/posix_file.h"
@@ -20,6 +16,7 @@
 #include "bench/bench_callback.h"
 #include "bench/cpu_time.h"
 #include "bench/external_load.h"
+#include "bench/scratch.h"
 #include "bench/signed_orders.h"
 #include "client/credentials.h"
 #include "testing/launch/local_exchange.h"
@@ -37,22 +34,6 @@ struct RestBenchArguments {
   int runs = 3;
   int loops = 0;  // 0: the exchange's default
   bool json = false;
-};
-
-// A directory that the destructor removes.
-class Scratch {
- public:
-  explicit Scratch(std::string path) : path_(std::move(path)) {}
-  ~Scratch() {
-    std::error_code ignored;
-    std::filesystem::remove_all(path_, ignored);
-  }
-  Scratch(const Scratch&) = delete;
-  Scratch& operator=(const Scratch&) = delete;
-  [[nodiscard]] const std::string& path() const { return path_; }
-
- private:
-  std::string path_;
 };
 
 struct Pair {
@@ -182,10 +163,7 @@ void PrintJson(const RestBenchArguments& arguments, const std::vector<Pair>& pai
 }
 
 Status Run(const RestBenchArguments& arguments) {
-  const std::string parent = arguments.directory.empty()
-                                 ? std::filesystem::temp_directory_path().string()
-                                 : arguments.directory;
-  const Scratch scratch(parent + "/lockstep-bench-rest-" + std::to_string(getpid()));
+  const Scratch scratch(arguments.directory, "rest");
   if (Status status = MakeDirectories(scratch.path()); !status.ok()) {
     return status;
   }

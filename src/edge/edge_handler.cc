@@ -36,6 +36,7 @@ constexpr std::array<std::string_view, 10> kReturnedHeaders = {"Allow",
 
 HttpReply ToReply(HttpResult response) {
   HttpReply reply{.status = response.status, .body = std::move(response.body)};
+  reply.headers.reserve(kReturnedHeaders.size());
   for (const std::string_view name : kReturnedHeaders) {
     if (const std::string_view value = response.Header(name); !value.empty()) {
       reply.headers.emplace_back(name, std::string(value));

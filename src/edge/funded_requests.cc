@@ -97,15 +97,25 @@ class RestOrder final : public FundedRequest, public std::enable_shared_from_thi
  private:
   [[nodiscard]] std::shared_ptr<const RelayedRequest> WithHeader(std::string_view name,
                                                                  std::string value) const {
-    auto request = std::make_shared<RelayedRequest>(*request_);
+    auto request = std::make_shared<RelayedRequest>(RelayedRequest{.method = request_->method,
+                                                                   .target = request_->target,
+                                                                   .headers = {},
+                                                                   .body = request_->body});
+    request->headers.reserve(request_->headers.size() + 1);
+    request->headers = request_->headers;
     request->headers.emplace_back(name, std::move(value));
     return request;
   }
 
   // The response is one error, or a batch's array of results and errors.
   Shortfalls TakeShortfalls(const HttpResult& response) {
-    rapidjson::Document body = ParseIfItHas(R"("missing")", response.body);
     Shortfalls shortfalls;
+    // Even an empty Document allocates.
+    if (!response.body.contains(R"("missing")")) {
+      return shortfalls;
+    }
+    rapidjson::Document body;
+    body.Parse(response.body.data(), response.body.size());
     AddShortfall(Descend(body, {"missing"}), shortfalls);
     if (body.IsArray()) {
       for (rapidjson::Value& part : body.GetArray()) {

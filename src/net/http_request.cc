@@ -9,15 +9,35 @@
 namespace lockstep {
 namespace {
 
-constexpr std::string_view kWhitespace = " \t";
+// Whether `matches` holds for any byte. Blocks of a fixed size let the compiler test many at once.
+bool AnyByteMatches(std::string_view text, auto matches) {
+  constexpr std::size_t kBlock = 16;
+  if (text.size() < kBlock) {
+    return std::ranges::any_of(text,
+                               [&](char c) { return matches(static_cast<unsigned char>(c)); });
+  }
+  for (std::size_t at = 0; at < text.size(); at += kBlock) {
+    const char* const block = text.data() + std::min(at, text.size() - kBlock);
+    unsigned char found = 0;
+    for (std::size_t i = 0; i < kBlock; ++i) {
+      found |= static_cast<unsigned char>(matches(static_cast<unsigned char>(block[i])));
+    }
+    if (found != 0) {
+      return true;
+    }
+  }
+  return false;
+}
+
+bool HasBlankOrControl(std::string_view text) {
+  return AnyByteMatches(text, [](unsigned char c) { return c <= ' ' || c == 0x7f; });
+}
 
 bool IsWellFormed(std::string_view target, const HttpHeaders& headers) {
-  return target.starts_with('/') && !HasControlCharacter(target) &&
-         target.find_first_of(kWhitespace) == std::string_view::npos &&
+  return target.starts_with('/') && !HasBlankOrControl(target) &&
          std::ranges::none_of(headers, [](const auto& header) {
-           return header.first.empty() || HasControlCharacter(header.first) ||
-                  header.first.find_first_of(" \t:") != std::string::npos ||
-                  HasControlCharacter(header.second);
+           return header.first.empty() || HasBlankOrControl(header.first) ||
+                  header.first.contains(':') || HasControlCharacter(header.second);
          });
 }
 
@@ -54,9 +74,7 @@ bool ListsToken(std::string_view list, std::string_view token) {
 }
 
 bool HasControlCharacter(std::string_view text) {
-  return std::ranges::any_of(text, [](char c) {
-    return (static_cast<unsigned char>(c) < ' ' && c != '\t') || c == '\x7f';
-  });
+  return AnyByteMatches(text, [](unsigned char c) { return (c < ' ' && c != '\t') || c == 0x7f; });
 }
 
 Result<std::string> HttpRequestText(HttpMethod method, std::string_view authority,
@@ -67,7 +85,7 @@ Result<std::string> HttpRequestText(HttpMethod method, std::string_view authorit
                  "the request's path or a header contains characters that HTTP does not allow");
   }
   std::string text;
-  text.reserve(256 + target.size() + body.size());
+  text.reserve(512 + target.size() + body.size());
   text.append(NameOf(method)).append(" ").append(target);
   text.append(" HTTP/1.1\r\nHost: ").append(authority).append("\r\n");
   for (const auto& [name, value] : headers) {

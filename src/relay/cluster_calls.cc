@@ -67,6 +67,7 @@ RelayedRequest ToRelayedRequest(const HttpRequest& request) {
                          .target = TargetOf(request),
                          .headers = {},
                          .body = std::string(request.body())};
+  relayed.headers.reserve(kForwardedHeaders.size() + 2);
   for (const std::string_view name : kForwardedHeaders) {
     if (const std::string_view value = request.Header(name); !value.empty()) {
       relayed.headers.emplace_back(name, value);
@@ -201,6 +202,9 @@ void ClusterCalls::OnResponse(const std::shared_ptr<Call>& call, Result<HttpResu
 }
 
 void ClusterCalls::RecordLeader(const std::string& name, const std::string& address) {
+  if (const auto known = leaders_.find(name); known != leaders_.end() && known->second == address) {
+    return;
+  }
   const auto state = state_();
   const PartitionCluster* const cluster =
       state == nullptr ? nullptr : state->map().FindCluster(name);

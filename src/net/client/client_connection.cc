@@ -15,6 +15,7 @@ constexpr int kMaxReadsPerBatch = 16;
 using Progress = ClientSocket::Progress;
 
 void ClientConnection::Begin(const Address& server) {
+  is_secure_ = server.IsSecure();
   connector_.Begin(server, [self = shared_from_this()](Result<ClientSocket> socket) {
     self->OnSocketCreated(std::move(socket));
   });
@@ -130,6 +131,11 @@ void ClientConnection::Read() {
       return End({StatusCode::kIoError, socket_->error()});
     }
     OnReceived({bytes.data(), got});
+    // A short read has drained a plaintext socket. The loop reports new data, but does not report
+    // the end of the connection a second time.
+    if (got < bytes.size() && !is_secure_ && !server_closed_) {
+      return;
+    }
   }
   if (is_open_) {
     loop().Post([self = shared_from_this()] {

@@ -75,6 +75,7 @@ class ClientConnection : public ReadyHandler,
   std::size_t sent_ = 0;  // offset into unsent_
   Status end_;
   bool is_open_ = true;
+  bool is_secure_ = false;
   bool is_connected_ = false;
   bool server_closed_ = false;  // remembered, because the loop reports it only once
 };

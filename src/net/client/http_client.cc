@@ -1,10 +1,10 @@
 #include "net/client/http_client.h"
 
+#include <atomic>
 #include <cstdio>
 #include <map>
 #include <optional>
 #include <set>
-#include <unordered_set>
 #include <utility>
 #include <vector>
 
@@ -40,19 +40,25 @@ class HttpClient::Impl {
     request->deadline_ns = clock_.MonotonicNs() + call.timeout.count() * kNsPerMs;
     request->is_head = call.method == HttpMethod::kHead;
     request->done = std::move(done);
-    const auto server = ParseAddress(call.address);
-    request->address = std::move(call.address);
-    if (!server) {
-      return Fail(std::move(request), server.error());
+    auto pool = pools_.find(call.address);
+    if (pool == pools_.end()) {
+      const auto server = ParseAddress(call.address);
+      if (!server) {
+        request->address = std::move(call.address);
+        return Fail(std::move(request), server.error());
+      }
+      pool =
+          pools_.emplace(call.address, Pool{.server = *server, .authority = server->HostAndPort()})
+              .first;
     }
+    request->address = std::move(call.address);
     auto text =
-        HttpRequestText(call.method, server->HostAndPort(), call.target, call.headers, call.body);
+        HttpRequestText(call.method, pool->second.authority, call.target, call.headers, call.body);
     if (!text) {
       return Fail(std::move(request), text.error());
     }
-    request->server = *server;
     request->bytes = std::move(*text);
-    auto& idle = idle_[request->address];
+    auto& idle = pool->second.idle;
     while (!idle.empty()) {
       const auto connection = std::move(idle.back());
       idle.pop_back();
@@ -67,9 +73,15 @@ class HttpClient::Impl {
   [[nodiscard]] std::size_t in_flight() const { return in_flight_; }
 
  private:
+  class Connection;
+  // What the requests to one address share.
+  struct Pool {
+    Address server;
+    std::string authority;
+    std::vector<std::shared_ptr<Connection>> idle = {};  // newest last
+  };
   struct PendingRequest {
     std::string address;
-    Address server;
     std::string bytes;
     std::int64_t deadline_ns = 0;
     bool is_head = false;
@@ -87,13 +99,15 @@ class HttpClient::Impl {
 
   class Connection final : public ClientConnection {
    public:
-    Connection(Impl& owner, std::string address)
-        : ClientConnection(owner.connector_), owner_(owner), address_(std::move(address)) {}
+    Connection(Impl& owner, Pool& pool, std::string address)
+        : ClientConnection(owner.connector_),
+          owner_(owner),
+          pool_(pool),
+          address_(std::move(address)) {}
 
     void StartRequest(std::unique_ptr<PendingRequest> request) {
       request_ = std::move(request);
       parser_.emplace(request_->is_head);
-      owner_.busy_.insert(Self());
       Send(request_->bytes);
     }
 
@@ -146,7 +160,6 @@ class HttpClient::Impl {
       // The server may have closed the idle connection before the request arrived.
       request_->was_retried = true;
       request_->may_have_arrived = unsent_bytes() < request_->bytes.size();
-      owner_.busy_.erase(Self());
       owner_.Connect(std::move(request_));
     }
 
@@ -155,12 +168,10 @@ class HttpClient::Impl {
                           .body = std::move(parser_->body()),
                           .headers = std::move(parser_->headers())};
       const auto request = std::move(request_);
-      const auto self = Self();
       was_used_ = true;
-      owner_.busy_.erase(self);
       if (keep) {
         idle_since_ns_ = owner_.clock_.MonotonicNs();
-        owner_.idle_[address_].push_back(self);
+        pool_.idle.push_back(Self());
       } else {
         Close();
       }
@@ -171,12 +182,12 @@ class HttpClient::Impl {
     void Fail(const Status& why) {
       const auto request = std::move(request_);
       Close();
-      owner_.busy_.erase(Self());
       --owner_.in_flight_;
       request->End(why);
     }
 
     Impl& owner_;
+    Pool& pool_;
     const std::string address_;
     std::unique_ptr<PendingRequest> request_;  // null: idle
     std::optional<HttpResponseParser> parser_;
@@ -193,10 +204,11 @@ class HttpClient::Impl {
   }
 
   void Connect(std::unique_ptr<PendingRequest> request) {
-    const auto connection = std::make_shared<Connection>(*this, request->address);
-    const Address server = request->server;
+    Pool& pool = pools_.at(request->address);
+    const auto connection = std::make_shared<Connection>(*this, pool, request->address);
+    connections_.push_back(connection);
     connection->StartRequest(std::move(request));
-    connection->Begin(server);
+    connection->Begin(pool.server);
   }
 
   void Fail(std::unique_ptr<PendingRequest> request, Status why) {
@@ -209,25 +221,24 @@ class HttpClient::Impl {
 
   void Sweep() {
     const std::int64_t now_ns = clock_.MonotonicNs();
-    const std::vector<std::shared_ptr<Connection>> busy(busy_.begin(), busy_.end());
-    for (const auto& connection : busy) {
+    // A copy, because the callback of a request that times out may open a connection.
+    for (const auto& connection : std::vector(connections_)) {
       connection->CheckTimeout(now_ns);
     }
-    for (auto& [address, connections] : idle_) {
-      for (const auto& connection : connections) {
-        connection->CheckTimeout(now_ns);
-      }
-      std::erase_if(connections, [](const auto& connection) { return !connection->is_open(); });
+    const auto is_closed = [](const auto& connection) { return !connection->is_open(); };
+    std::erase_if(connections_, is_closed);
+    for (auto& [address, pool] : pools_) {
+      std::erase_if(pool.idle, is_closed);
     }
   }
 
   IoThread& loop_;
   Connector connector_;
   const SystemClock clock_;
-  std::unordered_set<std::shared_ptr<Connection>> busy_;
-  std::map<std::string, std::vector<std::shared_ptr<Connection>>> idle_;  // newest last
+  std::map<std::string, Pool> pools_;                     // by address
+  std::vector<std::shared_ptr<Connection>> connections_;  // Sweep removes the closed ones
   std::set<std::string> refused_;  // addresses whose certificate is not trusted
-  std::size_t in_flight_ = 0;
+  std::atomic<std::size_t> in_flight_ = 0;
 };
 
 HttpClient::HttpClient(IoThread& loop) : impl_(std::make_unique<Impl>(loop)) {}

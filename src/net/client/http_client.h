@@ -59,6 +59,7 @@ class HttpClient {
   // Calls `done` once, never before Send has returned.
   void Send(HttpCall call, Done done);
 
+  // Threads: any.
   [[nodiscard]] std::size_t in_flight() const;
 
  private:

@@ -11,7 +11,8 @@ namespace {
 
 constexpr std::string_view kVersion = "HTTP/1.";
 constexpr std::string_view kLineEnd = "\r\n";
-constexpr std::string_view kBlanks = " \t";
+// A node sends fewer with the response to an order.
+constexpr std::size_t kUsualHeaders = 16;
 
 }  // namespace
 
@@ -78,15 +79,17 @@ std::size_t HttpResponseParser::ConsumeLine(std::string_view bytes) {
   const std::size_t end = bytes.find('\n');
   const std::string_view piece = bytes.substr(0, end == std::string_view::npos ? end : end + 1);
   head_bytes_ += piece.size();
-  line_ += piece;
+  // Most lines arrive whole, and need no copy.
+  const std::string_view line =
+      line_.empty() && end != std::string_view::npos ? piece : line_.append(piece);
   // Checked before the line is complete: a server with another protocol may never end it.
-  if (part_ == Part::kStatusLine && !line_.starts_with(kVersion.substr(0, line_.size()))) {
+  if (part_ == Part::kStatusLine && !line.starts_with(kVersion.substr(0, line.size()))) {
     Fail("the response is not HTTP/1");
   } else if (head_bytes_ > kMaxHeadBytes) {
     Fail("the response's headers are too large");
   } else if (end != std::string_view::npos) {
-    if (line_.ends_with(kLineEnd)) {
-      OnLine(std::string_view(line_).substr(0, line_.size() - kLineEnd.size()));
+    if (line.ends_with(kLineEnd)) {
+      OnLine(line.substr(0, line.size() - kLineEnd.size()));
     } else {
       Fail("a line of the response does not end with CR LF");
     }
@@ -128,6 +131,7 @@ void HttpResponseParser::OnStatusLine(std::string_view line) {
     return Fail("the response has no status");
   }
   keeps_connection_ = line[kVersion.size()] != '0';
+  headers_.reserve(kUsualHeaders);
   part_ = Part::kHeaders;
 }
 
@@ -135,7 +139,7 @@ void HttpResponseParser::OnHeader(std::string_view line) {
   const std::size_t colon = line.find(':');
   const std::string_view name = line.substr(0, colon);
   if (colon == std::string_view::npos || name.empty() || HasControlCharacter(line) ||
-      name.find_first_of(kBlanks) != std::string_view::npos) {
+      name.contains(' ') || name.contains('\t')) {
     return Fail("a header of the response is malformed");
   }
   headers_.emplace_back(name, Trimmed(line.substr(colon + 1)));

@@ -71,7 +71,7 @@ void AppendResponseHead(std::string& head, const HttpReply& reply, const Respons
     head += "Connection: keep-alive\r\n";
   }
   for (const auto& [name, value] : reply.headers) {
-    if (value.find_first_of(std::string_view("\r\n\0", 3)) == std::string::npos) {
+    if (std::ranges::none_of(value, [](char c) { return c == '\r' || c == '\n' || c == '\0'; })) {
       head += name;
       head += ": ";
       head += value;
