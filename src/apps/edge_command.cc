@@ -1,10 +1,12 @@
 // lockstep edge: one address in front of several clusters. See docs/clusters.md.
 #include <CLI/CLI.hpp>
+#include <cstddef>
 #include <memory>
 
 #include "apps/common/http_options.h"
 #include "apps/common/serve_until_stopped.h"
 #include "apps/common/subcommands.h"
+#include "node/config/exchange_config.h"
 #include "node/services/edge_server.h"
 
 namespace lockstep {
@@ -22,6 +24,10 @@ void AddEdgeCommand(CLI::App& root, int& exit_code) {
   edge.add_option(
       "--map", config->map_path,
       "Cache file for the latest map, so that the edge can start without a Coordinator");
+  edge.add_option("--gateway-loops", config->gateway_loops,
+                  "Number of threads each for requests and for market streams; default: half of "
+                  "the cores")
+      ->check(CLI::Range(std::size_t{1}, kMaxGatewayLoops));
   edge.callback(
       [config, &exit_code] { exit_code = ServeUntilStopped<EdgeServer>("edge", *config); });
 }

@@ -16,7 +16,8 @@
 // A client is also closed with 1012 when a cluster that its subscription is missing recovers. A
 // cluster has recovered once a connection to its leader opens, so this needs no Coordinator.
 //
-// Threads: the trading loop; the connections to clusters run on `upstream`'s loop.
+// Threads: the trading loop; the connections to clusters run on `upstream`'s loop, which may be
+// the same.
 // Lifetime: outlives the server; destroy it after both loops have stopped.
 #pragma once
 

@@ -22,7 +22,7 @@ class AssetNeed {
   explicit AssetNeed(std::vector<std::string> sources) : sources_(std::move(sources)) {}
 
   // Records the newest shortfall, and returns the units to fetch now. `funded_count`: see
-  // OrderFunding::funded_counts_.
+  // FundedCounts.
   //
   // No cluster says that a transfer has arrived; only a smaller shortfall shows it. But another
   // order may have taken the funds. So fetch again if the wallet is in use and the shortfall
@@ -89,7 +89,7 @@ struct OrderFunding::Order {
   std::vector<std::string> sources;
   std::map<std::string, AssetNeed> needs;                // by asset
   std::set<std::pair<std::string, std::int64_t>> asked;  // the source and units of each fetch
-  std::shared_ptr<std::uint64_t> funded_count;           // null before the first shortfall
+  std::shared_ptr<Counter> funded_count;                 // null before the first shortfall
 };
 
 void OrderFunding::Place(Placement placement, std::shared_ptr<FundedRequest> request) {
@@ -115,7 +115,7 @@ void OrderFunding::Attempt(const std::shared_ptr<Order>& order) {
     if (!shortfalls.empty()) {
       OnShortfalls(order, shortfalls);
     } else if (order->funded_count != nullptr) {
-      ++*order->funded_count;
+      Count(*order->funded_count);
     }
   });
 }
@@ -126,7 +126,7 @@ void OrderFunding::OnShortfalls(const std::shared_ptr<Order>& order, const Short
     return order->request->Finish();
   }
   if (order->funded_count == nullptr) {
-    order->funded_count = FundedCountOf(order->placement);
+    order->funded_count = funded_counts_->Of(order->placement.owner, order->placement.client);
   }
   bool expects_funds = false;
   for (const auto& [asset, missing] : shortfalls) {
@@ -160,13 +160,14 @@ void OrderFunding::Fetch(const std::shared_ptr<Order>& order, const std::string&
   });
 }
 
-std::shared_ptr<std::uint64_t> OrderFunding::FundedCountOf(const Placement& placement) {
-  const std::pair key(placement.owner, placement.client);
-  auto count = funded_counts_[key].lock();
+std::shared_ptr<Counter> FundedCounts::Of(const std::string& owner, const std::string& client) {
+  const std::pair key(owner, client);
+  const std::lock_guard lock(mutex_);
+  auto count = counts_[key].lock();
   if (count == nullptr) {
-    std::erase_if(funded_counts_, [](const auto& entry) { return entry.second.expired(); });
-    count = std::make_shared<std::uint64_t>(0);
-    funded_counts_[key] = count;
+    std::erase_if(counts_, [](const auto& entry) { return entry.second.expired(); });
+    count = std::make_shared<Counter>(0);
+    counts_[key] = count;
   }
   return count;
 }

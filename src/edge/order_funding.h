@@ -14,10 +14,12 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <utility>
 
 #include "base/clock.h"
+#include "base/counter.h"
 #include "gateway/api/cluster_routing.h"
 #include "gateway/api/endpoint.h"
 #include "net/io_thread.h"
@@ -45,6 +47,20 @@ class FundedRequest {
   virtual void Finish() = 0;
 };
 
+// Counts, for each cluster and client, the orders that were placed after a shortfall. An edge's
+// loops share one object, because a client's connections may be on different loops.
+//
+// Threads: any.
+class FundedCounts {
+ public:
+  // A count lasts only while some order that waits for funds holds it.
+  [[nodiscard]] std::shared_ptr<Counter> Of(const std::string& owner, const std::string& client);
+
+ private:
+  std::mutex mutex_;
+  std::map<std::pair<std::string, std::string>, std::weak_ptr<Counter>> counts_;
+};
+
 class OrderFunding {
  public:
   using State = std::function<std::shared_ptr<const PartitionState>()>;
@@ -54,8 +70,9 @@ class OrderFunding {
     bool is_batch = false;  // a part of the missing funds may be enough for some of the orders
   };
 
-  OrderFunding(IoThread& loop, const Clock& clock, State state)
-      : loop_(loop), clock_(clock), state_(std::move(state)) {}
+  OrderFunding(IoThread& loop, const Clock& clock, State state,
+               std::shared_ptr<FundedCounts> counts = std::make_shared<FundedCounts>())
+      : loop_(loop), clock_(clock), state_(std::move(state)), funded_counts_(std::move(counts)) {}
 
   void Place(Placement placement, std::shared_ptr<FundedRequest> request);
 
@@ -64,14 +81,11 @@ class OrderFunding {
   void Attempt(const std::shared_ptr<Order>& order);
   void OnShortfalls(const std::shared_ptr<Order>& order, const Shortfalls& shortfalls);
   void Fetch(const std::shared_ptr<Order>& order, const std::string& asset, std::int64_t units);
-  [[nodiscard]] std::shared_ptr<std::uint64_t> FundedCountOf(const Placement& placement);
 
   IoThread& loop_;
   const Clock& clock_;
   const State state_;
-  // By owner and client: how many orders were placed after a shortfall. An entry expires with the
-  // last order that waits for funds.
-  std::map<std::pair<std::string, std::string>, std::weak_ptr<std::uint64_t>> funded_counts_;
+  const std::shared_ptr<FundedCounts> funded_counts_;
 };
 
 }  // namespace lockstep

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <chrono>
+#include <compare>
 #include <deque>
 #include <iterator>
 #include <map>
 #include <optional>
 #include <set>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -28,21 +30,28 @@ constexpr std::int64_t kValueTimeoutNs = 1'000'000'000;
 
 class UpstreamFeed::Impl {
  public:
+  // Each sink numbers its own subscribers.
+  struct Subscriber {
+    StreamSink* sink;
+    SubscriberId id;
+
+    auto operator<=>(const Subscriber&) const = default;
+  };
+
   Impl(Connector& connector, State state, const Clock& clock)
       : connector_(connector), state_(std::move(state)), clock_(clock) {
     connector_.loop().Every(kFeedTick, [this] { Tick(); });
   }
   void Post(std::function<void()> work) { connector_.loop().Post(std::move(work)); }
 
-  void Subscribe(SubscriberId subscriber, StreamSink& sink, const std::string& name) {
-    Subscription& subscription = subscriptions_[name];
+  void Subscribe(Subscriber subscriber, const std::string& name) {
+    auto& [stored_name, subscription] = *subscriptions_.try_emplace(name).first;
     const bool has_subscribers = !subscription.subscribers.empty();
     subscription.subscribers.insert(subscriber);
-    subscription.sink = &sink;
     if (!has_subscribers && !SequenceKeyOf(name).empty()) {
       subscription.order.emplace(name);
     }
-    streams_by_subscriber_[subscriber].insert(name);
+    streams_by_subscriber_.emplace(subscriber, stored_name);
     UpdateSources(name, subscription);
     if (has_subscribers && RedundantStream(name).has_current_value()) {
       for (const std::string& cluster : subscription.clusters) {
@@ -55,17 +64,14 @@ class UpstreamFeed::Impl {
     }
   }
 
-  void Unsubscribe(SubscriberId subscriber, const std::string& name) {
+  void Unsubscribe(Subscriber subscriber, const std::string& name) {
     const auto found = subscriptions_.find(name);
     if (found == subscriptions_.end() || found->second.subscribers.erase(subscriber) == 0) {
       return;
     }
     std::erase_if(found->second.joining,
                   [subscriber](const auto& joining) { return joining.second == subscriber; });
-    if (const auto names = streams_by_subscriber_.find(subscriber);
-        names->second.erase(name) != 0 && names->second.empty()) {
-      streams_by_subscriber_.erase(names);
-    }
+    streams_by_subscriber_.erase({subscriber, name});
     if (found->second.subscribers.empty()) {
       for (const std::string& cluster : found->second.clusters) {
         clusters_.at(cluster)->Remove(name);
@@ -74,24 +80,20 @@ class UpstreamFeed::Impl {
     }
   }
 
-  void Forget(SubscriberId subscriber) {
-    const auto found = streams_by_subscriber_.find(subscriber);
-    if (found == streams_by_subscriber_.end()) {
-      return;
-    }
-    for (const std::string& name : std::set<std::string>(found->second)) {
-      Unsubscribe(subscriber, name);
+  void Forget(Subscriber subscriber) {
+    auto next = streams_by_subscriber_.lower_bound({subscriber, {}});
+    while (next != streams_by_subscriber_.end() && next->first == subscriber) {
+      Unsubscribe(subscriber, std::string((next++)->second));
     }
   }
 
  private:
   struct Subscription {
-    std::set<SubscriberId> subscribers;
-    StreamSink* sink = nullptr;
+    std::set<Subscriber> subscribers;
     std::set<std::string> clusters;  // the clusters that send the stream
     // Subscribers waiting for a cluster's current value. Until then they get nothing from that
     // cluster.
-    std::set<std::pair<std::string, SubscriberId>> joining;
+    std::set<std::pair<std::string, Subscriber>> joining;
     std::optional<ReorderBuffer> order;  // for a numbered stream
     // The symbol's previous clusters, whose last messages may be in flight, each with a deadline.
     std::map<std::string, std::int64_t> lingering;
@@ -99,7 +101,7 @@ class UpstreamFeed::Impl {
   struct Joined {
     std::int64_t until_ns;
     std::string name;
-    SubscriberId subscriber;
+    Subscriber subscriber;
   };
 
   void Tick() {
@@ -232,14 +234,14 @@ class UpstreamFeed::Impl {
       DeliverInOrder(stream, subscription);
       return;
     }
-    std::vector<SubscriberId> subscribers;
+    std::vector<Subscriber> subscribers;
     subscribers.reserve(subscription.subscribers.size());
     std::ranges::copy_if(subscription.subscribers, std::back_inserter(subscribers),
-                         [&](SubscriberId subscriber) {
+                         [&](Subscriber subscriber) {
                            return subscription.joining.empty() ||
                                   !subscription.joining.contains({cluster, subscriber});
                          });
-    Send(subscription, subscribers, {.stream = stream, .payload = std::move(payload)});
+    Send(subscribers, {.stream = stream, .payload = std::move(payload)});
   }
 
   void DeliverSpare(const std::string& stream, std::string_view payload) {
@@ -252,8 +254,7 @@ class UpstreamFeed::Impl {
 
   void DeliverInOrder(const std::string& stream, Subscription& subscription) {
     while (auto message = subscription.order->Take(clock_.MonotonicNs())) {
-      Send(subscription, {subscription.subscribers.begin(), subscription.subscribers.end()},
-           std::move(*message));
+      Send({subscription.subscribers.begin(), subscription.subscribers.end()}, std::move(*message));
     }
     if (subscription.order->is_waiting()) {
       unsettled_.insert(stream);
@@ -267,7 +268,7 @@ class UpstreamFeed::Impl {
     if (found == subscriptions_.end() || found->second.joining.empty()) {
       return;
     }
-    std::vector<SubscriberId> subscribers;
+    std::vector<Subscriber> subscribers;
     std::erase_if(found->second.joining, [&](const auto& joining) {
       const bool is_served = joining.first == cluster;
       if (is_served) {
@@ -275,14 +276,20 @@ class UpstreamFeed::Impl {
       }
       return is_served;
     });
-    Send(found->second, subscribers, {.stream = stream, .payload = std::string(payload)});
+    Send(subscribers, {.stream = stream, .payload = std::string(payload)});
   }
 
-  static void Send(const Subscription& subscription, const std::vector<SubscriberId>& subscribers,
-                   StreamMessage message) {
-    if (!subscribers.empty()) {
-      subscription.sink->DeliverStream(subscribers,
-                                       std::make_shared<const StreamMessage>(std::move(message)));
+  // `subscribers` are sorted, so those of one sink are adjacent.
+  static void Send(const std::vector<Subscriber>& subscribers, StreamMessage message) {
+    const auto shared = std::make_shared<const StreamMessage>(std::move(message));
+    std::vector<SubscriberId> ids;
+    ids.reserve(subscribers.size());
+    for (std::size_t i = 0; i < subscribers.size(); ++i) {
+      ids.push_back(subscribers[i].id);
+      if (i + 1 == subscribers.size() || subscribers[i + 1].sink != subscribers[i].sink) {
+        subscribers[i].sink->DeliverStream(ids, shared);
+        ids.clear();
+      }
     }
   }
 
@@ -291,7 +298,8 @@ class UpstreamFeed::Impl {
   const Clock& clock_;
   std::uint64_t epoch_ = 0;
   std::map<std::string, Subscription> subscriptions_;  // by stream
-  std::map<SubscriberId, std::set<std::string>> streams_by_subscriber_;
+  // The names point into the keys of subscriptions_.
+  std::set<std::pair<Subscriber, std::string_view>> streams_by_subscriber_;
   std::set<std::string> unsettled_;  // streams with a gap or a lingering cluster: see Tick
   std::deque<Joined> joined_;        // oldest first
   std::map<std::string, std::unique_ptr<ClusterStreams>> clusters_;
@@ -304,15 +312,16 @@ UpstreamFeed::~UpstreamFeed() = default;
 
 void UpstreamFeed::SubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) {
   impl_->Post([this, subscriber, &sink, name = std::move(name)] {
-    impl_->Subscribe(subscriber, sink, name);
+    impl_->Subscribe({.sink = &sink, .id = subscriber}, name);
   });
 }
-void UpstreamFeed::UnsubscribeStream(SubscriberId subscriber, StreamSink& /*sink*/,
-                                     std::string name) {
-  impl_->Post([this, subscriber, name = std::move(name)] { impl_->Unsubscribe(subscriber, name); });
+void UpstreamFeed::UnsubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) {
+  impl_->Post([this, subscriber, &sink, name = std::move(name)] {
+    impl_->Unsubscribe({.sink = &sink, .id = subscriber}, name);
+  });
 }
-void UpstreamFeed::ForgetStreams(SubscriberId subscriber, StreamSink& /*sink*/) {
-  impl_->Post([this, subscriber] { impl_->Forget(subscriber); });
+void UpstreamFeed::ForgetStreams(SubscriberId subscriber, StreamSink& sink) {
+  impl_->Post([this, subscriber, &sink] { impl_->Forget({.sink = &sink, .id = subscriber}); });
 }
 void UpstreamFeed::Ask(MarketQuery /*query*/, std::function<void(std::string)> response) {
   impl_->Post([response = std::move(response)] { response("{}"); });

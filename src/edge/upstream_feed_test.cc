@@ -95,6 +95,26 @@ TEST_F(UpstreamFeedTest, NewSubscriberGetsTheCurrentValueWithoutDuplicates) {
   EXPECT_THAT(sink_.received[kBob], both);
 }
 
+TEST_F(UpstreamFeedTest, EachSinkHasItsOwnSubscriberIds) {
+  Sink other;
+  feed_.SubscribeStream(kAlice, other, "btcusdt@ticker");
+  feed_.SubscribeStream(kBob, other, "btcusdt@ticker");
+  feed_.SubscribeStream(kAlice, sink_, "btcusdt@ticker");
+  feed_.SubscribeStream(kBob, sink_, "btcusdt@ticker");
+  while (other.received.size() < 2 || sink_.received.size() < 2) {
+    upstream_.Turn(true);
+  }
+  feed_.ForgetStreams(kAlice, other);
+  price_ = 8;
+  feed_.SubscribeStream(kAlice, sink_, "btcusdt@depth");  // makes the nodes send the ticker again
+  while (!sink_.received[kAlice].back().contains(R"("c":"8")")) {
+    upstream_.Turn(true);
+  }
+  EXPECT_THAT(sink_.received[kBob].back(), HasSubstr(R"("c":"8")"));
+  EXPECT_THAT(other.received[kBob].back(), HasSubstr(R"("c":"8")"));
+  EXPECT_THAT(other.received[kAlice].back(), HasSubstr(R"("c":"7")"));
+}
+
 // A client resubscribes to the stream before the node learns of the unsubscribe.
 TEST_F(UpstreamFeedTest, ReloadedPageGetsTheValueAgain) {
   feed_.SubscribeStream(kAlice, sink_, "btcusdt@ticker");

@@ -103,7 +103,7 @@ class Clusters:
         wait_until(lambda: self._responds(f"http://{self.coordinator}/healthz"))
 
     def start_edge(self, edge=0):
-        self._run(f"edge{edge}", "edge", "--coordinator", self.coordinator, "--listen", self.edges[edge], *self.options)
+        self._run(f"edge{edge}", "edge", "--coordinator", self.coordinator, "--listen", self.edges[edge], "--gateway-loops", "2", *self.options)
         wait_until(lambda: self._responds(f"http://{self.edges[edge]}/healthz"))
 
     def _responds(self, url):

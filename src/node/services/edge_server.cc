@@ -1,16 +1,25 @@
 #include "node/services/edge_server.h"
 
+#include <cstdint>
 #include <cstdio>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "auth/feed/sealed_messages.h"
+#include "edge/api_relay.h"
+#include "edge/contract_relay.h"
+#include "edge/edge_handler.h"
+#include "edge/order_funding.h"
+#include "edge/token_logon.h"
+#include "gateway/streams/stream_sessions.h"
 #include "net/address.h"
+#include "net/client/http_client.h"
 #include "net/web/response_head.h"
 #include "net/web_handler.h"
 #include "node/config/host_port.h"
 #include "node/services/web_page.h"
+#include "relay/cluster_calls.h"
 
 namespace lockstep {
 namespace {
@@ -40,22 +49,43 @@ constinit NotServed without_auth_service(
 
 }  // namespace
 
+// A trading loop and a stream loop, with their handlers.
+struct EdgeServer::Loop {
+  Loop(const Clock& clock, UpstreamFeed& feed, RequestTraces& traces,
+       std::shared_ptr<FundedCounts> funded_counts)
+      : calls(trading, client, clock, state, {}),
+        funding(trading, clock, state, std::move(funded_counts)),
+        rest(calls, state, &funding),
+        traced_rest(traces.InFrontOf(rest)),
+        api(trading, connector, clock, state, funding),
+        contracts({.trading = trading, .upstream = connector, .clock = clock, .state = state}),
+        sessions(stream, &feed) {
+    sessions.ServeUserStreams(contracts, trading, clock);
+  }
+
+  PartitionView view{""};
+  const ClusterCalls::State state = [this] { return view.state(); };
+  IoThread trading{"edge"};
+  IoThread stream{"streams"};
+  Connector connector{trading};
+  HttpClient client{trading};
+  ClusterCalls calls;
+  OrderFunding funding;
+  EdgeHandler rest;
+  std::unique_ptr<HttpHandler> traced_rest;
+  ApiRelay api;
+  ContractRelay contracts;
+  TokenLogon spot_logon{api};
+  TokenLogon futures_logon{contracts};
+  StreamSessions sessions;
+};
+
 EdgeServer::EdgeServer(const EdgeServerConfig& config)
-    : config_(config),
-      calls_(trading_, client_, clock_, [this] { return view_.state(); }, {}),
-      funding_(trading_, clock_, [this] { return view_.state(); }),
-      rest_(
-          calls_, [this] { return view_.state(); }, &funding_),
-      feed_(
-          connector_, [this] { return view_.state(); }, clock_),
-      api_(
-          trading_, connector_, clock_, [this] { return view_.state(); }, funding_),
-      contracts_({.trading = trading_,
-                  .upstream = connector_,
-                  .clock = clock_,
-                  .state = [this] { return view_.state(); }}),
-      sessions_(stream_, &feed_) {
-  sessions_.ServeUserStreams(contracts_, trading_, clock_);
+    : config_(config), feed_(connector_, [this] { return view_.state(); }, clock_) {
+  const auto funded_counts = std::make_shared<FundedCounts>();
+  for (std::size_t i = 0; i < config.gateway_loops; ++i) {
+    loops_.push_back(std::make_unique<Loop>(clock_, feed_, traces_, funded_counts));
+  }
 }
 
 Result<std::unique_ptr<EdgeServer>> EdgeServer::Start(const EdgeServerConfig& config) {
@@ -82,51 +112,93 @@ Status EdgeServer::Run() {
        .log_line =
            [](const std::string& line) { std::fprintf(stderr, "edge: %s\n", line.c_str()); },
        .on_change =
-           [this](std::shared_ptr<const PartitionState> state) { view_.Set(std::move(state)); }},
+           [this](const std::shared_ptr<const PartitionState>& state) { SetState(state); }},
       clock_);
   if (!follower) {
     return follower.error();
   }
   follower_ = std::move(*follower);
-  for (const std::string& path : EdgeHandler::Roots()) {
-    routes.push_back({.path = path, .http = traced_rest_.get()});
+  AddClusterRoutes(routes);
+  AddMetrics();
+  WebServices services{.clock = clock_,
+                       .trading = loops_.front()->trading,
+                       .stream = loops_.front()->stream,
+                       .metrics = metrics_,
+                       .trouble = [this] { return Trouble(); }};
+  for (std::size_t i = 1; i < loops_.size(); ++i) {
+    services.more_trading.push_back(&loops_[i]->trading);
+    services.more_streams.push_back(&loops_[i]->stream);
   }
-  for (const char* path : {"/admin", "/cluster", "/node", "/sbe"}) {
-    routes.push_back({.path = path, .http = &only_on_nodes});
-  }
-  routes.push_back({.path = "/trace", .http = &traces_});
-  routes.push_back({.path = "/ws-api", .websocket = &spot_logon_});
-  routes.push_back({.path = "/ws-fapi", .websocket = &futures_logon_});
-  for (const char* path : {"/private", "/fstream/private"}) {
-    routes.push_back({.path = path, .websocket = &contracts_});
-  }
-  for (const char* path : kStreamRoots) {
-    routes.push_back({.path = path,
-                      .websocket = &sessions_,
-                      .websocket_loop = WebLoopName::kStream,
-                      .max_messages_per_second = kStreamRequestsPerSecond});
-  }
-  metrics_.AddGauge("lockstep_edge_requests",
-                    "Requests forwarded to a cluster and awaiting a response", {},
-                    [this] { return static_cast<double>(client_.in_flight()); });
-  metrics_.AddGauge("lockstep_partition_map_age_seconds", "Time since a Coordinator last responded",
-                    {}, [this] { return static_cast<double>(follower_->AgeNs()) * 1e-9; });
-  auto web = WebServer::Start(*options,
-                              {.clock = clock_,
-                               .trading = trading_,
-                               .stream = stream_,
-                               .metrics = metrics_,
-                               .trouble = [this] { return Trouble(); }},
-                              std::move(routes));
+  auto web = WebServer::Start(*options, services, std::move(routes));
   if (!web) {
     return web.error();
   }
   web_ = std::move(*web);
   upstream_.Start();
-  trading_.Start();
-  stream_.Start();
+  for (const auto& loop : loops_) {
+    loop->trading.Start();
+    loop->stream.Start();
+  }
   web_->SetServing(true);
   return Status::Ok();
+}
+
+void EdgeServer::SetState(const std::shared_ptr<const PartitionState>& state) {
+  // Every request takes the state several times, so each loop has its own lock and reference count.
+  for (const auto& loop : loops_) {
+    loop->view.Set({std::make_shared<std::shared_ptr<const PartitionState>>(state), state.get()});
+  }
+  view_.Set(state);
+}
+
+void EdgeServer::AddClusterRoutes(std::vector<WebRoute>& routes) {
+  std::vector<HttpHandler*> rest;
+  rest.reserve(loops_.size());
+  for (const auto& loop : loops_) {
+    rest.push_back(loop->traced_rest.get());
+  }
+  HttpHandler& rest_by_loop = rest_.emplace(std::move(rest));
+  for (const std::string& path : EdgeHandler::Roots()) {
+    routes.push_back({.path = path, .http = &rest_by_loop, .on_each_loop = true});
+  }
+  for (const char* path : {"/admin", "/cluster", "/node", "/sbe"}) {
+    routes.push_back({.path = path, .http = &only_on_nodes});
+  }
+  routes.push_back({.path = "/trace", .http = &traces_});
+  const auto by_loop = [this](auto member) -> WebSocketHandler* {
+    std::vector<WebSocketHandler*> handlers;
+    handlers.reserve(loops_.size());
+    for (const auto& loop : loops_) {
+      handlers.push_back(&(*loop.*member));
+    }
+    return &websockets_.emplace_back(std::move(handlers));
+  };
+  routes.push_back(
+      {.path = "/ws-api", .websocket = by_loop(&Loop::spot_logon), .on_each_loop = true});
+  routes.push_back(
+      {.path = "/ws-fapi", .websocket = by_loop(&Loop::futures_logon), .on_each_loop = true});
+  for (const char* path : {"/private", "/fstream/private"}) {
+    routes.push_back({.path = path, .websocket = by_loop(&Loop::contracts), .on_each_loop = true});
+  }
+  for (const char* path : kStreamRoots) {
+    routes.push_back({.path = path,
+                      .websocket = by_loop(&Loop::sessions),
+                      .websocket_loop = WebLoopName::kStream,
+                      .max_messages_per_second = kStreamRequestsPerSecond});
+  }
+}
+
+void EdgeServer::AddMetrics() {
+  metrics_.AddGauge("lockstep_edge_requests",
+                    "Requests forwarded to a cluster and awaiting a response", {}, [this] {
+                      std::size_t requests = 0;
+                      for (const auto& loop : loops_) {
+                        requests += loop->client.in_flight();
+                      }
+                      return static_cast<double>(requests);
+                    });
+  metrics_.AddGauge("lockstep_partition_map_age_seconds", "Time since a Coordinator last responded",
+                    {}, [this] { return static_cast<double>(follower_->AgeNs()) * 1e-9; });
 }
 
 Status EdgeServer::AddAuthRoutes(std::vector<WebRoute>& routes) {
@@ -136,7 +208,7 @@ Status EdgeServer::AddAuthRoutes(std::vector<WebRoute>& routes) {
     if (!services) {
       return {services.error().code(), "--auth: " + services.error().message()};
     }
-    handler = &auth_.emplace(trading_, std::move(*services));
+    handler = &auth_.emplace(loops_.front()->trading, std::move(*services));
   }
   routes.push_back({.path = "/auth", .http = handler});
   routes.push_back({.path = "/.well-known", .http = handler});
@@ -157,8 +229,10 @@ EdgeServer::~EdgeServer() {
     follower_->Stop();
   }
   upstream_.Stop();
-  trading_.Stop();
-  stream_.Stop();
+  for (const auto& loop : loops_) {
+    loop->trading.Stop();
+    loop->stream.Stop();
+  }
   web_.reset();
 }
 

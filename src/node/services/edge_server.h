@@ -1,37 +1,35 @@
 // An edge as a separate process: one HTTP port in front of all clusters, docs/clusters.md.
 //
 // Shape: an edge's only state is a copy of the map, so several edges may run behind one proxy.
-// Threads: the trading loop relays requests, the stream loop serves market streams, and a third
-// loop holds the WebSockets to the nodes.
+// Threads: each trading loop relays its clients' requests on its own connections to the nodes. Each
+// stream loop serves its clients' market streams, which one more loop reads from the nodes.
 #pragma once
 
-#include <cstdint>
+#include <algorithm>
+#include <cstddef>
+#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "base/clock.h"
 #include "base/status.h"
-#include "edge/api_relay.h"
-#include "edge/contract_relay.h"
-#include "edge/edge_handler.h"
-#include "edge/order_funding.h"
-#include "edge/token_logon.h"
 #include "edge/upstream_feed.h"
 #include "gateway/api/request_traces.h"
-#include "gateway/streams/stream_sessions.h"
 #include "net/client/connector.h"
-#include "net/client/http_client.h"
+#include "net/handlers_by_loop.h"
 #include "net/io_thread.h"
 #include "net/web/metrics.h"
 #include "net/web/route_table.h"
 #include "net/web/web_server.h"
+#include "node/config/exchange_config.h"
 #include "node/services/service_setup.h"
 #include "pages/page_handler.h"
 #include "relay/auth_relay.h"
-#include "relay/cluster_calls.h"
 #include "routing/partition_follower.h"
+#include "routing/partition_state.h"
 #include "routing/partition_view.h"
 
 namespace lockstep {
@@ -41,6 +39,9 @@ struct EdgeServerConfig {
   std::string auth_services;  // likewise; empty: no registration or login
   HttpPortOptions http = {.address = "127.0.0.1:8000"};
   std::string map_path;  // file for the last map; empty: the map is not saved
+  // The number of trading loops, and of stream loops.
+  std::size_t gateway_loops =
+      std::clamp<std::size_t>(std::thread::hardware_concurrency() / 2, 1, kMaxGatewayLoops);
 };
 
 class EdgeServer {
@@ -55,8 +56,13 @@ class EdgeServer {
   [[nodiscard]] std::string ReadyLine() const;
 
  private:
+  struct Loop;
+
   explicit EdgeServer(const EdgeServerConfig& config);
   [[nodiscard]] Status Run();
+  void SetState(const std::shared_ptr<const PartitionState>& state);
+  void AddClusterRoutes(std::vector<WebRoute>& routes);
+  void AddMetrics();
   // kInvalidArgument: an Auth service's address is invalid.
   [[nodiscard]] Status AddAuthRoutes(std::vector<WebRoute>& routes);
   // Reports that the edge cannot serve because it has no map yet.
@@ -66,23 +72,14 @@ class EdgeServer {
   SystemClock clock_;
   Metrics metrics_;
   PartitionView view_{""};  // belongs to no cluster
-  IoThread trading_{"edge"};
-  IoThread stream_{"streams"};
-  HttpClient client_{trading_};
-  ClusterCalls calls_;
-  OrderFunding funding_;
-  EdgeHandler rest_;
   RequestTraces traces_{clock_};
-  std::unique_ptr<HttpHandler> traced_rest_ = traces_.InFrontOf(rest_);
   IoThread upstream_{"upstreams"};
   Connector connector_{upstream_};
   UpstreamFeed feed_;
-  ApiRelay api_;
-  ContractRelay contracts_;
-  TokenLogon spot_logon_{api_};
-  TokenLogon futures_logon_{contracts_};
-  std::optional<AuthRelay> auth_;
-  StreamSessions sessions_;
+  std::vector<std::unique_ptr<Loop>> loops_;
+  std::optional<HttpHandlersByLoop> rest_;
+  std::deque<WebSocketHandlersByLoop> websockets_;
+  std::optional<AuthRelay> auth_;  // on the first trading loop
   PageHandler page_{BuiltPageFiles(), {}};
   std::unique_ptr<PartitionFollower> follower_;
   std::unique_ptr<WebServer> web_;
