@@ -1,10 +1,15 @@
 #include "bench/open_loop.h"
 
 #include <poll.h>
+#include <sys/socket.h>
+#include <sys/types.h>
 
+#include <array>
+#include <cerrno>
 #include <cstddef>
 #include <ctime>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "base/clock.h"
@@ -27,40 +32,97 @@ struct Sent {
   std::int64_t sent_wall_ns;  // comparable with the exchange's timestamps
 };
 
-class OpenLoop {
- public:
-  OpenLoop(SbeClient& client, std::uint32_t symbol) : client_(client), symbol_(symbol) {}
+// Calls `load.Send(due_ns)` on schedule, and `load.Receive()` in between, until `load.answered()`
+// has reached the number of messages.
+template <class Load>
+Status RunSchedule(Load& load, std::uint64_t count, double per_second) {
+  const SystemClock clock;
+  const auto receive_until = [&](std::int64_t due_ns) {
+    const std::int64_t wait_ns = due_ns - clock.MonotonicNs() - kSpinNs;
+    if (wait_ns > 0) {
+      pollfd entry = {load.fd(), POLLIN, 0};
+      const timespec wait = {wait_ns / kNsPerSecond, wait_ns % kNsPerSecond};
+      ppoll(&entry, 1, &wait, nullptr);
+    }
+    return load.Receive();
+  };
+  const double gap_ns = static_cast<double>(kNsPerSecond) / per_second;
+  const std::int64_t start_ns = clock.MonotonicNs();
+  for (std::uint64_t sent = 0; sent < count;) {
+    const std::int64_t due_ns =
+        start_ns + static_cast<std::int64_t>(gap_ns * static_cast<double>(sent));
+    if (clock.MonotonicNs() >= due_ns) {
+      LOCKSTEP_RETURN_IF_ERROR(load.Send(due_ns));
+      ++sent;
+    } else {
+      LOCKSTEP_RETURN_IF_ERROR(receive_until(due_ns));
+    }
+  }
+  const std::int64_t deadline_ns = clock.MonotonicNs() + kLastResponsesNs;
+  while (load.answered() < count) {
+    if (clock.MonotonicNs() >= deadline_ns) {
+      return {StatusCode::kUnavailable, "some orders got no response"};
+    }
+    LOCKSTEP_RETURN_IF_ERROR(receive_until(deadline_ns));
+  }
+  return Status::Ok();
+}
 
-  Result<OpenLoopFigures> Run(double orders_per_second, double seconds) {
-    const auto count = static_cast<std::uint64_t>(orders_per_second * seconds);
-    const double gap_ns = static_cast<double>(kNsPerSecond) / orders_per_second;
-    sent_.reserve(count);
-    const std::int64_t start_ns = clock_.MonotonicNs();
-    Status status;
-    while (status.ok() && sent_.size() < count) {
-      const std::int64_t due_ns =
-          start_ns + static_cast<std::int64_t>(gap_ns * static_cast<double>(sent_.size()));
-      if (clock_.MonotonicNs() >= due_ns) {
-        status = SendOne(due_ns);
-      } else {
-        status = WaitUntil(due_ns);
-      }
+class ScheduledEchoes {
+ public:
+  ScheduledEchoes(const BenchSocket& socket, std::uint64_t count) : socket_(socket) {
+    intended_ns_.reserve(count);
+  }
+
+  [[nodiscard]] int fd() const { return socket_.fd(); }
+  [[nodiscard]] std::uint64_t answered() const { return round_trip_ns_.count(); }
+  [[nodiscard]] Histogram TakeRoundTrips() { return std::move(round_trip_ns_); }
+
+  Status Send(std::int64_t due_ns) {
+    static constexpr std::array<char, kMessageBytes> kMessage{};
+    intended_ns_.push_back(due_ns);
+    socket_.Send({kMessage.data(), kMessage.size()});
+    return Status::Ok();
+  }
+
+  Status Receive() {
+    const ssize_t got = recv(fd(), buffer_.data(), buffer_.size(), MSG_DONTWAIT);
+    if (got < 0 && (errno == EAGAIN || errno == EINTR)) {
+      return Status::Ok();
     }
-    const std::int64_t deadline_ns = clock_.MonotonicNs() + kLastResponsesNs;
-    while (status.ok() && answered_ < count && clock_.MonotonicNs() < deadline_ns) {
-      status = WaitUntil(deadline_ns);
+    if (got <= 0) {
+      return {StatusCode::kIoError, "the echo server has closed the connection"};
     }
-    if (status.ok() && answered_ < count) {
-      status = {StatusCode::kUnavailable, "some orders got no response"};
+    received_bytes_ += static_cast<std::uint64_t>(got);
+    while (answered() < received_bytes_ / kMessageBytes) {
+      round_trip_ns_.Record(clock_.MonotonicNs() - intended_ns_[answered()]);
     }
-    if (!status.ok()) {
-      return std::unexpected(status);
-    }
-    return std::move(figures_);
+    return Status::Ok();
   }
 
  private:
-  Status SendOne(std::int64_t due_ns) {
+  static constexpr std::size_t kMessageBytes = 128;
+
+  SystemClock clock_;
+  const BenchSocket& socket_;
+  std::array<char, 65'536> buffer_{};
+  std::vector<std::int64_t> intended_ns_;
+  std::uint64_t received_bytes_ = 0;
+  Histogram round_trip_ns_;
+};
+
+class ScheduledOrders {
+ public:
+  ScheduledOrders(SbeClient& client, std::uint32_t symbol, std::uint64_t count)
+      : client_(client), symbol_(symbol) {
+    sent_.reserve(count);
+  }
+
+  [[nodiscard]] int fd() const { return client_.fd(); }
+  [[nodiscard]] std::uint64_t answered() const { return answered_; }
+  [[nodiscard]] OpenLoopFigures TakeFigures() { return std::move(figures_); }
+
+  Status Send(std::int64_t due_ns) {
     const OrderRef order = {.client_order_id = "open-loop"};
     const bool is_new = sent_.size() % 2 == 0;
     const auto command =
@@ -74,14 +136,7 @@ class OpenLoop {
     return client_.Send(command);
   }
 
-  // Reads incoming messages until `due_ns`.
-  Status WaitUntil(std::int64_t due_ns) {
-    const std::int64_t wait_ns = due_ns - clock_.MonotonicNs() - kSpinNs;
-    if (wait_ns > 0) {
-      pollfd entry = {client_.fd(), POLLIN, 0};
-      const timespec wait = {wait_ns / kNsPerSecond, wait_ns % kNsPerSecond};
-      ppoll(&entry, 1, &wait, nullptr);
-    }
+  Status Receive() {
     for (;;) {
       const auto message = client_.Receive(0);
       if (!message) {
@@ -91,6 +146,7 @@ class OpenLoop {
     }
   }
 
+ private:
   void HandleMessage(std::span<const std::byte> message) {
     if (As<sbe::Reject>(message)) {
       ++figures_.rejects;
@@ -126,7 +182,18 @@ class OpenLoop {
 
 Result<OpenLoopFigures> RunOpenLoop(SbeClient& client, std::uint32_t symbol,
                                     double orders_per_second, double seconds) {
-  return OpenLoop(client, symbol).Run(orders_per_second, seconds);
+  const auto count = static_cast<std::uint64_t>(orders_per_second * seconds);
+  ScheduledOrders load(client, symbol, count);
+  LOCKSTEP_RETURN_IF_ERROR(RunSchedule(load, count, orders_per_second));
+  return load.TakeFigures();
+}
+
+Result<Histogram> RunEchoLoop(const BenchSocket& socket, double messages_per_second,
+                              double seconds) {
+  const auto count = static_cast<std::uint64_t>(messages_per_second * seconds);
+  ScheduledEchoes load(socket, count);
+  LOCKSTEP_RETURN_IF_ERROR(RunSchedule(load, count, messages_per_second));
+  return load.TakeRoundTrips();
 }
 
 }  // namespace lockstep

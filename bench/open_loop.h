@@ -10,6 +10,7 @@
 
 #include "base/histogram.h"
 #include "base/status.h"
+#include "bench/bench_socket.h"
 #include "client/sbe_client.h"
 
 namespace lockstep {
@@ -28,5 +29,10 @@ struct OpenLoopFigures {
 // `client` must be logged on, and `symbol` must have prices with two decimals.
 [[nodiscard]] Result<OpenLoopFigures> RunOpenLoop(SbeClient& client, std::uint32_t symbol,
                                                   double orders_per_second, double seconds);
+
+// The same schedule with messages of an order's size, for a server that sends each one back.
+// Returns the round trips in nanoseconds.
+[[nodiscard]] Result<Histogram> RunEchoLoop(const BenchSocket& socket, double messages_per_second,
+                                            double seconds);
 
 }  // namespace lockstep

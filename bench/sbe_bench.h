@@ -1,5 +1,5 @@
 // `lockstep bench sbe`: order round trips through the binary gateway of a real exchange process,
-// including fsync, compared with a bare fdatasync in the same directory during the same run.
+// compared with an echo server that logs to the same directory during the same run.
 #pragma once
 
 namespace CLI {

@@ -22,10 +22,11 @@ TEST(ToolsTest, BenchForwardsArgumentsAndExitCode) {
   EXPECT_THAT(help.output, HasSubstr("--parts"));
   EXPECT_EQ(RunLockstep({"bench", "engine", "--no-such-option"}).exit_code, 2);
   // This benchmark then starts `lockstep` itself as a server.
-  const Finished measured = RunLockstep(
-      {"bench", "sbe", "--json", "--rates", "100", "--seconds", "1", "--dir", directory.path()});
+  const Finished measured = RunLockstep({"bench", "sbe", "--json", "--rates", "100", "--seconds",
+                                         "1", "--warm-up", "0.1", "--dir", directory.path()});
   EXPECT_EQ(measured.exit_code, 0) << measured.output;
   EXPECT_THAT(measured.output, HasSubstr("round_trip"));
+  EXPECT_THAT(measured.output, HasSubstr("p99_to_echo"));
 }
 
 TEST(ToolsTest, ClusterFloodEndsWithEveryOrderStored) {
