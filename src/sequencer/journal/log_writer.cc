@@ -1,11 +1,21 @@
 #include "sequencer/journal/log_writer.h"
 
+#include <fcntl.h>
+
 #include <utility>
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/os/posix_file.h"
+#include "base/threads/thread_kind.h"
 
 namespace lockstep {
+namespace {
+
+constexpr std::int64_t kWritebackBytes = std::int64_t{256} << 10U;
+constexpr std::size_t kMaxWaitingWritebacks = 256;
+
+}  // namespace
 
 LogWriter::LogWriter(const JournalOptions& options, MirroredBuffer& ring, StorageHealth& health,
                      SegmentAllocator& allocator)
@@ -22,6 +32,9 @@ void LogWriter::Open(Segment segment, std::int64_t position, std::int64_t entry_
   durable_.store(position);
   appended_position_.store(entry_position);
   committed_position_.store(entry_position);
+  if (options_.sync == SyncPolicy::kNone) {
+    writeback_.emplace("log-writeback", ThreadKind::kBackground, kMaxWaitingWritebacks);
+  }
 }
 
 void LogWriter::PutFrame(FrameKind kind, std::span<const std::byte> payload) {
@@ -84,8 +97,27 @@ bool LogWriter::Flush() {
     health_.Fail(written);
     return false;
   }
+  if (writeback_) {
+    StartWriteback(flushed_ - segment_.base, next_ - segment_.base);
+  }
   flushed_ = next_;
   return true;
+}
+
+// Has the kernel write the pieces of the segment that the offsets `from` to `to` have completed.
+// Otherwise the sync for a snapshot or for the segment's end would hold up orders while it writes
+// the whole segment. That sync also reports any error, and writes whatever is skipped here.
+void LogWriter::StartWriteback(std::int64_t from, std::int64_t to) {
+  const std::int64_t begin = from - from % kWritebackBytes;
+  const std::int64_t end = to - to % kWritebackBytes;
+  if (begin == end) {
+    return;
+  }
+  [[maybe_unused]] const bool is_queued = writeback_->TryPost([path = segment_.path, begin, end] {
+    if (const auto file = OpenFile(path, O_WRONLY)) {
+      sync_file_range(file->get(), begin, end - begin, SYNC_FILE_RANGE_WRITE);
+    }
+  });
 }
 
 bool LogWriter::Sync() {

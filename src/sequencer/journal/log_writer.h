@@ -9,10 +9,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <expected>
+#include <optional>
 #include <span>
 
 #include "base/latency_histogram.h"
 #include "base/status.h"
+#include "base/threads/work_queue.h"
 #include "sequencer/journal/journal_options.h"
 #include "sequencer/journal/log_frame.h"
 #include "sequencer/journal/mirrored_buffer.h"
@@ -64,6 +66,7 @@ class LogWriter {
   void PutFrame(FrameKind kind, std::span<const std::byte> payload);
   [[nodiscard]] bool Roll();
   [[nodiscard]] bool Flush();
+  void StartWriteback(std::int64_t from, std::int64_t to);
   [[nodiscard]] bool Sync();
   [[nodiscard]] bool SyncIsDue() const;
   void WorkWhenIdle();
@@ -79,7 +82,8 @@ class LogWriter {
   std::int64_t freed_ = 0;    // the last `freed`: the ring's memory before it can be reused
   bool unproven_ = false;     // the last frame is an entry
   std::size_t uncommitted_entries_ = 0;
-  std::int64_t last_sync_ns_ = 0;  // monotonic
+  std::int64_t last_sync_ns_ = 0;       // monotonic
+  std::optional<WorkQueue> writeback_;  // only with SyncPolicy::kNone
   LatencyHistogram sync_latency_;
   LatencyHistogram commit_latency_;
   std::atomic<bool> sync_requested_{false};
