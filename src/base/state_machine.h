@@ -78,6 +78,10 @@ class StateMachine {
   // entry.
   [[nodiscard]] virtual RulesInForce Rules() const { return {}; }
 
+  // The time that Apply has spent on entries so far, which estimates the duration of their replay.
+  // 0 in a state machine that does not measure it.
+  [[nodiscard]] virtual std::int64_t ApplyingNs() const { return 0; }
+
   // Reports pool utilisation, leaving unused entries unchanged. Must be cheap: called after each
   // entry.
   virtual void ReadPools(PoolFills& /*pools*/) const {}

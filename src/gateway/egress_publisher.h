@@ -81,6 +81,9 @@ class EgressPublisher {
   // number of events handled.
   std::size_t Poll(std::size_t limit);
 
+  // Whether any session has joined an account, and so gets events that it has not caused.
+  [[nodiscard]] bool HasJoinedSessions() const { return !sessions_of_account_.empty(); }
+
   // Latencies of these sessions' commands. Any thread may read them.
   [[nodiscard]] const OrderLatencies& latencies() const { return latencies_; }
 

@@ -15,6 +15,8 @@ namespace lockstep {
 inline constexpr std::size_t kMaxEventsPerPoll = 1'024;
 // How often a gateway checks its timeouts. They are all longer, and idle wake-ups cost CPU.
 inline constexpr std::chrono::milliseconds kGatewayTick{50};
+// How often a loop reads the event ring while no client waits for events.
+inline constexpr std::chrono::milliseconds kGatewayDoze{2};
 
 struct GatewayLimits {
   // ---- connections ----

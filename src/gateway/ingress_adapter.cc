@@ -28,20 +28,34 @@ bool IngressAdapter::Write(IngressRing& ring, std::span<const std::byte> message
   if (!ring.TryWriteQuietly(message)) {
     return false;
   }
-  if (++unsignalled_ >= kMaxUnsignalled) {
+  ++(&ring == &commands_ ? unsignalled_commands_ : unsignalled_queries_);
+  if (unsignalled_commands_ + unsignalled_queries_ >= kMaxUnsignalled) {
     WakeReaders();
   } else if (!std::exchange(wakeup_scheduled_, true)) {
-    after_iteration_([this] {
-      wakeup_scheduled_ = false;
-      WakeReaders();
-    });
+    after_iteration_([this] { EndIteration(); });
   }
   return true;
 }
 
-void IngressAdapter::WakeReaders() {
-  if (std::exchange(unsignalled_, 0) != 0) {
+void IngressAdapter::EndIteration() {
+  wakeup_scheduled_ = false;
+  const bool is_few =
+      fast_path_ && unsignalled_commands_ != 0 && unsignalled_commands_ <= kMaxOnFastPath;
+  if (is_few) {
+    // Reset first: the fast path sends responses, and a session that ends then may submit a cancel.
+    unsignalled_commands_ = 0;
+  }
+  WakeReaders();
+  if (is_few && !fast_path_()) {
     commands_.NotifyReader();
+  }
+}
+
+void IngressAdapter::WakeReaders() {
+  if (std::exchange(unsignalled_commands_, 0) != 0) {
+    commands_.NotifyReader();
+  }
+  if (std::exchange(unsignalled_queries_, 0) != 0) {
     queries_.NotifyReader();
   }
 }

@@ -40,6 +40,13 @@ class IngressAdapter {
         node_(node),
         after_iteration_(std::move(after_iteration)) {}
 
+  // If an iteration has written only a few commands, calls `fast_path` at its end instead of waking
+  // the sequencer. `fast_path` returns false if the sequencer must be woken after all.
+  void SetFastPath(AfterIteration after_iteration, std::function<bool()> fast_path) {
+    after_iteration_ = std::move(after_iteration);
+    fast_path_ = std::move(fast_path);
+  }
+
   // `message` must have passed the kCommandShapes check. Returns false if the ring is full.
   [[nodiscard]] bool SubmitCommand(std::span<std::byte> message, const Origin& origin,
                                    std::int64_t received_ns);
@@ -57,16 +64,21 @@ class IngressAdapter {
  private:
   // After this many messages the readers are woken immediately, not at the end of the iteration.
   static constexpr int kMaxUnsignalled = 32;
+  // With more messages it pays to read and send while another thread syncs.
+  static constexpr int kMaxOnFastPath = 16;
 
   void StampHeader(std::span<std::byte> message, const Origin& origin, std::int64_t received_ns);
   [[nodiscard]] bool Write(IngressRing& ring, std::span<const std::byte> message);
+  void EndIteration();
   void WakeReaders();
 
   IngressRing& commands_;
   IngressRing& queries_;
   NodeId node_;
   AfterIteration after_iteration_;
-  int unsignalled_ = 0;
+  std::function<bool()> fast_path_;
+  int unsignalled_commands_ = 0;
+  int unsignalled_queries_ = 0;
   bool wakeup_scheduled_ = false;
 };
 

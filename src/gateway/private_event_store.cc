@@ -51,7 +51,7 @@ void PrivateEventStore::Add(AccountId account_id, std::uint64_t sequence,
   const std::size_t needed = sizeof(EventLength) + framed_event.size();
   if (account.chunks.empty() || account.chunks.back().bytes.size() + needed > kChunkBytes) {
     account.chunks.push_back({sequence, 0, {}});
-    // A full store drops a chunk for each new one, so reuse its memory.
+    // The spare's pages have been touched already.
     if (spare_.capacity() == kChunkBytes && account.chunks.size() > 1) {
       account.chunks.back().bytes.swap(spare_);
       account.chunks.back().bytes.clear();
@@ -77,6 +77,15 @@ void PrivateEventStore::Add(AccountId account_id, std::uint64_t sequence,
   while (bytes_ > max_bytes_) {
     const AccountId largest(by_size_.rbegin()->second);
     DropOldestChunk(largest, accounts_[largest.value()]);
+  }
+}
+
+void PrivateEventStore::PrefaultSpare() {
+  constexpr std::size_t kPageBytes = 4'096;
+  // A full store reuses the memory of the chunks that it drops.
+  if (bytes_ + kChunkBytes <= max_bytes_ && spare_.size() < kChunkBytes) {
+    spare_.reserve(kChunkBytes);
+    spare_.resize(std::min(spare_.size() + kPageBytes, kChunkBytes));
   }
 }
 

@@ -31,6 +31,10 @@ class PrivateEventStore {
   // account's stored events are dropped, so the store never has a gap.
   void Add(AccountId account, std::uint64_t sequence, std::span<const std::byte> framed_event);
 
+  // Touches one more page of the memory for the next chunk, so that Add does not fault on it. Call
+  // this when the responses have been sent.
+  void PrefaultSpare();
+
   // Records that the account has reached `sequence`, even if the events were not seen here.
   void RecordLast(AccountId account, std::uint64_t sequence);
 
@@ -67,7 +71,7 @@ class PrivateEventStore {
   void DropOldestChunk(AccountId id, Account& account);
   void Drop(AccountId id, Account& account);
 
-  std::vector<std::byte> spare_;  // memory of the last dropped chunk
+  std::vector<std::byte> spare_;  // memory for the next chunk: the last dropped one, or new
   std::size_t max_bytes_;
   std::size_t bytes_ = 0;
   std::unordered_map<std::uint64_t, Account> accounts_;

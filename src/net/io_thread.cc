@@ -8,7 +8,6 @@
 
 #include "base/assert.h"
 #include "base/clock.h"
-#include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 
 namespace lockstep {
@@ -40,6 +39,7 @@ void IoThread::Start() {
   LOCKSTEP_ASSERT(!thread_.joinable());
   thread_ = std::thread([this] {
     ConfigureThread(name_, ThreadKind::kLowLatency);
+    PinToCore(core_);
     while (!stopping_.load(std::memory_order_acquire)) {
       Turn(true);
     }
@@ -127,10 +127,14 @@ std::size_t IoThread::Turn(bool wait) {
     if (event_count_ == 0 && !HasWork()) {
       done = RunIdleWork();
       if (wait && done == 0) {
-        Sleep();
+        core_ == kNoCore ? Sleep() : YieldCore();
       }
     }
-    done += DispatchReady() + RunPosted() + RunTimers() + DrainRings();
+    // Rings come first, so that a request sees the events that were published before it was sent.
+    done += DrainRings();
+    done += DispatchReady();
+    done += RunPosted();
+    done += RunTimers();
     if (done != 0 || !wait || stopping_.load(std::memory_order_acquire)) {
       return done;
     }

@@ -1,7 +1,7 @@
 // An event loop on its own thread, for sockets, timers and ring wakers.
 //
-// Each iteration polls once for all ready sockets and calls their handlers, then runs posted work,
-// due timers and rings. A descriptor is registered once, edge-triggered, and needs no further
+// Each iteration polls once for all ready sockets, reads the rings, calls the sockets' handlers, and
+// runs posted work and due timers. A descriptor is registered once, edge-triggered, and needs no further
 // epoll_ctl call until it is closed. A ring's waker is signalled only while the loop sleeps.
 //
 // Lifetime: Stop or the destructor ends the loop and discards posted work that has not run.
@@ -22,6 +22,7 @@
 #include <vector>
 
 #include "base/os/posix_file.h"
+#include "base/threads/thread_kind.h"
 #include "base/threads/waker.h"
 
 namespace lockstep {
@@ -49,6 +50,8 @@ class IoThread {
   IoThread(const IoThread&) = delete;
   IoThread& operator=(const IoThread&) = delete;
 
+  // Pins the thread to `core`, where it polls instead of sleeping. Call before Start.
+  void PollOn(int core) { core_ = core; }
   void Start();
   void Stop();
 
@@ -106,6 +109,7 @@ class IoThread {
   void AddTimer(std::int64_t due_ns, Timer timer) { timers_.emplace(due_ns, std::move(timer)); }
 
   const char* name_;
+  int core_ = kNoCore;
   FileDescriptor epoll_;
   Waker waker_;
   std::array<epoll_event, kMaxEventsPerPoll> events_;

@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
+#include <functional>
 #include <random>
 #include <span>
 #include <utility>
@@ -33,6 +34,10 @@ constexpr std::int64_t kIdleNs = 20 * kNsPerMs;
 // How many memory steps each Watch pre-faults for the event ring and the engine: 1 MB in total, so
 // that everything is ready after half a minute.
 constexpr int kMemorySteps = 8;
+// A standalone exchange pre-faults the engine's memory only for the next commands, so that an idle
+// one stays small. A step holds at least kCommandsPerStep.
+constexpr std::uint64_t kCommandsAhead = 16'384;
+constexpr std::uint64_t kCommandsPerStep = 1'024;
 
 // A reader that blocks the market for this long will not recover. Restarting is better than
 // publishing wrong data.
@@ -55,12 +60,22 @@ std::vector<EventRing::Reader*> AttachReaders(EventRing& events, std::size_t cou
   return readers;
 }
 
-std::vector<std::unique_ptr<IoThread>> MakeLoops(const char* name, std::size_t count) {
+std::vector<std::unique_ptr<IoThread>> MakeLoops(const char* name, std::size_t count,
+                                                 const std::vector<int>& cores = {}) {
   std::vector<std::unique_ptr<IoThread>> loops;
   while (loops.size() < count) {
     loops.push_back(std::make_unique<IoThread>(name));
   }
+  for (std::size_t i = 0; i < cores.size(); ++i) {
+    loops.at(i)->PollOn(cores[i]);
+  }
   return loops;
+}
+
+EngineThreadOptions EngineThreadOptionsOf(const ExchangeConfig& config) {
+  EngineThreadOptions options = config.engine_thread;
+  options.core = config.aeron.cores.engine;
+  return options;
 }
 
 void StopAll(const std::vector<std::unique_ptr<IoThread>>& loops) {
@@ -117,21 +132,23 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
       audit_(std::move(audit)),
       streams_(log_clock_, router_reader_.waker()),
       router_(router_reader_, &streams_),
-      sbe_(sbe_config, log_clock_, keys_->store(), commands_, queries_, sbe_readers_, &router_,
-           audit_.get(), membership_.get(), partition_.view()),
+      sbe_(WithFastPath(sbe_config), log_clock_, keys_->store(), commands_, queries_, sbe_readers_,
+           &router_, audit_.get(), membership_.get(), partition_.view()),
       sequencer_thread_({.kind = IsInCluster() ? ThreadKind::kUrgent : ThreadKind::kLowLatency,
                          .core = config_.aeron.cores.consensus,
                          .idle_ns = IsInCluster() ? config_.aeron.idle_ns : kIdleNs},
                         batcher_, *sequencer_, commands_, clock_),
       engine_thread_(
-          config.engine_thread, *sequencer_, driver_, queries_,
+          EngineThreadOptionsOf(config), *sequencer_, driver_, queries_,
           [this](std::span<const std::byte> query) { HandleQuery(query); }, clock_),
-      trading_loops_(MakeLoops("trading", config.gateway_loops)),
+      trading_loops_(MakeLoops("trading", config.gateway_loops, config.http_cores)),
       stream_loops_(MakeLoops("streams", config.gateway_loops)),
       standalone_status_(log_clock_, driver_),
       page_(MakeWebPage(config_)),
       sbe_websocket_([this](const std::string& peer) { return sbe_.Connect(peer); },
-                     first_trading_loop()) {}
+                     first_trading_loop()) {
+  events_.KeepOutOfForks();
+}
 
 ExchangeProcess::~ExchangeProcess() { Stop(); }
 
@@ -164,6 +181,15 @@ std::unique_ptr<Sequencer> ExchangeProcess::MakeSequencer(const JournalOptions& 
   journal_ = alone.get();
   Leadership::MakeSole(leadership_, NodeOf(config_));
   return alone;
+}
+
+SbeServerConfig ExchangeProcess::WithFastPath(SbeServerConfig sbe_config) {
+  if (!IsInCluster() && config_.fast_path) {
+    sbe_config.fast_path = [this](const std::function<void()>& poll) {
+      return fast_path_.TryRun(poll);
+    };
+  }
+  return sbe_config;
 }
 
 // The first leader of a cluster creates the market. The commands are the same each time.
@@ -222,11 +248,23 @@ std::string ExchangeProcess::ReadyLine() const {
   return line;
 }
 
-void ExchangeProcess::Watch() {
-  for (int step = 0; step < kMemorySteps && is_prefaulting_; ++step) {
-    // On a standalone exchange the disk is the bottleneck, not the engine.
-    is_prefaulting_ = events_.PrefaultMemory() || (IsInCluster() && engine_.PrefaultMemory());
+// Keeps page faults off the order's path, and makes a node 10 % faster under full load.
+void ExchangeProcess::PrefaultMemory() {
+  for (int step = 0; step < kMemorySteps; ++step) {
+    if (!events_.PrefaultMemory()) {
+      const bool is_far_ahead = !IsInCluster() && engine_memory_steps_ * kCommandsPerStep >
+                                                      driver_.commands_applied() + kCommandsAhead;
+      if (is_far_ahead || !engine_.PrefaultMemory()) {
+        return;
+      }
+      ++engine_memory_steps_;
+    }
+    YieldCore();  // an order may be waiting for this core
   }
+}
+
+void ExchangeProcess::Watch() {
+  PrefaultMemory();
   log_time_watch_.Watch();
   if (cluster_ != nullptr) {
     cluster_->Watch();

@@ -6,6 +6,8 @@
 //         └───────────────────────────── EventRing ◄─────────────────────────────────────┘
 //                                            └─► router's thread, and history's two threads
 //
+// While both are idle, the binary gateway's thread does the work of a standalone exchange's
+// sequencer and engine threads itself (FastPath).
 // Other threads: the trading loops (HTTP), the stream loops (market data WebSockets), the audit
 // log's writer, and the main thread, which monitors storage.
 // Threads: only the main thread, which calls Start, may call the methods; any thread may call
@@ -55,6 +57,7 @@
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/batcher.h"
 #include "sequencer/engine_thread.h"
+#include "sequencer/fast_path.h"
 #include "sequencer/journal/journal_sequencer.h"
 #include "sequencer/log_clock.h"
 #include "sequencer/sequencer_thread.h"
@@ -95,6 +98,8 @@ class ExchangeProcess {
                            std::unique_ptr<AuditLog> audit, const SbeServerConfig& sbe_config,
                            const JournalOptions& journal);
   [[nodiscard]] std::unique_ptr<Sequencer> MakeSequencer(const JournalOptions& journal);
+  [[nodiscard]] SbeServerConfig WithFastPath(SbeServerConfig sbe_config);
+  void PrefaultMemory();
   [[nodiscard]] bool IsInCluster() const { return !config_.members.empty(); }
   [[nodiscard]] static std::uint16_t NodeOf(const ExchangeConfig& config);
   [[nodiscard]] Status Recover();
@@ -123,8 +128,7 @@ class ExchangeProcess {
   std::atomic<Phase> phase_{Phase::kStarting};
   bool storage_refused_ = false;
   bool market_set_up_ = false;
-  // Whether memory is still being pre-faulted, which makes a node 10 % faster under full load.
-  bool is_prefaulting_ = true;
+  std::uint64_t engine_memory_steps_ = 0;  // pre-faulted so far
   bool stopped_ = false;
   // Identifies this run of the process.
   const std::uint64_t boot_id_ = static_cast<std::uint64_t>(clock_.WallNs());
@@ -158,6 +162,7 @@ class ExchangeProcess {
   SbeServer sbe_;
   SequencerThread sequencer_thread_;
   EngineThread engine_thread_;
+  FastPath fast_path_{sequencer_thread_, engine_thread_, events_, clock_};
   Metrics metrics_;
   // The first loop also serves the admin API.
   const std::vector<std::unique_ptr<IoThread>> trading_loops_;

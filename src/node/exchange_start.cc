@@ -121,6 +121,7 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
   sbe_config.port = sbe_address->port;
   sbe_config.node = NodeId(NodeOf(config));
   sbe_config.tls = config.tls;
+  sbe_config.cores = config.sbe_cores;
   JournalOptions journal = config.journal;
   journal.directory = config.data_directory;
   WebServerOptions web_options;
@@ -190,6 +191,9 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
                                 .router = router_,
                                 .history = *history_,
                                 .gateway = sbe_.counters()});
+  metrics_.AddCounter("lockstep_log_fast_path_total",
+                      "Commits on a thread of the binary gateway instead of the sequencer thread",
+                      {}, [this] { return static_cast<double>(fast_path_.runs()); });
   log_time_watch_.AddMetrics(metrics_);
   AddDiskMetrics(metrics_, config_.data_directory);
   auto listen_key_sync = StartListenKeySync(config_, *listen_keys_, log_clock_);
@@ -250,7 +254,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   history_->Start();
   sbe_.Start();
   LOCKSTEP_RETURN_IF_ERROR(Recover());
-  engine_thread_.Start(journal_ != nullptr ? journal_->recovery().replay_ns : 0);
+  engine_thread_.Start();
   sequencer_thread_.Start();
   if (cluster_ != nullptr) {
     cluster_->SetPhase("serving");

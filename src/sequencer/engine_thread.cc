@@ -1,11 +1,8 @@
 #include "sequencer/engine_thread.h"
 
-#include <sched.h>
-
 #include <utility>
 
 #include "base/threads/stop_thread.h"
-#include "base/threads/thread_kind.h"
 
 namespace lockstep {
 
@@ -25,14 +22,14 @@ EngineThread::EngineThread(const EngineThreadOptions& options, Sequencer& sequen
                             .has_pending = [this] { return !queries_.Empty(); }});
 }
 
-void EngineThread::Start(std::int64_t replayed_ns) {
+void EngineThread::Start() {
   if (sequencer_.RunsEngine()) {
     return;
   }
-  applying_ns_ = replayed_ns;
   snapshots_.OnSnapshot(sequencer_.snapshot_position(), 0, clock_.MonotonicNs());
   thread_ = std::thread([this] {
     ConfigureThread("engine", ThreadKind::kLowLatency);
+    PinToCore(options_.core);
     Run();
   });
 }
@@ -45,14 +42,23 @@ void EngineThread::RequestSnapshot() {
 }
 
 std::size_t EngineThread::DoWork() {
-  const std::int64_t began_ns = clock_.MonotonicNs();
   const std::size_t applied = sequencer_.ApplyCommitted(state_, options_.entries_per_cycle);
-  if (applied != 0) {
-    applying_ns_ += clock_.MonotonicNs() - began_ns;
-  }
   const std::size_t served = ServeQueries();
   SnapshotIfDue();
   return applied + served;
+}
+
+// Snapshots stay with this thread, which checks for one at least every `idle_ns`.
+void EngineThread::ApplyInline(EventRing& events, const std::function<void()>& poll) {
+  if (const auto held = sleep_lock_.TryLock()) {
+    events.SetWritingReader(&poll);
+    const std::size_t applied = sequencer_.ApplyCommitted(state_, options_.entries_per_cycle);
+    events.SetWritingReader(nullptr);
+    if (applied < options_.entries_per_cycle) {
+      return;
+    }
+  }
+  queries_.waker().Notify();
 }
 
 std::size_t EngineThread::ServeQueries() {
@@ -69,7 +75,7 @@ void EngineThread::SnapshotIfDue() {
   const std::int64_t position = sequencer_.applied_position();
   const std::int64_t now_ns = clock_.MonotonicNs();
   if (!snapshots_.IsDue({.applied_position = position,
-                         .applying_ns = applying_ns_,
+                         .applying_ns = state_.ApplyingNs(),
                          .snapshot_position = sequencer_.snapshot_position(),
                          .now_ns = now_ns}) &&
       !requested) {
@@ -85,7 +91,7 @@ void EngineThread::SnapshotIfDue() {
   }
   if (started.ok() || started.code() != StatusCode::kUnavailable) {
     snapshot_requested_.store(false, std::memory_order_release);
-    snapshots_.OnSnapshot(position, applying_ns_, now_ns);
+    snapshots_.OnSnapshot(position, state_.ApplyingNs(), now_ns);
   }
 }
 
@@ -111,9 +117,11 @@ void EngineThread::Run() {
     if (worked) {
       last_work_ns = now_ns;
       awake_since_ns = now_ns;
+    } else if (options_.core != kNoCore) {
+      YieldCore();
     } else if (may_stay_awake && IsSyncInProgress() &&
                now_ns - awake_since_ns < options_.sync_wait_ns) {
-      sched_yield();
+      YieldCore();
       if (clock_.MonotonicNs() - now_ns > kContendedYieldNs) {
         contended_until_ns = now_ns + kContentionBackoffNs;
       }
@@ -131,7 +139,9 @@ void EngineThread::Sleep() {
   waker.Arm();
   if (queries_.Empty() && sequencer_.applied_position() == sequencer_.committed_position() &&
       !stopping_.load(std::memory_order_acquire)) {
+    sleep_lock_.BeginSleep();
     waker.Wait(options_.idle_ns);
+    sleep_lock_.EndSleep();
   }
   waker.Disarm();
 }

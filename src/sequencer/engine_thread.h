@@ -14,7 +14,10 @@
 
 #include "base/clock.h"
 #include "base/state_machine.h"
+#include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
+#include "base/threads/sleep_lock.h"
+#include "base/threads/thread_kind.h"
 #include "sequencer/sequencer.h"
 #include "sequencer/snapshot_counters.h"
 #include "sequencer/snapshot_due.h"
@@ -22,6 +25,8 @@
 namespace lockstep {
 
 struct EngineThreadOptions {
+  // Pins the thread to this core; it then never sleeps.
+  int core = kNoCore;
   // Max entries and max queries per duty cycle, so that neither starves the other.
   std::size_t entries_per_cycle = 64;
   std::size_t queries_per_cycle = 64;
@@ -49,9 +54,8 @@ class EngineThread {
   EngineThread(const EngineThread&) = delete;
   EngineThread& operator=(const EngineThread&) = delete;
 
-  // `replayed_ns`: how long the replay of the log after the last snapshot took. Does nothing if the
-  // sequencer runs the engine itself.
-  void Start(std::int64_t replayed_ns = 0);
+  // Does nothing if the sequencer runs the engine itself.
+  void Start();
   // Applies the remaining entries and joins the thread. Idempotent.
   void Stop();
 
@@ -60,6 +64,11 @@ class EngineThread {
   // Serves queries and returns their number. A sequencer that runs the engine itself calls only
   // this part of the cycle.
   std::size_t ServeQueries();
+
+  // Applies the committed entries on the calling thread if this thread is asleep. Otherwise leaves
+  // them to this thread. The state machine writes to `events`; see EventRing::SetWritingReader for
+  // `poll`. Any thread.
+  void ApplyInline(EventRing& events, const std::function<void()>& poll);
 
   // Starts a snapshot in the next cycle, even if none is due. Any thread.
   void RequestSnapshot();
@@ -80,7 +89,7 @@ class EngineThread {
   const QueryHandler on_query_;
   const Clock& clock_;
   SnapshotDue snapshots_;
-  std::int64_t applying_ns_ = 0;  // time spent applying entries since the loaded snapshot
+  SleepLock sleep_lock_;
   std::atomic<bool> snapshot_requested_{false};
   // Read by the sequencer: true while it should wake the engine before a sync completes.
   std::atomic<bool> wake_early_{true};

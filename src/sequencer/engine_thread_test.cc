@@ -15,7 +15,7 @@
 namespace lockstep {
 namespace {
 
-// Each entry takes a millisecond to apply.
+// Each entry takes a millisecond of work, and the thread then waits nine more for its core.
 class SlowStateMachine final : public StateMachine {
  public:
   explicit SlowStateMachine(SimulatedClock& clock) : clock_(clock) {}
@@ -23,8 +23,10 @@ class SlowStateMachine final : public StateMachine {
   [[nodiscard]] Status LoadSnapshot(SnapshotReader& /*reader*/) override { return Status::Ok(); }
   void Apply(std::int64_t /*position*/, std::int64_t /*timestamp_ns*/,
              std::span<const std::byte> /*entry*/) override {
-    clock_.AdvanceNs(kNsPerMs);
+    applying_ns_ += kNsPerMs;
+    clock_.AdvanceNs(10 * kNsPerMs);
   }
+  [[nodiscard]] std::int64_t ApplyingNs() const override { return applying_ns_; }
   void OnLeadership(std::int64_t /*term*/, std::int32_t /*leader*/) override {}
   [[nodiscard]] bool WriteSnapshot(SnapshotWriter& /*writer*/) const override { return true; }
   [[nodiscard]] std::uint64_t Digest() const override { return 0; }
@@ -32,6 +34,7 @@ class SlowStateMachine final : public StateMachine {
 
  private:
   SimulatedClock& clock_;
+  std::int64_t applying_ns_ = 0;
 };
 
 TEST(EngineThreadTest, TakesASnapshotBeforeReplayTimeGrowsTooLong) {

@@ -1,6 +1,7 @@
 #include "sequencer/forked_snapshot.h"
 
 #include <fcntl.h>
+#include <sched.h>
 #include <signal.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -26,6 +27,11 @@ constexpr int kOtherFailure = 255;
   syscall(SYS_close_range, 0U, UINT_MAX, 0U);
   // The market has priority over the snapshot.
   [[maybe_unused]] const int ignored = nice(10);
+  // The forking thread may be pinned to a core on which it polls. The main thread never is.
+  cpu_set_t cores;
+  if (sched_getaffinity(parent, sizeof(cores), &cores) == 0) {
+    sched_setaffinity(0, sizeof(cores), &cores);
+  }
   const int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
   int error_number = errno;
   if (fd >= 0) {

@@ -7,6 +7,7 @@
 //   group.
 // - The engine thread calls ApplyCommitted to pass committed entries to the state machine, in
 //   order.
+// While one of them sleeps, another thread may take its place: see fast_path.h.
 //
 // Positions are byte offsets in the log. An entry's position is the offset of its end, so
 // "everything up to position P" includes the entry at P. If the appended, committed and applied
@@ -72,6 +73,8 @@ class Sequencer {
   // committed entries; 0 after a storage failure, see StorageError(). Also call this before the
   // thread sleeps, even if nothing was appended: the sequencer then does its idle work.
   virtual std::size_t Commit() = 0;
+  // Like Commit, but need not wake the engine thread: the caller has the entries applied.
+  virtual std::size_t CommitQuietly() { return Commit(); }
 
   // Whether Commit has work now, in which case the thread must not sleep. Any thread.
   [[nodiscard]] virtual bool HasWork() const { return false; }

@@ -29,6 +29,25 @@ std::size_t SequencerThread::DoWork() {
   return appended + committed;
 }
 
+bool SequencerThread::TryCommitInline() {
+  const auto held = sleep_lock_.TryLock();
+  if (!held || ring_.IsNotified() || IsSlowed()) {
+    return false;
+  }
+  batcher_.AppendWaiting(1);
+  commits_.fetch_add(sequencer_.CommitQuietly() == 0 ? 0 : 1, std::memory_order_relaxed);
+  if (!batcher_.Empty()) {
+    ring_.NotifyReader();
+  }
+  return true;
+}
+
+void SequencerThread::IdleInline() {
+  if (const auto held = sleep_lock_.TryLock()) {
+    sequencer_.Commit();
+  }
+}
+
 // A gateway that is still reading requests has not yet notified this thread of the commands it has
 // written. They wait to share a commit with later commands, because every commit costs the same.
 // While this node accepts no commands, the ring must be drained even without a notification:
@@ -87,7 +106,9 @@ void SequencerThread::Sleep() {
   // Commands that must wait in the ring are no reason to stay awake.
   if ((IsSlowed() || !ring_.IsNotified()) && !sequencer_.HasWork() &&
       !stopping_.load(std::memory_order_acquire)) {
+    sleep_lock_.BeginSleep();
     sequencer_.Sleep(waker, sleep_ns);
+    sleep_lock_.EndSleep();
   }
   waker.Disarm();
 }

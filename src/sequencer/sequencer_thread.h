@@ -12,6 +12,7 @@
 
 #include "base/clock.h"
 #include "base/threads/ingress_ring.h"
+#include "base/threads/sleep_lock.h"
 #include "base/threads/thread_kind.h"
 #include "sequencer/batcher.h"
 #include "sequencer/sequencer.h"
@@ -53,6 +54,13 @@ class SequencerThread {
   // that call it instead of Start.
   std::size_t DoWork();
 
+  // Appends and commits one entry on the calling thread, and leaves any other commands to this
+  // thread. The caller must then have the entry applied. Returns false and does nothing unless this
+  // thread is asleep and has no work. Any thread.
+  [[nodiscard]] bool TryCommitInline();
+  // Does the sequencer's idle work on the calling thread if this thread is asleep. Any thread.
+  void IdleInline();
+
   // Number of committed groups. Any thread.
   [[nodiscard]] std::uint64_t commits() const { return commits_.load(std::memory_order_relaxed); }
 
@@ -72,6 +80,7 @@ class SequencerThread {
   std::atomic<bool> stopping_{false};
   // The last notification covered more commands than fit into one commit.
   bool left_waiting_ = false;
+  SleepLock sleep_lock_;
   std::thread thread_;
 };
 

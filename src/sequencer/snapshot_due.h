@@ -15,9 +15,8 @@ struct SnapshotBounds {
   // and `interval_ns` has passed.
   std::int64_t log_bytes = std::int64_t{1} << 30;
   std::int64_t interval_ns = 600'000'000'000;
-  // A snapshot is also due when applying the entries since the last one took this long. A replay
-  // takes about half as long, because it waits for no other thread. So a restart takes less than 2
-  // s, even if it happens before the new snapshot is finished.
+  // A snapshot is also due when applying the entries since the last one took this long, as
+  // StateMachine::ApplyingNs counts it. A replay takes about as long.
   std::int64_t applying_ns = 1'000'000'000;
   // If that is the only reason, the next snapshot waits at least `pause_ns`, and at least `rest`
   // times the duration of the last one. Each snapshot pauses trading for a few milliseconds, copies

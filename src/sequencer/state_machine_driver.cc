@@ -1,11 +1,15 @@
 #include "sequencer/state_machine_driver.h"
 
+#include <time.h>
+
 #include <algorithm>
 #include <cinttypes>
 #include <cstddef>
 #include <cstdio>
 #include <cstdlib>
+#include <ctime>
 #include <thread>
+#include <utility>
 
 #include "base/assert.h"
 #include "base/time_units.h"
@@ -61,6 +65,20 @@ constexpr int kFatalExit = 4;
                ", which this program does not know: use a newer program\n",
                position, rules);
   std::_Exit(kFatalExit);
+}
+
+// The part of `elapsed_ns` that this thread can have spent working. Its CPU time takes a system
+// call to read, so only an entry that took long enough to have been preempted is checked.
+std::int64_t WorkWithin(std::int64_t elapsed_ns) {
+  constexpr std::int64_t kLongNs = 200'000;
+  if (elapsed_ns < kLongNs) {
+    return elapsed_ns;
+  }
+  thread_local std::int64_t last_cpu_ns = 0;
+  timespec cpu{};
+  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &cpu);
+  const std::int64_t cpu_ns = cpu.tv_sec * kNsPerSecond + cpu.tv_nsec;
+  return std::min(elapsed_ns, cpu_ns - std::exchange(last_cpu_ns, cpu_ns));
 }
 
 }  // namespace
@@ -151,7 +169,9 @@ void StateMachineDriver::Apply(std::int64_t position, std::int64_t timestamp_ns,
   }
   const bool is_dropped = IsDropped(entry, commands_applied_.load(std::memory_order_relaxed));
   if (!is_dropped) {
+    const std::int64_t began_ns = clock_.MonotonicNs();
     inner_.Apply(position, timestamp_ns, entry);
+    applying_ns_ += WorkWithin(clock_.MonotonicNs() - began_ns);
     if (const RulesInForce rules = inner_.Rules(); !rules.is_known) [[unlikely]] {
       ExitForNewerRules(position, rules.number);
     }

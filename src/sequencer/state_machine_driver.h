@@ -54,6 +54,8 @@ class StateMachineDriver final : public StateMachine {
   [[nodiscard]] std::uint64_t Digest() const override { return inner_.Digest(); }
   [[nodiscard]] std::int64_t NextDeadlineNs() const override { return inner_.NextDeadlineNs(); }
   [[nodiscard]] RulesInForce Rules() const override { return inner_.Rules(); }
+  // Counts the work of `inner`, but not the waking of readers, nor long waits for a core.
+  [[nodiscard]] std::int64_t ApplyingNs() const override { return applying_ns_; }
 
   // Call this before the first entry. History already contains everything up to this position.
   void SetReplayedUpTo(std::int64_t position) { replayed_up_to_ = position; }
@@ -125,6 +127,7 @@ class StateMachineDriver final : public StateMachine {
   std::int64_t replayed_up_to_;
   std::atomic<std::int64_t> silent_up_to_{0};  // 0: every entry produces events from now on
   bool replaying_;
+  std::int64_t applying_ns_ = 0;
   std::int64_t term_ = -1;
   std::int32_t leader_ = Leadership::kNoLeader;
   std::uint64_t log_hash_ = 1;  // see DigestTrail; starts at 1 because 0 means "unknown"

@@ -4,9 +4,11 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
+#include "base/time_units.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "sequencer/sequencer_for_test.h"
 
@@ -26,6 +28,9 @@ class OneEventMachine final : public StateMachine {
              std::span<const std::byte> /*entry*/) override {
     WriteEvent(std::byte{'A'});
     ++digest_;
+    if (on_apply) {
+      on_apply();
+    }
   }
   void WriteImage() override { WriteEvent(std::byte{'I'}); }
   void OnLeadership(std::int64_t /*term*/, std::int32_t /*leader*/) override {}
@@ -37,6 +42,7 @@ class OneEventMachine final : public StateMachine {
   [[nodiscard]] RulesInForce Rules() const override { return rules; }
 
   RulesInForce rules;
+  std::function<void()> on_apply;
 
  private:
   void WriteEvent(std::byte mark) {
@@ -54,6 +60,23 @@ class NoReader final : public SnapshotReader {
  public:
   [[nodiscard]] Status Read(std::span<std::byte> /*bytes*/) override { return Status::Ok(); }
 };
+
+TEST(StateMachineDriverTest, ApplyingTimeCountsWorkButNotWaitsForACore) {
+  SimulatedClock clock(5'000);
+  EventRing ring(65'536, 1'000'000'000, [] {});
+  OneEventMachine inner(ring);
+  StateMachineDriver driver(inner, ring, clock);
+  inner.on_apply = [&clock] { clock.AdvanceNs(3'000); };
+  driver.Apply(100, 1, {});
+  clock.AdvanceNs(kNsPerSecond);
+  driver.Apply(200, 2, {});
+  EXPECT_EQ(driver.ApplyingNs(), 6'000);
+
+  // A day passes, of which this thread has run for less than the test's duration.
+  inner.on_apply = [&clock] { clock.AdvanceNs(86'400 * kNsPerSecond); };
+  driver.Apply(300, 3, {});
+  EXPECT_LT(driver.ApplyingNs(), 3'600 * kNsPerSecond);
+}
 
 TEST(StateMachineDriverTest, EachEntryEndsWithBatchEndAndIsPublishedAtomically) {
   SimulatedClock clock(5'000);

@@ -1,9 +1,6 @@
-// Pinning a node's threads to cores: the `threads` and `cores` settings in [cluster].
+// Pinning a node's threads to cores: [cores], or the `threads` and `cores` settings in [cluster].
 #include <gtest/gtest.h>
 
-#include <filesystem>
-#include <fstream>
-#include <map>
 #include <memory>
 #include <string>
 #include <utility>
@@ -11,6 +8,7 @@
 
 #include "base/threads/thread_kind.h"
 #include "testing/launch/local_cluster.h"
+#include "testing/support/allowed_cores.h"
 #include "testing/support/directories.h"
 #include "testing/support/temporary_directory.h"
 
@@ -19,33 +17,15 @@ namespace {
 
 class ThreadsTest : public testing::Test {
  protected:
-  void Make(const std::string& cluster_settings) {
+  void Make(const std::string& cluster_settings, const std::string& more_settings = {}) {
     auto created =
         LocalCluster::Make({.executable = testing_support::BuildDirectory() + "/lockstep",
                             .directory = directory_.path(),
                             .members = 1,
                             .cluster_settings = cluster_settings,
-                            .more_settings = {}});
+                            .more_settings = more_settings});
     ASSERT_TRUE(created) << created.error().message();
     cluster_ = std::move(*created);
-  }
-
-  // Thread name → allowed cores, in the kernel's list format.
-  [[nodiscard]] std::map<std::string, std::string> AllowedCores() const {
-    std::map<std::string, std::string> cores;
-    const std::string tasks = "/proc/" + std::to_string(cluster_->pid(0)) + "/task";
-    for (const auto& task : std::filesystem::directory_iterator(tasks)) {
-      std::string name;
-      std::getline(std::ifstream(task.path() / "comm"), name);
-      std::ifstream status(task.path() / "status");
-      const std::string key = "Cpus_allowed_list:\t";
-      for (std::string line; std::getline(status, line);) {
-        if (line.starts_with(key)) {
-          cores[name] = line.substr(key.size());
-        }
-      }
-    }
-    return cores;
   }
 
   const TemporaryDirectory directory_;
@@ -59,7 +39,19 @@ TEST_F(ThreadsTest, DedicatedThreadsArePinnedToTheirCores) {
   Make("threads = \"dedicated\"\ncores = [" + first + ", " + last + ", " + last + "]");
   const Status started = cluster_->StartAll();
   ASSERT_TRUE(started.ok()) << started.message();
-  auto cores = AllowedCores();
+  auto cores = testing_support::AllowedCores(cluster_->pid(0));
+  EXPECT_EQ(cores["aeron-io"], first);
+  EXPECT_EQ(cores["sequencer"], last);
+  EXPECT_EQ(cores["engine"], last);
+}
+
+TEST_F(ThreadsTest, CoresSectionPinsANodesThreads) {
+  const std::string first = std::to_string(UsableCores().front());
+  const std::string last = std::to_string(UsableCores().back());
+  Make("", "[cores]\ndriver = " + first + "\nsequencer = " + last + "\nengine = " + last + "\n");
+  const Status started = cluster_->StartAll();
+  ASSERT_TRUE(started.ok()) << started.message();
+  auto cores = testing_support::AllowedCores(cluster_->pid(0));
   EXPECT_EQ(cores["aeron-io"], first);
   EXPECT_EQ(cores["sequencer"], last);
   EXPECT_EQ(cores["engine"], last);

@@ -45,9 +45,15 @@ void EventRing::WaitForSpace(std::size_t end) {
     return;
   }
   Publish();
+  for (std::size_t i = 0; i < reader_count_; ++i) {
+    readers_[i]->waker_.Notify();
+  }
   const std::int64_t started = SystemClock().MonotonicNs();
   bool reported = false;
   while (end - slowest_cached_ > mask_ + 1) {
+    if (writing_reader_ != nullptr) {
+      (*writing_reader_)();
+    }
     // Only a reader thread can free space, so yield the core.
     sched_yield();
     slowest_cached_ = SlowestReader();
@@ -104,6 +110,12 @@ void EventRing::Publish() {
     return;
   }
   published_.store(Tail(), std::memory_order_release);
+  if (writing_reader_ == nullptr) {
+    WakeReaders();
+  }
+}
+
+void EventRing::WakeReaders() {
   // A reader that appears to be dozing here will see the published events when it arms its waker.
   std::atomic_thread_fence(std::memory_order_seq_cst);
   for (std::size_t i = 0; i < reader_count_; ++i) {

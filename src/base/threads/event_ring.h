@@ -8,8 +8,8 @@
 // When a reader falls a whole ring behind, Claim publishes the committed events and waits. After
 // `stall_limit_ns` it calls the stall handler once: a failover is better than wrong market data.
 //
-// Threads: Claim, Commit and Publish run on the engine thread. Each Reader belongs to one thread.
-// Call Attach before the writer starts.
+// Threads: Claim, Commit and Publish run on the engine thread, or on a thread that stands in for it.
+// Each Reader belongs to one thread. Call Attach before the writer starts.
 #pragma once
 
 #include <array>
@@ -23,6 +23,7 @@
 
 #include "base/event_sink.h"
 #include "base/limits.h"
+#include "base/os/fork_memory.h"
 #include "base/os/large_buffer.h"
 #include "base/threads/waker.h"
 
@@ -46,7 +47,7 @@ class EventRing final : public EventSink {
     }
     // The polling thread sleeps on this waker.
     [[nodiscard]] Waker& waker() { return waker_; }
-    // While a reader dozes, Publish does not wake its thread, which must poll on a short timer
+    // While a reader dozes, only a full ring wakes its thread, which must poll on a short timer
     // instead. Use this when nothing is waiting for the reader's output, because the writer pays
     // for every wake-up. After Doze(false), check the ring before sleeping, as after Arm.
     void Doze(bool dozes) { dozes_.store(dozes, std::memory_order_relaxed); }
@@ -73,6 +74,13 @@ class EventRing final : public EventSink {
   // Makes all committed events visible and wakes the readers that are not dozing.
   void Publish();
 
+  // Set this while a reader's own thread writes, and reset it to null afterwards. When the ring is
+  // full, the writer then calls `poll` to advance that reader. Publish wakes no reader meanwhile,
+  // so that the thread can send its responses first; it must then call WakeReaders.
+  void SetWritingReader(const std::function<void()>* poll) { writing_reader_ = poll; }
+  // Wakes the readers that are not dozing. Any thread.
+  void WakeReaders();
+
   // While silent, Commit and Publish do nothing: no reader sees these events or is woken. Returns
   // the previous value. Only the writer's thread may call this.
   bool SetSilent(bool is_silent);
@@ -82,6 +90,8 @@ class EventRing final : public EventSink {
   bool PrefaultMemory() {
     return lockstep::PrefaultMemory({buffer_.get(), mask_ + 1}, prefaulted_);
   }
+  // Spares the writer a fault on every page after each fork. A child must not touch the ring.
+  void KeepOutOfForks() { lockstep::KeepOutOfForks({buffer_.get(), mask_ + 1}); }
 
  private:
   static constexpr std::uint32_t kPadding = 0xffff'ffffU;
@@ -106,6 +116,7 @@ class EventRing final : public EventSink {
   std::size_t end_position_ = 0;    // end of the free range
   std::size_t slowest_cached_ = 0;  // lower bound on all reader positions
   bool is_silent_ = false;          // if true, the free range is null
+  const std::function<void()>* writing_reader_ = nullptr;
   alignas(8) std::array<std::byte, limits::kMaxEventBytes> silent_event_{};
   std::array<std::unique_ptr<Reader>, kMaxReaders> readers_;
   std::size_t reader_count_ = 0;

@@ -1,10 +1,15 @@
 #include "base/threads/ingress_ring.h"
 
+#include "base/os/fork_memory.h"
+
 namespace lockstep {
 
 IngressRing::IngressRing(std::size_t capacity_bytes)
-    : mask_(capacity_bytes - 1), buffer_(std::make_unique<std::byte[]>(capacity_bytes)) {
+    : mask_(capacity_bytes - 1), buffer_(MakeLargeBuffer(capacity_bytes)) {
   LOCKSTEP_ASSERT(capacity_bytes >= 4096 && (capacity_bytes & mask_) == 0);
+  // No writer should fault on a page, neither on its first use nor after the fork for a snapshot.
+  KeepOutOfForks({buffer_.get(), capacity_bytes});
+  std::memset(buffer_.get(), 0, capacity_bytes);
 }
 
 bool IngressRing::TryWrite(std::span<const std::byte> message) {

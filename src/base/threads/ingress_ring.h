@@ -4,7 +4,7 @@
 // Shape: one block of `capacity` bytes (a power of two). Each record is an int32 length (0: not yet
 // written; negative: padding up to the end of the block), 4 reserved bytes and the message, padded
 // to 8 bytes. The reader zeroes what it has read, so that it never sees a length before its
-// message.
+// message. Forked children do not inherit the block.
 // A writer with several messages writes them quietly and notifies the reader once, so that the
 // reader can batch them.
 //
@@ -16,10 +16,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
-#include <memory>
 #include <span>
 
 #include "base/assert.h"
+#include "base/os/large_buffer.h"
 #include "base/threads/waker.h"
 
 namespace lockstep {
@@ -73,7 +73,7 @@ class IngressRing {
   }
 
   std::size_t mask_;
-  std::unique_ptr<std::byte[]> buffer_;
+  LargeBuffer buffer_;
   alignas(64) std::atomic<std::size_t> tail_{0};
   alignas(64) std::atomic<std::size_t> head_{0};
   alignas(64) std::atomic<bool> notified_{false};

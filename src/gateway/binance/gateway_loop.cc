@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/time_units.h"
 #include "gateway/gateway_limits.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BatchEnd.h"
@@ -21,6 +22,8 @@ namespace {
 
 // This gateway's fixed sessions. The remaining ids are for gateways that share its loop.
 constexpr std::uint64_t kOwnSessions = 2;
+// How long the loop does not doze after it has submitted a command or a query.
+constexpr std::int64_t kAwakeNs = kNsPerSecond;
 
 }  // namespace
 
@@ -39,7 +42,11 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       trading_(loop.trading),
       sessions_(sessions),
       ingress_(around.commands, around.queries, config.node,
-               [this](std::function<void()> wake) { trading_.WhenIdle(std::move(wake)); }),
+               [this](std::function<void()> wake) {
+                 awake_until_ns_ = state_.clock.MonotonicNs() + kAwakeNs;
+                 reader_.Doze(false);
+                 trading_.WhenIdle(std::move(wake));
+               }),
       egress_(reader_, nullptr, around.clock, config.node, this),
       history_(state_, around.history, trading_),
       in_flight_(around.cluster, around.clock, shared.cluster_counters),
@@ -70,14 +77,40 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       websocket_(core_, streams_, in_flight_),
       listeners_(state_, authorization_, *listen_keys_, guard_, streams_) {
   shared.owner_loops.Add({.loop = &trading_, .core = &core_});
-  trading_.Watch(
-      reader_.waker(), [this] { egress_.Poll(kMaxEventsPerPoll); },
-      [this] { return reader_.Empty(); });
+  trading_.Watch(reader_.waker(), [this] { PumpEvents(); }, [this] { return reader_.Empty(); });
   trading_.Every(kGatewayTick, [this] { OnTick(); });
   if (around.cluster != nullptr) {
     around.cluster->leadership().Listen(alive_,
                                         [this] { trading_.Post([this] { OnLeadership(); }); });
   }
+}
+
+void GatewayLoop::PumpEvents() {
+  const std::size_t handled = egress_.Poll(kMaxEventsPerPoll);
+  if (has_doze_timer_) {
+    read_while_dozing_ = true;
+  } else if (handled < kMaxEventsPerPoll && MayDoze()) {
+    Doze();
+  }
+}
+
+bool GatewayLoop::MayDoze() const {
+  return !egress_.HasJoinedSessions() && state_.clock.MonotonicNs() >= awake_until_ns_;
+}
+
+// While no client of this loop waits for events, the engine need not wake it for each entry. A
+// request still finds the state up to date, because the loop reads the ring before its sockets.
+void GatewayLoop::Doze() {
+  reader_.Doze(true);
+  has_doze_timer_ = true;
+  trading_.After(kGatewayDoze, [this] {
+    has_doze_timer_ = false;
+    if (std::exchange(read_while_dozing_, false) && MayDoze()) {
+      Doze();
+    } else {
+      reader_.Doze(false);
+    }
+  });
 }
 
 void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::byte> message) {

@@ -75,6 +75,9 @@ class GatewayLoop final : public EventObserver {
   [[nodiscard]] WebSocketHandler& listeners() { return listeners_; }
 
  private:
+  void PumpEvents();
+  [[nodiscard]] bool MayDoze() const;
+  void Doze();
   void OnLeadership();
   void OnTick();
 
@@ -100,6 +103,9 @@ class GatewayLoop final : public EventObserver {
   RestHandler rest_;
   WebSocketApi websocket_;
   ListenKeyStreams listeners_;
+  std::int64_t awake_until_ns_ = 0;  // monotonic
+  bool has_doze_timer_ = false;
+  bool read_while_dozing_ = false;
   std::shared_ptr<std::promise<void>> drained_;  // set while draining
   std::shared_ptr<const void> alive_ = std::make_shared<int>(0);
 };

@@ -1,16 +1,11 @@
 #include "gateway/sbe/sbe_loop.h"
 
-#include <chrono>
 #include <utility>
 
+#include "gateway/gateway_limits.h"
 #include "lockstep_sbe/SessionError.h"
 
 namespace lockstep {
-namespace {
-
-constexpr std::chrono::milliseconds kDoze{2};
-
-}  // namespace
 
 SbeLoop::SbeLoop(const SbeLoopServices& shared, EventRing::Reader& reader, SessionIds ids)
     : clock_(shared.clock),
@@ -44,6 +39,11 @@ SbeLoop::SbeLoop(const SbeLoopServices& shared, EventRing::Reader& reader, Sessi
               .bytes_sent = shared.counters.bytes_sent}),
       next_session_(ids.first),
       session_step_(ids.step) {
+  if (shared.config.fast_path) {
+    services_.ingress.SetFastPath(
+        [this](std::function<void()> work) { thread_.Post(std::move(work)); },
+        [this, &run = shared.config.fast_path] { return run([this] { PumpEvents(); }); });
+  }
   if (shared.cluster != nullptr) {
     shared.cluster->leadership().Listen(alive_, [this] {
       thread_.Post([this] {
@@ -68,7 +68,8 @@ void SbeLoop::Start() {
 
 void SbeLoop::PumpEvents() {
   const std::size_t handled = services_.egress.Poll(kMaxEventsPerPoll);
-  if (handled < kMaxEventsPerPoll && connections_.empty()) {
+  services_.events.PrefaultSpare();
+  if (handled < kMaxEventsPerPoll && connections_.empty() && !is_dozing_) {
     Doze();
   }
 }
@@ -78,7 +79,7 @@ void SbeLoop::PumpEvents() {
 void SbeLoop::Doze() {
   is_dozing_ = true;
   reader_.Doze(true);
-  thread_.After(kDoze, [this] {
+  thread_.After(kGatewayDoze, [this] {
     reader_.Doze(false);
     is_dozing_ = false;
   });

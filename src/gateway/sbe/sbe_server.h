@@ -24,6 +24,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -54,6 +55,11 @@ struct SbeServerConfig {
   NodeId node = NodeId(1);
   GatewayLimits limits;
   CertificateFiles tls = {};  // empty: no TLS
+  // One core for each loop, which then polls instead of sleeping; empty: no loop is pinned.
+  std::vector<int> cores = {};
+  // Commits and applies a loop's commands on that loop's thread, if it can: see
+  // sequencer/fast_path.h. Unset: the loops always wake the sequencer.
+  std::function<bool(const std::function<void()>& poll)> fast_path = nullptr;
 };
 
 // Why the server rejects commands. The values match the schema's SessionError, so that this header

@@ -41,6 +41,9 @@ SbeServer::Impl::Impl(const SbeServerConfig& config, const Clock& clock, const K
     loops_.push_back(std::make_unique<SbeLoop>(
         services_, *reader,
         SbeLoop::SessionIds{.first = now + loops_.size(), .step = readers.size()}));
+    if (!config_.cores.empty()) {
+      loops_.back()->thread().PollOn(config_.cores.at(loops_.size() - 1));
+    }
   }
 }
 

@@ -214,6 +214,29 @@ std::function<std::string(const toml::node&)> Cores(AeronCores& cores) {
   };
 }
 
+std::function<std::string(const toml::node&)> OneCore(int& core) {
+  return [&core](const toml::node& node) -> std::string {
+    const std::vector<int> usable = UsableCores();
+    const auto value = node.value_exact<std::int64_t>().value_or(kNoCore);
+    if (std::ranges::find(usable, value) == usable.end()) {
+      return "one of the cores that this process may use: " + TextOf(usable);
+    }
+    core = static_cast<int>(value);
+    return {};
+  };
+}
+
+std::function<std::string(const toml::node&)> CoreList(std::vector<int>& cores) {
+  return [&cores](const toml::node& node) -> std::string {
+    const toml::array* list = node.as_array();
+    const bool is_valid = list != nullptr && !list->empty() &&
+                          std::all_of(list->begin(), list->end(), [&cores](const toml::node& one) {
+                            return OneCore(cores.emplace_back())(one).empty();
+                          });
+    return is_valid ? "" : "a list of cores that this process may use: " + TextOf(UsableCores());
+  };
+}
+
 std::function<std::string(const toml::node&)> Threads(bool& dedicated) {
   return [&dedicated](const toml::node& node) -> std::string {
     const auto value = node.value_exact<std::string>().value_or("");
@@ -342,6 +365,12 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"journal", "sync", Sync(config.journal.sync)},
       {"journal", "sync_interval_ms", scaled(config.journal.sync_interval_ns, kNsPerMs, 10'000)},
       {"journal", "segment_mib", scaled(config.journal.segment_bytes, kMebibyte, 65'536)},
+      {"journal", "fast_path", Flag(config.fast_path)},
+      {"cores", "driver", OneCore(config.aeron.cores.driver)},
+      {"cores", "sequencer", OneCore(config.aeron.cores.consensus)},
+      {"cores", "engine", OneCore(config.aeron.cores.engine)},
+      {"cores", "sbe", CoreList(config.sbe_cores)},
+      {"cores", "http", CoreList(config.http_cores)},
       {"snapshot", "log_mib", scaled(config.engine_thread.snapshot_log_bytes, kMebibyte, 1 << 20)},
       {"snapshot", "interval_seconds",
        scaled(config.engine_thread.snapshot_interval_ns, kNsPerSecond, 1'000'000)},
@@ -417,6 +446,36 @@ Status ApplySetting(const std::vector<Key>& keys, std::string_view section, std:
                          : Status(StatusCode::kInvalidArgument, full + " must be " + allowed);
 }
 
+// Returns why the settings for threads do not fit together; empty: they do.
+std::string CheckThreads(const ExchangeConfig& config, const std::vector<const Key*>& taken) {
+  const auto is_set = [&taken](std::string_view section, std::string_view name = {}) {
+    return std::ranges::any_of(taken, [&](const Key* key) {
+      return key->section == section && (name.empty() || key->name == name);
+    });
+  };
+  if (is_set("cores") && (is_set("cluster", "threads") || is_set("cluster", "cores"))) {
+    return "[cores] replaces cluster.threads and cluster.cores: remove those two";
+  }
+  if (config.dedicated_threads != is_set("cluster", "cores")) {
+    return "cluster.threads = \"dedicated\" and cluster.cores belong together";
+  }
+  if (config.members.empty() && is_set("cores", "driver")) {
+    return "cores.driver is for a cluster's node: a standalone exchange has no media driver";
+  }
+  if (!config.members.empty() && is_set("journal", "fast_path")) {
+    return "journal.fast_path is for a standalone exchange: a cluster's node has no fast path";
+  }
+  for (const auto& [name, cores] :
+       {std::pair("cores.sbe", &config.sbe_cores), {"cores.http", &config.http_cores}}) {
+    if (!cores->empty() && cores->size() != config.gateway_loops) {
+      return std::string(name) +
+             " must have one core for each loop, and exchange.gateway_loops is " +
+             std::to_string(config.gateway_loops);
+    }
+  }
+  return {};
+}
+
 // Called after all settings are read, so that an unknown name is reported first.
 Status CheckAddresses(const ExchangeConfig& config) {
   for (const auto& [name, address] : {std::pair("exchange.listen", &config.http_address),
@@ -463,9 +522,8 @@ Status ReadConfigFile(const std::string& path, ExchangeConfig& config) {
       }
     }
   }
-  if (config.dedicated_threads != (config.aeron.cores.engine != kNoCore)) {
-    return {StatusCode::kInvalidArgument,
-            path + ": cluster.threads = \"dedicated\" and cluster.cores belong together"};
+  if (const std::string wrong = CheckThreads(config, taken); !wrong.empty()) {
+    return {StatusCode::kInvalidArgument, path + ": " + wrong};
   }
   if (Status status = CheckAddresses(config); !status.ok()) {
     return {status.code(), path + ": " + status.message()};

@@ -87,7 +87,7 @@ struct ExchangeConfig {
   std::int64_t absence_limit_ns = 86'400'000'000'000;
   // Whether a node that has diverged or was absent for too long copies another node's data.
   bool heals = true;
-  // Whether aeron.cores are set and used.
+  // cluster.threads = "dedicated", which together with cluster.cores is an alternative to [cores].
   bool dedicated_threads = false;
 
   std::string data_directory;
@@ -99,6 +99,10 @@ struct ExchangeConfig {
   std::string trusted_ca;          // file of trusted CA certificates; empty: the system's
   // The number of event loops for each of HTTP, market streams and the binary protocol.
   std::size_t gateway_loops = GatewayLoopsFor(std::thread::hardware_concurrency());
+  // The cores on which the loops poll, one for each loop; empty: the loops sleep when idle. The
+  // cores of the other threads are in aeron.cores, also for a standalone exchange.
+  std::vector<int> sbe_cores;
+  std::vector<int> http_cores;
   bool dev = false;
   std::string dev_symbols = "BTCUSDT,ETHUSDT";  // the symbols that `dev` creates
   bool dev_feeds = false;  // `dev` also creates three accounts and keys for price feeds
@@ -106,6 +110,7 @@ struct ExchangeConfig {
   // How long history retains closed orders, fills and trades; 0: forever.
   std::int64_t history_keep_seconds = 0;
   JournalOptions journal;  // the process sets directory and clock
+  bool fast_path = true;   // see sequencer/fast_path.h
   EngineThreadOptions engine_thread;
   EngineLimits engine;
   RateLimitSettings rate_limits;

@@ -51,8 +51,7 @@ bool AeronService::LoadSnapshot(std::int64_t position) {
 
 void AeronService::OnEntry(std::span<const std::byte> logged, std::int64_t position,
                            std::int64_t timestamp_ns) {
-  const std::int64_t began_ns = options_.clock->MonotonicNs();
-  threads_.traffic().OnEntry(began_ns);
+  threads_.traffic().OnEntry(options_.clock->MonotonicNs());
   const auto unpacked = unpacker_.Unpack(logged);
   if (!unpacked && position != options_.skip_entry) {
     ExitOnUnreadableEntry(position, unpacked.error());
@@ -64,7 +63,7 @@ void AeronService::OnEntry(std::span<const std::byte> logged, std::int64_t posit
     state_->Apply(position, timestamp_ns, entry);
     FatalEntry::End();
   }
-  applying_ns_.fetch_add(options_.clock->MonotonicNs() - began_ns, std::memory_order_relaxed);
+  applying_ns_.store(state_->ApplyingNs(), std::memory_order_relaxed);
   applied_.store(position, std::memory_order_release);
 }
 

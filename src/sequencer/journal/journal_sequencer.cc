@@ -118,7 +118,6 @@ Status JournalSequencer::ReplayLog(StateMachine& state) {
     }
     segments->push_back(std::move(*first));
   }
-  const std::int64_t started_ns = options_.clock->MonotonicNs();
   const auto end = ReadLog(*segments, recovery_.snapshot_position, [&](const FrameView& frame) {
     if (frame.header.kind == FrameKind::kEntry) {
       state.Apply(frame.EndPosition(), frame.header.timestamp_ns, frame.payload);
@@ -128,7 +127,6 @@ Status JournalSequencer::ReplayLog(StateMachine& state) {
     return end.error();
   }
   recovery_.replayed_entries = end->entries;
-  recovery_.replay_ns = options_.clock->MonotonicNs() - started_ns;
   return OpenLog(*segments, *end);
 }
 

@@ -36,7 +36,6 @@ namespace lockstep {
 struct RecoveryReport {
   std::int64_t snapshot_position = 0;  // 0: no snapshot was loaded
   std::uint64_t replayed_entries = 0;
-  std::int64_t replay_ns = 0;
 };
 
 class JournalSequencer final : public Sequencer {
@@ -52,6 +51,7 @@ class JournalSequencer final : public Sequencer {
   }
   std::expected<std::int64_t, AppendError> Append(std::span<const std::byte> entry) override;
   std::size_t Commit() override;
+  std::size_t CommitQuietly() override { return writer_.Commit(); }
   std::size_t ApplyCommitted(StateMachine& state, std::size_t limit) override;
   [[nodiscard]] Status TakeSnapshot(const StateMachine& state) override;
   // From now on, programs that know only rules 0 reject this log, until all snapshots that they can
