@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/checks/account_checks.h"
 #include "engine/commands/command_shape.h"
 #include "engine/commands/fast_reprice.h"
 
@@ -167,9 +168,7 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
   if ((current.context.request_id_high | current.context.request_id_low) == 0) {
     parts_.requests.ForgetExpired(Deduplicator::kForgetPerCommand);
     Dispatch(command);
-  } else if (const auto [outcome, is_new, rejection] =
-                 parts_.requests.Admit(current.context, upcoming.hashes);
-             is_new) {
+  } else if (const auto [outcome, is_new, rejection] = Admit(upcoming.hashes); is_new) {
     // The request is already remembered; only its outcome is still to be filled in.
     outcome->log_position = parts_.state.clock.log_position;
     outcome->command_index = index;
@@ -186,6 +185,23 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
     RespondWithoutExecuting(command, outcome, rejection);
   }
   parts_.events.EndCommand();
+}
+
+Deduplicator::Verdict Dispatcher::Admit(const Deduplicator::Hashes& hashes) {
+  const Deduplicator::Verdict verdict = parts_.requests.Admit(parts_.current.context, hashes);
+  return verdict.rejection == RejectReason::REQUEST_TABLE_FULL ? AdmitWithOwnQuota(hashes)
+                                                               : verdict;
+}
+
+Deduplicator::Verdict Dispatcher::AdmitWithOwnQuota(const Deduplicator::Hashes& hashes) {
+  EngineState& state = parts_.state;
+  const CommandContext& context = parts_.current.context;
+  AccountSlot account = state.accounts.Find(context.account);
+  if (account != 0 || !IsSenderRegistered(state, context) || !state.HasRoomForAccount()) {
+    return {nullptr, false, RejectReason::REQUEST_TABLE_FULL};
+  }
+  state.accounts.EnsureRow(context.account, account);
+  return parts_.requests.Admit(context, hashes);
 }
 
 void Dispatcher::ReadContext(std::span<const std::byte> command) {

@@ -12,6 +12,7 @@
 #include "engine/commands/perpetual_commands.h"
 #include "engine/commands/transfer_commands.h"
 #include "engine/config/engine_limits.h"
+#include "engine/dedup/deduplicator.h"
 #include "engine/engine_parts.h"
 #include "engine/look_ahead.h"
 #include "engine/migration/migration_commands.h"
@@ -43,6 +44,10 @@ class Dispatcher {
   void ActivateSettings();
 
   void ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& upcoming);
+  [[nodiscard]] Deduplicator::Verdict Admit(const Deduplicator::Hashes& hashes);
+  // Accounts without a row share one request quota, which one of them could use up. A registered
+  // account then gets a row, and with it a quota of its own.
+  [[gnu::noinline]] Deduplicator::Verdict AdmitWithOwnQuota(const Deduplicator::Hashes& hashes);
   void ReadContext(std::span<const std::byte> command);
   void RejectMalformed(std::uint16_t index, std::span<const std::byte> command, ShapeError error);
   // Responds to a request that is not executed: with its first outcome, or with a Reject.

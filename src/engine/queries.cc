@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/checks/account_checks.h"
 #include "engine/checks/order_checks.h"
 #include "engine/commands/command_shape.h"
 #include "engine/snapshot/snapshot_saver.h"
@@ -63,7 +64,8 @@ QuerySummary Queries::WriteRows(sbe::Query& codec, bool is_about_migration) {
                                          static_cast<std::int64_t>(codec.orderId()), after, rows)
                                    : migrations_.QuerySymbolParts(kind, after, rows);
   }
-  if (parties.account == 0 && kind != kReference && (kind != kTransfers || context.account != 0)) {
+  if (parties.account == 0 && kind != kReference && (kind != kTransfers || context.account != 0) &&
+      !IsSenderRegistered(state_, context)) {
     return {.reason = RejectReason::UNKNOWN_ACCOUNT};
   }
   if (parties.symbol == 0 && (kind == kOrder || context.symbol_id != 0)) {
@@ -82,7 +84,11 @@ QuerySummary Queries::WriteRows(sbe::Query& codec, bool is_about_migration) {
     case kReference:
       return {.rows = WriteDefinitions()};
     case kAccount:
-      reporter_.ReportAccount(parties.account);
+      if (parties.account == 0) {
+        events_.WriteAccountDefinition(context.account, sbe::AccountStatus::ACTIVE);
+      } else {
+        reporter_.ReportAccount(parties.account);
+      }
       return {.rows = 1};
     case kTransfers:
       return QueryTransfers(codec.getOrigClientOrderIdAsStringView(), after, rows);

@@ -64,5 +64,7 @@ inline constexpr std::uint32_t kRulesOfReplacedIcebergs = 8;
 
 // Order lists and CancelReplace report a shortfall to an edge, as NewOrder does.
 inline constexpr std::uint32_t kRulesOfFundedLists = 8;
+// An account of the Auth service has no row until a command stores something for it.
+inline constexpr std::uint32_t kRulesOfRegisteredAccounts = 8;
 
 }  // namespace lockstep

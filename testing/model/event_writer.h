@@ -43,8 +43,10 @@ struct CommandContext {
   std::uint16_t node = 0;
   std::uint64_t request_high = 0;
   std::uint64_t request_low = 0;
-  bool is_sequenced = false;  // a flag of the command header
-  bool may_transfer = false;  // a flag of the command header
+  bool is_sequenced = false;          // a flag of the command header
+  bool may_transfer = false;          // a flag of the command header
+  bool is_sender_registered = false;  // a flag of the command header
+  bool is_target_registered = false;  // a flag of the command header
   std::int64_t received_ns = 0;
 };
 

@@ -34,6 +34,8 @@ CommandContext ReadContext(std::span<const std::byte> command) {
     context.request_low = header.requestIdLow();
     context.is_sequenced = (header.flags() & 1) != 0;
     context.may_transfer = (header.flags() & 2) != 0;
+    context.is_sender_registered = (header.flags() & 8) != 0;
+    context.is_target_registered = (header.flags() & 16) != 0;
     context.received_ns = header.gatewayReceivedNs();
   }
   return context;
@@ -175,7 +177,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   const RequestKey key{context_.account, context_.request_high, context_.request_low};
   if (key.high == 0 && key.low == 0) {
     events_.BeginCommand(context_);
-    return Dispatch(command);
+    return DispatchWithRow(command);
   }
   if (const auto known = requests_.find(key); known != requests_.end()) {
     return RespondToDuplicate(known->second, command);
@@ -191,7 +193,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   if (context_.is_sequenced || series_.contains(series)) {
     return ApplySequenced(command, series);
   }
-  if (!HasCapacity(1)) {
+  if (!FindCapacity(1)) {
     return Reject(REQUEST_TABLE_FULL);
   }
   const std::uint64_t holder = HolderOfRequest();
@@ -214,7 +216,7 @@ void ModelEngine::RespondToDuplicate(RememberedRequest& first, std::span<const s
 
 RememberedRequest ModelEngine::Execute(std::span<const std::byte> command) {
   events_.BeginCommand(context_);
-  Dispatch(command);
+  DispatchWithRow(command);
   return {.at_ns = now_ns_,
           .holder = std::nullopt,
           .log_position = log_position_,

@@ -302,6 +302,14 @@ class ModelEngine {
   void SetPoolSizes(std::span<const std::byte> command);
   void ActivateRules(std::span<const std::byte> command);
 
+  // ---- registered_accounts.cc ----
+  [[nodiscard]] bool LacksRow(std::uint64_t account, bool is_registered) const;
+  // Like HasCapacity, but gives a registered account a row if the shared quota is used up.
+  [[nodiscard]] bool FindCapacity(std::size_t slots);
+  // Runs the command with an empty row for a registered account, and drops the row if it is unused.
+  void DispatchWithRow(std::span<const std::byte> command);
+  void DropRow(std::uint64_t account);
+
   // ---- account_profiles.cc: §17 ----
   void SetFeeTier(std::span<const std::byte> command);
   void SetAccountProfile(std::span<const std::byte> command);

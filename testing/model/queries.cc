@@ -49,9 +49,13 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
   Reason reason = kPass;
   const bool of_symbol = kind == kOrder || (kind == kOpenOrders && codec.symbol() != 0);
   Symbol* symbol = FindSymbol(codec.symbol());
+  const bool lacks_row = LacksRow(context_.account, (header.flags() & 8) != 0);
+  if (lacks_row && kind != kTransfers) {  // a refused transfer shows that there is no row
+    AddAccount(context_.account);
+  }
   const auto account = accounts_.find(context_.account);
   const bool of_all = kind == kReference || (kind == kTransfers && context_.account == 0);
-  if (!of_all && account == accounts_.end()) {
+  if (!of_all && !lacks_row && account == accounts_.end()) {
     reason = UNKNOWN_ACCOUNT;
   } else if (of_symbol && symbol == nullptr) {
     reason = UNKNOWN_SYMBOL;
@@ -132,6 +136,9 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
   EventAddress address = ResponseAddress();
   if (account != accounts_.end()) {
     address.private_sequence = account->second.private_sequence;
+  }
+  if (lacks_row) {
+    DropRow(context_.account);
   }
   events_.QueryEnd(address, kind, rows, more, reason);
   events_.EndCommand();

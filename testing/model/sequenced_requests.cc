@@ -61,7 +61,7 @@ void ModelEngine::FreeExpiredBlocks(Series& series) const {
 }
 
 void ModelEngine::ApplySequenced(std::span<const std::byte> command, const SeriesKey& key) {
-  if (!series_.contains(key) && !HasCapacity(kResultsPerBlock)) {
+  if (!series_.contains(key) && !FindCapacity(kResultsPerBlock)) {
     return Reject(REQUEST_TABLE_FULL);
   }
   const std::uint64_t number = context_.request_low;
@@ -82,7 +82,7 @@ void ModelEngine::ApplySequenced(std::span<const std::byte> command, const Serie
     FreeExpiredBlocks(series);
   }
   if (!series.blocks.contains(BlockOf(number))) {
-    if (!HasCapacity(kResultsPerBlock)) {
+    if (!FindCapacity(kResultsPerBlock)) {
       return Reject(REQUEST_TABLE_FULL);
     }
     series.blocks[BlockOf(number)] = HolderOfRequest();

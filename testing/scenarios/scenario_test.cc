@@ -237,6 +237,12 @@ Pairs Allowed() {
                                            UNKNOWN_COMMAND};
   table[TemplateKey<sbe::TransferDone>()] = {UNKNOWN_COMMAND};
   table[TemplateKey<sbe::TransferBack>()] = {UNKNOWN_COMMAND};
+  // A registered account without a row, while the pool of accounts is full.
+  for (const std::string& key : {TemplateKey<sbe::AmendOrder>(), TemplateKey<sbe::ReplaceOrder>(),
+                                 TemplateKey<sbe::CancelAllAfter>(), TemplateKey<sbe::Deposit>(),
+                                 TemplateKey<sbe::SetAccountTerms>()}) {
+    add_to(key, {EXCHANGE_FULL});
+  }
   for (auto& [key, reasons] : table) {
     if (key.starts_with("template")) {
       reasons.push_back(REQUEST_ID_REUSED);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/checks/account_checks.h"
 #include "engine/checks/definition_checks.h"
 #include "engine/commands/command_decoder.h"
 #include "lockstep_sbe/AccountTerm.h"
@@ -162,7 +163,7 @@ RejectReason AdminCommands::CreateAccount(std::span<const std::byte> command) {
   if (id == 0) {
     return RejectReason::INVALID_DEFINITION;
   }
-  if (state_.accounts.Find(id) != 0) {
+  if (state_.accounts.Find(id) != 0 || IsTargetRegistered(state_, current_.context, id)) {
     return RejectReason::ALREADY_EXISTS;
   }
   return AddAccount(id, sbe::AccountStatus::ACTIVE);
@@ -175,6 +176,13 @@ RejectReason AdminCommands::SetAccountStatus(std::span<const std::byte> command)
   const bool activates = status == sbe::AccountStatus::ACTIVE;
   const bool disables = status == sbe::AccountStatus::DISABLED;
   const AccountSlot account = state_.accounts.Find(id);
+  if (account == 0 && !disables && IsTargetRegistered(state_, current_.context, id)) {
+    if (!activates) {
+      return RejectReason::INVALID_DEFINITION;
+    }
+    reporter_.events().WriteAccountDefinition(id, status);
+    return RejectReason::NONE;
+  }
   if (account == 0) {
     // A transfer from another cluster may arrive later, and must not create the account as active.
     return disables && id != 0 && state_.rules() >= kRulesOfTransfers
@@ -194,26 +202,26 @@ RejectReason AdminCommands::SetAccountStatus(std::span<const std::byte> command)
 
 RejectReason AdminCommands::SetAccountTerms(std::span<const std::byte> command) {
   const auto codec = Decode<sbe::SetAccountTerms>(command);
-  const AccountSlot account = state_.accounts.Find(codec.targetAccount());
+  const std::uint64_t id = codec.targetAccount();
+  AccountSlot account = state_.accounts.Find(id);
   if (account == 0) {
-    return RejectReason::UNKNOWN_ACCOUNT;
+    const RejectReason reason =
+        CheckAccountWithoutRow(state_, IsTargetRegistered(state_, current_.context, id), true);
+    if (reason != RejectReason::NONE) {
+      return reason;
+    }
   }
+  using Term = sbe::AccountTerm;
+  const std::uint8_t term = codec.termRaw();
   const FeeRates rates{codec.makerFeePpm(), codec.takerFeePpm()};
-  switch (codec.termRaw()) {
-    case sbe::AccountTerm::FEES:
-      if (!AreValid(rates)) {
-        return RejectReason::INVALID_DEFINITION;
-      }
-      state_.profiles.SetFees(account, &rates);
-      break;
-    case sbe::AccountTerm::NO_FEES:
-      state_.profiles.SetFees(account, nullptr);
-      break;
-    case sbe::AccountTerm::TRADE_GROUP:
-      state_.profiles.SetTradeGroup(account, codec.tradeGroup());
-      break;
-    default:
-      return RejectReason::INVALID_DEFINITION;
+  if (term == Term::FEES ? !AreValid(rates) : term != Term::NO_FEES && term != Term::TRADE_GROUP) {
+    return RejectReason::INVALID_DEFINITION;
+  }
+  state_.accounts.EnsureRow(id, account);
+  if (term == Term::TRADE_GROUP) {
+    state_.profiles.SetTradeGroup(account, codec.tradeGroup());
+  } else {
+    state_.profiles.SetFees(account, term == Term::FEES ? &rates : nullptr);
   }
   reporter_.ReportProfile(account);
   return RejectReason::NONE;
@@ -239,9 +247,13 @@ RejectReason AdminCommands::SetFeeTier(std::span<const std::byte> command) {
 RejectReason AdminCommands::AdjustBalance(std::uint64_t account_id, std::uint32_t asset_id,
                                           std::int64_t amount, std::uint64_t source_id,
                                           std::uint64_t number, bool is_deposit) {
-  const AccountSlot account = state_.accounts.Find(account_id);
+  AccountSlot account = state_.accounts.Find(account_id);
   if (account == 0) {
-    return RejectReason::UNKNOWN_ACCOUNT;
+    const RejectReason reason = CheckAccountWithoutRow(
+        state_, IsTargetRegistered(state_, current_.context, account_id), is_deposit);
+    if (reason != RejectReason::NONE) {
+      return reason;
+    }
   }
   const std::uint32_t asset = state_.assets.Find(asset_id);
   if (asset == 0) {
@@ -255,8 +267,7 @@ RejectReason AdminCommands::AdjustBalance(std::uint64_t account_id, std::uint32_
   const bool is_new_source = source == state_.sources.count();
   const std::uint64_t last_number = is_new_source ? 0 : state_.sources.all()[source].last_number;
   const std::int64_t change = is_deposit ? amount : -amount;
-  const NumberedAmount requested{
-      .number = number, .account = account, .asset = asset, .amount = change};
+  NumberedAmount requested{.number = number, .account = account, .asset = asset, .amount = change};
   if (number <= last_number) {
     using Resolution = AppliedNumbers::Resolution;
     const Resolution resolution = state_.safeguards().Has(Safeguard::kNumbers)
@@ -280,6 +291,8 @@ RejectReason AdminCommands::AdjustBalance(std::uint64_t account_id, std::uint32_
     return RejectReason::TOO_MANY_SOURCES;
   }
 
+  state_.accounts.EnsureRow(account_id, account);
+  requested.account = account;
   if (state_.rules() >= kRulesOfSolvency) {
     state_.applied_numbers.Add(source, last_number, requested);
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/checks/account_checks.h"
 #include "engine/checks/attribute_checks.h"
 #include "engine/checks/list_checks.h"
 #include "engine/checks/placement_checks.h"
@@ -48,10 +49,13 @@ RejectReason OrderCommands::FindParties(std::uint32_t symbol_id, std::uint64_t o
   current.parties = {.account = account, .symbol = symbol, .pair = pair};
   current.named_order = named;
 
-  if (account == 0) {
-    return RejectReason::UNKNOWN_ACCOUNT;
-  }
-  if (needs_active && !state.accounts[account].IsActive()) {
+  if (account == 0) [[unlikely]] {
+    const RejectReason reason =
+        CheckAccountWithoutRow(state, IsSenderRegistered(state, current.context), needs_active);
+    if (reason != RejectReason::NONE) {
+      return reason;
+    }
+  } else if (needs_active && !state.accounts[account].IsActive()) {
     return RejectReason::ACCOUNT_DISABLED;
   }
   return symbol == 0 ? RejectReason::UNKNOWN_SYMBOL : RejectReason::NONE;
@@ -102,6 +106,7 @@ RejectReason OrderCommands::NewOrder(std::span<const std::byte> command) {
   if (reason != RejectReason::NONE) {
     return RejectNewOrder(reason, request);
   }
+  state_.accounts.EnsureRow(current_.context.account, parties.account);
   matcher_.Place(parties, request);
   return RejectReason::NONE;
 }
@@ -121,6 +126,7 @@ RejectReason OrderCommands::NewExtendedOrder(std::uint32_t symbol_id, OrderReque
   if (reason != RejectReason::NONE) {
     return RejectNewOrder(reason, request);
   }
+  state_.accounts.EnsureRow(current_.context.account, parties.account);
   matcher_.PlaceExtended(parties, request);
   return RejectReason::NONE;
 }
@@ -321,6 +327,7 @@ RejectReason OrderCommands::CancelReplace(std::span<const std::byte> command) {
     current_.outcome = cancelled;
     return reason;
   }
+  state_.accounts.EnsureRow(current_.context.account, parties.account);
   if (request.IsExtended()) {
     matcher_.PlaceExtended(parties, request);
   } else {
@@ -349,6 +356,7 @@ RejectReason OrderCommands::PlaceOrderList(std::span<const std::byte> command) {
   if (reason != RejectReason::NONE) {
     return reporter_.RejectOrder(reason, list.client_id);
   }
+  state_.accounts.EnsureRow(current_.context.account, current_.parties.account);
   matcher_.lists().Place(current_.parties, list);
   return RejectReason::NONE;
 }
@@ -421,16 +429,22 @@ RejectReason OrderCommands::CancelAll(std::span<const std::byte> command) {
 }
 
 RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
-  const AccountSlot account = state_.accounts.Find(current_.context.account);
-  current_.parties.account = account;
-  if (account == 0) {
-    return reporter_.RejectOrder(RejectReason::UNKNOWN_ACCOUNT, {});
-  }
   const auto codec = Decode<sbe::CancelAllAfter>(command);
+  const std::uint32_t countdown_ms = codec.countdownMs();
+  AccountSlot& account = current_.parties.account;
+  account = state_.accounts.Find(current_.context.account);
+  if (account == 0) {
+    const RejectReason reason = CheckAccountWithoutRow(
+        state_, IsSenderRegistered(state_, current_.context), countdown_ms != 0);
+    if (reason != RejectReason::NONE) {
+      return reporter_.RejectOrder(reason, {});
+    }
+  }
+  SymbolSlot symbol = kNoSymbol;
   std::uint32_t pair = 0;
   if (codec.symbol() != 0 && state_.rules() >= kRulesOfContractOrders) {
     // Spot symbols can migrate, and a countdown would not follow them.
-    const SymbolSlot symbol = state_.symbols.Find(codec.symbol());
+    symbol = state_.symbols.Find(codec.symbol());
     if (symbol == kNoSymbol || !state_.symbols[symbol].is_contract) {
       return reporter_.RejectOrder(RejectReason::UNKNOWN_SYMBOL, {});
     }
@@ -438,11 +452,14 @@ RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
     if (pair == 0 && !state_.HasRoomForPair()) {
       return reporter_.RejectOrder(RejectReason::EXCHANGE_FULL, {});
     }
-    pair = pair != 0 ? pair : state_.orders.pairs.Add(account, symbol);
   }
-  const std::uint32_t countdown_ms = codec.countdownMs();
-  state_.SetCountdown(account, pair,
-                      countdown_ms == 0 ? 0 : state_.clock.now_ns + countdown_ms * kNsPerMs);
+  // An account without a row has no countdown to stop.
+  if (account != 0 || countdown_ms != 0) {
+    state_.accounts.EnsureRow(current_.context.account, account);
+    pair = pair != 0 || symbol == kNoSymbol ? pair : state_.orders.pairs.Add(account, symbol);
+    state_.SetCountdown(account, pair,
+                        countdown_ms == 0 ? 0 : state_.clock.now_ns + countdown_ms * kNsPerMs);
+  }
   reporter_.events().WriteCancelAllReport(0, 0);
   return RejectReason::NONE;
 }

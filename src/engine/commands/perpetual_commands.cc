@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/checks/account_checks.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/risk/accounts.h"
 
@@ -151,7 +152,8 @@ RejectReason PerpetualCommands::SetContract(std::span<const std::byte> command) 
         codec.firstMark() <= 0 || codec.firstMark() > limits::kMaxAmount || fund == 0) {
       return RejectReason::INVALID_DEFINITION;
     }
-    if (state_.accounts.Find(fund) != kNoAccount) {
+    if (state_.accounts.Find(fund) != kNoAccount ||
+        IsTargetRegistered(state_, current_.context, fund)) {
       return RejectReason::ALREADY_EXISTS;
     }
     if (!state_.HasRoomForAccount() || !state_.HasRoomForPair()) {
@@ -218,16 +220,19 @@ RejectReason PerpetualCommands::PostPrice(std::span<const std::byte> command) {
 RejectReason PerpetualCommands::ChangePosition(std::span<const std::byte> command) {
   using What = sbe::HoldingChange;
   auto codec = Decode<sbe::ChangeHolding>(command);
-  const AccountSlot account = state_.accounts.Find(current_.context.account);
+  AccountSlot account = state_.accounts.Find(current_.context.account);
   PerpetualState& perpetual = perpetuals_.state();
   const SymbolSlot slot = current_.parties.symbol;
   const std::uint8_t what = codec.changeRaw();
   const std::int64_t value = codec.value();
   const auto side = static_cast<PositionSide>(codec.sideRaw());
   if (account == kNoAccount) {
-    return RejectReason::UNKNOWN_ACCOUNT;
-  }
-  if (!state_.accounts[account].IsActive()) {
+    const RejectReason reason =
+        CheckAccountWithoutRow(state_, IsSenderRegistered(state_, current_.context), true);
+    if (reason != RejectReason::NONE) {
+      return reason;
+    }
+  } else if (!state_.accounts[account].IsActive()) {
     return RejectReason::ACCOUNT_DISABLED;
   }
   if (what < What::LEVERAGE || what > What::FUND || side > PositionSide::kShort) {
@@ -237,7 +242,6 @@ RejectReason PerpetualCommands::ChangePosition(std::span<const std::byte> comman
   if (!is_account_wide && !perpetual.IsContract(slot)) {
     return RejectReason::UNKNOWN_SYMBOL;
   }
-  current_.parties.account = account;
   const bool is_amount = what == What::WALLET || what == What::FUND || what == What::MARGIN;
   if (is_amount && (value == 0 || value > limits::kMaxAmount || value < -limits::kMaxAmount)) {
     return RejectReason::INVALID_AMOUNT;
@@ -245,6 +249,11 @@ RejectReason PerpetualCommands::ChangePosition(std::span<const std::byte> comman
   if ((what == What::MARGIN_TYPE || what == What::POSITION_MODE) && (value < 0 || value > 1)) {
     return RejectReason::INVALID_DEFINITION;
   }
+  // Without funds, an account can change only its settings. Both modes are 0 by default.
+  if (what == What::LEVERAGE || (!is_amount && value == 1)) {
+    state_.accounts.EnsureRow(current_.context.account, account);
+  }
+  current_.parties.account = account;
   // risk/ does not know the orders that need no margin, so the open orders are checked here.
   const std::uint32_t contract_account =
       is_account_wide ? 0 : perpetual.risk.FindContractAccount(account, slot);

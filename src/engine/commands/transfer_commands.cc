@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/checks/account_checks.h"
+
 namespace lockstep {
 namespace {
 
@@ -20,10 +22,10 @@ RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
   auto codec = Decode<sbe::TransferOut>(command);
   const std::string_view target = codec.getTargetAsStringView();
   const AccountSlot account = state_.accounts.Find(current_.context.account);
-  if (account == 0) {
+  if (account == 0 && !IsSenderRegistered(state_, current_.context)) {
     return RejectReason::UNKNOWN_ACCOUNT;
   }
-  if (!state_.accounts[account].IsActive()) {
+  if (account != 0 && !state_.accounts[account].IsActive()) {
     return RejectReason::ACCOUNT_DISABLED;
   }
   const std::uint32_t asset = state_.assets.Find(codec.asset());

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <string_view>
 
+#include "engine/checks/account_checks.h"
 #include "engine/checks/book_probe.h"
 #include "engine/checks/order_checks.h"
 
@@ -29,6 +30,7 @@ RejectReason PerpetualOrders::NewOrder(OrderRequest request) {
       reason != RejectReason::NONE) {
     return reporter_.RejectOrder(reason, request.client_id);
   }
+  engine_.accounts.EnsureRow(current_.context.account, parties.account);
   if (!request.HasTrigger()) {
     matcher_.stops().AfterTaker(Place(parties, request));
     return RejectReason::NONE;

@@ -10,6 +10,7 @@
 #include "engine/memory/hash.h"
 #include "engine/memory/hash_index.h"
 #include "engine/memory/slot_pool.h"
+#include "lockstep_sbe/AccountStatus.h"
 
 namespace lockstep {
 
@@ -48,6 +49,12 @@ class AccountTable {
     by_id_.Insert(DenseHash(0, id), slot);
     digest_ += DigestOf(slot);
     return slot;
+  }
+  // If `slot` is 0, adds the row of a registered account and sets `slot`. Requires a free slot then.
+  void EnsureRow(std::uint64_t id, AccountSlot& slot) {
+    if (slot == kNoAccount) [[unlikely]] {
+      slot = Add(id, sbe::AccountStatus::ACTIVE);
+    }
   }
   void SetStatus(AccountSlot slot, std::uint8_t status) {
     digest_ -= DigestOf(slot);
