@@ -7,7 +7,7 @@
 // - LayeredKeyStore: one store, then a second one for keys that the first does not know.
 // - RevokedKeys: another store without the revoked keys.
 //
-// Threads: any thread may call Find and generation.
+// Threads: any thread may call any method.
 // Lifetime: a record stays valid and unchanged as long as the caller holds it.
 // Cost: Find takes well under 1 µs and makes no system call.
 #pragma once
@@ -100,6 +100,9 @@ class KeyStore {
   // Increases with every change and whenever a key expires. Long-lived sessions then look up their
   // key again.
   [[nodiscard]] virtual std::uint64_t generation() const = 0;
+
+  // Whether the Auth service has issued this account id.
+  [[nodiscard]] virtual bool IsRegistered(AccountId /*account*/) const { return false; }
 };
 
 // Falls back to the second store for keys that the first does not know.
@@ -119,6 +122,9 @@ class LayeredKeyStore final : public KeyStore {
   }
   [[nodiscard]] std::uint64_t generation() const override {
     return first_.generation() + second_.generation();
+  }
+  [[nodiscard]] bool IsRegistered(AccountId account) const override {
+    return first_.IsRegistered(account) || second_.IsRegistered(account);
   }
 
  private:

@@ -1,9 +1,9 @@
-// All API keys of a venue in a gateway's memory: up to ten million keys, which change one at a time
-// while other threads look them up.
+// All API keys of a venue in a gateway's memory. They change one at a time while other threads look
+// them up.
 //
 // Shape: 64 shards (key_map.h), each with its own lock, held for one lookup or one change. A
 // 128-bit hash stands for a key's name (KeyMap::NameOf).
-// Cost: about 200 bytes per key.
+// Cost: about 200 bytes per key. A shard that doubles its size blocks its lookups meanwhile.
 // Threads: any thread may call any method, but only one at a time may make changes.
 #pragma once
 

@@ -22,6 +22,7 @@
 #include "auth/crypto/master_key.h"
 #include "auth/key_store.h"
 #include "base/status.h"
+#include "base/strong_id.h"
 
 namespace lockstep {
 
@@ -37,6 +38,9 @@ class RevokedKeys final : public KeyStore {
                                                       std::int64_t wall_ns) const override;
   [[nodiscard]] std::uint64_t generation() const override {
     return keys_.generation() + generation_.load();
+  }
+  [[nodiscard]] bool IsRegistered(AccountId account) const override {
+    return keys_.IsRegistered(account);
   }
 
   // Revokes a key immediately, and blocks until that is on disk. On an error the key is revoked,

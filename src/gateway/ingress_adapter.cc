@@ -2,20 +2,63 @@
 
 #include <array>
 
+#include "auth/key_store.h"
 #include "base/limits.h"
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CommandHeader.h"
+#include "lockstep_sbe/CreateAccount.h"
+#include "lockstep_sbe/Deposit.h"
 #include "lockstep_sbe/Query.h"
+#include "lockstep_sbe/SetAccountStatus.h"
+#include "lockstep_sbe/SetAccountTerms.h"
+#include "lockstep_sbe/SetContract.h"
+#include "lockstep_sbe/Withdraw.h"
 #include "protocol/entry.h"
 #include "protocol/query_kind.h"
+#include "protocol/registered_accounts.h"
 
 namespace lockstep {
+namespace {
+
+// Returns the account that an operator's command names in its body, or 0.
+std::uint64_t TargetAccountOf(std::span<const std::byte> message) {
+  switch (ReadMessageHeader(message).template_id) {
+    case sbe::CreateAccount::sbeTemplateId():
+      return Decode<sbe::CreateAccount>(message).newAccount();
+    case sbe::SetAccountStatus::sbeTemplateId():
+      return Decode<sbe::SetAccountStatus>(message).targetAccount();
+    case sbe::SetAccountTerms::sbeTemplateId():
+      return Decode<sbe::SetAccountTerms>(message).targetAccount();
+    case sbe::Deposit::sbeTemplateId():
+      return Decode<sbe::Deposit>(message).targetAccount();
+    case sbe::Withdraw::sbeTemplateId():
+      return Decode<sbe::Withdraw>(message).targetAccount();
+    case sbe::SetContract::sbeTemplateId():
+      return Decode<sbe::SetContract>(message).fundAccount();
+    default:
+      return 0;
+  }
+}
+
+}  // namespace
+
+std::uint16_t IngressAdapter::RegistrationFlags(std::span<const std::byte> message,
+                                                AccountId sender) const {
+  if (keys_ == nullptr) {
+    return 0;
+  }
+  const AccountId target(TargetAccountOf(message));
+  return static_cast<std::uint16_t>(
+      (keys_->IsRegistered(sender) ? kCommandSenderIsRegistered : 0U) |
+      (!target.IsNone() && keys_->IsRegistered(target) ? kCommandTargetIsRegistered : 0U));
+}
 
 void IngressAdapter::StampHeader(std::span<std::byte> message, const Origin& origin,
                                  std::int64_t received_ns) {
   sbe::CommandHeader header(SbeBuffer(message.data()), kMessageHeaderBytes, message.size(),
                             sbe::CommandHeader::sbeSchemaVersion());
-  header.originNode(node_.value()).flags(origin.flags).reserved(0);
+  header.originNode(node_.value()).reserved(0);
+  header.flags(origin.flags | RegistrationFlags(message, origin.account));
   header.originSession(origin.session.value());
   header.account(origin.account.value());
   header.gatewayReceivedNs(received_ns);

@@ -1,7 +1,7 @@
 // Ingress: writes a validated client message to the command ring or the query ring.
 //
 // The client controls only the request id in the message header. The gateway overwrites all other
-// fields in place: node, session, account and receive time. If a ring is full, the call returns
+// fields in place: node, session, account, flags and receive time. If a ring is full, the call returns
 // false without blocking. The rings' readers are woken at the end of the loop iteration, so
 // everything received in one iteration becomes one log entry with one sync.
 //
@@ -19,6 +19,8 @@
 
 namespace lockstep {
 
+class KeyStore;
+
 // The sender, as stamped into the message header.
 struct Origin {
   SessionId session;
@@ -32,13 +34,15 @@ class IngressAdapter {
   // case.
   using AfterIteration = std::function<void(std::function<void()>)>;
 
-  // Without `after_iteration`, each message wakes the readers.
+  // Without `after_iteration`, each message wakes the readers. `keys` knows the registered
+  // accounts, and must outlive this object; null: there are none.
   IngressAdapter(IngressRing& commands, IngressRing& queries, NodeId node,
-                 AfterIteration after_iteration = nullptr)
+                 AfterIteration after_iteration = nullptr, const KeyStore* keys = nullptr)
       : commands_(commands),
         queries_(queries),
         node_(node),
-        after_iteration_(std::move(after_iteration)) {}
+        after_iteration_(std::move(after_iteration)),
+        keys_(keys) {}
 
   // If an iteration has written only a few commands, calls `fast_path` at its end instead of waking
   // the sequencer. `fast_path` returns false if the sequencer must be woken after all.
@@ -68,6 +72,8 @@ class IngressAdapter {
   static constexpr int kMaxOnFastPath = 16;
 
   void StampHeader(std::span<std::byte> message, const Origin& origin, std::int64_t received_ns);
+  [[nodiscard]] std::uint16_t RegistrationFlags(std::span<const std::byte> message,
+                                                AccountId sender) const;
   [[nodiscard]] bool Write(IngressRing& ring, std::span<const std::byte> message);
   void EndIteration();
   void WakeReaders();
@@ -76,6 +82,7 @@ class IngressAdapter {
   IngressRing& queries_;
   NodeId node_;
   AfterIteration after_iteration_;
+  const KeyStore* keys_;
   std::function<bool()> fast_path_;
   int unsignalled_commands_ = 0;
   int unsignalled_queries_ = 0;

@@ -86,6 +86,8 @@ class ClusterNode final : public ClusterControl {
   // The smallest limits among all members. Empty if a member has not reported recently, or if the
   // active rules have no such limits.
   [[nodiscard]] std::optional<PoolSizes> PoolSizesOfAll() const;
+  // See NodeStatus::first_rules.
+  [[nodiscard]] std::uint32_t first_rules() const { return rules_.first_rules(); }
   // Whether this node must restart to give up leadership. Once true, it stays true.
   [[nodiscard]] bool wants_restart() const { return wants_restart_.load(); }
 

@@ -20,6 +20,7 @@
 #include "node/config/member_addresses.h"
 #include "node/recovery/node_heal.h"
 #include "node/services/exchange_dev.h"
+#include "protocol/rules.h"
 #include "sequencer/journal/journal_options.h"
 
 namespace lockstep {
@@ -276,8 +277,14 @@ void ExchangeProcess::Watch() {
   }
   const MarketLeader other =
       sequencer_->leader_hint() < 0 ? MarketLeader::kNone : MarketLeader::kAnotherNode;
+  const MarketLeader leader =
+      leadership_.ingress_epoch() != Leadership::kNoIngressEpoch ? MarketLeader::kThisNode : other;
+  // A cluster that joins others runs on rules 0 until all its members are up. It must not fill its
+  // pool with the accounts of all users meanwhile.
+  const bool is_joining = cluster_ != nullptr && !config_.coordinator.service.empty() &&
+                          cluster_->first_rules() >= kRulesOfRegisteredAccounts;
   keys_->OpenAccounts(
-      leadership_.ingress_epoch() != Leadership::kNoIngressEpoch ? MarketLeader::kThisNode : other,
+      driver_.rules(), is_joining ? MarketLeader::kNone : leader,
       [this](std::span<const std::byte> command) { return commands_.TryWrite(command); });
   const bool failed = sequencer_->storage_failed();
   if (failed == storage_refused_) {

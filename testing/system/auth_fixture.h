@@ -66,7 +66,7 @@ class AuthTest : public SystemTest {
   }
   void Fund(const std::string& account) const {
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(20);
-    for (;;) {  // the exchange opens the account once the key feed reports it
+    for (;;) {  // the exchange knows the account once the key feed reports it
       const Finished done = Deposit(account);
       if (done.exit_code == 0) {
         return;

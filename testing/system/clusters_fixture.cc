@@ -35,8 +35,8 @@ void ClustersTest::SetUp() {
 void ClustersTest::Start(std::size_t cluster) {
   const std::string settings = directory() + "/" + kNames[cluster] + ".toml";
   std::ofstream(settings) << fmt::format(
-      "[exchange]\nkeys = \"{}/keys\"\n[coordinator]\nservice = \"{}\"\ncluster = \"{}\"\n",
-      directory(), coordinators_.address(), kNames[cluster]);
+      "[exchange]\nkeys = \"{}/keys\"\n[coordinator]\nservice = \"{}\"\ncluster = \"{}\"\n{}",
+      directory(), coordinators_.address(), kNames[cluster], more_settings_);
   auto exchange = LocalExchange::Start(Executable(), directory() + "/" + kNames[cluster],
                                        {"--listen", Http(cluster), "--sbe", Binary(cluster),
                                         "--dev-symbols", kSymbols[cluster], "--config", settings});

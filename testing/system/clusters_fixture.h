@@ -46,6 +46,7 @@ class ClustersTest : public SystemTest {
 
   Coordinators coordinators_{directory(), directory() + "/keys"};
   lockstep::KeysFile keys_;
+  std::string more_settings_;  // TOML that Start adds to the settings
 
  private:
   std::vector<std::string> addresses_;  // HTTP and SBE address of A, then of B

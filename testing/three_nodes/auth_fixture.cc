@@ -24,17 +24,20 @@ constexpr std::int64_t kTimeoutMs = 20'000;
 }  // namespace
 
 void AuthClusterTest::SetUp() {
+  ASSERT_NO_FATAL_FAILURE(MakeClusterWithAuth({}));
+  ASSERT_NO_FATAL_FAILURE(StartCluster());
+}
+
+void AuthClusterTest::MakeClusterWithAuth(LocalClusterOptions options) {
   const auto port = ChooseLocalPorts(1);
   ASSERT_TRUE(port);
   auth_address_ = "127.0.0.1:" + std::to_string(port->front());
   const std::string secret = directory() + "/feed.secret";
   ASSERT_EQ(RunLockstep({"auth", "feed-secret", secret}).exit_code, 0);
   ASSERT_NO_FATAL_FAILURE(StartAuth());
-  LocalClusterOptions options;
-  options.more_settings =
+  options.more_settings +=
       "[auth]\nservice = \"" + auth_address_ + "\"\nsecret = \"" + secret + "\"\n";
   ASSERT_NO_FATAL_FAILURE(MakeCluster(std::move(options)));
-  ASSERT_NO_FATAL_FAILURE(StartCluster());
 }
 
 void AuthClusterTest::StartAuth(const std::vector<std::string>& more) {

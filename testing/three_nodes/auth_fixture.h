@@ -9,6 +9,7 @@
 
 #include "client/credentials.h"
 #include "client/sbe_client.h"
+#include "testing/launch/local_cluster.h"
 #include "testing/launch/logged_process.h"
 #include "testing/support/run_lockstep.h"
 #include "testing/three_nodes/cluster_fixture.h"
@@ -18,6 +19,8 @@ namespace lockstep::testing_system {
 class AuthClusterTest : public ClusterTest {
  protected:
   void SetUp() override;
+  // Starts the Auth service, and writes the settings of nodes that use it.
+  void MakeClusterWithAuth(LocalClusterOptions options);
 
   // Uses the same address each time. Waits until the service is ready.
   void StartAuth(const std::vector<std::string>& more = {});
@@ -25,7 +28,7 @@ class AuthClusterTest : public ClusterTest {
   [[nodiscard]] const std::string& auth_address() const { return auth_address_; }
   [[nodiscard]] std::string AuthData() const { return directory() + "/auth"; }
 
-  // Deposits to an account. The exchange opens the account once its key has reached the leader.
+  // Deposits to an account, as soon as the key feed has announced it to the leader.
   void Fund(const std::string& account) const;
   // Places an order on the leader. Returns the error; empty: the order was accepted.
   [[nodiscard]] std::string Trade(const Credentials& key) const;

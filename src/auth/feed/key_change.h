@@ -52,7 +52,7 @@ struct KeyChange {
   std::string api_key = {};
   // False: revoked or disabled. The members after `account` are then meaningless.
   bool active = false;
-  AccountId account = {};  // the exchange opens this account if it does not exist
+  AccountId account = {};  // if not 0, a registered account
   std::uint32_t permissions = 0;
   std::int64_t expires_ns = KeyRecord::kNever;
   // Exactly one of these two verifies the key's signatures.

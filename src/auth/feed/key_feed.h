@@ -57,7 +57,7 @@ class KeyFeed {
   KeyFeed(const KeyFeed&) = delete;
   KeyFeed& operator=(const KeyFeed&) = delete;
 
-  [[nodiscard]] const KeyStore& keys() const { return known_.all(); }
+  [[nodiscard]] const KeyStore& keys() const { return known_; }
 
   // Waits until the gateway has all of the service's keys. Returns false as soon as a request
   // fails, or after the timeout.

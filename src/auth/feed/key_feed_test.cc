@@ -189,6 +189,32 @@ TEST_F(KeyFeedTest, HasAllKeysAfterFirstContactAndFollowsChanges) {
   EXPECT_EQ(changes_.size(), 12U);
 }
 
+TEST_F(KeyFeedTest, AccountsStayRegisteredWithoutKeysAndWithoutTheService) {
+  const auto expect_range = [](const KeyFeed& feed, std::uint64_t first, std::uint64_t last) {
+    for (std::uint64_t account = 0; account < 20; ++account) {
+      EXPECT_EQ(feed.keys().IsRegistered(AccountId(account)), account >= first && account <= last)
+          << account;
+    }
+  };
+  service_.Put(AccountChangeName(11), 11, false);
+  service_.Put("no account", 0, false);
+  {
+    const auto feed = Start();
+    ASSERT_TRUE(feed->AwaitContact(20'000));
+    expect_range(*feed, 11, 11);
+    service_.Put(AccountChangeName(12), 12, false);
+    service_.Put("key", 12);
+    AwaitKey(*feed, "key", true);
+    expect_range(*feed, 11, 12);
+  }
+  service_.SetDown(true);
+  const auto feed = Start();
+  expect_range(*feed, 11, 12);
+  clock_.AdvanceNs(25 * 3'600 * kNsPerSecond);
+  AwaitKey(*feed, "key", false);
+  expect_range(*feed, 11, 12);
+}
+
 TEST_F(KeyFeedTest, StartsFromItsCopyWhileTheServiceIsDown) {
   service_.Put("kept", 1);
   service_.Put("revoked", 2);

@@ -1,10 +1,19 @@
 #include "auth/feed/known_keys.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace lockstep {
 
+void KnownKeys::Register(std::uint64_t account) {
+  if (account != 0) {
+    first_account_ = std::min(first_account_.load(), account);
+    last_account_ = std::max(last_account_.load(), account);
+  }
+}
+
 void KnownKeys::Apply(const KeyChange& change) {
+  Register(change.account.value());  // before the key, so that its first request finds the account
   if (const auto key = ToTokenKey(change)) {
     if (change.active) {
       tokens_.PutKey(*key);
@@ -28,6 +37,10 @@ void KnownKeys::Expire(std::int64_t wall_ns) {
 }
 
 void KnownKeys::Replace(KnownKeys& other) {
+  if (other.last_account_ != 0) {
+    Register(other.first_account_);
+    Register(other.last_account_);
+  }
   keys_.Replace(other.keys_);
   tokens_.Replace(other.tokens_);
 }

@@ -6,6 +6,9 @@ namespace lockstep {
 
 void UnopenedAccounts::Add(AccountId account) {
   const std::lock_guard lock(mutex_);
+  if (is_retired_) {
+    return;
+  }
   // The next Step adds the whole time since the last one: subtract the part before this call.
   accounts_.push_back({.id = account, .waited_ns = stepped_ns_ - clock_.MonotonicNs()});
 }
@@ -26,6 +29,12 @@ void UnopenedAccounts::Step(MarketLeader leader, const std::function<bool(Accoun
     std::erase_if(accounts_,
                   [](const Account& account) { return account.waited_ns > kOtherLeaderTimeNs; });
   }
+}
+
+void UnopenedAccounts::Retire() {
+  const std::lock_guard lock(mutex_);
+  is_retired_ = true;
+  accounts_ = std::vector<Account>();
 }
 
 bool UnopenedAccounts::AnyLeft() const {

@@ -1,5 +1,6 @@
-// Accounts of new keys that the exchange has not opened yet. Every node learns of a new key, and
-// the leader opens its account. If the leader fails first, the next leader does.
+// Before rules 8, the engine needs a row for every account. This class holds the accounts of new
+// keys that the exchange has not opened yet. Every node learns of a new key, and the leader opens
+// its account. If the leader fails first, the next leader does.
 // Threads: any.
 #pragma once
 
@@ -27,6 +28,8 @@ class UnopenedAccounts {
   // Call this regularly. On the leader it passes the accounts to `open` until `open` returns false.
   // Opening an account twice is harmless: the engine rejects the duplicate.
   void Step(MarketLeader leader, const std::function<bool(AccountId)>& open);
+  // Drops all accounts, and ignores further ones.
+  void Retire();
   // Whether this node has an account left to open, because it is the leader or there is none.
   [[nodiscard]] bool AnyLeft() const;
 
@@ -41,6 +44,7 @@ class UnopenedAccounts {
   std::vector<Account> accounts_;
   MarketLeader leader_ = MarketLeader::kNone;
   std::int64_t stepped_ns_;
+  bool is_retired_ = false;
 };
 
 }  // namespace lockstep

@@ -74,6 +74,14 @@ TEST_F(UnopenedAccountsTest, AccountsAreDroppedAfterEnoughTimeUnderAnotherLeader
   EXPECT_THAT(Step(MarketLeader::kThisNode), IsEmpty());
 }
 
+TEST_F(UnopenedAccountsTest, NothingIsOpenedOnceRetired) {
+  accounts_.Add(AccountId(7));
+  accounts_.Retire();
+  accounts_.Add(AccountId(8));
+  EXPECT_FALSE(accounts_.AnyLeft());
+  EXPECT_THAT(Step(MarketLeader::kThisNode), IsEmpty());
+}
+
 TEST_F(UnopenedAccountsTest, TimeWithoutALeaderDoesNotCount) {
   accounts_.Add(AccountId(7));
   Wait(MarketLeader::kNone, kHourNs);

@@ -41,12 +41,14 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       reader_(loop.reader),
       trading_(loop.trading),
       sessions_(sessions),
-      ingress_(around.commands, around.queries, config.node,
-               [this](std::function<void()> wake) {
-                 awake_until_ns_ = state_.clock.MonotonicNs() + kAwakeNs;
-                 reader_.Doze(false);
-                 trading_.WhenIdle(std::move(wake));
-               }),
+      ingress_(
+          around.commands, around.queries, config.node,
+          [this](std::function<void()> wake) {
+            awake_until_ns_ = state_.clock.MonotonicNs() + kAwakeNs;
+            reader_.Doze(false);
+            trading_.WhenIdle(std::move(wake));
+          },
+          &around.keys),
       egress_(reader_, nullptr, around.clock, config.node, this),
       history_(state_, around.history, trading_),
       in_flight_(around.cluster, around.clock, shared.cluster_counters),

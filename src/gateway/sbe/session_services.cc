@@ -15,7 +15,7 @@ SessionServices::SessionServices(const Parts& parts)
       cluster_counters(parts.cluster_counters),
       in_flight(parts.cluster, parts.clock, cluster_counters),
       authenticator(parts.keys, parts.limits.timestamp_window_ns),
-      ingress(parts.commands, parts.queries, parts.node),
+      ingress(parts.commands, parts.queries, parts.node, nullptr, &parts.keys),
       events(parts.limits.private_event_bytes),
       egress(parts.reader, &events, parts.clock, parts.node, this),
       cancels(ingress),

@@ -9,13 +9,18 @@
 #include <cstdio>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "auth/feed/remote_key_source.h"
 #include "auth_service/feed_service.h"
 #include "auth_service/user_records.h"
 #include "base/time_units.h"
 #include "client/command_builder.h"
+#include "lockstep_sbe/CommandHeader.h"
 #include "node/services/service_setup.h"
+#include "protocol/entry.h"
+#include "protocol/registered_accounts.h"
+#include "protocol/rules.h"
 #include "sequencer/directory_lock.h"
 
 namespace lockstep {
@@ -208,11 +213,22 @@ void NodeKeys::AddMetrics(Metrics& metrics) const {
                    [this] { return static_cast<double>(feed_->GetSummary().version); });
 }
 
-void NodeKeys::OpenAccounts(MarketLeader leader,
+void NodeKeys::OpenAccounts(std::uint32_t rules, MarketLeader leader,
                             const std::function<bool(std::span<const std::byte>)>& submit) {
+  if (rules >= kRulesOfRegisteredAccounts) {
+    return new_accounts_.Retire();
+  }
   CommandBuilder commands = CommandBuilder::WithoutRequestIds();
-  new_accounts_.Step(
-      leader, [&](AccountId account) { return submit(commands.CreateAccount(account.value())); });
+  new_accounts_.Step(leader, [&](AccountId account) {
+    const std::span<const std::byte> built = commands.CreateAccount(account.value());
+    std::vector<std::byte> command(built.begin(), built.end());
+    // `rules` may lag behind the log. Under newer rules, this flag keeps the command from adding a
+    // row.
+    sbe::CommandHeader(SbeBuffer(command.data()), kMessageHeaderBytes, command.size(),
+                       sbe::CommandHeader::sbeSchemaVersion())
+        .flags(kCommandTargetIsRegistered);
+    return submit(command);
+  });
 }
 
 void NodeKeys::Stop() {

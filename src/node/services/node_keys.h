@@ -61,9 +61,9 @@ class NodeKeys {
   [[nodiscard]] HttpHandler* MakeHandler(IoThread& loop);
   void AddMetrics(Metrics& metrics) const;
 
-  // Call regularly. Passes `submit` the commands that open new users' accounts, until `submit`
-  // returns false.
-  void OpenAccounts(MarketLeader leader,
+  // Call regularly. While the log's `rules` need a row for every account, passes `submit` the
+  // commands that open new users' accounts, until `submit` returns false.
+  void OpenAccounts(std::uint32_t rules, MarketLeader leader,
                     const std::function<bool(std::span<const std::byte>)>& submit);
   void Stop();
 
@@ -73,7 +73,7 @@ class NodeKeys {
   [[nodiscard]] Status Connect(const ExchangeConfig& config);
   [[nodiscard]] Result<std::unique_ptr<KeySource>> MakeSource(const ExchangeConfig& config);
   // Waits up to a second until the gateways have all keys of the embedded service, and the engine
-  // has their accounts.
+  // accepts their accounts.
   void AwaitKnown() const;
 
   // For the Auth service, whose timestamps other machines compare with their clocks.
