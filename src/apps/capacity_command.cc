@@ -223,7 +223,12 @@ void AddCapacityCommand(CLI::App& root, int& exit_code) {
                           double max) {
     capacity.add_option(name, value, help)->check(CLI::Range(min, max))->capture_default_str();
   };
-  number("--accounts", load.accounts, "Number of accounts", 1, 1e10);
+  number("--accounts", load.accounts, "Number of registered accounts", 1, 1e10);
+  number("--api-keys", load.keys, "API keys; 0: one per account", 0, 1e10);
+  number("--symbols-per-account", load.symbols_per_account,
+         "Symbols that an account ever trades, on average", 0.001, 1e7);
+  number("--popular", load.popular_percent,
+         "Percentage of accounts that ever trade the most popular symbol", 0.001, 100);
   number("--orders", load.orders_per_second, "Peak orders per second, including cancels", 1, 1e9);
   number("--symbols", load.symbols, "Number of symbols", 1, 1e7);
   number("--subscribers", load.subscribers, "Concurrent market data WebSockets", 0, 1e10);
@@ -243,6 +248,8 @@ void AddCapacityCommand(CLI::App& root, int& exit_code) {
   number("--contracts", load.contracts, "Perpetual contracts, in addition to --symbols", 0, 1e7);
   number("--futures", load.contract_percent, "Percentage of orders in perpetual contracts", 0.001,
          99.999);
+  number("--futures-accounts", load.contract_user_percent,
+         "Percentage of accounts that ever use perpetual contracts", 0.001, 100);
   number("--holdings", load.positions, "Open futures positions; 0: one per ten accounts", 0, 1e10);
   capacity.add_option(
       "--dir", arguments->directory,

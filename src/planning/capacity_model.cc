@@ -38,16 +38,25 @@ constexpr double kLiquidatedPerSecond = 0.5 / 60;
 // Each funding payment adds one history row per position, which counts as an order.
 constexpr double kFundingsPerDay = 3;
 
-// Gateway memory per API key (src/auth/key_table.h).
-constexpr double kBytesPerKey = 200;
+// Every node holds every API key (auth/key_table.h). This is the cost just after the table has
+// grown. While a node reloads the keys, it holds a second table.
+constexpr double kBytesPerKey = 250;
+constexpr double kKeyTables = 2;
+// The node's copy of the key feed (auth/feed/key_feed.h) also announces each account. The copy may
+// grow to twice its size before the node writes a new one beside it.
+constexpr double kCopyBytesPerKey = 160;
+constexpr double kCopyBytesPerAccount = 24;
+constexpr double kKeyCopies = 3;
+// Accounts that are disabled, have their own fees or a trade group, or use countdownCancelAll have a
+// row on every cluster.
+constexpr double kShareOnEveryCluster = 0.01;
 // How long the engine remembers the result of a REST request (limits::kRequestMemoryNs).
 constexpr double kRequestSeconds = 120;
-// Average number of symbols in which an account has had orders; matches the default pool sizes.
-constexpr double kSymbolsPerAccount = 4;
 // Pages that change while a snapshot is being written are copied.
 constexpr double kSnapshotMemory = 1.25;
 constexpr double kNetworkBits = 10e9;
 constexpr double kMaxGatewayLoops = 16;
+constexpr double kWebSocketsPerEdge = 100'000;
 // An edge reads each stream from two nodes, so that the loss of one leaves no gap.
 constexpr double kReadTwice = 2;
 
@@ -99,18 +108,57 @@ struct ClusterLoad {
   double average_orders_per_second;
   double open_orders;
   double symbols;
+  double accounts;       // that have a row here
+  double pairs;          // of an account and a symbol that it has traded
   double positions = 0;  // 0: the cluster has no perpetual contracts
 };
+
+// ---- the accounts' rows: docs/clusters.md, "Where an account takes room" ----
+
+double SymbolsPerAccount(const TargetLoad& load) {
+  return std::min(load.symbols_per_account, load.symbols);
+}
+
+// The rows of a cluster on which `traders` accounts have had funds or orders.
+double RowsFor(const TargetLoad& load, double traders) {
+  return std::min(load.accounts, traders + kShareOnEveryCluster * load.accounts);
+}
+
+// At worst, each of an account's symbols is on another cluster, and its deposits go to yet another.
+double SpotRows(const TargetLoad& load) { return load.accounts * (SymbolsPerAccount(load) + 1); }
+
+// The rows of a cluster that has only the most popular symbol.
+double PopularSymbolRows(const TargetLoad& load) {
+  return RowsFor(load, load.accounts * std::max(load.popular_percent / 100,
+                                                SymbolsPerAccount(load) / load.symbols));
+}
+
+double ClustersForAccounts(const TargetLoad& load) {
+  const double room = kPlannedShare * LargestPool(Pool::kAccounts);
+  if (load.accounts <= room) {
+    return 1;
+  }
+  // If the rows that every cluster has leave little room, more clusters do not help.
+  return SpotRows(load) / std::max(room - kShareOnEveryCluster * load.accounts, room / 2);
+}
+
+double Keys(const TargetLoad& load) { return load.keys > 0 ? load.keys : load.accounts; }
+
+// ---- the futures cluster ----
 
 ClusterLoad FuturesClusterLoad(const TargetLoad& load, double open_orders) {
   const double orders = load.orders_per_second * load.contract_percent / 100;
   const double positions = load.positions > 0 ? load.positions : load.accounts / 10;
-  return {.orders_per_second = orders + positions * kLiquidatedPerSecond,
-          .average_orders_per_second =
-              orders * load.average_percent / 100 + positions * kFundingsPerDay / kSecondsPerDay,
-          .open_orders = open_orders,
-          .symbols = load.contracts,
-          .positions = positions};
+  const double traders = load.accounts * load.contract_user_percent / 100;
+  return {
+      .orders_per_second = orders + positions * kLiquidatedPerSecond,
+      .average_orders_per_second =
+          orders * load.average_percent / 100 + positions * kFundingsPerDay / kSecondsPerDay,
+      .open_orders = open_orders,
+      .symbols = load.contracts,
+      .accounts = RowsFor(load, std::max(traders, positions / load.contracts)),
+      .pairs = std::max(positions, traders * std::min(load.symbols_per_account, load.contracts)),
+      .positions = positions};
 }
 
 // The contracts share margin, so they must all be in one cluster.
@@ -124,8 +172,13 @@ std::vector<PlannedLimit> FuturesClusterLimits(const MachineFigures& figures,
           {.what = "the contracts and positions of the futures cluster",
            .remedy = remedy + "run separate exchanges",
            .growth = std::min(LargestPool(Pool::kSymbols) / cluster.symbols,
-                              LargestPool(Pool::kAccountSymbols) / cluster.positions)}};
+                              LargestPool(Pool::kAccountSymbols) / cluster.pairs)},
+          {.what = "the accounts of the futures cluster",
+           .remedy = remedy + "run separate exchanges",
+           .growth = LargestPool(Pool::kAccounts) / cluster.accounts}};
 }
+
+// ---- nodes ----
 
 PoolSizes PoolsFor(const TargetLoad& load, const ClusterLoad& cluster) {
   PoolSizes sizes = EngineLimits().Sizes();
@@ -133,12 +186,11 @@ PoolSizes PoolsFor(const TargetLoad& load, const ClusterLoad& cluster) {
     auto& size = sizes[static_cast<std::size_t>(pool)];
     size = PoolFor(pool, used, size);
   };
-  set(Pool::kAccounts, load.accounts);
+  set(Pool::kAccounts, cluster.accounts);
   set(Pool::kAssets, cluster.symbols);
   set(Pool::kSymbols, cluster.symbols);
   set(Pool::kOrders, cluster.open_orders);
-  set(Pool::kAccountSymbols,
-      std::max(cluster.positions, load.accounts * std::min(kSymbolsPerAccount, cluster.symbols)));
+  set(Pool::kAccountSymbols, cluster.pairs);
   set(Pool::kRequests, cluster.orders_per_second * load.rest_percent / 100 * kRequestSeconds);
   return sizes;
 }
@@ -168,7 +220,7 @@ PlannedPart PlanNode(const MachineFigures& figures, const TargetLoad& load,
            to_members + messages * static_cast<double>(figures.message_bytes));
   const double in_bits =
       8 * cluster.orders_per_second * Mixed(figures, load, &OrderFigures::received_bytes);
-  const double snapshot_bytes = kSnapshotBytesPerOrder * (cluster.open_orders + load.accounts) +
+  const double snapshot_bytes = kSnapshotBytesPerOrder * (cluster.open_orders + cluster.accounts) +
                                 kSnapshotBytesPerPosition * cluster.positions;
   return {
       .name = {},
@@ -178,13 +230,14 @@ PlannedPart PlanNode(const MachineFigures& figures, const TargetLoad& load,
                                        kNsPerCoreSecond / kPlannedShare)),
       .memory_bytes = kSnapshotMemory * (static_cast<double>(figures.process_memory) +
                                          EngineMemory(PoolsFor(load, cluster), figures, cluster)) +
-                      load.accounts * kBytesPerKey,
+                      kKeyTables * Keys(load) * kBytesPerKey,
       // A node keeps a day of log for a member that is down.
       .disk_bytes =
           (LogBytesPerSecond(figures, cluster.average_orders_per_second) * kSecondsPerDay +
            load.days * kSecondsPerDay * cluster.average_orders_per_second *
                static_cast<double>(figures.history_bytes_per_order) +
-           kSnapshots * snapshot_bytes) /
+           kSnapshots * snapshot_bytes +
+           kKeyCopies * (Keys(load) * kCopyBytesPerKey + load.accounts * kCopyBytesPerAccount)) /
           kPlannedShare,
       .network_bits = std::max(in_bits, out_bits)};
 }
@@ -213,27 +266,33 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const TargetLoad& l
   const double spot_open_orders = open_orders * (1 - contract_share);
   const double busiest = spot_orders * load.busiest_percent / 100;
   plan.members = 2 * load.failures + 1;
+  const double spot_pairs = load.accounts * SymbolsPerAccount(load);
   const double spot_clusters = AtLeastOne(std::max(
       {spot_orders / max_per_cluster, load.symbols / (kPlannedShare * LargestPool(Pool::kSymbols)),
-       spot_open_orders / (kPlannedShare * LargestPool(Pool::kOrders))}));
+       spot_open_orders / (kPlannedShare * LargestPool(Pool::kOrders)), ClustersForAccounts(load),
+       spot_pairs / (kPlannedShare * LargestPool(Pool::kAccountSymbols))}));
+  const double average_rows = RowsFor(load, SpotRows(load) / spot_clusters);
   plan.clusters = spot_clusters + (load.contracts > 0 ? 1 : 0);
   const double nodes = plan.clusters * plan.members;
   const ClusterLoad cluster = {
       .orders_per_second = std::max(spot_orders / spot_clusters, busiest),
       .average_orders_per_second = spot_orders * load.average_percent / 100 / spot_clusters,
       .open_orders = spot_open_orders / spot_clusters,
-      .symbols = std::ceil(load.symbols / spot_clusters)};
+      .symbols = std::ceil(load.symbols / spot_clusters),
+      .accounts = std::max(average_rows, PopularSymbolRows(load)),
+      .pairs = std::max(spot_pairs / spot_clusters, PopularSymbolRows(load))};
 
   // ---- edges: only if the nodes cannot serve all subscribers themselves ----
   const auto sockets = static_cast<double>(WebLimits().max_connections) * kPlannedShare;
   const double messages = load.subscribers * load.messages_per_second;
   const auto message_bits = static_cast<double>(figures.message_bytes) * 8;
-  const auto message_ns = static_cast<double>(figures.message_ns);
+  const double message_cores =
+      messages * static_cast<double>(figures.message_ns) / kNsPerCoreSecond / kPlannedShare;
   double edges = 0;
   double node_messages = messages / nodes;
   if (plan.clusters > 1 || load.subscribers / nodes > sockets) {
-    edges = AtLeastOne(std::max({load.subscribers / sockets,
-                                 messages * message_ns / kNsPerCoreSecond / kPlannedShare,
+    edges = AtLeastOne(std::max({load.subscribers / (kWebSocketsPerEdge * kPlannedShare),
+                                 message_cores / kMaxGatewayLoops,
                                  messages * message_bits / kNetworkBits / kPlannedShare})) +
             load.failures;
     const double streams =
@@ -265,7 +324,7 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const TargetLoad& l
   if (edges > 0) {
     plan.parts.push_back({.name = "edge",
                           .count = edges,
-                          .cores = 2,
+                          .cores = AtLeastOne(message_cores / (edges - load.failures)) + 1,
                           .memory_bytes = static_cast<double>(figures.process_memory) +
                                           load.subscribers / edges * kBytesPerConnection,
                           .disk_bytes = 0,
@@ -289,9 +348,11 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const TargetLoad& l
        .remedy = "one market cannot be split: use faster cores, and `threads = \"dedicated\"`",
        .growth = max_per_cluster / busiest},
       {.what = "the accounts of a cluster",
-       .remedy = "every cluster has an account for each user: run separate exchanges for groups of "
-                 "users",
-       .growth = LargestPool(Pool::kAccounts) / load.accounts},
+       .remedy = "add clusters, and spread new symbols and deposits over them",
+       .growth = LargestPool(Pool::kAccounts) / average_rows},
+      {.what = "the accounts that trade the most popular symbol",
+       .remedy = "one market cannot be split: run separate exchanges for groups of users",
+       .growth = LargestPool(Pool::kAccounts) / PopularSymbolRows(load)},
       {.what = "the cores of a machine like this one",
        .remedy = fmt::format("use machines with {:.0f} cores for the nodes", node.cores),
        .growth = static_cast<double>(figures.cores) / node.cores},

@@ -15,7 +15,7 @@
 namespace lockstep {
 
 struct TargetLoad {
-  double accounts = 100'000;
+  double accounts = 100'000;          // registered
   double orders_per_second = 10'000;  // at the peak; cancels and amends count as orders
   double symbols = 100;
   double subscribers = 10'000;      // market data WebSockets
@@ -29,6 +29,11 @@ struct TargetLoad {
   double contracts = 0;             // perpetual contracts, in addition to `symbols`
   double contract_percent = 50;     // the contracts' share of orders, if there are any
   double positions = 0;             // across all contracts; 0: one per ten accounts
+  double keys = 0;                  // API keys; 0: one per account
+  // Rows are never removed, so these count everything that accounts have ever traded.
+  double symbols_per_account = 4;
+  double popular_percent = 10;        // share of accounts that trade the most popular symbol
+  double contract_user_percent = 10;  // share of accounts that use the contracts
 };
 
 // One kind of machine.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdint>
 #include <string>
 
 #include "planning/figures_for_test.h"
@@ -19,6 +20,13 @@ const PlannedPart* Find(const CapacityPlan& plan, const std::string& name) {
     }
   }
   return nullptr;
+}
+
+MachineFigures LargeMachine() {
+  MachineFigures figures = RoundFigures();
+  figures.cores = 128;
+  figures.memory_bytes = std::int64_t{256} << 30U;
+  return figures;
 }
 
 // History is the slowest thread at 5 µs per order: 0.7 s / 5 µs.
@@ -79,9 +87,10 @@ TEST(CapacityModel, MoreOrdersNeedMoreClustersAndACoordinator) {
 }
 
 TEST(CapacityModel, TheFirstLimitIsNamedWithARemedy) {
-  const CapacityPlan accounts = MakeCapacityPlan(RoundFigures(), {.accounts = 100e6});
+  const CapacityPlan accounts =
+      MakeCapacityPlan(LargeMachine(), {.accounts = 100e6, .popular_percent = 50});
   EXPECT_LT(accounts.limits.front().growth, 1);
-  EXPECT_EQ(accounts.limits.front().what, "the accounts of a cluster");
+  EXPECT_EQ(accounts.limits.front().what, "the accounts that trade the most popular symbol");
   const CapacityPlan market = MakeCapacityPlan(
       RoundFigures(), {.accounts = 1'000, .orders_per_second = 500'000, .busiest_percent = 100});
   EXPECT_THAT(market.limits.front().what, testing::AnyOf("the market with the most orders",
@@ -90,6 +99,41 @@ TEST(CapacityModel, TheFirstLimitIsNamedWithARemedy) {
     EXPECT_FALSE(limit.remedy.empty());
     EXPECT_GE(limit.growth, market.limits.front().growth);
   }
+}
+
+// Five rows for each account. A cluster has room for 11.7 million, of which 1 million are everywhere.
+TEST(CapacityModel, AHundredMillionAccountsFitIntoOneExchange) {
+  const CapacityPlan plan = MakeCapacityPlan(
+      LargeMachine(),
+      {.accounts = 100e6, .orders_per_second = 1e6, .symbols = 10'000, .subscribers = 10e6});
+  EXPECT_EQ(plan.clusters, 47);
+  EXPECT_GE(plan.limits.front().growth, 1) << plan.limits.front().what;
+  EXPECT_GE(SizeOf(plan.pools, Pool::kAccounts) * 0.7, 500e6 / 47 + 1e6);
+  EXPECT_EQ(Find(plan, "edge")->count, 144);  // 10,000,000 / 70,000, and a spare
+  EXPECT_EQ(Find(plan, "edge")->cores, 5);    // 2.8 s of sending a second, and a core for requests
+}
+
+TEST(CapacityModel, FewSymbolsCannotSpreadManyAccounts) {
+  const CapacityPlan plan =
+      MakeCapacityPlan(LargeMachine(), {.accounts = 100e6, .symbols = 8, .popular_percent = 1});
+  EXPECT_EQ(plan.limits.front().what, "the accounts that trade the most popular symbol");
+  EXPECT_NEAR(plan.limits.front().growth, 16.777 / 51, 0.001);
+}
+
+TEST(CapacityModel, AllFuturesAccountsMustFitIntoOneCluster) {
+  const CapacityPlan plan = MakeCapacityPlan(
+      LargeMachine(),
+      {.accounts = 100e6, .contracts = 1, .positions = 1e6, .contract_user_percent = 40});
+  EXPECT_EQ(plan.limits.front().what, "the accounts of the futures cluster");
+  EXPECT_NEAR(plan.limits.front().growth, 16.777 / 41, 0.001);
+}
+
+TEST(CapacityModel, EveryNodeHoldsEveryKey) {
+  const auto node = [](double keys) {
+    return MakeCapacityPlan(RoundFigures(), {.accounts = 100e6, .keys = keys}).parts.front();
+  };
+  EXPECT_NEAR(node(11e6).memory_bytes - node(1e6).memory_bytes, 10e6 * 2 * 250, 1e3);
+  EXPECT_NEAR(node(11e6).disk_bytes - node(1e6).disk_bytes, 10e6 * 3 * 160 / 0.7, 1e3);
 }
 
 // The log writes at most one entry per 1 ms sync.
