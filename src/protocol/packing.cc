@@ -52,10 +52,22 @@ constexpr std::array<std::uint32_t, kBits> kBit = [] {
 }();
 
 // Returns a mask with one bit for each of `count` words (at most kBits), set where they differ.
-// Written so that the compiler can vectorize it.
+// At -O2, GCC vectorizes only a loop of a fixed length, so the words are compared in groups.
 std::uint32_t Differences(const std::byte* record, const std::byte* last, std::size_t count) {
   std::uint32_t mask = 0;
-  for (std::size_t i = 0; i < count; ++i) {
+  constexpr std::size_t kGroup = 8;
+  std::size_t i = 0;
+  for (; i + kGroup <= count; i += kGroup) {
+    const std::byte* const ours = record + i * kWord;
+    const std::byte* const theirs = last + i * kWord;
+    std::uint32_t group = 0;
+    for (std::size_t j = 0; j < kGroup; ++j) {
+      const bool differs = WordAt(ours + j * kWord) != WordAt(theirs + j * kWord);
+      group |= -static_cast<std::uint32_t>(differs) & kBit[j];
+    }
+    mask |= group << i;
+  }
+  for (; i < count; ++i) {
     mask |= WordAt(record + i * kWord) != WordAt(last + i * kWord) ? kBit[i] : 0;
   }
   return mask;
