@@ -117,6 +117,7 @@ nav:
           - docs/adr/0008-entries-carry-their-own-checksum.md
           - docs/adr/0009-threads-sleep-and-memory-comes-with-use.md
           - docs/adr/0010-a-node-in-doubt-has-a-vote-floor.md
+          - docs/adr/0011-history-packs-rows-into-blocks.md
   - 中文:
       - 简介: README.zh-CN.md
       - docs/first-steps.zh-CN.md

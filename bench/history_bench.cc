@@ -21,6 +21,7 @@
 #include "base/threads/event_ring.h"
 #include "bench/order_stream.h"
 #include "history/history_recorder.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -37,6 +38,7 @@ struct Arguments {
   double seconds = 10;
   int queries = 2'000;
   std::string directory;
+  bool client_ids = true;
   bool json = false;
 };
 
@@ -70,6 +72,12 @@ void AwaitStored(const HistoryRecorder& recorder, std::int64_t position) {
   }
 }
 
+std::size_t WaitingBytes(const HistoryRecorder& recorder) {
+  const HistoryRecorder::Summary summary = recorder.GetSummary();
+  return summary.ring_lag_bytes + summary.backlog_bytes +
+         static_cast<std::size_t>(summary.spool_bytes);
+}
+
 // With `rate` 0, writes as fast as history can consume.
 StoreFigures Store(HistoryRecorder& recorder, OrderStream& stream, const Arguments& arguments,
                    std::uint64_t orders, double rate) {
@@ -83,7 +91,7 @@ StoreFigures Store(HistoryRecorder& recorder, OrderStream& stream, const Argumen
           started + std::chrono::duration_cast<SteadyClock::duration>(
                         std::chrono::duration<double>(static_cast<double>(done) / rate)));
     } else {
-      while (recorder.GetSummary().backlog_bytes > kBacklogBytes) {
+      while (WaitingBytes(recorder) > kBacklogBytes) {
         std::this_thread::sleep_for(std::chrono::microseconds(200));
       }
     }
@@ -142,12 +150,13 @@ std::vector<QueryFigures> TimeAllQueries(HistoryRecorder& recorder, const OrderS
   };
   add("nothing", [](const HistoryView&, std::uint64_t) {});
   add("order by id", [&](const HistoryView& view, std::uint64_t random) {
-    (void)view.Order(account(random), symbol, OrderId(1 + random % (arguments.orders / 2)));
+    const OrderStream::Order& order = stream.samples()[random % stream.samples().size()];
+    (void)view.Order(AccountId(order.account), SymbolId(order.symbol), OrderId(order.id));
   });
   add("order by client id", [&](const HistoryView& view, std::uint64_t random) {
-    const std::uint64_t id = 1 + random % (arguments.orders / 2);
-    (void)view.OrderByClientId(account(random), symbol,
-                               fmt::format("web_{:016x}", id * 0x9e37'79b9'7f4a'7c15U));
+    const OrderStream::Order& order = stream.samples()[random % stream.samples().size()];
+    (void)view.OrderByClientId(AccountId(order.account), SymbolId(order.symbol),
+                               OrderStream::ClientIdOf(order));
   });
   add("newest 500 orders", [&](const HistoryView& view, std::uint64_t random) {
     (void)view.Orders(account(random), symbol, {});
@@ -212,10 +221,11 @@ int RunHistoryBench(const Arguments& arguments) {
     EventRing ring(kRingBytes, INT64_MAX, [] {});
     HistoryOptions options;
     options.directory = directory;
+    options.rules = [] { return kNewestRules; };
     auto recorder = HistoryRecorder::Open(options, ring.Attach());
     if (recorder) {
       (*recorder)->Start();
-      OrderStream stream(ring);
+      OrderStream stream(ring, arguments.client_ids);
       const StoreFigures flood = Store(**recorder, stream, arguments, arguments.orders, 0);
       const auto queries = TimeAllQueries(**recorder, stream, arguments);
       const StoreFigures paced =
@@ -256,6 +266,8 @@ void AddHistoryBench(CLI::App& bench, int& exit_code) {
       ->capture_default_str();
   command.add_option("--dir", arguments->directory, "Directory for the database")
       ->capture_default_str();
+  command.add_flag("--client-ids,!--no-client-ids", arguments->client_ids,
+                   "Each order has a random client order id, as on the REST API");
   command.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
   command.callback([arguments, &exit_code] { exit_code = RunHistoryBench(*arguments); });
 }

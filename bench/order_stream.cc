@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <string>
-
 #include "base/limits.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ExecutionReport.h"
@@ -14,10 +12,15 @@ namespace lockstep {
 namespace {
 
 constexpr std::size_t kOpenOrders = 2'000;
+constexpr std::uint64_t kOrdersPerSample = 1'000;
 constexpr std::int64_t kPriceTicks = 10'000'000;
 constexpr std::int64_t kLots = 100;
 
 }  // namespace
+
+std::string OrderStream::ClientIdOf(const Order& order) {
+  return fmt::format("web_{:016x}", order.id * 0x9e37'79b9'7f4a'7c15U);
+}
 
 void OrderStream::WriteEntry(int orders) {
   position_ += std::int64_t{100} * orders;
@@ -33,7 +36,11 @@ void OrderStream::WriteOrder() {
   const Order order{.id = ++order_id_[symbol],
                     .account = 1 + random_() % kAccounts,
                     .symbol = symbol,
-                    .buy = random_() % 2 == 0};
+                    .buy = random_() % 2 == 0,
+                    .created_ns = now_ns_};
+  if (order.id % kOrdersPerSample == 0) {
+    samples_.push_back(order);
+  }
   WriteReport(order, sbe::ExecType::NEW, sbe::OrderStatus::NEW, false);
   if (open_.size() < kOpenOrders) {
     open_.push_back(order);
@@ -68,7 +75,7 @@ void OrderStream::WriteTrade(const Order& maker, const Order& taker) {
 void OrderStream::WriteReport(const Order& order, sbe::ExecType::Value type,
                               sbe::OrderStatus::Value status, bool is_maker) {
   const bool is_trade = type == sbe::ExecType::TRADE;
-  const std::string client_id = fmt::format("web_{:016x}", order.id * 0x9e37'79b9'7f4a'7c15U);
+  const std::string client_id = has_client_ids_ ? ClientIdOf(order) : "";
   std::byte* at = ring_.Claim(limits::kMaxEventBytes);
   auto report = Encode<sbe::ExecutionReport>(at, limits::kMaxEventBytes);
   report.header()
@@ -90,7 +97,7 @@ void OrderStream::WriteReport(const Order& order, sbe::ExecType::Value type,
       .lastQuantity(is_trade ? kLots : 0)
       .lastQuote(is_trade ? kLots * kPriceTicks : 0)
       .fee(is_trade ? 10 : 0)
-      .createdNs(OrderStream::kFirstNs + static_cast<std::int64_t>(order.id) * kSymbols * kStepNs)
+      .createdNs(order.created_ns)
       .feeAsset(order.buy ? 1 : 2)
       .execType(type)
       .orderStatus(status)

@@ -8,6 +8,8 @@
 #include <cstdint>
 #include <deque>
 #include <random>
+#include <string>
+#include <vector>
 
 #include "base/threads/event_ring.h"
 #include "lockstep_sbe/ExecType.h"
@@ -22,7 +24,16 @@ class OrderStream {
   static constexpr std::int64_t kFirstNs = 1'795'514'400'000'000'000;
   static constexpr std::int64_t kStepNs = 25'000;
 
-  explicit OrderStream(EventRing& ring) : ring_(ring) {}
+  struct Order {
+    std::uint64_t id;
+    std::uint64_t account;
+    std::uint32_t symbol;
+    bool buy;
+    std::int64_t created_ns;
+  };
+
+  OrderStream(EventRing& ring, bool has_client_ids)
+      : ring_(ring), has_client_ids_(has_client_ids) {}
 
   // Writes one log entry with `orders` new orders, and with events for older orders.
   void WriteEntry(int orders);
@@ -31,14 +42,11 @@ class OrderStream {
   [[nodiscard]] std::int64_t now_ns() const { return now_ns_; }
   [[nodiscard]] std::uint64_t fills() const { return fills_; }
 
- private:
-  struct Order {
-    std::uint64_t id;
-    std::uint64_t account;
-    std::uint32_t symbol;
-    bool buy;
-  };
+  // One of every thousand orders so far.
+  [[nodiscard]] const std::vector<Order>& samples() const { return samples_; }
+  [[nodiscard]] static std::string ClientIdOf(const Order& order);
 
+ private:
   void WriteOrder();
   void WriteReport(const Order& order, sbe::ExecType::Value type, sbe::OrderStatus::Value status,
                    bool is_maker);
@@ -46,8 +54,10 @@ class OrderStream {
   void WriteBatchEnd();
 
   EventRing& ring_;
+  const bool has_client_ids_;
   std::mt19937_64 random_{1};
   std::deque<Order> open_;
+  std::vector<Order> samples_;
   std::uint64_t order_id_[kSymbols + 1] = {};
   std::uint64_t trade_id_[kSymbols + 1] = {};
   std::uint64_t fills_ = 0;

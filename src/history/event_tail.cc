@@ -32,6 +32,7 @@ constexpr std::size_t kBlockBytes = 262'144;
 constexpr std::int64_t kMaxSleepNs = 1'000'000'000;
 // The poll interval while events are flowing. Waking this thread for every entry would cost the
 // engine a system call each time.
+constexpr std::int64_t kDozeNs = 5'000'000;
 constexpr timespec kPollInterval = {.tv_sec = 0, .tv_nsec = 1'000'000};
 
 // All events begin with the EventHeader, so any event's codec can read it.
@@ -65,9 +66,25 @@ void EventTail::Recovered(std::int64_t log_position) {
   }
 }
 
+void EventTail::Hurry(std::int64_t log_position) {
+  if (log_position > seen_position_.load()) {
+    is_hurried_.store(true);
+    dozer_.Notify();
+  }
+}
+
+void EventTail::Doze() {
+  dozer_.Arm();
+  if (!is_hurried_.load()) {
+    dozer_.Wait(kDozeNs);
+  }
+  dozer_.Disarm();
+}
+
 void EventTail::Run() {
   for (;;) {
     const bool stopping = stopping_.load(std::memory_order_acquire);
+    is_hurried_.store(false);
     const std::size_t events = DoWork();
     if (events == kEventsPerCycle) {
       continue;
@@ -76,7 +93,7 @@ void EventTail::Run() {
       return;
     }
     if (events > 0) {
-      nanosleep(&kPollInterval, nullptr);
+      Doze();
       continue;
     }
     Waker& waker = reader_.waker();
@@ -189,7 +206,7 @@ void EventTail::PushBlock() {
   }
   const std::size_t bytes = block_.size();
   const Status pushed = backlog_.Push(std::exchange(block_, {}));
-  block_.reserve(bytes);  // the next block will have a similar size
+  block_.reserve(bytes + bytes / 4);  // the next block will have a similar size
   if (!pushed.ok()) {
     StopRecording(pushed);
     return;

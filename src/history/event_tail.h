@@ -18,6 +18,7 @@
 
 #include "base/status.h"
 #include "base/threads/event_ring.h"
+#include "base/threads/waker.h"
 #include "history/backlog.h"
 
 namespace lockstep {
@@ -46,6 +47,9 @@ class EventTail {
   // the ring, but before the engine continues. Blocks until those events are in the backlog.
   void Recovered(std::int64_t log_position);
 
+  // Makes the thread read the ring now, unless it has read `log_position` already.
+  void Hurry(std::int64_t log_position);
+
   // The log position of the newest complete entry read.
   [[nodiscard]] std::int64_t seen_position() const { return seen_position_.load(); }
   [[nodiscard]] std::size_t LagBytes() const { return reader_.LagBytes(); }
@@ -54,6 +58,7 @@ class EventTail {
   static constexpr std::int64_t kNothing = -1;
 
   void Run();
+  void Doze();
   std::size_t DoWork();
   void OnEvent(std::span<const std::byte> event);
   void OnBatchEnd(std::span<const std::byte> event);
@@ -67,6 +72,8 @@ class EventTail {
   const std::int64_t start_position_;
   const Callbacks callbacks_;
   std::thread thread_;
+  Waker dozer_;
+  std::atomic<bool> is_hurried_{false};
   std::atomic<bool> stopping_{false};
   std::atomic<std::int64_t> recovered_position_{kNothing};
   std::atomic<std::int64_t> seen_position_{0};

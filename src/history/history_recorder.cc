@@ -36,7 +36,7 @@ Result<std::unique_ptr<HistoryRecorder>> HistoryRecorder::Open(const HistoryOpti
   auto backlog = std::make_unique<Backlog>(spool_directory + kSpoolName, options.backlog);
   LOCKSTEP_RETURN_IF_ERROR(backlog->Open());
   auto writer = std::make_unique<HistoryWriter>(
-      **store, *backlog, options.rows_per_file, options.keep_seconds,
+      **store, *backlog, options.rows_per_file, options.keep_seconds, options.rules,
       options.warn ? options.warn : HistoryWriter::WarningHandler(WarnOnStderr));
   if (Status loaded = writer->Load(); !loaded.ok()) {
     return Error(loaded.code(), options.directory + ": " + loaded.message());
@@ -57,13 +57,14 @@ void HistoryRecorder::Stop() {
 
 void HistoryRecorder::Ask(std::int64_t log_position,
                           std::function<void(const HistoryView&)> query) {
+  tail_.Hurry(log_position);
   writer_.Ask(log_position, std::move(query));
 }
 
 void HistoryRecorder::QueryMarket(
     std::int64_t log_position, SymbolId symbol,
     std::function<void(Result<StoredMarket>, std::int64_t log_position)> done) {
-  writer_.Ask(log_position, [this, symbol, done = std::move(done)](const HistoryView& /*view*/) {
+  Ask(log_position, [this, symbol, done = std::move(done)](const HistoryView& /*view*/) {
     done(LoadStoredMarket(*store_, symbol), writer_.stored_position());
   });
 }

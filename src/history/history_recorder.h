@@ -34,6 +34,7 @@
 #include "history/backlog.h"
 #include "history/event_tail.h"
 #include "history/history_writer.h"
+#include "history/row_writer.h"
 #include "history/store/store.h"
 #include "history/store/stored_market.h"
 
@@ -43,10 +44,13 @@ struct HistoryOptions {
   std::string directory;        // the database's directory; created if it does not exist
   std::string spool_directory;  // empty: `directory`
   BacklogOptions backlog;
-  // Under heavy load, rows are ingested as files of this many rows, about 30 MB.
+  // Under heavy load, one write has this many rows, which take about 40 MB of memory.
   std::size_t rows_per_file = 250'000;
   // Retention of closed orders, fills and trades; 0: forever.
   std::int64_t keep_seconds = 0;
+  // Rows are packed into blocks only under rules that exclude a downgrade; never if this is empty.
+  // Runs on the history thread.
+  RowWriter::RulesSource rules;
   // How long Stop may spend storing the backlog. The remainder is still in the log.
   std::int64_t stop_limit_ns = 10'000'000'000;
   // Reports missing data, or why nothing is being stored. Runs on any thread. The default prints
@@ -99,6 +103,7 @@ class HistoryRecorder final : public History {
   // Exports the rows of a migrating symbol: see HistoryWriter::QueryRows.
   void QueryRows(std::int64_t log_position, SymbolId symbol, ExportCursor after,
                  std::function<void(Result<HistoryPage>)> done) {
+    tail_.Hurry(log_position);
     writer_.QueryRows(log_position, symbol, std::move(after), std::move(done));
   }
   // Like LoadMarkets, for one symbol, once `log_position` is stored. `done` also receives the log

@@ -11,10 +11,15 @@
 namespace lockstep {
 namespace {
 
-// How many rows are processed before the thread checks its other tasks.
-constexpr std::size_t kRowsPerCycle = 1'000;
-// More commands than history can store in two seconds.
-constexpr std::uint64_t kBoostBacklogCommands = 500'000;
+// How many events are processed before the thread checks its other tasks.
+constexpr std::size_t kWriterEventsPerCycle = 2'000;
+// While history is behind, a query lets its batch grow for this long. Otherwise a steady stream of
+// queries would keep the batches too small to pack, and history would fall further behind.
+constexpr std::int64_t kQueryBatchingNs = 20 * kNsPerMs;
+// The thread gets a higher priority before the backlog overflows into the spool, which only adds
+// work. It keeps that priority until it has almost caught up.
+constexpr std::uint64_t kBoostBacklogCommands = 25'000;
+constexpr std::uint64_t kCaughtUpCommands = 2'500;
 constexpr std::int64_t kPollIntervalNs = 10 * kNsPerMs;
 constexpr std::int64_t kRetryNs = 1'000 * kNsPerMs;
 // Reopening the store replays its WAL, which may take at most a tenth of the time.
@@ -26,11 +31,12 @@ constexpr std::int64_t kQuerySliceNs = 5 * kNsPerMs;
 }  // namespace
 
 HistoryWriter::HistoryWriter(HistoryStore& store, Backlog& backlog, std::size_t rows_per_file,
-                             std::int64_t keep_seconds, WarningHandler warn)
+                             std::int64_t keep_seconds, RowWriter::RulesSource rules,
+                             WarningHandler warn)
     : store_(store),
       backlog_(backlog),
       warn_(std::move(warn)),
-      row_writer_(store, rows_per_file, keep_seconds, warn_) {}
+      row_writer_(store, rows_per_file, keep_seconds, std::move(rules), warn_) {}
 
 void HistoryWriter::Start() {
   LOCKSTEP_ASSERT(!thread_.joinable() && !stopping_);
@@ -120,8 +126,8 @@ void HistoryWriter::Run() {
 // On a busy machine, a low-priority thread would never catch up. During a migration, the symbol's
 // clients wait for history.
 void HistoryWriter::ChoosePriority() {
-  const bool needs_boost =
-      backlog_.commands() > commands() + kBoostBacklogCommands || row_writer_.HasMigration();
+  const std::uint64_t allowed = is_boosted_ ? kCaughtUpCommands : kBoostBacklogCommands;
+  const bool needs_boost = backlog_.commands() > commands() + allowed || row_writer_.HasMigration();
   if (needs_boost != is_boosted_) {
     ConfigureThread("history", needs_boost ? ThreadKind::kLowLatency : ThreadKind::kBackground);
     is_boosted_ = needs_boost;
@@ -210,7 +216,7 @@ bool HistoryWriter::ProcessEvents() {
     }
     return false;
   }
-  bool worked = false;
+  std::size_t events = 0;
   while (!row_writer_.batch_finished() && (block_offset_ < block_.size() || NextBlock())) {
     std::size_t next = block_offset_;
     const auto event = NextInBlock(block_, next);
@@ -220,13 +226,12 @@ bool HistoryWriter::ProcessEvents() {
     }
     trail_.Add(event);
     block_offset_ = next;
-    worked = true;
-    if (!row_writer_.in_entry() && row_writer_.UnfoldedRows() >= kRowsPerCycle) {
-      row_writer_.Fold();
+    if (++events >= kWriterEventsPerCycle && !row_writer_.in_entry()) {
       break;
     }
   }
-  return worked;
+  saw_events_ = saw_events_ || events != 0;
+  return events != 0;
 }
 
 bool HistoryWriter::IsWriteDue() const {
@@ -234,8 +239,13 @@ bool HistoryWriter::IsWriteDue() const {
     return false;
   }
   const std::int64_t stored = stored_position();
+  const std::int64_t folded = row_writer_.folded_position();
+  const std::int64_t wanted = wanted_durable_.load();
+  const bool is_behind = block_offset_ < block_.size() || !backlog_.Empty();
+  const bool is_queried = queries_.HasBetween(stored, folded) &&
+                          (!is_behind || row_writer_.WaitedNs() >= kQueryBatchingNs);
   return row_writer_.batch_finished() || row_writer_.FillsFile() || row_writer_.HasWaitedEnough() ||
-         lost_.load() || wanted_durable_.load() > stored || queries_.HasAbove(stored) ||
+         lost_.load() || (wanted > stored && wanted <= folded) || is_queried ||
          (row_writer_.is_open_ahead() && queries_.size() != 0);
 }
 
@@ -321,17 +331,18 @@ void HistoryWriter::Sleep() {
   if (IsRetrying()) {
     limit_ns = std::max(retry_ns_ - clock_.MonotonicNs(), kNsPerMs);
     wake_on_push = false;
-  } else if (row_writer_.HasPending() && queries_.size() == 0) {
-    // No query is pending, so events that arrive meanwhile can join the same write.
-    limit_ns = kPollIntervalNs;
-    wake_on_push = false;
+  } else if (row_writer_.HasPending()) {
+    // While events flow and no query waits for them, polling saves a wake-up for each.
+    wake_on_push = !saw_events_ || queries_.size() != 0;
+    limit_ns = wake_on_push ? RowWriter::kMaxPendingNs : kPollIntervalNs;
   }
+  saw_events_ = false;
   wake_on_push_ = wake_on_push;
   waker_.Arm();
   const bool cannot_wait = IsRetrying() || HasStoppedRecording();
   const bool has_work = (wake_on_push && !backlog_.Empty()) ||
                         queries_.HasUpTo(cannot_wait ? INT64_MAX : stored_position()) ||
-                        (!IsRetrying() && MustSync());
+                        (!IsRetrying() && (MustSync() || IsWriteDue()));
   if (!has_work && !stopping_.load()) {
     waker_.Wait(limit_ns);
   }

@@ -1,7 +1,7 @@
 // Stores the backlog and runs queries, both on the history thread. A query therefore sees a stable
 // state and needs no lock.
 //
-// One database write covers many log entries. It happens after 50 ms, when there are enough rows to
+// One database write covers many log entries. It happens after 250 ms, when there are enough rows to
 // fill a file, or when a query needs entries that are not stored yet. It holds whole entries and
 // the log position of the last one, so that each entry is stored exactly once.
 // Loading a snapshot that is newer than the stored log position leaves a gap. The writer reports
@@ -50,7 +50,7 @@ class HistoryWriter {
 
   // `store` and `backlog` must outlive the writer. Call Load first.
   HistoryWriter(HistoryStore& store, Backlog& backlog, std::size_t rows_per_file,
-                std::int64_t keep_seconds, WarningHandler warn);
+                std::int64_t keep_seconds, RowWriter::RulesSource rules, WarningHandler warn);
   ~HistoryWriter() { Stop(0); }
   HistoryWriter(const HistoryWriter&) = delete;
   HistoryWriter& operator=(const HistoryWriter&) = delete;
@@ -145,6 +145,7 @@ class HistoryWriter {
   std::size_t block_offset_ = 0;
   std::int64_t retry_ns_ = 0;  // time of the next attempt; 0: the last write succeeded
   bool is_boosted_ = false;
+  bool saw_events_ = false;  // since the last sleep
   // The store was reopened, and its log position has not been verified yet.
   bool is_unchecked_ = false;
   bool has_hole_ = false;  // stored rows were lost, so nothing more is stored

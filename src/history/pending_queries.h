@@ -42,14 +42,16 @@ class PendingQueries {
     return Waiting{node.key(), std::move(node.mapped())};
   }
 
-  // Whether a query is waiting at or below `log_position`, or above it.
+  // Whether a query is waiting at or below `log_position`.
   [[nodiscard]] bool HasUpTo(std::int64_t log_position) const {
     const std::lock_guard lock(mutex_);
     return !waiting_.empty() && waiting_.begin()->first <= log_position;
   }
-  [[nodiscard]] bool HasAbove(std::int64_t log_position) const {
+  // Whether a query is waiting above `after` and at or below `up_to`.
+  [[nodiscard]] bool HasBetween(std::int64_t after, std::int64_t up_to) const {
     const std::lock_guard lock(mutex_);
-    return !waiting_.empty() && waiting_.rbegin()->first > log_position;
+    const auto first = waiting_.upper_bound(after);
+    return first != waiting_.end() && first->first <= up_to;
   }
   [[nodiscard]] std::size_t size() const {
     const std::lock_guard lock(mutex_);

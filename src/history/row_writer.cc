@@ -2,7 +2,6 @@
 
 #include <string>
 
-#include "base/time_units.h"
 #include "history/folds/report_fields.h"
 #include "history/store/history_records.h"
 #include "history/store/keys.h"
@@ -16,15 +15,19 @@
 #include "lockstep_sbe/Trade.h"
 #include "lockstep_sbe/TransferReport.h"
 #include "protocol/entry.h"
+#include "protocol/order_attributes.h"
 #include "protocol/symbol_parts.h"
 
 namespace lockstep {
 namespace {
 
-// A batch waits 50 ms for more rows. If events arrive fast enough to fill a file, the batch waits
-// for that, but only for a few seconds.
-constexpr std::int64_t kMaxPendingNs = 50 * kNsPerMs;
+// If events arrive fast enough to fill a file, the batch waits for that, but only for a few seconds.
 constexpr std::int64_t kMaxBatchingNs = 3'000 * kNsPerMs;
+// A batch is ingested as a file if packing leaves at least this fraction of rows_per_file. A smaller
+// file would cause more compaction than the memtable costs.
+constexpr std::size_t kFileFraction = 8;
+// Older builds do not read blocks, and a node can be downgraded until these rules are active.
+constexpr std::uint32_t kRulesOfBlocks = 8;
 
 // Each report describes the whole transfer, so the latest report replaces the row.
 void PutTransfer(std::span<const std::byte> event, RowBatch& rows) {
@@ -62,9 +65,10 @@ HistoryKey LogPositionKey() { return HistoryKey::OfMeta("position"); }
 }  // namespace
 
 RowWriter::RowWriter(HistoryStore& store, std::size_t rows_per_file, std::int64_t keep_seconds,
-                     const WarningHandler& warn)
+                     RulesSource rules, const WarningHandler& warn)
     : store_(store),
       rows_per_file_(rows_per_file),
+      rules_(std::move(rules)),
       warn_(warn),
       orders_(open_),
       trades_(store),
@@ -106,7 +110,6 @@ Status RowWriter::RollBackTo(std::int64_t log_position) {
   open_ = std::move(open);
   in_entry_ = false;
   rows_.Clear();
-  folded_rows_ = 0;
   batch_finished_ = false;
   is_open_ahead_ = false;
   folded_position_ = log_position;
@@ -121,10 +124,7 @@ Status RowWriter::OnEvent(std::span<const std::byte> event) {
       return Status::Ok();
     case sbe::ExecutionReport::sbeTemplateId():
       in_entry_ = true;
-      LOCKSTEP_RETURN_IF_ERROR(modifications_.OnReport(event, rows_));
-      orders_.Apply(event, rows_);
-      contracts_.OnReport(event, rows_);
-      return Status::Ok();
+      return OnReport(event);
     case sbe::HoldingUpdate::sbeTemplateId():
       in_entry_ = true;
       contracts_.OnPositionUpdate(event, rows_);
@@ -165,10 +165,22 @@ Status RowWriter::OnEvent(std::span<const std::byte> event) {
   }
 }
 
+Status RowWriter::OnReport(std::span<const std::byte> event) {
+  const OrderAttributes attributes = AttributesOf(event, 2);
+  if (attributes.in_contract == 0) {
+    orders_.Apply(event, attributes, rows_);
+    return Status::Ok();
+  }
+  LOCKSTEP_RETURN_IF_ERROR(modifications_.OnReport(event, rows_));
+  contracts_.OnReport(event, orders_.Apply(event, attributes, rows_), rows_);
+  return Status::Ok();
+}
+
 // Query responses repeat the current state, which changes nothing.
 Status RowWriter::OnMigrationReport(std::span<const std::byte> event) {
   auto report = Decode<sbe::MoveReport>(event);
   const SymbolId symbol(report.symbol());
+  FinishOrders();  // a symbol that leaves takes all its open orders along
   switch (report.role()) {
     case sbe::SymbolRole::OPEN:
       if (imports_.Open(symbol, rows_)) {
@@ -214,21 +226,20 @@ void RowWriter::RecordGap() {
 }
 
 bool RowWriter::HasWaitedEnough() const {
-  const std::int64_t waited_ns = clock_.MonotonicNs() - pending_since_ns_;
+  const std::int64_t waited_ns = WaitedNs();
   const bool is_filling_fast = static_cast<std::int64_t>(rows_.size()) * kMaxBatchingNs >=
                                static_cast<std::int64_t>(rows_per_file_) * waited_ns;
   return waited_ns >= kMaxBatchingNs || (waited_ns >= kMaxPendingNs && !is_filling_fast);
 }
 
-void RowWriter::Fold() {
+void RowWriter::FinishOrders() {
   is_open_ahead_ = is_open_ahead_ || orders_.changed() != 0;
   orders_.Finish(rows_);
-  trades_.Finish(rows_);
-  folded_rows_ = rows_.size();
 }
 
 void RowWriter::FinishBatch() {
-  Fold();
+  FinishOrders();
+  trades_.Finish(rows_);
   std::string value;
   EncodeNumber(static_cast<std::uint64_t>(folded_position_), value);
   rows_.Put(LogPositionKey(), value);
@@ -237,6 +248,10 @@ void RowWriter::FinishBatch() {
   if (exports_.ListChanges(folded_position_, rows_)) {
     rows_.Sort();
   }
+  finished_rows_ = rows_.size();
+  if (rules_ && rules_() >= kRulesOfBlocks) {
+    rows_.Pack();
+  }
   batch_finished_ = true;
 }
 
@@ -244,11 +259,10 @@ Status RowWriter::WritePending() {
   if (!batch_finished_) {
     FinishBatch();
   }
-  const bool as_file = rows_.size() >= rows_per_file_ / 2;
+  const bool as_file = rows_.size() >= rows_per_file_ / kFileFraction;
   LOCKSTEP_RETURN_IF_ERROR(as_file ? store_.WriteFile(rows_) : store_.Write(rows_));
-  rows_stored_ += rows_.size();
+  rows_stored_ += finished_rows_;
   rows_.Clear();
-  folded_rows_ = 0;
   batch_finished_ = false;
   is_open_ahead_ = false;
   stored_position_ = folded_position_;

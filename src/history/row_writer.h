@@ -18,6 +18,7 @@
 
 #include "base/clock.h"
 #include "base/status.h"
+#include "base/time_units.h"
 #include "history/api/history.h"
 #include "history/completeness.h"
 #include "history/folds/contract_fold.h"
@@ -39,9 +40,15 @@ class RowWriter {
   // Runs on the history thread when a symbol that migrated from another cluster opens here.
   using ArrivalHandler = std::function<void(SymbolId)>;
 
+  // Returns the rules number that the log follows now.
+  using RulesSource = std::function<std::uint32_t()>;
+
+  // A batch waits this long for more rows, because more rows of one account pack better.
+  static constexpr std::int64_t kMaxPendingNs = 250 * kNsPerMs;
+
   // `store` and `warn` must outlive the writer. Call Load first.
   RowWriter(HistoryStore& store, std::size_t rows_per_file, std::int64_t keep_seconds,
-            const WarningHandler& warn);
+            RulesSource rules, const WarningHandler& warn);
   RowWriter(const RowWriter&) = delete;
   RowWriter& operator=(const RowWriter&) = delete;
 
@@ -50,8 +57,6 @@ class RowWriter {
   void OnArrival(ArrivalHandler handler) { on_arrival_ = std::move(handler); }
 
   [[nodiscard]] Status OnEvent(std::span<const std::byte> event);
-  // Turns the collected orders and trades into rows.
-  void Fold();
   [[nodiscard]] Status WritePending();
 
   // Reads the log position from the store. After a disk failure it may be below stored_position().
@@ -64,12 +69,16 @@ class RowWriter {
   }
 
   [[nodiscard]] bool HasPending() const { return folded_position_ > stored_position_.load(); }
-  [[nodiscard]] bool FillsFile() const { return rows_.size() >= rows_per_file_; }
+  // A changed order usually gives two rows.
+  [[nodiscard]] bool FillsFile() const {
+    return rows_.size() + 2 * orders_.changed() >= rows_per_file_;
+  }
+  // The age of the batch. Requires HasPending.
+  [[nodiscard]] std::int64_t WaitedNs() const { return clock_.MonotonicNs() - pending_since_ns_; }
   [[nodiscard]] bool HasWaitedEnough() const;
   [[nodiscard]] bool HasMigration() const { return exports_.Any() || imports_.Any(); }
-  [[nodiscard]] std::size_t UnfoldedRows() const {
-    return orders_.changed() + rows_.size() - folded_rows_;
-  }
+  // The log position of the newest entry in the batch, or in the store if there is no batch.
+  [[nodiscard]] std::int64_t folded_position() const { return folded_position_; }
   [[nodiscard]] bool in_entry() const { return in_entry_; }
   [[nodiscard]] bool batch_finished() const { return batch_finished_; }
   [[nodiscard]] bool is_open_ahead() const { return is_open_ahead_; }
@@ -82,13 +91,16 @@ class RowWriter {
   [[nodiscard]] std::optional<HistoryGap> first_gap() const { return completeness_.first_gap(); }
 
  private:
+  [[nodiscard]] Status OnReport(std::span<const std::byte> event);
   [[nodiscard]] Status OnMigrationReport(std::span<const std::byte> event);
   void OnBatchEnd(std::span<const std::byte> event);
   void RecordGap();
+  void FinishOrders();
   void FinishBatch();
 
   HistoryStore& store_;
   const std::size_t rows_per_file_;
+  const RulesSource rules_;
   const WarningHandler& warn_;
   const SystemClock clock_;
   Completeness completeness_;
@@ -107,9 +119,9 @@ class RowWriter {
   std::atomic<std::uint64_t> commands_{0};
 
   RowBatch rows_;
-  std::size_t folded_rows_ = 0;  // size of rows_ after the last Fold
-  bool batch_finished_ = false;  // the batch is complete, but the disk has not accepted it yet
-  bool is_open_ahead_ = false;   // open_ already includes rows_, which are not in the store yet
+  std::size_t finished_rows_ = 0;  // size of the finished batch before packing
+  bool batch_finished_ = false;    // the batch is complete, but the disk has not accepted it yet
+  bool is_open_ahead_ = false;     // open_ already includes rows_, which are not in the store yet
   bool in_entry_ = false;
   std::int64_t folded_position_ = 0;  // log position of the newest processed entry
   std::int64_t folded_ns_ = 0;        // engine time of that entry

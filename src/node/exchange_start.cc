@@ -147,6 +147,7 @@ Status ExchangeProcess::OpenHistory() {
   HistoryOptions options;
   options.directory = config_.data_directory + "/history";
   options.keep_seconds = config_.history_keep_seconds;
+  options.rules = [this] { return driver_.rules(); };
   auto history = HistoryRecorder::Open(options, history_reader_);
   if (!history && MayDiscardHistory(config_, history.error())) {
     std::fprintf(stderr, "history: %s\n", history.error().message().c_str());

@@ -9,6 +9,7 @@
 #include <random>
 #include <thread>
 
+#include "protocol/rules.h"
 #include "testing/history_recording/history_comparison.h"
 #include "testing/history_recording/history_market.h"
 #include "testing/history_recording/recording_fixture.h"
@@ -31,6 +32,7 @@ TEST(RecordingChild, DISABLED_RecordsUntilItIsKilled) {
   HistoryMarket market(kSeed);
   HistoryOptions options;
   options.directory = std::string(directory) + "/history";
+  options.rules = [] { return kNewestRules; };
   options.backlog.memory_bytes = 50'000;  // small, so that the test includes the spool file
   options.rows_per_file = 400;            // mixes row files with batches that use the WAL
   auto recorder = HistoryRecorder::Open(options, market.Attach());

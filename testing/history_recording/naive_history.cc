@@ -4,6 +4,7 @@
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/Trade.h"
 #include "protocol/entry.h"
+#include "protocol/order_attributes.h"
 #include "testing/support/aggregate_trades.h"
 
 namespace lockstep {
@@ -52,6 +53,7 @@ void NaiveHistory::Apply(std::span<const std::byte> event) {
   order.cumulative_quantity = report.cumulativeQuantity();
   order.cumulative_quote = report.cumulativeQuote();
   order.prevented_quantity = report.preventedQuantity();
+  order.attributes = AttributesOf(event, 2).OfOrder();
   order.created_ns = report.createdNs();
   order.updated_ns = report.header().timestampNs();
   order.client_order_id = report.getClientOrderIdAsString();

@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "history/history_recorder.h"
+#include "protocol/rules.h"
 #include "testing/history_recording/history_market.h"
 #include "testing/support/temporary_directory.h"
 #include "testing/support/warning_collector.h"
@@ -23,6 +24,7 @@ class RecordingFixture : public ::testing::Test {
   HistoryOptions Options() {
     HistoryOptions options;
     options.directory = directory_.Path("history");
+    options.rules = [] { return kNewestRules; };
     options.warn = [this](std::string_view warning) { warnings_.Add(warning); };
     return options;
   }

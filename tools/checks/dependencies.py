@@ -61,7 +61,7 @@ LAYERS = {
     "sequencer/aeron": "jvm election|recording .",
     "auth": "crypto .",
     "market_data/streams": "market .",
-    "history": "api store folds .",
+    "history": "api blocks store folds .",
     "client": ". rest",
     "gateway/binance": "common spot|futures listen_keys .",
     "gateway/admin": "actions .",

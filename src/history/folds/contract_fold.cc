@@ -34,7 +34,7 @@ void PutMarginChange(sbe::HoldingUpdate& update, std::string& value, RowBatch& r
 
 }  // namespace
 
-void ContractFold::OnReport(std::span<const std::byte> event, RowBatch& rows) {
+void ContractFold::OnReport(std::span<const std::byte> event, bool is_new, RowBatch& rows) {
   auto report = Decode<sbe::ExecutionReport>(event);
   if (report.execType() != sbe::ExecType::NEW) {
     return;
@@ -45,10 +45,10 @@ void ContractFold::OnReport(std::span<const std::byte> event, RowBatch& rows) {
   }
   EncodeNumber(static_cast<std::uint64_t>(report.createdNs()), value_);
   const auto add_to = [&](ContractOrders list) {
-    rows.Put(HistoryKey::OfContractOrders(AccountId(report.header().account()),
-                                          SymbolId(report.header().symbol()), list)
-                 .Put64(report.orderId()),
-             value_);
+    const HistoryKey key = HistoryKey::OfContractOrders(AccountId(report.header().account()),
+                                                        SymbolId(report.header().symbol()), list)
+                               .Put64(report.orderId());
+    is_new ? rows.Append(key, value_) : rows.Put(key, value_);
   };
   add_to(attributes.stop_price != 0 ? ContractOrders::kWithTrigger : ContractOrders::kPlain);
   if (attributes.is_forced != 0) {
@@ -85,10 +85,10 @@ void ContractFold::OnPositionUpdate(std::span<const std::byte> event, RowBatch& 
                   .trade_id = kind == IncomeKind::kFunding ? TradeId() : trade_id,
                   .time_ns = header.timestampNs()},
                  value_);
-    rows.Put(HistoryKey::OfIncomes(AccountId(header.account()), symbol, kind)
-                 .Put64(static_cast<std::uint64_t>(log_position_))
-                 .Put32(incomes_++),
-             value_);
+    rows.Append(HistoryKey::OfIncomes(AccountId(header.account()), symbol, kind)
+                    .Put64(static_cast<std::uint64_t>(log_position_))
+                    .Put32(incomes_++),
+                value_);
   };
   add(IncomeKind::kFunding, update.funding());
   add(IncomeKind::kProfit, update.profit());

@@ -24,8 +24,8 @@ class ContractFold {
  public:
   explicit ContractFold(const HistoryStore& store) : store_(store) {}
 
-  // Accepts an ExecutionReport of any symbol.
-  void OnReport(std::span<const std::byte> event, RowBatch& rows);
+  // Accepts an ExecutionReport of any symbol. `is_new`: the result of OrderFold::Apply.
+  void OnReport(std::span<const std::byte> event, bool is_new, RowBatch& rows);
   void OnPositionUpdate(std::span<const std::byte> event, RowBatch& rows);
   // Fails if the current candles are unreadable. Nothing has changed then, and the caller may retry
   // the event.

@@ -2,11 +2,11 @@
 
 #include <string_view>
 
+#include "base/strong_id.h"
 #include "base/time_units.h"
 #include "history/folds/report_fields.h"
 #include "history/store/history_records.h"
 #include "history/store/keys.h"
-#include "lockstep_sbe/ExecutionReport.h"
 #include "protocol/entry.h"
 
 namespace lockstep {
@@ -14,12 +14,23 @@ namespace {
 
 constexpr std::int64_t kLongLivedNs = 60 * kNsPerSecond;
 
-void PutFill(sbe::ExecutionReport& report, std::string& value, RowBatch& rows) {
-  const StoredFill fill = FillOf(report);
+// The reports of an order mostly repeat its ids, and comparing is cheaper than assigning.
+void AssignId(std::string_view id, std::string& to) {
+  if (to != id) {
+    to = id;
+  }
+}
+
+HistoryKey KeyOfOrder(HistoryTable table, const StoredOrder& order) {
+  return HistoryKey::OfOrder(table, order.account, order.symbol, order.order_id);
+}
+
+void PutFill(const StoredFill& fill, bool is_new, std::string& value, RowBatch& rows) {
   EncodeFill(fill, value);
-  rows.Put(HistoryKey::OfFill(fill.account, fill.symbol, fill.trade_id, fill.order_id), value);
-  rows.Put(HistoryKey::OfFillOfOrder(fill.account, fill.symbol, fill.order_id, fill.trade_id),
-           value);
+  rows.Append(HistoryKey::OfFill(fill.account, fill.symbol, fill.trade_id, fill.order_id), value);
+  const HistoryKey key =
+      HistoryKey::OfFillOfOrder(fill.account, fill.symbol, fill.order_id, fill.trade_id);
+  is_new ? rows.Append(key, value) : rows.Put(key, value);
 }
 
 // Indexes the match under both orders, even if only one of them reports it.
@@ -51,41 +62,48 @@ void PutChange(sbe::ExecutionReport& report, const StoredOrder& order,
 
 }  // namespace
 
-std::size_t OrderFold::KeyHash::operator()(const Key& key) const {
-  std::uint64_t hash = key.order_id * 0x9e37'79b9'7f4a'7c15U;
-  hash ^= (key.account + (std::uint64_t{key.symbol} << 40U)) * 0xc2b2'ae3d'27d4'eb4fU;
-  return hash ^ hash >> 29U;
-}
-
-StoredOrder& OrderFold::Of(AccountId account, SymbolId symbol, OrderId order_id) {
-  const auto [entry, is_new] = index_.try_emplace(
-      {.account = account.value(), .order_id = order_id.value(), .symbol = symbol.value()},
-      changed_.size());
-  if (is_new) {
-    StoredOrder& order = changed_.emplace_back();
-    order.account = account;
-    order.symbol = symbol;
-    order.order_id = order_id;
+std::uint32_t OrderFold::Find(sbe::ExecutionReport& report) {
+  auto& header = report.header();
+  newest_ns_ = header.timestampNs();
+  finished_ns_ = finished_ns_.value_or(newest_ns_);
+  if (unused_.empty()) {
+    unused_.push_back(static_cast<std::uint32_t>(changed_.size()));
+    changed_.emplace_back();
   }
-  return changed_[entry->second];
+  const std::uint32_t index = index_.FindOrAdd({report.orderId(), header.symbol()}, unused_.back());
+  if (index != unused_.back()) {
+    return index;
+  }
+  unused_.pop_back();
+  auto& [order, is_new, is_used] = changed_[index];
+  order.account = AccountId(header.account());
+  order.symbol = SymbolId(header.symbol());
+  order.order_id = OrderId(report.orderId());
+  is_used = true;
+  // An order may report NEW again when it starts working, and entries may share their time.
+  is_new = report.execType() == sbe::ExecType::NEW && report.createdNs() == newest_ns_ &&
+           newest_ns_ > *finished_ns_;
+  return index;
 }
 
-void OrderFold::Apply(std::span<const std::byte> message, RowBatch& rows) {
+bool OrderFold::Apply(std::span<const std::byte> message, const OrderAttributes& attributes,
+                      RowBatch& rows) {
   auto report = Decode<sbe::ExecutionReport>(message);
   const sbe::ExecType::Value type = report.execType();
+  const std::uint32_t index = Find(report);
+  auto& [order, is_new, is_used] = changed_[index];
   if (type == sbe::ExecType::TRADE) {
-    PutFill(report, value_, rows);
+    PutFill(FillOf(report, attributes), is_new, value_, rows);
   }
-  StoredOrder& order = Of(AccountId(report.header().account()), SymbolId(report.header().symbol()),
-                          OrderId(report.orderId()));
-  ReadState(report, order);
+  ReadState(report, attributes, order);
   if (order.is_open) {
     order.end_reason = sbe::EndReason::NONE;
   }
   // The codec reads data fields in the order of the schema.
-  order.client_order_id = report.getClientOrderIdAsString();
+  AssignId(report.getClientOrderIdAsStringView(), order.client_order_id);
   const std::string_view request_id = report.getRequestClientOrderIdAsStringView();
-  order.cancel_client_order_id = type == sbe::ExecType::CANCELED ? request_id : std::string_view();
+  AssignId(type == sbe::ExecType::CANCELED ? request_id : std::string_view(),
+           order.cancel_client_order_id);
   if (IsKeptChange(type, report.endReason())) {
     PutChange(report, order, request_id, value_, rows);
   }
@@ -107,19 +125,27 @@ void OrderFold::Apply(std::span<const std::byte> message, RowBatch& rows) {
     EncodeClientId({.order_id = order.order_id, .time_ns = order.updated_ns}, value_);
     rows.Put(HistoryKey::OfClientId(order.account, order.symbol, order.client_order_id), value_);
   }
+  if (is_new && !order.is_open) {
+    EncodeOrder(order, value_);
+    rows.Append(KeyOfOrder(HistoryTable::kOrders, order), value_);
+    index_.Remove({order.order_id.value(), order.symbol.value()});
+    unused_.push_back(index);
+    is_used = false;
+  }
+  return is_new;
 }
 
 void OrderFold::Finish(RowBatch& rows) {
-  for (const StoredOrder& order : changed_) {
-    EncodeOrder(order, value_);
-    rows.Put(
-        HistoryKey::OfOrder(HistoryTable::kOrders, order.account, order.symbol, order.order_id),
-        value_);
-    if (order.is_open == open_.Contains(order.account, order.symbol, order.order_id)) {
-      continue;  // includes orders that opened and closed since the last Finish
+  for (const auto& [order, is_new, is_used] : changed_) {
+    if (!is_used) {
+      continue;
     }
-    const HistoryKey open_key =
-        HistoryKey::OfOrder(HistoryTable::kOpenOrders, order.account, order.symbol, order.order_id);
+    EncodeOrder(order, value_);
+    rows.Put(KeyOfOrder(HistoryTable::kOrders, order), value_);
+    if (order.is_open == open_.Contains(order.account, order.symbol, order.order_id)) {
+      continue;
+    }
+    const HistoryKey open_key = KeyOfOrder(HistoryTable::kOpenOrders, order);
     if (order.is_open) {
       rows.Put(open_key, {});
       open_.Add(order.account, order.symbol, order.order_id);
@@ -128,8 +154,12 @@ void OrderFold::Finish(RowBatch& rows) {
       open_.Remove(order.account, order.symbol, order.order_id);
     }
   }
+  index_.Clear();
   changed_.clear();
-  index_.clear();
+  unused_.clear();
+  if (finished_ns_) {
+    finished_ns_ = newest_ns_;
+  }
 }
 
 }  // namespace lockstep

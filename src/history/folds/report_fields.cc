@@ -5,11 +5,15 @@
 
 #include "history/api/closings.h"
 #include "history/store/history_records.h"
-#include "protocol/order_attributes.h"
 
 namespace lockstep {
 
 void ReadState(sbe::ExecutionReport& report, StoredOrder& order) {
+  ReadState(report, AttributesOf(report, 2), order);
+}
+
+void ReadState(sbe::ExecutionReport& report, const OrderAttributes& attributes,
+               StoredOrder& order) {
   order.side = report.side();
   order.type = report.orderType();
   order.time_in_force = report.timeInForce();
@@ -24,7 +28,7 @@ void ReadState(sbe::ExecutionReport& report, StoredOrder& order) {
   order.cumulative_quantity = report.cumulativeQuantity();
   order.cumulative_quote = report.cumulativeQuote();
   order.prevented_quantity = report.preventedQuantity();
-  order.attributes = AttributesOf(report, 2).OfOrder();
+  order.attributes = attributes.OfOrder();
   order.created_ns = report.createdNs();
   order.updated_ns = report.header().timestampNs();
 }
@@ -84,9 +88,10 @@ std::optional<StoredPrevention> PreventionOf(sbe::ExecutionReport& report) {
       .time_ns = report.header().timestampNs()};
 }
 
-StoredFill FillOf(sbe::ExecutionReport& report) {
+StoredFill FillOf(sbe::ExecutionReport& report) { return FillOf(report, AttributesOf(report, 2)); }
+
+StoredFill FillOf(sbe::ExecutionReport& report, const OrderAttributes& attributes) {
   auto& header = report.header();
-  const OrderAttributes attributes = AttributesOf(report, 2);
   return {.account = AccountId(header.account()),
           .symbol = SymbolId(header.symbol()),
           .order_id = OrderId(report.orderId()),

@@ -7,12 +7,15 @@
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/OrderListReport.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 
 // Sets `order` to its state after the report, except for its ids and client order ids. SBE data
 // fields can be read only once and in order, so the caller reads them afterwards.
 void ReadState(sbe::ExecutionReport& report, StoredOrder& order);
+// The same, for a caller that has read the report's attributes already.
+void ReadState(sbe::ExecutionReport& report, const OrderAttributes& attributes, StoredOrder& order);
 
 [[nodiscard]] StoredOrderList OrderListOf(sbe::OrderListReport& report);
 
@@ -28,6 +31,7 @@ void ReadState(sbe::ExecutionReport& report, StoredOrder& order);
 
 // The fill in a TRADE report.
 [[nodiscard]] StoredFill FillOf(sbe::ExecutionReport& report);
+[[nodiscard]] StoredFill FillOf(sbe::ExecutionReport& report, const OrderAttributes& attributes);
 
 // The closing in the update of a takeover, deleveraging or delisting.
 [[nodiscard]] StoredClosing ClosingOf(sbe::HoldingUpdate& update);

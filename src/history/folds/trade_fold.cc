@@ -42,7 +42,7 @@ Status TradeFold::Apply(std::span<const std::byte> message, RowBatch& rows) {
                           .time_ns = event.header().timestampNs(),
                           .taker_is_buyer = event.takerSide() == sbe::Side::BUY};
   EncodeTrade(trade, value_);
-  rows.Put(HistoryKey::OfTrade(symbol, trade_id), value_);
+  rows.Append(HistoryKey::OfTrade(symbol, trade_id), value_);
 
   StoredAggregateTrade& aggregate = market.aggregate;
   if (aggregate.aggregate_trade_id != trade.aggregate_trade_id) {
@@ -108,7 +108,7 @@ void TradeFold::PutCandle(SymbolId symbol, std::size_t base, const Candle& candl
 void TradeFold::PutAggregate(SymbolId symbol, const StoredAggregateTrade& aggregate,
                              RowBatch& rows) {
   EncodeAggregateTrade(aggregate, value_);
-  rows.Put(HistoryKey::OfAggregateTrade(symbol, aggregate.aggregate_trade_id), value_);
+  rows.Append(HistoryKey::OfAggregateTrade(symbol, aggregate.aggregate_trade_id), value_);
 }
 
 }  // namespace lockstep

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <string>
 
+#include "history/blocks/row_block.h"
 #include "history/store/history_records.h"
 #include "history/store/keys.h"
 #include "protocol/candle.h"
@@ -88,14 +89,39 @@ class RetentionFilter final : public rocksdb::CompactionFilter {
   explicit RetentionFilter(std::shared_ptr<const KeptRows> kept) : kept_(std::move(kept)) {}
 
   [[nodiscard]] const char* Name() const override { return "lockstep.KeptRows"; }
-  // Returns true to remove the row.
+  // Returns true to remove the row. A block keeps its key when it loses some of its rows.
   bool Filter(int /*level*/, const rocksdb::Slice& key, const rocksdb::Slice& value,
-              std::string* /*new_value*/, bool* /*value_changed*/) const override {
-    return !kept_->Contains(key.ToStringView(), value.ToStringView());
+              std::string* new_value, bool* value_changed) const override {
+    if (!IsBlockKey(key.ToStringView())) {
+      return !kept_->Contains(key.ToStringView(), value.ToStringView());
+    }
+    if (!block_.Unpack(value.ToStringView()).ok()) {
+      return false;  // a query reports it
+    }
+    const auto is_kept = [this](const RowBlock::Row& row) {
+      return kept_->Contains(row.key, row.value);
+    };
+    if (std::ranges::all_of(block_.rows(), is_kept)) {
+      return false;
+    }
+    for (const RowBlock::Row& row : block_.rows()) {
+      if (is_kept(row)) {
+        rest_.Add(row.key, row.value);
+      }
+    }
+    if (rest_.rows() == 0) {
+      return true;
+    }
+    *new_value = rest_.Finish();
+    *value_changed = true;
+    return false;
   }
 
  private:
   const std::shared_ptr<const KeptRows> kept_;
+  // RocksDB uses a filter from a factory on one thread only.
+  mutable RowBlock block_;
+  mutable BlockBuilder rest_;
 };
 
 }  // namespace

@@ -2,29 +2,18 @@
 
 #include <algorithm>
 
-#include "base/assert.h"
-
 namespace lockstep {
 namespace {
 
-std::uint64_t ReadBigEndian(std::string_view bytes) {
-  std::uint64_t value = 0;
-  for (const char byte : bytes) {
-    value = value << 8U | static_cast<std::uint8_t>(byte);
-  }
-  return value;
+template <class Number>
+Number ReadBigEndian(std::string_view key, std::size_t offset) {
+  Number value = 0;
+  LOCKSTEP_ASSERT(key.size() >= offset + sizeof(value));
+  std::memcpy(&value, key.data() + offset, sizeof(value));
+  return std::byteswap(value);
 }
 
 }  // namespace
-
-HistoryKey& HistoryKey::PutBigEndian(std::uint64_t value, std::size_t bytes) {
-  LOCKSTEP_ASSERT(size_ + bytes <= kMaxBytes);
-  for (std::size_t i = 0; i < bytes; ++i) {
-    bytes_[size_ + i] = static_cast<char>(value >> 8 * (bytes - 1 - i));
-  }
-  size_ += bytes;
-  return *this;
-}
 
 HistoryKey& HistoryKey::PutText(std::string_view text) {
   LOCKSTEP_ASSERT(size_ + text.size() <= kMaxBytes);
@@ -33,12 +22,18 @@ HistoryKey& HistoryKey::PutText(std::string_view text) {
   return *this;
 }
 
+// The keys that every order needs are built in place: copying a key that was just written in pieces
+// stalls the processor for longer than building it takes.
 HistoryKey HistoryKey::Prefix(HistoryTable table, AccountId account, SymbolId symbol) {
-  return HistoryKey(table).Put64(account.value()).Put32(symbol.value());
+  HistoryKey key(table);
+  key.Put64(account.value()).Put32(symbol.value());
+  return key;
 }
 
 HistoryKey HistoryKey::Prefix(HistoryTable table, SymbolId symbol) {
-  return HistoryKey(table).Put32(symbol.value());
+  HistoryKey key(table);
+  key.Put32(symbol.value());
+  return key;
 }
 
 HistoryKey HistoryKey::Prefix(SymbolId symbol, CandleInterval base, PriceSeries series) {
@@ -49,12 +44,16 @@ HistoryKey HistoryKey::Prefix(SymbolId symbol, CandleInterval base, PriceSeries 
 
 HistoryKey HistoryKey::OfOrder(HistoryTable table, AccountId account, SymbolId symbol,
                                OrderId order_id) {
-  return Prefix(table, account, symbol).Put64(order_id.value());
+  HistoryKey key = Prefix(table, account, symbol);
+  key.Put64(order_id.value());
+  return key;
 }
 
 HistoryKey HistoryKey::OfClientId(AccountId account, SymbolId symbol,
                                   std::string_view client_order_id) {
-  return Prefix(HistoryTable::kClientIds, account, symbol).PutText(client_order_id);
+  HistoryKey key = Prefix(HistoryTable::kClientIds, account, symbol);
+  key.PutText(client_order_id);
+  return key;
 }
 
 HistoryKey HistoryKey::OfListClientId(AccountId account, SymbolId symbol,
@@ -73,31 +72,35 @@ HistoryKey HistoryKey::OfPreventedMatch(AccountId account, SymbolId symbol, std:
 
 HistoryKey HistoryKey::OfFill(AccountId account, SymbolId symbol, TradeId trade_id,
                               OrderId order_id) {
-  return Prefix(HistoryTable::kFills, account, symbol)
-      .Put64(trade_id.value())
-      .Put64(order_id.value());
+  HistoryKey key = Prefix(HistoryTable::kFills, account, symbol);
+  key.Put64(trade_id.value()).Put64(order_id.value());
+  return key;
 }
 
 HistoryKey HistoryKey::OfFillOfOrder(AccountId account, SymbolId symbol, OrderId order_id,
                                      TradeId trade_id) {
-  return Prefix(HistoryTable::kFillsOfOrders, account, symbol)
-      .Put64(order_id.value())
-      .Put64(trade_id.value());
+  HistoryKey key = Prefix(HistoryTable::kFillsOfOrders, account, symbol);
+  key.Put64(order_id.value()).Put64(trade_id.value());
+  return key;
 }
 
 HistoryKey HistoryKey::OfCommand(AccountId account, SymbolId symbol, std::int64_t log_position,
                                  std::uint16_t command_index) {
   return Prefix(HistoryTable::kChanges, account, symbol)
       .Put64(static_cast<std::uint64_t>(log_position))
-      .PutBigEndian(command_index, 2);
+      .PutBigEndian(command_index);
 }
 
 HistoryKey HistoryKey::OfTrade(SymbolId symbol, TradeId trade_id) {
-  return Prefix(HistoryTable::kTrades, symbol).Put64(trade_id.value());
+  HistoryKey key = Prefix(HistoryTable::kTrades, symbol);
+  key.Put64(trade_id.value());
+  return key;
 }
 
 HistoryKey HistoryKey::OfAggregateTrade(SymbolId symbol, std::uint64_t aggregate_trade_id) {
-  return Prefix(HistoryTable::kAggregateTrades, symbol).Put64(aggregate_trade_id);
+  HistoryKey key = Prefix(HistoryTable::kAggregateTrades, symbol);
+  key.Put64(aggregate_trade_id);
+  return key;
 }
 
 HistoryKey HistoryKey::OfCandle(SymbolId symbol, CandleInterval base, std::int64_t open_ns,
@@ -166,13 +169,11 @@ std::optional<SymbolId> MigratingSymbolOf(std::string_view key) {
 }
 
 std::uint64_t KeyNumber64(std::string_view key, std::size_t offset) {
-  LOCKSTEP_ASSERT(key.size() >= offset + 8);
-  return ReadBigEndian(key.substr(offset, 8));
+  return ReadBigEndian<std::uint64_t>(key, offset);
 }
 
 std::uint32_t KeyNumber32(std::string_view key, std::size_t offset) {
-  LOCKSTEP_ASSERT(key.size() >= offset + 4);
-  return static_cast<std::uint32_t>(ReadBigEndian(key.substr(offset, 4)));
+  return ReadBigEndian<std::uint32_t>(key, offset);
 }
 
 }  // namespace lockstep

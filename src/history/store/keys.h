@@ -1,16 +1,22 @@
 // The row keys of the store: a letter for the table, then big-endian ids. The rows of one account,
 // symbol or order are therefore adjacent and sorted by id.
 //
+// A series is the part of a table that grows at its end: the rows of one account and symbol, or of
+// one symbol.
+//
 // Shape: at most kMaxBytes. docs/formats/history.md lists the tables.
 // Threads: any; keys are plain values.
 #pragma once
 
 #include <array>
+#include <bit>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <optional>
 #include <string_view>
 
+#include "base/assert.h"
 #include "base/limits.h"
 #include "base/strong_id.h"
 #include "history/api/history.h"
@@ -48,6 +54,49 @@ enum class HistoryTable : char {
   kOpenInterests = 'y',        // symbol, start of the five minutes
 };
 
+// Whether the table's rows may be in blocks (row_block.h).
+[[nodiscard]] constexpr bool HasBlocks(HistoryTable table) {
+  switch (table) {
+    case HistoryTable::kAggregateTrades:
+    case HistoryTable::kFills:
+    case HistoryTable::kFillsOfOrders:
+    case HistoryTable::kIncomes:
+    case HistoryTable::kContractOrders:
+    case HistoryTable::kOrders:
+    case HistoryTable::kTrades:
+      return true;
+    default:
+      return false;
+  }
+}
+
+// The length of the key prefix that the rows of one series share. A small table is one series.
+[[nodiscard]] constexpr std::size_t SeriesBytes(HistoryTable table) {
+  switch (table) {
+    case HistoryTable::kMeta:
+    case HistoryTable::kStagedOrders:
+    case HistoryTable::kTransfers:
+      return 1;
+    case HistoryTable::kAggregateTrades:
+    case HistoryTable::kCandles:
+    case HistoryTable::kExportChanges:
+    case HistoryTable::kTrades:
+    case HistoryTable::kFundings:
+    case HistoryTable::kOpenInterests:
+      return 1 + 4;
+    case HistoryTable::kIncomes:
+    case HistoryTable::kContractOrders:
+      return 1 + 8 + 4 + 1;
+    default:
+      return 1 + 8 + 4;
+  }
+}
+
+// The key prefix of a row's series. A key prefix that covers several series is returned whole.
+[[nodiscard]] constexpr std::string_view SeriesOf(std::string_view key) {
+  return key.substr(0, SeriesBytes(static_cast<HistoryTable>(key.front())));
+}
+
 class HistoryKey {
  public:
   static constexpr std::size_t kMaxBytes = 1 + 8 + 1 + kMaxClusterNameBytes + 8;
@@ -55,15 +104,23 @@ class HistoryKey {
 
   explicit HistoryKey(HistoryTable table) { Put8(static_cast<std::uint8_t>(table)); }
 
-  HistoryKey& Put8(std::uint8_t value) { return PutBigEndian(value, 1); }
-  HistoryKey& Put32(std::uint32_t value) { return PutBigEndian(value, 4); }
-  HistoryKey& Put64(std::uint64_t value) { return PutBigEndian(value, 8); }
+  HistoryKey& Put8(std::uint8_t value) { return PutBigEndian(value); }
+  HistoryKey& Put32(std::uint32_t value) { return PutBigEndian(value); }
+  HistoryKey& Put64(std::uint64_t value) { return PutBigEndian(value); }
   // Requires that the text fits into the key.
   HistoryKey& PutText(std::string_view text);
 
   // Rebuilds a key from its bytes. Requires 1 to kMaxBytes bytes.
   static HistoryKey FromBytes(std::string_view bytes);
   [[nodiscard]] std::string_view view() const { return {bytes_.data(), size_}; }
+  [[nodiscard]] HistoryTable table() const { return static_cast<HistoryTable>(bytes_[0]); }
+  // The eight bytes at `offset` as a big-endian number, with zeros after the end of the key.
+  // Requires offset + 8 <= kMaxBytes.
+  [[nodiscard]] std::uint64_t WordAt(std::size_t offset) const {
+    std::uint64_t word = 0;
+    std::memcpy(&word, &bytes_[offset], sizeof(word));
+    return std::byteswap(word);
+  }
 
   static HistoryKey OfOrder(HistoryTable table, AccountId account, SymbolId symbol,
                             OrderId order_id);
@@ -103,7 +160,17 @@ class HistoryKey {
                            PriceSeries series = PriceSeries::kTrades);
 
  private:
-  HistoryKey& PutBigEndian(std::uint64_t value, std::size_t bytes);
+  static_assert(std::endian::native == std::endian::little);
+
+  template <class Number>
+  HistoryKey& PutBigEndian(Number value) {
+    const std::size_t at = size_;
+    LOCKSTEP_ASSERT(at + sizeof(value) <= kMaxBytes);
+    value = std::byteswap(value);
+    std::memcpy(&bytes_[at], &value, sizeof(value));
+    size_ = at + sizeof(value);
+    return *this;
+  }
 
   std::array<char, kMaxBytes> bytes_{};
   std::size_t size_ = 0;

@@ -1,77 +1,156 @@
 #include "history/store/row_batch.h"
 
 #include <algorithm>
-#include <bit>
-#include <cstring>
-#include <tuple>
+#include <iterator>
+#include <string>
 
 #include "base/assert.h"
 
 namespace lockstep {
+namespace {
 
-static_assert(std::endian::native == std::endian::little);
+// Fewer rows gain little from a block, and a lookup finds a single row faster.
+constexpr std::size_t kMinPackedRows = 4;
+constexpr std::size_t kPackedRowsAhead = 16;
+constexpr std::size_t kBufferStepBytes = 65'536;
 
-RowBatch::KeyStart RowBatch::StartOf(std::string_view key) {
-  KeyStart start{};
-  std::memcpy(start.data(), key.data(), std::min(key.size(), sizeof(start)));
-  for (std::uint64_t& part : start) {
-    part = __builtin_bswap64(part);
+// Keeps the first `bytes` bytes of a big-endian word, 0 to 8.
+std::uint64_t LeadingBytes(std::uint64_t word, std::size_t bytes) {
+  return bytes == 0 ? 0 : word & UINT64_MAX << (64 - 8 * bytes);
+}
+
+}  // namespace
+
+void RowBatch::Store(std::string_view key, std::string_view value, Slot& slot) {
+  const std::size_t at = used_bytes_;
+  used_bytes_ += key.size() + value.size();
+  if (used_bytes_ > bytes_.size()) {
+    LOCKSTEP_ASSERT(used_bytes_ + kBufferStepBytes <= UINT32_MAX);
+    bytes_.resize(used_bytes_ + kBufferStepBytes);
   }
-  return start;
+  char* const row = bytes_.data() + at;
+  key.copy(row, key.size());
+  value.copy(row + key.size(), value.size());
+  slot.at = static_cast<std::uint32_t>(at);
+  slot.value_bytes = static_cast<std::uint32_t>(value.size());
+  slot.key_bytes = static_cast<std::uint8_t>(key.size());
 }
 
-// Compares word by word: std::array would call memcmp, and sorting spends most of its time here.
-std::size_t RowBatch::FirstDifference(const KeyStart& a, const KeyStart& b) {
-  std::size_t i = 0;
-  while (i < a.size() && a[i] == b[i]) {
-    ++i;
+void RowBatch::Add(const HistoryKey& key, std::string_view value, Kind kind) {
+  LOCKSTEP_ASSERT(kind != Kind::kAppend || HasBlocks(key.table()));
+  Slot& slot = slots_.emplace_back();
+  slot.kind = kind;
+  Store(key.view(), value, slot);
+  const std::size_t length = SeriesBytes(key.table());
+  const std::size_t first = std::min<std::size_t>(length, 8);
+  const KeyPart prefix(LeadingBytes(key.WordAt(0), first),
+                       LeadingBytes(key.WordAt(8), length - first));
+  slot.after_series = {key.WordAt(length), key.WordAt(length + 8)};
+  const auto next = static_cast<std::uint32_t>(series_.size());
+  slot.series = series_numbers_.FindOrAdd(prefix, next);
+  if (slot.series == next) {
+    series_.emplace_back(prefix, next);
   }
-  return i;
 }
 
-void RowBatch::Add(const HistoryKey& key, std::string_view value, bool is_deletion) {
-  const std::string_view name = key.view();
-  LOCKSTEP_ASSERT(bytes_.size() + name.size() + value.size() <= UINT32_MAX);
-  slots_.push_back({.key_start = StartOf(name),
-                    .at = static_cast<std::uint32_t>(bytes_.size()),
-                    .value_bytes = static_cast<std::uint32_t>(value.size()),
-                    .key_bytes = static_cast<std::uint16_t>(name.size()),
-                    .is_deletion = is_deletion});
-  bytes_ += name;
-  bytes_ += value;
+// A counting sort.
+std::vector<std::uint32_t> RowBatch::GroupBySeries() {
+  std::ranges::sort(series_);
+  std::vector<std::uint32_t> next(
+      series_.size());  // by number: the count, then the next free place
+  for (const Slot& slot : slots_) {
+    ++next[slot.series];
+  }
+  std::vector<std::uint32_t> ends;
+  ends.reserve(series_.size());
+  std::uint32_t end = 0;
+  for (const auto& [prefix, number] : series_) {
+    end += std::exchange(next[number], end);
+    ends.push_back(end);
+  }
+  spare_.resize(slots_.size());
+  for (const Slot& slot : slots_) {
+    spare_[next[slot.series]++] = slot;
+  }
+  return ends;
 }
 
-void RowBatch::Sort() {
-  std::ranges::sort(slots_, [this](const Slot& a, const Slot& b) {
-    if (const std::size_t i = FirstDifference(a.key_start, b.key_start); i < a.key_start.size()) {
-      return a.key_start[i] < b.key_start[i];
+// Rows with the same key keep the order in which they were added.
+void RowBatch::SortSeries(std::span<Slot> series) const {
+  const auto is_before = [this](const Slot& a, const Slot& b) {
+    if (a.after_series != b.after_series) {
+      return a.after_series < b.after_series;
     }
     const int order = KeyOf(a).compare(KeyOf(b));
     return order != 0 ? order < 0 : a.at < b.at;
-  });
+  };
+  if (!std::ranges::is_sorted(series, is_before)) {
+    std::ranges::sort(series, is_before);
+  }
+}
+
+void RowBatch::Sort() {
   std::size_t kept = 0;
-  for (std::size_t i = 0; i < slots_.size(); ++i) {
-    const bool has_next = i + 1 < slots_.size();
-    if (!has_next ||
-        FirstDifference(slots_[i].key_start, slots_[i + 1].key_start) <
-            std::tuple_size_v<KeyStart> ||
-        KeyOf(slots_[i]) != KeyOf(slots_[i + 1])) {
-      slots_[kept++] = slots_[i];
+  std::size_t begin = 0;
+  for (const std::size_t end : GroupBySeries()) {
+    SortSeries(std::span(spare_).subspan(begin, end - begin));
+    for (; begin < end; ++begin) {
+      const Slot& slot = spare_[begin];
+      if (begin + 1 == end || slot.after_series != spare_[begin + 1].after_series ||
+          KeyOf(slot) != KeyOf(spare_[begin + 1])) {
+        slots_[kept++] = slot;
+      }
     }
   }
   slots_.resize(kept);
 }
 
+void RowBatch::PackSeries(std::size_t begin, std::size_t end) {
+  const std::span<Slot> series = std::span(slots_).subspan(begin, end - begin);
+  const auto is_packable = [this](const Slot& slot) {
+    return slot.kind == Kind::kAppend && BlockBuilder::Fits(KeyOf(slot), ValueOf(slot));
+  };
+  auto left = static_cast<std::size_t>(std::ranges::count_if(series, is_packable));
+  const bool has_enough = left >= kMinPackedRows;
+  for (std::size_t i = begin; i < end; ++i) {
+    Slot& slot = slots_[i];
+    if (!has_enough || !is_packable(slot)) {
+      slot.kind = slot.kind == Kind::kAppend ? Kind::kPut : slot.kind;
+      continue;
+    }
+    Prefetch(i + kPackedRowsAhead);
+    block_.Add(KeyOf(slot), ValueOf(slot));
+    if (--left == 0 || block_.rows() == BlockBuilder::kMaxRows) {
+      const std::string key = BlockKeyOf(KeyOf(slot));
+      Store(key, block_.Finish(), spare_.emplace_back());
+    }
+  }
+}
+
+// Upper case sorts before lower case, so all blocks come first.
+void RowBatch::Pack() {
+  spare_.clear();
+  std::size_t begin = 0;
+  for (std::size_t end = 1; end <= slots_.size(); ++end) {
+    if (end == slots_.size() || slots_[end].series != slots_[begin].series) {
+      PackSeries(std::exchange(begin, end), end);
+    }
+  }
+  std::ranges::copy_if(slots_, std::back_inserter(spare_),
+                       [](const Slot& slot) { return slot.kind != Kind::kAppend; });
+  slots_.assign(spare_.begin(), spare_.end());
+}
+
 RowBatch::Row RowBatch::operator[](std::size_t index) const {
   const Slot& slot = slots_[index];
-  return {.key = KeyOf(slot),
-          .value = std::string_view(bytes_).substr(slot.at + slot.key_bytes, slot.value_bytes),
-          .is_deletion = slot.is_deletion};
+  return {.key = KeyOf(slot), .value = ValueOf(slot), .is_deletion = slot.kind == Kind::kDelete};
 }
 
 void RowBatch::Clear() {
-  bytes_.clear();
+  used_bytes_ = 0;
   slots_.clear();
+  series_numbers_.Clear();
+  series_.clear();
 }
 
 }  // namespace lockstep

@@ -24,7 +24,10 @@
 #include <system_error>
 
 #include "base/os/posix_file.h"
+#include "history/blocks/block_cursor.h"
+#include "history/blocks/bounded_iterator.h"
 #include "history/store/open_rocksdb.h"
+#include "history/store/series_flush_policy.h"
 
 namespace lockstep {
 namespace {
@@ -48,7 +51,7 @@ class NoLog final : public rocksdb::Logger {
   void Logv(const char* /*format*/, va_list /*arguments*/) override {}
 };
 
-// Rows of one account and symbol arrive in id order, so the memtable starts each insert at the
+// The rows of a series arrive in id order, so the memtable starts each insert at the
 // previous one instead of at the head.
 class RowsOfOneKind final : public rocksdb::SliceTransform {
  public:
@@ -62,15 +65,7 @@ class RowsOfOneKind final : public rocksdb::SliceTransform {
 
  private:
   static std::size_t PrefixBytes(const rocksdb::Slice& key) {
-    switch (static_cast<HistoryTable>(key[0])) {
-      case HistoryTable::kAggregateTrades:
-      case HistoryTable::kTrades:
-      case HistoryTable::kCandles:
-      case HistoryTable::kOpenInterests:
-        return 1 + sizeof(std::uint32_t);
-      default:
-        return 1 + sizeof(std::uint64_t) + sizeof(std::uint32_t);
-    }
+    return SeriesBytes(static_cast<HistoryTable>(TableLetterOf(key.ToStringView())));
   }
 };
 
@@ -91,7 +86,9 @@ rocksdb::Options StoreOptions() {
   table.cache_index_and_filter_blocks = true;
   table.pin_l0_filter_and_index_blocks_in_cache = true;
   table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));
-  table.block_size = std::size_t{16} << 10U;
+  table.flush_block_policy_factory = std::make_shared<SeriesFlushPolicyFactory>();
+  table.index_type = rocksdb::BlockBasedTableOptions::kBinarySearchWithFirstKey;
+  table.index_shortening = rocksdb::BlockBasedTableOptions::IndexShorteningMode::kNoShortening;
 
   rocksdb::Options options;
   options.create_if_missing = true;
@@ -101,7 +98,7 @@ rocksdb::Options StoreOptions() {
   options.allow_concurrent_memtable_write = false;  // there is one writer
   options.memtable_insert_with_hint_prefix_extractor = std::make_shared<RowsOfOneKind>();
   options.max_background_jobs = 2;
-  // Under load, level 0 gets a file of about 30 MB every second or two, and each compaction
+  // Under load, level 0 gets a file of 10 to 30 MB every second, and each compaction
   // rewrites the next level. Compact rarely, because trading needs the same cores.
   options.level0_file_num_compaction_trigger = 24;
   options.level0_slowdown_writes_trigger = 64;
@@ -278,6 +275,7 @@ Status HistoryStore::Reopen() {
   }
   LOCKSTEP_RETURN_IF_ERROR(CheckDiskSpace());
   db_.reset();
+  last_block_.Clear();
   const Status before = write_error_->First();
   write_error_->Clear();
   // Do not create an empty database: it would look like a market without history.
@@ -297,8 +295,10 @@ Status HistoryStore::TrackWrite(const rocksdb::Status& status) const {
 
 Status HistoryStore::Write(const RowBatch& rows) {
   LOCKSTEP_RETURN_IF_ERROR(Problem());
+  last_block_.Clear();  // retention may have removed its rows
   rocksdb::WriteBatch batch;
   for (std::size_t i = 0; i < rows.size(); ++i) {
+    rows.Prefetch(i + kRowsAhead);
     const RowBatch::Row row = rows[i];
     const rocksdb::Status added =
         row.is_deletion ? batch.Delete(row.key) : batch.Put(row.key, row.value);
@@ -311,6 +311,7 @@ Status HistoryStore::Write(const RowBatch& rows) {
 
 Status HistoryStore::WriteFile(const RowBatch& rows) {
   LOCKSTEP_RETURN_IF_ERROR(Problem());
+  last_block_.Clear();
   rocksdb::Options options = db_->GetOptions();
   options.compression = rocksdb::kNoCompression;
   options.compression_per_level.clear();
@@ -361,18 +362,13 @@ Status HistoryStore::CopyTo(const std::string& directory) const {
   return FromRocksDb(status);
 }
 
-std::unique_ptr<rocksdb::Iterator> HistoryStore::Iterate(
-    const rocksdb::ReadOptions& options) const {
-  return std::unique_ptr<rocksdb::Iterator>(db_ == nullptr ? nullptr : db_->NewIterator(options));
-}
-
 Result<bool> HistoryStore::Get(const HistoryKey& key, std::string& value) const {
   if (db_ == nullptr) {
     return std::unexpected(Closed());
   }
   const rocksdb::Status status = db_->Get(rocksdb::ReadOptions(), SliceOf(key), &value);
   if (status.IsNotFound()) {
-    return false;
+    return HasBlocks(key.table()) ? GetFromBlock(key.view(), value) : false;
   }
   if (!status.ok()) {
     return std::unexpected(TrackRead(status));
@@ -380,69 +376,112 @@ Result<bool> HistoryStore::Get(const HistoryKey& key, std::string& value) const 
   return true;
 }
 
-HistoryCursor::HistoryCursor(const HistoryStore& store, const HistoryKey& prefix)
-    : store_(store), prefix_(prefix.view()), end_(prefix_) {
-  // A prefix starts with a letter, so there is always a byte that can be incremented.
-  while (static_cast<unsigned char>(end_.back()) == 0xff) {
-    end_.pop_back();
+Result<bool> HistoryStore::GetFromBlock(std::string_view key, std::string& value) const {
+  if (!last_block_.Covers(key)) {
+    const std::string block_key = BlockKeyOf(key);
+    const BoundedIterator blocks(*db_, block_key, KeyAfterPrefix(BlockKeyOf(SeriesOf(key))));
+    blocks->Seek(block_key);
+    if (!blocks->Valid()) {
+      LOCKSTEP_RETURN_IF_ERROR(TrackRead(blocks->status()));
+      return false;
+    }
+    LOCKSTEP_RETURN_IF_ERROR(last_block_.Unpack(blocks->value().ToStringView()));
   }
-  end_.back() = static_cast<char>(end_.back() + 1);
-  begin_slice_ = prefix_;
-  end_slice_ = end_;
-  rocksdb::ReadOptions options;
-  options.iterate_lower_bound = &begin_slice_;
-  options.iterate_upper_bound = &end_slice_;
-  rows_ = store.Iterate(options);
+  const auto rest = last_block_.rows().subspan(last_block_.LowerBound(key));
+  if (rest.empty() || rest.front().key != key) {
+    return false;
+  }
+  value = rest.front().value;
+  return true;
 }
 
 HistoryCursor::~HistoryCursor() = default;
 
+HistoryCursor::HistoryCursor(const HistoryStore& store, const HistoryKey& prefix)
+    : store_(store), prefix_(prefix) {
+  if (store.db_ == nullptr) {
+    status_ = Closed();
+    return;
+  }
+  single_ = std::make_unique<BoundedIterator>(*store.db_, std::string(prefix.view()),
+                                              KeyAfterPrefix(prefix.view()));
+  if (HasBlocks(prefix.table())) {
+    packed_ = std::make_unique<BlockCursor>(*store.db_, prefix.view(), SeriesOf(prefix.view()));
+  }
+}
+
+bool HistoryCursor::Settle(bool is_forward, bool has_packed) {
+  const bool has_single = (*single_)->Valid();
+  if (!has_single) {
+    status_ = store_.TrackRead((*single_)->status());
+  }
+  if (packed_ != nullptr && !has_packed && status_.ok()) {
+    status_ = packed_->unpack_status().ok() ? store_.TrackRead(packed_->read_status())
+                                            : packed_->unpack_status();
+  }
+  is_forward_ = is_forward;
+  has_packed_ = has_packed;
+  is_at_single_ = has_single;
+  is_at_packed_ = has_packed;
+  if (has_single && has_packed) {
+    const int order = (*single_)->key().ToStringView().compare(packed_->row().key);
+    is_at_single_ = is_forward ? order <= 0 : order >= 0;
+    is_at_packed_ = order == 0 || !is_at_single_;
+  }
+  return status_.ok() && (has_single || has_packed);
+}
+
 bool HistoryCursor::Seek(const HistoryKey& key) {
-  if (rows_ == nullptr) {
+  if (!status_.ok()) {
     return false;
   }
-  rows_->Seek(SliceOf(key));
-  return rows_->Valid();
+  (*single_)->Seek(SliceOf(key));
+  return Settle(true, packed_ != nullptr && packed_->Seek(key.view()));
 }
 
 bool HistoryCursor::SeekForPrev(const HistoryKey& key) {
-  if (rows_ == nullptr) {
+  if (!status_.ok()) {
     return false;
   }
-  rows_->SeekForPrev(SliceOf(key));
-  return rows_->Valid();
-}
-
-bool HistoryCursor::SeekToFirst() {
-  if (rows_ == nullptr) {
-    return false;
-  }
-  rows_->SeekToFirst();
-  return rows_->Valid();
+  (*single_)->SeekForPrev(SliceOf(key));
+  return Settle(false, packed_ != nullptr && packed_->SeekForPrev(key.view()));
 }
 
 bool HistoryCursor::SeekToLast() {
-  if (rows_ == nullptr) {
+  if (!status_.ok()) {
     return false;
   }
-  rows_->SeekToLast();
-  return rows_->Valid();
+  (*single_)->SeekToLast();
+  return Settle(false, packed_ != nullptr && packed_->SeekToLast());
 }
 
+// After a change of direction, the source that waits is on the wrong side of the current row.
 bool HistoryCursor::Next() {
-  rows_->Next();
-  return rows_->Valid();
+  if (!is_forward_ && packed_ != nullptr && !Seek(HistoryKey::FromBytes(key()))) {
+    return false;
+  }
+  if (is_at_single_) {
+    (*single_)->Next();
+  }
+  return Settle(true, is_at_packed_ ? packed_->Next() : has_packed_);
 }
 
 bool HistoryCursor::Prev() {
-  rows_->Prev();
-  return rows_->Valid();
+  if (is_forward_ && packed_ != nullptr && !SeekForPrev(HistoryKey::FromBytes(key()))) {
+    return false;
+  }
+  if (is_at_single_) {
+    (*single_)->Prev();
+  }
+  return Settle(false, is_at_packed_ ? packed_->Prev() : has_packed_);
 }
 
-std::string_view HistoryCursor::key() const { return rows_->key().ToStringView(); }
-std::string_view HistoryCursor::value() const { return rows_->value().ToStringView(); }
-Status HistoryCursor::status() const {
-  return rows_ == nullptr ? Closed() : store_.TrackRead(rows_->status());
+std::string_view HistoryCursor::key() const {
+  return is_at_single_ ? (*single_)->key().ToStringView() : packed_->row().key;
+}
+
+std::string_view HistoryCursor::value() const {
+  return is_at_single_ ? (*single_)->value().ToStringView() : packed_->row().value;
 }
 
 }  // namespace lockstep

@@ -1,4 +1,6 @@
 // The history database: RocksDB in one directory, with one column family. keys.h defines the keys.
+// A row is stored singly or in a block (row_block.h), and reads do not show which. If it is stored
+// in both ways, the single row is the newer one.
 //
 // Durability: written rows survive kill -9, because the WAL or the ingested file is in the page
 // cache. After Sync they also survive a power loss.
@@ -18,11 +20,15 @@
 #include <utility>
 
 #include "base/status.h"
+#include "history/blocks/row_block.h"
 #include "history/store/kept_rows.h"
 #include "history/store/keys.h"
 #include "history/store/row_batch.h"
 
 namespace lockstep {
+
+class BlockCursor;
+class BoundedIterator;
 
 class HistoryStore {
  public:
@@ -52,8 +58,6 @@ class HistoryStore {
   [[nodiscard]] Status Problem() const;
   // Returns kCorruption if any read has found damaged rows, otherwise Ok.
   [[nodiscard]] Status DamageSeen() const;
-  // Converts the status of a read, and remembers damage.
-  [[nodiscard]] Status TrackRead(const rocksdb::Status& status) const;
   // Closes and reopens the database, which then holds everything written, as after a kill. No
   // cursor may be open.
   // Errors: Problem() stays set. While the disk rejects writes, the database stays open and
@@ -63,17 +67,18 @@ class HistoryStore {
 
   // Returns false if there is no such row.
   [[nodiscard]] Result<bool> Get(const HistoryKey& key, std::string& value) const;
-  // Returns null if the database is closed.
-  [[nodiscard]] std::unique_ptr<rocksdb::Iterator> Iterate(
-      const rocksdb::ReadOptions& options) const;
 
  private:
+  friend class HistoryCursor;
   class FirstError;
 
   HistoryStore(std::string directory, std::int64_t keep_seconds);
   [[nodiscard]] Status OpenDatabase(bool create_if_missing);
   // Checks that the disk has space for what RocksDB writes when it opens.
   [[nodiscard]] Status CheckDiskSpace() const;
+  [[nodiscard]] Result<bool> GetFromBlock(std::string_view key, std::string& value) const;
+  // Converts the status of a read, and remembers damage.
+  [[nodiscard]] Status TrackRead(const rocksdb::Status& status) const;
   // Converts the status of a write; remembers an error as the problem.
   [[nodiscard]] Status TrackWrite(const rocksdb::Status& status) const;
 
@@ -85,6 +90,8 @@ class HistoryStore {
   std::shared_ptr<KeptRowsFilter> filter_ = std::make_shared<KeptRowsFilter>();
   mutable std::shared_mutex closing_;  // locked while db_ is closed; CopyTo takes a shared lock
   std::unique_ptr<rocksdb::DB> db_;    // null if reopening failed
+  // The block that Get read last. A query often looks up neighbouring orders.
+  mutable RowBlock last_block_;
 };
 
 // Reads the rows with a given key prefix, in key order.
@@ -99,7 +106,7 @@ class HistoryCursor {
   // row of the prefix. Returns false if there is none.
   bool Seek(const HistoryKey& key);
   bool SeekForPrev(const HistoryKey& key);
-  bool SeekToFirst();
+  bool SeekToFirst() { return Seek(prefix_); }
   bool SeekToLast();
   bool Next();
   bool Prev();
@@ -107,16 +114,24 @@ class HistoryCursor {
   // The current row's key and value, valid until the cursor moves.
   [[nodiscard]] std::string_view key() const;
   [[nodiscard]] std::string_view value() const;
-  // The read error, if any; Ok at the end of the rows. kUnavailable if the store is closed.
-  [[nodiscard]] Status status() const;
+  // The read error, after which the cursor finds nothing more; Ok at the end of the rows.
+  // kUnavailable if the store is closed.
+  [[nodiscard]] Status status() const { return status_; }
 
  private:
+  // Finishes a move: checks both sources for errors, and picks the one with the current row.
+  bool Settle(bool is_forward, bool has_packed);
+
   const HistoryStore& store_;
-  std::string prefix_;
-  std::string end_;  // the first key after all keys with the prefix
-  rocksdb::Slice end_slice_;
-  rocksdb::Slice begin_slice_;
-  std::unique_ptr<rocksdb::Iterator> rows_;  // null: the store is closed
+  const HistoryKey prefix_;
+  std::unique_ptr<BoundedIterator> single_;  // null: the store is closed
+  std::unique_ptr<BlockCursor> packed_;      // null: the table has no blocks
+  bool is_forward_ = true;                   // the direction of the last move
+  bool has_packed_ = false;                  // packed_ is at a row
+  // Which sources are at the current key. A source that is not waits at its next row.
+  bool is_at_single_ = false;
+  bool is_at_packed_ = false;
+  Status status_;  // the first error
 };
 
 [[nodiscard]] Status FromRocksDb(const rocksdb::Status& status);
