@@ -9,10 +9,14 @@
 #include <cstdint>
 #include <memory>
 #include <span>
+#include <string_view>
 #include <vector>
 
+#include "base/assert.h"
+#include "base/limits.h"
 #include "base/time_units.h"
 #include "bench/standalone_engine.h"
+#include "bench/standard_flow.h"
 #include "lockstep_sbe/ActivateRules.h"
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/ChangeHolding.h"
@@ -25,25 +29,92 @@
 #include "lockstep_sbe/PostPrice.h"
 #include "lockstep_sbe/Reject.h"
 #include "protocol/contracts.h"
+#include "protocol/entry.h"
 #include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
 
-// BTCUSDT.P with prices in USDT and quantities in 0.001 BTC. Each trader holds 0.1 BTC, long or
-// short, at 4x to 50x leverage.
-class CrowdedContract final : public StandaloneEngine {
- public:
-  static constexpr std::int64_t kFirstPrice = 60'000;
+constexpr std::int64_t kUnit = 100'000'000;
+constexpr std::int64_t kFirstPrice = 60'000;
 
-  explicit CrowdedContract(std::uint32_t traders)
+void FillOrder(sbe::NewOrder& command, std::uint32_t account, sbe::Side::Value side,
+               std::int64_t price, std::int64_t lots) {
+  command.symbol(1).side(side).price(price).quantity(lots).header().account(account);
+  command.orderType(sbe::OrderType::LIMIT).timeInForce(sbe::TimeInForce::GTC);
+  command.putClientOrderId("", 0);
+}
+
+// One symbol with prices in USDT and quantities in 0.001 BTC.
+class CrowdedMarket : public StandaloneEngine {
+ public:
+  [[nodiscard]] bool IsSound() const { return rejects_ == 0 && engine().Audit().ok(); }
+
+ protected:
+  static constexpr std::uint32_t kBtc = 1;
+  static constexpr std::uint32_t kUsdt = 2;
+
+  CrowdedMarket(std::uint32_t traders, std::string_view name)
       : StandaloneEngine({.max_accounts = traders + 16,
                           .max_orders = 1'024,
                           .max_account_symbols = traders + 16,
                           .max_requests = 1'024,
-                          .prefault = true}),
-        maker_(traders + 1),
-        liquidated_(traders + 2) {
+                          .prefault = true}) {
+    Send<sbe::ActivateRules>(
+        [](auto& command) { command.rules(kNewestRules).knownByAll(kNewestRules); });
+    for (const std::uint32_t asset : {kBtc, kUsdt}) {
+      constexpr char kNames[2][16] = {"BTC", "USDT"};
+      Send<sbe::CreateAsset>(
+          [&](auto& command) { command.asset(asset).scale(8).putName(kNames[asset - 1]); });
+    }
+    Send<sbe::CreateSymbol>([&](auto& command) {
+      command.symbol(1).baseAsset(kBtc).quoteAsset(kUsdt).priceScale(0).quantityScale(3);
+      command.status(sbe::TradingStatus::TRADING).filters().tickMultiple(1).lotMultiple(1);
+      command.putName(name);
+    });
+  }
+
+  void Deposit(std::uint32_t account, std::uint32_t asset, std::int64_t units) {
+    Send<sbe::Deposit>([&](auto& command) {
+      command.targetAccount(account).asset(asset).amount(units * kUnit);
+      command.source(1).number(++deposits_);
+    });
+  }
+  void Place(std::uint32_t account, sbe::Side::Value side, std::int64_t price, std::int64_t lots) {
+    Send<sbe::NewOrder>([&](auto& command) { FillOrder(command, account, side, price, lots); });
+  }
+  // Even accounts buy 0.1 BTC from odd ones.
+  void PlaceFirstOrder(std::uint32_t account) {
+    Place(account, account % 2 == 0 ? sbe::Side::BUY : sbe::Side::SELL, kFirstPrice, 100);
+  }
+
+  void OnEvent(std::span<const std::byte> event) override {
+    rejects_ += ReadMessageHeader(event).template_id == sbe::Reject::sbeTemplateId() ? 1 : 0;
+  }
+
+ private:
+  std::uint64_t deposits_ = 0;
+  int rejects_ = 0;
+};
+
+// The spot market that a contract's orders are compared with.
+class CrowdedSpot final : public CrowdedMarket {
+ public:
+  explicit CrowdedSpot(std::uint32_t traders) : CrowdedMarket(traders, "BTCUSDT") {
+    for (std::uint32_t account = 1; account <= traders; ++account) {
+      Send<sbe::CreateAccount>([&](auto& command) { command.newAccount(account); });
+      Deposit(account, kBtc, 1);
+      Deposit(account, kUsdt, kFirstPrice / 10);
+      PlaceFirstOrder(account);
+    }
+  }
+};
+
+// Each trader holds 0.1 BTC, long or short, at 4x to 50x leverage.
+class CrowdedContract final : public CrowdedMarket {
+ public:
+  explicit CrowdedContract(std::uint32_t traders)
+      : CrowdedMarket(traders, "BTCUSDT.P"), maker_(traders + 1), liquidated_(traders + 2) {
     OpenContract();
     OpenAccount(maker_, 1'000'000'000);
     for (int second = 0; second < 5; ++second) {
@@ -52,7 +123,7 @@ class CrowdedContract final : public StandaloneEngine {
     }
     for (std::uint32_t account = 1; account <= traders; ++account) {
       OpenAccount(account, kFirstPrice / 10 / (4 + account / 2 % 47) + 1);
-      Place(account, account % 2 == 0 ? sbe::Side::BUY : sbe::Side::SELL, kFirstPrice, 100);
+      PlaceFirstOrder(account);
       if (account % 10'000 == 0) {
         Post(kFirstPrice);
       }
@@ -83,32 +154,13 @@ class CrowdedContract final : public StandaloneEngine {
       Tick();
     } while (HasNext());
   }
-  // Places two orders that match each other. Each reduces a position.
-  void Trade(std::uint32_t long_account, std::uint32_t short_account) {
-    Place(long_account, sbe::Side::SELL, kFirstPrice, 1);
-    Place(short_account, sbe::Side::BUY, kFirstPrice, 1);
-  }
 
   [[nodiscard]] std::int64_t Liquidated() const { return std::ranges::count(liquidated_, true); }
-  [[nodiscard]] bool IsSound() const { return rejects_ == 0 && engine().Audit().ok(); }
 
  private:
-  static constexpr std::int64_t kUnit = 100'000'000;
   static constexpr std::uint32_t kFirstFeed = 100'000'001;
 
   void OpenContract() {
-    Send<sbe::ActivateRules>(
-        [](auto& command) { command.rules(kNewestRules).knownByAll(kNewestRules); });
-    for (const std::uint32_t asset : {1U, 2U}) {
-      constexpr char kNames[2][16] = {"BTC", "USDT"};
-      Send<sbe::CreateAsset>(
-          [&](auto& command) { command.asset(asset).scale(8).putName(kNames[asset - 1]); });
-    }
-    Send<sbe::CreateSymbol>([](auto& command) {
-      constexpr char kName[16] = "BTCUSDT.P";
-      command.symbol(1).baseAsset(1).quoteAsset(2).priceScale(0).quantityScale(3).putName(kName);
-      command.status(sbe::TradingStatus::TRADING).filters().tickMultiple(1).lotMultiple(1);
-    });
     Send<sbe::SetContract>([](auto& command) {
       const TierRows tiers = {{{.floor = 0, .max_leverage = 100, .maintenance_ppm = 5'000}}};
       FeedRows feeds{};
@@ -124,9 +176,7 @@ class CrowdedContract final : public StandaloneEngine {
 
   void OpenAccount(std::uint32_t account, std::int64_t funds) {
     Send<sbe::CreateAccount>([&](auto& command) { command.newAccount(account); });
-    Send<sbe::Deposit>([&](auto& command) {
-      command.targetAccount(account).asset(2).amount(funds * kUnit).source(1).number(++deposits_);
-    });
+    Deposit(account, kUsdt, funds);
     for (const auto change : {sbe::HoldingChange::WALLET, sbe::HoldingChange::LEVERAGE}) {
       Send<sbe::ChangeHolding>([&](auto& command) {
         command.symbol(1).change(change).header().account(account);
@@ -135,18 +185,9 @@ class CrowdedContract final : public StandaloneEngine {
     }
   }
 
-  void Place(std::uint32_t account, sbe::Side::Value side, std::int64_t price, std::int64_t lots) {
-    Send<sbe::NewOrder>([&](auto& command) {
-      command.symbol(1).side(side).price(price).quantity(lots).header().account(account);
-      command.orderType(sbe::OrderType::LIMIT).timeInForce(sbe::TimeInForce::GTC);
-      command.putClientOrderId("", 0);
-    });
-  }
-
   void OnEvent(std::span<const std::byte> event) override {
-    const std::uint16_t kind = ReadMessageHeader(event).template_id;
-    rejects_ += kind == sbe::Reject::sbeTemplateId() ? 1 : 0;
-    if (kind == sbe::HoldingUpdate::sbeTemplateId()) {
+    CrowdedMarket::OnEvent(event);
+    if (ReadMessageHeader(event).template_id == sbe::HoldingUpdate::sbeTemplateId()) {
       auto update = Decode<sbe::HoldingUpdate>(event);
       if (update.change() == sbe::HoldingChange::TAKEOVER ||
           update.change() == sbe::HoldingChange::LIQUIDATION_FEE) {
@@ -158,14 +199,22 @@ class CrowdedContract final : public StandaloneEngine {
   const std::uint32_t maker_;
   std::vector<bool> liquidated_;  // by account: whether it was liquidated
   std::uint64_t posted_ = 0;
-  std::uint64_t deposits_ = 0;
-  int rejects_ = 0;
 };
 
-double TimeTickNs(CrowdedContract& contract) {
+template <class Work>
+double TimeNs(Work&& work) {
   const auto begin = std::chrono::steady_clock::now();
-  contract.Tick();
+  work();
   return std::chrono::duration<double, std::nano>(std::chrono::steady_clock::now() - begin).count();
+}
+
+double TimeTickNs(CrowdedContract& contract) {
+  return TimeNs([&] { contract.Tick(); });
+}
+
+double MedianOf(std::vector<double> values) {
+  std::ranges::sort(values);
+  return values[values.size() / 2];
 }
 
 // The first entry of each second updates the index and mark price, and runs the margin checks.
@@ -173,7 +222,7 @@ bool MeasureQuietSeconds(std::uint32_t positions) {
   CrowdedContract contract(positions);
   std::vector<double> ns;
   for (int second = 0; second < 10'000; ++second) {
-    contract.Post(CrowdedContract::kFirstPrice + second % 200 - 100);
+    contract.Post(kFirstPrice + second % 200 - 100);
     contract.Wait(kNsPerSecond);
     ns.push_back(TimeTickNs(contract));
   }
@@ -184,28 +233,68 @@ bool MeasureQuietSeconds(std::uint32_t positions) {
   return contract.IsSound();
 }
 
-// Includes the margin checks that follow in the next second.
-bool MeasureTrades(std::uint32_t traders) {
-  constexpr std::uint32_t kSeconds = 20;
-  constexpr std::uint32_t kStride = 7'919;  // scatters consecutive accesses across memory
-  const std::uint32_t pairs = traders / 2;
-  CrowdedContract contract(traders);
-  std::vector<double> ns;
-  for (std::uint32_t second = 0; second < kSeconds; ++second) {
-    const auto begin = std::chrono::steady_clock::now();
-    for (std::uint64_t i = 0; i < pairs; ++i) {
-      contract.Trade(static_cast<std::uint32_t>(2 + 2 * (i * kStride % pairs)),
-                     static_cast<std::uint32_t>(1 + 2 * ((i + second) * kStride % pairs)));
+// One order of each trader, `per_entry` to an entry. Each buy order fills the sell order before it,
+// and both reduce what their accounts first traded.
+EncodedEntries EncodeTrades(std::uint32_t pairs, std::uint32_t round, std::uint32_t per_entry) {
+  constexpr std::uint64_t kStride = 7'919;  // scatters consecutive accesses across memory
+  EncodedEntries entries{.bytes = {}, .offsets = {0}, .commands = {}};
+  std::vector<std::byte> buffer(limits::kMaxBatchBytes);
+  EntryBuilder entry(buffer.data(), buffer.size());
+  for (std::uint32_t first = 0; first < 2 * pairs; first += per_entry) {
+    entry.Begin(1, 1, first);
+    for (std::uint32_t i = first; i < std::min(first + per_entry, 2 * pairs); ++i) {
+      const bool buys = i % 2 == 1;
+      const auto pair = static_cast<std::uint32_t>((i / 2 + (buys ? round : 0)) * kStride % pairs);
+      std::byte message[limits::kMaxCommandBytes] = {};
+      auto command = Encode<sbe::NewOrder>(message, sizeof(message));
+      FillOrder(command, 2 * pair + (buys ? 1 : 2), buys ? sbe::Side::BUY : sbe::Side::SELL,
+                kFirstPrice, 1);
+      LOCKSTEP_ASSERT(entry.Add({message, kMessageHeaderBytes + command.encodedLength()}));
     }
-    contract.FinishSecond();
-    ns.push_back(
-        std::chrono::duration<double, std::nano>(std::chrono::steady_clock::now() - begin).count() /
-        (2 * pairs));
+    const std::span<const std::byte> bytes = entry.Finish();
+    entries.bytes.insert(entries.bytes.end(), bytes.begin(), bytes.end());
+    entries.offsets.push_back(entries.bytes.size());
+    entries.commands.push_back(entry.count());
   }
-  std::ranges::sort(ns);
-  fmt::print("an order that trades, among {} accounts: median {:.0f} ns\n", traders,
-             ns[ns.size() / 2]);
-  return contract.IsSound();
+  return entries;
+}
+
+// Not inlined, so that callgrind can count only these instructions.
+[[gnu::noinline]] void ApplyTrades(StandaloneEngine& market, const EncodedEntries& entries) {
+  for (std::size_t i = 0; i < entries.commands.size(); ++i) {
+    market.Apply({&entries.bytes[entries.offsets[i]], entries.offsets[i + 1] - entries.offsets[i]});
+  }
+}
+
+// The same orders go to a spot symbol and to a contract, in turn. An account whose position has
+// changed gets one margin check in the next second. Here each account trades once a second, so
+// each order pays for a whole check.
+bool MeasureTrades(std::uint32_t traders) {
+  constexpr std::uint32_t kRounds = 21;
+  const std::uint32_t pairs = traders / 2;
+  CrowdedSpot spot(traders);
+  CrowdedContract contract(traders);
+  for (const std::uint32_t per_entry : {1U, 32U}) {
+    std::vector<double> spot_ns;
+    std::vector<double> futures_ns;
+    std::vector<double> check_ns;
+    for (std::uint32_t round = 0; round < kRounds; ++round) {
+      const EncodedEntries entries = EncodeTrades(pairs, round, per_entry);
+      spot_ns.push_back(TimeNs([&] { ApplyTrades(spot, entries); }) / (2 * pairs));
+      futures_ns.push_back(TimeNs([&] { ApplyTrades(contract, entries); }) / (2 * pairs));
+      check_ns.push_back(TimeNs([&] { contract.FinishSecond(); }) / (2 * pairs));
+    }
+    const double of_spot = MedianOf(spot_ns);
+    const double of_futures = MedianOf(futures_ns);
+    const double of_check = MedianOf(check_ns);
+    fmt::print(
+        "an order that trades, among {} accounts, {} to an entry: spot {:.0f} ns, futures {:.0f} "
+        "ns "
+        "({:.2f} times), with its margin check {:.0f} ns ({:.2f} times)\n",
+        traders, per_entry, of_spot, of_futures, of_futures / of_spot, of_futures + of_check,
+        (of_futures + of_check) / of_spot);
+  }
+  return spot.IsSound() && contract.IsSound();
 }
 
 // `bid_lots`: what the book absorbs per second. The rest goes to the insurance fund and to ADL.
@@ -213,8 +302,7 @@ bool MeasureCrash(std::uint32_t traders, std::int64_t bid_lots) {
   CrowdedContract contract(traders);
   std::vector<double> ns;
   for (std::int64_t second = 1; second <= 70; ++second) {
-    const std::int64_t price =
-        CrowdedContract::kFirstPrice - 300 * std::min<std::int64_t>(second, 60);
+    const std::int64_t price = kFirstPrice - 300 * std::min<std::int64_t>(second, 60);
     contract.Post(price);
     contract.Quote(price, bid_lots);
     contract.Wait(kNsPerSecond);
