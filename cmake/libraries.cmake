@@ -58,6 +58,10 @@ function(lockstep_engine)
     if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
       # These passes raise register pressure, and the engine would spill values to the stack.
       list(APPEND flags -fno-tree-pre -fno-tree-slp-vectorize)
+      if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
+        # Otherwise GCC clears an order's attributes with `rep stos`, which is slow to start.
+        list(APPEND flags -mstore-max=256)
+      endif()
     endif()
     # One object per file, for tools/checks/purity_objects.py.
     add_library(lockstep_engine_files STATIC EXCLUDE_FROM_ALL ${sources})

@@ -80,7 +80,7 @@ Dispatcher::Dispatcher(const EngineLimits& engine_limits, EventSink& sink)
       transfers_(parts_.state, parts_.current, parts_.events),
       contracts_(parts_.state, parts_.current, parts_.events, parts_.perpetuals),
       migrations_(parts_.state, parts_.current, parts_.events, parts_.requests),
-      look_ahead_(parts_.state, parts_.requests) {}
+      look_ahead_(parts_.state, parts_.requests, parts_.perpetuals) {}
 
 void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
                        std::span<const std::byte> entry) {
@@ -102,11 +102,13 @@ void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
     RunDueWork(previous_second);
   }
   std::uint16_t index = 0;
-  for (auto next = look_ahead_.Next(reader); !next.empty(); next = look_ahead_.Next(reader)) {
+  std::span<const LookAhead::Upcoming> next;
+  do {
+    next = look_ahead_.Next(reader);
     for (const LookAhead::Upcoming& upcoming : next) {
       ApplyCommand(index++, upcoming);
     }
-  }
+  } while (next.size() == LookAhead::kDepth);
   if (state.next_sizes() || state.next_rules() != state.rules()) [[unlikely]] {
     ActivateSettings();
   }

@@ -39,7 +39,7 @@ class Dispatcher {
 
  private:
   // Runs the work that time or an earlier entry has left: risk, countdowns, auctions and stops.
-  void RunDueWork(std::uint32_t previous_second);
+  [[gnu::noinline]] void RunDueWork(std::uint32_t previous_second);
   // Activates the pool sizes and the rules that the entry has set.
   void ActivateSettings();
 
@@ -58,7 +58,7 @@ class Dispatcher {
 
   RejectReason Dispatch(std::span<const std::byte> command);
   // Dispatches everything but orders, and writes the Reject.
-  RejectReason DispatchOther(std::span<const std::byte> command);
+  [[gnu::noinline]] RejectReason DispatchOther(std::span<const std::byte> command);
   RejectReason CallHandler(std::span<const std::byte> command);
 
   EngineParts parts_;

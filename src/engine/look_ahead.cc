@@ -4,8 +4,10 @@
 #include <iterator>
 
 #include "engine/commands/command_shape.h"
+#include "engine/perpetual/risk/risk_prefetch.h"
 #include "lockstep_sbe/AmendOrder.h"
 #include "lockstep_sbe/CancelOrder.h"
+#include "lockstep_sbe/NewOrder.h"
 #include "lockstep_sbe/ReplaceOrder.h"
 #include "protocol/request_window.h"
 
@@ -22,6 +24,11 @@ static_assert(sbe::CancelOrder::orderIdEncodingOffset() ==
 constexpr std::size_t kNewPriceAt =
     kMessageHeaderBytes + sbe::ReplaceOrder::newPriceEncodingOffset();
 constexpr std::size_t kSmallestNamingBytes = kNewPriceAt + sizeof(std::int64_t);
+
+constexpr std::size_t kSymbolAt = kMessageHeaderBytes + sbe::NewOrder::symbolEncodingOffset();
+
+// The records of this many accounts stay in the second-level cache, so prefetching them only costs.
+constexpr std::uint32_t kCachedAccounts = 2'048;
 
 template <class T>
 T ReadAt(std::span<const std::byte> command, std::size_t offset) {
@@ -80,7 +87,17 @@ auto LookAhead::Prepare(EntryReader& entry) -> std::span<const Upcoming> {
   }
   entry = reader;
   const std::span<Upcoming> next(upcoming_, end);
-  requests_.table().PrefetchResults(kDepth, next.size());
+  if (state_.accounts.count() > kCachedAccounts) {
+    PrefetchOwners(next);
+  }
+  // A lone command needs its memory at once.
+  if (next.size() == 1) {
+    next[0].order = ids.Candidate(next[0].order_place);
+    return next;
+  }
+  if (requests_.table().size() != 0) {
+    requests_.table().PrefetchResults(kDepth, next.size());
+  }
   for (Upcoming& upcoming : next) {
     if constexpr (kHasSeries) {
       requests_.sequenced().PrefetchSeries(upcoming.hashes.series);
@@ -101,6 +118,49 @@ auto LookAhead::Prepare(EntryReader& entry) -> std::span<const Upcoming> {
                        ReadAt<std::int64_t>(upcoming.command, kNewPriceAt));
   }
   return next;
+}
+
+// This pays for a lone order too: it waits for the records of each pass together, not in turn.
+void LookAhead::PrefetchOwners(std::span<const Upcoming> next) {
+  const AccountTable& accounts = state_.accounts;
+  Owner* end = owners_;
+  for (const Upcoming& upcoming : next) {
+    const std::span<const std::byte> command = upcoming.command;
+    if (command.size() >= kSymbolAt + sizeof(std::uint32_t) &&
+        ReadMessageHeader(command).template_id == sbe::NewOrder::sbeTemplateId()) {
+      end->id = ReadFromHeader<std::uint64_t>(command, offsetof(CommandHeaderView, account));
+      accounts.PrefetchIndex(end->id);
+      end->symbol = state_.symbols.Find(ReadAt<std::uint32_t>(command, kSymbolAt));
+      ++end;
+    }
+  }
+  const std::span<Owner> owners(owners_, end);
+  for (Owner& owner : owners) {
+    const Symbol& symbol = state_.symbols[owner.symbol];
+    owner.account = accounts.Guess(owner.id);
+    accounts.Prefetch(owner.account);
+    // Every report has both balances, even on a contract.
+    state_.ledger.Prefetch(owner.account, symbol.record.base_asset);
+    state_.ledger.Prefetch(owner.account, symbol.record.quote_asset);
+    if (symbol.is_contract) {
+      PrefetchWallet(perpetuals_.state().risk, owner.account);
+      perpetuals_.state().PrefetchCount(owner.account);
+    }
+  }
+  for (const Owner& owner : owners) {
+    const std::uint32_t pair = accounts[owner.account].recent_pair;
+    state_.orders.pairs.Prefetch(pair);
+    if (state_.symbols[owner.symbol].is_contract) {
+      const FuturesState& risk = perpetuals_.state().risk;
+      risk.averages.PrefetchIndex(PrefetchPositions(risk, owner.account));
+      perpetuals_.state().PrefetchReducingCount(pair);
+    }
+  }
+  for (const Owner& owner : owners) {
+    if (state_.symbols[owner.symbol].is_contract) {
+      PrefetchEntryPrice(perpetuals_.state().risk, owner.account);
+    }
+  }
 }
 
 }  // namespace lockstep

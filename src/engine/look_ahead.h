@@ -8,6 +8,7 @@
 
 #include "engine/book/slots.h"
 #include "engine/dedup/deduplicator.h"
+#include "engine/perpetual/perpetual_markets.h"
 #include "engine/state/engine_state.h"
 #include "protocol/entry.h"
 
@@ -23,22 +24,34 @@ class LookAhead {
     OrderSlot order;            // a guess at that order's slot
   };
 
-  LookAhead(const EngineState& state, const Deduplicator& requests)
-      : state_(state), requests_(requests) {}
+  static constexpr std::size_t kDepth = 32;
 
-  // Returns up to kDepth commands, or none at the end of the entry. They are valid until the next
-  // call.
+  LookAhead(const EngineState& state, const Deduplicator& requests,
+            const PerpetualMarkets& perpetuals)
+      : state_(state), requests_(requests), perpetuals_(perpetuals) {}
+
+  // Returns the next kDepth commands, or fewer at the end of the entry. They are valid until the
+  // next call.
   std::span<const Upcoming> Next(EntryReader& entry);
 
  private:
-  static constexpr std::size_t kDepth = 32;
+  // The parties of a new order.
+  struct Owner {
+    std::uint64_t id;
+    AccountSlot account;  // a guess
+    SymbolSlot symbol;
+  };
 
   template <bool kHasSeries>
   std::span<const Upcoming> Prepare(EntryReader& entry);
+  // Prefetches what the new orders among these commands need of their accounts.
+  [[gnu::noinline]] void PrefetchOwners(std::span<const Upcoming> next);
 
   const EngineState& state_;
   const Deduplicator& requests_;
+  const PerpetualMarkets& perpetuals_;
   Upcoming upcoming_[kDepth] = {};
+  Owner owners_[kDepth] = {};
 };
 
 }  // namespace lockstep

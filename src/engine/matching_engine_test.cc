@@ -12,6 +12,7 @@
 
 #include "base/crc32c.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/Trade.h"
 #include "protocol/commands.h"
 #include "testing/support/memory_snapshot.h"
@@ -105,6 +106,35 @@ TEST_F(MatchingEngineTest, TradesAtTheMakersPriceAndKeepsEveryUnit) {
   EXPECT_EQ(taker.fee(), 100);              // 0.2 % of 50,000 base units
   const Status audit = engine.Audit();
   EXPECT_TRUE(audit.ok()) << audit.message();
+}
+
+// With this many accounts, the look-ahead reads the account and the symbol of each new order before
+// anything has validated them.
+TEST_F(MatchingEngineTest, ACrowdedEngineRejectsBadOrdersAndTradesGoodOnes) {
+  constexpr std::uint32_t kAccounts = 3'000;
+  MemorySink sink;
+  EngineLimits engine_limits = EngineLimits::ForTests();
+  engine_limits.max_accounts = kAccounts;
+  MatchingEngine engine(engine_limits, sink);
+  Open(engine);
+  for (std::uint64_t account = 3; account <= kAccounts; ++account) {
+    Send<sbe::CreateAccount>(engine, 0, [&](auto& c) { c.newAccount(account); });
+  }
+  const auto last_reason = [&] { return Decode<sbe::Reject>(sink.events.back()).reason(); };
+
+  Order(engine, kAccounts + 1, sbe::Side::SELL, 10'000, 50);
+  EXPECT_EQ(last_reason(), sbe::RejectReason::UNKNOWN_ACCOUNT);
+  Send<sbe::NewOrder>(engine, 1, [](auto& c) { c.symbol(UINT32_MAX).putClientOrderId("", 0); });
+  EXPECT_EQ(last_reason(), sbe::RejectReason::UNKNOWN_SYMBOL);
+  Order(engine, kAccounts, sbe::Side::SELL, 10'000, 50);
+  EXPECT_EQ(last_reason(), sbe::RejectReason::INSUFFICIENT_BALANCE);
+
+  Order(engine, 1, sbe::Side::SELL, 10'000, 50);
+  sink.events.clear();
+  Order(engine, 2, sbe::Side::BUY, 10'000, 50);
+  ASSERT_EQ(sink.events.size(), 4U);  // NEW, Trade, maker, taker
+  EXPECT_EQ(Decode<sbe::Trade>(sink.events[1]).quantity(), 50);
+  EXPECT_TRUE(engine.Audit().ok());
 }
 
 TEST_F(MatchingEngineTest, ASnapshotRestoresTheSameStateAndBytes) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/power_of_ten.h"
 #include "engine/checks/account_checks.h"
 #include "engine/checks/definition_checks.h"
 #include "engine/commands/command_decoder.h"

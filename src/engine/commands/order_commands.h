@@ -36,13 +36,13 @@ class OrderCommands {
 
   [[gnu::flatten]] RejectReason NewOrder(std::span<const std::byte> command);
   [[gnu::flatten]] RejectReason CancelOrder(std::span<const std::byte> command);
-  RejectReason AmendOrder(std::span<const std::byte> command);
+  [[gnu::noinline]] RejectReason AmendOrder(std::span<const std::byte> command);
   [[gnu::flatten]] RejectReason ReplaceOrder(std::span<const std::byte> command);
-  RejectReason CancelReplace(std::span<const std::byte> command);
-  RejectReason PlaceOrderList(std::span<const std::byte> command);
-  RejectReason CancelOrderList(std::span<const std::byte> command);
-  RejectReason CancelAll(std::span<const std::byte> command);
-  RejectReason CancelAllAfter(std::span<const std::byte> command);
+  [[gnu::noinline]] RejectReason CancelReplace(std::span<const std::byte> command);
+  [[gnu::noinline]] RejectReason PlaceOrderList(std::span<const std::byte> command);
+  [[gnu::noinline]] RejectReason CancelOrderList(std::span<const std::byte> command);
+  [[gnu::noinline]] RejectReason CancelAll(std::span<const std::byte> command);
+  [[gnu::noinline]] RejectReason CancelAllAfter(std::span<const std::byte> command);
 
   // Cancels the orders of accounts whose CancelAllAfter countdown has run out. Runs before the
   // commands of an entry. If there are too many orders, the next entry continues.

@@ -76,7 +76,8 @@ std::size_t EventWriter::PutAttributes(char* to, const Symbol& symbol, OrderSlot
     perpetuals_->AddAttributes(slot, attributes);
   }
   *to = static_cast<char>(attributes.Bytes());
-  std::memcpy(to + 1, &attributes, attributes.Bytes());
+  // The event has claimed room for all of them, and a copy of fixed size needs no call.
+  std::memcpy(to + 1, &attributes, sizeof(attributes));
   return 1 + attributes.Bytes();
 }
 

@@ -257,8 +257,8 @@ class EventWriter {
 
   // Appends an extended order's attributes, and returns their length. Kept out of line, so that the
   // codec of a plain order stays in registers.
-  [[gnu::cold, gnu::noinline]] std::size_t PutAttributes(char* to, const Symbol& symbol,
-                                                         OrderSlot slot) const;
+  [[gnu::noinline, gnu::flatten]] std::size_t PutAttributes(char* to, const Symbol& symbol,
+                                                            OrderSlot slot) const;
 
   EventSink* sink_;
   const OrderTable* orders_;

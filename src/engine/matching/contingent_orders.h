@@ -42,7 +42,7 @@ class ContingentOrders {
   [[gnu::cold, gnu::noinline]] void AfterFill(OrderSlot maker);
   // Erases an order that has ended in matching. A filled working order releases its legs; in every
   // other case the list ends.
-  void EraseAndResolve(OrderSlot slot);
+  [[gnu::noinline]] void EraseAndResolve(OrderSlot slot);
 
   // An OCO maker has lost lots to self-trade prevention, so its partner loses as many.
   void PreventPartner(OrderSlot maker, std::int64_t lots);

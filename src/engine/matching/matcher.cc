@@ -16,6 +16,13 @@ bool IsBudgetSpent(const Taker& taker, std::int64_t last_price_ticks) {
   return taker.symbol->AffordableLots(taker.budget, price) == 0;
 }
 
+// Gives an unattached taker a row of attributes that holds only its labels.
+[[gnu::cold, gnu::noinline]] void Label(EngineState& state, Symbol& symbol, OrderSlot slot,
+                                        StrategyLabels labels) {
+  state.orders.attributes.Add(symbol, slot, {.working_ns = state.clock.now_ns, .strategy = labels},
+                              {});
+}
+
 // The TRADE report of one side of a fill. The side that receives a rebate reports it as its fee.
 OrderReport FillReport(const AssetTable& assets, const Symbol& symbol, const Order& order,
                        const Settlement& s, std::uint8_t liquidity, bool is_done) {
@@ -57,7 +64,7 @@ void Matcher::Place(OrderParties& parties, const OrderRequest& request) {
   const OrderSlot slot = state.CreateOrder(parties, request);
   Order& order = state.orders.MutableTaker(slot);
   if (request.attributes.strategy.IsSet()) [[unlikely]] {
-    state.orders.Label(slot, request.attributes.strategy);
+    Label(state, symbol, slot, request.attributes.strategy);
   }
 
   const std::int64_t unit_lock =
@@ -110,6 +117,10 @@ void Matcher::PlaceExtended(OrderParties& parties, const OrderRequest& request) 
 
 Taker Matcher::Activate(Symbol& symbol, OrderSlot slot) {
   state_.orders.Activate(symbol, slot, state_.clock.now_ns);
+  return Submit(symbol, slot);
+}
+
+Taker Matcher::Submit(Symbol& symbol, OrderSlot slot) {
   const Order& order = state_.orders[slot];
   reporter_.ReportOrder(symbol, order, OrderReport::New());
 

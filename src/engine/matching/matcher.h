@@ -48,6 +48,8 @@ class Matcher {
   // Reports NEW for an extended order that is outside the book and holds its lock, and lets it
   // trade. The caller passes the result to StopOrders.
   Taker Activate(Symbol& symbol, OrderSlot slot);
+  // Like Activate, for an attached taker.
+  Taker Submit(Symbol& symbol, OrderSlot slot);
 
   // ---- changes and cancels (order_changes.cc) ----
 
@@ -93,8 +95,8 @@ class Matcher {
   void UnlockTaker(const Taker& taker, std::int64_t lots);
   // Erases an attached taker that has ended. This may end or release the rest of its list.
   void Forget(OrderSlot slot);
-  [[gnu::cold, gnu::noinline]] void ForgetExtended(OrderSlot slot);
-  [[gnu::cold, gnu::noinline]] void CancelExtended(OrderSlot slot, const OrderReport& report);
+  [[gnu::noinline, gnu::flatten]] void ForgetExtended(OrderSlot slot);
+  [[gnu::noinline]] void CancelExtended(OrderSlot slot, const OrderReport& report);
   [[gnu::cold, gnu::noinline]] void ExpireBankruptMaker(OrderSlot slot);
   [[gnu::cold, gnu::noinline]] void Replenish(Symbol& symbol, OrderSlot slot);
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/power_of_ten.h"
+
 namespace lockstep {
 
 std::size_t MatchSimulator::ArenaBytes(const EngineLimits& engine_limits) {
@@ -51,19 +53,17 @@ PerpetualHooks::Bankrupt MatchSimulator::CheckMatch(const Taker& taker, OrderSlo
   const TriedMatch match =
       MatchWith(maker_slot, {taker.account, state_.OrderAt(taker.slot).side}, lots);
   FillTrial trial(state_.risk, maker.account, maker.symbol);
-  if (!trial.CanAfford(contract, match.maker)) {
+  if (!trial.BookAndCheck(contract, match.maker)) {
     return Bankrupt::kMaker;
   }
   if (is_taker_forced_) {
     return Bankrupt::kNobody;
   }
-  if (taker.account != maker.account) {
-    trial = FillTrial(state_.risk, taker.account, maker.symbol);
-  }
-  if (!trial.CanAfford(contract, match.taker)) {
-    return Bankrupt::kTaker;
-  }
-  return Bankrupt::kNobody;
+  const bool can_afford =
+      taker.account == maker.account
+          ? trial.CanAfford(contract, match.taker)
+          : FillTrial(state_.risk, taker.account, maker.symbol).BookAndCheck(contract, match.taker);
+  return can_afford ? Bankrupt::kNobody : Bankrupt::kTaker;
 }
 
 // ---- dry runs ----

@@ -33,12 +33,12 @@ class MatchSimulator {
   // `taker`: kNoAccount for a hypothetical order.
   [[nodiscard]] FeeRates RatesFor(const Order& maker, AccountSlot taker) const;
   // Finds the side that cannot bear the next match.
-  [[nodiscard]] PerpetualHooks::Bankrupt CheckMatch(const Taker& taker, OrderSlot maker_slot,
-                                                    std::int64_t lots) const;
+  [[nodiscard, gnu::noinline, gnu::flatten]] PerpetualHooks::Bankrupt CheckMatch(
+      const Taker& taker, OrderSlot maker_slot, std::int64_t lots) const;
   // What the order would trade now, without the makers that it would expire instead. The request's
   // price is its limit. With `tries_taker`, the order stops at a match that it cannot bear.
-  [[nodiscard]] Executable DryRun(AccountSlot account, SymbolSlot symbol,
-                                  const OrderRequest& request, bool tries_taker);
+  [[nodiscard, gnu::noinline]] Executable DryRun(AccountSlot account, SymbolSlot symbol,
+                                                 const OrderRequest& request, bool tries_taker);
   // Whether all of a new order with a price would trade now. Requires kRulesOfEquity.
   [[nodiscard]] bool WouldFill(OrderSlot slot);
   // The impact price of one side of the book; 0 if that side is too thin.

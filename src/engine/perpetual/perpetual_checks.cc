@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/power_of_ten.h"
 #include "base/time_units.h"
 #include "engine/checks/attribute_checks.h"
 #include "engine/checks/book_probe.h"
@@ -156,10 +157,7 @@ RejectReason PerpetualChecks::CheckForm(const OrderParties& parties,
 
 RejectReason PerpetualChecks::CheckMarkBand(SymbolSlot slot, std::uint8_t side,
                                             std::int64_t price_ticks) const {
-  const Symbol& symbol = engine_.symbols[slot];
-  const std::int64_t mark =
-      state_.risk.Contract(slot).mark / PowerOfTen(kContractScale - symbol.record.price_scale);
-  return CheckBandAround(symbol, side, price_ticks, mark);
+  return CheckBandAround(engine_.symbols[slot], side, price_ticks, MarkTicks(slot, true));
 }
 
 RejectReason PerpetualChecks::CheckStop(const OrderParties& parties,
@@ -272,17 +270,16 @@ RejectReason PerpetualChecks::CheckMargin(AccountSlot account, SymbolSlot slot,
   if (is_dry_run && IsReducing(request)) {
     return CheckAmounts(account, slot, request, {.lots = request.quantity_lots, .quote = 0});
   }
-  OrderRequest limited = request;
-  if (request.price_ticks == 0) {
-    limited.price_ticks = MarketLimit(slot, request.side);
-  }
+  const std::int64_t limit_ticks =
+      request.price_ticks != 0 ? request.price_ticks : MarketLimit(slot, request.side);
   // What trades immediately counts at the prices that it will get.
   Executable all;
-  if (limited.price_ticks == 0 || symbol.Crosses(request.side, limited.price_ticks)) {
-    if (is_dry_run && limited.price_ticks != 0 &&
-        PassesAtWorst(account, slot, request, limited.price_ticks)) {
+  if (limit_ticks == 0 || symbol.Crosses(request.side, limit_ticks)) {
+    if (is_dry_run && limit_ticks != 0 && PassesAtWorst(account, slot, request, limit_ticks)) {
       return RejectReason::NONE;
     }
+    OrderRequest limited = request;
+    limited.price_ticks = limit_ticks;
     all = is_dry_run ? simulator_.DryRun(account, slot, limited, false)
                      : ProbeBook(engine_, account, symbol, limited);
   }
@@ -311,8 +308,9 @@ std::int64_t PerpetualChecks::MarketLimit(SymbolSlot symbol, std::uint8_t side) 
 }
 
 std::int64_t PerpetualChecks::MarkTicks(SymbolSlot slot, bool is_rising) const {
-  const std::int64_t unit = PowerOfTen(kContractScale - engine_.symbols[slot].record.price_scale);
-  return (state_.risk.Contract(slot).mark + (is_rising ? 0 : unit - 1)) / unit;
+  const FuturesContract& contract = state_.risk.Contract(slot);
+  const std::int64_t unit = ContractSpec::kPowersOfTen[kContractScale - contract.spec.price_scale];
+  return (contract.mark + (is_rising ? 0 : unit - 1)) / unit;
 }
 
 }  // namespace lockstep

@@ -43,8 +43,8 @@ class PerpetualChecks {
   [[nodiscard]] bool IsLastFarFromMark(SymbolSlot slot) const;
 
  private:
-  [[nodiscard]] RejectReason CheckStop(const OrderParties& parties,
-                                       const OrderRequest& request) const;
+  [[nodiscard, gnu::noinline]] RejectReason CheckStop(const OrderParties& parties,
+                                                      const OrderRequest& request) const;
   [[nodiscard]] RejectReason CutToPosition(const OrderParties& parties,
                                            OrderRequest& request) const;
   [[nodiscard]] RejectReason CheckPlacement(const OrderParties& parties,

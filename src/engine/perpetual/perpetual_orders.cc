@@ -24,17 +24,22 @@ PerpetualOrders::PerpetualOrders(Arena& arena, EngineState& engine, CurrentComma
 
 // ---- new orders ----
 
-RejectReason PerpetualOrders::NewOrder(OrderRequest request) {
+RejectReason PerpetualOrders::NewOrder(OrderRequest& request) {
   OrderParties& parties = current_.parties;
   if (const RejectReason reason = checks_.CheckNewOrder(parties, request);
       reason != RejectReason::NONE) {
     return reporter_.RejectOrder(reason, request.client_id);
   }
   engine_.accounts.EnsureRow(current_.context.account, parties.account);
-  if (!request.HasTrigger()) {
+  if (request.HasTrigger()) {
+    PlaceStop(parties, request);
+  } else {
     matcher_.stops().AfterTaker(Place(parties, request));
-    return RejectReason::NONE;
   }
+  return RejectReason::NONE;
+}
+
+void PerpetualOrders::PlaceStop(OrderParties& parties, OrderRequest& request) {
   // Every open order has a price.
   if (request.price_ticks == 0) {
     const OrderAttributes& attributes = request.attributes;
@@ -43,13 +48,21 @@ RejectReason PerpetualOrders::NewOrder(OrderRequest request) {
                               ? MarkOf(parties.symbol).FollowedBy(request.side)
                               : engine_.symbols[parties.symbol].record.last_price_ticks;
   }
-  const Order& order = engine_.orders[Accept(parties, request, 0)];
+  OrderAttributes attributes{};
+  attributes.trailing_delta = request.attributes.trailing_delta;
+  attributes.peg = request.attributes.peg;
+  attributes.stop_price = request.attributes.stop_price;
+  attributes.on_mark = request.attributes.on_mark;
+  const OrderSlot slot = Create(parties, request, 0);
+  engine_.orders.Accept(
+      slot, attributes, Stage::kWaiting, 0,
+      attributes.trailing_delta != 0 ? MarkOf(parties.symbol).FollowedBy(request.side) : 0);
+  const Order& order = engine_.orders[slot];
   reporter_.ReportOrder(engine_.symbols[parties.symbol], order, OrderReport::New());
   current_.outcome.RecordOrder(order, OrderStatus::NEW);
-  return RejectReason::NONE;
 }
 
-OrderSlot PerpetualOrders::Accept(OrderParties& parties, const OrderRequest& request,
+OrderSlot PerpetualOrders::Create(OrderParties& parties, const OrderRequest& request,
                                   std::uint64_t other_id) {
   const OrderSlot slot = engine_.CreateOrder(parties, request);
   state_.AddOrder(slot, {.profit = 0,
@@ -62,21 +75,15 @@ OrderSlot PerpetualOrders::Accept(OrderParties& parties, const OrderRequest& req
                          .is_post_only = request.attributes.post_only != 0,
                          .has_price_protection = request.attributes.price_protect != 0,
                          .ends_with_position = request.attributes.ends_with_position != 0});
-  OrderAttributes attributes{};
-  attributes.trailing_delta = request.attributes.trailing_delta;
-  attributes.peg = request.attributes.peg;
-  attributes.stop_price = request.attributes.stop_price;
-  attributes.on_mark = request.attributes.on_mark;
-  engine_.orders.Accept(
-      slot, attributes, request.HasTrigger() ? Stage::kWaiting : Stage::kBook, 0,
-      attributes.trailing_delta != 0 ? MarkOf(parties.symbol).FollowedBy(request.side) : 0);
   return slot;
 }
 
 Taker PerpetualOrders::Place(OrderParties& parties, const OrderRequest& request,
                              std::uint64_t other_id) {
-  const Taker taker =
-      matcher_.Activate(engine_.symbols[parties.symbol], Accept(parties, request, other_id));
+  const OrderSlot slot = Create(parties, request, other_id);
+  engine_.orders.Attach(slot, {.working_ns = engine_.clock.now_ns, .peg = request.attributes.peg},
+                        {});
+  const Taker taker = matcher_.Submit(engine_.symbols[parties.symbol], slot);
   surplus_.EndMatches(parties.pair);
   return taker;
 }

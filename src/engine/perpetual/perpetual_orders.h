@@ -51,9 +51,11 @@ class PerpetualOrders final : public PerpetualHooks {
   // ---- for commands ----
 
   // Validates and places an order for the current command's parties, or writes its Reject.
-  RejectReason NewOrder(OrderRequest request);
+  // Validation may change the request's price and quantity.
+  [[gnu::noinline]] RejectReason NewOrder(OrderRequest& request);
   // Validates and replaces a resting order, or writes its Reject.
-  RejectReason Replace(OrderSlot slot, Replacement replacement, const ReplaceOptions& options);
+  [[gnu::noinline]] RejectReason Replace(OrderSlot slot, Replacement replacement,
+                                         const ReplaceOptions& options);
 
   // ---- for the RiskCycle ----
 
@@ -66,7 +68,7 @@ class PerpetualOrders final : public PerpetualHooks {
   [[nodiscard]] MatchSimulator& simulator() { return simulator_; }
   [[nodiscard]] SurplusOrders& surplus() { return surplus_; }
 
-  // ---- PerpetualHooks ----
+  // ---- PerpetualHooks; the large ones stay out of line, to keep the spot matching loop small ----
 
   [[nodiscard]] std::int64_t MarketLimit(SymbolSlot symbol, std::uint8_t side) const override {
     return checks_.MarketLimit(symbol, side);
@@ -76,20 +78,23 @@ class PerpetualOrders final : public PerpetualHooks {
                                     std::int64_t lots) const override {
     return simulator_.CheckMatch(taker, maker, lots);
   }
-  void Settle(const Taker& taker, OrderSlot maker_slot, std::int64_t price_ticks,
-              Settlement& s) override;
-  void AfterFill(const Taker& taker, OrderSlot maker_slot) override;
+  [[gnu::noinline, gnu::flatten]] void Settle(const Taker& taker, OrderSlot maker_slot,
+                                              std::int64_t price_ticks, Settlement& s) override;
+  [[gnu::noinline, gnu::flatten]] void AfterFill(const Taker& taker, OrderSlot maker_slot) override;
   void AddRestingLots(OrderSlot order, std::int64_t lots) override {
     state_.AddRestingLots(order, lots);
   }
-  void ActivateStop(OrderSlot slot) override;
+  [[gnu::noinline]] void ActivateStop(OrderSlot slot) override;
   void Forget(OrderSlot order) override { state_.RemoveOrder(order); }
 
  private:
-  // Creates a validated order outside the book. `other_id`: see ContractOrder.
-  OrderSlot Accept(OrderParties& parties, const OrderRequest& request, std::uint64_t other_id);
+  // Creates a validated order as an unattached taker. `other_id`: see ContractOrder.
+  OrderSlot Create(OrderParties& parties, const OrderRequest& request, std::uint64_t other_id);
+  // Creates a validated stop, which waits for its trigger.
+  [[gnu::noinline]] void PlaceStop(OrderParties& parties, OrderRequest& request);
   // Creates and matches a validated order. The caller passes the result to StopOrders.
-  Taker Place(OrderParties& parties, const OrderRequest& request, std::uint64_t other_id = 0);
+  [[gnu::flatten]] Taker Place(OrderParties& parties, const OrderRequest& request,
+                               std::uint64_t other_id = 0);
   // Checks a new price and new leaves for a resting order. On success the order's margin is free
   // until it rests again; a rejection changes nothing and writes no event.
   RejectReason BeginReplacement(OrderSlot slot, std::int64_t price_ticks, std::int64_t lots);

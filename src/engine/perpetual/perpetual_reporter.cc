@@ -70,10 +70,8 @@ void PerpetualReporter::ReportPosition(AccountSlot account, SymbolSlot symbol, P
   const FuturesState& risk = state_.risk;
   const std::uint32_t owner = state_.RiskAccount(account, symbol);
   const std::uint32_t contract_account = symbol == 0 ? 0 : risk.FindContractAccount(owner, symbol);
-  const Position position =
-      contract_account == 0 ? Position{} : risk.PositionAt(risk.FindPosition(owner, symbol, side));
-  const bool is_isolated =
-      contract_account != 0 && risk.ContractAccountAt(contract_account).is_isolated;
+  const ContractAccount& settings = risk.ContractAccountAt(contract_account);
+  const Position& position = settings.positions[side == PositionSide::kShort ? 1 : 0];
   const SymbolRecord& record = engine_.symbols[symbol].record;
   static_assert(sizeof(PositionTotals) <= limits::kMaxClientOrderIdBytes);
   auto event = events_.Begin<sbe::HoldingUpdate, 1>(
@@ -93,7 +91,7 @@ void PerpetualReporter::ReportPosition(AccountSlot account, SymbolSlot symbol, P
       .leverage(symbol == 0 ? 0 : risk.LeverageOf(owner, symbol))
       .change(change.what)
       .side(static_cast<sbe::HoldingSide::Value>(side))
-      .isIsolated(is_isolated ? 1 : 0)
+      .isIsolated(settings.is_isolated ? 1 : 0)
       .isHedged(risk.Account(owner).is_hedged ? 1 : 0);
   if (engine_.rules() >= kRulesOfSolvency && (change.what == sbe::HoldingChange::TAKEOVER ||
                                               change.what == sbe::HoldingChange::DELEVERAGING)) {

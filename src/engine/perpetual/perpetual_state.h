@@ -110,6 +110,8 @@ class PerpetualState final : public PerpetualAttributeSource {
   }
   // The pair's open orders that may only reduce a position.
   [[nodiscard]] std::uint32_t ReducingCount(std::uint32_t pair) const { return reducing_[pair]; }
+  void PrefetchCount(AccountSlot account) const { __builtin_prefetch(&open_orders_[account], 1); }
+  void PrefetchReducingCount(std::uint32_t pair) const { __builtin_prefetch(&reducing_[pair], 1); }
 
   // ---- orders ----
 
@@ -119,7 +121,7 @@ class PerpetualState final : public PerpetualAttributeSource {
   void AddOrder(OrderSlot slot, const ContractOrder& fields);
   void RemoveOrder(OrderSlot slot);
   // This many more lots of the order rest in the book and need margin. Negative for fewer.
-  void AddRestingLots(OrderSlot slot, std::int64_t lots);
+  [[gnu::noinline, gnu::flatten]] void AddRestingLots(OrderSlot slot, std::int64_t lots);
   // The lots of its owner's position that the order could close.
   [[nodiscard]] std::int64_t Reducible(OrderSlot slot) const;
   // The lots that the pair's reducing orders would close ahead of a new one that may rest: the

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/power_of_ten.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
 #include "engine/perpetual/liquidation/margin_checks.h"

@@ -48,7 +48,7 @@ class SurplusOrders {
   void EndMatches(std::uint32_t pair);
 
  private:
-  void Cancel(std::span<const OrderSlot> orders, EndReason reason);
+  [[gnu::noinline]] void Cancel(std::span<const OrderSlot> orders, EndReason reason);
 
   const EngineState& engine_;
   Reporter reporter_;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <span>
 
+#include "base/power_of_ten.h"
 #include "engine/snapshot/saved_attributes.h"
 #include "engine/snapshot/saved_perpetuals.h"
 #include "engine/snapshot/snapshot_records.h"

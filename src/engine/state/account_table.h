@@ -35,6 +35,12 @@ class AccountTable {
     return AccountSlot{by_id_.Find(DenseHash(0, id),
                                    [&](std::uint32_t slot) { return accounts_[slot].id == id; })};
   }
+  // Prefetching an account by its id takes two steps. Call Guess once the index entry has arrived.
+  void PrefetchIndex(std::uint64_t id) const { by_id_.Prefetch(DenseHash(0, id)); }
+  // Nearly always the result of Find, without waiting for the account's record.
+  [[nodiscard]] AccountSlot Guess(std::uint64_t id) const {
+    return AccountSlot{by_id_.Find(DenseHash(0, id), [](std::uint32_t /*slot*/) { return true; })};
+  }
   void Prefetch(AccountSlot slot) const { accounts_.Prefetch(slot); }
 
   // Requires a new id and a free slot.

@@ -47,10 +47,16 @@ std::uint64_t AttributeTable::DigestOf(OrderSlot slot) const {
   const Order& order = orders_[slot];
   const Trigger& trigger = triggers_[slot];
   const TrailRow& trail = trails_[slot];
-  return Mix(Mix(order.id, order.account_symbol), static_cast<std::uint64_t>(trail.stop_ticks),
-             static_cast<std::uint64_t>(trigger.working_ns) +
-                 static_cast<std::uint64_t>(order.stage)) +
-         trail.delta * Mix(order.id, static_cast<std::uint64_t>(trail.since_ns)) +
+  const std::uint64_t digest =
+      Mix(Mix(order.id, order.account_symbol), static_cast<std::uint64_t>(trail.stop_ticks),
+          static_cast<std::uint64_t>(trigger.working_ns) + static_cast<std::uint64_t>(order.stage));
+  // Each of the other terms is 0 unless its field is set.
+  if ((trail.delta | trigger.display_lots | trail.peg | trail.strategy_id | trail.strategy_type) ==
+          0 &&
+      !trail.is_on_mark) [[likely]] {
+    return digest;
+  }
+  return digest + trail.delta * Mix(order.id, static_cast<std::uint64_t>(trail.since_ns)) +
          static_cast<std::uint64_t>(trigger.display_lots) *
              Mix(order.id + 1, static_cast<std::uint64_t>(trigger.hidden_lots)) +
          trail.peg * Mix(order.id + 2, static_cast<std::uint64_t>(trail.named_ticks)) +
@@ -117,9 +123,12 @@ void AttributeTable::Count(OrderSlot slot, int sign) {
   totals_.trailing += trails_[slot].delta != 0 ? change : 0;
   totals_.icebergs += icebergs;
   totals_.pegged += trails_[slot].peg != 0 || order.type == kMarket ? change : 0;
-  OpenCounts& counts = pairs_.Counts(order.account_symbol);
-  counts.trigger_orders += order.HasTrigger() ? change : 0;
-  counts.icebergs += icebergs;
+  // Most orders on contracts are neither, and need not wait for this memory.
+  if (order.HasTrigger() || icebergs != 0) {
+    OpenCounts& counts = pairs_.Counts(order.account_symbol);
+    counts.trigger_orders += order.HasTrigger() ? change : 0;
+    counts.icebergs += icebergs;
+  }
 }
 
 void AttributeTable::WatchMarkPrice(Symbol& symbol, OrderSlot slot) {

@@ -20,6 +20,12 @@ std::int64_t RevealAll(AttributeTable& attributes, const Order& order, OrderSlot
   return shown;
 }
 
+// Clearing the owner keeps a stale guess of the look-ahead from matching the freed slot.
+void FreeOrder(OrderPool& orders, OrderSlot slot) {
+  orders[slot].account = kNoAccount;
+  orders.Free(slot);
+}
+
 }  // namespace
 
 std::size_t OrderTable::ArenaBytes(const EngineLimits& engine_limits) {
@@ -135,10 +141,19 @@ OrderSlot OrderTable::Create(const OrderParties& parties, const OrderRequest& re
   return slot;
 }
 
+void OrderTable::Attach(OrderSlot slot, const OrderAttributes& known,
+                        const OrderPlacement& placement) {
+  const Order& order = book_.orders[slot];
+  attributes.Add(symbols_[order.symbol], slot, known, placement);
+  Index(slot);
+  pairs.Link(book_.orders, slot);
+  CountBuyLots(slot, order.leaves_lots);
+}
+
 void OrderTable::Accept(OrderSlot slot, const OrderAttributes& requested, Stage stage,
                         std::uint32_t list, std::int64_t mark_ticks) {
   const Order& order = book_.orders[slot];
-  Symbol& symbol = symbols_[order.symbol];
+  const Symbol& symbol = symbols_[order.symbol];
   OrderAttributes accepted = requested;
   accepted.on_mark = symbol.is_contract && order.HasTrigger() ? requested.on_mark : 0;
   OrderPlacement placement{.stage = stage, .extreme_ticks = 0, .list = list};
@@ -147,11 +162,8 @@ void OrderTable::Accept(OrderSlot slot, const OrderAttributes& requested, Stage 
     accepted.trailing_ns = order.created_ns;
     placement.extreme_ticks = accepted.on_mark != 0 ? mark_ticks : symbol.record.last_price_ticks;
   }
-  attributes.Add(symbol, slot, accepted, placement);
-  Index(slot);
-  pairs.Link(book_.orders, slot);
-  CountBuyLots(slot, order.leaves_lots);
-  digest_ += DigestOf(order, order.price_ticks);
+  Attach(slot, accepted, placement);
+  digest_ += OrderDigest(order, order.price_ticks);
 }
 
 void OrderTable::Rest(Symbol& symbol, OrderSlot slot, bool is_attached) {
@@ -164,7 +176,7 @@ void OrderTable::Rest(Symbol& symbol, OrderSlot slot, bool is_attached) {
   } else if (order.is_extended) [[unlikely]] {
     attributes.Hide(slot, attributes.triggers()[slot].display_lots);
   }
-  digest_ += DigestOf(order, order.price_ticks);
+  digest_ += OrderDigest(order, order.price_ticks);
 }
 
 void OrderTable::RestAtFront(Symbol& symbol, OrderSlot slot, std::int64_t shown_lots) {
@@ -172,26 +184,14 @@ void OrderTable::RestAtFront(Symbol& symbol, OrderSlot slot, std::int64_t shown_
   book_.Rest(symbol, slot);
   book_.PlaceBehind(symbol, slot, kNoOrder);
   attributes.Hide(slot, attributes.IsIceberg(slot) ? shown_lots : 0);
-  digest_ += DigestOf(order, order.price_ticks);
-}
-
-void OrderTable::Label(OrderSlot slot, const StrategyLabels& labels) {
-  const Order& order = book_.orders[slot];
-  attributes.Add(symbols_[order.symbol], slot, {.working_ns = order.created_ns, .strategy = labels},
-                 {});
+  digest_ += OrderDigest(order, order.price_ticks);
 }
 
 void OrderTable::Discard(OrderSlot slot) {
   if (book_.orders[slot].is_extended) [[unlikely]] {
     attributes.Remove(slot);
   }
-  Free(slot);
-}
-
-// Clearing the owner keeps a stale guess of the look-ahead from matching the freed slot.
-void OrderTable::Free(OrderSlot slot) {
-  book_.orders[slot].account = kNoAccount;
-  book_.orders.Free(slot);
+  FreeOrder(book_.orders, slot);
 }
 
 void OrderTable::Erase(OrderSlot slot) {
@@ -208,14 +208,14 @@ void OrderTable::Erase(OrderSlot slot) {
     by_client_id_.Erase(ClientIdHash(hash_seed_, order), slot);
   }
   pairs.Unlink(book_.orders, slot);
-  Free(slot);
+  FreeOrder(book_.orders, slot);
 }
 
 // ---- booked orders ----
 
 std::int64_t OrderTable::Withdraw(Symbol& symbol, OrderSlot slot) {
   const Order& order = book_.orders[slot];
-  digest_ -= DigestOf(order, order.price_ticks);
+  digest_ -= OrderDigest(order, order.price_ticks);
   if (order.is_extended && order.stage != Stage::kBook) [[unlikely]] {
     attributes.Dequeue(symbol, slot);
     return order.leaves_lots;
@@ -227,7 +227,7 @@ std::int64_t OrderTable::Withdraw(Symbol& symbol, OrderSlot slot) {
 
 void OrderTable::Activate(Symbol& symbol, OrderSlot slot, std::int64_t now_ns) {
   const Order& order = book_.orders[slot];
-  digest_ -= DigestOf(order, order.price_ticks);
+  digest_ -= OrderDigest(order, order.price_ticks);
   attributes.StartWorking(symbol, slot, now_ns);
 }
 
@@ -244,12 +244,12 @@ void OrderTable::Reprice(Symbol& symbol, OrderSlot slot, std::int64_t price_tick
   const std::int64_t old_price_ticks = order.price_ticks;
   book_.Requeue(symbol, slot, price_ticks, order.leaves_lots);
   // Both terms share all inputs but the price, so the compiler computes those once.
-  digest_ += DigestOf(order, price_ticks) - DigestOf(order, old_price_ticks);
+  digest_ += OrderDigest(order, price_ticks) - OrderDigest(order, old_price_ticks);
 }
 
 bool OrderTable::Execute(Symbol& symbol, OrderSlot slot, std::int64_t lots, std::int64_t quote) {
   Order& order = book_.orders[slot];
-  digest_ -= DigestOf(order, order.price_ticks);
+  digest_ -= OrderDigest(order, order.price_ticks);
   book_.Reduce(symbol, slot, lots);
   order.cumulative_quote += quote;
   CountBuyLots(slot, -lots);
@@ -257,7 +257,7 @@ bool OrderTable::Execute(Symbol& symbol, OrderSlot slot, std::int64_t lots, std:
     book_.Remove(symbol, slot);
     return true;
   }
-  digest_ += DigestOf(order, order.price_ticks);
+  digest_ += OrderDigest(order, order.price_ticks);
   return false;
 }
 
@@ -311,7 +311,7 @@ OrderSlot OrderTable::Restore(const Order& image) {
   order.account = pairs[order.account_symbol].account;
   order.symbol = pairs[order.account_symbol].symbol;
   Index(slot);
-  digest_ += DigestOf(order, order.price_ticks);
+  digest_ += OrderDigest(order, order.price_ticks);
   return slot;
 }
 
@@ -371,7 +371,7 @@ bool OrderTable::RestoreList(OrderList list, std::uint32_t open_mask) {
 
 // ---- the digest ----
 
-std::uint64_t OrderTable::DigestOf(const Order& order, std::int64_t price_ticks) {
+std::uint64_t OrderDigest(const Order& order, std::int64_t price_ticks) {
   const std::uint64_t shape = order.Kind() | std::uint64_t{order.account_symbol} << 32;
   const std::uint64_t amounts = static_cast<std::uint64_t>(order.leaves_lots) ^
                                 static_cast<std::uint64_t>(order.quantity_lots) << 21 ^
@@ -385,7 +385,7 @@ std::uint64_t OrderTable::FullDigest() const {
   for (const Symbol& symbol : symbols_.all()) {
     ForEachOpen(*this, symbol, [&](OrderSlot slot) {
       const Order& order = book_.orders[slot];
-      digest += DigestOf(order, order.price_ticks);
+      digest += OrderDigest(order, order.price_ticks);
       digest += order.is_extended ? attributes.DigestOf(slot) : 0;
       return true;
     });

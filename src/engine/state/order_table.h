@@ -30,6 +30,9 @@
 
 namespace lockstep {
 
+// A booked order's part of the digest, if it had this price.
+[[nodiscard]] std::uint64_t OrderDigest(const Order& order, std::int64_t price_ticks);
+
 class OrderTable {
   // Declared first, because the public tables refer to its pool.
   OrderBook book_;
@@ -72,6 +75,8 @@ class OrderTable {
   OrderSlot Create(const OrderParties& parties, const OrderRequest& request, std::uint64_t id,
                    std::int64_t now_ns);
   [[nodiscard]] Order& MutableTaker(OrderSlot slot) { return book_.orders[slot]; }
+  // Makes a newly created order extended, and attaches it. It remains a taker.
+  void Attach(OrderSlot slot, const OrderAttributes& known, const OrderPlacement& placement);
   // Attaches and books a newly created order as an extended one, outside the order book.
   // A trailing stop on the mark price starts from `mark_ticks`.
   void Accept(OrderSlot slot, const OrderAttributes& requested, Stage stage, std::uint32_t list,
@@ -80,8 +85,6 @@ class OrderTable {
   void Rest(Symbol& symbol, OrderSlot slot, bool is_attached);
   // Books an attached taker at the front of its price level. An iceberg shows `shown_lots`.
   void RestAtFront(Symbol& symbol, OrderSlot slot, std::int64_t shown_lots);
-  // Gives an unattached taker a row of attributes that holds only its labels.
-  [[gnu::cold, gnu::noinline]] void Label(OrderSlot slot, const StrategyLabels& labels);
   // Frees the slot of an unattached taker.
   void Discard(OrderSlot slot);
   // Detaches an attached taker, and frees its slot.
@@ -112,9 +115,9 @@ class OrderTable {
   template <class Change>
   void Update(OrderSlot slot, Change&& change) {
     Order& order = book_.orders[slot];
-    digest_ -= DigestOf(order, order.price_ticks);
+    digest_ -= OrderDigest(order, order.price_ticks);
     change(order, book_);
-    digest_ += DigestOf(order, order.price_ticks);
+    digest_ += OrderDigest(order, order.price_ticks);
   }
   void SetClientId(OrderSlot slot, std::string_view client_id);
 
@@ -152,9 +155,7 @@ class OrderTable {
   ListTable lists;
 
  private:
-  static std::uint64_t DigestOf(const Order& order, std::int64_t price_ticks);
   void Index(OrderSlot slot);
-  void Free(OrderSlot slot);
   [[gnu::cold, gnu::noinline]] void AddBuyLots(OrderSlot slot, std::int64_t lots);
 
   SymbolTable& symbols_;

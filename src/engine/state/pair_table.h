@@ -54,6 +54,8 @@ class PairTable {
   [[nodiscard]] std::uint32_t count() const { return pairs_.in_use(); }
   [[nodiscard]] SlotRange<std::uint32_t> slots() const { return {count()}; }
 
+  void Prefetch(std::uint32_t pair) const { pairs_.Prefetch(pair); }
+
   // Returns 0 if there is no such pair.
   [[nodiscard]] std::uint32_t Find(AccountSlot account, SymbolSlot symbol) const {
     return index_.Find(DenseHash(symbol, account), [&](std::uint32_t pair) {

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdlib>
 
+#include "base/power_of_ten.h"
 #include "engine/perpetual/liquidation/takeover.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/trade_settlement.h"

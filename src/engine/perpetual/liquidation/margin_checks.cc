@@ -1,6 +1,8 @@
 #include "engine/perpetual/liquidation/margin_checks.h"
 
 #include <algorithm>
+#include <array>
+#include <span>
 
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/liquidation/deleveraging.h"
@@ -8,12 +10,14 @@
 #include "engine/perpetual/liquidation/liquidation.h"
 #include "engine/perpetual/liquidation/takeover.h"
 #include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/risk_prefetch.h"
 #include "engine/perpetual/risk/risk_thresholds.h"
 
 namespace lockstep {
 namespace {
 
 constexpr std::uint32_t kChecksPerStep = 4;
+constexpr std::uint32_t kPrefetchedChecks = 32;
 
 MarginStatus& MarginStatusOf(FuturesState& state, const MarginGroup& group,
                              std::uint32_t position) {
@@ -107,6 +111,28 @@ bool FindNext(FuturesState& state, MarginGroup& group) {
   return true;
 }
 
+// Prefetches the cross margin groups among the next ones in the queue.
+[[gnu::always_inline]] inline void PrefetchChecks(const FuturesState& state) {
+  std::array<std::uint32_t, kPrefetchedChecks> accounts{};
+  std::uint32_t count = 0;
+  std::uint32_t visited = 0;
+  state.check_queue.ForEach(MarginGroupQueue::List::kNow, [&](std::uint32_t number) {
+    if (number < FirstIsolatedNumber(state)) {
+      PrefetchWallet(state, number);
+      accounts[count++] = number;
+    }
+    return ++visited < kPrefetchedChecks;
+  });
+  for (const std::uint32_t account : std::span(accounts).first(count)) {
+    const std::uint32_t position = PrefetchPositions(state, account);
+    state.lows.PrefetchIndex(position);
+    state.highs.PrefetchIndex(position);
+  }
+  for (const std::uint32_t account : std::span(accounts).first(count)) {
+    PrefetchThresholds(state, account);
+  }
+}
+
 // Calls visit(number, contract) for each contract.
 template <class Visit>
 void ForEachContract(FuturesState& state, Visit&& visit) {
@@ -134,6 +160,9 @@ class MarginCheckBatch {
 
   bool RunChecks() {
     while (HasBudget()) {
+      if (checks_ % kPrefetchedChecks == 0) {
+        PrefetchChecks(state_);
+      }
       MarginGroup group{};
       if (!FindNext(state_, group)) {
         return true;

@@ -65,8 +65,7 @@ const MarginTier& ContractSpec::TierOf(std::int64_t notional) const {
 std::int64_t ContractSpec::Maintenance(std::int64_t value) const {
   const std::int64_t notional = std::abs(value);
   const MarginTier& tier = TierOf(notional);
-  const Int128 margin = static_cast<Int128>(notional) * tier.rate_ppm / limits::kPpm;
-  return std::max<std::int64_t>(0, static_cast<std::int64_t>(margin) - tier.deduction);
+  return std::max<std::int64_t>(0, ShareOf(notional, tier.rate_ppm, limits::kPpm) - tier.deduction);
 }
 
 }  // namespace lockstep

@@ -4,13 +4,14 @@
 // rates in ppm. priceScale + quantityScale <= 8, so the notional of every trade is exact.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
 #include <span>
 
 #include "base/int128.h"
-#include "base/power_of_ten.h"
+#include "base/limits.h"
 #include "engine/perpetual/pricing/rounding.h"
 
 namespace lockstep {
@@ -26,6 +27,8 @@ struct MarginTier {
 
 struct ContractSpec {
   static constexpr std::size_t kMaxTiers = 16;
+  static constexpr std::int64_t kPowersOfTen[] = {
+      1, 10, 100, 1'000, 10'000, 100'000, 1'000'000, 10'000'000, 100'000'000};
 
   std::int32_t price_scale;
   std::int32_t quantity_scale;
@@ -41,10 +44,11 @@ struct ContractSpec {
   bool SetTiers(std::span<const MarginTier> sorted);
   [[nodiscard]] bool IsValid() const;
 
-  [[nodiscard]] std::int64_t LotsPerUnit() const { return PowerOfTen(quantity_scale); }
+  // The functions below require a valid spec.
+  [[nodiscard]] std::int64_t LotsPerUnit() const { return kPowersOfTen[quantity_scale]; }
   // The notional of one lot at a price of one tick.
   [[nodiscard]] std::int64_t NotionalUnit() const {
-    return PowerOfTen(8 - price_scale - quantity_scale);
+    return kPowersOfTen[8 - price_scale - quantity_scale];
   }
   // Requires a product of at most limits::kMaxAmount.
   [[nodiscard]] std::int64_t Notional(std::int64_t lots, std::int64_t price_ticks) const {
@@ -52,6 +56,10 @@ struct ContractSpec {
   }
   // The value of the lots at this mark, with the sign of the lots.
   [[nodiscard]] std::int64_t Value(std::int64_t lots, std::int64_t mark) const {
+    std::int64_t product = 0;
+    if (!__builtin_mul_overflow(lots, mark, &product)) [[likely]] {
+      return std::clamp(product / LotsPerUnit(), -limits::kMaxAmount, limits::kMaxAmount);
+    }
     return ToAmount(static_cast<Int128>(lots) * mark / LotsPerUnit());
   }
 

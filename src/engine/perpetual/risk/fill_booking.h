@@ -17,7 +17,7 @@ namespace lockstep {
 
 // Truncated toward zero. A negative fee is a rebate.
 constexpr std::int64_t ContractFee(std::int64_t notional, std::int32_t fee_ppm) {
-  return static_cast<std::int64_t>(static_cast<Int128>(notional) * fee_ppm / limits::kPpm);
+  return ShareOf(notional, fee_ppm, limits::kPpm);
 }
 
 struct FillAmounts {
@@ -39,8 +39,8 @@ BookedAmounts BookClosing(Books& books, std::int64_t lots, std::int64_t notional
                           bool keeps_margin) {
   const std::int64_t held = std::abs(books.lots());
   const std::int64_t sign = books.lots() > 0 ? 1 : -1;
-  const auto cost = static_cast<std::int64_t>(static_cast<Int128>(books.cost()) * lots / held);
-  const std::int64_t released = keeps_margin && lots < held
+  const std::int64_t cost = ShareOf(books.cost(), lots, held);
+  const std::int64_t released = books.isolated() == 0 || (keeps_margin && lots < held)
                                     ? 0
                                     : static_cast<std::int64_t>(DivideDown(
                                           static_cast<Int128>(books.isolated()) * lots, held));
@@ -75,12 +75,14 @@ BookedAmounts BookAmounts(Books& books, const FillAmounts& fill) {
   const std::int64_t lots = std::abs(fill.lots);
   const bool is_closing = (fill.lots > 0) == (books.lots() < 0) && books.lots() != 0;
   const std::int64_t closed = is_closing ? std::min(lots, std::abs(books.lots())) : 0;
-  const auto closed_notional =
-      static_cast<std::int64_t>(DivideDown(static_cast<Int128>(fill.notional) * closed, lots));
+  // Most fills only open or only close.
+  const std::int64_t closed_notional =
+      closed == 0      ? 0
+      : closed == lots ? fill.notional
+                       : static_cast<std::int64_t>(
+                             DivideDown(static_cast<Int128>(fill.notional) * closed, lots));
   const std::int64_t closed_fee =
-      closed != 0 && fill.isolates_fee && books.is_isolated()
-          ? static_cast<std::int64_t>(static_cast<Int128>(fill.fee) * closed / lots)
-          : 0;
+      closed != 0 && fill.isolates_fee && books.is_isolated() ? ShareOf(fill.fee, closed, lots) : 0;
   const BookedAmounts booked =
       closed == 0 ? BookedAmounts{}
                   : BookClosing(books, closed, closed_notional, closed_fee, fill.keeps_margin);

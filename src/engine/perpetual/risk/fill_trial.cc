@@ -40,13 +40,20 @@ class FillTrial::Books {
 FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint32_t contract)
     : positions_{},
       wallet_(state.Account(account).wallet),
-      elsewhere_(HealthElsewhere(state, account, contract)),
-      leverage_(state.LeverageOf(account, contract)),
+      elsewhere_{},
+      leverage_(0),
       safeguards_(state.safeguards()),
       is_isolated_(false) {
   const FuturesContract& market = state.Contract(contract);
-  if (const std::uint32_t slot = state.FindContractAccount(account, contract); slot != 0) {
+  const std::uint32_t slot = state.FindContractAccount(account, contract);
+  if (state.Account(account).contract_accounts > (slot != 0 ? 1 : 0)) {
+    elsewhere_ = HealthElsewhere(state, account, contract);
+  }
+  if (slot == 0) {
+    leverage_ = state.LeverageOf(account, contract);
+  } else {
     const ContractAccount& contract_account = state.ContractAccountAt(slot);
+    leverage_ = contract_account.leverage;
     is_isolated_ = contract_account.is_isolated;
     for (std::size_t i = 0; i < positions_.size(); ++i) {
       const Position& position = contract_account.positions[i];
@@ -92,30 +99,32 @@ BookedAmounts FillTrial::Book(const Fill& fill) {
                              .isolates_fee = safeguards_.Has(Safeguard::kIsolation)});
 }
 
-bool FillTrial::CanAfford(const FuturesContract& contract, const Fill& fill) {
-  FillTrial after = *this;
-  if (after.Book(fill).overdraws && safeguards_.Has(Safeguard::kIsolation)) {
+bool FillTrial::BookAndCheck(const FuturesContract& contract, const Fill& fill) {
+  const std::int64_t wallet_before = wallet_;
+  if (Book(fill).overdraws && safeguards_.Has(Safeguard::kIsolation)) {
     return false;
   }
-  const Copy& changed = after.positions_[SideIndex(fill.side)];
+  const Copy& changed = positions_[SideIndex(fill.side)];
   const bool opens = fill.lots > 0 ? changed.lots > 0 : changed.lots < 0;
-  Sums cross{.equity = Int128{after.wallet_} + elsewhere_.equity,
+  Sums cross{.equity = Int128{wallet_} + elsewhere_.equity,
              .maintenance = elsewhere_.maintenance,
              .frozen_margin = elsewhere_.frozen_margin,
              .positions = elsewhere_.positions};
   if (is_isolated_) {
     Sums isolated;
     Add(contract, changed, isolated);
-    if (!IsEnough(isolated, opens) || (after.wallet_ < wallet_ && !IsEnough(cross, opens))) {
-      return false;
-    }
-  } else {
-    for (const Copy& position : after.positions_) {
-      Add(contract, position, cross);
-    }
-    if (!IsEnough(cross, opens)) {
-      return false;
-    }
+    return IsEnough(isolated, opens) && (wallet_ >= wallet_before || IsEnough(cross, opens));
+  }
+  for (const Copy& position : positions_) {
+    Add(contract, position, cross);
+  }
+  return IsEnough(cross, opens);
+}
+
+bool FillTrial::CanAfford(const FuturesContract& contract, const Fill& fill) {
+  FillTrial after = *this;
+  if (!after.BookAndCheck(contract, fill)) {
+    return false;
   }
   *this = after;
   return true;

@@ -35,6 +35,8 @@ class FillTrial {
   // little equity in the position's margin group, or would draw on the wallet and leave too little
   // in the cross margin group. "Matches" in docs/futures-rules.md says how much is needed.
   [[nodiscard]] bool CanAfford(const FuturesContract& contract, const Fill& fill);
+  // Like CanAfford, but faster: a result of false leaves the trial unusable.
+  [[nodiscard]] bool BookAndCheck(const FuturesContract& contract, const Fill& fill);
   // Books the fill unconditionally.
   BookedAmounts Book(const Fill& fill);
   // How many lots an order in this direction can close now.

@@ -4,10 +4,7 @@
 
 namespace lockstep {
 
-std::int64_t FundingDue(const FuturesContract& contract, const Position& position) {
-  if (position.funding_index == contract.funding_index) {
-    return 0;
-  }
+std::int64_t UnsettledFunding(const FuturesContract& contract, const Position& position) {
   return ToAmount(DivideUp(position.lots * (contract.funding_index - position.funding_index),
                            static_cast<Int128>(contract.spec.LotsPerUnit()) * kWholeRate));
 }

@@ -17,8 +17,16 @@
 
 namespace lockstep {
 
+// FundingDue for a position whose funding index is behind the contract's.
+[[nodiscard, gnu::noinline]] std::int64_t UnsettledFunding(const FuturesContract& contract,
+                                                           const Position& position);
 // The funding that the position owes; negative if it receives funding.
-[[nodiscard]] std::int64_t FundingDue(const FuturesContract& contract, const Position& position);
+[[nodiscard]] inline std::int64_t FundingDue(const FuturesContract& contract,
+                                             const Position& position) {
+  return position.funding_index == contract.funding_index || position.lots == 0
+             ? 0
+             : UnsettledFunding(contract, position);
+}
 
 // Books the funding that the position owes, and returns the amount.
 std::int64_t SettleFunding(FuturesState& state, std::uint32_t position);

@@ -30,10 +30,13 @@ CrossMargin CrossMarginOf(const FuturesState& state, std::uint32_t account) {
       if (record.lots == 0 && record.open_buys == 0 && record.open_sells == 0) {
         continue;
       }
-      sum.initial += OrderMargin(state, position);
-      if (!contract_account.is_isolated) {
-        sum.initial += PositionMargin(state, position);
-        sum.profit += UnrealisedPnl(contract, record);
+      if (contract_account.is_isolated) {
+        sum.initial += OrderMargin(state, position);
+      } else {
+        const std::int64_t value = contract.spec.Value(record.lots, contract.mark);
+        sum.initial +=
+            InitialMargin(value, record.open_buys, record.open_sells, contract_account.leverage);
+        sum.profit += value - record.cost;
         sum.wallet -= FundingDue(contract, record);
       }
     }
@@ -173,7 +176,7 @@ std::int64_t OrderAllowance(const FuturesState& state, std::uint32_t account) {
 
 std::int64_t InitialMargin(std::int64_t value, std::int64_t buys, std::int64_t sells,
                            std::int32_t leverage) {
-  const Int128 exposure = std::max(Absolute(Int128{value} + buys), Absolute(Int128{value} - sells));
+  const Int128 exposure = std::max(Int128{value} + buys, Int128{sells} - value);
   return ToAmount(DivideUp(exposure, leverage));
 }
 

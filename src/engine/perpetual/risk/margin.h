@@ -25,8 +25,9 @@ struct MarginGroupHealth {
 };
 [[nodiscard]] MarginGroupHealth HealthOf(const FuturesState& state, const MarginGroup& group);
 // What the account's cross positions in all other contracts contribute to its cross margin group.
-[[nodiscard]] MarginGroupHealth HealthElsewhere(const FuturesState& state, std::uint32_t account,
-                                                std::uint32_t contract);
+[[nodiscard, gnu::noinline]] MarginGroupHealth HealthElsewhere(const FuturesState& state,
+                                                               std::uint32_t account,
+                                                               std::uint32_t contract);
 
 // The extra margin for a frozen position with this value. The true price behind a frozen mark is
 // unknown, so the margin covers a move of 20 %.
@@ -70,7 +71,7 @@ void ForEachPosition(const FuturesState& state, const MarginGroup& group, Visit&
 [[nodiscard]] std::int64_t GainOf(const FuturesContract& contract, const Position& position);
 
 // The initial margin of a position and of the orders that may open or increase it:
-// max(|value + buys|, |value - sells|) / leverage.
+// max(|value + buys|, |value - sells|) / leverage. Neither `buys` nor `sells` is negative.
 [[nodiscard]] std::int64_t InitialMargin(std::int64_t value, std::int64_t buys, std::int64_t sells,
                                          std::int32_t leverage);
 // The initial margin of a position without its orders.

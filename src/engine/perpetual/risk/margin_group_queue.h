@@ -49,6 +49,7 @@ class MarginGroupQueue {
   // Does nothing if the group is in no list.
   void Remove(std::uint32_t group);
   [[nodiscard]] bool Has(std::uint32_t group) const { return links_[group + kFirst].next != 0; }
+  void Prefetch(std::uint32_t group) const { __builtin_prefetch(&links_[group + kFirst], 1); }
 
   // Appends kForced and then kLater to kNow.
   void BeginSecond();

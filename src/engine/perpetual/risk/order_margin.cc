@@ -24,8 +24,9 @@ bool IsInLiquidation(const FuturesState& state, const FuturesOrder& order, std::
 FuturesRejection CheckMargin(const FuturesState& state, const FuturesOrder& order,
                              std::uint32_t position) {
   const FuturesContract& contract = state.Contract(order.contract);
-  const Position& record = position != 0 ? state.PositionAt(position) : Position{};
-  const std::int32_t leverage = state.LeverageOf(order.account, order.contract);
+  const Position& record = state.PositionAt(position);
+  const std::int32_t leverage = position != 0 ? state.ContractAccountOf(position).leverage
+                                              : state.LeverageOf(order.account, order.contract);
   const std::int64_t value = contract.spec.Value(record.lots, contract.mark);
   const std::int64_t sign = order.is_buy ? 1 : -1;
   const Int128 buys = Int128{record.open_buys} + (order.is_buy ? order.notional : 0);
@@ -34,6 +35,11 @@ FuturesRejection CheckMargin(const FuturesState& state, const FuturesOrder& orde
   if (buys > kMaxNotional || sells > kMaxNotional || exposure > kMaxNotional ||
       exposure < -kMaxNotional) {
     return FuturesRejection::kTooLarge;
+  }
+  // The margin follows the larger exposure, and this order's side is still the smaller one.
+  if (order.is_buy ? exposure <= Int128{record.open_sells} - value
+                   : -exposure <= Int128{record.open_buys} + value) {
+    return FuturesRejection::kNone;
   }
   const std::int64_t rise = InitialMargin(value, ToAmount(buys), ToAmount(sells), leverage) -
                             InitialMargin(value, record.open_buys, record.open_sells, leverage);
@@ -87,7 +93,7 @@ FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order) 
     }
     return {FuturesRejection::kNone, std::min(order.lots, reducible)};
   }
-  if (!state.HasRoomFor(order.account, order.contract)) {
+  if (position == 0 && !state.HasRoomFor(order.account, order.contract)) {
     return reject(FuturesRejection::kTooManyPositions);
   }
   return {CheckMargin(state, order, position), order.lots};

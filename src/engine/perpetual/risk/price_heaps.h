@@ -7,6 +7,7 @@
 // bottom.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -42,6 +43,26 @@ class PriceHeaps {
     return indexes_[item] == 0 ? nullptr : &At(heap, indexes_[item] - 1);
   }
   [[nodiscard]] std::uint32_t Size(std::uint32_t heap) const { return sizes_[heap]; }
+
+  // Prefetching an item takes two steps. Call one of the other two once its index has arrived.
+  [[gnu::always_inline]] void PrefetchIndex(std::uint32_t item) const {
+    __builtin_prefetch(&indexes_[item], 1);
+  }
+  [[gnu::always_inline]] void PrefetchEntry(std::uint32_t heap, std::uint32_t item) const {
+    __builtin_prefetch(Find(heap, item), 1);
+  }
+  // The entry, and those that a new key is compared with first.
+  [[gnu::always_inline]] void PrefetchWithNeighbours(std::uint32_t heap, std::uint32_t item) const {
+    if (indexes_[item] == 0) {
+      return;
+    }
+    const std::uint32_t index = indexes_[item] - 1;
+    const std::uint32_t last = sizes_[heap] - 1;
+    __builtin_prefetch(&At(heap, index), 1);
+    __builtin_prefetch(&At(heap, (std::max(index, 1U) - 1) / 2), 1);
+    __builtin_prefetch(&At(heap, std::min(2 * index + 1, last)).tie, 1);
+    __builtin_prefetch(&At(heap, std::min(2 * index + 2, last)).tie, 1);
+  }
 
   // Visits the first items of a heap in order. The heap must not change meanwhile.
   // Cost: O(log n) for the n-th item.
@@ -84,7 +105,7 @@ class PriceHeaps {
     indexes_[entry.item] = index + 1;
   }
   // Sifts an entry up or down, starting from the hole at `index`.
-  void Sift(std::uint32_t heap, std::uint32_t index, const Entry& entry);
+  [[gnu::noinline]] void Sift(std::uint32_t heap, std::uint32_t index, const Entry& entry);
 
   Entry* entries_;
   std::uint32_t* indexes_;  // by item: its index in the heap, plus 1; 0: in none

@@ -24,7 +24,13 @@ constexpr std::uint64_t kPot = 5;
 constexpr std::uint64_t kFees = 6;
 constexpr std::uint64_t kPaidIn = 7;
 
-void AppendOpened(FuturesState& state, std::uint32_t position) {
+// Adds the amount to a sum, and returns by how much the digest changes.
+std::uint64_t Count(Int128& sum, Int128 amount, std::uint64_t owner_key, std::uint64_t field) {
+  sum += amount;
+  return static_cast<std::uint64_t>(amount) * (Mix(owner_key, field) | 1);
+}
+
+[[gnu::noinline]] void AppendOpened(FuturesState& state, std::uint32_t position) {
   FuturesContract& contract = state.Contract(state.ContractAccountOf(position).contract);
   Position& record = state.PositionAt(position);
   record.previous = contract.last;
@@ -37,7 +43,7 @@ void AppendOpened(FuturesState& state, std::uint32_t position) {
   contract.last = position;
 }
 
-void RemoveOpened(FuturesState& state, std::uint32_t position) {
+[[gnu::noinline]] void RemoveOpened(FuturesState& state, std::uint32_t position) {
   FuturesContract& contract = state.Contract(state.ContractAccountOf(position).contract);
   const Position& record = state.PositionAt(position);
   (record.previous != 0 ? state.PositionAt(record.previous).next : contract.first) = record.next;
@@ -103,8 +109,7 @@ void FuturesState::Reset() {
   digest_ = 0;
 }
 
-std::uint32_t FuturesState::FindContractAccount(std::uint32_t account,
-                                                std::uint32_t contract) const {
+std::uint32_t FuturesState::FindInIndex(std::uint32_t account, std::uint32_t contract) const {
   return index_.Find(DenseHash(contract, account), [&](std::uint32_t slot) {
     return contract_accounts_[slot].account == account &&
            contract_accounts_[slot].contract == contract;
@@ -145,11 +150,7 @@ bool FuturesState::HasRoomFor(std::uint32_t account, std::uint32_t contract) con
          contract_accounts_.in_use() - fund_contract_accounts_ < max_contract_accounts_;
 }
 
-std::uint32_t FuturesState::OpenContractAccount(std::uint32_t account, std::uint32_t contract) {
-  const std::uint32_t known = FindContractAccount(account, contract);
-  if (known != 0) {
-    return known;
-  }
+std::uint32_t FuturesState::AddContractAccount(std::uint32_t account, std::uint32_t contract) {
   const std::uint32_t slot = contract_accounts_.Take();
   FuturesAccount& owner = Account(account);
   ContractAccount& contract_account = contract_accounts_[slot];
@@ -188,14 +189,9 @@ void FuturesState::FreeContractAccount(std::uint32_t contract_account) {
   contract_accounts_.Free(contract_account);
 }
 
-void FuturesState::Count(Int128& sum, Int128 amount, std::uint64_t owner_key, std::uint64_t field) {
-  sum += amount;
-  digest_ += static_cast<std::uint64_t>(amount) * (Mix(owner_key, field) | 1);
-}
-
 void FuturesState::AddWallet(std::uint32_t account, std::int64_t amount) {
   Account(account).wallet += amount;
-  Count(sums_.wallets, amount, OwnerKey(account, 0, 0), kWallet);
+  digest_ += Count(sums_.wallets, amount, OwnerKey(account, 0, 0), kWallet);
   if (amount < 0 && !IsFund(account)) {
     check_queue.Add(account);
   }
@@ -204,8 +200,9 @@ void FuturesState::AddWallet(std::uint32_t account, std::int64_t amount) {
 void FuturesState::AddIsolated(std::uint32_t position, std::int64_t amount) {
   const ContractAccount& contract_account = ContractAccountOf(position);
   PositionAt(position).isolated += amount;
-  Count(sums_.wallets, amount,
-        OwnerKey(contract_account.account, contract_account.contract, position), kIsolated);
+  digest_ +=
+      Count(sums_.wallets, amount,
+            OwnerKey(contract_account.account, contract_account.contract, position), kIsolated);
   if (amount < 0) {
     QueueMarginCheck(*this, position);
   }
@@ -213,12 +210,12 @@ void FuturesState::AddIsolated(std::uint32_t position, std::int64_t amount) {
 
 void FuturesState::AddPot(std::uint32_t contract, std::int64_t amount) {
   contracts_[contract].pot += amount;
-  Count(sums_.pots, amount, OwnerKey(0, contract, 0), kPot);
+  digest_ += Count(sums_.pots, amount, OwnerKey(0, contract, 0), kPot);
 }
 
-void FuturesState::AddFees(Int128 amount) { Count(sums_.fees, amount, 0, kFees); }
+void FuturesState::AddFees(Int128 amount) { digest_ += Count(sums_.fees, amount, 0, kFees); }
 
-void FuturesState::AddPaidIn(Int128 amount) { Count(sums_.paid_in, amount, 0, kPaidIn); }
+void FuturesState::AddPaidIn(Int128 amount) { digest_ += Count(sums_.paid_in, amount, 0, kPaidIn); }
 
 void FuturesState::AddLots(std::uint32_t position, std::int64_t lots, std::int64_t cost) {
   const ContractAccount& contract_account = ContractAccountOf(position);
@@ -235,7 +232,7 @@ void FuturesState::AddLots(std::uint32_t position, std::int64_t lots, std::int64
   contracts_[contract_account.contract].net_lots += lots;
   const std::uint64_t owner_key =
       OwnerKey(contract_account.account, contract_account.contract, position);
-  Count(sums_.costs, cost, owner_key, kCost);
+  digest_ += Count(sums_.costs, cost, owner_key, kCost);
   digest_ += static_cast<std::uint64_t>(lots) * (Mix(owner_key, kLots) | 1);
   if (record.lots == 0) {
     RemoveOpened(*this, position);
@@ -287,7 +284,7 @@ std::int64_t EntryPrice(const ContractSpec& spec, const Position& position) {
   }
   const Int128 lots = std::abs(position.lots);
   const Int128 cost = std::abs(position.cost);
-  return ToAmount((2 * cost * spec.LotsPerUnit() + lots) / (2 * lots));
+  return ToAmount(Divide(2 * cost * spec.LotsPerUnit() + lots, 2 * lots));
 }
 
 }  // namespace lockstep

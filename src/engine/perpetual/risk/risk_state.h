@@ -7,7 +7,8 @@
 //
 // Accounts are numbered from 0 to sizes.accounts, contracts from 1 to sizes.contracts. A contract
 // account has a slot, which may differ between replicas, so no result depends on it. A position's
-// slot is twice its contract account's slot, plus 1 for the short position in hedge mode.
+// slot is twice its contract account's slot, plus 1 for the short position in hedge mode. Slot 0
+// reads as a contract account with empty positions.
 #pragma once
 
 #include <cstddef>
@@ -86,7 +87,14 @@ class FuturesState {
 
   // Returns the contract account's slot, or 0 if the account has none in this contract.
   [[nodiscard]] std::uint32_t FindContractAccount(std::uint32_t account,
-                                                  std::uint32_t contract) const;
+                                                  std::uint32_t contract) const {
+    // Every margin calculation reads the account's list, so its head is in the cache, and the
+    // index is not.
+    const std::uint32_t newest = Account(account).first_contract_account;
+    return newest == 0 || contract_accounts_[newest].contract == contract
+               ? newest
+               : FindInIndex(account, contract);
+  }
   // Returns the slot of a position, which may be empty, or 0 if there is no contract account.
   [[nodiscard]] std::uint32_t FindPosition(std::uint32_t account, std::uint32_t contract,
                                            PositionSide side) const {
@@ -109,7 +117,10 @@ class FuturesState {
   // Sets a limit below the capacity, so that replicas with different capacities agree.
   void LimitContractAccounts(std::size_t limit) { max_contract_accounts_ = limit; }
   // Finds or creates the contract account. Requires HasRoomFor.
-  std::uint32_t OpenContractAccount(std::uint32_t account, std::uint32_t contract);
+  std::uint32_t OpenContractAccount(std::uint32_t account, std::uint32_t contract) {
+    const std::uint32_t known = FindContractAccount(account, contract);
+    return known != 0 ? known : AddContractAccount(account, contract);
+  }
   // Requires IsUnused.
   void FreeContractAccount(std::uint32_t contract_account);
 
@@ -163,7 +174,9 @@ class FuturesState {
  private:
   static constexpr std::uint32_t kFundBit = 1U << 31U;
 
-  void Count(Int128& sum, Int128 amount, std::uint64_t owner_key, std::uint64_t field);
+  [[nodiscard, gnu::noinline]] std::uint32_t FindInIndex(std::uint32_t account,
+                                                         std::uint32_t contract) const;
+  [[gnu::noinline]] std::uint32_t AddContractAccount(std::uint32_t account, std::uint32_t contract);
 
   FuturesSizes sizes_;
   FuturesAccount* accounts_;

@@ -68,19 +68,21 @@ RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& gr
       own_margin += spec.Maintenance(spec.Value(lots, contract.mark));
     }
   }
-  const Int128 share =
-      SlackOf(health, watch) * own_margin / std::max<std::int64_t>(1, health.maintenance);
+  // A group in one contract gets the whole slack without a division, whose dividend is wide.
+  const Int128 slack = SlackOf(health, watch);
+  const std::int64_t all_margin = std::max<std::int64_t>(1, health.maintenance);
+  const Int128 share = own_margin == all_margin ? slack : slack * own_margin / all_margin;
   RiskThresholds thresholds;
   if (net > 0) {
-    thresholds.low = static_cast<std::int64_t>(
-        std::max<Int128>(RiskThresholds::kNoLow, contract.mark - share * spec.LotsPerUnit() / net));
+    thresholds.low = static_cast<std::int64_t>(std::max<Int128>(
+        RiskThresholds::kNoLow, contract.mark - Divide(share * spec.LotsPerUnit(), net)));
   }
   // What a higher mark costs: the loss of short positions, and more maintenance margin for all.
   const Int128 rise = gross * spec.MaxRatePpm() * QuartersOf(watch) - net * limits::kPpm * kWhole;
   if (rise > 0) {
     thresholds.high = static_cast<std::int64_t>(std::min<Int128>(
         RiskThresholds::kNoHigh,
-        contract.mark + share * spec.LotsPerUnit() * limits::kPpm * kWhole / rise));
+        contract.mark + Divide(share * spec.LotsPerUnit() * limits::kPpm * kWhole, rise)));
   }
   if (watch == Watch::kRecovery && gross != 0) {
     const std::int64_t step = contract.mark / kRecoveryParts;

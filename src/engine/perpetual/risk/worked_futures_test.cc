@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/power_of_ten.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
 #include "engine/perpetual/liquidation/liquidation.h"
