@@ -34,6 +34,30 @@ AeronOptions WithDefaults(AeronOptions options) {
   return options;
 }
 
+Status CheckOptions(const AeronOptions& options) {
+  const auto bad = [](std::string text) {
+    return Status(StatusCode::kInvalidArgument, std::move(text));
+  };
+  const auto is_this = [&](const AeronMember& member) { return member.id == options.member; };
+  if (options.members.empty() || options.members.size() % 2 == 0) {
+    return bad("a cluster has 1, 3 or 5 members, not " + std::to_string(options.members.size()));
+  }
+  if (std::ranges::count_if(options.members, is_this) != 1) {
+    return bad("member " + std::to_string(options.member) +
+               " must appear exactly once in the member list");
+  }
+  if (options.mtu % 32 != 0 || options.mtu < limits::kMinBatchBytes + kAeronHeaderBytes ||
+      options.mtu > kMaxMtu) {
+    return bad("mtu must be a multiple of 32 from " +
+               std::to_string(limits::kMinBatchBytes + kAeronHeaderBytes) + " to " +
+               std::to_string(kMaxMtu) + ", not " + std::to_string(options.mtu));
+  }
+  if (options.timeouts.canvass_timeout_ns < 2 * options.timeouts.heartbeat_timeout_ns) {
+    return bad("the canvass timeout must be at least twice the heartbeat timeout");
+  }
+  return Status::Ok();
+}
+
 }  // namespace
 
 AeronSequencer::AeronSequencer(AeronOptions options, Leadership& leadership,
@@ -53,34 +77,10 @@ AeronSequencer::~AeronSequencer() {
   snapshots_.Stop();
 }
 
-Status AeronSequencer::CheckOptions() const {
-  const auto bad = [](std::string text) {
-    return Status(StatusCode::kInvalidArgument, std::move(text));
-  };
-  const auto is_this = [this](const AeronMember& member) { return member.id == options_.member; };
-  if (options_.members.empty() || options_.members.size() % 2 == 0) {
-    return bad("a cluster has 1, 3 or 5 members, not " + std::to_string(options_.members.size()));
-  }
-  if (std::ranges::count_if(options_.members, is_this) != 1) {
-    return bad("member " + std::to_string(options_.member) +
-               " must appear exactly once in the member list");
-  }
-  if (options_.mtu % 32 != 0 || options_.mtu < limits::kMinBatchBytes + kAeronHeaderBytes ||
-      options_.mtu > kMaxMtu) {
-    return bad("mtu must be a multiple of 32 from " +
-               std::to_string(limits::kMinBatchBytes + kAeronHeaderBytes) + " to " +
-               std::to_string(kMaxMtu) + ", not " + std::to_string(options_.mtu));
-  }
-  if (options_.timeouts.canvass_timeout_ns < 2 * options_.timeouts.heartbeat_timeout_ns) {
-    return bad("the canvass timeout must be at least twice the heartbeat timeout");
-  }
-  return Status::Ok();
-}
-
 Status AeronSequencer::Recover(StateMachine& state) {
   LOCKSTEP_ASSERT(threads_.has_wakers());
   service_.SetStateMachine(state);
-  Status status = CheckOptions();
+  Status status = CheckOptions(options_);
   if (status.ok()) {
     status = MakeDirectories(options_.directory);
   }

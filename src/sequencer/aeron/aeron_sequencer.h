@@ -146,7 +146,6 @@ class AeronSequencer final : public Sequencer {
   void Stop();
 
  private:
-  [[nodiscard]] Status CheckOptions() const;
   [[nodiscard]] Status LockDirectory();
   [[nodiscard]] Status OpenLog();
   [[nodiscard]] Status StartAeron();
