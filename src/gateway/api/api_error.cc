@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cstddef>
+#include <utility>
 
 #include "gateway/error_table.h"
 #include "protocol/last_values.h"
