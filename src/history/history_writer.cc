@@ -1,5 +1,7 @@
 #include "history/history_writer.h"
 
+#include <sys/resource.h>
+
 #include <algorithm>
 #include <string>
 
@@ -17,9 +19,14 @@ constexpr std::size_t kWriterEventsPerCycle = 2'000;
 // queries would keep the batches too small to pack, and history would fall further behind.
 constexpr std::int64_t kQueryBatchingNs = 20 * kNsPerMs;
 // The thread gets a higher priority before the backlog overflows into the spool, which only adds
-// work. It keeps that priority until it has almost caught up.
+// work. It keeps that priority until the backlog has been small for kBoostNs, because one large
+// write at the low priority could take long enough to fill the memory.
 constexpr std::uint64_t kBoostBacklogCommands = 25'000;
-constexpr std::uint64_t kCaughtUpCommands = 2'500;
+constexpr std::uint64_t kSmallBacklogCommands = 5'000;
+constexpr std::int64_t kBoostNs = 1'000 * kNsPerMs;
+// Three times the share of a trading thread. History needs more time for an order than any of them,
+// so with an equal share of busy cores it would still fall behind.
+constexpr int kBoostNice = -5;
 constexpr std::int64_t kPollIntervalNs = 10 * kNsPerMs;
 constexpr std::int64_t kRetryNs = 1'000 * kNsPerMs;
 // Reopening the store replays its WAL, which may take at most a tenth of the time.
@@ -126,11 +133,20 @@ void HistoryWriter::Run() {
 // On a busy machine, a low-priority thread would never catch up. During a migration, the symbol's
 // clients wait for history.
 void HistoryWriter::ChoosePriority() {
-  const std::uint64_t allowed = is_boosted_ ? kCaughtUpCommands : kBoostBacklogCommands;
-  const bool needs_boost = backlog_.commands() > commands() + allowed || row_writer_.HasMigration();
-  if (needs_boost != is_boosted_) {
-    ConfigureThread("history", needs_boost ? ThreadKind::kLowLatency : ThreadKind::kBackground);
-    is_boosted_ = needs_boost;
+  const std::int64_t now_ns = clock_.MonotonicNs();
+  const std::uint64_t allowed = is_boosted_ ? kSmallBacklogCommands : kBoostBacklogCommands;
+  if (backlog_.commands() > commands() + allowed) {
+    boosted_until_ns_ = now_ns + kBoostNs;
+  }
+  const bool needs_boost = now_ns < boosted_until_ns_ || row_writer_.HasMigration();
+  if (needs_boost == is_boosted_) {
+    return;
+  }
+  is_boosted_ = needs_boost;
+  ConfigureThread("history", needs_boost ? ThreadKind::kLowLatency : ThreadKind::kBackground);
+  if (now_ns < boosted_until_ns_) {
+    // On Linux, this changes only the calling thread. It fails without CAP_SYS_NICE.
+    setpriority(PRIO_PROCESS, 0, getpriority(PRIO_PROCESS, 0) + kBoostNice);
   }
 }
 

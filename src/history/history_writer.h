@@ -145,6 +145,7 @@ class HistoryWriter {
   std::size_t block_offset_ = 0;
   std::int64_t retry_ns_ = 0;  // time of the next attempt; 0: the last write succeeded
   bool is_boosted_ = false;
+  std::int64_t boosted_until_ns_ = 0;
   bool saw_events_ = false;  // since the last sleep
   // The store was reopened, and its log position has not been verified yet.
   bool is_unchecked_ = false;
