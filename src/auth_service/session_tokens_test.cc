@@ -35,7 +35,7 @@ class SessionTokensTest : public ServiceTest {
   // The user that a gateway assigns to these tokens, after it has received the latest changes.
   [[nodiscard]] std::optional<TokenBearer> BearerAt(KnownKeys& gateway, const Tokens& tokens) {
     Sync(gateway);
-    return gateway.all().FindBearer(tokens.access_token, clock_.WallNs());
+    return gateway.FindBearer(tokens.access_token, clock_.WallNs());
   }
   void Sync(KnownKeys& gateway) {
     const auto response = service_->feed().Read(position_);
@@ -175,7 +175,7 @@ TEST_F(SessionTokensTest, ANewSigningKeyIsKnownBeforeItSignsAndTheOldOneUntilIts
   clock_.AdvanceNs(10 * kMinuteNs);
   const Tokens by_next = LogIn();
   // The gateway received nothing in between: it has known the key for ten minutes.
-  EXPECT_TRUE(gateway_.all().FindBearer(by_next.access_token, clock_.WallNs()));
+  EXPECT_TRUE(gateway_.FindBearer(by_next.access_token, clock_.WallNs()));
   EXPECT_TRUE(BearerAt(gateway_, old)) << "in the overlap";
   EXPECT_NE(old.access_token.substr(0, 70), by_next.access_token.substr(0, 70)) << "their headers";
   // If the clock is set back, the old token is no longer expired, but its key has been withdrawn.
@@ -183,7 +183,7 @@ TEST_F(SessionTokensTest, ANewSigningKeyIsKnownBeforeItSignsAndTheOldOneUntilIts
   static_cast<void>(LogIn());
   Sync(gateway_);
   const std::int64_t back_ns = clock_.WallNs() - 40 * kMinuteNs;
-  EXPECT_FALSE(gateway_.all().FindBearer(old.access_token, back_ns));
+  EXPECT_FALSE(gateway_.FindBearer(old.access_token, back_ns));
 }
 
 }  // namespace
