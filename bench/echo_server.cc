@@ -1,6 +1,5 @@
 #include "bench/echo_server.h"
 
-#include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 #include <sys/types.h>

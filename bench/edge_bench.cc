@@ -79,7 +79,9 @@ Status ChangeMap(const EdgeSetup& setup, const std::vector<std::string>& action)
       setup.coordinator->http_address(), "--keys", setup.exchanges.front()->keys_path()};
   command.insert(command.end(), action.begin(), action.end());
   auto child = ChildProcess::Start(std::move(command), [](int) {
-    dup2(open("/dev/null", O_WRONLY | O_CLOEXEC), STDOUT_FILENO);
+    if (const int null = open("/dev/null", O_WRONLY | O_CLOEXEC); null >= 0) {
+      dup2(null, STDOUT_FILENO);
+    }
   });
   if (!child) {
     return child.error();

@@ -76,8 +76,7 @@ TEST_F(DoctorTest, CapacityIsComputedFromAFiguresFile) {
   const Finished large =
       RunLockstep({"capacity", "--figures", path, "--accounts", "100000000", "--orders", "1000000",
                    "--symbols", "10000", "--subscribers", "10000000"});
-  EXPECT_THAT(large.output, AllOf(ContainsRegex("\nedge +[1-9]"),
-                                  HasSubstr("0.17 ×  the accounts of a cluster")));
+  EXPECT_THAT(large.output, AllOf(ContainsRegex("\nedge +[1-9]"), HasSubstr("47 clusters of 3")));
   std::ofstream(path) << "{}";
   EXPECT_EQ(RunLockstep({"capacity", "--figures", path}).exit_code, 1);
 }

@@ -4,7 +4,6 @@
 #include <charconv>
 #include <string_view>
 
-#include "engine/checks/account_checks.h"
 #include "engine/checks/book_probe.h"
 #include "engine/checks/order_checks.h"
 

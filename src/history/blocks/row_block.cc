@@ -1,6 +1,6 @@
 #include "history/blocks/row_block.h"
 
-#include <algorithm>
+#include <algorithm>  // IWYU pragma: keep
 #include <array>
 #include <cstdint>
 #include <cstring>

@@ -20,6 +20,9 @@ constexpr int kProbeTimeoutMs = 100;
 int Probe(const sockaddr_storage& address, socklen_t length) {
   const FileDescriptor probe(
       socket(address.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  if (probe.get() < 0) {
+    return 0;
+  }
   if (connect(probe.get(), reinterpret_cast<const sockaddr*>(&address), length) != 0 &&
       errno != EINPROGRESS) {
     return errno;
