@@ -82,9 +82,6 @@ class Sequencer {
   // Max time until the next call to Commit; 0: call it immediately.
   [[nodiscard]] virtual std::int64_t MaxSleepNs() const { return INT64_MAX; }
 
-  // Sleeps until the armed `waker` is notified, Commit has work, or the time has passed.
-  virtual void Sleep(Waker& waker, std::int64_t timeout_ns) { waker.Wait(timeout_ns); }
-
   // ---- engine thread ----
 
   // True: the sequencer applies entries on its own thread, which also runs the EngineWork between

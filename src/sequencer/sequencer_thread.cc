@@ -107,7 +107,7 @@ void SequencerThread::Sleep() {
   if ((IsSlowed() || !ring_.IsNotified()) && !sequencer_.HasWork() &&
       !stopping_.load(std::memory_order_acquire)) {
     sleep_lock_.BeginSleep();
-    sequencer_.Sleep(waker, sleep_ns);
+    waker.Wait(sleep_ns);
     sleep_lock_.EndSleep();
   }
   waker.Disarm();

@@ -77,15 +77,13 @@ std::expected<std::int64_t, AppendError> AeronConsensus::Append(std::span<const 
 }
 
 std::size_t AeronConsensus::Commit() {
-  threads_.BeginConsensusCycle(block_.module_state == kAeronStateActive);
+  threads_.BeginConsensusCycle();
   if (MustSkipCycle() || IsAheadInReplay()) {
     return 0;
   }
   const std::int64_t began_ns = options_.clock->MonotonicNs();
   AeronTurn turn{.uncounted_ns = threads_.listening_clock().OnDutyCycle(began_ns),
-                 .vote_floor = vote_floor_,
-                 .runs_io = threads_.consensus_runs_io() ? 1 : 0};
-  const AeronBlock before = block_;
+                 .vote_floor = vote_floor_};
   for (std::uint32_t exited = exited_.exchange(0); exited != 0; exited &= exited - 1) {
     pacer_.OnExit(std::countr_zero(exited), began_ns - turn.uncounted_ns);
   }
@@ -104,11 +102,8 @@ std::size_t AeronConsensus::Commit() {
   pacer_.OnDutyCycle(block_, now_ns - turn.uncounted_ns);
   snapshots_.MeasurePause(block_.ready != 0 && block_.module_state == kAeronStateSnapshot, now_ns);
   SnapshotIfDue();
-  if (work > 0 && turn.runs_io == 0) {
+  if (work > 0) {
     threads_.WakeIo();
-    threads_.WakeService();
-  } else if (block_.commit_position != before.commit_position ||
-             block_.module_state != before.module_state) {
     threads_.WakeService();
   }
   return static_cast<std::size_t>(work);
@@ -235,6 +230,7 @@ void AeronConsensus::Report(std::string_view text, bool is_fatal) {
   if (is_from_module) {
     // The module reports why it starts an election, and then waits for the driver and the archive.
     threads_.SetInElection(true);
+    threads_.WakeIo();
   }
   if (is_from_module && lost_.OnFailedElection(text)) {
     options_.warn(

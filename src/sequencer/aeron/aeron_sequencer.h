@@ -68,9 +68,6 @@ class AeronSequencer final : public Sequencer {
   std::size_t Commit() override { return consensus_.Commit(); }
   [[nodiscard]] bool HasWork() const override { return threads_.HasConsensusWork(); }
   [[nodiscard]] std::int64_t MaxSleepNs() const override { return threads_.MaxConsensusSleepNs(); }
-  void Sleep(Waker& waker, std::int64_t timeout_ns) override {
-    threads_.SleepConsensus(waker, timeout_ns);
-  }
 
   // ---- engine thread ----
   std::size_t ApplyCommitted(StateMachine& /*state*/, std::size_t /*limit*/) override { return 0; }

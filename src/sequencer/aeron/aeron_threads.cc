@@ -3,12 +3,6 @@
 #include "base/threads/thread_kind.h"
 
 namespace lockstep {
-namespace {
-
-// The I/O thread takes over if the sequencer thread begins no duty cycle for this long.
-constexpr std::int64_t kBlockedNs = 20'000'000;
-
-}  // namespace
 
 void AeronThreads::SetUrgency(const char* thread, bool& is_urgent) const {
   if (traffic_.IsDense(options_.clock->MonotonicNs()) == is_urgent) {
@@ -19,39 +13,9 @@ void AeronThreads::SetUrgency(const char* thread, bool& is_urgent) const {
 
 // ---- sequencer thread ----
 
-void AeronThreads::BeginConsensusCycle(bool is_active) {
-  const std::int64_t now_ns = options_.clock->MonotonicNs();
-  consensus_began_ns_.store(now_ns, std::memory_order_relaxed);
-  if (is_active && !in_election_.load(std::memory_order_relaxed) && !traffic_.IsDense(now_ns) &&
-      options_.cores.driver == kNoCore && options_.file_sync_level == 0) {
-    consensus_runs_io_.store(true, std::memory_order_relaxed);
-  } else {
-    ReturnIo();
-  }
+void AeronThreads::BeginConsensusCycle() {
   consensus_work_seen_ = consensus_work_.load(std::memory_order_acquire);
   SetUrgency("sequencer", consensus_is_urgent_);
-}
-
-void AeronThreads::SetInElection(bool in_election) {
-  in_election_.store(in_election, std::memory_order_relaxed);
-  if (in_election) {
-    ReturnIo();
-  }
-}
-
-void AeronThreads::ReturnIo() {
-  if (consensus_runs_io()) {
-    consensus_runs_io_.store(false);
-    WakeIo();
-  }
-}
-
-void AeronThreads::SleepConsensus(Waker& waker, std::int64_t timeout_ns) {
-  if (consensus_runs_io()) {
-    sockets_.Wait(waker.fd(), timeout_ns);
-  } else {
-    waker.Wait(timeout_ns);
-  }
 }
 
 bool AeronThreads::HasConsensusWork() const {
@@ -65,20 +29,7 @@ void AeronThreads::OnIoThread() {
   PinToCore(options_.cores.driver);
 }
 
-bool AeronThreads::IoIsServed() const {
-  return consensus_runs_io() &&
-         options_.clock->MonotonicNs() - consensus_began_ns_.load(std::memory_order_relaxed) <
-             kBlockedNs;
-}
-
 void AeronThreads::WaitForIo() {
-  if (IoIsServed()) {
-    for (io_waker_.Arm(); IoIsServed(); io_waker_.Arm()) {
-      io_waker_.Wait(kBlockedNs);
-      io_waker_.Disarm();
-    }
-    return;
-  }
   SetUrgency("aeron-io", io_is_urgent_);
   if (options_.cores.driver != kNoCore || StaysAwake()) {
     YieldCore();

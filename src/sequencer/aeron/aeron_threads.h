@@ -1,10 +1,5 @@
 // Decides when the three threads of a cluster member sleep, wakes them, and sets their priorities.
 //
-// While traffic is thin, a wake-up costs more than the work that follows it. The sequencer thread
-// then runs the media driver and the archive itself, which saves an order four hand-overs. The I/O
-// thread takes them back under heavy traffic, in elections and snapshots, and whenever the
-// sequencer thread is blocked. It always keeps them if the archive syncs, or if it has its own core.
-//
 // Threads: see the headings here and in AeronThreadHost.
 #pragma once
 
@@ -37,10 +32,7 @@ class AeronThreads final : public AeronThreadHost {
 
   // ---- sequencer thread ----
   // Call this at the start of each duty cycle of the consensus module.
-  // `is_active`: the module is not starting, stopping or taking a snapshot.
-  void BeginConsensusCycle(bool is_active);
-  [[nodiscard]] bool consensus_runs_io() const { return consensus_runs_io_.load(); }
-  void SleepConsensus(Waker& waker, std::int64_t timeout_ns);
+  void BeginConsensusCycle();
   [[nodiscard]] bool HasConsensusWork() const;
   [[nodiscard]] std::int64_t MaxConsensusSleepNs() const {
     // A leader wakes at least twice in each heartbeat interval.
@@ -49,7 +41,9 @@ class AeronThreads final : public AeronThreadHost {
     return StaysAwake() ? 0 : MaxSleepNs(usual_ns);
   }
   [[nodiscard]] ListeningClock& listening_clock() { return listening_clock_; }
-  void SetInElection(bool in_election);
+  void SetInElection(bool in_election) {
+    in_election_.store(in_election, std::memory_order_relaxed);
+  }
   void SetJoined() { has_joined_.store(true, std::memory_order_relaxed); }
   [[nodiscard]] bool has_joined() const { return has_joined_.load(std::memory_order_relaxed); }
 
@@ -83,8 +77,6 @@ class AeronThreads final : public AeronThreadHost {
     return !in_election_.load(std::memory_order_relaxed) &&
            traffic_.StaysAwake(options_.clock->MonotonicNs());
   }
-  void ReturnIo();
-  [[nodiscard]] bool IoIsServed() const;
   // Sets the priority of a thread that sends or receives heartbeats. Such a thread outranks the
   // others, except under heavy traffic.
   void SetUrgency(const char* thread, bool& is_urgent) const;
@@ -110,8 +102,6 @@ class AeronThreads final : public AeronThreadHost {
   std::atomic<std::uint64_t> io_work_{0};
   std::uint64_t io_work_seen_ = 0;
 
-  std::atomic<bool> consensus_runs_io_{false};
-  std::atomic<std::int64_t> consensus_began_ns_{0};  // its latest duty cycle
   std::atomic<bool> in_election_{true};
   std::atomic<bool> has_joined_{false};  // the first election is over
 };

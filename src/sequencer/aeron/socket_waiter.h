@@ -1,7 +1,7 @@
 // Sleeps until one of the media driver's UDP sockets is readable, and returns which ones are.
 //
 // Level-triggered: if the caller leaves data unread, the next Wait returns immediately.
-// Threads: any for Wait; one at a time for the rest.
+// Threads: one.
 #pragma once
 
 #include <cstdint>

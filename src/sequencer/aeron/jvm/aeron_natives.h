@@ -36,10 +36,8 @@ struct AeronTurn {
   std::int64_t heartbeat_timeout_ns = 0;  // between elections
   LogState vote_floor{};                  // see sequencer/members/recovery_rule.h
   std::int64_t exited_leader = -1;        // the election does not wait for this member; -1: none
-  std::int64_t runs_io = 0;               // 1: run the media driver and the archive first
 };
 inline constexpr std::int64_t kAeronLeaderRole = 2;
-inline constexpr std::int64_t kAeronStateActive = 1;
 inline constexpr std::int64_t kAeronStateSnapshot = 3;
 inline constexpr std::int64_t kAeronElectionInit = 0;
 inline constexpr std::int64_t kAeronElectionCanvass = 1;
@@ -57,8 +55,6 @@ class AeronThreadHost {
   // ---- I/O thread: media driver and archive ----
   virtual void OnIoThread() = 0;
   virtual void WaitForIo() = 0;
-
-  // ---- the I/O thread or the sequencer thread, never both at once ----
   virtual void WatchSocket(int fd, std::uint16_t port) = 0;
   // The ports of the readable sockets, in the form of SocketWaiter::Ports.
   virtual std::uint64_t ReadablePorts() = 0;

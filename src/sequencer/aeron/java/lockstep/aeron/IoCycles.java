@@ -2,17 +2,14 @@ package lockstep.aeron;
 
 import io.aeron.archive.Archive;
 import io.aeron.driver.MediaDriver;
-import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * Runs the duty cycles of the media driver and the archive. aeron_threads.h decides whether the I/O
- * thread or the sequencer thread runs them.
+ * Runs the duty cycles of the media driver and the archive.
  *
- * <p>Threads: those two; a lock keeps their cycles apart.
+ * <p>Threads: the I/O thread. The archive's sessions reject calls from any other thread.
  */
 final class IoCycles {
-  private final ReentrantLock lock = new ReentrantLock();
   private final AgentInvoker driver;
   private final DriverSockets sockets;
   private final DriverTurns driverTurns;
@@ -32,11 +29,8 @@ final class IoCycles {
     setupRetries = new SetupRetries(driver);
   }
 
-  /** Returns the work count, which is 0 if the other thread is in a cycle. */
+  /** Returns the work count. */
   int run(final boolean isFailover) {
-    if (!lock.tryLock()) {
-      return 0;
-    }
     try {
       if (isFailover) {
         setupRetries.hurry();
@@ -51,8 +45,6 @@ final class IoCycles {
       return work;
     } catch (final IllegalAccessException ex) {
       throw new IllegalStateException(ex);
-    } finally {
-      lock.unlock();
     }
   }
 }

@@ -7,11 +7,11 @@ final class Natives {
   /** I/O thread: sleeps until a socket is readable or another thread wakes it. */
   static native void waitForIo();
 
-  /** In IoCycles: the driver reads from this socket. A socket may be reported again. */
+  /** I/O thread: the driver reads from this socket. A socket may be reported again. */
   static native void watchSocket(int descriptor, int port);
 
   /**
-   * In IoCycles: the local ports of up to four readable sockets, 16 bits each. -1: there are more,
+   * I/O thread: the local ports of up to four readable sockets, 16 bits each. -1: there are more,
    * or they are unknown.
    */
   static native long readablePorts();

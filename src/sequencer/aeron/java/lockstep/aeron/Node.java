@@ -323,8 +323,7 @@ final class Node {
       rules.correctPositions();
       catchUpTerm.beforeTurn();
     }
-    int work = turn.runsIo() ? io.run(false) : 0;
-    work += consensus.invoke();
+    int work = consensus.invoke();
     if (consensus.isClosed()) {
       return -1;
     }

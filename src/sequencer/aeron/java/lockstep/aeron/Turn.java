@@ -4,7 +4,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The parameters that C++ sets for one duty cycle of the consensus module: see AeronTurn. */
 final class Turn {
-  private static final int BYTES = 80;
+  private static final int BYTES = 72;
 
   private final UnsafeBuffer fields = new UnsafeBuffer(0, 0);
 
@@ -46,9 +46,5 @@ final class Turn {
 
   int exitedLeader() {
     return (int) fields.getLong(64);
-  }
-
-  boolean runsIo() {
-    return fields.getLong(72) != 0;
   }
 }
