@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <initializer_list>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -26,24 +27,37 @@ class DamageTest : public FaultTest {
     double where = 0.5;
   };
 
+  std::optional<std::filesystem::path> KillAndFind(std::string_view name) {
+    AwaitTrading();
+    cluster().Kill(kNode);
+    const auto files = MarketFilesOf(cluster().data_directory(kNode));
+    const auto file = std::ranges::find_if(
+        files, [&](const std::filesystem::path& path) { return path.native().contains(name); });
+    return file == files.end() ? std::nullopt : std::optional(*file);
+  }
+
+  void Rejoin() {
+    Start(kNode);
+    const Status ready = cluster().AwaitReady(kNode);
+    ASSERT_TRUE(ready.ok()) << ready.message();
+    AwaitCompleteLogs();
+  }
+
   // Several cases share one cluster, because startup takes most of the time.
   void ExpectRecoveryFrom(std::initializer_list<Case> cases) {
     StartTraders(25);
     ASSERT_NO_FATAL_FAILURE(TakeSnapshot(1));
     for (const Case& one : cases) {
       fmt::print("{} of {}\n", NameOf(one.damage), one.name);
-      AwaitTrading();
-      cluster().Kill(kNode);
-      const auto files = MarketFilesOf(cluster().data_directory(kNode));
-      const auto file = std::ranges::find_if(files, [&](const std::filesystem::path& path) {
-        return path.native().contains(one.name);
-      });
-      ASSERT_NE(file, files.end());
-      DamageFile(*file, one.damage, one.where);
-      Start(kNode);
-      const Status ready = cluster().AwaitReady(kNode);
-      ASSERT_TRUE(ready.ok()) << ready.message();
-      ASSERT_NO_FATAL_FAILURE(AwaitCompleteLogs());
+      std::optional<std::filesystem::path> file = KillAndFind(one.name);
+      // A rebuilt history has no table file until a restart writes one from its write-ahead log.
+      for (int restarts = 0; !file && restarts < 5; ++restarts) {
+        ASSERT_NO_FATAL_FAILURE(Rejoin());
+        file = KillAndFind(one.name);
+      }
+      ASSERT_TRUE(file.has_value());
+      DamageFile(file.value_or(""), one.damage, one.where);
+      ASSERT_NO_FATAL_FAILURE(Rejoin());
     }
     StopAndCompare();
   }
