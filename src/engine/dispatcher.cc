@@ -189,21 +189,25 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
   parts_.events.EndCommand();
 }
 
+// The loop runs at most twice. A second call of Admit would keep the compiler from inlining it.
 Deduplicator::Verdict Dispatcher::Admit(const Deduplicator::Hashes& hashes) {
-  const Deduplicator::Verdict verdict = parts_.requests.Admit(parts_.current.context, hashes);
-  return verdict.rejection == RejectReason::REQUEST_TABLE_FULL ? AdmitWithOwnQuota(hashes)
-                                                               : verdict;
+  for (;;) {
+    const Deduplicator::Verdict verdict = parts_.requests.Admit(parts_.current.context, hashes);
+    if (verdict.rejection != RejectReason::REQUEST_TABLE_FULL || !GiveOwnQuota()) [[likely]] {
+      return verdict;
+    }
+  }
 }
 
-Deduplicator::Verdict Dispatcher::AdmitWithOwnQuota(const Deduplicator::Hashes& hashes) {
+bool Dispatcher::GiveOwnQuota() {
   EngineState& state = parts_.state;
   const CommandContext& context = parts_.current.context;
   AccountSlot account = state.accounts.Find(context.account);
   if (account != 0 || !IsSenderRegistered(state, context) || !state.HasRoomForAccount()) {
-    return {nullptr, false, RejectReason::REQUEST_TABLE_FULL};
+    return false;
   }
   state.accounts.EnsureRow(context.account, account);
-  return parts_.requests.Admit(context, hashes);
+  return true;
 }
 
 void Dispatcher::ReadContext(std::span<const std::byte> command) {

@@ -47,7 +47,7 @@ class Dispatcher {
   [[nodiscard]] Deduplicator::Verdict Admit(const Deduplicator::Hashes& hashes);
   // Accounts without a row share one request quota, which one of them could use up. A registered
   // account then gets a row, and with it a quota of its own.
-  [[gnu::noinline]] Deduplicator::Verdict AdmitWithOwnQuota(const Deduplicator::Hashes& hashes);
+  [[gnu::noinline]] bool GiveOwnQuota();
   void ReadContext(std::span<const std::byte> command);
   void RejectMalformed(std::uint16_t index, std::span<const std::byte> command, ShapeError error);
   // Responds to a request that is not executed: with its first outcome, or with a Reject.
