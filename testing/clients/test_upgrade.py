@@ -59,7 +59,11 @@ def unpack(release, directory):
     if not RELEASED.exists():
         pytest.skip("the released program is not next to the checkout: ../shared/released")
     subprocess.run(["tar", "--zstd", "-xf", RELEASED / release / "program.tar.zst", "-C", directory], check=True)
-    return str(directory / "program/lockstep")
+    program = str(directory / "program/lockstep")
+    loaded = subprocess.run([program, "--help"], capture_output=True, text=True)
+    if "error while loading shared libraries" in loaded.stderr:
+        pytest.skip("the released program needs the libraries of Debian 12")
+    return program
 
 
 @pytest.fixture

@@ -75,7 +75,7 @@ class Packages(unittest.TestCase):
         unpack(RELEASED / "program.tar.zst", self.directory)
         unpack(RELEASED / "data/exchange-stopped.tar.zst", self.directory)
         self.debian.run("apt-get", "install", "--yes", "--no-install-recommends", "librocksdb7.8", "libprometheus-cpp-core1.0", "libsodium23",
-                        "libsqlite3-0", "libfmt9", "libtomlplusplus3", "libssl3")
+                        "libsqlite3-0", "libfmt9", "libtomlplusplus3", "libssl3", "libsimdjson14")
         self.debian.run("useradd", "--system", "--home-dir", DATA, "--shell", "/usr/sbin/nologin", "lockstep")
         for file in (self.directory / "program").iterdir():
             self.debian.put(file, "/usr/local/lib/lockstep")

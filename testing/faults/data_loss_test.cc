@@ -3,14 +3,13 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <cstdlib>
 #include <string>
 
 #include "testing/faults/fault_fixture.h"
 #include "testing/faults/file_damage.h"
 #include "testing/support/directories.h"
 #include "testing/support/http_get.h"
-#include "testing/support/shared_file.h"
+#include "testing/support/released_program.h"
 
 namespace lockstep::testing_system {
 namespace {
@@ -144,14 +143,11 @@ TEST_F(DataLossTest, OperatorAcceptsTheLossOfAMember) {
 class UpgradedDataLossTest : public DataLossTest {
  protected:
   void SetUp() override {
-    const std::string archive = SharedFile("released/7f5ade4/program.tar.zst");
-    if (archive.empty()) {
-      GTEST_SKIP() << "the released binary is missing: put it at ../shared/released or set "
-                      "LOCKSTEP_SHARED_DIR";
+    const auto program = testing_support::UnpackRelease("7f5ade4", directory());
+    if (!program) {
+      GTEST_SKIP() << program.error().message();
     }
-    const std::string unpack = "tar --zstd -xf '" + archive + "' -C '" + directory() + "'";
-    ASSERT_EQ(std::system(unpack.c_str()), 0);  // NOLINT(cert-env33-c): ours, no input
-    StartHosts({.executable = directory() + "/program/lockstep"});
+    StartHosts({.executable = *program});
   }
 };
 

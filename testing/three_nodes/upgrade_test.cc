@@ -10,7 +10,6 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <cstdlib>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -22,8 +21,8 @@
 #include "testing/launch/local_cluster.h"
 #include "testing/launch/local_node.h"
 #include "testing/support/directories.h"
+#include "testing/support/released_program.h"
 #include "testing/support/run_lockstep.h"
-#include "testing/support/shared_file.h"
 #include "testing/three_nodes/sdk_fixture.h"
 
 namespace lockstep::testing_system {
@@ -41,13 +40,10 @@ constexpr const char* kTimeoutSettings =
 class ClusterUpgradeTest : public ClusterSdkTest {
  protected:
   void SetUp() override {
-    const std::string archive = SharedFile("released/7efe502/program.tar.zst");
-    if (archive.empty()) {
-      GTEST_SKIP() << "the released binary is missing: put it at ../shared/released or set "
-                      "LOCKSTEP_SHARED_DIR";
+    const auto program = testing_support::UnpackRelease("7efe502", directory());
+    if (!program) {
+      GTEST_SKIP() << program.error().message();
     }
-    const std::string unpack = "tar --zstd -xf '" + archive + "' -C '" + directory() + "'";
-    ASSERT_EQ(std::system(unpack.c_str()), 0);  // NOLINT(cert-env33-c): ours, no input
     StartWithAccounts({.executable = released(), .cluster_settings = kTimeoutSettings});
   }
 

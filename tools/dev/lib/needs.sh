@@ -80,6 +80,21 @@ provide_programs() {  # need…
   fi
 }
 
+# The released programs in ../shared/released link Debian 12's simdjson, which today's build does not need.
+# Unpacks that library for the upgrade tests. On other systems the programs cannot run, and those tests are skipped.
+provide_released_libraries() {
+  local home=$PWD/build/programs/released
+  [ -d "$(shared_directory)/released" ] && have apt-get && [ -e /usr/lib/x86_64-linux-gnu/librocksdb.so.7.8 ] || return 0
+  if [ ! -d "$home/usr" ]; then
+    apt_update
+    say "unpacking into build/programs: libsimdjson14, for the released programs"
+    mkdir -p "$home"
+    quietly apt-download env -C "$home" apt-get "${apt_options[@]}" download libsimdjson14 || fail "libsimdjson14 could not be downloaded: check the network"
+    dpkg-deb --extract "$home"/libsimdjson14_*.deb "$home"
+  fi
+  export LD_LIBRARY_PATH=$home/usr/lib/x86_64-linux-gnu${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}
+}
+
 download_jars() {
   say "downloading Aeron and sbe-tool from Maven Central (6 MB)"
   quietly maven mvn -B -f tools/dev/pom.xml dependency:copy ||
@@ -111,5 +126,6 @@ setup() {  # job…
   provide "$environment" "${needs[@]}"
   provide "" "${from_debian[@]}"
   provide_programs "${programs[@]}"
+  [[ " $* " != *" test "* ]] || provide_released_libraries
   has_jars || download_jars
 }
