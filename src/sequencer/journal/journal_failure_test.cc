@@ -156,18 +156,23 @@ TEST_F(JournalChild, DISABLED_CommitUntilItFails) {
   std::fflush(stdout);
 }
 
+constexpr const char* kCannotTrace =
+    "strace is missing or not permitted, so no failure can be injected";
+
+bool CanTrace(const std::string& directory) {
+  ChildProcess probe =
+      RunDisabledTest("NoSuchTest", kDirectoryVariable, directory,
+                      {"strace", "-E", kNoLeakCheck, "-f", "-qq", "-o", "/dev/null"});
+  OutputToEnd(probe);
+  return probe.AwaitExit(60'000).value_or(-1) == 0;
+}
+
 class FailedCallTest : public JournalTest, public testing::WithParamInterface<const char*> {};
 
 TEST_P(FailedCallTest, NothingIsAcceptedAfterTheFailure) {
   const std::string call = GetParam();
-  {
-    ChildProcess probe =
-        RunDisabledTest("NoSuchTest", kDirectoryVariable, directory_.path(),
-                        {"strace", "-E", kNoLeakCheck, "-f", "-qq", "-o", "/dev/null"});
-    OutputToEnd(probe);
-    if (probe.AwaitExit(60'000).value_or(-1) != 0) {
-      GTEST_SKIP() << "strace is missing or not permitted, so no failure can be injected";
-    }
+  if (!CanTrace(directory_.path())) {
+    GTEST_SKIP() << kCannotTrace;
   }
   // Create a log first, so that the traced calls belong only to commits.
   {
@@ -205,6 +210,43 @@ TEST_P(FailedCallTest, NothingIsAcceptedAfterTheFailure) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Calls, FailedCallTest, testing::Values("fdatasync", "pwrite64"));
+
+// Takes snapshots of a log that commits never sync, until strace makes a sync fail.
+TEST_F(JournalFailureTest, DISABLED_SnapshotUntilASyncFails) {
+  JournalOptions options = Options();
+  options.directory = std::getenv(kDirectoryVariable);
+  options.sync = SyncPolicy::kNone;
+  CountingStateMachine state;
+  JournalSequencer sequencer(options);
+  ASSERT_TRUE(sequencer.Recover(state).ok());
+  for (std::uint64_t number = 1; number <= 10 && !sequencer.storage_failed(); ++number) {
+    AppendAndApply(sequencer, state, number, number);
+    while (sequencer.snapshot_position() != sequencer.applied_position() &&
+           !sequencer.storage_failed()) {
+      [[maybe_unused]] const Status may_be_busy = sequencer.TakeSnapshot(state);
+      std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    }
+  }
+  while (!sequencer.TakeSnapshot(state).ok()) {  // until the last snapshot has ended
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
+  std::printf("snapshot %s: %s\n",
+              sequencer.snapshot_position() == sequencer.applied_position() ? "valid" : "discarded",
+              sequencer.StorageError().c_str());
+  std::fflush(stdout);
+}
+
+TEST_F(JournalFailureTest, ASnapshotIsValidOnlyIfItsLogWasSynced) {
+  if (!CanTrace(directory_.path())) {
+    GTEST_SKIP() << kCannotTrace;
+  }
+  const ChildProcess child = RunDisabledTest(
+      "JournalFailureTest.DISABLED_SnapshotUntilASyncFails", kDirectoryVariable, directory_.path(),
+      {"strace", "-E", kNoLeakCheck, "-f", "-qq", "-o", "/dev/null", "-P", SegmentPath(0), "-e",
+       "trace=fdatasync", "-e", "inject=fdatasync:error=EIO:when=3+"});
+  EXPECT_THAT(OutputToEnd(child),
+              HasSubstr("snapshot discarded: " + SegmentPath(0) + ": fdatasync"));
+}
 
 class FullDiskTest : public JournalTest {
  protected:

@@ -27,6 +27,19 @@ JournalOptions WithDefaults(JournalOptions options) {
   return options;
 }
 
+Result<Segment> SegmentAt(const std::string& directory, std::int64_t position) {
+  auto segments = ListSegments(directory);
+  if (!segments) {
+    return std::unexpected(segments.error());
+  }
+  const auto found = std::ranges::upper_bound(*segments, position, {}, &Segment::End);
+  if (found == segments->end()) {
+    return Error(StatusCode::kCorruption,
+                 directory + ": no segment has position " + std::to_string(position));
+  }
+  return std::move(*found);
+}
+
 }  // namespace
 
 JournalSequencer::JournalSequencer(JournalOptions options)
@@ -37,13 +50,7 @@ JournalSequencer::JournalSequencer(JournalOptions options)
       writer_(options_, ring_, health_, allocator_),
       keeper_(
           snapshots_,
-          {.log = [this](std::int64_t position) -> Result<bool> {
-             if (writer_.durable() >= position) {
-               return true;
-             }
-             writer_.RequestSync();
-             return false;
-           },
+          {.log = [this](std::int64_t position) { return MakeDurable(position); },
            .other = options_.snapshot_gate},
           [this](std::int64_t position) { return RemoveSegmentsBefore(log_directory_, position); },
           options_.warn) {}
@@ -205,14 +212,29 @@ std::size_t JournalSequencer::ApplyCommitted(StateMachine& state, std::size_t li
 }
 
 Status JournalSequencer::CloseToOlderPrograms() {
-  const auto segments = ListSegments(log_directory_);
-  if (!segments) {
-    return segments.error();
+  const auto current = SegmentAt(log_directory_, apply_cursor_);
+  return current ? lockstep::CloseToOlderPrograms(*current) : current.error();
+}
+
+// Uses a descriptor of its own, so that no commit waits for this sync. The writer has synced every
+// segment that it has left.
+Result<bool> JournalSequencer::MakeDurable(std::int64_t position) {
+  if (writer_.durable() >= position) {
+    return true;
   }
-  const auto current = std::ranges::find_if(
-      *segments, [this](const Segment& segment) { return segment.End() > apply_cursor_; });
-  LOCKSTEP_ASSERT(current != segments->end());
-  return lockstep::CloseToOlderPrograms(*current);
+  const auto segment = SegmentAt(log_directory_, position);
+  if (!segment) {
+    return std::unexpected(segment.error());
+  }
+  const auto file = OpenFile(segment->path, O_WRONLY);
+  if (!file) {
+    return std::unexpected(file.error());
+  }
+  if (const Status synced = SyncData(file->get(), segment->path); !synced.ok()) {
+    health_.Fail(synced);
+  }
+  // The kernel may have reported an error only to the writer.
+  return health_.failed() ? Error(StatusCode::kIoError, health_.Message()) : Result<bool>(true);
 }
 
 Status JournalSequencer::TakeSnapshot(const StateMachine& state) {

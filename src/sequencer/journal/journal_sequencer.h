@@ -86,6 +86,8 @@ class JournalSequencer final : public Sequencer {
   [[nodiscard]] Status LoadSnapshot(StateMachine& state);
   [[nodiscard]] Status ReplayLog(StateMachine& state);
   [[nodiscard]] Status OpenLog(std::vector<Segment>& segments, const LogEnd& end);
+  // The log's DurabilityGate, for a committed position. Runs on the snapshot keeper's thread.
+  [[nodiscard]] Result<bool> MakeDurable(std::int64_t position);
 
   const JournalOptions options_;
   const std::string log_directory_;

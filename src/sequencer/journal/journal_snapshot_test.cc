@@ -254,7 +254,7 @@ TEST_F(JournalSnapshotTest, TradingContinuesDuringASnapshot) {
   EXPECT_EQ(sequencer.recovery().replayed_entries, 0U);
 }
 
-TEST_F(JournalSnapshotTest, WithoutSyncTheLogIsMadeDurableBeforeTheSnapshotIsValid) {
+TEST_F(JournalSnapshotTest, WithoutSyncASnapshotNeedsNoFurtherCommit) {
   auto options = Options();
   options.sync = SyncPolicy::kNone;
   CountingStateMachine state;
@@ -262,14 +262,7 @@ TEST_F(JournalSnapshotTest, WithoutSyncTheLogIsMadeDurableBeforeTheSnapshotIsVal
   ASSERT_TRUE(sequencer.Recover(state).ok());
   AppendAndApply(sequencer, state, 1, 5);
   ASSERT_TRUE(sequencer.TakeSnapshot(state).ok());
-  std::thread idle([&] {
-    while (sequencer.snapshot_position() == 0) {
-      sequencer.Commit();
-      std::this_thread::yield();
-    }
-  });
   AwaitSnapshot(sequencer, sequencer.applied_position());
-  idle.join();
 }
 
 TEST_F(JournalSnapshotTest, StoppingWhileAChildWritesLeavesNothingBehind) {

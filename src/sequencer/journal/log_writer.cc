@@ -105,7 +105,7 @@ bool LogWriter::Flush() {
 }
 
 // Has the kernel write the pieces of the segment that the offsets `from` to `to` have completed.
-// Otherwise the sync for a snapshot or for the segment's end would hold up orders while it writes
+// Otherwise the sync at the segment's end would hold up orders while it writes
 // the whole segment. That sync also reports any error, and writes whatever is skipped here.
 void LogWriter::StartWriteback(std::int64_t from, std::int64_t to) {
   const std::int64_t begin = from - from % kWritebackBytes;
@@ -134,7 +134,7 @@ bool LogWriter::Sync() {
 }
 
 bool LogWriter::SyncIsDue() const {
-  if (options_.sync == SyncPolicy::kAlways || sync_requested_.load(std::memory_order_acquire)) {
+  if (options_.sync == SyncPolicy::kAlways) {
     return true;
   }
   return options_.sync == SyncPolicy::kInterval &&
@@ -153,11 +153,8 @@ std::size_t LogWriter::Commit() {
   if (!Flush()) {
     return 0;
   }
-  if (SyncIsDue()) {
-    sync_requested_.store(false, std::memory_order_release);
-    if (!Sync()) {
-      return 0;
-    }
+  if (SyncIsDue() && !Sync()) {
+    return 0;
   }
   committed_position_.store(appended_position_.load(std::memory_order_relaxed),
                             std::memory_order_release);
@@ -167,11 +164,8 @@ std::size_t LogWriter::Commit() {
 }
 
 void LogWriter::WorkWhenIdle() {
-  if (durable_.load(std::memory_order_relaxed) < flushed_ && unproven_ && SyncIsDue()) {
-    sync_requested_.store(false, std::memory_order_release);
-    if (!Sync()) {
-      return;
-    }
+  if (durable_.load(std::memory_order_relaxed) < flushed_ && unproven_ && SyncIsDue() && !Sync()) {
+    return;
   }
   MarkIfUseful();
 }

@@ -2,7 +2,7 @@
 // The engine thread applies them from the same memory.
 //
 // Threads: call Open before the threads start. Append, Commit and Close run on the sequencer
-// thread. Any thread may call RequestSync and the getters.
+// thread. Any thread may call the getters.
 #pragma once
 
 #include <atomic>
@@ -42,9 +42,6 @@ class LogWriter {
   std::size_t Commit();
   // Commits and syncs everything, regardless of the policy, and writes a mark at the end.
   void Close();
-
-  // Makes the next Commit sync, regardless of the policy. Any thread.
-  void RequestSync() { sync_requested_.store(true, std::memory_order_release); }
 
   // The duration of each sync to disk, and of each Commit that released entries (write and sync).
   // Any thread.
@@ -86,7 +83,6 @@ class LogWriter {
   std::optional<WorkQueue> writeback_;  // only with SyncPolicy::kNone
   LatencyHistogram sync_latency_;
   LatencyHistogram commit_latency_;
-  std::atomic<bool> sync_requested_{false};
   std::atomic<std::int64_t> released_{0};
   std::atomic<std::int64_t> durable_{0};
   std::atomic<std::int64_t> appended_position_{0};
