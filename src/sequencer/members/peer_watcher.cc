@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdio>
+#include <memory>
 #include <utility>
 
 #include "base/smooth_clock.h"
@@ -75,13 +76,17 @@ bool PeerWatcher::Pause(Peer& peer, int connection) {
   return !stopping_;
 }
 
+// Two connections take turns. A process that dies with an unread request resets that connection,
+// which proves nothing (exit_watch.h), so the other one must be idle.
 void PeerWatcher::Watch(Peer& peer) {
-  RestClient client(peer.addresses.rest);
+  auto active = std::make_unique<RestClient>(peer.addresses.rest);
+  auto idle = std::make_unique<RestClient>(peer.addresses.rest);
   const RestRequest request = MakePublicRequest("/cluster/v1/status");
   bool is_reported = false;
   do {
+    std::swap(active, idle);
     const std::int64_t sent_ns = clock_.MonotonicNs();
-    const auto response = client.Send(request, kTimeoutMs);
+    const auto response = active->Send(request, kTimeoutMs);
     const std::int64_t took_ns = clock_.MonotonicNs() - sent_ns;
     const std::int64_t machine_ns = MachineNsOf(clock_);
     // Often a typo in the settings. But the name may resolve later, so the node continues.
@@ -108,7 +113,7 @@ void PeerWatcher::Watch(Peer& peer) {
       }
       peer.last = std::move(*status);
     }
-  } while (Pause(peer, client.connection()));
+  } while (Pause(peer, (idle->connection() >= 0 ? idle : active)->connection()));
 }
 
 std::vector<NodeStatus> PeerWatcher::Fresh(std::int64_t max_age_ns) const {
@@ -140,8 +145,8 @@ std::int64_t PeerWatcher::LongestRoundTripNs(std::int64_t max_age_ns) const {
   const std::int64_t oldest_ns = clock_.MonotonicNs() - max_age_ns;
   std::int64_t longest_ns = 0;
   for (const Peer& peer : peers_) {
-    // The first response includes the time to connect.
-    if (peer.heard_ns >= oldest_ns && peer.round_trips_ns.size() > 1) {
+    // The first response on each connection includes the time to connect.
+    if (peer.heard_ns >= oldest_ns && peer.round_trips_ns.size() > 2) {
       longest_ns = std::max(longest_ns, std::ranges::min(peer.round_trips_ns));
     }
   }
