@@ -63,6 +63,10 @@ class Sequencer {
   // Append or Commit.
   virtual void SetEngineWaker(Waker& waker, const std::atomic<bool>& early) = 0;
 
+  // Runs the sequencer thread's `loop`, and returns when it has ended. A sequencer whose I/O is bound
+  // to a thread of its own may run the loop there.
+  virtual void RunLoop(const std::function<void()>& loop) { loop(); }
+
   // ---- sequencer thread ----
 
   // Appends one entry (an SBE EntryHeader and its commands, at most limits::kMaxBatchBytes) and
@@ -81,6 +85,8 @@ class Sequencer {
 
   // Max time until the next call to Commit; 0: call it immediately.
   [[nodiscard]] virtual std::int64_t MaxSleepNs() const { return INT64_MAX; }
+  // Like Waker::Wait, but also returns when the sequencer has input for Commit.
+  virtual void Wait(Waker& waker, std::int64_t timeout_ns) { waker.Wait(timeout_ns); }
 
   // ---- engine thread ----
 

@@ -12,9 +12,11 @@ SequencerThread::SequencerThread(const SequencerThreadOptions& options, Batcher&
 
 void SequencerThread::Start() {
   thread_ = std::thread([this] {
-    ConfigureThread("sequencer", options_.kind);
-    PinToCore(options_.core);
-    Run();
+    sequencer_.RunLoop([this] {
+      ConfigureThread("sequencer", options_.kind);
+      PinToCore(options_.core);
+      Run();
+    });
   });
 }
 
@@ -107,7 +109,7 @@ void SequencerThread::Sleep() {
   if ((IsSlowed() || !ring_.IsNotified()) && !sequencer_.HasWork() &&
       !stopping_.load(std::memory_order_acquire)) {
     sleep_lock_.BeginSleep();
-    waker.Wait(sleep_ns);
+    sequencer_.Wait(waker, sleep_ns);
     sleep_lock_.EndSleep();
   }
   waker.Disarm();

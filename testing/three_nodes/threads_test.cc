@@ -57,6 +57,16 @@ TEST_F(ThreadsTest, CoresSectionPinsANodesThreads) {
   EXPECT_EQ(cores["engine"], last);
 }
 
+TEST_F(ThreadsTest, ADriverWithoutACoreSharesTheSequencersThread) {
+  Make("");
+  const Status started = cluster_->StartAll();
+  ASSERT_TRUE(started.ok()) << started.message();
+  const auto cores = testing_support::AllowedCores(cluster_->pid(0));
+  EXPECT_TRUE(cores.contains("sequencer"));
+  EXPECT_FALSE(cores.contains("aeron-io"));
+  EXPECT_EQ(cluster_->Terminate(0).value_or(-1), 0) << cluster_->Tail();
+}
+
 TEST_F(ThreadsTest, NonexistentCoreIsRejected) {
   Make("threads = \"dedicated\"\ncores = [0, 1, 9999]");
   ASSERT_TRUE(cluster_->Start(0).ok());

@@ -18,6 +18,8 @@ constexpr std::int64_t kRecheckIntervalNs = 10 * kNsPerMs;
 // limited, because the other members expect messages from it.
 constexpr std::int64_t kReplayLeadBytes = 256 << 10;
 constexpr std::int64_t kMaxReplayPauseNs = 15 * kNsPerMs;
+// A follower expects a heartbeat this much later, so that the heartbeat wakes it before its timer.
+constexpr std::int64_t kHeartbeatJitterNs = 2 * kNsPerMs;
 
 }  // namespace
 
@@ -72,15 +74,18 @@ std::expected<std::int64_t, AppendError> AeronConsensus::Append(std::span<const 
     // Treat every rejection as temporary. The next duty cycle detects a lost leadership.
     return std::unexpected(AppendError::kBackPressured);
   }
-  threads_.traffic().OnEntry(options_.clock->MonotonicNs());
+  threads_.traffic().OnAppended(options_.clock->MonotonicNs());
   return result;
 }
 
 std::size_t AeronConsensus::Commit() {
   threads_.BeginConsensusCycle();
-  if (MustSkipCycle() || IsAheadInReplay()) {
-    return 0;
-  }
+  const std::size_t work = MustSkipCycle() || IsAheadInReplay() ? 0 : RunModule();
+  return work + threads_.EndConsensusCycle(work > 0);
+}
+
+std::size_t AeronConsensus::RunModule() {
+  const AeronBlock before = block_;
   const std::int64_t began_ns = options_.clock->MonotonicNs();
   AeronTurn turn{.uncounted_ns = threads_.listening_clock().OnDutyCycle(began_ns),
                  .vote_floor = vote_floor_};
@@ -102,8 +107,12 @@ std::size_t AeronConsensus::Commit() {
   pacer_.OnDutyCycle(block_, now_ns - turn.uncounted_ns);
   snapshots_.MeasurePause(block_.ready != 0 && block_.module_state == kAeronStateSnapshot, now_ns);
   SnapshotIfDue();
-  if (work > 0) {
-    threads_.WakeIo();
+  threads_.SetHeartbeatDue(now_ns - block_.heartbeat_age_ns +
+                           options_.timeouts.heartbeat_interval_ns +
+                           (block_.role == kAeronLeaderRole ? 0 : kHeartbeatJitterNs));
+  // Heartbeats and uncommitted entries do not concern the service.
+  if (block_.commit_position != before.commit_position || block_.ready != before.ready ||
+      (work > 0 && block_.election != kAeronElectionClosed)) {
     threads_.WakeService();
   }
   return static_cast<std::size_t>(work);
@@ -149,6 +158,7 @@ bool AeronConsensus::IsAheadInReplay() {
 void AeronConsensus::PublishModuleState() {
   const bool in_election = block_.election != kAeronElectionClosed;
   threads_.SetInElection(in_election);
+  threads_.SetInSnapshot(block_.module_state == kAeronStateSnapshot);
   PublishLogState({.end = {.term = block_.log_term, .position = block_.log_position},
                    .newest_term = block_.newest_term});
   snapshots_.SetModuleTakesSnapshot(block_.module_state == kAeronStateSnapshot);
@@ -227,11 +237,6 @@ void AeronConsensus::Report(std::string_view text, bool is_fatal) {
   }
   // The consensus module reports on the sequencer thread.
   const bool is_from_module = text.starts_with("consensus module: ");
-  if (is_from_module) {
-    // The module reports why it starts an election, and then waits for the driver and the archive.
-    threads_.SetInElection(true);
-    threads_.WakeIo();
-  }
   if (is_from_module && lost_.OnFailedElection(text)) {
     options_.warn(
         "this process cannot join the leader's log again, so it exits; after a restart the node "

@@ -62,6 +62,8 @@ class AeronConsensus final : public AeronConsensusHost {
   void Report(std::string_view text, bool is_fatal) override;
 
  private:
+  // Runs one duty cycle of the consensus module, and returns its work count.
+  std::size_t RunModule();
   // Whether the consensus module must skip this duty cycle: see CanvassHold and ElectionPacer.
   [[nodiscard]] bool MustSkipCycle();
   [[nodiscard]] bool IsAheadInReplay();

@@ -5,7 +5,8 @@
 // offsets in Aeron's log.
 // Threads: Java runs two threads in this process: "aeron-io" (media driver and archive) and
 // "engine" (the service, which applies entries and serves queries; see RunsEngine). The consensus
-// module runs in Commit, on the sequencer thread.
+// module runs in Commit, on the sequencer thread. Unless "aeron-io" has a core of its own, it
+// becomes the sequencer thread in RunLoop.
 // Errors of Recover: kInvalidArgument (settings), kNotFound (no Java or no jars), kAlreadyExists
 // (another process uses the directory), kIoError. If Aeron later fails beyond recovery, the process
 // exits. After a restart the node rejoins the cluster.
@@ -60,6 +61,7 @@ class AeronSequencer final : public Sequencer {
   }
   void SetEngineWork(const EngineWork& work) override { threads_.SetEngineWork(work); }
   [[nodiscard]] bool RunsEngine() const override { return true; }
+  void RunLoop(const std::function<void()>& loop) override { threads_.RunSequencerLoop(loop); }
 
   // ---- sequencer thread ----
   std::expected<std::int64_t, AppendError> Append(std::span<const std::byte> entry) override {
@@ -68,6 +70,9 @@ class AeronSequencer final : public Sequencer {
   std::size_t Commit() override { return consensus_.Commit(); }
   [[nodiscard]] bool HasWork() const override { return threads_.HasConsensusWork(); }
   [[nodiscard]] std::int64_t MaxSleepNs() const override { return threads_.MaxConsensusSleepNs(); }
+  void Wait(Waker& waker, std::int64_t timeout_ns) override {
+    threads_.WaitInSequencerLoop(waker, timeout_ns);
+  }
 
   // ---- engine thread ----
   std::size_t ApplyCommitted(StateMachine& /*state*/, std::size_t /*limit*/) override { return 0; }

@@ -51,7 +51,7 @@ bool AeronService::LoadSnapshot(std::int64_t position) {
 
 void AeronService::OnEntry(std::span<const std::byte> logged, std::int64_t position,
                            std::int64_t timestamp_ns) {
-  threads_.traffic().OnEntry(options_.clock->MonotonicNs());
+  threads_.traffic().OnApplied(options_.clock->MonotonicNs());
   const auto unpacked = unpacker_.Unpack(logged);
   if (!unpacked && position != options_.skip_entry) {
     ExitOnUnreadableEntry(position, unpacked.error());

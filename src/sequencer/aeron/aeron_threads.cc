@@ -1,14 +1,39 @@
 #include "sequencer/aeron/aeron_threads.h"
 
+#include <algorithm>
+
 #include "base/threads/thread_kind.h"
+#include "base/time_units.h"
 
 namespace lockstep {
+namespace {
+
+// While a heartbeat is overdue, the consensus module checks its time-outs at this interval.
+constexpr std::int64_t kOverdueSleepNs = 3 * kNsPerMs;
+
+}  // namespace
+
+std::int64_t AeronThreads::MaxSleepNs(std::int64_t usual_ns) const {
+  if (in_election_.load(std::memory_order_relaxed)) {
+    return has_joined() ? options_.election_idle_ns : options_.start_idle_ns;
+  }
+  return in_snapshot_.load(std::memory_order_relaxed) ? options_.election_idle_ns : usual_ns;
+}
 
 void AeronThreads::SetUrgency(const char* thread, bool& is_urgent) const {
   if (traffic_.IsDense(options_.clock->MonotonicNs()) == is_urgent) {
     is_urgent = !is_urgent;
     ConfigureThread(thread, is_urgent ? ThreadKind::kUrgent : ThreadKind::kLowLatency);
   }
+}
+
+void AeronThreads::RunSequencerLoop(const std::function<void()>& loop) {
+  if (!IsShared()) {
+    return loop();
+  }
+  shared_loop_.store(&loop);
+  WakeIo();
+  shared_loop_.wait(&loop);
 }
 
 // ---- sequencer thread ----
@@ -22,6 +47,32 @@ bool AeronThreads::HasConsensusWork() const {
   return consensus_work_.load(std::memory_order_acquire) != consensus_work_seen_;
 }
 
+std::size_t AeronThreads::EndConsensusCycle(bool has_worked) {
+  if (IsShared()) {
+    return static_cast<std::size_t>(AeronNode::RunIo());
+  }
+  if (has_worked) {
+    WakeIo();
+  }
+  return 0;
+}
+
+std::int64_t AeronThreads::MaxConsensusSleepNs() const {
+  if (StaysAwake()) {
+    return 0;
+  }
+  const std::int64_t left_ns = heartbeat_due_ns_ - options_.clock->MonotonicNs();
+  return MaxSleepNs(std::min(options_.idle_ns, left_ns > 0 ? left_ns : kOverdueSleepNs));
+}
+
+void AeronThreads::WaitInSequencerLoop(Waker& waker, std::int64_t timeout_ns) {
+  if (!IsShared()) {
+    waker.Wait(timeout_ns);
+  } else if (sockets_.Wait(waker.fd(), timeout_ns)) {
+    AeronNode::RunIo();  // so that the module's next duty cycle finds the packets
+  }
+}
+
 // ---- I/O thread: media driver and archive ----
 
 void AeronThreads::OnIoThread() {
@@ -30,8 +81,14 @@ void AeronThreads::OnIoThread() {
 }
 
 void AeronThreads::WaitForIo() {
+  if (const auto* const loop = shared_loop_.load()) {
+    (*loop)();
+    shared_loop_.store(nullptr);
+    shared_loop_.notify_one();
+    return;
+  }
   SetUrgency("aeron-io", io_is_urgent_);
-  if (options_.cores.driver != kNoCore || StaysAwake()) {
+  if (!IsShared()) {
     YieldCore();
     return;
   }
@@ -74,6 +131,9 @@ void AeronThreads::WaitForCommits() {
 void AeronThreads::WakeIo() {
   io_work_.fetch_add(1, std::memory_order_release);
   io_waker_.Notify();
+  if (IsShared()) {
+    WakeConsensus();
+  }
 }
 
 void AeronThreads::WakeService() {

@@ -31,12 +31,13 @@ void SocketWaiter::Watch(int fd, std::uint16_t port) {
   }
 }
 
-void SocketWaiter::Wait(int other_fd, std::int64_t timeout_ns) const {
+bool SocketWaiter::Wait(int other_fd, std::int64_t timeout_ns) const {
   const timespec timeout = {.tv_sec = timeout_ns / kNsPerSecond,
                             .tv_nsec = timeout_ns % kNsPerSecond};
   std::array<pollfd, 2> waits = {{{.fd = epoll_.get(), .events = POLLIN, .revents = 0},
                                   {.fd = other_fd, .events = POLLIN, .revents = 0}}};
   ppoll(waits.data(), waits.size(), &timeout, nullptr);
+  return waits[0].revents != 0;
 }
 
 SocketWaiter::Ports SocketWaiter::Readable() const {

@@ -21,8 +21,8 @@ class SocketWaiter {
   using Ports = std::uint64_t;
   static constexpr Ports kAnyPort = ~Ports{0};
   [[nodiscard]] Ports Readable() const;
-  // Also returns when `other_fd` is readable.
-  void Wait(int other_fd, std::int64_t timeout_ns) const;
+  // Also returns when `other_fd` is readable. True: a socket is readable.
+  bool Wait(int other_fd, std::int64_t timeout_ns) const;
 
  private:
   bool has_all_ = true;  // all sockets are watched

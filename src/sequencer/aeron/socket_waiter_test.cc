@@ -33,7 +33,7 @@ class SocketWaiterTest : public testing::Test {
 TEST_F(SocketWaiterTest, ReportsDatagramsUntilTheyAreRead) {
   EXPECT_EQ(waiter_.Readable(), 0);
   ASSERT_EQ(send(socket_.get(), "ping", 4, 0), 4);
-  waiter_.Wait(-1, kLongNs);
+  EXPECT_TRUE(waiter_.Wait(-1, kLongNs));
   EXPECT_EQ(waiter_.Readable(), port_);
   EXPECT_EQ(waiter_.Readable(), port_);
   ASSERT_EQ(recv(socket_.get(), bytes_.data(), bytes_.size(), 0), 4);
@@ -42,7 +42,7 @@ TEST_F(SocketWaiterTest, ReportsDatagramsUntilTheyAreRead) {
 
 TEST_F(SocketWaiterTest, WakesOnAnotherDescriptorWithoutReportingAPort) {
   const FileDescriptor other(eventfd(1, 0));
-  waiter_.Wait(other.get(), INT64_MAX);
+  EXPECT_FALSE(waiter_.Wait(other.get(), INT64_MAX));
   EXPECT_EQ(waiter_.Readable(), 0);
 }
 

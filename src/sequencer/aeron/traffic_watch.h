@@ -1,6 +1,6 @@
 // Detects when entries arrive so quickly that the threads that process them should spin instead of
 // sleeping. A wake-up then takes longer than the gap between entries, and each entry would wake
-// five threads.
+// several threads.
 //
 // Threads: any.
 #pragma once
@@ -12,12 +12,10 @@ namespace lockstep {
 
 class TrafficWatch {
  public:
-  // Call this when an entry was written or applied. `now_ns` is monotonic.
-  void OnEntry(std::int64_t now_ns) {
-    if (now_ns - last_entry_ns_.exchange(now_ns, std::memory_order_relaxed) < kCloseNs) {
-      last_close_ns_.store(now_ns, std::memory_order_relaxed);
-    }
-  }
+  // The two are counted apart: one entry that is applied quickly is no sign of traffic. `now_ns` is
+  // monotonic.
+  void OnAppended(std::int64_t now_ns) { OnEntry(last_appended_ns_, now_ns); }
+  void OnApplied(std::int64_t now_ns) { OnEntry(last_applied_ns_, now_ns); }
 
   // True: the thread polls for work instead of sleeping.
   [[nodiscard]] bool StaysAwake(std::int64_t now_ns) const {
@@ -34,7 +32,14 @@ class TrafficWatch {
   static constexpr std::int64_t kAwakeNs = 200'000;
   static constexpr std::int64_t kDenseNs = 100'000'000;
 
-  std::atomic<std::int64_t> last_entry_ns_{INT64_MIN / 2};
+  void OnEntry(std::atomic<std::int64_t>& last_ns, std::int64_t now_ns) {
+    if (now_ns - last_ns.exchange(now_ns, std::memory_order_relaxed) < kCloseNs) {
+      last_close_ns_.store(now_ns, std::memory_order_relaxed);
+    }
+  }
+
+  std::atomic<std::int64_t> last_appended_ns_{INT64_MIN / 2};
+  std::atomic<std::int64_t> last_applied_ns_{INT64_MIN / 2};
   std::atomic<std::int64_t> last_close_ns_{INT64_MIN / 2};
 };
 

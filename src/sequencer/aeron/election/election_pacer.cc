@@ -13,6 +13,7 @@ constexpr std::int64_t kMaxFailures =
 // To join a log, the members exchange a request, a set-up frame and a status.
 constexpr std::int64_t kRoundTripsPerStep = 4;
 constexpr std::int64_t kMissedHeartbeats = 2;  // after the leader's exit
+constexpr std::int64_t kQuietHeartbeatsPerTimeout = 3;
 
 }  // namespace
 
@@ -30,12 +31,26 @@ void ElectionPacer::OnExit(std::int32_t member, std::int64_t now_ns) {
   }
 }
 
+void ElectionPacer::SetHeartbeats(AeronTurn& turn) const {
+  turn.heartbeat_timeout_ns = timeouts_.heartbeat_timeout_ns * backoff_;
+  turn.heartbeat_interval_ns = timeouts_.heartbeat_interval_ns;
+  const std::int64_t longer_by_ns = std::max<std::int64_t>(
+      timeouts_.heartbeat_timeout_ns / kQuietHeartbeatsPerTimeout - timeouts_.heartbeat_interval_ns,
+      0);
+  if (last_.role == kAeronLeaderRole) {
+    turn.heartbeat_timeout_ns += longer_by_ns;
+  } else if (last_.election == kAeronElectionClosed &&
+             last_.commit_position == last_.log_position) {
+    turn.heartbeat_interval_ns += longer_by_ns;
+  }
+}
+
 void ElectionPacer::Prepare(AeronTurn& turn, std::int64_t now_ns) {
   const std::int64_t ballot_ns =
       std::max(timeouts_.election_timeout_ns, round_trip_ns_ + timeouts_.election_timeout_ns / 2);
   turn.election_timeout_ns = ballot_ns * backoff_;
   turn.step_timeout_ns = StepTimeoutNs();
-  turn.heartbeat_timeout_ns = timeouts_.heartbeat_timeout_ns * backoff_;
+  SetHeartbeats(turn);
   // By then the usual time-out has passed, or the leader has proved to be alive.
   if (now_ns - exited_ns_ >= timeouts_.heartbeat_timeout_ns) {
     exited_leader_ = -1;

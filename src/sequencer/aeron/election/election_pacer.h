@@ -7,6 +7,8 @@
 //   terms are short, and halve again while a term lasts.
 // - If the leader's process has exited, it holds no lease, so the election starts early. Two missed
 //   heartbeats are still required, so that a wrong report cannot end a healthy term.
+// - A follower whose whole log is committed sends fewer heartbeats, because they would be half of an
+//   idle leader's wake-ups. A leader waits that much longer for its followers.
 //
 // Threads: the sequencer thread.
 // Times are monotonic, and advance only while the node is listening (listening_clock.h).
@@ -38,7 +40,7 @@ class ElectionPacer {
   // Call this when another member's process has exited.
   void OnExit(std::int32_t member, std::int64_t now_ns);
 
-  // Sets the time-outs, `gives_up` and `exited_leader` for the consensus module's next duty cycle.
+  // Sets the timing, `gives_up` and `exited_leader` for the consensus module's next duty cycle.
   void Prepare(AeronTurn& turn, std::int64_t now_ns);
   // Call this after each duty cycle.
   void OnDutyCycle(const AeronBlock& block, std::int64_t now_ns);
@@ -51,6 +53,7 @@ class ElectionPacer {
   static constexpr std::int64_t kNotWaiting = -1;
 
   [[nodiscard]] std::int64_t StepTimeoutNs() const;
+  void SetHeartbeats(AeronTurn& turn) const;
   void WatchLeader(const AeronBlock& block, std::int64_t now_ns);
   void AdjustBackoff(const AeronBlock& block, std::int64_t now_ns);
 

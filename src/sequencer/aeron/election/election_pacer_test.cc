@@ -85,6 +85,24 @@ TEST_F(ElectionPacerTest, TimeoutsGrowWhileElectionsFailAndShrinkAgain) {
   }
 }
 
+TEST_F(ElectionPacerTest, OnlyAFollowerWithNothingToCommitSendsFewerHeartbeats) {
+  AeronBlock follows{.election = kAeronElectionClosed, .commit_position = 64, .log_position = 96};
+  const AeronTurn usual = CycleAfter(0, follows);
+  EXPECT_EQ(usual.heartbeat_interval_ns, 15 * kNsPerMs);
+  follows.commit_position = follows.log_position;
+  const AeronTurn quiet = CycleAfter(0, follows);
+  EXPECT_EQ(quiet.heartbeat_interval_ns, 50 * kNsPerMs);
+  EXPECT_EQ(quiet.heartbeat_timeout_ns, usual.heartbeat_timeout_ns);
+
+  const AeronTurn leader = CycleAfter(0, Leading(96, 96));
+  EXPECT_EQ(leader.heartbeat_interval_ns, usual.heartbeat_interval_ns);
+  EXPECT_EQ(leader.heartbeat_timeout_ns - quiet.heartbeat_interval_ns,
+            usual.heartbeat_timeout_ns - usual.heartbeat_interval_ns)
+      << "a follower may stall for as long as a leader";
+  EXPECT_EQ(CycleAfter(0, {.election = kAeronElectionCanvass}).heartbeat_interval_ns,
+            usual.heartbeat_interval_ns);
+}
+
 TEST_F(ElectionPacerTest, ABallotOutlastsTheRoundTrip) {
   pacer_.SetRoundTrip(2 * kNsPerMs);
   EXPECT_EQ(CycleAfter(0, {.election = kAeronElectionCanvass}).election_timeout_ns, 40 * kNsPerMs);

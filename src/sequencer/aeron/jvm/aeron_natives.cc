@@ -10,7 +10,7 @@
 #include "sequencer/aeron/jvm/java_machine.h"
 
 // Java reads and writes these structures as longs.
-static_assert(sizeof(lockstep::AeronBlock) == 88 && sizeof(lockstep::AeronTurn) == 72);
+static_assert(sizeof(lockstep::AeronBlock) == 96 && sizeof(lockstep::AeronTurn) == 80);
 
 namespace lockstep {
 namespace {
@@ -26,6 +26,7 @@ struct NodeMethods {
   jclass node = nullptr;
   jmethodID start = nullptr;
   jmethodID duty = nullptr;
+  jmethodID run_io = nullptr;
   jmethodID rest = nullptr;
   jmethodID append = nullptr;
   jmethodID snapshot = nullptr;
@@ -48,7 +49,7 @@ void JNICALL WatchSocket(JNIEnv* /*env*/, jclass /*type*/, jint fd, jint port) {
 jlong JNICALL ReadablePorts(JNIEnv* /*env*/, jclass /*type*/) {
   return static_cast<jlong>(host.threads->ReadablePorts());
 }
-void JNICALL WakeService(JNIEnv* /*env*/, jclass /*type*/) { host.threads->WakeService(); }
+void JNICALL WakeIo(JNIEnv* /*env*/, jclass /*type*/) { host.threads->WakeIo(); }
 void JNICALL WakeConsensus(JNIEnv* /*env*/, jclass /*type*/) { host.threads->WakeConsensus(); }
 
 jboolean JNICALL HasSnapshot(JNIEnv* /*env*/, jclass /*type*/, jlong position) {
@@ -113,7 +114,7 @@ Status BindNatives(JNIEnv* env) {
       Native("onIoThread", "()V", &OnIoThread),
       Native("watchSocket", "(II)V", &WatchSocket),
       Native("readablePorts", "()J", &ReadablePorts),
-      Native("wakeService", "()V", &WakeService),
+      Native("wakeIo", "()V", &WakeIo),
       Native("wakeConsensus", "()V", &WakeConsensus),
       Native("hasSnapshot", "(J)Z", &HasSnapshot),
       Native("awaitAdmission", "()I", &AwaitAdmission),
@@ -143,6 +144,7 @@ Status FindNode(JNIEnv* env) {
   };
   methods.start = find("start", "(Ljava/lang/String;)V");
   methods.duty = find("duty", "(JJ)I");
+  methods.run_io = find("runIo", "()I");
   methods.rest = find("rest", "()V");
   methods.append = find("append", "(JI)J");
   methods.snapshot = find("snapshot", "()Z");
@@ -212,6 +214,13 @@ int AeronNode::Duty(AeronBlock& block, AeronTurn turn) {
   ReportIfThrown(env);
   block.commit_position += log_base;
   block.log_position += log_base;
+  return work;
+}
+
+int AeronNode::RunIo() {
+  JNIEnv* env = JavaMachine::Env();
+  const int work = env->CallStaticIntMethod(methods.node, methods.run_io);
+  ReportIfThrown(env);
   return work;
 }
 

@@ -26,16 +26,19 @@ struct AeronBlock {
   std::int64_t log_term = -1;  // as in LogState
   std::int64_t log_position = 0;
   std::int64_t newest_term = -1;
+  std::int64_t heartbeat_age_ns =
+      0;  // since a leader sent its commit position, or a follower got it
 };
 // The parameters of one duty cycle of the consensus module. Turn.java reads the same fields.
 struct AeronTurn {
   std::int64_t uncounted_ns = 0;  // see listening_clock.h
   std::int64_t gives_up = 0;  // 1: start a new election, although this node has won the last one
-  std::int64_t election_timeout_ns = 0;   // for a ballot
-  std::int64_t step_timeout_ns = 0;       // for every other step of an election
-  std::int64_t heartbeat_timeout_ns = 0;  // between elections
-  LogState vote_floor{};                  // see sequencer/members/recovery_rule.h
-  std::int64_t exited_leader = -1;        // the election does not wait for this member; -1: none
+  std::int64_t election_timeout_ns = 0;    // for a ballot
+  std::int64_t step_timeout_ns = 0;        // for every other step of an election
+  std::int64_t heartbeat_timeout_ns = 0;   // between elections
+  LogState vote_floor{};                   // see sequencer/members/recovery_rule.h
+  std::int64_t exited_leader = -1;         // the election does not wait for this member; -1: none
+  std::int64_t heartbeat_interval_ns = 0;  // of this member's own heartbeats
 };
 inline constexpr std::int64_t kAeronLeaderRole = 2;
 inline constexpr std::int64_t kAeronStateSnapshot = 3;
@@ -64,7 +67,7 @@ class AeronThreadHost {
   virtual void WaitForCommits() = 0;
 
   // ---- any thread ----
-  virtual void WakeService() = 0;
+  virtual void WakeIo() = 0;
   virtual void WakeConsensus() = 0;
 };
 
@@ -124,6 +127,9 @@ class AeronNode {
   [[nodiscard]] static Status Rehearse(const std::string& settings);
   // Runs one duty cycle of the consensus module. Returns its work count; -1: it has stopped.
   static int Duty(AeronBlock& block, AeronTurn turn);
+  // Runs the media driver and the archive. Returns their work count.
+  // Threads: the I/O thread.
+  static int RunIo();
   // Call this instead of Duty while the consensus module must stay idle.
   static void Rest();
   // Returns a position in the ingress, or one of the constants.

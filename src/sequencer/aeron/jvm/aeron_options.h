@@ -55,7 +55,7 @@ struct AeronTimeouts {
 // The cores for the threads that process an order. A pinned thread never sleeps. Threads that are
 // pinned to the same core take turns.
 struct AeronCores {
-  int driver = kNoCore;  // media driver and archive
+  int driver = kNoCore;  // media driver and archive; kNoCore: on the consensus module's thread
   int consensus = kNoCore;
   int engine = kNoCore;
 };
@@ -91,10 +91,10 @@ struct AeronOptions {
   std::int64_t lock_wait_ns = 3'000'000'000;
   AeronCores cores;
   // The max sleep of an idle thread that is not pinned to a core:
-  std::int64_t idle_ns = 8'000'000;          // the consensus module
-  std::int64_t io_idle_ns = 8'000'000;       // media driver and archive
-  std::int64_t engine_idle_ns = 40'000'000;  // the engine
-  // The max sleep of all three during an election, which consists of many small steps.
+  std::int64_t idle_ns = 20'000'000;         // the consensus module
+  std::int64_t io_idle_ns = 8'000'000;       // driver and archive, while starting or stopping
+  std::int64_t engine_idle_ns = 60'000'000;  // the engine
+  // The max sleep of all three during an election or a snapshot, which consist of many small steps.
   std::int64_t election_idle_ns = 500'000;
   // The max sleep during a process's first election, when other nodes that start on the same
   // machine need the cores.

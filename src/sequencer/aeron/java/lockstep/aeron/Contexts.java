@@ -13,8 +13,6 @@ import java.io.File;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** Shared settings of a member's components: channels, buffers, time-outs. Callers add the rest. */
 final class Contexts {
@@ -93,16 +91,14 @@ final class Contexts {
         .ownsAeronClient(true);
   }
 
-  /** The client that a service container would create, with another idle strategy. */
-  static Aeron client(final Settings settings, final ErrorHandler errors, final IdleStrategy idle) {
-    return Aeron.connect(
-        new Aeron.Context()
-            .aeronDirectoryName(settings.text("aeron.dir"))
-            .errorHandler(errors)
-            .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
-            .idleStrategy(idle)
-            .awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE)
-            .epochClock(SteadyClock::millis));
+  /** Like the client that a cluster component would create, but its waits make the driver run. */
+  static Aeron.Context client(final Settings settings, final ErrorHandler errors) {
+    return new Aeron.Context()
+        .aeronDirectoryName(settings.text("aeron.dir"))
+        .errorHandler(errors)
+        .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+        .awaitingIdleStrategy(new StepIdle())
+        .epochClock(SteadyClock::millis);
   }
 
   static ClusteredServiceContainer.Context service(

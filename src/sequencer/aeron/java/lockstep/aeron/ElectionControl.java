@@ -24,6 +24,8 @@ final class ElectionControl {
   private final Field election;
   private final Field recorded;
   private final Field heartbeatTimeout;
+  private final Field heartbeatInterval;
+  private final Field lastHeartbeat;
   private final Field endInElection;
   private final Field candidateTerm;
   private final Field absentLeader;
@@ -31,6 +33,7 @@ final class ElectionControl {
   private final Method enterElection;
   private final Method failElection;
   private long heartbeatTimeoutNs;
+  private long heartbeatIntervalNs;
   private long logPosition;
 
   ElectionControl(final ConsensusModule module, final RaftRules rules)
@@ -41,6 +44,8 @@ final class ElectionControl {
     election = Internals.field(agent.getClass(), "election");
     recorded = Internals.field(agent.getClass(), "appendPosition");
     heartbeatTimeout = Internals.field(agent.getClass(), "leaderHeartbeatTimeoutNs");
+    heartbeatInterval = Internals.field(agent.getClass(), "leaderHeartbeatIntervalNs");
+    lastHeartbeat = Internals.field(agent.getClass(), "timeOfLastLogUpdateNs");
     enterElection = Internals.method(agent.getClass(), "enterElection", boolean.class, String.class);
     endInElection = Internals.field(election.getType(), "appendPosition");
     candidateTerm = Internals.field(election.getType(), "candidateTermId");
@@ -53,6 +58,10 @@ final class ElectionControl {
     if (heartbeatTimeoutNs != turn.heartbeatTimeoutNs()) {
       heartbeatTimeoutNs = turn.heartbeatTimeoutNs();
       heartbeatTimeout.setLong(agent, heartbeatTimeoutNs);
+    }
+    if (heartbeatIntervalNs != turn.heartbeatIntervalNs()) {
+      heartbeatIntervalNs = turn.heartbeatIntervalNs();
+      heartbeatInterval.setLong(agent, heartbeatIntervalNs);
     }
     // An election reads these two from the context whenever it needs them.
     context.electionTimeoutNs(turn.electionTimeoutNs());
@@ -96,6 +105,11 @@ final class ElectionControl {
           context.clusterClock().timeNanos(),
           new ClusterEvent("the election is abandoned: no majority follows its winner"));
     }
+  }
+
+  /** When this leader last sent its commit position, or this follower last received one. */
+  long lastHeartbeatNs() throws IllegalAccessException {
+    return lastHeartbeat.getLong(agent);
   }
 
   long logTerm() {

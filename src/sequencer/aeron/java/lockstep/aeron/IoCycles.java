@@ -10,11 +10,16 @@ import org.agrona.concurrent.AgentInvoker;
  * <p>Threads: the I/O thread. The archive's sessions reject calls from any other thread.
  */
 final class IoCycles {
+  // A lone packet causes work in fewer consecutive duty cycles than this.
+  private static final int BUSY_CYCLES = 4;
+  private static final int MAX_CYCLES_PER_RUN = 8;
+
   private final AgentInvoker driver;
   private final DriverSockets sockets;
   private final DriverTurns driverTurns;
   private final AgentInvoker archive;
   private final SetupRetries setupRetries;
+  private int cyclesWithWork; // consecutive, up to BUSY_CYCLES
 
   IoCycles(
       final MediaDriver driver,
@@ -29,14 +34,33 @@ final class IoCycles {
     setupRetries = new SetupRetries(driver);
   }
 
-  /** Returns the work count. */
+  /**
+   * Runs one duty cycle, which is enough to receive and record a packet, or to send one. Under load
+   * it runs several, so that one acknowledgement covers many packets. Returns how many had work.
+   */
   int run(final boolean isFailover) {
+    int cycles = 0;
+    do {
+      if (runCycle(isFailover) == 0) {
+        cyclesWithWork = 0;
+        break;
+      }
+      cyclesWithWork = Math.min(cyclesWithWork + 1, BUSY_CYCLES);
+    } while (++cycles < MAX_CYCLES_PER_RUN && isBusy());
+    return cycles;
+  }
+
+  private boolean isBusy() {
+    return cyclesWithWork == BUSY_CYCLES;
+  }
+
+  private int runCycle(final boolean isFailover) {
     try {
       if (isFailover) {
         setupRetries.hurry();
       }
       QuietSockets.readable = Natives.readablePorts();
-      driverTurns.begin();
+      driverTurns.begin(isBusy() && QuietSockets.readable != 0);
       final int work = archive.invoke();
       sockets.reportNew();
       if (driver.isClosed() || archive.isClosed()) {

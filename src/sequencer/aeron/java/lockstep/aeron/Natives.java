@@ -4,7 +4,10 @@ package lockstep.aeron;
 final class Natives {
   private Natives() {}
 
-  /** I/O thread: sleeps until a socket is readable or another thread wakes it. */
+  /**
+   * I/O thread: sleeps until a socket is readable or another thread wakes it. May run the
+   * sequencer's whole loop instead: see aeron_threads.h.
+   */
   static native void waitForIo();
 
   /** I/O thread: the driver reads from this socket. A socket may be reported again. */
@@ -25,8 +28,8 @@ final class Natives {
   /** I/O thread (media driver and archive): called once when the thread starts. */
   static native void onIoThread();
 
-  /** Any thread: signals that the service has work. */
-  static native void wakeService();
+  /** Any thread: signals that the driver or the archive has work. */
+  static native void wakeIo();
 
   /** Any thread: signals that the consensus module may have work. */
   static native void wakeConsensus();

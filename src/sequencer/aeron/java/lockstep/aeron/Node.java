@@ -1,5 +1,7 @@
 package lockstep.aeron;
 
+import io.aeron.Aeron;
+import io.aeron.AeronCounters;
 import io.aeron.archive.Archive;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
@@ -10,14 +12,12 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import java.io.File;
 import java.io.IOException;
-import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
-import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -25,14 +25,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * functions that C++ calls on them.
  *
  * <p>Threads: start and stop run on the caller's thread; duty, append and snapshot on the sequencer
- * thread. This class starts two threads: one for the driver and the archive, one for the service.
+ * thread. This class starts two threads: one for the service, and the I/O thread, which runs runIo.
+ * The I/O thread may also be the sequencer thread (aeron_threads.h).
  */
 final class Node {
-  private static final long INNER_WAIT_NS = 100_000;
-  private static final int MAX_UNSIGNALLED_CYCLES = 8;
-  // A snapshot waits for the driver's helper, but not for the client's thread.
-  private static final long DRIVER_HELPER_PAUSE_NS = 10_000_000;
+  private static final long RESOLVER_PAUSE_NS = 1_000_000_000;
+  // The pauses of the thread of the service's Aeron client.
   private static final long CLIENT_PAUSE_NS = 100_000_000;
+  private static final long CLIENT_PAUSE_IN_ELECTION_NS = 500_000;
+  private static final long CLIENT_PAUSE_AT_START_NS = 2_000_000;
 
   // A result of awaitAdmission; see admission.h.
   private static final int NEVER_ADMITTED = 0;
@@ -49,7 +50,8 @@ final class Node {
   private static final int LOG_TERM = 64;
   private static final int LOG_POSITION = 72;
   private static final int NEWEST_TERM = 80;
-  private static final int BLOCK_BYTES = 88;
+  private static final int HEARTBEAT_AGE = 88;
+  private static final int BLOCK_BYTES = 96;
 
   private static MediaDriver driver;
   private static IoCycles io;
@@ -62,6 +64,7 @@ final class Node {
   private static ElectionControl control;
   private static final Turn turn = new Turn();
   private static final LogTime logTime = new LogTime();
+  private static final HelperIdle clientIdle = new HelperIdle(Node::clientPauseNs);
   private static ExchangeService service;
   private static Ingress ingress;
   private static Thread ioThread;
@@ -73,6 +76,7 @@ final class Node {
   // sessions that it finds in the log, because they belonged to clients from before the cluster was
   // restarted.
   private static boolean leadsFromStart;
+  private static boolean wasReady;
   private static long lastLostSession = ExchangeService.NO_SESSION;
   private static long sessionInUse = ExchangeService.NO_SESSION;
   private static long termInUse = -1;
@@ -80,63 +84,13 @@ final class Node {
 
   private Node() {}
 
-  /** Waits for a step within an operation, not for new work. */
-  private static class InnerIdle implements IdleStrategy {
-    @Override
-    public void idle(final int workCount) {
-      if (workCount <= 0) {
-        idle();
-      }
-    }
-
-    @Override
-    public void idle() {
-      LockSupport.parkNanos(INNER_WAIT_NS);
-    }
-
-    @Override
-    public void reset() {}
-  }
-
   /** For the service: between duty cycles it waits until C++ signals work. */
-  private static final class ServiceIdle extends InnerIdle {
+  private static final class ServiceIdle extends StepIdle {
     @Override
     public void idle(final int workCount) {
       if (workCount <= 0) {
         Natives.waitForCommits();
       }
-    }
-  }
-
-  /**
-   * For the driver's helper thread, which resolves the addresses of new channels, and for the
-   * thread of the service's Aeron client. Elections wait for both; between elections they have
-   * little to do.
-   */
-  private static final class HelperIdle extends InnerIdle {
-    private static final long ELECTION_PAUSE_NS = 500_000;
-    private static final long START_PAUSE_NS = 2_000_000;
-    private static final List<HelperIdle> ALL = new CopyOnWriteArrayList<>();
-
-    private final long pauseNs;
-    private volatile Thread thread;
-
-    HelperIdle(final long pauseNs) {
-      this.pauseNs = pauseNs;
-      ALL.add(this);
-    }
-
-    static void wakeAll() {
-      for (final HelperIdle helper : ALL) {
-        LockSupport.unpark(helper.thread);
-      }
-    }
-
-    @Override
-    public void idle() {
-      thread = Thread.currentThread();
-      final long electionPauseNs = hasSeenLeader ? ELECTION_PAUSE_NS : START_PAUSE_NS;
-      LockSupport.parkNanos(isElecting ? electionPauseNs : pauseNs);
     }
   }
 
@@ -205,34 +159,50 @@ final class Node {
 
   private static void startDriver(final Settings settings) throws ReflectiveOperationException {
     final DriverSockets sockets = new DriverSockets();
+    final HelperIdle resolver = new HelperIdle(() -> RESOLVER_PAUSE_NS);
     driver =
         sockets.launch(
             QuietSockets.use(Contexts.driver(settings, errors("media driver")))
-                .asyncExecutorIdleStrategy(new HelperIdle(DRIVER_HELPER_PAUSE_NS)));
-    final DriverTurns driverTurns = new DriverTurns(driver.sharedAgentInvoker());
+                .asyncExecutorIdleStrategy(resolver));
+    final DriverTurns driverTurns = new DriverTurns(driver, resolver);
     archive = Archive.launch(Contexts.archive(settings, driverTurns, errors("archive")));
     io = new IoCycles(driver, sockets, driverTurns, archive);
-    ioThread = new Thread(Node::runIo, "aeron-io");
+    ioThread = new Thread(Node::ioLoop, "aeron-io");
     ioThread.setDaemon(true);
     ioThread.start();
   }
 
-  private static void runIo() {
+  private static void ioLoop() {
     Natives.onIoThread();
-    int unsignalled = 0;
     while (!stopping) {
-      final boolean worked = io.run(isElecting && hasSeenLeader) > 0;
-      unsignalled += worked ? 1 : 0;
-      // Recording a packet takes several duty cycles: wake the consensus module only after the
-      // last.
-      if (unsignalled > 0 && (!worked || unsignalled >= MAX_UNSIGNALLED_CYCLES)) {
-        unsignalled = 0;
+      if (runIo() > 0) {
         Natives.wakeConsensus();
-      }
-      if (!worked) {
+      } else {
         Natives.waitForIo();
       }
     }
+  }
+
+  /** Runs the driver and the archive. Returns their work count. */
+  static int runIo() {
+    return io.run(isElecting && hasSeenLeader);
+  }
+
+  /** Runs the driver and the archive, or wakes their thread. True: they have done some work. */
+  static boolean advanceIo() {
+    if (Thread.currentThread() == ioThread) {
+      return runIo() > 0;
+    }
+    Natives.wakeIo();
+    clientIdle.wake(); // it passes the driver's events on to the service
+    return false;
+  }
+
+  private static long clientPauseNs() {
+    if (!hasSeenLeader) {
+      return CLIENT_PAUSE_AT_START_NS;
+    }
+    return isElecting ? CLIENT_PAUSE_IN_ELECTION_NS : CLIENT_PAUSE_NS;
   }
 
   /** C++ keeps the state in files. Skips each snapshot record whose file is missing or damaged. */
@@ -266,11 +236,14 @@ final class Node {
 
   private static void startService(final Settings settings) {
     service = new ExchangeService();
+    final Aeron client =
+        Aeron.connect(Contexts.client(settings, errors("service")).idleStrategy(clientIdle));
     container =
         ClusteredServiceContainer.launch(
             Contexts.service(settings, errors("service"))
-                .aeron(Contexts.client(settings, errors("service"), new HelperIdle(CLIENT_PAUSE_NS)))
+                .aeron(client)
                 .ownsAeronClient(true)
+                .archiveContext(Contexts.localArchive(settings).idleStrategy(new StepIdle()))
                 .clusteredService(service)
                 .isRespondingService(false)
                 .idleStrategySupplier(ServiceIdle::new)
@@ -286,11 +259,23 @@ final class Node {
   }
 
   private static void startConsensus(final Settings settings) throws ReflectiveOperationException {
+    final ErrorHandler errors = errors("consensus module");
+    final Aeron client =
+        Aeron.connect(
+            Contexts.client(settings, errors)
+                .useConductorAgentInvoker(true)
+                .clientLock(NoOpLock.INSTANCE));
     final ConsensusModule.Context context =
-        Contexts.consensus(settings, errors("consensus module"))
+        Contexts.consensus(settings, errors)
+            .aeron(client)
+            .ownsAeronClient(true)
+            .errorCounter(
+                client.addCounter(
+                    AeronCounters.CLUSTER_CONSENSUS_MODULE_ERROR_COUNT_TYPE_ID, "Cluster Errors"))
+            .archiveContext(Contexts.localArchive(settings).idleStrategy(new StepIdle()))
             .useAgentInvoker(true)
             .clusterClock(logTime)
-            .idleStrategySupplier(InnerIdle::new)
+            .idleStrategySupplier(StepIdle::new)
             .random(new StaggeredNomination(settings))
             .terminationHook(() -> Natives.report("the consensus module has stopped", true));
     module = ConsensusModule.launch(context);
@@ -334,7 +319,7 @@ final class Node {
     final boolean hadElection = isElecting;
     isElecting = hasElection;
     if (hasElection && !hadElection) {
-      HelperIdle.wakeAll();
+      clientIdle.wake();
     }
     final boolean leads = role == Cluster.Role.LEADER.code() && !hasElection;
     leadsFromStart |= leads && !hasSeenLeader;
@@ -362,6 +347,13 @@ final class Node {
     } else if (!leads) {
       ingress.stopConnecting();
     }
+    if (ready && !wasReady) {
+      // Otherwise the module would find the ingress publication only at its next slow tick.
+      while (context.aeron().conductorAgentInvoker().invoke() > 0) {
+        work++;
+      }
+    }
+    wasReady = ready;
     work += ingress.poll();
     block.wrap(blockAddress, BLOCK_BYTES);
     block.putLong(ROLE, role);
@@ -373,6 +365,7 @@ final class Node {
     block.putLong(READY, ready ? 1 : 0);
     block.putLong(SNAPSHOTS, context.snapshotCounter().get());
     block.putLong(LOG_POSITION, control.logPosition());
+    block.putLong(HEARTBEAT_AGE, logTime.timeNanos() - control.lastHeartbeatNs());
     if (hadElection || hasElection) {
       block.putLong(LOG_TERM, control.logTerm());
       block.putLong(NEWEST_TERM, control.newestTerm());

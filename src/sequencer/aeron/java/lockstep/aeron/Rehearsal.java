@@ -1,6 +1,7 @@
 package lockstep.aeron;
 
 import io.aeron.archive.Archive;
+import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClientSession;
@@ -18,8 +19,9 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Becomes the leader of a separate one-node cluster twice and writes to it. This makes the JVM load
- * the classes that a node needs, for class_archive.h. It runs in its own process.
+ * Becomes the leader of a separate one-node cluster twice, takes a snapshot and writes to the log.
+ * This makes the JVM load the classes that a node needs, for class_archive.h. It runs in its own
+ * process.
  *
  * <p>Uses its own driver, archive and in-memory directory, and removes them at the end.
  * Threads: the caller's thread, and two new threads with the same priority.
@@ -154,6 +156,10 @@ final class Rehearsal {
       service.openSession = ExchangeService.NO_SESSION;
       while (service.openSession == ExchangeService.NO_SESSION) {
         ingress.connect();
+        dutyCycle(consensus);
+      }
+      ClusterControl.ToggleState.SNAPSHOT.toggle(context.controlToggleCounter());
+      while (context.snapshotCounter().get() == 0) {
         dutyCycle(consensus);
       }
       final UnsafeBuffer entry = new UnsafeBuffer(ByteBuffer.allocateDirect(ENTRY_BYTES));

@@ -4,7 +4,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** The parameters that C++ sets for one duty cycle of the consensus module: see AeronTurn. */
 final class Turn {
-  private static final int BYTES = 72;
+  private static final int BYTES = 80;
 
   private final UnsafeBuffer fields = new UnsafeBuffer(0, 0);
 
@@ -46,5 +46,9 @@ final class Turn {
 
   int exitedLeader() {
     return (int) fields.getLong(64);
+  }
+
+  long heartbeatIntervalNs() {
+    return fields.getLong(72);
   }
 }
