@@ -54,7 +54,7 @@ class UpstreamFeed::Impl {
     UpdateSources(name, subscription);
     if (has_subscribers && RedundantStream(name).has_current_value()) {
       for (const std::string& cluster : subscription.clusters) {
-        subscription.joining.insert({cluster, subscriber});
+        subscription.joining[cluster].insert(subscriber);
         ClusterAt(cluster).RequestValue(name);
       }
       joined_.push_back({.until_ns = clock_.MonotonicNs() + kValueTimeoutNs,
@@ -68,8 +68,7 @@ class UpstreamFeed::Impl {
     if (found == subscriptions_.end() || found->second.subscribers.erase(subscriber) == 0) {
       return;
     }
-    std::erase_if(found->second.joining,
-                  [subscriber](const auto& joining) { return joining.second == subscriber; });
+    found->second.EndJoining(subscriber);
     streams_by_subscriber_.erase({subscriber, name});
     if (found->second.subscribers.empty()) {
       for (const std::string& cluster : found->second.clusters) {
@@ -92,10 +91,16 @@ class UpstreamFeed::Impl {
     std::set<std::string> clusters;  // the clusters that send the stream
     // Subscribers waiting for a cluster's current value. Until then they get nothing from that
     // cluster.
-    std::set<std::pair<std::string, Subscriber>> joining;
+    std::map<std::string, std::set<Subscriber>> joining;
     std::optional<ReorderBuffer> order;  // for a numbered stream
     // The symbol's previous clusters, whose last messages may be in flight, each with a deadline.
     std::map<std::string, std::int64_t> lingering;
+
+    void EndJoining(Subscriber subscriber) {
+      for (auto& [cluster, waiting] : joining) {
+        waiting.erase(subscriber);
+      }
+    }
   };
   struct Joined {
     std::int64_t until_ns;
@@ -125,9 +130,7 @@ class UpstreamFeed::Impl {
          joined_.pop_front()) {
       if (const auto subscription = subscriptions_.find(joined_.front().name);
           subscription != subscriptions_.end()) {
-        std::erase_if(subscription->second.joining, [this](const auto& joining) {
-          return joining.second == joined_.front().subscriber;
-        });
+        subscription->second.EndJoining(joined_.front().subscriber);
       }
     }
   }
@@ -235,11 +238,8 @@ class UpstreamFeed::Impl {
     }
     std::vector<Subscriber> subscribers;
     subscribers.reserve(subscription.subscribers.size());
-    std::ranges::copy_if(subscription.subscribers, std::back_inserter(subscribers),
-                         [&](Subscriber subscriber) {
-                           return subscription.joining.empty() ||
-                                  !subscription.joining.contains({cluster, subscriber});
-                         });
+    std::ranges::set_difference(subscription.subscribers, subscription.joining[cluster],
+                                std::back_inserter(subscribers));
     Send(subscribers, {.stream = stream, .payload = std::move(payload)});
   }
 
@@ -264,18 +264,11 @@ class UpstreamFeed::Impl {
   void DeliverValue(const std::string& cluster, const std::string& stream,
                     std::string_view payload) {
     const auto found = subscriptions_.find(stream);
-    if (found == subscriptions_.end() || found->second.joining.empty()) {
+    if (found == subscriptions_.end() || found->second.joining[cluster].empty()) {
       return;
     }
-    std::vector<Subscriber> subscribers;
-    std::erase_if(found->second.joining, [&](const auto& joining) {
-      const bool is_served = joining.first == cluster;
-      if (is_served) {
-        subscribers.push_back(joining.second);
-      }
-      return is_served;
-    });
-    Send(subscribers, {.stream = stream, .payload = std::string(payload)});
+    const std::set<Subscriber> waiting = std::exchange(found->second.joining[cluster], {});
+    Send({waiting.begin(), waiting.end()}, {.stream = stream, .payload = std::string(payload)});
   }
 
   // `subscribers` are sorted, so those of one sink are adjacent.

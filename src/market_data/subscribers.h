@@ -1,11 +1,15 @@
 // The subscribers of one stream, grouped by the sink through which messages reach them.
 //
-// The gateways limit the number of subscriptions of a connection, and so the size of this list.
+// Cost: Add and Remove do not depend on the number of subscribers. The router must survive all of
+// them leaving at once, because the engine waits for it.
 // Threads: one.
 #pragma once
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
 #include <span>
+#include <unordered_map>
 #include <vector>
 
 #include "market_data/feed.h"
@@ -17,18 +21,11 @@ class Subscribers {
  public:
   // Returns false if the subscriber was already present.
   bool Add(SubscriberId subscriber, Sink& sink) {
-    auto it = std::find_if(groups_.begin(), groups_.end(),
-                           [&](const Group& group) { return group.sink == &sink; });
-    if (it == groups_.end()) {
-      groups_.push_back({.sink = &sink, .subscribers = {}});
-      it = groups_.end() - 1;
+    auto group = std::ranges::find(groups_, &sink, &Group::sink);
+    if (group == groups_.end()) {
+      group = groups_.insert(group, Group{.sink = &sink, .subscribers = {}, .index_of = {}});
     }
-    if (std::find(it->subscribers.begin(), it->subscribers.end(), subscriber) !=
-        it->subscribers.end()) {
-      return false;
-    }
-    it->subscribers.push_back(subscriber);
-    return true;
+    return group->Add(subscriber);
   }
 
   // Returns false if the subscriber was not present.
@@ -53,13 +50,34 @@ class Subscribers {
  private:
   struct Group {
     Sink* sink;
-    std::vector<SubscriberId> subscribers;
+    std::vector<SubscriberId> subscribers;  // in no particular order
+    std::unordered_map<std::uint64_t, std::size_t> index_of;
+
+    bool Add(SubscriberId subscriber) {
+      const bool is_new = index_of.try_emplace(subscriber.value(), subscribers.size()).second;
+      if (is_new) {
+        subscribers.push_back(subscriber);
+      }
+      return is_new;
+    }
+
+    bool Remove(SubscriberId subscriber) {
+      const auto found = index_of.find(subscriber.value());
+      if (found == index_of.end()) {
+        return false;
+      }
+      subscribers[found->second] = subscribers.back();
+      index_of.at(subscribers.back().value()) = found->second;
+      subscribers.pop_back();
+      index_of.erase(found);
+      return true;
+    }
   };
 
   template <class Which>
   bool RemoveWhere(SubscriberId subscriber, Which&& which) {
     for (auto it = groups_.begin(); it != groups_.end(); ++it) {
-      if (which(*it) && std::erase(it->subscribers, subscriber) > 0) {
+      if (which(*it) && it->Remove(subscriber)) {
         if (it->subscribers.empty()) {
           groups_.erase(it);
         }
