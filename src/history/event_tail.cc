@@ -92,7 +92,7 @@ void EventTail::Run() {
     if (stopping && events == 0) {
       return;
     }
-    if (events > 0) {
+    if (events > 1) {  // a lone event ends an idle cluster's Tick
       Doze();
       continue;
     }

@@ -60,7 +60,7 @@ void EventsRouter::Run() {
     }
     const bool may_doze = done == events && !HasSubscribers();
     if (done == 0 || (may_doze && reader_.Empty() && !stopping)) {
-      Sleep(done != 0);
+      Sleep(done > 1);  // a lone event ends an idle cluster's Tick
     }
   }
 }

@@ -122,12 +122,13 @@ bool IoThread::HasWork() const {
 
 std::size_t IoThread::Turn(bool wait) {
   for (;;) {
-    Poll(0);
     std::size_t done = 0;
-    if (event_count_ == 0 && !HasWork()) {
+    if (wait && core_ == kNoCore && on_idle_.empty() && !HasWork()) {
+      Sleep();
+    } else if (Poll(0); event_count_ == 0 && !HasWork()) {
       done = RunIdleWork();
       if (wait && done == 0) {
-        core_ == kNoCore ? Sleep() : YieldCore();
+        YieldCore();
       }
     }
     // Rings come first, so that a request sees the events that were published before it was sent.

@@ -91,8 +91,8 @@ void GatewayLoop::PumpEvents() {
   const std::size_t handled = egress_.Poll(kMaxEventsPerPoll);
   if (has_doze_timer_) {
     read_while_dozing_ = true;
-  } else if (handled < kMaxEventsPerPoll && MayDoze()) {
-    Doze();
+  } else if (handled > 1 && handled < kMaxEventsPerPoll && MayDoze()) {
+    Doze();  // not after a lone event, which ends an idle cluster's Tick
   }
 }
 

@@ -69,7 +69,8 @@ void SbeLoop::Start() {
 void SbeLoop::PumpEvents() {
   const std::size_t handled = services_.egress.Poll(kMaxEventsPerPoll);
   services_.events.PrefaultSpare();
-  if (handled < kMaxEventsPerPoll && connections_.empty() && !is_dozing_) {
+  // A lone event ends an idle cluster's Tick. Dozing after it would only add a wake-up.
+  if (handled > 1 && handled < kMaxEventsPerPoll && connections_.empty() && !is_dozing_) {
     Doze();
   }
 }
