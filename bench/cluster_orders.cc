@@ -66,11 +66,21 @@ class ClusterOrders {
   ClusterOrdersFigures& figures() { return figures_; }
 
  private:
+  // Without a flood, which takes its own snapshots, one falls in the middle of the round trips.
+  [[nodiscard]] std::string SnapshotSettings() const {
+    if (options_.flood.orders > 0 || options_.seconds <= 0) {
+      return {};
+    }
+    const int after_seconds = static_cast<int>(options_.warm_up_seconds + options_.seconds / 2) + 1;
+    return "[snapshot]\ninterval_seconds = " + std::to_string(after_seconds) + "\n";
+  }
+
   Status Prepare() {
     Status status = StartBenchCluster({.program = options_.program,
                                        .directory = options_.directory,
                                        .members = options_.members,
-                                       .cluster_settings = options_.cluster_settings},
+                                       .cluster_settings = options_.cluster_settings,
+                                       .more_settings = SnapshotSettings()},
                                       cluster_, keys_);
     if (status.ok()) {
       status = Connect();

@@ -43,6 +43,7 @@ struct FailoverArguments {
   int runs = 10;
   double rate = 1'000;
   int settle_ms = 2'000;
+  bool freezes = false;
   bool json = false;
 };
 
@@ -163,7 +164,7 @@ class FailoverBench {
     depth_->Arm();
     // A killed process that is blocked on disk I/O lingers until the write completes, but no longer
     // responds. So do not wait for it to exit.
-    kill(cluster_->pid(*leader), SIGKILL);
+    kill(cluster_->pid(*leader), arguments_.freezes ? SIGSTOP : SIGKILL);
     load_->Arm();
     if (!Await([&] { return load_->first_response_ns() != 0; })) {
       return std::unexpected(TimedOut("no node responded after the kill"));
@@ -229,6 +230,9 @@ void AddFailoverBench(CLI::App& bench, int& exit_code) {
       ->capture_default_str();
   failover.add_option("--dir", arguments->directory,
                       "Directory for the nodes' data; default: the system's temporary directory");
+  failover.add_flag(
+      "--freeze", arguments->freezes,
+      "Freeze the leader instead, so that it falls silent as if its network were cut");
   AddProgramOption(failover, arguments->program);
   failover.add_flag("--json", arguments->json, "Print one JSON object instead of tables");
   SetBenchCallback(failover, exit_code, [arguments] { return FailoverBench(*arguments).Run(); });

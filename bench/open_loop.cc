@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "client/command_builder.h"
 #include "client/wire.h"
@@ -43,6 +44,8 @@ Status RunSchedule(Load& load, std::uint64_t count, double per_second) {
       pollfd entry = {load.fd(), POLLIN, 0};
       const timespec wait = {wait_ns / kNsPerSecond, wait_ns % kNsPerSecond};
       ppoll(&entry, 1, &wait, nullptr);
+    } else {
+      YieldCore();  // the kernel may have woken the server on this core
     }
     return load.Receive();
   };
