@@ -143,7 +143,7 @@ TEST_F(DataLossTest, OperatorAcceptsTheLossOfAMember) {
 class UpgradedDataLossTest : public DataLossTest {
  protected:
   void SetUp() override {
-    const auto program = testing_support::UnpackRelease("7f5ade4", directory());
+    const auto program = UnpackRelease("7f5ade4", directory());
     if (!program) {
       GTEST_SKIP() << program.error().message();
     }

@@ -9,7 +9,7 @@
 #include "base/status.h"
 #include "testing/support/shared_file.h"
 
-namespace lockstep::testing_support {
+namespace lockstep::testing_system {
 
 // Unpacks the release into `directory`, and returns the program's path. An error is a reason to skip
 // the test.
@@ -31,4 +31,4 @@ inline Result<std::string> UnpackRelease(const std::string& commit, const std::s
   return program;
 }
 
-}  // namespace lockstep::testing_support
+}  // namespace lockstep::testing_system

@@ -40,7 +40,7 @@ constexpr const char* kTimeoutSettings =
 class ClusterUpgradeTest : public ClusterSdkTest {
  protected:
   void SetUp() override {
-    const auto program = testing_support::UnpackRelease("7efe502", directory());
+    const auto program = UnpackRelease("7efe502", directory());
     if (!program) {
       GTEST_SKIP() << program.error().message();
     }

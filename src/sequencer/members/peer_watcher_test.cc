@@ -58,6 +58,7 @@ class StatusPort {
     ASSERT_GT(recv(connection, request.data(), request.size(), 0), 0);
     NodeStatus status;
     status.member = 2;
+    status.knows_recovery = true;
     status.is_direct = true;
     const std::string body = ToJson(status);
     const std::string response =
