@@ -383,7 +383,7 @@ final class Node {
   }
 
   /** Removes whole segments of the recorded log before this position. Returns the new log start. */
-  static long purge(final long position) {
+  static long purge(final long position) throws IOException {
     try (RecordedLog log = recordedLog()) {
       log.purge(position);
       return log.start();

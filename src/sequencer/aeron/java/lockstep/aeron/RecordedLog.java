@@ -11,7 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -63,7 +66,7 @@ final class RecordedLog implements AutoCloseable {
   }
 
   /** Removes whole segments before this position, and the records of snapshots before it. */
-  void purge(final long position) {
+  void purge(final long position) throws IOException {
     if (position <= start) {
       return;
     }
@@ -71,9 +74,27 @@ final class RecordedLog implements AutoCloseable {
     final long segment =
         AeronArchive.segmentFileBasePosition(start, position, termBytes, segmentBytes);
     if (segment > start) {
-      client.purgeSegments(recordingId, segment);
+      client.detachSegments(recordingId, segment);
       start = segment;
     }
+    // Deleting a segment can take as long as the heartbeat time-out, so the archive's thread must
+    // not do it. This also removes segments that were detached just before a crash.
+    for (final Path file : segmentsOf(recordingId).headMap(start - segmentBytes, true).values()) {
+      Files.delete(file);
+    }
+  }
+
+  /** A recording's files, by their first position. */
+  private NavigableMap<Long, Path> segmentsOf(final long recording) {
+    final String prefix = recording + "-";
+    final NavigableMap<Long, Path> files = new TreeMap<>();
+    for (final String name : archiveDirectory.list()) {
+      if (name.startsWith(prefix) && name.endsWith(SEGMENT_SUFFIX)) {
+        final String base = name.substring(prefix.length(), name.length() - SEGMENT_SUFFIX.length());
+        files.put(Long.parseLong(base), archiveDirectory.toPath().resolve(name));
+      }
+    }
+    return files;
   }
 
   private void purgeSnapshots(final long position) {
@@ -192,15 +213,10 @@ final class RecordedLog implements AutoCloseable {
   /** Full segments never change, so they are linked if the file system supports it. */
   private void copySegments(final long recording, final Path to, final long until)
       throws IOException {
-    final String prefix = recording + "-";
-    final String[] names =
-        archiveDirectory.list(
-            (directory, name) -> name.startsWith(prefix) && name.endsWith(SEGMENT_SUFFIX));
-    for (final String name : names) {
-      final long base =
-          Long.parseLong(
-              name.substring(prefix.length(), name.length() - SEGMENT_SUFFIX.length()));
-      final Path from = archiveDirectory.toPath().resolve(name);
+    for (final Map.Entry<Long, Path> segment : segmentsOf(recording).entrySet()) {
+      final long base = segment.getKey();
+      final Path from = segment.getValue();
+      final Path name = from.getFileName();
       if (base + segmentBytes <= until) {
         link(from, to.resolve(name));
       } else if (base < until) {
