@@ -101,8 +101,10 @@ void AeronThreads::WaitForIo() {
 }
 
 std::uint64_t AeronThreads::ReadablePorts() {
-  listening_clock_.OnIoCycle(options_.clock->MonotonicNs());
-  return sockets_.Readable();
+  const std::int64_t now_ns = options_.clock->MonotonicNs();
+  const SocketWaiter::Ports ports = sockets_.Readable();
+  listening_clock_.OnIoCycle(now_ns, ports != 0);
+  return ports;
 }
 
 // ---- service thread ----

@@ -11,7 +11,9 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <atomic>
+#include <cstddef>
 #include <cstdint>
 
 namespace lockstep {
@@ -20,11 +22,18 @@ class ListeningClock {
  public:
   // Idle threads sleep for less than this. Shorter gaps have no effect.
   static constexpr std::int64_t kUsualLagNs = 30'000'000;
+  // A duty cycle may read only one packet from each socket. A heartbeat waits behind fewer packets
+  // than this, and a steady stream of other packets must not stop the clock.
+  static constexpr std::size_t kMaxBacklogCycles = 16;
 
-  // Call this when the I/O thread starts a duty cycle, in which it reads its sockets.
-  void OnIoCycle(std::int64_t now_ns) {
-    read_until_ns_.store(io_cycle_began_ns_, std::memory_order_release);
-    io_cycle_began_ns_ = now_ns;
+  // Call this when the I/O thread starts a duty cycle. `has_packets`: a socket is readable.
+  void OnIoCycle(std::int64_t now_ns, bool has_packets) {
+    if (!has_packets) {
+      io_cycles_began_ns_.fill(now_ns);
+    }
+    std::int64_t& oldest_ns = io_cycles_began_ns_[io_cycles_++ % kMaxBacklogCycles];
+    read_until_ns_.store(oldest_ns, std::memory_order_release);
+    oldest_ns = now_ns;
   }
 
   // Call this when the consensus module starts a duty cycle. Returns how much of the elapsed time
@@ -40,7 +49,9 @@ class ListeningClock {
   }
 
  private:
-  std::int64_t io_cycle_began_ns_ = 0;  // used only by the I/O thread
+  // Used only by the I/O thread.
+  std::array<std::int64_t, kMaxBacklogCycles> io_cycles_began_ns_{};
+  std::size_t io_cycles_ = 0;
   // The I/O thread has read all messages that arrived before read_until_ns_, and the consensus
   // module all that arrived before heard_until_ns_.
   std::atomic<std::int64_t> read_until_ns_{0};

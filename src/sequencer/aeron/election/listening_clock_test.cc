@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <cstddef>
 #include <cstdint>
 
 #include "base/time_units.h"
@@ -14,7 +15,7 @@ std::int64_t RunIdle(ListeningClock& clock, std::int64_t from_ms, std::int64_t t
   std::int64_t uncounted_ns = 0;
   for (std::int64_t ms = from_ms; ms < to_ms; ++ms) {
     if (ms % 8 == 0) {
-      clock.OnIoCycle(ms * kNsPerMs);
+      clock.OnIoCycle(ms * kNsPerMs, false);
     }
     if (ms % 5 == 0) {
       uncounted_ns = clock.OnDutyCycle(ms * kNsPerMs);
@@ -36,13 +37,24 @@ TEST(ListeningClockTest, AfterAStallMessagesAreReadBeforeTheTimeCounts) {
   RunIdle(clock, 1'000, 1'101);
   // The consensus module wakes up first, 400 ms later.
   EXPECT_GE(clock.OnDutyCycle(1'500 * kNsPerMs), 360 * kNsPerMs);
-  clock.OnIoCycle(1'501 * kNsPerMs);
+  clock.OnIoCycle(1'501 * kNsPerMs, true);
   EXPECT_GE(clock.OnDutyCycle(1'502 * kNsPerMs), 360 * kNsPerMs)
       << "the I/O thread has not finished this cycle";
-  clock.OnIoCycle(1'503 * kNsPerMs);
+  clock.OnIoCycle(1'503 * kNsPerMs, false);
   EXPECT_GE(clock.OnDutyCycle(1'504 * kNsPerMs), 360 * kNsPerMs)
       << "the module reads the messages in this cycle";
   EXPECT_EQ(clock.OnDutyCycle(1'505 * kNsPerMs), 0) << "the silence is real";
+}
+
+TEST(ListeningClockTest, ABacklogOfPacketsDelaysTheClockButCannotStopIt) {
+  ListeningClock clock;
+  RunIdle(clock, 1'000, 1'101);
+  std::int64_t now_ns = 1'500 * kNsPerMs;
+  for (std::size_t cycle = 0; cycle <= ListeningClock::kMaxBacklogCycles; ++cycle) {
+    clock.OnIoCycle(++now_ns, true);
+    EXPECT_GE(clock.OnDutyCycle(++now_ns), 360 * kNsPerMs) << cycle;
+  }
+  EXPECT_EQ(clock.OnDutyCycle(++now_ns), 0);
 }
 
 TEST(ListeningClockTest, TimeDoesNotCountWhileOnlyOneThreadRuns) {

@@ -13,6 +13,8 @@ final class IoCycles {
   // A lone packet causes work in fewer consecutive duty cycles than this.
   private static final int BUSY_CYCLES = 4;
   private static final int MAX_CYCLES_PER_RUN = 8;
+  // A duty cycle may sync to a slow disk, and the heartbeats must not wait for several syncs.
+  private static final long MAX_RUN_NS = 1_000_000;
 
   private final AgentInvoker driver;
   private final DriverSockets sockets;
@@ -39,6 +41,7 @@ final class IoCycles {
    * it runs several, so that one acknowledgement covers many packets. Returns how many had work.
    */
   int run(final boolean isFailover) {
+    final long beganNs = System.nanoTime();
     int cycles = 0;
     do {
       if (runCycle(isFailover) == 0) {
@@ -46,7 +49,7 @@ final class IoCycles {
         break;
       }
       cyclesWithWork = Math.min(cyclesWithWork + 1, BUSY_CYCLES);
-    } while (++cycles < MAX_CYCLES_PER_RUN && isBusy());
+    } while (++cycles < MAX_CYCLES_PER_RUN && isBusy() && System.nanoTime() - beganNs < MAX_RUN_NS);
     return cycles;
   }
 
