@@ -32,7 +32,8 @@ Result<Segment> SegmentAt(const std::string& directory, std::int64_t position) {
   if (!segments) {
     return std::unexpected(segments.error());
   }
-  const auto found = std::ranges::upper_bound(*segments, position, {}, &Segment::End);
+  const auto found = std::ranges::find_if(
+      *segments, [position](const Segment& one) { return one.End() > position; });
   if (found == segments->end()) {
     return Error(StatusCode::kCorruption,
                  directory + ": no segment has position " + std::to_string(position));
