@@ -58,6 +58,15 @@ Status CheckOptions(const AeronOptions& options) {
   return Status::Ok();
 }
 
+Status LockDirectory(const AeronOptions& options, FileDescriptor& lock) {
+  auto locked = LockDataDirectory(options.directory, *options.clock, options.lock_wait_ns);
+  if (!locked) {
+    return locked.error();
+  }
+  lock = std::move(*locked);
+  return Status::Ok();
+}
+
 }  // namespace
 
 AeronSequencer::AeronSequencer(AeronOptions options, Leadership& leadership,
@@ -85,7 +94,7 @@ Status AeronSequencer::Recover(StateMachine& state) {
     status = MakeDirectories(options_.directory);
   }
   if (status.ok()) {
-    status = LockDirectory();
+    status = LockDirectory(options_, lock_);
   }
   if (status.ok()) {
     status = service_.WatchAborts();
@@ -147,15 +156,6 @@ Status AeronSequencer::StartAeron() {
 
 Status AeronSequencer::UpdateLogMarker() {
   return guard_.Update(consensus_.log_term(), committed_position());
-}
-
-Status AeronSequencer::LockDirectory() {
-  auto lock = LockDataDirectory(options_.directory, *options_.clock, options_.lock_wait_ns);
-  if (!lock) {
-    return lock.error();
-  }
-  lock_ = std::move(*lock);
-  return Status::Ok();
 }
 
 void AeronSequencer::Leave() {

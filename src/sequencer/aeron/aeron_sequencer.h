@@ -148,7 +148,6 @@ class AeronSequencer final : public Sequencer {
   void Stop();
 
  private:
-  [[nodiscard]] Status LockDirectory();
   [[nodiscard]] Status OpenLog();
   [[nodiscard]] Status StartAeron();
 
