@@ -9,6 +9,7 @@ import io.aeron.cluster.codecs.SessionMessageHeaderEncoder;
 import io.aeron.logbuffer.BufferClaim;
 import java.util.concurrent.TimeUnit;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -28,6 +29,7 @@ final class Ingress {
   private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
   private final Aeron aeron;
+  private final IdleStrategy idle;
   private final String ipcChannel;
   private final ExclusivePublication publication;
   private final BufferClaim claim = new BufferClaim();
@@ -37,8 +39,10 @@ final class Ingress {
   // Kept open: closing it would close the session that all leaders share.
   private AeronCluster opened;
 
-  Ingress(final Aeron aeron, final int termBytes) {
+  /** `idle` waits for the driver in poll, when the member that opened the session is re-elected. */
+  Ingress(final Aeron aeron, final int termBytes, final IdleStrategy idle) {
     this.aeron = aeron;
+    this.idle = idle;
     ipcChannel = "aeron:ipc?term-length=" + termBytes;
     publication = aeron.addExclusivePublication(ipcChannel, INGRESS_STREAM);
     header.wrapAndApplyHeader(
@@ -57,6 +61,7 @@ final class Ingress {
               new AeronCluster.Context()
                   .aeron(aeron)
                   .ownsAeronClient(false)
+                  .idleStrategy(idle)
                   .ingressChannel(ipcChannel)
                   .egressChannel("aeron:ipc?term-length=64k|alias=lockstep-egress")
                   .messageTimeoutNs(CONNECT_TIMEOUT_NS));

@@ -288,7 +288,7 @@ final class Node {
     catchUpTerm = new CatchUpTerm(module);
     control = new ElectionControl(module, rules);
     consensus = module.conductorAgentInvoker();
-    ingress = new Ingress(context.aeron(), settings.integer("ipc.term.bytes"));
+    ingress = new Ingress(context.aeron(), settings.integer("ipc.term.bytes"), new StepIdle());
   }
 
   /** Keeps the consensus module's client alive without running the module. */
