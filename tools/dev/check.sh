@@ -12,7 +12,7 @@ unformatted_files() {
 }
 lint_shell() { { echo dev; echo .ci/run; our_files sh; } | xargs shellcheck --external-sources; }
 lint_page() { install_page_tools && npm --prefix web run check; }
-lint_python() { build/python-tools/bin/ruff check --quiet --no-cache --output-format concise bench cmake testing tools && build/python-tools/bin/mypy; }
+lint_python() { build/python-tools/bin/ruff check --quiet --no-cache --output-format concise bench cmake examples testing tools && build/python-tools/bin/mypy; }
 
 check_format() { stage format unformatted_files; }
 check_shell() { stage shell lint_shell; }

@@ -24,6 +24,7 @@ demo() {  # [--keep]
   curl -sf "http://127.0.0.1:$http/fapi/v1/premiumIndex?symbol=BTCUSDT" >/dev/null ||
     open_perpetual "$http" "$data" >/dev/null
   start_perpetual "$http" "$data" "$data" "binance:BTCUSDT@127.0.0.1:$http"
+  start_custody "http://127.0.0.1:$http" "$data"
   cat <<TEXT
 
 Lockstep is running: bots trade BTCUSDT and its perpetual; ETHUSDT stays quiet.
@@ -35,6 +36,7 @@ Lockstep is running: bots trade BTCUSDT and its perpetual; ETHUSDT stays quiet.
    perpetual futures      http://127.0.0.1:$http/fapi/v1   ws://127.0.0.1:$http/fstream/ws/btcusdt@markPrice   docs/futures.md
    orders, binary (SBE)   127.0.0.1:$sbe
    users and their keys   http://127.0.0.1:$http/auth/v1   docs/auth.md
+   deposits, withdrawals  http://127.0.0.1:$http/sapi/v1/capital   play money on the network PLAY: docs/custody.md
    health and metrics     http://127.0.0.1:$http/healthz   http://127.0.0.1:$http/metrics
    keys                   $data/dev-keys.json   (maker, taker, admin)
    log, snapshots         $data   output: $data/*.log
@@ -51,10 +53,22 @@ TEXT
   fi
   demo_wait "$exchange" "$data"
   for pid in "${demo_pids[@]}"; do
-    kill -0 "$pid" 2>/dev/null || { cat "$data"/{bots,feeder,perpetual-bots}.log >&2; fail "the bots or the feeder exited unexpectedly"; }
+    kill -0 "$pid" 2>/dev/null || { cat "$data"/{bots,feeder,perpetual-bots,custody,customer}.log >&2; fail "one of the demo's clients exited unexpectedly"; }
   done
   stop_demo
   demo_summary "$data"
+}
+
+dev_admin_key() {  # data field
+  python3 -c 'import json, sys; print(json.load(sys.stdin)["admin"][sys.argv[1]])' "$2" <"$1/dev-keys.json"
+}
+
+# Starts the example connector, and a customer who keeps depositing and withdrawing.
+start_custody() {  # url data
+  examples/custody/play_customer.py "$1" "$2" setup || fail "the play network could not be set up"
+  LOCKSTEP_API_KEY=$(dev_admin_key "$2" apiKey) LOCKSTEP_API_SECRET=$(dev_admin_key "$2" apiSecret) \
+    start_process "$2/custody.log" examples/custody/connector.py --url "$1" --chain "$2/play-chain.db"
+  start_process "$2/customer.log" examples/custody/play_customer.py "$1" "$2" loop
 }
 
 # Prints the bots' last lines, which summarize their orders and trades. The perpetual opens after 5 s.
@@ -64,6 +78,7 @@ demo_summary() {  # data
   echo
   echo "Summary: $line"
   sed 's/^/         /' "$1/perpetual-bots.log"
+  echo "         custody: $(grep -c ' credited: ' "$1/custody.log") deposits, $(grep -c ' paid: ' "$1/custody.log") withdrawals"
   case $line in
     *' 0 trades,'*) fail "nothing was traded" ;;
   esac
@@ -85,6 +100,8 @@ demo_commands() {  # sbe http data
   echo "   curl -s 'http://127.0.0.1:$2/fapi/v1/premiumIndex'"
   echo "   build/release/lockstep top --sbe 127.0.0.1:$1 --keys $3/dev-keys.json"
   echo "   curl -s http://127.0.0.1:$2/metrics | grep ^lockstep"
+  echo "   examples/custody/play_customer.py http://127.0.0.1:$2 $3 deposit ETH 2    # or: withdraw ETH 1"
+  echo "   examples/custody/play_chain.py $3/play-chain.db transfers"
   if [ -f "$tape" ]; then
     echo "   build/release/lockstep replay --format lobster-flow --sbe 127.0.0.1:$1 --keys $3/dev-keys.json $tape"
   else

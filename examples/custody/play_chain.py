@@ -1,0 +1,154 @@
+#!/usr/bin/env python3
+"""A blockchain for play money, and the operator's wallet on it, in one SQLite file. Valid addresses start with "play"."""
+
+import argparse
+import contextlib
+import os
+import re
+import secrets
+import sqlite3
+import threading
+from collections.abc import Iterator
+from decimal import Decimal
+
+RESERVE = "play-reserve"  # the wallet's own address; funds sent there are not a customer's deposit
+SCHEMA = """
+PRAGMA journal_mode = WAL;
+PRAGMA synchronous = FULL;
+CREATE TABLE IF NOT EXISTS transfers (id TEXT PRIMARY KEY, sender TEXT, address TEXT, tag TEXT, asset TEXT, amount TEXT);
+CREATE TABLE IF NOT EXISTS wallet (claimant INTEGER);
+CREATE TABLE IF NOT EXISTS holdings (asset TEXT PRIMARY KEY, amount TEXT);
+CREATE TABLE IF NOT EXISTS addresses (address TEXT PRIMARY KEY);
+CREATE TABLE IF NOT EXISTS unreported (id TEXT PRIMARY KEY);
+CREATE TABLE IF NOT EXISTS payouts (withdrawal INTEGER PRIMARY KEY, content TEXT, transfer TEXT);  -- no transfer: refused permanently
+INSERT INTO wallet SELECT 1 + abs(random() % 1000000000) WHERE NOT EXISTS (SELECT * FROM wallet);
+"""
+
+
+def is_valid_address(address: str) -> bool:
+    return re.fullmatch(r"play[\w-]+", address, re.ASCII) is not None
+
+
+class PlayChain:
+    """Each method is one durable transaction. Amounts are decimal text.
+
+    Threads: any, in any number of processes."""
+
+    network = "PLAY"
+
+    def __init__(self, path: str, create: bool = False) -> None:
+        if not create and not os.path.exists(path):
+            raise ValueError(f"{path} does not exist: create it with `play_chain.py {path} init`")
+        self._lock = threading.Lock()
+        self._database = sqlite3.connect(path, timeout=60, isolation_level=None, check_same_thread=False)
+        self._database.row_factory = sqlite3.Row
+        self._sql = self._database.execute
+        self._database.executescript(SCHEMA)
+        # The claimant is stored with the payouts, so a wallet that lacks these payouts cannot take over their claims.
+        self.claimant: int = self._sql("SELECT claimant FROM wallet").fetchone()[0]
+
+    # ---- what the connector needs from a wallet ----
+
+    def new_address(self) -> str:
+        address = f"play{secrets.token_hex(12)}"
+        with self._transaction():
+            self._sql("INSERT INTO addresses VALUES (?)", [address])
+        return address
+
+    def unreported_deposits(self) -> list[dict[str, str]]:
+        """Returns only deposits that are final, because the exchange never reverses one."""
+        with self._lock:
+            return [dict(row) for row in self._sql("SELECT id, address, asset, amount FROM unreported CROSS JOIN transfers USING (id)")]
+
+    def mark_reported(self, deposit: str) -> None:
+        with self._transaction():
+            self._sql("DELETE FROM unreported WHERE id = ?", [deposit])
+
+    def pay_once(self, withdrawal: int, address: str, tag: str, asset: str, amount: str) -> str | None:
+        """Returns the payment's transaction id, or None if the withdrawal will never be paid. Raises an exception if it cannot decide yet.
+
+        A withdrawal always gets the same result, even None: a release may still be on its way to the exchange."""
+        content = f"{amount} {asset} to {address} {tag}"
+        with self._transaction():
+            if earlier := self._sql("SELECT * FROM payouts WHERE withdrawal = ?", [withdrawal]).fetchone():
+                if earlier["content"] != content:
+                    raise ValueError(f"the id was used for {earlier['content']}: was the exchange restored from a backup?")
+                return earlier["transfer"]
+            transfer = None
+            if is_valid_address(address):
+                self._change_holdings(asset, -Decimal(amount))
+                transfer = self._transfer("wallet", address, tag, asset, amount)
+            self._sql("INSERT INTO payouts VALUES (?, ?, ?)", [withdrawal, content, transfer])
+            return transfer
+
+    # ---- the rest of the world ----
+
+    def send(self, address: str, asset: str, amount: str) -> str:
+        """Creates play money at an address, and returns the transaction id."""
+        if not is_valid_address(address):
+            raise ValueError(f"'{address}' is not a play address, such as play-alice")
+        if not re.fullmatch(r"[A-Z0-9_.-]{1,16}", asset):
+            raise ValueError(f"'{asset}' is not an asset's name, such as USDT")
+        if not re.fullmatch(r"[0-9]{1,12}(\.[0-9]{1,8})?", amount) or Decimal(amount) == 0:
+            raise ValueError(f"'{amount}' is not a positive amount with at most 12 digits and 8 decimals")
+        with self._transaction():
+            return self._transfer("outside", address, "", asset, amount)
+
+    def holdings(self) -> dict[str, Decimal]:
+        with self._lock:
+            return {asset: Decimal(amount) for asset, amount in self._sql("SELECT * FROM holdings ORDER BY asset")}
+
+    def transfers(self) -> list[dict[str, str]]:
+        with self._lock:
+            return [dict(row) for row in self._sql("SELECT * FROM transfers ORDER BY rowid")]
+
+    @contextlib.contextmanager
+    def _transaction(self) -> Iterator[None]:
+        with self._lock, self._database:
+            self._sql("BEGIN IMMEDIATE")
+            yield
+
+    def _transfer(self, sender: str, address: str, tag: str, asset: str, amount: str) -> str:
+        transfer = secrets.token_hex(16)
+        self._sql("INSERT INTO transfers VALUES (?, ?, ?, ?, ?, ?)", [transfer, sender, address, tag, asset, amount])
+        is_deposit = self._sql("SELECT * FROM addresses WHERE address = ?", [address]).fetchone() is not None
+        if is_deposit:
+            self._sql("INSERT INTO unreported VALUES (?)", [transfer])
+        if is_deposit or address == RESERVE:
+            self._change_holdings(asset, Decimal(amount))
+        return transfer
+
+    def _change_holdings(self, asset: str, change: Decimal) -> None:
+        row = self._sql("SELECT amount FROM holdings WHERE asset = ?", [asset]).fetchone()
+        total = Decimal(row["amount"] if row else 0) + change
+        if total < 0:
+            raise ValueError(f"the wallet is short of {-total:f} {asset}: send funds to {RESERVE}")
+        self._sql("REPLACE INTO holdings VALUES (?, ?)", [asset, f"{total:f}"])
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("file")
+    commands = parser.add_subparsers(dest="command", required=True)
+    commands.add_parser("init", help="create the file, unless it exists")
+    send = commands.add_parser("send", help=f"send play money to a deposit address, or to {RESERVE}")
+    for name in ("address", "asset", "amount"):
+        send.add_argument(name)
+    commands.add_parser("holdings", help="print the wallet's funds as CSV")
+    commands.add_parser("transfers", help="print all transfers, oldest first")
+    options = parser.parse_args()
+    try:
+        chain = PlayChain(options.file, create=options.command == "init")
+        if options.command == "send":
+            print(chain.send(options.address, options.asset, options.amount))
+        elif options.command == "holdings":
+            print("asset,amount", *(f"{asset},{amount:f}" for asset, amount in chain.holdings().items()), sep="\n")
+        elif options.command == "transfers":
+            for transfer in chain.transfers():
+                print("{id} {amount} {asset} from {sender} to {address}".format_map(transfer))
+    except (ValueError, sqlite3.Error) as problem:
+        parser.error(str(problem))
+
+
+if __name__ == "__main__":
+    main()
