@@ -33,6 +33,8 @@ soak_faults() {
     --gtest_also_run_disabled_tests --gtest_filter='*MixedFaults*:*ElectionHangs*'
 }
 
+soak_custody() { LOCKSTEP_PAYMENTS=$((rounds * 50)) counted_stage custody ./dev test test_custody_faults; }
+
 soak_asan() {
   setup sanitize
   counted_stage asan build_and_test asan "${ASAN_IN_SOAK[@]}"
@@ -58,4 +60,4 @@ soak_arm64() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test
-run_chosen soak "simulation solvency crashes clusters faults asan tsan fuzz arm64 operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody asan tsan fuzz arm64 operators" "$@"
