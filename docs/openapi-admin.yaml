@@ -5,7 +5,7 @@ info:
   version: 0.1.0
   description: >-
     Requests are signed as in Binance's spot API, with an HMAC-SHA256 of the raw query string and body. The key needs the ADMIN
-    permission. Identical bytes are the same request, and execute only once.
+    permission, or a role that docs/admin.md lists for the endpoint. Identical bytes are the same request, and execute only once.
 servers:
   - url: http://127.0.0.1:8080
 security:
@@ -328,6 +328,7 @@ paths:
           in: query
           required: true
           schema: {type: integer, format: int64, minimum: 0}
+        - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
@@ -340,6 +341,7 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/account/status:
     put:
@@ -574,6 +576,7 @@ paths:
           required: true
           description: Must increase with each deposit or withdrawal from the source. Each number is applied once
           schema: {type: integer, format: int64, minimum: 0}
+        - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
@@ -614,6 +617,7 @@ paths:
           required: true
           description: Must increase with each deposit or withdrawal from the source. Each number is applied once
           schema: {type: integer, format: int64, minimum: 0}
+        - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
@@ -632,6 +636,7 @@ paths:
     get:
       summary: All assets
       parameters:
+        - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/signature'
@@ -643,6 +648,7 @@ paths:
               schema: {type: array, items: {$ref: '#/components/schemas/Asset'}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/symbols:
     get:
@@ -924,11 +930,578 @@ paths:
         '404': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/terms:
+    put:
+      summary: Offer an asset on a network, or change its terms. Omitted terms keep their values
+      parameters:
+        - name: asset
+          in: query
+          required: true
+          schema: {type: string}
+        - name: network
+          in: query
+          required: true
+          schema: {type: string}
+        - name: minWithdrawal
+          in: query
+          description: 'Including the fee'
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: withdrawalFee
+          in: query
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: dailyLimit
+          in: query
+          description: 'Per account and UTC day. Default: 0, no limit'
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: dailyCount
+          in: query
+          description: 'Default: 100'
+          schema: {type: integer, format: int64}
+        - name: approvalAbove
+          in: query
+          description: 'The daily total above which an operator must approve. Default: 0'
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: secondApprovalAbove
+          in: query
+          description: 'The daily total above which two operators must approve. Default: never'
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: addressDelaySeconds
+          in: query
+          description: 'Default: 86400'
+          schema: {type: integer, format: int64}
+        - name: withdrawEnable
+          in: query
+          schema: {type: boolean}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CustodyTermsAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+    get:
+      summary: The terms of all assets and networks
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/CustodyTerms'}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/deposit-address:
+    post:
+      summary: Add an address to a network's pool. A known address changes nothing
+      parameters:
+        - name: network
+          in: query
+          required: true
+          schema: {type: string}
+        - name: address
+          in: query
+          required: true
+          schema: {type: string}
+        - name: addressTag
+          in: query
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AddressAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/deposit:
+    post:
+      summary: Credit a deposit, once for each external id
+      parameters:
+        - name: externalId
+          in: query
+          required: true
+          description: 'Unique across all networks; up to 100 characters'
+          schema: {type: string}
+        - name: asset
+          in: query
+          required: true
+          schema: {type: string}
+        - name: network
+          in: query
+          required: true
+          schema: {type: string}
+        - name: amount
+          in: query
+          required: true
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: address
+          in: query
+          schema: {type: string}
+        - name: addressTag
+          in: query
+          schema: {type: string}
+        - name: accountId
+          in: query
+          description: 'Instead of address'
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/withdrawals:
+    get:
+      summary: The open withdrawals
+      parameters:
+        - name: state
+          in: query
+          schema: {type: string, enum: [HELD, APPROVED, CLAIMED]}
+        - name: from
+          in: query
+          description: 'The previous page''s `next`'
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Withdrawals'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/withdrawal/approve:
+    post:
+      summary: Approve a held withdrawal
+      parameters:
+        - name: id
+          in: query
+          required: true
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/withdrawal/reject:
+    post:
+      summary: Reject an unclaimed withdrawal, and refund it
+      parameters:
+        - name: id
+          in: query
+          required: true
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/withdrawal/claim:
+    post:
+      summary: Take the exclusive right to pay an approved withdrawal
+      parameters:
+        - name: id
+          in: query
+          required: true
+          schema: {type: integer, format: int64}
+        - name: claimant
+          in: query
+          required: true
+          description: 'A positive number that names the custody system''s record of payments'
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/withdrawal/confirm:
+    post:
+      summary: Report that a claimed withdrawal was paid
+      parameters:
+        - name: id
+          in: query
+          required: true
+          schema: {type: integer, format: int64}
+        - name: claimant
+          in: query
+          required: true
+          description: 'A positive number that names the custody system''s record of payments'
+          schema: {type: integer, format: int64}
+        - name: txId
+          in: query
+          required: true
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/withdrawal/release:
+    post:
+      summary: Report that a claimed withdrawal will never be paid, and refund it
+      parameters:
+        - name: id
+          in: query
+          required: true
+          schema: {type: integer, format: int64}
+        - name: claimant
+          in: query
+          required: true
+          description: 'A positive number that names the custody system''s record of payments'
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PaymentAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/custody/withdrawal-address:
+    post:
+      summary: Add an address to an account's allowlist
+      parameters:
+        - name: accountId
+          in: query
+          required: true
+          schema: {type: integer, format: int64}
+        - name: network
+          in: query
+          required: true
+          schema: {type: string}
+        - name: address
+          in: query
+          required: true
+          schema: {type: string}
+        - name: addressTag
+          in: query
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AddressAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+    delete:
+      summary: Remove an address from an account's allowlist
+      parameters:
+        - name: accountId
+          in: query
+          required: true
+          schema: {type: integer, format: int64}
+        - name: network
+          in: query
+          required: true
+          schema: {type: string}
+        - name: address
+          in: query
+          required: true
+          schema: {type: string}
+        - name: addressTag
+          in: query
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AddressAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/funds:
+    get:
+      summary: The operator's fees and insurance funds
+      parameters:
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HouseFunds'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/funds/collection:
+    post:
+      summary: Move fees, or an insurance fund's surplus, to an account
+      parameters:
+        - name: book
+          in: query
+          required: true
+          schema: {type: string, enum: [SPOT_FEES, FUTURES_FEES, INSURANCE]}
+        - name: asset
+          in: query
+          description: 'Required for fees'
+          schema: {type: string}
+        - name: symbol
+          in: query
+          description: 'Required for INSURANCE'
+          schema: {type: string}
+        - name: amount
+          in: query
+          required: true
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: accountId
+          in: query
+          required: true
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CollectionAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/account/overview:
+    get:
+      summary: An account's balances, open orders, futures wallet and positions
+      parameters:
+        - name: accountId
+          in: query
+          required: true
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AccountOverview'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/account/orders:
+    delete:
+      summary: Cancel all of an account's orders
+      parameters:
+        - name: accountId
+          in: query
+          required: true
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CancelOrdersAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/account/positions:
+    delete:
+      summary: Close an account's positions with MARKET orders, even if the account is disabled
+      parameters:
+        - name: accountId
+          in: query
+          required: true
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClosePositionsAct'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/ledger:
+    get:
+      summary: Every change of a balance
+      parameters:
+        - name: accountId
+          in: query
+          description: 'Default: the house and all accounts'
+          schema: {type: integer, format: int64}
+        - name: startTime
+          in: query
+          description: 'Inclusive, in milliseconds'
+          schema: {type: integer, format: int64}
+        - name: endTime
+          in: query
+          description: 'Exclusive'
+          schema: {type: integer, format: int64}
+        - name: limit
+          in: query
+          description: 'Rows per page. The default and max is 1000'
+          schema: {type: integer, format: int64}
+        - name: after
+          in: query
+          description: 'The previous page''s cursor, from `next` or the header X-Lockstep-Next'
+          schema: {type: string}
+        - name: format
+          in: query
+          schema: {type: string, enum: [json, csv]}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Statement'}
+            text/csv:
+              schema: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/trial-balance:
+    get:
+      summary: The debits and credits of each asset and book
+      parameters:
+        - name: startTime
+          in: query
+          description: 'Inclusive; a whole minute, in milliseconds'
+          schema: {type: integer, format: int64}
+        - name: endTime
+          in: query
+          description: 'Exclusive; a whole minute'
+          schema: {type: integer, format: int64}
+        - name: format
+          in: query
+          schema: {type: string, enum: [json, csv]}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TrialBalance'}
+            text/csv:
+              schema: {type: string}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
 components:
   securitySchemes:
     apiKey: {type: apiKey, in: header, name: X-MBX-APIKEY}
     token: {type: http, scheme: bearer, bearerFormat: JWT, description: 'The access token of an operator who requested ADMIN at login. The request needs no signature'}
   parameters:
+    cluster:
+      name: cluster
+      in: query
+      description: The cluster that a Coordinator redirects the request to. Any other cluster rejects it with -9024
+      schema: {type: string}
     timestamp:
       name: timestamp
       in: query
@@ -1286,3 +1859,227 @@ components:
         reason: {type: string}
         notWritten: {type: integer}
         hash: {type: string}
+    CustodyTerms:
+      type: object
+      additionalProperties: false
+      required: [asset, network, minWithdrawal, withdrawalFee, dailyLimit, approvalAbove, secondApprovalAbove, dailyCount, addressDelaySeconds, withdrawEnable, unusedAddresses]
+      properties:
+        asset: {type: string}
+        network: {type: string}
+        minWithdrawal: {$ref: '#/components/schemas/Decimal'}
+        withdrawalFee: {$ref: '#/components/schemas/Decimal'}
+        dailyLimit: {$ref: '#/components/schemas/Decimal'}
+        approvalAbove: {$ref: '#/components/schemas/Decimal'}
+        secondApprovalAbove: {$ref: '#/components/schemas/Decimal'}
+        dailyCount: {type: integer, format: int64}
+        addressDelaySeconds: {type: integer, format: int64}
+        withdrawEnable: {type: boolean}
+        unusedAddresses: {type: integer, format: int64, description: 'In the network''s pool'}
+    CustodyTermsAct:
+      type: object
+      additionalProperties: false
+      required: [act, position, audit, asset, network, minWithdrawal, withdrawalFee, dailyLimit, approvalAbove, secondApprovalAbove, dailyCount, addressDelaySeconds, withdrawEnable]
+      properties:
+        act: {type: string}
+        position: {type: integer, format: int64}
+        audit: {type: integer, format: int64}
+        asset: {type: string}
+        network: {type: string}
+        minWithdrawal: {$ref: '#/components/schemas/Decimal'}
+        withdrawalFee: {$ref: '#/components/schemas/Decimal'}
+        dailyLimit: {$ref: '#/components/schemas/Decimal'}
+        approvalAbove: {$ref: '#/components/schemas/Decimal'}
+        secondApprovalAbove: {$ref: '#/components/schemas/Decimal'}
+        dailyCount: {type: integer, format: int64}
+        addressDelaySeconds: {type: integer, format: int64}
+        withdrawEnable: {type: boolean}
+    AddressAct:
+      type: object
+      additionalProperties: false
+      required: [act, position, audit, network, address, addressTag]
+      properties:
+        act: {type: string}
+        position: {type: integer, format: int64}
+        audit: {type: integer, format: int64}
+        accountId: {type: integer, format: int64}
+        network: {type: string}
+        address: {type: string}
+        addressTag: {type: string}
+    PaymentAct:
+      type: object
+      additionalProperties: false
+      required: [act, position, audit, id, state, alreadyApplied]
+      properties:
+        act: {type: string}
+        position: {type: integer, format: int64}
+        audit: {type: integer, format: int64}
+        id: {type: integer, format: int64}
+        state: {type: string, enum: [HELD, APPROVED, CLAIMED, CONFIRMED, REJECTED, RELEASED]}
+        alreadyApplied: {type: boolean}
+    Withdrawals:
+      type: object
+      additionalProperties: false
+      required: [withdrawals]
+      properties:
+        withdrawals: {type: array, items: {$ref: '#/components/schemas/Withdrawal'}}
+        next: {type: integer, format: int64, description: 'Absent on the last page. Earlier pages can be empty'}
+    Withdrawal:
+      type: object
+      additionalProperties: false
+      required: [id, accountId, asset, network, address, addressTag, amount, fee, state, approvalsMissing, claimant, time]
+      properties:
+        id: {type: integer, format: int64}
+        accountId: {type: integer, format: int64}
+        asset: {type: string}
+        network: {type: string}
+        address: {type: string}
+        addressTag: {type: string}
+        amount: {$ref: '#/components/schemas/Decimal', description: 'The amount to pay, excluding the fee'}
+        fee: {$ref: '#/components/schemas/Decimal'}
+        state: {type: string, enum: [HELD, APPROVED, CLAIMED]}
+        approvalsMissing: {type: integer, format: int64}
+        claimant: {type: integer, format: int64, description: '0: not claimed'}
+        time: {type: integer, format: int64}
+    HouseFunds:
+      type: object
+      additionalProperties: false
+      required: [funds]
+      properties:
+        funds: {type: array, items: {$ref: '#/components/schemas/HouseFund'}}
+    HouseFund:
+      type: object
+      additionalProperties: false
+      required: [book, asset, balance, collectable]
+      properties:
+        book: {type: string, enum: [SPOT_FEES, FUTURES_FEES, INSURANCE]}
+        asset: {type: string}
+        symbol: {type: string}
+        balance: {$ref: '#/components/schemas/Decimal'}
+        collectable: {$ref: '#/components/schemas/Decimal'}
+    CollectionAct:
+      type: object
+      additionalProperties: false
+      required: [act, position, audit, book, asset, amount, accountId]
+      properties:
+        act: {type: string}
+        position: {type: integer, format: int64}
+        audit: {type: integer, format: int64}
+        book: {type: string, enum: [SPOT_FEES, FUTURES_FEES, INSURANCE]}
+        asset: {type: string}
+        amount: {$ref: '#/components/schemas/Decimal'}
+        accountId: {type: integer, format: int64}
+    AccountOverview:
+      type: object
+      additionalProperties: false
+      required: [accountId, status, openOrders, moreOpenOrders, feeTier, volume, tradeGroupId, balances, orders, futuresWallet, positions]
+      properties:
+        accountId: {type: integer, format: int64}
+        status: {type: string, enum: [ACTIVE, DISABLED]}
+        openOrders: {type: integer, format: int64}
+        moreOpenOrders: {type: boolean}
+        feeTier: {type: integer, format: int64}
+        volume: {type: integer, format: int64}
+        makerFee: {$ref: '#/components/schemas/Decimal'}
+        takerFee: {$ref: '#/components/schemas/Decimal'}
+        tradeGroupId: {type: integer, format: int64}
+        balances: {type: array, items: {$ref: '#/components/schemas/Balance'}}
+        orders: {type: array, items: {$ref: '#/components/schemas/OpenOrder'}}
+        futuresWallet: {$ref: '#/components/schemas/Decimal'}
+        positions: {type: array, items: {$ref: '#/components/schemas/Position'}}
+    OpenOrder:
+      type: object
+      additionalProperties: false
+      required: [symbol, orderId, side, type, price, stopPrice, origQty, executedQty, time]
+      properties:
+        symbol: {type: string}
+        orderId: {type: integer, format: int64}
+        side: {type: string, enum: [BUY, SELL]}
+        type: {type: string}
+        price: {$ref: '#/components/schemas/Decimal'}
+        stopPrice: {$ref: '#/components/schemas/Decimal'}
+        origQty: {$ref: '#/components/schemas/Decimal'}
+        executedQty: {$ref: '#/components/schemas/Decimal'}
+        time: {type: integer, format: int64}
+    Position:
+      type: object
+      additionalProperties: false
+      required: [symbol, positionSide, positionAmt, entryPrice, markPrice, unrealizedProfit, isolatedMargin, liquidationPrice, leverage]
+      properties:
+        symbol: {type: string}
+        positionSide: {type: string, enum: [BOTH, LONG, SHORT]}
+        positionAmt: {$ref: '#/components/schemas/Decimal'}
+        entryPrice: {$ref: '#/components/schemas/Decimal'}
+        markPrice: {$ref: '#/components/schemas/Decimal'}
+        unrealizedProfit: {$ref: '#/components/schemas/Decimal'}
+        isolatedMargin: {$ref: '#/components/schemas/Decimal'}
+        liquidationPrice: {$ref: '#/components/schemas/Decimal'}
+        leverage: {type: integer, format: int64}
+    CancelOrdersAct:
+      type: object
+      additionalProperties: false
+      required: [act, position, audit, accountId, cancelledOrders]
+      properties:
+        act: {type: string}
+        position: {type: integer, format: int64}
+        audit: {type: integer, format: int64}
+        accountId: {type: integer, format: int64}
+        cancelledOrders: {type: integer, format: int64}
+    ClosePositionsAct:
+      type: object
+      additionalProperties: false
+      required: [act, position, audit, accountId, remainingPositions]
+      properties:
+        act: {type: string}
+        position: {type: integer, format: int64}
+        audit: {type: integer, format: int64}
+        accountId: {type: integer, format: int64}
+        remainingPositions: {type: integer, format: int64, description: 'Positions that are still open: repeat the request'}
+    TrialBalance:
+      type: object
+      additionalProperties: false
+      required: [cluster, complete, rows]
+      properties:
+        cluster: {type: string}
+        complete: {type: boolean}
+        rows: {type: array, items: {$ref: '#/components/schemas/TrialBalanceRow'}}
+    TrialBalanceRow:
+      type: object
+      additionalProperties: false
+      required: [asset, book, opening, debits, credits, closing]
+      properties:
+        asset: {type: string}
+        book: {$ref: '#/components/schemas/LedgerBook'}
+        opening: {$ref: '#/components/schemas/Decimal'}
+        debits: {$ref: '#/components/schemas/Decimal'}
+        credits: {$ref: '#/components/schemas/Decimal'}
+        closing: {$ref: '#/components/schemas/Decimal'}
+    Statement:
+      type: object
+      additionalProperties: false
+      required: [cluster, complete, position, rows]
+      properties:
+        cluster: {type: string}
+        complete: {type: boolean, description: 'False if this node''s history has missed log entries'}
+        position: {type: integer, format: int64}
+        rows: {type: array, items: {$ref: '#/components/schemas/LedgerRow'}}
+        next: {type: string, description: 'Absent on the last page'}
+    LedgerRow:
+      type: object
+      additionalProperties: false
+      required: [time, position, index, accountId, book, asset, amount, reason, counterBook, counterAccountId, symbol, reference, note]
+      properties:
+        time: {type: integer, format: int64}
+        position: {type: integer, format: int64}
+        index: {type: integer, format: int64}
+        accountId: {type: integer, format: int64}
+        book: {$ref: '#/components/schemas/LedgerBook'}
+        asset: {type: string}
+        amount: {$ref: '#/components/schemas/Decimal'}
+        balance: {$ref: '#/components/schemas/Decimal'}
+        reason: {type: string, description: 'docs/ledger.md lists the reasons'}
+        counterBook: {$ref: '#/components/schemas/LedgerBook'}
+        counterAccountId: {type: integer, format: int64}
+        symbol: {type: string}
+        reference: {type: integer, format: int64}
+        note: {type: string}
+    LedgerBook: {type: string, enum: [SPOT, FUTURES, INSURANCE, CUSTODY, WITHDRAWALS, SPOT_FEES, FUTURES_FEES, CLEARING, SETTLEMENT, IN_TRANSIT, CLUSTERS]}

@@ -15,6 +15,7 @@ servers:
 tags:
   - {name: orders, description: 'Place, change, cancel and look up orders.'}
   - {name: account, description: 'Balances, account trades, fees and limits.'}
+  - {name: wallet, description: 'Deposits, withdrawals, sub-accounts and statements.'}
   - {name: market, description: 'Public market data.'}
   - {name: start, description: 'Endpoints that clients call at startup with their default settings.'}
   - {name: operation, description: 'For operators.'}
@@ -1592,23 +1593,21 @@ paths:
     get:
       operationId: transfers
       tags: [account]
-      summary: The account's transfers from one cluster to another, newest first.
+      summary: The account's transfers between clusters, or between spot and futures, newest first.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
         - name: type
           in: query
           required: true
-          schema: {type: string, enum: [ISOLATEDMARGIN_ISOLATEDMARGIN]}
+          schema: {type: string, enum: [ISOLATEDMARGIN_ISOLATEDMARGIN, MAIN_UMFUTURE, UMFUTURE_MAIN]}
         - name: fromSymbol
           in: query
-          required: true
-          description: The name of the source cluster.
+          description: The name of the source cluster. Required for ISOLATEDMARGIN_ISOLATEDMARGIN.
           schema: {type: string}
         - name: toSymbol
           in: query
-          required: true
-          description: The name of the target cluster.
+          description: The name of the target cluster. Required for ISOLATEDMARGIN_ISOLATEDMARGIN.
           schema: {type: string}
         - $ref: '#/components/parameters/startTime'
         - $ref: '#/components/parameters/endTime'
@@ -1639,7 +1638,7 @@ paths:
     get:
       operationId: currencies
       tags: [start]
-      summary: An empty list.
+      summary: The coins, with their networks and withdrawal terms. Empty until the operator sets custody terms.
       x-weight: 10
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1652,9 +1651,480 @@ paths:
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
-          content: {application/json: {schema: {$ref: '#/components/schemas/EmptyList'}}}
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/Coin'}}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/capital/deposit/address:
+    get:
+      operationId: depositAddress
+      tags: [wallet]
+      summary: The account's deposit address. The first request assigns it.
+      x-weight: 10
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: coin
+          in: query
+          required: true
+          schema: {type: string}
+        - name: network
+          in: query
+          description: 'Default: the coin''s first network.'
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/DepositAddress'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/capital/deposit/hisrec:
+    get:
+      operationId: deposits
+      tags: [wallet]
+      summary: The account's deposits, newest first.
+      x-weight: 10
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: coin
+          in: query
+          schema: {type: string}
+        - name: status
+          in: query
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - name: offset
+          in: query
+          description: 'Up to 10000.'
+          schema: {type: integer, format: int64}
+        - name: limit
+          in: query
+          description: 'The default and max is 1000.'
+          schema: {type: integer, format: int64}
+        - name: txId
+          in: query
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/Deposit'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/capital/withdraw/apply:
+    post:
+      operationId: withdraw
+      tags: [wallet]
+      summary: Request a withdrawal to an address on the allowlist. Needs WITHDRAW.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: coin
+          in: query
+          required: true
+          schema: {type: string}
+        - name: network
+          in: query
+          description: 'Default: the coin''s first network.'
+          schema: {type: string}
+        - name: address
+          in: query
+          required: true
+          schema: {type: string}
+        - name: addressTag
+          in: query
+          schema: {type: string}
+        - name: amount
+          in: query
+          required: true
+          description: 'Including the fee.'
+          schema: {$ref: '#/components/schemas/DecimalParameter'}
+        - name: withdrawOrderId
+          in: query
+          description: 'Up to 36 characters. A repeat returns the first withdrawal''s id.'
+          schema: {type: string}
+        - name: walletType
+          in: query
+          schema: {const: 0}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/WithdrawalId'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/capital/withdraw/cancel:
+    post:
+      operationId: cancelWithdrawal
+      tags: [wallet]
+      summary: Cancel a withdrawal that the custody system has not claimed. An extension; needs WITHDRAW.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: id
+          in: query
+          required: true
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/WithdrawalId'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/capital/withdraw/history:
+    get:
+      operationId: withdrawals
+      tags: [wallet]
+      summary: The account's withdrawals, newest first.
+      x-weight: 10
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: coin
+          in: query
+          schema: {type: string}
+        - name: status
+          in: query
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - name: offset
+          in: query
+          description: 'Up to 10000.'
+          schema: {type: integer, format: int64}
+        - name: limit
+          in: query
+          description: 'The default and max is 1000.'
+          schema: {type: integer, format: int64}
+        - name: withdrawOrderId
+          in: query
+          schema: {type: string}
+        - name: idList
+          in: query
+          description: 'Ids, separated by commas.'
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/Withdrawal'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/capital/withdraw/address/list:
+    get:
+      operationId: allowlist
+      tags: [wallet]
+      summary: The account's withdrawal addresses, once for each coin of their network.
+      x-weight: 10
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/ListedAddress'}}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/capital/withdraw/address:
+    post:
+      operationId: allowAddress
+      tags: [wallet]
+      summary: Add an address to the allowlist. An extension; needs an access token with WITHDRAW.
+      x-weight: 10
+      security: [{Token: []}]
+      parameters:
+        - name: network
+          in: query
+          required: true
+          schema: {type: string}
+        - name: address
+          in: query
+          required: true
+          schema: {type: string}
+        - name: addressTag
+          in: query
+          schema: {type: string}
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Empty'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: disallowAddress
+      tags: [wallet]
+      summary: Remove an address from the allowlist. An extension; needs WITHDRAW.
+      x-weight: 10
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: network
+          in: query
+          required: true
+          schema: {type: string}
+        - name: address
+          in: query
+          required: true
+          schema: {type: string}
+        - name: addressTag
+          in: query
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Empty'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/sub-account/list:
+    get:
+      operationId: subAccounts
+      tags: [wallet]
+      summary: The user's sub-accounts.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: email
+          in: query
+          description: 'An account number.'
+          schema: {type: string}
+        - name: page
+          in: query
+          schema: {type: integer, format: int64}
+        - name: limit
+          in: query
+          description: 'The default and max is 200.'
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SubAccounts'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/sub-account/universalTransfer:
+    post:
+      operationId: subAccountTransfer
+      tags: [wallet]
+      summary: Transfer funds between the user's accounts. Needs TRANSFER on the main account.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: fromEmail
+          in: query
+          description: 'An account number. Default: the main account.'
+          schema: {type: string}
+        - name: toEmail
+          in: query
+          description: 'An account number. Default: the main account.'
+          schema: {type: string}
+        - name: fromAccountType
+          in: query
+          required: true
+          schema: {type: string, enum: [SPOT]}
+        - name: toAccountType
+          in: query
+          required: true
+          schema: {type: string, enum: [SPOT]}
+        - name: asset
+          in: query
+          required: true
+          schema: {type: string}
+        - name: amount
+          in: query
+          required: true
+          schema: {$ref: '#/components/schemas/DecimalParameter'}
+        - $ref: '#/components/parameters/nonce'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Transfer'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    get:
+      operationId: subAccountTransfers
+      tags: [wallet]
+      summary: The transfers between the user's accounts, newest first. Covers the period's latest 1000.
+      x-weight: 10
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: fromEmail
+          in: query
+          schema: {type: string}
+        - name: toEmail
+          in: query
+          schema: {type: string}
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - name: page
+          in: query
+          schema: {type: integer, format: int64}
+        - name: limit
+          in: query
+          schema: {type: integer, format: int64}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SubAccountTransfers'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/account/statement:
+    get:
+      operationId: statement
+      tags: [wallet]
+      summary: Every change of the account's balances on one cluster. An extension.
+      x-weight: 5
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - name: startTime
+          in: query
+          description: 'Inclusive, in milliseconds'
+          schema: {type: integer, format: int64}
+        - name: endTime
+          in: query
+          description: 'Exclusive'
+          schema: {type: integer, format: int64}
+        - name: limit
+          in: query
+          description: 'Rows per page. The default and max is 1000'
+          schema: {type: integer, format: int64}
+        - name: after
+          in: query
+          description: 'The previous page''s cursor, from `next` or the header X-Lockstep-Next'
+          schema: {type: string}
+        - name: format
+          in: query
+          schema: {type: string, enum: [json, csv]}
+        - name: cluster
+          in: query
+          description: 'Default: the custody cluster'
+          schema: {type: string}
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Statement'}}, text/csv: {schema: {type: string}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /sapi/v1/account/liabilityProof:
+    get:
+      operationId: liabilityProof
+      tags: [wallet]
+      summary: The account's paths in the latest proof of liabilities; 404 if none is published. An extension.
+      x-weight: 10
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/LiabilityProof'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '404': {$ref: '#/components/responses/Refused'}
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -2628,8 +3098,8 @@ components:
         enableSpotAndMarginTrading: {type: boolean, description: The TRADE permission.}
         enableFutures: {type: boolean, description: The TRADE permission.}
         permitsUniversalTransfer: {type: boolean, description: The TRANSFER permission.}
-        enableWithdrawals: {type: boolean, description: The ADMIN permission.}
-        enableInternalTransfer: {const: false}
+        enableWithdrawals: {type: boolean, description: The WITHDRAW or ADMIN permission.}
+        enableInternalTransfer: {type: boolean, description: The TRANSFER permission.}
         enableMargin: {const: false}
         enableVanillaOptions: {const: false}
         enablePortfolioMarginTrading: {const: false}
@@ -2645,9 +3115,9 @@ components:
           required: [minWithdrawAmount, withdrawFee, withdrawStatus, depositStatus, depositTip]
           properties:
             minWithdrawAmount: {$ref: '#/components/schemas/Decimal'}
-            withdrawFee: {const: 0}
-            withdrawStatus: {const: false}
-            depositStatus: {const: false}
+            withdrawFee: {type: number}
+            withdrawStatus: {type: boolean}
+            depositStatus: {type: boolean}
             depositTip: {type: string}
     Filter:
       oneOf:
@@ -2929,3 +3399,187 @@ components:
       anyOf:
         - $ref: '#/components/schemas/BookTicker'
         - {type: array, items: {$ref: '#/components/schemas/BookTicker'}}
+    SignedDecimal: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+    Coin:
+      type: object
+      additionalProperties: false
+      required: [coin, name, depositAllEnable, withdrawAllEnable, free, locked, isLegalMoney, trading, networkList]
+      properties:
+        coin: {type: string}
+        name: {type: string}
+        depositAllEnable: {type: boolean}
+        withdrawAllEnable: {type: boolean}
+        free: {$ref: '#/components/schemas/Decimal'}
+        locked: {$ref: '#/components/schemas/Decimal'}
+        isLegalMoney: {const: false}
+        trading: {const: true}
+        networkList: {type: array, items: {$ref: '#/components/schemas/CoinNetwork'}}
+    CoinNetwork:
+      type: object
+      additionalProperties: false
+      required: [network, name, coin, isDefault, depositEnable, withdrawEnable, withdrawIntegerMultiple, withdrawFee, withdrawMin, withdrawMax]
+      properties:
+        network: {type: string}
+        name: {type: string}
+        coin: {type: string}
+        isDefault: {type: boolean}
+        depositEnable: {type: boolean}
+        withdrawEnable: {type: boolean}
+        withdrawIntegerMultiple: {$ref: '#/components/schemas/Decimal'}
+        withdrawFee: {$ref: '#/components/schemas/Decimal'}
+        withdrawMin: {$ref: '#/components/schemas/Decimal'}
+        withdrawMax: {$ref: '#/components/schemas/Decimal', description: 'The daily limit.'}
+    DepositAddress:
+      type: object
+      additionalProperties: false
+      required: [address, coin, tag, url]
+      properties:
+        address: {type: string}
+        coin: {type: string}
+        tag: {type: string}
+        url: {type: string}
+    Deposit:
+      type: object
+      additionalProperties: false
+      required: [id, amount, status, coin, network, address, addressTag, transferType, walletType, txId, insertTime, completeTime]
+      properties:
+        id: {type: string}
+        amount: {$ref: '#/components/schemas/Decimal'}
+        status: {const: 1}
+        coin: {type: string}
+        network: {type: string}
+        address: {type: string}
+        addressTag: {type: string}
+        transferType: {const: 0}
+        walletType: {const: 0}
+        txId: {type: string}
+        insertTime: {$ref: '#/components/schemas/Time'}
+        completeTime: {$ref: '#/components/schemas/Time'}
+    WithdrawalId:
+      type: object
+      additionalProperties: false
+      required: [id]
+      properties:
+        id: {type: string}
+    Withdrawal:
+      type: object
+      additionalProperties: false
+      required: [id, amount, transactionFee, status, coin, network, address, addressTag, transferType, walletType, applyTime]
+      properties:
+        id: {type: string}
+        amount: {$ref: '#/components/schemas/Decimal', description: 'Excluding the fee.'}
+        transactionFee: {$ref: '#/components/schemas/Decimal'}
+        status: {type: integer, format: int64, description: '1: cancelled, 2: awaiting approval, 3: rejected, 4: processing, 5: failed, 6: completed.'}
+        coin: {type: string}
+        network: {type: string}
+        address: {type: string}
+        addressTag: {type: string}
+        transferType: {const: 0}
+        walletType: {const: 0}
+        txId: {type: string}
+        applyTime: {type: string, description: 'In UTC, such as 2026-10-12 11:12:02.'}
+        completeTime: {type: string}
+        withdrawOrderId: {type: string}
+    ListedAddress:
+      type: object
+      additionalProperties: false
+      required: [network, address, addressTag, coin, whiteStatus, usableTime]
+      properties:
+        network: {type: string}
+        address: {type: string}
+        addressTag: {type: string}
+        coin: {type: string}
+        whiteStatus: {const: true}
+        usableTime: {$ref: '#/components/schemas/Time', description: 'When the delay for a new address ends.'}
+    SubAccounts:
+      type: object
+      additionalProperties: false
+      required: [subAccounts]
+      properties:
+        subAccounts: {type: array, items: {$ref: '#/components/schemas/SubAccount'}}
+    SubAccount:
+      type: object
+      additionalProperties: false
+      required: [subUserId, email]
+      properties:
+        subUserId: {type: integer, format: int64}
+        email: {type: string, description: 'The account number.'}
+    SubAccountTransfers:
+      type: object
+      additionalProperties: false
+      required: [result, totalCount]
+      properties:
+        result: {type: array, items: {$ref: '#/components/schemas/SubAccountTransfer'}}
+        totalCount: {type: integer, format: int64}
+    SubAccountTransfer:
+      type: object
+      additionalProperties: false
+      required: [tranId, fromEmail, toEmail, asset, amount, createTimeStamp, fromAccountType, toAccountType, status]
+      properties:
+        tranId: {type: integer, format: int64}
+        fromEmail: {type: string}
+        toEmail: {type: string}
+        asset: {type: string}
+        amount: {$ref: '#/components/schemas/Decimal'}
+        createTimeStamp: {$ref: '#/components/schemas/Time'}
+        fromAccountType: {const: SPOT}
+        toAccountType: {const: SPOT}
+        status: {const: SUCCESS}
+    LiabilityProof:
+      type: object
+      additionalProperties: false
+      required: [accountId, time, assets]
+      properties:
+        accountId: {type: integer, format: int64}
+        time: {$ref: '#/components/schemas/Time'}
+        assets: {type: array, items: {$ref: '#/components/schemas/AssetProof'}}
+    AssetProof:
+      type: object
+      additionalProperties: false
+      required: [asset, scale, total, root, amount, salt, path]
+      properties:
+        asset: {type: string}
+        scale: {type: integer, format: int64}
+        total: {$ref: '#/components/schemas/Decimal'}
+        root: {type: string}
+        amount: {$ref: '#/components/schemas/Decimal'}
+        salt: {type: string}
+        path: {type: array, items: {$ref: '#/components/schemas/ProofSibling'}}
+    ProofSibling:
+      type: object
+      additionalProperties: false
+      required: [side, hash, sum]
+      properties:
+        side: {type: string, enum: [LEFT, RIGHT]}
+        hash: {type: string}
+        sum: {$ref: '#/components/schemas/Decimal'}
+    Statement:
+      type: object
+      additionalProperties: false
+      required: [cluster, complete, position, rows]
+      properties:
+        cluster: {type: string}
+        complete: {type: boolean, description: 'False if this node''s history has missed log entries'}
+        position: {type: integer, format: int64}
+        rows: {type: array, items: {$ref: '#/components/schemas/LedgerRow'}}
+        next: {type: string, description: 'Absent on the last page'}
+    LedgerRow:
+      type: object
+      additionalProperties: false
+      required: [time, position, index, accountId, book, asset, amount, reason, counterBook, counterAccountId, symbol, reference, note]
+      properties:
+        time: {type: integer, format: int64}
+        position: {type: integer, format: int64}
+        index: {type: integer, format: int64}
+        accountId: {type: integer, format: int64}
+        book: {$ref: '#/components/schemas/LedgerBook'}
+        asset: {type: string}
+        amount: {$ref: '#/components/schemas/SignedDecimal'}
+        balance: {$ref: '#/components/schemas/SignedDecimal'}
+        reason: {type: string, description: 'docs/ledger.md lists the reasons'}
+        counterBook: {$ref: '#/components/schemas/LedgerBook'}
+        counterAccountId: {type: integer, format: int64}
+        symbol: {type: string}
+        reference: {type: integer, format: int64}
+        note: {type: string}
+    LedgerBook: {type: string, enum: [SPOT, FUTURES, INSURANCE, CUSTODY, WITHDRAWALS, SPOT_FEES, FUTURES_FEES, CLEARING, SETTLEMENT, IN_TRANSIT, CLUSTERS]}

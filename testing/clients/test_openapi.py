@@ -1,12 +1,14 @@
 """Compares docs/openapi.yaml with the running exchange: every operation with every parameter, and
 every response with its schema."""
 
+import functools
 import itertools
 import json
+import subprocess
 
 import pytest
 from documents import OPENAPI, check, endpoint_table, is_futures_path, open_objects, operations, resolve, validator
-from exchange import Exchange, wait_until
+from exchange import LOCKSTEP, Exchange, wait_until
 from openapi_spec_validator import validate
 from rest import Rest, now_ms
 
@@ -40,7 +42,7 @@ class Caller:
         self.by_id = {operation["operationId"]: (method, path, operation) for method, path, operation in operations(document)}
         self.tried = {}
 
-    def __call__(self, operation_id, status=200, **parameters):
+    def __call__(self, operation_id, status=200, /, **parameters):
         method, path, operation = self.by_id[operation_id]
         signed = "security" in operation
         if signed:
@@ -60,7 +62,7 @@ class Caller:
         spec = resolve(self.by_id[operation_id][2]["responses"][str(status)], self.document)
         for name, header in spec.get("headers", {}).items():
             assert validator(resolve(header, self.document)["schema"], self.name).is_valid(response.headers.get(name)), f"{what}: {name}"
-        (media, content), = spec["content"].items()
+        (media, content), *_ = spec["content"].items()
         assert response.headers["Content-Type"].split(";")[0] == media
         body = json.loads(response.text) if media == "application/json" else response.text.strip() if operation_id in ("health", "leader") else response.text
         check(content["schema"], self.name, body, what)
@@ -236,7 +238,7 @@ def walk_account(call, order_id):
     assert [fee["symbol"] for fee in call("tradeFees", symbol=SYMBOL)] == [SYMBOL]
     assert call("myFilters", symbol=SYMBOL, recvWindow=5000)["symbolFilters"] == call("exchangeInfo", symbol=SYMBOL)["symbols"][0]["filters"]
     allowed = {name for name, value in call("apiRestrictions", recvWindow=5000).items() if value}
-    assert allowed == {"enableReading", "enableSpotAndMarginTrading", "enableFutures", "permitsUniversalTransfer"}
+    assert allowed == {"enableReading", "enableSpotAndMarginTrading", "enableFutures", "permitsUniversalTransfer", "enableWithdrawals", "enableInternalTransfer"}
     assert set(call("assetDetail", recvWindow=5000)) == {balance["asset"] for balance in call("account")["balances"]}
     assert list(call("assetDetail", asset="BTC")) == ["BTC"]
     assert call("systemStatus") == {"status": 0, "msg": "normal"}
@@ -287,6 +289,33 @@ def walk_startup(call):
     call("metrics")
 
 
+def walk_wallet(call, operator):
+    call = functools.partial(call, recvWindow=5000)
+    address = {"network": "PLAY", "address": "play-one", "addressTag": "7"}
+    operator.signed("PUT", "/admin/v1/custody/terms", asset="BTC", network="PLAY", withdrawalFee="0.1", addressDelaySeconds=0)
+    operator.signed("POST", "/admin/v1/custody/deposit-address", **address)
+    operator.signed("POST", "/admin/v1/custody/withdrawal-address", accountId=call("account")["uid"], **address)
+    assert call("currencies") and call("allowlist") and call("assetDetail")["BTC"]["withdrawFee"] == 0.1
+    assert call("depositAddress", coin="BTC", network="PLAY")["tag"] == "7"
+    operator.signed("POST", "/admin/v1/custody/deposit", externalId="one", asset="BTC", amount=1, **address)
+    withdrawal = call("withdraw", coin="BTC", amount="1", withdrawOrderId="mine", walletType=0, **address)
+    assert call("cancelWithdrawal", **withdrawal) == withdrawal
+    call("disallowAddress", **address)
+    page = {"startTime": 0, "endTime": now_ms() + 1000, "limit": 1}
+    assert call("deposits", coin="BTC", status=1, txId="one", offset=0, **page)
+    assert call("withdrawals", coin="BTC", status=1, withdrawOrderId="mine", idList=withdrawal["id"], offset=0, **page)
+    assert call("statement", after=call("statement", **page)["next"], format="json", **page)["rows"]
+    assert call("statement", 400, cluster="B")["code"] == -1130
+
+
+def walk_proof(call, data):
+    call("liabilityProof", 404)
+    subprocess.run([LOCKSTEP, "inspect", "liabilities", data], check=True)
+    assert call("liabilityProof", recvWindow=5000)["assets"]
+
+
+# These operations need a user of the Auth service. test_custody.py compares them with the document.
+OF_USERS = {"allowAddress", "subAccounts", "subAccountTransfer", "subAccountTransfers"}
 # A standalone exchange rejects these operations. testing/system/transfers_test.cc tests them with two clusters.
 BETWEEN_CLUSTERS = {"transfer", "transfers"}
 
@@ -299,15 +328,19 @@ def test_every_operation_matches_its_schema(own_exchange):
     walk_account(call, order_id)
     walk_market(call)
     walk_startup(call)
+    walk_wallet(call, Rest(own_exchange.address, own_exchange.keys["admin"]))
+    walk_proof(call, own_exchange.data)
     for operation_id, (_, _, operation) in call.by_id.items():
+        if operation_id in OF_USERS:
+            continue
         if operation_id in BETWEEN_CLUSTERS:
             call(operation_id, 400)
             continue
-        documented = {resolve(each, OPENAPI)["name"] for each in operation.get("parameters", [])} - {"signature"}
+        documented = {resolve(each, OPENAPI)["name"] for each in operation.get("parameters", [])} - {"signature", "cluster"}
         assert call.tried[operation_id, 200] >= documented, f"{operation_id}: a parameter was never sent"
 
 
-SIGNED = [operation["operationId"] for _, _, operation in OPERATIONS if "security" in operation]
+SIGNED = [operation["operationId"] for _, _, operation in OPERATIONS if {"ApiKey": []} in operation.get("security", [])]
 
 
 @pytest.mark.parametrize("operation_id", SIGNED)

@@ -130,6 +130,48 @@ def walk_migrations(call):
     assert step(2, "OPEN_IMPORTED", parts=frozen["parts"], hash=frozen["hash"])["role"] == "OPEN"
 
 
+def walk_custody(call, customer):
+    account = customer.signed("GET", "/api/v3/account")["uid"]
+    call("PUT", "custody/terms", asset="USDT", network="PLAY", minWithdrawal="2", withdrawalFee="1", dailyLimit="1000", dailyCount=9, approvalAbove="0",
+         secondApprovalAbove="500", addressDelaySeconds=0, withdrawEnable=True)
+    address = {"network": "PLAY", "address": "play-one", "addressTag": "7"}
+    call("POST", "custody/deposit-address", **address)
+    assert call("GET", "custody/terms")[0]["unusedAddresses"] == 1
+    customer.signed("GET", "/sapi/v1/capital/deposit/address", coin="USDT")
+    call("POST", "custody/deposit", externalId="one", asset="USDT", amount="5", **address)
+    call("POST", "custody/deposit", externalId="two", asset="USDT", amount="5", network="PLAY", accountId=7)
+    call("POST", "custody/withdrawal-address", accountId=account, **address)
+    paid, released, rejected = (int(customer.signed("POST", "/sapi/v1/capital/withdraw/apply", coin="USDT", amount=5, **address)["id"]) for _ in range(3))
+    call("DELETE", "custody/withdrawal-address", accountId=account, **address)
+    assert len(call("GET", "custody/withdrawals", state="HELD", **{"from": 0})["withdrawals"]) == 3
+    for withdrawal in (paid, released):
+        call("POST", "custody/withdrawal/approve", id=withdrawal)
+        call("POST", "custody/withdrawal/claim", id=withdrawal, claimant=1)
+    call("POST", "custody/withdrawal/confirm", id=paid, claimant=1, txId="three")
+    call("POST", "custody/withdrawal/release", id=released, claimant=1)
+    call("POST", "custody/withdrawal/reject", id=rejected)
+    customer.signed("POST", "/api/v3/order", symbol="BTCUSDT", side="BUY", type="LIMIT_MAKER", quantity="0.01", price=50_000)
+    assert call("GET", "account/overview", accountId=account)["orders"]
+    assert call("DELETE", "account/orders", accountId=account)["cancelledOrders"] == 1
+    call("DELETE", "account/positions", accountId=account)
+
+
+def walk_books(call):
+    call("GET", "funds")
+    call("POST", "funds/collection", book="SPOT_FEES", asset="USDT", amount="1", accountId=7)
+    assert call("POST", "funds/collection", 400, book="INSURANCE", symbol="BTCUSDT.P", amount="1", accountId=7)["code"] == -9007
+    call.tried["POST", "funds/collection"].add("symbol")
+    period = {"startTime": 0, "endTime": (now_ms() // 60_000 + 1) * 60_000, "format": "json"}
+    first = call("GET", "ledger", accountId=7, limit=1, **period)
+    assert call("GET", "ledger", accountId=7, after=first["next"], **period)["rows"]
+    assert call("GET", "trial-balance", **period)["rows"]
+    # A standalone exchange belongs to no cluster.
+    for operation, specified in call.operations.items():
+        if {"$ref": "#/components/parameters/cluster"} in specified["parameters"]:
+            assert call(*operation, 409, cluster="B")["code"] == -9024
+            call.tried[operation].add("cluster")
+
+
 def test_every_operation_matches_its_schema(venue):
     call = Caller(Rest(venue.address, venue.keys["admin"]))
     walk_markets(call)
@@ -137,6 +179,8 @@ def test_every_operation_matches_its_schema(venue):
     walk_contracts(call)
     walk_transfers(call)
     walk_migrations(call)
+    walk_custody(call, Rest(venue.address, venue.keys["maker"]))
+    walk_books(call)
     lines = call("GET", "audit", **{"from": 1}, limit=1000)
     for line in lines:  # the schema check above only covers the first line
         check(OPENAPI_ADMIN["components"]["schemas"]["AuditLine"], DOCUMENT, line, "a line of the audit log")
