@@ -9,7 +9,7 @@
     amount         signed 64 bit, in the asset's smallest unit: 10^-scale of the asset
     *Ns            signed 64 bit, nanoseconds since 1970-01-01 UTC
   Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-39 perpetual contract commands · 40-69 events · 70-79 queries and their responses ·
-  80-99 session and subscription messages of the binary gateway · 100-109 derived market data.
+  80-99 session and subscription messages of the binary gateway · 100-109 derived market data · 110-119 custody commands · 120-127 their events.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="lockstep.sbe" id="7001" version="1" semanticVersion="1.0"
@@ -262,6 +262,19 @@
       <validValue name="OLD_PRICE">73</validValue>
       <validValue name="NUMBER_PASSED">74</validValue>
       <validValue name="NUMBER_FORGOTTEN">75</validValue>
+      <validValue name="UNKNOWN_NETWORK">76</validValue>
+      <validValue name="INVALID_ADDRESS">77</validValue>
+      <validValue name="UNKNOWN_ADDRESS">78</validValue>
+      <validValue name="ADDRESS_TOO_NEW">79</validValue>
+      <validValue name="TOO_MANY_ADDRESSES">80</validValue>
+      <validValue name="NO_UNUSED_ADDRESS">81</validValue>
+      <validValue name="PAYMENT_ID_REUSED">82</validValue>
+      <validValue name="WITHDRAWALS_SUSPENDED">83</validValue>
+      <validValue name="BELOW_MIN_WITHDRAWAL">84</validValue>
+      <validValue name="DAILY_LIMIT_REACHED">85</validValue>
+      <validValue name="UNKNOWN_WITHDRAWAL">86</validValue>
+      <validValue name="WRONG_WITHDRAWAL_STATE">87</validValue>
+      <validValue name="NEEDS_OTHER_APPROVER">88</validValue>
     </enum>
     <enum name="HoldingSide" encodingType="uint8" description="Position side. BOTH: one-way mode, with one position per contract. LONG and SHORT: hedge mode, with one position on each side">
       <validValue name="BOTH">0</validValue>
@@ -311,6 +324,61 @@
       <validValue name="NOT_OPEN">6</validValue>
       <validValue name="NOT_NEXT">7</validValue>
       <validValue name="SETTLED">8</validValue>
+    </enum>
+    <enum name="PaymentKind" encodingType="uint8" description="Only history has the last two kinds">
+      <validValue name="NONE">0</validValue>
+      <validValue name="DEPOSIT">1</validValue>
+      <validValue name="WITHDRAWAL">2</validValue>
+      <validValue name="INTERNAL">3</validValue>
+      <validValue name="TO_FUTURES">4</validValue>
+      <validValue name="FROM_FUTURES">5</validValue>
+    </enum>
+    <enum name="PaymentState" encodingType="uint8" description="CONFIRMED and the states after it are final. Only a withdrawal has a state other than CONFIRMED">
+      <validValue name="NONE">0</validValue>
+      <validValue name="HELD">1</validValue>
+      <validValue name="APPROVED">2</validValue>
+      <validValue name="CLAIMED">3</validValue>
+      <validValue name="CONFIRMED">4</validValue>
+      <validValue name="CANCELED">5</validValue>
+      <validValue name="REJECTED">6</validValue>
+      <validValue name="RELEASED">7</validValue>
+    </enum>
+    <enum name="LedgerBook" encodingType="uint8" description="The first three have a balance for each account; the others are house books">
+      <validValue name="NONE">0</validValue>
+      <validValue name="SPOT">1</validValue>
+      <validValue name="FUTURES">2</validValue>
+      <validValue name="INSURANCE">3</validValue>
+      <validValue name="CUSTODY">4</validValue>
+      <validValue name="WITHDRAWALS">5</validValue>
+      <validValue name="SPOT_FEES">6</validValue>
+      <validValue name="FUTURES_FEES">7</validValue>
+      <validValue name="CLEARING">8</validValue>
+      <validValue name="SETTLEMENT">9</validValue>
+      <validValue name="IN_TRANSIT">10</validValue>
+      <validValue name="CLUSTERS">11</validValue>
+    </enum>
+    <enum name="LedgerReason" encodingType="uint8" description="Why a balance has changed">
+      <validValue name="NONE">0</validValue>
+      <validValue name="OPENING">1</validValue>
+      <validValue name="TRADE">2</validValue>
+      <validValue name="FEE">3</validValue>
+      <validValue name="ROUNDING">4</validValue>
+      <validValue name="REALIZED_PNL">5</validValue>
+      <validValue name="FUNDING">6</validValue>
+      <validValue name="LIQUIDATION_FEE">7</validValue>
+      <validValue name="DEPOSIT">8</validValue>
+      <validValue name="WITHDRAWAL">9</validValue>
+      <validValue name="WITHDRAWAL_FEE">10</validValue>
+      <validValue name="WITHDRAWAL_REFUND">11</validValue>
+      <validValue name="ADJUSTMENT">12</validValue>
+      <validValue name="WALLET_TRANSFER">13</validValue>
+      <validValue name="SUB_ACCOUNT_TRANSFER">14</validValue>
+      <validValue name="CLUSTER_TRANSFER">15</validValue>
+      <validValue name="MIGRATION">16</validValue>
+      <validValue name="PREVENTED_MATCH">17</validValue>
+      <validValue name="FUND_PAYMENT">18</validValue>
+      <validValue name="FUND_RESULT">19</validValue>
+      <validValue name="COLLECTION">20</validValue>
     </enum>
     <enum name="SymbolRole" encodingType="uint8" description="A cluster's role for a symbol, according to its own log">
       <validValue name="NONE">0</validValue>
@@ -1252,5 +1320,171 @@
     <field name="isHedged" id="7" type="uint8"/>
     <field name="reserved8" id="8" type="uint8"/>
     <field name="reserved16" id="9" type="uint16"/>
+  </sbe:message>
+
+  <!-- ============================== custody and the ledger ============================== -->
+  <sbe:message name="SetCustodyTerms" id="110" description="Offers an asset on a network, or replaces its terms there">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="minWithdrawal" id="2" type="int64"/>
+    <field name="withdrawalFee" id="3" type="int64"/>
+    <field name="dailyLimit" id="4" type="int64" description="The most that an account may withdraw in a UTC day; 0: no limit"/>
+    <field name="approvalAbove" id="5" type="int64" description="An operator must approve once the account's total for the day exceeds this amount"/>
+    <field name="secondApprovalAbove" id="6" type="int64" description="Above this total, two operators must approve"/>
+    <field name="asset" id="7" type="uint32"/>
+    <field name="dailyCount" id="8" type="uint32" description="The most withdrawals that an account may request in a UTC day"/>
+    <field name="addressDelaySeconds" id="9" type="uint32"/>
+    <field name="withdrawEnabled" id="10" type="uint8"/>
+    <field name="reserved8" id="11" type="uint8"/>
+    <field name="reserved16" id="12" type="uint16"/>
+    <field name="network" id="13" type="Name16"/>
+  </sbe:message>
+  <sbe:message name="AddDepositAddress" id="111" description="Adds an unused address to a network's pool. A known address changes nothing">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="network" id="2" type="Name16"/>
+    <data name="address" id="3" type="varString"/>
+    <data name="tag" id="4" type="varString"/>
+  </sbe:message>
+  <sbe:message name="AssignDepositAddress" id="112" description="Gives the account the pool's oldest unused address, unless it has one on this network">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="network" id="2" type="Name16"/>
+  </sbe:message>
+  <sbe:message name="ListWithdrawalAddress" id="113" description="Adds an address to an account's allowlist, or removes it">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="targetAccount" id="2" type="uint64"/>
+    <field name="isRemoval" id="3" type="uint8"/>
+    <field name="reserved8" id="4" type="uint8"/>
+    <field name="reserved16" id="5" type="uint16"/>
+    <field name="reserved32" id="6" type="uint32"/>
+    <field name="network" id="7" type="Name16"/>
+    <data name="address" id="8" type="varString"/>
+    <data name="tag" id="9" type="varString"/>
+  </sbe:message>
+  <sbe:message name="CreditDeposit" id="114" description="Credits a deposit, once for each external id">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="targetAccount" id="2" type="uint64" description="0: the account that the address was assigned to"/>
+    <field name="amount" id="3" type="int64"/>
+    <field name="asset" id="4" type="uint32"/>
+    <field name="reserved" id="5" type="uint32"/>
+    <field name="network" id="6" type="Name16"/>
+    <data name="address" id="7" type="varString"/>
+    <data name="tag" id="8" type="varString"/>
+    <data name="externalId" id="9" type="varString"/>
+  </sbe:message>
+  <sbe:message name="RequestWithdrawal" id="115" description="Takes an amount from the free balance, and holds it until the withdrawal ends">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="amount" id="2" type="int64" description="Including the fee"/>
+    <field name="asset" id="3" type="uint32"/>
+    <field name="reserved" id="4" type="uint32"/>
+    <field name="network" id="5" type="Name16"/>
+    <data name="address" id="6" type="varString"/>
+    <data name="tag" id="7" type="varString"/>
+    <data name="clientId" id="8" type="varString" description="If set, the account can use it for one withdrawal only"/>
+  </sbe:message>
+  <sbe:message name="AdvanceWithdrawal" id="116" description="Moves a withdrawal towards a state">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="withdrawalId" id="2" type="uint64"/>
+    <field name="actor" id="3" type="uint64" description="APPROVED: the operator's main account. CLAIMED, CONFIRMED and RELEASED: the claimant"/>
+    <field name="state" id="4" type="PaymentState"/>
+    <field name="reserved8" id="5" type="uint8"/>
+    <field name="reserved16" id="6" type="uint16"/>
+    <field name="reserved32" id="7" type="uint32"/>
+    <data name="externalId" id="8" type="varString" description="CONFIRMED: the payment's id on its network"/>
+  </sbe:message>
+  <sbe:message name="InternalTransfer" id="117" description="Moves free funds to another account of the same user. The gateway checks the ownership">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="targetAccount" id="2" type="uint64"/>
+    <field name="owner" id="3" type="uint64" description="The user's main account"/>
+    <field name="amount" id="4" type="int64"/>
+    <field name="asset" id="5" type="uint32"/>
+    <field name="reserved" id="6" type="uint32"/>
+  </sbe:message>
+  <sbe:message name="CollectFunds" id="118" description="Moves fees, or part of an insurance fund, to an account's free balance">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="targetAccount" id="2" type="uint64"/>
+    <field name="amount" id="3" type="int64"/>
+    <field name="asset" id="4" type="uint32"/>
+    <field name="symbol" id="5" type="uint32" description="For INSURANCE"/>
+    <field name="book" id="6" type="LedgerBook"/>
+    <field name="reserved8" id="7" type="uint8"/>
+    <field name="reserved16" id="8" type="uint16"/>
+    <field name="reserved32" id="9" type="uint32"/>
+  </sbe:message>
+  <sbe:message name="ClosePositions" id="119" description="Places a closing MARKET order for each position of the account, even if the account is disabled">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="reserved" id="2" type="uint64"/>
+  </sbe:message>
+  <sbe:message name="CustodyTerms" id="120" description="The response to SetCustodyTerms; also sent as reference data">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="minWithdrawal" id="3" type="int64"/>
+    <field name="withdrawalFee" id="4" type="int64"/>
+    <field name="dailyLimit" id="5" type="int64" description="The most that an account may withdraw in a UTC day; 0: no limit"/>
+    <field name="approvalAbove" id="6" type="int64" description="An operator must approve once the account's total for the day exceeds this amount"/>
+    <field name="secondApprovalAbove" id="7" type="int64" description="Above this total, two operators must approve"/>
+    <field name="asset" id="8" type="uint32"/>
+    <field name="dailyCount" id="9" type="uint32" description="The most withdrawals that an account may request in a UTC day"/>
+    <field name="addressDelaySeconds" id="10" type="uint32"/>
+    <field name="withdrawEnabled" id="11" type="uint8"/>
+    <field name="reserved8" id="12" type="uint8"/>
+    <field name="reserved16" id="13" type="uint16"/>
+    <field name="network" id="14" type="Name16"/>
+    <field name="unusedAddresses" id="15" type="uint64" description="In the network's pool"/>
+  </sbe:message>
+  <sbe:message name="AddressReport" id="121" description="A deposit address, or an address on the account's allowlist">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="listedNs" id="3" type="int64" description="When the address joined the allowlist; 0: a deposit address, or one that was removed"/>
+    <field name="network" id="4" type="Name16"/>
+    <data name="address" id="5" type="varString"/>
+    <data name="tag" id="6" type="varString"/>
+  </sbe:message>
+  <sbe:message name="PaymentReport" id="122" description="The state of a deposit, a withdrawal or an internal transfer">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="paymentId" id="3" type="uint64"/>
+    <field name="amount" id="4" type="int64" description="Excluding the fee"/>
+    <field name="fee" id="5" type="int64"/>
+    <field name="createdNs" id="6" type="int64"/>
+    <field name="counterparty" id="7" type="uint64" description="INTERNAL: the receiving account. A HELD withdrawal: its first approver. Once claimed: the claimant"/>
+    <field name="owner" id="8" type="uint64" description="The account whose history lists the payment"/>
+    <field name="asset" id="9" type="uint32"/>
+    <field name="kind" id="10" type="PaymentKind"/>
+    <field name="state" id="11" type="PaymentState"/>
+    <field name="approvalsMissing" id="12" type="uint8"/>
+    <field name="isRepeat" id="13" type="uint8" description="1: nothing has changed. For a payment that has ended, only the id, kind and state are set"/>
+    <field name="network" id="14" type="Name16"/>
+    <data name="address" id="15" type="varString"/>
+    <data name="tag" id="16" type="varString"/>
+    <data name="clientId" id="17" type="varString"/>
+    <data name="externalId" id="18" type="varString"/>
+  </sbe:message>
+  <sbe:message name="Posting" id="123" description="Event ring only: a change of a balance, for the ledger. Fills, PnL and funding have no postings, because their own events describe them">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="amount" id="3" type="int64" description="Credited to book and debited to counterBook; may be negative"/>
+    <field name="balance" id="4" type="int64" description="The account's balance in the book afterwards; 0 for a house book"/>
+    <field name="reference" id="5" type="uint64" description="The id of the payment or prevented match, or the number of the transfer"/>
+    <field name="counterAccount" id="6" type="uint64" description="The account behind CLEARING, if it is the same user's or the operator's"/>
+    <field name="asset" id="7" type="uint32"/>
+    <field name="book" id="8" type="LedgerBook"/>
+    <field name="counterBook" id="9" type="LedgerBook"/>
+    <field name="reason" id="10" type="LedgerReason"/>
+    <field name="reserved8" id="11" type="uint8"/>
+    <data name="note" id="12" type="varString" description="An external id, a client's id, or the other cluster"/>
+  </sbe:message>
+  <sbe:message name="HouseFunds" id="124" description="A fee account or an insurance fund: the response to CollectFunds, and a row of a HOUSE_FUNDS query">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="balance" id="3" type="int64"/>
+    <field name="collectable" id="4" type="int64"/>
+    <field name="asset" id="5" type="uint32"/>
+    <field name="book" id="6" type="LedgerBook"/>
+    <field name="reserved8" id="7" type="uint8"/>
+    <field name="reserved16" id="8" type="uint16"/>
+  </sbe:message>
+  <sbe:message name="PositionsClosed" id="125" description="The last event of a ClosePositions">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="remainingCount" id="3" type="uint64" description="Positions that the book could not absorb"/>
   </sbe:message>
 </sbe:messageSchema>

@@ -23,10 +23,9 @@ inline constexpr std::int32_t kMaxFeePpm = 1'000'000;
 
 // Binance's limit for newClientOrderId.
 inline constexpr std::size_t kMaxClientOrderIdBytes = 36;
-// Largest single command with its message header: PlaceOrderList is 8 + 176 + 4 × (1 + 36) = 332.
+// Largest single command with its message header: a PlaceOrderList with labels has 381 bytes.
 inline constexpr std::size_t kMaxCommandBytes = 384;
-// Largest single event: an ExecutionReport with two client order ids and order attributes is 8 +
-// 288 + 2 × 37 + 97 = 467.
+// Largest single event: a PaymentReport is 8 + 184 + 316 = 508.
 inline constexpr std::size_t kMaxEventBytes = 512;
 // Bounds on the size limit of one log entry. The minimum fits unfragmented in Aeron's default MTU
 // of 1,408 (1,344 bytes of payload). No command may exceed it, so any command fits in an entry.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/balance_sheet.h"
 #include "engine/checks/account_checks.h"
 #include "engine/commands/command_shape.h"
 #include "engine/commands/fast_reprice.h"
@@ -80,6 +81,9 @@ Dispatcher::Dispatcher(const EngineLimits& engine_limits, EventSink& sink)
       transfers_(parts_.state, parts_.current, parts_.events),
       contracts_(parts_.state, parts_.current, parts_.events, parts_.perpetuals),
       migrations_(parts_.state, parts_.current, parts_.events, parts_.requests),
+      custody_(parts_.state, parts_.current, parts_.events),
+      withdrawals_(parts_.state, parts_.current, parts_.events),
+      house_(parts_.state, parts_.current, parts_.events, parts_.perpetuals),
       look_ahead_(parts_.state, parts_.requests, parts_.perpetuals) {}
 
 void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
@@ -136,6 +140,7 @@ void Dispatcher::RunDueWork(std::uint32_t previous_second) {
   }
   parts_.matcher.stops().RunAllTriggered();
   events.EndCommand();
+  parts_.perpetuals.PostFundResults();
 }
 
 void Dispatcher::ActivateSettings() {
@@ -149,6 +154,9 @@ void Dispatcher::ActivateSettings() {
   if (const std::uint32_t previous_rules = state.rules(); state.next_rules() != previous_rules) {
     state.ActivateNextRules();
     parts_.perpetuals.OnRulesActivated(previous_rules);
+    if (previous_rules < kRulesOfCustody && state.rules() >= kRulesOfCustody) {
+      PostOpeningBalances(parts_);
+    }
   }
 }
 
@@ -338,6 +346,26 @@ RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
       return end_transfer(Decode<sbe::TransferDone>(command), true);
     case sbe::TransferBack::sbeTemplateId():
       return end_transfer(Decode<sbe::TransferBack>(command), false);
+    case sbe::SetCustodyTerms::sbeTemplateId():
+      return custody_.SetTerms(command);
+    case sbe::AddDepositAddress::sbeTemplateId():
+      return custody_.AddDepositAddress(command);
+    case sbe::AssignDepositAddress::sbeTemplateId():
+      return custody_.AssignDepositAddress(command);
+    case sbe::ListWithdrawalAddress::sbeTemplateId():
+      return custody_.ListWithdrawalAddress(command);
+    case sbe::CreditDeposit::sbeTemplateId():
+      return custody_.CreditDeposit(command);
+    case sbe::InternalTransfer::sbeTemplateId():
+      return custody_.InternalTransfer(command);
+    case sbe::RequestWithdrawal::sbeTemplateId():
+      return withdrawals_.Request(command);
+    case sbe::AdvanceWithdrawal::sbeTemplateId():
+      return withdrawals_.Advance(command);
+    case sbe::CollectFunds::sbeTemplateId():
+      return house_.CollectFunds(command);
+    case sbe::ClosePositions::sbeTemplateId():
+      return house_.ClosePositions();
     default:
       return IsContractCommand(template_id) ? contracts_.Execute(command)
                                             : RejectReason::UNKNOWN_COMMAND;

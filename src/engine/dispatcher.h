@@ -8,9 +8,12 @@
 
 #include "base/event_sink.h"
 #include "engine/commands/admin_commands.h"
+#include "engine/commands/custody_commands.h"
+#include "engine/commands/house_commands.h"
 #include "engine/commands/order_commands.h"
 #include "engine/commands/perpetual_commands.h"
 #include "engine/commands/transfer_commands.h"
+#include "engine/commands/withdrawal_commands.h"
 #include "engine/config/engine_limits.h"
 #include "engine/dedup/deduplicator.h"
 #include "engine/engine_parts.h"
@@ -67,6 +70,9 @@ class Dispatcher {
   TransferCommands transfers_;
   PerpetualCommands contracts_;
   MigrationCommands migrations_;
+  CustodyCommands custody_;
+  WithdrawalCommands withdrawals_;
+  HouseCommands house_;
   LookAhead look_ahead_;
   bool is_outgrown_ = false;
 };

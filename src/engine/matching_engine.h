@@ -19,6 +19,7 @@
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "base/strong_id.h"
+#include "engine/balance_sheet.h"
 #include "engine/config/engine_limits.h"  // IWYU pragma: export
 #include "engine/state/debt.h"
 
@@ -72,6 +73,7 @@ class MatchingEngine final : public StateMachine {
   // The insurance funds and fee accounts whose balance is negative. Allocates.
   // Cost: linear in the number of assets and symbols.
   [[nodiscard]] std::vector<Debt> Debts() const;
+  [[nodiscard]] BalanceSheet ReadBalanceSheet() const { return BalanceSheetOf(parts()); }
 
  private:
   [[nodiscard]] EngineParts& parts() const;

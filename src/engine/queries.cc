@@ -5,6 +5,7 @@
 #include "engine/checks/account_checks.h"
 #include "engine/checks/order_checks.h"
 #include "engine/commands/command_shape.h"
+#include "engine/custody_queries.h"
 #include "engine/snapshot/snapshot_saver.h"
 #include "engine/state/order_visits.h"
 #include "lockstep_sbe/BookAction.h"
@@ -63,6 +64,9 @@ QuerySummary Queries::WriteRows(sbe::Query& codec, bool is_about_migration) {
     return kind == kSymbolRequests ? migrations_.QuerySymbolRequests(
                                          static_cast<std::int64_t>(codec.orderId()), after, rows)
                                    : migrations_.QuerySymbolParts(kind, after, rows);
+  }
+  if (context.account == 0 && IsCustodyQuery(kind)) {
+    return QueryCustody(parts_, kind, codec.orderId(), after, rows);
   }
   if (parties.account == 0 && kind != kReference && (kind != kTransfers || context.account != 0) &&
       !IsSenderRegistered(state_, context)) {
@@ -238,6 +242,7 @@ void Queries::WriteImage() {
     events_.WriteMigrationReport(0, state_.migrations[slot], RejectReason::NONE);
   }
   WriteDefinitions();
+  QueryCustody(parts_, QueryKind::kCustodyTerms);
   for (const SymbolSlot symbol_slot : state_.symbols.by_id()) {
     const Symbol& symbol = state_.symbols[symbol_slot];
     ForEachResting(state_.orders, symbol, [&](OrderSlot slot) {

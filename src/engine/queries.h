@@ -48,7 +48,7 @@ class Queries {
   CurrentCommand& current_;
   EventWriter& events_;
   Reporter reporter_;
-  const EngineParts& parts_;
+  EngineParts& parts_;
   const MigrationCommands& migrations_;
 };
 

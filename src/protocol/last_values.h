@@ -7,7 +7,8 @@
 
 namespace lockstep {
 
-inline constexpr sbe::RejectReason::Value kLastRejectReason = sbe::RejectReason::NUMBER_FORGOTTEN;
+inline constexpr sbe::RejectReason::Value kLastRejectReason =
+    sbe::RejectReason::NEEDS_OTHER_APPROVER;
 inline constexpr sbe::EndReason::Value kLastEndReason = sbe::EndReason::PRICE_PROTECTION;
 
 // Whether a command rejected for this reason definitely had no effect. A request that is too old to

@@ -16,6 +16,11 @@ enum class QueryKind : std::uint8_t {
   kSymbolRequests = 8,  // cached results of requests that may concern a symbol
   kSymbolRest = 9,      // what a migration's target cannot get from history
   kPositions = 10,      // positions in perpetual contracts
+  // Only a gateway itself sends the others, with account 0.
+  kCustodyTerms = 11,
+  kAddresses = 12,    // of the account in orderId
+  kWithdrawals = 13,  // open ones; afterOrderId counts the rows to skip
+  kHouseFunds = 14,
 };
 
 }  // namespace lockstep

@@ -1,10 +1,12 @@
 #include "protocol/reference_data.h"
 
+#include <algorithm>
 #include <cstring>
 #include <utility>
 
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/ContractDefinition.h"
+#include "lockstep_sbe/CustodyTerms.h"
 #include "lockstep_sbe/FeeTier.h"
 #include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolDefinition.h"
@@ -77,6 +79,12 @@ void ReferenceData::Apply(std::span<const std::byte> message) {
     }
   } else if (template_id == sbe::RulesActivated::sbeTemplateId()) {
     rules_ = Decode<sbe::RulesActivated>(message).rules();
+  } else if (template_id == sbe::CustodyTerms::sbeTemplateId()) {
+    const NetworkTerms terms = TakeNetworkTerms(Decode<sbe::CustodyTerms>(message));
+    const auto known = std::ranges::find_if(custody_terms_, [&](const NetworkTerms& other) {
+      return other.asset == terms.asset && other.network == terms.network;
+    });
+    (known == custody_terms_.end() ? custody_terms_.emplace_back() : *known) = terms;
   } else if (template_id == sbe::FeeTier::sbeTemplateId()) {
     const auto tier = Decode<sbe::FeeTier>(message);
     const AssetId asset(tier.asset());
@@ -102,6 +110,13 @@ const SymbolInfo* ReferenceData::FindSymbol(SymbolId id) const {
 const SymbolInfo* ReferenceData::FindSymbol(std::string_view name) const {
   const auto found = symbol_by_name_.find(name);
   return found == symbol_by_name_.end() ? nullptr : FindSymbol(found->second);
+}
+
+const NetworkTerms* ReferenceData::FindTerms(AssetId asset, std::string_view network) const {
+  const auto found = std::ranges::find_if(custody_terms_, [&](const NetworkTerms& terms) {
+    return terms.asset == asset.value() && (network.empty() || terms.network.view() == network);
+  });
+  return found == custody_terms_.end() ? nullptr : &*found;
 }
 
 const AssetInfo* ReferenceData::FindAsset(AssetId id) const {

@@ -1,8 +1,8 @@
 // The exchange's assets and symbols, built from its events. A reader of the event ring uses them to
 // turn names into ids and integers into decimals.
 //
-// Reads RulesActivated, AssetDefinition, SymbolDefinition, ContractDefinition and FeeTier, from
-// images and live events. The latest definition of each id wins.
+// Reads RulesActivated, AssetDefinition, SymbolDefinition, ContractDefinition, FeeTier and
+// CustodyTerms, from images and live events. The latest definition of each id wins.
 // Threads: single-threaded. Each reader of the ring has its own ReferenceData.
 #pragma once
 
@@ -14,10 +14,12 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/strong_id.h"
 #include "lockstep_sbe/TradingStatus.h"
 #include "protocol/contracts.h"
+#include "protocol/custody.h"
 #include "protocol/symbol_limits.h"
 
 namespace lockstep {
@@ -103,6 +105,10 @@ class ReferenceData {
   [[nodiscard]] const std::map<SymbolId, SymbolInfo>& symbols() const { return symbols_; }
   [[nodiscard]] const std::map<AssetId, AssetInfo>& assets() const { return assets_; }
   [[nodiscard]] const std::map<int, FeeTierInfo>& fee_tiers() const { return fee_tiers_; }
+  // In order of creation. An asset's first network is its default.
+  [[nodiscard]] const std::vector<NetworkTerms>& custody_terms() const { return custody_terms_; }
+  // An empty `network` selects the default. The result is null, or valid until the next Apply.
+  [[nodiscard]] const NetworkTerms* FindTerms(AssetId asset, std::string_view network) const;
 
  private:
   std::uint32_t rules_ = 0;
@@ -111,6 +117,7 @@ class ReferenceData {
   std::map<SymbolId, SymbolInfo> symbols_;
   std::map<std::string, SymbolId, std::less<>> symbol_by_name_;
   std::map<int, FeeTierInfo> fee_tiers_;
+  std::vector<NetworkTerms> custody_terms_;
 };
 
 }  // namespace lockstep

@@ -66,5 +66,7 @@ inline constexpr std::uint32_t kRulesOfReplacedIcebergs = 8;
 inline constexpr std::uint32_t kRulesOfFundedLists = 8;
 // An account of the Auth service has no row until a command stores something for it.
 inline constexpr std::uint32_t kRulesOfRegisteredAccounts = 8;
+// The custody commands, and the ledger's postings.
+inline constexpr std::uint32_t kRulesOfCustody = 8;
 
 }  // namespace lockstep

@@ -299,8 +299,13 @@ RejectReason AdminCommands::AdjustBalance(std::uint64_t account_id, std::uint32_
   }
   state_.sources.Set(source, {.id = source_id, .last_number = number});
   ledger.AddDeposit(asset, change);
-  ledger.AddFree(account, asset, change);
-  reporter_.ReportBalance(account, asset, change, source_id, number);
+  reporter_.ChangeBalance({.reason = sbe::LedgerReason::ADJUSTMENT,
+                           .account = account,
+                           .counter_book = sbe::LedgerBook::CUSTODY,
+                           .asset = asset,
+                           .amount = change,
+                           .reference = number},
+                          source_id);
   return RejectReason::NONE;
 }
 

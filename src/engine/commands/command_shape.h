@@ -13,6 +13,7 @@
 #include "lockstep_sbe/CommandHeader.h"
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
+#include "protocol/custody.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
 #include "protocol/shape.h"
@@ -62,6 +63,9 @@ bool HasUsualShapeOf(std::span<const std::byte> command) {
 constexpr std::uint32_t FirstRulesOf(std::uint16_t template_id) {
   if (IsTransferCommand(template_id) || IsMigrationCommand(template_id)) {
     return kRulesOfTransfers;
+  }
+  if (IsCustodyCommand(template_id)) {
+    return kRulesOfCustody;
   }
   if (IsListCommand(template_id)) {
     return kRulesOfLists;

@@ -312,8 +312,11 @@ RejectReason PerpetualCommands::TransferToWallet(AccountSlot account, std::int64
   } else if (Withdraw(perpetual.risk, account, -amount) != FuturesRejection::kNone) {
     return RejectReason::INSUFFICIENT_BALANCE;
   }
-  state_.ledger.AddFree(account, perpetual.asset(), -amount);
-  reporter_.ReportBalance(account, perpetual.asset(), -amount, 0, 0);
+  perpetuals_.reporter().PostWallet(sbe::LedgerReason::WALLET_TRANSFER, account, amount);
+  reporter_.ChangeBalance({.reason = sbe::LedgerReason::WALLET_TRANSFER,
+                           .account = account,
+                           .asset = perpetual.asset(),
+                           .amount = -amount});
   return RejectReason::NONE;
 }
 
@@ -328,6 +331,8 @@ RejectReason PerpetualCommands::PayFund(AccountSlot account, SymbolSlot symbol,
   }
   perpetual.risk.AddWallet(account, -amount);
   perpetual.risk.AddWallet(FuturesState::FundOf(symbol), amount);
+  perpetuals_.reporter().PostWallet(sbe::LedgerReason::FUND_PAYMENT, account, -amount);
+  perpetuals_.reporter().PostFund(sbe::LedgerReason::FUND_PAYMENT, symbol, amount);
   return RejectReason::NONE;
 }
 

@@ -11,12 +11,6 @@ using TransferState = sbe::TransferState;
 
 }  // namespace
 
-void TransferCommands::ChangeBalance(AccountSlot account, std::uint32_t asset, std::int64_t change,
-                                     std::uint64_t number) {
-  state_.ledger.AddFree(account, asset, change);
-  reporter_.ReportBalance(account, asset, change, 0, number);
-}
-
 // The amount stays in the asset's totals until the transfer ends, so it can always be returned.
 RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
   auto codec = Decode<sbe::TransferOut>(command);
@@ -64,7 +58,13 @@ RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
                              .reason = 0,
                              .reserved = 0,
                              .reserved2 = 0});
-  ChangeBalance(account, asset, -amount, number);
+  reporter_.ChangeBalance({.reason = sbe::LedgerReason::CLUSTER_TRANSFER,
+                           .account = account,
+                           .counter_book = sbe::LedgerBook::IN_TRANSIT,
+                           .asset = asset,
+                           .amount = -amount,
+                           .reference = number,
+                           .note = target});
   reporter_.events().WriteTransferReport({.state = TransferState::SENT,
                                           .number = number,
                                           .account = current_.context.account,
@@ -154,7 +154,13 @@ void TransferCommands::Credit(const sbe::TransferIn& codec, std::uint32_t pair,
     }
     state_.transfers.Receive(pair);
     state_.ledger.AddDeposit(asset, response.amount);
-    ChangeBalance(account, asset, response.amount, response.number);
+    reporter_.ChangeBalance({.reason = sbe::LedgerReason::CLUSTER_TRANSFER,
+                             .account = account,
+                             .counter_book = sbe::LedgerBook::CLUSTERS,
+                             .asset = asset,
+                             .amount = response.amount,
+                             .reference = response.number,
+                             .note = response.cluster});
   } else if (state_.transfers.refused_count() < state_.Capacity(Pool::kAccounts)) {
     state_.transfers.Refuse({.number = 0,
                              .account = response.account,
@@ -192,8 +198,21 @@ void TransferCommands::EndTransfer(std::string_view target, std::uint64_t number
   state_.transfers.Finish(slot);
   if (is_credited) {
     state_.ledger.AddDeposit(asset, -transfer.amount);
+    reporter_.Post({.reason = sbe::LedgerReason::CLUSTER_TRANSFER,
+                    .book = sbe::LedgerBook::IN_TRANSIT,
+                    .counter_book = sbe::LedgerBook::CLUSTERS,
+                    .asset = asset,
+                    .amount = -transfer.amount,
+                    .reference = number,
+                    .note = target});
   } else {
-    ChangeBalance(state_.accounts.Find(transfer.account), asset, transfer.amount, number);
+    reporter_.ChangeBalance({.reason = sbe::LedgerReason::CLUSTER_TRANSFER,
+                             .account = state_.accounts.Find(transfer.account),
+                             .counter_book = sbe::LedgerBook::IN_TRANSIT,
+                             .asset = asset,
+                             .amount = transfer.amount,
+                             .reference = number,
+                             .note = target});
   }
   reporter_.events().WriteTransferReport(
       {.state = is_credited ? TransferState::FINISHED : TransferState::RETURNED,

@@ -38,9 +38,6 @@ class TransferCommands {
   // Credits or refuses the source's next transfer. If there is no room to remember a refusal, the
   // response is NOT_NEXT and the number stays the next one.
   void Credit(const sbe::TransferIn& codec, std::uint32_t pair, TransferResponse& response);
-  // Changes the free balance, and reports the change to the account.
-  void ChangeBalance(AccountSlot account, std::uint32_t asset, std::int64_t change,
-                     std::uint64_t number);
 
   EngineState& state_;
   CurrentCommand& current_;

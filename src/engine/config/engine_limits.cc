@@ -20,7 +20,8 @@ EngineLimits EngineLimits::ForTests() {
           .max_sources = 16,
           .hash_seed = 0,
           .prefault = false,
-          .newest_rules = UINT32_MAX};
+          .newest_rules = UINT32_MAX,
+          .writes_postings = false};
 }
 
 PoolSizes EngineLimits::Sizes() const {

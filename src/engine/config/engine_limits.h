@@ -36,6 +36,8 @@ struct EngineLimits {
   std::uint32_t positions_in_entry = 1'000;
   // The safeguards of rules 8 that this engine leaves out. Only tests set it.
   Safeguards omitted_safeguards{};
+  // Whether Posting events are written. They affect no state and no other event. Only tests clear it.
+  bool writes_postings = true;
 
   // Small pools, so that one test can run a thousand engines. Accepts every rules number.
   static EngineLimits ForTests();

@@ -218,6 +218,8 @@ class EventWriter {
     return codec;
   }
 
+  // Gives the next event the index of the one that was just begun.
+  void ReuseEventIndex() { --numbers_; }
   // Writes the ReplyHeader, which echoes the command only if `is_response`.
   template <class Codec>
   void FillReply(Codec& codec, std::uint64_t private_sequence, bool is_response) {

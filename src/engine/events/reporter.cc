@@ -74,11 +74,14 @@ void Reporter::WriteDefinition(const Symbol& symbol) const {
                                 state_.assets[symbol.record.quote_asset].id);
 }
 
-void Reporter::ReportBalance(AccountSlot account, std::uint32_t asset, std::int64_t change,
-                             std::uint64_t source, std::uint64_t number) const {
-  events_.WriteBalanceUpdate(
-      state_.accounts[account].id, state_.accounts.NextPrivateSequence(account), source, number,
-      state_.assets[asset].id, change, state_.ledger.Of(account, asset), false);
+void Reporter::ChangeBalance(const PostedChange& change, std::uint64_t source) const {
+  const AccountSlot account = change.account;
+  state_.ledger.AddFree(account, change.asset, change.amount);
+  Post(change);
+  events_.WriteBalanceUpdate(state_.accounts[account].id,
+                             state_.accounts.NextPrivateSequence(account), source, change.reference,
+                             state_.assets[change.asset].id, change.amount,
+                             state_.ledger.Of(account, change.asset), false);
 }
 
 void Reporter::ReportAccount(AccountSlot account) const {

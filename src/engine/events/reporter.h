@@ -11,6 +11,7 @@
 #include "engine/book/slots.h"
 #include "engine/book/symbol.h"
 #include "engine/events/event_writer.h"
+#include "engine/events/postings.h"
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
 
@@ -85,9 +86,9 @@ class Reporter {
   void PublishDefinition(Symbol& symbol) const;
   // Writes the definition without advancing the sequence.
   void WriteDefinition(const Symbol& symbol) const;
-  // Reports that the free balance has changed by `change`. `source` is 0 for a transfer.
-  void ReportBalance(AccountSlot account, std::uint32_t asset, std::int64_t change,
-                     std::uint64_t source, std::uint64_t number) const;
+  void Post(const PostedChange& change) const { WritePosting(state_, events_, change); }
+  // Changes the account's free balance, and writes the Posting and a BalanceUpdate.
+  void ChangeBalance(const PostedChange& change, std::uint64_t source = 0) const;
   void ReportAccount(AccountSlot account) const;
   void ReportProfile(AccountSlot account) const;
 

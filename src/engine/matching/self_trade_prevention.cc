@@ -20,6 +20,33 @@
 #include "protocol/rules.h"
 
 namespace lockstep {
+namespace {
+
+// The mode TRANSFER moves funds without a fill.
+[[gnu::noinline]] void PostTransfer(const Reporter& reporter, const Taker& taker,
+                                    const Order& maker, const Settlement& transfer,
+                                    std::uint64_t match_id) {
+  const SymbolRecord& record = taker.symbol->record;
+  const auto post = [&](AccountSlot account, std::uint32_t asset, std::int64_t amount) {
+    reporter.Post(
+        {.reason = sbe::LedgerReason::PREVENTED_MATCH,
+         .account = account,
+         .book = account == kNoAccount ? sbe::LedgerBook::SPOT_FEES : sbe::LedgerBook::SPOT,
+         .asset = asset,
+         .amount = amount,
+         .symbol_id = record.id,
+         .reference = match_id});
+  };
+  const AccountSlot buyer = maker.side == kBuy ? maker.account : taker.account;
+  const AccountSlot seller = maker.side == kBuy ? taker.account : maker.account;
+  post(buyer, record.base_asset, transfer.base_units);
+  post(buyer, record.quote_asset, -transfer.cost);
+  post(seller, record.base_asset, -transfer.base_units);
+  post(seller, record.quote_asset, transfer.proceeds);
+  post(kNoAccount, record.quote_asset, transfer.cost - transfer.proceeds);
+}
+
+}  // namespace
 
 bool Matcher::PreventSelfTrade(Taker& taker, OrderSlot maker_slot) {
   OrderTable& orders = state_.orders;
@@ -41,6 +68,7 @@ bool Matcher::PreventSelfTrade(Taker& taker, OrderSlot maker_slot) {
         TransfersInstead(orders, maker_slot, taker.account, order.self_trade_prevention)) {
       match.transfer = PriceFill(*taker.symbol, price, prevented);
       SettleSpot(state_.ledger, taker, maker, match.transfer);
+      PostTransfer(reporter_, taker, maker, match.transfer, match.id);
     }
   }
   if (mode != kExpireTaker) {

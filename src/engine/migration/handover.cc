@@ -13,7 +13,7 @@ std::uint32_t DropParts(EngineState& state, EventWriter& events, Symbol& symbol,
   for (OrderSlot slot = FirstOpenOrder(state.orders, symbol); slot != 0 && removed < max_parts;
        slot = FirstOpenOrder(state.orders, symbol)) {
     if (are_locked) {
-      HandOverLock(state, symbol, slot, -1);
+      HandOverLock(state, events, symbol, slot, -1);
     }
     removed += DropOrder(state.orders, events, symbol, slot);
   }
@@ -32,12 +32,21 @@ void WriteDefinitionImage(const Reporter& reporter, const Symbol& symbol) {
   reporter.events().SetImage(false);
 }
 
-void HandOverLock(EngineState& state, const Symbol& symbol, OrderSlot slot, int sign) {
+void HandOverLock(EngineState& state, EventWriter& events, const Symbol& symbol, OrderSlot slot,
+                  int sign) {
   const Order& order = state.orders[slot];
   const std::uint32_t asset = symbol.LockedAsset(order.side);
   const std::int64_t locked = sign * AttributedLock(state.orders, symbol, slot);
   state.ledger.AddLocked(order.account, asset, locked);
   state.ledger.AddDeposit(asset, locked);
+  WritePosting(state, events,
+               {.reason = sbe::LedgerReason::MIGRATION,
+                .account = order.account,
+                .counter_book = sbe::LedgerBook::CLUSTERS,
+                .asset = asset,
+                .amount = locked,
+                .symbol_id = symbol.record.id,
+                .reference = order.id});
 }
 
 std::uint32_t DropOrder(OrderTable& orders, EventWriter& events, Symbol& symbol, OrderSlot slot) {

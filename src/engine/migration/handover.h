@@ -23,7 +23,8 @@ inline bool HasIcebergPart(const OrderTable& orders, OrderSlot slot) {
 void WriteDefinitionImage(const Reporter& reporter, const Symbol& symbol);
 
 // Brings the funds that an order locks into this cluster (sign 1), or takes them out (-1).
-void HandOverLock(EngineState& state, const Symbol& symbol, OrderSlot slot, int sign);
+void HandOverLock(EngineState& state, EventWriter& events, const Symbol& symbol, OrderSlot slot,
+                  int sign);
 
 // Removes an order, and its list if no other order of the list is left. Changes no balance. Returns
 // the number of parts that it has removed.

@@ -215,7 +215,7 @@ RejectReason MigrationCommands::OpenImported(SymbolMigration& migration, std::ui
     }
   }
   ForEachOpenInterleaved(state_.orders, symbol, [&](OrderSlot slot, std::uint64_t /*highest*/) {
-    HandOverLock(state_, symbol, slot, 1);
+    HandOverLock(state_, events_, symbol, slot, 1);
     return true;
   });
   Reopen(migration);

@@ -7,7 +7,8 @@
 namespace lockstep {
 
 std::size_t PerpetualMarkets::ArenaBytes(const EngineLimits& engine_limits) {
-  return PerpetualState::ArenaBytes(engine_limits) + PerpetualOrders::ArenaBytes(engine_limits);
+  return PerpetualState::ArenaBytes(engine_limits) + PerpetualOrders::ArenaBytes(engine_limits) +
+         Arena::BytesFor<std::int64_t>(engine_limits.max_symbols + 1);
 }
 
 // The arena is never prefaulted, even if the engine's own is, because the market is already running.
@@ -17,7 +18,8 @@ PerpetualMarkets::Parts::Parts(EngineState& engine, CurrentCommand& current, Eve
       state(arena, engine),
       reporter(engine, events, state),
       orders(arena, engine, current, events, matcher, state),
-      cycle(engine, Reporter(engine, current, events), matcher, state, orders) {}
+      cycle(engine, Reporter(engine, current, events), matcher, state, orders),
+      funds_before(arena.Array<std::int64_t>(engine.engine_limits().max_symbols + 1)) {}
 
 PerpetualMarkets::PerpetualMarkets(EngineState& state, CurrentCommand& current, EventWriter& events,
                                    Matcher& matcher)
@@ -39,7 +41,22 @@ void PerpetualMarkets::Close() {
 
 void PerpetualMarkets::BeginEntry(bool is_new_second) {
   if (is_open()) {
+    for (const SymbolSlot slot : engine_.symbols.slots()) {
+      parts_->funds_before[slot] = state().FundBalance(slot);
+    }
     Reporter(engine_, current_, events_).Unsolicited([&] { parts_->cycle.Run(is_new_second); });
+  }
+}
+
+void PerpetualMarkets::PostFundResults() const {
+  if (!is_open()) {
+    return;
+  }
+  for (const SymbolSlot slot : engine_.symbols.slots()) {
+    if (const std::int64_t result = state().FundBalance(slot) - parts_->funds_before[slot];
+        result != 0) {
+      reporter().PostFund(sbe::LedgerReason::FUND_RESULT, slot, result);
+    }
   }
 }
 

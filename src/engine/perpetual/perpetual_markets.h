@@ -57,6 +57,8 @@ class PerpetualMarkets {
   // Runs the RiskCycle before the commands of an entry. Its events respond to no command.
   // `is_new_second`: this is the first entry of its second.
   void BeginEntry(bool is_new_second);
+  // Posts what the insurance funds have gained or lost since BeginEntry.
+  void PostFundResults() const;
   // Runs after EngineState::ActivateNextSizes.
   void OnSizesChanged();
   // Runs after EngineState::ActivateNextRules.
@@ -88,6 +90,7 @@ class PerpetualMarkets {
     PerpetualReporter reporter;
     PerpetualOrders orders;
     RiskCycle cycle;
+    std::int64_t* funds_before;  // by symbol slot: the insurance fund at BeginEntry
   };
 
   EngineState& engine_;

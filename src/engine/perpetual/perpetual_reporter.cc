@@ -1,5 +1,6 @@
 #include "engine/perpetual/perpetual_reporter.h"
 
+#include "engine/events/postings.h"
 #include "engine/perpetual/liquidation/deleveraging.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
 #include "engine/perpetual/risk/margin.h"
@@ -127,6 +128,32 @@ void PerpetualReporter::ReportMarginCall(const MarginGroup& group) const {
         .reserved32(0);
     events_.Commit(event);
   });
+}
+
+void PerpetualReporter::PostWallet(sbe::LedgerReason::Value reason, AccountSlot account,
+                                   std::int64_t amount) const {
+  const FuturesState& risk = state_.risk;
+  WritePosting(engine_, events_,
+               {.reason = reason,
+                .account = account,
+                .book = sbe::LedgerBook::FUTURES,
+                .asset = state_.asset(),
+                .amount = amount,
+                .balance = risk.Account(account).wallet + IsolatedMargins(risk, account)});
+}
+
+void PerpetualReporter::PostFund(sbe::LedgerReason::Value reason, SymbolSlot symbol,
+                                 std::int64_t amount) const {
+  const bool is_result = reason == sbe::LedgerReason::FUND_RESULT;
+  WritePosting(engine_, events_,
+               {.reason = reason,
+                .account = state_.Contract(symbol).fund,
+                .book = sbe::LedgerBook::INSURANCE,
+                .counter_book = is_result ? sbe::LedgerBook::SETTLEMENT : sbe::LedgerBook::CLEARING,
+                .asset = state_.asset(),
+                .amount = amount,
+                .balance = state_.FundBalance(symbol),
+                .symbol_id = engine_.symbols[symbol].record.id});
 }
 
 // ---- the positions query ----

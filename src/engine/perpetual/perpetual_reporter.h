@@ -10,6 +10,7 @@
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/state/engine_state.h"
 #include "lockstep_sbe/HoldingChange.h"
+#include "lockstep_sbe/LedgerReason.h"
 
 namespace lockstep {
 
@@ -50,6 +51,10 @@ class PerpetualReporter {
   void ReportMarginCall(const MarginGroup& group) const;
   // Writes the account's futures wallet, then a row for each of its positions.
   [[nodiscard]] QuerySummary QueryPositions(AccountSlot account) const;
+
+  // Write the Posting for a change of a futures wallet, or of a contract's insurance fund.
+  void PostWallet(sbe::LedgerReason::Value reason, AccountSlot account, std::int64_t amount) const;
+  void PostFund(sbe::LedgerReason::Value reason, SymbolSlot symbol, std::int64_t amount) const;
 
  private:
   void WriteWalletRow(AccountSlot account) const;

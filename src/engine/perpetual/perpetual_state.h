@@ -97,6 +97,9 @@ class PerpetualState final : public PerpetualAttributeSource {
 
   // Whether this account shows the trades of an insurance fund.
   [[nodiscard]] bool IsFundAccount(AccountSlot account) const;
+  [[nodiscard]] std::int64_t FundBalance(SymbolSlot symbol) const {
+    return risk.Account(FuturesState::FundOf(symbol)).wallet;
+  }
   // The account's number in risk/. The account that shows a fund's trades stands for the fund.
   [[nodiscard]] std::uint32_t RiskAccount(AccountSlot account, SymbolSlot symbol) const {
     return symbol != 0 && contracts_[symbol].fund == account ? FuturesState::FundOf(symbol)

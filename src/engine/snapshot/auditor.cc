@@ -141,21 +141,17 @@ Status Auditor::AuditConservation(std::uint32_t asset) const {
     const Balance& balance = state_.ledger.Of(account, asset);
     held += static_cast<Int128>(balance.free) + balance.locked;
   }
-  const Transfers& transfers = state_.transfers;
-  for (std::uint32_t pair = 1; pair <= transfers.pair_count(); ++pair) {
-    for (std::uint32_t at = transfers.PairAt(pair).open.oldest; at != 0; at = transfers[at].newer) {
-      held += transfers[at].asset == state_.assets[asset].id ? transfers[at].amount : 0;
-    }
-  }
+  held += state_.transfers.InTransit(state_.assets[asset].id);
   if (state_.safeguards().Has(Safeguard::kRebateCap) && totals.fees < totals.fee_floor) {
     return Broken("asset " + std::to_string(state_.assets[asset].id) +
                   ": the fee account has paid more in rebates than it has collected in fees");
   }
   held += perpetuals_.PaidIn(asset);
+  held += state_.custody == nullptr ? 0 : state_.custody->HeldIn(state_.assets[asset].id);
   return held == totals.net_deposits
              ? Status::Ok()
              : Broken("asset " + std::to_string(state_.assets[asset].id) +
-                      ": balances, fees and open transfers do not add up to net deposits");
+                      ": balances, fees and open payments do not add up to net deposits");
 }
 
 // The counts that SymbolLimits applies to match the pair's open orders.

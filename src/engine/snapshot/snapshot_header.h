@@ -47,7 +47,8 @@ struct SnapshotHeader {
   std::uint32_t transfer_pairs;
   std::uint32_t open_transfers;
   std::uint32_t refused_transfers;
-  std::uint32_t reserved;
+  // Since rules 8: 0, or the pool of accounts that the custody tables need, at least 1.
+  std::uint32_t custody_accounts;
   // ---- since version 5 ----
   std::uint32_t migrations;  // symbols that have been part of a migration
   std::uint32_t reserved2;

@@ -302,6 +302,12 @@ Status LoadSolvency(const Loading& in) {
   return status.ok() ? in.state.applied_numbers.Read(in.reader, in.state.sources.count()) : status;
 }
 
+Status LoadCustody(const Loading& in) {
+  return in.header.custody_accounts == 0
+             ? Status::Ok()
+             : in.state.OpenCustody().Read(in.reader, in.header.custody_accounts);
+}
+
 // The orders are also walked, because the running digest covers an order that no queue holds.
 Status VerifyDigest(const Loading& in) {
   return EngineDigest(in.state, in.deduplicator, in.perpetuals) == in.header.digest &&
@@ -318,7 +324,7 @@ constexpr std::array kSteps = {LoadAssets,         LoadSymbols,    LoadAccounts,
                                LoadExtendedOrders, LoadLists,      LoadAuctions,
                                LoadCountdowns,     LoadFeeTiers,   LoadProfiles,
                                LinkOwners,         LoadLimits,     LoadContracts,
-                               LoadSolvency,       VerifyDigest};
+                               LoadSolvency,       LoadCustody,    VerifyDigest};
 
 }  // namespace
 

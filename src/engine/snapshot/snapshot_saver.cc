@@ -212,7 +212,8 @@ bool SnapshotSaver::Save(SnapshotWriter& writer) const {
          SaveCountdowns(state_, writer) && SaveFeeTiers(state_.profiles, writer) &&
          SaveProfiles(state_, writer) && SaveLimits(state_, writer) &&
          (header.contracts == 0 || SavePerpetuals(state_, perpetuals_, writer)) &&
-         (state_.rules() < kRulesOfSolvency || SaveSolvency(state_, writer));
+         (state_.rules() < kRulesOfSolvency || SaveSolvency(state_, writer)) &&
+         (state_.custody == nullptr || state_.custody->Write(writer));
 }
 
 SnapshotHeader SnapshotSaver::MakeHeader() const {
@@ -244,6 +245,8 @@ SnapshotHeader SnapshotSaver::MakeHeader() const {
   header.transfer_pairs = state_.transfers.pair_count();
   header.open_transfers = state_.transfers.open_count();
   header.refused_transfers = state_.transfers.refused_count();
+  header.custody_accounts =
+      state_.custody == nullptr ? 0 : std::max(1U, state_.custody->NeededAccounts());
   header.migrations = state_.migrations.count();
 
   for (const Symbol& symbol : state_.symbols.all()) {

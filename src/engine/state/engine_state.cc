@@ -47,6 +47,7 @@ void EngineState::Reset() {
   migrations.Reset();
   countdowns.Reset();
   profiles.Reset();
+  custody.reset();
   Restore(0, InitialSizes(limits_), false);
 }
 
@@ -74,8 +75,13 @@ void EngineState::ActivateNextSizes() {
 }
 
 PoolSizes EngineState::Usage() const {
-  return {accounts.count(), assets.count(),       std::max(symbols.count(), migrations.count()),
-          orders.count(),   orders.pairs.count(), 0,
+  const std::uint32_t for_custody = custody == nullptr ? 0 : custody->NeededAccounts();
+  return {std::max(accounts.count(), for_custody),
+          assets.count(),
+          std::max(symbols.count(), migrations.count()),
+          orders.count(),
+          orders.pairs.count(),
+          0,
           sources.count()};
 }
 
@@ -97,12 +103,19 @@ void EngineState::SetLimits(Symbol& symbol, const SymbolLimits& limits) {
   }
 }
 
+CustodyTables& EngineState::OpenCustody() {
+  if (custody == nullptr) {
+    custody = std::make_unique<CustodyTables>(limits_);
+  }
+  return *custody;
+}
+
 // Rules 0 add nothing, because the releases that wrote them had no rules number in their digest.
 std::uint64_t EngineState::Digest() const {
   return (rules_ == 0 ? 0 : Mix(rules_, 4)) + assets.digest() + accounts.digest() +
          symbols.digest() + orders.digest() + ledger.digest() + sources.digest() +
          applied_numbers.digest() + transfers.digest() + migrations.digest() + countdowns.digest() +
-         profiles.digest();
+         profiles.digest() + (custody == nullptr ? 0 : custody->Digest());
 }
 
 std::string_view EngineState::FindStaleDigest() const {

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string_view>
 
@@ -18,6 +19,7 @@
 #include "engine/config/engine_limits.h"
 #include "engine/config/pool_sizes.h"
 #include "engine/config/safeguards.h"
+#include "engine/custody/custody_tables.h"
 #include "engine/memory/arena.h"
 #include "engine/state/account_profiles.h"
 #include "engine/state/account_table.h"
@@ -82,6 +84,7 @@ class EngineState {
   [[nodiscard]] const PoolSizes& sizes() const { return sizes_; }
   [[nodiscard]] std::uint32_t Capacity(Pool pool) const { return SizeOf(sizes_, pool); }
   // How much of each pool is in use. Reports 0 for the requests, which the Deduplicator holds.
+  // The pool of accounts also sizes the custody tables, so the fullest of them counts there.
   [[nodiscard]] PoolSizes Usage() const;
   [[nodiscard]] bool HasRoomForAccount() const {
     return accounts.count() < Capacity(Pool::kAccounts);
@@ -124,6 +127,9 @@ class EngineState {
                 symbol.Lock(order.side, order.price_ticks, lots));
   }
 
+  // Creates the custody tables, unless they exist.
+  CustodyTables& OpenCustody();
+
   // ---- countdowns ----
 
   // An account has one countdown for all symbols, under pair 0, and one per contract.
@@ -158,6 +164,7 @@ class EngineState {
   MigrationTable migrations;
   DeadlineHeap countdowns;  // of CancelAllAfter, by CountdownSlot
   AccountProfileTable profiles;
+  std::unique_ptr<CustodyTables> custody;  // null before OpenCustody
 
  private:
   EngineLimits limits_;

@@ -133,6 +133,16 @@ void Transfers::Remove(std::uint32_t slot) {
   transfers_.Free(slot);
 }
 
+std::int64_t Transfers::InTransit(std::uint32_t asset_id) const {
+  std::int64_t sum = 0;
+  for (std::uint32_t pair = 1; pair <= pair_count_; ++pair) {
+    for (std::uint32_t at = pairs_[pair].open.oldest; at != 0; at = transfers_[at].newer) {
+      sum += transfers_[at].asset == asset_id ? transfers_[at].amount : 0;
+    }
+  }
+  return sum;
+}
+
 std::uint64_t Transfers::Send(Transfer transfer) {
   ChangePair(transfer.pair, [&](Pair& pair) { transfer.number = ++pair.last_sent; });
   Add(transfer);

@@ -83,6 +83,9 @@ class Transfers {
   [[nodiscard]] std::uint32_t open_count() const { return open_count_; }
   [[nodiscard]] std::uint32_t refused_count() const { return transfers_.in_use() - open_count_; }
 
+  // The sum of the open transfers in an asset. Cost: linear in their number.
+  [[nodiscard]] std::int64_t InTransit(std::uint32_t asset_id) const;
+
   // Both return a slot, or 0 if there is no such transfer.
   [[nodiscard]] std::uint32_t FindOpen(std::uint32_t pair, std::uint64_t number) const {
     return Find(pair, number, false);

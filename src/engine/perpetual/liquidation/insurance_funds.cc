@@ -63,6 +63,19 @@ std::int64_t DebtOfFund(const FuturesState& state, std::uint32_t contract) {
                                 std::max<std::int64_t>(0, profit) - EquityOfFund(state, contract));
 }
 
+std::int64_t SurplusOfFund(const FuturesState& state, std::uint32_t contract) {
+  const FuturesContract& market = state.Contract(contract);
+  if (market.is_stale && market.long_lots != 0) {
+    return 0;
+  }
+  const std::int64_t lots = std::abs(state.PositionAt(state.PositionOfFund(contract)).lots);
+  const Int128 reserve = DivideUp(market.spec.Value(lots, market.mark), kFundLeverage) +
+                         market.spec.Maintenance(market.spec.Value(market.long_lots, market.mark));
+  const std::int64_t realised =
+      std::min(state.Account(FuturesState::FundOf(contract)).wallet, EquityOfFund(state, contract));
+  return ToAmount(std::max<Int128>(0, realised - reserve));
+}
+
 Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
   const std::int64_t lots = std::abs(state.PositionAt(state.PositionOfFund(contract)).lots);
   const std::int64_t deficit =

@@ -24,6 +24,10 @@ namespace lockstep {
 // What the fund owes. Unrealised profit repays no debt, because the next move can take it back.
 [[nodiscard]] std::int64_t DebtOfFund(const FuturesState& state, std::uint32_t contract);
 
+// What the operator may take out of the fund. The fund keeps a fifth of its position's value and the
+// maintenance margin of the open interest, and all of its balance while a stale index hides the risk.
+[[nodiscard]] std::int64_t SurplusOfFund(const FuturesState& state, std::uint32_t contract);
+
 // Deleverages the whole position of an insurance fund that has a deficit.
 Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t contract);
 

@@ -1,0 +1,280 @@
+#include "engine/commands/custody_commands.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "base/limits.h"
+#include "lockstep_sbe/AddDepositAddress.h"
+#include "lockstep_sbe/AssignDepositAddress.h"
+#include "lockstep_sbe/CreditDeposit.h"
+#include "lockstep_sbe/InternalTransfer.h"
+#include "lockstep_sbe/LedgerBook.h"
+#include "lockstep_sbe/LedgerReason.h"
+#include "lockstep_sbe/ListWithdrawalAddress.h"
+#include "lockstep_sbe/PaymentKind.h"
+#include "lockstep_sbe/PaymentState.h"
+#include "lockstep_sbe/SetCustodyTerms.h"
+
+namespace lockstep {
+
+const AddressPool* CustodyCommands::FindPool(const NetworkName& network) const {
+  return state_.custody == nullptr ? nullptr : state_.custody->pools.Find(NetworkKey(0, network));
+}
+
+std::uint64_t CustodyCommands::OwnerOf(const PaymentAddress& address) const {
+  const CustodyTables& custody = *state_.custody;
+  const std::uint64_t* const number = custody.address_numbers.Find(AddressKey(address));
+  return number == nullptr
+             ? 0
+             : custody.deposit_addresses.Find(NetworkKey(*number, address.network))->account;
+}
+
+RejectReason CustodyCommands::SetTerms(std::span<const std::byte> command) {
+  const NetworkTerms terms = TakeNetworkTerms(Decode<sbe::SetCustodyTerms>(command));
+  if (state_.assets.Find(terms.asset) == 0) {
+    return RejectReason::UNKNOWN_ASSET;
+  }
+  const auto [lowest, highest] =
+      std::ranges::minmax({terms.min_withdrawal, terms.withdrawal_fee, terms.daily_limit,
+                           terms.approval_above, terms.second_approval_above});
+  if (lowest < 0 || highest > limits::kMaxAmount || terms.withdraw_enabled > 1 ||
+      terms.network.view().empty() || !IsPaymentText(terms.network.view(), kMaxNetworkBytes)) {
+    return RejectReason::INVALID_DEFINITION;
+  }
+  CustodyTables& custody = state_.OpenCustody();
+  if (FindTerms(terms.asset, terms.network) == nullptr && !HasRoom(custody.terms)) {
+    return RejectReason::EXCHANGE_FULL;
+  }
+
+  custody.terms.Put(NetworkKey(terms.asset, terms.network), terms);
+  if (FindPool(terms.network) == nullptr) {
+    custody.pools.Put(NetworkKey(0, terms.network), {});
+  }
+  WriteCustodyTerms(events_, custody, terms);
+  return RejectReason::NONE;
+}
+
+// ---- addresses ----
+
+RejectReason CustodyCommands::AddDepositAddress(std::span<const std::byte> command) {
+  auto codec = Decode<sbe::AddDepositAddress>(command);
+  const auto address = ReadAddress(codec);
+  if (!address || address->address.view().empty()) {
+    return RejectReason::INVALID_ADDRESS;
+  }
+  const AddressPool* const pool = FindPool(address->network);
+  if (pool == nullptr) {
+    return RejectReason::UNKNOWN_NETWORK;
+  }
+  CustodyTables& custody = *state_.custody;
+  if (custody.address_numbers.Find(AddressKey(*address)) == nullptr) {
+    // address_numbers has twice the capacity, and at most two rows for each address.
+    if (!HasRoom(custody.deposit_addresses)) {
+      return RejectReason::EXCHANGE_FULL;
+    }
+    const std::uint64_t number = pool->supplied + 1;
+    custody.pools.Put(NetworkKey(0, address->network), {number, pool->assigned});
+    custody.deposit_addresses.Put(NetworkKey(number, address->network), {*address, 0});
+    custody.address_numbers.Put(AddressKey(*address), number);
+  }
+  WriteAddressReport(events_, OwnerOf(*address), *address);
+  return RejectReason::NONE;
+}
+
+RejectReason CustodyCommands::AssignDepositAddress(std::span<const std::byte> command) {
+  const NetworkName network = Decode<sbe::AssignDepositAddress>(command).getNetworkAsStringView();
+  const std::uint64_t account = current_.context.account;
+  if (const RejectReason reason = CheckSender(true); reason != RejectReason::NONE) {
+    return reason;
+  }
+  const AddressPool* const pool = FindPool(network);
+  if (pool == nullptr) {
+    return RejectReason::UNKNOWN_NETWORK;
+  }
+  CustodyTables& custody = *state_.custody;
+  const std::uint64_t* const known = custody.address_numbers.Find(NetworkKey(account, network));
+  const std::uint64_t number = known != nullptr ? *known : pool->assigned + 1;
+  if (number > pool->supplied) {
+    return RejectReason::NO_UNUSED_ADDRESS;
+  }
+
+  const PaymentAddress address =
+      custody.deposit_addresses.Find(NetworkKey(number, network))->address;
+  if (known == nullptr) {
+    EnsureRow(account);
+    custody.pools.Put(NetworkKey(0, network), {pool->supplied, number});
+    custody.deposit_addresses.Put(NetworkKey(number, network), {address, account});
+    custody.address_numbers.Put(NetworkKey(account, network), number);
+  }
+  WriteAddressReport(events_, account, address);
+  return RejectReason::NONE;
+}
+
+RejectReason CustodyCommands::ListWithdrawalAddress(std::span<const std::byte> command) {
+  auto codec = Decode<sbe::ListWithdrawalAddress>(command);
+  const std::uint64_t account = codec.targetAccount();
+  const auto address = ReadAddress(codec);
+  if (const RejectReason reason = CheckTarget(account); reason != RejectReason::NONE) {
+    return reason;
+  }
+  if (!address || address->address.view().empty()) {
+    return RejectReason::INVALID_ADDRESS;
+  }
+  if (FindPool(address->network) == nullptr) {
+    return RejectReason::UNKNOWN_NETWORK;
+  }
+  auto& allowlists = state_.custody->allowlists;
+  std::uint32_t place = state_.custody->PlaceOf(account, *address);
+  if (codec.isRemoval() != 0) {
+    if (place == kMaxListedAddresses) {
+      return RejectReason::UNKNOWN_ADDRESS;
+    }
+    allowlists.Erase({account, place});
+    WriteAddressReport(events_, account, *address);
+    return RejectReason::NONE;
+  }
+  if (place == kMaxListedAddresses) {
+    // Otherwise a thief's delay would run out during the freeze.
+    if (account == current_.context.account &&
+        CheckSender(false) == RejectReason::ACCOUNT_DISABLED) {
+      return RejectReason::ACCOUNT_DISABLED;
+    }
+    place = 0;
+    while (allowlists.Find({account, place}) != nullptr) {
+      ++place;
+    }
+    if (place == kMaxListedAddresses) {
+      return RejectReason::TOO_MANY_ADDRESSES;
+    }
+    if (!HasRoom(allowlists)) {
+      return RejectReason::EXCHANGE_FULL;
+    }
+    EnsureRow(account);
+    allowlists.Put({account, place}, {*address, state_.clock.now_ns});
+  }
+  WriteAddressReport(events_, account, *address, allowlists.Find({account, place})->listed_ns);
+  return RejectReason::NONE;
+}
+
+// ---- payments ----
+
+// The funds have arrived, so a disabled account is credited too.
+RejectReason CustodyCommands::CreditDeposit(std::span<const std::byte> command) {
+  auto codec = Decode<sbe::CreditDeposit>(command);
+  const auto address = ReadAddress(codec);
+  const std::string_view external_id = codec.getExternalIdAsStringView();
+  if (!address) {
+    return RejectReason::INVALID_ADDRESS;
+  }
+  if (external_id.empty() || !IsPaymentText(external_id, kMaxExternalIdBytes)) {
+    return RejectReason::INVALID_DEFINITION;
+  }
+  if (FindTerms(codec.asset(), address->network) == nullptr) {
+    return RejectReason::UNKNOWN_NETWORK;
+  }
+  CustodyTables& custody = *state_.custody;
+  const std::uint64_t account =
+      codec.targetAccount() != 0 ? codec.targetAccount() : OwnerOf(*address);
+  const Payment deposit{.id = custody.last_payment_id + 1,
+                        .account = account,
+                        .owner = account,
+                        .amount = codec.amount(),
+                        .created_ns = state_.clock.now_ns,
+                        .asset = codec.asset(),
+                        .kind = sbe::PaymentKind::DEPOSIT,
+                        .state = sbe::PaymentState::CONFIRMED,
+                        .address = *address,
+                        .external_id = external_id};
+  const TableKey key = PaymentIdKey(0, external_id);
+  if (const Receipt* const receipt = custody.receipts.Find(key)) {
+    return receipt->content != ContentOf(deposit) ? RejectReason::PAYMENT_ID_REUSED
+                                                  : Respond({.id = receipt->result,
+                                                             .account = account,
+                                                             .kind = deposit.kind,
+                                                             .state = deposit.state},
+                                                            true);
+  }
+  if (account == 0) {
+    return RejectReason::UNKNOWN_ADDRESS;
+  }
+  if (const RejectReason reason = CheckTarget(account); reason != RejectReason::NONE) {
+    return reason;
+  }
+  const std::uint32_t asset = state_.assets.Find(deposit.asset);
+  if (deposit.amount <= 0 ||
+      deposit.amount > limits::kMaxAmount - state_.ledger.Totals(asset).net_deposits) {
+    return RejectReason::INVALID_AMOUNT;
+  }
+  if (!HasRoom(custody.receipts)) {
+    return RejectReason::EXCHANGE_FULL;
+  }
+
+  custody.last_payment_id = deposit.id;
+  custody.receipts.Put(key, {deposit.id, ContentOf(deposit)});
+  state_.ledger.AddDeposit(asset, deposit.amount);
+  reporter_.ChangeBalance({.reason = sbe::LedgerReason::DEPOSIT,
+                           .account = EnsureRow(account),
+                           .counter_book = sbe::LedgerBook::CUSTODY,
+                           .asset = asset,
+                           .amount = deposit.amount,
+                           .reference = deposit.id,
+                           .note = external_id});
+  return Respond(deposit);
+}
+
+RejectReason CustodyCommands::InternalTransfer(std::span<const std::byte> command) {
+  const auto codec = Decode<sbe::InternalTransfer>(command);
+  const std::uint64_t from = current_.context.account;
+  const std::uint64_t to = codec.targetAccount();
+  const std::int64_t amount = codec.amount();
+  if (const RejectReason reason = CheckSender(false); reason != RejectReason::NONE) {
+    return reason;
+  }
+  if (const RejectReason reason = CheckTarget(to); reason != RejectReason::NONE) {
+    return reason;
+  }
+  for (const AccountSlot party : {state_.accounts.Find(to), state_.accounts.Find(codec.owner())}) {
+    if (party != kNoAccount && !state_.accounts[party].IsActive()) {
+      return RejectReason::ACCOUNT_DISABLED;
+    }
+  }
+  if (from == to || codec.owner() == 0) {
+    return RejectReason::INVALID_DEFINITION;
+  }
+  const std::uint32_t asset = state_.assets.Find(codec.asset());
+  if (asset == 0) {
+    return RejectReason::UNKNOWN_ASSET;
+  }
+  if (amount <= 0 || amount > limits::kMaxAmount) {
+    return RejectReason::INVALID_AMOUNT;
+  }
+  if (const RejectReason reason = CheckFunds(asset, amount); reason != RejectReason::NONE) {
+    return reason;
+  }
+
+  const std::uint64_t id = ++state_.OpenCustody().last_payment_id;
+  const auto book = [&](std::uint64_t account, std::int64_t change, std::uint64_t other) {
+    reporter_.ChangeBalance({.reason = sbe::LedgerReason::SUB_ACCOUNT_TRANSFER,
+                             .account = EnsureRow(account),
+                             .asset = asset,
+                             .amount = change,
+                             .reference = id,
+                             .counter_account = other});
+  };
+  book(from, -amount, to);
+  book(to, amount, from);
+  return Respond({.id = id,
+                  .account = from,
+                  .owner = codec.owner(),
+                  .counterparty = to,
+                  .amount = amount,
+                  .created_ns = state_.clock.now_ns,
+                  .asset = codec.asset(),
+                  .kind = sbe::PaymentKind::INTERNAL,
+                  .state = sbe::PaymentState::CONFIRMED});
+}
+
+}  // namespace lockstep

@@ -1,0 +1,84 @@
+// The replicated state of deposits and withdrawals: "Custody" in docs/matching.md.
+//
+// Only open withdrawals are stored whole. Every other payment leaves a receipt, which recognises a
+// repeat however late it comes. The tables have their own memory, which an engine reserves when it
+// gets its first custody command.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "base/state_machine.h"
+#include "base/status.h"
+#include "engine/config/engine_limits.h"
+#include "engine/custody/keyed_table.h"
+#include "engine/memory/arena.h"
+#include "protocol/custody.h"
+
+namespace lockstep {
+
+struct AddressPool {
+  std::uint64_t supplied;  // addresses are numbered from 1
+  std::uint64_t assigned;
+};
+
+struct DepositAddress {
+  PaymentAddress address;
+  std::uint64_t account;  // 0: unused
+};
+
+struct ListedAddress {
+  PaymentAddress address;
+  std::int64_t listed_ns;
+};
+
+// What an account has requested in one asset on one day.
+struct DailyUsage {
+  std::uint32_t day;
+  std::uint32_t count;
+  std::int64_t amount;
+};
+
+struct Receipt {
+  std::uint64_t result;   // a payment's id; under OutcomeKey, a withdrawal's final state
+  std::uint64_t content;  // a hash of the fields that a repeat must share
+};
+
+// A key that holds `scope` and the network's name.
+[[nodiscard]] TableKey NetworkKey(std::uint64_t scope, const NetworkName& network);
+// Keys that hold a 128-bit hash of the text. The scope of a client's id is its account, so no
+// customer can choose an id that collides with another's, or with a deposit's (scope 0).
+[[nodiscard]] TableKey AddressKey(const PaymentAddress& address);
+[[nodiscard]] TableKey PaymentIdKey(std::uint64_t scope, std::string_view id);
+[[nodiscard]] constexpr TableKey OutcomeKey(std::uint64_t withdrawal) { return {0, 0, withdrawal}; }
+// Hashes the account, asset, address, and the amount with its fee.
+[[nodiscard]] std::uint64_t ContentOf(const Payment& payment);
+
+class CustodyTables {
+  Arena arena_;
+
+ public:
+  explicit CustodyTables(const EngineLimits& engine_limits);
+
+  // The place of an address on the account's allowlist; kMaxListedAddresses if it is not listed.
+  [[nodiscard]] std::uint32_t PlaceOf(std::uint64_t account, const PaymentAddress& address) const;
+  // The amounts and fees of the open withdrawals. Cost: linear in their number.
+  [[nodiscard]] std::int64_t HeldIn(std::uint32_t asset_id) const;
+
+  [[nodiscard]] std::uint32_t NeededAccounts() const;
+  [[nodiscard]] std::uint64_t Digest() const;
+  [[nodiscard]] bool Write(SnapshotWriter& writer) const;
+  [[nodiscard]] Status Read(SnapshotReader& reader, std::uint32_t max_accounts);
+
+  std::uint64_t last_payment_id = 0;
+  KeyedTable<NetworkTerms, 1> terms;                // NetworkKey(asset)
+  KeyedTable<AddressPool, 1> pools;                 // NetworkKey(0)
+  KeyedTable<DepositAddress, 4> deposit_addresses;  // NetworkKey(number)
+  KeyedTable<std::uint64_t, 8> address_numbers;     // AddressKey, and NetworkKey(account)
+  KeyedTable<ListedAddress, 4> allowlists;          // account, place
+  KeyedTable<DailyUsage, 8> usage;                  // account, asset
+  KeyedTable<Payment, 1> withdrawals;               // id
+  KeyedTable<Receipt, 64> receipts;                 // PaymentIdKey and OutcomeKey
+};
+
+}  // namespace lockstep

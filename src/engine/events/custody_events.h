@@ -1,0 +1,18 @@
+// Encodes the responses to custody commands and queries.
+#pragma once
+
+#include <cstdint>
+
+#include "engine/custody/custody_tables.h"
+#include "engine/events/event_writer.h"
+#include "protocol/custody.h"
+
+namespace lockstep {
+
+void WriteCustodyTerms(EventWriter& events, const CustodyTables& custody,
+                       const NetworkTerms& terms);
+void WriteAddressReport(EventWriter& events, std::uint64_t account, const PaymentAddress& address,
+                        std::int64_t listed_ns = 0);
+void WritePaymentReport(EventWriter& events, const Payment& payment, bool is_repeat);
+
+}  // namespace lockstep

@@ -1,0 +1,164 @@
+// Deposits, withdrawals and their terms, as the engine, history and the gateways share them.
+// docs/custody.md describes the protocol. Snapshots and history store these records byte for byte.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "base/limits.h"
+#include "lockstep_sbe/ClosePositions.h"
+#include "lockstep_sbe/PaymentReport.h"
+#include "lockstep_sbe/SetCustodyTerms.h"
+#include "protocol/entry.h"
+
+namespace lockstep {
+
+inline constexpr std::size_t kMaxNetworkBytes = 16;
+inline constexpr std::size_t kMaxPaymentAddressBytes = 128;
+inline constexpr std::size_t kMaxAddressTagBytes = 48;
+// Enough for a transaction id of 88 characters and an output index.
+inline constexpr std::size_t kMaxExternalIdBytes = 100;
+inline constexpr std::uint32_t kMaxListedAddresses = 20;  // per account
+
+constexpr bool IsCustodyCommand(std::uint16_t template_id) {
+  return template_id >= sbe::SetCustodyTerms::sbeTemplateId() &&
+         template_id <= sbe::ClosePositions::sbeTemplateId();
+}
+
+// Whether `text` may be an address, a tag or an id: visible ASCII without quotes and separators.
+constexpr bool IsPaymentText(std::string_view text, std::size_t max_bytes) {
+  return text.size() <= max_bytes && std::ranges::all_of(text, [](char c) {
+           return c > ' ' && c <= '~' && !std::string_view("\"'`\\,;<>").contains(c);
+         });
+}
+
+// Text of at most kBytes, padded with zeros.
+template <std::size_t kBytes>
+struct FixedText {
+  std::array<char, kBytes> bytes{};
+
+  constexpr FixedText() = default;
+  constexpr FixedText(std::string_view text) {
+    std::ranges::copy(text.substr(0, kBytes), bytes.begin());
+  }
+  [[nodiscard]] constexpr std::string_view view() const {
+    return {bytes.begin(), std::ranges::find(bytes, '\0')};
+  }
+  [[nodiscard]] constexpr std::uint8_t size() const {
+    return static_cast<std::uint8_t>(view().size());
+  }
+  friend bool operator==(const FixedText&, const FixedText&) = default;
+};
+
+using NetworkName = FixedText<kMaxNetworkBytes>;
+
+struct PaymentAddress {
+  NetworkName network{};
+  FixedText<kMaxPaymentAddressBytes> address{};
+  FixedText<kMaxAddressTagBytes> tag{};
+
+  friend bool operator==(const PaymentAddress&, const PaymentAddress&) = default;
+};
+
+// The terms of one asset on one network: see SetCustodyTerms in the schema.
+struct NetworkTerms {
+  std::int64_t min_withdrawal = 0;
+  std::int64_t withdrawal_fee = 0;
+  std::int64_t daily_limit = 0;
+  std::int64_t approval_above = 0;
+  std::int64_t second_approval_above = limits::kMaxAmount;
+  std::uint32_t asset = 0;  // id
+  std::uint32_t daily_count = 100;
+  std::uint32_t address_delay_s = 86'400;
+  std::uint32_t withdraw_enabled = 1;
+  NetworkName network{};
+};
+
+// See PaymentReport in the schema.
+struct Payment {
+  std::uint64_t id = 0;
+  std::uint64_t account = 0;
+  std::uint64_t owner = 0;
+  std::uint64_t counterparty = 0;
+  std::int64_t amount = 0;
+  std::int64_t fee = 0;
+  std::int64_t created_ns = 0;
+  std::int64_t updated_ns = 0;
+  std::uint32_t asset = 0;  // id
+  std::uint8_t kind = 0;    // PaymentKind
+  std::uint8_t state = 0;   // PaymentState
+  std::uint8_t approvals_missing = 0;
+  std::uint8_t is_repeat = 0;
+  PaymentAddress address{};
+  FixedText<limits::kMaxClientOrderIdBytes> client_id{};
+  FixedText<kMaxExternalIdBytes> external_id{};
+
+  friend bool operator==(const Payment&, const Payment&) = default;
+};
+static_assert(sizeof(Payment) == 400);
+
+// ---- codecs; SBE's data fields must be read and written in order, starting with the address ----
+
+template <class Codec>
+PaymentAddress TakePaymentAddress(Codec& codec) {
+  return {.network = codec.getNetworkAsStringView(),
+          .address = codec.getAddressAsStringView(),
+          .tag = codec.getTagAsStringView()};
+}
+
+template <class Codec>
+void PutPaymentAddress(Codec& codec, const PaymentAddress& address) {
+  codec.putNetwork(address.network.bytes.data());
+  codec.putAddress(address.address.bytes.data(), address.address.size());
+  codec.putTag(address.tag.bytes.data(), address.tag.size());
+}
+
+template <class Codec>
+NetworkTerms TakeNetworkTerms(const Codec& codec) {
+  return {.min_withdrawal = codec.minWithdrawal(),
+          .withdrawal_fee = codec.withdrawalFee(),
+          .daily_limit = codec.dailyLimit(),
+          .approval_above = codec.approvalAbove(),
+          .second_approval_above = codec.secondApprovalAbove(),
+          .asset = codec.asset(),
+          .daily_count = codec.dailyCount(),
+          .address_delay_s = codec.addressDelaySeconds(),
+          .withdraw_enabled = codec.withdrawEnabled(),
+          .network = codec.getNetworkAsStringView()};
+}
+
+template <class Codec>
+void PutNetworkTerms(Codec& codec, const NetworkTerms& terms) {
+  codec.minWithdrawal(terms.min_withdrawal).withdrawalFee(terms.withdrawal_fee);
+  codec.dailyLimit(terms.daily_limit).dailyCount(terms.daily_count);
+  codec.approvalAbove(terms.approval_above).secondApprovalAbove(terms.second_approval_above);
+  codec.asset(terms.asset).addressDelaySeconds(terms.address_delay_s);
+  codec.withdrawEnabled(terms.withdraw_enabled != 0 ? 1 : 0).reserved8(0).reserved16(0);
+  codec.putNetwork(terms.network.bytes.data());
+}
+
+inline Payment DecodePayment(std::span<const std::byte> event) {
+  auto report = Decode<sbe::PaymentReport>(event);
+  return {.id = report.paymentId(),
+          .account = report.header().account(),
+          .owner = report.owner(),
+          .counterparty = report.counterparty(),
+          .amount = report.amount(),
+          .fee = report.fee(),
+          .created_ns = report.createdNs(),
+          .updated_ns = report.header().timestampNs(),
+          .asset = report.asset(),
+          .kind = report.kindRaw(),
+          .state = report.stateRaw(),
+          .approvals_missing = report.approvalsMissing(),
+          .is_repeat = report.isRepeat(),
+          .address = TakePaymentAddress(report),
+          .client_id = report.getClientIdAsStringView(),
+          .external_id = report.getExternalIdAsStringView()};
+}
+
+}  // namespace lockstep
