@@ -23,7 +23,7 @@ namespace {
 using Recipient = ClusterCalls::Recipient;
 
 constexpr std::string_view kUsedWeight = "X-MBX-USED-WEIGHT-1M";
-constexpr std::array<std::string_view, 10> kReturnedHeaders = {"Allow",
+constexpr std::array<std::string_view, 11> kReturnedHeaders = {"Allow",
                                                                "Retry-After",
                                                                "X-MBX-USED-WEIGHT",
                                                                kUsedWeight,
@@ -32,10 +32,14 @@ constexpr std::array<std::string_view, 10> kReturnedHeaders = {"Allow",
                                                                "X-Lockstep-Position",
                                                                "X-Lockstep-Age-Ms",
                                                                "X-Lockstep-Cluster",
-                                                               RequestTraces::kTraceHeader};
+                                                               RequestTraces::kTraceHeader,
+                                                               kNextPageHeader};
 
 HttpReply ToReply(HttpResult response) {
   HttpReply reply{.status = response.status, .body = std::move(response.body)};
+  if (response.Header("Content-Type") == kCsvContentType) {
+    reply.content_type = kCsvContentType;
+  }
   reply.headers.reserve(kReturnedHeaders.size());
   for (const std::string_view name : kReturnedHeaders) {
     if (const std::string_view value = response.Header(name); !value.empty()) {
@@ -84,6 +88,14 @@ bool LacksRequestId(const HttpRequest& request, const Endpoint& endpoint,
          !parameters.Has("signature") && !parameters.Has("nonce") && !parameters.Has("timestamp");
 }
 
+// Client libraries read the coins when they start, so any cluster stands in for one that is down.
+bool NeedsWalletCluster(const Endpoint& endpoint, const PartitionState& state) {
+  const std::string& custody = state.map().custody_cluster;
+  const bool reads_terms =
+      endpoint.id == EndpointId::kCoins || endpoint.id == EndpointId::kAssetDetail;
+  return IsWalletEndpoint(endpoint) || (reads_terms && !custody.empty() && !state.IsDown(custody));
+}
+
 }  // namespace
 
 std::set<std::string> EdgeHandler::Roots() {
@@ -113,6 +125,12 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
   const bool is_public = match.endpoint == nullptr || match.endpoint->security == Security::kPublic;
   const Recipient recipient = is_public ? Recipient::kAny : Recipient::kLeader;
 
+  if (match.endpoint != nullptr && NeedsWalletCluster(*match.endpoint, *state)) {
+    const Part part{.cluster = FindWalletCluster(parameters, state->map()).name,
+                    .request = relayed};
+    return funding_ != nullptr && PaysOut(*match.endpoint) ? Fund(part, request, false, responder)
+                                                           : Forward(part, recipient, responder);
+  }
   const auto contract = match.endpoint == nullptr
                             ? std::nullopt
                             : FindRoutingContract(*match.endpoint, parameters, state.get());
@@ -122,13 +140,8 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
         state->FindSymbol(contract ? std::string_view(*contract) : symbol->value);
     if (placed != nullptr && funding_ != nullptr && match.endpoint != nullptr &&
         (PlacesSpotOrders(*match.endpoint) || FundsFuturesWallet(*match.endpoint, parameters))) {
-      return funding_->Place(
-          {.owner = placed->cluster,
-           .client = std::string(request.peer_address()),
-           .is_batch = match.endpoint->id == EndpointId::kPlaceBatch},
-          MakeRestOrder(calls_, placed->cluster, relayed, [responder](HttpResult response) {
-            responder->Send(ToReply(std::move(response)));
-          }));
+      return Fund({.cluster = placed->cluster, .request = relayed}, request,
+                  match.endpoint->id == EndpointId::kPlaceBatch, responder);
     }
     return placed == nullptr
                ? SendToAny(relayed, recipient, responder)
@@ -196,6 +209,15 @@ void EdgeHandler::SendToAny(const std::shared_ptr<const RelayedRequest>& request
                 }
                 responder->Send(ToReply(std::move(response)));
               });
+}
+
+void EdgeHandler::Fund(const Part& part, const HttpRequest& request, bool is_batch,
+                       const std::shared_ptr<HttpResponder>& responder) {
+  funding_->Place(
+      {.owner = part.cluster, .client = std::string(request.peer_address()), .is_batch = is_batch},
+      MakeRestOrder(calls_, part.cluster, part.request, [responder](HttpResult response) {
+        responder->Send(ToReply(std::move(response)));
+      }));
 }
 
 void EdgeHandler::Forward(const Part& part, Recipient recipient,

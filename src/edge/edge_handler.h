@@ -48,6 +48,9 @@ class EdgeHandler final : public HttpHandler {
 
   void Forward(const Part& part, ClusterCalls::Recipient recipient,
                const std::shared_ptr<HttpResponder>& responder);
+  // Forwards a request that may need funds from the account's other wallets.
+  void Fund(const Part& part, const HttpRequest& request, bool is_batch,
+            const std::shared_ptr<HttpResponder>& responder);
   // Sends to one cluster. If that cluster does not respond, a public query goes to the next.
   void SendToAny(const std::shared_ptr<const RelayedRequest>& request,
                  ClusterCalls::Recipient recipient,

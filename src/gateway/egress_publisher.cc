@@ -6,21 +6,26 @@
 #include "gateway/event_headers.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
+#include "lockstep_sbe/AddressReport.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BalanceRow.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/ContractDefinition.h"
+#include "lockstep_sbe/CustodyTerms.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/FeeTier.h"
 #include "lockstep_sbe/FundsMissing.h"
 #include "lockstep_sbe/FuturesWalletRow.h"
 #include "lockstep_sbe/HoldingRow.h"
 #include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/HouseFunds.h"
 #include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OrderListReport.h"
+#include "lockstep_sbe/PaymentReport.h"
+#include "lockstep_sbe/PositionsClosed.h"
 #include "lockstep_sbe/PricePosted.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/Reject.h"
@@ -129,6 +134,11 @@ void EgressPublisher::OnEvent(std::span<const std::byte> message) {
     case sbe::TransferPair::sbeTemplateId():
     case sbe::MoveReport::sbeTemplateId():
     case sbe::SymbolPart::sbeTemplateId():
+    case sbe::CustodyTerms::sbeTemplateId():
+    case sbe::AddressReport::sbeTemplateId():
+    case sbe::PaymentReport::sbeTemplateId():
+    case sbe::HouseFunds::sbeTemplateId():
+    case sbe::PositionsClosed::sbeTemplateId():
       Hold(template_id, message);
       break;
     default:

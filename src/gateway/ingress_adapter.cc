@@ -5,9 +5,13 @@
 #include "auth/key_store.h"
 #include "base/limits.h"
 #include "lockstep_sbe/CancelAll.h"
+#include "lockstep_sbe/CollectFunds.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "lockstep_sbe/CreateAccount.h"
+#include "lockstep_sbe/CreditDeposit.h"
 #include "lockstep_sbe/Deposit.h"
+#include "lockstep_sbe/InternalTransfer.h"
+#include "lockstep_sbe/ListWithdrawalAddress.h"
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/SetAccountStatus.h"
 #include "lockstep_sbe/SetAccountTerms.h"
@@ -33,6 +37,14 @@ std::uint64_t TargetAccountOf(std::span<const std::byte> message) {
       return Decode<sbe::Deposit>(message).targetAccount();
     case sbe::Withdraw::sbeTemplateId():
       return Decode<sbe::Withdraw>(message).targetAccount();
+    case sbe::ListWithdrawalAddress::sbeTemplateId():
+      return Decode<sbe::ListWithdrawalAddress>(message).targetAccount();
+    case sbe::CreditDeposit::sbeTemplateId():
+      return Decode<sbe::CreditDeposit>(message).targetAccount();
+    case sbe::InternalTransfer::sbeTemplateId():
+      return Decode<sbe::InternalTransfer>(message).targetAccount();
+    case sbe::CollectFunds::sbeTemplateId():
+      return Decode<sbe::CollectFunds>(message).targetAccount();
     case sbe::SetContract::sbeTemplateId():
       return Decode<sbe::SetContract>(message).fundAccount();
     default:

@@ -308,6 +308,7 @@ void ExchangeProcess::MakeBinanceGateway() {
   config.node = NodeId(NodeOf(config_));
   config.rate_limits = config_.rate_limits;
   config.rejects_unfilled_fok = config_.rejects_unfilled_fok;
+  config.data_directory = config_.data_directory;
   std::vector<BinanceGateway::Loop> more_loops;
   for (std::size_t i = 1; i < trading_loops_.size(); ++i) {
     more_loops.push_back({.reader = *trading_readers_[i], .trading = *trading_loops_[i]});
@@ -362,7 +363,11 @@ void ExchangeProcess::MakeAdminGateway() {
                                        history_->QueryRows(driver_.applied_position(), symbol,
                                                            std::move(after), std::move(done));
                                      },
-                                 .partition = partition_.view()});
+                                 .partition = partition_.view(),
+                                 .read_history =
+                                     [this](std::function<void(const HistoryView&)> query) {
+                                       history_->Ask(driver_.applied_position(), std::move(query));
+                                     }});
   revocations_ = std::make_unique<RevocationHandler>(
       RevocationHandler::Dependencies{.clock = log_clock_,
                                       .keys = keys_->store(),

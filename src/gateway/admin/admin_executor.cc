@@ -7,12 +7,17 @@
 #include "gateway/event_headers.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
+#include "lockstep_sbe/AddressReport.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/ContractDefinition.h"
+#include "lockstep_sbe/CustodyTerms.h"
 #include "lockstep_sbe/FeeTier.h"
+#include "lockstep_sbe/HouseFunds.h"
 #include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/PaymentReport.h"
+#include "lockstep_sbe/PositionsClosed.h"
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/RulesActivated.h"
@@ -39,6 +44,9 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
     case sbe::FeeTier::sbeTemplateId():
     case sbe::ContractDefinition::sbeTemplateId():
     case sbe::RulesActivated::sbeTemplateId():
+    case sbe::CustodyTerms::sbeTemplateId():
+    case sbe::AddressReport::sbeTemplateId():
+    case sbe::HouseFunds::sbeTemplateId():
       return outcome;
     case sbe::BalanceUpdate::sbeTemplateId(): {
       auto update = Decode<sbe::BalanceUpdate>(event.message());
@@ -47,6 +55,16 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
           .asset = AssetId(update.asset()), .free = update.free(), .locked = update.locked()};
       return outcome;
     }
+    case sbe::PaymentReport::sbeTemplateId(): {
+      const auto report = Decode<sbe::PaymentReport>(event.message());
+      outcome.payment_id = report.paymentId();
+      outcome.count = report.stateRaw();
+      outcome.already_applied = report.isRepeat() != 0;
+      return outcome;
+    }
+    case sbe::PositionsClosed::sbeTemplateId():
+      outcome.count = Decode<sbe::PositionsClosed>(event.message()).remainingCount();
+      return outcome;
     case sbe::CancelAllReport::sbeTemplateId():
       outcome.count = Decode<sbe::CancelAllReport>(event.message()).cancelledCount();
       return outcome;
@@ -69,6 +87,7 @@ std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
       outcome.position = replayed.firstPosition();
       outcome.count = static_cast<std::uint64_t>(replayed.cumulativeQuantity());
       outcome.transfer.number = replayed.orderId();  // for a TransferOut
+      outcome.payment_id = replayed.orderId();
       return outcome;
     }
     default:
@@ -93,7 +112,7 @@ void AdminExecutor::Execute(const ApiCall& call, AdminAction action, const Audit
     error = MakeError(*refusal_);
   } else if (in_flight() >= kMaxInFlight) {
     error = MakeError(ErrorKind::kBusy);
-  } else if (!action.rules_of.IsNone() && !rules_changing_.insert(action.rules_of.value()).second) {
+  } else if (!action.replaces.empty() && !being_replaced_.insert(action.replaces).second) {
     error = MakeAdminError(AdminErrorKind::kRulesChanging);
   }
   if (error) {
@@ -163,7 +182,7 @@ bool AdminExecutor::SendSteps(ActionInFlight& action) {
       return false;
     }
     Count(parts_.counters.commands_accepted);
-    steps_[StepId(action.key.id, action.sent)] = {.action = action.key, .step = action.sent};
+    steps_[step.command.id()] = {.action = action.key, .step = action.sent};
   }
   return true;
 }
@@ -244,7 +263,7 @@ void AdminExecutor::Reject(Actions::Place action, const ApiError& error) {
 }
 
 void AdminExecutor::Finish(Actions::Place action, ApiResponse response) {
-  rules_changing_.erase(action->action.rules_of.value());
+  being_replaced_.erase(action->action.replaces);
   actions_.Respond(action, std::move(response));
 }
 
@@ -263,7 +282,7 @@ void AdminExecutor::OnTick() {
 void AdminExecutor::OnResolution(Resolution resolution, Actions::Table::Commands& actions) {
   for (ActionInFlight& action : actions) {
     for (std::size_t step = 0; step < action.sent; ++step) {
-      steps_.erase(StepId(action.key.id, step));
+      steps_.erase(action.action.steps[step].command.id());
     }
     if (resolution == Resolution::kNeverHappened) {
       PassToLeaderRouter(action);
@@ -279,7 +298,7 @@ void AdminExecutor::PassToLeaderRouter(ActionInFlight& action) {
                          .result = "REFUSED",
                          .code = error.code,
                          .reason = "this node is not the leader"});
-  rules_changing_.erase(action.action.rules_of.value());
+  being_replaced_.erase(action.action.replaces);
   const std::int64_t until_ns = parts_.in_flight.HeldUntil(action);
   for (const auto& waiter : actions_.Release(action)) {
     ApiCall call = *action.call;
@@ -297,7 +316,7 @@ void AdminExecutor::RespondUnknown(ActionInFlight& action) {
                            .code = error.code,
                            .reason = error.message});
   }
-  rules_changing_.erase(action.action.rules_of.value());
+  being_replaced_.erase(action.action.replaces);
   SendToAll(actions_.Release(action), ErrorResponse(error));
 }
 

@@ -19,6 +19,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <unordered_map>
 #include <unordered_set>
@@ -119,8 +120,8 @@ class AdminExecutor final : public EgressSession, private CommandTable<ActionInF
   Actions actions_;
   std::unordered_map<RequestId, StepRef, IdHash> steps_;  // keyed by the step's request id
   std::vector<Actions::Place> complete_;                  // since the last flush
-  std::vector<RequestKey> unsent_;                    // actions with steps that found the ring full
-  std::unordered_set<std::uint32_t> rules_changing_;  // symbol ids
+  std::vector<RequestKey> unsent_;                  // actions with steps that found the ring full
+  std::unordered_set<std::string> being_replaced_;  // AdminAction::replaces
 };
 
 }  // namespace lockstep

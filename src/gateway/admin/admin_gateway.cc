@@ -8,9 +8,11 @@
 
 #include "gateway/admin/actions/admin_action.h"
 #include "gateway/admin/actions/admin_endpoint.h"
+#include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/admin_audit.h"
 #include "gateway/admin/admin_executor.h"
 #include "gateway/admin/admin_reads.h"
+#include "gateway/admin/money_reads.h"
 #include "gateway/admin/operator_request.h"
 #include "gateway/api/authorization.h"
 #include "gateway/api/leader_router.h"
@@ -32,6 +34,12 @@ class HttpApiReply final : public ApiReply {
     reply.body = std::move(response.body);
     if (response.retry_after_s != 0) {
       reply.headers.emplace_back("Retry-After", std::to_string(response.retry_after_s));
+    }
+    if (response.is_csv) {
+      reply.content_type = kCsvContentType;
+    }
+    if (!response.next_page.empty()) {
+      reply.headers.emplace_back(kNextPageHeader, std::move(response.next_page));
     }
     if (!response.allow.empty()) {
       reply.headers.emplace_back("Allow", std::move(response.allow));
@@ -79,7 +87,8 @@ class AdminGateway::Impl final : public HttpHandler {
         queries_(SessionId(deps.shared.first_session + 1), deps.shared.ingress, deps.shared.egress,
                  counters_),
         reads_(reference_, queries_, deps.audit, deps.history, trading_,
-               static_cast<std::uint64_t>(deps.clock.WallNs())) {
+               static_cast<std::uint64_t>(deps.clock.WallNs())),
+        money_reads_(deps, queries_) {
     trading_.Every(kGatewayTick, [this] { OnTick(); });
   }
 
@@ -121,7 +130,7 @@ class AdminGateway::Impl final : public HttpHandler {
  private:
   void Run(const AdminEndpoint& endpoint, ApiCall& call, const HttpRequest& request) {
     OperatorRequest received(request, NameOf(endpoint), static_cast<std::uint64_t>(endpoint.id),
-                             authorization_, reference_);
+                             authorization_, reference_, endpoint.roles);
     const AuditAttempt& attempt = received.attempt();
     if (!received.identity()) {
       Reject(call, attempt, received.identity().error());
@@ -155,10 +164,33 @@ class AdminGateway::Impl final : public HttpHandler {
 
   void Serve(const AdminEndpoint& endpoint, const ApiCall& call, const AuditAttempt& attempt,
              ParameterReader& reader) {
-    if (endpoint.action.empty()) {
-      reads_.Handle(endpoint.id, call, reader);
-    } else {
+    CheckScope(endpoint.scope, reader);
+    if (!endpoint.action.empty()) {
       RunAction(endpoint, call, attempt, reader);
+    } else if (!money_reads_.TryHandle(endpoint.id, call, reader)) {
+      reads_.Handle(endpoint.id, call, reader);
+    }
+  }
+
+  // Only one cluster may take custody commands, because only its log knows the deposits so far.
+  void CheckScope(AdminScope scope, ParameterReader& reader) const {
+    if (scope == AdminScope::kCluster) {
+      const auto cluster = reader.Optional("cluster");
+      if (cluster && (partition_ == nullptr || *cluster != partition_->own())) {
+        reader.Fail(MakeAdminError(AdminErrorKind::kWrongCluster, "the request names another one"));
+      }
+    }
+    if (scope != AdminScope::kCustody || partition_ == nullptr) {
+      return;
+    }
+    const auto state = partition_->state();
+    if (state == nullptr) {
+      reader.Fail(ErrorKind::kOwnerUnknown);
+    } else if (const std::string& custody = state->map().custody_cluster;
+               custody != partition_->own()) {
+      reader.Fail(MakeAdminError(AdminErrorKind::kWrongCluster,
+                                 custody.empty() ? "first run `lockstep admin cluster custody NAME`"
+                                                 : "custody is on cluster " + custody));
     }
   }
 
@@ -181,9 +213,11 @@ class AdminGateway::Impl final : public HttpHandler {
     if (endpoint.id == AdminEndpointId::kCreateSymbol) {
       CheckPlacement(reader);
     }
-    AdminAction action = MakeAction(
-        {.endpoint = endpoint.id, .id = call.identity.request_id, .account = call.identity.account},
-        reader, reference_);
+    AdminAction action = MakeAction({.endpoint = endpoint.id,
+                                     .id = call.identity.request_id,
+                                     .account = call.identity.account,
+                                     .main_account = keys_.MainAccountOf(call.identity.account)},
+                                    reader, reference_);
     reader.CheckAllRead();
     if (reader.failed()) {
       Reject(call, attempt, *reader.error());
@@ -237,6 +271,7 @@ class AdminGateway::Impl final : public HttpHandler {
   AdminExecutor executor_;
   EngineQueries queries_;
   AdminReads reads_;
+  MoneyReads money_reads_;
   std::shared_ptr<std::promise<void>> drained_;  // set while draining
 };
 

@@ -2,7 +2,7 @@
 // for operators.
 //
 // Shape: everything runs on the trading loop and shares the Binance gateway's event ring reader.
-// Requests are signed as in the Binance API and need kPermissionAdmin.
+// Requests are signed as in the Binance API and need ADMIN or one of the endpoint's roles.
 //
 // Lifetime: construct it after the Binance gateway and before the loop starts. Destroy it before
 // that gateway, after the loop and the audit log have stopped.
@@ -21,6 +21,7 @@
 #include "base/strong_id.h"
 #include "gateway/api/shared_loop.h"
 #include "gateway/gateway_counters.h"
+#include "history/api/history.h"
 #include "history/api/history_page.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
@@ -41,6 +42,8 @@ class AdminGateway {
     IoThread& trading;
     HistoryReader history{};
     const PartitionView* partition = nullptr;  // null: there are no other clusters
+    // Runs a query once history has everything that the engine has applied.
+    std::function<void(std::function<void(const HistoryView&)>)> read_history{};
   };
   explicit AdminGateway(const Dependencies& deps);
   ~AdminGateway();

@@ -8,9 +8,8 @@
 
 #include "base/hex.h"
 #include "base/strings.h"
+#include "gateway/admin/account_overview.h"
 #include "gateway/admin/actions/account_actions.h"
-#include "gateway/admin/actions/admin_enum_names.h"
-#include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/actions/admin_json.h"
 #include "gateway/admin/actions/admin_requests.h"
 #include "gateway/admin/audit_reader.h"
@@ -19,62 +18,6 @@
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
-namespace {
-
-// An account, assembled from three engine queries. The last query to complete sends the response.
-struct AccountResponse {
-  ApiCall call;
-  AccountId account;
-  QueryResponse status;
-  QueryResponse balances;
-  QueryResponse orders;
-  int pending_queries = 3;
-};
-
-void WriteAccount(const AccountResponse& from, const ReferenceData& reference) {
-  ApiResponse response;
-  JsonWriter json(response.body);
-  json.BeginObject();
-  json.Field("accountId", from.account.value());
-  json.Field("status", ToAdminName(from.status.account_status));
-  json.Field("openOrders", from.orders.rows);
-  json.Field("moreOpenOrders", from.orders.more);
-  const AccountProfileInfo& profile = from.balances.profile;
-  json.Field("feeTier", profile.tier);
-  json.Field("volume", profile.volume);
-  if (profile.has_own_fees) {
-    json.DecimalField("makerFee", profile.maker_fee_ppm, kPpmScale);
-    json.DecimalField("takerFee", profile.taker_fee_ppm, kPpmScale);
-  }
-  json.Field("tradeGroupId", profile.trade_group);
-  json.BeginArray("balances");
-  for (const AssetBalance& row : from.balances.balances) {
-    const AssetInfo* const asset = reference.FindAsset(row.asset);
-    if (asset != nullptr) {
-      json.BeginObject();
-      json.Field("asset", asset->name);
-      json.DecimalField("free", row.free, asset->scale);
-      json.DecimalField("locked", row.locked, asset->scale);
-      json.EndObject();
-    }
-  }
-  json.EndArray();
-  json.EndObject();
-  from.call.reply->Send(std::move(response));
-}
-
-void OnAccountPart(AccountResponse& response, const ReferenceData& reference) {
-  if (--response.pending_queries != 0) {
-    return;
-  }
-  if (response.status.reason != sbe::RejectReason::NONE) {
-    response.call.Reject(MakeAdminError(response.status.reason, "account"));
-  } else {
-    WriteAccount(response, reference);
-  }
-}
-
-}  // namespace
 
 void AdminReads::Handle(AdminEndpointId endpoint, const ApiCall& call, ParameterReader& reader) {
   switch (endpoint) {
@@ -85,7 +28,9 @@ void AdminReads::Handle(AdminEndpointId endpoint, const ApiCall& call, Parameter
     case AdminEndpointId::kFeeTiers:
       return FeeTiers(call, reader);
     case AdminEndpointId::kAccount:
-      return Account(call, reader);
+    case AdminEndpointId::kAccountOverview:
+      return ShowAccount(call, reader, reference_, queries_,
+                         endpoint == AdminEndpointId::kAccountOverview);
     case AdminEndpointId::kAudit:
       return Audit(call, reader);
     case AdminEndpointId::kTransfers:
@@ -136,29 +81,6 @@ void AdminReads::Symbols(const ApiCall& call, ParameterReader& reader) const {
   }
   json.EndArray();
   call.reply->Send(std::move(response));
-}
-
-void AdminReads::Account(const ApiCall& call, ParameterReader& reader) {
-  const AccountId account = ReadAccountId(reader);
-  if (!ValidateParameters(call, reader)) {
-    return;
-  }
-  auto response = std::make_shared<AccountResponse>();
-  response->call = call;
-  response->account = account;
-  const auto into = [this, response](QueryResponse AccountResponse::* part) {
-    return [this, response, part](const QueryResponse& result) {
-      (*response).*part = result;
-      OnAccountPart(*response, reference_);
-    };
-  };
-  // If the engine is too busy for any one query, reject the request here, because the other queries
-  // cannot complete it.
-  if (!queries_.QueryAccount(account, call.received_ns, into(&AccountResponse::status)) ||
-      !queries_.QueryBalances(account, call.received_ns, into(&AccountResponse::balances)) ||
-      !queries_.QueryOpenOrderCount(account, call.received_ns, into(&AccountResponse::orders))) {
-    call.Reject(MakeError(ErrorKind::kBusy));
-  }
 }
 
 void AdminReads::Transfers(const ApiCall& call, ParameterReader& reader) {

@@ -37,7 +37,6 @@ class AdminReads {
   void Assets(const ApiCall& call, ParameterReader& reader) const;
   void Symbols(const ApiCall& call, ParameterReader& reader) const;
   void FeeTiers(const ApiCall& call, ParameterReader& reader) const;
-  void Account(const ApiCall& call, ParameterReader& reader);
   void Audit(const ApiCall& call, ParameterReader& reader);
   void Transfers(const ApiCall& call, ParameterReader& reader);
   void Migrations(const ApiCall& call, ParameterReader& reader);

@@ -37,8 +37,9 @@ ApiError AuditedActions::ErrorOf(const Status& status) {
 }
 
 void AuditedActions::Admit(std::string_view name, const HttpRequest& request,
-                           HttpResponder& responder, const OnAdmitted& on_admitted) {
-  OperatorRequest received(request, name, endpoint_, authorization_, no_symbols_);
+                           HttpResponder& responder, std::uint32_t roles,
+                           const OnAdmitted& on_admitted) {
+  OperatorRequest received(request, name, endpoint_, authorization_, no_symbols_, roles);
   const auto reject = [&](const ApiError& error) {
     if (const auto key = keys_.Find(received.attempt().api_key)) {
       AuditAttempt rejected = received.attempt();
@@ -55,16 +56,18 @@ void AuditedActions::Admit(std::string_view name, const HttpRequest& request,
 
 void AuditedActions::Show(std::string_view name, const HttpRequest& request,
                           HttpResponder& responder,
-                          const std::function<void(ParameterReader&)>& respond) {
-  Admit(name, request, responder,
+                          const std::function<void(ParameterReader&)>& respond,
+                          std::uint32_t roles) {
+  Admit(name, request, responder, roles,
         [&](ParameterReader& reader, const AuditAttempt& /*attempt*/, const RejectFn& /*refuse*/) {
           respond(reader);
         });
 }
 
 void AuditedActions::Run(std::string_view name, const HttpRequest& request,
-                         const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare) {
-  Admit(name, request, *responder,
+                         const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare,
+                         std::uint32_t roles) {
+  Admit(name, request, *responder, roles,
         [&](ParameterReader& reader, const AuditAttempt& attempt, const RejectFn& reject) {
           Task task = prepare(reader);
           reader.CheckAllRead();

@@ -40,14 +40,15 @@ class AuditedActions {
   using Task = std::function<void(Finish)>;
   // Parses the action's parameters, and returns the task to run.
   using Prepare = std::function<Task(ParameterReader&)>;
-  // `name` must be a string literal.
+  // `name` must be a string literal. Each of `roles` suffices instead of ADMIN.
   void Run(std::string_view name, const HttpRequest& request,
-           const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare);
+           const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare,
+           std::uint32_t roles = 0);
 
   // Serves a read-only request, which is audited only if it is rejected. `respond` is called
   // synchronously, or not at all.
   void Show(std::string_view name, const HttpRequest& request, HttpResponder& responder,
-            const std::function<void(ParameterReader&)>& respond);
+            const std::function<void(ParameterReader&)>& respond, std::uint32_t roles = 0);
 
   static void Reject(HttpResponder& responder, const ApiError& error);
   [[nodiscard]] static ApiError ErrorOf(const Status& status);
@@ -57,7 +58,7 @@ class AuditedActions {
   using OnAdmitted = std::function<void(ParameterReader&, const AuditAttempt&, const RejectFn&)>;
   // Calls `on_admitted` if the sender is authorized, and otherwise rejects the request.
   void Admit(std::string_view name, const HttpRequest& request, HttpResponder& responder,
-             const OnAdmitted& on_admitted);
+             std::uint32_t roles, const OnAdmitted& on_admitted);
   // Called once the intent is in the audit log.
   void Execute(std::string_view name, const Task& task, std::uint64_t intent,
                const std::shared_ptr<HttpResponder>& responder);

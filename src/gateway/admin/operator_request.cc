@@ -10,7 +10,7 @@ namespace lockstep {
 
 OperatorRequest::OperatorRequest(const HttpRequest& request, std::string_view action,
                                  std::uint64_t endpoint, const Authorization& authorization,
-                                 const ReferenceData& reference)
+                                 const ReferenceData& reference, std::uint32_t roles)
     : reader_(parameters_, reference) {
   if (std::optional<ApiError> error = parameters_.AddUrlEncoded(request.query(), request.body())) {
     reader_.Fail(std::move(*error));
@@ -19,8 +19,10 @@ OperatorRequest::OperatorRequest(const HttpRequest& request, std::string_view ac
   const CredentialHeaders headers = ReadCredentialHeaders(request);
   sender_ = authorization.SenderName(text, headers, request.received_ns());
   json_ = ParametersJson(parameters_);
-  const AccessRequirements demand{
-      .permissions = kPermissionAdmin, .endpoint = endpoint, .peer = request.peer_address()};
+  const AccessRequirements demand{.permissions = kPermissionAdmin,
+                                  .endpoint = endpoint,
+                                  .peer = request.peer_address(),
+                                  .any_of = roles};
   identity_ = authorization.Check(text, headers, demand, request.received_ns(), reader_);
   attempt_ = {.by = "HTTP",
               .action = action,

@@ -19,9 +19,11 @@ namespace lockstep {
 class OperatorRequest {
  public:
   // Checks the signature, the timestamp and the ADMIN permission. `action` is the name in the audit
-  // log and must outlive this object. `endpoint` is part of the request id.
+  // log and must outlive this object. `endpoint` is part of the request id. Each of `roles` suffices
+  // instead of ADMIN.
   OperatorRequest(const HttpRequest& request, std::string_view action, std::uint64_t endpoint,
-                  const Authorization& authorization, const ReferenceData& reference);
+                  const Authorization& authorization, const ReferenceData& reference,
+                  std::uint32_t roles);
   OperatorRequest(const OperatorRequest&) = delete;
   OperatorRequest& operator=(const OperatorRequest&) = delete;
 

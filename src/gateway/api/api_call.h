@@ -41,7 +41,9 @@ struct ApiResponse {
   // WebSocket API puts them into "data".
   std::string details = {};
   LogTimestamps log = {};
-  std::string allow = {};  // as in ApiError
+  std::string allow = {};      // as in ApiError
+  bool is_csv = false;         // the body is CSV instead of JSON
+  std::string next_page = {};  // the cursor of a paged response; empty on the last page
 };
 
 [[nodiscard]] inline ApiResponse ErrorResponse(const ApiError& error) {
@@ -57,6 +59,9 @@ struct ApiResponse {
   write(json);
   return response;
 }
+
+inline constexpr std::string_view kCsvContentType = "text/csv;charset=UTF-8";
+inline constexpr std::string_view kNextPageHeader = "X-Lockstep-Next";
 
 // Delivers a response to the client. If it is destroyed before Send, the transport responds 500.
 class ApiReply {

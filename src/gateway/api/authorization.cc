@@ -150,6 +150,8 @@ std::uint32_t RequiredPermissions(Security security) {
       return kPermissionTrade;
     case Security::kTransfer:
       return kPermissionTransfer;
+    case Security::kWithdraw:
+      return kPermissionWithdraw;
     case Security::kPublic:
       break;
   }
@@ -252,8 +254,7 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const Credentia
   if (!is_signed) {
     return reject(ErrorKind::kInvalidSignature);
   }
-  if ((found->permissions & required.permissions) != required.permissions ||
-      !found->addresses.Admits(required.peer)) {
+  if (!required.IsMetBy(found->permissions) || !found->addresses.Admits(required.peer)) {
     return reject(ErrorKind::kRejectedApiKey);
   }
   CheckTime(wall_ns, reader);
@@ -315,8 +316,7 @@ ApiResult<Identity> Authorization::CheckLogon(const Identity& logon, std::string
                                               std::int64_t wall_ns, ParameterReader& reader) const {
   const auto found = keys_.Find(logon.api_key);
   if (found == nullptr || !found->IsUsable(wall_ns) || found->account != logon.account ||
-      (found->permissions & required.permissions) != required.permissions ||
-      !found->addresses.Admits(required.peer)) {
+      !required.IsMetBy(found->permissions) || !found->addresses.Admits(required.peer)) {
     return std::unexpected(MakeError(ErrorKind::kRejectedApiKey));
   }
   const bool has_time = !logon.by_token || reader.Has("timestamp");

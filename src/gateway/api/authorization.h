@@ -52,6 +52,11 @@ struct AccessRequirements {
   std::uint64_t endpoint = 0;
   // The sender's numeric address. If it is unknown, a key with an address whitelist is rejected.
   std::string_view peer = {};
+  std::uint32_t any_of = 0;  // roles; each of them suffices instead of `permissions`
+
+  [[nodiscard]] bool IsMetBy(std::uint32_t granted) const {
+    return (granted & permissions) == permissions || (granted & any_of) != 0;
+  }
 };
 
 // The credentials in a request's headers.

@@ -18,7 +18,7 @@ std::string_view FindValue(const Parameters& parameters, std::string_view name) 
 
 bool IsFuturesWalletTransfer(const Endpoint& endpoint, const Parameters& parameters) {
   return endpoint.id == EndpointId::kFuturesTransfer ||
-         (endpoint.id == EndpointId::kTransfer &&
+         ((endpoint.id == EndpointId::kTransfer || endpoint.id == EndpointId::kTransferHistory) &&
           FindValue(parameters, "type").contains("UMFUTURE"));
 }
 
@@ -53,6 +53,16 @@ bool FundsFuturesWallet(const Endpoint& endpoint, const Parameters& parameters) 
   return IsFuturesWalletTransfer(endpoint, parameters) &&
          FindValue(parameters, "type") ==
              (endpoint.id == EndpointId::kTransfer ? "MAIN_UMFUTURE" : "1");
+}
+
+const PartitionCluster& FindWalletCluster(const Parameters& parameters, const PartitionMap& map) {
+  for (const std::string_view name :
+       {FindValue(parameters, "cluster"), std::string_view(map.custody_cluster)}) {
+    if (const PartitionCluster* const cluster = map.FindCluster(name)) {
+      return *cluster;
+    }
+  }
+  return map.clusters.front();
 }
 
 std::optional<std::string> FindRoutingContract(const Endpoint& endpoint,

@@ -36,6 +36,22 @@ namespace lockstep {
                                                              const Parameters& parameters,
                                                              const PartitionState* state);
 
+// Returns whether the endpoint withdraws funds or pays a sub-account. An edge funds both.
+[[nodiscard]] constexpr bool PaysOut(const Endpoint& endpoint) {
+  return endpoint.id == EndpointId::kApplyWithdrawal ||
+         endpoint.id == EndpointId::kSubAccountTransfer;
+}
+
+// Returns whether the endpoint concerns payments or a statement, and so belongs to one cluster.
+[[nodiscard]] constexpr bool IsWalletEndpoint(const Endpoint& endpoint) {
+  return endpoint.id >= EndpointId::kDepositAddress && endpoint.id <= EndpointId::kStatement;
+}
+
+// Returns the cluster of such a request: the one that it names, otherwise the custody cluster,
+// otherwise the first. Requires a map with a cluster.
+[[nodiscard]] const PartitionCluster& FindWalletCluster(const Parameters& parameters,
+                                                        const PartitionMap& map);
+
 // Returns whether the endpoint is a command on a spot market, which an edge may have to fund.
 [[nodiscard]] constexpr bool TradesSpot(const Endpoint& endpoint) {
   return endpoint.security == Security::kTrade && !IsFutures(endpoint);

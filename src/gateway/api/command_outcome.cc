@@ -4,9 +4,11 @@
 #include <utility>
 
 #include "history/folds/report_fields.h"
+#include "lockstep_sbe/AddressReport.h"
 #include "lockstep_sbe/FundsMissing.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/OrderListReport.h"
+#include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/PricePosted.h"
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
@@ -91,6 +93,11 @@ void CommandOutcome::Add(std::uint16_t template_id, std::span<const std::byte> m
   } else if (template_id == sbe::HoldingUpdate::sbeTemplateId()) {
     auto update = Decode<sbe::HoldingUpdate>(message);
     position_change = {.leverage = update.leverage(), .log_position = update.header().position()};
+  } else if (template_id == sbe::PaymentReport::sbeTemplateId()) {
+    payment_id = Decode<sbe::PaymentReport>(message).paymentId();
+  } else if (template_id == sbe::AddressReport::sbeTemplateId()) {
+    auto report = Decode<sbe::AddressReport>(message);
+    address = std::make_shared<PaymentAddress>(TakePaymentAddress(report));
   } else if (template_id == sbe::PricePosted::sbeTemplateId()) {
     has_posted_price = true;
   } else if (template_id == sbe::RequestReplayed::sbeTemplateId()) {

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <vector>
@@ -10,6 +11,7 @@
 #include "history/api/history.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/RejectReason.h"
+#include "protocol/custody.h"
 
 namespace lockstep {
 
@@ -61,6 +63,8 @@ struct CommandOutcome {
   std::optional<SentTransfer> transfer;
   std::optional<ChangedPosition> position_change;
   bool has_posted_price = false;
+  std::shared_ptr<const PaymentAddress> address;  // on the heap, to keep orders in flight small
+  std::uint64_t payment_id = 0;                   // of a withdrawal or an internal transfer
 
   // Adds one of the command's private events. Call it in event order.
   void Add(std::uint16_t template_id, std::span<const std::byte> message);

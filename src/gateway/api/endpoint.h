@@ -129,6 +129,20 @@ enum class EndpointId : std::uint8_t {
   kAssetDetail,
   kMyFilters,
   kAllocations,
+  kCoins,
+  kDepositAddress,
+  kDeposits,
+  kApplyWithdrawal,
+  kCancelWithdrawal,
+  kWithdrawals,
+  kAllowlist,
+  kAllowAddress,
+  kDisallowAddress,
+  kSubAccounts,
+  kSubAccountTransfer,
+  kSubAccountTransfers,
+  kLiabilityProof,
+  kStatement,
 };
 static_assert(static_cast<int>(EndpointId::kPlaceOrder) == 12 &&
               static_cast<int>(EndpointId::kCancelOpenOrders) == 19 &&
@@ -141,12 +155,13 @@ enum class Security : std::uint8_t {
   kTrade,     // signed, with kPermissionTrade
   kTransfer,  // signed, with kPermissionTransfer
   kFeed,      // signed, with kPermissionFeed
+  kWithdraw,  // signed, with kPermissionWithdraw
   kKey,       // unsigned, with an API key that has kPermissionRead
 };
 // Returns whether the endpoint submits a command. A command executes once, even if it is resent.
 [[nodiscard]] constexpr bool IsCommand(Security security) {
   return security == Security::kTrade || security == Security::kTransfer ||
-         security == Security::kFeed;
+         security == Security::kFeed || security == Security::kWithdraw;
 }
 
 struct Endpoint {

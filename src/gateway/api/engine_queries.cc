@@ -10,10 +10,14 @@
 #include "gateway/event_headers.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
+#include "lockstep_sbe/AddressReport.h"
 #include "lockstep_sbe/BalanceRow.h"
+#include "lockstep_sbe/CustodyTerms.h"
 #include "lockstep_sbe/FuturesWalletRow.h"
 #include "lockstep_sbe/HoldingRow.h"
+#include "lockstep_sbe/HouseFunds.h"
 #include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/SymbolPart.h"
@@ -45,6 +49,22 @@ AccountPosition DecodePosition(std::span<const std::byte> event) {
           .leverage = row.leverage(),
           .is_isolated = row.isIsolated() != 0,
           .deleveraging_rank = row.deleveragingRank()};
+}
+
+void AddCustodyRow(const PrivateEvent& event, CustodyRows& rows) {
+  if (event.template_id == sbe::CustodyTerms::sbeTemplateId()) {
+    const auto row = Decode<sbe::CustodyTerms>(event.message());
+    rows.terms.push_back({TakeNetworkTerms(row), row.unusedAddresses()});
+  } else if (event.template_id == sbe::AddressReport::sbeTemplateId()) {
+    auto row = Decode<sbe::AddressReport>(event.message());
+    rows.addresses.push_back({TakePaymentAddress(row), row.listedNs()});
+  } else if (event.template_id == sbe::PaymentReport::sbeTemplateId()) {
+    rows.withdrawals.push_back(DecodePayment(event.message()));
+  } else if (event.template_id == sbe::HouseFunds::sbeTemplateId()) {
+    auto row = Decode<sbe::HouseFunds>(event.message());
+    rows.funds.push_back({row.book(), AssetId(row.asset()), SymbolId(row.header().symbol()),
+                          row.balance(), row.collectable()});
+  }
 }
 
 }  // namespace
@@ -105,7 +125,7 @@ bool EngineQueries::QueryAccount(AccountId account, std::int64_t received_ns, Do
   return Submit(account, {.kind = QueryKind::kAccount}, received_ns, std::move(done));
 }
 
-bool EngineQueries::QueryOpenOrderCount(AccountId account, std::int64_t received_ns, Done done) {
+bool EngineQueries::QueryOpenOrders(AccountId account, std::int64_t received_ns, Done done) {
   return Submit(account, {.kind = QueryKind::kOpenOrders}, received_ns, std::move(done));
 }
 
@@ -117,6 +137,12 @@ bool EngineQueries::QueryTransfers(AccountId account, std::string_view cluster,
                                    std::int64_t received_ns, Done done) {
   return Submit(account, {.kind = QueryKind::kTransfers, .name = cluster}, received_ns,
                 std::move(done));
+}
+
+bool EngineQueries::QueryCustody(QueryKind kind, AccountId account, std::uint64_t skip,
+                                 std::int64_t received_ns, Done done) {
+  return Submit(AccountId(), {.kind = kind, .order_id = account.value(), .after_order_id = skip},
+                received_ns, std::move(done));
 }
 
 bool EngineQueries::QueryMigration(const MigrationQuery& query, std::int64_t received_ns,
@@ -167,6 +193,7 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
     case sbe::ExecutionReport::sbeTemplateId(): {
       auto report = Decode<sbe::ExecutionReport>(event.message());
       response.order = ToStoredOrder(report);
+      response.open_orders.push_back(*response.order);
       break;
     }
     case sbe::AccountDefinition::sbeTemplateId():
@@ -234,6 +261,7 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       break;
     }
     default:
+      AddCustodyRow(event, response.custody);
       break;
   }
 }

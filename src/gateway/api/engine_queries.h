@@ -21,7 +21,9 @@
 #include "history/api/history.h"
 #include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/HoldingSide.h"
+#include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/RejectReason.h"
+#include "protocol/custody.h"
 #include "protocol/query_kind.h"
 #include "protocol/reference_data.h"
 #include "protocol/text/migration_state.h"
@@ -102,6 +104,30 @@ struct AssetBalance {
   std::int64_t locked = 0;
 };
 
+// The rows of the custody queries: see the schema's CustodyTerms, AddressReport and HouseFunds.
+struct CustodyRows {
+  struct Terms {
+    NetworkTerms terms;
+    std::uint64_t unused_addresses;
+  };
+  struct Address {
+    PaymentAddress address;
+    std::int64_t listed_ns;  // 0: a deposit address
+  };
+  struct Fund {
+    sbe::LedgerBook::Value book;
+    AssetId asset;
+    SymbolId contract;
+    std::int64_t balance;
+    std::int64_t collectable;
+  };
+
+  std::vector<Terms> terms;
+  std::vector<Address> addresses;
+  std::vector<Payment> withdrawals;
+  std::vector<Fund> funds;
+};
+
 struct QueryResponse {
   std::vector<AssetBalance> balances;  // sorted by asset, without zero balances
   AccountProfileInfo profile;          // returned with the balances
@@ -114,6 +140,8 @@ struct QueryResponse {
   TransferList transfers;
   MigrationRows migration;
   AccountPositions futures;
+  std::vector<StoredOrder> open_orders;
+  CustodyRows custody;
 };
 
 // Decodes a MoveReport.
@@ -138,13 +166,16 @@ class EngineQueries final : public EgressSession {
                                 std::int64_t received_ns, Done done);
   // Sets `account_status`.
   [[nodiscard]] bool QueryAccount(AccountId account, std::int64_t received_ns, Done done);
-  // Sets `rows` and `more`: the number of the account's open orders on all symbols.
-  [[nodiscard]] bool QueryOpenOrderCount(AccountId account, std::int64_t received_ns, Done done);
+  // Sets `open_orders`, `rows` and `more`, for all symbols.
+  [[nodiscard]] bool QueryOpenOrders(AccountId account, std::int64_t received_ns, Done done);
   // Sets `futures`.
   [[nodiscard]] bool QueryPositions(AccountId account, std::int64_t received_ns, Done done);
   // Sets `transfers`. Account 0 selects all accounts, and an empty `cluster` all clusters.
   [[nodiscard]] bool QueryTransfers(AccountId account, std::string_view cluster,
                                     std::int64_t received_ns, Done done);
+  // Sets `custody`. `account` applies to kAddresses, and `skip` to kWithdrawals.
+  [[nodiscard]] bool QueryCustody(QueryKind kind, AccountId account, std::uint64_t skip,
+                                  std::int64_t received_ns, Done done);
   // Sets `migration`.
   [[nodiscard]] bool QueryMigration(const MigrationQuery& query, std::int64_t received_ns,
                                     Done done);

@@ -22,6 +22,9 @@ void RejectWithRetry(const ApiCall& call, const ApiError& error) {
 }  // namespace
 
 bool SymbolRouter::AdmitsNamed(const ApiCall& call, const Parameters& parameters) {
+  if (IsWalletEndpoint(*call.endpoint)) {
+    return AdmitsWallet(call, parameters);
+  }
   const auto value_of = [&parameters](std::string_view name) {
     const auto named = std::ranges::find(parameters.all(), name, &Parameter::name);
     return named == parameters.all().end() ? std::string_view() : named->value;
@@ -36,6 +39,24 @@ bool SymbolRouter::AdmitsNamed(const ApiCall& call, const Parameters& parameters
   }
   const std::string_view list = value_of("symbols");
   return list.empty() || AdmitsList(call, list);
+}
+
+bool SymbolRouter::AdmitsWallet(const ApiCall& call, const Parameters& parameters) {
+  const auto state = partition_->state();
+  if (state == nullptr || state->map().clusters.empty()) {
+    RejectWithRetry(call, MakeError(ErrorKind::kOwnerUnknown));
+    return false;
+  }
+  const PartitionCluster& cluster = FindWalletCluster(parameters, state->map());
+  if (cluster.name == partition_->own()) {
+    return true;
+  }
+  Redirect(call, {},
+           {.place = PartitionView::Place::kElsewhere,
+            .cluster = &cluster,
+            .node = state->BestNode(cluster.name, 0),
+            .state = state});
+  return false;
 }
 
 bool SymbolRouter::AdmitsList(const ApiCall& call, std::string_view list) {
@@ -59,12 +80,7 @@ bool SymbolRouter::AdmitsSymbol(const ApiCall& call, std::string_view symbol) {
     case PartitionView::Place::kHere:
       return true;
     case PartitionView::Place::kElsewhere:
-      // A client that is redirected to a dead host would get no response at all.
-      if (found.state->IsDown(found.cluster->name)) {
-        RejectWithRetry(call, MakeError(ErrorKind::kClusterUnreachable, found.cluster->name));
-      } else {
-        Redirect(call, symbol, found);
-      }
+      Redirect(call, symbol, found);
       break;
     case PartitionView::Place::kNowhere:
       call.Reject(MakeError(ErrorKind::kInvalidSymbol));
@@ -84,6 +100,10 @@ bool SymbolRouter::Admits(const ApiCall& call, SymbolId symbol) {
 
 void SymbolRouter::Redirect(const ApiCall& call, std::string_view symbol,
                             const PartitionView::Found& found) {
+  // A client that is redirected to a dead host would get no response at all.
+  if (found.state->IsDown(found.cluster->name)) {
+    return RejectWithRetry(call, MakeError(ErrorKind::kClusterUnreachable, found.cluster->name));
+  }
   // Two nodes may redirect to each other while one of them has a stale map.
   if (call.endpoint->security != Security::kPublic &&
       !redirected_.Count(call.identity.account, call.identity.request_id, found.node->node,
@@ -91,8 +111,12 @@ void SymbolRouter::Redirect(const ApiCall& call, std::string_view symbol,
     return RejectWithRetry(call, MakeError(ErrorKind::kOwnerUnknown));
   }
   Count(counters_.redirected);
-  ApiResponse response =
-      ErrorResponse(MakeError(ErrorKind::kOtherCluster, symbol, found.node->rest));
+  ApiError error = MakeError(ErrorKind::kOtherCluster, symbol, found.node->rest);
+  if (symbol.empty()) {
+    error.message = "Nothing was done: another cluster serves this request. Send it to " +
+                    found.node->rest + ".";
+  }
+  ApiResponse response = ErrorResponse(error);
   response.details = OwnerJsonMembers(found);
   response.redirect_to = found.node->rest;
   call.reply->Send(std::move(response));

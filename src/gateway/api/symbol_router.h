@@ -42,6 +42,8 @@ class SymbolRouter {
   // All names in `symbols` must belong to one cluster.
   [[nodiscard]] bool AdmitsList(const ApiCall& call, std::string_view list);
   [[nodiscard]] bool AdmitsSymbol(const ApiCall& call, std::string_view symbol);
+  [[nodiscard]] bool AdmitsWallet(const ApiCall& call, const Parameters& parameters);
+  // An empty `symbol` stands for a wallet request.
   void Redirect(const ApiCall& call, std::string_view symbol, const PartitionView::Found& found);
 
   const PartitionView* partition_;

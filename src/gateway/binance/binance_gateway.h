@@ -18,6 +18,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "auth/key_store.h"
@@ -49,6 +50,7 @@ struct BinanceGatewayConfig {
   OrderSubmitterLimits orders;
   LeaderRouterLimits leader_routing;
   bool rejects_unfilled_fok = false;  // see GatewayState
+  std::string data_directory = {};    // where a proof of liabilities is published
 };
 
 class BinanceGateway {

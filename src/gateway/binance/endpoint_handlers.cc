@@ -27,15 +27,20 @@ EndpointHandler FixedResponse(std::string_view body) {
 }  // namespace
 
 EndpointHandlers::EndpointHandlers(const EndpointContext& context, StreamFeed& feed,
-                                   ListenKeys& listen_keys, IoThread& trading)
+                                   ListenKeys& listen_keys, IoThread& trading, const KeyStore& keys,
+                                   const std::string& data_directory)
     : context_(context),
       market_(context, feed, trading),
-      listen_keys_(listen_keys, context.state.clock, trading) {
+      listen_keys_(listen_keys, context.state.clock, trading),
+      capital_(context, keys),
+      sub_accounts_(context, keys),
+      statements_(context, trading, data_directory) {
   // The WebSocket session handles its own methods, so they have no row.
   handlers_.fill([](const ApiCall& call, ParameterReader& /*reader*/) {
     call.Reject(MakeError(ErrorKind::kUnsupportedOperation));
   });
-  for (const std::vector<Row>& table : {MarketTable(), SpotTable(), FuturesTable()}) {
+  for (const std::vector<Row>& table :
+       {MarketTable(), SpotTable(), FuturesTable(), WalletTable()}) {
     for (const Row& row : table) {
       handlers_[static_cast<std::uint8_t>(row.id)] = row.handler;
     }
@@ -43,6 +48,11 @@ EndpointHandlers::EndpointHandlers(const EndpointContext& context, StreamFeed& f
 }
 
 void EndpointHandlers::Dispatch(const ApiCall& call, ParameterReader& reader) {
+  if (call.fetch != nullptr && call.endpoint->id == EndpointId::kSubAccountTransfer) {
+    return sub_accounts_.AsPayer(
+        call, reader,
+        [this](const ApiCall& payer, const auto& /*transfer*/) { transfer_.Fetch(payer); });
+  }
   if (call.fetch != nullptr) {
     return transfer_.Fetch(call);
   }
@@ -110,10 +120,7 @@ std::vector<EndpointHandlers::Row> EndpointHandlers::SpotTable() {
       {kCommission, Bind(account_, &AccountEndpoints::Commission)},
       {kTradeFees, Bind(account_, &AccountEndpoints::TradeFees)},
       {kTransfer, Bind(*this, &EndpointHandlers::UniversalTransfer)},
-      {kTransferHistory, Bind(transfer_, &TransferEndpoints::History)},
-      {kSystemStatus, Bind(wallet_, &WalletEndpoints::SystemStatus)},
-      {kApiRestrictions, Bind(wallet_, &WalletEndpoints::ApiRestrictions)},
-      {kAssetDetail, Bind(wallet_, &WalletEndpoints::AssetDetail)},
+      {kTransferHistory, Bind(*this, &EndpointHandlers::UniversalTransferHistory)},
       {kExchangeInfo,
        [this](const ApiCall& call, ParameterReader& reader) {
          HandleExchangeInfo(call, reader, context_.state);
@@ -187,6 +194,37 @@ std::vector<EndpointHandlers::Row> EndpointHandlers::FuturesTable() {
       {kInsuranceFunds, Bind(futures_market_, &Market::InsuranceFunds)},
       {kBrackets, Bind(futures_market_, &Market::Brackets)},
   };
+}
+
+std::vector<EndpointHandlers::Row> EndpointHandlers::WalletTable() {
+  using enum EndpointId;
+  return {
+      {kSystemStatus, Bind(wallet_, &WalletEndpoints::SystemStatus)},
+      {kApiRestrictions, Bind(wallet_, &WalletEndpoints::ApiRestrictions)},
+      {kAssetDetail, Bind(wallet_, &WalletEndpoints::AssetDetail)},
+      {kCoins, Bind(wallet_, &WalletEndpoints::Coins)},
+      {kDepositAddress, Bind(capital_, &CapitalEndpoints::ShowDepositAddress)},
+      {kApplyWithdrawal, Bind(capital_, &CapitalEndpoints::Withdraw)},
+      {kCancelWithdrawal, Bind(capital_, &CapitalEndpoints::Cancel)},
+      {kAllowlist, Bind(capital_, &CapitalEndpoints::Allowlist)},
+      {kAllowAddress, Bind(capital_, &CapitalEndpoints::ChangeAllowlist, /*is_removal=*/false)},
+      {kDisallowAddress, Bind(capital_, &CapitalEndpoints::ChangeAllowlist, /*is_removal=*/true)},
+      {kDeposits, Bind(payments_, &PaymentHistoryEndpoints::Deposits)},
+      {kWithdrawals, Bind(payments_, &PaymentHistoryEndpoints::Withdrawals)},
+      {kSubAccounts, Bind(sub_accounts_, &SubAccountEndpoints::List)},
+      {kSubAccountTransfer, Bind(sub_accounts_, &SubAccountEndpoints::Transfer)},
+      {kSubAccountTransfers, Bind(sub_accounts_, &SubAccountEndpoints::Transfers)},
+      {kStatement, Bind(statements_, &StatementEndpoints::Statement)},
+      {kLiabilityProof, Bind(statements_, &StatementEndpoints::LiabilityProof)},
+  };
+}
+
+void EndpointHandlers::UniversalTransferHistory(const ApiCall& call, ParameterReader& reader) {
+  const auto type = reader.Optional("type");
+  if (type == "MAIN_UMFUTURE" || type == "UMFUTURE_MAIN") {
+    return payments_.WalletTransfers(call, reader, type == "MAIN_UMFUTURE");
+  }
+  transfer_.History(call, reader);
 }
 
 void EndpointHandlers::UniversalTransfer(const ApiCall& call, ParameterReader& reader) {

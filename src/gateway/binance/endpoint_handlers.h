@@ -4,6 +4,7 @@
 #pragma once
 
 #include <array>
+#include <string>
 #include <vector>
 
 #include "gateway/binance/batch_endpoints.h"
@@ -20,14 +21,18 @@
 #include "gateway/binance/spot/list_endpoints.h"
 #include "gateway/binance/spot/trade_endpoints.h"
 #include "gateway/binance/spot/transfer_endpoints.h"
-#include "gateway/binance/spot/wallet_endpoints.h"
+#include "gateway/binance/wallet/capital_endpoints.h"
+#include "gateway/binance/wallet/payment_history_endpoints.h"
+#include "gateway/binance/wallet/statement_endpoints.h"
+#include "gateway/binance/wallet/sub_account_endpoints.h"
+#include "gateway/binance/wallet/wallet_endpoints.h"
 
 namespace lockstep {
 
 class EndpointHandlers {
  public:
   EndpointHandlers(const EndpointContext& context, StreamFeed& feed, ListenKeys& listen_keys,
-                   IoThread& trading);
+                   IoThread& trading, const KeyStore& keys, const std::string& data_directory);
   EndpointHandlers(const EndpointHandlers&) = delete;
   EndpointHandlers& operator=(const EndpointHandlers&) = delete;
 
@@ -43,12 +48,18 @@ class EndpointHandlers {
   [[nodiscard]] std::vector<Row> MarketTable();  // serves both /api and /fapi
   [[nodiscard]] std::vector<Row> SpotTable();
   [[nodiscard]] std::vector<Row> FuturesTable();
+  [[nodiscard]] std::vector<Row> WalletTable();
   // /sapi/v1/asset/transfer, whose `type` selects the futures wallet or another cluster.
   void UniversalTransfer(const ApiCall& call, ParameterReader& reader);
+  void UniversalTransferHistory(const ApiCall& call, ParameterReader& reader);
 
   const EndpointContext context_;
   MarketEndpoints market_;
   ListenKeyEndpoints listen_keys_;
+  CapitalEndpoints capital_;
+  SubAccountEndpoints sub_accounts_;
+  StatementEndpoints statements_;
+  PaymentHistoryEndpoints payments_{context_};
   BatchEndpoints batch_{context_};
   TradeEndpoints trade_{context_};
   ListEndpoints lists_{context_};

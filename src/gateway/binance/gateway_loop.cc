@@ -8,6 +8,7 @@
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ContractDefinition.h"
+#include "lockstep_sbe/CustodyTerms.h"
 #include "lockstep_sbe/FeeTier.h"
 #include "lockstep_sbe/LeadershipTerm.h"
 #include "lockstep_sbe/MarkPrice.h"
@@ -65,7 +66,7 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       guard_(state_.limits, shared.counters.addresses_banned),
       handlers_(
           {.state = state_, .submitter = submitter_, .history = history_, .queries = queries_},
-          around.feed, *listen_keys_, trading_),
+          around.feed, *listen_keys_, trading_, around.keys, config.data_directory),
       core_({.state = state_,
              .authorization = authorization_,
              .submitter = submitter_,
@@ -133,6 +134,7 @@ void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::by
     case sbe::RulesActivated::sbeTemplateId():
     case sbe::AssetDefinition::sbeTemplateId():
     case sbe::FeeTier::sbeTemplateId():
+    case sbe::CustodyTerms::sbeTemplateId():
       state_.reference.Apply(message);
       break;
     case sbe::ContractDefinition::sbeTemplateId(): {

@@ -52,6 +52,12 @@ class RestReply final : public ApiReply {
     if (response.retry_after_s != 0) {
       reply.headers.emplace_back("Retry-After", std::to_string(response.retry_after_s));
     }
+    if (response.is_csv) {
+      reply.content_type = kCsvContentType;
+    }
+    if (!response.next_page.empty()) {
+      reply.headers.emplace_back(kNextPageHeader, std::move(response.next_page));
+    }
     if (!response.allow.empty()) {
       reply.headers.emplace_back("Allow", std::move(response.allow));
     }
@@ -127,7 +133,8 @@ void RestHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
         partition != nullptr || (core_.leader_router().is_clustered() && !is_public)) {
       reply->SetTarget(request);
       reply->SetPartition(partition);
-      if (TradesSpot(*match.endpoint) || FundsFuturesWallet(*match.endpoint, parameters)) {
+      if (TradesSpot(*match.endpoint) || PaysOut(*match.endpoint) ||
+          FundsFuturesWallet(*match.endpoint, parameters)) {
         call.may_transfer = !request.Header(kMayTransferHeader).empty();
         call.fetch = ParseFundsFetch(request.Header(kFetchHeader));
       }

@@ -107,7 +107,8 @@ Status EnsureKeysFile(EmbeddedKeyStore& store, const std::string& path) {
                ? Status::Ok()
                : Status(StatusCode::kIoError, path + ": " + std::strerror(errno));
   }
-  constexpr std::uint32_t kTrader = kPermissionRead | kPermissionTrade | kPermissionTransfer;
+  constexpr std::uint32_t kTrader =
+      kPermissionRead | kPermissionTrade | kPermissionTransfer | kPermissionWithdraw;
   struct Wanted {
     std::uint64_t account;
     std::uint32_t permissions;

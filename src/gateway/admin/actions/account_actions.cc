@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "gateway/admin/actions/admin_requests.h"
+#include "lockstep_sbe/ClosePositions.h"
 
 namespace lockstep {
 namespace {
@@ -12,6 +13,19 @@ namespace {
 constexpr std::int64_t kHighestTier = 9;
 
 std::string NameOf(AccountId account) { return "account " + std::to_string(account.value()); }
+
+// Sends a command on a customer's behalf. The response has the command's count under `count_name`.
+AdminAction OnBehalfOf(AccountId account, const AdminCommand& command,
+                       std::string_view count_name) {
+  AdminAction action;
+  action.steps.push_back({.command = command, .account = account});
+  action.write_response = [account, count_name](JsonWriter& json,
+                                                const std::vector<StepOutcome>& outcomes) {
+    json.Field("accountId", account.value());
+    json.Field(count_name, outcomes.front().count);
+  };
+  return action;
+}
 
 }  // namespace
 
@@ -88,6 +102,16 @@ AdminAction MakeTradeGroup(const ActionRequest& request, ParameterReader& reader
     json.Field("tradeGroupId", group);
   };
   return action;
+}
+
+AdminAction MakeCancelOrders(const ActionRequest& request, ParameterReader& reader) {
+  return OnBehalfOf(ReadAccountId(reader), AdminCommand::CancelAll(request.id), "cancelledOrders");
+}
+
+AdminAction MakeClosePositions(const ActionRequest& request, ParameterReader& reader) {
+  return OnBehalfOf(ReadAccountId(reader),
+                    AdminCommand::Of<sbe::ClosePositions>(request.id, [](const auto& /*codec*/) {}),
+                    "remainingPositions");
 }
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// Admin actions that set volume-based fee tiers and per-account settings.
+// Admin actions on fee tiers, and on an account's settings, orders and positions.
 #pragma once
 
 #include "gateway/admin/actions/admin_action.h"
@@ -16,6 +16,9 @@ namespace lockstep {
 [[nodiscard]] AdminAction MakeAccountFees(const ActionRequest& request, ParameterReader& reader);
 // PUT /admin/v1/account/group: accountId, tradeGroupId (0: none).
 [[nodiscard]] AdminAction MakeTradeGroup(const ActionRequest& request, ParameterReader& reader);
+// DELETE /admin/v1/account/orders and /admin/v1/account/positions: accountId.
+[[nodiscard]] AdminAction MakeCancelOrders(const ActionRequest& request, ParameterReader& reader);
+[[nodiscard]] AdminAction MakeClosePositions(const ActionRequest& request, ParameterReader& reader);
 
 void WriteFeeTierMembers(JsonWriter& json, const FeeTierInfo& tier);
 

@@ -39,19 +39,6 @@ void PutRules(Codec& codec, const SymbolRules& rules) {
 
 }  // namespace
 
-template <class Codec>
-Codec AdminCommand::Begin(const RequestId& id) {
-  // The buffer is zeroed, so reserved and unset fields are 0.
-  Codec codec = Encode<Codec>(buffer_.data(), buffer_.size());
-  codec.header().requestIdHigh(id.high).requestIdLow(id.low);
-  return codec;
-}
-
-template <class Codec>
-void AdminCommand::End(const Codec& codec) {
-  size_ = kMessageHeaderBytes + static_cast<std::size_t>(codec.encodedLength());
-}
-
 AdminCommand AdminCommand::CreateAsset(const AssetInfo& asset, const RequestId& id) {
   AdminCommand command;
   auto codec = command.Begin<sbe::CreateAsset>(id);

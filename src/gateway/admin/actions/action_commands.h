@@ -16,6 +16,7 @@
 #include "lockstep_sbe/MoveStep.h"
 #include "lockstep_sbe/TradingStatus.h"
 #include "protocol/contracts.h"
+#include "protocol/entry.h"
 #include "protocol/reference_data.h"
 #include "protocol/text/transfer_list.h"
 
@@ -84,6 +85,7 @@ struct ContractRequest {
 class AdminCommand {
  public:
   [[nodiscard]] std::span<std::byte> bytes() { return std::span(buffer_).first(size_); }
+  [[nodiscard]] const RequestId& id() const { return id_; }
 
   static AdminCommand CreateAsset(const AssetInfo& asset, const RequestId& id);
   static AdminCommand CreateSymbol(const NewSymbol& symbol, const RequestId& id);
@@ -120,6 +122,15 @@ class AdminCommand {
                                  const RequestId& id);
   // Cancels on every symbol, for the account on whose behalf the command is sent.
   static AdminCommand CancelAll(const RequestId& id);
+  // Any other command. `fill(codec)` sets its fields, and must write all its data fields.
+  template <class Codec>
+  static AdminCommand Of(const RequestId& id, const auto& fill) {
+    AdminCommand command;
+    auto codec = command.Begin<Codec>(id);
+    fill(codec);
+    command.End(codec);
+    return command;
+  }
 
  private:
   template <class Codec>
@@ -133,6 +144,21 @@ class AdminCommand {
 
   std::array<std::byte, limits::kMaxCommandBytes> buffer_{};
   std::size_t size_ = 0;
+  RequestId id_;
 };
+
+template <class Codec>
+Codec AdminCommand::Begin(const RequestId& id) {
+  // The buffer is zeroed, so reserved and unset fields are 0.
+  Codec codec = Encode<Codec>(buffer_.data(), buffer_.size());
+  codec.header().requestIdHigh(id.high).requestIdLow(id.low);
+  id_ = id;
+  return codec;
+}
+
+template <class Codec>
+void AdminCommand::End(const Codec& codec) {
+  size_ = kMessageHeaderBytes + static_cast<std::size_t>(codec.encodedLength());
+}
 
 }  // namespace lockstep

@@ -7,6 +7,7 @@
 #include "gateway/admin/actions/admin_json.h"
 #include "gateway/admin/actions/admin_requests.h"
 #include "gateway/admin/actions/contract_actions.h"
+#include "gateway/admin/actions/custody_actions.h"
 #include "gateway/admin/actions/migration_actions.h"
 #include "gateway/admin/actions/transfer_actions.h"
 
@@ -55,8 +56,10 @@ AdminAction MakeSymbolStatus(const ActionRequest& request, ParameterReader& read
   AdminAction action;
   std::vector<std::string> names;
   for (const SymbolInfo* symbol : parsed.symbols) {
-    action.steps.push_back({.command = AdminCommand::SetSymbolStatus(
-                                symbol->id, parsed.status, StepId(request.id, action.steps.size())),
+    // A retry with `from` selects fewer symbols, so a step is numbered by its symbol.
+    const std::size_t step = reader.Has("from") ? symbol->id.value() : action.steps.size();
+    action.steps.push_back({.command = AdminCommand::SetSymbolStatus(symbol->id, parsed.status,
+                                                                     StepId(request.id, step)),
                             .account = request.account});
     names.push_back(symbol->name);
   }
@@ -76,7 +79,7 @@ AdminAction MakeRules(const ActionRequest& request, ParameterReader& reader,
   AdminAction action =
       OneStep(request, AdminCommand::SetSymbolRules(parsed.symbol->id, parsed.rules, request.id),
               parsed.symbol->name);
-  action.rules_of = parsed.symbol->id;
+  action.replaces = parsed.symbol->name;
   action.write_response = [symbol = parsed.symbol](JsonWriter& json, const Outcomes&) {
     WriteSymbolMembers(json, *symbol);
   };
@@ -193,11 +196,13 @@ AdminAction MakeAction(const ActionRequest& request, ParameterReader& reader,
       return MakeMigrationStep(request, reader);
     case AdminEndpointId::kMigrationImport:
       return MakeMigrationImport(request, reader);
+    case AdminEndpointId::kCancelOrders:
+      return MakeCancelOrders(request, reader);
+    case AdminEndpointId::kClosePositions:
+      return MakeClosePositions(request, reader);
     default:
-      break;
+      return MakeCustodyAction(request, reader, reference);
   }
-  reader.Fail(ErrorKind::kUnsupportedOperation);
-  return {};
 }
 
 }  // namespace lockstep

@@ -33,14 +33,15 @@ struct StepOutcome {
   bool replayed = false;
   bool already_applied = false;         // for Deposit and Withdraw
   std::optional<AssetBalance> balance;  // for Deposit and Withdraw
-  std::uint64_t count = 0;              // for CancelAll: the cancelled orders
+  std::uint64_t count = 0;              // cancelled orders, remaining positions, or a PaymentState
   struct Transfer {
     std::uint64_t number = 0;
     std::uint64_t next = 0;  // the number that the target expects next
     sbe::TransferState::Value state = sbe::TransferState::NONE;
   };
-  Transfer transfer;         // for transfer commands
-  MigrationState migration;  // for migration commands
+  Transfer transfer;             // for transfer commands
+  MigrationState migration;      // for migration commands
+  std::uint64_t payment_id = 0;  // for deposits and withdrawals
 };
 
 struct ActionStep {
@@ -50,16 +51,18 @@ struct ActionStep {
 
 struct AdminAction {
   std::vector<ActionStep> steps;
-  SymbolId rules_of;  // the symbol whose rules the action replaces, if any
-  std::string what;   // the action's subject, for error texts: "BTCUSDT"
+  // Names the settings that the action reads and replaces, if any. Two such actions cannot overlap.
+  std::string replaces;
+  std::string what;  // the action's subject, for error texts: "BTCUSDT"
   // Writes the response's JSON members. Called only if no step was rejected.
   std::function<void(JsonWriter& json, const std::vector<StepOutcome>& outcomes)> write_response;
 };
 
 struct ActionRequest {
   AdminEndpointId endpoint;
-  RequestId id;       // the first command's id; the others follow consecutively
-  AccountId account;  // the operator's account
+  RequestId id;            // the steps' ids derive from it: see StepId
+  AccountId account;       // the operator's account
+  AccountId main_account;  // identifies the operator, who may have several accounts
 };
 
 // Builds a single-command action, without a response writer.
@@ -70,7 +73,7 @@ struct ActionRequest {
 [[nodiscard]] AdminAction MakeAction(const ActionRequest& request, ParameterReader& reader,
                                      const ReferenceData& reference);
 
-// Returns the request id of an action's step.
+// Returns the request id of an action's step. A retry must give each step the same number.
 [[nodiscard]] inline RequestId StepId(const RequestId& action, std::size_t step) {
   return {.high = action.high, .low = action.low + step};
 }

@@ -37,6 +37,33 @@ enum class AdminEndpointId : std::uint8_t {
   kTradeGroup,
   kContract,
   kDelistContract,
+  kCustodyTerms,
+  kSetCustodyTerms,
+  kAddDepositAddress,
+  kCreditDeposit,
+  kWithdrawals,
+  kApproveWithdrawal,
+  kRejectWithdrawal,
+  kClaimWithdrawal,
+  kConfirmWithdrawal,
+  kReleaseWithdrawal,
+  kAllowAddress,
+  kDisallowAddress,
+  kHouseFunds,
+  kCollectFunds,
+  kAccountOverview,
+  kCancelOrders,
+  kClosePositions,
+  kLedger,
+  kTrialBalance,
+};
+
+// Where a Coordinator sends a request.
+enum class AdminScope : std::uint8_t {
+  kLocal,       // to the cluster of its symbol, if it names one
+  kCluster,     // to the cluster in its `cluster` parameter
+  kCustody,     // to the custody cluster
+  kEverywhere,  // to all clusters, unless it names a symbol
 };
 
 struct AdminEndpoint {
@@ -44,6 +71,8 @@ struct AdminEndpoint {
   HttpMethod method;
   std::string_view path;    // "/admin/v1/symbol"
   std::string_view action;  // the name in the audit log; empty: read-only
+  std::uint32_t roles = 0;  // the permissions besides ADMIN of which any one suffices
+  AdminScope scope = AdminScope::kLocal;
 };
 
 [[nodiscard]] std::span<const AdminEndpoint> AdminEndpoints();

@@ -21,11 +21,10 @@ constexpr std::array kRows = {
         "The definition violates an engine rule: {}."},
     Row{AdminErrorKind::kInvalidAmount, 400, -9006,
         "This amount would take the asset's total deposits above the maximum."},
-    Row{AdminErrorKind::kInsufficientBalance, 400, -9007,
-        "The account's free balance is smaller than the amount."},
+    Row{AdminErrorKind::kInsufficientBalance, 400, -9007, "The {} is smaller than the amount."},
     Row{AdminErrorKind::kTooManySources, 409, -9008, "Too many deposit sources."},
     Row{AdminErrorKind::kRulesChanging, 409, -9009,
-        "Another change to this symbol's rules is in progress; retry this request."},
+        "Another change to these settings is in progress; retry this request."},
     Row{AdminErrorKind::kAuditUnavailable, 503, -9010,
         "Nothing was done, because the audit log cannot be written: {}"},
     Row{AdminErrorKind::kNothingToChange, 400, -9011, "The request specifies nothing to change."},
@@ -40,6 +39,20 @@ constexpr std::array kRows = {
         "The number is too old to tell whether this was applied. Check the audit log."},
     Row{AdminErrorKind::kUnsafeParameters, 400, -9016, "These parameters are unsafe: {}."},
     Row{AdminErrorKind::kRefused, 409, -9017, "The engine rejected the request: {}."},
+    Row{AdminErrorKind::kUnknownNetwork, 404, -9018,
+        "The network has no custody terms, or none for this asset."},
+    Row{AdminErrorKind::kPaymentIdReused, 409, -9019,
+        "A different deposit was already credited under this external id."},
+    Row{AdminErrorKind::kUnknownWithdrawal, 404, -9020, "No such withdrawal."},
+    Row{AdminErrorKind::kWrongWithdrawalState, 409, -9021,
+        "The withdrawal's state does not allow this step, or it has another claimant."},
+    Row{AdminErrorKind::kNeedsOtherApprover, 409, -9022,
+        "Another operator must approve: you have already approved, or the withdrawal is your own."},
+    Row{AdminErrorKind::kUnknownAddress, 404, -9023,
+        "The address is assigned to no account, or is not on the account's list."},
+    Row{AdminErrorKind::kWrongCluster, 409, -9024, "This is the wrong cluster: {}."},
+    Row{AdminErrorKind::kWithdrawalsSuspended, 409, -9025,
+        "Withdrawals of this asset are suspended on this network."},
 };
 
 static_assert(IsIndexedByKind(kRows), "the table is indexed by kind");
@@ -72,7 +85,8 @@ ApiError MakeAdminError(sbe::RejectReason::Value reason, std::string_view what) 
     case Reason::INVALID_AMOUNT:
       return MakeAdminError(AdminErrorKind::kInvalidAmount);
     case Reason::INSUFFICIENT_BALANCE:
-      return MakeAdminError(AdminErrorKind::kInsufficientBalance);
+      return MakeAdminError(AdminErrorKind::kInsufficientBalance,
+                            what == kCollectableFunds ? what : "account's free balance");
     case Reason::TOO_MANY_SOURCES:
       return MakeAdminError(AdminErrorKind::kTooManySources);
     case Reason::UNKNOWN_COMMAND:
@@ -85,6 +99,20 @@ ApiError MakeAdminError(sbe::RejectReason::Value reason, std::string_view what) 
       return MakeAdminError(AdminErrorKind::kNumberPassed);
     case Reason::NUMBER_FORGOTTEN:
       return MakeAdminError(AdminErrorKind::kNumberForgotten);
+    case Reason::UNKNOWN_NETWORK:
+      return MakeAdminError(AdminErrorKind::kUnknownNetwork);
+    case Reason::PAYMENT_ID_REUSED:
+      return MakeAdminError(AdminErrorKind::kPaymentIdReused);
+    case Reason::UNKNOWN_WITHDRAWAL:
+      return MakeAdminError(AdminErrorKind::kUnknownWithdrawal);
+    case Reason::WRONG_WITHDRAWAL_STATE:
+      return MakeAdminError(AdminErrorKind::kWrongWithdrawalState);
+    case Reason::NEEDS_OTHER_APPROVER:
+      return MakeAdminError(AdminErrorKind::kNeedsOtherApprover);
+    case Reason::UNKNOWN_ADDRESS:
+      return MakeAdminError(AdminErrorKind::kUnknownAddress);
+    case Reason::WITHDRAWALS_SUSPENDED:
+      return MakeAdminError(AdminErrorKind::kWithdrawalsSuspended);
     case Reason::SYMBOL_MOVES:
       return MakeError(ErrorKind::kOwnerUnknown);
     default:

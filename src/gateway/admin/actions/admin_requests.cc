@@ -46,34 +46,6 @@ std::optional<std::int64_t> ReadInteger(ParameterReader& reader, std::string_vie
   return value;
 }
 
-// Reads a decimal in units of 10^-scale, within the inclusive bounds.
-std::optional<std::int64_t> ReadUnits(ParameterReader& reader, std::string_view name, int scale,
-                                      std::int64_t min_value, std::int64_t max_value) {
-  const auto text = reader.Optional(name);
-  if (!text) {
-    return std::nullopt;
-  }
-  std::int64_t units = 0;
-  switch (ParseDecimal(*text, scale, units)) {
-    case DecimalError::kNone:
-      if (units >= min_value && units <= max_value) {
-        return units;
-      }
-      reader.Fail(ErrorKind::kInvalidParameter, name);
-      break;
-    case DecimalError::kMalformed:
-      reader.Fail(ErrorKind::kIllegalCharacters, name, kDecimalRange);
-      break;
-    case DecimalError::kTooPrecise:
-      reader.Fail(ErrorKind::kTooPrecise, name);
-      break;
-    case DecimalError::kOutOfRange:
-      reader.Fail(ErrorKind::kInvalidParameter, name);
-      break;
-  }
-  return std::nullopt;
-}
-
 // Sets `to` if the parameter is given. Returns whether it was.
 bool SetUnits(ParameterReader& reader, std::string_view name, int scale, std::int64_t& to) {
   const auto units = ReadUnits(reader, name, scale, 0, INT64_MAX);
@@ -85,13 +57,6 @@ bool SetPpm(ParameterReader& reader, std::string_view name, std::uint32_t& to) {
   const auto ppm = ReadUnits(reader, name, kPpmScale, 0, UINT32_MAX);
   to = static_cast<std::uint32_t>(ppm.value_or(to));
   return ppm.has_value();
-}
-
-bool SetCount(ParameterReader& reader, std::string_view name, std::uint32_t max_value,
-              std::uint32_t& to) {
-  const auto count = ReadInteger(reader, name, 0, max_value);
-  to = static_cast<std::uint32_t>(count.value_or(to));
-  return count.has_value();
 }
 
 void CheckOrdered(ParameterReader& reader, std::int64_t low, std::int64_t high,
@@ -190,6 +155,40 @@ RulesRequest CurrentRules(const SymbolInfo* symbol) {
 }
 
 }  // namespace
+
+std::optional<std::int64_t> ReadUnits(ParameterReader& reader, std::string_view name, int scale,
+                                      std::int64_t min_value, std::int64_t max_value) {
+  const auto text = reader.Optional(name);
+  if (!text) {
+    return std::nullopt;
+  }
+  std::int64_t units = 0;
+  switch (ParseDecimal(*text, scale, units)) {
+    case DecimalError::kNone:
+      if (units >= min_value && units <= max_value) {
+        return units;
+      }
+      reader.Fail(ErrorKind::kInvalidParameter, name);
+      break;
+    case DecimalError::kMalformed:
+      reader.Fail(ErrorKind::kIllegalCharacters, name, kDecimalRange);
+      break;
+    case DecimalError::kTooPrecise:
+      reader.Fail(ErrorKind::kTooPrecise, name);
+      break;
+    case DecimalError::kOutOfRange:
+      reader.Fail(ErrorKind::kInvalidParameter, name);
+      break;
+  }
+  return std::nullopt;
+}
+
+bool SetCount(ParameterReader& reader, std::string_view name, std::uint32_t max_value,
+              std::uint32_t& to) {
+  const auto count = ReadInteger(reader, name, 0, max_value);
+  to = static_cast<std::uint32_t>(count.value_or(to));
+  return count.has_value();
+}
 
 std::int64_t MandatoryInteger(ParameterReader& reader, std::string_view name,
                               std::int64_t min_value, std::int64_t max_value) {

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -17,6 +18,13 @@ namespace lockstep {
 // Returns 0 if the parameter is missing or outside the inclusive bounds.
 [[nodiscard]] std::int64_t MandatoryInteger(ParameterReader& reader, std::string_view name,
                                             std::int64_t min_value, std::int64_t max_value);
+// Reads a decimal in units of 10^-scale, within the inclusive bounds.
+[[nodiscard]] std::optional<std::int64_t> ReadUnits(ParameterReader& reader, std::string_view name,
+                                                    int scale, std::int64_t min_value,
+                                                    std::int64_t max_value);
+// Sets `to` if the parameter is given, and returns whether it was.
+bool SetCount(ParameterReader& reader, std::string_view name, std::uint32_t max_value,
+              std::uint32_t& to);
 // Reads a fee rate from -1 to 1 as parts per million. Sets `to` if the parameter is given, and
 // returns whether it was.
 [[nodiscard]] bool SetFee(ParameterReader& reader, std::string_view name, std::int32_t& to);

@@ -24,19 +24,6 @@ void PutListed(const PlaceRequest& request, sbe::ListedOrder& order) {
 
 }  // namespace
 
-template <class Codec>
-Codec CommandBytes::Begin(const RequestId& id) {
-  // The buffer is zeroed, so reserved and unset fields are 0.
-  Codec codec = Encode<Codec>(buffer_.data(), buffer_.size());
-  codec.header().requestIdHigh(id.high).requestIdLow(id.low);
-  return codec;
-}
-
-template <class Codec>
-void CommandBytes::End(const Codec& codec) {
-  size_ = kMessageHeaderBytes + static_cast<std::size_t>(codec.encodedLength());
-}
-
 CommandBytes CommandBytes::Place(const PlaceRequest& request, const RequestId& id) {
   CommandBytes command;
   auto codec = command.Begin<sbe::NewOrder>(id);

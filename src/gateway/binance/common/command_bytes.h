@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "gateway/binance/common/order_request.h"
 #include "protocol/contracts.h"
+#include "protocol/entry.h"
 
 namespace lockstep {
 
@@ -32,6 +33,15 @@ class CommandBytes {
   static CommandBytes TransferOut(const TransferRequest& request, const RequestId& id);
   static CommandBytes PostPrice(const PriceRequest& request, const RequestId& id);
   static CommandBytes ChangeHolding(const PositionRequest& request, const RequestId& id);
+  // Any other command. `fill(codec)` sets its fields, and must write all its data fields.
+  template <class Codec>
+  static CommandBytes Of(const RequestId& id, const auto& fill) {
+    CommandBytes command;
+    auto codec = command.Begin<Codec>(id);
+    fill(codec);
+    command.End(codec);
+    return command;
+  }
 
  private:
   template <class Codec>
@@ -42,5 +52,18 @@ class CommandBytes {
   std::array<std::byte, limits::kMaxCommandBytes> buffer_{};
   std::size_t size_ = 0;
 };
+
+template <class Codec>
+Codec CommandBytes::Begin(const RequestId& id) {
+  // The buffer is zeroed, so reserved and unset fields are 0.
+  Codec codec = Encode<Codec>(buffer_.data(), buffer_.size());
+  codec.header().requestIdHigh(id.high).requestIdLow(id.low);
+  return codec;
+}
+
+template <class Codec>
+void CommandBytes::End(const Codec& codec) {
+  size_ = kMessageHeaderBytes + static_cast<std::size_t>(codec.encodedLength());
+}
 
 }  // namespace lockstep

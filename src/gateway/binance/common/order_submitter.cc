@@ -7,6 +7,7 @@
 #include "lockstep_sbe/CancelAllAfter.h"
 #include "lockstep_sbe/ChangeHolding.h"
 #include "lockstep_sbe/PostPrice.h"
+#include "protocol/custody.h"
 #include "protocol/transfers.h"
 
 namespace lockstep {
@@ -121,6 +122,8 @@ void OrderSubmitter::Complete(Orders::Place order) {
     } else if (replayed.command_template_id == sbe::ChangeHolding::sbeTemplateId()) {
       outcome.position_change =
           ChangedPosition{.leverage = 0, .log_position = replayed.first_position};
+    } else if (IsCustodyCommand(replayed.command_template_id)) {
+      outcome.payment_id = replayed.order_id.value();
     } else if (replayed.command_template_id == sbe::PostPrice::sbeTemplateId()) {
       outcome.has_posted_price = true;
     } else if (replayed.command_template_id != sbe::CancelAllAfter::sbeTemplateId()) {

@@ -45,9 +45,12 @@ void WriteAccount(JsonWriter& json, const ApiCall& call, const GatewayState& sta
   json.DecimalField("buyer", 0, kPpmScale);
   json.DecimalField("seller", 0, kPpmScale);
   json.EndObject();
+  const auto partition = state.partition == nullptr ? nullptr : state.partition->state();
+  const bool has_custody = !state.reference.custody_terms().empty() ||
+                           (partition != nullptr && !partition->map().custody_cluster.empty());
   json.Field("canTrade", (call.identity.permissions & kPermissionTrade) != 0);
-  json.Field("canWithdraw", false);
-  json.Field("canDeposit", false);
+  json.Field("canWithdraw", has_custody && (call.identity.permissions & kPermissionWithdraw) != 0);
+  json.Field("canDeposit", has_custody);
   json.Field("brokered", false);
   json.Field("requireSelfTradePrevention", false);
   json.Field("preventSor", false);

@@ -15,6 +15,8 @@ class WalletEndpoints : public EndpointGroup {
   void ApiRestrictions(const ApiCall& call, ParameterReader& reader);
   // Covers one asset, or all of this cluster. An unknown asset gives an empty object.
   void AssetDetail(const ApiCall& call, ParameterReader& reader);
+  // All assets with their networks; an empty list until any asset has custody terms.
+  void Coins(const ApiCall& call, ParameterReader& reader);
 };
 
 }  // namespace lockstep

@@ -1,0 +1,150 @@
+#include "gateway/admin/money_reads.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "gateway/admin/actions/admin_requests.h"
+#include "gateway/admin/actions/custody_actions.h"
+#include "gateway/ledger/payment_parameters.h"
+#include "lockstep_sbe/LedgerBook.h"
+#include "lockstep_sbe/PaymentState.h"
+
+namespace lockstep {
+namespace {
+
+std::string_view StateName(const Payment& payment) {
+  return sbe::PaymentState::c_str(sbe::PaymentState::get(payment.state));
+}
+
+void WriteAllTerms(JsonWriter& json, const ReferenceData& reference,
+                   const QueryResponse& response) {
+  json.Objects(response.custody.terms, [&](const CustodyRows::Terms& row) {
+    WriteTermsMembers(json, reference.assets().at(AssetId(row.terms.asset)), row.terms);
+    json.Field("unusedAddresses", row.unused_addresses);
+  });
+}
+
+void WriteHouseFunds(JsonWriter& json, const ReferenceData& reference,
+                     const QueryResponse& response) {
+  json.BeginObject();
+  json.ObjectsField("funds", response.custody.funds, [&](const CustodyRows::Fund& fund) {
+    const AssetInfo& asset = reference.assets().at(fund.asset);
+    json.Field("book", sbe::LedgerBook::c_str(fund.book));
+    json.Field("asset", asset.name);
+    if (const SymbolInfo* const contract = reference.FindSymbol(fund.contract)) {
+      json.Field("symbol", contract->name);
+    }
+    json.DecimalField("balance", fund.balance, asset.scale);
+    json.DecimalField("collectable", fund.collectable, asset.scale);
+  });
+  json.EndObject();
+}
+
+void WriteWithdrawalMembers(JsonWriter& json, const ReferenceData& reference,
+                            const Payment& withdrawal) {
+  const AssetInfo& asset = reference.assets().at(AssetId(withdrawal.asset));
+  json.Field("id", withdrawal.id);
+  json.Field("accountId", withdrawal.account);
+  json.Field("asset", asset.name);
+  WriteAddressMembers(json, withdrawal.address);
+  json.DecimalField("amount", withdrawal.amount, asset.scale);
+  json.DecimalField("fee", withdrawal.fee, asset.scale);
+  json.Field("state", StateName(withdrawal));
+  json.Field("approvalsMissing", int{withdrawal.approvals_missing});
+  json.Field("claimant",
+             withdrawal.state == sbe::PaymentState::CLAIMED ? withdrawal.counterparty : 0);
+  json.TimeField("time", withdrawal.created_ns);
+}
+
+}  // namespace
+
+bool MoneyReads::TryHandle(AdminEndpointId endpoint, const ApiCall& call, ParameterReader& reader) {
+  const std::string cluster = deps_.partition == nullptr ? "" : deps_.partition->own();
+  switch (endpoint) {
+    case AdminEndpointId::kCustodyTerms:
+      AskEngine(call, reader, QueryKind::kCustodyTerms, 0, WriteAllTerms);
+      return true;
+    case AdminEndpointId::kHouseFunds:
+      AskEngine(call, reader, QueryKind::kHouseFunds, 0, WriteHouseFunds);
+      return true;
+    case AdminEndpointId::kWithdrawals:
+      Withdrawals(call, reader);
+      return true;
+    case AdminEndpointId::kLedger: {
+      const auto account =
+          reader.Has("accountId") ? std::optional(ReadAccountId(reader)) : std::nullopt;
+      AskHistory(call, reader, ReadStatementRequest(reader, account, cluster));
+      return true;
+    }
+    case AdminEndpointId::kTrialBalance:
+      AskHistory(call, reader, ReadTrialBalanceRequest(reader, cluster));
+      return true;
+    default:
+      return false;
+  }
+}
+
+void MoneyReads::Withdrawals(const ApiCall& call, ParameterReader& reader) {
+  const std::string state(reader.Optional("state").value_or(""));
+  if (!state.empty() && state != "HELD" && state != "APPROVED" && state != "CLAIMED") {
+    reader.Fail(ErrorKind::kInvalidParameter, "state");
+  }
+  const auto from = static_cast<std::uint64_t>(reader.Integer("from").value_or(0));
+  const auto write = [state, from](JsonWriter& json, const ReferenceData& reference,
+                                   const QueryResponse& response) {
+    std::vector<Payment> rows = response.custody.withdrawals;
+    std::erase_if(rows,
+                  [&](const Payment& row) { return !state.empty() && StateName(row) != state; });
+    std::ranges::sort(rows, {}, &Payment::id);
+    json.BeginObject();
+    json.ObjectsField("withdrawals", rows,
+                      [&](const Payment& row) { WriteWithdrawalMembers(json, reference, row); });
+    if (response.more) {
+      json.Field("next", from + response.rows);
+    }
+    json.EndObject();
+  };
+  AskEngine(call, reader, QueryKind::kWithdrawals, from, write);
+}
+
+void MoneyReads::AskEngine(const ApiCall& call, ParameterReader& reader, QueryKind kind,
+                           std::uint64_t skip, Write write) {
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  const auto respond = [this, call, write = std::move(write)](const QueryResponse& response) {
+    call.SendJson([&](JsonWriter& json) { write(json, deps_.shared.reference, response); });
+  };
+  const bool is_sent = queries_.QueryCustody(kind, AccountId(), skip, call.received_ns, respond);
+  if (!is_sent) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+  }
+}
+
+void MoneyReads::AskHistory(const ApiCall& call, ParameterReader& reader,
+                            BooksLookup lookup) const {
+  if (deps_.read_history == nullptr) {
+    reader.Fail(ErrorKind::kUnsupportedOperation);
+  }
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  deps_.read_history([&loop = deps_.trading, reply = call.reply,
+                      lookup = std::move(lookup)](const HistoryView& view) mutable {
+    ApiResponse response = lookup(view);
+    if (!view.status().ok()) {
+      response = ErrorResponse(MakeError(ErrorKind::kDisconnected));
+    }
+    // The reply is moved, so that the loop destroys it.
+    loop.Post([reply = std::move(reply), response = std::move(response)]() mutable {
+      reply->Send(std::move(response));
+    });
+  });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,40 @@
+// The read-only admin endpoints for custody, the operator's funds and the ledger.
+//
+// Threads: the trading loop.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <utility>
+
+#include "gateway/admin/actions/admin_endpoint.h"
+#include "gateway/admin/admin_gateway.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/ledger/ledger_requests.h"
+
+namespace lockstep {
+
+class MoneyReads {
+ public:
+  MoneyReads(AdminGateway::Dependencies deps, EngineQueries& queries)
+      : deps_(std::move(deps)), queries_(queries) {}
+
+  // Responds to `call`, now or later. Returns false, and does nothing, for any other endpoint.
+  [[nodiscard]] bool TryHandle(AdminEndpointId endpoint, const ApiCall& call,
+                               ParameterReader& reader);
+
+ private:
+  using Write = std::function<void(JsonWriter&, const ReferenceData&, const QueryResponse&)>;
+
+  void Withdrawals(const ApiCall& call, ParameterReader& reader);
+  // Both validate the parameters first.
+  void AskEngine(const ApiCall& call, ParameterReader& reader, QueryKind kind, std::uint64_t skip,
+                 Write write);
+  void AskHistory(const ApiCall& call, ParameterReader& reader, BooksLookup lookup) const;
+
+  const AdminGateway::Dependencies deps_;
+  EngineQueries& queries_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,177 @@
+#include "gateway/binance/wallet/capital_endpoints.h"
+
+#include <cstdint>
+#include <string>
+
+#include "base/time_units.h"
+#include "gateway/binance/wallet/wallet_requests.h"
+#include "gateway/ledger/payment_parameters.h"
+#include "lockstep_sbe/AdvanceWithdrawal.h"
+#include "lockstep_sbe/AssignDepositAddress.h"
+#include "lockstep_sbe/ListWithdrawalAddress.h"
+#include "lockstep_sbe/PaymentState.h"
+#include "lockstep_sbe/RejectReason.h"
+#include "lockstep_sbe/RequestWithdrawal.h"
+
+namespace lockstep {
+namespace {
+
+ApiResponse DepositAddressResponse(const std::string& coin, const PaymentAddress& address) {
+  return {.body = JsonObject([&](JsonWriter& json) {
+            json.Field("address", address.address.view());
+            json.Field("coin", coin);
+            json.Field("tag", address.tag.view());
+            json.Field("url", "");
+          })};
+}
+
+// Binance lists an address once for each coin.
+void WriteListedAddress(JsonWriter& json, const ReferenceData& reference,
+                        const CustodyRows::Address& row) {
+  for (const NetworkTerms& terms : reference.custody_terms()) {
+    if (row.listed_ns != 0 && terms.network == row.address.network) {
+      json.BeginObject();
+      WriteAddressMembers(json, row.address);
+      json.Field("coin", reference.assets().at(AssetId(terms.asset)).name);
+      json.Field("whiteStatus", true);
+      json.TimeField("usableTime", row.listed_ns + terms.address_delay_s * kNsPerSecond);
+      json.EndObject();
+    }
+  }
+}
+
+}  // namespace
+
+NetworkName CapitalEndpoints::ReadNetworkOf(ParameterReader& reader, const AssetInfo& asset) const {
+  const NetworkTerms* const terms =
+      state_.reference.FindTerms(asset.id, reader.Optional("network").value_or(""));
+  if (terms == nullptr) {
+    reader.Fail(MakeWalletError(sbe::RejectReason::UNKNOWN_NETWORK));
+    return {};
+  }
+  return terms->network;
+}
+
+void CapitalEndpoints::RequireMainAccount(const ApiCall& call, ParameterReader& reader) const {
+  if (keys_.MainAccountOf(call.identity.account) != call.identity.account) {
+    reader.Fail(MainAccountOnlyError());
+  }
+}
+
+void CapitalEndpoints::Submit(const ApiCall& call, const CommandBytes& command) {
+  submitter_.Submit(call, SymbolId(), command, [this](const CommandOutcome& outcome) {
+    const auto write_id = [&](JsonWriter& json) {
+      if (outcome.payment_id != 0) {
+        json.Field("id", std::to_string(outcome.payment_id));
+      }
+    };
+    return WalletRejection(state_.reference, outcome)
+        .value_or(ApiResponse{.body = JsonObject(write_id)});
+  });
+}
+
+void CapitalEndpoints::ShowDepositAddress(const ApiCall& call, ParameterReader& reader) {
+  const AssetInfo asset = ReadCoin(reader, state_.reference, "coin");
+  const NetworkName network = ReadNetworkOf(reader, asset);
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  const auto respond = [this, call, coin = asset.name, network](const QueryResponse& response) {
+    for (const CustodyRows::Address& row : response.custody.addresses) {
+      if (row.listed_ns == 0 && row.address.network == network) {
+        return call.reply->Send(DepositAddressResponse(coin, row.address));
+      }
+    }
+    AssignAddress(call, coin, network);
+  };
+  const bool is_sent = queries_.QueryCustody(QueryKind::kAddresses, call.identity.account, 0,
+                                             call.received_ns, respond);
+  if (!is_sent) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+  }
+}
+
+void CapitalEndpoints::AssignAddress(const ApiCall& call, const std::string& coin,
+                                     const NetworkName& network) {
+  if (submitter_.RespondIfDuplicate(call)) {
+    return;
+  }
+  const auto fill = [&](auto& codec) { codec.putNetwork(network.bytes.data()); };
+  const auto respond = [this, coin](const CommandOutcome& outcome) {
+    if (outcome.address != nullptr) {
+      return DepositAddressResponse(coin, *outcome.address);
+    }
+    // Without a rejection, a copy of this request has just assigned the address; a retry finds it.
+    return WalletRejection(state_.reference, outcome)
+        .value_or(ErrorResponse(MakeError(ErrorKind::kBusy)));
+  };
+  submitter_.Submit(call, SymbolId(),
+                    CommandBytes::Of<sbe::AssignDepositAddress>(call.identity.request_id, fill),
+                    respond);
+}
+
+void CapitalEndpoints::Withdraw(const ApiCall& call, ParameterReader& reader) {
+  RequireMainAccount(call, reader);
+  const AssetInfo asset = ReadCoin(reader, state_.reference, "coin");
+  const PaymentAddress address = ReadPaymentAddress(reader, ReadNetworkOf(reader, asset));
+  const std::int64_t amount = ReadWalletAmount(reader, asset);
+  const std::string client_id(
+      ReadPaymentText(reader, "withdrawOrderId", limits::kMaxClientOrderIdBytes));
+  if (reader.Integer("walletType").value_or(0) != 0) {
+    reader.Fail(ErrorKind::kInvalidParameter, "walletType");  // there is no funding wallet
+  }
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  Submit(call, CommandBytes::Of<sbe::RequestWithdrawal>(call.identity.request_id, [&](auto& codec) {
+           codec.amount(amount).asset(asset.id.value());
+           PutPaymentAddress(codec, address);
+           codec.putClientId(client_id);
+         }));
+}
+
+void CapitalEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
+  const auto id = static_cast<std::uint64_t>(reader.MandatoryInteger("id"));
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  Submit(call, CommandBytes::Of<sbe::AdvanceWithdrawal>(call.identity.request_id, [&](auto& codec) {
+           codec.withdrawalId(id).state(sbe::PaymentState::CANCELED).putExternalId("", 0);
+         }));
+}
+
+void CapitalEndpoints::Allowlist(const ApiCall& call, ParameterReader& reader) {
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  const auto respond = [this, call](const QueryResponse& response) {
+    call.SendJson([&](JsonWriter& json) {
+      json.List(response.custody.addresses,
+                [&](const auto& row) { WriteListedAddress(json, state_.reference, row); });
+    });
+  };
+  const bool is_sent = queries_.QueryCustody(QueryKind::kAddresses, call.identity.account, 0,
+                                             call.received_ns, respond);
+  if (!is_sent) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+  }
+}
+
+void CapitalEndpoints::ChangeAllowlist(const ApiCall& call, ParameterReader& reader,
+                                       bool is_removal) {
+  RequireMainAccount(call, reader);
+  if (!is_removal && !call.identity.by_token) {
+    reader.Fail(SecondFactorError());
+  }
+  const PaymentAddress address = ReadPaymentAddress(reader, ReadNetwork(reader));
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  const auto fill = [&](auto& codec) {
+    codec.targetAccount(call.identity.account.value()).isRemoval(is_removal ? 1 : 0);
+    PutPaymentAddress(codec, address);
+  };
+  Submit(call, CommandBytes::Of<sbe::ListWithdrawalAddress>(call.identity.request_id, fill));
+}
+
+}  // namespace lockstep

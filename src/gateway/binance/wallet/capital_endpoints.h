@@ -1,0 +1,37 @@
+// A customer's deposit address, withdrawals and allowlist.
+#pragma once
+
+#include <string>
+
+#include "auth/key_store.h"
+#include "gateway/binance/common/endpoint_group.h"
+#include "protocol/custody.h"
+
+namespace lockstep {
+
+class CapitalEndpoints : public EndpointGroup {
+ public:
+  CapitalEndpoints(const EndpointContext& context, const KeyStore& keys)
+      : EndpointGroup(context), keys_(keys) {}
+
+  // The first request on a network assigns the address.
+  void ShowDepositAddress(const ApiCall& call, ParameterReader& reader);
+  void Withdraw(const ApiCall& call, ParameterReader& reader);
+  void Cancel(const ApiCall& call, ParameterReader& reader);
+  void Allowlist(const ApiCall& call, ParameterReader& reader);
+  // Only a login may add an address, so a stolen API key can pay nobody new.
+  void ChangeAllowlist(const ApiCall& call, ParameterReader& reader, bool is_removal);
+
+ private:
+  // Reads the optional `network`, which must offer the asset.
+  [[nodiscard]] NetworkName ReadNetworkOf(ParameterReader& reader, const AssetInfo& asset) const;
+  // Sub-accounts would multiply a user's daily limits.
+  void RequireMainAccount(const ApiCall& call, ParameterReader& reader) const;
+  void AssignAddress(const ApiCall& call, const std::string& coin, const NetworkName& network);
+  // Responds with the payment's id, if the command has one.
+  void Submit(const ApiCall& call, const CommandBytes& command);
+
+  const KeyStore& keys_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,67 @@
+#include "gateway/binance/wallet/statement_endpoints.h"
+
+#include <cstddef>
+#include <string>
+#include <utility>
+
+#include "gateway/ledger/ledger_requests.h"
+#include "liabilities/proof_file.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::size_t kMaxWaitingProofs = 256;
+
+ApiResponse ProofResponse(Result<std::string> proof) {
+  if (proof) {
+    return {.body = std::move(*proof)};
+  }
+  const bool is_absent = proof.error().code() == StatusCode::kNotFound;
+  ApiError error = MakeError(is_absent ? ErrorKind::kNotFound : ErrorKind::kDisconnected);
+  error.message = is_absent ? "No proof of liabilities has been published."
+                            : "The proof of liabilities cannot be read.";
+  return ErrorResponse(error);
+}
+
+}  // namespace
+
+StatementEndpoints::StatementEndpoints(const EndpointContext& context, IoThread& loop,
+                                       const std::string& data_directory)
+    : EndpointGroup(context),
+      loop_(loop),
+      proof_path_(data_directory + "/" + std::string(kProofFileName)) {}
+
+void StatementEndpoints::Statement(const ApiCall& call, ParameterReader& reader) {
+  const std::string cluster = state_.partition == nullptr ? "" : state_.partition->own();
+  if (reader.Optional("cluster").value_or(cluster) != cluster) {
+    reader.Fail(ErrorKind::kInvalidParameter, "cluster");
+  }
+  BooksLookup lookup = ReadStatementRequest(reader, call.identity.account, cluster);
+  if (ValidateParameters(call, reader)) {
+    history_.Read(call, std::move(lookup), [](const ApiCall& original, const ApiResponse& page) {
+      original.reply->Send(page);
+    });
+  }
+}
+
+void StatementEndpoints::LiabilityProof(const ApiCall& call, ParameterReader& reader) {
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  if (!proof_reader_) {
+    proof_reader_.emplace("proofs", ThreadKind::kBackground, kMaxWaitingProofs);
+  }
+  const bool is_sent =
+      proof_reader_->TryPost([this, account = call.identity.account, reply = call.reply]() mutable {
+        // The reply is moved, so that the loop destroys it.
+        loop_.Post([reply = std::move(reply),
+                    response = ProofResponse(ReadProofJson(proof_path_, account))] {
+          reply->Send(response);
+        });
+      });
+  if (!is_sent) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+  }
+}
+
+}  // namespace lockstep

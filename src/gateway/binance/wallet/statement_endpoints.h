@@ -1,0 +1,27 @@
+// What a customer needs to check the books: a statement, and a path in the proof of liabilities.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "base/threads/work_queue.h"
+#include "gateway/binance/common/endpoint_group.h"
+#include "net/io_thread.h"
+
+namespace lockstep {
+
+class StatementEndpoints : public EndpointGroup {
+ public:
+  StatementEndpoints(const EndpointContext& context, IoThread& loop,
+                     const std::string& data_directory);
+
+  void Statement(const ApiCall& call, ParameterReader& reader);
+  void LiabilityProof(const ApiCall& call, ParameterReader& reader);
+
+ private:
+  IoThread& loop_;
+  const std::string proof_path_;
+  std::optional<WorkQueue> proof_reader_;  // starts with the first request
+};
+
+}  // namespace lockstep
