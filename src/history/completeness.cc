@@ -14,6 +14,11 @@ HistoryKey MarkerCountKey() { return HistoryKey::OfMeta("count of markers"); }
 
 }  // namespace
 
+Status ReadLastGapEnd(const HistoryStore& store, std::uint64_t& up_to) {
+  HistoryCursor gaps(store, GapPrefix());
+  return gaps.SeekToLast() ? DecodeNumber(gaps.value(), up_to) : gaps.status();
+}
+
 Status Completeness::Load(const HistoryStore& store) {
   std::string value;
   const auto found = store.Get(MarkerCountKey(), value);

@@ -23,6 +23,9 @@ struct HistoryGap {
   std::int64_t up_to = 0;
 };
 
+// Sets `up_to` to the end of the last stored gap, if there is a gap.
+[[nodiscard]] Status ReadLastGapEnd(const HistoryStore& store, std::uint64_t& up_to);
+
 class Completeness {
  public:
   // Returns kCorruption if a marker is missing. Cost: reads all markers.

@@ -11,16 +11,19 @@
 #include "base/threads/thread_kind.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BatchEnd.h"
+#include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OrderListReport.h"
+#include "lockstep_sbe/PaymentReport.h"
+#include "lockstep_sbe/Posting.h"
+#include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/SymbolPart.h"
 #include "lockstep_sbe/Trade.h"
 #include "lockstep_sbe/TransferReport.h"
-#include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/symbol_parts.h"
 
@@ -144,6 +147,12 @@ void EventTail::OnEvent(std::span<const std::byte> event) {
     case sbe::OrderListReport::sbeTemplateId():
     case sbe::HoldingUpdate::sbeTemplateId():
     case sbe::MarkPrice::sbeTemplateId():
+    case sbe::Posting::sbeTemplateId():
+      break;
+    case sbe::PaymentReport::sbeTemplateId():
+      if (Decode<sbe::PaymentReport>(event).isRepeat() != 0) {
+        return;
+      }
       break;
     case sbe::TransferReport::sbeTemplateId():
       if (Decode<sbe::TransferReport>(event).sentTimeNs() == 0) {
@@ -160,14 +169,20 @@ void EventTail::OnEvent(std::span<const std::byte> event) {
       break;
     case sbe::AssetDefinition::sbeTemplateId():
     case sbe::SymbolDefinition::sbeTemplateId():
-      if ((AnyEvent(event).header().flags() & kEventImage) == 0) {
-        return;
-      }
-      break;
+    case sbe::ContractDefinition::sbeTemplateId():
+    case sbe::RulesActivated::sbeTemplateId():
+      Forward(event);
+      return;
     default:
       return;
   }
-  if (AnyEvent(event).header().position() > start_position_ && !lost_) {
+  if (AnyEvent(event).header().position() > start_position_) {
+    Forward(event);
+  }
+}
+
+void EventTail::Forward(std::span<const std::byte> event) {
+  if (!lost_) {
     AppendToBlock(block_, event);
     if (block_.size() >= kBlockBytes) {
       PushBlock();

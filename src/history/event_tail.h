@@ -2,8 +2,9 @@
 // history never delays the engine.
 //
 // History needs ExecutionReports (except query responses), Trades, order list, transfer, position
-// and mark price events, BatchEnds, and migration events. It also needs the definitions of an
-// image, which show that a snapshot was loaded. Events up to `start_position` are skipped.
+// and mark price events, postings, payments, BatchEnds, and migration events. Such events up to
+// `start_position` are skipped. Definitions and RulesActivated pass at any log position: the ledger
+// needs them all, and the definitions of an image show that a snapshot was loaded.
 // Threads: runs its own thread. The owner calls Start, Recovered and Stop; any thread may call the
 // other methods.
 #pragma once
@@ -61,6 +62,7 @@ class EventTail {
   void Doze();
   std::size_t DoWork();
   void OnEvent(std::span<const std::byte> event);
+  void Forward(std::span<const std::byte> event);
   void OnBatchEnd(std::span<const std::byte> event);
   void ForwardRecovered(std::int64_t log_position);
   void PushBlock();

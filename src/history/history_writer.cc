@@ -9,6 +9,7 @@
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "history/store/store_view.h"
+#include "history/stored_books.h"
 
 namespace lockstep {
 namespace {
@@ -309,7 +310,8 @@ void HistoryWriter::RunQuery(const PendingQueries::Waiting& waiting) {
   } else if (rejects_after_gap_.load() && first_gap()) {
     status = {StatusCode::kUnavailable, "history has a gap on this node; ask another node"};
   }
-  waiting.query(StoreView(store_, row_writer_.open_orders(), std::move(status)));
+  const StoredBooks books(store_, row_writer_.reference(), stored_position());
+  waiting.query(StoreView(store_, row_writer_.open_orders(), std::move(status), &books));
 }
 
 void HistoryWriter::OnWriteFailure(const Status& status, std::int64_t took_ns) {

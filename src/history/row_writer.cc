@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "history/folds/payment_rows.h"
 #include "history/folds/report_fields.h"
 #include "history/store/history_records.h"
 #include "history/store/keys.h"
@@ -11,9 +12,13 @@
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OrderListReport.h"
+#include "lockstep_sbe/PaymentReport.h"
+#include "lockstep_sbe/Posting.h"
+#include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolPart.h"
 #include "lockstep_sbe/Trade.h"
 #include "lockstep_sbe/TransferReport.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
 #include "protocol/symbol_parts.h"
@@ -87,6 +92,7 @@ Status RowWriter::Load() {
   stored_position_ = *log_position;
   Status loaded = completeness_.Load(store_);
   loaded = loaded.ok() ? open_.Load(store_) : loaded;
+  loaded = loaded.ok() ? ledger_.Load(store_) : loaded;
   loaded = loaded.ok() ? imports_.Load() : loaded;
   return loaded.ok() ? exports_.Load() : loaded;
 }
@@ -128,6 +134,7 @@ Status RowWriter::OnEvent(std::span<const std::byte> event) {
     case sbe::HoldingUpdate::sbeTemplateId():
       in_entry_ = true;
       contracts_.OnPositionUpdate(event, rows_);
+      ledger_.OnPositionUpdate(event, rows_);
       return Status::Ok();
     case sbe::MarkPrice::sbeTemplateId():
       in_entry_ = true;
@@ -157,11 +164,29 @@ Status RowWriter::OnEvent(std::span<const std::byte> event) {
     }
     case sbe::MoveReport::sbeTemplateId():
       return OnMigrationReport(event);
-    default:
-      // A definition in an image. If a damaged snapshot was replaced by an older one, a second
-      // image follows and supersedes the first.
-      image_position_ = Decode<sbe::Trade>(event).header().position();
+    case sbe::Posting::sbeTemplateId():
+      in_entry_ = true;
+      ledger_.OnPosting(event, rows_);
+      PutWalletTransfer(event, rows_);
       return Status::Ok();
+    case sbe::PaymentReport::sbeTemplateId():
+      in_entry_ = true;
+      PutPaymentReport(event, rows_);
+      return Status::Ok();
+    case sbe::RulesActivated::sbeTemplateId():
+      ledger_.OnRulesActivated(event, folded_position_, rows_);
+      return Status::Ok();
+    default:
+      OnDefinition(event);
+      return Status::Ok();
+  }
+}
+
+// If a damaged snapshot was replaced by an older one, a second image follows and supersedes the first.
+void RowWriter::OnDefinition(std::span<const std::byte> event) {
+  ledger_.OnDefinition(event);
+  if (auto any = Decode<sbe::Trade>(event); (any.header().flags() & kEventImage) != 0) {
+    image_position_ = any.header().position();
   }
 }
 
@@ -169,6 +194,7 @@ Status RowWriter::OnReport(std::span<const std::byte> event) {
   const OrderAttributes attributes = AttributesOf(event, 2);
   if (attributes.in_contract == 0) {
     orders_.Apply(event, attributes, rows_);
+    ledger_.OnSpotReport(event, rows_);
     return Status::Ok();
   }
   LOCKSTEP_RETURN_IF_ERROR(modifications_.OnReport(event, rows_));
@@ -240,6 +266,7 @@ void RowWriter::FinishOrders() {
 void RowWriter::FinishBatch() {
   FinishOrders();
   trades_.Finish(rows_);
+  ledger_.Finish(rows_);
   std::string value;
   EncodeNumber(static_cast<std::uint64_t>(folded_position_), value);
   rows_.Put(LogPositionKey(), value);

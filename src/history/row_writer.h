@@ -22,6 +22,7 @@
 #include "history/api/history.h"
 #include "history/completeness.h"
 #include "history/folds/contract_fold.h"
+#include "history/folds/ledger_fold.h"
 #include "history/folds/modification_fold.h"
 #include "history/folds/order_fold.h"
 #include "history/folds/trade_fold.h"
@@ -31,6 +32,7 @@
 #include "history/store/store.h"
 #include "history/symbol_export.h"
 #include "history/symbol_import.h"
+#include "protocol/reference_data.h"
 
 namespace lockstep {
 
@@ -52,7 +54,7 @@ class RowWriter {
   RowWriter(const RowWriter&) = delete;
   RowWriter& operator=(const RowWriter&) = delete;
 
-  // Reads the stored log position and the open orders.
+  // Reads the stored log position, the open orders and the ledger's totals.
   [[nodiscard]] Status Load();
   void OnArrival(ArrivalHandler handler) { on_arrival_ = std::move(handler); }
 
@@ -83,6 +85,7 @@ class RowWriter {
   [[nodiscard]] bool batch_finished() const { return batch_finished_; }
   [[nodiscard]] bool is_open_ahead() const { return is_open_ahead_; }
   [[nodiscard]] const OpenOrderIndex& open_orders() const { return open_; }
+  [[nodiscard]] const ReferenceData& reference() const { return ledger_.reference(); }
 
   [[nodiscard]] std::int64_t stored_position() const { return stored_position_.load(); }
   // The number of commands in the entries that were turned into rows.
@@ -93,6 +96,7 @@ class RowWriter {
  private:
   [[nodiscard]] Status OnReport(std::span<const std::byte> event);
   [[nodiscard]] Status OnMigrationReport(std::span<const std::byte> event);
+  void OnDefinition(std::span<const std::byte> event);
   void OnBatchEnd(std::span<const std::byte> event);
   void RecordGap();
   void FinishOrders();
@@ -109,6 +113,7 @@ class RowWriter {
   TradeFold trades_;
   ContractFold contracts_;
   ModificationFold modifications_;
+  LedgerFold ledger_;
   Retention retention_;
   SymbolImport imports_;
   SymbolExport exports_;

@@ -1,11 +1,13 @@
 #include "testing/binance_api/memory_history.h"
 
 #include <algorithm>
+#include <cstddef>
 
 #include "gateway/api/command_outcome.h"
 #include "history/folds/report_fields.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/OrderListReport.h"
+#include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/Trade.h"
 #include "lockstep_sbe/TransferReport.h"
 #include "protocol/entry.h"
@@ -45,7 +47,22 @@ void MemoryHistory::Ask(std::int64_t, std::function<void(const HistoryView&)> lo
   lookup(*this);
 }
 
+std::vector<Payment> MemoryHistory::Payments(const PaymentQuery& query) const {
+  std::vector<Payment> found;
+  std::size_t matched = 0;
+  for (const auto& [key, payment] : payments_) {
+    if (payment.owner == query.account.value() && payment.kind == query.kind &&
+        payment.created_ns >= query.start_ns && payment.created_ns <= query.end_ns &&
+        (!query.matches || query.matches(payment)) && ++matched > query.skip &&
+        found.size() < query.limit) {
+      found.push_back(payment);
+    }
+  }
+  return found;
+}
+
 void MemoryHistory::OnEvent(std::span<const std::byte> message) {
+  reference_.Apply(message);
   const std::uint16_t template_id = ReadMessageHeader(message).template_id;
   if (template_id == sbe::ExecutionReport::sbeTemplateId()) {
     auto report = Decode<sbe::ExecutionReport>(message);
@@ -70,6 +87,10 @@ void MemoryHistory::OnEvent(std::span<const std::byte> message) {
       amendments_[key].push_back(*amendment);
     }
     orders_[key] = std::move(order);
+  } else if (template_id == sbe::PaymentReport::sbeTemplateId()) {
+    if (const Payment payment = DecodePayment(message); payment.is_repeat == 0) {
+      payments_[{payment.kind, payment.id}] = payment;
+    }
   } else if (template_id == sbe::Trade::sbeTemplateId()) {
     auto trade = Decode<sbe::Trade>(message);
     trades_.push_back({SymbolId(trade.header().symbol()),

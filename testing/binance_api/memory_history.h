@@ -14,11 +14,14 @@
 
 #include "base/status.h"
 #include "base/threads/event_ring.h"
+#include "history/api/books.h"
 #include "history/api/history.h"
+#include "protocol/custody.h"
+#include "protocol/reference_data.h"
 
 namespace lockstep {
 
-class MemoryHistory final : public History, private HistoryView {
+class MemoryHistory final : public History, private HistoryView, private BooksView {
  public:
   explicit MemoryHistory(EventRing::Reader& reader) : reader_(reader) {}
 
@@ -97,6 +100,17 @@ class MemoryHistory final : public History, private HistoryView {
   }
   std::vector<StoredFunding> Fundings(SymbolId, const HistoryRange&) const override { return {}; }
 
+  // Keeps the reported payments, but no ledger.
+  const BooksView& books() const override { return *this; }
+  Status read_status() const override { return status_; }
+  const ReferenceData& reference() const override { return reference_; }
+  bool IsComplete() const override { return false; }
+  StatementPage Statement(const StatementQuery&) const override { return {}; }
+  std::vector<TrialBalanceLine> TrialBalance(std::int64_t, std::int64_t) const override {
+    return {};
+  }
+  std::vector<Payment> Payments(const PaymentQuery& query) const override;
+
   void OnEvent(std::span<const std::byte> message);
 
   EventRing::Reader& reader_;
@@ -110,6 +124,9 @@ class MemoryHistory final : public History, private HistoryView {
   // By account, other cluster and number.
   std::map<std::tuple<std::uint64_t, std::string, std::uint64_t>, StoredTransfer> transfers_;
   std::vector<std::pair<SymbolId, StoredTrade>> trades_;
+  ReferenceData reference_;
+  // By kind and id, newest first.
+  std::map<std::pair<std::uint8_t, std::uint64_t>, Payment, std::greater<>> payments_;
 };
 
 }  // namespace lockstep

@@ -11,6 +11,8 @@
 #include <string>
 #include <vector>
 
+#include "history/api/books.h"
+#include "history/blocks/ledger_chunk.h"
 #include "history/history_recorder.h"
 #include "history/store/keys.h"
 #include "history/store/store.h"
@@ -42,6 +44,7 @@ class HistoryPackingTest : public RecordingFixture,
  protected:
   struct Contents {
     std::map<std::string, std::string> rows;  // without those that count the writes
+    std::vector<LedgerRow> ledger;            // decoded, because chunks end with their batch
     std::size_t blocks = 0;
   };
 
@@ -73,11 +76,15 @@ class HistoryPackingTest : public RecordingFixture,
     Contents contents;
     const auto store = HistoryStore::Open(path);
     EXPECT_TRUE(store);
-    for (char letter = 'A'; store && letter <= 'z'; ++letter) {
+    for (char letter = 'A'; store && letter <= '|'; ++letter) {
       HistoryCursor cursor(**store, HistoryKey(static_cast<HistoryTable>(letter)));
       for (bool more = letter != 'm' && cursor.SeekToFirst(); more; more = cursor.Next()) {
         if (letter <= 'Z') {
           ++contents.blocks;
+        } else if (letter == 'z') {
+          std::vector<LedgerRow> rows;
+          EXPECT_TRUE(DecodeLedgerChunk(KeyNumber64(cursor.key(), 1), cursor.value(), rows).ok());
+          contents.ledger.insert(contents.ledger.end(), rows.begin(), rows.end());
         } else {
           contents.rows.emplace(cursor.key(), cursor.value());
         }
@@ -112,6 +119,7 @@ TEST_P(HistoryPackingTest, StoresTheSameRowsAsWithoutBlocks) {
   EXPECT_GT(upgraded.blocks, 50U);
   EXPECT_TRUE(packed.rows == single.rows);
   EXPECT_TRUE(upgraded.rows == single.rows);
+  EXPECT_TRUE(packed.ledger == single.ledger);
   EXPECT_THAT(Warnings(), ::testing::IsEmpty());
 }
 

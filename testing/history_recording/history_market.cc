@@ -21,12 +21,18 @@ constexpr std::int64_t kMiddle = 1'000;
 // Tuesday, 2026-11-24 10:00 UTC: days, weeks and months end during a long run.
 constexpr std::int64_t kStartNs = 1'795'514'400'000'000'000;
 
+EngineLimits LimitsWithPostings() {
+  EngineLimits limits = EngineLimits::ForTests();
+  limits.writes_postings = true;
+  return limits;
+}
+
 }  // namespace
 
 HistoryMarket::HistoryMarket(std::uint64_t seed, std::size_t ring_bytes)
     : ring_(ring_bytes, kStallNs, [this] { ++stalls_; }),
       reader_(ring_.Attach()),
-      engine_(EngineLimits::ForTests(), ring_),
+      engine_(LimitsWithPostings(), ring_),
       driver_(engine_, ring_, clock_),
       random_(seed),
       now_ns_(kStartNs) {}

@@ -294,6 +294,8 @@ struct HistoryRange {
   [[nodiscard]] bool HasLowerBound() const { return from_id || start_ns; }
 };
 
+class BooksView;
+
 class HistoryView {
  public:
   virtual ~HistoryView() = default;
@@ -301,6 +303,9 @@ class HistoryView {
   // Why the results so far may be incomplete. kUnavailable: the requested log position has not been
   // reached. kIoError, kCorruption, kUnimplemented: a row is unreadable. Check after the last call.
   [[nodiscard]] virtual Status status() const = 0;
+
+  // The ledger and the payments (books.h).
+  [[nodiscard]] virtual const BooksView& books() const = 0;
 
   // Also finds the order of a closing.
   [[nodiscard]] virtual std::optional<StoredOrder> Order(AccountId account, SymbolId symbol,

@@ -40,6 +40,15 @@ struct OrderRecord {
 };
 static_assert(sizeof(OrderRecord) == 88);
 
+using Int128Bytes = std::array<std::uint8_t, sizeof(Int128)>;
+
+struct BookTotalsRecord {
+  std::uint8_t version;
+  Int128Bytes debits;
+  Int128Bytes credits;
+};
+static_assert(sizeof(BookTotalsRecord) == 33);
+
 struct PreventionRecord {
   std::uint8_t version;
   std::uint8_t flags;
@@ -759,6 +768,41 @@ Status DecodeNumber(std::string_view bytes, std::uint64_t& number) {
     number = record.number;
   }
   return status;
+}
+
+void EncodeBookTotals(Int128 debits, Int128 credits, std::string& out) {
+  Put(BookTotalsRecord{.version = kHistoryRecordVersion,
+                       .debits = std::bit_cast<Int128Bytes>(debits),
+                       .credits = std::bit_cast<Int128Bytes>(credits)},
+      out);
+}
+
+Status DecodeBookTotals(std::string_view bytes, Int128& debits, Int128& credits) {
+  BookTotalsRecord record{};
+  LOCKSTEP_RETURN_IF_ERROR(Read(bytes, record));
+  debits = std::bit_cast<Int128>(record.debits);
+  credits = std::bit_cast<Int128>(record.credits);
+  return Status::Ok();
+}
+
+// Drops the trailing zeros, because a transfer has none of the texts that make up most of a Payment.
+void EncodeStoredPayment(const Payment& payment, std::string& out) {
+  const auto fields = std::bit_cast<std::array<char, sizeof(Payment)>>(payment);
+  Put(kHistoryRecordVersion, out);
+  out.append(fields.data(), fields.size());
+  out.resize(out.find_last_not_of('\0') + 1);
+}
+
+Status DecodeStoredPayment(std::string_view bytes, Payment& payment) {
+  std::uint8_t version = 0;
+  LOCKSTEP_RETURN_IF_ERROR(ReadStart(bytes, version));
+  std::array<char, sizeof(Payment)> fields{};
+  if (bytes.size() > sizeof(version) + fields.size()) {
+    return {StatusCode::kCorruption, "history: a payment's row is too long"};
+  }
+  bytes.copy(fields.data(), fields.size(), sizeof(version));
+  payment = std::bit_cast<Payment>(fields);
+  return Status::Ok();
 }
 
 }  // namespace lockstep

@@ -14,9 +14,11 @@
 #include <string>
 #include <string_view>
 
+#include "base/int128.h"
 #include "base/status.h"
 #include "history/api/history.h"
 #include "protocol/candle.h"
+#include "protocol/custody.h"
 
 namespace lockstep {
 
@@ -77,5 +79,11 @@ void EncodeNumber(std::uint64_t number, std::string& out);
   return status == sbe::OrderStatus::NEW || status == sbe::OrderStatus::PARTIALLY_FILLED ||
          status == sbe::OrderStatus::PENDING_NEW;
 }
+
+void EncodeBookTotals(Int128 debits, Int128 credits, std::string& out);
+[[nodiscard]] Status DecodeBookTotals(std::string_view bytes, Int128& debits, Int128& credits);
+
+void EncodeStoredPayment(const Payment& payment, std::string& out);
+[[nodiscard]] Status DecodeStoredPayment(std::string_view bytes, Payment& payment);
 
 }  // namespace lockstep

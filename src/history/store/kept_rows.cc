@@ -16,6 +16,7 @@ namespace {
 constexpr std::size_t kPublicSymbol = 1;
 constexpr std::size_t kPublicIds = kPublicSymbol + 4;
 constexpr std::size_t kPrivateSymbol = 1 + 8;
+constexpr std::size_t kLedgerTime = 1 + 8;
 
 // The time of a row. An unreadable row never expires, so that a query reports it.
 template <class Row, class Decode, class TimeOf>
@@ -133,6 +134,9 @@ bool KeptRows::Contains(std::string_view key, std::string_view value) const {
     return !DecodeClientId(value, id).ok() || id.time_ns == 0 || id.time_ns >= since_ns ||
            std::binary_search(open_orders.begin(), open_orders.end(),
                               std::pair(SymbolId(KeyNumber32(key, kPrivateSymbol)), id.order_id));
+  }
+  if (table == HistoryTable::kLedger) {
+    return static_cast<std::int64_t>(KeyNumber64(key, kLedgerTime)) >= since_ns;
   }
   const bool is_short_candle = table == HistoryTable::kCandles &&
                                static_cast<CandleInterval>(key[kPublicIds]) == CandleInterval::k1s;

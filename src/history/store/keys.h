@@ -25,7 +25,7 @@
 
 namespace lockstep {
 
-// The first byte of each key.
+// The first byte of each key. It must sort after the upper-case letters, which blocks use.
 enum class HistoryTable : char {
   kAggregateTrades = 'a',      // symbol, aggregate trade id
   kModifications = 'b',        // account, symbol, order id, execution id
@@ -52,6 +52,9 @@ enum class HistoryTable : char {
   kPreventionsOfOrders = 'w',  // account, symbol, order id, match id
   kTransfers = 'x',            // account, length and name of the other cluster, number
   kOpenInterests = 'y',        // symbol, start of the five minutes
+  kLedger = 'z',               // account, then time, log position and index of the last row
+  kBookTotals = '{',           // asset, book, start of the minute
+  kPayments = '|',             // owner, kind, creation time, id, command index
 };
 
 // Whether the table's rows may be in blocks (row_block.h).
@@ -76,7 +79,11 @@ enum class HistoryTable : char {
     case HistoryTable::kMeta:
     case HistoryTable::kStagedOrders:
     case HistoryTable::kTransfers:
+    case HistoryTable::kBookTotals:
+    case HistoryTable::kPayments:
       return 1;
+    case HistoryTable::kLedger:
+      return 1 + 8;
     case HistoryTable::kAggregateTrades:
     case HistoryTable::kCandles:
     case HistoryTable::kExportChanges:

@@ -9,7 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "base/assert.h"
 #include "base/status.h"
+#include "history/api/books.h"
 #include "history/api/history.h"
 #include "history/store/open_order_index.h"
 #include "history/store/store.h"
@@ -18,11 +20,18 @@ namespace lockstep {
 
 class StoreView final : public HistoryView {
  public:
-  // `status` is the initial status, before any read.
-  StoreView(const HistoryStore& store, const OpenOrderIndex& open, Status status)
-      : store_(store), open_(open), status_(std::move(status)) {}
+  // `status` is the initial status, before any read. books() requires `books`.
+  StoreView(const HistoryStore& store, const OpenOrderIndex& open, Status status,
+            const BooksView* books = nullptr)
+      : store_(store), open_(open), books_(books), status_(std::move(status)) {}
 
-  [[nodiscard]] Status status() const override { return status_; }
+  [[nodiscard]] Status status() const override {
+    return status_.ok() && books_ != nullptr ? books_->read_status() : status_;
+  }
+  [[nodiscard]] const BooksView& books() const override {
+    LOCKSTEP_ASSERT(books_ != nullptr);
+    return *books_;
+  }
   [[nodiscard]] std::optional<StoredOrder> Order(AccountId account, SymbolId symbol,
                                                  OrderId order_id) const override;
   [[nodiscard]] std::optional<StoredOrder> OrderByClientId(
@@ -101,6 +110,7 @@ class StoreView final : public HistoryView {
 
   const HistoryStore& store_;
   const OpenOrderIndex& open_;
+  const BooksView* const books_;
   mutable Status status_;  // the first error
 };
 
