@@ -13,6 +13,7 @@
 #include "engine/matching_engine.h"
 #include "testing/arm64/recorded_step.h"
 #include "testing/differential/contract_generator.h"
+#include "testing/differential/custody_generator.h"
 #include "testing/differential/generator.h"
 #include "testing/differential/random_run.h"
 #include "testing/differential/request_numbers.h"
@@ -93,6 +94,17 @@ bool RecordPerpetuals(std::uint64_t seed) {
   return Record("perpetuals", plan);
 }
 
+bool RecordCustody(std::uint64_t seed) {
+  Generator market(seed);
+  CustodyGenerator custody(seed,
+                           [&](const model::ModelEngine& model) { return market.Next(model); });
+  RandomRun plan;
+  plan.seed = seed;
+  plan.run = {market.limits(), market.Opening()};
+  plan.next = [&](const model::ModelEngine& model) { return custody.Next(model); };
+  return Record("custody", plan);
+}
+
 }  // namespace
 }  // namespace lockstep::testing
 
@@ -103,7 +115,8 @@ int main(int count, char** arguments) {
     return 2;
   }
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
-    if (!lockstep::testing::RecordSpot(seed) || !lockstep::testing::RecordPerpetuals(seed)) {
+    if (!lockstep::testing::RecordSpot(seed) || !lockstep::testing::RecordPerpetuals(seed) ||
+        !lockstep::testing::RecordCustody(seed)) {
       return 1;
     }
   }

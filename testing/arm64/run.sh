@@ -44,7 +44,7 @@ say "running the engine's tests under qemu"
 quietly tests qemu-aarch64 "$output/arm64/engine_test" --gtest_brief=1
 grep -E '^\[ +(PASSED|SKIPPED) +\] [0-9]' "$output/tests.log"
 
-say "recording $seeds runs of spot markets and $seeds of perpetuals on x86-64"
+say "recording $seeds runs each of spot markets, perpetuals and custody on x86-64"
 compile x86-64 -D CMAKE_CXX_COMPILER="$(sed -n 's/^CMAKE_CXX_COMPILER:[A-Z]*=//p' "$build/CMakeCache.txt")"
 trap 'rm -f "$output/runs"' EXIT
 "$output/x86-64/record_runs" "$seeds" >"$output/runs"
@@ -52,6 +52,6 @@ trap 'rm -f "$output/runs"' EXIT
 say "playing them on both architectures"
 "$output/x86-64/play_runs" <"$output/runs" >"$output/x86-64.digests"
 qemu-aarch64 "$output/arm64/play_runs" <"$output/runs" >"$output/arm64.digests"
-[ "$(wc -l <"$output/x86-64.digests")" -eq $((2 * seeds)) ] || fail "runs are missing in $output/x86-64.digests"
+[ "$(wc -l <"$output/x86-64.digests")" -eq $((3 * seeds)) ] || fail "runs are missing in $output/x86-64.digests"
 diff "$output/x86-64.digests" "$output/arm64.digests" || fail "the digests of x86-64 (<) and arm64 (>) differ"
 say "$(awk '{entries += $4; events += $6} END {print "the digests are equal after " NR " runs, " entries " entries and " events " events"}' "$output/arm64.digests")"

@@ -5,6 +5,7 @@
 #include "base/limits.h"
 #include "protocol/commands.h"
 #include "testing/model/contracts.h"
+#include "testing/model/custody.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
@@ -325,7 +326,8 @@ void ModelEngine::SetPoolSizes(std::span<const std::byte> command) {
     limit = named == 0 ? limit : named;
     return limit >= held && limit <= largest;
   };
-  const bool valid = set(limits.max_accounts, codec.accounts(), accounts_.size(), 16'777'216) &&
+  const std::size_t accounts = std::max(accounts_.size(), Custody(*this).NeededAccounts());
+  const bool valid = set(limits.max_accounts, codec.accounts(), accounts, 16'777'216) &&
                      set(limits.max_assets, codec.assets(), assets_.size(), 4'096) &&
                      set(limits.max_symbols, codec.symbols(), symbols_.size(), 4'096) &&
                      set(limits.max_orders, codec.orders(), AllOpenOrders(), 67'108'864) &&

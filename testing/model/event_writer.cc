@@ -144,6 +144,9 @@ void EventWriter::Reject(const EventAddress& address, Reason reason, std::uint64
   Header(event, address);
   Reply(event, address);
   event.orderId(order_id).commandTemplateId(context_.template_id).reason(reason);
+  if (is_unsolicited_) {  // an order of ClosePositions
+    event.commandTemplateId(0).header().account(0).symbol(0);
+  }
   event.putClientOrderId(std::string_view(context_.client_order_id));
   Add(bytes, event);
 }

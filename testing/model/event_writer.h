@@ -14,10 +14,12 @@
 #include "lockstep_sbe/ExecType.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingChange.h"
+#include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/Liquidity.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/TransferState.h"
 #include "protocol/commands.h"
+#include "protocol/custody.h"
 #include "testing/model/futures_prices.h"
 #include "testing/model/futures_state.h"
 #include "testing/model/state.h"
@@ -209,6 +211,14 @@ class EventWriter {
                    const PositionMargins& margins);
   void FuturesWalletRow(const EventAddress& address, const Wallet& wallet, std::uint32_t asset,
                         Wide available, Wide withdrawable);
+
+  // ---- custody_events.cc ----
+  void CustodyTerms(const NetworkTerms& terms, std::uint64_t unused, bool image);
+  void AddressReport(std::uint64_t account, const PaymentAddress& address, std::int64_t listed_ns);
+  void PaymentReport(const Payment& payment);
+  void HouseFunds(sbe::LedgerBook::Value book, std::uint32_t asset, std::uint32_t contract,
+                  Wide balance, Wide collectable);
+  void PositionsClosed(std::uint32_t remaining);
 
  private:
   static void PutContractAttributes(sbe::ExecutionReport& event, const Order& order,

@@ -10,6 +10,7 @@
 #include "protocol/contracts.h"
 #include "protocol/transfers.h"
 #include "testing/model/contracts.h"
+#include "testing/model/custody.h"
 
 namespace lockstep::model {
 namespace {
@@ -154,6 +155,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
     return Reject(UNKNOWN_COMMAND);
   }
   if (IsMigrationCommand(context_.template_id) ||  // the model does not implement §12
+      (rules_ < 8 && IsCustodyCommand(context_.template_id)) ||
       (rules_ < 6 && IsContractCommand(context_.template_id)) ||
       (rules_ < 4 && IsListCommand(context_.template_id)) ||
       (rules_ < 6 && IsAccountProfileCommand(context_.template_id)) ||
@@ -228,6 +230,9 @@ RememberedRequest ModelEngine::Execute(std::span<const std::byte> command) {
 void ModelEngine::Dispatch(std::span<const std::byte> command) {
   if (IsContractCommand(context_.template_id)) {
     return Contracts(*this).Dispatch(command);
+  }
+  if (IsCustodyCommand(context_.template_id)) {
+    return Custody(*this).Dispatch(command);
   }
   switch (context_.template_id) {
     case sbe::NewOrder::SBE_TEMPLATE_ID:

@@ -5,7 +5,7 @@
 // Where to look: requests and dispatch: model_engine.cc and sequenced_requests.cc. §4:
 // order_checks.cc. §5: matching.cc. §6: order_commands.cc. §7: admin_commands.cc. §9 and §10:
 // queries.cc. §11: transfers.cc. §13: triggers.cc. §14: lists.cc. §16: auctions.cc.
-// Perpetual contracts: contracts.h.
+// Perpetual contracts: contracts.h. §20: custody.h.
 // Tests of the comparison itself override the virtual functions with wrong rules.
 // Threads: one.
 #pragma once
@@ -24,6 +24,7 @@
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/TransferIn.h"
 #include "protocol/order_attributes.h"
+#include "testing/model/custody_state.h"
 #include "testing/model/event_writer.h"
 #include "testing/model/state.h"
 
@@ -54,6 +55,7 @@ class ModelEngine {
   [[nodiscard]] const std::map<std::uint32_t, Asset>& assets() const { return assets_; }
   [[nodiscard]] const std::vector<PeerCluster>& clusters() const { return clusters_; }
   [[nodiscard]] const Futures& futures() const { return futures_; }
+  [[nodiscard]] const CustodyState& custody() const { return custody_; }
 
  protected:
   // §2: what the buyer pays for a fill.
@@ -72,6 +74,7 @@ class ModelEngine {
 
  private:
   friend class Contracts;
+  friend class Custody;
 
   // ---- model_engine.cc ----
   void ApplyCommand(std::span<const std::byte> command);
@@ -363,6 +366,7 @@ class ModelEngine {
   // Every (account, symbol) pair that has ever had an order.
   std::set<std::pair<std::uint64_t, std::uint32_t>> account_symbols_;
   Futures futures_;
+  CustodyState custody_;
   std::int64_t now_ns_ = 0;
   std::int64_t log_position_ = 0;
 

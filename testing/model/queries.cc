@@ -4,6 +4,7 @@
 #include "lockstep_sbe/Query.h"
 #include "protocol/entry.h"
 #include "testing/model/contracts.h"
+#include "testing/model/custody.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
@@ -22,7 +23,11 @@ enum Kind : std::uint8_t {
   kReference = 4,
   kAccount = 5,
   kTransfers = 6,
-  kPositions = 10
+  kPositions = 10,
+  kCustodyTerms = 11,
+  kAddresses = 12,
+  kWithdrawals = 13,
+  kHouseFunds = 14
 };
 
 }  // namespace
@@ -54,7 +59,9 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
     AddAccount(context_.account);
   }
   const auto account = accounts_.find(context_.account);
-  const bool of_all = kind == kReference || (kind == kTransfers && context_.account == 0);
+  const bool of_custody = context_.account == 0 && kind >= kCustodyTerms && kind <= kHouseFunds;
+  const bool of_all =
+      of_custody || kind == kReference || (kind == kTransfers && context_.account == 0);
   if (!of_all && !lacks_row && account == accounts_.end()) {
     reason = UNKNOWN_ACCOUNT;
   } else if (of_symbol && symbol == nullptr) {
@@ -130,6 +137,16 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
     const std::uint32_t max_rows = codec.maxRows() == 0 ? kMaxRows : codec.maxRows();
     rows = QueryTransfers(codec.getOrigClientOrderIdAsString(), codec.afterOrderId(),
                           std::min(max_rows, kMaxRows), more);
+  } else if (of_custody && kind == kCustodyTerms) {
+    rows = Custody(*this).QueryTerms(false);
+  } else if (of_custody && kind == kAddresses) {
+    rows = Custody(*this).QueryAddresses(codec.orderId());
+  } else if (of_custody && kind == kWithdrawals) {
+    const std::uint32_t max_rows = codec.maxRows() == 0 ? kMaxRows : codec.maxRows();
+    rows =
+        Custody(*this).QueryWithdrawals(codec.afterOrderId(), std::min(max_rows, kMaxRows), more);
+  } else if (of_custody) {
+    rows = Custody(*this).QueryFunds();
   } else if (reason == kPass) {
     reason = UNKNOWN_COMMAND;
   }
@@ -163,6 +180,7 @@ std::vector<Message> ModelEngine::Image() {
   for (const auto& [number, tier] : fee_tiers_) {
     events_.FeeTierDefinition(AddressOf(0, 0), fee_asset_, number, tier, true);
   }
+  Custody(*this).QueryTerms(true);
   for (const auto& [id, symbol] : symbols_) {
     for (const bool bids : {true, false}) {
       for (const std::uint64_t order_id : symbol.InPriority(bids)) {
@@ -209,6 +227,10 @@ Status ModelEngine::Audit() {
       for (const auto& [number, transfer] : cluster.open) {
         held += transfer.asset == asset_id ? transfer.amount : 0;
       }
+    }
+    for (const std::uint64_t id : custody_.open) {
+      const Payment& withdrawal = custody_.payments[id - 1];
+      held += withdrawal.asset == asset_id ? withdrawal.amount + withdrawal.fee : 0;
     }
     if (held != asset.deposits_less_withdrawals) {
       return broken("conservation of " + asset.name);

@@ -30,6 +30,12 @@ const std::set<std::string> kNotOnTheWire = {
     "BatchEnd",     "LeadershipTerm", "TransferOut",   "TransferIn",     "TransferDone",
     "TransferBack", "TransferReport", "FundsMissing",  "TransferRow",    "TransferPair",
     "MoveSymbol",   "ImportChunk",    "ImportAhead",   "MoveReport",     "SymbolPart"};
+// Only the HTTP gateways and history use these.
+const std::set<std::string> kCustodyMessages = {
+    "SetCustodyTerms", "AddDepositAddress", "AssignDepositAddress", "ListWithdrawalAddress",
+    "CreditDeposit",   "RequestWithdrawal", "AdvanceWithdrawal",    "InternalTransfer",
+    "CollectFunds",    "ClosePositions",    "CustodyTerms",         "AddressReport",
+    "PaymentReport",   "Posting",           "HouseFunds",           "PositionsClosed"};
 
 std::string ReadFile(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
@@ -81,9 +87,9 @@ TEST(ProtocolDoc, ShowsTheBytesThatTheCodecsWrite) {
   EXPECT_TRUE(tables.problems().empty()) << tables.problems().front();
 
   std::set<std::string> expected = tables.MessageNames();
-  for (const std::string& name : kNotOnTheWire) {
-    expected.erase(name);
-  }
+  std::erase_if(expected, [](const std::string& name) {
+    return kNotOnTheWire.contains(name) || kCustodyMessages.contains(name);
+  });
   EXPECT_EQ(shown, expected);
 
   const std::string document = ReadFile(kDocument);

@@ -207,7 +207,8 @@ class Player {
                        .max_account_symbols = 256,
                        .max_requests = 1'024,
                        .max_sources = 16,
-                       .newest_rules = UINT32_MAX};
+                       .newest_rules = UINT32_MAX,
+                       .writes_postings = false};
   std::int64_t position_ = 0;
   std::int64_t timestamp_ns_ = 1'000'000'000;
   std::string where_;        // the current line

@@ -98,9 +98,42 @@ std::string TemplateKey() {
   return "template " + std::to_string(Codec::sbeTemplateId());
 }
 
+std::map<std::string, std::vector<Reason>> CustodyReasons() {
+  std::map<std::string, std::vector<Reason>> table;
+  table[TemplateKey<sbe::SetCustodyTerms>()] = {UNKNOWN_ASSET, INVALID_DEFINITION, EXCHANGE_FULL,
+                                                UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::AddDepositAddress>()] = {INVALID_ADDRESS, UNKNOWN_NETWORK, EXCHANGE_FULL,
+                                                  UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::AssignDepositAddress>()] = {UNKNOWN_ACCOUNT,   ACCOUNT_DISABLED,
+                                                     EXCHANGE_FULL,     UNKNOWN_NETWORK,
+                                                     NO_UNUSED_ADDRESS, UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::ListWithdrawalAddress>()] = {
+      UNKNOWN_ACCOUNT,  INVALID_ADDRESS,    UNKNOWN_NETWORK, UNKNOWN_ADDRESS,
+      ACCOUNT_DISABLED, TOO_MANY_ADDRESSES, EXCHANGE_FULL,   UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::CreditDeposit>()] = {
+      INVALID_ADDRESS, INVALID_DEFINITION, UNKNOWN_NETWORK, PAYMENT_ID_REUSED, UNKNOWN_ADDRESS,
+      UNKNOWN_ACCOUNT, INVALID_AMOUNT,     EXCHANGE_FULL,   UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::RequestWithdrawal>()] = {
+      UNKNOWN_ACCOUNT,      ACCOUNT_DISABLED,     INVALID_ADDRESS,   INVALID_CLIENT_ORDER_ID,
+      UNKNOWN_NETWORK,      INVALID_AMOUNT,       PAYMENT_ID_REUSED, WITHDRAWALS_SUSPENDED,
+      BELOW_MIN_WITHDRAWAL, UNKNOWN_ADDRESS,      ADDRESS_TOO_NEW,   DAILY_LIMIT_REACHED,
+      EXCHANGE_FULL,        INSUFFICIENT_BALANCE, FUNDS_MISSING,     UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::AdvanceWithdrawal>()] = {
+      INVALID_DEFINITION, UNKNOWN_WITHDRAWAL,    WRONG_WITHDRAWAL_STATE, NEEDS_OTHER_APPROVER,
+      ACCOUNT_DISABLED,   WITHDRAWALS_SUSPENDED, UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::InternalTransfer>()] = {
+      UNKNOWN_ACCOUNT, ACCOUNT_DISABLED,     EXCHANGE_FULL, INVALID_DEFINITION, UNKNOWN_ASSET,
+      INVALID_AMOUNT,  INSUFFICIENT_BALANCE, FUNDS_MISSING, UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::CollectFunds>()] = {
+      UNKNOWN_ACCOUNT, EXCHANGE_FULL,  ACCOUNT_DISABLED,     INVALID_DEFINITION, UNKNOWN_SYMBOL,
+      UNKNOWN_ASSET,   INVALID_AMOUNT, INSUFFICIENT_BALANCE, UNKNOWN_COMMAND};
+  table[TemplateKey<sbe::ClosePositions>()] = {UNKNOWN_ACCOUNT, UNKNOWN_COMMAND};
+  return table;
+}
+
 // Every pair that may occur.
 Pairs Allowed() {
-  std::map<std::string, std::vector<Reason>> table;
+  std::map<std::string, std::vector<Reason>> table = CustodyReasons();
   const std::vector<Reason> every_order = {UNKNOWN_ACCOUNT,
                                            ACCOUNT_DISABLED,
                                            UNKNOWN_SYMBOL,

@@ -26,7 +26,8 @@ EngineLimits LimitsOf(const MarketSettings& settings) {
           .max_requests = 256,
           .max_sources = 4,
           .steps_in_entry = settings.steps_in_entry,
-          .omitted_safeguards = settings.omitted};
+          .omitted_safeguards = settings.omitted,
+          .writes_postings = false};
 }
 
 std::uint32_t SymbolOf(std::size_t contract) { return static_cast<std::uint32_t>(contract + 1); }

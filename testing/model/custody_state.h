@@ -1,0 +1,32 @@
+// The state of docs/matching.md §20 in simple containers. The model keeps every payment whole.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "protocol/custody.h"
+
+namespace lockstep::model {
+
+struct CustodyState {
+  struct Supplied {
+    PaymentAddress address;
+    std::uint64_t account = 0;  // 0: unused
+  };
+  struct Listed {
+    PaymentAddress address;
+    std::int64_t listed_ns = 0;
+  };
+  using Allowlist = std::array<std::optional<Listed>, 20>;
+
+  std::vector<NetworkTerms> terms;  // in order of creation
+  std::vector<Supplied> addresses;  // oldest first
+  std::map<std::uint64_t, Allowlist> allowlists;
+  std::vector<Payment> payments;    // by id − 1
+  std::vector<std::uint64_t> open;  // ids of open withdrawals, in the order of the query
+};
+
+}  // namespace lockstep::model
