@@ -143,6 +143,9 @@ void LogChecker::HandleEvent(std::span<const std::byte> event) {
   }
   books_.transfer_book.OnEvent(cluster_, event);
   positions_.OnEvent(event);
+  if (observer_ && has_command) {
+    observer_(messages_[header.commandIndex()], event);
+  }
   if (template_id == sbe::Trade::sbeTemplateId()) {
     ++trades_;
     HandleTrade(event);

@@ -10,6 +10,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <span>
 #include <string>
@@ -45,6 +46,11 @@ class LogChecker {
   // `cluster` is the cluster's name.
   LogChecker(std::string cluster, Verdict& verdict, const Books& books)
       : cluster_(std::move(cluster)), verdict_(verdict), books_(books), positions_(verdict) {}
+
+  // `observer` gets each event that a command has caused, once.
+  using Observer =
+      std::function<void(std::span<const std::byte> command, std::span<const std::byte> event)>;
+  void Observe(Observer observer) { observer_ = std::move(observer); }
 
   // A replica has executed the entry. `events`: the entry's events, without responses to queries.
   void OnEntry(Cursor& cursor, std::int64_t log_position, std::int64_t timestamp_ns,
@@ -109,6 +115,7 @@ class LogChecker {
   Verdict& verdict_;
   const Books books_;
   PositionBook positions_;
+  Observer observer_;
   std::vector<Entry> entries_;
   std::unordered_map<std::uint64_t, Account> accounts_;
   std::map<std::uint32_t, std::pair<std::uint32_t, std::uint32_t>> symbols_;  // base, quote

@@ -20,6 +20,7 @@ EngineLimits LimitsWithSeed(std::uint64_t seed) {
   EngineLimits limits = EngineLimits::ForTests();
   limits.max_requests = 16'384;
   limits.hash_seed = seed;
+  limits.writes_postings = true;
   return limits;
 }
 

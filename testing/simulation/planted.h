@@ -22,6 +22,10 @@ enum class Planted : std::uint8_t {
   kLosesAPart,         // one open order does not arrive
   kLeavesRequests,     // the remembered requests stay behind
   kAssignsTooEarly,    // the map assigns the symbol before the target has opened it
+  // Faults of the custody connectors:
+  kSharesClaimant,     // both connectors claim under one name, and always pay
+  kReleasesOnTimeout,  // a paid withdrawal is released if its confirmation gets no response
+  kRenamesDeposits,    // a retry has a new external id
 };
 
 // Wraps `engine`, which must outlive the result, in the planted fault. Returns null if the fault

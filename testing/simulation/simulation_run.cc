@@ -63,6 +63,11 @@ SimulationRun::SimulationRun(const SimulationOptions& options)
     perpetual_ =
         std::make_unique<PerpetualMarket>(*markets_.back().cluster, timeline_, options.pace);
   }
+  if (options.has_custody) {
+    custody_ = std::make_unique<SimulatedCustody>(*markets_.front().cluster,
+                                                  static_cast<std::uint64_t>(options.traders),
+                                                  timeline_, verdict_, options.planted);
+  }
   ScheduleAuctions();
   ScheduleProfileChanges();
   if (markets_.size() > 1) {
@@ -128,12 +133,19 @@ SimulationReport SimulationRun::Run() {
       report.sent_again += client->counters().sent_again;
     }
   }
+  if (custody_ != nullptr && verdict_.fault().empty()) {
+    custody_->book().Reconcile(markets_.front().cluster->AnyEngine()->ReadBalanceSheet());
+    report.payouts = custody_->book().payouts();
+  }
   report.fault = verdict_.fault();
   return report;
 }
 
 void SimulationRun::Repair() {
   is_repaired_ = true;
+  if (custody_ != nullptr) {
+    custody_->Finish();
+  }
   for (const auto& migrator : migrators_) {
     migrator->Finish();
   }
@@ -169,7 +181,7 @@ std::string SimulationRun::Missing() {
       }
     }
   }
-  return {};
+  return custody_ == nullptr ? std::string() : custody_->Missing();
 }
 
 // ---- clients ----

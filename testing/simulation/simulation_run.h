@@ -23,6 +23,7 @@
 #include "testing/simulation/pace.h"
 #include "testing/simulation/perpetual_market.h"
 #include "testing/simulation/planted.h"
+#include "testing/simulation/simulated_custody.h"
 #include "testing/simulation/symbol_migrator.h"
 #include "testing/simulation/timeline.h"
 #include "testing/simulation/transfer_book.h"
@@ -39,6 +40,7 @@ struct SimulationOptions {
   std::int32_t members = 3;   // per cluster
   std::int32_t traders = 4;   // per cluster; all clusters use the same account ids
   bool has_contract = false;  // a perpetual contract, on the last cluster
+  bool has_custody = false;   // deposits and withdrawals, on the first cluster
   bool loses_disks = false;
   Planted planted = Planted::kNothing;
   bool prints_events = false;  // on stderr
@@ -55,6 +57,7 @@ struct SimulationReport {
   std::uint64_t liquidations = 0;  // including takeovers
   std::uint64_t deleveragings = 0;
   std::uint64_t fundings = 0;  // funding payments
+  std::uint64_t payouts = 0;   // paid withdrawals
   std::uint64_t responses = 0;
   std::uint64_t repeated = 0;
   std::uint64_t sent_again = 0;
@@ -117,6 +120,7 @@ class SimulationRun {
   std::vector<std::unique_ptr<SimulatedCoordinator>> coordinators_;
   std::vector<std::unique_ptr<SymbolMigrator>> migrators_;
   std::unique_ptr<PerpetualMarket> perpetual_;  // null: no contract
+  std::unique_ptr<SimulatedCustody> custody_;   // null: no custody
   std::uint64_t epoch_ = 0;                     // of the last map
   bool is_repaired_ = false;
 };

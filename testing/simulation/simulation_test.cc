@@ -80,6 +80,11 @@ SimulationOptions OptionsForSeed(std::uint64_t seed) {
     case 3:
       options.duration_ns = 10 * kNsPerSecond;
       options.loses_disks = true;
+      options.has_custody = true;
+      break;
+    case 4:
+      options.duration_ns = 10 * kNsPerSecond;
+      options.has_custody = true;
       break;
     default:
       break;
@@ -115,6 +120,7 @@ TEST(Simulation, RandomRuns) {
     all.migrations += report.migrations;
     all.liquidations += report.liquidations;
     all.deleveragings += report.deleveragings;
+    all.payouts += report.payouts;
     all.responses += report.responses;
     all.repeated += report.repeated;
     all.sent_again += report.sent_again;
@@ -126,12 +132,13 @@ TEST(Simulation, RandomRuns) {
   std::printf(
       "seeds %lu to %lu: %.0f simulated seconds in %.1f s, %lu events, %lu commands, %lu trades, "
       "%lu transfers, %lu migrations, %lu responses, %lu requests resent, %lu repeated, "
-      "%lu crashes, %lu liquidations, %lu deleveragings\n",
+      "%lu crashes, %lu liquidations, %lu deleveragings, %lu withdrawals paid\n",
       first, first + count - 1, virtual_s, real_s, all.events, all.commands, all.trades,
       all.transfers, all.migrations, all.responses, all.sent_again, all.repeated, all.crashes,
-      all.liquidations, all.deleveragings);
+      all.liquidations, all.deleveragings, all.payouts);
   EXPECT_GT(all.trades, 10 * count);
   EXPECT_GT(all.responses, 0U);
+  EXPECT_TRUE(count < 16 || all.payouts > 0);
 }
 
 // That entry produces more than half a megabyte of events.
@@ -151,7 +158,8 @@ TEST(Simulation, AContractRunsThroughAFunding) {
 }
 
 TEST(Simulation, ASeedIsDeterministic) {
-  const SimulationOptions options = {.seed = 4'711, .duration_ns = 5'000'000'000, .clusters = 2};
+  const SimulationOptions options = {
+      .seed = 4'711, .duration_ns = 5'000'000'000, .clusters = 2, .has_custody = true};
   const SimulationReport first = RunSimulation(options);
   const SimulationReport second = RunSimulation(options);
   EXPECT_EQ(first.hash, second.hash);
@@ -166,6 +174,7 @@ std::string FaultFoundWith(Planted planted, std::int32_t clusters = 1) {
     if (const SimulationReport report =
             RunSimulation({.seed = seed,
                            .clusters = clusters,
+                           .has_custody = planted >= Planted::kSharesClaimant,
                            .loses_disks = planted == Planted::kTrustsEmptyDisk,
                            .planted = planted});
         !report.fault.empty()) {
@@ -209,6 +218,20 @@ TEST(Simulation, FindsThatRequestsStayBehind) {
 TEST(Simulation, FindsThatTheMapAssignsTheTargetTooEarly) {
   EXPECT_THAT(FaultFoundWith(Planted::kAssignsTooEarly, 2),
               testing::HasSubstr("which does not trade it"));
+}
+
+TEST(Simulation, FindsAWithdrawalPaidTwice) {
+  EXPECT_THAT(FaultFoundWith(Planted::kSharesClaimant), testing::HasSubstr("held, paid, paid"));
+}
+
+TEST(Simulation, FindsAWithdrawalPaidAndRefunded) {
+  EXPECT_THAT(FaultFoundWith(Planted::kReleasesOnTimeout),
+              testing::HasSubstr("held, paid, credited"));
+}
+
+TEST(Simulation, FindsADepositCreditedTwice) {
+  EXPECT_THAT(FaultFoundWith(Planted::kRenamesDeposits),
+              testing::HasSubstr("received, credited, credited"));
 }
 
 TEST(Simulation, FindsDisksThatLoseEntries) {

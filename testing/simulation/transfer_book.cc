@@ -6,6 +6,7 @@
 #include "gateway/event_headers.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/TransferReport.h"
 
 namespace lockstep::simulation {
@@ -14,8 +15,8 @@ void TransferBook::OnEvent(const std::string& cluster, std::span<const std::byte
   if (auto update = As<sbe::BalanceUpdate>(event)) {
     // Deposits and withdrawals have a non-zero source.
     changes_[cluster] = update->source() == 0 ? update->change() : 0;
-  } else if (As<sbe::HoldingUpdate>(event)) {
-    changes_[cluster] = 0;  // a futures wallet transfer
+  } else if (As<sbe::HoldingUpdate>(event) || As<sbe::PaymentReport, 4>(event)) {
+    changes_[cluster] = 0;  // a futures wallet transfer, or a custody payment
   } else if (As<sbe::TransferReport>(event)) {
     OnReport(cluster, event, std::exchange(changes_[cluster], 0));
   }
