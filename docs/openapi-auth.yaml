@@ -248,6 +248,33 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
+  /auth/v1/customer:
+    get:
+      operationId: showCustomer
+      summary: Any user, with accounts and API keys but no secrets. Needs SUPPORT, RISK, FINANCE or ADMIN
+      security:
+        - token: []
+        - signedRequest: []
+      parameters:
+        - name: name
+          in: query
+          description: Send either this or accountId
+          schema: {$ref: '#/components/schemas/Name'}
+        - name: accountId
+          in: query
+          description: The user's main account, or a sub-account
+          schema: {type: integer}
+      responses:
+        '200':
+          description: The user
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Customer'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+        '404': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
   /auth/v1/keys:
     get:
       operationId: showKeys
@@ -389,6 +416,7 @@ paths:
 components:
   securitySchemes:
     token: {type: http, scheme: bearer, bearerFormat: JWT}
+    signedRequest: {type: apiKey, in: header, name: X-MBX-APIKEY, description: 'With timestamp and signature, as in the admin API'}
   schemas:
     Name: {type: string, minLength: 3, maxLength: 64, pattern: '^[A-Za-z0-9._+@-]+$'}
     Password: {type: string, minLength: 12, maxLength: 1024}
@@ -399,7 +427,7 @@ components:
     Permissions:
       type: array
       minItems: 1
-      items: {type: string, enum: [READ, TRADE, TRANSFER, ADMIN, FEED]}
+      items: {type: string, enum: [READ, TRADE, TRANSFER, ADMIN, FEED, WITHDRAW, SUPPORT, RISK, FINANCE, CUSTODY]}
     Addresses:
       type: array
       maxItems: 50
@@ -432,6 +460,29 @@ components:
       properties:
         <<: *keyProperties
         secretKey: {type: string, pattern: '^[A-Za-z0-9]{64}$', description: 'Shown only once'}
+    User:
+      type: object
+      additionalProperties: false
+      required: [name, createdAt, isOperator, roles, hasAuthenticator, recoveryCodesLeft, accounts]
+      properties: &userProperties
+        name: {$ref: '#/components/schemas/Name'}
+        createdAt: {$ref: '#/components/schemas/Time'}
+        isOperator: {type: boolean}
+        roles: {type: array, items: {type: string, enum: [ADMIN, SUPPORT, RISK, FINANCE, CUSTODY]}}
+        hasAuthenticator: {type: boolean}
+        recoveryCodesLeft: {type: integer}
+        accounts:
+          type: array
+          minItems: 1
+          items: {$ref: '#/components/schemas/Account'}
+    Customer:
+      type: object
+      additionalProperties: false
+      required: [name, createdAt, isOperator, roles, hasAuthenticator, recoveryCodesLeft, accounts, isDisabled, keys]
+      properties:
+        <<: *userProperties
+        isDisabled: {type: boolean, description: 'The user cannot log in, and all keys are suspended'}
+        keys: {type: array, items: {$ref: '#/components/schemas/Key'}}
     Error:
       type: object
       additionalProperties: false
@@ -449,20 +500,7 @@ components:
       description: The user
       content:
         application/json:
-          schema:
-            type: object
-            additionalProperties: false
-            required: [name, createdAt, isOperator, hasAuthenticator, recoveryCodesLeft, accounts]
-            properties:
-              name: {$ref: '#/components/schemas/Name'}
-              createdAt: {$ref: '#/components/schemas/Time'}
-              isOperator: {type: boolean}
-              hasAuthenticator: {type: boolean}
-              recoveryCodesLeft: {type: integer}
-              accounts:
-                type: array
-                minItems: 1
-                items: {$ref: '#/components/schemas/Account'}
+          schema: {$ref: '#/components/schemas/User'}
     Tokens:
       description: The session's tokens
       content:

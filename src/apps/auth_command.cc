@@ -15,6 +15,7 @@
 #include "apps/common/serve_until_stopped.h"
 #include "apps/common/subcommands.h"
 #include "auth/crypto/master_key.h"
+#include "auth/key_store.h"
 #include "auth/permission_names.h"
 #include "auth_service/auth_service.h"
 #include "base/clock.h"
@@ -35,6 +36,7 @@ struct AuthArguments {
   bool is_closed = false;
   std::string user;
   bool is_operator = false;
+  std::vector<std::string> roles;
   bool without_authenticator = false;
   std::string api_key;
   std::string label;
@@ -98,10 +100,27 @@ void PrintUser(const User& user) {
   for (const UserAccount& account : user.accounts) {
     accounts.append(accounts.empty() ? "" : ",").append(std::to_string(account.id));
   }
+  const std::string roles = user.roles == 0 ? "" : " roles=" + PermissionText(user.roles, ',');
   std::printf("%s accounts=%s keys=%zu sessions=%zu authenticator=%s%s%s\n", user.name.c_str(),
               accounts.c_str(), user.keys.size(), user.sessions.size(),
-              user.totp_secret.empty() ? "no" : "yes", user.is_operator ? " OPERATOR" : "",
-              user.is_disabled ? " DISABLED" : "");
+              user.totp_secret.empty() ? "no" : "yes",
+              user.is_operator ? " OPERATOR" : roles.c_str(), user.is_disabled ? " DISABLED" : "");
+}
+
+// The command line has validated the names; NONE has no bit.
+std::uint32_t RoleBits(const AuthArguments& arguments) {
+  std::uint32_t roles = 0;
+  for (const std::string& name : arguments.roles) {
+    roles |= PermissionNamed(name);
+  }
+  return roles;
+}
+
+int SetRoles(const AuthArguments& arguments) {
+  return WithService(arguments, [&](AuthService& service) {
+    return ReportResult(
+        service.users().SetRoles(CommandLine(), arguments.user, RoleBits(arguments)), PrintUser);
+  });
 }
 
 int CreateUser(const AuthArguments& arguments) {
@@ -110,9 +129,9 @@ int CreateUser(const AuthArguments& arguments) {
     return Fail(password.error());
   }
   return WithService(arguments, [&](AuthService& service) {
-    return ReportResult(
-        service.users().Create(CommandLine(), arguments.user, *password, arguments.is_operator),
-        PrintUser);
+    return ReportResult(service.users().Create(CommandLine(), arguments.user, *password,
+                                               arguments.is_operator, RoleBits(arguments)),
+                        PrintUser);
   });
 }
 
@@ -296,9 +315,24 @@ void AddUserCommands(CLI::App& auth, const Shared& arguments, int& exit_code) {
     command.add_option("name", arguments->user, "The user's login name")->required();
     return command;
   };
-  with_name(Add(group, arguments, exit_code, "create",
-                "Create a user; reads the password from standard input", CreateUser))
-      .add_flag("--operator", arguments->is_operator, "Allow keys with the ADMIN permission");
+  const auto add_roles = [&](CLI::App& command, const char* name) {
+    std::vector<std::string> names = PermissionNames(kAllRoles);
+    names.emplace_back("NONE");
+    return command
+        .add_option(name, arguments->roles, "The roles that the user's keys and logins may have")
+        ->delimiter(',')
+        ->allow_extra_args(false)
+        ->check(CLI::IsMember(names));
+  };
+  CLI::App& create =
+      with_name(Add(group, arguments, exit_code, "create",
+                    "Create a user; reads the password from standard input", CreateUser));
+  create.add_flag("--operator", arguments->is_operator, "Give the user all roles, including ADMIN");
+  add_roles(create, "--roles");
+  CLI::App& roles =
+      with_name(Add(group, arguments, exit_code, "roles",
+                    "Replace a user's roles; keys and logins lose the others", SetRoles));
+  add_roles(roles, "roles")->required();
   Add(group, arguments, exit_code, "list", "List all users", ListUsers);
   with_name(Add(group, arguments, exit_code, "password",
                 "Set a new password, read from standard input, and end all sessions",
@@ -320,7 +354,9 @@ void AddKeyCommands(CLI::App& auth, const Shared& arguments, int& exit_code) {
   create.add_option("--label", arguments->label, "Description of the key");
   create.add_option("--account", arguments->account,
                     "Account id; default: the user's first account");
-  create.add_option("--permissions", arguments->permissions, "READ, TRADE, TRANSFER, ADMIN, FEED")
+  create
+      .add_option("--permissions", arguments->permissions,
+                  "READ, TRADE, TRANSFER, WITHDRAW, FEED, or roles that the user has")
       ->delimiter(',')
       ->capture_default_str();
   create.add_option("--address", arguments->addresses,

@@ -20,6 +20,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "auth/crypto/ed25519.h"
 #include "auth/crypto/hmac.h"
@@ -35,7 +36,16 @@ inline constexpr std::uint32_t kPermissionTrade = 2;     // place, change and ca
 inline constexpr std::uint32_t kPermissionTransfer = 4;  // transfer funds between own wallets
 // Definitions, statuses, deposits, withdrawals.
 inline constexpr std::uint32_t kPermissionAdmin = 8;
-inline constexpr std::uint32_t kPermissionFeed = 16;  // post index prices for contracts
+inline constexpr std::uint32_t kPermissionFeed = 16;      // post index prices for contracts
+inline constexpr std::uint32_t kPermissionWithdraw = 32;  // request and cancel own withdrawals
+// Operators' roles. ADMIN may do everything that they may.
+inline constexpr std::uint32_t kPermissionSupport = 64;   // read the admin API
+inline constexpr std::uint32_t kPermissionRisk = 128;     // also halt markets and freeze accounts
+inline constexpr std::uint32_t kPermissionFinance = 256;  // also approve withdrawals, collect fees
+inline constexpr std::uint32_t kPermissionCustody = 512;  // credit deposits and pay withdrawals
+inline constexpr std::uint32_t kReadingRoles =
+    kPermissionSupport | kPermissionRisk | kPermissionFinance;
+inline constexpr std::uint32_t kAllRoles = kPermissionAdmin | kReadingRoles | kPermissionCustody;
 
 struct KeyRecord {
   static constexpr std::int64_t kNever = INT64_MAX;
@@ -103,6 +113,12 @@ class KeyStore {
 
   // Whether the Auth service has issued this account id.
   [[nodiscard]] virtual bool IsRegistered(AccountId /*account*/) const { return false; }
+  // Returns the main account of a sub-account's owner. Any other account is its own main account.
+  [[nodiscard]] virtual AccountId MainAccountOf(AccountId account) const { return account; }
+  // Returns a main account's sub-accounts in ascending order; empty for any other account.
+  [[nodiscard]] virtual std::vector<AccountId> SubAccountsOf(AccountId /*account*/) const {
+    return {};
+  }
 };
 
 // Falls back to the second store for keys that the first does not know.
@@ -125,6 +141,14 @@ class LayeredKeyStore final : public KeyStore {
   }
   [[nodiscard]] bool IsRegistered(AccountId account) const override {
     return first_.IsRegistered(account) || second_.IsRegistered(account);
+  }
+  [[nodiscard]] AccountId MainAccountOf(AccountId account) const override {
+    const AccountId found = first_.MainAccountOf(account);
+    return found != account ? found : second_.MainAccountOf(account);
+  }
+  [[nodiscard]] std::vector<AccountId> SubAccountsOf(AccountId account) const override {
+    auto found = first_.SubAccountsOf(account);
+    return !found.empty() ? std::move(found) : second_.SubAccountsOf(account);
   }
 
  private:

@@ -12,10 +12,16 @@ struct PermissionName {
   std::string_view name;
   std::uint32_t bit;
 };
-constexpr std::array kPermissionNames = {
-    PermissionName{"READ", kPermissionRead}, PermissionName{"TRADE", kPermissionTrade},
-    PermissionName{"TRANSFER", kPermissionTransfer}, PermissionName{"ADMIN", kPermissionAdmin},
-    PermissionName{"FEED", kPermissionFeed}};
+constexpr std::array kPermissionNames = {PermissionName{"READ", kPermissionRead},
+                                         PermissionName{"TRADE", kPermissionTrade},
+                                         PermissionName{"TRANSFER", kPermissionTransfer},
+                                         PermissionName{"ADMIN", kPermissionAdmin},
+                                         PermissionName{"FEED", kPermissionFeed},
+                                         PermissionName{"WITHDRAW", kPermissionWithdraw},
+                                         PermissionName{"SUPPORT", kPermissionSupport},
+                                         PermissionName{"RISK", kPermissionRisk},
+                                         PermissionName{"FINANCE", kPermissionFinance},
+                                         PermissionName{"CUSTODY", kPermissionCustody}};
 
 }  // namespace
 

@@ -1,4 +1,4 @@
-// The names of the bits of KeyRecord::permissions: READ, TRADE, TRANSFER, ADMIN and FEED.
+// The names of the bits of KeyRecord::permissions, such as READ and TRADE.
 #pragma once
 
 #include <cstdint>

@@ -18,6 +18,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_set>
+#include <vector>
 
 #include "auth/crypto/master_key.h"
 #include "auth/key_store.h"
@@ -41,6 +42,12 @@ class RevokedKeys final : public KeyStore {
   }
   [[nodiscard]] bool IsRegistered(AccountId account) const override {
     return keys_.IsRegistered(account);
+  }
+  [[nodiscard]] AccountId MainAccountOf(AccountId account) const override {
+    return keys_.MainAccountOf(account);
+  }
+  [[nodiscard]] std::vector<AccountId> SubAccountsOf(AccountId account) const override {
+    return keys_.SubAccountsOf(account);
   }
 
   // Revokes a key immediately, and blocks until that is on disk. On an error the key is revoked,

@@ -77,7 +77,10 @@ std::optional<TokenBearer> TokenTable::FindBearer(std::string_view token,
     return std::nullopt;
   }
   auto record = ToKeyRecord(*claims);
-  if (known == sessions_.end() || known->second.forget_ns < record->expires_ns) {
+  // A refresh can only remove permissions, so of two tokens from the same second, the one with fewer permissions is the newer.
+  if (known == sessions_.end() || known->second.forget_ns < record->expires_ns ||
+      (known->second.forget_ns == record->expires_ns &&
+       (known->second.record->permissions & ~record->permissions) != 0)) {
     Keep(claims->session, {.record = record, .forget_ns = record->expires_ns});
   }
   if (tokens_.size() >= kMaxTokens) {

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "auth_service/account_owners.h"
 #include "base/os/posix_file.h"
 #include "store/open_store.h"
 
@@ -45,7 +46,8 @@ Result<std::optional<MasterKey>> KeyFromEnvironment(const char* variable) {
 
 AuthService::AuthService(std::unique_ptr<RecordStore> store, MasterKeys keys,
                          const UserSettings& settings, const Clock& clock)
-    : store_(std::move(store)),
+    : clock_(clock),
+      store_(std::move(store)),
       vault_(*store_, std::move(keys.key), std::move(keys.next), clock),
       tokens_(vault_, clock),
       users_(vault_, tokens_, clock, settings),
@@ -109,6 +111,7 @@ Result<std::unique_ptr<AuthService>> AuthService::Open(const AuthPlace& place,
     return std::unexpected(service->vault_.Problem());
   }
   LOCKSTEP_RETURN_IF_ERROR(RegisterRecordStore(StorePlaceOf(place), *service->store_));
+  LOCKSTEP_RETURN_IF_ERROR(BackfillOwners(service->vault_));
   return service;
 }
 

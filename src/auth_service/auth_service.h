@@ -46,6 +46,7 @@ class AuthService {
   [[nodiscard]] static Result<std::size_t> RotateMasterKey(const AuthPlace& place,
                                                            const Clock& clock);
 
+  [[nodiscard]] const Clock& clock() const { return clock_; }
   [[nodiscard]] Vault& vault() { return vault_; }
   [[nodiscard]] const Vault& vault() const { return vault_; }
   [[nodiscard]] TokenService& tokens() { return tokens_; }
@@ -64,6 +65,7 @@ class AuthService {
   AuthService(std::unique_ptr<RecordStore> store, MasterKeys keys, const UserSettings& settings,
               const Clock& clock);
 
+  const Clock& clock_;
   std::unique_ptr<RecordStore> store_;
   Vault vault_;
   TokenService tokens_;

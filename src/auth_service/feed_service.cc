@@ -16,6 +16,8 @@ namespace {
 // How often to poll for changes by another process, which cannot wake this one.
 constexpr std::chrono::milliseconds kPollInterval{20};
 
+}  // namespace
+
 KeyChange ToKeyChange(const ApiKey& key) {
   KeyChange change;
   change.api_key = key.api_key;
@@ -37,8 +39,6 @@ KeyChange ToKeyChange(const ApiKey& key) {
   }
   return change;
 }
-
-}  // namespace
 
 Result<std::uint64_t> FeedService::Version() {
   const auto last = vault_.store().Last();

@@ -18,6 +18,9 @@
 
 namespace lockstep {
 
+// Returns what gateways learn about a key.
+[[nodiscard]] KeyChange ToKeyChange(const ApiKey& key);
+
 class FeedService {
  public:
   // Max keys per response: about a megabyte.

@@ -9,6 +9,7 @@
 #include "auth/crypto/hmac.h"
 #include "auth/key_store.h"
 #include "auth/permission_names.h"
+#include "auth_service/user_roles.h"
 #include "base/hex.h"
 #include "base/strings.h"
 #include "net/address_list.h"
@@ -38,7 +39,8 @@ AuthResult<std::uint32_t> PermissionsOf(const std::vector<std::string>& names) {
     const std::uint32_t bit = PermissionNamed(name);
     if (bit == 0) {
       return Refuse(AuthErrorKind::kBadRequest,
-                    "Permissions are READ, TRADE, TRANSFER, ADMIN and FEED.");
+                    "Permissions are READ, TRADE, TRANSFER, WITHDRAW and FEED, and the roles "
+                    "SUPPORT, RISK, FINANCE, CUSTODY and ADMIN.");
     }
     permissions |= bit;
   }
@@ -81,8 +83,8 @@ AuthResult<bool> KeyService::Apply(const KeyAttributes& attributes, const User& 
   if (key.permissions == 0) {
     return Refuse(AuthErrorKind::kBadRequest, "A key needs at least one permission.");
   }
-  if ((key.permissions & kPermissionAdmin) != 0 && !user.is_operator) {
-    return Refuse(AuthErrorKind::kNotAllowed, "ADMIN is for operators.");
+  if (auto allowed = CheckRoles(user, key.account, key.permissions); !allowed) {
+    return allowed;
   }
   if (attributes.addresses) {
     if (attributes.addresses->size() > kMaxAddresses) {
@@ -96,6 +98,9 @@ AuthResult<bool> KeyService::Apply(const KeyAttributes& attributes, const User& 
       }
       key.addresses.push_back(AddressRangeText(*range));
     }
+  }
+  if ((key.permissions & kPermissionWithdraw) != 0 && key.addresses.empty()) {
+    return Refuse(AuthErrorKind::kBadRequest, "A key with WITHDRAW needs an IP allowlist.");
   }
   if (attributes.expires_ms) {
     if (*attributes.expires_ms != 0 && *attributes.expires_ms <= NowMs()) {

@@ -95,7 +95,7 @@ TEST_F(KeyServiceTest, RejectsInvalidOrForbiddenAttributes) {
   EXPECT_TRUE(keys().List("alice")->empty());
   ASSERT_TRUE(users().Create(caller_, "operator", kPassword, true));
   EXPECT_EQ(Code(keys().Create(caller_, "operator", {.permissions = kPermissionAdmin}, "", "")), 0);
-  EXPECT_EQ(PermissionsOf({"READ", "WITHDRAW"}).error().code, -9101);
+  EXPECT_EQ(PermissionsOf({"READ", "BORROW"}).error().code, -9101);
 }
 
 TEST_F(KeyServiceTest, RevokedKeysDoNotCountTowardsTheLimit) {

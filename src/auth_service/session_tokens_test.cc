@@ -9,9 +9,11 @@
 
 #include "auth/feed/key_change.h"
 #include "auth/feed/known_keys.h"
+#include "auth_service/account_owners.h"
 #include "auth_service/feed_service.h"
 #include "auth_service/http/auth_endpoint.h"
 #include "auth_service/service_fixture_for_test.h"
+#include "store/record_store.h"
 
 namespace lockstep {
 namespace {
@@ -93,6 +95,73 @@ TEST_F(SessionTokensTest, ALoginCannotExceedTheUsersRights) {
                                     {.permissions = kPermissionRead | kPermissionAdmin});
   ASSERT_TRUE(tokens);
   EXPECT_EQ(BearerAt(gateway_, *tokens)->record->permissions, kPermissionRead | kPermissionAdmin);
+}
+
+TEST_F(SessionTokensTest, RemovingARoleTakesItFromKeysAndSessions) {
+  EXPECT_EQ(LogInCode({.permissions = kPermissionRisk}), -9108);
+  EXPECT_EQ(Code(users().SetRoles(caller_, "alice", kPermissionTrade)), -9101);
+  ASSERT_TRUE(users().SetRoles(caller_, "alice", kPermissionRisk | kPermissionSupport));
+  const auto both = keys().Create(caller_, "alice",
+                                  {.permissions = kPermissionRisk | kPermissionSupport}, "", "");
+  const auto only = keys().Create(caller_, "alice", {.permissions = kPermissionRisk}, "", "");
+  ASSERT_TRUE(both && only);
+  const Tokens risk = LogInFor({.permissions = kPermissionRisk});
+  const Tokens support = LogInFor({.permissions = kPermissionSupport});
+  ASSERT_TRUE(BearerAt(gateway_, risk));
+
+  ASSERT_TRUE(users().SetRoles(caller_, "alice", kPermissionSupport));
+  EXPECT_FALSE(BearerAt(gateway_, risk));
+  EXPECT_TRUE(BearerAt(gateway_, support));
+  EXPECT_EQ(Code(users().Refresh(caller_, risk.refresh_token)), -9106);
+  EXPECT_EQ(gateway_.Find(both->key.api_key)->permissions, kPermissionSupport);
+  EXPECT_EQ(gateway_.Find(only->key.api_key), nullptr);
+  EXPECT_THAT(Log(), HasSubstr("SET_ROLES"));
+}
+
+TEST_F(SessionTokensTest, ASubAccountCannotBeASecondApprover) {
+  ASSERT_TRUE(users().SetRoles(caller_, "alice", kPermissionFinance));
+  ASSERT_TRUE(users().AddAccount(caller_, "alice", "second"));
+  EXPECT_EQ(LogInCode({.account = 10'002, .permissions = kPermissionFinance}), -9108);
+  EXPECT_EQ(Code(keys().Create(caller_, "alice",
+                               {.account = 10'002, .permissions = kPermissionFinance}, "", "")),
+            -9108);
+}
+
+TEST_F(SessionTokensTest, GatewaysLearnOwnersFromAStoreThatLackedThem) {
+  // More accounts than one commit holds.
+  for (const char* name : {"bob", "carol"}) {
+    Register(name);
+    for (std::size_t i = 1; i < UserService::kMaxAccounts; ++i) {
+      ASSERT_TRUE(users().AddAccount(caller_, name, "bot"));
+    }
+  }
+  RecordStore& store = service_->vault().store();
+  for (const char* prefix : {"owner", "key/^"}) {
+    const auto records = store.List(prefix, "", 1'000);
+    std::vector<RecordWrite> deletions;
+    for (const StoredRecord& record : *records) {
+      deletions.push_back({.name = record.name, .expected_version = record.version});
+    }
+    ASSERT_TRUE(store.Commit(deletions).ok());
+  }
+  Sync(gateway_);
+  EXPECT_EQ(gateway_.MainAccountOf(AccountId(10'003)), AccountId(10'003));
+
+  Open();
+  ASSERT_TRUE(users().AddAccount(caller_, "alice", "new"));
+  Sync(gateway_);
+  KnownKeys resynced;
+  resynced.Replace(gateway_);
+  EXPECT_EQ(resynced.MainAccountOf(AccountId(10'003)), AccountId(10'002));
+  EXPECT_EQ(resynced.SubAccountsOf(AccountId(10'052)).size(), 49U);
+  EXPECT_EQ(resynced.SubAccountsOf(AccountId(10'001)), std::vector{AccountId(10'102)});
+  EXPECT_TRUE(resynced.SubAccountsOf(AccountId(10'003)).empty());
+  EXPECT_EQ(resynced.key_count(), 0U);
+  EXPECT_EQ(FindOwner(service_->vault(), 10'101).value_or(""), "carol");
+
+  const std::uint64_t version = *service_->feed().Version();
+  Open();
+  EXPECT_EQ(*service_->feed().Version(), version);
 }
 
 // Otherwise a read-only session could create a key that can trade.

@@ -30,6 +30,7 @@ std::string ToJson(const User& user) {
     json.Field("password", user.password);
     json.Field("created", user.created_ms);
     json.Field("operator", user.is_operator);
+    json.Field("roles", user.roles);
     json.Field("disabled", user.is_disabled);
     json.Field("totp", user.totp_secret);
     json.Field("offeredTotp", user.offered_totp_secret);
@@ -61,6 +62,7 @@ User UserFromJson(std::string_view text) {
     fields.Take("password", user.password);
     fields.Take("created", user.created_ms);
     fields.Take("operator", user.is_operator);
+    fields.Take("roles", user.roles);
     fields.Take("disabled", user.is_disabled);
     fields.Take("totp", user.totp_secret);
     fields.Take("offeredTotp", user.offered_totp_secret);

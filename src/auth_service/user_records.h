@@ -42,7 +42,8 @@ struct User {
   std::string name = {};
   std::string password = {};  // the hash, in libsodium's format with algorithm, parameters and salt
   std::int64_t created_ms = 0;
-  bool is_operator = false;
+  bool is_operator = false;  // has all roles
+  std::uint32_t roles = 0;   // bits of kAllRoles, if the user is not an operator
   bool is_disabled = false;
   std::string totp_secret = {};          // hexadecimal; empty: no second factor
   std::string offered_totp_secret = {};  // not yet confirmed

@@ -4,6 +4,10 @@
 #include <cctype>
 
 #include "auth/feed/key_change.h"
+#include "auth/key_store.h"
+#include "auth/permission_names.h"
+#include "auth_service/account_owners.h"
+#include "auth_service/user_roles.h"
 #include "base/ascii.h"
 
 namespace lockstep {
@@ -13,6 +17,23 @@ using Transaction = Vault::Transaction;
 
 constexpr std::size_t kMaxLabelBytes = 64;
 constexpr char kNextAccount[] = "next-account";
+
+void RemoveFromKeys(Transaction& transaction, User& user, std::uint32_t permissions) {
+  std::erase_if(user.keys, [&](const std::string& api_key) {
+    const auto text = transaction.Read(KeyRecordName(api_key));
+    ApiKey key = text ? ApiKeyFromJson(*text) : ApiKey();
+    if ((key.permissions & permissions) == 0) {
+      return false;
+    }
+    key.permissions &= ~permissions;
+    if (key.permissions == 0) {
+      key.is_revoked = true;
+      key.hmac_values.clear();
+    }
+    transaction.Write(KeyRecordName(api_key), ToJson(key));
+    return key.is_revoked;
+  });
+}
 
 }  // namespace
 
@@ -60,7 +81,8 @@ AuthResult<User> UserService::Register(const Caller& caller, std::string_view na
 }
 
 AuthResult<User> UserService::Create(const Caller& caller, std::string_view name,
-                                     std::string_view password, bool is_operator) {
+                                     std::string_view password, bool is_operator,
+                                     std::uint32_t roles) {
   const auto user_name = UserName(name);
   if (!user_name) {
     return std::unexpected(user_name.error());
@@ -76,12 +98,39 @@ AuthResult<User> UserService::Create(const Caller& caller, std::string_view name
                         MakeAuthError(AuthErrorKind::kNameTaken));
     }
     User user{.name = *user_name, .password = hash, .created_ms = NowMs()};
-    user.is_operator = is_operator;
+    if (const auto good = AssignRoles(user, is_operator ? roles | kPermissionAdmin : roles);
+        !good) {
+      return std::unexpected(good.error());
+    }
     user.accounts.push_back({.id = OpenAccount(transaction), .label = "main"});
+    RecordOwner(transaction, user, user.accounts[0].id);
     transaction.Write(record, ToJson(user));
     LogDone(transaction, caller, "REGISTER", user.name,
             {{"account", std::to_string(user.accounts[0].id)},
-             {"operator", is_operator ? "true" : "false"}});
+             {"operator", user.is_operator ? "true" : "false"},
+             {"roles", PermissionText(RolesOf(user), ',')}});
+    return user;
+  });
+}
+
+AuthResult<User> UserService::SetRoles(const Caller& caller, const std::string& name,
+                                       std::uint32_t roles) {
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<User> {
+    const auto text = transaction.Read(UserRecordName(name));
+    if (!text) {
+      return Refuse(AuthErrorKind::kNotFound, "user");
+    }
+    User user = UserFromJson(*text);
+    if (const auto good = AssignRoles(user, roles); !good) {
+      return LogRefused(transaction, caller, "SET_ROLES", name, good.error());
+    }
+    const std::uint32_t denied = kAllRoles & ~RolesOf(user);
+    RemoveFromKeys(transaction, user, denied);
+    EndSessions(transaction, user,
+                [denied](const UserSession& one) { return (one.permissions & denied) != 0; });
+    transaction.Write(UserRecordName(name), ToJson(user));
+    LogDone(transaction, caller, "SET_ROLES", name,
+            {{"roles", PermissionText(RolesOf(user), ',')}});
     return user;
   });
 }
@@ -161,6 +210,7 @@ AuthResult<UserAccount> UserService::AddAccount(const Caller& caller, const std:
     }
     UserAccount account{.id = OpenAccount(transaction), .label = *label};
     user.accounts.push_back(account);
+    RecordOwner(transaction, user, account.id);
     transaction.Write(record, ToJson(user));
     LogDone(transaction, caller, "ADD_ACCOUNT", user.name,
             {{"account", std::to_string(account.id)}, {"label", account.label}});

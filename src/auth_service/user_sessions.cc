@@ -10,6 +10,7 @@
 #include "auth/feed/key_change.h"
 #include "auth/permission_names.h"
 #include "auth_service/fingerprint.h"
+#include "auth_service/user_roles.h"
 #include "auth_service/user_service.h"
 #include "base/hex.h"
 
@@ -139,10 +140,10 @@ AuthResult<bool> UserService::Apply(const SessionAttributes& attributes, const U
   if (session.permissions == 0) {
     return Refuse(AuthErrorKind::kBadRequest, "A session needs at least one permission.");
   }
-  if ((session.permissions & kPermissionAdmin) != 0 && !user.is_operator) {
-    return Refuse(AuthErrorKind::kNotAllowed, "ADMIN is for operators.");
+  if ((session.permissions & kPermissionWithdraw) != 0 && user.totp_secret.empty()) {
+    return Refuse(AuthErrorKind::kNotAllowed, "A login with WITHDRAW needs an authenticator.");
   }
-  return true;
+  return CheckRoles(user, session.account, session.permissions);
 }
 
 AuthResult<Tokens> UserService::TokensFor(const std::string& user, const UserSession& session,
@@ -184,6 +185,11 @@ AuthResult<Tokens> UserService::Refresh(const Caller& caller, std::string_view r
     }
     if (session->refresh_hash != hash) {
       return Refuse(AuthErrorKind::kNotLoggedIn);
+    }
+    // A refresh needs no code, so it must not prolong the permission to withdraw.
+    session->permissions &= ~kPermissionWithdraw;
+    if (session->permissions == 0) {
+      return Refuse(AuthErrorKind::kNotAllowed, "WITHDRAW cannot be refreshed: log in again.");
     }
     session->spent_hash = std::exchange(session->refresh_hash, Fingerprint(next));
     session->used_ms = NowMs();

@@ -37,6 +37,7 @@ def test_the_document_matches_the_endpoint_table():
 @pytest.fixture(scope="module")
 def service():
     with tempfile.TemporaryDirectory(prefix="lockstep-auth-") as data:
+        subprocess.run([LOCKSTEP, "auth", "--data", data, "user", "create", "sam", "--roles", "SUPPORT"], input=PASSWORD + "\n", text=True, check=True)
         process = subprocess.Popen([LOCKSTEP, "auth", "serve", "--data", data, "--listen", "127.0.0.1:0"], stdout=subprocess.PIPE, text=True)
         ready = dict(part.split("=", 1) for part in process.stdout.readline().split()[1:])
         yield ready["http"]
@@ -127,6 +128,11 @@ def test_every_operation_matches_its_schema(service):
     tokens = log_in(call, code=totp(secret, 1))
     call.token = call("refresh", refreshToken=tokens["refreshToken"])["accessToken"]
     walk_keys(call, codes)
+    call("showCustomer", 403, name="alice")
+    own_token, call.token = call.token, call("logIn", name="sam", password=PASSWORD, permissions=["SUPPORT"])["accessToken"]
+    assert call("showCustomer", name="alice") == call("showCustomer", accountId=created["accounts"][0]["accountId"])
+    call("showCustomer", 404, accountId=1)
+    call.token = own_token
     call("changePassword", password=PASSWORD, newPassword=PASSWORD + "!", code=codes.pop())
     sessions = call("showSessions")["sessions"]
     assert len(sessions) == 1 and sessions[0]["isThisOne"]

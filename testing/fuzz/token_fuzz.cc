@@ -15,8 +15,9 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kNowS = 1'800'000'000;
-constexpr std::uint32_t kKnownPermissions =
-    kPermissionRead | kPermissionTrade | kPermissionTransfer | kPermissionAdmin | kPermissionFeed;
+constexpr std::uint32_t kKnownPermissions = kPermissionRead | kPermissionTrade |
+                                            kPermissionTransfer | kPermissionFeed |
+                                            kPermissionWithdraw | kAllRoles;
 constexpr std::string_view kHeader = R"({"alg":"EdDSA","typ":"JWT","kid":"k1"})";
 
 void RunOne(std::string_view input) {

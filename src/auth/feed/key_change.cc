@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "auth/crypto/seal.h"
+#include "base/strings.h"
 #include "base/time_units.h"
 
 namespace lockstep {
@@ -16,6 +17,7 @@ namespace {
 enum Flag : std::uint8_t { kActive = 1, kEd25519 = 2 };
 
 constexpr char kTokenKeyMark = '%';
+constexpr char kSubAccountMark = '^';
 
 KeyChange TakeKeyChange(PlainReader& reader) {
   KeyChange change;
@@ -44,6 +46,21 @@ KeyChange TakeKeyChange(PlainReader& reader) {
 }  // namespace
 
 std::string AccountChangeName(std::uint64_t account) { return "@" + std::to_string(account); }
+
+std::string SubAccountChangeName(std::uint64_t sub_account) {
+  return kSubAccountMark + std::to_string(sub_account);
+}
+
+std::optional<AccountId> ToSubAccount(const KeyChange& change) {
+  const std::string_view name = change.api_key;
+  std::uint64_t id = 0;
+  // The change for a damaged record has no account.
+  if (!name.starts_with(kSubAccountMark) || change.account.IsNone() ||
+      !ParseExact(name.substr(1), id)) {
+    return std::nullopt;
+  }
+  return AccountId(id);
+}
 
 std::string TokenKeyChangeName(std::string_view key_id) {
   return kTokenKeyMark + std::string(key_id);

@@ -66,6 +66,12 @@ struct KeyChange {
 // Announces a new account. Such a change is never active.
 [[nodiscard]] std::string AccountChangeName(std::uint64_t account);
 
+// Announces a sub-account's owner; `account` is the main account. Such a change is never active, so
+// a gateway that does not know this kind of change ignores it.
+[[nodiscard]] std::string SubAccountChangeName(std::uint64_t sub_account);
+// Returns nullopt if the change concerns something else.
+[[nodiscard]] std::optional<AccountId> ToSubAccount(const KeyChange& change);
+
 // Announces a token signing key; `ed25519` is its public key. An inactive change withdraws the key.
 [[nodiscard]] std::string TokenKeyChangeName(std::string_view key_id);
 // Returns nullopt if the change concerns something else.

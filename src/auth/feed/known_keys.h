@@ -1,5 +1,5 @@
 // Everything that a gateway has received from the Auth service's feed: API keys, the data that
-// verifies tokens, and the registered accounts.
+// verifies tokens, the registered accounts and the owners of sub-accounts.
 //
 // Threads: as for KeyStore; one thread at a time may make changes.
 #pragma once
@@ -7,9 +7,14 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
+#include <set>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "auth/feed/key_change.h"
 #include "auth/key_store.h"
@@ -37,6 +42,8 @@ class KnownKeys final : public KeyStore {
   [[nodiscard]] bool IsRegistered(AccountId account) const override {
     return account.value() >= first_account_.load() && account.value() <= last_account_.load();
   }
+  [[nodiscard]] AccountId MainAccountOf(AccountId account) const override;
+  [[nodiscard]] std::vector<AccountId> SubAccountsOf(AccountId account) const override;
   [[nodiscard]] std::size_t key_count() const { return keys_.size(); }
 
   void Apply(const KeyChange& change);
@@ -55,6 +62,10 @@ class KnownKeys final : public KeyStore {
   KeyTable keys_;
   TokenTable tokens_;
   const LayeredKeyStore all_{keys_, tokens_};
+
+  mutable std::mutex owners_mutex_;                         // guards the following members
+  std::map<AccountId, AccountId> main_accounts_;            // by sub-account
+  std::set<std::pair<AccountId, AccountId>> sub_accounts_;  // main account and sub-account
 };
 
 }  // namespace lockstep

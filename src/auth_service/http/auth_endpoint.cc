@@ -48,6 +48,7 @@ constexpr std::array kEndpoints = {
     AuthEndpoint{kPut, "/auth/v1/key", false, &auth_api::ChangeKey},
     AuthEndpoint{kPost, "/auth/v1/key/rotation", false, &auth_api::RotateKey},
     AuthEndpoint{kDelete, "/auth/v1/key", false, &auth_api::RevokeKey},
+    AuthEndpoint{kGet, "/auth/v1/customer", false, &auth_api::ShowCustomer},
     AuthEndpoint{kGet, "/.well-known/jwks.json", false, &ShowTokenKeys},
 };
 

@@ -10,6 +10,7 @@
 #include <string>
 #include <string_view>
 
+#include "auth/key_store.h"
 #include "auth_service/action.h"
 #include "auth_service/auth_error.h"
 #include "auth_service/auth_service.h"
@@ -22,6 +23,9 @@ struct AuthRequest {
   std::string access_token;  // from the Authorization header; empty: none
   std::string query;
   std::string body;
+  std::string api_key = {};  // from the X-MBX-APIKEY header; empty: none
+  // The keys that verify a signed request; null: the service's own keys.
+  const KeyStore* keys = nullptr;
 };
 
 struct AuthEndpoint {

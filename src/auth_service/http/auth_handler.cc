@@ -18,7 +18,7 @@ constexpr std::size_t kMaxQueuedPasswords = 32;
 constexpr std::size_t kMaxQueuedOthers = 1'024;
 constexpr std::string_view kBearer = "Bearer ";
 
-AuthRequest Copy(const HttpRequest& request) {
+AuthRequest Copy(const HttpRequest& request, const KeyStore* keys) {
   const std::string_view authorization = request.Header("Authorization");
   return {.caller = {.by = "HTTP",
                      .peer = std::string(request.peer_address()),
@@ -26,7 +26,9 @@ AuthRequest Copy(const HttpRequest& request) {
           .access_token = std::string(
               authorization.starts_with(kBearer) ? authorization.substr(kBearer.size()) : ""),
           .query = std::string(request.query()),
-          .body = std::string(request.body())};
+          .body = std::string(request.body()),
+          .api_key = std::string(request.Header("X-MBX-APIKEY")),
+          .keys = keys};
 }
 
 // Hashing a password may run out of memory. The exchange may run in the same process, so catch the
@@ -44,9 +46,10 @@ AuthResult<std::string> Dispatch(const AuthEndpoint& endpoint, AuthService& serv
 }  // namespace
 
 AuthHandler::AuthHandler(AuthService& service, IoThread& loop, std::optional<MasterKey> feed_secret,
-                         std::function<void()> await_effect)
+                         std::function<void()> await_effect, const KeyStore* node_keys)
     : service_(service),
       loop_(loop),
+      node_keys_(node_keys),
       await_effect_(std::move(await_effect)),
       passwords_("passwords", ThreadKind::kBackground, kMaxQueuedPasswords),
       others_("auth", ThreadKind::kBackground, kMaxQueuedOthers) {
@@ -94,7 +97,7 @@ void AuthHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
 
 void AuthHandler::Post(const AuthEndpoint& endpoint, const HttpRequest& request,
                        const std::shared_ptr<HttpResponder>& responder) {
-  auto copy = std::make_shared<AuthRequest>(Copy(request));
+  auto copy = std::make_shared<AuthRequest>(Copy(request, node_keys_));
   const bool taken = (endpoint.is_slow ? passwords_ : others_)
                          .TryPost([this, &endpoint, copy, waiting = responder]() mutable {
                            auto response = Dispatch(endpoint, service_, *copy);

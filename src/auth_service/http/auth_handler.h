@@ -13,6 +13,7 @@
 #include <optional>
 
 #include "auth/crypto/master_key.h"
+#include "auth/key_store.h"
 #include "auth_service/auth_service.h"
 #include "auth_service/http/auth_endpoint.h"
 #include "auth_service/http/feed_waiters.h"
@@ -27,8 +28,9 @@ class AuthHandler final : public HttpHandler {
   // `feed_secret`: the secret shared with gateways in other processes; nullopt: there are none.
   // `await_effect` is called after each successful action, before the response is sent; null: the
   // response does not wait.
+  // `node_keys`: the keys of the node that embeds the service, which verify operators' requests.
   AuthHandler(AuthService& service, IoThread& loop, std::optional<MasterKey> feed_secret,
-              std::function<void()> await_effect = nullptr);
+              std::function<void()> await_effect = nullptr, const KeyStore* node_keys = nullptr);
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
   void Stop();
@@ -39,6 +41,7 @@ class AuthHandler final : public HttpHandler {
 
   AuthService& service_;
   IoThread& loop_;
+  const KeyStore* const node_keys_;
   const std::function<void()> await_effect_;
   std::optional<FeedWaiters> feed_;
   WorkQueue passwords_;

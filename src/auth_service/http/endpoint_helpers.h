@@ -29,6 +29,10 @@ inline Response Done(const AuthResult<std::string>& result) {
   return Written(result, [](const std::string&) { return std::string("{}"); });
 }
 
+// Both add members to an open object, and write no secrets.
+void WriteUser(JsonWriter& json, const User& user);
+void WriteKey(JsonWriter& json, const ApiKey& key);
+
 // Reads the only parameter that the query may have; empty: absent.
 [[nodiscard]] AuthResult<std::string> Parameter(const AuthRequest& request, std::string_view name);
 
@@ -76,6 +80,7 @@ Response OfferTotp(AuthService& service, const AuthRequest& request);
 Response ConfirmTotp(AuthService& service, const AuthRequest& request);
 Response RemoveTotp(AuthService& service, const AuthRequest& request);
 Response AddAccount(AuthService& service, const AuthRequest& request);
+Response ShowCustomer(AuthService& service, const AuthRequest& request);
 Response ShowKeys(AuthService& service, const AuthRequest& request);
 Response CreateKey(AuthService& service, const AuthRequest& request);
 Response ChangeKey(AuthService& service, const AuthRequest& request);

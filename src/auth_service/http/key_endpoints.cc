@@ -10,17 +10,6 @@
 namespace lockstep::auth_api {
 namespace {
 
-void WriteKey(JsonWriter& json, const ApiKey& key) {
-  json.Field("apiKey", key.api_key);
-  json.Field("label", key.label);
-  json.Field("accountId", key.account);
-  json.Field("algorithm", key.public_key.empty() ? "HMAC" : "ED25519");
-  json.ListField("permissions", PermissionNames(key.permissions));
-  json.ListField("addresses", key.addresses);
-  json.Field("createdAt", key.created_ms);
-  json.Field("expiresAt", key.expires_ms);
-}
-
 std::string KeyResponse(const ApiKey& key) {
   return JsonObject([&](JsonWriter& json) { WriteKey(json, key); });
 }
@@ -54,6 +43,17 @@ KeyFields ReadAttributes(JsonBody& body) {
 }
 
 }  // namespace
+
+void WriteKey(JsonWriter& json, const ApiKey& key) {
+  json.Field("apiKey", key.api_key);
+  json.Field("label", key.label);
+  json.Field("accountId", key.account);
+  json.Field("algorithm", key.public_key.empty() ? "HMAC" : "ED25519");
+  json.ListField("permissions", PermissionNames(key.permissions));
+  json.ListField("addresses", key.addresses);
+  json.Field("createdAt", key.created_ms);
+  json.Field("expiresAt", key.expires_ms);
+}
 
 std::optional<std::uint64_t> ReadAccount(JsonBody& body) {
   const auto account = body.OptionalNumber("accountId");

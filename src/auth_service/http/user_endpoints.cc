@@ -4,8 +4,10 @@
 #include <string>
 #include <vector>
 
+#include "auth/permission_names.h"
 #include "auth_service/http/endpoint_helpers.h"
 #include "auth_service/totp.h"
+#include "auth_service/user_roles.h"
 #include "base/hex.h"
 
 namespace lockstep::auth_api {
@@ -17,15 +19,7 @@ void WriteAccount(JsonWriter& json, const UserAccount& account) {
 }
 
 std::string UserResponse(const User& user) {
-  return JsonObject([&](JsonWriter& json) {
-    json.Field("name", user.name);
-    json.Field("createdAt", user.created_ms);
-    json.Field("isOperator", user.is_operator);
-    json.Field("hasAuthenticator", !user.totp_secret.empty());
-    json.Field("recoveryCodesLeft", user.recovery_hashes.size());
-    json.ObjectsField("accounts", user.accounts,
-                      [&](const UserAccount& account) { WriteAccount(json, account); });
-  });
+  return JsonObject([&](JsonWriter& json) { WriteUser(json, user); });
 }
 
 std::string TokensResponse(const Tokens& tokens) {
@@ -39,6 +33,17 @@ std::string TokensResponse(const Tokens& tokens) {
 }
 
 }  // namespace
+
+void WriteUser(JsonWriter& json, const User& user) {
+  json.Field("name", user.name);
+  json.Field("createdAt", user.created_ms);
+  json.Field("isOperator", user.is_operator);
+  json.ListField("roles", PermissionNames(RolesOf(user)));
+  json.Field("hasAuthenticator", !user.totp_secret.empty());
+  json.Field("recoveryCodesLeft", user.recovery_hashes.size());
+  json.ObjectsField("accounts", user.accounts,
+                    [&](const UserAccount& account) { WriteAccount(json, account); });
+}
 
 Response Register(AuthService& service, const AuthRequest& request) {
   JsonBody body(request.body);

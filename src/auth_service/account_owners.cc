@@ -1,0 +1,99 @@
+#include "auth_service/account_owners.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "auth/feed/key_change.h"
+#include "store/record_store.h"
+
+namespace lockstep {
+namespace {
+
+constexpr char kOwnersComplete[] = "owners-complete";
+constexpr std::size_t kUsersPerPage = 1'000;
+constexpr std::size_t kAccountsPerCommit = RecordStore::kMaxWrites / 2;
+
+std::string OwnerRecordName(std::uint64_t account) { return "owner/" + std::to_string(account); }
+
+Status RecordOwners(Vault& vault, const std::vector<User>& users) {
+  const auto recorded = vault.Transact([&](Vault::Transaction& transaction) {
+    for (const User& user : users) {
+      for (const UserAccount& account : user.accounts) {
+        RecordOwner(transaction, user, account.id);
+      }
+    }
+    return AuthResult<bool>(true);
+  });
+  return recorded ? Status::Ok() : vault.Problem();
+}
+
+Status BackfillPage(Vault& vault, const std::vector<Vault::OpenedRecord>& records) {
+  std::vector<User> batch;
+  std::size_t accounts = 0;
+  for (const Vault::OpenedRecord& record : records) {
+    if (record.text.empty()) {
+      continue;  // a damaged user must not keep the service from starting
+    }
+    User user = UserFromJson(record.text);
+    if (accounts + user.accounts.size() > kAccountsPerCommit) {
+      LOCKSTEP_RETURN_IF_ERROR(RecordOwners(vault, batch));
+      batch.clear();
+      accounts = 0;
+    }
+    accounts += user.accounts.size();
+    batch.push_back(std::move(user));
+  }
+  return RecordOwners(vault, batch);
+}
+
+}  // namespace
+
+void RecordOwner(Vault::Transaction& transaction, const User& user, std::uint64_t account) {
+  if (transaction.Read(OwnerRecordName(account))) {
+    return;
+  }
+  transaction.Write(OwnerRecordName(account), user.name);
+  if (const std::uint64_t main_account = user.accounts.at(0).id; account != main_account) {
+    const std::string name = SubAccountChangeName(account);
+    static_cast<void>(transaction.Read(KeyRecordName(name)));
+    transaction.Write(KeyRecordName(name),
+                      ToJson(ApiKey{.api_key = name, .account = main_account, .is_revoked = true}));
+  }
+}
+
+AuthResult<std::string> FindOwner(Vault& vault, std::uint64_t account) {
+  return vault.Transact([&](Vault::Transaction& transaction) -> AuthResult<std::string> {
+    const auto name = transaction.Read(OwnerRecordName(account));
+    return name ? AuthResult<std::string>(*name) : Refuse(AuthErrorKind::kNotFound, "account");
+  });
+}
+
+Status BackfillOwners(Vault& vault) {
+  const auto mark = vault.store().Read(kOwnersComplete);
+  if (!mark || mark->has_value()) {
+    return mark ? Status::Ok() : mark.error();
+  }
+  for (std::uint64_t version = 0;;) {
+    const auto page = vault.ListChanged(kUserRecords, version, kUsersPerPage);
+    if (!page) {
+      return page.error();
+    }
+    LOCKSTEP_RETURN_IF_ERROR(BackfillPage(vault, page->records));
+    if (!page->more) {
+      break;
+    }
+    version = page->records.back().version;
+  }
+  const auto marked = vault.Transact([](Vault::Transaction& transaction) {
+    if (!transaction.Read(kOwnersComplete)) {
+      transaction.Write(kOwnersComplete, "true");
+    }
+    return AuthResult<bool>(true);
+  });
+  return marked ? Status::Ok() : vault.Problem();
+}
+
+}  // namespace lockstep
