@@ -7,6 +7,10 @@ info:
     Reads need no key. Changes are signed as in Binance's spot API, require a key with the ADMIN permission, and are written to
     the audit log before they take effect. Trading does not depend on the Coordinator, because nodes and clients keep the last
     map.
+
+    The Coordinator also forwards these endpoints of openapi-admin.yaml, under /coordinator/v1: custody/* to the custody cluster;
+    deposit, withdrawal, assets, GET account, account/overview, funds, funds/collection, ledger and trial-balance to the cluster
+    in `cluster` (default: the custody cluster). They, and the actions for all clusters, accept the same roles as on a node.
 servers:
   - url: http://127.0.0.1:8060
 paths:
@@ -137,7 +141,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
     delete:
       operationId: removeCluster
-      summary: Remove a cluster that has no symbols
+      summary: Remove a cluster that has no symbols and is not the custody cluster
       parameters:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/timestamp'
@@ -145,6 +149,96 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Done'}
         '400': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/cluster/custody:
+    put:
+      operationId: setCustodyCluster
+      summary: Name the cluster for deposits and withdrawals. It cannot be changed later
+      parameters:
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {$ref: '#/components/responses/Done'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/asset:
+    post:
+      operationId: createAssetEverywhere
+      summary: Define an asset on all clusters, including those added later
+      parameters:
+        - {name: asset, in: query, required: true, schema: {type: string}}
+        - {name: scale, in: query, required: true, schema: {type: integer, minimum: 0, maximum: 8}}
+        - {name: assetId, in: query, required: true, schema: {type: integer, minimum: 1}}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {$ref: '#/components/responses/Queued'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/account/status:
+    put:
+      operationId: setAccountStatusEverywhere
+      summary: Freeze or unfreeze an account on all clusters, including those added later (RISK)
+      parameters:
+        - $ref: '#/components/parameters/accountId'
+        - {name: status, in: query, required: true, schema: {enum: [ACTIVE, DISABLED]}}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {$ref: '#/components/responses/Queued'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/account/orders:
+    delete:
+      operationId: cancelOrdersEverywhere
+      summary: Cancel an account's open orders on all clusters (RISK)
+      parameters:
+        - $ref: '#/components/parameters/accountId'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {$ref: '#/components/responses/Queued'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/account/positions:
+    delete:
+      operationId: closePositionsEverywhere
+      summary: Close an account's positions on all clusters (RISK)
+      parameters:
+        - $ref: '#/components/parameters/accountId'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {$ref: '#/components/responses/Queued'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/actions:
+    get:
+      operationId: readActions
+      summary: The first 100 pending actions; with all=true, the last 100 in any state (SUPPORT, RISK, FINANCE)
+      parameters:
+        - {name: all, in: query, required: false, schema: {type: boolean}}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: The actions, oldest first
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [actions]
+                properties:
+                  actions: {type: array, items: {$ref: '#/components/schemas/Action'}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /coordinator/v1/placement:
     put:
@@ -224,6 +318,7 @@ paths:
     put:
       operationId: changeSymbol
       summary: Forward PUT /admin/v1/symbol/status, …/filters or …/fees to the cluster that owns the symbol. That cluster responds and writes the audit log
+      description: With all=true instead of a symbol, …/status is queued for all clusters, and the response is an Action.
       parameters:
         - name: act
           in: path
@@ -238,6 +333,7 @@ paths:
         '503': {$ref: '#/components/responses/Refused'}
 components:
   parameters:
+    accountId: {name: accountId, in: query, required: true, schema: {type: integer, minimum: 1}}
     waitMs:
       name: waitMs
       in: query
@@ -277,6 +373,7 @@ components:
       required: [epoch, clusters, symbols]
       properties:
         epoch: {type: integer, minimum: 0, description: '0: no symbol has been placed yet'}
+        custodyCluster: {$ref: '#/components/schemas/Name', description: 'Absent until an operator names it'}
         clusters:
           type: array
           items:
@@ -312,6 +409,27 @@ components:
               phase: {enum: [MOVING, NAMED, SETTLED], description: 'NAMED: the target trades the symbol'}
               calledOff: {type: boolean}
               reason: {type: string, description: Why the migration was aborted}
+    Action:
+      type: object
+      additionalProperties: false
+      required: [act, number, time, parameters, complete, clusters]
+      properties:
+        act: {type: string}
+        audit: {type: integer, description: 'The line number in the audit log; absent in a list'}
+        number: {type: integer, minimum: 1, description: 'The place in the queue'}
+        time: {type: integer, description: 'When it was queued, in ms since 1970'}
+        parameters: {type: object, additionalProperties: {type: string}}
+        complete: {type: boolean, description: 'Every cluster is DONE'}
+        clusters:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [cluster, state]
+            properties:
+              cluster: {$ref: '#/components/schemas/Name'}
+              state: {enum: [DONE, REFUSED, PENDING]}
+              response: {type: object, description: 'The cluster''s response as in openapi-admin.yaml; for PENDING, the last error'}
     Nodes:
       type: array
       minItems: 1
@@ -360,6 +478,11 @@ components:
               act: {type: string}
               audit: {type: integer, description: 'The line number in the audit log'}
               epoch: {type: integer}
+    Queued:
+      description: The action is queued. Check `complete`, because a cluster may have refused it or may not have received it yet
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Action'}
     Refused:
       description: The request had no effect
       content:

@@ -1,10 +1,13 @@
 #include "coordinator/coordinator.h"
 
+#include <chrono>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
+#include "coordinator/action_driver.h"
+#include "coordinator/admin_router.h"
 #include "coordinator/map_changes.h"
 #include "coordinator/map_keeper.h"
 #include "coordinator/map_readers.h"
@@ -13,7 +16,6 @@
 #include "coordinator/transfer_driver.h"
 #include "gateway/admin/audit_reader.h"
 #include "gateway/admin/audited_actions.h"
-#include "gateway/api/parameters.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
 #include "protocol/contracts.h"
@@ -28,10 +30,11 @@ using Finish = AuditedActions::Finish;
 using Task = AuditedActions::Task;
 
 constexpr std::uint64_t kEndpoint = 2'000;  // part of the request id
-constexpr std::string_view kOwnMarkets = "/coordinator/v1/symbol";
+constexpr std::string_view kOwnRoot = "/coordinator";
 constexpr std::string_view kNodeMarkets = "/admin/v1/symbol";
-constexpr std::string_view kNodeContracts = "/admin/v1/contract";
 constexpr std::string_view kNodeAudit = "/admin/v1/audit";
+constexpr ClusterCalls::Limits kReportLimits{.deadline = std::chrono::seconds(20),
+                                             .attempt = std::chrono::seconds(20)};
 
 std::string EpochMember(std::uint64_t epoch) { return "\"epoch\":" + std::to_string(epoch); }
 
@@ -61,16 +64,6 @@ PlacedSymbol ReadPlacement(ParameterReader& reader) {
   return symbol;
 }
 
-HttpReply ToReply(HttpResult response) {
-  HttpReply reply{.status = response.status, .body = std::move(response.body)};
-  for (const std::string_view name : {"Retry-After", "Allow"}) {
-    if (const std::string_view value = response.Header(name); !value.empty()) {
-      reply.headers.emplace_back(name, value);
-    }
-  }
-  return reply;
-}
-
 }  // namespace
 
 class Coordinator::Impl final : public HttpHandler {
@@ -81,6 +74,8 @@ class Coordinator::Impl final : public HttpHandler {
         registry_(deps.loop, client_, deps.clock, [this] { OnReports(); }),
         readers_(deps.loop, deps.clock, keeper_, registry_),
         calls_(deps.loop, client_, deps.clock, [this] { return state_; }, {}),
+        report_calls_(
+            deps.loop, client_, deps.clock, [this] { return state_; }, kReportLimits),
         operator_calls_(deps.clock, calls_, deps.operator_key),
         transfers_(deps.loop, operator_calls_),
         migrations_(deps.loop, operator_calls_, keeper_),
@@ -89,12 +84,23 @@ class Coordinator::Impl final : public HttpHandler {
                   .audit = deps.audit,
                   .loop = deps.loop,
                   .endpoint = kEndpoint}),
+        action_driver_(deps.loop, deps.clock, deps.store, keeper_, operator_calls_),
+        router_({.clock = deps.clock,
+                 .keys = deps.keys,
+                 .keeper = keeper_,
+                 .calls = calls_,
+                 .report_calls = report_calls_,
+                 .actions = actions_,
+                 .driver = action_driver_}),
         audit_(deps.audit),
         loop_(deps.loop),
         clock_(deps.clock) {}
 
   Status Start() { return keeper_.Start(); }
-  void Stop() { keeper_.Stop(); }
+  void Stop() {
+    action_driver_.Stop();
+    keeper_.Stop();
+  }
   void Begin(PartitionCluster own, std::vector<PlacedSymbol> symbols) {
     keeper_.Apply(
         [own = std::move(own), symbols = std::move(symbols)](PartitionMap& map) {
@@ -115,18 +121,6 @@ class Coordinator::Impl final : public HttpHandler {
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
     const std::string_view path = request.path();
     const HttpMethod method = request.method();
-    if (method == HttpMethod::kGet && (path == "/coordinator/v1/audit" || path == kNodeAudit)) {
-      return ShowAudit(request, responder);
-    }
-    for (const std::string_view markets : {kOwnMarkets, kNodeMarkets}) {
-      if (path.starts_with(markets)) {
-        return HandleMarket(request, std::string(kNodeMarkets).append(path.substr(markets.size())),
-                            responder);
-      }
-    }
-    if (path == kNodeContracts) {
-      return HandleMarket(request, std::string(path), responder);
-    }
     if (method == HttpMethod::kGet && path == "/coordinator/v1/map") {
       readers_.HandleMap(request, std::move(responder));
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/nodes") {
@@ -140,8 +134,14 @@ class Coordinator::Impl final : public HttpHandler {
       HandleChange(request, responder);
     } else if (path == "/coordinator/v1/move") {
       HandleMigration(request, responder);
+    } else if (path == "/coordinator/v1/cluster/custody") {
+      HandleCustodyCluster(request, responder);
+    } else if (method == HttpMethod::kGet && path == "/coordinator/v1/actions") {
+      router_.ShowActions(request, responder);
+    } else if (path.starts_with(kOwnRoot)) {
+      HandleAdmin(request, std::string("/admin").append(path.substr(kOwnRoot.size())), responder);
     } else {
-      AuditedActions::Reject(*responder, MakeError(ErrorKind::kNotFound));
+      HandleAdmin(request, path, responder);
     }
   }
 
@@ -152,6 +152,7 @@ class Coordinator::Impl final : public HttpHandler {
     transfers_.Follow(keeper_.map());
     migrations_.Follow(keeper_.map());
     OnReports();
+    action_driver_.Follow(keeper_.map());
   }
 
   void OnReports() {
@@ -170,7 +171,7 @@ class Coordinator::Impl final : public HttpHandler {
   }
 
   void ShowAudit(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
-    actions_.Show("SHOW_AUDIT", request, *responder, [&](ParameterReader& reader) {
+    const auto respond = [&](ParameterReader& reader) {
       const AuditRange range = ReadAuditRange(reader);
       reader.CheckAllRead();
       if (reader.failed()) {
@@ -179,7 +180,8 @@ class Coordinator::Impl final : public HttpHandler {
       ReadAuditLines(audit_, loop_, range, [responder](ApiResponse response) {
         responder->Send({.status = response.status, .body = std::move(response.body)});
       });
-    });
+    };
+    actions_.Show("SHOW_AUDIT", request, *responder, respond, kReadingRoles);
   }
 
   // ---- map changes ----
@@ -210,6 +212,18 @@ class Coordinator::Impl final : public HttpHandler {
     }
   }
 
+  void HandleCustodyCluster(const HttpRequest& request,
+                            const std::shared_ptr<HttpResponder>& responder) {
+    if (request.method() != HttpMethod::kPut) {
+      return AuditedActions::Reject(*responder, MakeRouteError("PUT"));
+    }
+    actions_.Run("SET_CUSTODY_CLUSTER", request, responder, [this](ParameterReader& reader) {
+      return ChangeTask([name = std::string(reader.Mandatory("cluster"))](PartitionMap& map) {
+        return SetCustodyCluster(map, name);
+      });
+    });
+  }
+
   void HandleMigration(const HttpRequest& request,
                        const std::shared_ptr<HttpResponder>& responder) {
     if (request.method() == HttpMethod::kPost) {
@@ -238,40 +252,22 @@ class Coordinator::Impl final : public HttpHandler {
     };
   }
 
-  // ---- markets: the clusters' admin API ----
+  // ---- the clusters' admin API ----
 
   // `path` is the same request's path on a node.
-  void HandleMarket(const HttpRequest& request, const std::string& path,
-                    const std::shared_ptr<HttpResponder>& responder) {
-    auto relayed = std::make_shared<RelayedRequest>(ToRelayedRequest(request));
-    relayed->target = path;
-    if (!request.query().empty()) {
-      relayed->target.append("?").append(request.query());
-    }
-    if (request.method() == HttpMethod::kPost && path == kNodeMarkets) {
-      return actions_.Run("LIST_SYMBOL", request, responder, [&](ParameterReader& reader) {
+  void HandleAdmin(const HttpRequest& request, std::string_view path,
+                   const std::shared_ptr<HttpResponder>& responder) {
+    if (request.method() == HttpMethod::kGet && path == kNodeAudit) {
+      ShowAudit(request, responder);
+    } else if (request.method() == HttpMethod::kPost && path == kNodeMarkets) {
+      actions_.Run("LIST_SYMBOL", request, responder, [&](ParameterReader& reader) {
         const PlacedSymbol symbol = ReadPlacement(reader);
         reader.IgnoreOthers();
-        return ListingTask(symbol, relayed);
+        return ListingTask(symbol, ToNodeRequest(request, path));
       });
+    } else {
+      router_.Handle(request, path, responder);
     }
-    // The cluster checks the signature and writes its own audit log.
-    Parameters parameters;
-    if (parameters.AddUrlEncoded(request.query(), request.body())) {
-      return AuditedActions::Reject(*responder, MakeError(ErrorKind::kIllegalEncoding));
-    }
-    const Parameter* const name = parameters.Find("symbol");
-    if (name == nullptr) {
-      return AuditedActions::Reject(*responder,
-                                    MakeError(ErrorKind::kMandatoryParameter, "symbol"));
-    }
-    const PlacedSymbol* const placed = keeper_.map().FindSymbol(name->value);
-    if (placed == nullptr) {
-      return AuditedActions::Reject(*responder, MakeError(ErrorKind::kInvalidSymbol));
-    }
-    calls_.Send(
-        placed->cluster, ClusterCalls::Recipient::kLeader, relayed,
-        [responder](HttpResult response) { responder->Send(ToReply(std::move(response))); });
   }
 
   // Creates the market first, then adds it to the map; until then no node accepts orders for it. If
@@ -301,10 +297,13 @@ class Coordinator::Impl final : public HttpHandler {
   MapReaders readers_;
   std::shared_ptr<const PartitionState> state_;
   ClusterCalls calls_;
+  ClusterCalls report_calls_;
   OperatorCalls operator_calls_;
   TransferDriver transfers_;
   MigrationDriver migrations_;
   AuditedActions actions_;
+  ActionDriver action_driver_;
+  AdminRouter router_;
   AuditLog& audit_;
   IoThread& loop_;
   const Clock& clock_;

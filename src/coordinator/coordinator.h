@@ -1,7 +1,7 @@
 // The Coordinator service, without its listener: it records which cluster owns each symbol, and
 // reports which nodes lead. docs/openapi-coordinator.yaml describes its API.
 //
-// Shape: everything runs on the given loop, except for the store's thread. Trading does not depend
+// Shape: everything runs on the given loop, except for the store's threads. Trading does not depend
 // on the Coordinator, because nodes and clients keep the last map.
 // Lifetime: construct it before the loop starts; destroy it after the loop and the audit log have
 // stopped.
@@ -31,7 +31,7 @@ class Coordinator {
     AuditLog& audit;
     IoThread& loop;
     RecordStore& store;
-    // The key for driving transfers and migrations between clusters. Empty: both are disabled.
+    // The key for transfers, migrations and actions on all clusters. Empty: they are disabled.
     OperatorCalls::Key operator_key = {};
   };
   explicit Coordinator(const Dependencies& deps);
@@ -47,7 +47,7 @@ class Coordinator {
   void Begin(PartitionCluster own, std::vector<PlacedSymbol> symbols);
 
   [[nodiscard]] std::vector<WebRoute> Routes();
-  // Forwards admin requests about markets to the clusters. Serves the /admin route in a process
+  // Forwards admin requests to the clusters. Serves the /admin route in a process
   // that has no markets of its own.
   [[nodiscard]] HttpHandler& admin();
 

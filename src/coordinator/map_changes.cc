@@ -7,6 +7,12 @@
 namespace lockstep {
 namespace {
 
+Status CustodyIsFixed(const PartitionMap& map) {
+  return {StatusCode::kAlreadyExists,
+          "cluster " + map.custody_cluster +
+              " must remain the custody cluster: its log holds the deposit ids"};
+}
+
 Status Adopt(PartitionMap& map, PartitionMap changed) {
   if (std::string problem = ValidationError(changed); !problem.empty()) {
     return {StatusCode::kInvalidArgument, std::move(problem)};
@@ -40,6 +46,9 @@ Status RemoveCluster(PartitionMap& map, std::string_view name) {
   if (map.FindCluster(name) == nullptr) {
     return {StatusCode::kNotFound, "there is no cluster " + std::string(name)};
   }
+  if (name == map.custody_cluster) {
+    return CustodyIsFixed(map);
+  }
   const auto owned = std::ranges::find(map.symbols, name, &PlacedSymbol::cluster);
   if (owned != map.symbols.end()) {
     return {StatusCode::kAlreadyExists,
@@ -47,6 +56,15 @@ Status RemoveCluster(PartitionMap& map, std::string_view name) {
   }
   std::erase_if(map.clusters, [name](const PartitionCluster& one) { return one.name == name; });
   return Status::Ok();
+}
+
+Status SetCustodyCluster(PartitionMap& map, std::string_view name) {
+  if (!map.custody_cluster.empty() && map.custody_cluster != name) {
+    return CustodyIsFixed(map);
+  }
+  PartitionMap changed = map;
+  changed.custody_cluster = name;
+  return Adopt(map, std::move(changed));
 }
 
 Status PlaceSymbol(PartitionMap& map, const PlacedSymbol& symbol) {

@@ -15,8 +15,11 @@ namespace lockstep {
 
 // Adds a cluster, or replaces the addresses of an existing one. kInvalidArgument.
 [[nodiscard]] Status SetCluster(PartitionMap& map, const PartitionCluster& cluster);
-// kNotFound; kAlreadyExists: the cluster still owns symbols.
+// kNotFound; kAlreadyExists: the cluster still owns symbols, or is the custody cluster.
 [[nodiscard]] Status RemoveCluster(PartitionMap& map, std::string_view name);
+// Names the custody cluster permanently: only its log knows which deposits have been credited.
+// kInvalidArgument; kAlreadyExists: another cluster has been named.
+[[nodiscard]] Status SetCustodyCluster(PartitionMap& map, std::string_view name);
 // Assigns an unowned symbol to a cluster. Does nothing if that cluster already owns the symbol.
 // kInvalidArgument; kAlreadyExists: another cluster owns it.
 [[nodiscard]] Status PlaceSymbol(PartitionMap& map, const PlacedSymbol& symbol);

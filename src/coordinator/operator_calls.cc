@@ -1,10 +1,13 @@
 #include "coordinator/operator_calls.h"
 
 #include <cstdint>
+#include <cstdlib>
 #include <memory>
 #include <span>
+#include <utility>
 
 #include "auth/crypto/hmac.h"
+#include "auth/key_store.h"
 #include "base/hex.h"
 #include "base/time_units.h"
 #include "net/http_request.h"
@@ -25,13 +28,39 @@ std::string ErrorMessage(const std::string& body_text) {
       .value_or(body_text);
 }
 
+OperatorCalls::Key EnvironmentKeyOr(OperatorCalls::Key fallback) {
+  const char* const api_key = std::getenv("LOCKSTEP_COORDINATOR_API_KEY");
+  const char* const secret = std::getenv("LOCKSTEP_COORDINATOR_API_SECRET");
+  if (api_key == nullptr || secret == nullptr) {
+    return fallback;
+  }
+  const NamedKey key{
+      .api_key = api_key,
+      .record = std::make_shared<const KeyRecord>(AccountId(), kPermissionAdmin, true, secret)};
+  return [key] { return std::optional(key); };
+}
+
 }  // namespace
 
+OperatorCalls::OperatorCalls(const Clock& clock, ClusterCalls& calls, Key key)
+    : clock_(clock), calls_(calls), key_(EnvironmentKeyOr(std::move(key))) {}
+
 void OperatorCalls::Send(const std::string& cluster, HttpMethod method, std::string_view path,
-                         RestParameters parameters, Text done, Text failed) {
+                         RestParameters parameters, Text done, const Text& failed) {
+  const auto on_response = [cluster, done = std::move(done), failed](const HttpResult& response) {
+    response.status == kHttpOk ? done(response.body)
+                               : failed("cluster " + cluster + ": " + ErrorMessage(response.body));
+  };
+  if (!TrySend(cluster, method, path, std::move(parameters), on_response)) {
+    failed("no operator key is available");
+  }
+}
+
+bool OperatorCalls::TrySend(const std::string& cluster, HttpMethod method, std::string_view path,
+                            RestParameters parameters, ClusterCalls::Done done) {
   const auto key = key_();
   if (!key) {
-    return failed("no operator key is available");
+    return false;
   }
   parameters.Add("recvWindow", std::uint64_t{kRecvWindowMs});
   parameters.Add("timestamp", static_cast<std::uint64_t>(clock_.WallNs() / kNsPerUs));
@@ -49,13 +78,8 @@ void OperatorCalls::Send(const std::string& cluster, HttpMethod method, std::str
     request->headers.emplace_back("Content-Type", "application/x-www-form-urlencoded");
     request->body = std::move(text);
   }
-  calls_.Send(
-      cluster, ClusterCalls::Recipient::kLeader, std::move(request),
-      [cluster, done = std::move(done), failed = std::move(failed)](const HttpResult& response) {
-        response.status == kHttpOk
-            ? done(response.body)
-            : failed("cluster " + cluster + ": " + ErrorMessage(response.body));
-      });
+  calls_.Send(cluster, ClusterCalls::Recipient::kLeader, std::move(request), std::move(done));
+  return true;
 }
 
 }  // namespace lockstep

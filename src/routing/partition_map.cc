@@ -134,6 +134,9 @@ std::string ValidationError(const PartitionMap& map) {
       return "cluster " + cluster.name + " appears twice";
     }
   }
+  if (!map.custody_cluster.empty() && !clusters.contains(map.custody_cluster)) {
+    return "there is no cluster " + map.custody_cluster + " to be the custody cluster";
+  }
   std::set<std::string_view> names;
   std::set<std::uint32_t> ids;
   const std::string* contract_cluster = nullptr;  // the cluster that owns the contracts
@@ -203,6 +206,9 @@ std::string ToJson(const PartitionMap& map) {
       json.Field("symbolId", symbol.id);
       json.Field("cluster", symbol.cluster);
     });
+    if (!map.custody_cluster.empty()) {
+      json.Field("custodyCluster", map.custody_cluster);
+    }
     if (!map.migrations.empty()) {
       json.ObjectsField("moves", map.migrations,
                         [&](const ListedMigration& migration) { WriteMigration(json, migration); });
@@ -245,6 +251,7 @@ Result<PartitionMap> ParsePartitionMap(std::string_view json) {
                                   .id = static_cast<std::uint32_t>(symbol.Number("symbolId")),
                                   .cluster = symbol.Text("cluster")});
         });
+        reader.Take("custodyCluster", read.custody_cluster);
         Status status = Status::Ok();
         reader.TakeEach("moves", [&](const JsonReader& from) {
           ListedMigration& migration = read.migrations.emplace_back();

@@ -76,6 +76,7 @@ struct PartitionMap {
   std::vector<PartitionCluster> clusters;
   std::vector<PlacedSymbol> symbols;
   std::vector<ListedMigration> migrations{};
+  std::string custody_cluster{};  // handles all deposits and withdrawals; empty: not named yet
 
   // Each returns null if the name is unknown.
   [[nodiscard]] const PartitionCluster* FindCluster(std::string_view name) const;

@@ -1,0 +1,128 @@
+#include "coordinator/action_delivery.h"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "client/rest/rest_request.h"
+#include "gateway/admin/actions/admin_error.h"
+#include "gateway/api/api_error.h"
+#include "net/client/http_client.h"
+#include "net/http_request.h"
+#include "protocol/text/json_reader.h"
+
+namespace lockstep {
+namespace {
+
+std::int64_t ErrorCodeIn(const std::string& body) {
+  rapidjson::Document document;
+  return ParseJson(body, document) ? JsonReader(document).Number("code") : 0;
+}
+
+DeliveryState JudgeResponse(const HttpResult& response) {
+  if (response.status == kHttpOk) {
+    return DeliveryState::kDone;
+  }
+  const std::int64_t code = ErrorCodeIn(response.body);
+  if (code == MakeAdminError(AdminErrorKind::kUnknownAccount).code) {
+    return DeliveryState::kNoAccount;
+  }
+  // An outage, a rate limit, or a problem with the Coordinator's key or clock says nothing about the action.
+  const bool is_about_action =
+      (response.status == 400 || response.status == 404 || response.status == 409) && code != 0 &&
+      code != MakeError(ErrorKind::kOutsideRecvWindow).code &&
+      code != MakeError(ErrorKind::kInvalidSignature).code &&
+      code != MakeError(ErrorKind::kRejectedApiKey).code;
+  return is_about_action ? DeliveryState::kRefused : DeliveryState::kPending;
+}
+
+void CallCluster(OperatorCalls& calls, const std::string& cluster, HttpMethod method,
+                 std::string_view path, const RestParameters& parameters, const OnDelivery& done) {
+  const auto on_response = [cluster, done](const HttpResult& response) {
+    rapidjson::Document document;
+    done({.cluster = cluster,
+          .state = JudgeResponse(response),
+          .response = ParseJson(response.body, document) ? response.body : ""});
+  };
+  if (!calls.TrySend(cluster, method, path, parameters, on_response)) {
+    done({.cluster = cluster, .response = R"({"msg":"The Coordinator has no operator key."})"});
+  }
+}
+
+void SendQueued(OperatorCalls& calls, const ActionQueue::Due& due, const std::string& nonce,
+                const OnDelivery& done) {
+  RestParameters parameters;
+  for (const auto& [name, value] : due.action.parameters) {
+    parameters.Add(name, value);
+  }
+  parameters.Add("nonce", nonce);
+  CallCluster(calls, due.cluster, due.action.endpoint->method, due.action.endpoint->path,
+              parameters, done);
+}
+
+// Returns the asset that `action` defines as JSON, if the list has it with the same id and scale.
+std::string FindSameAsset(const std::string& list, const QueuedAction& action) {
+  rapidjson::Document assets;
+  if (!ParseJson(list, assets) || !assets.IsArray()) {
+    return {};
+  }
+  for (const rapidjson::Value& asset : assets.GetArray()) {
+    JsonReader reader(asset);
+    if (reader.Text("asset") == action.parameters.at("asset") &&
+        std::to_string(reader.Number("assetId")) == action.parameters.at("assetId") &&
+        std::to_string(reader.Number("scale")) == action.parameters.at("scale")) {
+      return SerializeJson(asset);
+    }
+  }
+  return {};
+}
+
+// A cluster refuses an asset that it already has, but then the action has reached its goal.
+void CheckExistingAsset(OperatorCalls& calls, const QueuedAction& action,
+                        const ClusterOutcome& refusal, const OnDelivery& done) {
+  CallCluster(calls, refusal.cluster, HttpMethod::kGet, "/admin/v1/assets", {},
+              [action, refusal, done](const ClusterOutcome& list) {
+                if (list.state == DeliveryState::kPending) {
+                  return done(list);
+                }
+                const std::string asset = FindSameAsset(list.response, action);
+                if (asset.empty()) {
+                  return done(refusal);
+                }
+                done({.cluster = list.cluster, .state = DeliveryState::kDone, .response = asset});
+              });
+}
+
+// A new cluster that has not activated its rules yet cannot freeze an account without a row.
+void OpenAndFreeze(OperatorCalls& calls, const ActionQueue::Due& due, const OnDelivery& done) {
+  RestParameters parameters;
+  parameters.Add("accountId", due.action.parameters.at("accountId"));
+  CallCluster(
+      calls, due.cluster, HttpMethod::kPost, "/admin/v1/account", parameters,
+      [&calls, due, done](const ClusterOutcome& opened) {
+        if (opened.state != DeliveryState::kDone &&
+            ErrorCodeIn(opened.response) != MakeAdminError(AdminErrorKind::kAlreadyExists).code) {
+          return done(opened);
+        }
+        // The first nonce would get the first response again.
+        SendQueued(calls, due, due.action.nonce + "-opened", done);
+      });
+}
+
+}  // namespace
+
+void DeliverAction(OperatorCalls& calls, const ActionQueue::Due& due, const OnDelivery& done) {
+  SendQueued(calls, due, due.action.nonce, [&calls, due, done](const ClusterOutcome& outcome) {
+    const QueuedAction& action = due.action;
+    if (outcome.state == DeliveryState::kRefused &&
+        action.endpoint->id == AdminEndpointId::kCreateAsset) {
+      CheckExistingAsset(calls, action, outcome, done);
+    } else if (outcome.state == DeliveryState::kNoAccount && action.IsFreeze()) {
+      OpenAndFreeze(calls, due, done);
+    } else {
+      done(outcome);
+    }
+  });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,68 @@
+// Delivers the queued admin actions to every cluster, one at a time and in order.
+//
+// An action is stored before it is sent, and its outcome before the next one is sent. After a crash
+// in between, any Coordinator sends it again with the same nonce. A cluster that is down delays
+// only its own actions.
+// Threads: the owner calls Stop; everything else, including callbacks, runs on the loop. The store is used on a worker thread.
+// Lifetime: same as ClusterCalls.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/clock.h"
+#include "base/status.h"
+#include "base/threads/work_queue.h"
+#include "coordinator/action_queue.h"
+#include "coordinator/map_keeper.h"
+#include "coordinator/operator_calls.h"
+#include "coordinator/queued_action.h"
+#include "net/io_thread.h"
+#include "routing/partition_map.h"
+#include "store/record_store.h"
+
+namespace lockstep {
+
+class ActionDriver {
+ public:
+  using OnAction = std::function<void(const Result<QueuedAction>&)>;
+  using OnList = std::function<void(const Result<std::vector<QueuedAction>>&)>;
+
+  ActionDriver(IoThread& loop, const Clock& clock, RecordStore& store, const MapKeeper& keeper,
+               OperatorCalls& calls);
+  void Stop();
+
+  void Follow(const PartitionMap& map);
+  // Queues the action. Calls `done` when each cluster has responded or failed, or after a few
+  // seconds. The text of an error says whether the action may have been queued.
+  void Submit(const QueuedAction& action, const OnAction& done);
+  void List(bool only_pending, const OnList& done);
+
+ private:
+  // Runs `work` on the worker, then `done` on the loop.
+  template <class T>
+  void WithQueue(std::function<Result<T>()> work, std::function<void(const Result<T>&)> done);
+  void Poll();
+  void OnOutcome(std::uint64_t number, const ClusterOutcome& outcome);
+  void Await(std::uint64_t number, std::int64_t until_ns, const OnAction& done);
+  // Adds the reasons to the pending outcomes. Returns whether all of them have one.
+  bool ExplainPending(QueuedAction& action) const;
+
+  IoThread& loop_;
+  const Clock& clock_;
+  const MapKeeper& keeper_;
+  OperatorCalls& calls_;
+  ActionQueue queue_;
+  ActionQueue::Members members_;
+  std::size_t polls_in_flight_ = 0;
+  std::set<std::string> busy_;  // clusters with a delivery in flight, or pausing after a failure
+  std::map<std::string, std::string> failures_;  // by cluster: the response to a failed delivery
+  WorkQueue worker_;
+};
+
+}  // namespace lockstep

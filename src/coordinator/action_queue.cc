@@ -1,0 +1,311 @@
+#include "coordinator/action_queue.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/strings.h"
+#include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+namespace {
+
+constexpr char kHeadRecord[] = "action-queue";
+constexpr char kActionRecords[] = "action/";
+// Longer than any recvWindow, so a signed request is a duplicate for as long as it is valid.
+constexpr std::int64_t kDuplicateWindowMs = 120'000;
+
+struct QueuePlace {
+  std::uint64_t joined = 0;  // the last number when the cluster joined
+  std::uint64_t passed = 0;  // the cluster awaits no action up to this number
+
+  friend bool operator==(const QueuePlace&, const QueuePlace&) = default;
+};
+
+// Every commit writes the head, so its version serializes all changes to the queue.
+struct QueueHead {
+  std::uint64_t version = 0;
+  std::uint64_t epoch = 0;
+  std::uint64_t last = 0;
+  std::map<std::string, QueuePlace> places;  // by cluster
+};
+
+// These names sort by number.
+std::string ActionRecordName(std::uint64_t number) {
+  constexpr std::size_t kDigits = 20;
+  const std::string digits = std::to_string(number);
+  return std::string(kActionRecords).append(kDigits - digits.size(), '0').append(digits);
+}
+
+std::string StatusRecordName(const QueuedAction& action) {
+  return "action-status/" + action.parameters.at("accountId");
+}
+
+std::string_view RecordText(const StoredRecord& record) {
+  return {reinterpret_cast<const char*>(record.value.data()), record.value.size()};
+}
+
+RecordWrite TextWrite(std::string name, std::string_view text, std::uint64_t version) {
+  const auto bytes = AsBytes(text);
+  return {.name = std::move(name),
+          .value = std::vector(bytes.begin(), bytes.end()),
+          .expected_version = version};
+}
+
+// A missing record is empty and has version 0.
+Result<StoredRecord> ReadOrEmpty(RecordStore& store, const std::string& name) {
+  const auto record = store.Read(name);
+  return record ? Result<StoredRecord>(record->value_or(StoredRecord()))
+                : std::unexpected(record.error());
+}
+
+Result<QueuedAction> ReadAction(RecordStore& store, std::uint64_t number) {
+  const auto record = ReadOrEmpty(store, ActionRecordName(number));
+  return record ? ParseQueuedAction(RecordText(*record)) : std::unexpected(record.error());
+}
+
+Result<QueueHead> ReadHead(RecordStore& store) {
+  const auto record = ReadOrEmpty(store, kHeadRecord);
+  if (!record) {
+    return std::unexpected(record.error());
+  }
+  if (record->version == 0) {
+    return QueueHead();
+  }
+  return ReadJson<QueueHead>(RecordText(*record), "the action queue",
+                             [&](JsonReader& reader, QueueHead& head) {
+                               head.version = record->version;
+                               reader.Take("epoch", head.epoch);
+                               reader.Take("last", head.last);
+                               reader.ForEach("clusters", [&](JsonReader& one) {
+                                 QueuePlace& place = head.places[one.Text("cluster")];
+                                 one.Take("joined", place.joined);
+                                 one.Take("passed", place.passed);
+                               });
+                               return Status::Ok();
+                             });
+}
+
+std::string HeadJson(const QueueHead& head) {
+  return JsonObject([&](JsonWriter& json) {
+    json.Field("epoch", head.epoch);
+    json.Field("last", head.last);
+    json.ObjectsField("clusters", head.places, [&](const auto& entry) {
+      json.Field("cluster", entry.first);
+      json.Field("joined", entry.second.joined);
+      json.Field("passed", entry.second.passed);
+    });
+  });
+}
+
+using RecordWrites = std::vector<RecordWrite>;
+
+// Commits what `change` does to the head and adds to the writes. Starts over after a conflict.
+Status ChangeQueue(RecordStore& store,
+                   const std::function<Status(QueueHead&, RecordWrites&)>& change) {
+  for (;;) {
+    const auto before = ReadHead(store);
+    if (!before) {
+      return before.error();
+    }
+    QueueHead head = *before;
+    RecordWrites writes;
+    LOCKSTEP_RETURN_IF_ERROR(change(head, writes));
+    if (head.last == 0 || (writes.empty() && head.places == before->places)) {
+      return Status::Ok();
+    }
+    writes.push_back(TextWrite(kHeadRecord, HeadJson(head), head.version));
+    if (Status status = store.Commit(writes); status.code() != StatusCode::kAlreadyExists) {
+      return status;
+    }
+  }
+}
+
+void AdoptMembers(QueueHead& head, const ActionQueue::Members& members) {
+  if (members.epoch <= head.epoch) {
+    return;
+  }
+  head.epoch = members.epoch;
+  std::erase_if(head.places, [&](const auto& entry) {
+    return std::ranges::find(members.clusters, entry.first) == members.clusters.end();
+  });
+  for (const std::string& cluster : members.clusters) {
+    head.places.try_emplace(cluster, QueuePlace{.joined = head.last});
+  }
+}
+
+// Whether the cluster at `place` has yet to receive the action.
+Result<bool> Awaits(RecordStore& store, const QueuePlace& place, const QueuedAction& action) {
+  if (action.number <= place.passed || action.number > place.joined) {
+    return action.number > place.passed;
+  }
+  if (action.endpoint->id == AdminEndpointId::kCreateAsset) {
+    // A definition that was only refused would conflict with the other clusters' assets.
+    return action.HasOutcome(DeliveryState::kDone) || !action.HasOutcome(DeliveryState::kRefused);
+  }
+  if (!action.IsFreeze()) {
+    return false;
+  }
+  const auto latest = ReadOrEmpty(store, StatusRecordName(action));
+  if (!latest) {
+    return std::unexpected(latest.error());
+  }
+  return RecordText(*latest) == std::to_string(action.number);
+}
+
+void SetOutcome(QueuedAction& action, const ClusterOutcome& outcome) {
+  std::erase_if(action.outcomes,
+                [&](const ClusterOutcome& one) { return one.cluster == outcome.cluster; });
+  action.outcomes.push_back(outcome);
+  std::ranges::sort(action.outcomes, {}, &ClusterOutcome::cluster);
+}
+
+Result<QueuedAction> ReadProgress(RecordStore& store, const QueueHead& head, std::uint64_t number) {
+  auto action = ReadAction(store, number);
+  if (!action) {
+    return action;
+  }
+  QueuedAction progress = *action;
+  for (const auto& [cluster, place] : head.places) {
+    const auto awaits = Awaits(store, place, *action);
+    if (!awaits) {
+      return std::unexpected(awaits.error());
+    }
+    if (*awaits) {
+      SetOutcome(progress, {.cluster = cluster});
+    }
+  }
+  return progress;
+}
+
+// Returns the number of the recent action that `action` duplicates; 0: there is none.
+Result<std::uint64_t> FindOriginal(RecordStore& store, std::uint64_t last,
+                                   const QueuedAction& action) {
+  while (last > 0) {
+    const std::uint64_t count = std::min(last, ActionQueue::kPage);
+    last -= count;
+    const auto page = store.List(kActionRecords, ActionRecordName(last), count);
+    if (!page) {
+      return std::unexpected(page.error());
+    }
+    for (const StoredRecord& record : *page) {
+      const auto earlier = ParseQueuedAction(RecordText(record));
+      if (!earlier || earlier->time_ms < action.time_ms - kDuplicateWindowMs) {
+        last = 0;  // all earlier pages are too old
+      } else if (earlier->request == action.request && earlier->parameters == action.parameters) {
+        return earlier->number;
+      }
+    }
+  }
+  return 0;
+}
+
+}  // namespace
+
+Result<std::uint64_t> ActionQueue::Append(const Members& members, QueuedAction action) {
+  const Status status = ChangeQueue(store_, [&](QueueHead& head, RecordWrites& writes) -> Status {
+    const auto original = FindOriginal(store_, head.last, action);
+    if (!original) {
+      return original.error();
+    }
+    if (*original != 0) {
+      action.number = *original;
+      return Status::Ok();
+    }
+    AdoptMembers(head, members);
+    action.number = ++head.last;
+    writes.push_back(TextWrite(ActionRecordName(action.number), ToJson(action), 0));
+    if (action.endpoint->id == AdminEndpointId::kAccountStatus) {
+      const auto latest = ReadOrEmpty(store_, StatusRecordName(action));
+      if (!latest) {
+        return latest.error();
+      }
+      writes.push_back(
+          TextWrite(StatusRecordName(action), std::to_string(action.number), latest->version));
+    }
+    return Status::Ok();
+  });
+  return status.ok() ? Result<std::uint64_t>(action.number) : std::unexpected(status);
+}
+
+Result<std::vector<ActionQueue::Due>> ActionQueue::Next(const Members& members) {
+  std::vector<Due> due;
+  const Status status = ChangeQueue(store_, [&](QueueHead& head, RecordWrites&) -> Status {
+    due.clear();
+    AdoptMembers(head, members);
+    for (auto& [cluster, place] : head.places) {
+      for (; place.passed < head.last; ++place.passed) {
+        const auto action = ReadAction(store_, place.passed + 1);
+        const auto awaits =
+            action ? Awaits(store_, place, *action) : std::unexpected(action.error());
+        if (!awaits) {
+          return awaits.error();
+        }
+        if (*awaits) {
+          due.push_back({.cluster = cluster, .action = *action});
+          break;
+        }
+      }
+    }
+    return Status::Ok();
+  });
+  if (!status.ok()) {
+    return std::unexpected(status);
+  }
+  return due;
+}
+
+Status ActionQueue::Conclude(std::uint64_t number, const ClusterOutcome& outcome) {
+  return ChangeQueue(store_, [&](QueueHead& head, RecordWrites& writes) -> Status {
+    const auto place = head.places.find(outcome.cluster);
+    if (place == head.places.end() || place->second.passed + 1 != number) {
+      return Status::Ok();
+    }
+    const auto record = ReadOrEmpty(store_, ActionRecordName(number));
+    auto action = record ? ParseQueuedAction(RecordText(*record)) : std::unexpected(record.error());
+    if (!action) {
+      return action.error();
+    }
+    place->second.passed = number;
+    SetOutcome(*action, outcome);
+    writes.push_back(TextWrite(ActionRecordName(number), ToJson(*action), record->version));
+    return Status::Ok();
+  });
+}
+
+Result<QueuedAction> ActionQueue::Find(std::uint64_t number) {
+  const auto head = ReadHead(store_);
+  return head ? ReadProgress(store_, *head, number) : std::unexpected(head.error());
+}
+
+Result<std::vector<QueuedAction>> ActionQueue::List(bool only_pending) {
+  const auto head = ReadHead(store_);
+  if (!head) {
+    return std::unexpected(head.error());
+  }
+  std::uint64_t passed = head->last;
+  for (const auto& [cluster, place] : head->places) {
+    passed = std::min(passed, place.passed);
+  }
+  std::vector<QueuedAction> actions;
+  std::uint64_t number = only_pending ? passed : head->last - std::min(head->last, kPage);
+  while (number < head->last && actions.size() < kPage) {
+    auto action = ReadProgress(store_, *head, ++number);
+    if (!action) {
+      return std::unexpected(action.error());
+    }
+    if (!only_pending || action->HasOutcome(DeliveryState::kPending)) {
+      actions.push_back(std::move(*action));
+    }
+  }
+  return actions;
+}
+
+}  // namespace lockstep

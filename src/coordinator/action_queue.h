@@ -1,0 +1,58 @@
+// Stores the admin actions for all clusters in one order, and how far each cluster has come.
+//
+// Shape: these records, which several Coordinators may change at once.
+//
+//   action-queue             the last number, and each cluster's place in the queue
+//   action/<number>          an action and its outcomes; never deleted
+//   action-status/<account>  the number of the last action that set the account's status
+//
+// A cluster that joins starts at the first action. Of those before its time, it receives only the
+// assets and the freezes that are still in force. A cluster that leaves the map loses its place.
+// Errors: those of the store. After an error, a change may or may not have been stored.
+// Threads: any; all methods block on the store.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/status.h"
+#include "coordinator/queued_action.h"
+#include "store/record_store.h"
+
+namespace lockstep {
+
+class ActionQueue {
+ public:
+  static constexpr std::size_t kPage = 100;
+
+  // The clusters of a partition map. The queue follows the highest epoch that it has seen.
+  struct Members {
+    std::uint64_t epoch = 0;
+    std::vector<std::string> clusters = {};
+  };
+  struct Due {
+    std::string cluster;
+    QueuedAction action;
+  };
+
+  explicit ActionQueue(RecordStore& store) : store_(store) {}
+
+  // Returns the action's number. A duplicate of a recent action gets the original's number.
+  [[nodiscard]] Result<std::uint64_t> Append(const Members& members, QueuedAction action);
+  // Returns the next action of each cluster that has one.
+  [[nodiscard]] Result<std::vector<Due>> Next(const Members& members);
+  // Records a final outcome and advances its cluster, unless another Coordinator was faster.
+  [[nodiscard]] Status Conclude(std::uint64_t number, const ClusterOutcome& outcome);
+
+  // The results of Find and List have a pending outcome for each cluster that awaits the action.
+  [[nodiscard]] Result<QueuedAction> Find(std::uint64_t number);
+  // Returns the first kPage pending actions, or the last kPage actions in any state.
+  [[nodiscard]] Result<std::vector<QueuedAction>> List(bool only_pending);
+
+ private:
+  RecordStore& store_;
+};
+
+}  // namespace lockstep

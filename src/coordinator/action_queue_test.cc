@@ -1,0 +1,93 @@
+#include "coordinator/action_queue.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "gateway/admin/actions/admin_endpoint.h"
+#include "store/sqlite_store.h"
+#include "testing/support/temporary_directory.h"
+
+namespace lockstep {
+namespace {
+
+using Numbers = std::vector<std::uint64_t>;
+
+class ActionQueueTest : public testing::Test {
+ protected:
+  std::uint64_t Add(AdminEndpointId id, const std::string& account = "7",
+                    const std::string& status = "DISABLED") {
+    last_ = {.endpoint = &*std::ranges::find(AdminEndpoints(), id, &AdminEndpoint::id),
+             .parameters = {{"accountId", account}, {"status", status}},
+             .request = std::to_string(++requests_)};
+    return queue_.Append(members_, last_).value_or(0);
+  }
+  // Concludes everything that the cluster awaits.
+  Numbers Drain(const std::string& cluster, DeliveryState state = DeliveryState::kDone) {
+    for (Numbers numbers;;) {
+      const auto list = queue_.Next(members_).value();
+      const auto due = std::ranges::find(list, cluster, &ActionQueue::Due::cluster);
+      if (due == list.end()) {
+        return numbers;
+      }
+      numbers.push_back(due->action.number);
+      EXPECT_TRUE(queue_.Conclude(due->action.number, {.cluster = cluster, .state = state}).ok());
+    }
+  }
+
+  TemporaryDirectory directory_;
+  std::unique_ptr<SqliteStore> store_ = SqliteStore::Open(directory_.path() + "/queue.db").value();
+  ActionQueue queue_{*store_};
+  ActionQueue::Members members_{.epoch = 1, .clusters = {"A", "B"}};
+  QueuedAction last_;
+  int requests_ = 0;
+};
+
+TEST_F(ActionQueueTest, EachClusterAdvancesOnItsOwnAndTheFirstOutcomeCounts) {
+  Add(AdminEndpointId::kAccountStatus);
+  Add(AdminEndpointId::kCancelOrders);
+  EXPECT_EQ(Drain("A"), (Numbers{1, 2}));
+  EXPECT_EQ(queue_.List(true)->size(), 2U);
+  ASSERT_TRUE(queue_.Conclude(1, {.cluster = "A", .state = DeliveryState::kRefused}).ok());
+  EXPECT_FALSE(queue_.Find(1)->HasOutcome(DeliveryState::kRefused));
+  EXPECT_EQ(Drain("B"), (Numbers{1, 2}));
+  EXPECT_TRUE(queue_.List(true)->empty());
+  EXPECT_EQ(queue_.List(false)->size(), 2U);
+}
+
+TEST_F(ActionQueueTest, ARecentDuplicateIsNotQueuedAgain) {
+  Add(AdminEndpointId::kAccountStatus);
+  QueuedAction first = last_;
+  for (std::size_t i = 0; i < ActionQueue::kPage; ++i) {
+    Add(AdminEndpointId::kCancelOrders);
+  }
+  EXPECT_EQ(queue_.Append(members_, first).value(), 1U);
+  first.time_ms += 3'600'000;
+  EXPECT_EQ(queue_.Append(members_, first).value(), ActionQueue::kPage + 2);
+}
+
+TEST_F(ActionQueueTest, ALaterClusterGetsOnlyAssetsAndFreezesInForce) {
+  Add(AdminEndpointId::kCreateAsset);
+  Drain("A", DeliveryState::kRefused);
+  const std::uint64_t asset = Add(AdminEndpointId::kCreateAsset);
+  const std::uint64_t freeze = Add(AdminEndpointId::kAccountStatus);
+  Add(AdminEndpointId::kAccountStatus, "8");
+  Add(AdminEndpointId::kAccountStatus, "8", "ACTIVE");
+  Add(AdminEndpointId::kSymbolStatus);
+  Add(AdminEndpointId::kClosePositions);
+  Drain("A");
+  const auto stale = std::exchange(members_, {.epoch = 2, .clusters = {"A", "C"}});
+  EXPECT_EQ(Drain("C"), (Numbers{asset, freeze}));
+  EXPECT_TRUE(queue_.Next(stale)->empty());
+  EXPECT_TRUE(queue_.List(true)->empty());
+}
+
+}  // namespace
+
+}  // namespace lockstep

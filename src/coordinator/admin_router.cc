@@ -1,0 +1,226 @@
+#include "coordinator/admin_router.h"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/time_units.h"
+#include "coordinator/queued_action.h"
+#include "gateway/admin/actions/admin_error.h"
+#include "gateway/admin/actions/admin_requests.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/authorization.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/api/signed_text.h"
+#include "net/client/http_client.h"
+#include "net/http_request.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
+#include "routing/partition_map.h"
+
+namespace lockstep {
+namespace {
+
+bool IsAboutMarket(std::string_view path) {
+  return path.starts_with("/admin/v1/symbol") || path == "/admin/v1/contract";
+}
+
+HttpReply ToReply(HttpResult response) {
+  HttpReply reply{.status = response.status, .body = std::move(response.body)};
+  if (response.Header("Content-Type").starts_with("text/csv")) {
+    reply.content_type = kCsvContentType;
+  }
+  for (const std::string_view name : {"Retry-After", "Allow", "X-Lockstep-Next"}) {
+    if (const std::string_view value = response.Header(name); !value.empty()) {
+      reply.headers.emplace_back(name, value);
+    }
+  }
+  return reply;
+}
+
+ApiResult<std::string> ChooseCluster(const PartitionMap& map, const AdminEndpoint& endpoint,
+                                     Parameters& parameters) {
+  if (IsAboutMarket(endpoint.path)) {
+    const Parameter* const symbol = parameters.Find("symbol");
+    if (symbol == nullptr) {
+      return std::unexpected(MakeError(ErrorKind::kMandatoryParameter, "symbol"));
+    }
+    const PlacedSymbol* const placed = map.FindSymbol(symbol->value);
+    if (placed == nullptr) {
+      return std::unexpected(MakeError(ErrorKind::kInvalidSymbol));
+    }
+    return placed->cluster;
+  }
+  if (endpoint.scope == AdminScope::kLocal) {
+    return std::unexpected(MakeError(ErrorKind::kNotFound));
+  }
+  const bool may_choose = endpoint.scope == AdminScope::kCluster;
+  if (const Parameter* const named = parameters.Find("cluster"); named != nullptr && may_choose) {
+    if (map.FindCluster(named->value) == nullptr) {
+      return std::unexpected(MakeError(ErrorKind::kInvalidParameter, "cluster"));
+    }
+    return std::string(named->value);
+  }
+  if (!map.custody_cluster.empty()) {
+    return map.custody_cluster;
+  }
+  if (map.clusters.size() == 1) {
+    return map.clusters.front().name;
+  }
+  return std::unexpected(
+      may_choose ? MakeError(ErrorKind::kMandatoryParameter, "cluster")
+                 : MakeAdminError(AdminErrorKind::kWrongCluster,
+                                  "name a custody cluster with `lockstep admin cluster custody`"));
+}
+
+// Validates the parameters as a node would, as far as that needs no state of a cluster.
+QueuedAction ReadQueuedAction(const AdminEndpoint& endpoint, ParameterReader& reader) {
+  const ReferenceData no_reference;
+  QueuedAction action{.endpoint = &endpoint};
+  if (endpoint.id == AdminEndpointId::kCreateAsset) {
+    static_cast<void>(reader.Mandatory("assetId"));  // the next free id differs between clusters
+    const AssetInfo asset = ReadNewAsset(reader, no_reference);
+    action.parameters = {{"asset", asset.name},
+                         {"assetId", std::to_string(asset.id.value())},
+                         {"scale", std::to_string(asset.scale)}};
+  } else if (endpoint.id == AdminEndpointId::kSymbolStatus) {
+    static_cast<void>(ReadSymbolStatus(reader, no_reference));
+    action.parameters.emplace("all", "true");
+    action.parameters.emplace("status", reader.Mandatory("status"));
+    if (const auto from = reader.Optional("from")) {
+      action.parameters.emplace("from", *from);
+    }
+  } else {
+    const AccountId account = ReadAccountId(reader);
+    action.parameters.emplace("accountId", std::to_string(account.value()));
+    if (endpoint.id == AdminEndpointId::kAccountStatus) {
+      static_cast<void>(ReadAccountStatus(reader));
+      action.parameters.emplace("status", reader.Mandatory("status"));
+    }
+  }
+  return action;
+}
+
+// Returns a text that two requests share if a node would treat them as duplicates.
+std::string DuplicateKey(const Authorization& authorization, const AdminEndpoint& endpoint,
+                         const HttpRequest& request, ParameterReader& reader) {
+  const auto identity = authorization.Check(
+      FindSignedText(request.query(), request.body()), ReadCredentialHeaders(request),
+      {.endpoint = static_cast<std::uint64_t>(endpoint.id), .peer = request.peer_address()},
+      request.received_ns(), reader);
+  if (!identity) {
+    reader.Fail(identity.error());
+    return {};
+  }
+  return std::to_string(identity->account.value()) + "-" +
+         std::to_string(identity->request_id.high) + "-" + std::to_string(identity->request_id.low);
+}
+
+Result<std::string> ProgressMembers(const Result<QueuedAction>& action) {
+  if (!action) {
+    return std::unexpected(action.error());
+  }
+  std::string members;
+  JsonWriter json(members);
+  WriteActionProgress(json, *action);
+  return members;
+}
+
+std::string ActionsJson(const std::vector<QueuedAction>& actions) {
+  return JsonObject([&](JsonWriter& json) {
+    json.ObjectsField("actions", actions, [&](const QueuedAction& action) {
+      json.Field("act", action.endpoint->action);
+      WriteActionProgress(json, action);
+    });
+  });
+}
+
+}  // namespace
+
+std::shared_ptr<RelayedRequest> ToNodeRequest(const HttpRequest& request, std::string_view path) {
+  auto relayed = std::make_shared<RelayedRequest>(ToRelayedRequest(request));
+  relayed->target = path;
+  if (!request.query().empty()) {
+    relayed->target.append("?").append(request.query());
+  }
+  return relayed;
+}
+
+void AdminRouter::Handle(const HttpRequest& request, std::string_view path,
+                         const std::shared_ptr<HttpResponder>& responder) {
+  const AdminEndpoint* const endpoint = FindAdminEndpoint(request.method(), path).endpoint;
+  if (endpoint == nullptr) {
+    return AuditedActions::Reject(*responder,
+                                  MakeRouteError(AllowedMethods(AdminEndpoints(), path)));
+  }
+  Parameters parameters;
+  if (const auto error = parameters.AddUrlEncoded(request.query(), request.body())) {
+    return AuditedActions::Reject(*responder, *error);
+  }
+  if (endpoint->scope == AdminScope::kEverywhere &&
+      !(IsAboutMarket(path) && parameters.Has("symbol"))) {
+    Queue(*endpoint, request, responder);
+  } else {
+    Forward(*endpoint, request, parameters, responder);
+  }
+}
+
+void AdminRouter::Forward(const AdminEndpoint& endpoint, const HttpRequest& request,
+                          Parameters& parameters, const std::shared_ptr<HttpResponder>& responder) {
+  const auto cluster = ChooseCluster(deps_.keeper.map(), endpoint, parameters);
+  if (!cluster) {
+    return AuditedActions::Reject(*responder, cluster.error());
+  }
+  const auto relayed = ToNodeRequest(request, endpoint.path);
+  // The relay retries, and a node would execute each copy of a bare request with a token.
+  if (!endpoint.action.empty() && !parameters.Has("signature") && !parameters.Has("timestamp") &&
+      !parameters.Has("nonce")) {
+    relayed->target.append(request.query().empty() ? "?nonce=" : "&nonce=").append(NewNonce());
+  }
+  const bool is_report =
+      endpoint.id == AdminEndpointId::kLedger || endpoint.id == AdminEndpointId::kTrialBalance;
+  ClusterCalls& calls = is_report ? deps_.report_calls : deps_.calls;
+  calls.Send(*cluster, ClusterCalls::Recipient::kLeader, relayed,
+             [responder](HttpResult response) { responder->Send(ToReply(std::move(response))); });
+}
+
+void AdminRouter::Queue(const AdminEndpoint& endpoint, const HttpRequest& request,
+                        const std::shared_ptr<HttpResponder>& responder) {
+  const auto prepare = [&](ParameterReader& reader) -> AuditedActions::Task {
+    QueuedAction action = ReadQueuedAction(endpoint, reader);
+    action.time_ms = request.received_ns() / kNsPerMs;
+    action.request =
+        DuplicateKey(Authorization(deps_.keys, deps_.clock), endpoint, request, reader);
+    action.nonce = NewNonce();
+    return [this, action](const AuditedActions::Finish& finish) {
+      deps_.driver.Submit(action, [finish](const Result<QueuedAction>& progress) {
+        finish(ProgressMembers(progress));
+      });
+    };
+  };
+  deps_.actions.Run(endpoint.action, request, responder, prepare, endpoint.roles);
+}
+
+void AdminRouter::ShowActions(const HttpRequest& request,
+                              const std::shared_ptr<HttpResponder>& responder) {
+  const auto respond = [&](ParameterReader& reader) {
+    const bool all = reader.Boolean("all").value_or(false);
+    reader.CheckAllRead();
+    if (reader.failed()) {
+      return AuditedActions::Reject(*responder, *reader.error());
+    }
+    deps_.driver.List(!all, [responder](const Result<std::vector<QueuedAction>>& actions) {
+      if (!actions) {
+        return AuditedActions::Reject(*responder, AuditedActions::ErrorOf(actions.error()));
+      }
+      responder->Send({.status = kHttpOk, .body = ActionsJson(*actions)});
+    });
+  };
+  deps_.actions.Show("SHOW_ACTIONS", request, *responder, respond, kReadingRoles);
+}
+
+}  // namespace lockstep

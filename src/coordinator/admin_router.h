@@ -1,0 +1,55 @@
+// Serves the clusters' admin API at a Coordinator, by the scope of each endpoint.
+//
+// A request for one cluster is forwarded unchanged, and that cluster authorizes and audits it. An
+// action for all clusters is authorized, validated and audited here, and then queued.
+// Threads: the loop thread.
+// Lifetime: the dependencies outlive this object.
+#pragma once
+
+#include <memory>
+#include <string_view>
+
+#include "auth/key_store.h"
+#include "base/clock.h"
+#include "coordinator/action_driver.h"
+#include "coordinator/map_keeper.h"
+#include "gateway/admin/actions/admin_endpoint.h"
+#include "gateway/admin/audited_actions.h"
+#include "gateway/api/parameters.h"
+#include "net/web_handler.h"
+#include "relay/cluster_calls.h"
+
+namespace lockstep {
+
+// Returns the request as a node must receive it, at `path`.
+[[nodiscard]] std::shared_ptr<RelayedRequest> ToNodeRequest(const HttpRequest& request,
+                                                            std::string_view path);
+
+class AdminRouter {
+ public:
+  struct Dependencies {
+    const Clock& clock;
+    const KeyStore& keys;
+    const MapKeeper& keeper;
+    ClusterCalls& calls;
+    ClusterCalls& report_calls;  // with time limits that allow for a scan of the ledger
+    AuditedActions& actions;
+    ActionDriver& driver;
+  };
+  explicit AdminRouter(const Dependencies& deps) : deps_(deps) {}
+
+  // `path` is the same request's path on a node.
+  void Handle(const HttpRequest& request, std::string_view path,
+              const std::shared_ptr<HttpResponder>& responder);
+  void ShowActions(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder);
+
+ private:
+  void Forward(const AdminEndpoint& endpoint, const HttpRequest& request, Parameters& parameters,
+               const std::shared_ptr<HttpResponder>& responder);
+  void Queue(const AdminEndpoint& endpoint, const HttpRequest& request,
+             const std::shared_ptr<HttpResponder>& responder);
+
+  const Dependencies deps_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,50 @@
+// An admin action for all clusters, and its outcome on each.
+// Threads: plain values.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/status.h"
+#include "gateway/admin/actions/admin_endpoint.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+
+enum class DeliveryState : std::uint8_t {
+  kPending,
+  kDone,
+  kRefused,
+  // The cluster does not know the account. That counts as done if another cluster knows it.
+  kNoAccount,
+};
+
+struct ClusterOutcome {
+  std::string cluster;
+  DeliveryState state = DeliveryState::kPending;
+  std::string response = {};  // the cluster's last response, a JSON object; empty: none
+};
+
+struct QueuedAction {
+  std::uint64_t number = 0;  // the place in the queue, from 1
+  std::int64_t time_ms = 0;
+  const AdminEndpoint* endpoint = nullptr;
+  std::map<std::string, std::string> parameters = {};
+  std::string request = {};  // the same for duplicates of the operator's request
+  std::string nonce = {};    // lets a cluster recognize a second delivery
+  std::vector<ClusterOutcome> outcomes = {};
+
+  [[nodiscard]] bool IsFreeze() const;
+  [[nodiscard]] bool HasOutcome(DeliveryState state) const;
+};
+
+// The stored form. kCorruption: the text is not an action that this version knows.
+[[nodiscard]] std::string ToJson(const QueuedAction& action);
+[[nodiscard]] Result<QueuedAction> ParseQueuedAction(std::string_view text);
+// Adds the members of the API's form to an open object, except for "act".
+void WriteActionProgress(JsonWriter& json, const QueuedAction& action);
+
+}  // namespace lockstep
