@@ -5,7 +5,9 @@
 
 #include <stdexcept>
 
+#include "apps/admin/json_table.h"
 #include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {
@@ -29,137 +31,152 @@ Json::ConstObject Pairs(const Json& object) {
   return object.GetObject();
 }
 
-// Formats a value without trailing zeros: "0.00100000" becomes 0.001.
-std::string Plain(const Json& value) {
-  if (!value.IsString()) {
-    return SerializeJson(value);
-  }
-  std::string plain(JsonStringView(value));
-  const bool is_decimal = plain.find('.') != std::string::npos &&
-                          plain.find_first_not_of("-.0123456789") == std::string::npos;
-  if (is_decimal) {
-    plain.erase(plain.find_last_not_of('0') + 1);
-    if (plain.ends_with('.')) {
-      plain.pop_back();
-    }
-  }
-  return plain;
-}
-
-// Returns "-" if the member is missing.
-std::string Member(const Json& object, const char* name) {
-  const Json* const value = FindJsonMember(object, name);
-  return value != nullptr ? Plain(*value) : "-";
-}
-
-// "SET_ACCOUNT_STATUS accountId=7 status=DISABLED …"
-std::string ActionText(const Json& response) {
-  std::string text = Member(response, "act");
-  for (const auto& [key, value] : Pairs(response)) {
+// " accountId=7 status=DISABLED …"
+std::string PairsText(const Json& object) {
+  std::string text;
+  for (const auto& [key, value] : Pairs(object)) {
     if (JsonStringView(key) != "act") {
-      text += fmt::format(" {}={}", JsonStringView(key), Plain(value));
+      text += fmt::format(" {}={}", JsonStringView(key), CellText(JsonStringView(key), value));
     }
   }
-  return text + "\n";
+  return text;
+}
+
+// One line. A Coordinator's queued action has another line for each cluster.
+std::string ActionText(const Json& action) {
+  const Json* const parameters = FindJsonMember(action, "parameters");
+  if (parameters == nullptr) {
+    return MemberText(action, "act") + PairsText(action) + "\n";
+  }
+  std::string text =
+      fmt::format("{}{} number={} complete={}\n", MemberText(action, "act"), PairsText(*parameters),
+                  MemberText(action, "number"), MemberText(action, "complete"));
+  for (const Json& outcome : Elements(FindJsonMember(action, "clusters"))) {
+    const Json* const response = FindJsonMember(outcome, "response");
+    text +=
+        fmt::format("  cluster {}: {}{}\n", MemberText(outcome, "cluster"),
+                    MemberText(outcome, "state"), response != nullptr ? PairsText(*response) : "");
+  }
+  return text;
+}
+
+std::string ActionsText(const Json& response) {
+  std::string text;
+  for (const Json& action : Elements(FindJsonMember(response, "actions"))) {
+    text += ActionText(action);
+  }
+  return text.empty() ? "none\n" : text;
+}
+
+// An object's simple members on one line, then a table for each of its arrays of objects.
+std::string TablesText(const Json& response) {
+  if (response.IsArray()) {
+    return TableText(response.GetArray());
+  }
+  std::string line;
+  std::string tables;
+  for (const auto& [key, value] : Pairs(response)) {
+    if (value.IsArray() && !value.Empty() && value.Begin()->IsObject()) {
+      tables += fmt::format("{}:\n{}", JsonStringView(key), TableText(value.GetArray()));
+    } else if (value.IsObject()) {
+      tables += fmt::format("{}:{}\n", JsonStringView(key), PairsText(value));
+    } else {
+      line += fmt::format("{}{}={}", line.empty() ? "" : " ", JsonStringView(key),
+                          CellText(JsonStringView(key), value));
+    }
+  }
+  return line.empty() ? tables : line + "\n" + tables;
+}
+
+bool HasPositionsLeft(const Json* response) {
+  return response != nullptr && JsonReader(*response).Number("remainingPositions") != 0;
 }
 
 std::string RulesText(const Json& response) {
   std::string text;
   for (const auto& [key, value] : Pairs(response)) {
-    text += fmt::format("{:<18} {}\n", JsonStringView(key), Plain(value));
+    text += fmt::format("{:<18} {}\n", JsonStringView(key), CellText(JsonStringView(key), value));
   }
   return text;
 }
 
 std::string AssetsText(const Json& list) {
-  std::string text = fmt::format("{:<16} {:>10} {:>5}\n", "ASSET", "ID", "SCALE");
-  for (const Json& asset : Elements(&list)) {
-    text += fmt::format("{:<16} {:>10} {:>5}\n", Member(asset, "asset"), Member(asset, "assetId"),
-                        Member(asset, "scale"));
-  }
-  return text;
+  return TableText(Elements(&list),
+                   {{"ASSET", "asset", 16, true}, {"ID", "assetId", 10}, {"SCALE", "scale", 5}});
 }
 
 std::string SymbolsText(const Json& list) {
-  constexpr const char* kRow = "{:<16} {:<11} {:>9} {:>9} {:>12} {:>12} {:>12} {:>12}\n";
-  std::string text = fmt::format(fmt::runtime(kRow), "SYMBOL", "STATUS", "MAKER", "TAKER", "TICK",
-                                 "STEP", "MIN QTY", "MIN NOTIONAL");
-  for (const Json& symbol : Elements(&list)) {
-    text += fmt::format(fmt::runtime(kRow), Member(symbol, "symbol"), Member(symbol, "status"),
-                        Member(symbol, "makerFee"), Member(symbol, "takerFee"),
-                        Member(symbol, "tickSize"), Member(symbol, "stepSize"),
-                        Member(symbol, "minQty"), Member(symbol, "minNotional"));
-  }
-  return text;
+  return TableText(Elements(&list), {{"SYMBOL", "symbol", 16, true},
+                                     {"STATUS", "status", 11, true},
+                                     {"MAKER", "makerFee", 9},
+                                     {"TAKER", "takerFee", 9},
+                                     {"TICK", "tickSize", 12},
+                                     {"STEP", "stepSize", 12},
+                                     {"MIN QTY", "minQty", 12},
+                                     {"MIN NOTIONAL", "minNotional", 12}});
 }
 
 std::string FeeTiersText(const Json& list) {
-  constexpr const char* kRow = "{:<6} {:>20} {:<8} {:>9} {:>9}\n";
-  std::string text = fmt::format(fmt::runtime(kRow), "TIER", "VOLUME", "ASSET", "MAKER", "TAKER");
-  for (const Json& tier : Elements(&list)) {
-    text += fmt::format(fmt::runtime(kRow), Member(tier, "tier"), Member(tier, "volume"),
-                        Member(tier, "asset"), Member(tier, "makerFee"), Member(tier, "takerFee"));
-  }
-  return text;
+  return TableText(Elements(&list), {{"TIER", "tier", 6, true},
+                                     {"VOLUME", "volume", 20},
+                                     {"ASSET", "asset", 8, true},
+                                     {"MAKER", "makerFee", 9},
+                                     {"TAKER", "takerFee", 9}});
 }
 
 std::string AccountText(const Json& account) {
-  std::string text = fmt::format("account {}  {}  {}{} open orders\n", Member(account, "accountId"),
-                                 Member(account, "status"),
-                                 Member(account, "moreOpenOrders") == "true" ? "more than " : "",
-                                 Member(account, "openOrders"));
-  if (const Json* const custom_fee = FindJsonMember(account, "makerFee"); custom_fee != nullptr) {
-    text += fmt::format("custom fees: maker {}, taker {}\n", Plain(*custom_fee),
-                        Member(account, "takerFee"));
+  std::string text =
+      fmt::format("account {}  {}  {}{} open orders\n", MemberText(account, "accountId"),
+                  MemberText(account, "status"),
+                  MemberText(account, "moreOpenOrders") == "true" ? "more than " : "",
+                  MemberText(account, "openOrders"));
+  if (FindJsonMember(account, "makerFee") != nullptr) {
+    text += fmt::format("custom fees: maker {}, taker {}\n", MemberText(account, "makerFee"),
+                        MemberText(account, "takerFee"));
   }
-  text += fmt::format("fee tier {}, volume {}, trade group {}\n", Member(account, "feeTier"),
-                      Member(account, "volume"), Member(account, "tradeGroupId"));
-  text += fmt::format("{:<16} {:>24} {:>24}\n", "ASSET", "FREE", "LOCKED");
-  for (const Json& row : Elements(FindJsonMember(account, "balances"))) {
-    text += fmt::format("{:<16} {:>24} {:>24}\n", Member(row, "asset"), Member(row, "free"),
-                        Member(row, "locked"));
-  }
-  return text;
+  text += fmt::format("fee tier {}, volume {}, trade group {}\n", MemberText(account, "feeTier"),
+                      MemberText(account, "volume"), MemberText(account, "tradeGroupId"));
+  return text +
+         TableText(Elements(FindJsonMember(account, "balances")),
+                   {{"ASSET", "asset", 16, true}, {"FREE", "free", 24}, {"LOCKED", "locked", 24}});
 }
 
 // Formats one audit record as one line, with the API key shortened.
 std::string AuditLineText(const Json& line) {
-  std::string text = fmt::format("{:>6} {} {:<7}", Member(line, "number"), Member(line, "time"),
-                                 Member(line, "kind"));
+  std::string text = fmt::format("{:>6} {} {:<7}", MemberText(line, "number"),
+                                 MemberText(line, "time"), MemberText(line, "kind"));
   if (const Json* const parameters = FindJsonMember(line, "parameters"); parameters != nullptr) {
-    text += " " + Member(line, "act");
+    text += " " + MemberText(line, "act");
     for (const auto& [key, value] : Pairs(*parameters)) {
-      text += fmt::format(" {}={}", JsonStringView(key), Plain(value));
+      text += fmt::format(" {}={}", JsonStringView(key), CellText(JsonStringView(key), value));
     }
-    text +=
-        fmt::format(" · {} account {} from {} key {}…", Member(line, "by"), Member(line, "account"),
-                    Member(line, "peer"), Member(line, "apiKey").substr(0, kShownKeyBytes));
+    text += fmt::format(" · {} account {} from {} key {}…", MemberText(line, "by"),
+                        MemberText(line, "account"), MemberText(line, "peer"),
+                        MemberText(line, "apiKey").substr(0, kShownKeyBytes));
   }
   for (const char* name : {"intent", "position", "alreadyApplied", "code", "reason"}) {
     if (const Json* const value = FindJsonMember(line, name); value != nullptr) {
-      text += fmt::format(" {}={}", name, Plain(*value));
+      text += fmt::format(" {}={}", name, CellText(name, *value));
     }
   }
   return text + "\n";
 }
 
 std::string TransfersText(const Json& response) {
-  constexpr const char* kClusters = "{:<16} {:>12} {:>12} {:>8} {:>8}\n";
   std::string text =
-      fmt::format(fmt::runtime(kClusters), "CLUSTER", "SENT", "RECEIVED", "OPEN", "REFUSED");
-  for (const Json& pair : Elements(FindJsonMember(response, "clusters"))) {
-    text +=
-        fmt::format(fmt::runtime(kClusters), Member(pair, "cluster"), Member(pair, "lastSent"),
-                    Member(pair, "lastReceived"), Member(pair, "open"), Member(pair, "refused"));
-  }
+      TableText(Elements(FindJsonMember(response, "clusters")), {{"CLUSTER", "cluster", 16, true},
+                                                                 {"SENT", "lastSent", 12},
+                                                                 {"RECEIVED", "lastReceived", 12},
+                                                                 {"OPEN", "open", 8},
+                                                                 {"REFUSED", "refused", 8}});
   for (const Json& transfer : Elements(FindJsonMember(response, "transfers"))) {
     text += fmt::format("{} {} number {}: account {}, {} units of {}\n",
-                        Member(transfer, "wasRefused") == "true" ? "refused, from" : "open, to",
-                        Member(transfer, "cluster"), Member(transfer, "number"),
-                        Member(transfer, "accountId"), Member(transfer, "units"),
-                        Member(transfer, "asset"));
+                        MemberText(transfer, "wasRefused") == "true" ? "refused, from" : "open, to",
+                        MemberText(transfer, "cluster"), MemberText(transfer, "number"),
+                        MemberText(transfer, "accountId"), MemberText(transfer, "units"),
+                        MemberText(transfer, "asset"));
   }
-  return text + (Member(response, "more") == "true" ? "and others\n" : "");
+  return text + (MemberText(response, "more") == "true" ? "and others\n" : "");
 }
 
 std::string AuditText(const Json& lines) {
@@ -186,6 +203,12 @@ std::string ViewText(AdminView view, const Json& response) {
       return AccountText(response);
     case AdminView::kTransfers:
       return TransfersText(response);
+    case AdminView::kActions:
+      return ActionsText(response);
+    case AdminView::kTables:
+      return TablesText(response);
+    case AdminView::kWithdrawals:
+      return TableText(Elements(FindJsonMember(response, "withdrawals")));
     case AdminView::kAudit:
       break;
   }
@@ -203,12 +226,43 @@ std::string AdminText(AdminView view, const std::string& json) {
   }
 }
 
+std::string ClusterText(const std::string& cluster, const std::string& json, bool as_json) {
+  if (cluster.empty()) {
+    return as_json ? json + "\n" : AdminText(AdminView::kTables, json);
+  }
+  return as_json
+             ? fmt::format(R"({{"cluster":{},"response":{}}})", JsonString(cluster), json) + "\n"
+             : fmt::format("cluster {}: {}", cluster, AdminText(AdminView::kTables, json));
+}
+
+std::string UnfinishedText(const std::string& json) {
+  rapidjson::Document action;
+  if (!ParseJson(json, action)) {
+    return {};
+  }
+  bool has_positions = HasPositionsLeft(&action);
+  bool is_pending = false;
+  JsonReader(action).ForEach("clusters", [&](JsonReader& outcome) {
+    has_positions = has_positions || HasPositionsLeft(outcome.Find("response"));
+    is_pending = is_pending || outcome.Text("state") == "PENDING";
+  });
+  if (is_pending) {
+    return "the action has not reached every cluster. The Coordinator keeps trying: see `lockstep "
+           "admin actions`";
+  }
+  if (MemberText(action, "complete") == "false") {
+    return "a cluster refused the action";
+  }
+  return has_positions ? "some positions are still open" : "";
+}
+
 std::string AdminErrorText(int status, const std::string& json) {
   rapidjson::Document error;
   if (!ParseJson(json, error) || !error.IsObject()) {
     return fmt::format("HTTP {}: {}", status, json);
   }
-  return fmt::format("HTTP {}, code {}: {}", status, Member(error, "code"), Member(error, "msg"));
+  return fmt::format("HTTP {}, code {}: {}", status, MemberText(error, "code"),
+                     MemberText(error, "msg"));
 }
 
 }  // namespace lockstep

@@ -16,11 +16,19 @@ enum class AdminView : std::uint8_t {
   kAccount,
   kAudit,
   kTransfers,
+  kActions,  // a Coordinator's queue
+  kTables,   // any response, with a table for each array
+  kWithdrawals,
 };
 
 // `json` is the body of a 200 response. A body of unexpected shape is returned unchanged.
 [[nodiscard]] std::string AdminText(AdminView view, const std::string& json);
 
+// Formats a response as kTables or as one line of JSON, with its cluster's name unless that is empty.
+[[nodiscard]] std::string ClusterText(const std::string& cluster, const std::string& json,
+                                      bool as_json);
+// Says what an action's 200 response leaves undone; empty: nothing.
+[[nodiscard]] std::string UnfinishedText(const std::string& json);
 // Returns one line with the error code and message.
 [[nodiscard]] std::string AdminErrorText(int status, const std::string& json);
 

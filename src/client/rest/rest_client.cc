@@ -40,6 +40,8 @@ RestResponse ToResponse(HttpResponseParser& parser) {
   RestResponse response;
   response.status = parser.status();
   response.retry_after_s = LeadingNumber(parser.Header("Retry-After"), response.retry_after_s);
+  response.location = parser.Header("Location");
+  response.next_page = parser.Header("X-Lockstep-Next");
   response.body = std::move(parser.body());
   return response;
 }

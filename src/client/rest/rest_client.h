@@ -22,6 +22,8 @@ struct RestResponse {
   unsigned status = 0;              // the HTTP status
   std::uint32_t retry_after_s = 0;  // with 429
   std::string body;
+  std::string location = {};   // with 307
+  std::string next_page = {};  // the cursor in X-Lockstep-Next; empty on the last page
 
   // False for 5xx: the request's outcome is unknown, so resend the same bytes.
   [[nodiscard]] bool IsDefinite() const { return status < 500; }

@@ -1,0 +1,141 @@
+#include "apps/admin/admin_builder.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "apps/common/exit_codes.h"
+#include "net/http_request.h"
+
+namespace lockstep {
+namespace {
+
+// The options in this group of the help text select the Coordinator's path.
+constexpr char kCoordinatorOptions[] = "Options for a Coordinator";
+
+bool HasCoordinatorOption(const CLI::App& command) {
+  return std::ranges::any_of(command.get_options(), [](const CLI::Option* option) {
+    return option->get_group() == kCoordinatorOptions && option->count() != 0;
+  });
+}
+
+}  // namespace
+
+RestParameters AdminArguments::ToRequest() const {
+  RestParameters request;
+  for (const auto& [name, value] : parameters) {
+    request.Add(name, value);
+  }
+  for (const BoundOption& bound : options) {
+    if (bound.option->count() != 0) {
+      request.Add(bound.parameter, bound.value);
+    }
+  }
+  return request;
+}
+
+int PrintAdminResponse(const AdminArguments& arguments, const Result<RestResponse>& response,
+                       AdminView view) {
+  if (!response) {
+    return AdminFailure(response.error());
+  }
+  const bool done = response->status == kHttpOk;
+  if (arguments.json) {
+    std::printf("%s\n", response->body.c_str());
+  } else if (done) {
+    std::fputs(AdminText(view, response->body).c_str(), stdout);
+  } else {
+    PrintAdminError(AdminErrorText(static_cast<int>(response->status), response->body));
+  }
+  const std::string remainder =
+      done && view == AdminView::kAction ? UnfinishedText(response->body) : "";
+  if (!remainder.empty()) {
+    std::fflush(stdout);
+    PrintAdminError(remainder);
+  }
+  return done && remainder.empty() ? 0 : kExitFailed;
+}
+
+int SendAdminRequest(const AdminArguments& arguments, const std::string& node, RestMethod method,
+                     std::string_view path, AdminView view) {
+  AdminConnection connection(node, arguments.keys);
+  return PrintAdminResponse(arguments, connection.Send(method, path, arguments.ToRequest()), view);
+}
+
+CLI::App& AdminBuilder::Command(const char* name, const char* help) const {
+  return *admin_.add_subcommand(name, help);
+}
+
+CLI::App& AdminBuilder::Group(const char* name, const char* help) const {
+  return *Command(name, help).require_subcommand(1);
+}
+
+void AdminBuilder::Argument(CLI::App& command, const char* name, const char* parameter,
+                            const char* help) const {
+  Option(command, name, parameter, help, true);
+}
+
+void AdminBuilder::Option(CLI::App& command, const char* name, const char* parameter,
+                          const char* help, bool required) const {
+  AdminArguments::BoundOption& bound = arguments_->options.emplace_back(parameter, "", nullptr);
+  bound.option = command.add_option(name, bound.value, help)->required(required);
+}
+
+void AdminBuilder::Fixed(CLI::App& command, const char* parameter, const char* value) const {
+  command.parse_complete_callback([arguments = arguments_, parameter, value] {
+    arguments->parameters.emplace_back(parameter, value);
+  });
+}
+
+void AdminBuilder::ClusterOption(CLI::App& command) const {
+  Option(command, "--cluster", "cluster", "The cluster's name in the Coordinator's map");
+  command.get_option("--cluster")->group(kCoordinatorOptions);
+}
+
+void AdminBuilder::AllClustersFlag(CLI::App& command) {
+  command.add_flag("--all-clusters")
+      ->description("Use the exchange's embedded Coordinator to reach all clusters")
+      ->group(kCoordinatorOptions);
+}
+
+void AdminBuilder::Sends(CLI::App& command, RestMethod method, std::string_view path,
+                         AdminView view) const {
+  Calls(command, [given = arguments_, &command, method, path, view] {
+    const AdminVenue venue{.is_coordinator = HasCoordinatorOption(command)};
+    return SendAdminRequest(*given, given->http, method, venue.Path(path), view);
+  });
+}
+
+void AdminBuilder::Calls(CLI::App& command, std::function<int()> run) const {
+  command.final_callback([&exit_code = exit_code_, run = std::move(run)] { exit_code = run(); });
+}
+
+void AdminBuilder::SendsToVenue(CLI::App& command, RestMethod method, std::string_view path,
+                                AdminView view) const {
+  CallsVenue(command, [method, path, view](const VenueContext& context) {
+    const auto response =
+        context.connection.Send(method, context.venue.Path(path), context.arguments.ToRequest());
+    return PrintAdminResponse(context.arguments, response, view);
+  });
+}
+
+void AdminBuilder::CallsVenue(CLI::App& command,
+                              std::function<int(const VenueContext&)> run) const {
+  Calls(command, [given = arguments_, run = std::move(run)] {
+    AdminConnection connection(given->http, given->keys);
+    const auto venue = connection.FindVenue();
+    return venue ? run({.arguments = *given, .connection = connection, .venue = *venue})
+                 : AdminFailure(venue.error());
+  });
+}
+
+void AddFeeOptions(const AdminBuilder& build, CLI::App& command) {
+  build.Option(command, "--maker-fee", "makerFee", "Fraction of the traded amount, e.g. 0.001");
+  build.Option(command, "--taker-fee", "takerFee",
+               "Fraction of the traded amount; negative for a rebate");
+}
+
+}  // namespace lockstep

@@ -1,0 +1,120 @@
+// lockstep admin: custody terms, deposits and withdrawals. See docs/custody.md.
+#include <CLI/CLI.hpp>
+
+#include "apps/admin/admin_builder.h"
+#include "apps/admin/admin_connection.h"
+#include "apps/admin/admin_text.h"
+#include "client/rest/rest_request.h"
+#include "protocol/text/json_reader.h"
+
+namespace lockstep {
+namespace {
+
+constexpr char kNetworkHelp[] = "Network, e.g. ETH";
+constexpr char kTagHelp[] = "The address's tag or memo";
+
+void AddAddressArguments(const AdminBuilder& build, CLI::App& command) {
+  build.Argument(command, "network", "network", kNetworkHelp);
+  build.Argument(command, "address", "address", "Address on that network");
+  build.Option(command, "--tag", "addressTag", kTagHelp);
+}
+
+void AddTermsCommands(const AdminBuilder& build, CLI::App& custody) {
+  CLI::App& terms = *custody.add_subcommand(
+      "terms", "Offer an asset on a network, or change its terms; omitted terms stay");
+  build.Argument(terms, "asset", "asset", "Asset, e.g. USDT");
+  build.Argument(terms, "network", "network", kNetworkHelp);
+  build.Option(terms, "--min-withdrawal", "minWithdrawal", "Minimum amount of a withdrawal");
+  build.Option(terms, "--withdrawal-fee", "withdrawalFee", "Fee for each withdrawal");
+  build.Option(terms, "--daily-limit", "dailyLimit",
+               "Max amount per account and UTC day; 0: no limit");
+  build.Option(terms, "--daily-count", "dailyCount",
+               "Max withdrawals per account and UTC day; default: 100");
+  build.Option(terms, "--approval-above", "approvalAbove",
+               "Daily total above which an operator must approve; default: 0");
+  build.Option(terms, "--second-approval-above", "secondApprovalAbove",
+               "Daily total above which two operators must approve; default: never");
+  build.Option(terms, "--address-delay-seconds", "addressDelaySeconds",
+               "Time until a new withdrawal address can be used; default: 86400");
+  build.Option(terms, "--withdraw-enable", "withdrawEnable",
+               "true, or false to suspend withdrawals");
+  build.SendsToVenue(terms, RestMethod::kPut, "/admin/v1/custody/terms");
+  build.SendsToVenue(*custody.add_subcommand("list", "List the terms of all assets and networks"),
+                     RestMethod::kGet, "/admin/v1/custody/terms", AdminView::kTables);
+}
+
+void AddDepositCommands(const AdminBuilder& build, CLI::App& custody) {
+  CLI::App& add =
+      *custody.add_subcommand("add-address", "Add a deposit address to a network's pool");
+  AddAddressArguments(build, add);
+  build.SendsToVenue(add, RestMethod::kPost, "/admin/v1/custody/deposit-address");
+
+  CLI::App& deposit = *custody.add_subcommand("deposit", "Credit a deposit, once for each id");
+  build.Argument(deposit, "asset", "asset", "Asset, e.g. USDT");
+  build.Argument(deposit, "network", "network", kNetworkHelp);
+  build.Argument(deposit, "amount", "amount", "Amount, e.g. 12.5");
+  build.Option(deposit, "--id", "externalId", "The deposit's id in the custody system", true);
+  CLI::App& recipient = *deposit.add_option_group("recipient");
+  build.Option(recipient, "--address", "address", "The deposit address that received the funds");
+  build.Option(recipient, "--account", "accountId", "Account id");
+  recipient.require_option(1);
+  build.Option(deposit, "--tag", "addressTag", kTagHelp);
+  build.SendsToVenue(deposit, RestMethod::kPost, "/admin/v1/custody/deposit");
+}
+
+void AddAllowlistCommand(const AdminBuilder& build, CLI::App& command, RestMethod method) {
+  build.Argument(command, "account", "accountId", "Account id");
+  AddAddressArguments(build, command);
+  build.SendsToVenue(command, method, "/admin/v1/custody/withdrawal-address");
+}
+
+int ListWithdrawals(const VenueContext& context) {
+  RestParameters parameters = context.arguments.ToRequest();
+  for (;;) {
+    const auto page = context.connection.ReadPage(
+        context.venue.Path("/admin/v1/custody/withdrawals"), parameters);
+    if (const int code = PrintAdminResponse(context.arguments, page, AdminView::kWithdrawals);
+        code != 0) {
+      return code;
+    }
+    rapidjson::Document document;
+    const auto* const next =
+        ParseJson(page->body, document) ? FindJsonMember(document, "next") : nullptr;
+    if (next == nullptr) {
+      return 0;
+    }
+    parameters = context.arguments.ToRequest();
+    parameters.Add("from", next->IsString() ? next->GetString() : SerializeJson(*next));
+  }
+}
+
+void AddWithdrawalCommands(const AdminBuilder& build) {
+  CLI::App& withdrawal = build.Group("withdrawal", "Review customers' withdrawals");
+  CLI::App& list = *withdrawal.add_subcommand("list", "List the open withdrawals");
+  build.Option(list, "--state", "state", "HELD, APPROVED or CLAIMED");
+  build.CallsVenue(list, ListWithdrawals);
+  CLI::App& approve = *withdrawal.add_subcommand("approve", "Approve a held withdrawal");
+  build.Argument(approve, "id", "id", "Withdrawal id");
+  build.SendsToVenue(approve, RestMethod::kPost, "/admin/v1/custody/withdrawal/approve");
+  CLI::App& reject =
+      *withdrawal.add_subcommand("reject", "Reject a withdrawal and return its funds");
+  build.Argument(reject, "id", "id", "Withdrawal id");
+  build.SendsToVenue(reject, RestMethod::kPost, "/admin/v1/custody/withdrawal/reject");
+}
+
+}  // namespace
+
+void AddCustodySubcommands(const AdminBuilder& build) {
+  CLI::App& custody = build.Group("custody", "Manage networks, addresses and deposits");
+  AddTermsCommands(build, custody);
+  AddDepositCommands(build, custody);
+  AddAllowlistCommand(build,
+                      *custody.add_subcommand("allow", "Add a withdrawal address to an account"),
+                      RestMethod::kPost);
+  AddAllowlistCommand(
+      build, *custody.add_subcommand("disallow", "Remove a withdrawal address from an account"),
+      RestMethod::kDelete);
+  AddWithdrawalCommands(build);
+}
+
+}  // namespace lockstep

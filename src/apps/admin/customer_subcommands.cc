@@ -1,0 +1,183 @@
+// lockstep admin: one customer, with all accounts and on all clusters.
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <cstdint>
+#include <cstdio>
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "apps/admin/admin_builder.h"
+#include "apps/admin/admin_connection.h"
+#include "apps/admin/admin_text.h"
+#include "apps/common/exit_codes.h"
+#include "base/status.h"
+#include "base/strings.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
+#include "protocol/text/json_reader.h"
+
+namespace lockstep {
+namespace {
+
+constexpr unsigned kNoSuchPathStatus = 404;
+constexpr std::int64_t kNoSuchAccountCode = -9001;
+constexpr std::int64_t kNoSuchUserCode = -9109;
+
+struct CustomerChoice {
+  std::string customer;  // a name, or the number of any of the customer's accounts
+  bool is_name = false;
+  std::string auth;  // empty: the address in --http
+};
+
+struct FoundCustomer {
+  std::vector<std::uint64_t> accounts = {};
+  std::string profile = {};  // the Auth service's response; empty: none
+  bool lookup_failed = false;
+};
+
+bool HasErrorCode(const Result<RestResponse>& response, std::int64_t code) {
+  rapidjson::Document document;
+  return response && ParseJson(response->body, document) &&
+         JsonReader(document).Number("code") == code;
+}
+
+// Given a number, succeeds even without the Auth service: a freeze must not wait for it.
+Result<FoundCustomer> LookUpCustomer(const AdminArguments& arguments,
+                                     const CustomerChoice& choice) {
+  std::uint64_t number = 0;
+  const bool is_number = !choice.is_name && ParseExact(choice.customer, number);
+  AdminConnection auth(choice.auth.empty() ? arguments.http : choice.auth, arguments.keys);
+  const auto response =
+      auth.Send(RestMethod::kGet, "/auth/v1/customer",
+                RestParameters().Add(is_number ? "accountId" : "name", choice.customer));
+  const auto found = RequireOk(response);
+  if (found) {
+    return ReadJson<FoundCustomer>(
+        found->body, "the Auth service's response",
+        [&](JsonReader& reader, FoundCustomer& customer) {
+          customer.profile = found->body;
+          reader.ForEach("accounts", [&](JsonReader& account) {
+            customer.accounts.push_back(static_cast<std::uint64_t>(account.Number("accountId")));
+          });
+          return Status::Ok();
+        });
+  }
+  const bool is_unknown = HasErrorCode(response, kNoSuchUserCode);
+  const bool has_no_service =
+      choice.auth.empty() && response && response->status == kNoSuchPathStatus && !is_unknown;
+  const std::string reason = has_no_service
+                                 ? arguments.http + " has no Auth service; name one with --auth"
+                                 : "the Auth service: " + found.error().message();
+  if (!is_number || found.error().code() == StatusCode::kInvalidArgument) {
+    return Error(found.error().code(), reason);
+  }
+  if (is_unknown) {
+    return FoundCustomer{.accounts = {number}};  // no user owns this account
+  }
+  PrintAdminError("this covers only account " + choice.customer +
+                  ", not its owner's keys or other accounts: " + reason);
+  return FoundCustomer{.accounts = {number}, .lookup_failed = !has_no_service};
+}
+
+int PrintCustomer(const VenueContext& context, const FoundCustomer& customer) {
+  const bool as_json = context.arguments.json;
+  bool is_known = !customer.profile.empty();
+  if (is_known) {
+    std::fputs(ClusterText("", customer.profile, as_json).c_str(), stdout);
+  }
+  int exit_code = 0;
+  for (const std::string& cluster : context.venue.clusters) {
+    for (const std::uint64_t account : customer.accounts) {
+      RestParameters parameters;
+      parameters.Add("accountId", account);
+      if (!cluster.empty()) {
+        parameters.Add("cluster", cluster);
+      }
+      const auto response = context.connection.Send(
+          RestMethod::kGet, context.venue.Path("/admin/v1/account/overview"), parameters);
+      if (HasErrorCode(response, kNoSuchAccountCode)) {
+        continue;
+      }
+      const auto overview = RequireOk(response);
+      if (!overview) {
+        PrintAdminError((cluster.empty() ? "" : "cluster " + cluster + " is missing: ") +
+                        overview.error().message());
+        exit_code = kExitFailed;
+        break;
+      }
+      std::printf("%s%s", is_known && !as_json ? "\n" : "",
+                  ClusterText(cluster, overview->body, as_json).c_str());
+      is_known = true;
+    }
+  }
+  return is_known || exit_code != 0 ? exit_code
+                                    : AdminFailure({StatusCode::kNotFound, "no such account"});
+}
+
+using CustomerCommand = std::function<int(const VenueContext&, const FoundCustomer&)>;
+
+// Sends the action for each account, even after one has failed.
+CustomerCommand ForEachAccount(RestMethod method, std::string_view path) {
+  return [method, path](const VenueContext& context, const FoundCustomer& customer) {
+    int worst = 0;
+    for (const std::uint64_t account : customer.accounts) {
+      const auto response =
+          context.connection.Send(method, context.venue.Path(path),
+                                  context.arguments.ToRequest().Add("accountId", account));
+      worst = std::max(worst, PrintAdminResponse(context.arguments, response, AdminView::kAction));
+      if (!RequireOk(response)) {
+        PrintAdminError("the action failed for account " + std::to_string(account));
+      }
+    }
+    return worst;
+  };
+}
+
+CLI::App& AddCustomerCommand(const AdminBuilder& build, CLI::App& group, const char* name,
+                             const char* help, const CustomerCommand& run) {
+  CLI::App& command = *group.add_subcommand(name, help);
+  const auto choice = std::make_shared<CustomerChoice>();
+  command
+      .add_option("customer", choice->customer,
+                  "The user's name, or the id of any of the user's accounts")
+      ->required();
+  command.add_flag("--name", choice->is_name,
+                   "The argument is a name, although it has only digits");
+  command.add_option("--auth", choice->auth, "The Auth service's address:port; default: as --http");
+  build.CallsVenue(command, [choice, run](const VenueContext& context) {
+    const auto customer = LookUpCustomer(context.arguments, *choice);
+    if (!customer) {
+      return AdminFailure(customer.error());
+    }
+    if (!context.venue.is_coordinator) {
+      PrintAdminError(context.arguments.http +
+                      " is not a Coordinator, so this covers only its own cluster");
+    }
+    return std::max(run(context, *customer), customer->lookup_failed ? kExitFailed : 0);
+  });
+  return command;
+}
+
+}  // namespace
+
+void AddCustomerSubcommands(const AdminBuilder& build) {
+  CLI::App& group = build.Group("customer", "Manage all accounts of a customer, on all clusters");
+  AddCustomerCommand(build, group, "show", "Show keys, wallets, open orders and positions",
+                     PrintCustomer);
+  const CustomerCommand set_status = ForEachAccount(RestMethod::kPut, "/admin/v1/account/status");
+  build.Fixed(
+      AddCustomerCommand(build, group, "freeze",
+                         "Cancel open orders, and reject new orders and withdrawals", set_status),
+      "status", "DISABLED");
+  build.Fixed(AddCustomerCommand(build, group, "unfreeze", "Lift a freeze", set_status), "status",
+              "ACTIVE");
+  AddCustomerCommand(build, group, "cancel-orders", "Cancel all open orders",
+                     ForEachAccount(RestMethod::kDelete, "/admin/v1/account/orders"));
+  AddCustomerCommand(build, group, "close-positions", "Close all futures positions at the market",
+                     ForEachAccount(RestMethod::kDelete, "/admin/v1/account/positions"));
+}
+
+}  // namespace lockstep

@@ -1,0 +1,145 @@
+// lockstep admin: the ledger, the trial balance and the operator's own funds. See docs/ledger.md.
+#include <CLI/CLI.hpp>
+#include <cstdint>
+#include <cstdio>
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "apps/admin/admin_builder.h"
+#include "apps/admin/admin_connection.h"
+#include "apps/admin/admin_text.h"
+#include "apps/common/exit_codes.h"
+#include "base/status.h"
+#include "base/strings.h"
+#include "base/time_units.h"
+#include "client/rest/rest_request.h"
+#include "feeder/utc_time.h"
+
+namespace lockstep {
+namespace {
+
+using ReadCluster = std::function<Status(const VenueContext& context, const std::string& cluster,
+                                         const RestParameters& parameters)>;
+
+// Makes the command read each cluster, or the one in --cluster. A failure does not stop the others.
+void ReadsClusters(const AdminBuilder& build, CLI::App& command, const ReadCluster& read) {
+  const auto only = std::make_shared<std::string>();
+  command.add_option("--cluster", *only, "Only this cluster; default at a Coordinator: all");
+  // The analyzer loses track of the nested function objects.
+  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
+  build.CallsVenue(command, [only, read](const VenueContext& context) {
+    int exit_code = 0;
+    const auto clusters = only->empty() ? context.venue.clusters : std::vector{*only};
+    for (const std::string& cluster : clusters) {
+      RestParameters parameters = context.arguments.ToRequest();
+      if (!cluster.empty()) {
+        parameters.Add("cluster", cluster);
+      }
+      if (const Status status = read(context, cluster, parameters); !status.ok()) {
+        PrintAdminError("the output is incomplete: " +
+                        (cluster.empty() ? "" : "cluster " + cluster + ": ") + status.message());
+        exit_code = kExitFailed;
+      }
+    }
+    return exit_code;
+  });
+}
+
+// Writes each page as it arrives. Of the clusters' CSV headers, it writes only the first.
+Status ExportPages(const VenueContext& context, std::string_view path, RestParameters parameters,
+                   bool& has_header) {
+  const bool is_csv = !context.arguments.json;
+  parameters.Add("format", is_csv ? "csv" : "json");
+  std::string cursor;
+  do {
+    RestParameters of_page = parameters;
+    if (!cursor.empty()) {
+      of_page.Add("after", cursor);
+    }
+    auto page = context.connection.ReadPage(context.venue.Path(path), of_page);
+    if (!page) {
+      return page.error();
+    }
+    std::string& text = page->body;
+    if (!is_csv) {
+      text.push_back('\n');
+    } else if (cursor.empty() && std::exchange(has_header, true)) {
+      text.erase(0, text.find('\n') + 1);
+    }
+    if (std::fwrite(text.data(), 1, text.size(), stdout) != text.size() ||
+        std::fflush(stdout) != 0) {
+      return {StatusCode::kIoError, "standard output cannot be written"};
+    }
+    cursor = page->next_page;
+  } while (!cursor.empty());
+  return Status::Ok();
+}
+
+// Converts a date or a time to the API's form. A number is already in that form.
+std::string ToTimeParameter(const std::string& text) {
+  if (ParseExact<std::uint64_t>(text)) {
+    return text;
+  }
+  for (const char* omitted : {"", ":00", "T00:00:00"}) {
+    if (const auto time_ns = ParseUtcTime(text + omitted)) {
+      return std::to_string(*time_ns / kNsPerMs);
+    }
+  }
+  throw CLI::ValidationError(
+      "'" + text +
+      "' is not a time such as 2026-05-01, 2026-05-01T12:00:00Z or milliseconds since 1970");
+}
+
+void AddExport(const AdminBuilder& build, CLI::App& command, std::string_view path) {
+  build.Option(command, "--from", "startTime",
+               "Start, inclusive: 2026-05-01 or 2026-05-01T12:00 in UTC, or ms since 1970");
+  build.Option(command, "--to", "endTime", "End, exclusive");
+  for (const char* name : {"--from", "--to"}) {
+    command.get_option(name)->transform(ToTimeParameter);
+  }
+  ReadsClusters(
+      build, command,
+      [path, has_header = false](const VenueContext& context, const std::string& /*cluster*/,
+                                 const RestParameters& parameters) mutable {
+        return ExportPages(context, path, parameters, has_header);
+      });
+}
+
+Status PrintHouseFunds(const VenueContext& context, const std::string& cluster,
+                       const RestParameters& parameters) {
+  const auto funds = context.connection.ReadPage(context.venue.Path("/admin/v1/funds"), parameters);
+  if (!funds) {
+    return funds.error();
+  }
+  std::fputs(ClusterText(cluster, funds->body, context.arguments.json).c_str(), stdout);
+  return Status::Ok();
+}
+
+}  // namespace
+
+void AddLedgerSubcommands(const AdminBuilder& build) {
+  CLI::App& funds = build.Group("funds", "Manage the exchange's own fees and insurance funds");
+  ReadsClusters(build, *funds.add_subcommand("list", "List the balances"), PrintHouseFunds);
+  CLI::App& collect = *funds.add_subcommand("collect", "Move funds to an account");
+  build.Argument(collect, "book", "book", "SPOT_FEES, FUTURES_FEES or INSURANCE");
+  build.Argument(collect, "amount", "amount", "Amount, e.g. 12.5");
+  build.Option(collect, "--asset", "asset", "For fees: the asset, e.g. USDT");
+  build.Option(collect, "--symbol", "symbol", "For INSURANCE: the contract, e.g. BTCUSDT.P");
+  build.Option(collect, "--account", "accountId", "The account that receives the funds", true);
+  build.ClusterOption(collect);
+  build.SendsToVenue(collect, RestMethod::kPost, "/admin/v1/funds/collection");
+
+  CLI::App& ledger = build.Command("ledger", "Write every change of a balance as CSV");
+  build.Option(ledger, "--account", "accountId", "Only this account's statement");
+  AddExport(build, ledger, "/admin/v1/ledger");
+  AddExport(build,
+            build.Command("trial-balance",
+                          "Write each book's debits and credits as CSV, for whole minutes"),
+            "/admin/v1/trial-balance");
+}
+
+}  // namespace lockstep
