@@ -10,6 +10,7 @@
 #include <system_error>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "base/clock.h"
 #include "base/crc32c.h"
@@ -131,13 +132,18 @@ Status BackupClient::FetchFile(const std::string& directory, const BackupFile& f
                       file.name + ": was corrupted in transit from " + address_);
 }
 
-Result<BackupManifest> BackupClient::Fetch(const std::string& directory, const Progress& progress) {
+Result<BackupManifest> BackupClient::Fetch(const std::string& directory, const Progress& progress,
+                                           std::string_view skipped_prefix) {
   if (const auto started = Request(RestMethod::kPost, kBackupPath, {}); !started) {
     return std::unexpected(started.error());
   }
   auto manifest = AwaitManifest();
   if (!manifest) {
     return manifest;
+  }
+  if (!skipped_prefix.empty()) {
+    std::erase_if(manifest->files,
+                  [&](const BackupFile& file) { return file.name.starts_with(skipped_prefix); });
   }
   const std::int64_t total = manifest->TotalBytes();
   LOCKSTEP_RETURN_IF_ERROR(CheckFreeSpace(directory, total));

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <string_view>
 
 #include "backup/backup_manifest.h"
 #include "base/status.h"
@@ -25,11 +26,11 @@ class BackupClient {
   BackupClient(const std::string& address, Credentials credentials);
 
   // Downloads into `directory`, which must exist and be empty, and verifies each file. Returns the
-  // manifest but does not write it.
+  // manifest but does not write it. Leaves out the files whose names start with `skipped_prefix`.
   // Errors: any RestClient error; kUnavailable with the node's reason if it rejects the request;
   // kCorruption on a checksum mismatch; kIoError, before downloading, if disk space is short.
-  [[nodiscard]] Result<BackupManifest> Fetch(const std::string& directory,
-                                             const Progress& progress);
+  [[nodiscard]] Result<BackupManifest> Fetch(const std::string& directory, const Progress& progress,
+                                             std::string_view skipped_prefix = {});
 
  private:
   [[nodiscard]] Result<std::string> Request(RestMethod method, const std::string& path,

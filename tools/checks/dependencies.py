@@ -22,6 +22,8 @@ LIBRARIES = {
     "market_data": "protocol",
     "market_data/streams": "protocol market_data",
     "history": "protocol",
+    "liabilities": "protocol",
+    "liabilities/cut": "protocol engine liabilities",
     "client": "net protocol",
     "sequencer/members": "protocol client",
     "auth/feed": "net protocol auth client",
@@ -34,8 +36,10 @@ LIBRARIES = {
     "gateway/streams": "net protocol market_data routing gateway",
     "gateway/api": "net protocol auth history routing gateway",
     "gateway/rate_limit": "net net/web protocol gateway gateway/api",
-    "gateway/binance": "net protocol auth market_data market_data/streams history routing gateway gateway/streams gateway/api gateway/rate_limit",
-    "gateway/admin": "net protocol auth audit history routing gateway gateway/api",
+    "gateway/ledger": "net protocol history gateway gateway/api",
+    "gateway/binance": "net protocol auth market_data market_data/streams history routing gateway gateway/streams gateway/api gateway/rate_limit "
+                       "gateway/ledger liabilities",
+    "gateway/admin": "net protocol auth audit history routing gateway gateway/api gateway/ledger",
     "auth_service": "net protocol auth audit auth/feed store gateway gateway/api",
     "relay": "net routing gateway/api",
     "edge": "net protocol market_data client routing gateway/streams gateway/api gateway/rate_limit relay",
@@ -46,9 +50,9 @@ LIBRARIES = {
     "feeder": "net protocol client traffic",
     "node": "net net/web pages protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
-            "auth_service relay edge coordinator backup",
+            "auth_service relay edge coordinator backup liabilities",
     "apps": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
-            "auth_service backup planning traffic feeder node",
+            "auth_service backup planning traffic feeder liabilities liabilities/cut node",
 }
 # The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
 # each other. Tests may include every layer of their library.
@@ -56,19 +60,19 @@ LAYERS = {
     "base": ". os threads",
     "net": "tls . client",
     "protocol": ". text",
-    "engine": "config memory book state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
+    "engine": "config memory book custody state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
               "migration snapshot .",
     "sequencer/aeron": "jvm election|recording .",
     "auth": "crypto .",
     "market_data/streams": "market .",
     "history": "api blocks store folds .",
     "client": ". rest",
-    "gateway/binance": "common spot|futures listen_keys .",
+    "gateway/binance": "common spot|futures|wallet listen_keys .",
     "gateway/admin": "actions .",
     "auth_service": ". http",
     "traffic": ". replay",
     "node": "config|metrics cluster|services recovery .",
-    "apps": "common . admin|top cluster",
+    "apps": "common . admin|inspect|top cluster",
 }
 # The generated codecs belong to protocol, and the public SDK headers to client.
 ALIASES = {"lockstep_sbe": "protocol", "lockstep_sbe/text_form": "protocol", "lockstep": "client"}

@@ -19,22 +19,20 @@
 
 #include "base/os/posix_file.h"
 #include "sequencer/aeron/jvm/aeron_options.h"
+#include "sequencer/aeron/recording/aeron_frame.h"
 #include "sequencer/aeron/recording/entry_packing.h"
 
 namespace lockstep {
 namespace {
 
-// ---- Aeron's formats: Catalog.java, RecordingDescriptor, DataHeaderFlyweight.java ----
+// ---- Aeron's formats: Catalog.java, RecordingDescriptor ----
 
 constexpr const char* kCatalogName = "archive.catalog";
 constexpr std::int64_t kNullPosition = -1;
 constexpr std::int32_t kValidRecording = 1;
 constexpr int kCatalogMajorVersion = 3;
-constexpr std::int64_t kFrameAlignment = 32;
 // The unit in which the kernel writes. Larger pages are multiples of it.
 constexpr std::int64_t kPageBytes = 4'096;
-constexpr std::uint16_t kPaddingFrame = 0;
-constexpr std::uint16_t kDataFrame = 1;
 constexpr std::int32_t kMaxUdpBytes = 65'504;
 
 struct CatalogHeader {
@@ -67,25 +65,10 @@ struct Descriptor {
 static_assert(sizeof(Descriptor) == 112);
 constexpr std::int64_t kDescriptorHeaderBytes = 32;
 
-struct FrameHeader {
-  std::int32_t length;  // 0: nothing was written here
-  std::uint8_t version;
-  std::uint8_t flags;
-  std::uint16_t type;
-  std::int32_t term_offset;
-  std::int32_t session;
-  std::int32_t stream;
-  std::int32_t term;
-  std::int64_t reserved;
-};
-static_assert(sizeof(FrameHeader) == 32);
-
 // Whether the frame contains a whole log entry after a SessionMessageHeader.
-bool IsEntryFrame(const FrameHeader& header, std::span<const std::byte> frame) {
-  constexpr std::uint8_t kUnfragmented = 0xC0;
-  constexpr std::uint16_t kSessionMessage = 1;
-  return header.flags == kUnfragmented && frame.size() >= kAeronHeaderBytes &&
-         ReadMessageHeader(frame.subspan(sizeof(header))).template_id == kSessionMessage;
+bool IsEntryFrame(const AeronFrame& header, std::span<const std::byte> frame) {
+  return header.flags == AeronFrame::kUnfragmented && frame.size() >= kAeronHeaderBytes &&
+         ReadMessageHeader(frame.subspan(sizeof(header))).template_id == kAeronSessionMessage;
 }
 
 bool IsZero(std::span<const std::byte> bytes) {
@@ -122,8 +105,8 @@ class Segment {
   Result<std::int64_t> FindEnd(const WarningHandler& warn) {
     std::int64_t at = std::max<std::int64_t>(recording_.start_position - base_, 0);
     std::int64_t last = at;
-    FrameHeader header{};
-    FrameHeader next{};
+    AeronFrame header{};
+    AeronFrame next{};
     bool is_readable = true;
     while (at < recording_.segment_bytes) {
       LOCKSTEP_RETURN_IF_ERROR(ReadHeader(at, next));
@@ -133,7 +116,7 @@ class Segment {
       }
       header = next;
       last = at;
-      at += AlignedUp(header.length, kFrameAlignment);
+      at += AlignedUp(header.length, AeronFrame::kAlignment);
     }
     if (at != last) {
       // If the next header is invalid, the length of this frame may be damaged.
@@ -151,13 +134,13 @@ class Segment {
   // a zeroed header or the end of the file. kCorruption: a header is invalid but not zeroed.
   Result<std::int64_t> FindGap(std::int64_t until) {
     std::int64_t at = std::max<std::int64_t>(recording_.start_position - base_, 0);
-    FrameHeader last{};
-    for (FrameHeader header{}; base_ + at < until;
-         at += AlignedUp(header.length, kFrameAlignment)) {
+    AeronFrame last{};
+    for (AeronFrame header{}; base_ + at < until;
+         at += AlignedUp(header.length, AeronFrame::kAlignment)) {
       LOCKSTEP_RETURN_IF_ERROR(ReadHeader(at, header));
       if (header.length == 0) {
         // The gap may begin within the previous frame.
-        const std::int64_t last_at = at - AlignedUp(last.length, kFrameAlignment);
+        const std::int64_t last_at = at - AlignedUp(last.length, AeronFrame::kAlignment);
         const auto is_complete = IsComplete(last, last_at);
         if (!is_complete) {
           return std::unexpected(is_complete.error());
@@ -177,9 +160,9 @@ class Segment {
 
   // Whether a frame begins anywhere after this position.
   Result<bool> HasFrameAfter(std::int64_t position) {
-    FrameHeader header{};
-    for (std::int64_t at = std::max<std::int64_t>(position + kFrameAlignment - base_, 0);
-         at < recording_.segment_bytes; at += kFrameAlignment) {
+    AeronFrame header{};
+    for (std::int64_t at = std::max<std::int64_t>(position + AeronFrame::kAlignment - base_, 0);
+         at < recording_.segment_bytes; at += AeronFrame::kAlignment) {
       if (at % static_cast<std::int64_t>(kPieceBytes) == 0 &&
           lseek(file_.get(), at, SEEK_DATA) < 0 && errno == ENXIO) {
         break;
@@ -230,7 +213,7 @@ class Segment {
     return Status::Ok();
   }
 
-  Status ReadHeader(std::int64_t offset, FrameHeader& header) {
+  Status ReadHeader(std::int64_t offset, AeronFrame& header) {
     if (piece_.empty() || offset - piece_at_ > std::ssize(piece_) - std::int64_t{sizeof(header)}) {
       piece_.resize(kPieceBytes);
       piece_at_ = offset;
@@ -240,28 +223,28 @@ class Segment {
     return Status::Ok();
   }
 
-  [[nodiscard]] bool IsInPlace(const FrameHeader& header, std::int64_t offset) const {
+  [[nodiscard]] bool IsInPlace(const AeronFrame& header, std::int64_t offset) const {
     const std::int64_t position = base_ + offset;
     const std::int64_t term_offset = position % recording_.term_bytes;
     const std::int64_t max_length = recording_.term_bytes - term_offset;
     // The archive's replay would never get past a frame of another type.
-    return (header.type == kDataFrame || header.type == kPaddingFrame) &&
-           header.length >= std::int32_t{sizeof(FrameHeader)} &&
-           header.length <= (header.type == kPaddingFrame
+    return (header.type == AeronFrame::kData || header.type == AeronFrame::kPadding) &&
+           header.length >= std::int32_t{sizeof(AeronFrame)} &&
+           header.length <= (header.type == AeronFrame::kPadding
                                  ? max_length
                                  : std::min<std::int64_t>(max_length, recording_.mtu)) &&
            header.term_offset == term_offset &&
            header.term - recording_.initial_term == position / recording_.term_bytes;
   }
 
-  [[nodiscard]] bool IsCutOff(const FrameHeader& header, std::int64_t offset) const {
-    return header.type != kPaddingFrame && offset + header.length > file_bytes_;
+  [[nodiscard]] bool IsCutOff(const AeronFrame& header, std::int64_t offset) const {
+    return header.type != AeronFrame::kPadding && offset + header.length > file_bytes_;
   }
 
   // Whether the last frame is complete: see open_recordings.h.
-  [[nodiscard]] Result<bool> IsComplete(const FrameHeader& header, std::int64_t offset) const {
+  [[nodiscard]] Result<bool> IsComplete(const AeronFrame& header, std::int64_t offset) const {
     // For padding, the archive writes only the header.
-    if (header.type == kPaddingFrame) {
+    if (header.type == AeronFrame::kPadding) {
       return true;
     }
     if (IsCutOff(header, offset)) {
@@ -282,7 +265,7 @@ class Segment {
     if (boundary <= offset || !IsZero(frame.subspan(static_cast<std::size_t>(boundary - offset)))) {
       return true;
     }
-    if (IsHole(boundary) || IsZero(frame.subspan(sizeof(FrameHeader)))) {
+    if (IsHole(boundary) || IsZero(frame.subspan(sizeof(AeronFrame)))) {
       return false;
     }
     // An unpacked entry, or one of Aeron's own messages, may legitimately end with zeros.
@@ -295,8 +278,8 @@ class Segment {
   // instead, so that the following frames are not lost.
   Result<std::int64_t> EndBefore(std::int64_t offset, const WarningHandler& warn) const {
     const std::int64_t term_end = offset - offset % recording_.term_bytes + recording_.term_bytes;
-    std::vector<std::byte> bytes(static_cast<std::size_t>(recording_.mtu) + sizeof(FrameHeader));
-    std::array<std::byte, sizeof(FrameHeader)> next_term{};
+    std::vector<std::byte> bytes(static_cast<std::size_t>(recording_.mtu) + sizeof(AeronFrame));
+    std::array<std::byte, sizeof(AeronFrame)> next_term{};
     for (const Status& read : {Read(bytes, offset), Read(next_term, term_end)}) {
       if (!read.ok()) {
         return std::unexpected(read);
@@ -305,8 +288,8 @@ class Segment {
     const std::span<const std::byte> following(bytes);
     // Padding may be longer than any other frame.
     bool is_followed = !IsFrame(following, offset) && IsFrame(next_term, term_end);
-    for (std::int64_t at = kFrameAlignment; at <= recording_.mtu && offset + at <= term_end;
-         at += kFrameAlignment) {
+    for (std::int64_t at = AeronFrame::kAlignment; at <= recording_.mtu && offset + at <= term_end;
+         at += AeronFrame::kAlignment) {
       const auto length = static_cast<std::size_t>(at);
       if (IsFrame(following.subspan(length), offset + at)) {
         is_followed = !HasMissingPage(following.first(length), offset);
@@ -327,7 +310,7 @@ class Segment {
   }
 
   [[nodiscard]] bool IsFrame(std::span<const std::byte> bytes, std::int64_t offset) const {
-    FrameHeader header{};
+    AeronFrame header{};
     std::memcpy(&header, bytes.data(), sizeof(header));
     return offset < recording_.segment_bytes && IsInPlace(header, offset);
   }

@@ -1,18 +1,18 @@
-// lockstep inspect: shows the contents of a data directory. Read-only.
+// lockstep inspect: the command line, and the subcommands that print files without replaying them.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <cstddef>
 #include <cstdint>
-#include <cstdio>
 #include <filesystem>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "apps/common/subcommands.h"
-#include "base/event_sink.h"
-#include "engine/matching_engine.h"
-#include "protocol/decimal.h"
+#include "apps/inspect/inspect_output.h"
+#include "apps/inspect/state_inspection.h"
+#include "base/status.h"
 #include "protocol/entry.h"
 #include "protocol/text/text.h"
 #include "sequencer/journal/read_only_replay.h"
@@ -25,18 +25,13 @@ struct InspectArguments {
   std::int64_t from = 0;
   std::uint64_t limit = UINT64_MAX;
   bool marks = false;
-  bool ignore_snapshots = false;
 };
-
-void Warn(std::string_view warning) {
-  std::fprintf(stderr, "inspect: %.*s\n", static_cast<int>(warning.size()), warning.data());
-}
 
 int Report(const Status& status) {
   if (status.ok()) {
     return 0;
   }
-  Warn(status.message());
+  PrintInspectNote(status.message());
   return status.code() == StatusCode::kNotFound || status.code() == StatusCode::kInvalidArgument
              ? 2
              : 1;
@@ -129,53 +124,73 @@ int InspectSnapshot(const InspectArguments& arguments) {
   return 0;
 }
 
-// Returns whether any debt has grown under rules 8. Older debts are only reported.
-bool ReportDebts(const MatchingEngine& engine) {
-  bool has_new_debt = false;
-  for (const Debt& debt : engine.Debts()) {
-    const bool is_fund = debt.debtor == Debt::Debtor::kFund;
-    const std::string debtor = is_fund ? fmt::format("the fund of {}", debt.contract)
-                               : debt.debtor == Debt::Debtor::kSpotFees ? "the spot fee account"
-                                                                        : "the futures fee account";
-    Warn(fmt::format("audit: {} has paid {} {} that it did not have{}{}", debtor,
-                     DecimalText(debt.amount, debt.scale), debt.asset,
-                     debt.is_new ? "" : ", before rules 8",
-                     is_fund ? ". Pay it in with POST /fapi/v1/fundPayment" : ""));
-    has_new_debt = has_new_debt || debt.is_new;
-  }
-  return has_new_debt;
-}
+void AddStateCommands(CLI::App& inspect, int& exit_code) {
+  auto arguments = std::make_shared<StateArguments>();
+  const char* const at_help =
+      "A log position, or a time such as 2026-05-01T12:00:00Z; default: now";
+  inspect.add_option("--at", arguments->at, at_help);
+  const auto add = [&](const char* name, const char* help, Status (*run)(const StateArguments&),
+                       bool takes_several) -> CLI::App& {
+    CLI::App& command = *inspect.add_subcommand(name, help);
+    if (takes_several) {
+      command
+          .add_option(
+              "sources", arguments->sources,
+              "Data directory, backup or node URL; with several clusters, NAME=SOURCE for each")
+          ->required();
+    } else {
+      const auto set = [arguments](const std::string& source) { arguments->sources = {source}; };
+      command.add_option_function<std::string>("source", set, "Data directory, backup or node URL")
+          ->required();
+    }
+    command.add_option("--at", arguments->at, at_help);
+    command.add_option("--keys", arguments->keys, "Operator key file, for a node URL");
+    command.add_flag("--ignore-snapshots", arguments->replay.ignore_snapshots,
+                     "Replay from the log's first entry");
+    command.add_option("--skip-entry", arguments->replay.skip_entry,
+                       "The nodes' skip_entry setting, if they have one");
+    command.callback([arguments, run, &exit_code] { exit_code = Report(run(*arguments)); });
+    return command;
+  };
 
-int InspectState(const InspectArguments& arguments, bool audit) {
-  DiscardingSink sink;
-  MatchingEngine engine(EngineLimits{}, sink);
-  const auto replay = ReplayReadOnly(arguments.path, !arguments.ignore_snapshots, engine, Warn);
-  if (!replay) {
-    return Report(replay.error());
-  }
-  const double seconds = static_cast<double>(replay->replay_ns) * 1e-9;
-  fmt::print(stderr, "snapshot at position {}, then {} entries in {:.3f} s\n",
-             replay->snapshot.position, replay->end.entries, seconds);
-  if (audit) {
-    const Status audited = engine.Audit();
-    if (!audited.ok()) {
-      return Report(audited);
-    }
-    if (ReportDebts(engine)) {
-      return 1;
-    }
-    fmt::print("audit good at position {}: every invariant holds, the funds of each asset add up\n",
-               replay->end.entry_position);
-  }
-  fmt::print("digest {:016x} at position {}\n", engine.Digest(), replay->end.entry_position);
-  return 0;
+  add("digest", "Load and replay; print the state digest", InspectDigest, false);
+
+  CLI::App& book = add("book", "Print an order book", InspectBook, false);
+  book.add_option("symbol", arguments->symbol, "Symbol, such as BTCUSDT")->required();
+  book.add_option("--depth", arguments->depth, "Price levels per side")
+      ->check(CLI::Range(1, 1'000'000))
+      ->capture_default_str();
+
+  CLI::App& account =
+      add("account", "Print an account's balances, positions and orders", InspectAccount, false);
+  account.add_option("id", arguments->account, "Account number")->required();
+
+  add("totals", "Print each asset's totals", InspectTotals, true);
+
+  CLI::App& audit =
+      add("audit", "Load and replay; check conservation and all invariants", InspectAudit, true);
+  audit
+      .add_option("--custody", arguments->custody_file,
+                  "Compare with the custody's figures: a CSV file of asset,amount")
+      ->check(CLI::ExistingFile);
+
+  CLI::App& proof = add("liabilities", "Publish a proof of liabilities over all clusters",
+                        InspectLiabilities, true);
+  proof
+      .add_option(
+          "--publish", arguments->publish_directories,
+          "Write the proof into this directory (repeatable); default: the given data directories")
+      ->allow_extra_args(false)
+      ->check(CLI::ExistingDirectory);
+  proof.add_option("--roots", arguments->roots_file,
+                   "Write the public totals and roots to this JSON file");
 }
 
 }  // namespace
 
 void AddInspectCommand(CLI::App& root, int& exit_code) {
-  CLI::App& inspect =
-      *root.add_subcommand("inspect", "Show the contents of a data directory (read-only)");
+  CLI::App& inspect = *root.add_subcommand(
+      "inspect", "Show a data directory at any past moment; prove liabilities");
   inspect.require_subcommand(1);
   auto arguments = std::make_shared<InspectArguments>();
 
@@ -190,14 +205,13 @@ void AddInspectCommand(CLI::App& root, int& exit_code) {
   snapshot.add_option("file", arguments->path, "A .snapshot file")->required();
   snapshot.callback([arguments, &exit_code] { exit_code = InspectSnapshot(*arguments); });
 
-  for (const bool audit : {false, true}) {
-    CLI::App& state = *inspect.add_subcommand(
-        audit ? "audit" : "digest", audit ? "Load and replay; check conservation and all invariants"
-                                          : "Load and replay; print the state digest");
-    state.add_option("directory", arguments->path, "Data directory")->required();
-    state.add_flag("--ignore-snapshots", arguments->ignore_snapshots,
-                   "Replay from the log's first entry");
-    state.callback([arguments, audit, &exit_code] { exit_code = InspectState(*arguments, audit); });
+  AddStateCommands(inspect, exit_code);
+  for (CLI::App* const command : {&log, &snapshot}) {
+    command->preparse_callback([&inspect](std::size_t /*arguments*/) {
+      if (inspect.count("--at") != 0) {
+        throw CLI::ValidationError("--at", "does not apply to log and snapshot");
+      }
+    });
   }
 }
 

@@ -1,0 +1,177 @@
+#include "apps/inspect/stored_log.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <filesystem>
+#include <memory>
+#include <span>
+#include <string>
+#include <system_error>
+#include <vector>
+
+#include "backup/backup_manifest.h"
+#include "sequencer/aeron/recording/entry_packing.h"
+#include "sequencer/aeron/recording/log_base.h"
+#include "sequencer/aeron/recording/log_guard.h"
+#include "sequencer/aeron/recording/log_marker.h"
+#include "sequencer/aeron/recording/recorded_end.h"
+#include "sequencer/aeron/recording/recording_reader.h"
+#include "sequencer/journal/log_frame.h"
+#include "sequencer/journal/log_reader.h"
+#include "sequencer/journal/read_only_replay.h"
+#include "sequencer/journal/segment.h"
+
+namespace lockstep {
+namespace {
+
+// A read that overlaps the node's write can look like damage. Real damage persists.
+template <class Attempt>
+auto RetryTornRead(const Attempt& attempt) {
+  constexpr int kMaxTries = 4;
+  auto result = attempt();
+  for (int tries = 1; tries < kMaxTries && !result; ++tries) {
+    result = attempt();
+  }
+  return result;
+}
+
+Result<std::vector<Segment>> JournalSegments(const std::string& directory) {
+  auto segments = ListSegments(LogDirectoryOf(directory));
+  if (segments && segments->empty()) {
+    return Error(StatusCode::kNotFound, LogDirectoryOf(directory) + ": no log here");
+  }
+  return segments;
+}
+
+}  // namespace
+
+Result<StoredLog> StoredLog::Open(const std::string& directory, std::int64_t skipped) {
+  std::error_code error;
+  if (!std::filesystem::is_directory(directory, error)) {
+    return Error(StatusCode::kNotFound,
+                 directory + ": " + (error ? error.message() : "not a directory"));
+  }
+  StoredLog log;
+  log.directory_ = directory;
+  log.skipped_ = skipped;
+  log.is_journal_ = std::filesystem::exists(LogDirectoryOf(directory), error);
+  if (log.is_journal_) {
+    const auto segments = RetryTornRead([&] { return JournalSegments(directory); });
+    if (!segments) {
+      return std::unexpected(segments.error());
+    }
+    log.start_ = segments->front().base;
+    return log;
+  }
+  const auto base = ReadLogBase(directory);
+  if (!base) {
+    return std::unexpected(base.error());
+  }
+  log.base_ = log.start_ = *base;
+  if (*base != 0 && !std::filesystem::exists(directory + "/archive", error)) {
+    return log;
+  }
+  const auto recording = RetryTornRead([&] { return FindLogRecording(directory); });
+  if (!recording) {
+    return std::unexpected(recording.error());
+  }
+  log.recording_ = recording->id;
+  log.start_ += recording->start;
+  return log;
+}
+
+Result<std::int64_t> StoredLog::Read(std::int64_t from, const LogMoment& until,
+                                     const Visitor& visit) const {
+  const Visitor resume = [&](const LogMoment& moment, std::span<const std::byte> entry) {
+    visit(moment, entry);
+    from = moment.position;
+  };
+  return RetryTornRead([&] {
+    return is_journal_ ? ReadJournal(from, until, resume) : ReadRecording(from, until, resume);
+  });
+}
+
+Result<std::int64_t> StoredLog::ReadJournal(std::int64_t from, const LogMoment& until,
+                                            const Visitor& visit) const {
+  const auto segments = JournalSegments(directory_);
+  if (!segments) {
+    return std::unexpected(segments.error());
+  }
+  bool is_beyond = false;
+  const auto end = ReadLog(*segments, from, [&](const FrameView& frame) {
+    if (frame.header.kind != FrameKind::kEntry) {
+      return;
+    }
+    const LogMoment moment{.position = frame.EndPosition(), .time_ns = frame.header.timestamp_ns};
+    is_beyond = is_beyond || !until.Includes(moment);
+    if (!is_beyond && moment.position != skipped_) {
+      visit(moment, frame.payload);
+    }
+  });
+  if (is_beyond) {
+    return INT64_MAX;  // later damage does not affect the result
+  }
+  return end ? Result<std::int64_t>(end->position) : std::unexpected(end.error());
+}
+
+Result<std::int64_t> StoredLog::CommittedPosition() const {
+  const auto marker = ReadLogMarker(directory_);
+  if (marker) {
+    return marker->committed;
+  }
+  if (marker.error().code() != StatusCode::kNotFound) {
+    return std::unexpected(marker.error());
+  }
+  const auto manifest = ReadBackupManifest(directory_);
+  if (manifest) {
+    return manifest->position;
+  }
+  // A copy that no node has started from has neither file, and ends at a committed position.
+  return manifest.error().code() == StatusCode::kNotFound ? RecordedEnd(directory_)
+                                                          : std::unexpected(manifest.error());
+}
+
+Result<std::int64_t> StoredLog::ReadRecording(std::int64_t from, const LogMoment& until,
+                                              const Visitor& visit) const {
+  if (recording_ < 0) {
+    return from;
+  }
+  const auto committed = CommittedPosition();
+  if (!committed) {
+    return std::unexpected(committed.error());
+  }
+  auto reader =
+      RecordingReader::Open(directory_ + "/archive", recording_, from - base_, *committed - base_);
+  if (!reader) {
+    return std::unexpected(reader.error());
+  }
+  const auto unpacker = std::make_unique<EntryUnpacker>();
+  for (;;) {
+    const auto next = reader->Next();
+    if (!next) {
+      return std::unexpected(next.error());
+    }
+    if (!*next) {
+      return std::max(from, *committed);
+    }
+    const LogMoment moment{.position = base_ + (*next)->position, .time_ns = (*next)->timestamp_ns};
+    if (!until.Includes(moment)) {
+      return INT64_MAX;
+    }
+    if (moment.position == skipped_) {
+      continue;
+    }
+    const auto entry = unpacker->Unpack((*next)->logged);
+    if (!entry) {
+      return Error(entry.error().code(), fmt::format("{}: the entry at position {}: {}", directory_,
+                                                     moment.position, entry.error().message()));
+    }
+    visit(moment, *entry);
+  }
+}
+
+}  // namespace lockstep

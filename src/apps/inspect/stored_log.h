@@ -1,0 +1,48 @@
+// The log in a data directory or a backup: a standalone exchange's journal, or a node's recording.
+// Takes no lock and writes nothing, so the log may grow meanwhile.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <span>
+#include <string>
+
+#include "apps/inspect/log_moment.h"
+#include "base/status.h"
+
+namespace lockstep {
+
+class StoredLog {
+ public:
+  using Visitor = std::function<void(const LogMoment&, std::span<const std::byte> entry)>;
+
+  // `skipped` is the node's setting skip_entry, or 0. kNotFound: there is no log.
+  [[nodiscard]] static Result<StoredLog> Open(const std::string& directory, std::int64_t skipped);
+
+  // The log before this position is gone.
+  [[nodiscard]] std::int64_t start() const { return start_; }
+  [[nodiscard]] bool is_replicated() const { return !is_journal_; }
+
+  // Visits the entries after position `from` that `until` includes. Returns the position where the
+  // log ends, or INT64_MAX if it has an entry beyond `until`. kCorruption, kIoError.
+  [[nodiscard]] Result<std::int64_t> Read(std::int64_t from, const LogMoment& until,
+                                          const Visitor& visit) const;
+
+ private:
+  StoredLog() = default;
+  [[nodiscard]] Result<std::int64_t> ReadJournal(std::int64_t from, const LogMoment& until,
+                                                 const Visitor& visit) const;
+  [[nodiscard]] Result<std::int64_t> ReadRecording(std::int64_t from, const LogMoment& until,
+                                                   const Visitor& visit) const;
+  [[nodiscard]] Result<std::int64_t> CommittedPosition() const;
+
+  std::string directory_;
+  bool is_journal_ = false;
+  std::int64_t start_ = 0;
+  std::int64_t skipped_ = 0;
+  std::int64_t base_ = 0;
+  std::int64_t recording_ = -1;  // -1: a seed, which has only a snapshot
+};
+
+}  // namespace lockstep

@@ -1,0 +1,133 @@
+#include "liabilities/cut/consolidation.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/balance_sheet.h"
+#include "lockstep_sbe/LedgerBook.h"
+#include "lockstep_sbe/PaymentState.h"
+#include "protocol/custody.h"
+#include "protocol/reference_data.h"
+
+namespace lockstep {
+namespace {
+
+// Sorts by account, and adds up each account's rows.
+void MergeAccounts(std::vector<Liability>& rows) {
+  std::ranges::sort(rows, {}, &Liability::account);
+  std::size_t kept = 0;
+  for (const Liability row : rows) {
+    if (kept != 0 && rows[kept - 1].account == row.account) {
+      rows[kept - 1].amount += row.amount;
+    } else {
+      rows[kept++] = row;
+    }
+  }
+  rows.resize(kept);
+}
+
+class Consolidator {
+ public:
+  Status AddCluster(ClusterCut cut, const ClusterSheet& cluster) {
+    std::map<std::uint32_t, ConsolidatedAsset*> by_id;
+    for (const AssetInfo& info : cluster.assets) {
+      const ConsolidatedAsset empty{.owed = {.asset = info.name, .scale = info.scale}};
+      ConsolidatedAsset& asset = assets_.try_emplace(info.name, empty).first->second;
+      if (asset.owed.scale != info.scale) {
+        return {StatusCode::kInvalidArgument,
+                info.name + " has another scale on cluster " + cluster.name};
+      }
+      by_id[info.id.value()] = &asset;
+    }
+    for (const BalanceSheet::Line& line : cluster.sheet.lines) {
+      AddLine(*by_id.at(line.asset), line);
+    }
+    for (const Payment& withdrawal : cluster.sheet.withdrawals) {
+      ConsolidatedAsset& asset = *by_id.at(withdrawal.asset);
+      Owe(asset, asset.withdrawals, withdrawal.account, withdrawal.amount + withdrawal.fee);
+      Add(asset.claimed, withdrawal.state == sbe::PaymentState::CLAIMED ? withdrawal.amount : 0);
+    }
+    for (const BalanceSheet::Peer& peer : cluster.sheet.peers) {
+      for (const BalanceSheet::OpenTransfer& transfer : peer.open) {
+        ConsolidatedAsset& asset = *by_id.at(transfer.asset);
+        if (IsCredited(cut, cluster.name, peer.cluster, transfer.number)) {
+          Add(asset.net_deposits, -transfer.amount);  // both clusters count it
+        } else {
+          Owe(asset, asset.in_transit, transfer.account, transfer.amount);
+        }
+      }
+    }
+    return has_overflowed_ ? Status(StatusCode::kInvalidArgument,
+                                    "an asset's total over all clusters exceeds 63 bits")
+                           : Status::Ok();
+  }
+
+  std::vector<ConsolidatedAsset> Finish() {
+    std::vector<ConsolidatedAsset> assets;
+    for (auto& [name, asset] : assets_) {
+      MergeAccounts(asset.owed.accounts);
+      assets.push_back(std::move(asset));
+    }
+    return assets;
+  }
+
+ private:
+  void Add(std::int64_t& total, std::int64_t amount) {
+    has_overflowed_ = __builtin_add_overflow(total, amount, &total) || has_overflowed_;
+  }
+
+  void Owe(ConsolidatedAsset& asset, std::int64_t& part, std::uint64_t account,
+           std::int64_t amount) {
+    if (amount > 0) {
+      Add(part, amount);
+      Add(asset.liabilities, amount);
+      asset.owed.accounts.push_back({.account = account, .amount = amount});
+    }
+  }
+
+  void AddLine(ConsolidatedAsset& asset, const BalanceSheet::Line& line) {
+    std::int64_t equity = line.amount;
+    Add(equity, line.unrealised);
+    switch (line.book) {
+      case sbe::LedgerBook::SPOT:
+        return Owe(asset, asset.spot, line.account, equity);
+      case sbe::LedgerBook::FUTURES:
+        return Owe(asset, asset.futures, line.account, equity);
+      case sbe::LedgerBook::INSURANCE:
+        return Add(asset.insurance, equity);
+      case sbe::LedgerBook::SPOT_FEES:
+      case sbe::LedgerBook::FUTURES_FEES:
+        return Add(asset.fees, equity);
+      case sbe::LedgerBook::CUSTODY:
+        return Add(asset.net_deposits, -equity);
+      default:  // the other books are the totals of withdrawals, transfers and unrealised PnL
+        return;
+    }
+  }
+
+  std::map<std::string, ConsolidatedAsset> assets_;
+  bool has_overflowed_ = false;
+};
+
+}  // namespace
+
+std::int64_t ConsolidatedAsset::CustodyDifference(std::int64_t held) const {
+  // Liabilities exceed the net deposits if losses have outrun the fees and insurance funds.
+  const std::int64_t needed = std::max(net_deposits, liabilities);
+  return held - std::clamp(held, needed - claimed, needed);
+}
+
+Result<std::vector<ConsolidatedAsset>> Consolidate(ClusterCut cut) {
+  Consolidator consolidator;
+  for (const ClusterSheet& cluster : cut) {
+    LOCKSTEP_RETURN_IF_ERROR(consolidator.AddCluster(cut, cluster));
+  }
+  return consolidator.Finish();
+}
+
+}  // namespace lockstep

@@ -1,0 +1,37 @@
+// Adds up a consistent cut: what each account is owed, and what the custody should hold.
+//
+// Units: each asset's smallest unit. Assets of different clusters are matched by name.
+// Threads: any.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "base/status.h"
+#include "liabilities/cut/cluster_cut.h"
+#include "liabilities/proof_file.h"
+
+namespace lockstep {
+
+struct ConsolidatedAsset {
+  AssetLiabilities owed{};
+  std::int64_t spot = 0;         // free and locked
+  std::int64_t futures = 0;      // each account's equity on each cluster, if above 0
+  std::int64_t withdrawals = 0;  // open ones, with their fees
+  std::int64_t in_transit = 0;   // transfers that no cluster has credited
+  std::int64_t liabilities = 0;  // the four above, and the total of `owed`
+  std::int64_t fees = 0;
+  std::int64_t insurance = 0;     // the funds' equity
+  std::int64_t net_deposits = 0;  // deposits less confirmed withdrawals
+  std::int64_t claimed = 0;       // withdrawals that the custody may already have paid
+
+  // Negative: the custody lacks this much. Positive: it holds this much more than the books show.
+  // 0: `held` agrees with the books. Requires held >= 0.
+  [[nodiscard]] std::int64_t CustodyDifference(std::int64_t held) const;
+};
+
+// Sorted by name. kInvalidArgument: two clusters give an asset different scales, or a total does
+// not fit int64.
+[[nodiscard]] Result<std::vector<ConsolidatedAsset>> Consolidate(ClusterCut cut);
+
+}  // namespace lockstep
