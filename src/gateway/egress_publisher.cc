@@ -3,6 +3,7 @@
 #include <cstring>
 
 #include "base/assert.h"
+#include "base/os/prefetch.h"
 #include "gateway/event_headers.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
@@ -92,6 +93,7 @@ std::size_t EgressPublisher::Poll(std::size_t limit) {
 }
 
 void EgressPublisher::OnEvent(std::span<const std::byte> message) {
+  PrefetchAhead(message.data(), message.size());
   const std::uint16_t template_id = ReadMessageHeader(message).template_id;
   if (observer_ != nullptr) {
     observer_->OnRingEvent(template_id, message);
@@ -153,10 +155,12 @@ void EgressPublisher::Hold(std::uint16_t template_id, std::span<const std::byte>
   const std::uint64_t origin_session =
       reply.originNode() == node_.value() ? reply.originSession() : 0;
   const bool is_kept = numbered && store_ != nullptr;
-  const bool is_awaited =
-      sessions_.contains(origin_session) || (IsForAccount(template_id, reply.privateSequence()) &&
-                                             sessions_of_account_.contains(header.account()));
-  if (!is_kept && !is_awaited) {
+  const auto is_awaited = [&] {
+    return sessions_.contains(origin_session) ||
+           (IsForAccount(template_id, reply.privateSequence()) &&
+            sessions_of_account_.contains(header.account()));
+  };
+  if (!is_kept && !is_awaited()) {
     return;
   }
   const std::size_t offset = held_bytes_.size();

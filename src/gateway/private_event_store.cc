@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "base/assert.h"
+#include "base/os/prefetch.h"
 
 namespace lockstep {
 namespace {
@@ -72,6 +73,7 @@ void PrivateEventStore::Add(AccountId account_id, std::uint64_t sequence,
   const auto length_bytes = std::as_bytes(std::span(&length, 1));
   chunk.bytes.insert(chunk.bytes.end(), length_bytes.begin(), length_bytes.end());
   chunk.bytes.insert(chunk.bytes.end(), framed_event.begin(), framed_event.end());
+  PrefetchAhead(chunk.bytes.data() + chunk.bytes.size(), needed, needed);
   ++chunk.count;
   account.last = sequence;
   while (bytes_ > max_bytes_) {

@@ -3,6 +3,7 @@
 #include <cstring>
 #include <utility>
 
+#include "base/os/prefetch.h"
 #include "protocol/packing.h"
 
 namespace lockstep {
@@ -23,6 +24,7 @@ void AppendToBlock(std::vector<std::byte>& block, std::span<const std::byte> eve
   const auto header_bytes = std::as_bytes(std::span(&header, 1));
   static_assert(sizeof(header) == kEventHeaderBytes);
   const std::size_t end = block.size() + PaddedBytes(event.size());
+  PrefetchAhead(block.data() + block.size(), event.size());
   block.insert(block.end(), header_bytes.begin(), header_bytes.end());
   block.insert(block.end(), event.begin(), event.end());
   block.resize(end);
@@ -35,6 +37,7 @@ std::span<const std::byte> NextInBlock(std::span<const std::byte> block, std::si
   std::uint32_t length = 0;
   std::memcpy(&length, &block[offset], sizeof(length));
   const auto event = block.subspan(offset + kEventHeaderBytes, length);
+  PrefetchAhead(event.data(), length);
   offset += PaddedBytes(length);
   return event;
 }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/os/prefetch.h"
 #include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 #include "lockstep_sbe/AssetDefinition.h"
@@ -134,6 +135,7 @@ void EventTail::OnEvent(std::span<const std::byte> event) {
     return;
   }
 #endif
+  PrefetchAhead(event.data(), event.size());
   switch (ReadMessageHeader(event).template_id) {
     case sbe::BatchEnd::sbeTemplateId():
       OnBatchEnd(event);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/assert.h"
+#include "base/os/prefetch.h"
 #include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 #include "lockstep_sbe/AssetDefinition.h"
@@ -220,6 +221,7 @@ void EventsRouter::HandleDisconnected(SubscriberId subscriber) {
 // ---- events ----
 
 void EventsRouter::OnEvent(std::span<const std::byte> message) {
+  PrefetchAhead(message.data(), message.size());
   const std::uint16_t template_id = ReadMessageHeader(message).template_id;
   counts_.Count(template_id, message);
   switch (template_id) {

@@ -15,7 +15,7 @@
 
 namespace lockstep {
 
-// Accepts a PaymentReport that is no repeat. A payment's latest report replaces its row.
+// Accepts a PaymentReport that is not a repeat. A payment's latest report replaces its row.
 void PutPaymentReport(std::span<const std::byte> event, RowBatch& rows);
 // Accepts any Posting, and adds a row if the posting is the futures side of a wallet transfer.
 void PutWalletTransfer(std::span<const std::byte> event, RowBatch& rows);

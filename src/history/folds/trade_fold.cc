@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/time_units.h"
 #include "history/store/history_records.h"
 #include "history/store/keys.h"
 #include "lockstep_sbe/Trade.h"
@@ -60,9 +61,14 @@ Status TradeFold::Apply(std::span<const std::byte> message, RowBatch& rows) {
   aggregate.quantity += trade.quantity;
   aggregate.last_trade_id = trade_id;
 
+  // No candle ends within a second, so most trades need no division for each interval.
+  static_assert(kBaseIntervals[0] == CandleInterval::k1s);
+  const bool is_same_second =
+      market.candles[0].open_ns == trade.time_ns / kNsPerSecond * kNsPerSecond;
   for (std::size_t base = 0; base < kBaseIntervals.size(); ++base) {
     Candle& candle = market.candles[base];
-    const std::int64_t open_ns = CandleOpenNs(kBaseIntervals[base], trade.time_ns);
+    const std::int64_t open_ns =
+        is_same_second ? candle.open_ns : CandleOpenNs(kBaseIntervals[base], trade.time_ns);
     if (candle.open_ns != open_ns) {
       if (candle.trade_count != 0) {
         PutCandle(symbol, base, candle, rows);

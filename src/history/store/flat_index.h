@@ -17,7 +17,7 @@ class FlatIndex {
   using Key = std::pair<std::uint64_t, std::uint64_t>;
 
   // Returns the key's index. A new key gets `index`, which must not be UINT32_MAX.
-  std::uint32_t FindOrAdd(const Key& key, std::uint32_t index) {
+  std::uint32_t FindOrAdd(Key key, std::uint32_t index) {
     Entry& entry = entries_[PlaceOf(key)];
     if (entry.index != kUnused) {
       return entry.index;

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "base/assert.h"
+#include "base/os/prefetch.h"
 
 namespace lockstep {
 namespace {
@@ -29,6 +30,7 @@ void RowBatch::Store(std::string_view key, std::string_view value, Slot& slot) {
     bytes_.resize(used_bytes_ + kBufferStepBytes);
   }
   char* const row = bytes_.data() + at;
+  PrefetchAhead(row, std::min(used_bytes_ - at, 4 * kCacheLineBytes));
   key.copy(row, key.size());
   value.copy(row + key.size(), value.size());
   slot.at = static_cast<std::uint32_t>(at);
@@ -39,6 +41,7 @@ void RowBatch::Store(std::string_view key, std::string_view value, Slot& slot) {
 void RowBatch::Add(const HistoryKey& key, std::string_view value, Kind kind) {
   LOCKSTEP_ASSERT(kind != Kind::kAppend || HasBlocks(key.table()));
   Slot& slot = slots_.emplace_back();
+  PrefetchAhead(&slot, sizeof(slot));
   slot.kind = kind;
   Store(key.view(), value, slot);
   const std::size_t length = SeriesBytes(key.table());
@@ -70,7 +73,9 @@ std::vector<std::uint32_t> RowBatch::GroupBySeries() {
   }
   spare_.resize(slots_.size());
   for (const Slot& slot : slots_) {
-    spare_[next[slot.series]++] = slot;
+    Slot& place = spare_[next[slot.series]++];
+    PrefetchAhead(&place, sizeof(place), 4 * kCacheLineBytes);
+    place = slot;
   }
   return ends;
 }
@@ -81,11 +86,11 @@ void RowBatch::SortSeries(std::span<Slot> series) const {
     if (a.after_series != b.after_series) {
       return a.after_series < b.after_series;
     }
-    const int order = KeyOf(a).compare(KeyOf(b));
-    return order != 0 ? order < 0 : a.at < b.at;
+    return KeyOf(a) < KeyOf(b);
   };
   if (!std::ranges::is_sorted(series, is_before)) {
-    std::ranges::sort(series, is_before);
+    // A series is often a few interleaved runs, which are the worst case of quicksort.
+    std::ranges::stable_sort(series, is_before);
   }
 }
 

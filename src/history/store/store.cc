@@ -295,8 +295,13 @@ Status HistoryStore::TrackWrite(const rocksdb::Status& status) const {
 
 Status HistoryStore::Write(const RowBatch& rows) {
   LOCKSTEP_RETURN_IF_ERROR(Problem());
-  last_block_.Clear();  // retention may have removed its rows
-  rocksdb::WriteBatch batch;
+  last_block_.Clear();                       // retention may have removed its rows
+  constexpr std::size_t kFramingBytes = 16;  // of a row, and of the batch
+  std::size_t bytes = kFramingBytes;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    bytes += kFramingBytes + rows[i].key.size() + rows[i].value.size();
+  }
+  rocksdb::WriteBatch batch(bytes);
   for (std::size_t i = 0; i < rows.size(); ++i) {
     rows.Prefetch(i + kRowsAhead);
     const RowBatch::Row row = rows[i];
