@@ -315,7 +315,7 @@ def test_an_embedded_coordinator_closes_positions_and_updates_a_new_cluster(tmp_
         market.feeds.stop()
         first.process.terminate()
         first.process.wait()
-        first.options += ("--coordinator", "embedded")
+        first.options += ("--coordinator", "embedded", "--auth")
         first.start()
         market.feeds = Feeds(first.address, first.data, 60_000)
         market.maker = Rest(first.address, first.keys["maker"])

@@ -1,11 +1,13 @@
 // lockstep admin: the ledger, the trial balance and the operator's own funds. See docs/ledger.md.
 #include <CLI/CLI.hpp>
+#include <chrono>
 #include <cstdint>
 #include <cstdio>
 #include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -21,6 +23,9 @@
 
 namespace lockstep {
 namespace {
+
+// Leaves most of the history thread's time to the market, and stays within the default rate limit.
+constexpr std::chrono::milliseconds kPauseBetweenPages{10};
 
 using ReadCluster = std::function<Status(const VenueContext& context, const std::string& cluster,
                                          const RestParameters& parameters)>;
@@ -58,6 +63,7 @@ Status ExportPages(const VenueContext& context, std::string_view path, RestParam
   do {
     RestParameters of_page = parameters;
     if (!cursor.empty()) {
+      std::this_thread::sleep_for(kPauseBetweenPages);
       of_page.Add("after", cursor);
     }
     auto page = context.connection.ReadPage(context.venue.Path(path), of_page);

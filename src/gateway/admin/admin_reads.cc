@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <memory>
 #include <string>
 #include <vector>
 
@@ -11,7 +10,6 @@
 #include "gateway/admin/account_overview.h"
 #include "gateway/admin/actions/account_actions.h"
 #include "gateway/admin/actions/admin_json.h"
-#include "gateway/admin/actions/admin_requests.h"
 #include "gateway/admin/audit_reader.h"
 #include "gateway/admin/rows_place_text.h"
 #include "protocol/query_kind.h"

@@ -180,8 +180,8 @@ HttpHandler* NodeKeys::MakeHandler(IoThread& loop) {
   if (service_ == nullptr) {
     return nullptr;
   }
-  handler_ = std::make_unique<AuthHandler>(*service_, loop, std::move(feed_secret_),
-                                           [this] { AwaitKnown(); });
+  handler_ = std::make_unique<AuthHandler>(
+      *service_, loop, std::move(feed_secret_), [this] { AwaitKnown(); }, &store());
   return handler_.get();
 }
 

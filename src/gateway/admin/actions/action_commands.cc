@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "protocol/commands.h"
-#include "protocol/entry.h"
 #include "protocol/symbol_parts.h"
 
 namespace lockstep {

@@ -3,7 +3,6 @@
 #include <string>
 
 #include "protocol/commands.h"
-#include "protocol/entry.h"
 #include "protocol/order_attributes.h"
 
 namespace lockstep {

@@ -13,7 +13,6 @@
 
 #include "base/strings.h"
 #include "base/time_units.h"
-#include "gateway/binance/common/history_range.h"
 #include "gateway/binance/wallet/wallet_requests.h"
 #include "gateway/ledger/payment_parameters.h"
 #include "lockstep_sbe/PaymentKind.h"
@@ -83,6 +82,8 @@ auto ReadPaymentLookup(ParameterReader& reader, const ReferenceData& reference, 
   PaymentQuery query = ReadPaymentQuery(reader, account, kind);
   query.skip = static_cast<std::size_t>(offset);
   query.matches = std::move(filter);
+  // The analyzer loses track of the nested function objects.
+  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
   return [query](const HistoryView& view) { return view.books().Payments(query); };
 }
 
