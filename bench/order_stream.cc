@@ -2,11 +2,17 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "base/limits.h"
+#include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/RulesActivated.h"
+#include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/Trade.h"
 #include "protocol/entry.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -15,6 +21,20 @@ constexpr std::size_t kOpenOrders = 2'000;
 constexpr std::uint64_t kOrdersPerSample = 1'000;
 constexpr std::int64_t kPriceTicks = 10'000'000;
 constexpr std::int64_t kLots = 100;
+constexpr std::int64_t kBalance = 1'000'000'000'000;
+constexpr std::uint32_t kBaseAsset = 1;
+constexpr std::uint32_t kQuoteAsset = 2;
+
+// Writes an event whose fields are 0, except those that `fill` sets.
+template <class Codec, class Fill>
+void WriteOpeningEvent(EventRing& ring, std::int64_t position, Fill fill) {
+  std::byte* const at = ring.Claim(limits::kMaxEventBytes);
+  std::fill_n(at, limits::kMaxEventBytes, std::byte{0});
+  auto event = Encode<Codec>(at, limits::kMaxEventBytes);
+  event.header().position(position).timestampNs(OrderStream::kFirstNs);
+  fill(event);
+  ring.Commit(kMessageHeaderBytes + event.encodedLength());
+}
 
 }  // namespace
 
@@ -22,7 +42,27 @@ std::string OrderStream::ClientIdOf(const Order& order) {
   return fmt::format("web_{:016x}", order.id * 0x9e37'79b9'7f4a'7c15U);
 }
 
+void OrderStream::WriteOpening() {
+  ++position_;
+  for (const std::uint32_t asset : {kBaseAsset, kQuoteAsset}) {
+    WriteOpeningEvent<sbe::AssetDefinition>(ring_, position_,
+                                            [&](auto& event) { event.asset(asset); });
+  }
+  for (std::uint32_t symbol = 1; symbol <= kSymbols; ++symbol) {
+    WriteOpeningEvent<sbe::SymbolDefinition>(ring_, position_, [&](auto& event) {
+      event.symbol(symbol).baseAsset(kBaseAsset).quoteAsset(kQuoteAsset);
+      event.status(sbe::TradingStatus::TRADING).putLimits(std::string());
+    });
+  }
+  WriteOpeningEvent<sbe::RulesActivated>(ring_, position_,
+                                         [](auto& event) { event.rules(kNewestRules); });
+  WriteBatchEnd();
+}
+
 void OrderStream::WriteEntry(int orders) {
+  if (position_ == 0) {
+    WriteOpening();
+  }
   position_ += std::int64_t{100} * orders;
   for (int i = 0; i < orders; ++i) {
     WriteOrder();
@@ -98,7 +138,11 @@ void OrderStream::WriteReport(const Order& order, sbe::ExecType::Value type,
       .lastQuote(is_trade ? kLots * kPriceTicks : 0)
       .fee(is_trade ? 10 : 0)
       .createdNs(order.created_ns)
-      .feeAsset(order.buy ? 1 : 2)
+      .feeAsset(order.buy ? kBaseAsset : kQuoteAsset)
+      .baseFree(kBalance + position_)
+      .baseLocked(0)
+      .quoteFree(kBalance - position_)
+      .quoteLocked(0)
       .execType(type)
       .orderStatus(status)
       .side(order.buy ? sbe::Side::BUY : sbe::Side::SELL)

@@ -47,6 +47,8 @@ class OrderStream {
   [[nodiscard]] static std::string ClientIdOf(const Order& order);
 
  private:
+  // Defines the symbols and activates the newest rules, without which history keeps no ledger.
+  void WriteOpening();
   void WriteOrder();
   void WriteReport(const Order& order, sbe::ExecType::Value type, sbe::OrderStatus::Value status,
                    bool is_maker);
