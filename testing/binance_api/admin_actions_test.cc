@@ -140,6 +140,18 @@ TEST_F(AdminActions, HaltAllAndResumeLeaveClosedMarketsClosed) {
               HasSubstr(R"("symbols":[],"audit":)"));
 }
 
+// As after a failover between the two steps: the retry selects only the second symbol.
+TEST_F(AdminActions, ARetriedResumeReachesTheRemainingSymbols) {
+  AddEther();
+  for (const std::string symbol : {"BTCUSDT", "ETHUSDT"}) {
+    ASSERT_EQ(Action(kPut, "/admin/v1/symbol/status", "status=HALT&symbol=" + symbol).status, 200U);
+    const TestResponse resumed =
+        Action(kPut, "/admin/v1/symbol/status", "all=true&from=HALT&status=TRADING&nonce=resume-1");
+    EXPECT_EQ(resumed.status, 200U) << resumed.body;
+    EXPECT_EQ(Place(Limit("BUY", "100", symbol)).status, 200U) << symbol;
+  }
+}
+
 // NautilusTrader skips a symbol that has a limit above 9,223,372,036.
 TEST_F(AdminActions, ANewSymbolHasUpperLimitsThatClientsCanRead) {
   AddEther();

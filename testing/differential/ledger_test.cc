@@ -1,4 +1,4 @@
-// Compares history's ledger with the engine's balance sheet, on the random flows of both
+// Compares history's ledger with the engine's balance sheet, on the random flows of all
 // generators. Each run activates rules 8 and restarts from snapshots.
 #include <gtest/gtest.h>
 
@@ -25,6 +25,7 @@
 #include "protocol/rules.h"
 #include "sequencer/state_machine_driver.h"
 #include "testing/differential/contract_generator.h"
+#include "testing/differential/custody_generator.h"
 #include "testing/differential/generator.h"
 #include "testing/differential/random_run.h"
 #include "testing/differential/run.h"
@@ -175,6 +176,21 @@ class LedgerRun {
   std::int64_t position_ = 0;
 };
 
+// The flow of contracts, mixed with custody commands.
+class PaymentFlow {
+ public:
+  explicit PaymentFlow(std::uint64_t seed)
+      : market_(seed), custody_(seed, [this](const auto& model) { return market_.Next(model); }) {}
+
+  [[nodiscard]] EngineLimits limits() const { return market_.limits(); }
+  [[nodiscard]] std::vector<Step> Opening() { return market_.Opening(); }
+  [[nodiscard]] Step Next(const model::ModelEngine& model) { return custody_.Next(model); }
+
+ private:
+  ContractGenerator market_;
+  CustodyGenerator custody_;
+};
+
 template <class Flow>
 void RunLedgerSeed(std::uint64_t seed, RowsByReason& reasons) {
   constexpr int kEntries = 8'000;
@@ -231,6 +247,11 @@ TEST(LedgerDifferentialTest, SpotRowsGiveTheEnginesBalances) {
 TEST(LedgerDifferentialTest, FuturesRowsGiveTheEnginesBalances) {
   RunLedgerSeeds<ContractGenerator>({"OPENING", "FEE", "REALIZED_PNL", "FUNDING", "LIQUIDATION_FEE",
                                      "WALLET_TRANSFER", "FUND_PAYMENT", "FUND_RESULT"});
+}
+
+TEST(LedgerDifferentialTest, PaymentRowsGiveTheEnginesBalances) {
+  RunLedgerSeeds<PaymentFlow>({"DEPOSIT", "WITHDRAWAL", "WITHDRAWAL_FEE", "WITHDRAWAL_REFUND",
+                               "SUB_ACCOUNT_TRANSFER", "COLLECTION"});
 }
 
 }  // namespace
