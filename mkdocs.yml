@@ -64,6 +64,10 @@ nav:
       - docs/exchange.md
       - Deployment: deploy/README.md
       - Administration: docs/admin.md
+      - docs/custody.md
+      - docs/ledger.md
+      - docs/inspect.md
+      - docs/liabilities.md
       - docs/operations.md
       - docs/backup.md
       - docs/healing.md
@@ -118,6 +122,7 @@ nav:
           - docs/adr/0009-threads-sleep-and-memory-comes-with-use.md
           - docs/adr/0010-a-node-in-doubt-has-a-vote-floor.md
           - docs/adr/0011-history-packs-rows-into-blocks.md
+          - docs/adr/0012-custody-is-engine-state-on-one-cluster.md
   - 中文:
       - 简介: README.zh-CN.md
       - docs/first-steps.zh-CN.md
