@@ -149,6 +149,7 @@ TEST_F(AdminActions, ARetriedResumeReachesTheRemainingSymbols) {
         Action(kPut, "/admin/v1/symbol/status", "all=true&from=HALT&status=TRADING&nonce=resume-1");
     EXPECT_EQ(resumed.status, 200U) << resumed.body;
     EXPECT_EQ(Place(Limit("BUY", "100", symbol)).status, 200U) << symbol;
+    fixture_.RestartGateway();  // a new leader does not have the first response
   }
 }
 

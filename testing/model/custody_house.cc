@@ -46,6 +46,7 @@ void Custody::ReportFund(const Fund& fund) {
 
 std::uint32_t Custody::QueryFunds() {
   std::vector<Fund> funds;
+  funds.reserve(engine_.assets_.size() + 1 + engine_.futures_.contracts.size());
   for (const auto& [id, asset] : engine_.assets_) {
     funds.push_back({LedgerBook::SPOT_FEES, id});
   }
