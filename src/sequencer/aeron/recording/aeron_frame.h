@@ -3,7 +3,6 @@
 
 #include <cstdint>
 
-
 namespace lockstep {
 
 struct AeronFrame {
@@ -24,7 +23,9 @@ struct AeronFrame {
   std::int32_t term;
   std::int64_t reserved;
 
-  [[nodiscard]] std::int64_t AlignedLength() const { return (length + kAlignment - 1) / kAlignment * kAlignment; }
+  [[nodiscard]] std::int64_t AlignedLength() const {
+    return (length + kAlignment - 1) / kAlignment * kAlignment;
+  }
 };
 static_assert(sizeof(AeronFrame) == 32);
 

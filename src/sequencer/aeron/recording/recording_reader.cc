@@ -32,13 +32,15 @@ static_assert(sizeof(AeronSessionHeader) == 32);
 
 bool IsFrameAt(const AeronFrame& frame, std::int64_t position) {
   constexpr std::int64_t kMinTermBytes = 65'536;  // every term's size is a multiple of this
-  return frame.length >= AeronFrame::kAlignment && (position - frame.term_offset) % kMinTermBytes == 0 &&
+  return frame.length >= AeronFrame::kAlignment &&
+         (position - frame.term_offset) % kMinTermBytes == 0 &&
          (frame.type == AeronFrame::kPadding || frame.type == AeronFrame::kData);
 }
 
 }  // namespace
 
-Result<RecordingReader> RecordingReader::Open(const std::string& archive, std::int64_t recording, std::int64_t from, std::int64_t until) {
+Result<RecordingReader> RecordingReader::Open(const std::string& archive, std::int64_t recording,
+                                              std::int64_t from, std::int64_t until) {
   const auto names = ListFiles(archive);
   if (!names) {
     return std::unexpected(names.error());
@@ -57,7 +59,8 @@ Result<RecordingReader> RecordingReader::Open(const std::string& archive, std::i
 }
 
 Status RecordingReader::Damaged() const {
-  return {StatusCode::kCorruption, path_ + ": the frame at recording position " + std::to_string(position_) + " is missing or damaged"};
+  return {StatusCode::kCorruption, path_ + ": the frame at recording position " +
+                                       std::to_string(position_) + " is missing or damaged"};
 }
 
 Result<std::span<const std::byte>> RecordingReader::Peek(std::size_t bytes) {
@@ -80,7 +83,8 @@ Result<std::span<const std::byte>> RecordingReader::Peek(std::size_t bytes) {
       return std::unexpected(got ? Damaged() : got.error());
     }
   }
-  return std::span<const std::byte>(window_).subspan(static_cast<std::size_t>(position_ - window_position_), bytes);
+  return std::span<const std::byte>(window_).subspan(
+      static_cast<std::size_t>(position_ - window_position_), bytes);
 }
 
 Result<std::optional<RecordedEntry>> RecordingReader::Next() {
@@ -117,9 +121,12 @@ Result<std::optional<RecordedEntry>> RecordingReader::Next() {
       continue;
     }
     AeronSessionHeader header{};
-    if (message_.size() >= sizeof(header) && ReadMessageHeader(message_).template_id == kAeronSessionMessage) {
+    if (message_.size() >= sizeof(header) &&
+        ReadMessageHeader(message_).template_id == kAeronSessionMessage) {
       std::memcpy(&header, message_.data(), sizeof(header));
-      return RecordedEntry{.position = end, .timestamp_ns = header.timestamp_ns, .logged = std::span(message_).subspan(sizeof(header))};
+      return RecordedEntry{.position = end,
+                           .timestamp_ns = header.timestamp_ns,
+                           .logged = std::span(message_).subspan(sizeof(header))};
     }
     message_.clear();
   }

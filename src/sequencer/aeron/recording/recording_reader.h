@@ -27,7 +27,9 @@ class RecordingReader {
  public:
   // `from` must be the end of a message. Only the log up to a committed position is final, so
   // `until` should be one: a later leader may replace the rest.
-  [[nodiscard]] static Result<RecordingReader> Open(const std::string& archive, std::int64_t recording, std::int64_t from, std::int64_t until);
+  [[nodiscard]] static Result<RecordingReader> Open(const std::string& archive,
+                                                    std::int64_t recording, std::int64_t from,
+                                                    std::int64_t until);
 
   // Joins fragments, and skips padding and Aeron's own messages. Returns nothing when no further
   // entry ends at or before `until`. kCorruption: a frame is missing or damaged. kNotFound: a file

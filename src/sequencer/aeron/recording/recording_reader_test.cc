@@ -2,9 +2,9 @@
 
 #include <gtest/gtest.h>
 
-#include <fstream>
 #include <cstddef>
 #include <cstdint>
+#include <fstream>
 #include <string>
 
 #include "sequencer/aeron/recording/aeron_frame.h"
@@ -16,7 +16,8 @@ namespace {
 class RecordingReaderTest : public ::testing::Test {
  protected:
   // Returns the position after the frame.
-  std::int64_t Add(const std::string& payload, std::uint8_t flags = AeronFrame::kUnfragmented, std::uint16_t type = AeronFrame::kData) {
+  std::int64_t Add(const std::string& payload, std::uint8_t flags = AeronFrame::kUnfragmented,
+                   std::uint16_t type = AeronFrame::kData) {
     AeronFrame frame{};
     frame.length = static_cast<std::int32_t>(sizeof(frame) + payload.size());
     frame.flags = flags;
@@ -35,7 +36,8 @@ class RecordingReaderTest : public ::testing::Test {
 
   std::string ReadUntil(std::int64_t until) {
     for (std::size_t at = 0; at < log_.size(); at += kFileBytes) {
-      std::ofstream(archive_.Path("3-" + std::to_string(at) + ".rec")) << log_.substr(at, kFileBytes);
+      std::ofstream(archive_.Path("3-" + std::to_string(at) + ".rec"))
+          << log_.substr(at, kFileBytes);
     }
     auto reader = RecordingReader::Open(archive_.path(), 3, 0, until);
     for (std::string seen;;) {
@@ -43,7 +45,8 @@ class RecordingReaderTest : public ::testing::Test {
       if (!next || !*next) {
         return seen + (next ? "end" : "damage");
       }
-      seen.append(reinterpret_cast<const char*>((*next)->logged.data()), (*next)->logged.size()).append(" ");
+      seen.append(reinterpret_cast<const char*>((*next)->logged.data()), (*next)->logged.size())
+          .append(" ");
     }
   }
 
@@ -56,7 +59,8 @@ TEST_F(RecordingReaderTest, JoinsFragmentsAndStopsAtTheCommittedPosition) {
   Add(Message("one"));
   Add(Message("new term", 24));
   Add(Message("abandoned"), AeronFrame::kFirstFragment);
-  Add(std::string(kFileBytes - log_.size() - sizeof(AeronFrame), '\0'), AeronFrame::kUnfragmented, AeronFrame::kPadding);
+  Add(std::string(kFileBytes - log_.size() - sizeof(AeronFrame), '\0'), AeronFrame::kUnfragmented,
+      AeronFrame::kPadding);
   Add(Message("t"), AeronFrame::kFirstFragment);
   const std::int64_t between_fragments = Add("w", 0);
   const std::int64_t committed = Add("o", AeronFrame::kLastFragment);
