@@ -81,24 +81,30 @@ std::vector<std::uint32_t> RowBatch::GroupBySeries() {
 }
 
 // Rows with the same key keep the order in which they were added.
-void RowBatch::SortSeries(std::span<Slot> series) const {
+void RowBatch::SortSeries(std::span<Slot> series, std::span<Slot> scratch) const {
   const auto is_before = [this](const Slot& a, const Slot& b) {
     if (a.after_series != b.after_series) {
       return a.after_series < b.after_series;
     }
     return KeyOf(a) < KeyOf(b);
   };
-  if (!std::ranges::is_sorted(series, is_before)) {
-    // A series is often a few interleaved runs, which are the worst case of quicksort.
-    std::ranges::stable_sort(series, is_before);
+  // A merge sort: a series is often a few interleaved runs, which are the worst case of quicksort.
+  if (std::ranges::is_sorted(series, is_before)) {
+    return;
   }
+  const std::span<Slot> front = series.first(series.size() / 2);
+  const std::span<Slot> back = series.subspan(front.size());
+  SortSeries(front, scratch);
+  SortSeries(back, scratch);
+  std::ranges::merge(front, back, scratch.begin(), is_before);
+  std::ranges::copy(scratch.first(series.size()), series.begin());
 }
 
 void RowBatch::Sort() {
   std::size_t kept = 0;
   std::size_t begin = 0;
   for (const std::size_t end : GroupBySeries()) {
-    SortSeries(std::span(spare_).subspan(begin, end - begin));
+    SortSeries(std::span(spare_).subspan(begin, end - begin), std::span(slots_).subspan(begin));
     for (; begin < end; ++begin) {
       const Slot& slot = spare_[begin];
       if (begin + 1 == end || slot.after_series != spare_[begin + 1].after_series ||

@@ -76,7 +76,7 @@ class RowBatch {
   void Store(std::string_view key, std::string_view value, Slot& slot);
   // Fills spare_ with the slots, sorted by series alone. Returns where each series ends.
   std::vector<std::uint32_t> GroupBySeries();
-  void SortSeries(std::span<Slot> series) const;
+  void SortSeries(std::span<Slot> series, std::span<Slot> scratch) const;
   // Adds the blocks of the series with these slots to spare_, and leaves kAppend only on their rows.
   void PackSeries(std::size_t begin, std::size_t end);
   [[nodiscard]] std::string_view KeyOf(const Slot& slot) const {
