@@ -2,8 +2,14 @@
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
-import { until } from "./exchange.ts";
+import {
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  chromium,
+  type Page,
+} from "playwright-core";
+import { TIMEOUT_MS, until } from "./exchange.ts";
 
 const OPTIONS = [
   "--no-sandbox",
@@ -11,12 +17,21 @@ const OPTIONS = [
   "--no-proxy-server",
   "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE ::1",
 ];
-const TIMEOUT_MS = 300_000; // the machine may be busy; a test never measures time
 const SCREENSHOTS = resolve(import.meta.dirname, "../../build/logs/page");
 const SIZES = { desktop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 
 export function startBrowser(): Promise<Browser> {
   return chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: OPTIONS });
+}
+
+/** Replaces the program's embedded pages with those in `directory`, so that a change needs no relink. */
+async function servePagesFrom(context: BrowserContext, directory: string): Promise<void> {
+  // Chromium treats an intercepted page as one from the internet.
+  await context.grantPermissions(["local-network-access"]);
+  await context.route(/^https?:\/\/[^/]+\/(|ops|clusters|wallet|assets\/.*)(\?.*)?$/, (route) => {
+    const name = new URL(route.request().url()).pathname.slice(1) || "index";
+    return route.fulfill({ path: resolve(directory, name.startsWith("assets/") ? name : `${name}.html`) });
+  });
 }
 
 /** Opens the page and waits for `ready`. Page errors and console errors are appended to `browserErrors`. */
@@ -29,6 +44,9 @@ export async function openPage(
 ): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, ...options });
   context.setDefaultTimeout(TIMEOUT_MS);
+  if (process.env.PAGES) {
+    await servePagesFrom(context, process.env.PAGES);
+  }
   const page = await context.newPage();
   page.on("pageerror", (error) => browserErrors.push(String(error.stack ?? error)));
   page.on("console", (message) => {

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 
-const LOCKSTEP = process.env.LOCKSTEP ?? resolve(import.meta.dirname, "../../build/release/lockstep");
+export const LOCKSTEP = process.env.LOCKSTEP ?? resolve(import.meta.dirname, "../../build/release/lockstep");
 
 interface DevKey {
   apiKey: string;
@@ -20,7 +20,7 @@ const readKey = (directory: string, name: KeyName): DevKey =>
   JSON.parse(readFileSync(join(directory, "dev-keys.json"), "utf8"))[name];
 
 /** Starts a process and waits for the `ready` line that gives its address. */
-async function startProcess(...options: string[]): Promise<{ address: string; child: ChildProcess }> {
+export async function startProcess(...options: string[]): Promise<{ address: string; child: ChildProcess }> {
   const child = spawn(LOCKSTEP, options, { stdio: ["ignore", "pipe", "inherit"] });
   for await (const line of createInterface({ input: child.stdout })) {
     const found = /^ready http=(\S+)/.exec(line)?.[1];
@@ -34,8 +34,8 @@ async function startProcess(...options: string[]): Promise<{ address: string; ch
 
 export class Exchange {
   readonly address: string;
-  private readonly directory: string;
-  private readonly children: ChildProcess[];
+  readonly directory: string;
+  readonly children: ChildProcess[];
 
   private constructor(address: string, child: ChildProcess, directory: string) {
     this.address = address;
@@ -169,8 +169,8 @@ const MARKETS = { A: "BTCUSDT", B: "ETHUSDT" };
 /** Two exchanges, which are the clusters A and B, and their Coordinator. */
 export class Clusters {
   readonly address: string; // the Coordinator's address
-  private readonly directory = mkdtempSync(join(tmpdir(), "lockstep-web-clusters-"));
-  private readonly children: ChildProcess[] = [];
+  readonly directory = mkdtempSync(join(tmpdir(), "lockstep-web-clusters-"));
+  readonly children: ChildProcess[] = [];
 
   private constructor(port: number) {
     this.address = `http://127.0.0.1:${port}`;
@@ -245,7 +245,7 @@ export class Cluster {
   readonly addresses: string[] = [];
   private readonly nodes: ChildProcess[] = [];
   private readonly killed = new Set<number>();
-  private readonly directory = mkdtempSync(join(tmpdir(), "lockstep-web-cluster-"));
+  readonly directory = mkdtempSync(join(tmpdir(), "lockstep-web-cluster-"));
   private readonly drivers: string[] = [];
 
   static async start(): Promise<Cluster> {
@@ -326,7 +326,7 @@ export class Cluster {
   }
 }
 
-function stopProcess(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
+export function stopProcess(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   return new Promise((done) => {
     if (child.exitCode !== null || child.signalCode !== null) {
       done();
@@ -341,7 +341,7 @@ function stopProcess(child: ChildProcess, signal: NodeJS.Signals): Promise<void>
  * Returns the first of `count` consecutive free ports below the ephemeral range. They stay reserved until this process
  * exits, as testing/launch/local_port.h describes.
  */
-async function freePorts(count: number): Promise<number> {
+export async function freePorts(count: number): Promise<number> {
   for (;;) {
     const first = 10_000 + 10 * Math.floor(Math.random() * 2_000);
     const ports = Array.from({ length: count }, (_, index) => first + index);
@@ -371,7 +371,7 @@ function isFree(port: number): Promise<boolean> {
   });
 }
 
-const TIMEOUT_MS = 300_000; // the machine may be busy; a test never measures time
+export const TIMEOUT_MS = Number(process.env.WAIT_MS ?? 300_000); // the machine may be busy
 
 /** Waits for a change that another process causes. */
 export async function until(condition: () => Promise<boolean>): Promise<void> {
