@@ -40,6 +40,7 @@ const limit: OrderDraft = {
   price: parse("101"),
   trigger: null,
   trail: null,
+  activation: null,
   profit: null,
   bracket: null,
   amount: parse("1.5"),

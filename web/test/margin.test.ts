@@ -1,7 +1,14 @@
 // The figures come from the worked examples for perpetual futures, which the engine's tests also use.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { applyFill, liquidationPrice, type Position } from "../src/account/margin.ts";
+import {
+  applyFill,
+  liquidationPrice,
+  marginRatio,
+  type Position,
+  removableMargin,
+  returnOnEquity,
+} from "../src/account/margin.ts";
 import { formatExact, parse } from "../src/common/decimal.ts";
 
 const tiers = [
@@ -36,4 +43,24 @@ test("a short is liquidated above its entry price, using the margin tier at that
   assert.equal(formatExact(liquidationPrice(short, parse("4800"), tiers)), "65733.83084577");
   assert.equal(liquidationPrice({ ...short, amount: parse("0.8") }, parse("48000"), tiers), 0n);
   assert.equal(liquidationPrice(flat, parse("100"), tiers), 0n);
+});
+
+test("cross positions share a margin ratio, and an isolated position has its own", () => {
+  const marked = (margin: bigint | null, pnl: string, maintenance: string) => ({
+    ...flat,
+    amount: parse("-0.5"),
+    entryPrice: parse("60000"),
+    margin,
+    initial: parse("3000"),
+    unrealisedPnl: parse(pnl),
+    maintenance: parse(maintenance),
+  });
+  const isolated = marked(parse("3600"), "-300", "330");
+  const all = [marked(null, "-500", "100"), marked(null, "100", "50"), isolated];
+  const ratios = (wallet: string) => all.map((item) => formatExact(marginRatio(item, all, parse(wallet))));
+  assert.deepEqual(ratios("1000"), ["0.25", "0.25", "0.1"]);
+  assert.deepEqual(ratios("300"), ["1", "1", "0.1"]);
+  assert.equal(returnOnEquity(isolated), parse("-0.1"));
+  assert.equal(removableMargin(isolated), parse("300"));
+  assert.equal(removableMargin(marked(parse("2985"), "900", "120")), 0n);
 });

@@ -4,6 +4,7 @@ import { after, before, test } from "node:test";
 import type { Browser, Page } from "playwright-core";
 import { expectText, logInAsGuest, openPage, startBrowser } from "./browser.ts";
 import { Exchange, until } from "./exchange.ts";
+import { selectMarket } from "./markets.ts";
 
 let exchange: Exchange;
 let browser: Browser;
@@ -110,7 +111,7 @@ test("a bracket can consist of a trailing stop alone", async () => {
   await expectText(page, "#preview", /Stop loss at −2 %/);
   await page.click("#send:has-text('59,600.00')");
   await until(async () => (await rows()) === 2);
-  await expectText(page, "#orders tbody", /└ Sell Stop loss\s+2 % →/);
+  await expectText(page, "#orders tbody", /└ Sell Trailing stop\s+2 % →/);
   await cancelOrders();
 });
 
@@ -139,7 +140,7 @@ test("the submit button never moves", async () => {
       await page.waitForSelector(`html[lang=${language}]`);
       for (const side of [2, 1]) {
         await page.click(`.sides button:nth-child(${side})`);
-        for (const kind of [2, 3, 1]) {
+        for (const kind of [2, 3, 4, 1]) {
           await page.click(`.kinds button:nth-child(${kind})`);
           await recordPosition();
         }
@@ -158,6 +159,24 @@ test("the submit button never moves", async () => {
     }
     assert.equal(positions.size, 1, [...positions].join(" · "));
   }
+});
+
+test("a trailing stop takes an activation price and a total, and keeps its market's name in another market", async () => {
+  await page.click(".sides button:nth-child(2)");
+  await page.click(".kinds :text-is('Trailing stop')");
+  await fillFields({ callbackRate: "2", activation: "60000" });
+  await expectText(page, "#activation-note", /Must be above 61000/);
+  await fillFields({ activation: "62500", total: "612.5" });
+  await page.click("#send:has-text('Sell 0.01000 BTC')");
+  await page.waitForSelector("#orders tbody tr");
+  await selectMarket(page, "ETHUSDT");
+  await expectText(page, ".receipt", /Sell BTC\/USDT\s+0.01000/);
+  await expectText(
+    page,
+    "#orders tbody",
+    /\d{4}-\d\d-\d\d\s[\d:]{8}\s+BTC\/USDT\s+Sell Trailing stop\s+62,500.00 →\s+2 %/,
+  );
+  await cancelOrders();
 });
 
 test("the browser logged no errors", () => {

@@ -1,272 +1,194 @@
-// The user's futures positions, orders and wallet. PnL and margin change with the mark price, so the page polls them
-// once a second and after each action. Each action carries a nonce and runs exactly once.
-
-import { markChanged } from "../common/changes.ts";
-import { type Decimal, formatExact, multiply, ONE, parse } from "../common/decimal.ts";
-import { type Parameters, randomId } from "../common/sign.ts";
-import type { ApiResponse } from "../common/socket.ts";
+// The user's futures positions, open orders and wallet. PnL and margin change with the mark price, so the page polls
+// them once a second while it shows a contract. docs/web-futures.md adds up the request weight.
+import { markChanged, watch } from "../common/changes.ts";
+import { type Decimal, multiply, ONE } from "../common/decimal.ts";
+import { type LoadState, retryDelayMs } from "../common/resource.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
-import { account, type Receipt } from "./account.ts";
-import { abs, type Position, type Tier } from "./margin.ts";
+import { account } from "./account.ts";
+import { readOpenOrders, readPositions, readSpec, readWallet } from "./futures_queries.ts";
+import { closingSide, type FuturesOrder, type PositionRisk } from "./futures_rows.ts";
+import { abs } from "./margin.ts";
 import type { Side } from "./order.ts";
-import type { Rejection } from "./session.ts";
-
-export interface PositionRisk extends Position {
-  symbol: string;
-  /** BOTH; in hedge mode LONG or SHORT. */
-  side: string;
-  mark: Decimal;
-  unrealisedPnl: Decimal;
-  liquidation: Decimal;
-  initial: Decimal;
-  maintenance: Decimal;
-}
-
-export interface FuturesOrder {
-  symbol: string;
-  /** The request parameter that identifies the order. */
-  id: { orderId: number } | { algoId: number };
-  side: Side;
-  type: string;
-  price: Decimal;
-  trigger: Decimal;
-  amount: Decimal;
-  time: number;
-}
-
-type Row = Record<string, string>;
 
 const POLL_MS = 1_000;
-/** The futures type of each conditional spot order type. */
-const ALGO_TYPES: Record<string, string> = {
-  STOP_LOSS: "STOP_MARKET",
-  STOP_LOSS_LIMIT: "STOP",
-  TAKE_PROFIT: "TAKE_PROFIT_MARKET",
-  TAKE_PROFIT_LIMIT: "TAKE_PROFIT",
-};
+/** Listing the open orders of all contracts is expensive, so most polls list only the selected contract's. */
+const ALL_ORDERS_MS = 30_000;
+const SPEC_MS = 300_000;
+/** Older data does not count as ready, for example after the tab was hidden. */
+const MAX_AGE_MS = 5_000;
 
-const number = (text: string | number | undefined): Decimal => parse(String(text ?? "0"));
+type Spec = Awaited<ReturnType<typeof readSpec>>;
 
-class Futures {
-  /** Every contract has an entry, even if the position is flat. */
-  positions: PositionRisk[] = [];
-  orders: FuturesOrder[] = [];
-  wallet = { total: 0n, cross: 0n, free: 0n };
-  tiers: Tier[] = [];
-  fees = { taker: 0n, maker: 0n };
+/** Runs the reads of one kind one after the other, so that responses apply in order, and backs off after a failure. */
+class Reader {
+  failures = 0;
+  /** When the last read succeeded. */
+  readAt: number | null = null;
+  private dueAt = 0;
+  private pending = 0;
+  private last = Promise.resolve();
 
-  /** The contract that `tiers` and `fees` belong to. */
-  private specSymbol = "";
-  /** Numbers the polls, because responses may arrive out of order. */
-  private reads = 0;
-  private appliedRead = 0;
-
-  start(): void {
-    window.setInterval(() => document.hidden || void this.read(), POLL_MS);
+  get isDue(): boolean {
+    return this.pending === 0 && performance.now() >= this.dueAt;
   }
 
-  findPosition({ symbol }: Instrument): PositionRisk | undefined {
-    return this.positions.find((position) => position.symbol === symbol);
+  run(read: () => Promise<void>, pauseMs = 0): Promise<void> {
+    this.pending++;
+    this.last = this.last.then(async () => {
+      try {
+        await read();
+        this.failures = 0;
+        this.readAt = performance.now();
+      } catch {
+        this.failures++;
+      }
+      this.dueAt = performance.now() + (this.failures > 0 ? retryDelayMs(this.failures) : pauseMs);
+      this.pending--;
+      markChanged("account");
+    });
+    return this.last;
+  }
+}
+
+/** Everything that belongs to one user. After a logout, late responses go into an object that nobody reads. */
+const emptyData = (user: string | null) => ({
+  user,
+  reader: new Reader(),
+  positions: [] as PositionRisk[],
+  orders: [] as FuturesOrder[],
+  wallet: { total: 0n, cross: 0n, free: 0n },
+  allOrdersDueAt: 0,
+  specs: new Map<string, { reader: Reader; value?: Spec }>(),
+});
+
+class Futures {
+  private stored = emptyData(null);
+
+  private get data() {
+    if (this.stored.user !== account.user) {
+      this.stored = emptyData(account.user);
+    }
+    return this.stored;
+  }
+
+  /** Every contract has an entry, even if the position is flat. */
+  get positions(): PositionRisk[] {
+    return this.data.positions;
+  }
+
+  get orders(): FuturesOrder[] {
+    return this.data.orders;
+  }
+
+  get wallet() {
+    return this.data.wallet;
+  }
+
+  get isLoaded(): boolean {
+    return this.data.reader.readAt !== null;
+  }
+
+  /** The state of the positions, the open orders and the wallet. */
+  get state(): LoadState {
+    const { failures, readAt } = this.data.reader;
+    if (readAt === null) {
+      return failures > 0 ? "failed" : "loading";
+    }
+    if (failures > 0 || !account.isLive) {
+      return "stale";
+    }
+    return performance.now() - readAt > MAX_AGE_MS ? "loading" : "ready";
+  }
+
+  start(): void {
+    window.setInterval(() => this.poll(), POLL_MS);
+    let shown = "";
+    watch(["market", "connection"], () => {
+      const now = `${market.instrument?.name} ${account.isLive} ${this.data.user}`;
+      if (now !== shown) {
+        shown = now;
+        this.poll();
+      }
+    });
+  }
+
+  spec({ symbol }: Instrument): Spec | undefined {
+    return this.data.specs.get(symbol)?.value;
+  }
+
+  specState({ symbol }: Instrument): LoadState {
+    const spec = this.data.specs.get(symbol);
+    return spec?.value ? "ready" : spec?.reader.failures ? "failed" : "loading";
+  }
+
+  /** The position that an order would change. Only hedge mode needs the order's side. */
+  findPosition({ symbol }: Instrument, side: Side = "BUY", reduceOnly = false): PositionRisk | undefined {
+    const hedgeSide = (side === "BUY") === reduceOnly ? "SHORT" : "LONG";
+    return this.positions.find((item) => item.symbol === symbol && ["BOTH", hedgeSide].includes(item.side));
   }
 
   /** The cross wallet balance plus the unrealised PnL of other cross positions, less their maintenance margin. */
-  crossCollateral({ symbol }: Instrument): Decimal {
-    const others = this.positions.filter(
-      (position) => position.symbol !== symbol && position.margin === null,
-    );
-    return others.reduce(
-      (sum, position) => sum + position.unrealisedPnl - position.maintenance,
-      this.wallet.cross,
-    );
+  crossCollateral(position: PositionRisk | undefined): Decimal {
+    return this.positions
+      .filter((other) => other !== position && other.margin === null)
+      .reduce((sum, other) => sum + other.unrealisedPnl - other.maintenance, this.wallet.cross);
   }
 
   /** The max order amount at this price: the position that it closes, plus what the available balance can open. */
-  maxAmount(instrument: Instrument, side: Side, price: Decimal): Decimal {
-    const { amount = 0n, leverage = 1n } = this.findPosition(instrument) ?? {};
-    const closable = amount < 0n === (side === "BUY") ? abs(amount) : 0n;
-    const costPerUnit = price / leverage + multiply(price, this.fees.taker);
-    return closable + (costPerUnit > 0n ? (this.wallet.free * ONE) / costPerUnit : 0n);
-  }
-
-  /** `spot`: the parameters that the same order would have on a spot market. */
-  async place(
-    spot: Parameters,
-    ids: { order: string; nonce: string },
-  ): Promise<{ rejection: Rejection } | { isPlaced: true }> {
-    const { stopPrice, ...order } = spot;
-    const type = ALGO_TYPES[String(spot.type)];
-    const parameters = type
-      ? { ...order, type, algoType: "CONDITIONAL", triggerPrice: String(stopPrice), clientAlgoId: ids.order }
-      : {
-          ...order,
-          newClientOrderId: ids.order,
-          ...(spot.type === "LIMIT_MAKER" && { type: "LIMIT", timeInForce: "GTX" }),
-        };
-    const { error } = await this.send(
-      "POST",
-      `/fapi/v1/${type ? "algoOrder" : "order"}`,
-      { ...parameters, nonce: ids.nonce },
-      (row) => {
-        const filled = number(row.executedQty);
-        return filled > 0n
-          ? { kind: "filled", amount: filled, price: number(row.avgPrice) }
-          : {
-              kind: row.status === "EXPIRED" ? "cancelled" : "placed",
-              amount: number(row.origQty ?? row.quantity),
-              price: number(row.price),
-            };
-      },
-    );
-    return error ? { rejection: { code: error.code, text: error.msg } } : { isPlaced: true };
-  }
-
-  async close({ symbol, side, amount }: PositionRisk): Promise<void> {
-    const order = {
-      symbol,
-      side: amount > 0n ? "SELL" : "BUY",
-      type: "MARKET",
-      quantity: formatExact(abs(amount)),
-    };
-    const closing = side === "BOTH" ? { reduceOnly: true } : { positionSide: side };
-    await this.place({ ...order, ...closing }, { order: randomId(), nonce: randomId() });
-  }
-
-  async cancel({ symbol, id, amount, price }: FuturesOrder): Promise<void> {
-    const path = `/fapi/v1/${"algoId" in id ? "algoOrder" : "order"}`;
-    await this.send("DELETE", path, { symbol, ...id }, () => ({ kind: "cancelled", amount, price }));
-  }
-
-  async setLeverage({ symbol }: Instrument, leverage: string): Promise<void> {
-    await this.send("POST", "/fapi/v1/leverage", { symbol, leverage });
-  }
-
-  async setMarginType({ symbol }: Instrument, marginType: string): Promise<void> {
-    await this.send("POST", "/fapi/v1/marginType", { symbol, marginType });
-  }
-
-  /** Transfers from the spot balance to the futures wallet. A negative amount transfers back. */
-  async transfer({ quote }: Instrument, amount: Decimal): Promise<void> {
-    const parameters = { asset: quote, amount: formatExact(abs(amount)), type: amount > 0n ? 1 : 2 };
-    await this.send("POST", "/sapi/v1/futures/transfer", parameters);
-  }
-
-  /** Sends a request, then polls. A rejection always gets a receipt. */
-  private async send(
-    method: string,
-    path: string,
-    parameters: Parameters,
-    toReceipt?: (row: Row) => Pick<Receipt, "kind" | "amount" | "price">,
-  ): Promise<ApiResponse> {
-    const startedAt = performance.now();
-    const request = { nonce: randomId(), ...parameters };
-    const response = await account.withRetry(() => account.call(method, path, request));
-    const common = {
-      time: Date.now(),
-      side: (parameters.side ?? "BUY") as Side,
-      ms: performance.now() - startedAt,
-    };
-    if (response.error) {
-      const reason = { code: response.error.code, text: response.error.msg };
-      account.addReceipt({ ...common, kind: "rejected", amount: 0n, price: 0n, reason });
-    } else if (toReceipt) {
-      account.addReceipt({ ...common, ...toReceipt(response.result as Row) });
+  maxAmount(instrument: Instrument, side: Side, reduceOnly: boolean, price = 0n): Decimal {
+    const position = this.findPosition(instrument, side, reduceOnly);
+    if (!position) {
+      return 0n;
     }
-    await this.read();
-    return response;
+    const closable = closingSide(position) === side ? abs(position.amount) : 0n;
+    const { mark, leverage } = position;
+    const loss = side === "BUY" ? price - mark : mark - price;
+    const fee = multiply(price, this.spec(instrument)?.fees.taker ?? 0n);
+    const costPerUnit = price / leverage + fee + (loss > 0n ? loss : 0n);
+    return closable + (reduceOnly || costPerUnit <= 0n ? 0n : (this.wallet.free * ONE) / costPerUnit);
   }
 
-  private async read(): Promise<void> {
-    const { instrument } = market;
-    if (!account.user && this.positions.length > 0) {
-      Object.assign(this, new Futures(), { reads: this.reads, appliedRead: this.reads });
-      markChanged("account");
-    }
-    if (!instrument?.isContract || !account.isLive) {
-      return;
-    }
-    const read = ++this.reads;
-    try {
-      const [positions, wallets, regular, conditional] = await Promise.all([
-        getRows("/fapi/v2/positionRisk"),
-        getRows("/fapi/v3/balance"),
-        getRows("/fapi/v1/openOrders"),
-        getRows("/fapi/v1/openAlgoOrders"),
-        this.readSpec(instrument),
-      ]);
-      if (read > this.appliedRead) {
-        this.appliedRead = read;
-        const [wallet = {}] = wallets;
-        this.positions = positions.map(toPosition);
-        this.orders = [...regular, ...conditional].map(toOrder).sort((a, b) => b.time - a.time);
-        this.wallet = {
-          total: number(wallet.balance),
-          cross: number(wallet.crossWalletBalance),
-          free: number(wallet.availableBalance),
-        };
-        markChanged("account");
+  /** Reads the positions, the wallet, and the open orders in `symbol` and wherever a position has changed. */
+  refresh(symbol: string): Promise<void> {
+    const { data } = this;
+    return data.reader.run(async () => {
+      const readsAll = performance.now() >= data.allOrdersDueAt;
+      const [positions, wallet] = await Promise.all([readPositions(), readWallet()]);
+      const changed = positions.filter(({ amount }, index) => amount !== data.positions[index]?.amount);
+      const symbols = [...new Set([symbol, ...changed.map((position) => position.symbol)])];
+      const lists = await Promise.all(readsAll ? [readOpenOrders()] : symbols.map(readOpenOrders));
+      const kept = readsAll ? [] : data.orders.filter((order) => !symbols.includes(order.symbol));
+      data.orders = [...kept, ...lists.flat()].sort((a, b) => b.time - a.time);
+      data.positions = positions;
+      data.wallet = wallet;
+      if (readsAll) {
+        data.allOrdersDueAt = performance.now() + ALL_ORDERS_MS;
       }
-    } catch {
-      // the next poll retries
-    }
+    });
   }
 
-  private async readSpec({ symbol }: Instrument): Promise<void> {
-    if (this.specSymbol === symbol) {
+  private poll(): void {
+    const { instrument } = market;
+    if (document.hidden || !instrument?.isContract || !account.isLive) {
       return;
     }
-    const [[spec], fees] = await Promise.all([
-      getRows<{ brackets: Record<string, number>[] }[]>("/fapi/v1/leverageBracket", { symbol }),
-      getRows<Row>("/fapi/v1/commissionRate", { symbol }),
-    ]);
-    // The Binance API sends these values as JSON numbers, not strings.
-    const exact = (value = 0) => parse(value.toFixed(8));
-    this.tiers = (spec?.brackets ?? []).map((tier) => ({
-      floor: exact(tier.notionalFloor),
-      rate: exact(tier.maintMarginRatio),
-      deduction: exact(tier.cum),
-      leverage: tier.initialLeverage ?? 1,
-    }));
-    this.fees = { taker: number(fees.takerCommissionRate), maker: number(fees.makerCommissionRate) };
-    this.specSymbol = symbol;
+    const { symbol } = instrument;
+    const { reader, specs } = this.data;
+    if (reader.isDue) {
+      void this.refresh(symbol);
+    }
+    if (this.state !== "ready") {
+      markChanged("account"); // the data ages without an event
+    }
+    const spec = specs.get(symbol) ?? { reader: new Reader() };
+    specs.set(symbol, spec);
+    if (spec.reader.isDue) {
+      void spec.reader.run(async () => {
+        spec.value = await readSpec(symbol);
+      }, SPEC_MS);
+    }
   }
-}
-
-async function getRows<T = Row[]>(path: string, parameters: Parameters = {}): Promise<T> {
-  const { result, error } = await account.call("GET", path, parameters);
-  if (error) {
-    throw new Error(error.msg);
-  }
-  return result as T;
-}
-
-function toPosition(row: Row): PositionRisk {
-  return {
-    symbol: String(row.symbol),
-    side: String(row.positionSide),
-    amount: number(row.positionAmt),
-    entryPrice: number(row.entryPrice),
-    margin: row.marginType === "isolated" ? number(row.isolatedWallet) : null,
-    leverage: BigInt(row.leverage ?? 1),
-    mark: number(row.markPrice),
-    unrealisedPnl: number(row.unRealizedProfit),
-    liquidation: number(row.liquidationPrice),
-    initial: number(row.positionInitialMargin),
-    maintenance: number(row.maintMargin),
-  };
-}
-
-function toOrder(row: Row): FuturesOrder {
-  return {
-    symbol: String(row.symbol),
-    id: row.algoId ? { algoId: Number(row.algoId) } : { orderId: Number(row.orderId) },
-    side: row.side as Side,
-    type: Object.keys(ALGO_TYPES).find((name) => ALGO_TYPES[name] === row.orderType) ?? String(row.type),
-    price: number(row.price),
-    trigger: number(row.triggerPrice),
-    amount: number(row.origQty ?? row.quantity) - number(row.executedQty),
-    time: Number(row.time ?? row.createTime),
-  };
 }
 
 export const futures = new Futures();

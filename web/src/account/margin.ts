@@ -1,5 +1,5 @@
-// How a fill changes a futures position, by the rules of docs/futures.md.
-import { type Decimal, divide, min, multiply } from "../common/decimal.ts";
+// The margin arithmetic of a futures position, by the rules of docs/futures.md.
+import { type Decimal, divide, min, multiply, ONE } from "../common/decimal.ts";
 
 export interface Position {
   /** Negative for a short position. */
@@ -70,4 +70,33 @@ export function liquidationPrice(
     }
   }
   return found;
+}
+
+/** The PnL, before fees, of closing `size` of a position at this price. */
+export const pnlAt = ({ amount, entryPrice }: Position, price: Decimal, size = abs(amount)): Decimal =>
+  multiply(size, amount > 0n ? price - entryPrice : entryPrice - price);
+
+/** A position with its figures at the mark price. */
+interface MarkedPosition extends Position {
+  unrealisedPnl: Decimal;
+  initial: Decimal;
+  maintenance: Decimal;
+}
+
+/** The unrealised PnL as a fraction of the initial margin at the entry price. */
+export const returnOnEquity = ({ unrealisedPnl, amount, entryPrice, leverage }: MarkedPosition): Decimal =>
+  divide(unrealisedPnl * leverage, multiply(abs(amount), entryPrice));
+
+/** The maintenance margin of the position's margin group as a fraction of its equity. Liquidation starts at 1. */
+export function marginRatio(position: MarkedPosition, all: MarkedPosition[], crossWallet: Decimal): Decimal {
+  const group = position.margin === null ? all.filter(({ margin }) => margin === null) : [position];
+  const equity = group.reduce((sum, item) => sum + item.unrealisedPnl, position.margin ?? crossWallet);
+  const maintenance = group.reduce((sum, item) => sum + item.maintenance, 0n);
+  return equity > maintenance ? divide(maintenance, equity) : ONE;
+}
+
+/** The isolated margin beyond the initial margin and any unrealised loss. Unrealised profit cannot be removed. */
+export function removableMargin({ margin, unrealisedPnl, initial }: MarkedPosition): Decimal {
+  const spare = (margin ?? 0n) + min(0n, unrealisedPnl) - initial;
+  return spare > 0n ? spare : 0n;
 }

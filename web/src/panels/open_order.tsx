@@ -4,8 +4,8 @@ import { account } from "../account/account.ts";
 import type { Amendment, Order } from "../account/order.ts";
 import { type Decimal, formatExact, multiply, parseInput } from "../common/decimal.ts";
 import { t } from "../common/i18n.ts";
-import { formatTime } from "../common/time.ts";
-import { FillProgress, formatters, OrderTypeLabel } from "./order_cells.tsx";
+import { formatters } from "../ticket/formatters.ts";
+import { DateCell, FillProgress, OrderTypeLabel } from "./order_cells.tsx";
 
 type Texts = Record<keyof Amendment, string>;
 
@@ -84,7 +84,7 @@ export function OpenOrder({ order, legIndex, legCount }: Props) {
   const { name, price, amount } = formatters(order.symbol);
   return (
     <tr data-order={order.id} class={legIndex > 0 ? "leg" : ""}>
-      <td class="soft">{formatTime(order.time)}</td>
+      <DateCell time={order.time} />
       <td class="soft">{name}</td>
       <td>
         {legIndex > 0 && <span class="soft">└ </span>}

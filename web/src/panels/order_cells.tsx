@@ -2,19 +2,10 @@
 
 import { account } from "../account/account.ts";
 import { isPending, type Order, type Side } from "../account/order.ts";
+import { tTrade } from "../account/trade_texts.ts";
 import { type Decimal, formatFixed } from "../common/decimal.ts";
 import { type TextKey, t } from "../common/i18n.ts";
-import { market } from "../market/market.ts";
-
-/** Returns the display name of a symbol, and formatters with its price and amount precision. */
-export function formatters(symbol: string) {
-  const instrument = market.instruments.find((item) => item.name === symbol);
-  return {
-    name: instrument ? `${instrument.base}/${instrument.quote}` : symbol,
-    price: (value: Decimal) => formatFixed(value, instrument?.priceDecimals ?? 2),
-    amount: (value: Decimal) => formatFixed(value, instrument?.amountDecimals ?? 5),
-  };
-}
+import { formatDateTime } from "../common/time.ts";
 
 const TYPE_LABELS: Record<string, TextKey> = {
   LIMIT: "limit",
@@ -31,7 +22,9 @@ export function SideLabel({ side, type }: { side: Side; type?: string }) {
   return (
     <>
       <span class={side === "BUY" ? "buy" : "sell"}>{t(side === "BUY" ? "buy" : "sell")}</span>{" "}
-      <span class="soft">{textKey ? t(textKey) : type}</span>
+      <span class="soft">
+        {textKey ? t(textKey) : type === "TRAILING_STOP_MARKET" ? tTrade("trailingStop") : type}
+      </span>
     </>
   );
 }
@@ -40,9 +33,60 @@ export function SideLabel({ side, type }: { side: Side; type?: string }) {
 export const OrderTypeLabel = ({ order }: { order: Order }) => (
   <SideLabel
     side={order.side}
-    type={order.type === "LIMIT_MAKER" && account.isLeg(order) ? "TAKE_PROFIT" : order.type}
+    type={
+      order.trail > 0
+        ? "TRAILING_STOP_MARKET"
+        : order.type === "LIMIT_MAKER" && account.isLeg(order)
+          ? "TAKE_PROFIT"
+          : order.type
+    }
   />
 );
+
+export function DateCell({ time }: { time: number }) {
+  const [date, clock] = formatDateTime(time).split(" ");
+  return (
+    <td class="soft">
+      <span class="date">{date}</span> {clock}
+    </td>
+  );
+}
+
+/** A gain or a loss, with its sign and colour. */
+export function Signed({
+  value,
+  decimals = 2,
+  unit = "",
+}: {
+  value: Decimal;
+  decimals?: number;
+  unit?: string;
+}) {
+  return (
+    <span class={value > 0n ? "buy" : value < 0n ? "sell" : ""}>
+      {`${value > 0n ? "+" : ""}${formatFixed(value, decimals)} ${unit}`.trim()}
+    </span>
+  );
+}
+
+const STATES: Record<string, TextKey> = {
+  CANCELED: "CANCELED",
+  EXPIRED: "EXPIRED",
+  EXPIRED_IN_MATCH: "EXPIRED",
+  FILLED: "FILLED",
+  NEW: "NEW",
+  PARTIALLY_FILLED: "PARTIALLY_FILLED",
+  REJECTED: "REJECTED",
+};
+
+export function statusLabel(status: string): string {
+  const textKey = STATES[status];
+  return textKey
+    ? t(textKey)
+    : status === "TRIGGERED" || status === "FINISHED"
+      ? tTrade("triggered")
+      : status;
+}
 
 export function FillProgress({ order }: { order: Order }) {
   if (isPending(order)) {

@@ -1,13 +1,14 @@
 import { useEffect, useState } from "preact/hooks";
 import { account } from "../account/account.ts";
 import { byTime, type Fill, isOpen, type Order, rowKey } from "../account/order.ts";
+import { tTrade } from "../account/trade_texts.ts";
 import { useChanges } from "../common/changes.ts";
 import { divide, formatFixed, multiply } from "../common/decimal.ts";
-import { type TextKey, t } from "../common/i18n.ts";
-import { formatTime } from "../common/time.ts";
+import { t } from "../common/i18n.ts";
 import { market } from "../market/market.ts";
+import { formatters } from "../ticket/formatters.ts";
 import { OpenOrder } from "./open_order.tsx";
-import { FillProgress, formatters, OrderTypeLabel, SideLabel } from "./order_cells.tsx";
+import { DateCell, FillProgress, OrderTypeLabel, SideLabel, statusLabel } from "./order_cells.tsx";
 import { ConfirmButton, Table } from "./table.tsx";
 
 type Tab = "open" | "myTrades" | "history";
@@ -37,26 +38,41 @@ export function OrdersPanel() {
         <span class="grow" />
         {tab === "open" && open.some((order) => order.symbol === symbol) && (
           <ConfirmButton
+            key={symbol}
             textKey="cancelAll"
             confirmKey="confirmCancelAll"
             action={() => account.cancelAll(symbol)}
           />
         )}
       </div>
-      <div class="scroll">
-        {tab === "open" && <OpenOrders orders={open} />}
-        {tab === "myTrades" && <Fills fills={inSymbol(account.fills.values())} />}
-        {tab === "history" && <History orders={newest(inSymbol(orders).filter((order) => !isOpen(order)))} />}
-      </div>
+      {tab === "open" && <OpenOrders orders={open} />}
+      {tab === "myTrades" && <Fills fills={inSymbol(account.fills.values())} />}
+      {tab === "history" && <History orders={newest(inSymbol(orders).filter((order) => !isOpen(order)))} />}
     </section>
   );
 }
 
 function OpenOrders({ orders }: { orders: Order[] }) {
   return (
-    <Table columns={["time", "pair", "order", "price", "amount", "filled", "value", ""]} empty="noOpenOrders">
+    <Table
+      columns={[
+        tTrade("date"),
+        t("pair"),
+        t("order"),
+        t("price"),
+        t("amount"),
+        t("filled"),
+        tTrade("total"),
+        "",
+      ]}
+      empty={t("noOpenOrders")}
+      state={account.isLive ? "ready" : account.wasLive ? "stale" : "loading"}
+    >
       {orders.map((order) => {
-        const list = order.list === null ? [order] : orders.filter((leg) => leg.list === order.list);
+        const list =
+          order.list === null
+            ? [order]
+            : orders.filter((leg) => leg.list === order.list && leg.symbol === order.symbol);
         return (
           <OpenOrder
             key={rowKey(order)}
@@ -73,12 +89,16 @@ function OpenOrders({ orders }: { orders: Order[] }) {
 function Fills({ fills }: { fills: Fill[] }) {
   const newest = fills.sort((a, b) => b.time - a.time).slice(0, MAX_ROWS);
   return (
-    <Table columns={["time", "pair", "order", "price", "amount", "value", "fee"]} empty="noTrades">
+    <Table
+      columns={[tTrade("date"), t("pair"), t("order"), t("price"), t("amount"), tTrade("total"), t("fee")]}
+      empty={t("noTrades")}
+      state={account.historyState}
+    >
       {newest.map((fill) => {
         const { name, price, amount } = formatters(fill.symbol);
         return (
           <tr key={`${fill.id} ${fill.order}`}>
-            <td class="soft">{formatTime(fill.time)}</td>
+            <DateCell time={fill.time} />
             <td class="soft">{name}</td>
             <td>
               <SideLabel side={fill.side} />
@@ -96,24 +116,19 @@ function Fills({ fills }: { fills: Fill[] }) {
   );
 }
 
-const STATES: Record<string, TextKey> = {
-  CANCELED: "CANCELED",
-  EXPIRED: "EXPIRED",
-  EXPIRED_IN_MATCH: "EXPIRED",
-  FILLED: "FILLED",
-  REJECTED: "REJECTED",
-};
-
 function History({ orders }: { orders: Order[] }) {
   return (
-    <Table columns={["time", "pair", "order", "price", "amount", "filled", "status"]} empty="noHistory">
+    <Table
+      columns={[tTrade("date"), t("pair"), t("order"), t("price"), t("amount"), t("filled"), t("status")]}
+      empty={t("noHistory")}
+      state={account.historyState}
+    >
       {orders.map((order) => {
         const { name, price, amount } = formatters(order.symbol);
         const paid = order.price > 0n ? order.price : divide(order.value, order.filled);
-        const state = STATES[order.status];
         return (
           <tr key={order.id}>
-            <td class="soft">{formatTime(order.time)}</td>
+            <DateCell time={order.time} />
             <td class="soft">{name}</td>
             <td>
               <OrderTypeLabel order={order} />
@@ -121,7 +136,7 @@ function History({ orders }: { orders: Order[] }) {
             <td>{paid > 0n ? price(paid) : "–"}</td>
             <td>{amount(order.amount > 0n ? order.amount : order.filled)}</td>
             <FillProgress order={order} />
-            <td>{state ? t(state) : order.status}</td>
+            <td>{statusLabel(order.status)}</td>
           </tr>
         );
       })}

@@ -13,6 +13,7 @@ export const KINDS = [
     types: ["STOP_LOSS", "STOP_LOSS_LIMIT", "TAKE_PROFIT", "TAKE_PROFIT_LIMIT"],
     hasPrice: true,
   },
+  { kind: "trailing", types: ["STOP_LOSS"], hasPrice: false },
 ] as const;
 
 export type Kind = (typeof KINDS)[number]["kind"];
@@ -30,12 +31,15 @@ export interface Bracket {
 
 export interface OrderDraft {
   side: Side;
-  kind: Kind;
+  /** A trailing stop is a stop with a `trail`. */
+  kind: Exclude<Kind, "trailing">;
   price: Decimal | null; // null if empty, or for a market order
   /** The trigger price of a stop order. */
   trigger: Decimal | null;
   /** A trailing distance instead of `trigger`, as a fraction of the price. */
   trail: Decimal | null;
+  /** The price at which a trailing stop starts to trail; null: immediately. */
+  activation: Decimal | null;
   /** A take-profit price that makes a stop order an OCO. */
   profit: Decimal | null;
   /** The exits attached to a limit buy. */
@@ -53,7 +57,7 @@ export interface MarketContext {
   instrument: Instrument;
   bids: readonly Level[];
   asks: readonly Level[];
-  last: Decimal; // the last price
+  last: Decimal; // the price that a stop watches: the last price, or a contract's mark price
   fees: { taker: Decimal; maker: Decimal };
   free: { base: Decimal; quote: Decimal } | null; // null: not logged in
 }

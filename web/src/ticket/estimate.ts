@@ -6,6 +6,7 @@ import { type Level, sweep } from "../market/book.ts";
 import { type BracketEstimate, estimateBracket } from "./bracket.ts";
 import type { MarketContext, OrderDraft } from "./draft.ts";
 import {
+  activationError,
   amountError,
   displayQtyError,
   profitError,
@@ -25,6 +26,7 @@ export interface Estimate {
   receives: Decimal;
   pays: Decimal;
   triggerError: ValidationError | null;
+  activationError: ValidationError | null;
   profitError: ValidationError | null;
   priceError: ValidationError | null;
   amountError: ValidationError | null;
@@ -79,6 +81,7 @@ export function estimateOrder(draft: OrderDraft, context: MarketContext): Estima
     receives: received - fee,
     pays,
     triggerError: triggerError(draft, context),
+    activationError: activationError(draft, context),
     profitError: profitError(draft, context),
     priceError: tickError(draft.price, instrument),
     amountError: typed > 0n ? amountError(draft, instrument, notional) : null,
@@ -90,10 +93,13 @@ export function estimateOrder(draft: OrderDraft, context: MarketContext): Estima
 }
 
 /** The worst price at which the order may trade; null if there is no limit. */
-function worstAllowedPrice({ kind, side, price, trigger, trail }: OrderDraft, last: Decimal): Decimal | null {
+function worstAllowedPrice(
+  { kind, side, price, trigger, trail, activation }: OrderDraft,
+  last: Decimal,
+): Decimal | null {
   const [trailFactor, slippageFactor] =
     side === "BUY" ? [ONE + (trail ?? 0n), ONE + STOP_SLIPPAGE] : [ONE - (trail ?? 0n), ONE - STOP_SLIPPAGE];
-  const from = trigger ?? (trail === null ? null : multiply(last, trailFactor));
+  const from = trigger ?? (trail === null ? null : multiply(activation ?? last, trailFactor));
   if (kind === "stop" && from !== null && price === null) {
     return multiply(from, slippageFactor);
   }
@@ -124,6 +130,39 @@ function priceWarning(
   return deviation >= threshold && !(draft.kind === "limit" && draft.postOnly)
     ? { textKey: "warnPrice", loss, percent }
     : null;
+}
+
+/** The price near which a limit or stop order should trade; 0 if the draft does not tell yet. */
+export function expectedPrice(
+  { side, price, trigger, trail, activation }: OrderDraft,
+  last: Decimal,
+): Decimal {
+  return (
+    price ??
+    trigger ??
+    (trail === null ? 0n : multiply(activation ?? last, side === "BUY" ? ONE + trail : ONE - trail))
+  );
+}
+
+/** The order's value in the quote asset, before fees. */
+export function orderTotal(draft: OrderDraft, { asks, bids, last }: MarketContext): Decimal {
+  const amount = draft.amount ?? 0n;
+  if (draft.kind !== "market") {
+    return multiply(amount, expectedPrice(draft, last));
+  }
+  const isBuy = draft.side === "BUY";
+  return draft.inQuote ? amount : sweep(isBuy ? asks : bids, { amount }, null, isBuy).cost;
+}
+
+/** The largest order amount whose value does not exceed `total`. */
+export function amountForTotal(total: Decimal, draft: OrderDraft, context: MarketContext): Decimal {
+  const { asks, bids, last, instrument } = context;
+  const isBuy = draft.side === "BUY";
+  const amount =
+    draft.kind === "market"
+      ? sweep(isBuy ? asks : bids, { cost: total }, null, isBuy).amount
+      : divide(total, expectedPrice(draft, last));
+  return roundDown(amount, instrument.lot);
 }
 
 /** The order amount that uses `percent` of the available balance. */

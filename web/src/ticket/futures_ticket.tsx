@@ -3,39 +3,43 @@
 import { useState } from "preact/hooks";
 import { account } from "../account/account.ts";
 import { futures } from "../account/futures.ts";
+import { setLeverage, setMarginType, transferToFutures } from "../account/futures_actions.ts";
+import type { WorkingType } from "../account/futures_rows.ts";
 import { abs, applyFill, liquidationPrice } from "../account/margin.ts";
+import { tTrade } from "../account/trade_texts.ts";
 import { useChanges } from "../common/changes.ts";
 import { type Decimal, formatFixed, min, multiply, parseInput } from "../common/decimal.ts";
 import { type TextKey, t } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
 import type { Kind } from "./draft.ts";
+import { expectedPrice } from "./estimate.ts";
 import { ticket } from "./ticket.ts";
 import { TimeInForceSelect } from "./ticket_options.tsx";
 
 const LEVERAGES = [1, 2, 3, 5, 10, 20, 50, 100];
 const FLAT_POSITION = { amount: 0n, entryPrice: 0n, margin: null, leverage: 20n };
 
-export function FuturesOptions({ instrument, kind }: { instrument: Instrument; kind: Kind }) {
+export function MarginSettings({ instrument }: { instrument: Instrument }) {
   const position = futures.findPosition(instrument);
   const { leverage, margin } = position ?? FLAT_POSITION;
-  const maxLeverage = futures.tiers[0]?.leverage ?? Number(leverage);
+  const maxLeverage = futures.spec(instrument)?.tiers[0]?.leverage ?? Number(leverage);
   const offered = [...new Set([...LEVERAGES, Number(leverage), maxLeverage])].filter(
     (value) => value <= maxLeverage,
   );
   return (
-    <div class="options">
+    <div class="margin-settings">
       <select
         id="leverage"
         aria-label={t("leverage")}
         disabled={!position}
         value={String(leverage)}
-        onChange={(event) => void futures.setLeverage(instrument, event.currentTarget.value)}
+        onChange={(event) => void setLeverage(instrument, event.currentTarget.value)}
       >
         {offered
           .sort((a, b) => a - b)
           .map((value) => (
             <option key={value} value={value}>
-              {t("leverage")} {value}×
+              {t("leverage")} {position ? `${value}×` : "–"}
             </option>
           ))}
       </select>
@@ -45,20 +49,58 @@ export function FuturesOptions({ instrument, kind }: { instrument: Instrument; k
         title={t("marginHelp")}
         disabled={!position}
         value={margin === null ? "CROSSED" : "ISOLATED"}
-        onChange={(event) => void futures.setMarginType(instrument, event.currentTarget.value)}
+        onChange={(event) => void setMarginType(instrument, event.currentTarget.value)}
       >
         <option value="CROSSED">{t("cross")}</option>
         <option value="ISOLATED">{t("isolated")}</option>
       </select>
-      <select
-        id="reduceOnly"
-        aria-label={t("position")}
-        value={String(ticket.form.reduceOnly)}
-        onChange={(event) => ticket.set({ reduceOnly: event.currentTarget.value === "true" })}
-      >
-        <option value="false">{t("openOrClose")}</option>
-        <option value="true">{t("reduceOnly")}</option>
-      </select>
+    </div>
+  );
+}
+
+interface WorkingTypeProps {
+  id: string;
+  value: WorkingType;
+  onChange: (value: WorkingType) => void;
+}
+
+export function WorkingTypeSelect({ id, value, onChange }: WorkingTypeProps) {
+  return (
+    <select
+      id={id}
+      aria-label={tTrade("triggerBy")}
+      title={tTrade("triggerBy")}
+      value={value}
+      onChange={(event) => onChange(event.currentTarget.value as WorkingType)}
+    >
+      <option value="CONTRACT_PRICE">{tTrade("lastPrice")}</option>
+      <option value="MARK_PRICE">{t("mark")}</option>
+    </select>
+  );
+}
+
+export function FuturesOptions({ instrument, kind }: { instrument: Instrument; kind: Kind }) {
+  const { isStop } = ticket;
+  return (
+    <div class="futures-options" data-stop={isStop}>
+      <label title={tTrade("reduceOnlyHelp")}>
+        <input
+          id="reduceOnly"
+          type="checkbox"
+          checked={ticket.isReduceOnly}
+          onChange={({ currentTarget }) =>
+            ticket.set({ [ticket.isStop ? "stopReduceOnly" : "reduceOnly"]: currentTarget.checked })
+          }
+        />
+        {t("reduceOnly")}
+      </label>
+      {isStop && (
+        <WorkingTypeSelect
+          id="working-type"
+          value={ticket.form.workingType}
+          onChange={(workingType) => ticket.set({ workingType })}
+        />
+      )}
       {kind === "limit" && <TimeInForceSelect types={instrument.orderTypes} />}
     </div>
   );
@@ -66,20 +108,18 @@ export function FuturesOptions({ instrument, kind }: { instrument: Instrument; k
 
 /** Assumes a complete fill: the marketable part at the book's prices, and the remainder at the order's price. */
 function projectPosition(instrument: Instrument) {
-  const before = futures.findPosition(instrument) ?? FLAT_POSITION;
+  const current = futures.findPosition(instrument, ticket.form.side, ticket.isReduceOnly);
+  const before = current ?? FLAT_POSITION;
   const { filled = 0n, average = 0n, resting = 0n } = ticket.estimate() ?? {};
   const draft = ticket.draft();
+  const restingPrice = expectedPrice(draft, ticket.watchedPrice);
   const isBuy = draft.side === "BUY";
-  const [takerValue, restingValue] = [
-    multiply(filled, average),
-    multiply(resting, draft.price ?? draft.trigger ?? 0n),
-  ];
-  const total = filled + resting;
+  const [takerValue, restingValue] = [multiply(filled, average), multiply(resting, restingPrice)];
+  const total = filled + (restingPrice > 0n ? resting : 0n);
   const closable = before.amount < 0n === isBuy ? abs(before.amount) : 0n;
-  const amount = ticket.form.reduceOnly ? min(total, closable) : total;
-  const price =
-    total === 0n ? 0n : (filled * average + resting * (draft.price ?? draft.trigger ?? 0n)) / total;
-  const { taker, maker } = futures.fees;
+  const amount = ticket.isReduceOnly ? min(total, closable) : total;
+  const price = total === 0n ? 0n : (filled * average + resting * restingPrice) / total;
+  const { taker = 0n, maker = 0n } = ticket.fees ?? {};
   const fullFee = multiply(takerValue, taker) + multiply(restingValue, draft.kind === "stop" ? taker : maker);
   const fee = total === 0n ? 0n : (fullFee * amount) / total;
   const { position, initialMargin, realisedPnl } = applyFill(before, {
@@ -87,13 +127,13 @@ function projectPosition(instrument: Instrument) {
     price,
     fee,
   });
-  const collateral = position.margin ?? futures.crossCollateral(instrument) + realisedPnl - fee;
+  const collateral = position.margin ?? futures.crossCollateral(current) + realisedPnl - fee;
   return {
     position,
     initialMargin,
     realisedPnl,
     fee,
-    liquidation: liquidationPrice(position, collateral, futures.tiers),
+    liquidation: liquidationPrice(position, collateral, (current && futures.spec(instrument)?.tiers) ?? []),
   };
 }
 
@@ -102,14 +142,13 @@ export function FuturesPreview({ instrument }: { instrument: Instrument }) {
   const { base, quote, priceDecimals, amountDecimals } = instrument;
   const { position, initialMargin, realisedPnl, fee, liquidation } = projectPosition(instrument);
   const price = (value: Decimal) => (value > 0n ? formatFixed(value, priceDecimals) : "–");
-  const lacksMargin =
-    account.user !== null && initialMargin > futures.wallet.free && ticket.form.kind !== "stop";
+  const lacksMargin = futures.isLoaded && initialMargin > futures.wallet.free && !ticket.isStop;
   const rows: [textKey: TextKey, value: string, unit: string, name: string][] = [
-    ["maxFee", formatFixed(fee, 4), quote, "detail"],
+    ["maxFee", ticket.fees ? formatFixed(fee, 4) : "–", quote, "detail"],
     ["realised", formatFixed(realisedPnl, 2), quote, "detail"],
     [
       lacksMargin ? "insufficientMargin" : "marginRequired",
-      formatFixed(initialMargin, 2),
+      futures.isLoaded ? formatFixed(initialMargin, 2) : "–",
       quote,
       lacksMargin ? "invalid" : "",
     ],
@@ -140,7 +179,7 @@ export function Wallet({ instrument }: { instrument: Instrument }) {
   const amount = parseInput(text)?.value ?? 0n;
   const transfer = (sign: bigint) => {
     setText("");
-    void futures.transfer(instrument, sign * amount);
+    void transferToFutures(instrument, sign * amount);
   };
   const { total, free } = futures.wallet;
   const spot = account.balances.get(instrument.quote) ?? { free: 0n, locked: 0n };
@@ -153,13 +192,13 @@ export function Wallet({ instrument }: { instrument: Instrument }) {
       </div>
       <div id="futures-wallet">
         <span>{t("futuresWallet")}</span>
-        <span>{formatFixed(free, 2)}</span>
-        <span class="soft">{formatFixed(total, 2)}</span>
+        <span>{futures.isLoaded ? formatFixed(free, 2) : "–"}</span>
+        <span class="soft">{futures.isLoaded ? formatFixed(total, 2) : "–"}</span>
       </div>
       <div>
         <span>{t("spot")}</span>
-        <span>{formatFixed(spot.free, 2)}</span>
-        <span class="soft">{formatFixed(spot.free + spot.locked, 2)}</span>
+        <span>{account.wasLive ? formatFixed(spot.free, 2) : "–"}</span>
+        <span class="soft">{account.wasLive ? formatFixed(spot.free + spot.locked, 2) : "–"}</span>
       </div>
       <p class="transfer">
         <span class="small-field">

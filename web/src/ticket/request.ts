@@ -1,5 +1,6 @@
 // Builds the request that places the draft order.
 
+import { ALGO_TYPES, type WorkingType } from "../account/futures_rows.ts";
 import type { Side } from "../account/order.ts";
 import { type Decimal, formatExact } from "../common/decimal.ts";
 import type { Parameters } from "../common/sign.ts";
@@ -18,12 +19,17 @@ export function buildRequest(
     return { ...common, type: "MARKET", [draft.inQuote ? "quoteOrderQty" : "quantity"]: amount };
   }
   if (draft.kind === "stop") {
-    const { trail } = draft;
+    const { trail, activation } = draft;
     const trigger = draft.trigger ?? 0n;
-    const isStopLoss = trail !== null || trigger > last === (draft.side === "BUY");
+    const isStopLoss = trail !== null ? activation === null : trigger > last === (draft.side === "BUY");
     const type = isStopLoss ? "STOP_LOSS" : "TAKE_PROFIT";
     const from =
-      trail === null ? { stopPrice: formatExact(trigger) } : { trailingDelta: toTrailingDelta(trail) };
+      trail === null
+        ? { stopPrice: formatExact(trigger) }
+        : {
+            trailingDelta: toTrailingDelta(trail),
+            ...(activation !== null && { stopPrice: formatExact(activation) }),
+          };
     const stop =
       draft.price === null
         ? { ...from, type }
@@ -52,6 +58,45 @@ export function buildRequest(
         pendingSide: "SELL",
         ...bracketLegs(draft.bracket),
       };
+}
+
+interface FuturesOptions {
+  reduceOnly: boolean;
+  /** BOTH; in hedge mode LONG or SHORT, which together with the side implies `reduceOnly`. */
+  positionSide: string;
+  workingType: WorkingType;
+}
+
+/** Returns the parameters of a futures order. A reduce-only stop ends with its position. */
+export function buildFuturesRequest(
+  draft: OrderDraft,
+  context: Pick<MarketContext, "instrument" | "last">,
+  { reduceOnly, positionSide, workingType }: FuturesOptions,
+): Parameters {
+  const { stopPrice, trailingDelta: _, ...spot } = buildRequest(draft, context);
+  const order = {
+    ...spot,
+    symbol: context.instrument.symbol,
+    ...(positionSide === "BOTH" ? { reduceOnly } : { positionSide }),
+  };
+  if (draft.kind !== "stop") {
+    return draft.postOnly ? { ...order, type: "LIMIT", timeInForce: "GTX" } : order;
+  }
+  const trigger =
+    draft.trail === null
+      ? { type: String(ALGO_TYPES[String(spot.type)]), triggerPrice: String(stopPrice) }
+      : {
+          type: "TRAILING_STOP_MARKET",
+          callbackRate: formatExact(draft.trail * 100n),
+          ...(stopPrice !== undefined && { activatePrice: stopPrice }),
+        };
+  return {
+    ...order,
+    ...trigger,
+    algoType: "CONDITIONAL",
+    workingType,
+    timeInForce: reduceOnly ? "GTE_GTC" : "GTC",
+  };
 }
 
 /** The exits of a bracket: one pending order, or an OCO of two. */

@@ -1,5 +1,6 @@
-// The large fields of the ticket: trigger, price and amount.
+// The large fields of the ticket: trigger, price, amount and total.
 import { account } from "../account/account.ts";
+import { tTrade } from "../account/trade_texts.ts";
 import { useChanges } from "../common/changes.ts";
 import { type Decimal, formatExact, formatFixed, parseInput } from "../common/decimal.ts";
 import { t } from "../common/i18n.ts";
@@ -7,8 +8,8 @@ import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
 import type { Kind } from "./draft.ts";
 import { midPrice } from "./estimate.ts";
-import { type FieldName, isNumber, ticket } from "./ticket.ts";
-import type { ValidationError } from "./validation.ts";
+import { isNumber, ticket } from "./ticket.ts";
+import { errorText, type ValidationError } from "./validation.ts";
 
 interface Props {
   instrument: Instrument | null;
@@ -16,7 +17,7 @@ interface Props {
 }
 
 export function Fields({ instrument, kind }: Props) {
-  useChanges("book");
+  useChanges("book", "ticker");
   const { form } = ticket;
   const estimate = ticket.estimate();
   const inQuote = ticket.draft().inQuote;
@@ -43,18 +44,42 @@ export function Fields({ instrument, kind }: Props) {
           <span class="unit">{instrument?.quote}</span>
         </Field>
       )}
-      <Field
-        id="price"
-        title={t("price")}
-        text={isMarket ? averagePrice : form.price}
-        isReadOnly={isMarket}
-        hint={kind === "stop" ? t("market") : ""}
-        error={estimate?.priceError ?? null}
-        onText={(price) => ticket.set({ price })}
-      >
-        <span class="unit">{instrument?.quote}</span>
-      </Field>
-      <div class={isMarket ? "chips invisible" : "chips"} hidden={kind === "stop"}>
+      {kind === "trailing" ? (
+        <>
+          <Field
+            id="callbackRate"
+            title={tTrade("callbackRate")}
+            text={form.callbackRate}
+            error={estimate?.triggerError ?? null}
+            onText={(callbackRate) => ticket.set({ callbackRate })}
+          >
+            <span class="unit">%</span>
+          </Field>
+          <Field
+            id="activation"
+            title={tTrade("activation")}
+            text={form.activation}
+            hint={tTrade("activationHint")}
+            error={estimate?.activationError ?? null}
+            onText={(activation) => ticket.set({ activation })}
+          >
+            <span class="unit">{instrument?.quote}</span>
+          </Field>
+        </>
+      ) : (
+        <Field
+          id="price"
+          title={t("price")}
+          text={isMarket ? averagePrice : form.price}
+          isReadOnly={isMarket}
+          hint={kind === "stop" ? t("market") : ""}
+          error={estimate?.priceError ?? null}
+          onText={(price) => ticket.set({ price })}
+        >
+          <span class="unit">{instrument?.quote}</span>
+        </Field>
+      )}
+      <div class={isMarket ? "chips invisible" : "chips"} hidden={ticket.isStop}>
         <button type="button" onClick={() => pickPrice(market.book.bids[0]?.price)}>
           {t("bestBid")}
         </button>
@@ -96,12 +121,22 @@ export function Fields({ instrument, kind }: Props) {
           </button>
         ))}
       </div>
+      <Field
+        id="total"
+        title={tTrade("total")}
+        text={ticket.totalText}
+        isReadOnly={inQuote}
+        error={null}
+        onText={(total) => ticket.set({ total })}
+      >
+        <span class="unit">{instrument?.quote}</span>
+      </Field>
     </>
   );
 }
 
 interface FieldProps {
-  id: FieldName;
+  id: string;
   title: string;
   text: string;
   isReadOnly?: boolean;
@@ -112,13 +147,14 @@ interface FieldProps {
   children: preact.ComponentChildren;
 }
 
-function Field({ id, title, text, isReadOnly = false, hint, error, onText, children }: FieldProps) {
+/** A number field that shows its own validation message. */
+export function Field({ id, title, text, isReadOnly = false, hint, error, onText, children }: FieldProps) {
   const typed = isReadOnly ? null : parseInput(text);
   let note = "";
   if (text !== "" && !isReadOnly && !isNumber(id, text)) {
     note = t("notANumber");
   } else if (error) {
-    note = `${t(error.textKey)} ${error.value === undefined ? "" : formatExact(error.value)}`;
+    note = errorText(error);
   } else if (typed?.ambiguous) {
     note = `${t("readAs")} ${formatExact(typed.value)}`;
   }

@@ -5,7 +5,7 @@ import { t } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
 import type { Kind, TimeInForce } from "./draft.ts";
 import { type FieldName, isNumber, ticket } from "./ticket.ts";
-import type { ValidationError } from "./validation.ts";
+import { errorLabel, type ValidationError } from "./validation.ts";
 
 interface Props {
   instrument: Instrument | null;
@@ -47,7 +47,7 @@ export function Options({ instrument, kind }: Props) {
       {fields.has("profit") && (
         <SmallField
           name="profit"
-          title={estimate?.profitError ? t(estimate.profitError.textKey) : t("ocoProfit")}
+          title={estimate?.profitError ? errorLabel(estimate.profitError) : t("ocoProfit")}
           help={t("profitHelp")}
           error={estimate?.profitError}
         />

@@ -1,13 +1,18 @@
 import type { TargetedKeyboardEvent } from "preact";
 import { account } from "../account/account.ts";
+import { futures } from "../account/futures.ts";
+import { explainRejection, tTrade } from "../account/trade_texts.ts";
 import { useChanges } from "../common/changes.ts";
 import { formatFixed, parseInput } from "../common/decimal.ts";
 import { type TextKey, t } from "../common/i18n.ts";
+import { PanelState } from "../common/panel_state.tsx";
+import type { LoadState } from "../common/resource.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
+import { marketNotice } from "../market/notice.ts";
 import type { Kind } from "./draft.ts";
 import type { Estimate } from "./estimate.ts";
-import { FuturesOptions, FuturesPreview, Wallet } from "./futures_ticket.tsx";
+import { FuturesOptions, FuturesPreview, MarginSettings, Wallet } from "./futures_ticket.tsx";
 import { type FieldName, ticket } from "./ticket.ts";
 import { Fields } from "./ticket_fields.tsx";
 import { Options } from "./ticket_options.tsx";
@@ -43,6 +48,7 @@ export function TicketPanel({ onLogin, onHelp }: Props) {
         ))}
       </div>
       <form autocomplete="off" onSubmit={(event) => event.preventDefault()} onKeyDown={onFieldKeyDown}>
+        {instrument?.isContract && <MarginSettings instrument={instrument} />}
         <div class="kinds">
           {kinds.map((item) => (
             <button
@@ -51,7 +57,7 @@ export function TicketPanel({ onLogin, onHelp }: Props) {
               aria-pressed={item === kind}
               onClick={() => ticket.set({ kind: item })}
             >
-              {t(item)}
+              {item === "trailing" ? tTrade("trailingStop") : t(item)}
             </button>
           ))}
         </div>
@@ -69,8 +75,13 @@ export function TicketPanel({ onLogin, onHelp }: Props) {
         )}
         <SendButton instrument={instrument} kind={kind} onLogin={onLogin} />
       </form>
+      {account.user && instrument && <PanelState state={accountState(instrument)} />}
       <Receipts instrument={instrument} />
-      {instrument?.isContract ? <Wallet instrument={instrument} /> : <Balances instrument={instrument} />}
+      {instrument?.isContract ? (
+        <Wallet key={account.user} instrument={instrument} />
+      ) : (
+        <Balances instrument={instrument} />
+      )}
       <div class="keys">
         <span>
           <kbd>B</kbd> <kbd>S</kbd> {t("keySides")}
@@ -86,6 +97,14 @@ export function TicketPanel({ onLogin, onHelp }: Props) {
   );
 }
 
+/** The state of the balances, fees and margin tiers that the preview uses. */
+function accountState(instrument: Instrument): LoadState {
+  if (!instrument.isContract) {
+    return account.historyState;
+  }
+  return futures.state === "ready" ? futures.specState(instrument) : futures.state;
+}
+
 /** Enter moves to the next field, the arrow keys step the number, and Escape leaves the field. */
 function onFieldKeyDown(event: TargetedKeyboardEvent<HTMLFormElement>): void {
   const field = event.target as HTMLElement;
@@ -94,7 +113,9 @@ function onFieldKeyDown(event: TargetedKeyboardEvent<HTMLFormElement>): void {
   }
   if (event.key === "Enter") {
     event.preventDefault();
-    const next = { trigger: "price", price: "amount" }[field.id] ?? "send";
+    const next =
+      { trigger: "price", price: "amount", callbackRate: "activation", activation: "amount" }[field.id] ??
+      "send";
     document.getElementById(next)?.focus();
   } else if (event.key === "Escape") {
     field.blur();
@@ -104,8 +125,8 @@ function onFieldKeyDown(event: TargetedKeyboardEvent<HTMLFormElement>): void {
     // Read the form state: after a quick second key press, the DOM still holds the old value.
     const id = field.id as FieldName;
     const typed = ticket.form[id] === "" ? 0n : parseInput(ticket.form[id])?.value;
-    if (typed === undefined) {
-      return; // a percentage, or not a number
+    if (typed === undefined || id === "callbackRate" || id === "total") {
+      return; // not a price or an amount
     }
     const isAmount = id === "amount" || id === "displayQty";
     const isPrice = !isAmount || ticket.draft().inQuote;
@@ -127,7 +148,7 @@ interface ButtonProps {
 }
 
 function SendButton(props: ButtonProps) {
-  useChanges("book");
+  useChanges("book", "ticker", "trades");
   const { instrument, kind, onLogin } = props;
   const estimate = ticket.estimate();
   const isWarned = ticket.state === "warned" && estimate?.warning;
@@ -136,6 +157,7 @@ function SendButton(props: ButtonProps) {
     : { text: t("logInToTrade"), isReady: true };
   return (
     <div class="send">
+      {ticket.rejection && <p class="rejection">{explainRejection(ticket.rejection)}</p>}
       {isWarned && estimate.warning && (
         <p role="alert">
           {t(estimate.warning.textKey)}
@@ -151,7 +173,7 @@ function SendButton(props: ButtonProps) {
         onClick={() => {
           if (!account.user) {
             onLogin();
-          } else if (isReady) {
+          } else if (buttonState(market.instrument, ticket.estimate(), ticket.form.kind).isReady) {
             void ticket.send();
           }
         }}
@@ -160,6 +182,23 @@ function SendButton(props: ButtonProps) {
       </button>
     </div>
   );
+}
+
+/** Says why the exchange would reject this kind of order now, whatever its price and amount. */
+function findObstacle(instrument: Instrument): string | null {
+  const { side } = ticket.form;
+  const notice = marketNotice();
+  if (notice && (notice.blocksOrders || (notice.onlyReducing && !ticket.isReduceOnly))) {
+    return notice.title;
+  }
+  if (instrument.isContract && !futures.isLoaded) {
+    return tTrade("waitingForAccount");
+  }
+  // Old data must not keep the user from closing a position.
+  if (ticket.isReduceOnly && futures.state === "ready" && futures.maxAmount(instrument, side, true) === 0n) {
+    return tTrade(side === "SELL" ? "noLong" : "noShort");
+  }
+  return ticket.isStop && ticket.watchedPrice === 0n ? tTrade("noLastPrice") : null;
 }
 
 function buttonState(
@@ -178,8 +217,12 @@ function buttonState(
   if (ticket.state === "placed") {
     return blocked("placed");
   }
-  if (instrument.status !== "TRADING") {
-    return blocked("notTrading");
+  const obstacle = findObstacle(instrument);
+  if (obstacle) {
+    return { text: obstacle, isReady: false };
+  }
+  if (kind === "trailing" && !draft.trail) {
+    return { text: tTrade("enterCallbackRate"), isReady: false };
   }
   if (kind === "limit" && !draft.price) {
     return blocked("enterPrice");
@@ -197,6 +240,7 @@ function buttonState(
   const text = price ? `${summary} @ ${formatFixed(price, instrument.priceDecimals)}` : summary;
   const errors = [
     estimate.triggerError,
+    estimate.activationError,
     estimate.profitError,
     estimate.priceError,
     estimate.amountError,

@@ -1,12 +1,12 @@
 // The order preview: estimated fill, fee, cost and proceeds.
 import { useChanges } from "../common/changes.ts";
 import { type Decimal, formatExact, formatFixed } from "../common/decimal.ts";
-import { type TextKey, t } from "../common/i18n.ts";
+import { t } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
 import type { Kind } from "./draft.ts";
 import type { Estimate } from "./estimate.ts";
 import { type FieldName, isNumber, ticket } from "./ticket.ts";
-import type { ValidationError } from "./validation.ts";
+import { errorLabel, type ValidationError } from "./validation.ts";
 
 interface Props {
   instrument: Instrument | null;
@@ -17,7 +17,7 @@ interface Row {
   /** The option field that the row describes. */
   field?: FieldName;
   name?: string;
-  textKey: TextKey;
+  textKey: ValidationError["textKey"];
   /** Text that follows the label. */
   at?: string;
   value: string;
@@ -38,12 +38,12 @@ export function Preview({ instrument, kind }: Props) {
   const average = estimate && estimate.filled > 0n ? `${t("average")} ${quoteAmount(estimate.average)}` : "";
   const [base, quote] = [instrument?.base, instrument?.quote];
   // Fees are small, so they get extra decimals.
-  const fee = formatFixed(estimate?.fee ?? 0n, isBuy ? 8 : 4);
+  const fee = ticket.fees ? formatFixed(estimate?.fee ?? 0n, isBuy ? 8 : 4) : "–";
   const options = estimate && instrument ? optionRows(estimate, instrument) : [];
   const details: Row[] = [
     { textKey: "filledNow", value: amount(estimate?.filled), unit: average },
     isLimit
-      ? { textKey: kind === "stop" ? "awaitingTrigger" : "restsInBook", value: amount(estimate?.resting) }
+      ? { textKey: ticket.isStop ? "awaitingTrigger" : "restsInBook", value: amount(estimate?.resting) }
       : { textKey: "worstPrice", value: quoteAmount(estimate?.worst) },
     { textKey: "maxFee", value: fee, unit: isBuy ? base : quote },
   ];
@@ -72,7 +72,7 @@ export function Preview({ instrument, kind }: Props) {
       {rows.map(({ field, name, textKey, at, value, unit }) => (
         <div class={name} key={field ?? textKey}>
           <dt>
-            {t(textKey)} {at}
+            {errorLabel({ textKey })} {at}
           </dt>
           <dd>
             {value} <span class="soft">{unit}</span>

@@ -1,11 +1,14 @@
 // Below the ticket: receipts for recent order activity, and the balances.
 import { account, type Receipt } from "../account/account.ts";
+import { explainRejection } from "../account/trade_texts.ts";
 import { formatFixed } from "../common/decimal.ts";
-import { explainError, t } from "../common/i18n.ts";
+import { t } from "../common/i18n.ts";
 import { formatTime } from "../common/time.ts";
 import type { Instrument } from "../market/instrument.ts";
+import { formatters } from "./formatters.ts";
 import { ticket } from "./ticket.ts";
 
+/** A receipt from another market names that market, and keeps its precision. */
 export function Receipts({ instrument }: { instrument: Instrument | null }) {
   const labels: Record<Receipt["kind"], (receipt: Receipt) => string> = {
     placed: ({ side }) => t(side === "BUY" ? "buy" : "sell"),
@@ -17,26 +20,25 @@ export function Receipts({ instrument }: { instrument: Instrument | null }) {
     <div class="receipts" aria-live="polite">
       <div class="heads">
         <span>{t("receipts")}</span>
-        <span>{t("latency")}</span>
       </div>
       {account.receipts.map((receipt) => (
         <div class="receipt" data-side={receipt.side} data-kind={receipt.kind} key={receipt}>
           <span class="soft">{formatTime(receipt.time)}</span>
-          <b>{labels[receipt.kind](receipt)}</b>
+          <b>
+            {labels[receipt.kind](receipt)}
+            {receipt.symbol !== instrument?.name && (
+              <span class="soft"> {formatters(receipt.symbol).name}</span>
+            )}
+          </b>
           {receipt.reason ? (
-            <span class="reason">
-              {explainError(receipt.reason.code, receipt.reason.text)} ({receipt.reason.code})
-            </span>
+            <span class="reason">{explainRejection(receipt.reason)}</span>
           ) : (
             <>
-              <span>{formatFixed(receipt.amount, instrument?.amountDecimals ?? 5)}</span>
               <span>
-                {receipt.price > 0n
-                  ? formatFixed(receipt.price, instrument?.priceDecimals ?? 2)
-                  : t("market")}
+                {receipt.amount > 0n ? formatters(receipt.symbol).amount(receipt.amount) : t("all")}
               </span>
-              <span class="soft">
-                {receipt.ms === null ? "" : `${receipt.ms.toFixed(receipt.ms < 100 ? 1 : 0)} ms`}
+              <span>
+                {receipt.price > 0n ? formatters(receipt.symbol).price(receipt.price) : t("market")}
               </span>
             </>
           )}
@@ -65,8 +67,8 @@ export function Balances({ instrument }: { instrument: Instrument | null }) {
         return (
           <div key={name} class={isInsufficient ? "short" : ""}>
             <span>{name}</span>
-            <span>{formatFixed(free, decimals)}</span>
-            <span class="soft">{formatFixed(locked, decimals)}</span>
+            <span>{account.wasLive ? formatFixed(free, decimals) : "–"}</span>
+            <span class="soft">{account.wasLive ? formatFixed(locked, decimals) : "–"}</span>
             {isInsufficient && <small role="alert">{t("insufficientBalance")}</small>}
           </div>
         );

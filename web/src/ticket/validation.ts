@@ -1,27 +1,59 @@
 // Client-side checks that catch orders the exchange would reject, before they are sent.
-import { type Decimal, ONE } from "../common/decimal.ts";
-import type { TextKey } from "../common/i18n.ts";
+import { tTrade } from "../account/trade_texts.ts";
+import { type Decimal, formatExact, ONE } from "../common/decimal.ts";
+import { type TextKey, t } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
 import type { MarketContext, OrderDraft } from "./draft.ts";
 
 export interface ValidationError {
-  textKey: TextKey;
+  textKey: TextKey | (typeof TRADE_ERRORS)[number];
   value?: Decimal;
 }
+
+const TRADE_ERRORS = ["trailRange", "mustBeAbove", "mustBeBelow", "maxIs"] as const;
+
+/** The error's text without its value. */
+export function errorLabel({ textKey }: ValidationError): string {
+  const tradeKey = TRADE_ERRORS.find((key) => key === textKey);
+  return tradeKey ? tTrade(tradeKey) : t(textKey as TextKey);
+}
+
+export const errorText = (error: ValidationError): string =>
+  error.value === undefined ? errorLabel(error) : `${errorLabel(error)} ${formatExact(error.value)}`;
 
 /** How far past its trigger a stop order without a limit price may fill. */
 export const STOP_SLIPPAGE = ONE / 20n; // 5 %
 export const TRAIL_UNIT = ONE / 10_000n;
-const [MIN_TRAIL, MAX_TRAIL] = [10n, 2_000n]; // in units of TRAIL_UNIT
+const [MIN_TRAIL, MAX_TRAIL, MAX_CONTRACT_TRAIL] = [10n, 2_000n, 1_000n]; // in units of TRAIL_UNIT
 
 export function tickError(price: Decimal | null, { tick }: Instrument): ValidationError | null {
   return price !== null && price % tick !== 0n ? { textKey: "tickError", value: tick } : null;
 }
 
-export function trailError(trail: Decimal, { allowsTrailingStop }: Instrument): ValidationError | null {
+export function trailError(
+  trail: Decimal,
+  { allowsTrailingStop, isContract }: Instrument,
+): ValidationError | null {
   const units = trail / TRAIL_UNIT;
-  const isValid = allowsTrailingStop && trail % TRAIL_UNIT === 0n && units >= MIN_TRAIL && units <= MAX_TRAIL;
-  return isValid ? null : { textKey: "trailError" };
+  const max = isContract ? MAX_CONTRACT_TRAIL : MAX_TRAIL;
+  const isValid =
+    (allowsTrailingStop || isContract) && trail % TRAIL_UNIT === 0n && units >= MIN_TRAIL && units <= max;
+  return isValid ? null : { textKey: isContract ? "trailRange" : "trailError" };
+}
+
+/** Checks that a trigger lies strictly above or below the price that it watches. */
+export function directionError(price: Decimal, isAbove: boolean, watched: Decimal): ValidationError | null {
+  const isValid = isAbove ? price > watched : price < watched;
+  return isValid ? null : { textKey: isAbove ? "mustBeAbove" : "mustBeBelow", value: watched };
+}
+
+export function activationError(
+  { activation, side }: OrderDraft,
+  { instrument, last }: MarketContext,
+): ValidationError | null {
+  return activation === null
+    ? null
+    : (tickError(activation, instrument) ?? directionError(activation, side === "SELL", last));
 }
 
 export function triggerError(
@@ -56,7 +88,7 @@ export function amountError(draft: OrderDraft, rules: Instrument, value: Decimal
   );
 }
 
-function lotError(amount: Decimal, { lot, minAmount }: Instrument): ValidationError | null {
+export function lotError(amount: Decimal, { lot, minAmount }: Instrument): ValidationError | null {
   if (amount % lot !== 0n) {
     return { textKey: "lotError", value: lot };
   }
