@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Browser, Page } from "playwright-core";
-import { logInAsGuest, openPage, order, startBrowser } from "./browser.ts";
+import { expectText, logInAsGuest, openPage, order, startBrowser } from "./browser.ts";
 import { Cluster, signedRequest, until } from "./exchange.ts";
 
 let cluster: Cluster;
@@ -70,5 +70,20 @@ test("pages on the killed leader and on a follower both recover, and the order i
     await page.waitForSelector('body[data-state="connected"]');
     await page.waitForSelector(".asks .row:has-text('70,000.00')");
     await page.waitForSelector(".bids .row:has-text('50,001.00')");
+  }
+
+  // The chart, the trades, the market list and the market's status continue too.
+  const address = cluster.addresses[await cluster.awaitLeader()] as string;
+  const buy = { symbol: "BTCUSDT", side: "BUY", type: "MARKET", quantity: "0.1" };
+  await signedRequest(address, cluster.key("taker"), "POST", "/api/v3/order", buy);
+  const halt = { symbol: "BTCUSDT", status: "HALT" };
+  await signedRequest(address, cluster.key("admin"), "PUT", "/admin/v1/symbol/status", halt);
+  for (const page of [leaderPage, followerPage]) {
+    await expectText(page, ".candle", /C 70,000.00/);
+    await expectText(page, ".trades", /70,000.00\s+0.10000/);
+    await expectText(page, "#status", /Trading halted/);
+    await page.click("#market");
+    await expectText(page, "#market-list [data-market=BTCUSDT]", /70,000.00/);
+    await until(async () => (await page.locator(".panel-state").count()) === 0);
   }
 });

@@ -31,5 +31,5 @@ test("the page shows the first market without a reload", async () => {
 
   exchange.admin("symbol create ETHUSDT --base ETH --quote USDT --price-scale 2 --quantity-scale 4");
   await page.waitForSelector('body[data-state="connected"]');
-  await page.waitForSelector("option[value=ETHUSDT]:checked", { state: "attached" });
+  await page.waitForSelector("#market[data-market=ETHUSDT]");
 });

@@ -1,10 +1,11 @@
 // Tracks which topics have changed since the last frame. Messages update the model; then one animation frame redraws
 // the changed parts of the whole page. A hidden page gets no frames, so it draws nothing.
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 
 export type Topic =
   | "account"
   | "book"
+  | "candles"
   | "clusters"
   | "connection"
   | "drill"
@@ -21,8 +22,10 @@ const watchers = new Map<Topic, Set<() => void>>();
 const changed = new Set<Topic>();
 let frame = 0;
 
-export function markChanged(topic: Topic): void {
-  changed.add(topic);
+export function markChanged(...topics: Topic[]): void {
+  for (const topic of topics) {
+    changed.add(topic);
+  }
   if (frame === 0) {
     frame = requestAnimationFrame(draw);
   }
@@ -58,5 +61,6 @@ export function watch(topics: readonly Topic[], watcher: () => void): () => void
 /** Re-renders the component when any of these topics changes. */
 export function useChanges(...topics: Topic[]): void {
   const [, setRenderCount] = useState(0);
-  useEffect(() => watch(topics, () => setRenderCount((count) => count + 1)), []);
+  // A plain effect would run after the paint, and miss the changes until then.
+  useLayoutEffect(() => watch(topics, () => setRenderCount((count) => count + 1)), []);
 }

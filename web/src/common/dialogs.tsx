@@ -26,6 +26,7 @@ export function Dialog({
 export function HelpDialog({ onClose }: { onClose: () => void }) {
   const keys = [
     ["B S", "keySide"],
+    ["/", "keyMarkets"],
     ["P", "keyPrice"],
     ["A", "keyAmount"],
     ["↑ ↓", "keyTick"],

@@ -8,7 +8,10 @@ export interface Instrument {
   isContract: boolean;
   base: string;
   quote: string;
+  /** Binance's status, which is the same for a halt, cancel-only and an auction. notice.ts tells them apart. */
   status: string;
+  /** When a delisted contract closes. */
+  closesAt?: number | undefined;
   orderTypes: string[];
   allowsQuoteQty: boolean;
   /** The trigger of a stop order may trail the price. */
@@ -32,6 +35,7 @@ export interface SymbolInfo {
   baseAsset: string;
   quoteAsset: string;
   status: string;
+  deliveryDate?: number;
   orderTypes: string[];
   quoteOrderQtyMarketAllowed: boolean;
   allowTrailingStop: boolean;
@@ -75,7 +79,13 @@ export function toSpotInstrument(info: SymbolInfo): Instrument {
   };
 }
 
-export type ContractInfo = Pick<SymbolInfo, "symbol" | "baseAsset" | "quoteAsset" | "status" | "filters">;
+export type ContractInfo = Pick<
+  SymbolInfo,
+  "symbol" | "baseAsset" | "quoteAsset" | "status" | "deliveryDate" | "filters"
+>;
+
+/** Binance's delivery date for a perpetual contract that is not delisted. */
+const NO_DELIVERY = 4_133_404_800_000;
 
 /** The page uses the spot names of the order types for contracts too. */
 export function toFuturesInstrument(info: ContractInfo): Instrument {
@@ -89,5 +99,20 @@ export function toFuturesInstrument(info: ContractInfo): Instrument {
     icebergAllowed: false,
   });
   const minNotional = info.filters.find((item) => item.filterType === "MIN_NOTIONAL")?.notional;
-  return { ...plain, name: `${info.symbol}.P`, isContract: true, minNotional: parse(minNotional ?? "0") };
+  return {
+    ...plain,
+    name: `${info.symbol}.P`,
+    isContract: true,
+    minNotional: parse(minNotional ?? "0"),
+    closesAt: info.deliveryDate === NO_DELIVERY ? undefined : info.deliveryDate,
+  };
 }
+
+/** Copies the latest rules and status into `instrument`. Returns whether any of them changed. */
+export function updateInstrument(instrument: Instrument, latest: Instrument): boolean {
+  const before = Object.values(instrument).join();
+  return Object.values(Object.assign(instrument, latest)).join() !== before;
+}
+
+export const apiPath = (isContract: boolean, endpoint: string): string =>
+  `${isContract ? "/fapi/v1" : "/api/v3"}/${endpoint}`;

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { useChanges, watch } from "../common/changes.ts";
 import { type Decimal, formatExact, formatFixed } from "../common/decimal.ts";
 import { t } from "../common/i18n.ts";
+import { PanelState } from "../common/panel_state.tsx";
 import { market } from "../market/market.ts";
 import { ticket } from "../ticket/ticket.ts";
 import { Ladder } from "./ladder.ts";
@@ -11,14 +12,18 @@ const PHONE = "(max-width: 760px)";
 const PHONE_LEVELS = 5;
 
 export function BookPanel() {
-  useChanges("market", "settings");
+  useChanges("market", "settings", "connection");
   const panel = useRef<HTMLElement>(null);
   const asks = useRef<HTMLDivElement>(null);
   const bids = useRef<HTMLDivElement>(null);
   const trades = useRef<HTMLDivElement>(null);
-  const { instrument } = market;
+  const { instrument, feed } = market;
+  const bookState = feed?.bookLoader.state ?? market.startState;
+  const tradesState = feed?.tradesLoader.state ?? market.startState;
   const tick = instrument?.tick ?? 1n;
-  const [factor, setFactor] = useState(1n);
+  const [factors, setFactors] = useState<Record<string, bigint>>({}); // by market
+  const name = instrument?.name ?? "";
+  const factor = factors[name] ?? 1n;
   const step = useRef<Decimal>(tick);
   step.current = tick * factor;
   const ladder = useRef<Ladder | null>(null);
@@ -61,7 +66,7 @@ export function BookPanel() {
       }
     };
   }, []);
-  useEffect(() => ladder.current?.drawBook(step.current), [factor, instrument]);
+  useEffect(() => ladder.current?.drawBook(step.current), [factor, tick]);
 
   return (
     <section id="book" ref={panel} aria-label={t("orderBook")}>
@@ -70,7 +75,10 @@ export function BookPanel() {
         <span class="grow" />
         <label>
           {t("step")}{" "}
-          <select value={String(factor)} onChange={(event) => setFactor(BigInt(event.currentTarget.value))}>
+          <select
+            value={String(factor)}
+            onChange={(event) => setFactors({ ...factors, [name]: BigInt(event.currentTarget.value) })}
+          >
             {[1n, 10n, 100n, 1_000n, 10_000n].map((multiple) => (
               <option key={String(multiple)} value={String(multiple)}>
                 {formatExact(tick * multiple)}
@@ -85,16 +93,17 @@ export function BookPanel() {
         <span>{instrument?.base}</span>
         <span>{t("sum")}</span>
       </div>
-      <div class="asks live" ref={asks} />
-      <LastPrice />
-      <div class="bids live" ref={bids} />
+      <div class="asks live" data-load={bookState} ref={asks} />
+      <div class="middle">{bookState === "ready" ? <LastPrice /> : <PanelState state={bookState} />}</div>
+      <div class="bids live" data-load={bookState} ref={bids} />
       <div class="row heads trades-heads">
         <span />
         <span>{t("trades")}</span>
         <span>{instrument?.base}</span>
         <span>{t("time")}</span>
       </div>
-      <div class="trades live" ref={trades} />
+      <PanelState state={tradesState} />
+      <div class="trades live" data-load={tradesState} ref={trades} />
     </section>
   );
 }
@@ -107,13 +116,13 @@ function LastPrice() {
   const [bid, ask] = [book.bids[0], book.asks[0]];
   const decimals = instrument?.priceDecimals ?? 2;
   return (
-    <div class="middle live">
+    <>
       <b class={isUp ? "buy" : "sell"}>{last ? `${isUp ? "▲" : "▼"} ${formatFixed(last, decimals)}` : "–"}</b>
-      {bid && ask && (
+      {bid && ask && bid.price < ask.price && (
         <span class="soft">
           {t("spread")} {formatFixed(ask.price - bid.price, decimals)}
         </span>
       )}
-    </div>
+    </>
   );
 }
