@@ -654,6 +654,7 @@ paths:
     get:
       summary: All markets, or one
       parameters:
+        - $ref: '#/components/parameters/cluster'
         - name: symbol
           in: query
           schema: {type: string}
@@ -668,6 +669,7 @@ paths:
               schema: {type: array, items: {$ref: '#/components/schemas/Symbol'}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/audit:
     get:
@@ -1292,6 +1294,51 @@ paths:
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
+        '409': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/operator:
+    get:
+      summary: The caller's account and roles
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: false
+                required: [accountId, permissions, cluster]
+                properties:
+                  accountId: {type: integer}
+                  permissions: {type: array, items: {type: string}}
+                  cluster: {type: string, description: Empty without a Coordinator.}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '503': {$ref: '#/components/responses/Refused'}
+  /admin/v1/risk:
+    get:
+      summary: Open interest and the accounts nearest to liquidation
+      parameters:
+        - name: limit
+          in: query
+          description: The number of accounts.
+          schema: {type: integer, minimum: 1, maximum: 100, default: 20}
+        - $ref: '#/components/parameters/cluster'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RiskReport'}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
         '503': {$ref: '#/components/responses/Refused'}
   /admin/v1/funds:
@@ -1940,6 +1987,36 @@ components:
         approvalsMissing: {type: integer, format: int64}
         claimant: {type: integer, format: int64, description: '0: not claimed'}
         time: {type: integer, format: int64}
+    RiskReport:
+      type: object
+      additionalProperties: false
+      required: [accounts, contracts]
+      properties:
+        accounts:
+          type: array
+          description: Each account's weakest margin group, highest margin ratio first.
+          items:
+            type: object
+            additionalProperties: false
+            required: [accountId, marginType, marginBalance, maintMargin, marginRatio, notional]
+            properties:
+              accountId: {type: integer}
+              symbol: {type: string, description: Only for an isolated position.}
+              marginType: {type: string, enum: [cross, isolated]}
+              marginBalance: {type: string}
+              maintMargin: {type: string}
+              marginRatio: {type: string, description: Maintenance margin over margin balance. Liquidation begins at 1.}
+              notional: {type: string}
+        contracts:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [symbol, openInterest, markPrice]
+            properties:
+              symbol: {type: string}
+              openInterest: {type: string}
+              markPrice: {type: string}
     HouseFunds:
       type: object
       additionalProperties: false

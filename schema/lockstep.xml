@@ -1487,4 +1487,19 @@
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="remainingCount" id="3" type="uint64" description="Positions that the book could not absorb"/>
   </sbe:message>
+  <sbe:message name="MarginRow" id="126" description="A row of a RISK query: an account's weakest margin group. header.symbol is 0 for its cross positions">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="equity" id="3" type="int64"/>
+    <field name="maintenanceMargin" id="4" type="int64"/>
+    <field name="notional" id="5" type="int64"/>
+    <field name="ratioPpm" id="6" type="uint32" description="Maintenance margin over equity, at most 1,000,000"/>
+    <field name="reserved32" id="7" type="uint32"/>
+  </sbe:message>
+  <sbe:message name="OpenInterestRow" id="127" description="A row of a RISK query: a contract">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="openInterest" id="3" type="int64"/>
+    <field name="mark" id="4" type="int64"/>
+  </sbe:message>
 </sbe:messageSchema>

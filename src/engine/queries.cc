@@ -6,6 +6,7 @@
 #include "engine/checks/order_checks.h"
 #include "engine/commands/command_shape.h"
 #include "engine/custody_queries.h"
+#include "engine/risk_queries.h"
 #include "engine/snapshot/snapshot_saver.h"
 #include "engine/state/order_visits.h"
 #include "lockstep_sbe/BookAction.h"
@@ -67,6 +68,9 @@ QuerySummary Queries::WriteRows(sbe::Query& codec, bool is_about_migration) {
   }
   if (context.account == 0 && IsCustodyQuery(kind)) {
     return QueryCustody(parts_, kind, codec.orderId(), after, rows);
+  }
+  if (context.account == 0 && kind == kRisk) {
+    return QueryRisk(parts_, after, codec.orderId());
   }
   if (parties.account == 0 && kind != kReference && (kind != kTransfers || context.account != 0) &&
       !IsSenderRegistered(state_, context)) {

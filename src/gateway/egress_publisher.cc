@@ -23,7 +23,9 @@
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/HouseFunds.h"
 #include "lockstep_sbe/MarginCall.h"
+#include "lockstep_sbe/MarginRow.h"
 #include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/OpenInterestRow.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/PositionsClosed.h"
@@ -140,6 +142,8 @@ void EgressPublisher::OnEvent(std::span<const std::byte> message) {
     case sbe::AddressReport::sbeTemplateId():
     case sbe::PaymentReport::sbeTemplateId():
     case sbe::HouseFunds::sbeTemplateId():
+    case sbe::MarginRow::sbeTemplateId():
+    case sbe::OpenInterestRow::sbeTemplateId():
     case sbe::PositionsClosed::sbeTemplateId():
       Hold(template_id, message);
       break;

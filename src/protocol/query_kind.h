@@ -21,6 +21,7 @@ enum class QueryKind : std::uint8_t {
   kAddresses = 12,    // of the account in orderId
   kWithdrawals = 13,  // open ones; afterOrderId counts the rows to skip
   kHouseFunds = 14,
+  kRisk = 15,  // afterOrderId is the page, and orderId the min margin ratio in ppm
 };
 
 }  // namespace lockstep

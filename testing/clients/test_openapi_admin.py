@@ -158,6 +158,8 @@ def walk_custody(call, customer):
 
 def walk_books(call):
     call("GET", "funds")
+    assert call("GET", "risk", limit=5)["contracts"]
+    assert "ADMIN" in call("GET", "operator")["permissions"]
     call("POST", "funds/collection", book="SPOT_FEES", asset="USDT", amount="1", accountId=7)
     assert call("POST", "funds/collection", 400, book="INSURANCE", symbol="BTCUSDT.P", amount="1", accountId=7)["code"] == -9007
     call.tried["POST", "funds/collection"].add("symbol")

@@ -29,7 +29,8 @@ const std::set<std::string> kNotOnTheWire = {
     "Tick",         "SetPoolSizes",   "ActivateRules", "RulesActivated", "EntryHeader",
     "BatchEnd",     "LeadershipTerm", "TransferOut",   "TransferIn",     "TransferDone",
     "TransferBack", "TransferReport", "FundsMissing",  "TransferRow",    "TransferPair",
-    "MoveSymbol",   "ImportChunk",    "ImportAhead",   "MoveReport",     "SymbolPart"};
+    "MoveSymbol",   "ImportChunk",    "ImportAhead",   "MoveReport",     "SymbolPart",
+    "MarginRow",    "OpenInterestRow"};
 // Only the HTTP gateways and history use these.
 const std::set<std::string> kCustodyMessages = {
     "SetCustodyTerms", "AddDepositAddress", "AssignDepositAddress", "ListWithdrawalAddress",

@@ -176,11 +176,11 @@ export class Clusters {
     this.address = `http://127.0.0.1:${port}`;
   }
 
-  static async start(): Promise<Clusters> {
+  static async start(extraSettings = ""): Promise<Clusters> {
     const port = await freePorts(5);
     const clusters = new Clusters(port);
     try {
-      await clusters.startAll(port);
+      await clusters.startAll(port, extraSettings);
     } catch (error) {
       await clusters.stop();
       throw error;
@@ -188,7 +188,7 @@ export class Clusters {
     return clusters;
   }
 
-  private async startAll(port: number): Promise<void> {
+  private async startAll(port: number, extraSettings: string): Promise<void> {
     const keys = join(this.directory, "keys");
     const coordinator = `127.0.0.1:${port}`;
     const nodes: string[] = [];
@@ -199,7 +199,7 @@ export class Clusters {
       writeFileSync(
         path,
         `[exchange]\nlisten = "${http}"\nsbe = "${sbe}"\ndata = "${this.directory}/${name}"\nkeys = "${keys}"\n` +
-          `[coordinator]\nservice = "${coordinator}"\ncluster = "${name}"\n`,
+          `[coordinator]\nservice = "${coordinator}"\ncluster = "${name}"\n${extraSettings}`,
       );
       await this.run("exchange", "--dev", "--dev-symbols", symbol, "--config", path);
       nodes.push(`${http}/${sbe}`);
@@ -248,7 +248,7 @@ export class Cluster {
   readonly directory = mkdtempSync(join(tmpdir(), "lockstep-web-cluster-"));
   private readonly drivers: string[] = [];
 
-  static async start(): Promise<Cluster> {
+  static async start(extraSettings = ""): Promise<Cluster> {
     const cluster = new Cluster();
     const first = await freePorts(3 * PORTS_PER_NODE);
     const ports = [0, 1, 2].map((id) => first + id * PORTS_PER_NODE);
@@ -264,7 +264,7 @@ export class Cluster {
       const settings =
         `[exchange]\nlisten = "127.0.0.1:${port}"\nsbe = "127.0.0.1:${port + 1}"\n` +
         `data = "${cluster.directory}/node${id}"\nkeys = "${cluster.directory}/keys"\n\n` +
-        `[cluster]\nmember = ${id}\ndriver_directory = "${driver}"\n${members}`;
+        `[cluster]\nmember = ${id}\ndriver_directory = "${driver}"\n${members}\n${extraSettings}`;
       const path = join(cluster.directory, `node${id}.toml`);
       writeFileSync(path, settings);
       cluster.run(id, path);
@@ -282,7 +282,7 @@ export class Cluster {
 
   private run(node: number, settings: string): void {
     const log = openSync(join(this.directory, `node${node}.log`), "a");
-    const child = spawn(LOCKSTEP, ["node", "--dev", "--config", settings], { stdio: ["ignore", log, log] });
+    const child = spawn(LOCKSTEP, ["node", "--dev", "--dev-feeds", "--config", settings], { stdio: ["ignore", log, log] });
     closeSync(log);
     child.once("exit", () => this.killed.has(node) || this.run(node, settings));
     this.nodes[node] = child;

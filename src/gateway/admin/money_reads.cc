@@ -8,8 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "auth/permission_names.h"
 #include "gateway/admin/actions/admin_requests.h"
 #include "gateway/admin/actions/custody_actions.h"
+#include "gateway/admin/risk_report.h"
 #include "gateway/ledger/payment_parameters.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/PaymentState.h"
@@ -61,6 +63,16 @@ void WriteWithdrawalMembers(JsonWriter& json, const ReferenceData& reference,
   json.TimeField("time", withdrawal.created_ns);
 }
 
+void ShowOperator(const ApiCall& call, ParameterReader& reader, std::string_view cluster) {
+  if (ValidateParameters(call, reader)) {
+    call.SendObject([&](JsonWriter& json) {
+      json.Field("accountId", call.identity.account.value());
+      json.ListField("permissions", PermissionNames(call.identity.permissions));
+      json.Field("cluster", cluster);
+    });
+  }
+}
+
 }  // namespace
 
 bool MoneyReads::TryHandle(AdminEndpointId endpoint, const ApiCall& call, ParameterReader& reader) {
@@ -71,6 +83,12 @@ bool MoneyReads::TryHandle(AdminEndpointId endpoint, const ApiCall& call, Parame
       return true;
     case AdminEndpointId::kHouseFunds:
       AskEngine(call, reader, QueryKind::kHouseFunds, 0, WriteHouseFunds);
+      return true;
+    case AdminEndpointId::kRiskReport:
+      ShowRisk(call, reader, deps_.shared.reference, queries_);
+      return true;
+    case AdminEndpointId::kOperator:
+      ShowOperator(call, reader, cluster);
       return true;
     case AdminEndpointId::kWithdrawals:
       Withdrawals(call, reader);

@@ -1,4 +1,4 @@
-// The read-only admin endpoints for custody, the operator's funds and the ledger.
+// The read-only admin endpoints for custody, risk, the ledger, and the operator's funds and roles.
 //
 // Threads: the trading loop.
 #pragma once

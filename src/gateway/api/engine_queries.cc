@@ -16,7 +16,9 @@
 #include "lockstep_sbe/FuturesWalletRow.h"
 #include "lockstep_sbe/HoldingRow.h"
 #include "lockstep_sbe/HouseFunds.h"
+#include "lockstep_sbe/MarginRow.h"
 #include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/OpenInterestRow.h"
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/QueryEnd.h"
@@ -64,6 +66,17 @@ void AddCustodyRow(const PrivateEvent& event, CustodyRows& rows) {
     auto row = Decode<sbe::HouseFunds>(event.message());
     rows.funds.push_back({row.book(), AssetId(row.asset()), SymbolId(row.header().symbol()),
                           row.balance(), row.collectable()});
+  }
+}
+
+void AddRiskRow(const PrivateEvent& event, RiskRows& rows) {
+  if (event.template_id == sbe::MarginRow::sbeTemplateId()) {
+    auto row = Decode<sbe::MarginRow>(event.message());
+    rows.accounts.push_back({event.account, SymbolId(row.header().symbol()), row.equity(),
+                             row.maintenanceMargin(), row.notional(), row.ratioPpm()});
+  } else if (event.template_id == sbe::OpenInterestRow::sbeTemplateId()) {
+    auto row = Decode<sbe::OpenInterestRow>(event.message());
+    rows.contracts.push_back({SymbolId(row.header().symbol()), row.openInterest(), row.mark()});
   }
 }
 
@@ -142,6 +155,15 @@ bool EngineQueries::QueryTransfers(AccountId account, std::string_view cluster,
 bool EngineQueries::QueryCustody(QueryKind kind, AccountId account, std::uint64_t skip,
                                  std::int64_t received_ns, Done done) {
   return Submit(AccountId(), {.kind = kind, .order_id = account.value(), .after_order_id = skip},
+                received_ns, std::move(done));
+}
+
+bool EngineQueries::QueryRisk(std::uint64_t page, std::int64_t min_ratio_ppm,
+                              std::int64_t received_ns, Done done) {
+  return Submit(AccountId(),
+                {.kind = QueryKind::kRisk,
+                 .order_id = static_cast<std::uint64_t>(min_ratio_ppm),
+                 .after_order_id = page},
                 received_ns, std::move(done));
 }
 
@@ -262,6 +284,7 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
     }
     default:
       AddCustodyRow(event, response.custody);
+      AddRiskRow(event, response.risk);
       break;
   }
 }

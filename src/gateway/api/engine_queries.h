@@ -128,6 +128,26 @@ struct CustodyRows {
   std::vector<Fund> funds;
 };
 
+// The schema's MarginRow and OpenInterestRow.
+struct RiskRows {
+  struct Account {
+    AccountId account;
+    SymbolId isolated_contract;  // none: the cross positions
+    std::int64_t equity = 0;
+    std::int64_t maintenance_margin = 0;
+    std::int64_t notional = 0;
+    std::int64_t ratio_ppm = 0;
+  };
+  struct Contract {
+    SymbolId symbol;
+    std::int64_t open_interest = 0;
+    std::int64_t mark = 0;
+  };
+
+  std::vector<Account> accounts;
+  std::vector<Contract> contracts;
+};
+
 struct QueryResponse {
   std::vector<AssetBalance> balances;  // sorted by asset, without zero balances
   AccountProfileInfo profile;          // returned with the balances
@@ -142,6 +162,7 @@ struct QueryResponse {
   AccountPositions futures;
   std::vector<StoredOrder> open_orders;
   CustodyRows custody;
+  RiskRows risk;
 };
 
 // Decodes a MoveReport.
@@ -176,6 +197,9 @@ class EngineQueries final : public EgressSession {
   // Sets `custody`. `account` applies to kAddresses, and `skip` to kWithdrawals.
   [[nodiscard]] bool QueryCustody(QueryKind kind, AccountId account, std::uint64_t skip,
                                   std::int64_t received_ns, Done done);
+  // Sets `risk` and `more`.
+  [[nodiscard]] bool QueryRisk(std::uint64_t page, std::int64_t min_ratio_ppm,
+                               std::int64_t received_ns, Done done);
   // Sets `migration`.
   [[nodiscard]] bool QueryMigration(const MigrationQuery& query, std::int64_t received_ns,
                                     Done done);

@@ -38,7 +38,7 @@ constexpr std::array kEndpoints = {
     AdminEndpoint{Id::kMigrationStep, kPost, "/admin/v1/moves/step", "MOVE_SYMBOL"},
     AdminEndpoint{Id::kMigrationImport, kPost, "/admin/v1/moves/import", "IMPORT_SYMBOL"},
     AdminEndpoint{Id::kAssets, kGet, "/admin/v1/assets", "", kReaders, Scope::kCluster},
-    AdminEndpoint{Id::kSymbols, kGet, "/admin/v1/symbols", "", kReaders},
+    AdminEndpoint{Id::kSymbols, kGet, "/admin/v1/symbols", "", kReaders, Scope::kCluster},
     AdminEndpoint{Id::kAccount, kGet, "/admin/v1/account", "", kReaders, Scope::kCluster},
     AdminEndpoint{Id::kAudit, kGet, "/admin/v1/audit", "", kReaders},
     AdminEndpoint{Id::kTransfers, kGet, "/admin/v1/transfers", "", kReaders},
@@ -79,6 +79,8 @@ constexpr std::array kEndpoints = {
     AdminEndpoint{Id::kLedger, kGet, "/admin/v1/ledger", "", kReaders, Scope::kCluster},
     AdminEndpoint{Id::kTrialBalance, kGet, "/admin/v1/trial-balance", "", kReaders,
                   Scope::kCluster},
+    AdminEndpoint{Id::kRiskReport, kGet, "/admin/v1/risk", "", kReaders, Scope::kCluster},
+    AdminEndpoint{Id::kOperator, kGet, "/admin/v1/operator", "", kReaders},
 };
 
 }  // namespace

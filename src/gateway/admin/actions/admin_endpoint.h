@@ -56,6 +56,8 @@ enum class AdminEndpointId : std::uint8_t {
   kClosePositions,
   kLedger,
   kTrialBalance,
+  kRiskReport,
+  kOperator,
 };
 
 // Where a Coordinator sends a request.
