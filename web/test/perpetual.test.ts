@@ -2,7 +2,15 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
 import type { Browser, Page, Route } from "playwright-core";
-import { axeViolations, expectText, openPage, order, startBrowser, takeScreenshots } from "./browser.ts";
+import {
+  axeViolations,
+  expectText,
+  logInAsGuest,
+  openPage,
+  order,
+  startBrowser,
+  takeScreenshots,
+} from "./browser.ts";
 import { Exchange, until } from "./exchange.ts";
 import { selectMarket } from "./markets.ts";
 import { confirmDialog, fillDialog, Perpetuals } from "./perpetuals.ts";
@@ -320,6 +328,23 @@ test("positions that cannot be refreshed are marked, and the next user never see
   assert.deepEqual([await page.inputValue("#amount"), await page.locator(".receipt").count()], ["", 0]);
   await page.unroute(/positionRisk/, fail);
   await expectPanel(/Cross 20×\s+Short\s+0.100/);
+});
+
+test("a guest opens a position, and can only reduce it while the index is stale", async () => {
+  await page.click("nav .login");
+  await expectPanel(/Log in/);
+  await logInAsGuest(page);
+  await page.fill("#transfer", "1000");
+  await page.click("#toFutures");
+  await expectText(page, "#futures-wallet", /1,000.00/);
+  await order(page, "buy", "60000", "0.1");
+  await expectPanel(/Long\s+0.100/);
+  perpetuals.prices.clear();
+  await setExits({ stopLoss: "58000" });
+  await expectText(page, "#send[aria-disabled=true]", /Index price stale/);
+  await page.click("#reduceOnly");
+  await order(page, "sell", "59900", "0.1");
+  await expectPanel(/No positions/);
 });
 
 test("the spot market of the same pair has a separate book and no futures orders", async () => {

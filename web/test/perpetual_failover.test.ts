@@ -14,7 +14,7 @@ let browser: Browser;
 const leader = async () => cluster.addresses[await cluster.awaitLeader()] as string;
 
 before(async () => {
-  cluster = await Cluster.start("--dev-feeds");
+  cluster = await Cluster.start();
   await until(async () => (await fetch(`${await leader()}/api/v3/exchangeInfo?symbol=ETHUSDT`)).ok);
   browser = await startBrowser();
   perpetuals = new Perpetuals(join(cluster.directory, "keys"), leader);
