@@ -2,6 +2,7 @@
 // lost connection the page resends the order, and the exchange places it exactly once.
 import { markChanged } from "../common/changes.ts";
 import { type Decimal, divide, formatExact, min, parse } from "../common/decimal.ts";
+import { type LoadState, retryDelayMs } from "../common/resource.ts";
 import { createSigner, type Key, type Parameters, randomId, signed } from "../common/sign.ts";
 import { type ApiResponse, ConnectionLost, ReconnectingSocket } from "../common/socket.ts";
 import { market } from "../market/market.ts";
@@ -24,13 +25,11 @@ import {
   type TradeRow,
 } from "./order.ts";
 import { type Rejection, Session } from "./session.ts";
-
-export interface Balance {
-  free: Decimal;
-  locked: Decimal;
-}
+import { type Balance, type BalanceChange, SpotBalances } from "./spot_balances.ts";
 
 export interface Receipt {
+  /** The instrument's name. */
+  symbol: string;
   time: number;
   side: Side;
   kind: "placed" | "filled" | "cancelled" | "rejected";
@@ -43,6 +42,9 @@ export interface Receipt {
 
 export type Outcome = { order: Order } | { rejection: Rejection };
 
+export const UNKNOWN_OUTCOME = { code: -1007, msg: "The outcome is unknown." };
+const NOT_SENT = { code: -1001, msg: "Nothing was sent." };
+
 const MAX_RECEIPTS = 30;
 const MAX_ROWS = 200;
 /** The page abandons an unsent order after this time, because the market has moved on. */
@@ -52,10 +54,13 @@ const RETRY_TIMEOUT_MS = 60_000;
 /** The request was not executed, or its status is unknown. In both cases a retry is safe. */
 const RETRYABLE_CODES = [-1001, -1006, -1007, -1008, -1016];
 /** The key is unknown, revoked or restricted to other IP addresses, or its secret is wrong. */
-const INVALID_KEY_CODES = [-1002, -1022, -2014, -2015];
+export const INVALID_KEY_CODES = [-1002, -1022, -2014, -2015];
+/** A rate limit, the clock or the login stopped this attempt, which says nothing about an earlier attempt. */
+const NOT_ADMITTED_CODES = [-1003, -1015, -1021, ...INVALID_KEY_CODES];
+/** Retries slow down after this time, which covers a failover, to stay within the rate limits. */
+const FAST_RETRIES_MS = 3_000;
 
 class Account {
-  balances = new Map<string, Balance>();
   orders = new Map<string, Order>();
   fills = new Map<string, Fill>();
   receipts: Receipt[] = [];
@@ -80,6 +85,26 @@ class Account {
   private leader = ""; // the leader's base URL
   private clockOffsetMs = 0; // the exchange's clock minus this computer's
   private waiters = new Set<() => void>();
+  private readonly spot = new SpotBalances(() => this.request("account.status", { omitZeroBalances: true }));
+  /** The latest `loadSymbol`. An earlier one stops when it finds itself replaced. */
+  private history: { symbol: string; state: LoadState } | null = null;
+
+  get balances(): Map<string, Balance> {
+    return this.spot.byAsset;
+  }
+
+  /** The state of the selected spot market's trade history, order history and fee rates. */
+  get historyState(): LoadState {
+    if (!this.history || this.history.symbol !== market.instrument?.name) {
+      return "loading";
+    }
+    return this.history.state === "ready" && !this.isLive ? "stale" : this.history.state;
+  }
+
+  /** The exchange's time, in milliseconds. */
+  now(): number {
+    return Math.round(Date.now() + this.clockOffsetMs);
+  }
 
   async logIn(key: Key): Promise<void> {
     this.logOut();
@@ -100,12 +125,14 @@ class Account {
 
   /** Restores this tab's login, which survives a reload but not closing the tab. */
   async restoreLogin(): Promise<void> {
+    // The Back button can revive a page whose login another page has since refreshed or ended.
+    window.addEventListener("pageshow", (event) => event.persisted && location.reload());
     const stored = sessionStorage.getItem("key");
     if (stored) {
       return this.logIn(JSON.parse(stored) as Key);
     }
     const session = await Session.resume();
-    if (session) {
+    if (session && !this.user) {
       this.logInAs(session);
     }
   }
@@ -125,6 +152,7 @@ class Account {
     this.orders.clear();
     this.fills.clear();
     this.receipts = [];
+    this.history = null;
     this.setLive(false);
     this.wasLive = false;
   }
@@ -152,14 +180,18 @@ class Account {
       newOrderRespType: "RESULT", // for some order types, the default response omits the order's status
       nonce: ids.nonce,
     });
+    if (!response) {
+      return { rejection: { code: UNKNOWN_OUTCOME.code, text: UNKNOWN_OUTCOME.msg } };
+    }
     const ms = performance.now() - startedAt;
+    const symbol = String(parameters.symbol);
     const first = (name: string, listName: string) => String(parameters[name] ?? parameters[listName] ?? "0");
     const side = first("side", "workingSide") as Side;
     if (response.error) {
       const reason = { code: response.error.code, text: response.error.msg };
       const amount = parse(first("quantity", "workingQuantity"));
       const price = parse(first("price", "workingPrice"));
-      this.addReceipt({ time: Date.now(), side, kind: "rejected", amount, price, ms, reason });
+      this.addReceipt({ symbol, time: Date.now(), side, kind: "rejected", amount, price, ms, reason });
       return { rejection: reason };
     }
     const rows = isList
@@ -172,13 +204,14 @@ class Account {
     const order = placed[0] as Order;
     if (order.filled > 0n) {
       const price = divide(order.value, order.filled);
-      this.addReceipt({ time: order.time, side, kind: "filled", amount: order.filled, price, ms });
+      this.addReceipt({ symbol, time: order.time, side, kind: "filled", amount: order.filled, price, ms });
     }
     if (isOpen(order)) {
       const amount = order.amount - order.filled;
-      this.addReceipt({ time: order.time, side, kind: "placed", amount, price: order.price, ms });
+      this.addReceipt({ symbol, time: order.time, side, kind: "placed", amount, price: order.price, ms });
     } else if (order.filled === 0n) {
       this.addReceipt({
+        symbol,
         time: order.time,
         side,
         kind: "cancelled",
@@ -197,8 +230,12 @@ class Account {
       orderId: order.id,
       nonce: randomId(),
     });
-    const { side, price } = order;
+    if (!response) {
+      return;
+    }
+    const { symbol, side, price } = order;
     const result = {
+      symbol,
       time: Date.now(),
       side,
       price,
@@ -244,7 +281,10 @@ class Account {
           newOrderRespType: "RESULT",
           nonce: randomId(),
         }));
-    const receipt = { time: Date.now(), side, amount, price, ms: performance.now() - startedAt };
+    if (!response) {
+      return;
+    }
+    const receipt = { symbol, time: Date.now(), side, amount, price, ms: performance.now() - startedAt };
     if (response.error) {
       const reason = { code: response.error.code, text: response.error.msg };
       this.addReceipt({ ...receipt, kind: "rejected", reason });
@@ -262,32 +302,54 @@ class Account {
     await this.requestWithRetry("openOrders.cancelAll", { symbol, nonce: randomId() });
   }
 
-  /** Loads the trade history, order history and fee rates of a symbol. */
+  /** Loads the trade history, order history and fee rates of a symbol, and retries until it succeeds. */
   async loadSymbol(symbol: string): Promise<void> {
-    if (!this.isLive) {
-      return;
+    const state = this.history?.symbol === symbol ? this.history.state : "loading";
+    const history = { symbol, state };
+    this.history = history;
+    // A reconnect calls this method again.
+    for (let failures = 1; this.history === history && this.isLive; failures++) {
+      const [trades, orders, fees] = await Promise.all([
+        this.request("myTrades", { symbol, limit: 100 }),
+        this.request("allOrders", { symbol, limit: 100 }),
+        this.request("account.commission", { symbol }),
+      ]).catch(() => []);
+      if (this.history !== history) {
+        return;
+      }
+      for (const row of (trades?.result ?? []) as TradeRow[]) {
+        this.addFill(fillFromRow(symbol, row));
+      }
+      for (const row of (orders?.result ?? []) as OrderRow[]) {
+        this.merge(orderFromRow(row));
+      }
+      const rates = fees?.result as { standardCommission?: { taker: string; maker: string } } | undefined;
+      if (rates?.standardCommission) {
+        const { taker, maker } = rates.standardCommission;
+        this.fees = { taker: parse(taker), maker: parse(maker) };
+      }
+      markChanged("account");
+      if (trades?.result && orders?.result && rates) {
+        history.state = "ready";
+        return;
+      }
+      history.state = state === "ready" || state === "stale" ? "stale" : "failed";
+      await new Promise((done) => window.setTimeout(done, retryDelayMs(failures)));
     }
-    const [trades, orders, fees] = await Promise.all([
-      this.request("myTrades", { symbol, limit: 100 }),
-      this.request("allOrders", { symbol, limit: 100 }),
-      this.request("account.commission", { symbol }),
-    ]).catch(() => []);
-    for (const row of (trades?.result ?? []) as TradeRow[]) {
-      this.addFill(fillFromRow(symbol, row));
-    }
-    for (const row of (orders?.result ?? []) as OrderRow[]) {
-      this.merge(orderFromRow(row));
-    }
-    const rates = fees?.result as { standardCommission?: { taker: string; maker: string } } | undefined;
-    if (rates?.standardCommission) {
-      const { taker, maker } = rates.standardCommission;
-      this.fees = { taker: parse(taker), maker: parse(maker) };
-    }
-    markChanged("account");
   }
 
   /** Sends a signed REST request, for endpoints that the WebSocket API lacks. Throws if no response arrives. */
-  async call(method: string, path: string, parameters: Parameters): Promise<ApiResponse> {
+  async call(method: string, path: string, parameters: Parameters, token?: string): Promise<ApiResponse> {
+    const response = await this.fetch(method, path, parameters, token);
+    const body = await response.json();
+    if (!response.ok && typeof body.code !== "number") {
+      throw new ConnectionLost(); // a proxy responded, so the outcome is unknown
+    }
+    return response.ok ? { id: null, result: body } : { id: null, error: body };
+  }
+
+  /** Like `call`, but returns the HTTP response. `token` replaces the session's access token. */
+  async fetch(method: string, path: string, parameters: Parameters, token?: string): Promise<Response> {
     if (!this.user || !this.isLive) {
       throw new ConnectionLost();
     }
@@ -295,18 +357,16 @@ class Account {
       Object.entries(parameters).map(([name, value]) => [name, String(value)]),
     );
     if (this.sign) {
-      query.set("timestamp", String(Math.round(Date.now() + this.clockOffsetMs)));
+      query.set("timestamp", String(this.now()));
       query.set("signature", await this.sign(query.toString()));
     }
-    const response = await fetch(`${this.leader}${path}?${query}`, {
+    return fetch(`${this.leader}${path}?${query}`, {
       method,
       headers: this.session
-        ? { Authorization: `Bearer ${await this.session.token()}` }
+        ? { Authorization: `Bearer ${token ?? (await this.session.token())}` }
         : { "X-MBX-APIKEY": this.user },
       signal: AbortSignal.timeout(5_000),
     });
-    const body = await response.json();
-    return response.ok ? { id: null, result: body } : { id: null, error: body };
   }
 
   /** Returns the page's node if it is the leader or a proxy that routes to it; otherwise the leader. */
@@ -337,7 +397,7 @@ class Account {
         }
         return;
       }
-      const [open] = await Promise.all([this.request("openOrders.status", {}), this.readBalances()]);
+      const [open] = await Promise.all([this.request("openOrders.status", {}), this.spot.read()]);
       const listed = (open.result as OrderRow[]).map(orderFromRow);
       const openKeys = new Set(listed.map(rowKey));
       for (const [name, order] of this.orders) {
@@ -371,15 +431,6 @@ class Account {
     return logon.error ? logon : this.request("userDataStream.subscribe", {});
   }
 
-  private async readBalances(): Promise<void> {
-    const { result } = await this.request("account.status", { omitZeroBalances: true });
-    const { balances } = result as { balances: { asset: string; free: string; locked: string }[] };
-    this.balances = new Map(
-      balances.map(({ asset, free, locked }) => [asset, { free: parse(free), locked: parse(locked) }]),
-    );
-    markChanged("account");
-  }
-
   private async request(method: string, parameters: Parameters | null): Promise<ApiResponse> {
     if (!this.socket || !this.user) {
       throw new ConnectionLost();
@@ -387,41 +438,49 @@ class Account {
     if (!parameters || !this.sign) {
       return this.socket.request(method, parameters ?? undefined);
     }
-    const timestamp = Math.round(Date.now() + this.clockOffsetMs);
+    const timestamp = this.now();
     return this.socket.request(
       method,
       await signed(this.sign, { ...parameters, apiKey: this.user, timestamp }),
     );
   }
 
-  private requestWithRetry(method: string, parameters: Parameters): Promise<ApiResponse> {
-    return this.withRetry(() => this.request(method, parameters));
+  /** Returns null if the user has logged out meanwhile. */
+  private async requestWithRetry(method: string, parameters: Parameters): Promise<ApiResponse | null> {
+    const { socket } = this;
+    const response = await this.withRetry(() => this.request(method, parameters));
+    return socket === this.socket ? response : null;
   }
 
   /** Resends the same request, with the same nonce, until a response gives a definite result. */
   async withRetry(send: () => Promise<ApiResponse>): Promise<ApiResponse> {
-    const startedAt = performance.now();
+    const { socket } = this; // each login has its own
+    const started = { steady: performance.now(), wall: Date.now() };
     let wasSent = false;
     for (;;) {
-      const waited = performance.now() - startedAt;
-      if (waited > (wasSent ? RETRY_TIMEOUT_MS : SEND_TIMEOUT_MS) || !this.socket) {
-        const msg = wasSent ? "The outcome is unknown." : "Nothing was sent.";
-        return { id: null, error: { code: wasSent ? -1007 : -1001, msg } };
+      // The steady clock may stop while the computer sleeps, but the nonce still expires.
+      const waited = Math.max(performance.now() - started.steady, Date.now() - started.wall);
+      if (waited > (wasSent ? RETRY_TIMEOUT_MS : SEND_TIMEOUT_MS) || !socket || socket !== this.socket) {
+        return { id: null, error: wasSent ? UNKNOWN_OUTCOME : NOT_SENT };
       }
       if (!this.isLive) {
         await this.untilLive();
         continue;
       }
       try {
+        const isRepeat = wasSent;
         wasSent = true;
         const response = await send();
+        if (isRepeat && response.error && NOT_ADMITTED_CODES.includes(response.error.code)) {
+          return { id: null, error: UNKNOWN_OUTCOME };
+        }
         if (!response.error || !RETRYABLE_CODES.includes(response.error.code)) {
           return response;
         }
       } catch {
         // the connection dropped: retry on the next one
       }
-      await new Promise((done) => window.setTimeout(done, 50));
+      await new Promise((done) => window.setTimeout(done, waited < FAST_RETRIES_MS ? 50 : 500));
     }
   }
 
@@ -434,22 +493,19 @@ class Account {
 
   private receive(event: UserEvent): void {
     if (event.e === "outboundAccountPosition") {
-      for (const { a, f, l } of event.B) {
-        this.balances.set(a, { free: parse(f), locked: parse(l) });
-      }
-      markChanged("account");
+      this.spot.update(event.B);
     } else if (event.e === "executionReport") {
       this.merge(orderFromReport(event));
       const fill = fillFromReport(event);
       if (fill) {
         this.addFill(fill);
         if (isDeferredFill(event)) {
-          const { time, side, amount, price } = fill;
-          this.addReceipt({ time, side, kind: "filled", amount, price, ms: null });
+          const { symbol, time, side, amount, price } = fill;
+          this.addReceipt({ symbol, time, side, kind: "filled", amount, price, ms: null });
         }
       }
     } else if (event.e === "balanceUpdate") {
-      this.readBalances().catch(() => undefined); // a reconnect reads the balances again
+      this.spot.readSoon();
     } else if (event.e === "eventStreamTerminated") {
       this.socket?.restart();
     }
@@ -510,7 +566,7 @@ function evictOldest<T extends { time: number }>(
 
 interface AccountPositionEvent {
   e: "outboundAccountPosition";
-  B: { a: string; f: string; l: string }[];
+  B: BalanceChange[];
 }
 
 type UserEvent = AccountPositionEvent | Report | { e: "eventStreamTerminated" | "balanceUpdate" };
