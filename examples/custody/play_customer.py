@@ -18,9 +18,9 @@ PAUSE_S = 10
 
 
 def set_up(operator: SignedApi, customer: SignedApi, chain: PlayChain) -> None:
-    for asset, fee in WITHDRAWAL_FEES.items():
-        operator.call("PUT", "/admin/v1/custody/terms", asset=asset, network=chain.network, withdrawalFee=fee,
-                      approvalAbove=APPROVAL_ABOVE[asset], dailyCount=10_000, addressDelaySeconds=0)
+    for asset in customer.call("GET", "/sapi/v1/asset/assetDetail"):
+        operator.call("PUT", "/admin/v1/custody/terms", asset=asset, network=chain.network, withdrawalFee=WITHDRAWAL_FEES.get(asset, "0"),
+                      approvalAbove=APPROVAL_ABOVE.get(asset, 10_000), dailyCount=10_000, addressDelaySeconds=0)
     account = customer.call("GET", "/api/v3/account")["uid"]
     operator.call("POST", "/admin/v1/custody/withdrawal-address", accountId=account, network=chain.network, address=HOME)
     if not chain.holdings():
