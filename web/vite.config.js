@@ -8,7 +8,7 @@ export default defineConfig({
   build: {
     target: "es2022",
     assetsInlineLimit: 0, // the Content-Security-Policy allows no data: URLs
-    rollupOptions: { input: ["index.html", "ops.html", "clusters.html"] },
+    rollupOptions: { input: ["index.html", "wallet.html", "ops.html", "clusters.html"] },
     modulePreload: { polyfill: false },
     reportCompressedSize: true,
   },
@@ -23,10 +23,12 @@ export default defineConfig({
         "/auth",
         "/cluster",
         "/coordinator",
-        "/dev/key",
+        "/dev",
         "/fapi",
         "/fstream",
+        "/futures",
         "/leaderz",
+        "/marketStatus",
         "/metrics",
         "/sapi",
         "/stream",
