@@ -1410,6 +1410,25 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/marketStatus:
+    get:
+      operationId: marketStatus
+      tags: [market]
+      summary: The contract's exact trading status, and what else restricts new orders. An extension.
+      x-weight: 1
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MarketStatus'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /fapi/v1/constituents:
     get:
       operationId: constituents
@@ -2632,6 +2651,15 @@ components:
               symbol: {type: string}
               price: {const: '-1', description: "A feed's price is not published."}
               weight: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+    MarketStatus:
+      type: object
+      additionalProperties: false
+      required: [symbol, tradingStatus, indexStale, reduceOnly]
+      properties:
+        symbol: {type: string}
+        tradingStatus: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, AUCTION, CLOSED]}
+        indexStale: {type: boolean, description: The contract has no current index price.}
+        reduceOnly: {type: boolean, description: The contract is being delisted.}
     OpenInterest:
       type: object
       additionalProperties: false

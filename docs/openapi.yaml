@@ -1296,6 +1296,25 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v3/marketStatus:
+    get:
+      operationId: marketStatus
+      tags: [market]
+      summary: The market's exact trading status. An extension.
+      x-weight: 1
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+      responses:
+        '200':
+          description: Success.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/MarketStatus'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v3/ticker/24hr:
     get:
       operationId: ticker24h
@@ -3286,6 +3305,13 @@ components:
         - {const: '0'}
       items: false
       minItems: 12
+    MarketStatus:
+      type: object
+      additionalProperties: false
+      required: [symbol, tradingStatus]
+      properties:
+        symbol: {type: string}
+        tradingStatus: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, AUCTION, CLOSED]}
     AveragePrice:
       type: object
       additionalProperties: false

@@ -265,6 +265,7 @@ def walk_market(call):
         assert call(operation, symbol=SYMBOL, interval="1M")
         call(operation, symbol=SYMBOL, interval="1s", **half_a_day)
     call("averagePrice", symbol=SYMBOL)
+    assert call("marketStatus", symbol=SYMBOL) == {"symbol": SYMBOL, "tradingStatus": "TRADING"}
     for operation in ("ticker24h", "tickerPrice", "bookTicker"):
         for parameters in ({}, {"symbol": SYMBOL}, {"symbols": both}, {"symbolStatus": "TRADING"}):
             assert call(operation, **parameters)

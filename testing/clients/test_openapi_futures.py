@@ -127,6 +127,7 @@ def walk_market(call):
     call("openInterestHistory", symbol=SYMBOL, period="5m", limit=2, **half_a_day)
     call("fundingRates", symbol=SYMBOL, limit=2, **half_a_day)
     assert call("fundingInfo")[0]["fundingIntervalHours"] == 8
+    assert call("marketStatus", symbol=SYMBOL)["tradingStatus"] == "TRADING"
     wait_until(lambda: call("openInterest", symbol=SYMBOL)["openInterest"] == "0.30000000" or time.sleep(0.2))
     call("fundPayment", symbol=SYMBOL, amount="500", recvWindow=5000)
     wait_until(lambda: call("insuranceBalance", symbol=SYMBOL)["assets"][0]["marginBalance"] == "500.00000000" or time.sleep(0.2))

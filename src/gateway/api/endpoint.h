@@ -143,6 +143,8 @@ enum class EndpointId : std::uint8_t {
   kSubAccountTransfers,
   kLiabilityProof,
   kStatement,
+  kMarketStatus,
+  kContractStatus,
 };
 static_assert(static_cast<int>(EndpointId::kPlaceOrder) == 12 &&
               static_cast<int>(EndpointId::kCancelOpenOrders) == 19 &&

@@ -138,6 +138,17 @@ void MarketEndpoints::AveragePrice(const ApiCall& call, ParameterReader& reader)
   QueryFeed(call, reader, std::move(query));
 }
 
+void MarketEndpoints::MarketStatus(const ApiCall& call, ParameterReader& reader) {
+  const SymbolInfo* const symbol = reader.Symbol();
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  call.SendObject([&](JsonWriter& json) {
+    json.Field("symbol", symbol->name);
+    json.Field("tradingStatus", std::string_view(sbe::TradingStatus::c_str(symbol->status)));
+  });
+}
+
 void MarketEndpoints::Ticker24h(const ApiCall& call, ParameterReader& reader) {
   const bool is_mini = ReadIsMini(reader);
   QueryTickers(call, reader,

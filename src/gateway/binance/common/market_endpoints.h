@@ -16,6 +16,7 @@ class MarketEndpoints : public EndpointGroup {
   void Time(const ApiCall& call, ParameterReader& reader);
   void Depth(const ApiCall& call, ParameterReader& reader);
   void AveragePrice(const ApiCall& call, ParameterReader& reader);
+  void MarketStatus(const ApiCall& call, ParameterReader& reader);
   void Ticker24h(const ApiCall& call, ParameterReader& reader);
   // `kind` is kTickerPrice or kBookTicker.
   void Ticker(const ApiCall& call, ParameterReader& reader, MarketQueryKind kind);

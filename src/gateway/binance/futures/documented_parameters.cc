@@ -98,6 +98,7 @@ std::string_view DocumentedNames(EndpointId endpoint) {
     case kDeleveragingRanks:
     case kPremiumIndex:
     case kOpenInterest:
+    case kContractStatus:
     case kInsuranceFunds:
     case kConstituents:
     case kTicker24h:

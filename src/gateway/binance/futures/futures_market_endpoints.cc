@@ -3,6 +3,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "gateway/binance/common/history_range.h"
@@ -173,6 +174,20 @@ void FuturesMarketEndpoints::OpenInterest(const ApiCall& call, ParameterReader& 
     json.DecimalField("openInterest", mark.open_interest, symbol->quantity_scale);
     json.Field("symbol", DisplayName(symbol->name));
     json.TimeField("time", mark.time_ns);
+  });
+}
+
+void FuturesMarketEndpoints::MarketStatus(const ApiCall& call, ParameterReader& reader) {
+  const SymbolInfo* const symbol = reader.Symbol();
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  const ContractMark mark = state_.MarkOf(symbol->id);
+  call.SendObject([&](JsonWriter& json) {
+    json.Field("symbol", DisplayName(symbol->name));
+    json.Field("tradingStatus", std::string_view(sbe::TradingStatus::c_str(symbol->status)));
+    json.Field("indexStale", mark.is_stale || mark.time_ns == 0);
+    json.Field("reduceOnly", symbol->perpetual->closes_ns != 0);
   });
 }
 

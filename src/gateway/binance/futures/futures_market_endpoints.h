@@ -18,6 +18,7 @@ class FuturesMarketEndpoints : public EndpointGroup {
   void FundingInfo(const ApiCall& call, ParameterReader& reader);
   void Klines(const ApiCall& call, ParameterReader& reader, PriceSeries series);
   void OpenInterest(const ApiCall& call, ParameterReader& reader);
+  void MarketStatus(const ApiCall& call, ParameterReader& reader);
   // Lists the feeds of the index with their weights. Their prices are not public.
   void Constituents(const ApiCall& call, ParameterReader& reader);
   void InsuranceFunds(const ApiCall& call, ParameterReader& reader);
