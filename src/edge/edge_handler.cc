@@ -237,9 +237,11 @@ void EdgeHandler::SendToAll(const std::vector<Part>& parts, Recipient recipient,
   const auto finish = [gathered, parts, merge, responder] {
     HttpResult* rejection = nullptr;
     std::string absent;
+    std::string asked;
     std::vector<std::string> bodies;
     for (std::size_t i = 0; i < parts.size(); ++i) {
       HttpResult& response = gathered->responses[i];
+      asked.append(asked.empty() ? "" : ",").append(parts[i].cluster);
       if (response.status == kHttpOk) {
         bodies.push_back(std::move(response.body));
       } else if (response.status >= 500) {
@@ -261,6 +263,7 @@ void EdgeHandler::SendToAll(const std::vector<Part>& parts, Recipient recipient,
     if (const auto used = MaxUsedWeight(gathered->responses)) {
       AddUsedWeight(reply, *used);
     }
+    reply.headers.emplace_back("X-Lockstep-Clusters", asked);
     if (!absent.empty()) {
       reply.headers.emplace_back("X-Lockstep-Missing", absent);
     }

@@ -113,9 +113,8 @@ TEST_F(EdgeHandlerTest, RequestForAnyClusterSkipsOneThatIsDown) {
   }
   const HttpReply merged = Request("/api/v3/ticker/price");
   EXPECT_EQ(merged.body, R"([{"symbol":"A"}])");
-  ASSERT_THAT(merged.headers, SizeIs(1));
-  EXPECT_EQ(merged.headers[0].first, "X-Lockstep-Missing");
-  EXPECT_EQ(merged.headers[0].second, "A");
+  EXPECT_THAT(merged.headers,
+              ElementsAre(Pair("X-Lockstep-Clusters", "A,B"), Pair("X-Lockstep-Missing", "A")));
   EXPECT_THAT(Request("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost).body,
               HasSubstr("Cluster A is not responding: nothing was done"));
 }
@@ -138,7 +137,10 @@ TEST_F(EdgeHandlerTest, UsedWeightIsForwarded) {
                                 Pair("X-MBX-USED-WEIGHT-1M", weight));
   };
   EXPECT_THAT(Request("/api/v3/depth?symbol=ETHUSDT").headers, headers("7"));
-  EXPECT_THAT(Request("/api/v3/ticker/price").headers, headers("12"));
+  EXPECT_THAT(
+      Request("/api/v3/ticker/price").headers,
+      UnorderedElementsAre(Pair("X-MBX-USED-WEIGHT", "12"), Pair("X-MBX-USED-WEIGHT-1M", "12"),
+                           Pair("X-Lockstep-Clusters", "A,B")));
 }
 
 TEST_F(EdgeHandlerTest, EveryListOfSymbolsIsSplitByCluster) {
