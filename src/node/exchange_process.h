@@ -53,6 +53,7 @@
 #include "node/exchange_pools.h"
 #include "node/node_partition.h"
 #include "node/services/node_keys.h"
+#include "node/services/visitor_routes.h"
 #include "node/services/web_page.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/batcher.h"
@@ -174,6 +175,7 @@ class ExchangeProcess {
   std::unique_ptr<HttpHandler> traced_rest_;
   std::unique_ptr<AdminGateway> admin_;
   std::unique_ptr<RevocationHandler> revocations_;
+  std::unique_ptr<VisitorRoutes> visitor_routes_;
   std::unique_ptr<ClusterNode> cluster_;  // null when standalone
   std::unique_ptr<ClusterHandler> cluster_handler_;
   StandaloneStatus standalone_status_;

@@ -374,6 +374,12 @@ void ExchangeProcess::MakeAdminGateway() {
                                       .audit = *audit_,
                                       .loop = first_trading_loop(),
                                       .revoked = keys_->revoked()});
+  visitor_routes_ = std::make_unique<VisitorRoutes>(
+      config_, DemoFunds::Dependencies{.clock = log_clock_,
+                                       .keys = keys_->store(),
+                                       .shared = binance_->shared(),
+                                       .trading = first_trading_loop(),
+                                       .partition = partition_.view()});
 }
 
 void ExchangeProcess::MakeClusterNode() {
@@ -412,6 +418,7 @@ Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
   }
   std::vector<WebRoute> routes = std::move(*coordinator);
   std::ranges::move(RoutesOf(*page_), std::back_inserter(routes));
+  visitor_routes_->AddTo(routes);
   traced_rest_ = traces_.InFrontOf(binance_->rest());
   for (const char* path : {"/api", "/sapi", "/fapi", "/futures", "/dapi"}) {
     routes.push_back({.path = path, .http = traced_rest_.get(), .on_each_loop = true});

@@ -1,7 +1,7 @@
 // Serves the web UI's pages and assets.
 //
-//   /, /ops, /clusters
-//              the trading, operations and multi-cluster pages; revalidated on each load
+//   /, /wallet, /ops, /clusters
+//              the trading, wallet, operations and multi-cluster pages; revalidated on each load
 //   /assets/…  scripts and styles; each build has new file names, so browsers cache them for a year
 //   /dev/key   the demo visitor's API key as JSON; 204 if there is none
 //

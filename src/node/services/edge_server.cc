@@ -9,6 +9,7 @@
 #include "auth/feed/sealed_messages.h"
 #include "edge/api_relay.h"
 #include "edge/contract_relay.h"
+#include "edge/demo_funds_relay.h"
 #include "edge/edge_handler.h"
 #include "edge/order_funding.h"
 #include "edge/token_logon.h"
@@ -20,6 +21,7 @@
 #include "node/config/host_port.h"
 #include "node/services/web_page.h"
 #include "relay/cluster_calls.h"
+#include "routing/demo_routes.h"
 
 namespace lockstep {
 namespace {
@@ -72,6 +74,7 @@ struct EdgeServer::Loop {
   ClusterCalls calls;
   OrderFunding funding;
   EdgeHandler rest;
+  DemoFundsRelay demo_funds{calls, state};
   std::unique_ptr<HttpHandler> traced_rest;
   ApiRelay api;
   ContractRelay contracts;
@@ -164,6 +167,7 @@ void EdgeServer::AddClusterRoutes(std::vector<WebRoute>& routes) {
   for (const char* path : {"/admin", "/cluster", "/node", "/sbe"}) {
     routes.push_back({.path = path, .http = &only_on_nodes});
   }
+  routes.push_back({.path = kDemoFundsPath, .http = &loops_.front()->demo_funds});
   routes.push_back({.path = "/trace", .http = &traces_});
   const auto by_loop = [this](auto member) -> WebSocketHandler* {
     std::vector<WebSocketHandler*> handlers;

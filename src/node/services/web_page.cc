@@ -28,7 +28,7 @@ std::unique_ptr<PageHandler> MakeClustersPage() {
 
 std::vector<WebRoute> RoutesOf(PageHandler& page) {
   std::vector<WebRoute> routes;
-  for (const char* path : {"/", "/ops", "/clusters", "/assets", "/dev/key"}) {
+  for (const char* path : {"/", "/wallet", "/ops", "/clusters", "/assets", "/dev/key"}) {
     routes.push_back({.path = path, .http = &page, .always_serves = true});
   }
   return routes;
