@@ -35,3 +35,9 @@ test("an order placed through an edge appears in the book and in open orders", a
   const depth = await (await fetch(`${exchange.address}/api/v3/depth?symbol=BTCUSDT`)).json();
   assert.deepEqual(depth.bids, [["59000.00000000", "0.01000000"]]);
 });
+
+test("a node and an edge serve the wallet page", async () => {
+  for (const address of [exchange.address, edge]) {
+    assert.match(await (await fetch(`${address}/wallet`)).text(), /<!doctype html>/i);
+  }
+});

@@ -37,15 +37,15 @@ test("a short password is rejected, and a new user is logged in immediately", as
   await page.waitForSelector("dialog", { state: "detached" });
 });
 
-test("the user trades with an operator's deposit, including after a reload", async () => {
+test("the user trades with demo funds and an operator's deposit, including after a reload", async () => {
   const deposit = { accountId: FIRST_ACCOUNT, asset: "USDT", amount: "5000", source: "7", number: "1" };
   await exchange.as("admin", "POST", "/admin/v1/deposit", deposit);
-  await page.waitForSelector(".balances :text('5,000.00')");
+  await page.waitForSelector(".balances :text('105,000.00')");
   await page.reload();
-  await page.waitForSelector(".balances :text('5,000.00')");
+  await page.waitForSelector(".balances :text('105,000.00')");
   await order(page, "buy", "50000", "0.01");
   await page.waitForSelector("#orders tbody tr");
-  await page.waitForSelector(".balances :text('4,500.00')");
+  await page.waitForSelector(".balances :text('104,500.00')");
 });
 
 test("an API key has only the selected permissions, and stops working when revoked", async () => {

@@ -1,7 +1,11 @@
-import { useEffect, useState } from "preact/hooks";
+import "./api_keys_dialog.css";
+import { useState } from "preact/hooks";
 import { Dialog } from "../common/dialogs.tsx";
 import { t } from "../common/i18n.ts";
-import { RejectionMessage } from "./login_dialog.tsx";
+import { PanelState } from "../common/panel_state.tsx";
+import { useResource } from "../common/resource.ts";
+import { CodeField, NEEDS_OTP_CODES, NO_RESPONSE_CODES, RejectionMessage } from "./login_dialog.tsx";
+import { tLogin } from "./login_texts.ts";
 import type { Rejection, Session } from "./session.ts";
 
 interface ApiKey {
@@ -12,25 +16,33 @@ interface ApiKey {
   secretKey?: string; // only in the response that creates the key
 }
 
-const PERMISSIONS = ["READ", "TRADE", "TRANSFER"] as const;
+const PERMISSIONS = ["READ", "TRADE", "TRANSFER", "WITHDRAW"] as const;
 
 /** Lists, creates and revokes the user's API keys, with their permissions and IP restrictions. */
 export function ApiKeysDialog({ session, onClose }: { session: Session; onClose: () => void }) {
-  const [keys, setKeys] = useState<ApiKey[]>([]);
+  const keys = useResource(session.name, async () => {
+    const response = await session.call<{ keys: ApiKey[] }>("GET", "keys");
+    if ("rejection" in response) {
+      throw new Error(response.rejection.text);
+    }
+    return response.body.keys;
+  });
   const [created, setCreated] = useState<ApiKey | null>(null);
   const [rejection, setRejection] = useState<Rejection | null>(null);
-  const load = async () => {
-    const response = await session.call<{ keys: ApiKey[] }>("GET", "keys");
-    if ("body" in response) {
-      setKeys(response.body.keys);
-    }
-  };
-  useEffect(() => void load(), []);
-  const run = async (request: Promise<{ body: ApiKey } | { rejection: Rejection }>) => {
-    const response = await request;
-    setRejection("rejection" in response ? response.rejection : null);
+  const [isKeyUnknown, setKeyUnknown] = useState(false);
+  const [needsCode, setNeedsCode] = useState(false);
+  const [withdraws, setWithdraws] = useState(false);
+  const [isSent, setSent] = useState(false);
+  const send = async (method: "POST" | "DELETE", path: string, body?: object) => {
+    setSent(true);
+    const response = await session.call<ApiKey>(method, path, body);
+    const failure = "rejection" in response ? response.rejection : null;
+    setSent(false);
+    setRejection(failure);
+    setKeyUnknown(method === "POST" && NO_RESPONSE_CODES.includes(failure?.code ?? 0));
+    setNeedsCode(needsCode || NEEDS_OTP_CODES.includes(failure?.code ?? 0));
     setCreated("body" in response && response.body.secretKey ? response.body : null);
-    await load();
+    keys.reload();
   };
   const create = (form: FormData) => {
     const code = String(form.get("code") ?? "");
@@ -38,7 +50,7 @@ export function ApiKeysDialog({ session, onClose }: { session: Session; onClose:
       .split(/[\s,]+/)
       .filter(Boolean);
     const permissions = form.getAll("permission");
-    return session.call<ApiKey>("POST", "key", {
+    return send("POST", "key", {
       label: form.get("label"),
       permissions,
       addresses,
@@ -47,9 +59,10 @@ export function ApiKeysDialog({ session, onClose }: { session: Session; onClose:
   };
   return (
     <Dialog title={t("apiKeys")} onClose={onClose}>
-      {keys.length === 0 && <p class="soft">{t("noKeys")}</p>}
+      <PanelState state={keys.state} error={keys.error} />
+      {keys.value?.length === 0 && <p class="soft">{t("noKeys")}</p>}
       <ul class="api-keys">
-        {keys.map(({ apiKey, label, permissions, addresses }) => (
+        {keys.value?.map(({ apiKey, label, permissions, addresses }) => (
           <li key={apiKey}>
             <span>
               <b>{label}</b> <span class="soft">{apiKey.slice(0, 8)}…</span>
@@ -60,7 +73,8 @@ export function ApiKeysDialog({ session, onClose }: { session: Session; onClose:
             <button
               type="button"
               class="small"
-              onClick={() => void run(session.call("DELETE", `key?apiKey=${apiKey}`))}
+              disabled={isSent}
+              onClick={() => void send("DELETE", `key?apiKey=${apiKey}`)}
             >
               {t("revoke")}
             </button>
@@ -72,19 +86,25 @@ export function ApiKeysDialog({ session, onClose }: { session: Session; onClose:
           <p>{t("secretOnce")}</p>
           <label>
             {t("apiKey")}
-            <input readOnly value={created.apiKey} />
+            <input readOnly value={created.apiKey} onFocus={(event) => event.currentTarget.select()} />
           </label>
           <label>
             {t("secretKey")}
-            <input readOnly value={created.secretKey} />
+            <input readOnly value={created.secretKey} onFocus={(event) => event.currentTarget.select()} />
           </label>
+          <p class="soft">
+            {tLogin("baseUrl")} <code>{location.origin}</code>
+          </p>
         </div>
       )}
       <form
         id="new-key"
+        onChange={(event) =>
+          setWithdraws(new FormData(event.currentTarget).getAll("permission").includes("WITHDRAW"))
+        }
         onSubmit={(event) => {
           event.preventDefault();
-          void run(create(new FormData(event.currentTarget)));
+          void create(new FormData(event.currentTarget));
         }}
       >
         <label>
@@ -96,22 +116,30 @@ export function ApiKeysDialog({ session, onClose }: { session: Session; onClose:
           {PERMISSIONS.map((name) => (
             <label key={name}>
               <input type="checkbox" name="permission" value={name} defaultChecked={name === "READ"} />
-              {name}
+              {tLogin(name)}
             </label>
           ))}
         </fieldset>
         <label>
-          {t("addresses")}
-          <input name="addresses" autocomplete="off" placeholder="10.0.0.0/24, 2001:db8::1" />
+          {withdraws ? tLogin("withdrawAddresses") : t("addresses")}
+          <input
+            name="addresses"
+            required={withdraws}
+            autocomplete="off"
+            placeholder="10.0.0.0/24, 2001:db8::1"
+          />
         </label>
-        {rejection?.code === -9104 && (
-          <label>
-            {t("code")}
-            <input name="code" autocomplete="one-time-code" inputmode="numeric" />
-          </label>
+        {needsCode && <CodeField />}
+        {isKeyUnknown ? (
+          <p role="alert" class="sell">
+            {tLogin("keyUnknown")}
+          </p>
+        ) : (
+          rejection && <RejectionMessage reason={rejection} />
         )}
-        {rejection && <RejectionMessage reason={rejection} />}
-        <button type="submit">{t("createKey")}</button>
+        <button type="submit" disabled={isSent}>
+          {t("createKey")}
+        </button>
       </form>
     </Dialog>
   );

@@ -2,40 +2,98 @@ import { useEffect, useState } from "preact/hooks";
 import { useChanges } from "../common/changes.ts";
 import { Dialog } from "../common/dialogs.tsx";
 import { explainError, t } from "../common/i18n.ts";
-import { fetchDemoKey, type Key } from "../common/sign.ts";
+import { PanelState } from "../common/panel_state.tsx";
+import { useResource } from "../common/resource.ts";
+import type { Key } from "../common/sign.ts";
 import { account } from "./account.ts";
-import { hasAuthService, type Rejection, register, Session } from "./session.ts";
+import { claimDemoFunds, expectDemoFunds } from "./demo_funds.ts";
+import { createGuest, guestName, openGuestSession, registerUser } from "./guest.ts";
+import { tLogin } from "./login_texts.ts";
+import { type AuthResult, type Rejection, Session } from "./session.ts";
 
-/** Logs in with the demo account, a username and password, or an API key. */
+export const NEEDS_OTP_CODES = [-9104, -9105];
+export const NO_RESPONSE_CODES = [-1001, -1007];
+const REGISTRATION_CLOSED = -9108;
+
+/** Returns null if this origin does not offer `path`. Throws if the request fails, which proves nothing. */
+async function fetchOffer<T>(path: string): Promise<T | null> {
+  const response = await fetch(path, { signal: AbortSignal.timeout(10_000) });
+  if (response.status >= 500 || response.status === 429) {
+    throw new Error(`${path}: ${response.status}`);
+  }
+  return response.status === 200 ? response.json() : null;
+}
+
+const useOffer = <T,>(path: string) => useResource(path, () => fetchOffer<T>(path));
+
+/** Logs in as a demo's guest, with a username and password, or with an API key. */
 export function LoginDialog({ onClose }: { onClose: () => void }) {
   useChanges("account", "connection");
-  const [demo, setDemo] = useState<Key | null>(null);
-  const [hasPasswordLogin, setHasPasswordLogin] = useState(false);
+  const auth = useOffer("/.well-known/jwks.json");
+  const funds = useOffer("/dev/funds");
+  const sharedKey = useOffer<Key>("/dev/key");
+  const pending = [auth, funds, sharedKey].find(({ state }) => state !== "ready");
+  const [claim, setClaim] = useState<"sent" | Rejection | null>(null);
+  const fund = async () => {
+    setClaim("sent");
+    setClaim(await claimDemoFunds());
+  };
+  const enter = (session: Session) => {
+    account.logInAs(session);
+    return fund();
+  };
   useEffect(() => {
-    void fetchDemoKey().then(setDemo);
-    void hasAuthService().then(setHasPasswordLogin);
-  }, []);
-  useEffect(() => {
-    if (account.isLive) {
+    if (account.isLive && !(claim && account.session)) {
       onClose();
     }
-  }, [account.isLive]);
+  }, [account.isLive, claim]);
+  if (claim && account.session) {
+    return (
+      <Dialog title={t("logIn")} onClose={onClose}>
+        {claim === "sent" ? (
+          <p role="status">{tLogin("loggingIn")}</p>
+        ) : (
+          <form
+            id="claim-form"
+            onSubmit={(event) => {
+              event.preventDefault();
+              void fund();
+            }}
+          >
+            <p>{tLogin("notFunded")}</p>
+            <RejectionMessage reason={claim} />
+            <button type="submit">{tLogin("retry")}</button>
+          </form>
+        )}
+      </Dialog>
+    );
+  }
+  const shared = sharedKey.value ?? null;
   return (
     <Dialog title={t("logIn")} onClose={onClose}>
-      {demo && (
-        <div class="demo">
-          <p>{t("demoHelp")}</p>
-          <button type="button" id="demo" onClick={() => void account.logIn(demo)}>
-            {t("demo")}
-          </button>
-        </div>
+      {claim && claim !== "sent" && <RejectionMessage reason={claim} />}
+      {pending ? (
+        <PanelState state={pending.state} error={pending.error} />
+      ) : auth.value && funds.value ? (
+        <GuestForm shared={shared} onSession={enter} />
+      ) : (
+        shared && (
+          <div class="demo">
+            <p>{tLogin("sharedHelp")}</p>
+            <button type="button" id="demo" onClick={() => void account.logIn(shared)}>
+              {t("demo")}
+            </button>
+          </div>
+        )
       )}
-      {hasPasswordLogin && <PasswordForm />}
-      {hasPasswordLogin ? (
-        <details>
-          <summary>{t("withKey")}</summary>
-          <ApiKeyForm />
-        </details>
+      {auth.value ? (
+        <>
+          <PasswordForm mayBeDemo={funds.value !== null} onSession={enter} />
+          <details>
+            <summary>{t("withKey")}</summary>
+            <ApiKeyForm />
+          </details>
+        </>
       ) : (
         <ApiKeyForm />
       )}
@@ -43,33 +101,93 @@ export function LoginDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-const NEEDS_OTP_CODES = [-9104, -9105];
+type OnSession = (session: Session) => Promise<void>;
 
-function PasswordForm() {
-  const [isNew, setNew] = useState(false);
+/** The state of a form that opens a session. */
+function useLogin(onSession: OnSession) {
   const [needsCode, setNeedsCode] = useState(false);
   const [rejection, setRejection] = useState<Rejection | null>(null);
   const [isSent, setSent] = useState(false);
-  const send = async (form: FormData) => {
-    const [name, password, code] = ["name", "password", "code"].map((field) => String(form.get(field) ?? ""));
-    const registered = isNew ? await register(name ?? "", password ?? "") : null;
-    if (registered && "rejection" in registered) {
-      return setRejection(registered.rejection);
+  const submit = async (request: Promise<AuthResult<Session>>) => {
+    setSent(true);
+    setRejection(null);
+    const response = await request;
+    setSent(false);
+    if ("body" in response) {
+      return onSession(response.body);
     }
-    const response = await Session.logIn(name ?? "", password ?? "", code ?? "");
-    if ("rejection" in response) {
-      setNeedsCode(needsCode || NEEDS_OTP_CODES.includes(response.rejection.code));
-      return setRejection(response.rejection);
+    setNeedsCode(needsCode || NEEDS_OTP_CODES.includes(response.rejection.code));
+    setRejection(response.rejection);
+  };
+  return { needsCode, rejection, isSent, submit };
+}
+
+function GuestForm({ shared, onSession }: { shared: Key | null; onSession: OnSession }) {
+  const { needsCode, rejection, isSent, submit } = useLogin(onSession);
+  const isReturning = guestName() !== null;
+  useEffect(() => {
+    if (shared && rejection?.code === REGISTRATION_CLOSED) {
+      void account.logIn(shared);
     }
-    account.logInAs(response.body);
+  }, [rejection]);
+  return (
+    <form
+      class="demo"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void submit(openGuestSession(String(new FormData(event.currentTarget).get("code") ?? "")));
+      }}
+    >
+      <p>{tLogin(isReturning ? "guestReturns" : "guestHelp")}</p>
+      {needsCode && <CodeField />}
+      <button type="submit" id="demo" disabled={isSent}>
+        {isSent ? tLogin("loggingIn") : t("demo")}
+      </button>
+      {rejection && <RejectionMessage reason={rejection} />}
+      {isReturning && (
+        <button
+          type="button"
+          class="link"
+          id="new-guest"
+          disabled={isSent}
+          onClick={() => void submit(createGuest())}
+        >
+          {tLogin("newGuest")}
+        </button>
+      )}
+      {rejection && shared && (
+        <button type="button" class="link" id="shared-demo" onClick={() => void account.logIn(shared)}>
+          {tLogin("useShared")}
+        </button>
+      )}
+    </form>
+  );
+}
+
+function PasswordForm({ mayBeDemo, onSession }: { mayBeDemo: boolean; onSession: OnSession }) {
+  const [isNew, setNew] = useState(false);
+  const { needsCode, rejection, isSent, submit } = useLogin(onSession);
+  const open = async (form: FormData): Promise<AuthResult<Session>> => {
+    const text = (field: string) => String(form.get(field) ?? "");
+    if (isNew) {
+      const failure = await registerUser(text("name"), text("password"));
+      // The registration may have succeeded although its response was lost.
+      if (mayBeDemo && (!failure || NO_RESPONSE_CODES.includes(failure.code))) {
+        expectDemoFunds(text("name"));
+      }
+      if (failure) {
+        return { rejection: failure };
+      }
+      setNew(false);
+    }
+    return Session.logIn(text("name"), text("password"), text("code"));
   };
   return (
     <form
       id="password-form"
       onSubmit={(event) => {
         event.preventDefault();
-        setSent(true);
-        void send(new FormData(event.currentTarget)).finally(() => setSent(false));
+        void submit(open(new FormData(event.currentTarget)));
       }}
     >
       <label>
@@ -93,12 +211,7 @@ function PasswordForm() {
           minLength={isNew ? 12 : 1}
         />
       </label>
-      {needsCode && (
-        <label>
-          {t("code")}
-          <input name="code" autocomplete="one-time-code" inputmode="numeric" required />
-        </label>
-      )}
+      {needsCode && <CodeField />}
       {rejection && <RejectionMessage reason={rejection} />}
       {isNew && <p class="soft">{t("passwordHelp")}</p>}
       {!isSecureContext && <p class="warn">{t("notSecure")}</p>}
@@ -142,10 +255,19 @@ function ApiKeyForm() {
   );
 }
 
+export function CodeField() {
+  return (
+    <label>
+      {t("code")}
+      <input name="code" autocomplete="one-time-code" inputmode="numeric" required />
+    </label>
+  );
+}
+
 export function RejectionMessage({ reason }: { reason: Rejection }) {
   return (
     <p role="alert" class="sell">
-      {explainError(reason.code, reason.text)} ({reason.code})
+      {reason.code === -1001 ? tLogin("noResponse") : explainError(reason.code, reason.text)} ({reason.code})
     </p>
   );
 }
