@@ -9,8 +9,9 @@ info:
     map.
 
     The Coordinator also forwards these endpoints of openapi-admin.yaml, under /coordinator/v1: custody/* to the custody cluster;
-    deposit, withdrawal, assets, GET account, account/overview, funds, funds/collection, ledger and trial-balance to the cluster
-    in `cluster` (default: the custody cluster). They, and the actions for all clusters, accept the same roles as on a node.
+    deposit, withdrawal, assets, GET account, account/overview, funds, funds/collection, risk, ledger and trial-balance to the cluster
+    in `cluster` (default: the custody cluster); symbols to the cluster in `cluster`, or to the owner of `symbol`.
+    They, and the actions for all clusters, accept the same roles as on a node.
 servers:
   - url: http://127.0.0.1:8060
 paths:
@@ -121,6 +122,41 @@ paths:
       responses:
         '200': {description: 'The same response as in openapi-admin.yaml'}
         '401': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/operator:
+    get:
+      operationId: readOperator
+      summary: The sender's own account and permissions. Needs SUPPORT, RISK, FINANCE or ADMIN, and works while all clusters are down
+      parameters:
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: The sender
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [accountId, permissions, hasAuthService]
+                properties:
+                  accountId: {type: integer, format: int64}
+                  permissions: {type: array, items: {type: string}}
+                  hasAuthService: {type: boolean, description: Whether this Coordinator serves /coordinator/v1/customer}
+        '401': {$ref: '#/components/responses/Refused'}
+  /coordinator/v1/customer:
+    get:
+      operationId: findCustomer
+      summary: Forwards GET /auth/v1/customer (openapi-auth.yaml) to the Auth service in --auth, which accepts only its own keys
+      parameters:
+        - {name: name, in: query, schema: {type: string}}
+        - {name: accountId, in: query, schema: {type: integer, format: int64}}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200': {description: 'The same response as in openapi-auth.yaml'}
+        '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
+        '404': {description: 'No such user (-9109), or the Coordinator runs without --auth'}
+        '503': {$ref: '#/components/responses/Refused'}
   /coordinator/v1/cluster:
     put:
       operationId: setCluster

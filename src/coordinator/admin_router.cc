@@ -1,5 +1,6 @@
 #include "coordinator/admin_router.h"
 
+#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -7,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "auth/permission_names.h"
+#include "base/status.h"
 #include "base/time_units.h"
 #include "coordinator/queued_action.h"
 #include "gateway/admin/actions/admin_error.h"
@@ -24,6 +27,9 @@
 
 namespace lockstep {
 namespace {
+
+// The Auth service may wait five seconds for an etcd election.
+constexpr std::chrono::seconds kAuthTimeout{8};
 
 bool IsAboutMarket(std::string_view path) {
   return path.starts_with("/admin/v1/symbol") || path == "/admin/v1/contract";
@@ -44,7 +50,8 @@ HttpReply ToReply(HttpResult response) {
 
 ApiResult<std::string> ChooseCluster(const PartitionMap& map, const AdminEndpoint& endpoint,
                                      Parameters& parameters) {
-  if (IsAboutMarket(endpoint.path)) {
+  const bool lists_cluster = endpoint.id == AdminEndpointId::kSymbols && parameters.Has("cluster");
+  if (IsAboutMarket(endpoint.path) && !lists_cluster) {
     const Parameter* const symbol = parameters.Find("symbol");
     if (symbol == nullptr) {
       return std::unexpected(MakeError(ErrorKind::kMandatoryParameter, "symbol"));
@@ -221,6 +228,50 @@ void AdminRouter::ShowActions(const HttpRequest& request,
     });
   };
   deps_.actions.Show("SHOW_ACTIONS", request, *responder, respond, kReadingRoles);
+}
+
+void AdminRouter::ShowOperator(const HttpRequest& request, HttpResponder& responder) {
+  const auto respond = [&](ParameterReader& reader) {
+    const Authorization authorization(deps_.keys, deps_.clock);
+    const auto identity = authorization.Check(
+        FindSignedText(request.query(), request.body()), ReadCredentialHeaders(request),
+        {.peer = request.peer_address()}, request.received_ns(), reader);
+    if (!identity) {
+      return AuditedActions::Reject(responder, identity.error());
+    }
+    reader.CheckAllRead();
+    if (reader.failed()) {
+      return AuditedActions::Reject(responder, *reader.error());
+    }
+    std::string body = JsonObject([&](JsonWriter& json) {
+      json.Field("accountId", identity->account.value());
+      json.ListField("permissions", PermissionNames(identity->permissions));
+      json.Field("hasAuthService", !deps_.auth_service.empty());
+    });
+    responder.Send({.status = kHttpOk, .body = std::move(body)});
+  };
+  deps_.actions.Show("SHOW_OPERATOR", request, responder, respond, kReadingRoles);
+}
+
+void AdminRouter::FindCustomer(const HttpRequest& request,
+                               const std::shared_ptr<HttpResponder>& responder) {
+  if (deps_.auth_service.empty()) {
+    return AuditedActions::Reject(*responder, MakeError(ErrorKind::kNotFound));
+  }
+  const auto respond = [responder](Result<HttpResult> response) {
+    if (!response) {
+      const Status failure(StatusCode::kUnavailable, "The Auth service is not responding.");
+      return AuditedActions::Reject(*responder, AuditedActions::ErrorOf(failure));
+    }
+    responder->Send(ToReply(std::move(*response)));
+  };
+  const auto relayed = ToNodeRequest(request, "/auth/v1/customer");
+  deps_.client.Send({.address = deps_.auth_service,
+                     .method = HttpMethod::kGet,
+                     .target = relayed->target,
+                     .headers = relayed->headers,
+                     .timeout = kAuthTimeout},
+                    respond);
 }
 
 }  // namespace lockstep

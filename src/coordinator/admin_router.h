@@ -7,7 +7,9 @@
 #pragma once
 
 #include <memory>
+#include <string>
 #include <string_view>
+#include <utility>
 
 #include "auth/key_store.h"
 #include "base/clock.h"
@@ -16,6 +18,7 @@
 #include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/audited_actions.h"
 #include "gateway/api/parameters.h"
+#include "net/client/http_client.h"
 #include "net/web_handler.h"
 #include "relay/cluster_calls.h"
 
@@ -35,13 +38,19 @@ class AdminRouter {
     ClusterCalls& report_calls;  // with time limits that allow for a scan of the ledger
     AuditedActions& actions;
     ActionDriver& driver;
+    HttpClient& client;
+    std::string auth_service;  // its address; empty: none
   };
-  explicit AdminRouter(const Dependencies& deps) : deps_(deps) {}
+  explicit AdminRouter(Dependencies deps) : deps_(std::move(deps)) {}
 
   // `path` is the same request's path on a node.
   void Handle(const HttpRequest& request, std::string_view path,
               const std::shared_ptr<HttpResponder>& responder);
   void ShowActions(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder);
+  // Responds with the sender's own permissions. Needs no cluster.
+  void ShowOperator(const HttpRequest& request, HttpResponder& responder);
+  // Forwards the lookup to the Auth service, which authorizes it.
+  void FindCustomer(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder);
 
  private:
   void Forward(const AdminEndpoint& endpoint, const HttpRequest& request, Parameters& parameters,

@@ -33,6 +33,7 @@ constexpr std::uint64_t kEndpoint = 2'000;  // part of the request id
 constexpr std::string_view kOwnRoot = "/coordinator";
 constexpr std::string_view kNodeMarkets = "/admin/v1/symbol";
 constexpr std::string_view kNodeAudit = "/admin/v1/audit";
+constexpr std::string_view kNodeOperator = "/admin/v1/operator";
 constexpr ClusterCalls::Limits kReportLimits{.deadline = std::chrono::seconds(20),
                                              .attempt = std::chrono::seconds(20)};
 
@@ -91,7 +92,9 @@ class Coordinator::Impl final : public HttpHandler {
                  .calls = calls_,
                  .report_calls = report_calls_,
                  .actions = actions_,
-                 .driver = action_driver_}),
+                 .driver = action_driver_,
+                 .client = client_,
+                 .auth_service = deps.auth_service}),
         audit_(deps.audit),
         loop_(deps.loop),
         clock_(deps.clock) {}
@@ -138,6 +141,8 @@ class Coordinator::Impl final : public HttpHandler {
       HandleCustodyCluster(request, responder);
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/actions") {
       router_.ShowActions(request, responder);
+    } else if (method == HttpMethod::kGet && path == "/coordinator/v1/customer") {
+      router_.FindCustomer(request, responder);
     } else if (path.starts_with(kOwnRoot)) {
       HandleAdmin(request, std::string("/admin").append(path.substr(kOwnRoot.size())), responder);
     } else {
@@ -259,6 +264,8 @@ class Coordinator::Impl final : public HttpHandler {
                    const std::shared_ptr<HttpResponder>& responder) {
     if (request.method() == HttpMethod::kGet && path == kNodeAudit) {
       ShowAudit(request, responder);
+    } else if (request.method() == HttpMethod::kGet && path == kNodeOperator) {
+      router_.ShowOperator(request, *responder);
     } else if (request.method() == HttpMethod::kPost && path == kNodeMarkets) {
       actions_.Run("LIST_SYMBOL", request, responder, [&](ParameterReader& reader) {
         const PlacedSymbol symbol = ReadPlacement(reader);

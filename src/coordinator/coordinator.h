@@ -9,6 +9,7 @@
 #pragma once
 
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "audit/audit_log.h"
@@ -33,6 +34,8 @@ class Coordinator {
     RecordStore& store;
     // The key for transfers, migrations and actions on all clusters. Empty: they are disabled.
     OperatorCalls::Key operator_key = {};
+    // The address of the Auth service in which operators look up customers. Empty: none.
+    std::string auth_service = {};
   };
   explicit Coordinator(const Dependencies& deps);
   ~Coordinator();

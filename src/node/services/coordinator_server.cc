@@ -59,7 +59,8 @@ Status CoordinatorServer::Run() {
                                 .audit = *audit_,
                                 .loop = loop_,
                                 .store = *store_,
-                                .operator_key = [this] { return keys_->OperatorKey(); }});
+                                .operator_key = [this] { return keys_->OperatorKey(); },
+                                .auth_service = config_.auth.service});
   LOCKSTEP_RETURN_IF_ERROR(coordinator_->Start());
   keys_->AddMetrics(metrics_);
   std::vector<WebRoute> routes = coordinator_->Routes();
