@@ -225,7 +225,7 @@ test("the chart has moving averages and volume, and scrolls back to the first ca
     until(async () => {
       await page.mouse.move(50, 400);
       await page.mouse.down();
-      await page.mouse.move(650, 400, { steps: 3 });
+      await page.mouse.move(650, 400, { steps: 6 });
       await page.mouse.up();
       await page.mouse.move(640, 400);
       return text.test(await textOf("#chart"));

@@ -48,8 +48,8 @@ export function BookPanel() {
       const height = panel.current?.clientHeight ?? 0;
       const isPhone = matchMedia(PHONE).matches;
       const rows = Math.max(0, Math.floor((height - 36 - 26 - 48 - 34) / ROW_HEIGHT));
-      const tradeRows = isPhone ? 0 : Math.max(4, Math.floor(rows / 5));
-      view.fit(isPhone ? PHONE_LEVELS : Math.max(3, Math.floor((rows - tradeRows) / 2)), tradeRows);
+      const levels = Math.max(3, Math.floor((rows - Math.max(4, Math.floor(rows / 5))) / 2));
+      view.fit(isPhone ? PHONE_LEVELS : levels, isPhone ? 0 : Math.max(4, rows - 2 * levels));
       view.drawBook(step.current);
       view.drawTrades();
     };

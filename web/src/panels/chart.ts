@@ -59,7 +59,11 @@ export class CandleChart {
       autoSize: true,
       crosshair: { mode: CrosshairMode.Normal },
       handleScroll: { vertTouchDrag: false }, // a vertical swipe scrolls the page
-      rightPriceScale: { borderVisible: false, scaleMargins: { top: 0.12, bottom: 0.2 } },
+      rightPriceScale: {
+        borderVisible: false,
+        entireTextOnly: true,
+        scaleMargins: { top: 0.12, bottom: 0.2 },
+      },
       timeScale: { borderVisible: false, rightOffset: RIGHT_OFFSET, timeVisible: true },
       layout: { attributionLogo: false },
       localization: { locale: "en-GB", dateFormat: "yyyy-MM-dd" },

@@ -7,6 +7,7 @@ import { priceFormat, readColours } from "./chart_style.ts";
 export function drawDepth(parent: HTMLElement): () => void {
   const canvas = document.createElement("canvas");
   parent.replaceChildren(canvas);
+  const amountFormat = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
   const draw = () => {
     const [width, height, scale] = [parent.clientWidth, parent.clientHeight, devicePixelRatio];
     canvas.width = width * scale;
@@ -46,7 +47,7 @@ export function drawDepth(parent: HTMLElement): () => void {
       context.fillRect(0, Math.round(y(sum)), width, 1);
       context.fillStyle = colours.soft;
       context.textAlign = "right";
-      context.fillText(sum.toPrecision(3), width - 8, y(sum) - 9);
+      context.fillText(amountFormat.format(sum), width - 8, y(sum) - 9);
     }
     sums.forEach((side, index) => {
       const end = index === 0 ? 0 : width;

@@ -110,8 +110,8 @@ function Statistics({ feed }: { feed: Feed }) {
         </>
       )}
       {statistic(t("volume"), amount(ticker?.volume))}
-      {statistic(t("high"), price(ticker?.high))}
-      {statistic(t("low"), price(ticker?.low))}
+      {!instrument.isContract && statistic(t("high"), price(ticker?.high))}
+      {!instrument.isContract && statistic(t("low"), price(ticker?.low))}
     </>
   );
 }
