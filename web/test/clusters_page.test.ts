@@ -4,6 +4,7 @@ import { after, before, test } from "node:test";
 import type { Browser, Page } from "playwright-core";
 import { axeViolations, expectText, openPage, startBrowser, takeScreenshots } from "./browser.ts";
 import { Clusters } from "./exchange.ts";
+import { logIn } from "./operators.ts";
 
 let clusters: Clusters;
 let browser: Browser;
@@ -17,7 +18,7 @@ before(async () => {
   clusters = await Clusters.start();
   browser = await startBrowser();
   const options = { locale: "en-GB", colorScheme: "dark" } as const;
-  page = await openPage(browser, `${clusters.address}/ops`, browserErrors, options, BOTH_LEAD);
+  page = await openPage(browser, `${clusters.address}/clusters`, browserErrors, options, BOTH_LEAD);
 });
 
 after(async () => {
@@ -25,22 +26,19 @@ after(async () => {
   await clusters?.stop();
 });
 
-async function logIn(target: Page): Promise<void> {
-  await target.click("nav .login");
-  await target.fill("[name=apiKey]", clusters.key("admin").apiKey);
-  await target.fill("[name=secretKey]", clusters.key("admin").apiSecret);
-  await target.click("dialog [type=submit]");
-  await target.waitForSelector("dialog", { state: "detached" });
-}
-
 test("without an admin key the page shows the partition map and offers no actions", async () => {
   await page.waitForSelector(marketRow("A", "BTCUSDT"));
   await page.waitForSelector(marketRow("B", "ETHUSDT"));
   assert.equal(await page.locator("#map select").count(), 0);
 });
 
+test("the Coordinator serves the same page at /ops", async () => {
+  const read = async (path: string) => (await fetch(clusters.address + path)).text();
+  assert.equal(await read("/ops"), await read("/clusters"));
+});
+
 test("a market migrates to another cluster", async () => {
-  await logIn(page);
+  await logIn(page, clusters.key("admin"));
   await page.selectOption(`${marketRow("A", "BTCUSDT")} select`, "B");
   await expectText(page, "dialog code", /^lockstep admin symbol move BTCUSDT --to B$/);
   await page.click("dialog [type=submit]");
@@ -62,8 +60,8 @@ test("draining a cluster migrates all its markets", async () => {
 test("axe finds no serious violations in either theme", async () => {
   for (const colorScheme of ["dark", "light"] as const) {
     const options = { bypassCSP: true, colorScheme };
-    const other = await openPage(browser, `${clusters.address}/ops`, [], options, BOTH_LEAD);
-    await logIn(other);
+    const other = await openPage(browser, `${clusters.address}/clusters`, [], options, BOTH_LEAD);
+    await logIn(other, clusters.key("admin"));
     assert.deepEqual(await axeViolations(other), []);
     await other.context().close();
   }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseMetrics, quantile, total } from "../src/ops/metrics.ts";
+import { parseMetrics, quantile, total } from "../src/ops/health/metrics.ts";
 
 const orders = (http: number[], sbe: number[]) =>
   parseMetrics(
@@ -24,4 +24,17 @@ test("a quantile covers the observations between two samples, across all gateway
   assert.equal(quantile(before, before, "lockstep_order_seconds", 0.99), null);
   assert.equal(quantile(before, orders([190, 190, 190], [0, 0, 0]), "lockstep_order_seconds", 0.99), 0.001);
   assert.equal(quantile(before, orders([190, 190, 190], [0, 5, 5]), "lockstep_order_seconds", 0.99), 0.002);
+});
+
+test("a redraw does not search an old sample again", (context) => {
+  const [before, now] = [orders([0, 0, 0], [0, 0, 0]), orders([1, 2, 3], [1, 2, 3])];
+  const redraw = () => [
+    total(now, "lockstep_order_seconds_bucket"),
+    quantile(before, now, "lockstep_order_seconds", 0.5),
+  ];
+  const first = redraw();
+  const search = context.mock.fn(() => now.entries());
+  now[Symbol.iterator] = search;
+  assert.deepEqual(redraw(), first);
+  assert.equal(search.mock.callCount(), 0);
 });

@@ -1,11 +1,13 @@
 import { render } from "preact";
 import { loadSettings } from "../common/settings.ts";
-import { clusters } from "./clusters.ts";
-import { ClustersPage } from "./clusters_page.tsx";
-import { operator } from "./operator.ts";
+import { COORDINATOR_API, operator } from "./admin/operator.ts";
+import { findCoordinator } from "./admin/venue.ts";
+import { clusters } from "./clusters/clusters.ts";
+import { ClustersView } from "./clusters/clusters_view.tsx";
+import { OperatorPage } from "./page.tsx";
 
 loadSettings();
-operator.isAtCoordinator = true;
+operator.api = COORDINATOR_API;
+operator.findServer = findCoordinator;
 clusters.start();
-void operator.restoreLogin();
-render(<ClustersPage />, document.body);
+render(<OperatorPage home="clusters" Home={ClustersView} />, document.body);

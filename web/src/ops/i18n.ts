@@ -1,12 +1,12 @@
 // The texts of the operator pages, English and Chinese side by side.
-import { currentLanguage } from "../common/i18n.ts";
+import { defineTexts } from "../common/texts.ts";
 
-const texts = {
+export const tOps = defineTexts({
   account_symbols: ["Account symbols", "账户与市场"],
   accounts: ["Accounts", "账户"],
   adminHelp: [
-    "Enter an API key with the ADMIN permission. This page signs each action, and the exchange writes it to the audit log before running it. The tab keeps the key until you close it or log out.",
-    "请输入带 ADMIN 权限的 API 密钥。每次操作都在本页签名，并在执行前写入审计日志。密钥只保存在此标签页中，关闭标签页或退出登录后即清除。",
+    "Enter an API key with the SUPPORT, RISK, FINANCE or ADMIN role. This page signs each action, and the exchange writes it to the audit log before running it. The tab keeps the key until you close it or log out.",
+    "请输入带 SUPPORT、RISK、FINANCE 或 ADMIN 角色的 API 密钥。每次操作都在本页签名，并在执行前写入审计日志。密钥只保存在此标签页中，关闭标签页或退出登录后即清除。",
   ],
   adminLogIn: ["Log in as operator", "运维登录"],
   adminToAct: ["Log in as operator to kill the leader.", "以运维身份登录后可终止主节点。"],
@@ -34,8 +34,17 @@ const texts = {
     "协调器无应答。交易不受影响。",
   ],
   copying: ["Copying while trading continues", "交易中，正在复制"],
+  customers: ["Customers", "客户"],
   differs: ["✕ differs", "✕ 不一致"],
   disk: ["Disk", "磁盘"],
+  drillAborted: ["The drill did not finish.", "演练未能完成。"],
+  drillFailed: ["Failed: orders were lost or duplicated.", "未通过：有委托丢失或重复。"],
+  drillNoOrders: ["No order was acknowledged for a minute.", "一分钟内没有委托得到应答。"],
+  drillNoSuccessor: ["No node took over within a minute.", "一分钟内没有节点接任。"],
+  drillNotInSync: ["The nodes did not sync within a minute.", "节点未能在一分钟内同步。"],
+  drillNotKilled: ["The kill request did not reach the leader.", "终止请求未送达主节点。"],
+  drillPassed: ["Passed: each order was recorded exactly once.", "通过：每笔委托恰好记录一次。"],
+  drillRejected: ["The exchange rejects the test orders:", "交易所拒绝了测试委托："],
   duplicated: ["duplicated", "重复"],
   earlier: ["Previous runs", "此前"],
   engineLag: ["Engine lag", "引擎落后日志"],
@@ -44,6 +53,7 @@ const texts = {
   follower: ["Follower", "从节点"],
   halt: ["Halt", "暂停"],
   haltAll: ["Halt all", "全部暂停"],
+  health: ["Health", "运行状态"],
   isLeader: ["is the leader", "为主节点"],
   killHelp: [
     "The page places small orders, kills the leader as kill -9 does, and counts lost orders.",
@@ -54,6 +64,7 @@ const texts = {
   leader: ["Leader", "主节点"],
   leaderChanges: ["Leader changes", "主节点更替"],
   log30: ["Log, last 30 s", "日志，近 30 秒"],
+  loggingIn: ["Logging in…", "登录中……"],
   lost: ["lost", "丢失"],
   markets: ["Markets", "市场"],
   metrics: ["Metrics", "指标"],
@@ -84,6 +95,10 @@ const texts = {
     "此地址面向多个集群的客户端。请在某个节点上打开 /ops。",
   ],
   notMeasured: ["–", "–"],
+  oneClusterOnly: [
+    "This node covers only its own cluster. Open the Coordinator's page to reach all clusters.",
+    "此节点仅涵盖其所在集群。如需操作所有集群，请打开协调器的页面。",
+  ],
   orderLatency: ["Order latency, p99", "委托延迟 p99"],
   orders: ["Open orders", "挂单"],
   ordersAcknowledged: ["orders acknowledged per 20 ms", "每 20 毫秒应答的委托"],
@@ -96,10 +111,14 @@ const texts = {
   requests: ["Request IDs", "已知请求"],
   resume: ["Resume", "恢复"],
   resumeAll: ["Resume all", "全部恢复"],
+  risk: ["Risk & funds", "风险与资金"],
   role: ["Role", "角色"],
   rollingBack: ["Rolling back to", "正在返回集群"],
   running: ["Running…", "进行中……"],
   same: ["✓ in sync", "✓ 一致"],
+  slow: ["slow", "应答缓慢"],
+  slowNode: ["A node is responding slowly.", "有节点应答缓慢。"],
+  slowResponses: ["Responses are slow. This status may be out of date.", "应答缓慢，所示状态可能已过时。"],
   snapshot: ["Take snapshot", "生成快照"],
   state: ["State", "状态"],
   stepDown: ["Step down", "移交主节点"],
@@ -109,9 +128,12 @@ const texts = {
   tradingOn: ["Trading on", "已在集群交易："],
   tradingUp: ["Trading is up.", "交易正常。"],
   typeToConfirm: ["To confirm, type", "如要执行，请输入"],
+  unknown: ["Connecting…", "连接中……"],
   unreachable: ["Unreachable", "无应答"],
+  views: ["Views", "视图"],
   waiting: ["Waiting:", "等待："],
   waitingForNodes: ["Waiting for all nodes to sync", "等待所有节点同步"],
+  withdrawals: ["Withdrawals", "提现"],
   TRADING: ["Trading", "交易中"],
   POST_ONLY: ["Post only", "只做挂单"],
   CANCEL_ONLY: ["Cancel only", "仅可撤单"],
@@ -153,8 +175,6 @@ const texts = {
   helpKeys: ["The Auth service is not responding. Restart it.", "Auth 服务无应答，请重新启动。"],
   ruleCertificate: ["Certificate expires in", "证书剩余"],
   helpCertificate: ["Replace the certificate files. No restart is needed.", "请更换证书文件，无需重启。"],
-} as const satisfies Record<string, readonly [english: string, chinese: string]>;
+});
 
-export type OpsTextKey = keyof typeof texts;
-
-export const tOps = (textKey: OpsTextKey): string => texts[textKey][currentLanguage() === "zh" ? 1 : 0];
+export type OpsTextKey = Parameters<typeof tOps>[0];

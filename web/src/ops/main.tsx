@@ -1,14 +1,13 @@
 import { render } from "preact";
 import { loadSettings } from "../common/settings.ts";
-import { market } from "../market/market.ts";
-import { metrics } from "./metrics.ts";
-import { nodes } from "./nodes.ts";
-import { operator } from "./operator.ts";
-import { OperationsPage } from "./page.tsx";
+import { operator } from "./admin/operator.ts";
+import { HealthView } from "./health/health_view.tsx";
+import { metrics } from "./health/metrics.ts";
+import { nodes } from "./health/nodes.ts";
+import { OperatorPage } from "./page.tsx";
 
 loadSettings();
 nodes.start();
 metrics.start();
-market.start(null);
-void operator.restoreLogin();
-render(<OperationsPage />, document.body);
+operator.findServer = () => nodes.findServer();
+render(<OperatorPage home="health" Home={HealthView} />, document.body);

@@ -1,139 +1,112 @@
-import { useState } from "preact/hooks";
+// The frame that a node's page and a Coordinator's page share. The URL's fragment selects the view: #customers/alice.
+import type { ComponentType } from "preact";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { useChanges } from "../common/changes.ts";
-import { bytes } from "./alerts.ts";
-import { AlertsPanel } from "./alerts_panel.tsx";
-import { ConfirmDialog, OperatorLoginDialog } from "./dialogs.tsx";
-import { DrillPanel } from "./drill_panel.tsx";
-import { OperatorHeader } from "./header.tsx";
-import { type OpsTextKey, tOps } from "./i18n.ts";
-import { MarketsPanel } from "./markets_panel.tsx";
-import { MAX_SAMPLES, metrics, total } from "./metrics.ts";
-import { nodes } from "./nodes.ts";
-import { NodesPanel } from "./nodes_panel.tsx";
-import { type Action, operator } from "./operator.ts";
-import { drawLine, Plot } from "./plot.tsx";
+import { AppearanceButtons, Brand } from "../common/header.tsx";
+import { t } from "../common/i18n.ts";
+import { PanelState } from "../common/panel_state.tsx";
+import type { Action, OnAction } from "./admin/actions.ts";
+import { ConfirmDialog } from "./admin/confirm_dialog.tsx";
+import { OperatorLoginDialog } from "./admin/login_dialog.tsx";
+import { operator } from "./admin/operator.ts";
+import { ReadState, useRead } from "./admin/reads.tsx";
+import { loadVenue } from "./admin/venue.ts";
+import { tOps } from "./i18n.ts";
+import { CustomersView } from "./views/customers_view.tsx";
+import { MarketsView } from "./views/markets_view.tsx";
+import { RiskView } from "./views/risk_view.tsx";
+import { UnfinishedActions } from "./views/unfinished_actions.tsx";
+import { WithdrawalsView } from "./views/withdrawals_view.tsx";
 
-export function OperationsPage() {
-  useChanges("settings");
+const VIEWS = [
+  { name: "markets", View: MarketsView },
+  { name: "customers", View: CustomersView },
+  { name: "withdrawals", View: WithdrawalsView },
+  { name: "risk", View: RiskView },
+] as const;
+
+interface Props {
+  home: "health" | "clusters";
+  /** The first view, which needs no login. */
+  Home: ComponentType<{ onAction: OnAction; onLogin: () => void }>;
+}
+
+export function OperatorPage({ home, Home }: Props) {
+  useChanges("settings", "operator");
+  useEffect(() => void operator.restoreLogin(), []);
   const [action, setAction] = useState<Action | null>(null);
   const [showsLogin, setShowsLogin] = useState(false);
+  const [viewName, argument] = useFragment();
+  const view = VIEWS.find(({ name }) => name === viewName);
+  const venue = useRead(view ? "venue" : null, loadVenue);
+  const { profile } = operator;
+  const onLogin = () => setShowsLogin(true);
   return (
     <>
-      <OperatorHeader onLogin={() => setShowsLogin(true)}>
-        <a href="/">{tOps("trading")}</a>
-      </OperatorHeader>
-      <main class="ops">
-        <Summary />
-        <NodesPanel onAction={setAction} />
-        <DrillPanel onLogin={() => setShowsLogin(true)} />
-        <MetricsPanel />
-        <AlertsPanel />
-        <MarketsPanel onAction={setAction} />
-      </main>
+      <header class="operator">
+        <Brand />
+        <nav class="views" aria-label={tOps("views")}>
+          {[home, ...VIEWS.map(({ name }) => name)].map((name) => (
+            <a key={name} href={`#${name}`} aria-current={name === (view?.name ?? home) && "page"}>
+              {tOps(name)}
+            </a>
+          ))}
+        </nav>
+        <nav>
+          {profile && <span id="roles">{operator.may("ADMIN") ? "ADMIN" : operator.roles.join(" · ")}</span>}
+          {home === "health" && <a href="/">{tOps("trading")}</a>}
+          <AppearanceButtons />
+          <button type="button" class="login" onClick={() => (profile ? operator.logOut() : onLogin())}>
+            {t(profile ? "logOut" : "logIn")}
+          </button>
+        </nav>
+      </header>
+      {view ? (
+        <main class="desk">
+          {profile ? <ReadState of={venue} /> : <LoginPrompt onLogin={onLogin} />}
+          {venue.value?.scope === "oneCluster" && (
+            <p class="caution" id="scope">
+              {tOps("cluster")} {profile?.cluster}: {tOps("oneClusterOnly")}
+            </p>
+          )}
+          {venue.value?.scope === "allClusters" && <UnfinishedActions />}
+          {venue.value && <view.View venue={venue.value} argument={argument} onAction={setAction} />}
+        </main>
+      ) : (
+        <Home onAction={setAction} onLogin={onLogin} />
+      )}
       {action && <ConfirmDialog action={action} onClose={() => setAction(null)} />}
       {showsLogin && <OperatorLoginDialog onClose={() => setShowsLogin(false)} />}
     </>
   );
 }
 
-/** Says in one line whether trading is up. */
-function summarise(): { text: string; isOk: boolean } {
-  if (!nodes.hasPolled) {
-    return { text: tOps("connecting"), isOk: true };
-  }
-  if (nodes.isNotANode) {
-    return { text: tOps("notANode"), isOk: true };
-  }
-  const up = nodes.all.filter(({ status }) => status).length;
-  if (up === 0) {
-    return { text: tOps("noResponse"), isOk: false };
-  }
-  if (!nodes.leader) {
-    return { text: tOps("noLeader"), isOk: false };
-  }
-  if (operator.markets.length > 0 && operator.markets.every(({ status }) => status !== "TRADING")) {
-    return { text: tOps("allHalted"), isOk: false };
-  }
-  const isHealthy = up === nodes.all.length;
-  const rest = isHealthy ? tOps("allInSync") : `${up} / ${nodes.all.length} ${tOps("nodesUp")}`;
-  return { text: `${tOps("tradingUp")} ${nodes.all.length > 1 ? rest : ""}`, isOk: isHealthy };
-}
-
-function Summary() {
-  useChanges("nodes", "metrics", "operator");
-  const { text, isOk } = summarise();
-  const { leader } = nodes;
-  const commands = metrics.rates("lockstep_engine_commands_total").at(-1) ?? null;
-  const figure = (value: number | null) => (value === null ? "–" : Math.round(value).toLocaleString("en"));
-  const clients = total(metrics.now, "lockstep_web_connections");
-  return (
-    <section id="summary">
-      <span class="step" aria-hidden="true">
-        {nodes.all.map(({ id, status }) => (
-          <i key={id} class={status ? "" : "off"} />
-        ))}
-      </span>
-      <div class="grow">
-        <div role="status">
-          <h1 class={isOk ? "" : "bad"}>{text}</h1>
-        </div>
-        <p class="soft">
-          {leader &&
-            `${tOps("node")} ${leader.id} ${tOps("isLeader")} · ${leader.status?.committedPosition.toLocaleString("en")}`}
-        </p>
-      </div>
-      <p class="big">
-        <b>{figure(commands)}</b> {tOps("commandsShort")}
-      </p>
-      <p class="big">
-        <b>{figure(clients && clients + (total(metrics.now, "lockstep_gateway_connections") ?? 0))}</b>{" "}
-        {tOps("clients")}
-      </p>
-    </section>
+function LoginPrompt({ onLogin }: { onLogin: () => void }) {
+  const { isVerifying, loginError } = operator;
+  return isVerifying ? (
+    <PanelState state={loginError ? "failed" : "loading"} error={loginError} />
+  ) : (
+    <div id="login-prompt">
+      <p>{tOps("adminToSee")}</p>
+      {loginError && <p class="bad">{loginError}</p>}
+      <button type="button" class="main-action" onClick={onLogin}>
+        {t("logIn")}
+      </button>
+    </div>
   );
 }
 
-function MetricsPanel() {
-  useChanges("metrics");
-  const plain = (value: number) => value.toLocaleString("en", { maximumFractionDigits: value < 10 ? 1 : 0 });
-  const milliseconds = (value: number) => `${(value * 1_000).toFixed(1)} ms`;
-  const engine = metrics.levels("lockstep_log_committed_position").map((committed, index) => {
-    const applied = metrics.levels("lockstep_log_applied_position")[index] ?? null;
-    return committed === null || applied === null ? null : Math.max(0, committed - applied);
-  });
-  const all: { textKey: OpsTextKey; values: (number | null)[]; format: (value: number) => string }[] = [
-    { textKey: "commands", values: metrics.rates("lockstep_engine_commands_total"), format: plain },
-    { textKey: "trades", values: metrics.rates("lockstep_trades_total"), format: plain },
-    {
-      textKey: "orderLatency",
-      values: metrics.quantiles("lockstep_order_seconds", 0.99),
-      format: milliseconds,
-    },
-    { textKey: "engineLag", values: engine, format: bytes },
-    { textKey: "connections", values: metrics.levels("lockstep_web_connections"), format: plain },
-    { textKey: "errors", values: metrics.rates("lockstep_web_answers_total", '"5xx"'), format: plain },
-  ];
-  return (
-    <section id="metrics">
-      <h2>
-        {tOps("metrics")} <span class="soft">{tOps("metricsScope")}</span>
-      </h2>
-      {all.map(({ textKey, values, format }) => {
-        const now = values.at(-1) ?? null;
-        return (
-          <div class="metric" key={textKey}>
-            <p>
-              <span class="soft">{tOps(textKey)}</span>
-              <b>{now === null ? tOps("noData") : format(now)}</b>
-            </p>
-            <Plot
-              topic="metrics"
-              title={tOps(textKey)}
-              draw={(surface) => drawLine(surface, values, MAX_SAMPLES - 1)}
-            />
-          </div>
-        );
-      })}
-    </section>
-  );
+function useFragment(): [view: string, argument: string] {
+  const [hash, setHash] = useState(location.hash);
+  useLayoutEffect(() => {
+    const update = () => setHash(location.hash);
+    window.addEventListener("hashchange", update);
+    return () => window.removeEventListener("hashchange", update);
+  }, []);
+  const [view = "", argument = ""] = hash.slice(1).split("/");
+  try {
+    return [view, decodeURIComponent(argument)];
+  } catch {
+    return [view, argument]; // a stray % in a typed address
+  }
 }

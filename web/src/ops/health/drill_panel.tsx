@@ -1,16 +1,21 @@
 import { useEffect } from "preact/hooks";
-import { useChanges } from "../common/changes.ts";
+import { useChanges } from "../../common/changes.ts";
+import { operator } from "../admin/operator.ts";
+import { tOps } from "../i18n.ts";
 import { drill, type Outcome } from "./drill.ts";
-import { tOps } from "./i18n.ts";
 import { nodes } from "./nodes.ts";
-import { operator } from "./operator.ts";
 import { Plot, type Surface } from "./plot.tsx";
 
 /** Lists leader changes. In a --dev cluster, offers the failover drill instead. */
 export function DrillPanel({ onLogin }: { onLogin: () => void }) {
   useChanges("drill", "nodes", "operator");
-  useEffect(() => void drill.start(), []);
-  const isAvailable = drill.isAvailable && nodes.all.length > 1;
+  const isCluster = nodes.all.length > 1;
+  useEffect(() => {
+    if (isCluster) {
+      void drill.start();
+    }
+  }, [isCluster, operator.profile === null]);
+  const isAvailable = drill.isAvailable && (!operator.profile || operator.may("ADMIN"));
   return (
     <section id="drill">
       <h2>
@@ -41,12 +46,12 @@ function Kill({ onLogin }: { onLogin: () => void }) {
   const [outcome, ...earlier] = drill.outcomes;
   const isHealthy = nodes.areInSync;
   const { isRunning } = drill;
-  const press = () => (operator.identity ? void drill.run() : onLogin());
+  const press = () => (operator.profile ? void drill.run() : onLogin());
   return (
     <>
       {drill.error ? (
         <p class="bad" role="alert">
-          {drill.error}
+          {tOps("drillAborted")} {drill.error}
         </p>
       ) : outcome && !isRunning ? (
         <Result outcome={outcome} />
@@ -63,7 +68,7 @@ function Kill({ onLogin }: { onLogin: () => void }) {
           ? tOps("running")
           : !isHealthy
             ? tOps("waitingForNodes")
-            : operator.identity
+            : operator.profile
               ? `${tOps("killLeader")}: ${tOps("node")} ${nodes.leader?.id}`
               : tOps("adminToAct")}
       </button>
@@ -75,11 +80,15 @@ const ms = (value: number) => `${Math.round(value)} ms`;
 
 function Result({ outcome }: { outcome: Outcome }) {
   const { pauseMs, phases, orders, lost, duplicated } = outcome;
+  const hasPassed = lost === 0 && duplicated === 0;
   return (
     <div class="result" data-lost={lost} data-duplicated={duplicated} data-orders={orders}>
       <p>
         <b>{ms(pauseMs)}</b> {tOps("pause")} · {orders} {tOps("ordersUnit")}, {lost} {tOps("lost")},{" "}
         {duplicated} {tOps("duplicated")}
+      </p>
+      <p class={hasPassed ? "verdict buy" : "verdict bad"} role="status">
+        {tOps(hasPassed ? "drillPassed" : "drillFailed")}
       </p>
       <p class="soft">
         {[

@@ -1,6 +1,8 @@
-import { useChanges } from "../common/changes.ts";
+import { useChanges } from "../../common/changes.ts";
+import { PanelState } from "../../common/panel_state.tsx";
+import { type OpsTextKey, tOps } from "../i18n.ts";
 import { bytes, currentAlerts, currentCapacity } from "./alerts.ts";
-import { type OpsTextKey, tOps } from "./i18n.ts";
+import { metrics } from "./metrics.ts";
 
 const MAX_RESOURCES = 5;
 
@@ -13,6 +15,7 @@ export function AlertsPanel() {
       <h2>
         {tOps("alerts")} {firing > 0 && <span class="warn">{`${firing} ${tOps("firing")}`}</span>}
       </h2>
+      <PanelState state={metrics.state} />
       <ul>
         {alerts.map(({ textKey, help, value, limit, fires }) => (
           <li key={textKey} class={fires ? "fires" : value === null ? "unknown" : ""}>

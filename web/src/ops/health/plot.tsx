@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
-import { type Topic, watch } from "../common/changes.ts";
+import { type Topic, watch } from "../../common/changes.ts";
 
 export interface Surface {
   context: CanvasRenderingContext2D;

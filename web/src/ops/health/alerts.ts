@@ -1,6 +1,6 @@
 // The alerts that one node's metrics can raise. Thresholds and remedies match deploy/alerts.yml.
 
-import type { OpsTextKey } from "./i18n.ts";
+import type { OpsTextKey } from "../i18n.ts";
 import { maxReaderLag, metrics, total } from "./metrics.ts";
 import { nodes } from "./nodes.ts";
 

@@ -1,7 +1,9 @@
 // Polls /metrics of the page's own node once a second. An unreachable node leaves a gap, never a zero.
-import { markChanged } from "../common/changes.ts";
+import { markChanged } from "../../common/changes.ts";
+import type { LoadState } from "../../common/resource.ts";
 
 const INTERVAL_MS = 1_000;
+const TIMEOUT_MS = 15_000;
 export const MAX_SAMPLES = 120;
 
 type Values = Map<string, number>;
@@ -23,11 +25,23 @@ export function parseMetrics(text: string): Values {
   return values;
 }
 
+type Series = [key: string, value: number];
+const seriesByName = new WeakMap<Values, Map<string, Series[]>>();
+
+/** Returns a metric's series. Each redraw reads all samples, so a sample is searched only once for each metric. */
+function seriesOf(values: Values, name: string): Series[] {
+  const known = seriesByName.get(values) ?? new Map<string, Series[]>();
+  const prefix = `${name}{`;
+  const series = known.get(name) ?? [...values].filter(([key]) => key === name || key.startsWith(prefix));
+  seriesByName.set(values, known.set(name, series));
+  return series;
+}
+
 /** Sums a metric over all its series, or over the series that contain `label`. Returns null if it is absent. */
 export function total(values: Values | null, name: string, label = ""): number | null {
   let sum: number | null = null;
-  for (const [key, value] of values ?? []) {
-    if (key === name || (key.startsWith(`${name}{`) && key.includes(label))) {
+  for (const [key, value] of values ? seriesOf(values, name) : []) {
+    if (key === name || key.includes(label)) {
       sum = (sum ?? 0) + value;
     }
   }
@@ -37,8 +51,8 @@ export function total(values: Values | null, name: string, label = ""): number |
 /** Returns the upper bound, in seconds, of the bucket that holds the quantile between two samples. */
 export function quantile(before: Values, now: Values, name: string, fraction: number): number | null {
   const counts = new Map<number, number>(); // cumulative count per bound, summed over all labels
-  for (const [key, value] of now) {
-    const bound = key.startsWith(`${name}_bucket{`) ? /le="([^"]+)"/.exec(key)?.[1] : undefined;
+  for (const [key, value] of seriesOf(now, `${name}_bucket`)) {
+    const bound = /le="([^"]+)"/.exec(key)?.[1];
     if (bound) {
       const seconds = bound === "+Inf" ? Number.POSITIVE_INFINITY : Number(bound);
       counts.set(seconds, (counts.get(seconds) ?? 0) + value - (before.get(key) ?? 0));
@@ -59,6 +73,10 @@ class Metrics {
 
   get now(): Values | null {
     return this.samples.at(-1)?.values ?? null;
+  }
+
+  get state(): LoadState {
+    return this.now ? "ready" : this.samples.length === 0 ? "loading" : "failed";
   }
 
   start(): void {
@@ -92,7 +110,7 @@ class Metrics {
     const time = performance.now();
     let values: Values | null = null;
     try {
-      const response = await fetch("/metrics", { signal: AbortSignal.timeout(2 * INTERVAL_MS) });
+      const response = await fetch("/metrics", { signal: AbortSignal.timeout(TIMEOUT_MS) });
       values = response.ok ? parseMetrics(await response.text()) : null;
     } catch {
       // the plot shows a gap

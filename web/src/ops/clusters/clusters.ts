@@ -1,7 +1,9 @@
 // The partition map and the symbol migrations, from the Coordinator that serves this page. Requests for the map and the
 // nodes are long polls: the Coordinator holds them until something changes.
-import { markChanged } from "../common/changes.ts";
-import { type Action, actions, operator } from "./operator.ts";
+import { markChanged } from "../../common/changes.ts";
+import type { LoadState } from "../../common/resource.ts";
+import { type Action, actions } from "../admin/actions.ts";
+import { runAction } from "../admin/run_action.ts";
 
 interface Member {
   node: number;
@@ -31,7 +33,9 @@ interface PartitionMap {
   symbols: { symbol: string; cluster: string }[];
 }
 
-const TIMEOUT_MS = 10_000;
+type Feed = "map" | "nodes" | "moves";
+
+const TIMEOUT_MS = 15_000;
 const RETRY_MS = 1_000; // after a failed request
 const LONG_POLL_MS = 2_000; // how long the Coordinator holds a long poll
 const MIGRATIONS_POLL_MS = 500;
@@ -39,7 +43,7 @@ const MIGRATIONS_POLL_MS = 500;
 class Clusters {
   map: PartitionMap | null = null;
   migrations: Migration[] = [];
-  isUnreachable = false;
+  states: Record<Feed, LoadState> = { map: "loading", nodes: "loading", moves: "loading" };
   private reports: Report[] = [];
   /** A drain in progress: all markets of a cluster migrate, one at a time. */
   private draining: { from: string; to: string; requested: Set<string> } | null = null;
@@ -81,6 +85,12 @@ class Clusters {
         };
   }
 
+  private setState(feed: Feed, hasResponded: boolean): void {
+    const hasValue = ["ready", "stale"].includes(this.states[feed]);
+    this.states[feed] = hasResponded ? "ready" : hasValue ? "stale" : "failed";
+    markChanged("clusters");
+  }
+
   private async continueDrain(): Promise<void> {
     const { draining } = this;
     if (!draining || this.migrations.some(({ phase }) => phase !== "SETTLED")) {
@@ -92,31 +102,30 @@ class Clusters {
       return;
     }
     draining.requested.add(next);
-    if ((await operator.run(actions.migrate(next, draining.to))) !== null) {
+    if ((await runAction(actions.migrate(next, draining.to))).length > 0) {
       this.draining = null; // the audit log says why
     }
   }
 
   private async pollMigrations(): Promise<void> {
     const body = await poll("moves", "");
+    this.setState("moves", body !== null);
     if (body) {
       this.migrations = (body as { moves: Migration[] }).moves;
-      markChanged("clusters");
       await this.continueDrain();
     }
     window.setTimeout(() => void this.pollMigrations(), MIGRATIONS_POLL_MS);
   }
 
-  private async longPoll(resource: string, version: string, onBody: (body: unknown) => void): Promise<void> {
+  private async longPoll(resource: Feed, version: string, onBody: (body: unknown) => void): Promise<void> {
     let known = "";
     for (;;) {
       const body = await poll(resource, known);
-      this.isUnreachable = body === null;
+      this.setState(resource, body !== null);
       if (body) {
         known = `?${version}=${(body as Record<string, number>)[version]}&waitMs=${LONG_POLL_MS}`;
         onBody(body);
       }
-      markChanged("clusters");
       if (body === null) {
         await new Promise((onSuccess) => setTimeout(onSuccess, RETRY_MS));
       }

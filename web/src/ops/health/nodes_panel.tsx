@@ -1,8 +1,9 @@
-import { useChanges } from "../common/changes.ts";
+import { useChanges } from "../../common/changes.ts";
+import { type Action, actions } from "../admin/actions.ts";
+import { operator } from "../admin/operator.ts";
+import { tOps } from "../i18n.ts";
 import { bytes } from "./alerts.ts";
-import { tOps } from "./i18n.ts";
 import { type ClusterNode, nodes } from "./nodes.ts";
-import { type Action, actions, operator } from "./operator.ts";
 import { Plot, type Surface } from "./plot.tsx";
 
 const NEGLIGIBLE_LAG = 65_536; // log bytes by which the status responses of in-sync nodes may differ
@@ -15,7 +16,7 @@ export function NodesPanel({ onAction }: { onAction: (action: Action) => void })
       <h2>
         {tOps("nodes")}
         <span class="grow" />
-        {operator.identity && isCluster && (
+        {operator.may("ADMIN") && isCluster && (
           <>
             <button type="button" class="small" onClick={() => onAction(actions.snapshot())}>
               {tOps("snapshot")}
@@ -42,19 +43,31 @@ export function NodesPanel({ onAction }: { onAction: (action: Action) => void })
 }
 
 function Row({ node }: { node: ClusterNode }) {
-  const { status } = node;
+  const role =
+    node === nodes.leader
+      ? "leader"
+      : node.status
+        ? "follower"
+        : node.isUnreachable
+          ? "unreachable"
+          : "unknown";
+  // A late status says nothing about the node's lag or clock.
+  const status = node.isSlow ? null : node.status;
   const digestMatches = nodes.digestMatches(node);
   const lag = nodes.lag(node);
   const clock = nodes.clockSkewMs(node);
   return (
-    <div class="node" data-role={status?.takesCommands ? "leader" : status ? "follower" : "unreachable"}>
+    <div class="node" data-role={role}>
       <span>
         <a href={`${node.address}/ops`}>
           {tOps("node")} {Math.max(0, node.id)}
         </a>
         <small class="soft">{new URL(node.address).host}</small>
       </span>
-      <b>{status ? tOps(status.takesCommands ? "leader" : "follower") : tOps("unreachable")}</b>
+      <b>
+        {tOps(role)}
+        {node.status && node.isSlow && <small>{tOps("slow")}</small>}
+      </b>
       <Plot topic="nodes" title={tOps("log30")} draw={(surface) => drawActivity(surface, node)} />
       <span>{status ? (lag < NEGLIGIBLE_LAG ? "0" : bytes(lag)) : "–"}</span>
       <span class={digestMatches === false ? "bad" : ""}>

@@ -1,35 +1,25 @@
-import { useState } from "preact/hooks";
-import { useChanges } from "../common/changes.ts";
-import { AuditPanel } from "./audit_panel.tsx";
+import { useChanges } from "../../common/changes.ts";
+import { PanelState } from "../../common/panel_state.tsx";
+import { actions, type OnAction } from "../admin/actions.ts";
+import { AuditPanel } from "../admin/audit_panel.tsx";
+import { operator } from "../admin/operator.ts";
+import { type OpsTextKey, tOps } from "../i18n.ts";
 import { clusters, type Migration } from "./clusters.ts";
-import { ConfirmDialog, OperatorLoginDialog } from "./dialogs.tsx";
-import { OperatorHeader } from "./header.tsx";
-import { type OpsTextKey, tOps } from "./i18n.ts";
-import { type Action, actions, operator } from "./operator.ts";
 
-type OnAction = (action: Action | null) => void;
-
-export function ClustersPage() {
-  useChanges("settings");
-  const [action, setAction] = useState<Action | null>(null);
-  const [showsLogin, setShowsLogin] = useState(false);
+export function ClustersView({ onAction }: { onAction: OnAction }) {
   return (
-    <>
-      <OperatorHeader onLogin={() => setShowsLogin(true)} />
-      <main class="clusters">
-        <MapPanel onAction={setAction} />
-        <MigrationsPanel onAction={setAction} />
-        <AuditPanel />
-      </main>
-      {action && <ConfirmDialog action={action} onClose={() => setAction(null)} />}
-      {showsLogin && <OperatorLoginDialog onClose={() => setShowsLogin(false)} />}
-    </>
+    <main class="clusters">
+      <MapPanel onAction={onAction} />
+      <MigrationsPanel onAction={onAction} />
+      <AuditPanel />
+    </main>
   );
 }
 
 function MapPanel({ onAction }: { onAction: OnAction }) {
   useChanges("clusters", "operator");
-  const { map, isUnreachable } = clusters;
+  const { map, states } = clusters;
+  const isUnreachable = Object.values(states).every((state) => state === "stale" || state === "failed");
   const all = map?.clusters ?? [];
   return (
     <section id="map">
@@ -38,12 +28,13 @@ function MapPanel({ onAction }: { onAction: OnAction }) {
           {tOps(isUnreachable ? "coordinatorUnreachable" : "clusters")}
         </h1>
       </div>
+      <PanelState state={states.map === "ready" ? states.nodes : states.map} />
       {map && all.length === 0 && <p class="empty">{tOps("noClusters")}</p>}
       <div class="cards">
         {all.map(({ cluster, nodes }) => {
           const markets = clusters.listMarkets(cluster);
           const others = all.map((item) => item.cluster).filter((name) => name !== cluster);
-          const canMigrate = operator.identity !== null && others.length > 0;
+          const canMigrate = operator.may("ADMIN") && others.length > 0;
           return (
             <article key={cluster} data-cluster={cluster}>
               <h2>
@@ -160,7 +151,10 @@ function MigrationsPanel({ onAction }: { onAction: OnAction }) {
   return (
     <section id="migrations">
       <h2>{tOps("migrations")}</h2>
-      {migrations.length === 0 && <p class="empty">{tOps("noMigrations")}</p>}
+      <PanelState state={clusters.states.moves} />
+      {clusters.states.moves === "ready" && migrations.length === 0 && (
+        <p class="empty">{tOps("noMigrations")}</p>
+      )}
       <ul>
         {migrations.map((migration) => (
           <li key={migration.symbol} data-migration={migration.symbol} data-phase={migration.phase}>
@@ -171,7 +165,7 @@ function MigrationsPanel({ onAction }: { onAction: OnAction }) {
             <span class={migration.calledOff || migration.waitsFor ? "warn grow" : "soft grow"}>
               {describe(migration)}
             </span>
-            {operator.identity && migration.phase === "MOVING" && !migration.calledOff && (
+            {operator.may("ADMIN") && migration.phase === "MOVING" && !migration.calledOff && (
               <button
                 type="button"
                 class="small"

@@ -1,0 +1,55 @@
+// The kill switches, for operators with the RISK role.
+import { tOps } from "../i18n.ts";
+import { actions, type OnAction } from "./actions.ts";
+import { operator } from "./operator.ts";
+
+export interface Market {
+  symbol: string;
+  symbolId: number;
+  status: "TRADING" | "POST_ONLY" | "CANCEL_ONLY" | "HALT" | "CLOSED" | "AUCTION";
+  priceScale: number;
+  quantityScale: number;
+  tickSize: string;
+  stepSize: string;
+  minNotional: string;
+  makerFee: string;
+  takerFee: string;
+}
+
+interface Props {
+  api: string;
+  onAction: OnAction;
+}
+
+export function AllMarketsButtons({ api, onAction, markets }: Props & { markets: Market[] }) {
+  return (
+    operator.may("RISK") && (
+      <>
+        {markets.some(({ status }) => status === "HALT") && (
+          <button type="button" class="small" onClick={() => onAction(actions.resumeAll(api))}>
+            {tOps("resumeAll")}
+          </button>
+        )}
+        <button type="button" class="small" id="halt-all" onClick={() => onAction(actions.haltAll(api))}>
+          {tOps("haltAll")}
+        </button>
+      </>
+    )
+  );
+}
+
+export function MarketButtons({ api, onAction, market: { symbol, status } }: Props & { market: Market }) {
+  const button = (text: string, to: "TRADING" | "CANCEL_ONLY" | "HALT") => (
+    <button type="button" class="small" onClick={() => onAction(actions.market(api, symbol, to))}>
+      {text}
+    </button>
+  );
+  return (
+    operator.may("RISK") && (
+      <>
+        {status === "TRADING" ? button(tOps("cancelOnly"), "CANCEL_ONLY") : button(tOps("resume"), "TRADING")}
+        {status !== "HALT" && button(tOps("halt"), "HALT")}
+      </>
+    )
+  );
+}
