@@ -93,6 +93,7 @@ lockstep_library(backup COLD DEPENDS lockstep_client)
 lockstep_library(planning COLD DEPENDS lockstep_engine lockstep_client lockstep_net_web fmt::fmt)
 lockstep_library(traffic COLD DEPENDS lockstep_client_sdk lockstep_auth fmt::fmt ZLIB::ZLIB)
 lockstep_library(feeder COLD DEPENDS lockstep_traffic)
+lockstep_library(demo COLD DEPENDS lockstep_traffic lockstep_engine lockstep_sequencer_journal lockstep_gateway_admin)
 lockstep_library(node COLD
   DEPENDS lockstep_engine lockstep_sequencer_journal lockstep_sequencer_aeron lockstep_market_data_streams lockstep_gateway_sbe lockstep_auth_service
   lockstep_gateway_binance lockstep_pages lockstep_edge lockstep_coordinator lockstep_backup tomlplusplus::tomlplusplus fmt::fmt)

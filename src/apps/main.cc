@@ -9,6 +9,7 @@ int main(int argc, char** argv) {
     lockstep::AddCapacityCommand(root, exit_code);
     lockstep::AddClusterCommand(root, exit_code);
     lockstep::AddCoordinatorCommand(root, exit_code);
+    lockstep::AddDemoCommand(root, exit_code);
     lockstep::AddDoctorCommand(root, exit_code);
     lockstep::AddEdgeCommand(root, exit_code);
     lockstep::AddExchangeCommand(root, exit_code);

@@ -184,10 +184,12 @@ Result<BotsSummary> RunBots(const BotsOptions& options, const std::atomic<bool>&
   return Bots(options, maker, taker, **maker_reports, *symbol).Run(stop);
 }
 
-std::string BotsSummary::ToText(const std::string& symbol) const {
+std::string BotsSummary::ToText(const std::string& symbol, int price_decimals) const {
   return fmt::format(
-      "{} in {:.0f} s: {} commands, {} trades, volume {:.5f}, price {:.2f} to {:.2f}, {} rejects\n",
-      symbol, seconds, commands, trades, volume, first_price, last_price, rejects);
+      "{} in {:.0f} s: {} commands, {} trades, volume {:.5f}, price {:.{}f} to {:.{}f}, {} "
+      "rejects\n",
+      symbol, seconds, commands, trades, volume, first_price, price_decimals, last_price,
+      price_decimals, rejects);
 }
 
 }  // namespace lockstep

@@ -33,7 +33,7 @@ struct BotsSummary {
   double last_price = 0;
   double seconds = 0;
 
-  [[nodiscard]] std::string ToText(const std::string& symbol) const;
+  [[nodiscard]] std::string ToText(const std::string& symbol, int price_decimals = 2) const;
 };
 
 // Runs until the time is up or `stop` is set, then cancels its quotes. Errors: see SpotApi

@@ -2,20 +2,17 @@
 below it, except for numbers. The recommended URLs must work although spot and the perpetual are both named BTCUSDT."""
 
 import asyncio
-import dataclasses
 import json
 import os
-import pathlib
 import re
 import subprocess
 import sys
-import time
 
 import ccxt.pro
 import pytest
+from demo_process import running_demo
 from documents import ROOT
-from exchange import LOCKSTEP, ccxt_at, replaced, wait_until
-from rest import Rest
+from exchange import LOCKSTEP, ccxt_at, replaced
 
 PAGES = {"README.md": "README.zh-CN.md", "docs/first-steps.md": "docs/first-steps.zh-CN.md"}
 ELLIPSIS = "…"
@@ -30,42 +27,10 @@ def blocks(name):
     return [(language, code, [line.strip() for line in output.splitlines()]) for language, code, output in found]
 
 
-@dataclasses.dataclass(frozen=True)
-class Demo:
-    address: str
-    keys_file: pathlib.Path
-
-    def keys(self, account):
-        return json.loads(self.keys_file.read_text())[account]
-
-
 @pytest.fixture(scope="module")
 def demo(tmp_path_factory):
-    """`./dev demo` on free ports, after both spot and the perpetual have traded."""
-    directory = tmp_path_factory.mktemp("demo")
-    output = directory / "output"
-    environment = os.environ | {"LOCKSTEP": LOCKSTEP, "DEMO_DATA": str(directory / "data"), "DEMO_HTTP_PORT": "0", "DEMO_SBE_PORT": "0"}
-    environment.pop("DEMO_SECONDS", None)
-    with output.open("w") as file:
-        process = subprocess.Popen(["./dev", "demo"], cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, stdout=file, stderr=subprocess.STDOUT)
-    try:
-        wait_until(lambda: process.poll() is not None or "Press Ctrl-C to stop." in output.read_text(), seconds=120)
-        text = output.read_text()
-        assert process.poll() is None, text
-        running = Demo(re.search(r"trade in your browser +http://(\S+)", text)[1], pathlib.Path(re.search(r"^ +keys +(.+\.json)", text, re.MULTILINE)[1]))
-        rest = Rest(running.address, running.keys("taker"))
-
-        def trades(path):
-            time.sleep(0.5)  # the bots share this address, and its rate limit
-            response = rest.call("GET", path, {"symbol": "BTCUSDT"})
-            return len(response.json()) if response.ok else 0
-
-        wait_until(lambda: trades("/api/v3/trades") > 10 and trades("/fapi/v1/trades") > 0, seconds=120)
+    with running_demo(tmp_path_factory.mktemp("demo")) as running:
         yield running
-    finally:
-        process.terminate()
-        code = process.wait(timeout=120)
-    assert code == 0, output.read_text()
 
 
 def address_table(name):

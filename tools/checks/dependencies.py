@@ -48,11 +48,12 @@ LIBRARIES = {
     "planning": "net/web protocol engine",
     "traffic": "protocol auth client",
     "feeder": "net protocol client traffic",
+    "demo": "protocol engine sequencer/journal client gateway/admin traffic",
     "node": "net net/web pages protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
             "auth_service relay edge coordinator backup liabilities",
     "apps": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
-            "auth_service backup planning traffic feeder liabilities liabilities/cut node",
+            "auth_service backup planning traffic feeder demo liabilities liabilities/cut node",
 }
 # The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
 # each other. Tests may include every layer of their library.

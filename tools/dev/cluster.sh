@@ -3,7 +3,7 @@
 source tools/dev/lib/processes.sh
 
 cluster() {  # [--keep]
-  local data first i
+  local data first auth i node_pids=()
   data=${CLUSTER_DATA:-build/cluster}
   use_program lockstep lockstep_class_archive
   if [ "${1:-}" != --keep ]; then
@@ -14,12 +14,16 @@ cluster() {  # [--keep]
   local http=("$first" $((first + 10)) $((first + 20)))
   trap stop_demo EXIT
   trap 'exit 130' INT TERM
+  auth=$(choose_port 8070)
+  start_auth "$auth" "$data"
   for i in 0 1 2; do
     cluster_settings "$i" "$data" "${http[@]}" >"$data/node$i.toml"
+    auth_settings "$auth" "$data" >>"$data/node$i.toml"
     start_process "$data/node$i.log" "$lockstep" node --dev --config "$data/node$i.toml"
+    node_pids+=("${demo_pids[-1]}")
   done
   for i in 0 1 2; do
-    await_ready "${demo_pids[$i]}" "$data/node$i.log"
+    await_ready "${node_pids[$i]}" "$data/node$i.log"
   done
   local deadline=$((SECONDS + 60))
   until "$lockstep" cluster --node "127.0.0.1:$first" status >"$data/status.txt" 2>&1 &&
@@ -27,7 +31,8 @@ cluster() {  # [--keep]
     [ "$SECONDS" -lt "$deadline" ] || { cat "$data/status.txt" >&2; fail "the nodes did not form a cluster within 60 s"; }
     sleep 0.2
   done
-  printf '\nA three-node cluster is running with BTCUSDT and ETHUSDT:\n\n'
+  start_bots "127.0.0.1:${http[0]},127.0.0.1:${http[1]},127.0.0.1:${http[2]}" "$data" "$data/keys"
+  printf '\nA three-node cluster is running, and bots trade BTCUSDT and ETHUSDT:\n\n'
   cat "$data/status.txt"
   cat <<TEXT
 
@@ -40,7 +45,7 @@ Try, in another terminal:
    build/release/lockstep cluster --node 127.0.0.1:$first status
    build/release/lockstep cluster --node 127.0.0.1:$first --keys $data/keys/dev-keys.json step-down
    build/release/lockstep cluster --node 127.0.0.1:$first --keys $data/keys/dev-keys.json snapshot
-   kill -9 ${demo_pids[0]}     # node 0: the others continue
+   kill -9 ${node_pids[0]}     # node 0: the others continue
    build/release/lockstep node --dev --config $data/node0.toml     # restarts it
 
 TEXT

@@ -12,15 +12,20 @@ clusters_settings() {  # name nodes member data http-ports…
     printf '[exchange]\nlisten = "127.0.0.1:%s"\nsbe = "127.0.0.1:%s"\ndata = "%s/node0"\nkeys = "%s/keys"\n' "$1" $(($1 + 1000)) "$data/$name" "$data"
   fi
   printf '\n[coordinator]\nservice = "127.0.0.1:%s"\ncluster = "%s"\n' "$coordinator" "$name"
-  printf '\n[auth]\nservice = "127.0.0.1:%s"\nsecret = "%s/feed-secret"\n' "$auth" "$data"
+  auth_settings "$auth" "$data"
+}
+
+# The Auth service does not know the keys of --dev, so finding customers by name needs one of its own keys. Nobody needs the password.
+create_operator() {  # data
+  head -c 24 /dev/urandom | base64 | "$lockstep" auth --data "$1/auth" user create demo-operator --operator >/dev/null
+  (umask 077 && "$lockstep" auth --data "$1/auth" key create demo-operator --permissions READ,ADMIN >"$1/operator-key.env")
 }
 
 start_clusters() {  # nodes data
   local nodes=$1 data=$2 name i port=$first kind=exchange addresses=() node_logs=()
   [ "$nodes" = 1 ] || kind=node
-  "$lockstep" auth feed-secret "$data/feed-secret"
-  start_process "$data/auth.log" "$lockstep" auth --data "$data/auth" serve --listen "127.0.0.1:$auth" --feed-secret "$data/feed-secret"
-  await_ready "${demo_pids[-1]}" "$data/auth.log"
+  start_auth "$auth" "$data"
+  create_operator "$data"
   local -A symbols=([A]=BTCUSDT [B]=ETHUSDT [C]=none)
   for name in A B C; do
     local http=("$port" $((port + 10)) $((port + 20)))
@@ -36,7 +41,8 @@ start_clusters() {  # nodes data
   for i in "${node_logs[@]}"; do
     await_ready "${i%% *}" "${i#* }"
   done
-  start_process "$data/coordinator.log" "$lockstep" coordinator --data "$data/coordinator" --keys "$data/keys" --listen "127.0.0.1:$coordinator"
+  start_process "$data/coordinator.log" "$lockstep" coordinator --data "$data/coordinator" --keys "$data/keys" --listen "127.0.0.1:$coordinator" \
+    --auth "127.0.0.1:$auth" --feed-secret "$data/feed-secret"
   await_ready "${demo_pids[-1]}" "$data/coordinator.log"
   local admin=("$lockstep" admin --http "127.0.0.1:$coordinator" --keys "$data/keys/dev-keys.json")
   for name in A B C; do
@@ -46,6 +52,7 @@ start_clusters() {  # nodes data
     done
     "${admin[@]}" cluster set "$name" "${of_cluster[@]}"
   done
+  "${admin[@]}" cluster custody A
   "${admin[@]}" symbol place BTCUSDT --id 1 --cluster A
   "${admin[@]}" symbol place ETHUSDT --id 2 --cluster B
   open_perpetual "$coordinator" "$data/keys" --id 3 --cluster C
@@ -73,7 +80,8 @@ clusters() {  # [3]
     sleep 0.1
   done
   printf 'time,price\n2026-01-01T00:00:00Z,60000\n2027-01-01T00:00:00Z,60000\n' >"$data/prices.csv"
-  start_perpetual "$edge" "$data" "$data/keys" "file:$data/prices.csv"
+  start_feeder "$edge" "$data" "$data/keys" "file:$data/prices.csv"
+  start_process "$data/perpetual-bots.log" "$lockstep" bots --http "127.0.0.1:$edge" --keys "$data/keys/dev-keys.json" --symbol BTCUSDT.P
   cat <<TEXT
 
 Three clusters are running: A trades BTCUSDT, B trades ETHUSDT, and bots trade the perpetual BTCUSDT.P on C.
@@ -81,6 +89,7 @@ Three clusters are running: A trades BTCUSDT, B trades ETHUSDT, and bots trade t
    one address for all   http://127.0.0.1:$edge/api/v3   http://127.0.0.1:$edge/fapi/v1   ws://127.0.0.1:$edge/stream?streams=btcusdt@trade/ethusdt@trade
    A, B, C               http://127.0.0.1:$first   http://127.0.0.1:$((first + 30))   http://127.0.0.1:$((first + 60))   (each redirects requests for the others' symbols)
    operate the clusters  http://127.0.0.1:$coordinator   (migrate a symbol between them)
+   operator console      http://127.0.0.1:$coordinator/ops   log in with the key in $data/operator-key.env
    partition map         http://127.0.0.1:$coordinator/coordinator/v1/map
    users and their keys  http://127.0.0.1:$auth/auth/v1
    keys                  $data/keys/dev-keys.json   (maker, taker, admin)

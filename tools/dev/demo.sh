@@ -9,6 +9,9 @@ demo() {  # [--keep]
     rm -rf "$data"
   fi
   mkdir -p "$data"
+  if [ -z "$(ls -A "$data")" ]; then
+    "$lockstep" demo history --data "$data"
+  fi
   http=${DEMO_HTTP_PORT:-$(choose_port 8080)}
   sbe=${DEMO_SBE_PORT:-$(choose_port 9001)}
   trap stop_demo EXIT
@@ -20,14 +23,15 @@ demo() {  # [--keep]
   # If a port was given as 0, the exchange has picked one.
   http=$(sed -n 's/^ready.* http=[^ ]*:\([0-9]*\).*/\1/p' "$data/exchange.log")
   sbe=$(sed -n 's/^ready.* sbe=[^ ]*:\([0-9]*\).*/\1/p' "$data/exchange.log")
-  start_process "$data/bots.log" "$lockstep" bots --http "127.0.0.1:$http" --keys "$data/dev-keys.json"
+  # The data of an older demo may have no perpetual.
   curl -sf "http://127.0.0.1:$http/fapi/v1/premiumIndex?symbol=BTCUSDT" >/dev/null ||
     open_perpetual "$http" "$data" >/dev/null
-  start_perpetual "$http" "$data" "$data" "binance:BTCUSDT@127.0.0.1:$http"
+  start_feeder "$http" "$data" "$data" "binance:BTCUSDT@127.0.0.1:$http"
+  start_bots "127.0.0.1:$http" "$data" "$data"
   start_custody "http://127.0.0.1:$http" "$data"
   cat <<TEXT
 
-Lockstep is running: bots trade BTCUSDT and its perpetual; ETHUSDT stays quiet.
+Lockstep is running: bots trade the spot markets and the perpetual, at simulated prices.
    trade in your browser  http://127.0.0.1:$http
    operator console       http://127.0.0.1:$http/ops
    REST                   http://127.0.0.1:$http/api/v3   Binance-compatible: docs/api.md
@@ -46,17 +50,18 @@ TEXT
   demo_commands "$sbe" "$http" "$data"
   echo
   if [ -z "${DEMO_SECONDS:-}" ]; then
-    echo "Press Ctrl-C to stop."
     trap 'stop_demo; demo_summary "$data"; exit 0' INT TERM
+    echo "Press Ctrl-C to stop."
     wait "$exchange" || fail "the exchange exited unexpectedly; its output is in $data/exchange.log"
     return
   fi
   demo_wait "$exchange" "$data"
   for pid in "${demo_pids[@]}"; do
-    kill -0 "$pid" 2>/dev/null || { cat "$data"/{bots,feeder,perpetual-bots,custody,customer}.log >&2; fail "one of the demo's clients exited unexpectedly"; }
+    kill -0 "$pid" 2>/dev/null || { cat "$data"/{bots,feeder,custody,customer}.log >&2; fail "one of the demo's clients exited unexpectedly"; }
   done
   stop_demo
   demo_summary "$data"
+  grep -q ' [1-9][0-9]* trades, ' "$data/bots.log" || fail "nothing was traded"
 }
 
 dev_admin_key() {  # data field
@@ -71,17 +76,13 @@ start_custody() {  # url data
   start_process "$2/customer.log" examples/custody/play_customer.py "$1" "$2" loop
 }
 
-# Prints the bots' last lines, which summarize their orders and trades. The perpetual opens after 5 s.
+# Prints the bots' last lines, which summarize their orders and trades in each market.
 demo_summary() {  # data
-  local line
-  line=$(grep ' trades, ' "$1/bots.log" | tail -n 1) || { cat "$1/bots.log" >&2; fail "the bots printed no summary"; }
+  local lines
+  lines=$(grep ' trades, ' "$1/bots.log") || { cat "$1/bots.log" >&2; fail "the bots printed no summary"; }
   echo
-  echo "Summary: $line"
-  sed 's/^/         /' "$1/perpetual-bots.log"
+  sed '1s/^/Summary: /; 2,$s/^/         /' <<<"$lines"
   echo "         custody: $(grep -c ' credited: ' "$1/custody.log") deposits, $(grep -c ' paid: ' "$1/custody.log") withdrawals"
-  case $line in
-    *' 0 trades,'*) fail "nothing was traded" ;;
-  esac
 }
 
 demo_wait() {  # pid data

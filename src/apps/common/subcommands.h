@@ -18,6 +18,7 @@ void AddBotsCommand(CLI::App& root, int& exit_code);
 void AddCapacityCommand(CLI::App& root, int& exit_code);
 void AddClusterCommand(CLI::App& root, int& exit_code);
 void AddCoordinatorCommand(CLI::App& root, int& exit_code);
+void AddDemoCommand(CLI::App& root, int& exit_code);
 void AddDoctorCommand(CLI::App& root, int& exit_code);
 void AddEdgeCommand(CLI::App& root, int& exit_code);
 void AddExchangeCommand(CLI::App& root, int& exit_code);

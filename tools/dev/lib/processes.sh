@@ -47,14 +47,14 @@ run_until_stopped() {  # command…
   wait
 }
 
-await_ready() {  # pid log
+await_ready() {  # pid log [name]
   local deadline=$((SECONDS + 60))
   until grep -q '^ready' "$2"; do
     if ! kill -0 "$1" 2>/dev/null; then
       cat "$2" >&2
-      fail "the exchange exited before it was ready"
+      fail "${3:-the exchange} exited before it was ready"
     fi
-    [ "$SECONDS" -lt "$deadline" ] || fail "the exchange was not ready within 60 s; its output is in $2"
+    [ "$SECONDS" -lt "$deadline" ] || fail "${3:-the exchange} was not ready within 60 s; its output is in $2"
     sleep 0.1
   done
 }
@@ -74,13 +74,29 @@ open_perpetual() {  # port keys [symbol-create-option…]
 }
 
 # All three feeds read the same source here. In production, each would read a different venue.
-start_perpetual() {  # port data keys source
+start_feeder() {  # port data keys source
   local feeds=() account
   for account in 901 902 903; do
     feeds+=(--feed "$3/feed-$account.json" "$4")
   done
   start_process "$2/feeder.log" "$lockstep" feeder --http "127.0.0.1:$1" --symbol BTCUSDT.P "${feeds[@]}"
-  start_process "$2/perpetual-bots.log" "$lockstep" bots --http "127.0.0.1:$1" --keys "$3/dev-keys.json" --symbol BTCUSDT.P
+}
+
+# Returns when the bots have sent their first quotes.
+start_bots() {  # addresses data keys
+  start_process "$2/bots.log" "$lockstep" demo trade --http "$1" --keys "$3/dev-keys.json"
+  await_ready "${demo_pids[-1]}" "$2/bots.log" "the bots' process"
+}
+
+# Nodes and edges on this machine relay their visitors' requests, so the service trusts them as proxies.
+start_auth() {  # port data
+  [ -f "$2/feed-secret" ] || "$lockstep" auth feed-secret "$2/feed-secret"
+  start_process "$2/auth.log" "$lockstep" auth --data "$2/auth" serve --listen "127.0.0.1:$1" --feed-secret "$2/feed-secret" --trusted-proxies 127.0.0.1
+  await_ready "${demo_pids[-1]}" "$2/auth.log" "the Auth service"
+}
+
+auth_settings() {  # port data
+  printf '\n[auth]\nservice = "127.0.0.1:%s"\nsecret = "%s/feed-secret"\n' "$1" "$2"
 }
 
 cluster_settings() {  # member data http-port0 http-port1 http-port2
