@@ -48,6 +48,13 @@ export class Exchange {
     return Exchange.startAt("127.0.0.1:0", directory, ...extraOptions);
   }
 
+  /** Like `start`, but with the demo's generated trades of the last `days`. */
+  static async startWithPast(days: number): Promise<Exchange> {
+    const directory = mkdtempSync(join(tmpdir(), "lockstep-web-"));
+    execFileSync(LOCKSTEP, ["demo", "history", "--data", directory, "--days", String(days)]);
+    return Exchange.startAt("127.0.0.1:0", directory, "--dev-feeds");
+  }
+
   /** Like `start`, but on IPv6 and with a self-signed certificate. */
   static async startSecure(): Promise<Exchange> {
     const directory = mkdtempSync(join(tmpdir(), "lockstep-web-"));
@@ -282,7 +289,9 @@ export class Cluster {
 
   private run(node: number, settings: string): void {
     const log = openSync(join(this.directory, `node${node}.log`), "a");
-    const child = spawn(LOCKSTEP, ["node", "--dev", "--dev-feeds", "--config", settings], { stdio: ["ignore", log, log] });
+    const child = spawn(LOCKSTEP, ["node", "--dev", "--dev-feeds", "--config", settings], {
+      stdio: ["ignore", log, log],
+    });
     closeSync(log);
     child.once("exit", () => this.killed.has(node) || this.run(node, settings));
     this.nodes[node] = child;

@@ -6,7 +6,8 @@ import { Exchange } from "./exchange.ts";
 
 const CHANGES_PER_SECOND = 1_000;
 const SECONDS = 10;
-const LEVELS = 200;
+const LEVELS = 40;
+const RESTING_ORDERS = 100;
 
 const exchange = await Exchange.start();
 const { apiKey, apiSecret } = exchange.key("maker");
@@ -15,22 +16,24 @@ await new Promise((done) => {
   socket.onopen = done;
 });
 let responses = 0;
-socket.onmessage = () => responses++;
+socket.onmessage = ({ data }) => {
+  responses += JSON.parse(data).status === 200 ? 1 : 0;
+};
 
-/** Alternately places and cancels an order, so that every request changes the book. */
+/** Alternately places an order and cancels an older one, so that the visible levels keep changing. */
 function sendRequest(number: number): void {
   const isNew = number % 2 === 0;
   const level = Math.floor(number / 2) % LEVELS;
   const order = {
     newClientOrderId: `level-${number / 2}`,
-    price: String(59_900 - level),
-    quantity: "0.01",
-    side: "BUY",
+    price: String(level % 2 === 0 ? 59_999 - level : 60_000 + level),
+    quantity: `0.0${10 + (number % 89)}`,
+    side: level % 2 === 0 ? "BUY" : "SELL",
     timeInForce: "GTC",
     type: "LIMIT",
   };
   const parameters: Record<string, string | number> = {
-    ...(isNew ? order : { origClientOrderId: `level-${(number - 1) / 2}` }),
+    ...(isNew ? order : { origClientOrderId: `level-${(number - 1) / 2 - RESTING_ORDERS}` }),
     apiKey,
     symbol: "BTCUSDT",
     timestamp: Date.now(),
@@ -51,7 +54,24 @@ await page.waitForSelector('body[data-state="connected"]');
 const paint = await page.evaluate(
   () => performance.getEntriesByName("first-contentful-paint")[0]?.startTime ?? Number.NaN,
 );
+await page.waitForSelector("canvas");
+await page.waitForTimeout(1_000); // the chart's first drawing belongs to the page load
+const bytes = await page.evaluate(() =>
+  (performance.getEntries() as PerformanceResourceTiming[])
+    .filter(({ entryType, name }) => entryType === "navigation" || name.includes("/assets/"))
+    .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0),
+);
 await browser.startTracing(page, { categories: ["devtools.timeline", "toplevel"] });
+const longestFrame = page.evaluate(async (durationMs) => {
+  const start = await new Promise(requestAnimationFrame);
+  let longest = 0;
+  for (let last = start; last - start < durationMs; ) {
+    const now = await new Promise(requestAnimationFrame);
+    longest = Math.max(longest, now - last);
+    last = now;
+  }
+  return longest;
+}, SECONDS * 1_000);
 const startedAt = performance.now();
 for (let sent = 0; performance.now() - startedAt < SECONDS * 1_000; ) {
   for (; sent < ((performance.now() - startedAt) / 1_000) * CHANGES_PER_SECOND; sent++) {
@@ -74,7 +94,8 @@ const outermost = trace.traceEvents.filter(
   ({ name, pid, tid }) => name === "ThreadControllerImpl::RunTask" && pid === drawn?.pid && tid === drawn.tid,
 );
 const busy = outermost.reduce((sum, { tdur }) => sum + (tdur ?? 0), 0) / 1e6 / SECONDS;
-console.log(`first paint after ${paint.toFixed(0)} ms`);
+console.log(`first paint after ${paint.toFixed(0)} ms; ${Math.round(bytes / 1_000)} KB compressed`);
+console.log(`longest frame: ${(await longestFrame).toFixed(0)} ms`);
 console.log(`${Math.round(responses / SECONDS)} updates per second`);
 console.log(`longest task of the page: ${Math.max(...tasks).toFixed(1)} ms of CPU time`);
 console.log(`the page uses ${(busy * 100).toFixed(0)} % of a core`);

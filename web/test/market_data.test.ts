@@ -14,7 +14,6 @@ let page: Page;
 const browserErrors: string[] = [];
 
 const DESKTOP = { width: 1440, height: 900 };
-const HOUR_MS = 3_600_000;
 
 function place(who: "maker" | "taker", name: string, side: string, price: string, quantity = "0.1") {
   const path = name.endsWith(".P") ? "/fapi/v1/order" : "/api/v3/order";
@@ -202,43 +201,6 @@ test("the header shows the mark, the funding and the open interest, on a phone t
       assert.ok(isUncovered, `${selector} at ${size.width} px`);
     }
   }
-});
-
-test("the chart has moving averages and volume, and scrolls back to the first candle", async () => {
-  // A new exchange has no past, so the test supplies 700 hours that end at the real price.
-  const now = Date.now() - (Date.now() % HOUR_MS);
-  const rows = Array.from({ length: 700 }, (_, index) => {
-    const age = 699 - index;
-    const close = age < 30 ? 60_000 : 48_000 + index;
-    return [now - age * HOUR_MS, ...[close - 50, close + 100, close - 100, close, 5].map(String)] as const;
-  });
-  await page.route(/klines.*interval=1h/, (route) => {
-    const query = new URL(route.request().url()).searchParams;
-    const end = Number(query.get("endTime") ?? now);
-    return route.fulfill({ json: rows.filter(([time]) => time <= end).slice(-Number(query.get("limit"))) });
-  });
-  const older = /klines.*endTime/;
-  await page.route(older, fail);
-  await page.click("#chart .tabs :text('1h')");
-  await expectText(page, ".chart-legend", /Vol \d.*MA\(7\) 60,000.00\s+MA\(25\) 60,000.00\s+MA\(99\) 52,/s);
-  const dragUntil = (text: RegExp) =>
-    until(async () => {
-      await page.mouse.move(50, 400);
-      await page.mouse.down();
-      await page.mouse.move(650, 400, { steps: 6 });
-      await page.mouse.up();
-      await page.mouse.move(640, 400);
-      return text.test(await textOf("#chart"));
-    });
-  await dragUntil(/Could not load/);
-  await page.unroute(older);
-  await allReady();
-  await dragUntil(/C 48,0\d\d.00/);
-  await page.click("#latest");
-  await page.waitForSelector("#latest", { state: "detached" });
-  await page.click("#show-averages");
-  await page.waitForSelector(".averages", { state: "detached" });
-  await page.click("#show-averages");
 });
 
 test("a position's entry and liquidation prices are lines on its own chart only", async () => {

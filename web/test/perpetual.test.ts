@@ -255,11 +255,6 @@ test("trades, orders, realised PnL and funding have dates, and a failed list is 
   await tab("orders");
   await expectPanel(/\d{4}-\d\d-\d\d.*Cancelled.*Filled.*Expired.*Triggered/s);
   await expectAccessible();
-  // Funding falls due only on the hour, so this response is made up.
-  const payment = { tranId: 1, income: "-0.60000000", time: Date.UTC(2026, 4, 1, 8) };
-  await page.route(/incomeType=FUNDING_FEE/, (route) => route.fulfill({ json: [payment] }));
-  await tab("funding");
-  await expectPanel(/2026-05-01\s08:00:00\s+BTC\/USDT Perp\s+−0.6000 USDT/);
   await tab("realised");
   await expectPanel(/\d{4}-\d\d-\d\d.*Total of these rows −90.0000 USDT/s);
 });

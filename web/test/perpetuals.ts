@@ -31,11 +31,11 @@ export class Perpetuals {
     await this.feeding;
   }
 
-  async list(base: string, price: number, takerFee: string, tiers: string): Promise<void> {
+  async list(base: string, price: number, takerFee: string, tiers: string, more = ""): Promise<void> {
     const name = `${base}USDT.P`;
     for (const command of [
       `symbol create ${name} --base ${base} --quote USDT --price-scale 2 --quantity-scale 3 --taker-fee ${takerFee}`,
-      `contract set ${name} --feeds ${FEEDS} --fund ${2000 + this.prices.size} --mark ${price} --tiers ${tiers}`,
+      `contract set ${name} --feeds ${FEEDS} --fund ${2000 + this.prices.size} --mark ${price} --tiers ${tiers} ${more}`,
     ]) {
       const options = [
         "--http",
@@ -43,7 +43,7 @@ export class Perpetuals {
         "--keys",
         join(this.keyDirectory, "dev-keys.json"),
       ];
-      await promisify(execFile)(LOCKSTEP, ["admin", ...options, ...command.split(" ")]);
+      await promisify(execFile)(LOCKSTEP, ["admin", ...options, ...command.trim().split(" ")]);
     }
     this.prices.set(`${base}USDT`, price);
   }
@@ -142,7 +142,7 @@ export class Perpetuals {
     }
   }
 
-  private async postPrices(): Promise<void> {
+  async postPrices(): Promise<void> {
     for (const [symbol, price] of this.prices) {
       const address = await this.leader();
       for (const { apiKey, secretKey } of FEEDS.map((feed) => this.read(`feed-${feed}`))) {
