@@ -17,7 +17,7 @@ import { market } from "../market/market.ts";
 import { drawLines } from "./chart_lines.ts";
 import { AVERAGE_PERIODS, priceFormat, readColours } from "./chart_style.ts";
 
-const RIGHT_OFFSET = 4; // in candles
+const RIGHT_OFFSET = 12; // in candles; leaves room for the labels of order lines
 const MIN_BAR_SPACING = 8;
 const MAX_BAR_SPACING = 18;
 /** Older candles load when fewer than this are left of the view, so that the longest average reaches the edge. */
