@@ -50,11 +50,15 @@ nav:
   - Overview:
       - Introduction: README.md
       - docs/first-steps.md
+      - docs/demo.md
       - docs/concepts.md
       - docs/glossary.md
       - CHANGELOG.md
   - Trade:
       - Web UI: docs/web.md
+      - Futures in the web UI: docs/web-futures.md
+      - The wallet page: docs/web-wallet.md
+      - The operations page: docs/web-ops.md
       - API: docs/api.md
       - docs/futures.md
       - docs/feeder.md
