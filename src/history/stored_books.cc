@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/threads/yield_counter.h"
 #include "history/blocks/ledger_chunk.h"
 #include "history/completeness.h"
 #include "history/folds/book_totals.h"
@@ -32,6 +33,7 @@ Status FillStatement(const HistoryStore& store, const StatementQuery& query, Sta
   HistoryCursor chunks(store, prefix);
   std::vector<LedgerRow> rows;
   std::size_t seeks = 0;
+  YieldCounter yields;
   const auto seek = [&] {
     if (++seeks > kMaxSeeksPerPage) {
       page.next = {.from = from, .last_position = page.last_position};
@@ -57,6 +59,7 @@ Status FillStatement(const HistoryStore& store, const StatementQuery& query, Sta
         return Status::Ok();
       }
       page.rows.push_back(std::move(*row));
+      yields.Step();
     }
     if (row == rows.end()) {
       has = chunks.Next();

@@ -16,6 +16,7 @@
 #include "base/int128.h"
 #include "base/power_of_ten.h"
 #include "base/strong_id.h"
+#include "base/threads/yield_counter.h"
 #include "base/time_units.h"
 #include "gateway/ledger/csv_writer.h"
 #include "lockstep_sbe/LedgerBook.h"
@@ -74,11 +75,13 @@ std::string_view SymbolNameIn(const LedgerSource& source, SymbolId id) {
 }  // namespace
 
 std::string StatementJson(const LedgerSource& source, const StatementPage& page) {
+  YieldCounter yields;
   return JsonObject([&](JsonWriter& json) {
     json.Field("cluster", source.cluster);
     json.Field("complete", source.is_complete);
     json.Field("position", page.last_position);
     json.ObjectsField("rows", page.rows, [&](const LedgerRow& row) {
+      yields.Step();
       const AssetInfo& asset = *source.reference.FindAsset(row.asset);
       json.TimeField("time", row.id.time_ns);
       json.Field("position", row.id.log_position);
@@ -110,7 +113,9 @@ std::string StatementCsv(const LedgerSource& source, const StatementPage& page, 
   text.reserve((page.rows.size() + 1) * kUsualCsvLineBytes);
   CsvWriter csv(text);
   IsoTimes times;
+  YieldCounter yields;
   for (const LedgerRow& row : page.rows) {
+    yields.Step();
     const AssetInfo& asset = *source.reference.FindAsset(row.asset);
     csv.Name(source.cluster).Plain(times.Of(row.id.time_ns));
     csv.Number(row.id.log_position).Number(row.id.index).Number(row.id.account);
