@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "gateway/admin/actions/admin_requests.h"
 #include "protocol/contracts.h"
 
 namespace lockstep {
