@@ -47,6 +47,18 @@ function sendRequest(number: number): void {
   socket.send(JSON.stringify({ id: number, method, params: { ...parameters, signature } }));
 }
 
+let requests = 0;
+
+async function updateBook(): Promise<void> {
+  const startedAt = performance.now();
+  for (let sent = 0; performance.now() - startedAt < SECONDS * 1_000; ) {
+    for (; sent < ((performance.now() - startedAt) / 1_000) * CHANGES_PER_SECOND; sent++) {
+      sendRequest(requests++);
+    }
+    await new Promise((done) => setTimeout(done, 5));
+  }
+}
+
 const browser = await startBrowser();
 const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
 await page.goto(exchange.address);
@@ -61,7 +73,6 @@ const bytes = await page.evaluate(() =>
     .filter(({ entryType, name }) => entryType === "navigation" || name.includes("/assets/"))
     .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0),
 );
-await browser.startTracing(page, { categories: ["devtools.timeline", "toplevel"] });
 const longestFrame = page.evaluate(async (durationMs) => {
   const start = await new Promise(requestAnimationFrame);
   let longest = 0;
@@ -72,13 +83,10 @@ const longestFrame = page.evaluate(async (durationMs) => {
   }
   return longest;
 }, SECONDS * 1_000);
-const startedAt = performance.now();
-for (let sent = 0; performance.now() - startedAt < SECONDS * 1_000; ) {
-  for (; sent < ((performance.now() - startedAt) / 1_000) * CHANGES_PER_SECOND; sent++) {
-    sendRequest(sent);
-  }
-  await new Promise((done) => setTimeout(done, 5));
-}
+await Promise.all([longestFrame, updateBook()]);
+// Tracing costs frames, so CPU time is measured in a second round.
+await browser.startTracing(page, { categories: ["devtools.timeline", "toplevel"] });
+await updateBook();
 interface Span {
   name: string;
   pid: number;
@@ -96,7 +104,7 @@ const outermost = trace.traceEvents.filter(
 const busy = outermost.reduce((sum, { tdur }) => sum + (tdur ?? 0), 0) / 1e6 / SECONDS;
 console.log(`first paint after ${paint.toFixed(0)} ms; ${Math.round(bytes / 1_000)} KB compressed`);
 console.log(`longest frame: ${(await longestFrame).toFixed(0)} ms`);
-console.log(`${Math.round(responses / SECONDS)} updates per second`);
+console.log(`${Math.round(responses / (2 * SECONDS))} updates per second`);
 console.log(`longest task of the page: ${Math.max(...tasks).toFixed(1)} ms of CPU time`);
 console.log(`the page uses ${(busy * 100).toFixed(0)} % of a core`);
 socket.close();
