@@ -66,6 +66,8 @@ apt_install() {  # package…
 apt_unpack() {  # package:program…
   local home=$PWD/build/programs entry packages=() plan archive
   for entry in "$@"; do packages+=("$(apt_name "${entry%:*}")"); done
+  # The browser reads its resources from its own directory, so a copy that the system has installed is of no use to it.
+  [[ " ${packages[*]} " != *" chromium-headless-shell "* ]] || packages+=(chromium-common)
   plan=$({ apt_plan "${packages[@]}" && printf '%s\n' "${packages[@]}"; } | sort -u)
   # shellcheck disable=SC2086  # package names
   say "unpacking into build/programs: ${packages[*]}; $(wc -l <<<"$plan") packages including dependencies, $(apt_sizes $plan)"
