@@ -15,6 +15,7 @@
 #include "base/smooth_clock.h"
 #include "base/time_units.h"
 #include "node/cluster/cluster_survey.h"
+#include "node/config/network_path.h"
 #include "node/recovery/restart.h"
 #include "protocol/rules.h"
 #include "protocol/text/json_writer.h"
@@ -34,6 +35,7 @@ constexpr std::int64_t kReportIntervalNs = 5 * kNsPerSecond;
 constexpr std::int64_t kWatchIntervalNs = 100 * kNsPerMs;
 // Longer than an election takes, even if its first round fails.
 constexpr std::int64_t kLeaderlessNs = 5 * kNsPerSecond;
+constexpr std::int64_t kHoldAfterCopyNs = 60 * kNsPerSecond;
 constexpr int kDivergedExit = 5;
 constexpr int kReseedExit = 6;
 
@@ -61,6 +63,7 @@ const char* Name(Role role) {
 
 ClusterNode::ClusterNode(const Parts& parts)
     : parts_(parts),
+      links_(InspectMemberLinks(parts.config)),
       peers_(MembersOf(parts.config, false), parts.clock),
       backup_({.data_directory = parts.config.data_directory,
                .origin = fmt::format("member {} of a cluster", parts.config.member),
@@ -79,7 +82,18 @@ ClusterNode::ClusterNode(const Parts& parts)
       healed_(ReadHealRecord(parts.config.data_directory).value_or(HealRecord()).healed),
       led_ns_(parts.clock.MonotonicNs()),
       // The sequencer reports an unreadable file.
-      log_base_(ReadLogBase(parts.config.data_directory).value_or(0)) {}
+      log_base_(ReadLogBase(parts.config.data_directory).value_or(0)),
+      log_feed_({.config = parts.config,
+                 .clock = parts.clock,
+                 .driver = parts.driver,
+                 .sequencer = parts.sequencer,
+                 .log_base = log_base_,
+                 .cluster_id = [this] { return recovery_.cluster_id(); },
+                 .is_serving_follower =
+                     [this] {
+                       return std::string_view(phase_.load()) == "serving" &&
+                              parts_.sequencer.role() == Role::kFollower;
+                     }}) {}
 
 void ClusterNode::Start() {
   if (const Status enough = CheckSocketBuffers(); !enough.ok()) {
@@ -87,22 +101,26 @@ void ClusterNode::Start() {
   }
   peers_.Start([this](std::int32_t member) { parts_.sequencer.ReportExit(member); });
   backup_.Start();
+  log_feed_.Start();
 }
 
 void ClusterNode::BeginStop() {
   SetPhase("stopping");
   backup_.Stop();
+  log_feed_.Stop();
   peers_.PollFaster();
 }
 
 void ClusterNode::Stop() {
   backup_.Stop();
+  log_feed_.Stop();
   peers_.Stop();
 }
 
 std::optional<NodeStatus> ClusterNode::OtherLeader() const {
   for (NodeStatus& peer : Peers()) {
-    if (peer.takes_commands) {
+    // A fenced leader takes no commands.
+    if (peer.takes_commands || (peer.role == "leader" && peer.leader == peer.member)) {
       return std::move(peer);
     }
   }
@@ -200,7 +218,7 @@ void ClusterNode::AwaitCatchUp(std::int64_t give_up_ns) {
     }
     const bool has_caught_up =
         parts_.driver.applied_position() >= (leader ? leader->applied : recorded_at_start_) ||
-        parts_.leadership.ingress_epoch() != Leadership::kNoIngressEpoch;
+        parts_.leadership.leader() == parts_.config.member;
     if (has_caught_up && !recovery_.is_in_doubt()) {
       // Persist that the log is no longer in doubt before the node reports ready.
       return recovery_.Step(Peers(), RequireLeader().ok());
@@ -286,6 +304,7 @@ std::string ClusterNode::StatusJson() const {
   status.history_sums = parts_.history.trail().Recent();
   status.round_trip_ns = peers_.LongestRoundTripNs(kFreshNs);
   status.is_direct = IsReachedDirectly(parts_.config);
+  status.links = links_;
   return ToJson(status);
 }
 
@@ -405,9 +424,14 @@ void ClusterNode::PurgeIfDue() {
   if (parts_.sequencer.log_start() < 0) {
     return parts_.sequencer.FindLogStart();
   }
+  // Whoever has fetched a copy asks for the log after it next.
+  if (backup_.WasUsedWithin(std::min(kHoldAfterCopyNs, parts_.config.absence_limit_ns))) {
+    return;
+  }
   std::vector<LogNeed> needs = peers_.LogNeeds();
   needs.push_back({.older_snapshot = parts_.sequencer.older_snapshot_position()});
-  const std::int64_t position = PurgeablePosition(needs, parts_.config.absence_limit_ns);
+  const std::int64_t position =
+      std::min(PurgeablePosition(needs, parts_.config.absence_limit_ns), log_feed_.NeededFrom());
   // Only whole segments can be removed.
   if (parts_.config.absence_limit_ns != 0 && position > purged_for_ &&
       position - parts_.sequencer.log_start() >=

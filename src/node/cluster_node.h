@@ -26,6 +26,7 @@
 #include "history/history_recorder.h"
 #include "net/web/metrics.h"
 #include "node/cluster/cluster_rules.h"
+#include "node/cluster/log_feed.h"
 #include "node/config/exchange_config.h"
 #include "node/recovery/history_watch.h"
 #include "node/recovery/node_backup.h"
@@ -109,6 +110,7 @@ class ClusterNode final : public ClusterControl {
     backup_.Read(std::move(file), offset, std::move(done));
   }
   [[nodiscard]] Status EndBackup() override;
+  [[nodiscard]] LogService* log_service() override { return &log_feed_; }
 
  private:
   [[noreturn]] void HealOrExit(const std::string& why, std::span<const NodeStatus> others) const;
@@ -129,6 +131,7 @@ class ClusterNode final : public ClusterControl {
   bool Purge(std::int64_t position);
 
   const Parts parts_;
+  const MemberLinks links_;
   PeerWatcher peers_;
   NodeBackup backup_;
   ClusterRules rules_;
@@ -150,6 +153,7 @@ class ClusterNode final : public ClusterControl {
   std::int64_t log_base_ = 0;
   std::int64_t recorded_at_start_ = 0;
   Verdict last_verdict_ = Verdict::kAgrees;
+  LogFeed log_feed_;
 };
 
 }  // namespace lockstep

@@ -13,6 +13,16 @@
 
 namespace lockstep {
 
+// The committed log, for a standby or a continuous backup (docs/formats/backup.md).
+class LogService {
+ public:
+  virtual ~LogService() = default;
+
+  // Calls `done` with the response's body, on any thread.
+  virtual void Read(std::int64_t from, std::string reader,
+                    std::function<void(Result<std::string>)> done) = 0;
+};
+
 class ClusterControl {
  public:
   virtual ~ClusterControl() = default;
@@ -57,6 +67,9 @@ class ClusterControl {
   virtual void ReadBackup(std::string file, std::int64_t offset, BytesDone done) = 0;
   // Ends the backup after it has been fetched.
   [[nodiscard]] virtual Status EndBackup() = 0;
+
+  // Null if the node does not serve its log.
+  [[nodiscard]] virtual LogService* log_service() { return nullptr; }
 };
 
 }  // namespace lockstep

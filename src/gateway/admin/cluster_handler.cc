@@ -86,6 +86,20 @@ void ShowBackup(ClusterControl& control, IoThread& /*trading*/, ParameterReader&
 
 // Another thread reads the file. The response is sent on this loop, because only the loop may
 // destroy the responder.
+ClusterControl::BytesDone BytesSender(IoThread& trading, std::shared_ptr<HttpResponder> responder) {
+  return [&trading, responder = std::move(responder)](Result<std::string> bytes) mutable {
+    trading.Post([responder = std::move(responder), bytes = std::move(bytes)]() mutable {
+      if (!bytes) {
+        return AuditedActions::Reject(*responder, AuditedActions::ErrorOf(bytes.error()));
+      }
+      HttpReply reply;
+      reply.body = std::move(*bytes);
+      reply.content_type = "application/octet-stream";
+      responder->Send(std::move(reply));
+    });
+  };
+}
+
 void SendBackupData(ClusterControl& control, IoThread& trading, ParameterReader& reader,
                     const std::shared_ptr<HttpResponder>& responder) {
   std::string file(reader.Mandatory("file"));
@@ -94,19 +108,22 @@ void SendBackupData(ClusterControl& control, IoThread& trading, ParameterReader&
   if (reader.failed()) {
     return AuditedActions::Reject(*responder, *reader.error());
   }
-  control.ReadBackup(
-      std::move(file), offset,
-      [&trading, responder = responder](Result<std::string> bytes) mutable {
-        trading.Post([responder = std::move(responder), bytes = std::move(bytes)]() mutable {
-          if (!bytes) {
-            return AuditedActions::Reject(*responder, AuditedActions::ErrorOf(bytes.error()));
-          }
-          HttpReply reply;
-          reply.body = std::move(*bytes);
-          reply.content_type = "application/octet-stream";
-          responder->Send(std::move(reply));
-        });
-      });
+  control.ReadBackup(std::move(file), offset, BytesSender(trading, responder));
+}
+
+void SendLog(ClusterControl& control, IoThread& trading, ParameterReader& reader,
+             const std::shared_ptr<HttpResponder>& responder) {
+  const std::int64_t from = reader.MandatoryInteger("from");
+  std::string name(reader.Mandatory("reader"));
+  reader.CheckAllRead();
+  if (reader.failed()) {
+    return AuditedActions::Reject(*responder, *reader.error());
+  }
+  LogService* const log = control.log_service();
+  if (log == nullptr) {
+    return AuditedActions::Reject(*responder, MakeRouteError(""));
+  }
+  log->Read(from, std::move(name), BytesSender(trading, responder));
 }
 
 }  // namespace
@@ -135,6 +152,7 @@ void ClusterHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResp
       ReadEndpoint{.path = "/cluster/v1/backup", .name = "READ_BACKUP", .respond = &ShowBackup},
       ReadEndpoint{
           .path = "/cluster/v1/backup/data", .name = "READ_BACKUP", .respond = &SendBackupData},
+      ReadEndpoint{.path = "/cluster/v1/log", .name = "READ_LOG", .respond = &SendLog},
   };
   if (request.path() == kStatusPath) {
     if (request.method() != HttpMethod::kGet) {

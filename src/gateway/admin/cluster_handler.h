@@ -11,6 +11,7 @@
 //   POST /cluster/v1/backup/end  confirms that the backup has been fetched
 //   GET  /cluster/v1/backup      signed, kPermissionAdmin: the backup's state and manifest
 //   GET  /cluster/v1/backup/data file, offset: a chunk of a backup file
+//   GET  /cluster/v1/log         from, reader: a chunk of the committed log
 //
 // These requests concern the node that receives them, so none is redirected.
 //

@@ -23,6 +23,7 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kMebibyte = 1 << 20;
+constexpr std::int64_t kLastPort = UINT16_MAX - kAeronPortsPerMember;
 
 struct Key {
   std::string_view section;
@@ -127,8 +128,8 @@ std::function<std::string(const toml::node&)> Origins(AllowedOrigins& origins) {
 }
 
 std::string ReadMember(const toml::table& table, ClusterMember& member) {
-  constexpr std::array<std::string_view, 5> kNames = {"id", "host", "port", "rest", "sbe"};
-  constexpr std::int64_t kLastPort = 65'535 - kAeronPortsPerMember;
+  constexpr std::array<std::string_view, 6> kNames = {"id",   "host", "port",
+                                                      "rest", "sbe",  "peer_port"};
   std::array<const toml::node*, kNames.size()> values{};
   std::string all = "a list of tables with id (0 to 100), host, port (1 to " +
                     std::to_string(kLastPort) + "), rest and sbe (address:port)";
@@ -158,6 +159,11 @@ std::string ReadMember(const toml::table& table, ClusterMember& member) {
   if (!host) {
     return all + "; of member " + std::to_string(*id) + " host: " + host.error().message();
   }
+  const std::int64_t peer_port = number(5).value_or(0);
+  if (values[5] != nullptr && (peer_port < 1 || peer_port > UINT16_MAX)) {
+    return all + "; peer_port is optional, from 1 to 65535";
+  }
+  member.peer_port = static_cast<std::uint16_t>(peer_port);
   member.id = static_cast<std::int32_t>(*id);
   member.host = *host;
   member.port = static_cast<std::uint16_t>(*port);
@@ -247,8 +253,12 @@ std::function<std::string(const toml::node&)> Threads(bool& dedicated) {
 
 // Replicated containers share one settings file. Compose and Kubernetes name them lockstep-0,
 // lockstep-1…
-std::function<std::string(const toml::node&)> OwnMember(std::int32_t& member) {
-  return [&member](const toml::node& node) -> std::string {
+std::function<std::string(const toml::node&)> OwnMember(ExchangeConfig& config) {
+  return [&config](const toml::node& node) -> std::string {
+    config.is_standby = node.value_exact<std::string>() == "standby";
+    if (config.is_standby) {
+      return {};
+    }
     constexpr std::int64_t kMax = 100;
     auto id = node.value_exact<std::int64_t>().value_or(-1);
     if (node.value_exact<std::string>() == "hostname") {
@@ -260,9 +270,10 @@ std::function<std::string(const toml::node&)> OwnMember(std::int32_t& member) {
     }
     if (id < 0 || id > kMax) {
       return "a whole number from 0 to " + std::to_string(kMax) +
-             ", or \"hostname\" on a machine whose name ends with that number, such as lockstep-2";
+             ", or \"hostname\" on a machine whose name ends with that number, such as lockstep-2, "
+             "or \"standby\"";
     }
-    member = static_cast<std::int32_t>(id);
+    config.member = static_cast<std::int32_t>(id);
     return {};
   };
 }
@@ -291,7 +302,7 @@ std::vector<Key> ClusterKeysOf(ExchangeConfig& config) {
   };
   AeronTimeouts& times = config.aeron.timeouts;
   return {
-      {"cluster", "member", OwnMember(config.member)},
+      {"cluster", "member", OwnMember(config)},
       {"cluster", "members", Members(config.members)},
       {"cluster", "java_home", Text(config.aeron.java.java_home)},
       {"cluster", "java_heap_mib", mebibytes(config.aeron.java.heap_bytes, 65'536)},
@@ -323,6 +334,23 @@ std::vector<Key> ClusterKeysOf(ExchangeConfig& config) {
               [&config](std::int64_t value) { config.absence_limit_ns = value * kNsPerSecond; })},
       {"cluster", "heal", Flag(config.heals)},
       {"cluster", "tick_interval_ms", milliseconds(config.tick_interval_ns, 1, 1'000)},
+  };
+  // See the note in KeysOf.
+  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
+}
+
+std::vector<Key> StandbyKeysOf(ExchangeConfig& config, ClusterMember& standby) {
+  const auto port = [](std::uint16_t& to, std::int64_t last) {
+    return Number(1, last, [&to](std::int64_t value) { to = static_cast<std::uint16_t>(value); });
+  };
+  return {
+      {"standby", "host", Text(standby.host)},
+      {"standby", "port", port(standby.port, kLastPort)},
+      {"standby", "peer_port", port(standby.peer_port, UINT16_MAX)},
+      {"standby", "rest", Text(standby.rest)},
+      {"standby", "sbe", Text(standby.sbe)},
+      {"standby", "lease_seconds",
+       Number(0, 3'600, [&config](std::int64_t value) { config.standby_lease_seconds = value; })},
   };
   // See the note in KeysOf.
   // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
@@ -476,6 +504,27 @@ std::string CheckThreads(const ExchangeConfig& config, const std::vector<const K
   return {};
 }
 
+// Returns what is wrong with [standby]; empty: nothing.
+std::string TakeStandby(ClusterMember standby, const std::vector<const Key*>& taken,
+                        ExchangeConfig& config) {
+  if (!config.is_standby && std::ranges::find(taken, "standby", &Key::section) == taken.end()) {
+    return {};
+  }
+  if (config.members.empty()) {
+    return "a standby follows a cluster: add [[cluster.members]]";
+  }
+  if (standby.host.empty() || standby.port == 0 || standby.rest.empty() || standby.sbe.empty()) {
+    return "[standby] needs host, port, rest and sbe, as a member has them";
+  }
+  const auto host = ParseHost(standby.host);
+  if (!host) {
+    return "standby.host: " + host.error().message();
+  }
+  standby.host = *host;
+  config.standby = std::move(standby);
+  return {};
+}
+
 // Called after all settings are read, so that an unknown name is reported first.
 Status CheckAddresses(const ExchangeConfig& config) {
   for (const auto& [name, address] : {std::pair("exchange.listen", &config.http_address),
@@ -497,6 +546,8 @@ Status ReadConfigFile(const std::string& path, ExchangeConfig& config) {
   }
   std::vector<Key> keys = KeysOf(config);
   std::ranges::move(ClusterKeysOf(config), std::back_inserter(keys));
+  ClusterMember standby;
+  std::ranges::move(StandbyKeysOf(config, standby), std::back_inserter(keys));
   const std::vector<std::string_view> sections = SectionsOf(keys);
   std::vector<const Key*> taken;
   for (const auto& [written, node] : *document) {
@@ -522,8 +573,11 @@ Status ReadConfigFile(const std::string& path, ExchangeConfig& config) {
       }
     }
   }
-  if (const std::string wrong = CheckThreads(config, taken); !wrong.empty()) {
-    return {StatusCode::kInvalidArgument, path + ": " + wrong};
+  for (const std::string& wrong :
+       {CheckThreads(config, taken), TakeStandby(standby, taken, config)}) {
+    if (!wrong.empty()) {
+      return {StatusCode::kInvalidArgument, path + ": " + wrong};
+    }
   }
   if (Status status = CheckAddresses(config); !status.ok()) {
     return {status.code(), path + ": " + status.message()};

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <thread>
 #include <vector>
@@ -35,6 +36,8 @@ struct ClusterMember {
   // The addresses for clients, address:port.
   std::string rest;
   std::string sbe;
+  // The TCP port at `host` for the members' HTTP requests; 0: they use `rest`.
+  std::uint16_t peer_port = 0;
 };
 
 // Where users' keys come from, in addition to the key directory.
@@ -72,6 +75,12 @@ struct ExchangeConfig {
   // Empty for a standalone exchange with a journal. Otherwise this process is member `member`.
   std::vector<ClusterMember> members;
   std::int32_t member = -1;
+  // The node at the second site, with the id -1 (docs/standby.md).
+  std::optional<ClusterMember> standby;
+  // This process is that node: `member` is -1, and `members` is the cluster that it follows.
+  bool is_standby = false;
+  // The cluster takes orders for this long after it has last heard from the standby; 0: no limit.
+  std::int64_t standby_lease_seconds = 0;
   AeronOptions aeron;  // the process sets members, directory, clock and jars
   // The directory of the API keys; empty: the data directory.
   std::string key_directory;

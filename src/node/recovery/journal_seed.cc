@@ -30,7 +30,7 @@ namespace {
 constexpr std::size_t kRingBytes = std::size_t{64} << 20U;
 constexpr std::int64_t kNoLimitNs = INT64_MAX / 2;
 
-// The engine, log and history of an exchange without clients.
+// The engine and history of an exchange without clients.
 struct OfflineExchange {
   explicit OfflineExchange(const EngineLimits& limits) : engine(limits, events) {}
 
@@ -40,34 +40,34 @@ struct OfflineExchange {
   MatchingEngine engine;
   StateMachineDriver driver{engine, events, clock};
   std::unique_ptr<HistoryRecorder> history;
-  std::unique_ptr<JournalSequencer> log;
 };
 
-Status ReplayToEnd(const std::string& data_directory, OfflineExchange& exchange) {
+Result<std::int64_t> ReplayToEnd(const std::string& history_directory, const SeedReplay& replay,
+                                 OfflineExchange& exchange) {
   HistoryOptions history_options;
-  history_options.directory = data_directory + "/history";
+  history_options.directory = history_directory;
   history_options.stop_limit_ns = kNoLimitNs;
   auto history = HistoryRecorder::Open(history_options, exchange.reader);
   if (!history) {
-    return history.error();
+    return std::unexpected(history.error());
   }
   exchange.history = std::move(*history);
   exchange.history->Start();
-  JournalOptions log_options;
-  log_options.directory = data_directory;
-  log_options.clock = &exchange.clock;
-  exchange.log = std::make_unique<JournalSequencer>(std::move(log_options));
-  LOCKSTEP_RETURN_IF_ERROR(exchange.log->Recover(exchange.driver));
-  const std::int64_t position = exchange.log->applied_position();
-  exchange.history->Recovered(position);
+  auto position = replay(exchange.driver);
+  if (!position) {
+    return position;
+  }
+  exchange.history->Recovered(*position);
   exchange.history->Stop();
-  LOCKSTEP_RETURN_IF_ERROR(exchange.history->Problem());
-  return exchange.history->stored_position() == position
-             ? Status::Ok()
-             : Status(StatusCode::kCorruption,
-                      data_directory + ": history ends at position " +
-                          std::to_string(exchange.history->stored_position()) + ", the log at " +
-                          std::to_string(position));
+  if (Status problem = exchange.history->Problem(); !problem.ok()) {
+    return std::unexpected(std::move(problem));
+  }
+  if (exchange.history->stored_position() != *position) {
+    return Error(StatusCode::kCorruption, history_directory + ": history ends at position " +
+                                              std::to_string(exchange.history->stored_position()) +
+                                              ", the log at " + std::to_string(*position));
+  }
+  return position;
 }
 
 Status WriteState(const OfflineExchange& exchange, std::int64_t position,
@@ -96,12 +96,30 @@ Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
   if (!std::filesystem::exists(LogDirectoryOf(data_directory), ignored)) {
     return Error(StatusCode::kNotFound, data_directory + ": there is no log of an exchange");
   }
+  const SystemClock clock;
+  JournalOptions options;
+  options.directory = data_directory;
+  options.clock = &clock;
+  const auto log = std::make_unique<JournalSequencer>(std::move(options));
+  const auto replay = [&log](StateMachine& state) {
+    const Status recovered = log->Recover(state);
+    return recovered.ok() ? Result<std::int64_t>(log->applied_position())
+                          : std::unexpected(recovered);
+  };
+  return SeedFromReplay(data_directory + "/history", limits, replay,
+                        "the exchange in " + data_directory, directory);
+}
+
+Result<BackupManifest> SeedFromReplay(const std::string& history_directory,
+                                      const EngineLimits& limits, const SeedReplay& replay,
+                                      std::string origin, const std::string& directory) {
   const auto exchange = std::make_unique<OfflineExchange>(limits);
-  Status status = ReplayToEnd(data_directory, *exchange);
-  const std::int64_t position = status.ok() ? exchange->log->applied_position() : 0;
-  if (status.ok()) {
-    status = WriteState(*exchange, position, directory);
+  const auto end = ReplayToEnd(history_directory, replay, *exchange);
+  if (!end) {
+    return std::unexpected(end.error());
   }
+  const std::int64_t position = *end;
+  Status status = WriteState(*exchange, position, directory);
   if (status.ok()) {
     status = exchange->history->CopyTo(directory + "/history");
   }
@@ -120,7 +138,7 @@ Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
   }
   return BackupManifest{.position = position,
                         .created_ns = exchange->clock.WallNs(),
-                        .origin = "the exchange in " + data_directory,
+                        .origin = std::move(origin),
                         .files = std::move(*files)};
 }
 

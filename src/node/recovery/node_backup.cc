@@ -13,8 +13,6 @@
 #include <utility>
 
 #include "base/os/posix_file.h"
-#include "base/threads/stop_thread.h"
-#include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "node/cluster/initial_rules.h"
 #include "protocol/text/json_writer.h"
@@ -38,37 +36,16 @@ NodeBackup::NodeBackup(const Parts& parts)
     : parts_(parts), directory_(parts.data_directory + "/outgoing") {}
 
 void NodeBackup::Start() {
-  thread_ = std::thread([this] {
-    ConfigureThread("backup", ThreadKind::kBackground);
-    Run();
-  });
-  Enqueue([this] { [[maybe_unused]] const Status ignored = Clear(); });
+  thread_.Start("backup");
+  thread_.Post([this] { [[maybe_unused]] const Status ignored = Clear(); });
 }
 
-void NodeBackup::Stop() { StopThread(thread_, mutex_, stopping_, changed_); }
+void NodeBackup::Stop() { thread_.Stop(); }
 
-void NodeBackup::Run() {
-  std::unique_lock lock(mutex_);
-  // Run all remaining jobs, because a caller is waiting for each response.
-  while (!jobs_.empty() || !stopping_) {
-    if (jobs_.empty()) {
-      changed_.wait(lock);
-      continue;
-    }
-    const std::function<void()> job = std::move(jobs_.front());
-    jobs_.pop_front();
-    lock.unlock();
-    job();
-    lock.lock();
-  }
-}
-
-void NodeBackup::Enqueue(std::function<void()> job) {
-  {
-    const std::scoped_lock lock(mutex_);
-    jobs_.push_back(std::move(job));
-  }
-  changed_.notify_all();
+bool NodeBackup::WasUsedWithin(std::int64_t time_ns) const {
+  const std::scoped_lock lock(mutex_);
+  return state_ == State::kMaking ||
+         (last_request_ns_ != 0 && parts_.clock.MonotonicNs() - last_request_ns_ < time_ns);
 }
 
 Status NodeBackup::Begin() {
@@ -84,7 +61,7 @@ Status NodeBackup::Begin() {
     state_ = State::kMaking;
     last_request_ns_ = now_ns;
   }
-  Enqueue([this] { Make(); });
+  thread_.Post([this] { Make(); });
   return Status::Ok();
 }
 
@@ -94,16 +71,11 @@ Status NodeBackup::Clear() const {
   return error ? Status(StatusCode::kIoError, directory_ + ": " + error.message()) : Status::Ok();
 }
 
-bool NodeBackup::PauseOrStop() {
-  std::unique_lock lock(mutex_);
-  return changed_.wait_for(lock, kPause, [this] { return stopping_; });
-}
-
 void NodeBackup::Make() {
   Result<BackupManifest> made = Error(StatusCode::kUnavailable, "the node is stopping");
   for (int tries = 0; tries < kTries && !made && made.error().code() == StatusCode::kUnavailable;
        ++tries) {
-    if (tries > 0 ? PauseOrStop() : IsStopping()) {
+    if (!thread_.Pause(tries > 0 ? kPause : std::chrono::milliseconds(0))) {
       break;
     }
     made = TryToMake();
@@ -164,7 +136,7 @@ std::string NodeBackup::Json() const {
 
 void NodeBackup::Read(std::string file, std::int64_t offset,
                       std::function<void(Result<std::string>)> done) {
-  Enqueue([this, file = std::move(file), offset, done = std::move(done)] {
+  thread_.Post([this, file = std::move(file), offset, done = std::move(done)] {
     done(ReadNow(file, offset));
   });
 }
@@ -203,7 +175,7 @@ void NodeBackup::End() {
     state_ = State::kNone;
     manifest_ = {};
   }
-  Enqueue([this] { [[maybe_unused]] const Status ignored = Clear(); });
+  thread_.Post([this] { [[maybe_unused]] const Status ignored = Clear(); });
 }
 
 void NodeBackup::RemoveIfAbandoned() {

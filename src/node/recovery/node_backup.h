@@ -8,18 +8,16 @@
 // Threads: any.
 #pragma once
 
-#include <condition_variable>
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <mutex>
 #include <string>
-#include <thread>
 
 #include "backup/backup_manifest.h"
 #include "base/clock.h"
 #include "base/status.h"
 #include "history/history_recorder.h"
+#include "node/cluster/job_thread.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 
 namespace lockstep {
@@ -42,6 +40,8 @@ class NodeBackup {
   void Stop();
   // Removes an abandoned copy. Call at most a few times a second.
   void RemoveIfAbandoned();
+  // Whether a copy is being made, or was read within this time.
+  [[nodiscard]] bool WasUsedWithin(std::int64_t time_ns) const;
 
   // See ClusterControl.
   [[nodiscard]] Status Begin();
@@ -52,14 +52,6 @@ class NodeBackup {
  private:
   enum class State : std::uint8_t { kNone, kMaking, kReady, kFailed };
 
-  void Run();
-  void Enqueue(std::function<void()> job);
-  [[nodiscard]] bool IsStopping() const {
-    const std::scoped_lock lock(mutex_);
-    return stopping_;
-  }
-  // Waits briefly. Returns true if Stop has been called.
-  bool PauseOrStop();
   void Make();
   [[nodiscard]] Result<BackupManifest> TryToMake() const;
   [[nodiscard]] Status Clear() const;
@@ -68,14 +60,11 @@ class NodeBackup {
   const Parts parts_;
   const std::string directory_;
   mutable std::mutex mutex_;
-  std::condition_variable changed_;
-  std::deque<std::function<void()>> jobs_;
-  bool stopping_ = false;
   State state_ = State::kNone;
   std::string reason_;  // why the last attempt failed
   BackupManifest manifest_;
   std::int64_t last_request_ns_ = 0;  // time of the last request for the copy
-  std::thread thread_;
+  JobThread thread_;
 };
 
 }  // namespace lockstep

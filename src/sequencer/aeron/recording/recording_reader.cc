@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -75,7 +76,7 @@ Result<std::span<const std::byte>> RecordingReader::Peek(std::size_t bytes) {
     if (!file) {
       return std::unexpected(file.error());
     }
-    window_.resize(kWindowBytes);
+    window_.resize(std::min(kWindowBytes, static_cast<std::size_t>(until_ - position_)));
     const auto got = ReadAt(file->get(), path, window_, position_ - base);
     window_.resize(got.value_or(0));
     window_position_ = position_;
