@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "backup/heal_record.h"
+#include "base/os/shell_command.h"
 #include "base/program_version.h"
 #include "base/smooth_clock.h"
 #include "base/time_units.h"
@@ -40,10 +41,12 @@ constexpr int kDivergedExit = 5;
 constexpr int kReseedExit = 6;
 
 [[noreturn]] void ExitForReseed() {
-  std::fputs(
-      "cluster: run `lockstep cluster reseed --replace --config FILE` with the settings of this "
-      "node, then start it\n",
-      stderr);
+  const std::string command = ProgramCommand() + " cluster reseed --replace" +
+                              SameOption("--config") + SameOption("--data");
+  std::fprintf(stderr,
+               "cluster: run `%s` with an operator's key in LOCKSTEP_API_KEY and "
+               "LOCKSTEP_API_SECRET, then start this node\n",
+               command.c_str());
   std::_Exit(kReseedExit);
 }
 

@@ -10,6 +10,7 @@
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "net/address.h"
+#include "node/config/member_addresses.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
@@ -34,7 +35,10 @@ std::vector<MemberAddresses> MembersOf(const ExchangeConfig& config, bool with_o
   std::vector<MemberAddresses> addresses;
   for (const ClusterMember& member : config.members) {
     if (with_own || member.id != config.member) {
-      addresses.push_back({.id = member.id, .rest = member.rest, .sbe = member.sbe});
+      addresses.push_back({.id = member.id,
+                           .rest = member.rest,
+                           .sbe = member.sbe,
+                           .peer = member.peer_port == 0 ? "" : PeerAddressOf(member)});
     }
   }
   return addresses;
@@ -61,7 +65,7 @@ void PrintClusterError(const std::string& text) {
 SurveyedNode QueryNode(const MemberAddresses& addresses) {
   const SystemClock clock;
   SurveyedNode seen{.addresses = addresses, .status = {}, .json = {}, .trouble = {}};
-  RestClient client(addresses.rest);
+  RestClient client(addresses.HttpAddress());
   const std::int64_t sent_ns = clock.WallNs();
   auto response = client.Send(MakePublicRequest("/cluster/v1/status"), kTimeoutMs);
   const std::int64_t middle_ns = sent_ns + (clock.WallNs() - sent_ns) / 2;
@@ -89,6 +93,9 @@ std::vector<SurveyedNode> QueryAllNodes(const std::string& address) {
   if (!first.status) {
     PrintClusterError(address + ": " + first.trouble);
     return {};
+  }
+  if (first.status->members.empty()) {
+    PrintClusterError(address + " is a standalone exchange, not a node of a cluster");
   }
   std::vector<SurveyedNode> all;
   for (const MemberAddresses& member : first.status->members) {

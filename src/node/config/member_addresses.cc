@@ -32,4 +32,10 @@ Result<ClusterAddresses> ReadMemberAddresses(const std::vector<ClusterMember>& m
   return ClusterAddresses::Make(std::move(addresses));
 }
 
+std::string PeerAddressOf(const ClusterMember& member) {
+  return member.peer_port == 0
+             ? member.rest
+             : Address{.host = member.host, .port = member.peer_port}.HostAndPort();
+}
+
 }  // namespace lockstep

@@ -1,6 +1,7 @@
-// Reads the client addresses of a cluster's members from the settings.
+// Reads the addresses of a cluster's members from the settings.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "base/status.h"
@@ -13,5 +14,8 @@ namespace lockstep {
 // kInvalidArgument, naming the member and the error.
 [[nodiscard]] Result<ClusterAddresses> ReadMemberAddresses(
     const std::vector<ClusterMember>& members);
+
+// Where the other members send their HTTP requests: the member's peer port, or else `rest`.
+[[nodiscard]] std::string PeerAddressOf(const ClusterMember& member);
 
 }  // namespace lockstep

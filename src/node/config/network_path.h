@@ -1,10 +1,14 @@
-// Chooses the datagram size between members. A datagram larger than the path MTU is split into IP
-// fragments, which many firewalls drop.
+// Inspects this machine's routes to the other members, without sending a packet: how large a
+// datagram may be, and whether WireGuard protects it. A datagram larger than the path MTU is split
+// into IP fragments, which many firewalls drop.
+//
+// Cost: a DNS lookup for each host name.
 #pragma once
 
 #include <cstddef>
 
 #include "node/config/exchange_config.h"
+#include "sequencer/members/node_status.h"
 
 namespace lockstep {
 
@@ -14,5 +18,11 @@ namespace lockstep {
 
 // The size that this node uses: the configured size, else the size of its log, else MtuOfPaths.
 [[nodiscard]] std::size_t ChooseMtu(const ExchangeConfig& config);
+
+// An unknown route counts as unprotected.
+[[nodiscard]] MemberLinks InspectMemberLinks(const ExchangeConfig& config);
+
+// Whether a route is known to split even the smallest datagram size into fragments.
+[[nodiscard]] bool HasNarrowPath(const ExchangeConfig& config);
 
 }  // namespace lockstep

@@ -91,7 +91,7 @@ class Healer {
 
   [[nodiscard]] Status CopyFrom(std::int32_t donor) {
     const auto all = MembersOf(config_, false);
-    const auto& address = std::ranges::find(all, donor, &MemberAddresses::id)->rest;
+    const auto& address = std::ranges::find(all, donor, &MemberAddresses::id)->HttpAddress();
     auto credentials = MemberCredentials(config_);
     if (!credentials) {
       return credentials.error();

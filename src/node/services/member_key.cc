@@ -9,6 +9,7 @@
 #include "auth/crypto/master_key.h"
 #include "base/hex.h"
 #include "base/strong_id.h"
+#include "node/config/member_addresses.h"
 #include "node/services/node_keys.h"
 
 namespace lockstep {
@@ -34,7 +35,8 @@ Result<Credentials> MemberCredentials(const ExchangeConfig& config) {
   if (!secret) {
     return std::unexpected(secret.error());
   }
-  return Credentials{.api_key = NameOf(config.member), .api_secret = std::move(*secret)};
+  return Credentials{.api_key = config.is_standby ? kStandbyKeyName : NameOf(config.member),
+                     .api_secret = std::move(*secret)};
 }
 
 Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(const ExchangeConfig& config,
@@ -53,7 +55,7 @@ Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(const ExchangeConfig& 
   std::vector<std::string> peers;
   for (const ClusterMember& member : config.members) {
     if (member.id != config.member) {
-      peers.push_back(member.rest);
+      peers.push_back(PeerAddressOf(member));
     }
   }
   return std::make_unique<ListenKeySync>(keys, clock, std::move(*secret),
@@ -69,6 +71,7 @@ MemberKeys::MemberKeys(const ExchangeConfig& config) {
   for (const ClusterMember& member : config.members) {
     names_.push_back(NameOf(member.id));
   }
+  names_.emplace_back(kStandbyKeyName);
 }
 
 std::shared_ptr<const KeyRecord> MemberKeys::Find(std::string_view api_key) const {

@@ -21,6 +21,9 @@
 
 namespace lockstep {
 
+// The standby's API key; its secret is the same as the members'.
+inline constexpr const char* kStandbyKeyName = "lockstepStandby";
+
 // This node's key. Returns the errors of MasterKey::Load.
 [[nodiscard]] Result<Credentials> MemberCredentials(const ExchangeConfig& config);
 
@@ -29,7 +32,7 @@ namespace lockstep {
 [[nodiscard]] Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(
     const ExchangeConfig& config, ListenKeys& keys, const Clock& clock);
 
-// The keys of all members. They belong to no account.
+// The keys of all members and of the standby. They belong to no account.
 // Threads: any.
 class MemberKeys final : public KeyStore {
  public:

@@ -59,6 +59,11 @@ void WriteRecovery(const NodeStatus& status, JsonWriter& json) {
   });
   json.Field("roundTripNs", status.round_trip_ns);
   json.Field("isDirect", status.is_direct);
+  if (status.links) {
+    const std::string_view remote = status.links->use_wireguard ? "wireguard" : "other";
+    json.Field("memberNetwork", status.links->are_local ? "local" : remote);
+    json.Field("usesPeerPorts", status.links->use_peer_ports);
+  }
 }
 
 void ReadRecovery(const JsonReader& reader, NodeStatus& status) {
@@ -83,6 +88,13 @@ void ReadRecovery(const JsonReader& reader, NodeStatus& status) {
   });
   reader.Take("roundTripNs", status.round_trip_ns);
   reader.Take("isDirect", status.is_direct);
+  std::string network;
+  reader.Take("memberNetwork", network);
+  if (!network.empty()) {
+    status.links =
+        MemberLinks{.are_local = network == "local", .use_wireguard = network == "wireguard"};
+    reader.Take("usesPeerPorts", status.links->use_peer_ports);
+  }
 }
 
 }  // namespace

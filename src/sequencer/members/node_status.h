@@ -18,6 +18,18 @@ struct MemberAddresses {
   std::int32_t id = -1;
   std::string rest;  // host:port
   std::string sbe;
+  // The member's peer port. Only the settings name it, because only members can reach it.
+  std::string peer{};
+
+  // Where to send requests for the route /cluster.
+  [[nodiscard]] const std::string& HttpAddress() const { return peer.empty() ? rest : peer; }
+};
+
+// How a node reaches the other members and the standby (docs/wireguard.md).
+struct MemberLinks {
+  bool are_local = false;       // no traffic leaves this machine
+  bool use_wireguard = false;   // the routes to all other machines lead through WireGuard
+  bool use_peer_ports = false;  // no HTTP request goes to a `rest` address
 };
 
 struct PoolSize {
@@ -64,6 +76,7 @@ struct NodeStatus {
   std::vector<DigestAt> history_sums{};  // see history/history_trail.h
   std::int64_t round_trip_ns = 0;        // to the farthest responding member; 0: none responds
   bool is_direct = false;  // no proxy can stand between its `rest` address and its HTTP port
+  std::optional<MemberLinks> links{};  // empty: an earlier version
 };
 
 [[nodiscard]] std::string ToJson(const NodeStatus& status);

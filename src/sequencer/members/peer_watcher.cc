@@ -65,7 +65,8 @@ void PeerWatcher::WakeAll() {
 
 bool PeerWatcher::Pause(Peer& peer, int connection) {
   // A proxy that exits looks like the node behind it. Only this thread writes `last`.
-  const int watched = peer.last && peer.last->is_direct ? connection : -1;
+  const bool is_direct = peer.last && (peer.last->is_direct || !peer.addresses.peer.empty());
+  const int watched = is_direct ? connection : -1;
   peer.waker.Arm();
   if (!stopping_ &&
       AwaitExit(watched, peer.waker.fd(), is_hurried_ ? kHurriedIntervalMs : kIntervalMs) &&
@@ -79,8 +80,8 @@ bool PeerWatcher::Pause(Peer& peer, int connection) {
 // Two connections take turns. A process that dies with an unread request resets that connection,
 // which proves nothing (exit_watch.h), so the other one must be idle.
 void PeerWatcher::Watch(Peer& peer) {
-  auto active = std::make_unique<RestClient>(peer.addresses.rest);
-  auto idle = std::make_unique<RestClient>(peer.addresses.rest);
+  auto active = std::make_unique<RestClient>(peer.addresses.HttpAddress());
+  auto idle = std::make_unique<RestClient>(peer.addresses.HttpAddress());
   const RestRequest request = MakePublicRequest("/cluster/v1/status");
   bool is_reported = false;
   do {
