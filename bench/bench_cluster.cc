@@ -8,6 +8,7 @@
 
 #include "base/os/program_folder.h"
 #include "base/time_units.h"
+#include "testing/launch/wireguard_mesh.h"
 
 namespace lockstep {
 
@@ -21,11 +22,15 @@ Status StartBenchCluster(const BenchClusterOptions& options, std::unique_ptr<Loc
                                      .directory = options.directory,
                                      .members = options.members,
                                      .cluster_settings = options.cluster_settings,
-                                     .more_settings = options.more_settings});
+                                     .more_settings = options.more_settings,
+                                     .hosts = options.hosts});
   if (!created) {
     return created.error();
   }
   cluster = std::move(*created);
+  for (int member = 0; options.uses_wireguard && member < options.members; ++member) {
+    LOCKSTEP_RETURN_IF_ERROR(WireGuardMesh::UseIn(cluster->settings_path(member)));
+  }
   if (Status started = cluster->StartAll(); !started.ok()) {
     return started;
   }

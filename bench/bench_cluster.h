@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "base/status.h"
 #include "client/credentials.h"
@@ -24,6 +25,8 @@ struct BenchClusterOptions {
   int members = 3;
   std::string cluster_settings{};  // extra lines for the [cluster] section
   std::string more_settings{};     // extra sections
+  std::vector<LocalHost> hosts{};  // empty: the loopback address
+  bool uses_wireguard = false;     // a WireGuardMesh joins the hosts
 };
 
 // Starts all nodes and waits for a leader. After an error, `cluster` holds the output of the nodes

@@ -20,6 +20,7 @@
 #include "bench/sbe_bench.h"
 #include "bench/sdk_bench.h"
 #include "bench/trigger_bench.h"
+#include "bench/wireguard_bench.h"
 #include "bench/ws_bench.h"
 
 namespace lockstep {
@@ -46,6 +47,7 @@ void AddBenchCommand(CLI::App& root, int& exit_code) {
   AddRestBench(bench, exit_code);
   AddRestartBench(bench, exit_code);
   AddHttpBench(bench, exit_code);
+  AddWireGuardBench(bench, exit_code);
   AddWsBench(bench, exit_code);
 }
 

@@ -80,7 +80,9 @@ class ClusterOrders {
                                        .directory = options_.directory,
                                        .members = options_.members,
                                        .cluster_settings = options_.cluster_settings,
-                                       .more_settings = SnapshotSettings()},
+                                       .more_settings = SnapshotSettings(),
+                                       .hosts = options_.hosts,
+                                       .uses_wireguard = options_.uses_wireguard},
                                       cluster_, keys_);
     if (status.ok()) {
       status = Connect();

@@ -8,6 +8,7 @@
 #include "base/histogram.h"
 #include "base/status.h"
 #include "bench/cluster_flood.h"
+#include "testing/launch/local_cluster.h"
 
 namespace lockstep {
 
@@ -16,6 +17,8 @@ struct ClusterOrdersOptions {
   std::string directory;  // created, and removed at the end
   int members = 3;
   std::string cluster_settings;  // extra lines for the [cluster] section
+  std::vector<LocalHost> hosts;  // empty: the loopback address
+  bool uses_wireguard = false;   // a WireGuardMesh joins the hosts
   double warm_up_seconds = 10;
   double rate = 1'000;  // orders a second while round trips are measured
   double seconds = 5;   // 0: no round trips

@@ -4,14 +4,18 @@
 
 #include <csignal>
 #include <filesystem>
+#include <map>
 #include <thread>
 #include <utility>
 #include <vector>
 
+#include "base/digest_trail.h"
+#include "testing/support/public_trades.h"
+
 namespace lockstep::testing_system {
 
-void FaultTest::MakeHosts(LocalClusterOptions options) {
-  auto network = PrivateNetwork::Make(options.members);
+void FaultTest::MakeHosts(LocalClusterOptions options, FaultSetup setup) {
+  auto network = PrivateNetwork::Make(options.members + (setup.standby ? 1 : 0));
   if (!network) {
     GTEST_SKIP() << "cannot create hosts: " << network.error().message();
   }
@@ -26,20 +30,50 @@ void FaultTest::MakeHosts(LocalClusterOptions options) {
   for (int member = 0; member < options.members; ++member) {
     paths.push_back(fmt::format("{}/node{}", directory(), member));
   }
+  options.hosts = network_->members();
+  if (setup.standby) {
+    standby_ = std::make_unique<FaultStandby>(options.hosts.back(), directory());
+    options.hosts.pop_back();
+    options.more_settings += standby_->Section();
+    paths.push_back(standby_->data_directory());
+  }
   auto disks = PowerDisks::Make(paths);
   if (!disks) {
     GTEST_SKIP() << "cannot create disks that lose power";
   }
   disks_ = std::move(*disks);
-  options.hosts = network_->members();
-  MakeCluster(std::move(options));
+  ASSERT_NO_FATAL_FAILURE(MakeCluster(std::move(options)));
+  if (setup.wireguard) {
+    UseWireGuard();
+  }
 }
 
-void FaultTest::StartHosts(LocalClusterOptions options) {
-  MakeHosts(std::move(options));
-  if (!IsSkipped() && !HasFatalFailure()) {
-    StartCluster();
-    AwaitCompleteLogs();
+void FaultTest::UseWireGuard() {
+  auto mesh = WireGuardMesh::Make(*network_);
+  if (!mesh && mesh.error().code() == StatusCode::kNotFound) {
+    GTEST_SKIP() << mesh.error().message();
+  }
+  ASSERT_TRUE(mesh) << mesh.error().message();
+  mesh_ = std::move(*mesh);
+  for (int member = 0; member < cluster().size(); ++member) {
+    ASSERT_TRUE(WireGuardMesh::UseIn(cluster().settings_path(member)).ok());
+  }
+}
+
+std::string FaultTest::MemberHost(int member) const {
+  return fmt::format("10.0.{}.{}", mesh_ == nullptr ? 0 : 1, member + 1);
+}
+
+void FaultTest::StartHosts(LocalClusterOptions options, FaultSetup setup) {
+  MakeHosts(std::move(options), setup);
+  if (IsSkipped() || HasFatalFailure()) {
+    return;
+  }
+  StartCluster();
+  AwaitCompleteLogs();
+  if (standby_ != nullptr) {
+    ASSERT_TRUE(standby_->WriteSettings(cluster().settings_path(0)).ok());
+    ASSERT_TRUE(standby_->Start().ok());
   }
 }
 
@@ -49,7 +83,7 @@ void FaultTest::TearDown() {
   }
   AbandonTraders();
   if (HasFailure()) {
-    fmt::print("{}", cluster().Tail(2'000));
+    fmt::print("{}{}", cluster().Tail(2'000), standby_ == nullptr ? "" : standby_->Output());
   }
   for (int member = 0; member < cluster().size(); ++member) {
     cluster().Kill(member);
@@ -148,6 +182,47 @@ std::chrono::milliseconds FaultTest::AwaitTrading(std::uint64_t commands) {
   })) << "trading has not resumed";
   return std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() -
                                                                began);
+}
+
+void FaultTest::CompareStandby() {
+  const auto end = StateOf(AwaitLeader());
+  ASSERT_TRUE(end);
+  std::map<std::int64_t, std::uint64_t> digests;
+  DigestAt own;
+  // Ticks keep the log growing, so both trails soon have a position after the last order.
+  ASSERT_TRUE(Await([&] {
+    for (const NodeStatus status = StatusOf(0).value_or(NodeStatus());
+         const DigestAt& at : status.digests) {
+      digests[at.position] = at.digest;
+    }
+    for (const NodeStatus status = standby_->FetchStatus().value_or(NodeStatus());
+         const DigestAt& at : status.digests) {
+      if (at.position >= end->position && digests.contains(at.position)) {
+        own = at;
+        return true;
+      }
+    }
+    return standby_->HasExited();
+  })) << "the standby has not reached position "
+      << end->position;
+  ASSERT_FALSE(standby_->HasExited());
+  EXPECT_EQ(own.digest, digests[own.position]) << "at position " << own.position;
+
+  const auto expected = LedgerTrades();
+  std::map<std::uint64_t, std::int64_t> found;
+  Await([&] {
+    const std::uint64_t next = found.empty() ? 1 : found.rbegin()->first + 1;
+    if (const auto page = TradesFrom(standby_->http_address(), next)) {
+      for (const PublicTrade& trade : *page) {
+        found[trade.id] += trade.quantity_lots;
+      }
+    }
+    return found.size() >= expected.size();
+  });
+  EXPECT_TRUE(found == expected) << "the standby has " << found.size() << " trades, the ledgers "
+                                 << expected.size();
+  fmt::print("the standby has digest {:016x} at position {}, and {} trades\n", own.digest,
+             own.position, found.size());
 }
 
 }  // namespace lockstep::testing_system

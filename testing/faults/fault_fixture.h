@@ -6,12 +6,19 @@
 #include <memory>
 #include <string>
 
+#include "testing/faults/fault_standby.h"
 #include "testing/faults/power_disks.h"
 #include "testing/faults/slow_links.h"
+#include "testing/launch/private_network.h"
+#include "testing/launch/wireguard_mesh.h"
 #include "testing/three_nodes/operations_fixture.h"
-#include "testing/three_nodes/private_network.h"
 
 namespace lockstep::testing_system {
+
+struct FaultSetup {
+  bool wireguard = false;  // the members talk through a WireGuardMesh, and have peer ports
+  bool standby = false;    // its host and disk come after the members'
+};
 
 class FaultTest : public OperationsTest {
  protected:
@@ -19,12 +26,17 @@ class FaultTest : public OperationsTest {
   void SetUp() override { StartHosts({}); }
   void TearDown() override;
   // Both methods skip the test if the machine does not allow such hosts. MakeHosts starts no node.
-  void MakeHosts(LocalClusterOptions options);
-  void StartHosts(LocalClusterOptions options);
+  void MakeHosts(LocalClusterOptions options, FaultSetup setup = {});
+  void StartHosts(LocalClusterOptions options, FaultSetup setup = {});
+  // Joins the hosts with WireGuard, or skips the test. Nodes use it from their next start.
+  void UseWireGuard();
 
   [[nodiscard]] PrivateNetwork& network() { return *network_; }
   [[nodiscard]] SlowLinks& links() { return *links_; }
   [[nodiscard]] PowerDisks& disks() { return *disks_; }
+  [[nodiscard]] FaultStandby& standby() { return *standby_; }
+  // The address at which the other members see this member.
+  [[nodiscard]] std::string MemberHost(int member) const;
 
   void Start(int member);
   // These three methods leave the node stopped.
@@ -44,11 +56,15 @@ class FaultTest : public OperationsTest {
   void Supervise();
   // Waits for `commands` more acknowledgements, restarting nodes that exit. Returns the time taken.
   std::chrono::milliseconds AwaitTrading(std::uint64_t commands = 20);
+  // Call this after StopAndCompare: the standby must reach the cluster's digest and trade history.
+  void CompareStandby();
 
  private:
   std::unique_ptr<PrivateNetwork> network_;
   std::unique_ptr<SlowLinks> links_;
   std::unique_ptr<PowerDisks> disks_;
+  std::unique_ptr<WireGuardMesh> mesh_;
+  std::unique_ptr<FaultStandby> standby_;
 };
 
 }  // namespace lockstep::testing_system

@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
+#include <functional>
 #include <random>
 #include <set>
 #include <sstream>
@@ -33,13 +34,18 @@ constexpr int kMaxFaultsPerRound = 3;
 
 class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<int> {
  protected:
-  void SetUp() override {
+  void SetUp() override { StartSeed({}); }
+
+  void StartSeed(FaultSetup setup) {
     random_.seed(static_cast<std::uint64_t>(GetParam()));
     syncs_ = OneOf(2) == 0;
     StartHosts({.members = GetParam() % kSeedsPerFiveMembers == 0 ? 5 : 3,
                 .cluster_settings = syncs_ ? "file_sync = 1" : "",
-                .more_settings = "[snapshot]\ninterval_seconds = 2"});
+                .more_settings = "[snapshot]\ninterval_seconds = 2"},
+               setup);
   }
+
+  void RunRounds(const std::function<void()>& after_each_fault);
 
   void BeginFault() {
     // Faults on the leader are more interesting, so favour the leader.
@@ -104,8 +110,8 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
   // Drops packets from one member or from all, in one direction only.
   std::string DropPackets(int member) {
     const int other = AnyMember();
-    const std::string from = other == member ? "ip saddr 10.0.0.1-10.0.0.5"
-                                             : fmt::format("ip saddr 10.0.0.{}", other + 1);
+    const std::string from =
+        "ip saddr " + (other == member ? MemberHost(0) + "-" + MemberHost(4) : MemberHost(other));
     const std::array<const char*, 7> which = {"",
                                               "udp length gt 200",  // a small MTU
 
@@ -212,13 +218,14 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
   std::set<int> lost_data_;  // in this round
 };
 
-TEST_P(MixedFaultsTest, NothingIsLost) {
+void MixedFaultsTest::RunRounds(const std::function<void()>& after_each_fault) {
   StartTraders(25);
   WebClients web(directory());
   ASSERT_NO_FATAL_FAILURE(web.Start(cluster(), keys().taker));
   for (int round = 0; round < kRounds && !HasFailure(); ++round) {
     for (std::size_t faults = 1 + OneOf(kMaxFaultsPerRound); faults > 0; --faults) {
       BeginFault();
+      after_each_fault();
     }
     ASSERT_NO_FATAL_FAILURE(EndFaults());
     fmt::print("trading after {} ms\n", AwaitTrading(1).count());
@@ -231,9 +238,48 @@ TEST_P(MixedFaultsTest, NothingIsLost) {
   ExpectNoFalseAlarm();
 }
 
-auto Seeds() {
+TEST_P(MixedFaultsTest, NothingIsLost) {
+  RunRounds([] {});
+}
+
+// The same faults over WireGuard, while a standby follows the cluster and has its own faults.
+class MixedFaultsAtTwoSitesTest : public MixedFaultsTest {
+ protected:
+  void SetUp() override { StartSeed({.wireguard = true, .standby = true}); }
+
+  void DisturbStandby() {
+    EXPECT_FALSE(standby().HasExited());
+    const int host = cluster().size();
+    switch (OneOf(6)) {
+      case 0:
+        fmt::print("the standby is cut off\n");
+        EXPECT_TRUE(network().CutOff(host).ok());
+        break;
+      case 1:
+        fmt::print("the standby is killed\n");
+        standby().Kill();
+        break;
+      case 2:
+        fmt::print("the standby has lost power\n");
+        EXPECT_TRUE(disks().CutPower(host).ok());
+        standby().Kill();
+        EXPECT_TRUE(disks().RestorePower(host).ok());
+        break;
+      default:
+        break;
+    }
+    EXPECT_TRUE(standby().Start().ok());
+  }
+};
+
+TEST_P(MixedFaultsAtTwoSitesTest, NothingIsLost) {
+  ASSERT_NO_FATAL_FAILURE(RunRounds([this] { DisturbStandby(); }));
+  CompareStandby();
+}
+
+auto Seeds(const char* by_default) {
   const char* const text = std::getenv("LOCKSTEP_FAULT_SEEDS");
-  std::istringstream range(text != nullptr ? text : "1-3");
+  std::istringstream range(text != nullptr ? text : by_default);
   int first = 0;
   int last = 0;
   range >> first;
@@ -241,7 +287,9 @@ auto Seeds() {
   return ::testing::Range(first, std::max(first, last) + 1);
 }
 
-INSTANTIATE_TEST_SUITE_P(Seed, MixedFaultsTest, Seeds(), ::testing::PrintToStringParamName());
+INSTANTIATE_TEST_SUITE_P(Seed, MixedFaultsTest, Seeds("1-3"), ::testing::PrintToStringParamName());
+INSTANTIATE_TEST_SUITE_P(Seed, MixedFaultsAtTwoSitesTest, Seeds("1"),
+                         ::testing::PrintToStringParamName());
 
 }  // namespace
 }  // namespace lockstep::testing_system

@@ -12,7 +12,7 @@
 
 #include "base/os/posix_file.h"
 #include "base/status.h"
-#include "testing/three_nodes/private_network.h"
+#include "testing/launch/private_network.h"
 
 namespace lockstep::testing_system {
 

@@ -21,8 +21,8 @@
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/Redirect.h"
 #include "lockstep_sbe/SessionReject.h"
+#include "testing/launch/private_network.h"
 #include "testing/support/directories.h"
-#include "testing/three_nodes/private_network.h"
 
 namespace lockstep::testing_system {
 namespace {

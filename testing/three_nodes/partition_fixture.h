@@ -14,8 +14,8 @@
 #include "client/command_builder.h"
 #include "client/credentials.h"
 #include "client/sbe_client.h"
+#include "testing/launch/private_network.h"
 #include "testing/three_nodes/cluster_fixture.h"
-#include "testing/three_nodes/private_network.h"
 
 namespace lockstep::testing_system {
 

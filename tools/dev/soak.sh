@@ -30,7 +30,8 @@ soak_clusters() {
 soak_faults() {
   compile release faults_test
   LOCKSTEP_FAULT_SEEDS=1-$((rounds * 7 / 4)) stage faults build/release/faults_test \
-    --gtest_also_run_disabled_tests --gtest_filter='*MixedFaults*:*ElectionHangs*'
+    --gtest_also_run_disabled_tests --gtest_filter='*MixedFaultsTest*:*ElectionHangs*'
+  LOCKSTEP_FAULT_SEEDS=1-$((rounds / 2 + 1)) stage two-sites build/release/faults_test --gtest_filter='*MixedFaultsAtTwoSites*'
 }
 
 soak_custody() { LOCKSTEP_PAYMENTS=$((rounds * 50)) counted_stage custody ./dev test test_custody_faults; }

@@ -1,4 +1,4 @@
-#include "testing/three_nodes/private_network.h"
+#include "testing/launch/private_network.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -20,7 +20,7 @@
 #include "base/status.h"
 #include "testing/launch/local_cluster.h"
 
-namespace lockstep::testing_system {
+namespace lockstep {
 namespace {
 
 constexpr const char* kOwnAddress = "10.0.0.254";
@@ -191,4 +191,4 @@ Status PrivateNetwork::Heal() {
   return status.ok() ? RemoveEverywhere(kDeaf) : status;
 }
 
-}  // namespace lockstep::testing_system
+}  // namespace lockstep

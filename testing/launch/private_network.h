@@ -16,7 +16,7 @@
 #include "base/status.h"
 #include "testing/launch/local_cluster.h"
 
-namespace lockstep::testing_system {
+namespace lockstep {
 
 class PrivateNetwork {
  public:
@@ -68,4 +68,4 @@ class PrivateNetwork {
   std::vector<Host> hosts_;  // the members, then the outsider
 };
 
-}  // namespace lockstep::testing_system
+}  // namespace lockstep
