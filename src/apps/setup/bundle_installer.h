@@ -1,0 +1,23 @@
+// Installs a bundle on this host, and starts its tunnel, firewall and services.
+//
+// An installation can be repeated, and completes one that was interrupted. It never replaces data
+// or a file that the operator has edited on the host, and never restarts a running service.
+// Errors: kInvalidArgument if a check fails; nothing has changed then. Otherwise kIoError.
+// Threads: the main thread, before any other starts.
+#pragma once
+
+#include <string>
+
+#include "base/status.h"
+
+namespace lockstep::setup {
+
+struct InstallOptions {
+  std::string bundle;
+  bool is_behind_nat = false;
+  bool skips_start = false;  // leaves the data directories empty, for a restore
+};
+
+[[nodiscard]] Status InstallBundle(const InstallOptions& options);
+
+}  // namespace lockstep::setup

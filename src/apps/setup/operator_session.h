@@ -1,0 +1,42 @@
+// Sends signed requests to a cluster, with the addresses, keys and CA in the operator's directory.
+// Threads: the main thread, before any other starts.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/status.h"
+#include "client/credentials.h"
+#include "client/rest/rest_request.h"
+
+namespace lockstep::setup {
+
+class OperatorSession {
+ public:
+  // Waits up to `wait_s` for a leader that knows the operator's key.
+  // kInvalidArgument: a file is missing or malformed; kUnavailable has the state of each member.
+  [[nodiscard]] static Result<OperatorSession> Open(const std::string& directory, int wait_s);
+
+  // Returns the response's body. Resends the same bytes to other members during a failover.
+  // kAlreadyExists: the asset or symbol exists; kUnavailable: another rejection, or no response.
+  [[nodiscard]] Result<std::string> Send(const Credentials& key, RestMethod method,
+                                         std::string_view path, const RestParameters& parameters);
+  // Like Send with the ADMIN key, for an action whose response is not needed.
+  [[nodiscard]] Status Administer(RestMethod method, std::string_view path,
+                                  const RestParameters& parameters);
+
+  [[nodiscard]] const KeysFile& keys() const { return keys_; }
+  [[nodiscard]] const std::string& leader() const { return members_[leader_]; }
+
+ private:
+  // Returns why the cluster is not ready; empty: it is.
+  std::string FindLeader();
+
+  KeysFile keys_;
+  std::vector<std::string> members_;
+  std::size_t leader_ = 0;
+};
+
+}  // namespace lockstep::setup

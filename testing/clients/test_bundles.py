@@ -1,0 +1,140 @@
+"""The files that `lockstep cluster init` writes. testing/deploy/production_test.py installs them on hosts."""
+
+import json
+import re
+import shutil
+import subprocess
+import tomllib
+
+import pytest
+from exchange import LOCKSTEP, ROOT
+
+MEMBERS = ["a.example.com", "192.0.2.2", "2001:db8::3"]
+STANDBY = "192.0.2.4"
+HOSTS = [*MEMBERS, STANDBY]
+THREE = "192.0.2.1 192.0.2.2 192.0.2.3"
+
+
+def lockstep(directory, arguments, password="correct horse battery"):
+    return subprocess.run([LOCKSTEP, *arguments.split()], cwd=directory, input=password, capture_output=True, text=True, timeout=120)
+
+
+def files_in(directory):
+    return {path.relative_to(directory): path.read_bytes() for path in directory.rglob("*") if path.is_file()}
+
+
+def tool(name, *arguments, text=""):
+    if not shutil.which(name):
+        pytest.skip(f"{name} is not installed")
+    return subprocess.run([name, *arguments], input=text, capture_output=True, text=True)
+
+
+def tunnel_values(bundle, name):
+    return re.findall(rf"^{name} = (.*)$", (bundle / "wireguard.conf").read_text(), re.MULTILINE)
+
+
+@pytest.fixture(scope="module")
+def original(tmp_path_factory):
+    directory = tmp_path_factory.mktemp("bundles")
+    done = lockstep(directory, f"cluster init --operator olga --standby {STANDBY} A.example.com=10.0.0.1 192.0.2.2 [2001:db8:0::3]")
+    assert done.returncode == 0, done.stderr
+    return directory / "cluster"
+
+
+@pytest.fixture
+def cluster(original, tmp_path):
+    return shutil.copytree(original, tmp_path / "cluster")
+
+
+def test_each_private_key_is_in_one_file_that_only_its_owner_reads(cluster):
+    files = files_in(cluster)
+    secrets = [path.read_bytes() for path in (cluster / "ca.key", cluster / MEMBERS[0] / "auth-master.key", *(cluster / host / "key.pem" for host in HOSTS))]
+    secrets += [tunnel_values(cluster / host, "PrivateKey")[0].encode() for host in HOSTS]
+    secrets += [key["apiSecret"].encode() for key in json.loads((cluster / "keys.json").read_text()).values()]
+    assert [sum(secret in content for content in files.values()) for secret in secrets] == [1] * 13
+    assert len({(cluster / host / "feed.secret").read_bytes() for host in HOSTS}) == 1
+    assert [path for path in (cluster, *cluster.rglob("*")) if path.stat().st_mode & 0o077] == []
+
+
+def test_settings_and_tunnels_agree(cluster):
+    settings = [tomllib.loads((cluster / host / "node.toml").read_text()) for host in HOSTS]
+    assert [one["cluster"].pop("member") for one in settings] == [0, 1, 2, "standby"]
+    assert all(one == settings[0] for one in settings)
+    addresses = [member["host"] for member in (*settings[0]["cluster"]["members"], settings[0]["standby"])]
+    keys = [tool("wg", "pubkey", text=tunnel_values(cluster / host, "PrivateKey")[0]).stdout.strip() for host in HOSTS]
+    for at, host in enumerate(HOSTS):
+        assert tunnel_values(cluster / host, "Address") == [addresses[at] + "/28"]
+        assert tunnel_values(cluster / host, "PublicKey") == keys[:at] + keys[at + 1:]
+        assert tunnel_values(cluster / host, "AllowedIPs") == [address + "/32" for address in addresses[:at] + addresses[at + 1:]]
+        assert 1408 + 28 <= int(tunnel_values(cluster / host, "MTU")[0]) <= 1500 - 60
+    assert tunnel_values(cluster / MEMBERS[1], "Endpoint") == ["10.0.0.1:9099", "[2001:db8::3]:9099", "192.0.2.4:9099"]
+    assert tunnel_values(cluster / STANDBY, "Endpoint")[0] == "a.example.com:9099"
+
+
+def test_a_certificate_is_valid_for_its_own_host_also_after_renewal(cluster):
+    def valid_names(host):
+        return [name for name in (*HOSTS, "10.0.0.1")
+                if tool("openssl", "verify", "-x509_strict", "-purpose", "sslserver", "-CAfile", cluster / "ca.pem",
+                        "-verify_ip" if name[0].isdigit() else "-verify_hostname", name, cluster / host / "chain.pem").returncode == 0]
+
+    expected = [[MEMBERS[0], "10.0.0.1"], *([host] for host in HOSTS[1:])]
+    assert [valid_names(host) for host in HOSTS] == expected
+    before = files_in(cluster)
+    assert lockstep(cluster.parent, "cluster renew").returncode == 0
+    assert [path.name for path, content in files_in(cluster).items() if content != before[path]] == ["chain.pem"] * 4
+    assert [valid_names(host) for host in HOSTS] == expected
+
+
+def test_another_authority_renews_nothing(cluster):
+    shutil.copy(cluster / STANDBY / "key.pem", cluster / "ca.key")
+    before = files_in(cluster)
+    assert lockstep(cluster.parent, "cluster renew").returncode == 2
+    assert files_in(cluster) == before
+
+
+def test_prometheus_accepts_its_configuration(cluster):
+    shutil.copy(ROOT / "deploy/alerts.yml", cluster)
+    done = tool("promtool", "check", "config", cluster / "prometheus.yml")
+    assert done.returncode == 0, done.stderr
+
+
+def test_the_auth_store_has_the_operator_and_the_admin_key(cluster):
+    store = cluster / MEMBERS[0]
+    (store / "auth-master.key").rename(store / "master.key")
+    key = json.loads((cluster / "keys.json").read_text())["admin"]["apiKey"]
+    assert re.search(f"{key} .*permissions=READ,ADMIN", lockstep(store, "auth --data . key list olga").stdout)
+
+
+def test_five_hosts_with_options(tmp_path):
+    options = "--closed --jumbo-frames --tunnel-network 10.9.8.16/28 --directory five/"
+    assert lockstep(tmp_path, f"cluster init --operator olga {options} a,b,c,d,e").returncode == 0
+    assert [tunnel_values(tmp_path / "five/e", name) for name in ("Address", "MTU")] == [["10.9.8.21/28"], ["8240"]]
+    assert "--closed" in (tmp_path / "five/a/unit-auth.conf").read_text()
+
+
+def test_an_existing_directory_is_kept(cluster):
+    before = files_in(cluster.parent)
+    assert lockstep(cluster.parent, f"cluster init --operator olga {THREE}").returncode == 2
+    assert files_in(cluster.parent) == before
+
+
+@pytest.mark.parametrize("arguments", [
+    "a b", "a b c d", "a b A", "a=x b=x c", "a b c --standby a", "a b ../c", 'a b c"', "a b c:8080", "a b c=", "a b 127.0.0.1", "a b ::1", "a b 10.0.0.256",
+    "a b 198.19.0.3", "a b c --tunnel-network 10.0.0.0/8", "a b c --tunnel-network 10.0.0.1/28", 'a b c --name "'])
+def test_bad_hosts_and_options_write_nothing(tmp_path, arguments):
+    done = lockstep(tmp_path, f"cluster init --operator olga {arguments}")
+    assert (done.returncode, list(tmp_path.iterdir())) == (2, []), done.stderr
+
+
+@pytest.mark.parametrize(("name", "password"), [("olga", ""), ("olga", "short"), ("/", "correct horse battery")])
+def test_a_bad_operator_writes_nothing(tmp_path, name, password):
+    done = lockstep(tmp_path, f"cluster init --operator {name} {THREE}", password)
+    assert (done.returncode, list(tmp_path.iterdir())) == (2, []), done.stderr
+
+
+@pytest.mark.parametrize(("terms", "reason"), [
+    ("BTC BTC", "different"), ("btc USDT", "capitals"), ("BTC USDT --taker-fee 0.1%", "fraction"), ("BTC USDT --maker-fee=-0.001", "rebate"),
+    ("BTC USDT --min-notional x", "amount")])
+def test_bad_terms_are_rejected_before_any_request(tmp_path, terms, reason):
+    done = lockstep(tmp_path, f"cluster open-market {terms} --price-scale 2 --quantity-scale 5")
+    assert done.returncode == 2 and reason in done.stderr
