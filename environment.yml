@@ -22,8 +22,10 @@ dependencies:
   - nodejs >=22.12
   # Libraries
   - cli11
+  - expat
   - fmt
   - libboost-devel >=1.81  # only its headers are used, but CMake needs its package file
+  - libcurl >=7.88
   - libsodium
   - libsqlite
   - openssl >=3

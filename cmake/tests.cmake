@@ -5,7 +5,7 @@ set(LOCKSTEP_CLUSTER_TESTS three_nodes_test faults_test)
 set(LOCKSTEP_PROCESS_TESTS system_test tools_program_test hostile_test sdk_package_test sequencer_aeron_test etcd_test store_test net_web_test binance_api_test)
 
 # The files of testing/three_nodes that testing/faults uses too.
-set(LOCKSTEP_CLUSTER_FIXTURES "cluster_fixture|cluster_trader|operations_fixture|private_network")
+set(LOCKSTEP_CLUSTER_FIXTURES "cluster_fixture|cluster_trader|operations_fixture")
 
 # These tests start `lockstep`.
 set(LOCKSTEP_TESTS_OF_PROGRAM three_nodes_test faults_test system_test sdk_package_test)

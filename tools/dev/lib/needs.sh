@@ -10,11 +10,12 @@ export PATH=$PWD/build/programs/bin:$PATH:/usr/sbin:/sbin
 BUILD_NEEDS=(g++:c++ cmake:cmake ninja-build:ninja pkgconf:pkg-config default-jdk-headless:javac python3:python3 curl:curl openssl:openssl
   libboost-dev:boost/unordered/unordered_flat_map.hpp libssl-dev:openssl/ssl.h libsodium-dev:sodium.h libsqlite3-dev:sqlite3.h zlib1g-dev:zlib.h libzstd-dev:zstd.h
   prometheus-cpp-dev:prometheus/registry.h libfmt-dev:fmt/format.h libcli11-dev:CLI/CLI.hpp libtomlplusplus-dev:toml++/toml.h
-  rapidjson-dev:rapidjson/document.h librocksdb-dev:rocksdb/db.h)
+  rapidjson-dev:rapidjson/document.h librocksdb-dev:rocksdb/db.h libcurl4-openssl-dev:curl/curl.h libexpat1-dev:expat.h)
 # These tools only speed up builds. They are installed along with other packages, but never trigger a root prompt on their own.
 ACCELERATORS=(ccache:ccache mold:mold make:make)
 TEST_NEEDS=(libgtest-dev:gtest/gtest.h libgmock-dev:gmock/gmock.h python3-venv:venv make:make)
-TEST_PROGRAMS=(etcd-server:etcd haproxy:haproxy chromium-headless-shell:chromium-headless-shell strace:strace iproute2:ip nftables:nft zstd:zstd)
+TEST_PROGRAMS=(etcd-server:etcd haproxy:haproxy chromium-headless-shell:chromium-headless-shell strace:strace iproute2:ip nftables:nft zstd:zstd
+  wireguard-tools:wg wireguard-go:wireguard-go tcpdump:tcpdump)
 CHECK_NEEDS=(clang-19:clang++-19 clang-format-19:clang-format-19 clang-tidy-19:clang-tidy-19 libclang-19-dev:/usr/lib/llvm-19/include/clang/AST
   llvm-19-dev:/usr/lib/llvm-19/include/llvm/ADT)
 CHECK_PROGRAMS=(shellcheck:shellcheck promtool:promtool zstd:zstd)
@@ -95,6 +96,16 @@ provide_released_libraries() {
   export LD_LIBRARY_PATH=$home/usr/lib/x86_64-linux-gnu${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}
 }
 
+# The S3 server for the backup tests, which Debian does not package. Without a conda tool, those tests are skipped.
+provide_seaweedfs() {
+  local tool home=$PWD/build/programs/seaweedfs
+  [ ! -x "$home/bin/weed" ] && tool=$(conda_tool) || return 0
+  say "installing from conda-forge into build/programs: seaweedfs, 200 MB on disk"
+  rm -rf "$home"
+  quietly seaweedfs "$tool" create --yes --prefix "$home" --override-channels --channel conda-forge seaweedfs=4.18 ||
+    say "SeaweedFS could not be installed, so the S3 tests are skipped"
+}
+
 download_jars() {
   say "downloading Aeron and sbe-tool from Maven Central (6 MB)"
   quietly maven mvn -B -f tools/dev/pom.xml dependency:copy ||
@@ -127,5 +138,6 @@ setup() {  # job…
   provide "" "${from_debian[@]}"
   provide_programs "${programs[@]}"
   [[ " $* " != *" test "* ]] || provide_released_libraries
+  [[ " $* " != *" test "* ]] || provide_seaweedfs
   has_jars || download_jars
 }

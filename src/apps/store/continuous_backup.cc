@@ -1,0 +1,207 @@
+#include "apps/store/continuous_backup.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <csignal>
+#include <cstdint>
+#include <cstdio>
+#include <cstdlib>
+#include <expected>
+#include <memory>
+#include <optional>
+#include <string>
+#include <thread>
+#include <utility>
+
+#include "apps/common/operator_keys.h"
+#include "apps/common/stop_request.h"
+#include "apps/store/backup_state.h"
+#include "apps/store/base_uploader.h"
+#include "apps/store/log_uploader.h"
+#include "backup/store/store_catalog.h"
+#include "backup/store/store_identity.h"
+#include "base/clock.h"
+#include "base/crc32c.h"
+#include "base/os/posix_file.h"
+#include "base/strings.h"
+#include "base/time_units.h"
+#include "net/io_thread.h"
+#include "net/web/metrics.h"
+#include "net/web/web_server.h"
+#include "node/config/exchange_config.h"
+#include "node/services/member_key.h"
+#include "node/services/service_setup.h"
+#include "sequencer/directory_lock.h"
+#include "sequencer/members/node_status.h"
+
+namespace lockstep {
+namespace {
+
+Result<BackedUpCluster> FindBackedUpCluster(const ClusterArguments& arguments,
+                                            const std::string& config_path) {
+  ExchangeConfig config;
+  if (!config_path.empty()) {
+    LOCKSTEP_RETURN_IF_ERROR(ReadConfigFile(config_path, config));
+    if (config.members.empty()) {
+      return Error(StatusCode::kInvalidArgument, config_path + " lists no members of a cluster");
+    }
+  }
+  const auto credentials = config_path.empty() || !arguments.keys.empty()
+                               ? FindOperatorKey(arguments.keys)
+                               : MemberCredentials(config);
+  if (!credentials) {
+    return std::unexpected(credentials.error());
+  }
+  BackedUpCluster cluster{
+      .id = {}, .members = MembersOf(config, true), .credentials = *credentials};
+  if (config_path.empty()) {
+    for (const SurveyedNode& seen : QueryAllNodes(arguments.node)) {
+      cluster.members.push_back(seen.addresses);
+    }
+  }
+  for (const MemberAddresses& member : cluster.members) {
+    const auto status = QueryNode(member).status;
+    if (status && status->takes_commands && !status->cluster_id.empty()) {
+      cluster.id = status->cluster_id;
+      return cluster;
+    }
+  }
+  return Error(StatusCode::kUnavailable, "no leader with a cluster id responds");
+}
+
+// Serves /metrics once the loop runs.
+struct BackupMonitor {
+  explicit BackupMonitor(const BackupState& state) {
+    const auto value = [](const std::atomic<std::int64_t>& number) {
+      return [&number] { return static_cast<double>(number); };
+    };
+    const auto seconds_since = [this](const std::atomic<std::int64_t>& ns) {
+      return [this, &ns] { return std::max(0.0, static_cast<double>(clock.WallNs() - ns) * 1e-9); };
+    };
+    metrics.AddGauge("lockstep_backup_age_seconds", "Age of the newest state that can be restored",
+                     {}, seconds_since(state.restorable_ns));
+    metrics.AddGauge("lockstep_backup_base_overdue_seconds", "How long a base backup has been due",
+                     {}, seconds_since(state.base_due_ns));
+    metrics.AddGauge("lockstep_backup_position", "End of the stored log", {}, value(state.log_end));
+    metrics.AddGauge("lockstep_backup_gaps", "Gaps in the stored log", {}, value(state.gaps));
+    metrics.AddCounter("lockstep_backup_errors_total", "Failed attempts", {}, value(state.errors));
+  }
+
+  Status Listen(const std::string& address) {
+    HttpPortOptions port;
+    port.address = address;
+    const auto options = ToWebOptions(port);
+    if (!options) {
+      return options.error();
+    }
+    const WebServices services{
+        .clock = clock, .trading = loop, .stream = loop, .metrics = metrics, .trouble = [] {
+          return std::optional<std::string>();
+        }};
+    auto started = WebServer::Start(*options, services, {});
+    if (!started) {
+      return started.error();
+    }
+    web = std::move(*started);
+    web->SetServing(true);
+    return Status::Ok();
+  }
+
+  SystemClock clock;
+  Metrics metrics;
+  IoThread loop{"metrics"};
+  std::unique_ptr<WebServer> web;
+};
+
+[[noreturn]] void UploadBasesForever(BaseUploader& bases, BackupState& state) {
+  constexpr std::int64_t kMinPauseNs = 250 * kNsPerMs;
+  constexpr std::int64_t kMaxPauseNs = 15 * kNsPerMinute;  // each attempt copies all history
+  for (std::int64_t pause_ns = kMinPauseNs;;) {
+    const Status status = bases.Step();
+    if (!status.ok()) {
+      ++state.errors;
+      PrintClusterError("base backup: " + status.message());
+    }
+    pause_ns = status.ok() ? kMinPauseNs : std::min(2 * pause_ns, kMaxPauseNs);
+    std::this_thread::sleep_for(std::chrono::nanoseconds(pause_ns));
+  }
+}
+
+// After a stop request, stores one more segment and returns the outcome.
+Status UploadLogUntil(const std::atomic<bool>& stop, LogUploader& log, std::int64_t interval_ns,
+                      BackupState& state) {
+  constexpr std::int64_t kRoundsPerProgress = 10;
+  const SystemClock clock;
+  for (std::string last_error;;) {
+    const bool is_last = stop;
+    const std::int64_t next_ns = clock.MonotonicNs() + interval_ns;
+    const auto has_caught_up = log.Round();
+    Status status = has_caught_up ? Status::Ok() : has_caught_up.error();
+    if (status.ok() && (is_last || state.rounds % kRoundsPerProgress == 1)) {
+      status = log.SaveProgress();
+    }
+    if (is_last || status.code() == StatusCode::kInvalidArgument) {
+      return status;
+    }
+    state.errors += status.ok() ? 0 : 1;
+    if (std::exchange(last_error, status.message()) != status.message()) {
+      PrintClusterError("log backup: " + (status.ok() ? "working again" : status.message()));
+    }
+    while (has_caught_up.value_or(true) && !stop && clock.MonotonicNs() < next_ns) {
+      std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    }
+  }
+}
+
+}  // namespace
+
+Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments& arguments) {
+  std::signal(SIGPIPE, SIG_IGN);  // NOLINT(misc-include-cleaner)
+  const auto log_store = OpenBackupStore(arguments);
+  const auto base_store = OpenBackupStore(arguments);
+  if (!log_store || !base_store) {
+    return log_store ? base_store.error() : log_store.error();
+  }
+  BackupState state;
+  BackupMonitor monitor(state);
+  if (!arguments.listen.empty()) {
+    LOCKSTEP_RETURN_IF_ERROR(monitor.Listen(arguments.listen));
+  }
+  const auto source = FindBackedUpCluster(cluster, arguments.config);
+  if (!source) {
+    return source.error();
+  }
+  const std::string name = fmt::format("backup-{:08x}", Crc32c(AsBytes(arguments.location)));
+  LogUploader log(**log_store, *source, name, state);
+  LOCKSTEP_RETURN_IF_ERROR(log.CheckAccess());
+  const std::string work = arguments.work + "/" + name;
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(work));
+  const auto lock = LockDataDirectory(work, monitor.clock, kNsPerSecond);
+  if (!lock) {
+    return lock.error();
+  }
+  LOCKSTEP_RETURN_IF_ERROR(ClaimStore(**log_store, source->id));
+  auto catalog = ReadStoreCatalog(**log_store);
+  if (!catalog) {
+    return catalog.error();
+  }
+  const BaseSchedule schedule{.interval_ns = arguments.base_interval_ns,
+                              .keep_ns = arguments.keep_ns,
+                              .directory = work + "/base"};
+  BaseUploader bases(**base_store, *source, schedule, *catalog, state);
+  state.restorable_ns = catalog->progress.time_ns;
+  LOCKSTEP_RETURN_IF_ERROR(log.Resume(std::move(*catalog)));
+
+  const std::atomic<bool>& stop = WatchStopSignals();
+  fmt::print("backing up cluster {} to {}, whose log ends at position {}\n", source->id,
+             arguments.location, state.log_end.load());
+  std::fflush(stdout);
+  monitor.loop.Start();
+  std::thread([&] { UploadBasesForever(bases, state); }).detach();
+  std::_Exit(ReportStoreOutcome(UploadLogUntil(stop, log, arguments.log_interval_ns, state)));
+}
+
+}  // namespace lockstep

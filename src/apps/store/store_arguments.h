@@ -1,0 +1,38 @@
+// The options of `lockstep cluster store`.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+
+#include "backup/store/object_store.h"
+#include "base/status.h"
+#include "base/time_units.h"
+
+namespace lockstep {
+
+struct StoreArguments {
+  std::string location;  // a directory, or s3://BUCKET/PREFIX
+  std::string s3_settings;
+  std::string config;
+  std::string work;
+  // backup
+  std::string listen;
+  std::int64_t log_interval_ns = 5 * kNsPerSecond;
+  std::int64_t base_interval_ns = kNsPerDay;
+  std::int64_t keep_ns = 7 * kNsPerDay;  // 0: forever
+  // status
+  std::int64_t max_age_ns = INT64_MAX;
+  // restore
+  std::string at;
+  std::string seed;
+  // verify
+  bool only_newest = false;
+};
+
+// Touches nothing yet. Errors: kInvalidArgument.
+[[nodiscard]] Result<std::unique_ptr<ObjectStore>> OpenBackupStore(const StoreArguments& arguments);
+// Prints an error, and returns the exit code for the status.
+[[nodiscard]] int ReportStoreOutcome(const Status& status);
+
+}  // namespace lockstep

@@ -1,0 +1,67 @@
+#include "backup/store/store_identity.h"
+
+#include <cstdint>
+
+#include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+namespace {
+
+constexpr const char* kStoreIdentityKey = "store.json";
+constexpr std::int64_t kStoreVersion = 1;
+
+}  // namespace
+
+Result<std::string> ReadStoreCluster(ObjectStore& store) {
+  const auto text = store.Get(kStoreIdentityKey);
+  if (!text) {
+    const StatusCode code = text.error().code();
+    return Error(code, (code == StatusCode::kNotFound ? "there is no backup store: " : "") +
+                           text.error().message());
+  }
+  return ReadJson<std::string>(*text, kStoreIdentityKey, [](JsonReader& reader, std::string& id) {
+    id = reader.Text("clusterId");
+    return reader.Number("version") > kStoreVersion
+               ? Status(StatusCode::kUnimplemented, "the store needs a newer program")
+               : Status::Ok();
+  });
+}
+
+Status CheckStoreCluster(ObjectStore& store, const std::string& cluster_id) {
+  const auto owner = ReadStoreCluster(store);
+  if (!owner) {
+    return owner.error();
+  }
+  if (*owner != cluster_id) {
+    return {StatusCode::kInvalidArgument,
+            "the store belongs to cluster " + *owner + ", not to " + cluster_id +
+                "; a restored, promoted or recovered cluster needs a new store"};
+  }
+  return Status::Ok();
+}
+
+Status ClaimStore(ObjectStore& store, const std::string& cluster_id) {
+  if (Status status = CheckStoreCluster(store, cluster_id);
+      status.code() != StatusCode::kNotFound) {
+    return status;
+  }
+  const auto keys = store.List();
+  if (!keys) {
+    return keys.error();
+  }
+  for (const std::string& key : *keys) {
+    if (!key.starts_with(kStoreIdentityKey)) {
+      return {StatusCode::kInvalidArgument,
+              "the location is neither empty nor a backup store: it holds " + key};
+    }
+  }
+  const std::string text = JsonObject([&](JsonWriter& json) {
+    json.Field("version", kStoreVersion);
+    json.Field("clusterId", cluster_id);
+  });
+  LOCKSTEP_RETURN_IF_ERROR(store.PutIfAbsent(kStoreIdentityKey, text));
+  return CheckStoreCluster(store, cluster_id);  // another cluster's backup may have been first
+}
+
+}  // namespace lockstep

@@ -1,0 +1,20 @@
+// Ties a store to one cluster id. A restore, a promotion or a forced recovery gives a cluster a new
+// id, so a store holds a single timeline.
+#pragma once
+
+#include <string>
+
+#include "backup/store/object_store.h"
+#include "base/status.h"
+
+namespace lockstep {
+
+// kNotFound: there is no store. kUnimplemented: a newer program made it. kCorruption.
+[[nodiscard]] Result<std::string> ReadStoreCluster(ObjectStore& store);
+// kInvalidArgument: the store belongs to another cluster.
+Status CheckStoreCluster(ObjectStore& store, const std::string& cluster_id);
+// Like CheckStoreCluster, but first creates the store if the location is empty. kInvalidArgument:
+// the location holds something else.
+Status ClaimStore(ObjectStore& store, const std::string& cluster_id);
+
+}  // namespace lockstep

@@ -1,0 +1,170 @@
+#include "backup/store/store_transfer.h"
+
+#include <fcntl.h>
+
+#include <expected>
+#include <filesystem>
+#include <span>
+#include <utility>
+
+#include "base/crc32c.h"
+#include "base/os/posix_file.h"
+#include "base/strings.h"
+
+namespace lockstep {
+namespace {
+
+constexpr auto kPartStep = static_cast<std::int64_t>(kStorePartBytes);
+
+Status DamagedObject(const std::string& key, const std::string& why) {
+  return {StatusCode::kCorruption, "damage: " + key + ": " + why};
+}
+
+Result<std::string> GetRequiredObject(ObjectStore& store, const std::string& key) {
+  auto bytes = store.Get(key);
+  if (!bytes && bytes.error().code() == StatusCode::kNotFound) {
+    return std::unexpected(DamagedObject(key, "the object is missing"));
+  }
+  return bytes;
+}
+
+std::string PartPrefix(const StoredBase& base, std::size_t file) {
+  return base.Name() + "." + std::to_string(file) + ".";
+}
+
+Status DownloadBaseFile(ObjectStore& store, const std::string& prefix, const BackupFile& file,
+                        const std::string& path) {
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(std::filesystem::path(path).parent_path()));
+  const auto output = OpenFile(path, O_WRONLY | O_CREAT | O_EXCL);
+  if (!output) {
+    return output.error();
+  }
+  std::uint32_t checksum = 0;
+  for (std::int64_t offset = 0; offset < file.bytes; offset += kPartStep) {
+    const auto part = GetRequiredObject(store, prefix + std::to_string(offset / kPartStep));
+    if (!part) {
+      return part.error();
+    }
+    checksum = Crc32c(AsBytes(*part), checksum);
+    LOCKSTEP_RETURN_IF_ERROR(WriteAt(output->get(), path, AsBytes(*part), offset));
+  }
+  return checksum == file.crc32c ? Status::Ok()
+                                 : DamagedObject(prefix + "*", file.name + " has a wrong checksum");
+}
+
+}  // namespace
+
+bool IsChunkOfCluster(const LogChunk& chunk, std::string_view cluster_id) {
+  std::uint64_t id = 0;
+  return ParseExact(cluster_id, id, 16) && id == chunk.header().cluster_id;
+}
+
+Result<std::vector<LogChunk>> ReadStoredSegment(ObjectStore& store, const StoredSegment& segment,
+                                                std::string_view cluster_id) {
+  const auto bytes = GetRequiredObject(store, segment.Key());
+  if (!bytes) {
+    return std::unexpected(bytes.error());
+  }
+  const auto damaged = [&](const std::string& why) {
+    return std::unexpected(DamagedObject(segment.Key(), why));
+  };
+  std::vector<LogChunk> chunks;
+  std::int64_t position = segment.from;
+  for (std::string_view rest = *bytes; !rest.empty();) {
+    auto chunk = LogChunk::Parse(rest);
+    if (!chunk) {
+      return damaged(chunk.error().message());
+    }
+    if (!IsChunkOfCluster(*chunk, cluster_id)) {
+      return damaged("it belongs to another cluster");
+    }
+    if (chunk->header().from != position) {
+      return damaged("it does not continue at position " + std::to_string(position));
+    }
+    position = chunk->header().to;
+    rest.remove_prefix(chunk->bytes().size());
+    chunks.push_back(std::move(*chunk));
+  }
+  if (position != segment.to) {
+    return damaged("it ends at position " + std::to_string(position));
+  }
+  return chunks;
+}
+
+Status VisitStoredLog(ObjectStore& store, const StoreCatalog& catalog, std::int64_t from,
+                      std::int64_t to, const std::function<Status(const LogChunk&)>& visit) {
+  Status failure;
+  for (const StoredSegment& segment : catalog.segments) {
+    if (from >= to || segment.from > from) {
+      break;
+    }
+    if (segment.to <= from) {
+      continue;
+    }
+    const auto chunks = ReadStoredSegment(store, segment, catalog.cluster_id);
+    if (!chunks) {
+      failure = chunks.error();
+      continue;
+    }
+    for (const LogChunk& chunk : *chunks) {
+      LOCKSTEP_RETURN_IF_ERROR(visit(chunk));
+    }
+    from = segment.to;
+  }
+  if (from >= to) {
+    return Status::Ok();
+  }
+  return failure.ok() ? Status(StatusCode::kCorruption, StoreGap{from, to}.Text()) : failure;
+}
+
+Status UploadBaseParts(const StoredBase& base, const BackupManifest& manifest,
+                       const std::string& directory,
+                       const std::function<Status(const std::string&, std::string_view)>& put) {
+  std::string buffer(kStorePartBytes, '\0');
+  for (std::size_t index = 0; index < manifest.files.size(); ++index) {
+    const BackupFile& file = manifest.files[index];
+    const std::string path = directory + "/" + file.name;
+    const auto input = OpenFile(path, O_RDONLY);
+    if (!input) {
+      return input.error();
+    }
+    std::uint32_t checksum = 0;
+    for (std::int64_t offset = 0; offset < file.bytes; offset += kPartStep) {
+      const auto got =
+          ReadAt(input->get(), path, std::as_writable_bytes(std::span(buffer)), offset);
+      if (!got) {
+        return got.error();
+      }
+      const std::string_view part(buffer.data(), *got);
+      checksum = Crc32c(AsBytes(part), checksum);
+      LOCKSTEP_RETURN_IF_ERROR(
+          put(PartPrefix(base, index) + std::to_string(offset / kPartStep), part));
+    }
+    if (checksum != file.crc32c) {
+      return {StatusCode::kCorruption, path + " changed before its upload"};
+    }
+  }
+  return Status::Ok();
+}
+
+Status DownloadBase(ObjectStore& store, const StoredBase& base, const std::string& directory) {
+  if (base.IsEmptyState()) {
+    return Status::Ok();
+  }
+  const auto text = GetRequiredObject(store, base.ManifestKey());
+  if (!text) {
+    return text.error();
+  }
+  const auto manifest = ParseBackupManifest(*text);
+  if (!manifest) {
+    return DamagedObject(base.ManifestKey(), manifest.error().message());
+  }
+  for (std::size_t index = 0; index < manifest->files.size(); ++index) {
+    const BackupFile& file = manifest->files[index];
+    LOCKSTEP_RETURN_IF_ERROR(
+        DownloadBaseFile(store, PartPrefix(base, index), file, directory + "/" + file.name));
+  }
+  return Status::Ok();
+}
+
+}  // namespace lockstep
