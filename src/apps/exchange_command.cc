@@ -2,6 +2,7 @@
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
+#include <cstdlib>
 #include <ctime>
 #include <memory>
 #include <optional>
@@ -10,15 +11,19 @@
 #include "apps/common/http_options.h"
 #include "apps/common/stop_signals.h"
 #include "apps/common/subcommands.h"
+#include "base/os/shell_command.h"
 #include "net/tls/server_certificate.h"
 #include "net/tls/trust.h"
 #include "net/web/allowed_origins.h"
 #include "net/web/trusted_proxies.h"
 #include "node/config/network_path.h"
 #include "node/exchange_process.h"
+#include "node/promotion/promotion_record.h"
 #include "node/recovery/lost_parts.h"
 #include "node/recovery/node_heal.h"
 #include "node/recovery/restart.h"
+#include "node/standby/base_copy.h"
+#include "node/standby/standby_log.h"
 #include "protocol/rules.h"
 #include "store/open_store.h"
 
@@ -57,12 +62,28 @@ Status CheckKind(const ExchangeConfig& config, Kind kind) {
   }
   if (kind == Kind::kExchange && !config.members.empty()) {
     return {StatusCode::kInvalidArgument,
-            "these are the settings of a cluster's node: start it with `lockstep node`"};
+            "these are the settings of a cluster's node: start it with `" + ProgramCommand() +
+                " node" + SameOption("--config") + SameOption("--data") + "`"};
   }
   if (config.data_directory.empty()) {
     return {StatusCode::kInvalidArgument, "no data directory: --data or [exchange] data"};
   }
   return Status::Ok();
+}
+
+Status PrepareData(const ExchangeConfig& config, Kind kind) {
+  if (config.is_standby) {
+    return PrepareStandby(config);
+  }
+  if (IsStandbyDirectory(config.data_directory)) {
+    LOCKSTEP_RETURN_IF_ERROR(FinishReseed(config.data_directory));  // may complete a promotion
+  }
+  if (IsStandbyDirectory(config.data_directory)) {
+    return {
+        StatusCode::kInvalidArgument,
+        config.data_directory + " holds a standby's data: promote it first (docs/promotion.md)"};
+  }
+  return kind == Kind::kNode ? PrepareNode(config) : CheckExchangeParts(config);
 }
 
 int RunExchange(const ExchangeArguments& arguments, Kind kind) {
@@ -79,7 +100,11 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   if (!arguments.data_directory.empty()) {
     config.data_directory = arguments.data_directory;
   }
-  config.dev = arguments.dev;
+  if (Status status = ApplyPromotion(config); !status.ok()) {
+    std::fprintf(stderr, "%s: %s\n", name, status.message().c_str());
+    return 2;
+  }
+  config.dev = arguments.dev && !config.is_standby;  // a standby creates no keys or markets
   config.dev_feeds = arguments.dev_feeds;
   config.begin_anew = arguments.begin_anew;
   config.founds = arguments.founds;
@@ -126,12 +151,11 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
       return 2;
     }
   }
-  if (Status prepared = kind == Kind::kNode ? PrepareNode(config) : CheckExchangeParts(config);
-      !prepared.ok()) {
+  if (Status prepared = PrepareData(config, kind); !prepared.ok()) {
     std::fprintf(stderr, "%s: %s\n", name, prepared.message().c_str());
     return IsStopSignalPending() ? 0 : 1;
   }
-  if (kind == Kind::kNode) {
+  if (kind == Kind::kNode && !config.is_standby) {
     config.aeron.mtu = ChooseMtu(config);
   }
   auto process = ExchangeProcess::Start(config);
@@ -142,7 +166,9 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
     }
     return process.error().code() == StatusCode::kInvalidArgument ? 2 : 1;
   }
-  RecordParts(config);
+  if (!config.is_standby) {
+    RecordParts(config);
+  }
   if (kind == Kind::kNode) {
     (*process)->Watch();  // with --dev, a leader creates the market before it reports ready
   }
@@ -160,6 +186,10 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   if (again) {
     (*process).reset();
     RestartProcess();
+  }
+  if (config.is_standby) {
+    // Everything is durable, and a promotion must not wait for a download from a lost site.
+    std::_Exit(0);
   }
   return 0;
 }

@@ -12,14 +12,18 @@
 #include <span>
 #include <utility>
 
+#include "base/clock.h"
 #include "base/limits.h"
 #include "base/os/plain_text.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "node/config/host_port.h"
 #include "node/config/member_addresses.h"
+#include "node/promotion/fence_keeper.h"
 #include "node/recovery/node_heal.h"
 #include "node/services/exchange_dev.h"
+#include "node/standby/standby_node.h"
+#include "node/standby/standby_sequencer.h"
 #include "protocol/rules.h"
 #include "sequencer/journal/journal_options.h"
 
@@ -76,6 +80,9 @@ std::vector<std::unique_ptr<IoThread>> MakeLoops(const char* name, std::size_t c
 EngineThreadOptions EngineThreadOptionsOf(const ExchangeConfig& config) {
   EngineThreadOptions options = config.engine_thread;
   options.core = config.aeron.cores.engine;
+  if (config.is_standby) {
+    options.snapshot_log_bytes = AeronOptionsOf(config, SystemClock()).snapshot_log_bytes;
+  }
   return options;
 }
 
@@ -135,9 +142,9 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
       router_(router_reader_, &streams_),
       sbe_(WithFastPath(sbe_config), log_clock_, keys_->store(), commands_, queries_, sbe_readers_,
            &router_, audit_.get(), membership_.get(), partition_.view()),
-      sequencer_thread_({.kind = IsInCluster() ? ThreadKind::kUrgent : ThreadKind::kLowLatency,
+      sequencer_thread_({.kind = aeron_ != nullptr ? ThreadKind::kUrgent : ThreadKind::kLowLatency,
                          .core = config_.aeron.cores.consensus,
-                         .idle_ns = IsInCluster() ? config_.aeron.idle_ns : kIdleNs},
+                         .idle_ns = aeron_ != nullptr ? config_.aeron.idle_ns : kIdleNs},
                         batcher_, *sequencer_, commands_, clock_),
       engine_thread_(
           EngineThreadOptionsOf(config), *sequencer_, driver_, queries_,
@@ -155,11 +162,20 @@ ExchangeProcess::~ExchangeProcess() { Stop(); }
 
 // Node ids in commands and replies start at 1; 0 means none.
 std::uint16_t ExchangeProcess::NodeOf(const ExchangeConfig& config) {
+  if (config.is_standby) {
+    return static_cast<std::uint16_t>(config.members.size() + 1);
+  }
   return config.members.empty() ? 1 : static_cast<std::uint16_t>(config.member + 1);
 }
 
 std::unique_ptr<Sequencer> ExchangeProcess::MakeSequencer(const JournalOptions& journal) {
   const auto gate = [this](std::int64_t position) { return history_->MakeDurable(position); };
+  if (config_.is_standby) {
+    auto standby = std::make_unique<StandbySequencer>(config_.data_directory,
+                                                      config_.aeron.skip_entry, leadership_, gate);
+    standby_log_ = standby.get();
+    return standby;
+  }
   if (IsInCluster()) {
     AeronOptions options = HealingAeronOptions(config_, log_clock_);
     options.snapshot_gate = gate;
@@ -267,6 +283,9 @@ void ExchangeProcess::PrefaultMemory() {
 void ExchangeProcess::Watch() {
   PrefaultMemory();
   log_time_watch_.Watch();
+  if (standby_ != nullptr) {
+    standby_->Watch();
+  }
   if (cluster_ != nullptr) {
     cluster_->Watch();
     SetUpMarketOnce();
@@ -323,6 +342,12 @@ std::optional<std::string> ExchangeProcess::Health() const {
   if (sequencer_->storage_failed()) {
     return "storage: " + sequencer_->StorageError();
   }
+  if (auto why = fence_ != nullptr ? fence_->Trouble() : std::nullopt) {
+    return why;
+  }
+  if (standby_ != nullptr) {
+    return standby_->Trouble();
+  }
   return cluster_ != nullptr ? cluster_->Trouble() : std::nullopt;
 }
 
@@ -355,6 +380,9 @@ bool ExchangeProcess::Stop() {
   }
   if (cluster_ != nullptr) {
     cluster_->BeginStop();
+  }
+  if (standby_ != nullptr) {
+    standby_->BeginStop();
   }
   if (membership_ != nullptr && membership_->AcceptsCommands()) {
     sbe_.AnnounceLeader(Leadership::kNoLeader);
@@ -393,6 +421,7 @@ bool ExchangeProcess::Stop() {
   audit_->Stop();
   StopAll(stream_loops_);
   web_.reset();
+  peer_port_.Close();
   return drained;
 }
 

@@ -1,5 +1,6 @@
 // A whole exchange in one process, with all its threads and rings. With the journal it runs
-// standalone; with Aeron instead it is a cluster node. Everything else is the same.
+// standalone; with Aeron instead it is a cluster node; with a copy of a cluster's log it is a
+// standby. Everything else is the same.
 //
 //  gateway I/O thread ── commands ─► IngressRing ─► sequencer thread ─ journal ─► engine thread
 //         ▲     └─────── queries ──► IngressRing ───────────────────────────────►──┘     │
@@ -46,6 +47,7 @@
 #include "net/web/metrics.h"
 #include "net/web/web_server.h"
 #include "node/cluster/log_time_watch.h"
+#include "node/cluster/peer_port.h"
 #include "node/cluster/standalone_status.h"
 #include "node/cluster_node.h"
 #include "node/config/exchange_config.h"
@@ -65,6 +67,10 @@
 #include "sequencer/state_machine_driver.h"
 
 namespace lockstep {
+
+class FenceKeeper;
+class StandbyNode;
+class StandbySequencer;
 
 class ExchangeProcess {
  public:
@@ -116,6 +122,7 @@ class ExchangeProcess {
   [[nodiscard]] IoThread& first_trading_loop() { return *trading_loops_.front(); }
   void MakeAdminGateway();
   void MakeClusterNode();
+  [[nodiscard]] Status StartFenceKeeper();
   // Maps the paths of the HTTP port to their handlers.
   [[nodiscard]] Result<std::vector<WebRoute>> WebRoutes();
   // The addresses of this process for clients of other clusters.
@@ -151,8 +158,11 @@ class ExchangeProcess {
   LogTimeWatch log_time_watch_{log_clock_, clock_, config_.data_directory};
   // Declared before the log, which checks with history before it removes old entries.
   std::unique_ptr<HistoryRecorder> history_;
-  JournalSequencer* journal_ = nullptr;  // exactly one of these two is set
+  // Null when standalone. The sequencer uses its gate.
+  std::unique_ptr<FenceKeeper> fence_;
+  JournalSequencer* journal_ = nullptr;  // exactly one of these three is set
   AeronSequencer* aeron_ = nullptr;
+  StandbySequencer* standby_log_ = nullptr;
   std::unique_ptr<Sequencer> sequencer_;
   Batcher batcher_;
   std::unique_ptr<NodeKeys> keys_;
@@ -176,7 +186,8 @@ class ExchangeProcess {
   std::unique_ptr<AdminGateway> admin_;
   std::unique_ptr<RevocationHandler> revocations_;
   std::unique_ptr<VisitorRoutes> visitor_routes_;
-  std::unique_ptr<ClusterNode> cluster_;  // null when standalone
+  std::unique_ptr<ClusterNode> cluster_;  // null unless this is a member
+  std::unique_ptr<StandbyNode> standby_;  // null unless this is a standby
   std::unique_ptr<ClusterHandler> cluster_handler_;
   StandaloneStatus standalone_status_;
   const std::unique_ptr<PageHandler> page_;
@@ -184,6 +195,7 @@ class ExchangeProcess {
   std::vector<std::unique_ptr<StreamSessions>> stream_sessions_;  // one for each stream loop
   std::unique_ptr<WebSocketHandlersByLoop> stream_handler_;
   std::unique_ptr<WebServer> web_;
+  PeerPort peer_port_;
 };
 
 }  // namespace lockstep

@@ -31,11 +31,14 @@
 #include "node/metrics/exchange_metrics.h"
 #include "node/metrics/gateway_metrics.h"
 #include "node/metrics/web_metrics.h"
+#include "node/promotion/fence.h"
+#include "node/promotion/fence_keeper.h"
 #include "node/recovery/history_repair.h"
 #include "node/services/exchange_dev.h"
 #include "node/services/member_key.h"
 #include "node/services/node_keys.h"
 #include "node/services/service_setup.h"
+#include "node/standby/standby_node.h"
 #include "sequencer/journal/journal_options.h"
 #include "sequencer/journal/read_only_replay.h"
 #include "sequencer/snapshot_file.h"
@@ -205,6 +208,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   MakeBinanceGateway();
   MakeAdminGateway();
   MakeClusterNode();
+  LOCKSTEP_RETURN_IF_ERROR(StartFenceKeeper());
   AddBinanceMetrics(metrics_, binance_->counters());
   AddOrderMetrics(metrics_, "http", binance_->latencies());
   AddOrderMetrics(metrics_, "sbe", sbe_.latencies());
@@ -224,6 +228,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   if (!routes) {
     return routes.error();
   }
+  LOCKSTEP_RETURN_IF_ERROR(peer_port_.Open(config_, log_clock_, first_trading_loop(), *routes));
   auto web = WebServer::Start(
       web_options,
       {.clock = log_clock_,
@@ -276,6 +281,9 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   // The reference data belongs to the trading loop.
   first_trading_loop().Post(
       [this] { partition_.Begin(OwnCluster(), binance_->shared().reference.symbols()); });
+  if (standby_ != nullptr) {
+    LOCKSTEP_RETURN_IF_ERROR(standby_->Start());
+  }
   phase_.store(Phase::kServing);
   web_->SetServing(true);
   return Status::Ok();
@@ -386,6 +394,15 @@ void ExchangeProcess::MakeClusterNode() {
   if (!IsInCluster()) {
     return;
   }
+  if (config_.is_standby) {
+    standby_ = std::make_unique<StandbyNode>(StandbyNode::Parts{.config = config_,
+                                                                .leadership = leadership_,
+                                                                .driver = driver_,
+                                                                .sequencer = *standby_log_,
+                                                                .history = *history_});
+    standby_->AddMetrics(metrics_);
+    return;
+  }
   cluster_ = std::make_unique<ClusterNode>(
       ClusterNode::Parts{.pool_sizes = pools_.wanted(),
                          .config = config_,
@@ -403,6 +420,22 @@ void ExchangeProcess::MakeClusterNode() {
                                                                     .audit = *audit_,
                                                                     .trading = first_trading_loop(),
                                                                     .control = *cluster_});
+}
+
+Status ExchangeProcess::StartFenceKeeper() {
+  if (!IsInCluster()) {
+    return Status::Ok();
+  }
+  auto keeper = FenceKeeper::Start(config_, driver_);
+  if (!keeper) {
+    return keeper.error();
+  }
+  fence_ = std::move(*keeper);
+  fence_->AddMetrics(metrics_);
+  if (aeron_ != nullptr) {
+    aeron_->SetIngressGate(fence_->gate());
+  }
+  return Status::Ok();
 }
 
 Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
@@ -436,8 +469,13 @@ Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
     routes.push_back({.path = "/cluster", .http = cluster_handler_.get(), .always_serves = true});
     routes.push_back(
         {.path = kListenKeySyncPath, .http = listen_key_sync_.get(), .always_serves = true});
+  } else if (standby_ != nullptr) {
+    routes.push_back({.path = "/cluster", .http = standby_.get()});
   } else {
     routes.push_back({.path = "/cluster", .http = &standalone_status_});
+  }
+  if (fence_ != nullptr) {
+    routes.push_back({.path = kFencePath, .http = fence_.get(), .always_serves = true});
   }
   for (const char* path : {"/ws-api", "/ws-fapi"}) {
     routes.push_back({.path = path, .websocket = &binance_->websocket_api(), .on_each_loop = true});
@@ -477,7 +515,7 @@ Status ExchangeProcess::Recover() {
           SnapshotFileReader::Open(snapshots.PathOf(sequencer_->snapshot_position()))) {
     log_clock_.Observe(newest->metadata().written_ns);
   }
-  if (!IsInCluster()) {
+  if (aeron_ == nullptr) {
     driver_.EndSilence();  // history may belong to a longer log
   }
   if (sequencer_->applied_position() >= held) {

@@ -16,10 +16,13 @@
 
 #include "apps/cluster/cluster_action.h"
 #include "apps/cluster/cluster_backup_commands.h"
+#include "apps/cluster/cluster_promote_command.h"
 #include "apps/cluster/cluster_recover_command.h"
 #include "apps/cluster/cluster_upgrade_command.h"
 #include "apps/common/exit_codes.h"
 #include "apps/common/subcommands.h"
+#include "apps/setup/setup_commands.h"
+#include "apps/store/store_command.h"
 #include "base/time_units.h"
 #include "client/rest/rest_request.h"
 #include "node/cluster/cluster_survey.h"
@@ -216,9 +219,12 @@ void AddClusterCommand(CLI::App& root, int& exit_code) {
         ->fallthrough()
         ->final_callback([run = std::move(run), &exit_code] { exit_code = run(); });
   };
+  AddSetupCommands(cluster, exit_code);
   AddBackupCommands(cluster, arguments, exit_code);
   AddUpgradeCommand(cluster, arguments, exit_code);
   AddRecoverCommand(cluster, arguments, exit_code);
+  AddPromoteCommands(cluster, arguments, exit_code);
+  AddStoreCommand(cluster, arguments, exit_code);
   add("status", "Show roles, positions, digests and clocks of all nodes; exit code 1: no leader",
       [arguments] { return ShowStatus(*arguments); });
   add("verify", "Compare the nodes' digests at the same positions; exit code 1: they differ",

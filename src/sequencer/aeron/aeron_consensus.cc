@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/time_units.h"
+#include "sequencer/aeron/ingress_gate.h"
 
 namespace lockstep {
 namespace {
@@ -65,6 +66,9 @@ std::expected<std::int64_t, AppendError> AeronConsensus::Append(std::span<const 
   if (leadership_.ingress_epoch() == Leadership::kNoIngressEpoch) {
     return std::unexpected(AppendError::kNotLeader);
   }
+  if (gate_ != nullptr && gate_->is_armed() && !gate_->Admits(entry, IngressGate::NowNs())) {
+    return std::unexpected(AppendError::kBackPressured);
+  }
   std::uint32_t form = entry_form_.load(std::memory_order_relaxed);
   if (form == 0 && ActivatesRules(entry)) {
     form = kNewestEntryForm;
@@ -73,6 +77,9 @@ std::expected<std::int64_t, AppendError> AeronConsensus::Append(std::span<const 
   if (result <= 0) {
     // Treat every rejection as temporary. The next duty cycle detects a lost leadership.
     return std::unexpected(AppendError::kBackPressured);
+  }
+  if (gate_ != nullptr) {
+    gate_->OnAppended(entry);
   }
   threads_.traffic().OnAppended(options_.clock->MonotonicNs());
   return result;
@@ -155,6 +162,10 @@ bool AeronConsensus::IsAheadInReplay() {
   return false;
 }
 
+bool AeronConsensus::IsGateClosed() const {
+  return gate_ != nullptr && gate_->is_armed() && !gate_->IsOpen(IngressGate::NowNs());
+}
+
 void AeronConsensus::PublishModuleState() {
   const bool in_election = block_.election != kAeronElectionClosed;
   threads_.SetInElection(in_election);
@@ -185,7 +196,10 @@ void AeronConsensus::PublishModuleState() {
   term_.store(block_.term);
   committed_.store(block_.commit_position, std::memory_order_release);
   const bool open = leadership_.ingress_epoch() != Leadership::kNoIngressEpoch;
-  if (block_.ready == 0) {
+  if (gate_ != nullptr) {
+    gate_->OnDutyCycle(block_.ready != 0, block_.term);
+  }
+  if (block_.ready == 0 || IsGateClosed()) {
     if (open) {
       leadership_.Close();
     }
@@ -196,7 +210,7 @@ void AeronConsensus::PublishModuleState() {
     Report(fmt::format("member {} takes commands", options_.member), false);
   }
   // Gateways announce a new leader only once, and clients send immediately. So this node is
-  // announced only when it accepts commands.
+  // announced only when it accepts commands, or would without the gate.
   const bool is_early = block_.leader == options_.member && block_.ready == 0;
   leadership_.SetLeader(is_early ? Leadership::kNoLeader : static_cast<std::int32_t>(block_.leader),
                         block_.term);

@@ -29,6 +29,8 @@
 
 namespace lockstep {
 
+class IngressGate;
+
 // See AeronSequencer for the contracts of the functions with the same names.
 class AeronConsensus final : public AeronConsensusHost {
  public:
@@ -40,6 +42,7 @@ class AeronConsensus final : public AeronConsensusHost {
   std::expected<std::int64_t, AppendError> Append(std::span<const std::byte> entry);
   std::size_t Commit();
   void PublishLogState(const LogState& state);
+  void SetIngressGate(IngressGate& gate) { gate_ = &gate; }
   void SetVoteFloor(const LogState& floor) { vote_floor_ = floor; }
 
   // ---- any thread ----
@@ -67,6 +70,7 @@ class AeronConsensus final : public AeronConsensusHost {
   // Whether the consensus module must skip this duty cycle: see CanvassHold and ElectionPacer.
   [[nodiscard]] bool MustSkipCycle();
   [[nodiscard]] bool IsAheadInReplay();
+  [[nodiscard]] bool IsGateClosed() const;
   void PublishModuleState();
   void SnapshotIfDue();
 
@@ -78,6 +82,7 @@ class AeronConsensus final : public AeronConsensusHost {
   const AeronService& service_;
 
   // Used only by the sequencer thread.
+  IngressGate* gate_ = nullptr;
   EntryPacker packer_;
   AeronBlock block_;
   CanvassHold hold_;

@@ -53,6 +53,9 @@ class AeronSequencer final : public Sequencer {
   // Sets the waker of the thread that calls Commit. Call this before Recover.
   void SetSequencerWaker(Waker& waker) { threads_.SetSequencerWaker(waker); }
 
+  // The gate must outlive the sequencer thread. Call this before Recover.
+  void SetIngressGate(IngressGate& gate) { consensus_.SetIngressGate(gate); }
+
   // Returns when the newest snapshot is loaded and the node has been admitted to the cluster. The
   // engine thread replays the log after the snapshot.
   [[nodiscard]] Status Recover(StateMachine& state) override;

@@ -1,0 +1,91 @@
+// A fence tells a cluster that its standby has replaced it. This file has the fence, and the one
+// message that carries fences and leases between members, standby and `lockstep cluster`.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "auth/crypto/master_key.h"
+#include "base/status.h"
+#include "base/time_units.h"
+
+namespace lockstep {
+
+class HttpClient;
+struct ExchangeConfig;
+
+inline constexpr const char* kFencePath = "/cluster/fence";
+// Enough for a TLS handshake and a request to the other side of the world.
+inline constexpr std::chrono::milliseconds kFenceTimeout{1'500};
+// Without a lease, a member accepts commands for this long after it last tried to ask the standby.
+inline constexpr std::int64_t kFenceCheckValidNs = 5 * kNsPerSecond;
+
+// Files in the data directory. A restore or a heal leaves them alone.
+inline constexpr const char* kOwnFenceFile = "/fence";
+inline constexpr const char* kPredecessorFenceFile = "/predecessor-fence";
+
+struct Fence {
+  std::string cluster_id{};  // of the old cluster
+  // The old cluster's log began before this position. No successor's log does.
+  std::int64_t position = 0;
+  std::string standby{};               // its `rest` address
+  std::vector<std::string> members{};  // the old members' peer addresses
+};
+
+[[nodiscard]] std::string ToJson(const Fence& fence);
+// Returns nullopt if there is no file. kCorruption, kIoError.
+[[nodiscard]] Result<std::optional<Fence>> ReadFenceFile(const std::string& path);
+
+// The longest lease that this standby has ever granted, in seconds.
+[[nodiscard]] Result<std::int64_t> ReadGrantedLease(const std::string& data_directory);
+[[nodiscard]] Status WriteGrantedLease(const std::string& data_directory, std::int64_t seconds);
+
+// A request or a response.
+struct FenceMessage {
+  std::string nonce{};                 // the response repeats the request's
+  std::optional<Fence> fence{};        // stops the sender's cluster; in a response, it is durable
+  std::optional<Fence> predecessor{};  // stops the cluster that the sender's has replaced
+  std::int64_t log_base = 0;           // of the sender
+  std::string standby{};               // the standby that is asked for a lease
+  std::int64_t lease_seconds = 0;      // requested or granted
+  // A member with a lease offers a token, and waives the lease when a request returns that token.
+  std::string waiver_token{};
+  bool is_waived = false;
+  // Only a fenced leader reports these: its term, and the position of the last entry.
+  std::int64_t final_term = -1;
+  std::int64_t final_position = -1;
+};
+
+[[nodiscard]] std::string NewFenceNonce();
+
+// Seals messages with the members' secret.
+// Threads: any.
+class FenceChannel {
+ public:
+  using Done = std::function<void(Result<FenceMessage>)>;
+
+  // Returns the errors of MemberCredentials.
+  [[nodiscard]] static Result<FenceChannel> Open(const ExchangeConfig& config);
+
+  [[nodiscard]] std::optional<FenceMessage> UnsealRequest(std::string_view body) const;
+  [[nodiscard]] std::string SealResponse(const FenceMessage& response) const;
+
+  // Sets the nonce. kInvalidArgument: a server responded that has another secret or no such route.
+  // kUnavailable: none responded. The channel must outlive the call.
+  void Send(HttpClient& client, const std::string& address, FenceMessage request, Done done) const;
+  // Sends to all addresses at once, and blocks for at most kFenceTimeout.
+  [[nodiscard]] std::vector<Result<FenceMessage>> SendToAll(
+      const std::vector<std::string>& addresses, const FenceMessage& request) const;
+
+ private:
+  explicit FenceChannel(MasterKey key);
+
+  MasterKey key_;
+};
+
+}  // namespace lockstep

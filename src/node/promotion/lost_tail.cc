@@ -1,0 +1,144 @@
+#include "node/promotion/lost_tail.h"
+
+#include <fcntl.h>
+
+#include <algorithm>
+#include <expected>
+#include <memory>
+#include <utility>
+
+#include "base/event_sink.h"
+#include "base/os/posix_file.h"
+#include "base/time_units.h"
+#include "engine/balance_sheet.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/custody/custody_tables.h"
+#include "engine/engine_parts.h"
+#include "engine/snapshot/snapshot_header.h"
+#include "engine/snapshot/snapshot_loader.h"
+#include "engine/snapshot/snapshot_saver.h"
+#include "engine/state/debt.h"
+#include "lockstep_sbe/PaymentState.h"
+#include "lockstep_sbe/SymbolRole.h"
+#include "sequencer/journal/read_only_replay.h"
+#include "sequencer/snapshot_file.h"
+#include "sequencer/snapshot_store.h"
+
+namespace lockstep {
+namespace {
+
+class SeedState {
+ public:
+  SeedState(const std::string& directory, std::int64_t position)
+      : path_(SnapshotStore(SnapshotDirectoryOf(directory), {}).PathOf(position)) {}
+
+  Status Load(EngineLimits limits) {
+    auto reader = SnapshotFileReader::Open(path_);
+    if (!reader) {
+      return reader.error();
+    }
+    SnapshotHeader header{};
+    LOCKSTEP_RETURN_IF_ERROR(ReadSnapshotHeader(*reader, limits.newest_rules, header));
+    limits.SetSizes(LargerOf(limits.Sizes(), header.NeededSizes()));
+    limits.prefault = false;
+    parts_ = std::make_unique<EngineParts>(limits, sink_);
+    parts_->Reset();
+    LOCKSTEP_RETURN_IF_ERROR(
+        SnapshotLoader(parts_->state, parts_->requests, parts_->perpetuals).Load(header, *reader));
+    LOCKSTEP_RETURN_IF_ERROR(reader->Finish());
+    metadata_ = reader->metadata();
+    return Status::Ok();
+  }
+
+  Status Save() const {
+    const auto file = OpenFile(path_, O_WRONLY | O_TRUNC);
+    if (!file) {
+      return file.error();
+    }
+    const auto writer = std::make_unique<SnapshotFileWriter>();
+    writer->Begin(file->get(), metadata_.position, metadata_.written_ns);
+    const bool is_written =
+        SnapshotSaver(parts_->state, parts_->requests, parts_->perpetuals).Save(*writer) &&
+        writer->Finish(EngineDigest(parts_->state, parts_->requests, parts_->perpetuals));
+    return is_written ? Status::Ok() : IoError(path_, "write", writer->error_number());
+  }
+
+  [[nodiscard]] SeedSummary Summary() const {
+    SeedSummary summary = SummaryOf(parts_->state);
+    summary.position = metadata_.position;
+    summary.digest = metadata_.digest;
+    const auto& symbols = parts_->state.symbols;
+    for (const BalanceSheet::Migration& migration : BalanceSheetOf(*parts_).migrations) {
+      if (migration.role == sbe::SymbolRole::LEAVING || migration.role == sbe::SymbolRole::FROZEN ||
+          migration.role == sbe::SymbolRole::COMING) {
+        summary.migrating.emplace_back(
+            Unpadded(symbols[symbols.Find(migration.symbol)].record.name));
+      }
+    }
+    return summary;
+  }
+
+  [[nodiscard]] CustodyTables* custody() { return parts_->state.custody.get(); }
+
+ private:
+  const std::string path_;
+  DiscardingSink sink_;
+  std::unique_ptr<EngineParts> parts_;
+  SnapshotMetadata metadata_;
+};
+
+void GuardCustody(CustodyTables& custody, std::int64_t time_ns) {
+  // A lost withdrawal is back in its account, and could be withdrawn again.
+  for (auto [key, terms] : custody.terms.rows()) {
+    terms.withdraw_enabled = 0;
+    custody.terms.Put(key, terms);
+  }
+  // An unclaimed withdrawal may have been paid, and a cancel would refund it.
+  for (auto [key, withdrawal] : custody.withdrawals.rows()) {
+    if (withdrawal.state != sbe::PaymentState::CLAIMED) {
+      withdrawal.state = sbe::PaymentState::CLAIMED;
+      withdrawal.approvals_missing = 0;
+      withdrawal.counterparty = kParkingClaimant;
+      custody.withdrawals.Put(key, withdrawal);
+    }
+  }
+  // An unused address may have been given to a customer, whose deposits would reach another.
+  for (auto [key, pool] : custody.pools.rows()) {
+    pool.assigned = pool.supplied;
+    custody.pools.Put(key, pool);
+  }
+  // A connector would take a reused id as paid. Microseconds pass faster than ids are used, and
+  // still fit JavaScript's integers.
+  custody.last_payment_id =
+      std::max(custody.last_payment_id, static_cast<std::uint64_t>(time_ns / kNsPerUs));
+}
+
+}  // namespace
+
+Result<SeedSummary> SummarizeSeed(const std::string& seed_directory, const EngineLimits& limits,
+                                  const BackupManifest& manifest) {
+  SeedState seed(seed_directory, manifest.position);
+  LOCKSTEP_RETURN_IF_ERROR(seed.Load(limits));
+  return seed.Summary();
+}
+
+Result<SeedSummary> GuardSeed(const std::string& seed_directory, const EngineLimits& limits,
+                              BackupManifest& manifest) {
+  SeedState seed(seed_directory, manifest.position);
+  LOCKSTEP_RETURN_IF_ERROR(seed.Load(limits));
+  SeedSummary summary = seed.Summary();
+  if (seed.custody() == nullptr || seed.custody()->terms.rows().empty()) {
+    return summary;
+  }
+  GuardCustody(*seed.custody(), summary.time_ns);
+  LOCKSTEP_RETURN_IF_ERROR(seed.Save());
+  auto files = ListBackupFiles(seed_directory);
+  if (!files) {
+    return std::unexpected(files.error());
+  }
+  manifest.files = std::move(*files);
+  summary.is_guarded = true;
+  return summary;
+}
+
+}  // namespace lockstep

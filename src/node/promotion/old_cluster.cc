@@ -1,0 +1,110 @@
+#include "node/promotion/old_cluster.h"
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+#include <utility>
+
+#include "backup/shipping/log_follower.h"
+#include "node/config/exchange_config.h"
+#include "node/config/member_addresses.h"
+
+namespace lockstep {
+
+std::vector<std::string> PeerAddressesOf(const ExchangeConfig& config) {
+  std::vector<std::string> addresses(config.members.size());
+  std::ranges::transform(config.members, addresses.begin(), PeerAddressOf);
+  return addresses;
+}
+
+OldCluster::OldCluster(const ExchangeConfig& config, const FenceChannel& channel,
+                       Credentials credentials, StateMachine& state,
+                       const StandbyProgress& progress)
+    : config_(config),
+      channel_(channel),
+      credentials_(std::move(credentials)),
+      addresses_(PeerAddressesOf(config)),
+      state_(state),
+      progress_(progress),
+      log_(config.data_directory, progress.cluster_id, progress.log_end) {}
+
+Status OldCluster::CatchUp() {
+  const auto responses = channel_.SendToAll(addresses_, {});
+  for (std::size_t i = 0; i < responses.size(); ++i) {
+    if (responses[i]) {
+      responding_.push_back(addresses_[i]);
+    } else if (responses[i].error().code() == StatusCode::kInvalidArgument) {
+      return {StatusCode::kUnavailable,
+              addresses_[i] + " cannot be fenced: " + responses[i].error().message()};
+    }
+  }
+  // A minority may be all that is left of the site, and may still be waiting to start.
+  const Status fetched = FetchFromAll();
+  const bool is_minority = 2 * responding_.size() <= addresses_.size();
+  return is_minority && fetched.code() == StatusCode::kUnavailable ? Status::Ok() : fetched;
+}
+
+Status OldCluster::FenceAndDrain(const Fence& fence) {
+  constexpr std::chrono::seconds kElectionLimit{20};
+  constexpr std::chrono::milliseconds kRoundPause{250};
+  const auto give_up = std::chrono::steady_clock::now() + kElectionLimit;
+  for (std::int64_t last_end = -1;; std::this_thread::sleep_for(kRoundPause)) {
+    const std::int64_t end = SendFence(fence);
+    const Status fetched = FetchFromAll();
+    // A leader publishes its last batch just before that batch's position, so ask twice.
+    is_drained_ = std::exchange(last_end, end) == end && end >= 0 && progress_.log_end >= end;
+    if (is_drained_ || 2 * responding_.size() <= addresses_.size()) {
+      return Status::Ok();
+    }
+    if (std::chrono::steady_clock::now() > give_up) {
+      return {StatusCode::kUnavailable,
+              "the old cluster responds, but the end of its log could not be fetched: " +
+                  (fetched.ok() ? "no leader has confirmed the fence" : fetched.message())};
+    }
+  }
+}
+
+std::int64_t OldCluster::SendFence(const Fence& fence) {
+  const auto responses = channel_.SendToAll(addresses_, {.fence = fence});
+  responding_.clear();
+  fenced_members_ = 0;
+  std::pair<std::int64_t, std::int64_t> newest(-1, -1);  // term and position
+  for (std::size_t i = 0; i < responses.size(); ++i) {
+    if (const auto& response = responses[i]) {
+      responding_.push_back(addresses_[i]);
+      fenced_members_ += response->fence ? 1U : 0U;
+      newest = std::max(newest, std::pair(response->final_term, response->final_position));
+    }
+  }
+  return 2 * fenced_members_ > addresses_.size() ? newest.second : -1;
+}
+
+Status OldCluster::FetchFromAll() {
+  Status status;
+  bool has_fetched = false;
+  for (const std::string& address : responding_) {
+    status = FetchFrom(address);
+    has_fetched = has_fetched || status.ok();
+  }
+  return has_fetched ? Status::Ok() : status;
+}
+
+Status OldCluster::FetchFrom(const std::string& address) {
+  LogFollower follower({address}, credentials_, "standby");
+  // Only up to the first end that the member reports, because it may still be trading.
+  for (std::int64_t end = INT64_MAX; log_.end() < end;) {
+    const auto chunk = follower.Read(log_.end());
+    if (!chunk) {
+      return chunk.error();
+    }
+    if (const auto appended = log_.Append(*chunk); !appended) {
+      return appended.error();
+    }
+    LOCKSTEP_RETURN_IF_ERROR(ApplyChunk(*chunk, config_.aeron.skip_entry, state_, progress_));
+    const auto& header = chunk->header();
+    end = std::min(end, header.to == header.from ? header.to : header.committed);
+  }
+  return Status::Ok();
+}
+
+}  // namespace lockstep

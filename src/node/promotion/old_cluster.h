@@ -1,0 +1,61 @@
+// The cluster that a stopped standby has followed, as `lockstep cluster promote` deals with it.
+// Threads: not thread-safe. All calls block.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/state_machine.h"
+#include "base/status.h"
+#include "client/credentials.h"
+#include "node/promotion/fence.h"
+#include "node/standby/standby_log.h"
+#include "node/standby/standby_replay.h"
+
+namespace lockstep {
+
+struct ExchangeConfig;
+
+// The peer addresses of all members.
+[[nodiscard]] std::vector<std::string> PeerAddressesOf(const ExchangeConfig& config);
+
+class OldCluster {
+ public:
+  // Fetched entries go into the standby's log and into `state`, which `progress` describes.
+  OldCluster(const ExchangeConfig& config, const FenceChannel& channel, Credentials credentials,
+             StateMachine& state, const StandbyProgress& progress);
+
+  // Catches up while the cluster still trades. Succeeds if no member responds. Fails if a member
+  // would not understand the fence, or if none that responds can continue the standby's log.
+  [[nodiscard]] Status CatchUp();
+  // Fences the members that respond, and fetches the rest of their log. Fails if a majority
+  // responds but the end of the log could not be fetched.
+  [[nodiscard]] Status FenceAndDrain(const Fence& fence);
+
+  [[nodiscard]] const StandbyProgress& progress() const { return progress_; }
+  [[nodiscard]] std::size_t fenced_members() const { return fenced_members_; }
+  // Whether the standby has every entry that the cluster has committed.
+  [[nodiscard]] bool is_drained() const { return is_drained_; }
+
+ private:
+  // Returns the position of the cluster's last entry, or -1 if that is not certain yet.
+  std::int64_t SendFence(const Fence& fence);
+  // Succeeds if one of the responding members does.
+  [[nodiscard]] Status FetchFromAll();
+  [[nodiscard]] Status FetchFrom(const std::string& address);
+
+  const ExchangeConfig& config_;
+  const FenceChannel& channel_;
+  const Credentials credentials_;
+  const std::vector<std::string> addresses_;
+  StateMachine& state_;
+  StandbyProgress progress_;
+  StandbyLogWriter log_;
+  std::vector<std::string> responding_;
+  std::size_t fenced_members_ = 0;
+  bool is_drained_ = false;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,31 @@
+// Turns the data directory of a stopped standby into that of a new cluster's member.
+//
+// 1. Replays the standby's log, and catches up. After an error, the node is still a standby.
+// 2. Writes the promotion record. From here on, the node starts only once the promotion is done.
+// 3. Fences the old cluster and drains its log, or else waits until its lease has run out.
+// 4. Builds a seed, and installs it atomically in place of the standby's data.
+//
+// A repeat continues an interrupted promotion, and returns the record of a finished one.
+#pragma once
+
+#include <string>
+
+#include "base/status.h"
+#include "node/promotion/promotion_record.h"
+
+namespace lockstep {
+
+struct ExchangeConfig;
+
+struct PromotionOptions {
+  // A new or empty directory that receives the seed for other members; empty: there are none.
+  std::string seed;
+  // Goes on although the old cluster responds and cannot be fenced or drained, or its digest differs.
+  bool force = false;
+};
+
+// Reports its progress on stderr. kInvalidArgument: the settings or options are wrong.
+[[nodiscard]] Result<PromotionRecord> Promote(const ExchangeConfig& config,
+                                              PromotionOptions options);
+
+}  // namespace lockstep
