@@ -1,0 +1,139 @@
+#include "node/standby/standby_sequencer.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <cstdio>
+#include <cstdlib>
+#include <mutex>
+#include <string>
+#include <utility>
+
+#include "backup/shipping/log_chunk.h"
+#include "base/leadership.h"
+#include "base/state_machine.h"
+#include "base/status.h"
+#include "base/time_units.h"
+#include "node/standby/standby_log.h"
+#include "node/standby/standby_replay.h"
+#include "sequencer/directory_lock.h"
+#include "sequencer/journal/read_only_replay.h"
+#include "sequencer/snapshot_gate.h"
+
+namespace lockstep {
+namespace {
+
+// Enough to keep the engine busy during the next download.
+constexpr std::size_t kMaxUnappliedChunks = 4;
+
+// A restart would not help. docs/operations.md lists the exit codes.
+[[noreturn]] void ExitForBadData(const Status& reason, const std::string& directory) {
+  std::fprintf(stderr, "ALARM: %s. For a new base copy, rename %s/cluster and start the standby\n",
+               reason.message().c_str(), directory.c_str());
+  std::_Exit(5);
+}
+
+}  // namespace
+
+StandbySequencer::StandbySequencer(std::string data_directory, std::int64_t skip_entry,
+                                   const Leadership& leadership, DurabilityGate snapshot_gate)
+    : directory_(std::move(data_directory)),
+      skip_entry_(skip_entry),
+      leadership_(leadership),
+      snapshots_(SnapshotDirectoryOf(directory_), ReportStandby),
+      keeper_(
+          snapshots_, {.log = nullptr, .other = std::move(snapshot_gate)},
+          [this](std::int64_t position) { return TrimStandbyLog(directory_, position); },
+          ReportStandby) {}
+
+Status StandbySequencer::Recover(StateMachine& state) {
+  auto lock = LockDataDirectory(directory_, clock_, kNsPerSecond);
+  if (!lock) {
+    return lock.error();
+  }
+  lock_ = std::move(*lock);
+  LOCKSTEP_RETURN_IF_ERROR(snapshots_.Prepare());
+  const auto replayed = ReplayStandby(directory_, state, skip_entry_);
+  if (!replayed && replayed.error().code() == StatusCode::kCorruption) {
+    ExitForBadData(replayed.error(), directory_);
+  }
+  if (!replayed) {
+    return replayed.error();
+  }
+  SetProgress(*replayed);
+  stored_.store(replayed->position);
+  applied_.store(replayed->position);
+  writer_.emplace(directory_, replayed->cluster_id, replayed->log_end);
+  keeper_.Start(replayed->loaded_snapshot);
+  return Status::Ok();
+}
+
+Status StandbySequencer::Store(const LogChunk& chunk) {
+  // Only whole files can be trimmed.
+  if (const std::int64_t newest = keeper_.position();
+      std::exchange(rolled_for_, newest) != newest) {
+    writer_->Roll();
+  }
+  const auto last_entry = writer_->Append(chunk);
+  if (!last_entry) {
+    return last_entry.error();
+  }
+  if (*last_entry != 0) {
+    const std::scoped_lock lock(mutex_);
+    unapplied_.push_back({.chunk = chunk, .last_entry = *last_entry});
+    stored_.store(*last_entry);
+  }
+  engine_waker_->Notify();
+  return Status::Ok();
+}
+
+std::size_t StandbySequencer::ApplyCommitted(StateMachine& state, std::size_t /*limit*/) {
+  std::unique_lock lock(mutex_);
+  if (unapplied_.empty()) {
+    return 0;
+  }
+  const StoredChunk next = std::move(unapplied_.front());
+  unapplied_.pop_front();
+  StandbyProgress after = progress_;
+  lock.unlock();
+  if (const Status applied = ApplyChunk(next.chunk, skip_entry_, state, after); !applied.ok()) {
+    ExitForBadData(applied, directory_);
+  }
+  SetProgress(after);
+  applied_.store(next.last_entry);
+  return 1;
+}
+
+Status StandbySequencer::TakeSnapshot(const StateMachine& state) {
+  const StandbyProgress now = progress();
+  if (now.mismatches != 0) {
+    return {StatusCode::kUnavailable, "the state may have diverged"};
+  }
+  return now.position == keeper_.position() ? Status::Ok()
+                                            : keeper_.Take(state, now.position, now.time_ns);
+}
+
+bool StandbySequencer::IsBackPressured() const {
+  const std::scoped_lock lock(mutex_);
+  return unapplied_.size() >= kMaxUnappliedChunks;
+}
+
+void StandbySequencer::SetProgress(const StandbyProgress& progress) {
+  const std::scoped_lock lock(mutex_);
+  progress_ = progress;
+  progress_ns_ = clock_.MonotonicNs();
+}
+
+StandbyProgress StandbySequencer::progress() const {
+  const std::scoped_lock lock(mutex_);
+  return progress_;
+}
+
+// The time without progress counts too, so that a slow clock cannot hide a lost connection.
+std::int64_t StandbySequencer::LagNs() const {
+  const std::scoped_lock lock(mutex_);
+  const std::int64_t age_ns = progress_.time_ns == 0 ? 0 : clock_.WallNs() - progress_.time_ns;
+  return std::max(age_ns, clock_.MonotonicNs() - progress_ns_);
+}
+
+}  // namespace lockstep

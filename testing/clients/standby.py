@@ -1,0 +1,143 @@
+"""A real cluster with a standby, which reaches the members through a link that a test can delay, cut or corrupt."""
+
+import http.client
+import http.server
+import re
+import shutil
+import subprocess
+import threading
+import time
+
+import requests
+from cluster import TIMEOUT_S, Cluster
+from exchange import LOCKSTEP, wait_until
+
+
+class SiteLink:
+    """Relays HTTP to each target port. `rewrite(path, body)` returns the response's body, or None to drop the connection."""
+
+    def __init__(self, targets):
+        self.round_trip_s = 0.0
+        self.is_cut = False
+        self.rewrite = lambda path, body: body
+        self.relays = [Relay(self, target) for target in targets]
+        self.ports = [relay.server_port for relay in self.relays]
+
+    def close(self):
+        for relay in self.relays:
+            relay.shutdown()
+            relay.server_close()
+
+
+class Relay(http.server.ThreadingHTTPServer):
+    def __init__(self, link, target):
+        super().__init__(("127.0.0.1", 0), RelayedConnection)
+        self.link, self.target = link, target
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+
+class RelayedConnection(http.server.BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+    server: Relay
+
+    def handle(self):
+        self.member = http.client.HTTPConnection("127.0.0.1", self.server.target, timeout=TIMEOUT_S)
+        try:
+            super().handle()
+        except (OSError, http.client.HTTPException):
+            pass  # either end was killed, or the link is cut
+        finally:
+            self.member.close()
+
+    def cross(self):
+        time.sleep(self.server.link.round_trip_s / 2)
+        if self.server.link.is_cut:
+            raise ConnectionError
+
+    def do_GET(self):
+        self.cross()
+        self.member.request(self.command, self.path, self.rfile.read(int(self.headers.get("Content-Length", 0))) or None, dict(self.headers))
+        response = self.member.getresponse()
+        body = self.server.link.rewrite(self.path, response.read())
+        if body is None:
+            raise ConnectionError
+        self.cross()
+        self.wfile.write(b"HTTP/1.1 %d Relayed\r\nContent-Length: %d\r\n\r\n%b" % (response.status, len(body), body))
+
+    do_POST = do_GET
+
+
+class TwoSites(Cluster):
+    """The standby runs from `start_standby` on. `standby_settings` follows the addresses in its own [standby] section."""
+
+    def __init__(self, settings="", standby_settings=""):
+        self.standby_settings = standby_settings
+        self.standby = None
+        super().__init__(settings=settings)
+        shutil.copytree(self.data / "keys", self.data / "standby-keys")
+
+    def _write_settings(self):
+        super()._write_settings()
+        self.link = SiteLink(self.http)
+        port = self.http[0] + 32
+        self.standby_address = f"127.0.0.1:{port}"
+        self.standby_data, self.standby_config = self.data / "standby", self.data / "standby.toml"
+        section = f'\n[standby]\nhost = "127.0.0.1"\nport = {port + 2}\nrest = "{self.standby_address}"\nsbe = "127.0.0.1:{port + 1}"\n'
+        members = ""
+        for member, (own, relayed) in enumerate(zip(self.http, self.link.ports, strict=True)):
+            with open(self.data / f"node{member}.toml", "a") as file:
+                file.write(section)
+            members += (f'\n[[cluster.members]]\nid = {member}\nhost = "127.0.0.1"\nport = {own + 2}\npeer_port = {relayed}\n'
+                        f'rest = "127.0.0.1:{own}"\nsbe = "127.0.0.1:{own + 1}"\n')
+        self.standby_config.write_text(
+            f'[exchange]\nlisten = "{self.standby_address}"\nsbe = "127.0.0.1:{port + 1}"\ndata = "{self.standby_data}"\nkeys = "{self.data}/standby-keys"\n\n'
+            f'[cluster]\nmember = "standby"\ndriver_directory = "{self._driver_directory(port)}"\n{self.settings}{members}{section}{self.standby_settings}')
+
+    def start_standby(self):
+        with open(self.data / "standby.log", "ab") as output:
+            self.standby = subprocess.Popen([LOCKSTEP, "node", "--config", self.standby_config], stdout=output, stderr=output)
+        return self.standby
+
+    def kill_standby(self):
+        if self.standby is not None:
+            self.standby.kill()
+            self.standby.wait()
+
+    def standby_output(self):
+        return (self.data / "standby.log").read_text()
+
+    def from_standby(self, path):
+        return requests.get(f"http://{self.standby_address}{path}", timeout=20, allow_redirects=False)
+
+    def member_status(self, member):
+        return requests.get(f"http://127.0.0.1:{self.http[member]}/cluster/v1/status", timeout=20).json()
+
+    def await_standby(self, condition=lambda status: True):
+        """Returns the standby's first status that meets the condition."""
+        status = {}
+
+        def is_met():
+            assert self.standby is not None and self.standby.poll() is None, self.standby_output()
+            try:
+                response = self.from_standby("/cluster/v1/status")
+            except requests.RequestException:
+                return False
+            status.update(response.json() if response.ok else {})
+            return response.ok and condition(status)
+
+        wait_until(is_met, TIMEOUT_S)
+        return status
+
+    def await_caught_up(self):
+        """Waits until the standby has confirmed a member's digest after everything that the leader has applied so far."""
+        position = self.member_status(self.await_leader())["appliedPosition"]
+        return self.await_standby(lambda status: status["standby"]["verifiedPosition"] >= position)
+
+    def standby_lag_s(self):
+        return float(re.findall(r"^lockstep_standby_lag_seconds (\S+)", self.from_standby("/metrics").text, re.MULTILINE)[0])
+
+    def stop(self):
+        self.kill_standby()
+        self.link.close()
+        shutil.rmtree(self._driver_directory(self.http[0] + 32), ignore_errors=True)
+        super().stop()
