@@ -13,7 +13,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "No node in cluster {{ $labels.cluster }} is accepting orders."
-          runbook: "Start the nodes that are down: trading resumes as soon as a majority is up. If all nodes are up, `lockstep cluster status` and stderr show what they are waiting for."
+          runbook: "Start the nodes that are down: trading resumes as soon as a majority is up. If all nodes are up, `lockstep cluster --node NODE status` and stderr show what they are waiting for."
           docs: docs/operations.md#when-something-fails
       - alert: LockstepDown
         expr: up{job=~"lockstep.*"} == 0
@@ -38,7 +38,7 @@ groups:
           runbook: "Check for stalled threads on the leader (other load on the machine, or no permission to raise priorities), packet loss, or a slow disk."
           docs: docs/operations.md#when-something-fails
       - alert: LockstepCutOff
-        expr: lockstep_cluster_leader == -1 and on (cluster) max by (cluster) (lockstep_cluster_takes_commands) == 1
+        expr: lockstep_cluster_leader{job!="lockstep-standby"} == -1 and on (cluster) max by (cluster) (lockstep_cluster_takes_commands) == 1
         for: 30s
         labels: {severity: page}
         annotations:
@@ -104,7 +104,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} has not started a snapshot for an hour: its log is not being trimmed, and its restart time keeps growing."
-          runbook: "stderr shows why a snapshot failed. Free up disk space, then run `lockstep cluster snapshot`."
+          runbook: "stderr shows why a snapshot failed. Free up disk space, then run `lockstep cluster --node NODE --keys FILE snapshot`."
           docs: docs/operations.md#the-log-on-disk
 
   - name: lockstep-disks
@@ -122,7 +122,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.mountpoint }} on {{ $labels.instance }} has only {{ $value | humanizePercentage }} of its space left. A node exits when its disk is full."
-          runbook: "Free up space: remove `DATA/evidence` and old backups. `lockstep cluster purge` removes log segments that no node needs."
+          runbook: "Free up space: remove `DATA/evidence` and old backups. `lockstep cluster --node NODE --keys FILE purge` removes log segments that no node needs."
           docs: docs/operations.md#the-log-on-disk
       - alert: LockstepDiskFills
         expr: predict_linear(node_filesystem_avail_bytes[30m], 4 * 3600) < 0 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.5 and node_filesystem_readonly == 0
@@ -161,7 +161,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The history on {{ $labels.instance }} is missing orders and trades."
-          runbook: "`lockstep cluster verify` lists the missing log positions. Reseed the node from a member that has them. If no member does, they exist only in a backup."
+          runbook: "`lockstep cluster --node NODE verify` lists the missing log positions. Reseed the node from a member that has them. If no member does, they exist only in a backup."
           docs: docs/healing.md#when-an-operator-is-needed
       - alert: LockstepLogInDoubt
         expr: lockstep_cluster_log_in_doubt == 1
@@ -169,7 +169,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} may have lost log entries, and has not caught up for five minutes."
-          runbook: "`lockstep cluster status` shows which member the node is waiting for: start that member. If it is permanently lost, see `lockstep cluster recover`."
+          runbook: "`lockstep cluster --node NODE status` shows which member the node is waiting for: start that member. If it is permanently lost, see `lockstep cluster --node NODE recover`."
           docs: docs/recovery.md#what-happens
       - alert: LockstepHealing
         expr: lockstep_healing == 1
@@ -186,6 +186,61 @@ groups:
           summary: "{{ $labels.instance }} had wrong or stale data and has replaced it with a copy from another node."
           runbook: "Its stderr gives the cause. Inspect DATA/evidence, then remove it."
           docs: docs/healing.md#what-happens
+
+  - name: lockstep-second-site
+    rules:
+      - alert: LockstepStandbyBehind
+        expr: lockstep_standby_lag_seconds > 10
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "The standby {{ $labels.instance }} is {{ $value | humanizeDuration }} behind; a promotion would lose the orders of that time."
+          runbook: "Its /healthz gives the cause. Check the link between the sites, then its disk, CPU and clock."
+          docs: docs/standby.md#monitoring
+      - alert: LockstepFenced
+        expr: lockstep_cluster_fenced == 1
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} accepts no orders, because a promotion of its standby has fenced it."
+          runbook: "Send clients to the promoted cluster, and stop the nodes of the old one."
+          docs: docs/promotion.md
+      - alert: LockstepStandbyLeaseMissing
+        expr: lockstep_standby_lease_missing == 1
+        for: 5s
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} has no lease from the standby, so it cannot accept orders."
+          runbook: "Restore the standby or the link to it. Waive the lease only if you are sure that nobody promotes the standby."
+          docs: docs/promotion.md
+      - alert: LockstepStandbyLeaseWaived
+        expr: lockstep_standby_lease_waived == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: "An operator has waived the standby's lease on {{ $labels.instance }}."
+          runbook: "Restore the standby. Until then, a promotion cannot rely on the lease to stop this cluster."
+          docs: docs/promotion.md
+      - alert: LockstepBackupStale
+        expr: lockstep_backup_age_seconds > 300
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The continuous backup on {{ $labels.instance }} is more than 5 minutes old."
+          runbook: "Its stderr says whether the cluster or the store fails. Fix that before the cluster purges the log."
+          docs: docs/continuous-backup.md#monitoring
+      - alert: LockstepBackupBaseOverdue
+        expr: lockstep_backup_base_overdue_seconds > 21600
+        labels: {severity: ticket}
+        annotations:
+          summary: "A base backup on {{ $labels.instance }} is more than 6 hours overdue."
+          runbook: "Check its stderr, and the free space in its work directory."
+          docs: docs/continuous-backup.md#monitoring
+      - alert: LockstepBackupGap
+        expr: lockstep_backup_gaps > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "The backup store of {{ $labels.instance }} lacks a part of the log."
+          runbook: "`lockstep cluster store status` shows which moments can be restored. The alert ends when the gap leaves the retention period."
+          docs: docs/continuous-backup.md#monitoring
 
   - name: lockstep-limits
     rules:
@@ -308,7 +363,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Cluster {{ $labels.cluster }} runs rules {{ $value }}, under which traders can drain the insurance funds and the fee account."
-          runbook: "Activate rules 8 with `lockstep cluster upgrade --activate`."
+          runbook: "Activate rules 8 with `lockstep cluster --node NODE --keys FILE upgrade --activate`."
           docs: docs/solvency.md#from-rules-7-to-rules-8
       - alert: LockstepDeleveraging
         expr: max by (cluster) (increase(lockstep_holdings_deleveraged_total[10m])) > 0

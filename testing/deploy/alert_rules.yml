@@ -346,3 +346,61 @@ tests:
     promql_expr_test:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 13m, exp_samples: [{labels: '{alertname="LockstepLiquidationsBehind"}', value: 1}]}
+
+  - name: LockstepStandbyBehind
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_standby_lag_seconds{instance="a",cluster="A"}', values: '0x10 60+60x10'}
+      - {series: 'lockstep_cluster_leader{job="lockstep-standby",instance="a",cluster="A"}', values: '1x10 -1x10'}
+      - {series: 'lockstep_cluster_takes_commands{instance="b",cluster="A"}', values: '1x20'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepStandbyBehind"}', value: 1}]}
+
+  - name: LockstepFenced
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_cluster_fenced{instance="a",cluster="A"}', values: '0x10 1x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepFenced"}', value: 1}]}
+
+  - name: LockstepStandbyLeaseMissing
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_standby_lease_missing{instance="a",cluster="A"}', values: '0x10 1x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepStandbyLeaseMissing"}', value: 1}]}
+
+  - name: LockstepStandbyLeaseWaived
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_standby_lease_waived{instance="a",cluster="A"}', values: '0x10 1x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepStandbyLeaseWaived"}', value: 1}]}
+
+  - name: LockstepBackupStale
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_backup_age_seconds{instance="a",cluster="A"}', values: '0x10 360+60x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepBackupStale"}', value: 1}]}
+
+  - name: LockstepBackupBaseOverdue
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_backup_base_overdue_seconds{instance="a",cluster="A"}', values: '0x10 21660+60x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepBackupBaseOverdue"}', value: 1}]}
+
+  - name: LockstepBackupGap
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_backup_gaps{instance="a",cluster="A"}', values: '0x10 1x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepBackupGap"}', value: 1}]}
