@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "apps/admin/json_table.h"
+#include "base/os/shell_command.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
@@ -247,8 +248,8 @@ std::string UnfinishedText(const std::string& json) {
     is_pending = is_pending || outcome.Text("state") == "PENDING";
   });
   if (is_pending) {
-    return "the action has not reached every cluster. The Coordinator keeps trying: see `lockstep "
-           "admin actions`";
+    return "the action has not reached every cluster. The Coordinator keeps trying: see `" +
+           ProgramCommand() + " admin" + SameOption("--http") + SameOption("--keys") + " actions`";
   }
   if (MemberText(action, "complete") == "false") {
     return "a cluster refused the action";

@@ -8,12 +8,15 @@
 #include <cstdint>
 #include <cstdio>
 #include <string>
+#include <string_view>
 #include <thread>
 #include <utility>
 #include <vector>
 
 #include "apps/cluster/cluster_action.h"
 #include "apps/common/exit_codes.h"
+#include "apps/common/operator_keys.h"
+#include "apps/common/printed_command.h"
 #include "base/program_version.h"
 #include "client/rest/rest_request.h"
 #include "protocol/rules.h"
@@ -66,7 +69,16 @@ std::string MemberTable(const std::vector<SurveyedNode>& all) {
   return text;
 }
 
-std::string StepText(const UpgradePlan& plan, const std::vector<SurveyedNode>& all) {
+// A command that needs the operator's key, on a line of its own.
+std::string SignedCommandText(const ClusterArguments& arguments, std::string_view words) {
+  const auto key = FindOperatorKey(arguments.keys);
+  return fmt::format(
+      "  {}\n{}", ClusterCommand(arguments.node, arguments.keys, words),
+      key ? "" : fmt::format("This command needs an operator's key: {}.\n", key.error().message()));
+}
+
+std::string StepText(const ClusterArguments& arguments, const UpgradePlan& plan,
+                     const std::vector<SurveyedNode>& all) {
   const auto seen = std::ranges::find_if(
       all, [&plan](const SurveyedNode& node) { return node.addresses.id == plan.member; });
   const std::string address = seen == all.end() ? std::string() : seen->addresses.rest;
@@ -82,18 +94,18 @@ std::string StepText(const UpgradePlan& plan, const std::vector<SurveyedNode>& a
              ".\n"
              "  1. Stop the node with SIGTERM, and wait until its process has exited.\n"
              "  2. Install the new program. Leave settings and data as they are.\n"
-             "  3. Start the node. `lockstep cluster upgrade` then shows the next step.\n";
+             "  3. Start the node. `" +
+             ClusterCommand(arguments.node, arguments.keys, "upgrade") +
+             "` then shows the next step.\n";
     case UpgradeStep::kStepDown:
       return "Next: let " + name +
-             " step down. It is the leader, and the last member to upgrade.\n"
-             "  lockstep cluster --node " +
-             address + " step-down\n";
+             " step down. It is the leader, and the last member to upgrade.\n" +
+             SignedCommandText(arguments, "step-down");
     case UpgradeStep::kActivate:
       return fmt::format(
           "Next: activate rules {}, once you are sure that no node needs a rollback.\n"
-          "With open positions in contracts, read docs/solvency.md first.\n"
-          "  lockstep cluster --node {} upgrade --activate\n",
-          kNewestRules, all.front().addresses.rest);
+          "With open positions in contracts, read docs/solvency.md first.\n{}",
+          kNewestRules, SignedCommandText(arguments, "upgrade --activate"));
     case UpgradeStep::kDone:
       break;
   }
@@ -109,10 +121,11 @@ std::string RollbackText(const std::vector<SurveyedNode>& all) {
                    kNewestRules);
 }
 
-std::string PlanText(const UpgradePlan& plan, const std::vector<SurveyedNode>& all) {
+std::string PlanText(const ClusterArguments& arguments, const UpgradePlan& plan,
+                     const std::vector<SurveyedNode>& all) {
   return fmt::format("{}\n{} of {} members have this program: version {}, rules 0 to {}.\n{}{}",
                      MemberTable(all), plan.replaced, all.size(), kProgramVersion, kNewestRules,
-                     StepText(plan, all), RollbackText(all));
+                     StepText(arguments, plan, all), RollbackText(all));
 }
 
 std::string PlanJson(const UpgradePlan& plan, const std::vector<SurveyedNode>& all) {
@@ -157,7 +170,7 @@ int Activate(const ClusterArguments& arguments, const SurveyedNode* leader) {
 
 void Show(const ClusterArguments& arguments, const UpgradePlan& plan,
           const std::vector<SurveyedNode>& all) {
-  const std::string text = arguments.json ? PlanJson(plan, all) : PlanText(plan, all);
+  const std::string text = arguments.json ? PlanJson(plan, all) : PlanText(arguments, plan, all);
   std::fputs(text.c_str(), stdout);
   std::fflush(stdout);
 }
@@ -168,7 +181,7 @@ int Follow(const ClusterArguments& arguments, std::vector<SurveyedNode>& all) {
   std::string shown;
   for (bool failed_before = false;;) {
     const UpgradePlan plan = BuildPlan(all);
-    if (const std::string text = PlanText(plan, all); text != shown) {
+    if (const std::string text = PlanText(arguments, plan, all); text != shown) {
       std::fputs(shown.empty() || arguments.json ? "" : "\n", stdout);
       Show(arguments, plan, all);
       shown = text;

@@ -13,6 +13,7 @@
 #include "auth/crypto/private_file.h"
 #include "base/hex.h"
 #include "base/os/posix_file.h"
+#include "base/os/shell_command.h"
 
 namespace lockstep {
 
@@ -95,7 +96,8 @@ Result<MasterKey> MasterKey::Load(const std::string& path) {
   const bool is_given_by_root = about.st_uid == 0 && geteuid() != 0;
   if ((about.st_mode & (is_given_by_root ? S_IWGRP | S_IRWXO : S_IRWXG | S_IRWXO)) != 0) {
     return Error(StatusCode::kInvalidArgument,
-                 path + " must be readable by its owner only: run chmod 600 on it");
+                 path + " must be readable by its owner only: run `chmod " +
+                     (is_given_by_root ? "640 " : "600 ") + ShellWord(path) + "`");
   }
   // Read directly into the locked page, so that no other copy of the key exists in memory.
   MasterKey key;
