@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <climits>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -29,6 +30,11 @@ std::vector<int> NumbersOf(std::string_view text) {
     at = next == end ? end : next + 1;
   }
   return numbers;
+}
+
+// Lower is better.
+int RankOfJava(const std::vector<int>& version) {
+  return version.empty() ? INT_MAX : std::max(0, version.front() - kNewestTestedJava);
 }
 
 // Checks an installation named by the settings or by JAVA_HOME.
@@ -80,6 +86,16 @@ std::vector<int> JavaVersionOf(const std::string& home) {
   return {};
 }
 
+Status CheckJavaIsTested(const std::string& home) {
+  const std::vector<int> version = JavaVersionOf(home);
+  if (version.empty() || version.front() <= kNewestTestedJava) {
+    return Status::Ok();
+  }
+  return {StatusCode::kUnavailable,
+          home + " is Java " + std::to_string(version.front()) + ", which is untested: use Java " +
+              std::to_string(kOldestJava) + " to " + std::to_string(kNewestTestedJava)};
+}
+
 std::vector<std::string> InstalledJavas(const std::string& directory) {
   std::vector<std::pair<std::vector<int>, std::string>> found;
   std::set<std::string> known;
@@ -95,7 +111,11 @@ std::vector<std::string> InstalledJavas(const std::string& directory) {
       found.emplace_back(std::move(version), home);
     }
   }
-  std::ranges::sort(found, std::ranges::greater{});
+  std::ranges::sort(found, [](const auto& left, const auto& right) {
+    const int left_rank = RankOfJava(left.first);
+    const int right_rank = RankOfJava(right.first);
+    return left_rank != right_rank ? left_rank < right_rank : left > right;
+  });
   std::vector<std::string> homes;
   homes.reserve(found.size());
   for (auto& [version, home] : found) {
@@ -114,7 +134,9 @@ Result<std::vector<std::string>> JavaHomes(const std::string& setting) {
   auto homes = InstalledJavas(kInstalled);
   if (std::string on_path = JavaOnPath();
       !on_path.empty() && std::ranges::find(homes, on_path) == homes.end()) {
-    homes.push_back(std::move(on_path));
+    const bool is_best = !homes.empty() && RankOfJava(JavaVersionOf(on_path)) <
+                                               RankOfJava(JavaVersionOf(homes.front()));
+    homes.insert(is_best ? homes.begin() : homes.end(), std::move(on_path));
   }
   if (homes.empty()) {
     return Error(StatusCode::kNotFound,

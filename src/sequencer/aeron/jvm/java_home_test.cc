@@ -65,6 +65,16 @@ TEST_F(JavaHomeTest, NewestVersionComesFirstRegardlessOfDirectoryName) {
   EXPECT_TRUE(InstalledJavas(directory_ + "/nowhere").empty());
 }
 
+TEST_F(JavaHomeTest, TestedVersionsComeBeforeNewerOnes) {
+  const std::string oldest = Install("a", "17.0.9");
+  const std::string far = Install("b", std::to_string(kNewestTestedJava + 4));
+  const std::string next = Install("c", std::to_string(kNewestTestedJava + 1) + "-ea");
+  const std::string tested = Install("d", std::to_string(kNewestTestedJava) + ".0.2");
+  EXPECT_EQ(InstalledJavas(directory_), (std::vector{tested, oldest, next, far}));
+  EXPECT_TRUE(CheckJavaIsTested(tested).ok());
+  EXPECT_FALSE(CheckJavaIsTested(next).ok());
+}
+
 TEST_F(JavaHomeTest, UsesTheConfiguredInstallation) {
   const std::string first = Install("first", "17.0.1");
   const std::string second = Install("second", "21.0.1");
@@ -78,7 +88,9 @@ TEST_F(JavaHomeTest, JavaOnThePathComesLastUnlessItIsTooOld) {
   const std::string links = LinkTo(home);
   const std::vector<std::string> installed = InstalledJavas("/usr/lib/jvm");
   std::vector<std::string> all = installed;
-  all.push_back(home);
+  const bool has_tested =
+      !all.empty() && !JavaVersionOf(all.front()).empty() && CheckJavaIsTested(all.front()).ok();
+  all.insert(has_tested ? all.end() : all.begin(), home);
   SetJavaHome("");
   SetPath(directory_ + "/nowhere:" + links);
   EXPECT_EQ(JavaHomes("").value(), all);

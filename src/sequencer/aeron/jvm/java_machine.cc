@@ -3,6 +3,7 @@
 #include <dlfcn.h>
 #include <sys/resource.h>
 
+#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 
@@ -17,7 +18,15 @@ JavaVM* machine = nullptr;
 
 constexpr const char* kLibrary = "/lib/server/libjvm.so";
 
-Result<void*> OpenLibrary(const std::string& java_home) {
+// From this version on, a write to a final field needs an option that older ones reject (JEP 500).
+constexpr int kJavaWithFinalFieldOption = 26;
+
+struct JavaLibrary {
+  void* handle = nullptr;
+  std::string home;
+};
+
+Result<JavaLibrary> OpenLibrary(const std::string& java_home) {
   const auto homes = JavaHomes(java_home);
   if (!homes) {
     return std::unexpected(homes.error());
@@ -26,7 +35,7 @@ Result<void*> OpenLibrary(const std::string& java_home) {
   for (const std::string& home : *homes) {
     const std::string path = home + kLibrary;
     if (void* library = dlopen(path.c_str(), RTLD_NOW | RTLD_GLOBAL); library != nullptr) {
-      return library;
+      return JavaLibrary{.handle = library, .home = home};
     }
     const char* why = dlerror();
     errors += (errors.empty() ? "" : "; ") + std::string(why != nullptr ? why : path);
@@ -36,7 +45,8 @@ Result<void*> OpenLibrary(const std::string& java_home) {
       "no Java virtual machine was found (set JAVA_HOME or [cluster] java_home): " + errors);
 }
 
-std::vector<std::string> MachineOptions(const JavaMachineOptions& options) {
+std::vector<std::string> MachineOptions(const JavaMachineOptions& options,
+                                        const std::string& home) {
   std::string class_path;
   for (const std::string& jar : options.jars) {
     class_path += (class_path.empty() ? "" : ":") + jar;
@@ -63,6 +73,10 @@ std::vector<std::string> MachineOptions(const JavaMachineOptions& options) {
       "-Dagrona.disable.bounds.checks=true",
       "-Daeron.print.configuration=false",
   };
+  if (const std::vector<int> version = JavaVersionOf(home);
+      !version.empty() && version.front() >= kJavaWithFinalFieldOption) {
+    all.emplace_back("--enable-final-field-mutation=ALL-UNNAMED");
+  }
   if (!options.class_archive.empty() && std::filesystem::exists(options.class_archive)) {
     all.push_back("-XX:SharedArchiveFile=" + options.class_archive);
   }
@@ -136,11 +150,14 @@ Status JavaMachine::Create(const JavaMachineOptions& options) {
   }
   using CreateFunction = jint (*)(JavaVM**, void**, void*);
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): dlsym returns void*
-  const auto create = reinterpret_cast<CreateFunction>(dlsym(*library, "JNI_CreateJavaVM"));
+  const auto create = reinterpret_cast<CreateFunction>(dlsym(library->handle, "JNI_CreateJavaVM"));
   if (create == nullptr) {
     return {StatusCode::kIoError, "libjvm does not have JNI_CreateJavaVM"};
   }
-  std::vector<std::string> texts = MachineOptions(options);
+  if (const Status tested = CheckJavaIsTested(library->home); !tested.ok()) {
+    std::fprintf(stderr, "cluster: %s\n", tested.message().c_str());
+  }
+  std::vector<std::string> texts = MachineOptions(options, library->home);
   std::vector<JavaVMOption> entries;
   entries.reserve(texts.size());
   for (std::string& text : texts) {

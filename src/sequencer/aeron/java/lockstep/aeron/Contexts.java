@@ -10,6 +10,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import java.io.File;
+import java.security.Security;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
@@ -17,6 +18,12 @@ import org.agrona.concurrent.AgentInvoker;
 /** Shared settings of a member's components: channels, buffers, time-outs. Callers add the rest. */
 final class Contexts {
   private static final long CLIENT_LIVENESS_NS = TimeUnit.SECONDS.toNanos(120);
+
+  static {
+    // A replaced container keeps its name but gets a new address. By default, Java would send to
+    // the old address for 30 s.
+    Security.setProperty("networkaddress.cache.ttl", "2");
+  }
 
   private Contexts() {}
 

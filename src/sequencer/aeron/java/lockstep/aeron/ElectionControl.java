@@ -43,14 +43,14 @@ final class ElectionControl {
     agent = Internals.agentOf(module);
     election = Internals.field(agent.getClass(), "election");
     recorded = Internals.field(agent.getClass(), "appendPosition");
-    heartbeatTimeout = Internals.field(agent.getClass(), "leaderHeartbeatTimeoutNs");
-    heartbeatInterval = Internals.field(agent.getClass(), "leaderHeartbeatIntervalNs");
+    heartbeatTimeout = Internals.patchedLong(agent, "leaderHeartbeatTimeoutNs");
+    heartbeatInterval = Internals.patchedLong(agent, "leaderHeartbeatIntervalNs");
     lastHeartbeat = Internals.field(agent.getClass(), "timeOfLastLogUpdateNs");
     enterElection = Internals.method(agent.getClass(), "enterElection", boolean.class, String.class);
     endInElection = Internals.field(election.getType(), "appendPosition");
-    candidateTerm = Internals.field(election.getType(), "candidateTermId");
-    absentLeader = Internals.field(election.getType(), "gracefulClosedLeaderId");
-    slowTickDeadline = Internals.field(agent.getClass(), "slowTickDeadlineNs");
+    candidateTerm = Internals.mutable(election.getType(), "candidateTermId", long.class);
+    absentLeader = Internals.mutable(election.getType(), "gracefulClosedLeaderId", int.class);
+    slowTickDeadline = Internals.patchedLong(agent, "slowTickDeadlineNs");
     failElection = Internals.method(election.getType(), "handleError", long.class, Throwable.class);
   }
 

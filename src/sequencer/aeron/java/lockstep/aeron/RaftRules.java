@@ -94,8 +94,7 @@ final class RaftRules implements FragmentHandler {
             (FragmentHandler) messages,
             (ClusterMember[]) Internals.valueOf(agent, "activeMembers"),
             catchUpEnd);
-    Internals.field(messages.getClass(), "fragmentAssembler")
-        .set(messages, new FragmentAssembler(rules));
+    Internals.replace(messages, "fragmentAssembler", new FragmentAssembler(rules));
     return rules;
   }
 

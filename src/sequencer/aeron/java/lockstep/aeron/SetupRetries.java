@@ -22,7 +22,7 @@ final class SetupRetries {
   SetupRetries(final MediaDriver driver) throws ReflectiveOperationException {
     sender = Internals.valueOf(Internals.valueOf(driver.context(), "senderProxy"), "sender");
     publications = Internals.field(sender.getClass(), "networkPublications");
-    lastSetup = Internals.field(NetworkPublication.class, "timeOfLastSetupNs");
+    lastSetup = Internals.mutable(NetworkPublication.class, "timeOfLastSetupNs", long.class);
   }
 
   /** The driver sends a frame only for a publication that lacks a receiver or was asked for one. */
