@@ -5,7 +5,7 @@ x-node: &node
   image: lockstep
   command: node --config /etc/lockstep/node.toml
   depends_on: {secret: {condition: service_completed_successfully}}
-  restart: on-failure
+  restart: unless-stopped # with on-failure, Docker does not start a container after a reboot
   stop_grace_period: 30s # the leader hands over before it exits
   shm_size: 256m
   ulimits: {nice: 40, nofile: 131072} # a node raises the priority of its consensus threads
@@ -21,7 +21,7 @@ services:
     image: lockstep
     command: auth --data /var/lib/lockstep/auth serve --listen :8070 --feed-secret /run/lockstep/feed.secret
     depends_on: {secret: {condition: service_completed_successfully}}
-    restart: on-failure
+    restart: unless-stopped
     volumes: ["auth:/var/lib/lockstep", "secret:/run/lockstep:ro"]
 
   lockstep-0:
@@ -45,6 +45,7 @@ services:
   # A single address for external clients: http://127.0.0.1:8080 forwards to the leader.
   proxy:
     image: haproxy:2.6
+    restart: unless-stopped
     ports: ["127.0.0.1:8080:8000", "127.0.0.1:9001:9000"]
     volumes: ["./haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro"]
 

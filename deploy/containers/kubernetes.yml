@@ -31,11 +31,20 @@ spec:
     metadata: {labels: {app: lockstep}}
     spec:
       terminationGracePeriodSeconds: 30 # the leader hands over before it exits
+      # Without OnRootMismatch, each mount makes every file group-writable, and Lockstep rejects such a master.key.
       securityContext: {runAsNonRoot: true, runAsUser: 900, runAsGroup: 900, fsGroup: 900, fsGroupChangePolicy: OnRootMismatch}
+      automountServiceAccountToken: false
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: lockstep}}}
+      # The kubelet still widens the modes if the volume's root has changed, for example after a copy to a new volume.
+      initContainers:
+        - name: key-mode
+          image: lockstep
+          imagePullPolicy: IfNotPresent
+          command: [sh, -c, 'for key in /var/lib/lockstep/data/master.key*; do [ ! -e "$key" ] || chmod 600 "$key"; done']
+          volumeMounts: [{name: data, mountPath: /var/lib/lockstep}]
       containers:
         - name: node
           image: lockstep
@@ -43,8 +52,8 @@ spec:
           args: [node, --config, /etc/lockstep/node.toml]
           ports: [{name: http, containerPort: 8080}, {name: binary, containerPort: 9001}]
           resources: {requests: {cpu: "2", memory: 2Gi}, limits: {memory: 8Gi}}
-          # A node that is replaying a long log, or copying another node's data, is alive but not yet healthy.
-          startupProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 5, failureThreshold: 720}
+          # Not /healthz: a node may replay its log, copy another node or wait for a majority for any length of time.
+          startupProbe: {tcpSocket: {port: http}, periodSeconds: 5, failureThreshold: 720}
           livenessProbe: {tcpSocket: {port: http}, periodSeconds: 10, failureThreshold: 6}
           readinessProbe: {httpGet: {path: /leaderz, port: http}, periodSeconds: 1, failureThreshold: 1}
           volumeMounts:
@@ -76,12 +85,22 @@ spec:
   template:
     metadata: {labels: {app: lockstep-auth}}
     spec:
-      securityContext: {runAsNonRoot: true, runAsUser: 900, runAsGroup: 900, fsGroup: 900}
+      securityContext: {runAsNonRoot: true, runAsUser: 900, runAsGroup: 900, fsGroup: 900, fsGroupChangePolicy: OnRootMismatch}
+      automountServiceAccountToken: false
+      initContainers:
+        - name: key-mode
+          image: lockstep
+          imagePullPolicy: IfNotPresent
+          command: [sh, -c, 'for key in /var/lib/lockstep/auth/master.key*; do [ ! -e "$key" ] || chmod 600 "$key"; done']
+          volumeMounts: [{name: data, mountPath: /var/lib/lockstep}]
       containers:
         - name: auth
           image: lockstep
           imagePullPolicy: IfNotPresent
           args: [auth, --data, /var/lib/lockstep/auth, serve, --listen, ":8070", --feed-secret, /run/lockstep/feed.secret]
+          # A pod without requests is the first to be evicted when memory is short.
+          resources: {requests: {cpu: 250m, memory: 256Mi}}
+          readinessProbe: {httpGet: {path: /healthz, port: 8070}, periodSeconds: 2}
           volumeMounts: [{name: data, mountPath: /var/lib/lockstep}, {name: secret, mountPath: /run/lockstep}]
       volumes: [{name: secret, secret: {secretName: lockstep, defaultMode: 0440}}]
   volumeClaimTemplates:
