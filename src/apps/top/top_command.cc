@@ -4,11 +4,14 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <csignal>
 #include <cstdio>
 #include <memory>
 #include <optional>
 #include <string>
+#include <thread>
+#include <vector>
 
 #include "apps/common/subcommands.h"
 #include "apps/top/terminal.h"
@@ -20,8 +23,10 @@
 #include "client/credentials.h"
 #include "client/sbe_client.h"
 #include "client/wire.h"
+#include "lockstep_sbe/Redirect.h"
 #include "lockstep_sbe/SessionReject.h"
 #include "market_data/feed.h"
+#include "net/address.h"
 #include "traffic/tape_market.h"
 
 namespace lockstep {
@@ -34,6 +39,7 @@ constexpr int kMessagesPerIteration = 10'000;
 // `--once` shows what arrives within kOnceNs, and fails if no book arrives within kOnceLimitNs.
 constexpr std::int64_t kOnceNs = 1'000 * kNsPerMs;
 constexpr std::int64_t kOnceLimitNs = 5'000 * kNsPerMs;
+constexpr int kMaxRedirects = 50;
 
 struct TopArguments {
   std::string sbe_address = "127.0.0.1:9001";
@@ -69,6 +75,10 @@ class Top {
   Status ShowOnce();
 
  private:
+  // Starts afresh at the gateway `address`. An empty `name` selects the default symbol.
+  Status Connect(const std::string& address, const std::string& name);
+  // Continues at the cluster that now owns the symbol.
+  Status FollowSymbol(sbe::Redirect& redirect);
   Status Subscribe();
   // Processes the messages that have arrived. Returns true if there may be more.
   Result<bool> Receive();
@@ -78,6 +88,8 @@ class Top {
   SystemClock clock_;
   CommandBuilder commands_;
   std::unique_ptr<SbeClient> client_;
+  Credentials key_;
+  int redirects_ = 0;  // since the last book
   std::uint32_t symbol_ = 0;
   TopModel model_;
   std::int64_t next_ping_ns_ = 0;
@@ -90,7 +102,12 @@ Status Top::Open(const TopArguments& arguments) {
     return keys.error();
   }
   // Every key may read public data; this one has the fewest permissions.
-  auto client = SbeClient::ConnectAs(arguments.sbe_address, keys->taker);
+  key_ = keys->taker;
+  return Connect(arguments.sbe_address, arguments.symbol);
+}
+
+Status Top::Connect(const std::string& address, const std::string& name) {
+  auto client = SbeClient::ConnectAs(address, key_);
   if (!client) {
     return client.error();
   }
@@ -99,7 +116,7 @@ Status Top::Open(const TopArguments& arguments) {
   if (!reference) {
     return reference.error();
   }
-  const std::string wanted = !arguments.symbol.empty() ? arguments.symbol
+  const std::string wanted = !name.empty() ? name
                              : reference->symbols.contains("BTCUSDT") || reference->symbols.empty()
                                  ? std::string("BTCUSDT")
                                  : reference->symbols.begin()->first;
@@ -108,11 +125,39 @@ Status Top::Open(const TopArguments& arguments) {
     return {StatusCode::kInvalidArgument, "the exchange has no symbol " + wanted};
   }
   symbol_ = symbol->second.symbol;
-  model_.address = arguments.sbe_address;
+  model_ = {};
+  model_.address = address;
   model_.symbol = wanted;
   model_.price_scale = symbol->second.price_scale;
   model_.quantity_scale = symbol->second.quantity_scale;
   return Subscribe();
+}
+
+Status Top::FollowSymbol(sbe::Redirect& redirect) {
+  // A redirect names no scheme, so keep using TLS if this connection does.
+  const std::string scheme = ParseAddress(model_.address).value_or(Address()).scheme;
+  const Address leader{
+      .scheme = scheme, .host = redirect.getHostAsString(), .port = redirect.sbePort()};
+  const std::string cluster = redirect.getClusterAsString();
+  const std::string symbol = model_.symbol;
+  std::vector<std::string> nodes = SplitAddresses(redirect.getNodesAsString());
+  nodes.insert(nodes.begin(), leader.Url());
+  redirects_ = model_.depth.IsWhole() ? 0 : redirects_ + 1;
+  Status status(StatusCode::kUnavailable, "the clusters' partition maps disagree");
+  if (redirects_ <= kMaxRedirects) {
+    // The new owner redirects back until it has the new map.
+    std::this_thread::sleep_for(std::chrono::nanoseconds(redirects_ > 1 ? kFrameNs : 0));
+    for (const std::string& node : nodes) {
+      Address address = ParseAddress(node).value_or(leader);
+      address.scheme = address.IsSecure() ? address.scheme : scheme;
+      status = Connect(address.Url(), symbol);
+      if (status.ok()) {
+        return status;
+      }
+    }
+  }
+  return {StatusCode::kUnavailable, symbol + " has moved to cluster " + cluster + " at " +
+                                        leader.Url() + ": " + status.message()};
 }
 
 Status Top::Subscribe() {
@@ -138,6 +183,10 @@ Result<bool> Top::Receive() {
     if (auto reject = As<sbe::SessionReject>(*message)) {
       return Error(StatusCode::kUnavailable, std::string("the gateway reports ") +
                                                  sbe::SessionError::c_str(reject->sessionError()));
+    }
+    if (auto redirect = As<sbe::Redirect, 3>(*message)) {
+      LOCKSTEP_RETURN_IF_ERROR(FollowSymbol(*redirect));
+      return true;
     }
     if (!model_.OnMessage(*message, clock_.WallNs())) {
       LOCKSTEP_RETURN_IF_ERROR(Subscribe());
