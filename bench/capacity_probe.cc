@@ -1,6 +1,7 @@
 #include "bench/capacity_probe.h"
 
 #include <poll.h>
+#include <sched.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -14,6 +15,7 @@
 #include <fstream>
 #include <map>
 #include <memory>
+#include <sstream>
 #include <system_error>
 #include <thread>
 #include <utility>
@@ -49,6 +51,8 @@ constexpr double kRestSeconds = 5;
 constexpr std::uint64_t kRestPerSecond = 80'000;
 constexpr int kSubscribers = 100;
 constexpr std::uint64_t kUnbatchedOrders = 2'000;
+// In a shorter step, a few stray clock ticks would look like a busy machine.
+constexpr double kMinTicksOfStep = 400;
 constexpr int kPollMs = 100;
 constexpr std::chrono::seconds kHistoryTimeout{30};
 
@@ -136,6 +140,37 @@ class ProbeSubscribers {
   std::thread thread_;
 };
 
+// Clock ticks of the cores that this process may use.
+struct CoreTicks {
+  double all = 0;
+  double busy = 0;  // includes the time that a hypervisor gave to other guests
+};
+
+CoreTicks ReadCoreTicks() {
+  cpu_set_t allowed{};
+  sched_getaffinity(0, sizeof(allowed), &allowed);
+  CoreTicks ticks;
+  std::ifstream file("/proc/stat");
+  std::string line;
+  std::getline(file, line);  // the sum of all cores
+  while (std::getline(file, line) && line.starts_with("cpu")) {
+    std::istringstream fields(line.substr(3));
+    std::size_t core = 0;
+    std::array<double, 8> times{};
+    fields >> core;
+    for (double& time : times) {
+      fields >> time;
+    }
+    // Interrupts do not count as busy, because the probe's own network and disk cause them.
+    const auto [user, nice, system, idle, iowait, irq, softirq, steal] = times;
+    if (CPU_ISSET(core, &allowed)) {
+      ticks.busy += user + nice + system + steal;
+      ticks.all += user + nice + system + steal + idle + iowait + irq + softirq;
+    }
+  }
+  return ticks;
+}
+
 class CapacityProbe {
  public:
   explicit CapacityProbe(std::string directory) : directory_(std::move(directory)) {}
@@ -146,6 +181,19 @@ class CapacityProbe {
   }
   CapacityProbe(const CapacityProbe&) = delete;
   CapacityProbe& operator=(const CapacityProbe&) = delete;
+
+  // Runs one step, and records how much of the cores other work took meanwhile.
+  Status Run(Status (CapacityProbe::*step)()) {
+    const CoreTicks before = ReadCoreTicks();
+    const double own_before = OwnTicks();
+    Status status = (this->*step)();
+    const CoreTicks after = ReadCoreTicks();
+    const double other = after.busy - before.busy - (OwnTicks() - own_before);
+    const double all = std::max(after.all - before.all, kMinTicksOfStep);
+    figures_.other_work_percent =
+        std::max(figures_.other_work_percent, static_cast<std::int64_t>(100 * other / all));
+    return status;
+  }
 
   Status MeasureDisk() {
     if (Status status = MakeDirectories(directory_); !status.ok()) {
@@ -289,6 +337,12 @@ class CapacityProbe {
   }
 
  private:
+  [[nodiscard]] double OwnTicks() const {
+    const double exchange = exchange_ == nullptr ? 0 : CpuSecondsWithChildren(exchange_->pid());
+    return (CpuSecondsWithChildren(getpid()) + exchange) *
+           static_cast<double>(sysconf(_SC_CLK_TCK));
+  }
+
   Result<WindowFigures> Trade(std::uint64_t orders, std::size_t window) {
     const std::array<SbeClient*, 2> both = {clients_[0].get(), clients_[1].get()};
     return RunWindow(both, kSymbol, orders, window);
@@ -382,7 +436,7 @@ Result<MachineFigures> MeasureMachine(const std::string& directory,
        {"orders over REST", &CapacityProbe::MeasureRest}});
   for (const auto& [name, measure] : steps) {
     on_step(name);
-    if (Status status = (probe.*measure)(); !status.ok()) {
+    if (Status status = probe.Run(measure); !status.ok()) {
       return Error(status.code(), std::string(name) + ": " + status.message());
     }
   }

@@ -26,12 +26,15 @@ namespace {
 constexpr double kGibibyte = 1 << 30;
 constexpr double kSecondsPerDay = 86'400;
 constexpr int kQueryTimeoutMs = 30'000;
+// Leaves room for the kernel's threads, which write the measured exchange's files.
+constexpr int kMaxOtherWorkPercent = 15;
 
 struct CapacityArguments {
   TargetLoad load;
   std::string directory;
   std::string figures_path;  // read instead of measuring
   std::string save_path;
+  bool allows_busy = false;
 };
 
 struct ForecastArguments {
@@ -128,6 +131,16 @@ int ShowPlan(const CapacityArguments& arguments) {
   const auto figures = ReadFigures(arguments);
   if (!figures) {
     return ReportCapacityError(figures.error().message());
+  }
+  if (figures->other_work_percent > kMaxOtherWorkPercent) {
+    const std::string busy = fmt::format(
+        "other work took up to {} % of the cores during the measurement, so the figures understate "
+        "the machine",
+        figures->other_work_percent);
+    if (!arguments.allows_busy) {
+      return ReportCapacityError(busy + ". Measure an idle machine, or add --allow-busy");
+    }
+    fmt::print("Warning: {}.\n\n", busy);
   }
   if (!arguments.save_path.empty() &&
       !(std::ofstream(arguments.save_path) << ToJson(*figures) << '\n').flush()) {
@@ -260,6 +273,8 @@ void AddCapacityCommand(CLI::App& root, int& exit_code) {
                             ->check(CLI::ExistingFile);
   capacity.add_option("--save", arguments->save_path, "Write the measured figures to this file")
       ->excludes(figures);
+  capacity.add_flag("--allow-busy", arguments->allows_busy,
+                    "Use the figures even if other work disturbed the measurement");
   AddForecast(capacity, exit_code);
   capacity.callback([arguments, &capacity, &exit_code] {
     if (capacity.get_subcommands().empty()) {

@@ -44,7 +44,7 @@ std::string ToJson(const MachineFigures& figures) {
   ForEachFigure(figures, [&](const std::string& name, std::int64_t value) {
     text += fmt::format("{}\"{}\":{}", text.empty() ? "{" : ",", name, value);
   });
-  return text + "}";
+  return text + fmt::format(",\"otherWorkPercent\":{}}}", figures.other_work_percent);
 }
 
 Result<MachineFigures> ParseMachineFigures(std::string_view json) {
@@ -53,6 +53,7 @@ Result<MachineFigures> ParseMachineFigures(std::string_view json) {
         ForEachFigure(figures, [&](const std::string& name, std::int64_t& value) {
           value = reader.Number(name.c_str());
         });
+        reader.Take("otherWorkPercent", figures.other_work_percent);
         return Status::Ok();
       });
 }

@@ -38,6 +38,9 @@ struct MachineFigures {
   std::int64_t memory_per_open_order = 0;
   std::int64_t message_ns = 0;  // per receiving WebSocket
   std::int64_t message_bytes = 0;
+  // The share of the cores that other work took during the most disturbed step of the measurement.
+  // Older files lack this figure.
+  std::int64_t other_work_percent = 0;
 };
 
 // Returns a JSON object with one member per field.
