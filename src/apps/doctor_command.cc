@@ -8,13 +8,16 @@
 #include <iterator>
 #include <memory>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "apps/common/exit_codes.h"
 #include "apps/common/subcommands.h"
+#include "base/os/shell_command.h"
+#include "net/tls/trust.h"
 #include "node/cluster/cluster_survey.h"
 #include "node/config/exchange_config.h"
+#include "node/file_checks.h"
+#include "node/link_checks.h"
 #include "node/machine_checks.h"
 
 namespace lockstep {
@@ -24,6 +27,7 @@ struct DoctorArguments {
   std::string config_path;
   std::string data_directory;
   std::string node;
+  std::string user;
 };
 
 const char* OutcomeLabel(CheckOutcome outcome) {
@@ -61,7 +65,20 @@ int CheckBeforeStart(const DoctorArguments& arguments) {
     std::fputs("doctor: no data directory: --data or [exchange] data\n", stderr);
     return kExitBadInput;
   }
+  auto files = CheckFileAccess(config, arguments.config_path, arguments.user);
+  if (!files) {
+    std::fprintf(stderr, "doctor: %s\n", files.error().message().c_str());
+    return kExitBadInput;
+  }
   std::vector<MachineCheck> checks = CheckMachine(config);
+  std::ranges::move(*files, std::back_inserter(checks));
+  std::ranges::move(CheckMemberLinks(config), std::back_inserter(checks));
+  if (!config.trusted_ca.empty() && SameOption("--ca").empty()) {
+    if (const Status trusted = TrustOnly(config.trusted_ca); !trusted.ok()) {
+      checks.push_back(
+          {.outcome = CheckOutcome::kFault, .subject = "certificate", .text = trusted.message()});
+    }
+  }
   std::vector<SurveyedNode> others;
   for (const MemberAddresses& member : MembersOf(config, false)) {
     others.push_back(QueryNode(member));
@@ -75,14 +92,15 @@ int CheckBeforeStart(const DoctorArguments& arguments) {
 }
 
 int CheckRunningCluster(const std::string& node) {
-  std::vector<SurveyedNode> nodes = QueryAllNodes(node);
-  if (nodes.empty()) {  // a standalone exchange lists no members
-    SurveyedNode standalone = QueryNode({.id = 0, .rest = node, .sbe = {}});
-    if (standalone.status) {
-      nodes.push_back(std::move(standalone));
-    }
+  const SurveyedNode named = QueryNode({.id = 0, .rest = node, .sbe = {}});
+  const bool is_standalone = named.status && named.status->members.empty();
+  const std::vector<SurveyedNode> nodes = is_standalone ? std::vector{named} : QueryAllNodes(node);
+  if (nodes.empty()) {
+    return kExitFailed;
   }
-  return nodes.empty() ? kExitFailed : ReportChecks(CheckCluster(nodes, true));
+  std::vector<MachineCheck> checks = CheckCluster(nodes, true);
+  std::ranges::move(CheckMemberLinks(nodes), std::back_inserter(checks));
+  return ReportChecks(checks);
 }
 
 }  // namespace
@@ -101,6 +119,11 @@ void AddDoctorCommand(CLI::App& root, int& exit_code) {
   doctor
       .add_option("--data", arguments->data_directory,
                   "Data directory, if it is not in the settings")
+      ->needs(config);
+  doctor
+      .add_option(
+          "--user", arguments->user,
+          "The service's user, if root runs the check; default: the owner of the data directory")
       ->needs(config);
   doctor.callback([arguments, &exit_code] {
     exit_code = arguments->node.empty() ? CheckBeforeStart(*arguments)

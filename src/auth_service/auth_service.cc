@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "auth_service/account_owners.h"
+#include "base/os/data_owner.h"
 #include "base/os/posix_file.h"
 #include "store/open_store.h"
 
@@ -77,6 +78,9 @@ Result<AuthService::MasterKeys> AuthService::LoadMasterKeys(const std::string& d
   if (!key) {
     return std::unexpected(key.error());
   }
+  if (last->version == 0) {
+    LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(KeyPath(directory)));
+  }
   auto next = MasterKey::Load(NextKeyPath(directory));
   if (!next && next.error().code() != StatusCode::kNotFound) {
     return std::unexpected(next.error());
@@ -136,6 +140,7 @@ Result<std::size_t> AuthService::RotateMasterKey(const AuthPlace& place, const C
     if (!next) {
       return std::unexpected(next.error());
     }
+    LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(NextKeyPath(directory)));
     keys->next = std::move(*next);
   }
   Vault vault(**store, std::move(keys->key), std::move(keys->next), clock);

@@ -9,6 +9,7 @@
 
 #include "backup/heal_record.h"
 #include "backup/release_mark.h"
+#include "base/os/data_owner.h"
 #include "base/os/posix_file.h"
 #include "base/strings.h"
 
@@ -116,6 +117,7 @@ Result<std::string> PrepareIncoming(const std::string& data_directory, bool repl
   if (error) {
     return std::unexpected(ToStatus(incoming, error));
   }
+  LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(incoming));
   return incoming;
 }
 
@@ -150,6 +152,10 @@ Status InstallBackup(const std::string& data_directory, BackupManifest manifest,
   manifest.keeps_old = old_data == OldData::kKeepAsEvidence;
   Status status = manifest.keeps_old ? BeginEvidence(data_directory) : Status::Ok();
   if (status.ok()) {
+    // Before the commit point, so that the service can finish an interrupted restore.
+    status = ChownTreeToOwner(data_directory);
+  }
+  if (status.ok()) {
     status = WriteBackupManifest(IncomingDirectory(data_directory), manifest);
   }
   if (!status.ok()) {
@@ -169,12 +175,16 @@ Result<bool> FinishRestore(const std::string& data_directory) {
     return manifest.error().code() == StatusCode::kNotFound ? Result<bool>(false)
                                                             : std::unexpected(manifest.error());
   }
+  LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(incoming));
   for (const std::string_view part : kParts) {
     LOCKSTEP_RETURN_IF_ERROR(ReplacePart(data_directory, *manifest, part));
   }
   Status status = SyncDirectory(data_directory);
   if (status.ok()) {
     status = RecordHealed(data_directory);
+  }
+  if (status.ok()) {
+    status = ChownToParentOwner(data_directory + "/" + kHealRecordName);
   }
   if (status.ok()) {
     status = RemoveFile(incoming + "/" + kBackupManifestName);

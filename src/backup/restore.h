@@ -5,7 +5,8 @@
 // node's next start (or a rerun of the command) finishes an interrupted replacement.
 //
 // Files that belong to the node rather than the log are kept: keys, audit log and lock file. A
-// restore also completes any heal that was due (heal_record.h).
+// restore also completes any heal that was due (heal_record.h). If root restores, the owner of
+// the data directory gets the files (base/os/data_owner.h).
 // Threads: only the thread that holds the directory's lock.
 #pragma once
 

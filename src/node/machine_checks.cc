@@ -22,12 +22,14 @@
 #include "base/os/descriptor_limit.h"
 #include "base/os/machine_memory.h"
 #include "base/os/posix_file.h"
+#include "base/os/shell_command.h"
 #include "base/os/sync_probe.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "net/tls/server_certificate.h"
 #include "net/web/web_limits.h"
 #include "node/config/host_port.h"
+#include "node/config/member_addresses.h"
 #include "node/config/network_path.h"
 #include "node/exchange_pools.h"
 #include "protocol/rules.h"
@@ -187,8 +189,11 @@ void CheckPort(const std::string& address, int kind, int count, Checks& checks) 
 
 void CheckJava(const ExchangeConfig& config, const AeronOptions& options, Checks& checks) {
   const auto homes = JavaHomes(config.aeron.java.java_home);
-  checks.Add(homes ? Status::Ok() : homes.error(), CheckOutcome::kFault, "Java",
-             homes ? homes->front() : "");
+  if (homes) {
+    checks.Add(CheckJavaIsTested(homes->front()), CheckOutcome::kAdvice, "Java", homes->front());
+  } else {
+    checks.Add(CheckOutcome::kFault, "Java", homes.error().message());
+  }
   for (const std::string& jar : options.java.jars) {
     if (std::error_code ignored; !std::filesystem::exists(jar, ignored)) {
       checks.Add(CheckOutcome::kFault, "Java",
@@ -196,8 +201,9 @@ void CheckJava(const ExchangeConfig& config, const AeronOptions& options, Checks
     }
   }
   if (std::error_code ignored; !std::filesystem::exists(options.java.class_archive, ignored)) {
-    checks.Add(CheckOutcome::kAdvice, "Java",
-               "nodes start faster after `lockstep cluster class-archive`");
+    checks.Add(
+        CheckOutcome::kAdvice, "Java",
+        fmt::format("nodes start faster after `{} cluster class-archive`", ProgramCommand()));
   }
 }
 
@@ -228,6 +234,9 @@ void CheckNodeParts(const ExchangeConfig& config, Checks& checks) {
     if (member.id == config.member) {
       CheckPort(fmt::format("{}:{}", member.host, member.port), SOCK_DGRAM, kAeronPortsPerMember,
                 checks);
+      if (member.peer_port != 0) {
+        CheckPort(PeerAddressOf(member), SOCK_STREAM, 1, checks);
+      }
     }
   }
 }
@@ -302,8 +311,10 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SurveyedNode>& nodes, b
   std::vector<std::int64_t> offsets_ns;
   std::vector<std::vector<DigestAt>> digests;
   std::set<std::string> versions;
+  std::string command;  // the start of a command that reaches this cluster
   for (const SurveyedNode& seen : nodes) {
     if (seen.status) {
+      command = ProgramCommand() + " cluster --node " + ShellWord(seen.addresses.rest);
       offsets_ns.push_back(seen.clock_offset_ns);
       digests.push_back(seen.status->digests);
       versions.insert(seen.status->version.empty() ? "older" : seen.status->version);
@@ -326,14 +337,15 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SurveyedNode>& nodes, b
   }
   CheckRoundTrip(nodes, checks);
   const SurveyedNode* const leader = LeaderOf(nodes);
-  checks.Add(leader != nullptr ? CheckOutcome::kGood : CheckOutcome::kFault, "leader",
+  const CheckOutcome without_leader = runs ? CheckOutcome::kFault : CheckOutcome::kAdvice;
+  checks.Add(leader != nullptr ? CheckOutcome::kGood : without_leader, "leader",
              leader != nullptr
                  ? fmt::format("member {} accepts orders", leader->addresses.id)
                  : "no member accepts orders: a majority must be running and connected");
   if (versions.size() > 1) {
     checks.Add(CheckOutcome::kAdvice, "versions",
-               "the members run different versions: `lockstep cluster upgrade` shows the next "
-               "step");
+               fmt::format("the members run different versions: `{} upgrade` shows the next step",
+                           command));
   }
   if (leader != nullptr && leader->status->rules < kRulesOfSolvency) {
     checks.Add(CheckOutcome::kAdvice, "rules",
@@ -346,7 +358,7 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SurveyedNode>& nodes, b
   const bool agree = CompareDigests(own, digests, nodes.size()).verdict == Verdict::kAgrees;
   checks.Add(agree ? CheckOutcome::kGood : CheckOutcome::kFault, "digests",
              agree ? "all members that respond have the same state"
-                   : "members have different states: `lockstep cluster verify` names them");
+                   : fmt::format("members have different states: `{} verify` names them", command));
   return checks.Take();
 }
 

@@ -7,6 +7,8 @@
 #include <chrono>
 #include <thread>
 
+#include "base/os/data_owner.h"
+
 namespace lockstep {
 namespace {
 
@@ -21,6 +23,7 @@ Result<FileDescriptor> LockDataDirectory(const std::string& directory, const Clo
   if (!file) {
     return file;
   }
+  LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(path));
   const std::int64_t deadline_ns = clock.MonotonicNs() + wait_ns;
   while (flock(file->get(), LOCK_EX | LOCK_NB) != 0) {
     if (errno != EWOULDBLOCK) {

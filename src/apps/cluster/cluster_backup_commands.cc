@@ -1,6 +1,8 @@
 #include "apps/cluster/cluster_backup_commands.h"
 
 #include <fmt/format.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -21,8 +23,11 @@
 #include "backup/backup_manifest.h"
 #include "backup/restore.h"
 #include "base/clock.h"
+#include "base/os/data_owner.h"
 #include "base/os/posix_file.h"
+#include "base/os/shell_command.h"
 #include "base/status.h"
+#include "net/tls/trust.h"
 #include "node/config/exchange_config.h"
 #include "node/recovery/journal_seed.h"
 #include "sequencer/directory_lock.h"
@@ -38,6 +43,7 @@ constexpr std::int64_t kLockWaitNs = 1'000'000'000;
 struct BackupArguments {
   std::string directory;
   std::string config;
+  std::string data_directory;  // overrides the settings
   std::string journal;
   bool replace = false;
 };
@@ -74,12 +80,18 @@ Result<BackupManifest> FetchFromDonor(const std::vector<SurveyedNode>& all, cons
   }
   const SurveyedNode* const donor = ChooseDonor(all);
   if (donor == nullptr) {
-    return Error(StatusCode::kUnavailable, "no node is serving now");
+    std::string text = all.empty() ? "the cluster has no other member: restore a backup instead"
+                                   : "no node is serving now";
+    for (const SurveyedNode& seen : all) {
+      text += fmt::format("\n  member {} at {}: {}", seen.addresses.id, seen.addresses.rest,
+                          seen.status ? seen.status->phase : seen.trouble);
+    }
+    return Error(StatusCode::kUnavailable, text);
   }
   fmt::print("copying member {} at {}\n", donor->status->member, donor->addresses.rest);
   std::fflush(stdout);
   ProgressBar bar;
-  return BackupClient(donor->addresses.rest, std::move(*credentials))
+  return BackupClient(donor->addresses.HttpAddress(), std::move(*credentials))
       .Fetch(directory, [&bar](std::int64_t done, std::int64_t total) {
         bar.Update(
             static_cast<double>(done) / static_cast<double>(std::max<std::int64_t>(total, 1)),
@@ -111,9 +123,45 @@ int CreateBackup(const std::string& directory,
 }
 
 int BackUp(const ClusterArguments& cluster, const BackupArguments& arguments) {
+  const SurveyedNode named = QueryNode({.id = -1, .rest = cluster.node, .sbe = {}});
+  if (!named.status) {
+    return FailBackup({StatusCode::kUnavailable, cluster.node + ": " + named.trouble});
+  }
+  if (named.status->members.empty()) {
+    return FailBackup({StatusCode::kUnavailable,
+                       cluster.node +
+                           " is a standalone exchange, which serves no backups: snapshot its file "
+                           "system, or stop it and copy its data directory. For online backups, "
+                           "convert it to a cluster with one member (docs/backup.md)"});
+  }
+  std::vector<SurveyedNode> all = QueryAllNodes(cluster.node);
+  // Through a forwarded port, only the operator's own address may lead to a node.
+  if (ChooseDonor(all) == nullptr && named.status->phase == "serving") {
+    all = {named};
+  }
   return CreateBackup(arguments.directory, [&](const std::string& directory) {
-    return FetchFromDonor(QueryAllNodes(cluster.node), cluster.keys, directory);
+    return FetchFromDonor(all, cluster.keys, directory);
   });
+}
+
+// Recovering the exchange's log writes new history files, and the seed has hard links to them.
+// Gives the seed its own copies of root's files, and the originals to the exchange's user.
+Status ReturnFilesToExchange(const std::string& data_directory, const std::string& seed) {
+  struct stat about{};
+  if (geteuid() != 0 || stat(data_directory.c_str(), &about) != 0 || about.st_uid == 0) {
+    return Status::Ok();
+  }
+  const std::string history = seed + "/history/";
+  for (const std::string& name : ListFiles(history).value_or(std::vector<std::string>())) {
+    const std::string path = history + name;
+    if (stat(path.c_str(), &about) == 0 && about.st_uid == 0 && about.st_nlink > 1) {
+      if (std::error_code error; !fs::copy_file(path, path + ".copy", error)) {
+        return IoError(path, "copy", error.value());
+      }
+      LOCKSTEP_RETURN_IF_ERROR(RenameFile(path + ".copy", path));
+    }
+  }
+  return ChownTreeToOwner(data_directory);
 }
 
 int Seed(const BackupArguments& arguments) {
@@ -124,7 +172,14 @@ int Seed(const BackupArguments& arguments) {
     }
   }
   return CreateBackup(arguments.directory, [&](const std::string& directory) {
-    return SeedFromJournal(arguments.journal, config.engine, directory);
+    auto seed = SeedFromJournal(arguments.journal, config.engine, directory);
+    if (seed || seed.error().code() != StatusCode::kNotFound) {
+      if (Status returned = ReturnFilesToExchange(arguments.journal, directory);
+          seed && !returned.ok()) {
+        seed = std::unexpected(std::move(returned));
+      }
+    }
+    return seed;
   });
 }
 
@@ -136,15 +191,18 @@ struct StoppedNode {
   FileDescriptor lock;
 };
 
-Result<StoppedNode> LockStoppedNode(const std::string& config_path) {
+Result<StoppedNode> LockStoppedNode(const BackupArguments& arguments) {
   StoppedNode node;
-  Status status = ReadConfigFile(config_path, node.config);
+  Status status = ReadConfigFile(arguments.config, node.config);
+  if (!arguments.data_directory.empty()) {
+    node.config.data_directory = arguments.data_directory;
+  }
   if (status.ok() && (node.config.members.empty() || node.config.data_directory.empty())) {
     status = {StatusCode::kInvalidArgument,
-              config_path + ": not the settings of a node: [exchange] data, [cluster]"};
+              arguments.config + ": not the settings of a node: [exchange] data, [cluster]"};
   }
   if (status.ok()) {
-    status = MakeDirectories(node.config.data_directory);
+    status = MakeDataDirectory(node.config.data_directory);
   }
   if (!status.ok()) {
     return std::unexpected(status);
@@ -168,6 +226,12 @@ int PrintRestored(const ExchangeConfig& config, const BackupManifest& manifest) 
         "otherwise this node knows no keys\n",
         keys);
   }
+  if (struct stat about{}; stat(config.data_directory.c_str(), &about) == 0 && about.st_uid == 0) {
+    fmt::print(
+        "the files belong to root: if the node runs as user lockstep, first run `chown -R "
+        "lockstep: {}`\n",
+        ShellWord(config.data_directory + "/"));
+  }
   return 0;
 }
 
@@ -176,7 +240,7 @@ int Restore(const BackupArguments& arguments) {
   if (!manifest) {
     return FailBackup(manifest.error());
   }
-  const auto node = LockStoppedNode(arguments.config);
+  const auto node = LockStoppedNode(arguments);
   if (!node) {
     return FailBackup(node.error());
   }
@@ -186,9 +250,14 @@ int Restore(const BackupArguments& arguments) {
 }
 
 int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
-  const auto node = LockStoppedNode(arguments.config);
+  const auto node = LockStoppedNode(arguments);
   if (!node) {
     return FailBackup(node.error());
+  }
+  if (const std::string& ca = node->config.trusted_ca; !ca.empty() && SameOption("--ca").empty()) {
+    if (const Status trusted = TrustOnly(ca); !trusted.ok()) {
+      return FailBackup(trusted);
+    }
   }
   const std::string& data = node->config.data_directory;
   const auto incoming = PrepareIncoming(data, arguments.replace);
@@ -196,10 +265,8 @@ int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
     return FailBackup(incoming.error());
   }
   std::vector<SurveyedNode> others;
-  for (const ClusterMember& member : node->config.members) {
-    if (member.id != node->config.member) {
-      others.push_back(QueryNode({.id = member.id, .rest = member.rest, .sbe = member.sbe}));
-    }
+  for (const MemberAddresses& member : MembersOf(node->config, false)) {
+    others.push_back(QueryNode(member));
   }
   const auto manifest = FetchFromDonor(others, cluster.keys, *incoming);
   const Status restored = manifest ? InstallBackup(data, *manifest) : manifest.error();
@@ -225,6 +292,8 @@ void AddBackupCommands(CLI::App& cluster, const std::shared_ptr<ClusterArguments
     command
         .add_option("--config", options.config, "Settings of the node, which must not be running")
         ->required();
+    command.add_option("--data", options.data_directory,
+                       "Data directory, if it is not in the settings");
     command.add_flag("--replace", options.replace,
                      "Replace the log if the node's data directory already contains one");
   };
