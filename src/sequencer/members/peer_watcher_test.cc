@@ -53,13 +53,13 @@ class StatusPort {
     }
   }
 
-  static void Respond(int connection) {
+  static void Respond(int connection, bool is_direct) {
     std::array<char, 4'096> request{};
     ASSERT_GT(recv(connection, request.data(), request.size(), 0), 0);
     NodeStatus status;
     status.member = 2;
     status.knows_recovery = true;
-    status.is_direct = true;
+    status.is_direct = is_direct;
     const std::string body = ToJson(status);
     const std::string response =
         "HTTP/1.1 200 OK\r\nContent-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
@@ -72,20 +72,25 @@ class StatusPort {
   std::uint16_t port_;
 };
 
-TEST(PeerWatcherTest, SeesTheExitOfAMemberThatLeavesARequestUnread) {
+void ExpectExitToBeSeen(bool has_peer_port) {
   const SystemClock clock;
   std::optional<StatusPort> port(std::in_place);
   std::promise<std::int32_t> exited;
   std::future<std::int32_t> member = exited.get_future();
   std::atomic_flag is_reported;
-  PeerWatcher watcher({{.id = 2, .rest = port->address(), .sbe = {}}}, clock);
+  const StatusPort silent_proxy;
+  MemberAddresses addresses{.id = 2, .rest = port->address(), .sbe = {}};
+  if (has_peer_port) {
+    addresses.peer = std::exchange(addresses.rest, silent_proxy.address());
+  }
+  PeerWatcher watcher({addresses}, clock);
   watcher.Start([&](std::int32_t id) {
     if (!is_reported.test_and_set()) {
       exited.set_value(id);
     }
   });
   for (int i = 0; i < 3; ++i) {
-    StatusPort::Respond(port->AwaitRequest());
+    StatusPort::Respond(port->AwaitRequest(), /*is_direct=*/!has_peer_port);
   }
   port->AwaitRequest();
   port.reset();
@@ -93,6 +98,14 @@ TEST(PeerWatcherTest, SeesTheExitOfAMemberThatLeavesARequestUnread) {
   watcher.Stop();
   ASSERT_EQ(reported, std::future_status::ready);
   EXPECT_EQ(member.get(), 2);
+}
+
+TEST(PeerWatcherTest, SeesTheExitOfAMemberThatLeavesARequestUnread) {
+  ExpectExitToBeSeen(/*has_peer_port=*/false);
+}
+
+TEST(PeerWatcherTest, SeesTheExitAtThePeerPortOfAMemberBehindAProxy) {
+  ExpectExitToBeSeen(/*has_peer_port=*/true);
 }
 
 }  // namespace
