@@ -4,6 +4,7 @@ import collections
 import http.client
 import http.server
 import json
+import pathlib
 import secrets
 import subprocess
 import threading
@@ -15,6 +16,7 @@ from local_processes import free_ports
 
 WEED = ROOT / "build/programs/seaweedfs/bin/weed"
 BUCKET = "backups"
+PARTS = ("s3", "master", "volume", "filer")
 
 
 class S3Server:
@@ -27,7 +29,7 @@ class S3Server:
         identity = {"name": "test", "credentials": [{"accessKey": self.key, "secretKey": self.secret}], "actions": ["Admin"]}
         (directory / "s3.json").write_text(json.dumps({"identities": [identity]}))
         self.port = free_ports(10)
-        ports = [f"-{part}.port{kind}" for part in ("s3", "master", "volume", "filer") for kind in ("", ".grpc")]
+        ports = [f"-{part}.port{kind}" for part in PARTS for kind in ("", ".grpc")]
         command = [WEED, "-logtostderr", "server", "-dir=.", "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false", "-master.peers=none",
                    "-master.volumeSizeLimitMB=256", "-volume.max=32", "-volume.minFreeSpace=0", "-filer.localSocket=filer.sock",
                    "-s3", "-s3.config=s3.json", "-s3.port.iceberg=0", "-s3.localSocket=s3.sock",
@@ -44,7 +46,7 @@ class S3Server:
     def put(self, path, text=""):
         """`path` may contain one of curl's ranges, such as [1-9]."""
         command = ["curl", "-q", "-sf", "--fail-early", "--noproxy", "*", "--aws-sigv4", "aws:amz:us-east-1:s3", "--user", f"{self.key}:{self.secret}",
-                   "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "-H", "Content-Type: text/plain", "-X", "PUT", "--data-binary", text,
+                   "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "-H", "Content-Type: text/plain", "-X", "PUT", "--data-binary", text, "--parallel",
                    f"http://127.0.0.1:{self.port}/{BUCKET}{path}"]
         return subprocess.run(command, capture_output=True).returncode == 0
 
@@ -54,6 +56,9 @@ class S3Server:
     def stop(self):
         self.process.kill()
         self.process.wait()
+        # SeaweedFS has no option for the place of these sockets.
+        for index, part in enumerate(PARTS):
+            pathlib.Path(f"/tmp/seaweedfs-{part}-grpc-{self.port + 2 * index + 1}.sock").unlink(missing_ok=True)
 
 
 class FaultyProxy(http.server.ThreadingHTTPServer):

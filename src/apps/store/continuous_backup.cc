@@ -159,7 +159,7 @@ Status UploadLogUntil(const std::atomic<bool>& stop, LogUploader& log, std::int6
 }  // namespace
 
 Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments& arguments) {
-  std::signal(SIGPIPE, SIG_IGN);  // NOLINT(misc-include-cleaner)
+  std::signal(SIGPIPE, SIG_IGN);
   const auto log_store = OpenBackupStore(arguments);
   const auto base_store = OpenBackupStore(arguments);
   if (!log_store || !base_store) {

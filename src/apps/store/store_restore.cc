@@ -32,7 +32,7 @@ namespace {
 Status InScratchDirectory(const std::string& parent,
                           const std::function<Status(const std::string&)>& work) {
   std::string path = parent + "/lockstep-restore-XXXXXX";
-  if (mkdtemp(path.data()) == nullptr) {  // NOLINT(misc-include-cleaner)
+  if (mkdtemp(path.data()) == nullptr) {
     return IoError(parent, "mkdtemp", errno);
   }
   Status status = work(path);

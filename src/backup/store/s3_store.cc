@@ -1,8 +1,6 @@
 #include "backup/store/s3_store.h"
 
 #include <curl/curl.h>
-#include <curl/easy.h>
-#include <curl/system.h>
 #include <openssl/evp.h>
 
 #include <array>
