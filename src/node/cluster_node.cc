@@ -427,7 +427,7 @@ void ClusterNode::PurgeIfDue() {
   if (parts_.sequencer.log_start() < 0) {
     return parts_.sequencer.FindLogStart();
   }
-  // Whoever has fetched a copy asks for the log after it next.
+  // A client that has fetched a copy asks for the log after it next.
   if (backup_.WasUsedWithin(std::min(kHoldAfterCopyNs, parts_.config.absence_limit_ns))) {
     return;
   }

@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 
 #include "testing/faults/fault_fixture.h"
@@ -55,6 +56,24 @@ class WireGuardTest : public FaultTest {
                       R"(read -r _ code _ <&3; echo $code; test "$code" = {}')",
                       MemberHost(0), path, status));
   }
+
+  // The node must not fall back to the `rest` addresses, or print a line for each datagram.
+  void InterruptTunnel(int member) {
+    Shell(
+        member,
+        "nft 'add table ip down; add chain ip down output { type filter hook output priority 0; }; "
+        "add rule ip down output oif != lo ip daddr 10.0.1.0/24 drop'");
+    static constexpr const char* kFailure = "failed to send datagram";
+    AwaitLine(kFailure);
+    AwaitTrading(150);
+    Shell(member, "nft delete table ip down");
+    EXPECT_LT(
+        std::ranges::count_if(cluster().Lines(),
+                              [](const NodeLine& line) { return line.text.contains(kFailure); }),
+        20);
+    AwaitCaughtUpWithRestarts(member);
+    AwaitCompleteLogs();
+  }
 };
 
 TEST_F(WireGuardTest, ClusterMovesIntoTheTunnelAndSendsNothingOutside) {
@@ -83,6 +102,7 @@ TEST_F(WireGuardTest, ClusterMovesIntoTheTunnelAndSendsNothingOutside) {
   ExpectPeerResponse("/cluster/v1/status", 200);
   ExpectPeerResponse("/cluster/v1/backup", 401);
   ExpectPeerResponse("/api/v3/ping", 404);
+  InterruptTunnel(AwaitLeader());
   StopAndCompare();
   for (int member = 0; member < kNodes; ++member) {
     EXPECT_FALSE(HasClearPackets(member, "udp")) << member;

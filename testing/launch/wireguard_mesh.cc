@@ -53,8 +53,10 @@ Status WireGuardMesh::AddInterface(int host) {
       return {StatusCode::kNotFound,
               "the kernel has no WireGuard, and wireguard-go or /dev/net/tun is missing"};
     }
+    // The same priority as in a bundle, because the heartbeats pass through this process.
     auto daemon = LocalNode::Start(
-        "wireguard-go", {"--foreground", name}, [](std::int64_t, std::string_view) {},
+        "nice", {"-n", "-10", "wireguard-go", "--foreground", name},
+        [](std::int64_t, std::string_view) {},
         network_.members()[static_cast<std::size_t>(host)].network);
     if (!daemon) {
       return daemon.error();

@@ -13,6 +13,8 @@ import io.aeron.driver.MediaDriver;
 import java.io.File;
 import java.io.IOException;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -150,11 +152,20 @@ final class Node {
   }
 
   private static ErrorHandler errors(final String source) {
-    // Aeron wraps the exception that explains a failed start.
-    return ex ->
-        Natives.report(
-            source + ": " + ex + (ex.getCause() == null ? "" : ", because of " + ex.getCause()),
-            false);
+    final AtomicLong quietUntilNs = new AtomicLong(System.nanoTime());
+    return ex -> {
+      // Aeron wraps the exception that explains a failed start.
+      String text = ex + (ex.getCause() == null ? "" : ", because of " + ex.getCause());
+      // While a tunnel is down, every datagram fails.
+      if (text.contains("failed to send datagram")) {
+        if (System.nanoTime() - quietUntilNs.get() < 0) {
+          return;
+        }
+        quietUntilNs.set(System.nanoTime() + TimeUnit.SECONDS.toNanos(10));
+        text += " (reported at most every 10 s)";
+      }
+      Natives.report(source + ": " + text, false);
+    };
   }
 
   private static void startDriver(final Settings settings) throws ReflectiveOperationException {
