@@ -1,9 +1,10 @@
 """A real cluster with a standby, which reaches the members through a link that a test can delay, cut or corrupt."""
 
-import http.client
-import http.server
+import contextlib
 import re
 import shutil
+import socket
+import socketserver
 import subprocess
 import threading
 import time
@@ -21,7 +22,7 @@ class SiteLink:
         self.is_cut = False
         self.rewrite = lambda path, body: body
         self.relays = [Relay(self, target) for target in targets]
-        self.ports = [relay.server_port for relay in self.relays]
+        self.ports = [relay.server_address[1] for relay in self.relays]
 
     def close(self):
         for relay in self.relays:
@@ -29,42 +30,47 @@ class SiteLink:
             relay.server_close()
 
 
-class Relay(http.server.ThreadingHTTPServer):
+class Relay(socketserver.ThreadingTCPServer):
+    daemon_threads = True
+
     def __init__(self, link, target):
         super().__init__(("127.0.0.1", 0), RelayedConnection)
         self.link, self.target = link, target
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
 
-class RelayedConnection(http.server.BaseHTTPRequestHandler):
-    protocol_version = "HTTP/1.1"
+def read_message(stream):
+    """Returns an HTTP message's head and body. The standard library's parser would use more CPU than the standby does."""
+    head = b""
+    while not head.endswith(b"\r\n\r\n"):
+        if not (line := stream.readline()):
+            raise ConnectionError
+        head += line
+    size = int(found[1]) if (found := re.search(rb"(?i)content-length: *(\d+)", head)) else 0
+    if len(body := stream.read(size)) < size:
+        raise ConnectionError
+    return head, body
+
+
+class RelayedConnection(socketserver.StreamRequestHandler):
     server: Relay
 
     def handle(self):
-        self.member = http.client.HTTPConnection("127.0.0.1", self.server.target, timeout=TIMEOUT_S)
-        try:
-            super().handle()
-        except (OSError, http.client.HTTPException):
-            pass  # either end was killed, or the link is cut
-        finally:
-            self.member.close()
+        with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", self.server.target)) as member, member.makefile("rb") as responses:
+            while True:
+                request = b"".join(read_message(self.rfile))
+                self.cross()
+                member.sendall(request)
+                head, body = read_message(responses)
+                if (body := self.server.link.rewrite(request.split()[1].decode(), body)) is None:
+                    return
+                self.cross()
+                self.wfile.write(b"HTTP/1.1 %b Relayed\r\nContent-Length: %d\r\n\r\n%b" % (head.split()[1], len(body), body))
 
     def cross(self):
         time.sleep(self.server.link.round_trip_s / 2)
         if self.server.link.is_cut:
             raise ConnectionError
-
-    def do_GET(self):
-        self.cross()
-        self.member.request(self.command, self.path, self.rfile.read(int(self.headers.get("Content-Length", 0))) or None, dict(self.headers))
-        response = self.member.getresponse()
-        body = self.server.link.rewrite(self.path, response.read())
-        if body is None:
-            raise ConnectionError
-        self.cross()
-        self.wfile.write(b"HTTP/1.1 %d Relayed\r\nContent-Length: %d\r\n\r\n%b" % (response.status, len(body), body))
-
-    do_POST = do_GET
 
 
 class TwoSites(Cluster):

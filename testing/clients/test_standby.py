@@ -158,6 +158,17 @@ def test_trims_its_log_and_continues_after_a_torn_tail(sites):
     assert copies(sites) == before
 
 
+def test_applies_nothing_that_it_cannot_store(sites):
+    log = sites.standby_data / "cluster/standby"
+    hidden = log.rename(log.with_name("hidden"))
+    sites.await_standby(lambda status: ".chunks" in status["standby"]["trouble"])
+    end = max(sites.member_status(member)["appliedPosition"] for member in MEMBERS)
+    trade(sites)
+    assert sites.await_standby(lambda status: status["standby"]["lagMs"] > 1000)["appliedPosition"] <= end
+    hidden.rename(log)
+    await_same_market(sites)
+
+
 def test_refuses_the_log_of_another_cluster(sites):
     change_chunks(sites, lambda chunk: {"cluster": chunk["cluster"] ^ 1})
     sites.await_standby(lambda status: "another cluster" in status["standby"]["trouble"])
@@ -221,7 +232,7 @@ def test_keeps_its_old_data_until_a_copy_replaces_a_purged_log(sites):
     end = sites.member_status(sites.await_leader())["committedPosition"]
     while lowest("appliedPosition") < end + (1 << 20):
         subprocess.run([LOCKSTEP, "bench", "sbe", "--sbe", f"127.0.0.1:{sites.http[sites.await_leader()] + 1}", "--keys", sites.data / "keys/dev-keys.json",
-                        "--rates", "10000", "--seconds", "1"], timeout=TIMEOUT_S)
+                        "--rates", "10000", "--seconds", "3"], timeout=TIMEOUT_S)
     wait_until(lambda: sites.run_command("snapshot") == 0 and lowest("olderSnapshotPosition") >= end + (1 << 20), TIMEOUT_S)
     wait_until(lambda: sites.run_command("purge") == 0 and lowest("logStartPosition") > end, TIMEOUT_S)
     trade(sites)
@@ -266,6 +277,8 @@ def test_outlives_the_main_site(sites):
     assert after["standby"]["timeNs"] == before["standby"]["timeNs"]
     assert sites.standby_lag_s() > 5 and "s behind" in sites.from_standby("/healthz").text
     assert market_at(sites.standby_address) == market
+    headers = sites.from_standby(MARKET[-1]).headers
+    assert int(headers["X-Lockstep-Position"]) == after["appliedPosition"] and int(headers["X-Lockstep-Age-Ms"]) > 4000
     assert (order(olga), order(olga | {"apiKey": key[::-1]})) == (503, 401)
     sites.standby.terminate()
     assert sites.standby.wait(TIMEOUT_S) == 0

@@ -1,5 +1,6 @@
 // Brings a state machine to the end of a standby's stored log, and checks the cluster's digests on
-// the way. Threads: not thread-safe.
+// the way.
+// Threads: not thread-safe.
 #pragma once
 
 #include <cstdint>

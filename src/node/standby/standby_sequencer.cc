@@ -41,8 +41,11 @@ StandbySequencer::StandbySequencer(std::string data_directory, std::int64_t skip
       skip_entry_(skip_entry),
       leadership_(leadership),
       snapshots_(SnapshotDirectoryOf(directory_), ReportStandby),
+      // A snapshot waits for a later entry, whose replay tells the gateways the age of their data.
       keeper_(
-          snapshots_, {.log = nullptr, .other = std::move(snapshot_gate)},
+          snapshots_,
+          {.log = [this](std::int64_t position) { return stored_.load() > position; },
+           .other = std::move(snapshot_gate)},
           [this](std::int64_t position) { return TrimStandbyLog(directory_, position); },
           ReportStandby) {}
 
