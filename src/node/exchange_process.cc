@@ -185,8 +185,8 @@ std::unique_ptr<Sequencer> ExchangeProcess::MakeSequencer(const JournalOptions& 
     options.may_take_part = [this](std::int64_t recorded) {
       return cluster_->MayTakePart(recorded).may_join;
     };
-    auto aeron = std::make_unique<AeronSequencer>(std::move(options), leadership_,
-                                                  [this] { driver_.OnIngressClosed(); });
+    auto aeron = std::make_unique<AeronSequencer>(
+        std::move(options), leadership_, [this] { driver_.OnIngressClosed(); }, &ingress_gate_);
     aeron->SetSequencerWaker(commands_.waker());
     aeron_ = aeron.get();
     return aeron;

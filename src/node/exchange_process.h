@@ -58,6 +58,7 @@
 #include "node/services/visitor_routes.h"
 #include "node/services/web_page.h"
 #include "sequencer/aeron/aeron_sequencer.h"
+#include "sequencer/aeron/ingress_gate.h"
 #include "sequencer/batcher.h"
 #include "sequencer/engine_thread.h"
 #include "sequencer/fast_path.h"
@@ -158,8 +159,8 @@ class ExchangeProcess {
   LogTimeWatch log_time_watch_{log_clock_, clock_, config_.data_directory};
   // Declared before the log, which checks with history before it removes old entries.
   std::unique_ptr<HistoryRecorder> history_;
-  // Null when standalone. The sequencer uses its gate.
-  std::unique_ptr<FenceKeeper> fence_;
+  IngressGate ingress_gate_;
+  std::unique_ptr<FenceKeeper> fence_;   // null when standalone
   JournalSequencer* journal_ = nullptr;  // exactly one of these three is set
   AeronSequencer* aeron_ = nullptr;
   StandbySequencer* standby_log_ = nullptr;

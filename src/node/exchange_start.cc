@@ -426,15 +426,12 @@ Status ExchangeProcess::StartFenceKeeper() {
   if (!IsInCluster()) {
     return Status::Ok();
   }
-  auto keeper = FenceKeeper::Start(config_, driver_);
+  auto keeper = FenceKeeper::Start(config_, driver_, ingress_gate_);
   if (!keeper) {
     return keeper.error();
   }
   fence_ = std::move(*keeper);
   fence_->AddMetrics(metrics_);
-  if (aeron_ != nullptr) {
-    aeron_->SetIngressGate(fence_->gate());
-  }
   return Status::Ok();
 }
 

@@ -31,18 +31,21 @@ std::string DescribeFence(const Fence& fence) {
 
 }  // namespace
 
-FenceKeeper::FenceKeeper(const ExchangeConfig& config, const StateMachineDriver& driver)
+FenceKeeper::FenceKeeper(const ExchangeConfig& config, const StateMachineDriver& driver,
+                         IngressGate& gate)
     : config_(config),
       driver_(driver),
       // The sequencer reports an unreadable file.
       log_base_(ReadLogBase(config.data_directory).value_or(0)),
-      channel_(FenceChannel::Open(config)) {}
+      channel_(FenceChannel::Open(config)),
+      gate_(gate) {}
 
 FenceKeeper::~FenceKeeper() { loop_.Stop(); }
 
 Result<std::unique_ptr<FenceKeeper>> FenceKeeper::Start(const ExchangeConfig& config,
-                                                        const StateMachineDriver& driver) {
-  std::unique_ptr<FenceKeeper> keeper(new FenceKeeper(config, driver));
+                                                        const StateMachineDriver& driver,
+                                                        IngressGate& gate) {
+  std::unique_ptr<FenceKeeper> keeper(new FenceKeeper(config, driver, gate));
   const std::scoped_lock lock(keeper->mutex_);
   LOCKSTEP_RETURN_IF_ERROR(keeper->Load());
   return keeper;
@@ -109,7 +112,7 @@ std::int64_t FenceKeeper::IntervalNs(const Contact& contact) const {
     case Kind::kOldMember:
       break;
   }
-  // Even a fenced member is told again, because it may lose its disk.
+  // Even a fenced member is notified again, because it may lose its disk.
   return contact.is_fenced || contact.responds ? kNsPerSecond : 0;
 }
 

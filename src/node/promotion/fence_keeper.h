@@ -34,13 +34,13 @@ class FenceKeeper final : public HttpHandler {
   // The arguments must outlive the keeper. Fails if a stored fence is unreadable, or if the node
   // needs the members' secret and lacks it.
   [[nodiscard]] static Result<std::unique_ptr<FenceKeeper>> Start(const ExchangeConfig& config,
-                                                                  const StateMachineDriver& driver);
+                                                                  const StateMachineDriver& driver,
+                                                                  IngressGate& gate);
   ~FenceKeeper() override;
 
   // Serves kFencePath. Blocks on disk I/O only when it stores something new.
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 
-  [[nodiscard]] IngressGate& gate() { return gate_; }
   // Why this node may not take orders.
   [[nodiscard]] std::optional<std::string> Trouble() const;
   void AddMetrics(Metrics& metrics) const;
@@ -58,7 +58,7 @@ class FenceKeeper final : public HttpHandler {
     bool is_reported = false;
   };
 
-  FenceKeeper(const ExchangeConfig& config, const StateMachineDriver& driver);
+  FenceKeeper(const ExchangeConfig& config, const StateMachineDriver& driver, IngressGate& gate);
 
   // All of these require mutex_.
   [[nodiscard]] Status Load();
@@ -83,7 +83,7 @@ class FenceKeeper final : public HttpHandler {
   const StateMachineDriver& driver_;
   const std::int64_t log_base_;
   const Result<FenceChannel> channel_;
-  IngressGate gate_;
+  IngressGate& gate_;
   IoThread loop_{"fence"};
   HttpClient client_{loop_};
 

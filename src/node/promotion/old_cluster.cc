@@ -40,23 +40,28 @@ Status OldCluster::CatchUp() {
   }
   // A minority may be all that is left of the site, and may still be waiting to start.
   const Status fetched = FetchFromAll();
-  const bool is_minority = 2 * responding_.size() <= addresses_.size();
-  return is_minority && fetched.code() == StatusCode::kUnavailable ? Status::Ok() : fetched;
+  return !MajorityResponds() && fetched.code() == StatusCode::kUnavailable ? Status::Ok() : fetched;
 }
 
 Status OldCluster::FenceAndDrain(const Fence& fence) {
+  // One lost request must not cost the end of the log.
+  constexpr std::chrono::seconds kSilenceLimit{2};
   constexpr std::chrono::seconds kElectionLimit{20};
   constexpr std::chrono::milliseconds kRoundPause{250};
-  const auto give_up = std::chrono::steady_clock::now() + kElectionLimit;
+  const auto began = std::chrono::steady_clock::now();
+  bool has_responded = MajorityResponds();
   for (std::int64_t last_end = -1;; std::this_thread::sleep_for(kRoundPause)) {
     const std::int64_t end = SendFence(fence);
     const Status fetched = FetchFromAll();
     // A leader publishes its last batch just before that batch's position, so ask twice.
     is_drained_ = std::exchange(last_end, end) == end && end >= 0 && progress_.log_end >= end;
-    if (is_drained_ || 2 * responding_.size() <= addresses_.size()) {
+    has_responded = has_responded || MajorityResponds();
+    const bool is_late =
+        std::chrono::steady_clock::now() - began > (has_responded ? kElectionLimit : kSilenceLimit);
+    if (is_drained_ || (is_late && !MajorityResponds())) {
       return Status::Ok();
     }
-    if (std::chrono::steady_clock::now() > give_up) {
+    if (is_late) {
       return {StatusCode::kUnavailable,
               "the old cluster responds, but the end of its log could not be fetched: " +
                   (fetched.ok() ? "no leader has confirmed the fence" : fetched.message())};

@@ -40,6 +40,7 @@ class OldCluster {
   [[nodiscard]] bool is_drained() const { return is_drained_; }
 
  private:
+  [[nodiscard]] bool MajorityResponds() const { return 2 * responding_.size() > addresses_.size(); }
   // Returns the position of the cluster's last entry, or -1 if that is not certain yet.
   std::int64_t SendFence(const Fence& fence);
   // Succeeds if one of the responding members does.

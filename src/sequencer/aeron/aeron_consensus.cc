@@ -26,13 +26,14 @@ constexpr std::int64_t kHeartbeatJitterNs = 2 * kNsPerMs;
 
 AeronConsensus::AeronConsensus(const AeronOptions& options, Leadership& leadership, LogGuard& guard,
                                AeronSnapshots& snapshots, AeronThreads& threads,
-                               const AeronService& service)
+                               const AeronService& service, IngressGate* gate)
     : options_(options),
       leadership_(leadership),
       guard_(guard),
       snapshots_(snapshots),
       threads_(threads),
       service_(service),
+      gate_(gate),
       pacer_(options_.timeouts) {}
 
 void AeronConsensus::PublishLogState(const LogState& state) {

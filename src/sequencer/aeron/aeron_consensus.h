@@ -36,13 +36,13 @@ class AeronConsensus final : public AeronConsensusHost {
  public:
   // All arguments must outlive this object.
   AeronConsensus(const AeronOptions& options, Leadership& leadership, LogGuard& guard,
-                 AeronSnapshots& snapshots, AeronThreads& threads, const AeronService& service);
+                 AeronSnapshots& snapshots, AeronThreads& threads, const AeronService& service,
+                 IngressGate* gate);
 
   // ---- sequencer thread, or the thread that starts the node ----
   std::expected<std::int64_t, AppendError> Append(std::span<const std::byte> entry);
   std::size_t Commit();
   void PublishLogState(const LogState& state);
-  void SetIngressGate(IngressGate& gate) { gate_ = &gate; }
   void SetVoteFloor(const LogState& floor) { vote_floor_ = floor; }
 
   // ---- any thread ----
@@ -80,9 +80,9 @@ class AeronConsensus final : public AeronConsensusHost {
   AeronSnapshots& snapshots_;
   AeronThreads& threads_;
   const AeronService& service_;
+  IngressGate* const gate_;  // may be null
 
   // Used only by the sequencer thread.
-  IngressGate* gate_ = nullptr;
   EntryPacker packer_;
   AeronBlock block_;
   CanvassHold hold_;

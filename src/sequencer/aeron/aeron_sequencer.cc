@@ -70,7 +70,7 @@ Status LockDirectory(const AeronOptions& options, FileDescriptor& lock) {
 }  // namespace
 
 AeronSequencer::AeronSequencer(AeronOptions options, Leadership& leadership,
-                               IngressClosed on_ingress_closed)
+                               IngressClosed on_ingress_closed, IngressGate* gate)
     : options_(WithDefaults(std::move(options))),
       leadership_(leadership),
       on_ingress_closed_(std::move(on_ingress_closed)),
@@ -79,7 +79,7 @@ AeronSequencer::AeronSequencer(AeronOptions options, Leadership& leadership,
       threads_(options_),
       service_(options_, leadership_, on_ingress_closed_, snapshots_, threads_,
                [this](std::string_view text) { consensus_.Report(text, false); }),
-      consensus_(options_, leadership_, guard_, snapshots_, threads_, service_) {}
+      consensus_(options_, leadership_, guard_, snapshots_, threads_, service_, gate) {}
 
 AeronSequencer::~AeronSequencer() {
   Stop();

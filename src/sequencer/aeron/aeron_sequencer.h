@@ -45,16 +45,15 @@ class AeronSequencer final : public Sequencer {
   // session was closed.
   using IngressClosed = std::function<void()>;
 
-  AeronSequencer(AeronOptions options, Leadership& leadership, IngressClosed on_ingress_closed);
+  // `gate` is optional, and must outlive the sequencer.
+  AeronSequencer(AeronOptions options, Leadership& leadership, IngressClosed on_ingress_closed,
+                 IngressGate* gate = nullptr);
   ~AeronSequencer() override;
   AeronSequencer(const AeronSequencer&) = delete;
   AeronSequencer& operator=(const AeronSequencer&) = delete;
 
   // Sets the waker of the thread that calls Commit. Call this before Recover.
   void SetSequencerWaker(Waker& waker) { threads_.SetSequencerWaker(waker); }
-
-  // The gate must outlive the sequencer thread. Call this before Recover.
-  void SetIngressGate(IngressGate& gate) { consensus_.SetIngressGate(gate); }
 
   // Returns when the newest snapshot is loaded and the node has been admitted to the cluster. The
   // engine thread replays the log after the snapshot.

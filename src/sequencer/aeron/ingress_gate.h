@@ -33,7 +33,7 @@ class IngressGate {
 
   // A new gate has no deadline.
   void SetDeadline(std::int64_t until_ns) { until_ns_.store(until_ns); }
-  // Closes the gate for good.
+  // Closes the gate permanently.
   void Fence() { is_fenced_.store(true); }
   // An attempt to ask the standby has ended. Call it after acting on the response.
   void OnStandbyAsked(std::int64_t sent_ns, bool has_responded);
