@@ -16,7 +16,7 @@ trap 'rm -rf "$work"' EXIT
 # The Java package fails to install if its man page directory is missing.
 # shellcheck disable=SC2016  # mmdebstrap sets $1 to the directory of the new system
 mmdebstrap --quiet --variant=minbase --architectures="$architecture" --hook-dir=/usr/share/mmdebstrap/hooks/file-mirror-automount \
-  --include="$package" --include=default-jre-headless \
+  --include="$package" --include=default-jre-headless,ca-certificates \
   --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/doc/lockstep/docs/*' \
   --essential-hook='mkdir -p "$1/usr/share/man/man1"' \
   --essential-hook='echo "lockstep:x:900:900::/var/lib/lockstep:/usr/sbin/nologin" >>"$1/etc/passwd"; echo "lockstep:x:900:" >>"$1/etc/group"' \

@@ -22,10 +22,11 @@ class Capacity(unittest.TestCase):
     def test_measures_this_machine(self):
         figures = self.directory / "figures.json"
         # Use Process, which has no timeout: the command takes over a minute on a busy machine.
-        process = Process(self.directory / "capacity.log", LOCKSTEP, "capacity", "--dir", self.directory, "--save", figures)
+        process = Process(self.directory / "capacity.log", LOCKSTEP, "capacity", "--allow-busy", "--dir", self.directory, "--save", figures)
         wait_until(lambda: process.running.poll() is not None, process.tail)
         self.assertEqual(process.running.returncode, 0, process.tail())
-        self.assertEqual([name for name, value in json.loads(figures.read_text()).items() if value <= 0], [], "each figure is measured")
+        self.assertEqual([name for name, value in json.loads(figures.read_text()).items() if value <= 0 and name != "otherWorkPercent"], [],
+                         "each figure is measured")
         self.assertEqual([path.name for path in self.directory.iterdir() if path.is_dir()], [], "the command cleans up its folders")
         self.assertIn("Bottlenecks, the multiple", process.log.read_text())
 

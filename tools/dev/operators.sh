@@ -8,7 +8,8 @@ setup operators
 export LOCKSTEP=$PWD/build/release/lockstep
 say "testing alerts, dashboard and packages"
 # The parts run in parallel because they mostly wait.
-parts=("alerts_test.py ClusterAlerts" "alerts_test.py ExchangeAlerts" "alerts_test.py ServiceAlerts" dashboard_test.py capacity_test.py packages_test.py image_test.py)
+parts=("alerts_test.py ClusterAlerts" "alerts_test.py ExchangeAlerts" "alerts_test.py ServiceAlerts" dashboard_test.py capacity_test.py packages_test.py image_test.py
+  production_test.py)
 pids=()
 for part in "${parts[@]}"; do
   # shellcheck disable=SC2086  # a file and a class name

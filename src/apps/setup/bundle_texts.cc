@@ -89,6 +89,11 @@ std::string WireGuardText(const ClusterPlan& plan, const PlannedHost& own,
                   keys.at(own.member).private_key, own.tunnel_address, kWireGuardPort,
                   // The standby's MTU limits TCP segments between the sites in both directions.
                   plan.options.has_jumbo_frames && !own.IsStandby() ? kJumboTunnelMtu : kTunnelMtu);
+  text += fmt::format(
+      R"(# Without this route, a socket that connects while the tunnel is down keeps a wrong source address.
+PreUp = ip route replace unreachable {} metric 4096
+)",
+      plan.tunnel.Text());
   for (const PlannedHost& peer : plan.hosts) {
     if (peer.member == own.member) {
       continue;
@@ -118,7 +123,7 @@ table inet lockstep
 flush table inet lockstep
 
 table inet lockstep {
-    # A node also has UDP sockets with random ports on all interfaces. The output chain lists them.
+    # Aeron may bind a random port on all interfaces, so the output chain lists the node's ports.
     set node_ports {
         type inet_service; size 65536; flags dynamic, timeout; timeout 1h;
     }

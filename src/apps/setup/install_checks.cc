@@ -49,9 +49,10 @@ std::string OverlappingInterface(const TunnelNetwork& tunnel) {
     const auto columns = SplitAt(line, '\t');
     std::uint32_t destination = 0;
     std::uint32_t mask = 0;
-    // A VPN replaces the default route with two routes of one bit.
-    if (columns.size() > 7 && columns[0] != "lockstep" && ParseExact(columns[1], destination, 16) &&
-        ParseExact(columns[7], mask, 16) && std::popcount(mask) > 1 &&
+    // A VPN replaces the default route with two routes of one bit. "*" marks an unreachable network.
+    if (columns.size() > 7 && columns[0] != "lockstep" && columns[0] != "*" &&
+        ParseExact(columns[1], destination, 16) && ParseExact(columns[7], mask, 16) &&
+        std::popcount(mask) > 1 &&
         ((ntohl(destination) ^ tunnel.first) & ntohl(mask) & TunnelNetwork::kMask) == 0) {
       return std::string(columns[0]);
     }
