@@ -66,6 +66,7 @@ nav:
       - C++ client: examples/README.md
   - Operate:
       - docs/exchange.md
+      - docs/production.md
       - Deployment: deploy/README.md
       - Administration: docs/admin.md
       - docs/custody.md
@@ -74,10 +75,14 @@ nav:
       - docs/liabilities.md
       - docs/operations.md
       - docs/backup.md
+      - docs/continuous-backup.md
+      - docs/standby.md
+      - docs/promotion.md
       - docs/healing.md
       - docs/recovery.md
       - docs/clusters.md
       - Network: docs/network.md
+      - docs/wireguard.md
       - docs/capacity.md
       - docs/security.md
   - Reference:
@@ -99,6 +104,7 @@ nav:
           - Overview: docs/formats/README.md
           - docs/formats/audit.md
           - docs/formats/backup.md
+          - docs/formats/backup-store.md
           - docs/formats/clock.md
           - docs/formats/cluster-log.md
           - docs/formats/contents.md
@@ -127,6 +133,7 @@ nav:
           - docs/adr/0010-a-node-in-doubt-has-a-vote-floor.md
           - docs/adr/0011-history-packs-rows-into-blocks.md
           - docs/adr/0012-custody-is-engine-state-on-one-cluster.md
+          - docs/adr/0013-a-fence-by-default-and-a-lease-on-request.md
   - 中文:
       - 简介: README.zh-CN.md
       - docs/first-steps.zh-CN.md

@@ -72,8 +72,9 @@ LAYERS = {
     "gateway/admin": "actions .",
     "auth_service": ". http",
     "traffic": ". replay",
-    "node": "config|metrics cluster|services recovery .",
-    "apps": "common . admin|inspect|top cluster",
+    "backup": ". shipping store",
+    "node": "config|metrics cluster|services recovery standby promotion .",
+    "apps": "common . admin|inspect|top setup|store cluster",
 }
 # The generated codecs belong to protocol, and the public SDK headers to client.
 ALIASES = {"lockstep_sbe": "protocol", "lockstep_sbe/text_form": "protocol", "lockstep": "client"}
