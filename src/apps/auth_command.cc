@@ -46,6 +46,7 @@ struct AuthArguments {
   std::int64_t days = 0;
   std::string public_key_file;
   std::uint64_t from = 1;
+  std::uint64_t count = 0;
   std::string file;
 };
 using Shared = std::shared_ptr<AuthArguments>;
@@ -120,6 +121,15 @@ int SetRoles(const AuthArguments& arguments) {
   return WithService(arguments, [&](AuthService& service) {
     return ReportResult(
         service.users().SetRoles(CommandLine(), arguments.user, RoleBits(arguments)), PrintUser);
+  });
+}
+
+int SkipAccounts(const AuthArguments& arguments) {
+  return WithService(arguments, [&](AuthService& service) {
+    return ReportResult(service.users().SkipAccounts(CommandLine(), arguments.count),
+                        [](std::uint64_t next) {
+                          std::printf("the next account is %s\n", std::to_string(next).c_str());
+                        });
   });
 }
 
@@ -401,6 +411,11 @@ void AddAuthCommand(CLI::App& root, int& exit_code) {
   Add(auth, arguments, exit_code, "rotate-master-key",
       "Seal everything with a new master key; the service must not be running", RotateMasterKey);
   Add(auth, arguments, exit_code, "rotate-token-key", "Sign tokens with a new key", RotateTokenKey);
+  Add(auth, arguments, exit_code, "skip-accounts",
+      "After a restore, skip the ids of accounts that were opened since the backup", SkipAccounts)
+      .add_option("count", arguments->count, "At least the number of those accounts")
+      ->required()
+      ->check(CLI::Range(1, 100'000'000));
   Add(auth, arguments, exit_code, "feed-secret",
       "Create the secret file that the service and the gateways share", CreateFeedSecret)
       .add_option("file", arguments->file, "Path of the new file")

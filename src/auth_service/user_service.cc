@@ -35,6 +35,15 @@ void RemoveFromKeys(Transaction& transaction, User& user, std::uint32_t permissi
   });
 }
 
+// Returns the first of `count` unused ids.
+std::uint64_t TakeAccountIds(Vault::Transaction& transaction, const UserSettings& settings,
+                             std::uint64_t count) {
+  const auto next = transaction.Read(kNextAccount);
+  const std::uint64_t id = next ? std::stoull(*next) : settings.first_account;
+  transaction.Write(kNextAccount, std::to_string(id + count));
+  return id;
+}
+
 }  // namespace
 
 AuthResult<std::string> UserName(std::string_view text) {
@@ -135,10 +144,16 @@ AuthResult<User> UserService::SetRoles(const Caller& caller, const std::string& 
   });
 }
 
+AuthResult<std::uint64_t> UserService::SkipAccounts(const Caller& caller, std::uint64_t count) {
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<std::uint64_t> {
+    const std::uint64_t next = TakeAccountIds(transaction, settings_, count) + count;
+    LogDone(transaction, caller, "SKIP_ACCOUNTS", "", {{"next", std::to_string(next)}});
+    return next;
+  });
+}
+
 std::uint64_t UserService::OpenAccount(Transaction& transaction) const {
-  const auto next = transaction.Read(kNextAccount);
-  const std::uint64_t id = next ? std::stoull(*next) : settings_.first_account;
-  transaction.Write(kNextAccount, std::to_string(id + 1));
+  const std::uint64_t id = TakeAccountIds(transaction, settings_, 1);
   // Announce the account to gateways as an API key that is always revoked: the feed has no other
   // kind of record.
   const std::string name = AccountChangeName(id);

@@ -110,6 +110,9 @@ class UserService {
   // Disabling ends the user's sessions and suspends the user's keys; enabling restores the keys.
   [[nodiscard]] AuthResult<std::string> SetDisabled(const Caller& caller, const std::string& name,
                                                     bool disabled);
+  // Leaves `count` account ids unused, because a restored store has forgotten its newest accounts.
+  // Returns the next id.
+  [[nodiscard]] AuthResult<std::uint64_t> SkipAccounts(const Caller& caller, std::uint64_t count);
 
   // Checks and consumes a code, if `user` has a second factor. The caller saves `user` afterwards.
   // A wrong code counts as a failed login.
