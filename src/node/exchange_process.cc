@@ -209,20 +209,22 @@ SbeServerConfig ExchangeProcess::WithFastPath(SbeServerConfig sbe_config) {
   return sbe_config;
 }
 
-// The first leader of a cluster creates the market. The commands are the same each time.
+// A leader submits the market once in each ingress epoch, because an election may have lost the
+// commands. They are the same each time.
 void ExchangeProcess::SetUpMarketOnce() {
   if (const Status status = dev_setup_.Step(); !status.ok()) {
     std::fprintf(stderr, "dev: no keys are created: %s\n", status.message().c_str());
   }
-  if (!config_.dev || market_set_up_ || !dev_setup_.is_settled() ||
-      leadership_.ingress_epoch() == Leadership::kNoIngressEpoch) {
+  const auto epoch = leadership_.ingress_epoch();
+  if (!config_.dev || epoch == Leadership::kNoIngressEpoch || epoch == market_epoch_ ||
+      !dev_setup_.is_settled()) {
     return;
   }
-  market_set_up_ =
-      SubmitDevCommands(
+  if (SubmitDevCommands(
           [this](std::span<const std::byte> command) { return commands_.TryWrite(command); },
-          config_.dev_symbols, keys_->dev_accounts())
-          .has_value();
+          config_.dev_symbols, keys_->dev_accounts())) {
+    market_epoch_ = epoch;
+  }
 }
 
 void ExchangeProcess::PublishVisitorKey() {

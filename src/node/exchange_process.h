@@ -136,8 +136,8 @@ class ExchangeProcess {
   const SmoothClock clock_;
   std::atomic<Phase> phase_{Phase::kStarting};
   bool storage_refused_ = false;
-  bool market_set_up_ = false;
-  std::uint64_t engine_memory_steps_ = 0;  // pre-faulted so far
+  std::uint64_t market_epoch_ = Leadership::kNoIngressEpoch;  // see SetUpMarketOnce
+  std::uint64_t engine_memory_steps_ = 0;                     // pre-faulted so far
   bool stopped_ = false;
   // Identifies this run of the process.
   const std::uint64_t boot_id_ = static_cast<std::uint64_t>(clock_.WallNs());
