@@ -247,11 +247,13 @@ TEST_F(ContractTest, SdkFollowsAPositionFromOpeningToLiquidation) {
   EXPECT_EQ(held.holdings[0].liquidation_price, "54272.36180904");
   EXPECT_EQ(held.wallet, "396.99995");
 
-  // The engine takes a premium sample every 5 s; continue until there are enough for a funding.
-  ASSERT_TRUE(AwaitAt(60'000, true, [&] {
-    Skip(4);
-    return !events.Of(Type::kFunding).empty();
-  }));
+  // The engine takes a premium sample every 5 s, and a funding needs half an hour of them. That takes
+  // up to 90 minutes of the cluster's time, depending on the time of day.
+  for (int seconds = 0; events.Of(Type::kFunding).empty(); seconds += 5) {
+    ASSERT_LT(seconds, 4 * 3'600);
+    Skip(5);
+    ASSERT_NO_FATAL_FAILURE(MoveMarket(60'000, true));
+  }
   EXPECT_EQ(events.Of(Type::kFunding)[0].funding, "-0.075");  // an eighth of 0.01 %
   ASSERT_TRUE(AwaitAt(54'300, true, [&] { return !events.Of(Type::kMarginCall).empty(); }));
   ASSERT_TRUE(AwaitAt(54'250, true, [&] { return !events.Of(Type::kLiquidationFee).empty(); }));
