@@ -11,6 +11,8 @@ from pathlib import Path
 TIMEOUT_S = 1800
 PYTEST_JOBS_PER_WORKER = 3
 BROWSERS = ("chromium-headless-shell", "chromium")
+# Six nodes under load. Beside another cluster on two cores, all of them can end up in endless elections.
+RUN_ALONE = ("MarketMigrationTest.",)
 
 
 class Lane(Enum):

@@ -12,7 +12,7 @@ from collections.abc import Generator
 from dataclasses import dataclass
 from pathlib import Path
 
-from jobs import TIMEOUT_S, Job, Lane
+from jobs import RUN_ALONE, TIMEOUT_S, Job, Lane
 
 GIB_PER_CLUSTER = 3
 COMPUTE_NICENESS = 5
@@ -56,9 +56,7 @@ class Scheduler:
 
     def runs(self) -> Generator[Run | None, None, None]:
         """Yields each run as it finishes, and None after every second in which no run finishes."""
-        for lane, width in lane_widths().items():
-            for _ in range(width):
-                threading.Thread(target=self._work, args=(lane,), daemon=True).start()
+        threading.Thread(target=self._run_all, daemon=True).start()
         try:
             while self._left > 0:
                 try:
@@ -72,16 +70,24 @@ class Scheduler:
                 for leader in self._running:
                     kill_group(leader)
 
-    def _take(self, lane: Lane) -> Job | None:
+    def _run_all(self) -> None:
+        workers = [threading.Thread(target=self._work, args=(lane,), daemon=True) for lane, width in lane_widths().items() for _ in range(width)]
+        for worker in workers:
+            worker.start()
+        for worker in workers:
+            worker.join()
+        self._work(Lane.CLUSTER, is_alone=True)
+
+    def _take(self, lane: Lane, is_alone: bool) -> Job | None:
         with self._lock:
             for wanted in SOURCES[lane]:
                 for at, job in enumerate(self._waiting):
-                    if job.lane is wanted:
+                    if job.lane is wanted and (is_alone or not job.name.startswith(RUN_ALONE)):
                         return self._waiting.pop(at)
         return None
 
-    def _work(self, lane: Lane) -> None:
-        while job := self._take(lane):
+    def _work(self, lane: Lane, is_alone: bool = False) -> None:
+        while job := self._take(lane, is_alone):
             log = self._logs / (re.sub(r"[^\w.-]", "_", f"{job.suite}-{job.name}")[:200] + ".log")
             try:
                 self._finished.put(Run(job, 0, log) if job.missing else self._run(job, log))
