@@ -84,10 +84,14 @@ class Cluster:
     def _driver_directory(port):
         return f"/dev/shm/lockstep-clients-{port}"
 
+    def node_options(self, member):
+        return self.options
+
     def start(self, member):
         with open(self.data / f"node{member}.log", "ab") as output:
             self.nodes[member] = subprocess.Popen(
-                [self.programs[member], "node", "--dev", *self.options, "--config", str(self.data / f"node{member}.toml")], stdout=output, stderr=output)
+                [self.programs[member], "node", "--dev", *self.node_options(member), "--config", str(self.data / f"node{member}.toml")],
+                stdout=output, stderr=output)
 
     def _start_proxy(self, http, binary):
         changes = {"bind :8000": f"bind 127.0.0.1:{http}", "bind :9000": f"bind 127.0.0.1:{binary}"}

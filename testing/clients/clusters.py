@@ -93,10 +93,13 @@ class Clusters:
         with open(self.data / f"{label}.log", "ab") as output:
             self.processes[label] = subprocess.Popen([LOCKSTEP, *ca_options, *arguments], stdout=output, stderr=output)
 
+    def node_options(self, node):
+        return self.options
+
     def start(self, node):
         name, member = node
         self._run(f"{name}{member}", "node" if self.nodes > 1 else "exchange", "--dev", "--dev-feeds", "--dev-symbols", SYMBOLS[name][0],
-                  "--config", str(self.data / f"{name}{member}.toml"), "--data", str(self.data / f"{name}{member}"), *self.options)
+                  "--config", str(self.data / f"{name}{member}.toml"), "--data", str(self.data / f"{name}{member}"), *self.node_options(node))
 
     def start_coordinator(self):
         self._run("coordinator", "coordinator", "--data", str(self.data / "coordinator"), "--keys", str(self.data / "keys"), "--listen", self.coordinator)

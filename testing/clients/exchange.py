@@ -32,6 +32,17 @@ def replaced(urls, address):
     return re.sub(r"^(http|ws)s://[^/]+", rf"\1://{address}", url)
 
 
+def write_certificate(directory, name):
+    """Replaces each file atomically."""
+    new = {option: f"{directory}/{file}.new" for option, file in (("-keyout", "key.pem"), ("-out", "chain.pem"))}
+    subprocess.run(
+        ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2", "-subj", f"/CN={name}",
+         "-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", *[part for pair in new.items() for part in pair]],
+        check=True, capture_output=True)
+    for path in new.values():
+        os.replace(path, path.removesuffix(".new"))
+
+
 class Exchange:
     """Starts the exchange on free ports in a temporary directory, and stops it by process id."""
 
@@ -53,6 +64,7 @@ class Exchange:
                 fields = dict(part.split("=", 1) for part in line.split()[1:])
                 self.address = fields["http"]
                 self.binary_address = fields["sbe"]
+                self.fix_address, self.fix_market_address = fields.get("fix_orders"), fields.get("fix_market")
                 return
         raise RuntimeError(f"the exchange exited with {self.process.wait()} before it was ready")
 

@@ -31,9 +31,10 @@ class SourceAddressAdapter(HTTPAdapter):
 
 
 class Rest:
-    """`source` is the local address to send requests from."""
+    """`source` is the local address to send requests from. `ca` is a certificate file, and turns on TLS."""
 
-    def __init__(self, address, keys, source=None):
+    def __init__(self, address, keys, source=None, ca=None):
+        self.ca = ca
         self.address = address
         self.key = keys["apiKey"]
         self.secret = keys["apiSecret"]
@@ -52,8 +53,8 @@ class Rest:
         text = urllib.parse.urlencode({name: text_of(value) for name, value in parameters.items()})
         if signed:
             text += f"&signature={self.sign(text)}"
-        url = f"http://{self.address}{path}" + (f"?{text}" if text else "")
-        return self.session.request(method, url, headers={"X-MBX-APIKEY": self.key}, timeout=20)
+        url = f"{'https' if self.ca else 'http'}://{self.address}{path}" + (f"?{text}" if text else "")
+        return self.session.request(method, url, headers={"X-MBX-APIKEY": self.key}, timeout=20, verify=self.ca)
 
     def signed(self, method, path, **parameters):
         response = self.call(method, path, {"timestamp": now_ms()} | parameters, signed=True)

@@ -7,9 +7,8 @@ import pytest
 import requests
 from binance import AsyncClient, BinanceSocketManager
 from clusters import Clusters
-from exchange import ccxt_at, wait_until
+from exchange import ccxt_at, wait_until, write_certificate
 from rest import Rest, now_ms
-from test_tls import write_certificate
 
 SYMBOLS = {"BTCUSDT": "60000", "ETHUSDT": "3000"}
 

@@ -17,10 +17,9 @@ import zipfile
 from decimal import Decimal
 
 import pytest
-from exchange import LOCKSTEP, ROOT, Exchange, wait_until
+from exchange import LOCKSTEP, ROOT, Exchange, wait_until, write_certificate
 from futures import FEEDS, open_contract
 from rest import Rest
-from test_tls import write_certificate
 from venues import Venue, book
 
 RECORDINGS = pathlib.Path(os.environ.get("LOCKSTEP_SHARED_DIR", ROOT.parent / "shared")) / "data/l2_other"

@@ -3,7 +3,6 @@ replacing the certificate while clients are connected."""
 
 import asyncio
 import json
-import os
 import ssl
 import subprocess
 import tempfile
@@ -13,18 +12,7 @@ import pytest
 import requests
 import websockets
 from binance import Client
-from exchange import Exchange, wait_until
-
-
-def write_certificate(directory, name):
-    """Replaces each file atomically."""
-    new = {option: f"{directory}/{file}.new" for option, file in (("-keyout", "key.pem"), ("-out", "chain.pem"))}
-    subprocess.run(
-        ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2", "-subj", f"/CN={name}",
-         "-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", *[part for pair in new.items() for part in pair]],
-        check=True, capture_output=True)
-    for path in new.values():
-        os.replace(path, path.removesuffix(".new"))
+from exchange import Exchange, wait_until, write_certificate
 
 
 @pytest.fixture(scope="module")
