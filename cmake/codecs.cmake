@@ -23,7 +23,17 @@ add_custom_command(
   COMMAND ${Python3_EXECUTABLE} ${text_form_inputs} ${text_form_dir}
   DEPENDS ${codec_stamp} ${text_form_inputs}
   COMMENT "Generating the text form of messages" VERBATIM)
-add_custom_target(lockstep_codecs_generated DEPENDS ${codec_stamp} ${text_form_dir}/tables.inc)
+
+# The validation tables of the FIX gateway.
+set(fix_tables ${codec_dir}/fix_tables.inc)
+set(fix_tables_inputs ${CMAKE_SOURCE_DIR}/cmake/fix_tables.py ${CMAKE_SOURCE_DIR}/schema/fix/lockstep-fix44.xml
+  ${CMAKE_SOURCE_DIR}/schema/fix/binance-requests.xml)
+add_custom_command(
+  OUTPUT ${fix_tables}
+  COMMAND ${Python3_EXECUTABLE} ${fix_tables_inputs} ${fix_tables}
+  DEPENDS ${codec_stamp} ${fix_tables_inputs}
+  COMMENT "Generating the FIX tables" VERBATIM)
+add_custom_target(lockstep_codecs_generated DEPENDS ${codec_stamp} ${text_form_dir}/tables.inc ${fix_tables})
 
 # Our code checks lengths before it wraps a buffer, so the codecs need not check each access.
 add_library(lockstep_codecs INTERFACE)

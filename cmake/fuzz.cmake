@@ -22,7 +22,7 @@ function(lockstep_fuzzers)
     add_executable(${name} ${source})
     target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR})
     target_link_libraries(${name} PRIVATE lockstep_gateway_sbe lockstep_gateway_streams lockstep_gateway_binance
-      lockstep_options)
+      lockstep_gateway_fix_codec lockstep_options)
     target_link_options(${name} PRIVATE -fsanitize=fuzzer)
     add_dependencies(fuzzers ${name})
   endforeach()

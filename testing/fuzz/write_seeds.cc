@@ -1,5 +1,6 @@
 // Writes the seed corpus. `write_fuzz_seeds DIR` creates DIR/frame_parser and DIR/session with a
 // file for each sample message, alone and after a logon, and DIR/http and DIR/websocket.
+#include <algorithm>
 #include <cstdio>
 #include <exception>
 #include <filesystem>
@@ -51,7 +52,21 @@ void WriteBinanceSeeds(const std::filesystem::path& folder) {
         R"({"id":1,"method":"v3/ticker.price","params":{"symbols":["A","\u00e9"]}})");
 }
 
+void WriteFixSeeds(const std::filesystem::path& folder) {
+  const auto write = [&](const std::string& type, const std::string& body) {
+    std::string fields = "35=" + type + "|34=2|49=A|52=20240229-23:59:59.123|56=B|" + body;
+    std::ranges::replace(fields, '|', '\x01');
+    Write(folder / "fix_codec", type, fields);
+  };
+  write("A", "95=3|96=a|b|98=0|108=30|141=Y|553=key|");
+  write("D", "11=a|55=S|54=1|60=20240229-00:00:00|38=0.5|40=2|44=100.25|18=6 G|");
+  write("V", "262=a|263=1|264=0|146=1|55=S|267=2|269=0|269=1|");
+  write("E", "73=1|11=a|55=S|54=1|40=1|25010=1|25011=1|25012=0|25013=1|1385=2|25014=b|");
+  write("0", "8=FIX.4.4|9=5|35=0|10=163|8=FIX.4.2|9=4|35=0|10=000|");
+}
+
 void WriteSeeds(const std::filesystem::path& folder) {
+  WriteFixSeeds(folder);
   WriteBinanceSeeds(folder);
   std::vector<SampleMessage> samples = SampleCommands();
   const std::vector<SampleMessage> session = SampleSessionMessages();

@@ -1,0 +1,133 @@
+#include "gateway/fix/codec/message.h"
+
+#include <algorithm>
+#include <bit>
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <span>
+#include <string_view>
+
+#include "base/ascii.h"
+#include "gateway/fix/codec/bytes_in_word.h"
+#include "gateway/fix/codec/field_values.h"
+#include "gateway/fix/codec/framer.h"
+#include "gateway/fix/codec/tags.h"
+
+namespace lockstep::fix {
+namespace {
+
+constexpr std::size_t kMaxTagDigits = 9;
+constexpr std::uint8_t kLatestStart = std::numeric_limits<std::uint8_t>::max();
+
+// Reads a tag and moves `at` past its "=". Returns false if there is none.
+bool ReadTag(const char* text, std::size_t& at, Tag& number) {
+  if (text[at + 2] == '=' && IsDigit(text[at]) && IsDigit(text[at + 1])) [[likely]] {
+    number = static_cast<Tag>((text[at] - '0') * 10 + (text[at + 1] - '0'));
+    at += 3;
+    return true;
+  }
+  const std::size_t start = at;
+  for (; IsDigit(text[at]); ++at) {
+    number = number * 10 + static_cast<Tag>(text[at] - '0');
+  }
+  return at > start && at - start <= kMaxTagDigits && text[at++] == '=';
+}
+
+std::size_t FindSoh(const char* text, std::size_t at) {
+  for (;; at += sizeof(std::uint64_t)) {
+    if (const std::uint64_t bits = SohBits(LoadWord(text + at)); bits != 0) {
+      return at + static_cast<std::size_t>(std::countr_zero(bits)) / 8;
+    }
+  }
+}
+
+// A data field may contain a SOH. The tag of its length is one lower than its own.
+bool HoldsData(Tag number) {
+  return number >= tag::kSecureData && (number == tag::kSecureData || number == tag::kRawData ||
+                                        number == tag::kXmlData || number == tag::kEncodedText);
+}
+
+// The number of fields before the first field's tag comes again.
+std::size_t FirstEntrySize(std::span<const Field> fields) {
+  std::size_t size = std::min<std::size_t>(1, fields.size());
+  while (size < fields.size() && fields[size].tag != fields[0].tag) {
+    ++size;
+  }
+  return size;
+}
+
+}  // namespace
+
+GroupEntries Fields::Group(Tag count_tag) const {
+  GroupEntries entries;
+  if (const Field* count = Find(count_tag)) {
+    entries.rest_.text_ = text_;
+    entries.rest_.fields_ = {count + 1, fields_.data() + fields_.size()};
+    entries.left_ = static_cast<std::size_t>(
+        std::clamp<std::int64_t>(ParseInt(ValueOf(*count)).value_or(0), 0,
+                                 static_cast<std::int64_t>(entries.rest_.fields_.size())));
+  }
+  return entries;
+}
+
+Fields GroupEntries::operator*() const {
+  Fields entry = rest_;
+  entry.fields_ = rest_.fields_.first(FirstEntrySize(rest_.fields_));
+  return entry;
+}
+
+GroupEntries& GroupEntries::operator++() {
+  rest_.fields_ = rest_.fields_.subspan(FirstEntrySize(rest_.fields_));
+  --left_;
+  return *this;
+}
+
+bool Message::Parse(std::string_view bytes) {
+  fields_ = {};
+  type_ = MsgType::kNone;
+  bytes_ = bytes;
+  // The SOH before the trailer stops each scan, and the trailer makes it safe to read whole words.
+  const std::size_t trailer = bytes.size() - kTrailerBytes;
+  if (bytes.size() <= kTrailerBytes || bytes.size() > std::numeric_limits<std::uint16_t>::max() ||
+      !bytes.substr(trailer - 1).starts_with(kTrailerStart)) {
+    return false;
+  }
+  const char* const text = text_ = bytes.data();
+  bucket_starts_.fill(kLatestStart);
+  std::size_t count = 0;
+  const auto add = [&](Tag number, std::size_t begin, std::size_t end) {
+    if (std::uint8_t& start = bucket_starts_[number % kBuckets]; count < start) {
+      start = static_cast<std::uint8_t>(count);
+    }
+    storage_[count++] = {number, static_cast<std::uint16_t>(begin),
+                         static_cast<std::uint16_t>(end - begin)};
+  };
+  for (std::size_t at = 0; at < trailer;) {
+    Tag number = 0;
+    if (count == kMaxFields - 1 || !ReadTag(text, at, number)) {
+      return false;
+    }
+    std::size_t end = FindSoh(text, at);
+    if (HoldsData(number) && count > 0 && storage_[count - 1].tag == number - 1) [[unlikely]] {
+      const auto length =
+          static_cast<std::size_t>(ParseInt(ValueOf(storage_[count - 1])).value_or(0));
+      if (length < trailer - at && text[at + length] == kSoh) {
+        end = at + length;
+      }
+    }
+    add(number, at, end);
+    at = end + 1;
+  }
+  if (count < 3 || storage_[0].tag != tag::kBeginString || storage_[1].tag != tag::kBodyLength ||
+      storage_[2].tag != tag::kMsgType) {
+    return false;
+  }
+  add(tag::kCheckSum, trailer - 1 + kTrailerStart.size(), bytes.size() - 1);
+  fields_ = {storage_.data(), count};
+  starts_ = bucket_starts_.data();
+  type_ = MsgType{PackMsgType(ValueOf(storage_[2]))};
+  return true;
+}
+
+}  // namespace lockstep::fix
