@@ -8,7 +8,7 @@
     quantity       signed 64 bit, in lots: units of 10^-quantityScale of the symbol, in the base asset
     amount         signed 64 bit, in the asset's smallest unit: 10^-scale of the asset
     *Ns            signed 64 bit, nanoseconds since 1970-01-01 UTC
-  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-39 perpetual contract commands · 40-69 events · 70-79 queries and their responses ·
+  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 40-69 events · 70-79 queries and their responses ·
   80-99 session and subscription messages of the binary gateway · 100-109 derived market data · 110-119 custody commands · 120-127 their events.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
@@ -148,6 +148,7 @@
       <validValue name="NO_EQUITY">18</validValue>
       <validValue name="GOOD_TILL_DATE">19</validValue>
       <validValue name="PRICE_PROTECTION">20</validValue>
+      <validValue name="MIGRATION">21</validValue>
     </enum>
     <enum name="Liquidity" encodingType="uint8">
       <validValue name="NONE">0</validValue>
@@ -275,6 +276,10 @@
       <validValue name="UNKNOWN_WITHDRAWAL">86</validValue>
       <validValue name="WRONG_WITHDRAWAL_STATE">87</validValue>
       <validValue name="NEEDS_OTHER_APPROVER">88</validValue>
+      <validValue name="SESSION_CONNECTED">89</validValue>
+      <validValue name="TOO_MANY_SESSIONS">90</validValue>
+      <validValue name="SESSION_NEEDS_RESET">91</validValue>
+      <validValue name="SESSION_OUT_OF_STEP">92</validValue>
     </enum>
     <enum name="HoldingSide" encodingType="uint8" description="Position side. BOTH: one-way mode, with one position per contract. LONG and SHORT: hedge mode, with one position on each side">
       <validValue name="BOTH">0</validValue>
@@ -451,6 +456,30 @@
       <type name="maxOpenOrders" primitiveType="uint32"/>
       <type name="priceRangePpm" primitiveType="uint32"/>
     </composite>
+    <enum name="SessionStepKind" encodingType="uint8" description="What a SessionStep does">
+      <validValue name="NONE">0</validValue>
+      <validValue name="OPEN" description="Connects the session that the payload names. Number 1 resets it. With its current connection, resets it in place">1</validValue>
+      <validValue name="EXECUTE" description="Runs the payload: a NewOrder, CancelOrder, CancelOrderList, CancelAll, ReplaceOrder, or a Query for orders">2</validValue>
+      <validValue name="SEND" description="Gives the note the next outgoing number">3</validValue>
+      <validValue name="SKIP" description="Only counts an incoming message">4</validValue>
+      <validValue name="BARRIER" description="Returns the note in a STATE event, after the events of all earlier steps">5</validValue>
+      <validValue name="CLOSE" description="Ends the connection. A note, if there is one, is sent first">6</validValue>
+      <validValue name="CLOSE_ALL" description="Ends the connections of all accounts. Requires account 0">7</validValue>
+    </enum>
+    <enum name="SessionEventKind" encodingType="uint8" description="What a SessionEvent reports">
+      <validValue name="NONE">0</validValue>
+      <validValue name="OPENED" description="Numbered. The session has a new connection, and after a reset a new stream">1</validValue>
+      <validValue name="NUMBER_TOO_LOW" description="Numbered. The number of an OPEN was below nextIn; only a reset opens the session again">2</validValue>
+      <validValue name="NOTE" description="Numbered. The note of a SEND or CLOSE">3</validValue>
+      <validValue name="REJECTED" description="Numbered. The command was rejected. The detail is the OrderSummary of the open order that it named, if any">4</validValue>
+      <validValue name="CANCELED_ALL" description="Numbered. A CancelAll has cancelled count orders">5</validValue>
+      <validValue name="STATUS" description="Numbered. The OrderSummary of one of count orders. If no order matches, one STATUS has count 0 and order id 0">6</validValue>
+      <validValue name="POSITION_CHANGED" description="Numbered. The detail is a ForcedFill">7</validValue>
+      <validValue name="STATE" description="The response to a BARRIER. An image has one for each session">8</validValue>
+      <validValue name="CLOSED" description="The connection has ended">9</validValue>
+      <validValue name="REFUSED" description="The step changed nothing. The stream and all numbers are 0">10</validValue>
+      <validValue name="FORGOTTEN" description="The stream has ended, by a reset or by expiry">11</validValue>
+    </enum>
   </types>
 
   <!-- ============================== commands ============================== -->
@@ -507,6 +536,7 @@
     <field name="reduceOnly" id="10" type="uint8" description="Contracts, since rules 8: if not 0, the order must be a reducing one"/>
     <field name="reserved" id="6" type="uint8"/>
     <data name="origClientOrderId" id="7" type="varString"/>
+    <data name="clientOrderId" id="11" type="varString" description="Since rules 8: the order's new client order id. With it, an order that only shrinks keeps its queue position. Other replacements omit the field, including its length byte"/>
   </sbe:message>
   <sbe:message name="CancelReplace" id="6" description="Cancels one order and places another, in a single command">
     <field name="header" id="1" type="CommandHeader"/>
@@ -667,7 +697,7 @@
     <field name="batchSequence" id="2" type="uint64"/>
     <field name="commandCount" id="3" type="uint32"/>
     <field name="originNode" id="4" type="uint16"/>
-    <field name="reserved" id="5" type="uint16"/>
+    <field name="reserved" id="5" type="uint16" description="The low bits of the node's ingress epoch. Older releases write 0"/>
   </sbe:message>
   <sbe:message name="BatchEnd" id="31" description="Event ring only: all events of one entry have been written">
     <field name="position" id="1" type="int64"/>
@@ -1501,5 +1531,33 @@
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="openInterest" id="3" type="int64"/>
     <field name="mark" id="4" type="int64"/>
+  </sbe:message>
+
+  <sbe:message name="SessionStep" id="37" description="Since rules 8, from the FIX gateway only. One step of a durable session. Its request id is 0">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="connection" id="2" type="uint64" description="From OPENED"/>
+    <field name="number" id="3" type="uint64" description="The incoming message's sequence number, which must equal the session's nextIn; 0: the step counts no message"/>
+    <field name="nextIn" id="4" type="uint64" description="Raises the session's nextIn to this value, if it is higher"/>
+    <field name="kind" id="5" type="SessionStepKind"/>
+    <field name="options" id="6" type="uint8" description="For OPEN. 1: cancel on disconnect; 2: drop copy; 4: orders may migrate. For EXECUTE. 1: only if the queried order is open"/>
+    <data name="payload" id="7" type="varString" description="The session's name, or a whole command whose CommandHeader is ignored"/>
+    <data name="note" id="8" type="varString" description="Bytes that the step's SessionEvents return"/>
+  </sbe:message>
+
+  <sbe:message name="SessionEvent" id="63" description="Private, unsequenced, for the FIX gateway and history. A message or a change of one durable session">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="stream" id="3" type="uint64" description="Identifies the session from one reset to the next; never reused"/>
+    <field name="connection" id="4" type="uint64" description="Never reused; 0: not connected. CLOSED and REFUSED name the connection that they concern"/>
+    <field name="number" id="5" type="uint64" description="The outgoing sequence number; 0: the event is not a message"/>
+    <field name="nextIn" id="6" type="uint64" description="After this event"/>
+    <field name="nextOut" id="7" type="uint64" description="After this event"/>
+    <field name="accountSequence" id="8" type="uint64" description="The account's last privateSequence"/>
+    <field name="count" id="9" type="uint32"/>
+    <field name="reason" id="10" type="RejectReason"/>
+    <field name="kind" id="11" type="SessionEventKind"/>
+    <field name="reserved" id="12" type="uint8"/>
+    <data name="note" id="13" type="varString"/>
+    <data name="detail" id="14" type="varString" description="An OrderSummary or a ForcedFill (src/protocol/sessions.h)"/>
   </sbe:message>
 </sbe:messageSchema>

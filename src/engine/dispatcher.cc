@@ -80,10 +80,12 @@ Dispatcher::Dispatcher(const EngineLimits& engine_limits, EventSink& sink)
       admin_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals),
       transfers_(parts_.state, parts_.current, parts_.events),
       contracts_(parts_.state, parts_.current, parts_.events, parts_.perpetuals),
-      migrations_(parts_.state, parts_.current, parts_.events, parts_.requests),
+      migrations_(parts_.state, parts_.current, parts_.events, parts_.requests, parts_.matcher),
       custody_(parts_.state, parts_.current, parts_.events),
       withdrawals_(parts_.state, parts_.current, parts_.events),
       house_(parts_.state, parts_.current, parts_.events, parts_.perpetuals),
+      sessions_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals,
+                orders_),
       look_ahead_(parts_.state, parts_.requests, parts_.perpetuals) {}
 
 void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
@@ -100,9 +102,10 @@ void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
   }
   parts_.events.BeginEntry(log_position, state.clock.now_ns);
   parts_.matcher.stops().set_budget(state.engine_limits().starts_in_entry);
+  sessions_.BeginEntry(entry);
   if (state.orders.attributes.totals().triggered != 0 || previous_second != state.clock.second ||
-      state.countdowns.NextDeadlineNs() <= state.clock.now_ns || parts_.perpetuals.HasWork())
-      [[unlikely]] {
+      state.countdowns.NextDeadlineNs() <= state.clock.now_ns || parts_.perpetuals.HasWork() ||
+      sessions_.HasDeadConnections()) [[unlikely]] {
     RunDueWork(previous_second);
   }
   std::uint16_t index = 0;
@@ -133,6 +136,7 @@ void Dispatcher::RunDueWork(std::uint32_t previous_second) {
   EventWriter& events = parts_.events;
   const bool is_new_second = previous_second != parts_.state.clock.second;
   events.BeginCommand(UINT16_MAX, EventWriter::kNoCommand);
+  sessions_.RunDueWork(previous_second);
   parts_.perpetuals.BeginEntry(is_new_second);
   orders_.EndCountdowns();
   if (is_new_second && parts_.state.rules() >= kRulesOfAuctions) {
@@ -283,6 +287,8 @@ RejectReason Dispatcher::Dispatch(std::span<const std::byte> command) {
       return orders_.PlaceOrderList(command);
     case sbe::CancelOrderList::sbeTemplateId():
       return orders_.CancelOrderList(command);
+    case sbe::SessionStep::sbeTemplateId():
+      return sessions_.Step(command);
     case sbe::Tick::sbeTemplateId():
       parts_.requests.ForgetExpired(kForgetPerTick);
       return RejectReason::NONE;

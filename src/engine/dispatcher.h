@@ -12,6 +12,7 @@
 #include "engine/commands/house_commands.h"
 #include "engine/commands/order_commands.h"
 #include "engine/commands/perpetual_commands.h"
+#include "engine/commands/session_commands.h"
 #include "engine/commands/transfer_commands.h"
 #include "engine/commands/withdrawal_commands.h"
 #include "engine/config/engine_limits.h"
@@ -41,7 +42,8 @@ class Dispatcher {
   [[nodiscard]] bool is_outgrown() const { return is_outgrown_; }
 
  private:
-  // Runs the work that time or an earlier entry has left: risk, countdowns, auctions and stops.
+  // Runs the work that time or an earlier entry has left: sessions, risk, countdowns, auctions
+  // and stops.
   [[gnu::noinline]] void RunDueWork(std::uint32_t previous_second);
   // Activates the pool sizes and the rules that the entry has set.
   void ActivateSettings();
@@ -73,6 +75,7 @@ class Dispatcher {
   CustodyCommands custody_;
   WithdrawalCommands withdrawals_;
   HouseCommands house_;
+  SessionCommands sessions_;
   LookAhead look_ahead_;
   bool is_outgrown_ = false;
 };

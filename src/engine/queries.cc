@@ -6,6 +6,7 @@
 #include "engine/checks/order_checks.h"
 #include "engine/commands/command_shape.h"
 #include "engine/custody_queries.h"
+#include "engine/events/session_reporter.h"
 #include "engine/risk_queries.h"
 #include "engine/snapshot/snapshot_saver.h"
 #include "engine/state/order_visits.h"
@@ -247,6 +248,7 @@ void Queries::WriteImage() {
   }
   WriteDefinitions();
   QueryCustody(parts_, QueryKind::kCustodyTerms);
+  SessionReporter(parts_.state, events_).WriteImage();
   for (const SymbolSlot symbol_slot : state_.symbols.by_id()) {
     const Symbol& symbol = state_.symbols[symbol_slot];
     ForEachResting(state_.orders, symbol, [&](OrderSlot slot) {

@@ -34,6 +34,7 @@
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/RulesActivated.h"
+#include "lockstep_sbe/SessionEvent.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/SymbolPart.h"
 #include "lockstep_sbe/TransferPair.h"
@@ -46,7 +47,12 @@ namespace {
 
 // Whether the event goes to all sessions of the account, not just the originating one. Order list
 // and position reports have no sequence number, because other events or a query imply them.
-bool IsForAccount(std::uint16_t template_id, std::uint64_t private_sequence) {
+bool IsForAccount(std::uint16_t template_id, std::uint64_t private_sequence,
+                  std::span<const std::byte> message) {
+  if (template_id == sbe::SessionEvent::sbeTemplateId()) {
+    const std::uint8_t kind = Decode<sbe::SessionEvent>(message).kindRaw();
+    return kind == sbe::SessionEventKind::POSITION_CHANGED || kind == sbe::SessionEventKind::CLOSED;
+  }
   return private_sequence != 0 || template_id == sbe::OrderListReport::sbeTemplateId() ||
          template_id == sbe::HoldingUpdate::sbeTemplateId() ||
          template_id == sbe::MarginCall::sbeTemplateId();
@@ -113,6 +119,11 @@ void EgressPublisher::OnEvent(std::span<const std::byte> message) {
       Hold(template_id, message);
       Release({.sequenced_ns = 0, .matched_ns = 0, .sent_ns = clock_.WallNs()}, true, false);
       break;
+    case sbe::SessionEvent::sbeTemplateId():
+      if (delivers_session_events_) {
+        Hold(template_id, message);
+      }
+      break;
     case sbe::ExecutionReport::sbeTemplateId():
     case sbe::Reject::sbeTemplateId():
     case sbe::BalanceUpdate::sbeTemplateId():
@@ -161,7 +172,7 @@ void EgressPublisher::Hold(std::uint16_t template_id, std::span<const std::byte>
   const bool is_kept = numbered && store_ != nullptr;
   const auto is_awaited = [&] {
     return sessions_.contains(origin_session) ||
-           (IsForAccount(template_id, reply.privateSequence()) &&
+           (IsForAccount(template_id, reply.privateSequence(), message) &&
             sessions_of_account_.contains(header.account()));
   };
   if (!is_kept && !is_awaited()) {
@@ -215,7 +226,7 @@ void EgressPublisher::Release(const EntryLatencies::Stamps& stamps, bool is_quer
 
 void EgressPublisher::Route(PrivateEvent& event, std::uint64_t origin_session) {
   const auto origin = sessions_.find(origin_session);
-  if (IsForAccount(event.template_id, event.private_sequence)) {
+  if (IsForAccount(event.template_id, event.private_sequence, event.message())) {
     const auto of_account = sessions_of_account_.find(event.account.value());
     if (of_account != sessions_of_account_.end()) {
       for (const std::uint64_t id : of_account->second) {

@@ -77,6 +77,9 @@ class EgressPublisher {
   void Join(SessionId id, AccountId account);
   void Remove(SessionId id);
 
+  // From now on, also routes SessionEvents. POSITION_CHANGED and CLOSED go to the whole account.
+  void DeliverSessionEvents() { delivers_session_events_ = true; }
+
   // Handles up to `limit` ring events, then flushes each session that received any. Returns the
   // number of events handled.
   std::size_t Poll(std::size_t limit);
@@ -111,6 +114,7 @@ class EgressPublisher {
   const Clock& clock_;
   NodeId node_;
   EventObserver* observer_;
+  bool delivers_session_events_ = false;
   std::unordered_map<std::uint64_t, Registered> sessions_;
   std::unordered_map<std::uint64_t, std::vector<std::uint64_t>> sessions_of_account_;
   std::vector<std::byte> held_bytes_;

@@ -31,6 +31,7 @@
 #include "lockstep_sbe/PostPrice.h"
 #include "lockstep_sbe/ReplaceOrder.h"
 #include "lockstep_sbe/RequestWithdrawal.h"
+#include "lockstep_sbe/SessionStep.h"
 #include "lockstep_sbe/SetAccountStatus.h"
 #include "lockstep_sbe/SetAccountTerms.h"
 #include "lockstep_sbe/SetContract.h"
@@ -94,6 +95,7 @@ inline constexpr MessageShape kCommandShapes[] = {
     ShapeOf<sbe::InternalTransfer>(0),
     ShapeOf<sbe::CollectFunds>(0),
     ShapeOf<sbe::ClosePositions>(0),
+    ShapeOf<sbe::SessionStep>(2),
 };
 
 // Commands that older rules do not support.

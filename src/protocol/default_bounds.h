@@ -1,4 +1,4 @@
-// The default max price, quantity and notional of a new symbol.
+// The default max price, quantity and notional of a new symbol, and how a disabled bound is shown.
 //
 // exchangeInfo publishes these limits, and clients store them in fixed-point numbers:
 // NautilusTrader does not load a symbol with a limit above 9,223,372,036 (64 bits with nine
@@ -17,5 +17,14 @@ namespace lockstep {
   return 9'000'000'000 * PowerOfTen(scale);
 }
 static_assert(DefaultUpperBound(limits::kMaxScale) <= limits::kMaxAmount);
+
+// Returns the lower bound or step to publish: one unit if it is disabled (0).
+[[nodiscard]] constexpr std::int64_t PublishedMin(std::int64_t bound) {
+  return bound < 1 ? 1 : bound;
+}
+// Returns the upper bound to publish: the largest valid value if the bound is disabled (0).
+[[nodiscard]] constexpr std::int64_t PublishedMax(std::int64_t bound) {
+  return bound == 0 ? limits::kMaxAmount : bound;
+}
 
 }  // namespace lockstep

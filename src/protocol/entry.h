@@ -71,10 +71,11 @@ class EntryBuilder {
     LOCKSTEP_ASSERT(capacity >= kEntryHeaderBytes);
   }
 
-  void Begin(std::uint16_t origin_node, std::uint64_t boot_id, std::uint64_t batch_sequence) {
+  void Begin(std::uint16_t origin_node, std::uint64_t boot_id, std::uint64_t batch_sequence,
+             std::uint64_t ingress_epoch = 0) {
     auto header = Encode<sbe::EntryHeader>(buffer_, capacity_);
     header.bootId(boot_id).batchSequence(batch_sequence).commandCount(0).originNode(origin_node);
-    header.reserved(0);
+    header.reserved(static_cast<std::uint16_t>(ingress_epoch));
     size_ = kEntryHeaderBytes;
     count_ = 0;
   }

@@ -8,8 +8,8 @@
 namespace lockstep {
 
 inline constexpr sbe::RejectReason::Value kLastRejectReason =
-    sbe::RejectReason::NEEDS_OTHER_APPROVER;
-inline constexpr sbe::EndReason::Value kLastEndReason = sbe::EndReason::PRICE_PROTECTION;
+    sbe::RejectReason::SESSION_OUT_OF_STEP;
+inline constexpr sbe::EndReason::Value kLastEndReason = sbe::EndReason::MIGRATION;
 
 // Whether a command rejected for this reason definitely had no effect. A request that is too old to
 // be remembered may have been executed earlier.

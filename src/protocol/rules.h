@@ -68,5 +68,7 @@ inline constexpr std::uint32_t kRulesOfFundedLists = 8;
 inline constexpr std::uint32_t kRulesOfRegisteredAccounts = 8;
 // The custody commands, and the ledger's postings.
 inline constexpr std::uint32_t kRulesOfCustody = 8;
+// Durable sessions, and replacements that give their order a new client order id.
+inline constexpr std::uint32_t kRulesOfSessions = 8;
 
 }  // namespace lockstep

@@ -7,23 +7,31 @@
 #include <cstddef>
 #include <cstring>
 #include <span>
+#include <string_view>
 
 #include "protocol/entry.h"
 
 namespace lockstep {
 
-// Returns the record that follows `data_fields` other data fields. Requires a well-formed message.
-template <class Record>
-Record TrailingRecord(std::span<const std::byte> message, int data_fields) {
-  Record record{};
+// Returns the data field that follows `data_fields` others. Requires a well-formed message.
+inline std::string_view TrailingField(std::span<const std::byte> message, int data_fields) {
   std::size_t at = kMessageHeaderBytes + ReadMessageHeader(message).block_length;
   for (int i = 0; i < data_fields; ++i) {
     at += 1 + std::to_integer<std::size_t>(message[at]);
   }
-  if (at < message.size()) {
-    const std::size_t length = std::min(
-        {std::to_integer<std::size_t>(message[at]), message.size() - at - 1, sizeof(record)});
-    std::memcpy(&record, message.data() + at + 1, length);
+  if (at >= message.size()) {
+    return {};
+  }
+  return {SbeBuffer(message.data()) + at + 1,
+          std::min(std::to_integer<std::size_t>(message[at]), message.size() - at - 1)};
+}
+
+// Returns that field as a record.
+template <class Record>
+Record TrailingRecord(std::span<const std::byte> message, int data_fields) {
+  Record record{};
+  if (const std::string_view field = TrailingField(message, data_fields); !field.empty()) {
+    std::memcpy(static_cast<void*>(&record), field.data(), std::min(field.size(), sizeof(record)));
   }
   return record;
 }

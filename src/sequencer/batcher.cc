@@ -79,7 +79,8 @@ void Batcher::BuildEntry() {
   if (ring_.Empty() && TickDueInNs() > 0) {
     return;
   }
-  builder_.Begin(options_.origin_node, options_.boot_id, batch_sequence_ + 1);
+  builder_.Begin(options_.origin_node, options_.boot_id, batch_sequence_ + 1,
+                 options_.leadership == nullptr ? 0 : options_.leadership->ingress_epoch());
   pending_has_tick_ = AddTick();
   const std::size_t allowed = AllowedCommands();
   const std::size_t taken = ring_.Read(

@@ -61,7 +61,7 @@ LAYERS = {
     "base": ". os threads",
     "net": "tls . client",
     "protocol": ". text",
-    "engine": "config memory book custody state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
+    "engine": "config memory book custody|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
               "migration snapshot .",
     "sequencer/aeron": "jvm election|recording .",
     "auth": "crypto .",

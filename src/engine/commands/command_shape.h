@@ -67,6 +67,9 @@ constexpr std::uint32_t FirstRulesOf(std::uint16_t template_id) {
   if (IsCustodyCommand(template_id)) {
     return kRulesOfCustody;
   }
+  if (template_id == sbe::SessionStep::sbeTemplateId()) {
+    return kRulesOfSessions;
+  }
   if (IsListCommand(template_id)) {
     return kRulesOfLists;
   }

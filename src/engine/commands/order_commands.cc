@@ -10,6 +10,7 @@
 #include "engine/state/order_locks.h"
 #include "lockstep_sbe/CancelReplaceMode.h"
 #include "protocol/rules.h"
+#include "protocol/trailing_record.h"
 
 namespace lockstep {
 namespace {
@@ -188,29 +189,52 @@ RejectReason OrderCommands::AmendOrder(std::span<const std::byte> command) {
   if (named.reason != RejectReason::NONE) {
     return reporter_.RejectOrder(named.reason, client_id);
   }
-  reason = CheckAmendment(state_, named.slot, new_quantity, client_id);
+  return Reduce(named.slot, new_quantity, client_id);
+}
+
+RejectReason OrderCommands::Reduce(OrderSlot slot, std::int64_t new_quantity,
+                                   std::string_view client_id) {
+  const RejectReason reason = CheckAmendment(state_, slot, new_quantity, client_id);
   if (reason != RejectReason::NONE) {
-    return reporter_.RejectOrder(reason, client_id, named.slot);
+    return reporter_.RejectOrder(reason, client_id, slot);
   }
   const OrderTable& orders = state_.orders;
-  const std::int64_t quantity =
-      orders[named.slot].quantity_lots + orders.attributes.HiddenLots(named.slot);
-  matcher_.Amend(named.slot, quantity - new_quantity, client_id);
+  const std::int64_t quantity = orders[slot].quantity_lots + orders.attributes.HiddenLots(slot);
+  matcher_.Amend(slot, quantity - new_quantity, client_id);
   return RejectReason::NONE;
+}
+
+RejectReason OrderCommands::CheckRenaming(OrderSlot slot, std::span<const std::byte> command,
+                                          std::string_view client_id) const {
+  const auto codec = Decode<sbe::ReplaceOrder>(command);
+  const Order& order = state_.orders[slot];
+  if (codec.sideRaw() != 0 && codec.sideRaw() != order.side) {
+    return RejectReason::INVALID_SIDE;
+  }
+  if (codec.reduceOnly() != 0 &&
+      !(CurrentSymbol().is_contract && perpetuals_.state().OrderAt(slot).is_reducing)) {
+    return RejectReason::WRONG_HOLDING_SIDE;
+  }
+  const OrderSlot holder = state_.orders.FindByClientId(order.account_symbol, client_id);
+  return holder != 0 && holder != slot ? RejectReason::DUPLICATE_CLIENT_ORDER_ID
+                                       : RejectReason::NONE;
 }
 
 RejectReason OrderCommands::ReplaceOrder(std::span<const std::byte> command) {
   auto codec = Decode<sbe::ReplaceOrder>(command);
   const std::uint64_t order_id = codec.orderId();
   const std::string_view original_id = codec.getOrigClientOrderIdAsStringView();
+  const bool may_rename =
+      codec.sbePosition() < command.size() && state_.rules() >= kRulesOfSessions;
+  const std::string_view client_id = may_rename ? TrailingField(command, 1) : std::string_view();
   RejectReason reason = FindParties(codec.symbol(), order_id, true);
   Symbol& symbol = CurrentSymbol();
   if (reason == RejectReason::NONE && !symbol.IsOpenForOrders()) {
     reason = RejectReason::MARKET_CLOSED;
   }
-  const OrderLookup named = FindOrderToChange(reason, order_id, original_id, {});
+  const OrderLookup named = FindOrderToChange(reason, order_id, original_id, client_id);
   if (named.reason != RejectReason::NONE) {
-    return reporter_.RejectOrder(named.reason, {});
+    return reporter_.RejectOrder(named.reason, client_id);
   }
 
   const OrderSlot slot = named.slot;
@@ -222,7 +246,18 @@ RejectReason OrderCommands::ReplaceOrder(std::span<const std::byte> command) {
   Replacement replacement{
       .price_ticks = codec.newPrice() == 0 ? order.price_ticks : codec.newPrice(),
       .quantity_lots = codec.newQuantity() == 0 ? quantity : codec.newQuantity(),
-      .old_quantity_lots = quantity};
+      .old_quantity_lots = quantity,
+      .client_id = client_id};
+  if (!client_id.empty()) [[unlikely]] {
+    reason = CheckRenaming(slot, command, client_id);
+    if (reason != RejectReason::NONE) {
+      return reporter_.RejectOrder(reason, client_id, slot);
+    }
+    if (peg == 0 && replacement.price_ticks == order.price_ticks &&
+        replacement.quantity_lots < quantity) {
+      return Reduce(slot, replacement.quantity_lots, client_id);
+    }
+  }
   if (order.stage != Stage::kBook || attributes.ListOf(slot) != 0) {
     reason = RejectReason::INVALID_ORDER_TYPE;
   } else if (codec.newPrice() < 0) {
@@ -244,7 +279,7 @@ RejectReason OrderCommands::ReplaceOrder(std::span<const std::byte> command) {
     reason = CheckIcebergReplacement(state_, slot, replacement);
   }
   if (reason != RejectReason::NONE) {
-    return reporter_.RejectOrder(reason, {}, slot);
+    return reporter_.RejectOrder(reason, client_id, slot);
   }
 
   // An iceberg always enters the book again, so that it shows a slice of its new quantity.

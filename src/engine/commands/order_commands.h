@@ -63,6 +63,14 @@ class OrderCommands {
   // Requires that FindParties has run.
   [[nodiscard]] Symbol& CurrentSymbol() const { return state_.symbols[current_.parties.symbol]; }
 
+  // Lowers the order's total quantity, and keeps its queue position.
+  [[gnu::noinline]] RejectReason Reduce(OrderSlot slot, std::int64_t new_quantity,
+                                        std::string_view client_id);
+  // The first checks of a ReplaceOrder that has a new client order id.
+  [[nodiscard, gnu::noinline]] RejectReason CheckRenaming(OrderSlot slot,
+                                                          std::span<const std::byte> command,
+                                                          std::string_view client_id) const;
+
   // NewOrder for a stop, an iceberg or a pegged order.
   [[gnu::noinline]] RejectReason NewExtendedOrder(std::uint32_t symbol_id, OrderRequest request);
   // Rejects a NewOrder. If another cluster may hold the missing funds, also reports their amount.

@@ -11,8 +11,8 @@
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "engine/config/engine_limits.h"
-#include "engine/custody/keyed_table.h"
 #include "engine/memory/arena.h"
+#include "engine/memory/keyed_table.h"
 #include "protocol/custody.h"
 
 namespace lockstep {

@@ -22,6 +22,23 @@
 #include "protocol/rules.h"
 
 namespace lockstep {
+namespace {
+
+// Reports an amendment or a replacement. If `client_id` is new, the order takes it, and the report
+// also has the previous id.
+void ReportChange(EngineState& state, const Reporter& reporter, Symbol& symbol, OrderSlot slot,
+                  OrderReport report, std::string_view client_id) {
+  const Order& order = state.orders[slot];
+  std::array<char, sizeof(order.client_id)> previous;
+  if (!client_id.empty() && client_id != order.ClientId()) {
+    previous = std::to_array(order.client_id);
+    report.request_client_id = {previous.data(), order.client_id_length};
+    state.orders.SetClientId(slot, client_id);
+  }
+  reporter.ReportOrder(symbol, order, report);
+}
+
+}  // namespace
 
 void Matcher::Requeue(Symbol& symbol, OrderSlot slot, const Replacement& replacement) {
   EngineState& state = state_;
@@ -34,7 +51,8 @@ void Matcher::Requeue(Symbol& symbol, OrderSlot slot, const Replacement& replace
   state.ledger.Lock(order.account, symbol.LockedAsset(order.side), replacement.extra_lock);
 
   const OrderStatus status = OpenStatus(order);
-  reporter_.ReportOrder(symbol, order, {.type = ExecType::REPLACED, .status = status});
+  ReportChange(state, reporter_, symbol, slot, {.type = ExecType::REPLACED, .status = status},
+               replacement.client_id);
   reporter_.ReportBook(symbol, sbe::BookAction::MOVE, order, old_price, old_leaves);
   current_.outcome.RecordOrder(order, status);
 }
@@ -49,7 +67,8 @@ Taker Matcher::Resubmit(Symbol& symbol, OrderSlot slot, const Replacement& repla
   order.leaves_lots = replacement.leaves_lots;
   state.ledger.Lock(order.account, symbol.LockedAsset(order.side), replacement.extra_lock);
 
-  reporter_.ReportOrder(symbol, order, {.type = ExecType::REPLACED, .status = OpenStatus(order)});
+  ReportChange(state, reporter_, symbol, slot,
+               {.type = ExecType::REPLACED, .status = OpenStatus(order)}, replacement.client_id);
   reporter_.ReportRemoval(symbol, order, old_price, old_leaves);
   Taker taker = Taker::Attached(state.orders, symbol, slot);
   if (symbol.IsInAuction()) {
@@ -80,18 +99,12 @@ void Matcher::ReportAmended(OrderSlot slot, std::int64_t old_lots, std::int64_t 
                             std::string_view client_id) {
   const Order& order = state_.orders[slot];
   Symbol& symbol = state_.symbols[order.symbol];
-  const std::array previous = std::to_array(order.client_id);
-  std::string_view previous_id;
-  if (!client_id.empty() && client_id != order.ClientId()) {
-    previous_id = {previous.data(), order.client_id_length};
-    state_.orders.SetClientId(slot, client_id);
-  }
-  reporter_.ReportOrder(symbol, order,
-                        {.type = ExecType::REPLACED,
-                         .status = CurrentStatus(order),
-                         .end_reason = EndReason::AMEND,
-                         .last_lots = state_.rules() >= kRulesOfReductions ? reduction : 0,
-                         .request_client_id = previous_id});
+  ReportChange(state_, reporter_, symbol, slot,
+               {.type = ExecType::REPLACED,
+                .status = CurrentStatus(order),
+                .end_reason = EndReason::AMEND,
+                .last_lots = state_.rules() >= kRulesOfReductions ? reduction : 0},
+               client_id);
   if (order.stage == Stage::kBook && order.leaves_lots != old_lots) {
     reporter_.ReportBook(symbol, sbe::BookAction::REDUCE, order, order.price_ticks, old_lots);
   }

@@ -25,11 +25,13 @@ std::span<const std::byte> PartOf(const Codec& codec) {
 }  // namespace
 
 MigrationCommands::MigrationCommands(EngineState& state, CurrentCommand& current,
-                                     EventWriter& events, Deduplicator& deduplicator)
+                                     EventWriter& events, Deduplicator& deduplicator,
+                                     Matcher& matcher)
     : state_(state),
       current_(current),
       events_(events),
       deduplicator_(deduplicator),
+      matcher_(matcher),
       reporter_(state, current, events),
       exporter_(state, events),
       importer_(state, current, events) {}
@@ -191,7 +193,23 @@ void MigrationCommands::ReportMigration(std::uint32_t slot, RejectReason reason)
 
 // ---- closing and opening ----
 
+void MigrationCommands::CancelOrdersOfSessions() {
+  if (state_.sessions == nullptr) {
+    return;
+  }
+  const SymbolSlot symbol = current_.parties.symbol;
+  reporter_.Unsolicited([&] {
+    for (const auto& [key, session] : state_.sessions->sessions.rows()) {
+      if ((session.options & (kSessionIsDropCopy | kSessionFollowsMigrations)) == 0) {
+        matcher_.CancelAll(state_.accounts.Find(key[0]), symbol, 0, OrderGroup::kAll,
+                           EndReason::MIGRATION);
+      }
+    }
+  });
+}
+
 void MigrationCommands::Freeze(SymbolMigration& migration) {
+  CancelOrdersOfSessions();
   Symbol& symbol = CurrentSymbol();
   migration.role = Role::FROZEN;
   migration.status = symbol.record.status;

@@ -14,6 +14,7 @@
 #include "engine/dedup/deduplicator.h"
 #include "engine/events/event_writer.h"
 #include "engine/events/reporter.h"
+#include "engine/matching/matcher.h"
 #include "engine/migration/symbol_exporter.h"
 #include "engine/migration/symbol_importer.h"
 #include "engine/state/current_command.h"
@@ -27,7 +28,7 @@ class MigrationCommands {
  public:
   // The arguments must outlive this object.
   MigrationCommands(EngineState& state, CurrentCommand& current, EventWriter& events,
-                    Deduplicator& deduplicator);
+                    Deduplicator& deduplicator, Matcher& matcher);
 
   // Applies a MoveSymbol, ImportChunk or ImportAhead, and writes a MoveReport. A command that is
   // invalid, or for whose migration there is no room, gets a Reject instead, and returns its reason.
@@ -57,6 +58,8 @@ class MigrationCommands {
   void ReportMigration(std::uint32_t slot, RejectReason reason) const;
 
   void Freeze(SymbolMigration& migration);
+  // Cancels the orders whose fills a durable session would miss on another cluster.
+  void CancelOrdersOfSessions();
   // Opens the symbol if its state equals the source's. Its orders lock their funds from then on.
   RejectReason OpenImported(SymbolMigration& migration, std::uint32_t parts, std::uint64_t hash);
   void Reopen(SymbolMigration& migration);
@@ -65,6 +68,7 @@ class MigrationCommands {
   CurrentCommand& current_;
   EventWriter& events_;
   Deduplicator& deduplicator_;
+  Matcher& matcher_;
   Reporter reporter_;
   SymbolExporter exporter_;
   SymbolImporter importer_;

@@ -92,27 +92,29 @@ RejectReason PerpetualOrders::Replace(OrderSlot slot, Replacement replacement,
   const Order& order = engine_.orders[slot];
   Symbol& symbol = engine_.symbols[order.symbol];
   if (options.side != 0 && options.side != order.side) {
-    return reporter_.RejectOrder(RejectReason::INVALID_SIDE, {}, slot);
+    return reporter_.RejectOrder(RejectReason::INVALID_SIDE, replacement.client_id, slot);
   }
   if (options.must_reduce && !state_.OrderAt(slot).is_reducing) {
-    return reporter_.RejectOrder(RejectReason::WRONG_HOLDING_SIDE, {}, slot);
+    return reporter_.RejectOrder(RejectReason::WRONG_HOLDING_SIDE, replacement.client_id, slot);
   }
   if (options.peg != 0) {
     if (!Peg::IsValid(options.peg)) {
-      return reporter_.RejectOrder(RejectReason::INVALID_PEG, {}, slot);
+      return reporter_.RejectOrder(RejectReason::INVALID_PEG, replacement.client_id, slot);
     }
     replacement.price_ticks = FindPegPrice(engine_.orders.book(), symbol, order.side, options.peg);
     if (replacement.price_ticks == 0) {
-      return reporter_.RejectOrder(RejectReason::NOTHING_TO_PEG_TO, {}, slot);
+      return reporter_.RejectOrder(RejectReason::NOTHING_TO_PEG_TO, replacement.client_id, slot);
     }
   }
   RejectReason reason = CheckReplacement(engine_, symbol, order, replacement);
   // Like Binance, cancel an order that has nothing left to fill, or that may not take and would.
+  // A FIX client, which names its replacements, expects a rejection instead.
   const bool is_used_up = replacement.quantity_lots <= order.quantity_lots - order.leaves_lots;
   const bool would_take = reason == RejectReason::WOULD_TAKE_LIQUIDITY &&
                           checks_.CheckMarkBand(order.symbol, order.side,
                                                 replacement.price_ticks) == RejectReason::NONE;
-  if ((is_used_up || would_take) && engine_.rules() >= kRulesOfContractOrders) {
+  if ((is_used_up || would_take) && replacement.client_id.empty() &&
+      engine_.rules() >= kRulesOfContractOrders) {
     matcher_.Cancel(slot, EndReason::CANCEL_REPLACE);
     return RejectReason::NONE;
   }
@@ -120,7 +122,7 @@ RejectReason PerpetualOrders::Replace(OrderSlot slot, Replacement replacement,
     reason = BeginReplacement(slot, replacement.price_ticks, replacement.leaves_lots);
   }
   if (reason != RejectReason::NONE) {
-    return reporter_.RejectOrder(reason, {}, slot);
+    return reporter_.RejectOrder(reason, replacement.client_id, slot);
   }
   OrderAttributes attributes = engine_.orders.attributes.Of(slot);
   attributes.peg = options.peg;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/power_of_ten.h"
+#include "engine/events/session_reporter.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
 #include "engine/perpetual/liquidation/margin_checks.h"
@@ -200,6 +201,14 @@ void RiskCycle::Report(const PositionReport& report) {
        .funding = report.change == PositionChangeReason::kFunding ? report.amount : report.funding,
        .closed_lots = report.was_short ? -report.lots : report.lots,
        .closed_notional = is_closed ? report.amount : 0});
+  if (is_closed) {
+    SessionReporter(engine_, reporter_.events())
+        .SendToAll(engine_.accounts[account].id,
+                   {.bought_lots = report.was_short ? report.lots : -report.lots,
+                    .notional = report.amount,
+                    .symbol = engine_.symbols[symbol].record.id,
+                    .cause = static_cast<std::uint8_t>(ToSbe(report.change))});
+  }
   const std::uint32_t pair = engine_.orders.pairs.Find(account, symbol);
   orders_.surplus().CancelLarger(pair, kNoOrder);
   orders_.surplus().CancelUncovered(pair);

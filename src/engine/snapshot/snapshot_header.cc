@@ -68,7 +68,8 @@ Status ReadSnapshotHeader(SnapshotReader& reader, std::uint32_t newest_rules,
 PoolSizes SnapshotHeader::NeededSizes() const {
   // The pools of accounts and of sources also limit the transfers and the peer clusters.
   const std::uint64_t held[kPools] = {
-      std::max({account_count, open_transfers, refused_transfers, custody_accounts}),
+      std::max(
+          {account_count, open_transfers, refused_transfers, custody_accounts, session_accounts}),
       asset_count,
       std::max(symbol_count, migrations),
       std::max(order_count + waiting_orders, ListTable::OrdersFor(lists)),

@@ -20,7 +20,7 @@ namespace lockstep {
 //   7  The same under rules with trailing stops; or there has been an order list.
 //   8  An open order is an iceberg, a symbol has a price range or an auction, or a countdown runs.
 //   9  There have been fee tiers, an account has a profile, a symbol has limits, an open order is
-//      pegged, or a perpetual contract exists.
+//      pegged, a perpetual contract exists, or there has been a durable session.
 struct SnapshotHeader {
   static constexpr std::uint64_t kMagic = 0x3145'4e49'474e'454cULL;  // "LENGINE1", little-endian
 
@@ -68,7 +68,8 @@ struct SnapshotHeader {
   std::uint32_t account_profiles;  // accounts with a profile
   std::uint32_t symbol_limits;     // symbols with limits
   std::uint32_t contracts;         // perpetual contracts
-  std::uint32_t reserved4;
+  // Since rules 8: 0, or the pool of accounts that the session table needs, at least 1.
+  std::uint32_t session_accounts;
 
   // Pool sizes that can hold the state and whatever the rest of the log may add.
   [[nodiscard]] PoolSizes NeededSizes() const;

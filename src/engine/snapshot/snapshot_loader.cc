@@ -308,6 +308,12 @@ Status LoadCustody(const Loading& in) {
              : in.state.OpenCustody().Read(in.reader, in.header.custody_accounts);
 }
 
+Status LoadSessions(const Loading& in) {
+  return in.header.session_accounts == 0
+             ? Status::Ok()
+             : in.state.OpenSessions().Read(in.reader, in.header.session_accounts);
+}
+
 // The orders are also walked, because the running digest covers an order that no queue holds.
 Status VerifyDigest(const Loading& in) {
   return EngineDigest(in.state, in.deduplicator, in.perpetuals) == in.header.digest &&
@@ -324,7 +330,8 @@ constexpr std::array kSteps = {LoadAssets,         LoadSymbols,    LoadAccounts,
                                LoadExtendedOrders, LoadLists,      LoadAuctions,
                                LoadCountdowns,     LoadFeeTiers,   LoadProfiles,
                                LinkOwners,         LoadLimits,     LoadContracts,
-                               LoadSolvency,       LoadCustody,    VerifyDigest};
+                               LoadSolvency,       LoadCustody,    LoadSessions,
+                               VerifyDigest};
 
 }  // namespace
 

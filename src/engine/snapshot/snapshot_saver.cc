@@ -213,7 +213,8 @@ bool SnapshotSaver::Save(SnapshotWriter& writer) const {
          SaveProfiles(state_, writer) && SaveLimits(state_, writer) &&
          (header.contracts == 0 || SavePerpetuals(state_, perpetuals_, writer)) &&
          (state_.rules() < kRulesOfSolvency || SaveSolvency(state_, writer)) &&
-         (state_.custody == nullptr || state_.custody->Write(writer));
+         (state_.custody == nullptr || state_.custody->Write(writer)) &&
+         (state_.sessions == nullptr || state_.sessions->Write(writer));
 }
 
 SnapshotHeader SnapshotSaver::MakeHeader() const {
@@ -247,6 +248,8 @@ SnapshotHeader SnapshotSaver::MakeHeader() const {
   header.refused_transfers = state_.transfers.refused_count();
   header.custody_accounts =
       state_.custody == nullptr ? 0 : std::max(1U, state_.custody->NeededAccounts());
+  header.session_accounts =
+      state_.sessions == nullptr ? 0 : std::max(1U, state_.sessions->sessions.NeededAccounts());
   header.migrations = state_.migrations.count();
 
   for (const Symbol& symbol : state_.symbols.all()) {
@@ -267,7 +270,7 @@ SnapshotHeader SnapshotSaver::MakeHeader() const {
 std::uint32_t SnapshotSaver::ChooseVersion(const SnapshotHeader& header) const {
   const AttributeTable::Totals& totals = state_.orders.attributes.totals();
   if ((header.fee_asset | header.account_profiles | header.symbol_limits | totals.pegged |
-       header.contracts) != 0) {
+       header.contracts | header.session_accounts) != 0) {
     return 9;
   }
   if ((totals.icebergs | header.auctions | header.countdowns) != 0) {

@@ -48,6 +48,7 @@ void EngineState::Reset() {
   countdowns.Reset();
   profiles.Reset();
   custody.reset();
+  sessions.reset();
   Restore(0, InitialSizes(limits_), false);
 }
 
@@ -76,7 +77,8 @@ void EngineState::ActivateNextSizes() {
 
 PoolSizes EngineState::Usage() const {
   const std::uint32_t for_custody = custody == nullptr ? 0 : custody->NeededAccounts();
-  return {std::max(accounts.count(), for_custody),
+  const std::uint32_t for_sessions = sessions == nullptr ? 0 : sessions->sessions.NeededAccounts();
+  return {std::max({accounts.count(), for_custody, for_sessions}),
           assets.count(),
           std::max(symbols.count(), migrations.count()),
           orders.count(),
@@ -110,12 +112,20 @@ CustodyTables& EngineState::OpenCustody() {
   return *custody;
 }
 
+SessionTable& EngineState::OpenSessions() {
+  if (sessions == nullptr) {
+    sessions = std::make_unique<SessionTable>(limits_);
+  }
+  return *sessions;
+}
+
 // Rules 0 add nothing, because the releases that wrote them had no rules number in their digest.
 std::uint64_t EngineState::Digest() const {
   return (rules_ == 0 ? 0 : Mix(rules_, 4)) + assets.digest() + accounts.digest() +
          symbols.digest() + orders.digest() + ledger.digest() + sources.digest() +
          applied_numbers.digest() + transfers.digest() + migrations.digest() + countdowns.digest() +
-         profiles.digest() + (custody == nullptr ? 0 : custody->Digest());
+         profiles.digest() + (custody == nullptr ? 0 : custody->Digest()) +
+         (sessions == nullptr ? 0 : sessions->Digest());
 }
 
 std::string_view EngineState::FindStaleDigest() const {

@@ -21,6 +21,7 @@
 #include "engine/config/safeguards.h"
 #include "engine/custody/custody_tables.h"
 #include "engine/memory/arena.h"
+#include "engine/sessions/session_table.h"
 #include "engine/state/account_profiles.h"
 #include "engine/state/account_table.h"
 #include "engine/state/applied_numbers.h"
@@ -84,7 +85,7 @@ class EngineState {
   [[nodiscard]] const PoolSizes& sizes() const { return sizes_; }
   [[nodiscard]] std::uint32_t Capacity(Pool pool) const { return SizeOf(sizes_, pool); }
   // How much of each pool is in use. Reports 0 for the requests, which the Deduplicator holds.
-  // The pool of accounts also sizes the custody tables, so the fullest of them counts there.
+  // The pool of accounts also sizes the custody and session tables; the fullest counts there.
   [[nodiscard]] PoolSizes Usage() const;
   [[nodiscard]] bool HasRoomForAccount() const {
     return accounts.count() < Capacity(Pool::kAccounts);
@@ -127,8 +128,9 @@ class EngineState {
                 symbol.Lock(order.side, order.price_ticks, lots));
   }
 
-  // Creates the custody tables, unless they exist.
+  // Both create their tables, unless they exist.
   CustodyTables& OpenCustody();
+  SessionTable& OpenSessions();
 
   // ---- countdowns ----
 
@@ -165,6 +167,7 @@ class EngineState {
   DeadlineHeap countdowns;  // of CancelAllAfter, by CountdownSlot
   AccountProfileTable profiles;
   std::unique_ptr<CustodyTables> custody;  // null before OpenCustody
+  std::unique_ptr<SessionTable> sessions;  // null before OpenSessions
 
  private:
   EngineLimits limits_;

@@ -79,6 +79,7 @@ struct Replacement {
   std::int64_t price_ticks;
   std::int64_t quantity_lots;
   std::int64_t old_quantity_lots;  // including an iceberg's hidden lots
+  std::string_view client_id{};    // empty: the order keeps its id
   // CheckReplacement sets the rest.
   std::int64_t leaves_lots = 0;
   std::int64_t extra_lock = 0;  // negative if the order releases funds

@@ -13,6 +13,7 @@
 #include "lockstep_sbe/PlaceOrderList.h"
 #include "protocol/order_attributes.h"
 #include "protocol/position_totals.h"
+#include "protocol/sessions.h"
 #include "protocol/symbol_limits.h"
 #include "protocol/text/text_schema.h"
 
@@ -24,6 +25,8 @@ using text::FieldKind;
 using text::MessageText;
 
 constexpr std::string_view kRawWord = "raw";
+// Separates a SessionStep from the command that it executes.
+constexpr std::string_view kExecutes = " > ";
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
 // A field of a trailing record: OrderAttributes, ListLabels, SymbolLimits or PositionTotals.
@@ -405,12 +408,9 @@ Result<Line> ParseLine(std::string_view text_line) {
 
 // Requires a well-formed message.
 std::vector<std::string> LoadData(const MessageText& message, std::span<const std::byte> bytes) {
-  std::size_t at = kMessageHeaderBytes + ReadMessageHeader(bytes).block_length;
-  std::vector<std::string> data;
-  for (std::size_t i = 0; i < message.data_keys.size(); ++i) {
-    const auto length = std::to_integer<std::size_t>(bytes[at]);
-    data.emplace_back(reinterpret_cast<const char*>(bytes.data()) + at + 1, length);
-    at += 1 + length;
+  std::vector<std::string> data(message.data_keys.size());
+  for (std::size_t i = 0; i < data.size(); ++i) {
+    data[i] = TrailingField(bytes, static_cast<int>(i));
   }
   return data;
 }
@@ -429,9 +429,7 @@ const MessageText* Recognize(std::span<const std::byte> bytes) {
   return message;
 }
 
-}  // namespace
-
-std::string ToText(std::span<const std::byte> bytes) {
+std::string PrintMessage(std::span<const std::byte> bytes, std::size_t first_data_field = 0) {
   const MessageText* message = Recognize(bytes);
   if (message == nullptr) {
     std::string result = std::string(kRawWord) + " hex=";
@@ -456,12 +454,12 @@ std::string ToText(std::span<const std::byte> bytes) {
   };
   ForEachField(*message, print);
   const std::vector<std::string> data = LoadData(*message, bytes);
-  for (std::size_t i = 0; i < data.size(); ++i) {
+  for (std::size_t i = first_data_field; i < data.size(); ++i) {
     if (!data[i].empty()) {
       result += ' ' + std::string(message->data_keys[i]) + '=' + Escape(data[i]);
     }
   }
-  const auto trailer = TrailingRecord<Trailer>(bytes, static_cast<int>(data.size()));
+  const auto trailer = TrailingRecord<Trailer>(bytes, message->shape.data_fields);
   for (const TrailerField& item : TrailerFields(*message)) {
     if (const std::int64_t value = ValueOf(item, trailer); value != 0) {
       result += ' ' + std::string(item.key) + '=' + std::to_string(value);
@@ -471,7 +469,7 @@ std::string ToText(std::span<const std::byte> bytes) {
   return result;
 }
 
-Result<std::vector<std::byte>> CommandFromText(std::string_view text_line) {
+Result<std::vector<std::byte>> ParseMessage(std::string_view text_line) {
   const auto words = SplitWords(text_line);
   if (words.size() == 2 && words[0] == kRawWord && words[1].starts_with("hex=")) {
     std::string raw;
@@ -498,6 +496,9 @@ Result<std::vector<std::byte>> CommandFromText(std::string_view text_line) {
   for (auto& [index, raw] : line->data) {
     data[index] = std::move(raw);
   }
+  if (data.size() > message.shape.data_fields && data.back().empty()) {
+    data.pop_back();
+  }
   for (const std::string& raw : data) {
     bytes.push_back(static_cast<std::byte>(raw.size()));
     const auto characters = std::as_bytes(std::span(raw));
@@ -513,6 +514,31 @@ Result<std::vector<std::byte>> CommandFromText(std::string_view text_line) {
     bytes.insert(bytes.end(), given.begin(), given.end());
   }
   return bytes;
+}
+
+}  // namespace
+
+std::string ToText(std::span<const std::byte> bytes) {
+  const MessageText* message = Recognize(bytes);
+  if (message != nullptr && message->shape.template_id == sbe::SessionStep::sbeTemplateId()) {
+    if (const SessionStep step = DecodeSessionStep(bytes); step.kind == StepKind::EXECUTE) {
+      return PrintMessage(bytes, 1) + std::string(kExecutes) + PrintMessage(step.payload);
+    }
+  }
+  return PrintMessage(bytes);
+}
+
+Result<std::vector<std::byte>> CommandFromText(std::string_view text_line) {
+  const std::size_t end = text_line.find(kExecutes);
+  if (end == std::string_view::npos) {
+    return ParseMessage(text_line);
+  }
+  auto payload = ParseMessage(text_line.substr(end + kExecutes.size()));
+  if (!payload) {
+    return payload;
+  }
+  return ParseMessage(std::string(text_line.substr(0, end)) +
+                      " payload=" + Escape({SbeBuffer(payload->data()), payload->size()}));
 }
 
 Result<std::string> DifferenceFromText(std::string_view text_line,
@@ -539,7 +565,7 @@ Result<std::string> DifferenceFromText(std::string_view text_line,
              "', is '" + Escape(data[index]) + "'";
     }
   }
-  const auto trailer = TrailingRecord<Trailer>(bytes, static_cast<int>(data.size()));
+  const auto trailer = TrailingRecord<Trailer>(bytes, message->shape.data_fields);
   for (const auto& [item, expected] : line->trailer) {
     if (const std::int64_t value = ValueOf(item, trailer); value != expected) {
       return std::string(item.key) + " should be " + std::to_string(expected) + ", is " +

@@ -102,8 +102,11 @@ template <class Codec>
 constexpr MessageText Message(std::string_view word, std::span<const Field> prologue,
                               std::span<const Field> fields, std::span<const std::string_view> data,
                               std::size_t filters) {
+  // A ReplaceOrder may omit its last text.
+  constexpr std::size_t kOptional =
+      Codec::sbeTemplateId() == sbe::ReplaceOrder::sbeTemplateId() ? 1 : 0;
   return {word,
-          ShapeOf<Codec>(static_cast<std::uint8_t>(data.size())),
+          ShapeOf<Codec>(static_cast<std::uint8_t>(data.size() - kOptional)),
           static_cast<std::uint16_t>(filters),
           prologue,
           fields,

@@ -66,6 +66,15 @@ class KeyedTable {
     rows_[slot - 1] = {key, value};
     digest_ += DigestOf(rows_[slot - 1]);
   }
+  // Replaces a value that Find has returned, without a second search.
+  void Update(const Value* found, const Value& value) {
+    const auto bytes =
+        reinterpret_cast<const std::byte*>(found) - reinterpret_cast<const std::byte*>(rows_);
+    Row& row = rows_[static_cast<std::size_t>(bytes) / sizeof(Row)];
+    digest_ -= DigestOf(row);
+    row.value = value;
+    digest_ += DigestOf(row);
+  }
   // Requires that the key is present.
   void Erase(const TableKey& key) {
     const std::uint32_t slot = SlotOf(key);
@@ -93,7 +102,7 @@ class KeyedTable {
     std::uint32_t count = 0;
     LOCKSTEP_RETURN_IF_ERROR(reader.Read(std::as_writable_bytes(std::span(&count, 1))));
     if (count > CapacityFor(max_accounts)) {
-      return {StatusCode::kCorruption, "engine snapshot: a custody table exceeds its capacity"};
+      return {StatusCode::kCorruption, "engine snapshot: a table exceeds its capacity"};
     }
     for (Row row{}; count != 0; --count) {
       LOCKSTEP_RETURN_IF_ERROR(reader.Read(std::as_writable_bytes(std::span(&row, 1))));

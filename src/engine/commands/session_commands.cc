@@ -1,0 +1,222 @@
+#include "engine/commands/session_commands.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "engine/checks/account_checks.h"
+#include "engine/events/reporter.h"
+#include "engine/memory/hash.h"
+#include "protocol/entry.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::uint32_t kSessionSweepSeconds = 3'600;
+
+bool IsWellFormedStep(const SessionStep& step, std::uint64_t account) {
+  switch (step.kind) {
+    case StepKind::NONE:
+      return false;
+    case StepKind::OPEN:
+      return step.number != 0 && !step.payload.empty() &&
+             step.payload.size() <= kMaxSessionNameBytes;
+    case StepKind::EXECUTE:
+      return step.note.size() <= kMaxCommandNoteBytes && SessionOrders::CanExecute(step.payload);
+    case StepKind::CLOSE_ALL:
+      return account == 0;
+    default:
+      return true;
+  }
+}
+
+}  // namespace
+
+std::uint64_t SessionCommands::Writer() const {
+  const auto header = EntryReader(entry_).Header();
+  return Mix(header.bootId(), header.originNode(), header.reserved());
+}
+
+void SessionCommands::RunDueWork(std::uint32_t previous_second) {
+  if (HasDeadConnections()) {
+    CloseAll();
+  }
+  if (state_.sessions != nullptr &&
+      previous_second / kSessionSweepSeconds != state_.clock.second / kSessionSweepSeconds) {
+    ForgetExpired();
+  }
+}
+
+RejectReason SessionCommands::Step(std::span<const std::byte> command) {
+  const SessionStep step = DecodeSessionStep(command);
+  const std::uint64_t account = current_.context.account;
+  if (!IsWellFormedStep(step, account)) {
+    return reporter_.Refuse(step, RejectReason::MALFORMED_COMMAND);
+  }
+  if (step.kind == StepKind::OPEN) {
+    return Open(step);
+  }
+  if (step.kind == StepKind::CLOSE_ALL) {
+    CloseAll();
+    return RejectReason::NONE;
+  }
+
+  SessionTable* const table = state_.sessions.get();
+  const ConnectionRow* const connection =
+      table == nullptr ? nullptr : table->connections.Find({account, step.connection});
+  if (connection == nullptr || (step.number != 0 && step.number != connection->next_in)) {
+    return reporter_.Refuse(step, RejectReason::SESSION_OUT_OF_STEP);
+  }
+  const TableKey session = {account, connection->place};
+  if (step.options == kStepOnlyIfOpen && step.kind == StepKind::EXECUTE &&
+      orders_.QueriesAbsentOrder(step.payload)) {
+    reporter_.Report(session, {.kind = SessionEventKind::STATE, .note = step.note});
+    return RejectReason::NONE;
+  }
+  table->connections.Update(
+      connection, {.next_in = std::max({connection->next_in, step.number + 1, step.next_in}),
+                   .place = connection->place});
+
+  if (step.kind == StepKind::EXECUTE) {
+    return orders_.Execute(session, step);
+  }
+  if (step.kind == StepKind::SEND || (step.kind == StepKind::CLOSE && !step.note.empty())) {
+    reporter_.Send(session, {.kind = SessionEventKind::NOTE, .note = step.note});
+  }
+  if (step.kind == StepKind::BARRIER) {
+    reporter_.Report(session, {.kind = SessionEventKind::STATE, .note = step.note});
+  } else if (step.kind == StepKind::CLOSE) {
+    Close(session);
+  }
+  return RejectReason::NONE;
+}
+
+// ---- opening ----
+
+RejectReason SessionCommands::Open(const SessionStep& step) {
+  const SessionName name(std::string_view(SbeBuffer(step.payload.data()), step.payload.size()));
+  const std::optional<TableKey> key = FindPlace(name, step.options);
+  if (!key) {
+    return reporter_.Refuse(step, RejectReason::TOO_MANY_SESSIONS);
+  }
+  const SessionRow* const known =
+      state_.sessions == nullptr ? nullptr : state_.sessions->sessions.Find(*key);
+  if (const RejectReason reason = CheckOpen(step, known); reason != RejectReason::NONE) {
+    return reporter_.Refuse(step, reason);
+  }
+
+  SessionTable& table = state_.OpenSessions();
+  if (known == nullptr || step.number == 1) {
+    if (known != nullptr) {
+      reporter_.Report(*key, {.kind = SessionEventKind::FORGOTTEN});
+    }
+    AccountSlot account = state_.accounts.Find(current_.context.account);
+    state_.accounts.EnsureRow(current_.context.account, account);
+    Connect(*key,
+            {.name = name,
+             .stream = ++table.last_stream,
+             .next_in = 1,
+             .offset = 0 - state_.accounts[account].private_sequence},
+            step);
+  } else if (step.number >= known->next_in) {
+    Connect(*key, *known, step);
+  } else {
+    SessionRow locked = *known;
+    locked.needs_reset = 1;
+    table.sessions.Update(known, locked);
+    reporter_.Send(*key, {.kind = SessionEventKind::NUMBER_TOO_LOW, .note = step.note});
+  }
+  return RejectReason::NONE;
+}
+
+// The role is part of a session's identity, so a key that may only read cannot reset a session that
+// trades.
+std::optional<TableKey> SessionCommands::FindPlace(const SessionName& name,
+                                                   std::uint8_t options) const {
+  std::optional<TableKey> free;
+  for (std::uint64_t place = 0; place < kMaxSessionsPerAccount; ++place) {
+    const TableKey key = {current_.context.account, place};
+    const SessionRow* const row =
+        state_.sessions == nullptr ? nullptr : state_.sessions->sessions.Find(key);
+    if (row == nullptr) {
+      free = free.value_or(key);
+    } else if (row->name == name && ((row->options ^ options) & kSessionIsDropCopy) == 0) {
+      return key;
+    }
+  }
+  return free;
+}
+
+RejectReason SessionCommands::CheckOpen(const SessionStep& step, const SessionRow* known) const {
+  if (step.connection != 0) {
+    const bool resets =
+        known != nullptr && known->connection == step.connection && step.number == 1;
+    return resets ? RejectReason::NONE : RejectReason::SESSION_OUT_OF_STEP;
+  }
+  if (known != nullptr) {
+    return known->connection != 0                        ? RejectReason::SESSION_CONNECTED
+           : known->needs_reset != 0 && step.number != 1 ? RejectReason::SESSION_NEEDS_RESET
+                                                         : RejectReason::NONE;
+  }
+  if (state_.sessions != nullptr &&
+      !state_.sessions->sessions.HasRoom(state_.Capacity(Pool::kAccounts))) {
+    return RejectReason::EXCHANGE_FULL;
+  }
+  return state_.accounts.Find(current_.context.account) != 0
+             ? RejectReason::NONE
+             : CheckAccountWithoutRow(state_, IsSenderRegistered(state_, current_.context), true);
+}
+
+void SessionCommands::Connect(const TableKey& key, SessionRow session, const SessionStep& step) {
+  SessionTable& table = *state_.sessions;
+  session.connection = step.connection != 0 ? step.connection : ++table.last_connection;
+  session.options = step.options;
+  session.next_in += step.number == session.next_in ? 1 : 0;
+  table.writer = Writer();
+  table.sessions.Put(key, session);
+  table.connections.Put({key[0], session.connection},
+                        {.next_in = session.next_in, .place = key[1]});
+  reporter_.Send(key, {.kind = SessionEventKind::OPENED, .note = step.note});
+}
+
+// ---- closing ----
+
+void SessionCommands::Close(TableKey key) {
+  reporter_.Report(key, {.kind = SessionEventKind::CLOSED});
+  SessionTable& table = *state_.sessions;
+  SessionRow session = *table.sessions.Find(key);
+  const TableKey connection = {key[0], session.connection};
+  session.next_in = table.connections.Find(connection)->next_in;
+  session.connection = 0;
+  session.closed_second = state_.clock.second;
+  table.connections.Erase(connection);
+  table.sessions.Put(key, session);
+  if ((session.options & (kSessionCancelsOnDisconnect | kSessionIsDropCopy)) ==
+      kSessionCancelsOnDisconnect) {
+    Reporter(state_, current_, events_).Unsolicited([&] {
+      matcher_.CancelAll(state_.accounts.Find(key[0]), kNoSymbol, 0, OrderGroup::kAll,
+                         EndReason::DISCONNECT);
+    });
+  }
+}
+
+void SessionCommands::CloseAll() {
+  while (state_.sessions != nullptr && !state_.sessions->connections.rows().empty()) {
+    const auto& last = state_.sessions->connections.rows().back();
+    Close({last.key[0], last.value.place});
+  }
+}
+
+// From the last row to the first, because the last row fills the place of an erased one.
+void SessionCommands::ForgetExpired() {
+  auto& sessions = state_.sessions->sessions;
+  for (std::size_t i = sessions.rows().size(); i-- != 0;) {
+    const auto [key, session] = sessions.rows()[i];
+    if (session.connection == 0 &&
+        state_.clock.second - session.closed_second >= kSessionRetentionSeconds) {
+      reporter_.Report(key, {.kind = SessionEventKind::FORGOTTEN});
+      sessions.Erase(key);
+    }
+  }
+}
+
+}  // namespace lockstep

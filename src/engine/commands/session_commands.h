@@ -1,0 +1,70 @@
+// SessionStep, and the life cycle of durable sessions: "Durable sessions" in docs/matching.md.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+
+#include "engine/commands/order_commands.h"
+#include "engine/commands/session_orders.h"
+#include "engine/events/event_writer.h"
+#include "engine/events/session_reporter.h"
+#include "engine/matching/matcher.h"
+#include "engine/memory/keyed_table.h"
+#include "engine/perpetual/perpetual_markets.h"
+#include "engine/sessions/session_table.h"
+#include "engine/state/current_command.h"
+#include "engine/state/engine_state.h"
+#include "protocol/sessions.h"
+
+namespace lockstep {
+
+class SessionCommands {
+ public:
+  // The arguments must outlive this object.
+  SessionCommands(EngineState& state, CurrentCommand& current, EventWriter& events,
+                  Matcher& matcher, const PerpetualMarkets& perpetuals, OrderCommands& orders)
+      : state_(state),
+        current_(current),
+        events_(events),
+        reporter_(state, events),
+        matcher_(matcher),
+        orders_(state, current, events, perpetuals, orders) {}
+
+  // `entry` must stay valid while it is applied.
+  void BeginEntry(std::span<const std::byte> entry) { entry_ = entry; }
+  // Whether the connections belong to another process or ingress epoch than the current entry.
+  [[nodiscard]] bool HasDeadConnections() const {
+    return state_.sessions != nullptr && !state_.sessions->connections.rows().empty() &&
+           state_.sessions->writer != Writer();
+  }
+  // Closes dead connections. At a new hour, also forgets the sessions that have expired.
+  void RunDueWork(std::uint32_t previous_second);
+
+  [[gnu::noinline]] RejectReason Step(std::span<const std::byte> command);
+
+ private:
+  [[nodiscard]] std::uint64_t Writer() const;
+
+  [[gnu::noinline]] RejectReason Open(const SessionStep& step);
+  // The key of the sender's session with this name and role, or else of a free place.
+  [[nodiscard]] std::optional<TableKey> FindPlace(const SessionName& name,
+                                                  std::uint8_t options) const;
+  // `known`: null for a new session.
+  [[nodiscard]] RejectReason CheckOpen(const SessionStep& step, const SessionRow* known) const;
+  void Connect(const TableKey& key, SessionRow session, const SessionStep& step);
+  void Close(TableKey key);
+  void CloseAll();
+  void ForgetExpired();
+
+  EngineState& state_;
+  CurrentCommand& current_;
+  EventWriter& events_;
+  SessionReporter reporter_;
+  Matcher& matcher_;
+  SessionOrders orders_;
+  std::span<const std::byte> entry_;
+};
+
+}  // namespace lockstep

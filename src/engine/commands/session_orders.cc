@@ -1,0 +1,179 @@
+#include "engine/commands/session_orders.h"
+
+#include <algorithm>
+#include <cstdint>
+
+#include "engine/checks/order_checks.h"
+#include "engine/events/reporter.h"
+#include "engine/state/snapshot_io.h"
+#include "lockstep_sbe/Query.h"
+#include "protocol/commands.h"
+#include "protocol/query_kind.h"
+#include "protocol/shape.h"
+
+namespace lockstep {
+namespace {
+
+bool QueriesOneOrder(std::span<const std::byte> command) {
+  return ReadMessageHeader(command).template_id == sbe::Query::sbeTemplateId() &&
+         Decode<sbe::Query>(command).kind() == static_cast<std::uint8_t>(QueryKind::kOrder);
+}
+
+}  // namespace
+
+bool SessionOrders::CanExecute(std::span<const std::byte> command) {
+  static constexpr MessageShape kShapes[] = {
+      ShapeOf<sbe::NewOrder>(1),  ShapeOf<sbe::CancelOrder>(2),     ShapeOf<sbe::ReplaceOrder>(1),
+      ShapeOf<sbe::CancelAll>(0), ShapeOf<sbe::CancelOrderList>(2), ShapeOf<sbe::Query>(1)};
+  return CheckShape(command, kShapes) == ShapeError::kNone;
+}
+
+RejectReason SessionOrders::Execute(const TableKey& session, const SessionStep& step) {
+  current_.context.template_id = ReadMessageHeader(step.payload).template_id;
+  const RejectReason reason = Run(session, step);
+  if (reason != RejectReason::NONE) {
+    SendRejection(session, step, reason);
+  }
+  return reason;
+}
+
+RejectReason SessionOrders::Run(const TableKey& session, const SessionStep& step) {
+  switch (current_.context.template_id) {
+    case sbe::NewOrder::sbeTemplateId():
+      return orders_.NewOrder(step.payload);
+    case sbe::CancelOrder::sbeTemplateId():
+      return orders_.CancelOrder(step.payload);
+    case sbe::ReplaceOrder::sbeTemplateId():
+      return orders_.ReplaceOrder(step.payload);
+    case sbe::CancelOrderList::sbeTemplateId():
+      return orders_.CancelOrderList(step.payload);
+    case sbe::CancelAll::sbeTemplateId(): {
+      const RejectReason reason = orders_.CancelAll(step.payload);
+      if (reason == RejectReason::NONE) {
+        reporter_.Send(session,
+                       {.kind = SessionEventKind::CANCELED_ALL,
+                        .count = static_cast<std::uint32_t>(current_.outcome.cumulative_lots),
+                        .note = step.note});
+      }
+      return reason;
+    }
+    default:
+      return SendStatus(session, step);
+  }
+}
+
+template <class Codec>
+OrderSlot SessionOrders::NamedBy(std::span<const std::byte> command) const {
+  auto codec = Decode<Codec>(command);
+  return FindOwnOrder(state_.orders, current_.parties, codec.orderId(),
+                      codec.getOrigClientOrderIdAsStringView())
+      .slot;
+}
+
+void SessionOrders::SendRejection(const TableKey& session, const SessionStep& step,
+                                  RejectReason reason) const {
+  const std::uint16_t command = current_.context.template_id;
+  const OrderSlot named =
+      command == sbe::CancelOrder::sbeTemplateId()    ? NamedBy<sbe::CancelOrder>(step.payload)
+      : command == sbe::ReplaceOrder::sbeTemplateId() ? NamedBy<sbe::ReplaceOrder>(step.payload)
+                                                      : kNoOrder;
+  const OrderSummary summary = Summarize(named);
+  reporter_.Send(session, {.kind = SessionEventKind::REJECTED,
+                           .reason = static_cast<std::uint16_t>(reason),
+                           .note = step.note,
+                           .detail = BytesOf(summary).first(named == 0 ? 0 : sizeof(summary))});
+}
+
+void SessionOrders::ForEachOpenOrder(const auto& visit) const {
+  const OrderTable& orders = state_.orders;
+  const OrderParties& parties = current_.parties;
+  for (const SymbolSlot symbol : state_.symbols.by_id()) {
+    if (parties.symbol == 0 ? state_.migrations.IsElsewhere(state_.symbols[symbol].record.id)
+                            : symbol != parties.symbol) {
+      continue;
+    }
+    const std::uint32_t pair = orders.pairs.Find(parties.account, symbol);
+    for (OrderSlot slot = orders.pairs[pair].oldest; slot != 0; slot = orders[slot].newer) {
+      visit(slot);
+    }
+  }
+}
+
+RejectReason SessionOrders::CheckQuery(std::span<const std::byte> command) {
+  const auto query = Decode<sbe::Query>(command);
+  const bool is_one = QueriesOneOrder(command);
+  if (!is_one && query.kind() != static_cast<std::uint8_t>(QueryKind::kOpenOrders)) {
+    return RejectReason::UNKNOWN_COMMAND;
+  }
+  OrderParties& parties = current_.parties;
+  parties.account = state_.accounts.Find(current_.context.account);
+  parties.symbol = state_.symbols.Find(query.symbol());
+  parties.pair = state_.orders.pairs.Find(parties.account, parties.symbol);
+  if (parties.symbol == 0 && (is_one || query.symbol() != 0)) {
+    return RejectReason::UNKNOWN_SYMBOL;
+  }
+  return state_.migrations.IsElsewhere(query.symbol()) ? RejectReason::SYMBOL_MOVES
+                                                       : RejectReason::NONE;
+}
+
+bool SessionOrders::QueriesAbsentOrder(std::span<const std::byte> command) {
+  return QueriesOneOrder(command) && CheckQuery(command) == RejectReason::NONE &&
+         NamedBy<sbe::Query>(command) == 0;
+}
+
+RejectReason SessionOrders::SendStatus(const TableKey& session, const SessionStep& step) {
+  if (const RejectReason reason = CheckQuery(step.payload); reason != RejectReason::NONE) {
+    return reason;
+  }
+  const bool is_one = QueriesOneOrder(step.payload);
+  const OrderSlot named = is_one ? NamedBy<sbe::Query>(step.payload) : kNoOrder;
+  std::uint32_t count = named == 0 ? 0 : 1;
+  if (!is_one) {
+    ForEachOpenOrder([&](OrderSlot) { ++count; });
+  }
+  std::uint32_t sent = 0;
+  const auto send = [&](OrderSlot slot) {
+    OrderSummary summary = Summarize(slot);
+    summary.is_last = ++sent >= count ? 1 : 0;
+    reporter_.Send(session, {.kind = SessionEventKind::STATUS,
+                             .count = count,
+                             .note = step.note,
+                             .detail = BytesOf(summary)});
+  };
+  if (is_one || count == 0) {
+    send(named);
+  } else {
+    ForEachOpenOrder(send);
+  }
+  return RejectReason::NONE;
+}
+
+OrderSummary SessionOrders::Summarize(OrderSlot slot) const {
+  if (slot == 0) {
+    return {};
+  }
+  const Order& order = state_.orders[slot];
+  const Symbol& symbol = state_.symbols[order.symbol];
+  const AttributeTable& table = state_.orders.attributes;
+  const OrderAttributes attributes = order.is_extended ? table.Of(slot) : OrderAttributes{};
+  const bool is_reducing = symbol.is_contract && perpetuals_.state().OrderAt(slot).is_reducing;
+  OrderSummary summary = {.order_id = order.id,
+                          .price_ticks = order.price_ticks,
+                          .stop_price_ticks = attributes.stop_price,
+                          .quantity_lots = order.quantity_lots + table.HiddenLots(slot),
+                          .display_lots = attributes.display_quantity,
+                          .leaves_lots = order.leaves_lots + table.HiddenLots(slot),
+                          .cumulative_lots = order.CumulativeLots(),
+                          .cumulative_quote = order.cumulative_quote,
+                          .symbol = symbol.record.id,
+                          .status = static_cast<std::uint8_t>(CurrentStatus(order)),
+                          .side = order.side,
+                          .type = order.type,
+                          .time_in_force = order.time_in_force,
+                          .reduce_only = static_cast<std::uint8_t>(is_reducing),
+                          .client_id_length = order.client_id_length};
+  std::ranges::copy(order.ClientId(), summary.client_id);
+  return summary;
+}
+
+}  // namespace lockstep
