@@ -4,8 +4,8 @@
 #include <string_view>
 
 #include "base/int128.h"
-#include "base/limits.h"
 #include "protocol/decimal.h"
+#include "protocol/default_bounds.h"
 
 namespace lockstep {
 namespace {
@@ -19,9 +19,6 @@ void WriteQuote(JsonWriter& json, Int128 product, const SymbolInfo& symbol) {
   }
   json.Decimal(static_cast<std::int64_t>(std::min(product, kLargest)), scale);
 }
-
-// Returns the lower bound or step to publish: one unit if it is disabled (0).
-std::int64_t PublishedMin(std::int64_t bound) { return std::max<std::int64_t>(bound, 1); }
 
 }  // namespace
 
@@ -68,8 +65,6 @@ void WriteMarketRow(JsonWriter& json, const KlineRow& row, const SymbolInfo& sym
   json.Value("0");
   json.EndArray();
 }
-
-std::int64_t PublishedMax(std::int64_t bound) { return bound == 0 ? limits::kMaxAmount : bound; }
 
 void WritePriceAndLotFilters(JsonWriter& json, const SymbolInfo& symbol) {
   const FilterInfo& filters = symbol.filters;

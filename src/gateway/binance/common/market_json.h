@@ -24,7 +24,4 @@ void WriteMarketRow(JsonWriter& json, const KlineRow& row, const SymbolInfo& sym
 // Appends PRICE_FILTER, LOT_SIZE and MARKET_LOT_SIZE to an open array.
 void WritePriceAndLotFilters(JsonWriter& json, const SymbolInfo& symbol);
 
-// Returns the upper bound to publish: the largest valid value if the bound is disabled (0).
-[[nodiscard]] std::int64_t PublishedMax(std::int64_t bound);
-
 }  // namespace lockstep

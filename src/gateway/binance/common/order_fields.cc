@@ -1,5 +1,7 @@
 #include "gateway/binance/common/order_fields.h"
 
+#include <utility>
+
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/generated_order_id.h"
 #include "protocol/rules.h"
@@ -7,14 +9,20 @@
 namespace lockstep {
 
 std::string ReadOrGenerateId(ParameterReader& reader, std::string_view name, const RequestId& id,
-                             std::uint64_t salt) {
+                             std::uint64_t salt, std::string spare) {
   const auto sent = reader.ClientOrderId(name);
-  return sent ? std::string(*sent) : GenerateClientOrderId(id, salt);
+  if (!sent) {
+    return GenerateClientOrderId(id, salt);
+  }
+  spare = *sent;
+  return spare;
 }
 
 OrderIds ReadOrderIds(ParameterReader& reader, std::string_view id_name,
-                      std::string_view client_id_name) {
-  OrderIds order;
+                      std::string_view client_id_name, OrderIds spare) {
+  OrderIds order = std::move(spare);
+  order.order_id = OrderId();
+  order.client_order_id.clear();
   if (!reader.Has(id_name) && !reader.Has(client_id_name)) {
     reader.Fail(ErrorKind::kOneOfParameters, client_id_name, id_name);
     return order;

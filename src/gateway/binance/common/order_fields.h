@@ -15,12 +15,15 @@ inline constexpr std::string_view kPriceFilter = "PRICE_FILTER";
 inline constexpr std::string_view kLotSize = "LOT_SIZE";
 inline constexpr std::string_view kNotional = "NOTIONAL";
 
-// Returns the client's id, or generates one from the request id and `salt`.
+// Returns the client's id, or generates one from the request id and `salt`. Here and below, the
+// result reuses the memory of `spare`.
 [[nodiscard]] std::string ReadOrGenerateId(ParameterReader& reader, std::string_view name,
-                                           const RequestId& id, std::uint64_t salt);
+                                           const RequestId& id, std::uint64_t salt,
+                                           std::string spare = {});
 // Reads orderId, origClientOrderId or both; kOneOfParameters if neither is present.
 [[nodiscard]] OrderIds ReadOrderIds(ParameterReader& reader, std::string_view id_name = "orderId",
-                                    std::string_view client_id_name = "origClientOrderId");
+                                    std::string_view client_id_name = "origClientOrderId",
+                                    OrderIds spare = {});
 // Reads a mandatory, non-zero price or quantity.
 [[nodiscard]] std::int64_t ReadAmount(ParameterReader& reader, std::string_view name, int scale,
                                       std::string_view filter);

@@ -10,6 +10,7 @@
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/market_json.h"
 #include "gateway/rate_limit/rate_limit_json.h"
+#include "protocol/default_bounds.h"
 #include "protocol/order_attributes.h"
 #include "protocol/rules.h"
 #include "protocol/text/json_writer.h"

@@ -296,7 +296,7 @@ std::vector<PlaceRequest> ReadOldOcoLegs(ParameterReader& reader, const PlaceReq
 
 }  // namespace
 
-PlaceRequest ReadPlace(ParameterReader& reader, const RequestId& id) {
+PlaceRequest ReadPlace(ParameterReader& reader, const RequestId& id, PlaceRequest spare) {
   PlaceRequest request;
   request.symbol = reader.Symbol();
   request.side = ReadEnum(reader, "side", &ParseSide, ErrorKind::kInvalidSide);
@@ -311,7 +311,8 @@ PlaceRequest ReadPlace(ParameterReader& reader, const RequestId& id) {
   }
   ReadTimeInForce(reader, kUnprefixed.time_in_force, request);
   ReadAmounts(reader, request);
-  request.client_order_id = ReadOrGenerateId(reader, "newClientOrderId", id, 0);
+  request.client_order_id =
+      ReadOrGenerateId(reader, "newClientOrderId", id, 0, std::move(spare.client_order_id));
   request.self_trade_prevention = ReadSelfTradePrevention(reader);
   request.response_type =
       ReadResponseType(reader, request.type >= sbe::OrderType::LIMIT_MAKER ? ResponseType::kAck
@@ -326,30 +327,33 @@ PlaceRequest ReadPlace(ParameterReader& reader, const RequestId& id) {
   return request;
 }
 
-CancelRequest ReadCancel(ParameterReader& reader, const RequestId& id) {
+CancelRequest ReadCancel(ParameterReader& reader, const RequestId& id, CancelRequest spare) {
   CancelRequest request;
   request.symbol = reader.Symbol();
-  request.order = ReadOrderIds(reader);
-  request.client_order_id = ReadOrGenerateId(reader, "newClientOrderId", id, 0);
+  request.order = ReadOrderIds(reader, "orderId", "origClientOrderId", std::move(spare.order));
+  request.client_order_id =
+      ReadOrGenerateId(reader, "newClientOrderId", id, 0, std::move(spare.client_order_id));
   request.only_in_status = ReadRestrictions(reader);
   return request;
 }
 
-AmendRequest ReadAmend(ParameterReader& reader, const RequestId& id) {
+AmendRequest ReadAmend(ParameterReader& reader, const RequestId& id, AmendRequest spare) {
   AmendRequest request;
   request.symbol = reader.Symbol();
   if (reader.failed()) {
     return request;
   }
-  request.order = ReadOrderIds(reader);
+  request.order = ReadOrderIds(reader, "orderId", "origClientOrderId", std::move(spare.order));
   request.quantity = ReadAmount(reader, "newQty", request.symbol->quantity_scale, kLotSize);
-  request.client_order_id = ReadOrGenerateId(reader, "newClientOrderId", id, 0);
+  request.client_order_id =
+      ReadOrGenerateId(reader, "newClientOrderId", id, 0, std::move(spare.client_order_id));
   return request;
 }
 
-CancelReplaceRequest ReadCancelReplace(ParameterReader& reader, const RequestId& id) {
+CancelReplaceRequest ReadCancelReplace(ParameterReader& reader, const RequestId& id,
+                                       CancelReplaceRequest spare) {
   CancelReplaceRequest request;
-  request.place = ReadPlace(reader, id);
+  request.place = ReadPlace(reader, id, std::move(spare.place));
   request.cancel.symbol = request.place.symbol;
   const std::string_view mode = reader.Mandatory("cancelReplaceMode");
   if (mode == "ALLOW_FAILURE") {
@@ -357,9 +361,11 @@ CancelReplaceRequest ReadCancelReplace(ParameterReader& reader, const RequestId&
   } else if (mode != "STOP_ON_FAILURE") {
     reader.Fail(ErrorKind::kInvalidParameter, "cancelReplaceMode");
   }
-  request.cancel.order = ReadOrderIds(reader, "cancelOrderId", "cancelOrigClientOrderId");
+  request.cancel.order = ReadOrderIds(reader, "cancelOrderId", "cancelOrigClientOrderId",
+                                      std::move(spare.cancel.order));
   request.cancel.client_order_id =
-      ReadOrGenerateId(reader, "cancelNewClientOrderId", id, kCancelReplaceSalt);
+      ReadOrGenerateId(reader, "cancelNewClientOrderId", id, kCancelReplaceSalt,
+                       std::move(spare.cancel.client_order_id));
   request.cancel.only_in_status = ReadRestrictions(reader);
   if (const auto over = reader.Optional("orderRateLimitExceededMode")) {
     request.cancel_only_over_limit = *over == "CANCEL_ONLY";

@@ -13,6 +13,9 @@
 
 namespace lockstep {
 
+inline constexpr std::string_view kCancelRestrictedText =
+    "Order was not canceled due to cancel restrictions.";
+
 enum class ListKind : std::uint8_t {
   kOldOco,  // the deprecated endpoint order/oco
   kOco,
@@ -22,10 +25,15 @@ enum class ListKind : std::uint8_t {
   kOpoco,
 };
 
-[[nodiscard]] PlaceRequest ReadPlace(ParameterReader& reader, const RequestId& id);
-[[nodiscard]] CancelRequest ReadCancel(ParameterReader& reader, const RequestId& id);
-[[nodiscard]] AmendRequest ReadAmend(ParameterReader& reader, const RequestId& id);
-[[nodiscard]] CancelReplaceRequest ReadCancelReplace(ParameterReader& reader, const RequestId& id);
+// The results of these four reuse the strings of `spare`, so a caller can avoid allocations.
+[[nodiscard]] PlaceRequest ReadPlace(ParameterReader& reader, const RequestId& id,
+                                     PlaceRequest spare = {});
+[[nodiscard]] CancelRequest ReadCancel(ParameterReader& reader, const RequestId& id,
+                                       CancelRequest spare = {});
+[[nodiscard]] AmendRequest ReadAmend(ParameterReader& reader, const RequestId& id,
+                                     AmendRequest spare = {});
+[[nodiscard]] CancelReplaceRequest ReadCancelReplace(ParameterReader& reader, const RequestId& id,
+                                                     CancelReplaceRequest spare = {});
 [[nodiscard]] PlaceListRequest ReadPlaceList(ParameterReader& reader, ListKind kind,
                                              const RequestId& id);
 [[nodiscard]] CancelListRequest ReadCancelList(ParameterReader& reader, const RequestId& id);

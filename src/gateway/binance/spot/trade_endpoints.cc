@@ -15,10 +15,8 @@
 namespace lockstep {
 namespace {
 
-constexpr std::string_view kRestricted = "Order was not canceled due to cancel restrictions.";
-
 ApiResponse NotAllowed() {
-  return ErrorResponse(MakeError(ErrorKind::kCancelRejected, kRestricted));
+  return ErrorResponse(MakeError(ErrorKind::kCancelRejected, kCancelRestrictedText));
 }
 
 }  // namespace
