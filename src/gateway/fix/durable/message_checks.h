@@ -1,0 +1,35 @@
+// The checks of an incoming message that do not depend on its place in the sequence.
+//
+// Threads: any. Nothing allocates.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "base/time_units.h"
+#include "gateway/fix/codec/message.h"
+#include "gateway/fix/codec/tags.h"
+#include "gateway/fix/codec/validation.h"
+#include "gateway/fix/session/logon.h"
+
+namespace lockstep::fix {
+
+// How far SendingTime may be from the node's clock, in either direction.
+inline constexpr std::int64_t kSendingTimeToleranceNs = 120 * kNsPerSecond;
+// FIX engines resend whatever was sent during an outage, and old prices must not trade.
+inline constexpr std::int64_t kMaxOrderDelayNs = 5 * kNsPerSecond;
+
+// Finds a wrong CompID or time, which gets a Reject and a Logout. Ignores a missing or malformed one.
+[[nodiscard]] std::optional<Violation> FindFatalViolation(const Message& message,
+                                                          const Logon& logon, std::int64_t wall_ns);
+
+// Finds a violation that gets only a Reject: those of Validate, and those that no dictionary states.
+[[nodiscard]] std::optional<Violation> FindViolation(const Message& message);
+
+// Whether a resend and `waited_ns` behind a gap have together delayed a valid message too long.
+[[nodiscard]] bool IsStale(const Message& message, std::int64_t waited_ns);
+
+// Reads a sequence number. Returns 0 if the field is missing, malformed or negative.
+[[nodiscard]] std::uint64_t SequenceField(const Message& message, Tag field);
+
+}  // namespace lockstep::fix

@@ -1,0 +1,261 @@
+#include "gateway/fix/durable/outbound_stream.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/counter.h"
+#include "base/status.h"
+#include "gateway/event_headers.h"
+#include "gateway/fix/codec/tags.h"
+#include "gateway/fix/durable/session_note.h"
+#include "gateway/fix/durable/step_submitter.h"
+#include "gateway/fix/session/fix_services.h"
+#include "gateway/fix/session/fix_session.h"
+#include "gateway/fix/session/heartbeat_timer.h"
+#include "gateway/fix/standard/order_reports.h"
+#include "history/api/session_messages.h"
+#include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/SessionEvent.h"
+#include "protocol/entry.h"
+#include "protocol/sessions.h"
+
+namespace lockstep::fix {
+namespace {
+
+template <class Codec>
+bool HasTemplate(std::span<const std::byte> event) {
+  return ReadMessageHeader(event).template_id == Codec::sbeTemplateId();
+}
+
+}  // namespace
+
+OutboundStream::OutboundStream(const SessionContext& context, StepSubmitter& steps,
+                               HeartbeatTimer& heartbeats)
+    : context_(context), steps_(steps), heartbeats_(heartbeats), read_(context.services) {}
+
+void OutboundStream::Disconnect() {
+  DropResends(Mode::kDisconnected);
+  context_.transport.Close();
+}
+
+void OutboundStream::DropResends(Mode next_mode) {
+  mode_ = next_mode;
+  read_.Cancel();
+  held_.clear();
+  held_bytes_ = pending_resends_ = 0;
+}
+
+// ---- live messages ----
+
+void OutboundStream::OnEvent(std::span<const std::byte> event) {
+  if (mode_ == Mode::kLive) {
+    WriteLive(event);
+  } else if (mode_ == Mode::kResending) {
+    Hold(event);
+  } else if (mode_ == Mode::kOnlyLogout && HasTemplate<sbe::SessionEvent>(event)) {
+    const SessionEvent decoded = DecodeSessionEvent(event);
+    if (decoded.kind == SessionEventKind::CLOSED) {
+      Disconnect();
+    } else if (const auto note = DecodeSessionNote(decoded.note); note.type == NoteType::kLogout) {
+      WriteLogout(decoded.number, note);
+    }
+  }
+}
+
+void OutboundStream::WriteLogout(std::uint64_t number, const SessionNote& logout) {
+  if (WriteSessionNote(logout, writer_)) {
+    Append(number, 0);
+  }
+}
+
+void OutboundStream::Hold(std::span<const std::byte> event) {
+  held_.emplace_back(event.begin(), event.end());
+  held_bytes_ += event.size();
+  if (held_bytes_ > context_.services.limits.max_outbound_bytes) {
+    Count(context_.services.counters.slow_consumers);
+    Disconnect();
+  }
+}
+
+void OutboundStream::WriteLive(std::span<const std::byte> event) {
+  if (HasTemplate<sbe::SessionEvent>(event)) {
+    WriteLive(DecodeSessionEvent(event));
+  } else if (ReplyHeaderOf(event).privateSequence() + offset_ == next_) {
+    WriteAccountEvent(event, 0);
+  } else {
+    Disconnect();  // this loop has missed an event; history has it for the next connection
+  }
+}
+
+void OutboundStream::WriteLive(const SessionEvent& event) {
+  if (event.kind == SessionEventKind::OPENED) {
+    gap_start_ = next_ = event.number;
+  }
+  if (event.number == next_) {
+    offset_ = event.Offset();
+    WriteSessionEvent(event, 0);
+  } else if (event.number != 0 || event.kind == SessionEventKind::CLOSED) {
+    Disconnect();
+  } else if (const auto note = DecodeSessionNote(event.note); note.type == NoteType::kStartResend) {
+    StartResend(event, note);
+  }
+}
+
+// ---- resends ----
+
+void OutboundStream::RequestResend(std::uint64_t number, std::uint64_t first, std::uint64_t last) {
+  ++pending_resends_;
+  steps_.Submit({.kind = StepKind::BARRIER, .number = number},
+                {.type = NoteType::kStartResend, .number = first, .value = last});
+}
+
+void OutboundStream::StartResend(const SessionEvent& barrier, const SessionNote& range) {
+  Count(context_.services.counters.resends);
+  if (range.number >= next_) {
+    --pending_resends_;
+    return;
+  }
+  FillGap();
+  unread_ = {.account = context_.logon.account,
+             .stream = barrier.stream,
+             .first = range.number,
+             .last = range.value == 0 ? next_ - 1 : std::min(range.value, next_ - 1),
+             .max_bytes = context_.services.limits.resend_window_bytes};
+  resend_position_ = barrier.log_position;
+  next_live_ = next_;
+  gap_start_ = next_ = range.number;
+  mode_ = Mode::kResending;
+  ReadWindow();
+}
+
+void OutboundStream::OnDrained() {
+  if (mode_ == Mode::kResending) {
+    ReadWindow();
+  }
+}
+
+void OutboundStream::ReadWindow() {
+  context_.services.session_history->ReadSessionWindow(
+      resend_position_, unread_, read_.Start([this](const Result<SessionWindow>& window) {
+        context_.services.ReadClock();
+        OnWindow(window);
+        context_.transport.Flush();
+      }));
+}
+
+void OutboundStream::OnWindow(const Result<SessionWindow>& window) {
+  if (!window) {
+    return FailResend(window.error());
+  }
+  unread_.first += window->size();
+  const bool has_more = unread_.first <= unread_.last;
+  if (has_more && context_.transport.output().size() < unread_.max_bytes) {
+    ReadWindow();  // history reads the next window while this one is written
+  } else if (has_more) {
+    context_.transport.output().RequestDrained();
+  }
+  for (std::size_t i = 0; i < window->size() && mode_ == Mode::kResending; ++i) {
+    WriteAgain((*window)[i]);
+  }
+  if (!has_more && mode_ == Mode::kResending) {
+    FinishResend();
+  }
+}
+
+void OutboundStream::WriteAgain(std::span<const std::byte> event) {
+  const std::int64_t original_ns = EventHeaderOf(event).timestampNs();
+  if (!HasTemplate<sbe::SessionEvent>(event)) {
+    return WriteAccountEvent(event, original_ns);
+  }
+  const SessionEvent decoded = DecodeSessionEvent(event);
+  const NoteType type = DecodeSessionNote(decoded.note).type;
+  if (!IsGapFilled(type)) {
+    return WriteSessionEvent(decoded, original_ns);
+  }
+  if (type == NoteType::kResendRequest) {
+    // A client may have queued the Logon before this message, but served this one without counting
+    // it. That client ignores a gap fill that starts at the Logon, so a new one starts here.
+    FillGap();
+  }
+  ++next_;
+}
+
+void OutboundStream::FinishResend() {
+  FillGap();
+  gap_start_ = next_ = next_live_;
+  mode_ = Mode::kLive;
+  --pending_resends_;
+  while (mode_ == Mode::kLive && !held_.empty()) {
+    const std::vector<std::byte> event = std::move(held_.front());
+    held_.pop_front();
+    held_bytes_ -= event.size();
+    WriteLive(event);
+  }
+}
+
+// Some clients count any Logout as the message that they expect. So they get one only if that
+// message is lost anyway.
+void OutboundStream::FailResend(const Status& status) {
+  Count(context_.services.counters.resends_failed);
+  if (status.code() != StatusCode::kNotFound || steps_.is_closed()) {
+    return Disconnect();
+  }
+  FillGap();
+  DropResends(Mode::kOnlyLogout);
+  const std::string text = "Message " + std::to_string(next_) +
+                           " is no longer stored. Log on with MsgSeqNum 1 to reset the session.";
+  steps_.Submit({.kind = StepKind::CLOSE}, {.type = NoteType::kLogout, .text = text});
+}
+
+// ---- writing ----
+
+void OutboundStream::WriteAccountEvent(std::span<const std::byte> event, std::int64_t original_ns) {
+  if (!HasTemplate<sbe::ExecutionReport>(event)) {
+    ++next_;
+    return;
+  }
+  FillGap();
+  FinishMessage(WriteExecutionReport(event, context_.services.reference, writer_), original_ns);
+}
+
+void OutboundStream::WriteSessionEvent(const SessionEvent& event, std::int64_t original_ns) {
+  FillGap();
+  FinishMessage(IsOrderMessage(event)
+                    ? WriteOrderMessage(event, context_.services.reference, writer_)
+                    : WriteSessionNote(DecodeSessionNote(event.note), writer_),
+                original_ns);
+}
+
+void OutboundStream::FinishMessage(bool has_body, std::int64_t original_ns) {
+  auto& counters = context_.services.counters;
+  if (!has_body) {
+    Count(counters.resends_failed);
+    return Disconnect();
+  }
+  Count(original_ns == 0 ? counters.private_events_sent : counters.messages_resent);
+  Append(next_, original_ns);
+  gap_start_ = ++next_;
+}
+
+void OutboundStream::FillGap() {
+  if (gap_start_ != next_) {
+    writer_.Begin(MsgType::kSequenceReset).Flag(tag::kGapFillFlag, true).Int(tag::kNewSeqNo, next_);
+    Append(std::exchange(gap_start_, next_), context_.services.wall_ns);
+  }
+}
+
+void OutboundStream::Append(std::uint64_t number, std::int64_t original_ns) {
+  context_.transport.output().Append(writer_.Finish({.sender = context_.logon.server_comp_id,
+                                                     .target = context_.logon.client_comp_id,
+                                                     .number = number,
+                                                     .sending_time_ns = context_.services.wall_ns,
+                                                     .original_time_ns = original_ns}));
+  heartbeats_.OnSent(context_.services.monotonic_ns);
+}
+
+}  // namespace lockstep::fix
