@@ -83,6 +83,14 @@ lockstep_library(gateway/rate_limit DEPENDS lockstep_gateway_api)
 lockstep_library(gateway/ledger DEPENDS lockstep_gateway_api)
 lockstep_library(gateway/binance
   DEPENDS lockstep_gateway_rate_limit lockstep_gateway_streams lockstep_gateway_ledger lockstep_market_data_streams lockstep_liabilities)
+lockstep_library(gateway/fix/codec DEPENDS lockstep_protocol)
+lockstep_library(gateway/fix/session DEPENDS lockstep_gateway_fix_codec lockstep_gateway_api lockstep_gateway_rate_limit lockstep_market_data)
+lockstep_library(gateway/fix/plain DEPENDS lockstep_gateway_fix_session)
+lockstep_library(gateway/fix/market DEPENDS lockstep_gateway_fix_plain lockstep_market_data_streams)
+lockstep_library(gateway/fix/binance DEPENDS lockstep_gateway_fix_plain lockstep_gateway_binance)
+lockstep_library(gateway/fix/standard DEPENDS lockstep_gateway_fix_session)
+lockstep_library(gateway/fix/durable DEPENDS lockstep_gateway_fix_standard)
+lockstep_library(gateway/fix/server DEPENDS lockstep_gateway_fix_market lockstep_gateway_fix_binance lockstep_gateway_fix_durable)
 lockstep_library(gateway/admin COLD DEPENDS lockstep_gateway_ledger lockstep_audit)
 lockstep_library(etcd COLD DEPENDS lockstep_client lockstep_auth)
 lockstep_library(store COLD DEPENDS lockstep_etcd PkgConfig::SQLITE PkgConfig::SODIUM)
@@ -99,7 +107,7 @@ lockstep_library(feeder COLD DEPENDS lockstep_traffic)
 lockstep_library(demo COLD DEPENDS lockstep_traffic lockstep_engine lockstep_sequencer_journal lockstep_gateway_admin)
 lockstep_library(node COLD
   DEPENDS lockstep_engine lockstep_sequencer_journal lockstep_sequencer_aeron lockstep_market_data_streams lockstep_gateway_sbe lockstep_auth_service
-  lockstep_gateway_binance lockstep_pages lockstep_edge lockstep_coordinator lockstep_backup tomlplusplus::tomlplusplus fmt::fmt)
+  lockstep_gateway_binance lockstep_gateway_fix_server lockstep_pages lockstep_edge lockstep_coordinator lockstep_backup tomlplusplus::tomlplusplus fmt::fmt)
 
 include(cmake/sdk.cmake)
 lockstep_programs()

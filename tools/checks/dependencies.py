@@ -39,6 +39,14 @@ LIBRARIES = {
     "gateway/ledger": "net protocol history gateway gateway/api",
     "gateway/binance": "net protocol auth market_data market_data/streams history routing gateway gateway/streams gateway/api gateway/rate_limit "
                        "gateway/ledger liabilities",
+    "gateway/fix/codec": "protocol",
+    "gateway/fix/session": "net protocol auth market_data routing gateway gateway/fix/codec",
+    "gateway/fix/plain": "protocol gateway gateway/fix/codec gateway/fix/session",
+    "gateway/fix/market": "protocol auth market_data routing gateway gateway/fix/codec gateway/fix/session gateway/fix/plain",
+    "gateway/fix/binance": "protocol history routing gateway/api gateway/binance gateway gateway/fix/codec gateway/fix/session gateway/fix/plain",
+    "gateway/fix/standard": "protocol history routing gateway/fix/codec",
+    "gateway/fix/durable": "protocol history gateway gateway/fix/codec gateway/fix/session gateway/fix/standard",
+    "gateway/fix/server": "net protocol market_data gateway gateway/fix/codec gateway/fix/session gateway/fix/market gateway/fix/binance gateway/fix/durable",
     "gateway/admin": "net protocol auth audit history routing gateway gateway/api gateway/ledger",
     "auth_service": "net protocol auth audit auth/feed store gateway gateway/api",
     "relay": "net routing gateway/api",
@@ -51,7 +59,7 @@ LIBRARIES = {
     "demo": "protocol engine sequencer/journal client gateway/admin traffic",
     "node": "net net/web pages protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
-            "auth_service relay edge coordinator backup liabilities",
+            "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup liabilities",
     "apps": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
             "auth_service backup planning traffic feeder demo liabilities liabilities/cut node",
 }
