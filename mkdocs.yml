@@ -60,6 +60,9 @@ nav:
       - The wallet page: docs/web-wallet.md
       - The operations page: docs/web-ops.md
       - API: docs/api.md
+      - docs/fix.md
+      - docs/fix-market-data.md
+      - docs/fix-binance.md
       - docs/futures.md
       - docs/feeder.md
       - docs/auth.md
@@ -83,6 +86,7 @@ nav:
       - docs/clusters.md
       - Network: docs/network.md
       - docs/wireguard.md
+      - docs/fix-operations.md
       - docs/capacity.md
       - docs/security.md
   - Reference:
@@ -108,6 +112,7 @@ nav:
           - docs/formats/clock.md
           - docs/formats/cluster-log.md
           - docs/formats/contents.md
+          - docs/formats/fix-notes.md
           - docs/formats/history.md
           - docs/formats/journal.md
           - docs/formats/keys.md
@@ -134,6 +139,7 @@ nav:
           - docs/adr/0011-history-packs-rows-into-blocks.md
           - docs/adr/0012-custody-is-engine-state-on-one-cluster.md
           - docs/adr/0013-a-fence-by-default-and-a-lease-on-request.md
+          - docs/adr/0014-fix-sequence-numbers-are-a-function-of-the-log.md
   - 中文:
       - 简介: README.zh-CN.md
       - docs/first-steps.zh-CN.md
