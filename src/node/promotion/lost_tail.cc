@@ -14,6 +14,7 @@
 #include "engine/config/pool_sizes.h"
 #include "engine/custody/custody_tables.h"
 #include "engine/engine_parts.h"
+#include "engine/sessions/session_table.h"
 #include "engine/snapshot/snapshot_header.h"
 #include "engine/snapshot/snapshot_loader.h"
 #include "engine/snapshot/snapshot_saver.h"
@@ -79,6 +80,7 @@ class SeedState {
   }
 
   [[nodiscard]] CustodyTables* custody() { return parts_->state.custody.get(); }
+  [[nodiscard]] SessionTable* sessions() { return parts_->state.sessions.get(); }
 
  private:
   const std::string path_;
@@ -113,6 +115,14 @@ void GuardCustody(CustodyTables& custody, std::int64_t time_ns) {
       std::max(custody.last_payment_id, static_cast<std::uint64_t>(time_ns / kNsPerUs));
 }
 
+// A client may have seen numbers that the new cluster gives to other messages, and would skip those.
+void GuardSessions(SessionTable& table) {
+  for (auto [key, session] : table.sessions.rows()) {
+    session.needs_reset = 1;
+    table.sessions.Put(key, session);
+  }
+}
+
 }  // namespace
 
 Result<SeedSummary> SummarizeSeed(const std::string& seed_directory, const EngineLimits& limits,
@@ -127,17 +137,22 @@ Result<SeedSummary> GuardSeed(const std::string& seed_directory, const EngineLim
   SeedState seed(seed_directory, manifest.position);
   LOCKSTEP_RETURN_IF_ERROR(seed.Load(limits));
   SeedSummary summary = seed.Summary();
-  if (seed.custody() == nullptr || seed.custody()->terms.rows().empty()) {
+  summary.is_guarded = seed.custody() != nullptr && !seed.custody()->terms.rows().empty();
+  if (!summary.is_guarded && seed.sessions() == nullptr) {
     return summary;
   }
-  GuardCustody(*seed.custody(), summary.time_ns);
+  if (summary.is_guarded) {
+    GuardCustody(*seed.custody(), summary.time_ns);
+  }
+  if (seed.sessions() != nullptr) {
+    GuardSessions(*seed.sessions());
+  }
   LOCKSTEP_RETURN_IF_ERROR(seed.Save());
   auto files = ListBackupFiles(seed_directory);
   if (!files) {
     return std::unexpected(files.error());
   }
   manifest.files = std::move(*files);
-  summary.is_guarded = true;
   return summary;
 }
 

@@ -1,4 +1,4 @@
-// Makes a seed safe for the custody system, which may have acted on entries that the seed lacks.
+// Makes a seed safe for the custody system and FIX clients, which may know entries that it lacks.
 // docs/promotion.md has the reason for each change, and the operator's steps.
 #pragma once
 
@@ -20,7 +20,7 @@ inline constexpr std::uint64_t kParkingClaimant = 999'999'999'999;
                                                 const EngineLimits& limits,
                                                 const BackupManifest& manifest);
 
-// Like SummarizeSeed. If custody is in use, also rewrites the snapshot and updates `manifest`, which
+// Like SummarizeSeed. With custody or durable sessions, also rewrites the snapshot and updates `manifest`, which
 // must not be in the directory yet. Equal seeds stay equal. After an error, discard the seed.
 [[nodiscard]] Result<SeedSummary> GuardSeed(const std::string& seed_directory,
                                             const EngineLimits& limits, BackupManifest& manifest);
