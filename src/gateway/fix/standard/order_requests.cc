@@ -246,6 +246,9 @@ class Translation {
         request_.Has(tag::kStopPx)) {
       reader_.RefuseAsUnsupported("a replace keeps tags 18, 99 and 111; leave them out");
     }
+    if (request_.Has(tag::kPositionEffect) && !reader_.ReadReduceOnly()) {
+      reader_.RefuseAsUnsupported("a replace keeps PositionEffect (77); send C or nothing");
+    }
   }
 
   void RefuseInDropCopy() {

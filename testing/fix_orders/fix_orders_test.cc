@@ -371,6 +371,7 @@ TEST_F(StandardOrders, AContractStopKeepsItsClientIdWhenItTriggers) {
   Request("D|11=a|55=S.P|54=2|40=4|38=4|44=102|99=99|77=C", {"150=0|37=2-3|77=C|636=N"});
   TradeAt("symbol=2 price=99", {"11=a|150=D|39=0|151=4|37=2-3|198=2-6|58=TRIGGERED",
                                 "11=a|150=D|39=0|151=4|37=2-6|198=2-3|636=Y|77=C"});
+  Request("G|11=b|41=a|55=S.P|54=2|40=2|44=101|77=O", {"35=9|39=0"});
   Request("G|11=b|41=a|55=S.P|54=2|40=2|44=101|77=C", {"150=5|11=b|41=a"});
 }
 
