@@ -14,6 +14,7 @@
 #include "protocol/entry.h"
 #include "protocol/rules.h"
 #include "sequencer/members/recovery_rule.h"
+#include "testing/simulation/fix_gateway.h"
 
 namespace lockstep::simulation {
 namespace {
@@ -107,7 +108,7 @@ std::string SimulatedCluster::AddressOf(std::int32_t member) const {
 
 void SimulatedCluster::Start(std::int32_t member) {
   Machine& at = machine(member);
-  if (at.node != nullptr) {
+  if (at.node != nullptr || timeline_.now_ns() < down_until_ns_) {
     return;
   }
   // A process that starts with a wrong clock does not join (sequencer/members/clock_rule.h).
@@ -124,7 +125,8 @@ void SimulatedCluster::Start(std::int32_t member) {
                 .planted = setup_.planted,
                 .cluster = setup_.name,
                 .map = map_,
-                .pace = setup_.pace},
+                .pace = setup_.pace,
+                .fix_book = setup_.fix_book},
       timeline_, network_, log_checker_, verdict_);
   Print(Name(member) + " starts");
   at.heard.clear();
@@ -194,8 +196,10 @@ void SimulatedCluster::Crash(std::int32_t member, bool loses_power) {
     return;
   }
   ++crashes_;
+  leader_crashes_ += at.node->AcceptsCommands() ? 1U : 0U;
   Print(Name(member) + (loses_power ? " loses power" : " crashes"));
   network_.Leave(AddressOf(member), loses_power);
+  network_.Leave(FixAddress(AddressOf(member)), loses_power);
   at.node.reset();
   Damage(at.disk);
   if (loses_power) {
@@ -223,12 +227,14 @@ void SimulatedCluster::Cut(std::int32_t member) {
         (reaches_clients ? "" : " and clients"));
   machine(member).is_cut = true;
   network_.Cut(AddressOf(member), !reaches_clients);
+  network_.Cut(FixAddress(AddressOf(member)), !reaches_clients);
 }
 
 void SimulatedCluster::Join(std::int32_t member) {
   if (std::exchange(machine(member).is_cut, false)) {
     Print(Name(member) + " is reachable again");
     network_.Cut(AddressOf(member), false);
+    network_.Cut(FixAddress(AddressOf(member)), false);
   }
 }
 
@@ -317,6 +323,29 @@ void SimulatedCluster::InjectFault() {
 
 void SimulatedCluster::BeginFaults() {
   timeline_.After(timeline_.Between(0, 500 * kNsPerMs), [this] { InjectFault(); });
+}
+
+void SimulatedCluster::KeepKillingLeaders() {
+  if (is_repaired_) {
+    return;
+  }
+  for (std::int32_t member = 0; member < setup_.members; ++member) {
+    if (machine(member).node != nullptr && machine(member).node->AcceptsCommands()) {
+      Crash(member, false);
+      timeline_.After(timeline_.Between(kNsPerMs, 500 * kNsPerMs),
+                      [this, member] { Start(member); });
+    }
+  }
+  timeline_.After(timeline_.Between(kNsPerMs, 4 * setup_.pace.max_fault_gap_ns),
+                  [this] { KeepKillingLeaders(); });
+}
+
+void SimulatedCluster::BlackOut(std::int64_t outage_ns) {
+  down_until_ns_ = timeline_.now_ns() + outage_ns;
+  for (std::int32_t member = 0; member < setup_.members; ++member) {
+    Crash(member, true);
+    timeline_.After(outage_ns, [this, member] { Start(member); });
+  }
 }
 
 void SimulatedCluster::Repair() {

@@ -40,6 +40,7 @@ struct ClusterSetup {
   // Which symbols belong to this cluster; null: all.
   std::shared_ptr<const PartitionState> map = nullptr;
   Pace pace = {};
+  FixBook* fix_book = nullptr;  // null: the nodes have no FIX port
 };
 
 class SimulatedCluster {
@@ -54,6 +55,7 @@ class SimulatedCluster {
   [[nodiscard]] const ClusterAddresses& addresses() const { return addresses_; }
   [[nodiscard]] LogChecker& log_checker() { return log_checker_; }
   [[nodiscard]] std::uint64_t crashes() const { return crashes_; }
+  [[nodiscard]] std::uint64_t leader_crashes() const { return leader_crashes_; }
 
   // Submits a command to the leader, as a gateway does, without waiting for a response. The command
   // is lost if there is no leader.
@@ -79,6 +81,10 @@ class SimulatedCluster {
   // Injects random faults until Repair is called.
   void BeginFaults();
   void Repair();
+  // Crashes the leader at random intervals until Repair is called.
+  void KeepKillingLeaders();
+  // All machines lose power, and stay down for this long. Call Repair only after that.
+  void BlackOut(std::int64_t outage_ns);
 
   // Whether every member has applied the whole log.
   [[nodiscard]] bool IsCaughtUp() const;
@@ -125,6 +131,8 @@ class SimulatedCluster {
   ClusterAddresses addresses_;
   std::vector<std::unique_ptr<Machine>> machines_;
   std::uint64_t crashes_ = 0;
+  std::uint64_t leader_crashes_ = 0;
+  std::int64_t down_until_ns_ = 0;
   bool is_repaired_ = false;
 };
 

@@ -143,8 +143,8 @@ void LogChecker::HandleEvent(std::span<const std::byte> event) {
   }
   books_.transfer_book.OnEvent(cluster_, event);
   positions_.OnEvent(event);
-  if (observer_ && has_command) {
-    observer_(messages_[header.commandIndex()], event);
+  for (const Observer& observer : observers_) {
+    observer(has_command ? messages_[header.commandIndex()] : std::span<const std::byte>(), event);
   }
   if (template_id == sbe::Trade::sbeTemplateId()) {
     ++trades_;

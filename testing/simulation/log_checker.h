@@ -47,10 +47,10 @@ class LogChecker {
   LogChecker(std::string cluster, Verdict& verdict, const Books& books)
       : cluster_(std::move(cluster)), verdict_(verdict), books_(books), positions_(verdict) {}
 
-  // `observer` gets each event that a command has caused, once.
+  // `observer` gets each event once. The command is empty if none has caused the event.
   using Observer =
       std::function<void(std::span<const std::byte> command, std::span<const std::byte> event)>;
-  void Observe(Observer observer) { observer_ = std::move(observer); }
+  void Observe(Observer observer) { observers_.push_back(std::move(observer)); }
 
   // A replica has executed the entry. `events`: the entry's events, without responses to queries.
   void OnEntry(Cursor& cursor, std::int64_t log_position, std::int64_t timestamp_ns,
@@ -115,7 +115,7 @@ class LogChecker {
   Verdict& verdict_;
   const Books books_;
   PositionBook positions_;
-  Observer observer_;
+  std::vector<Observer> observers_;
   std::vector<Entry> entries_;
   std::unordered_map<std::uint64_t, Account> accounts_;
   std::map<std::uint32_t, std::pair<std::uint32_t, std::uint32_t>> symbols_;  // base, quote

@@ -132,6 +132,18 @@ SimulatedNode::SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network
       listens_from_(sequencer_.appended_position()) {
   next_run_ns_.fill(INT64_MAX);
   partition_.Set(setup.map);
+  if (setup.fix_book != nullptr) {
+    fix_gateway_ = std::make_unique<SimulatedFixGateway>(
+        fix::NodeParts{.clock = log_clock_,
+                       .keys = setup.keys,
+                       .commands = commands_,
+                       .queries = queries_,
+                       .node = IdOf(setup.member),
+                       .cluster = &membership_,
+                       .partition = setup.map == nullptr ? nullptr : &partition_,
+                       .engine_position = [this] { return sequencer_.applied_position(); }},
+        events_.Attach(), *setup.fix_book, timeline, [this] { Wake(); });
+  }
   if (const Status recovered = sequencer_.Recover(*witness_); !recovered.ok()) {
     verdict.Fail(name_ + " cannot load its snapshot: " + recovered.message());
   }
@@ -168,6 +180,8 @@ bool SimulatedNode::HasWork(Thread thread) const {
       return gateway_.HasWork();
     case kRouter:
       return !router_reader_.Empty();
+    case kFixGateway:
+      return fix_gateway_ != nullptr && fix_gateway_->HasWork();
     case kThreads:
       break;
   }
@@ -216,7 +230,8 @@ std::int64_t SimulatedNode::RunOnce(Thread thread) {
                                     1'000);
     case kEngine:
       // In production, the engine blocks mid-entry until the ring has space.
-      if (std::max(gateway_reader_.LagBytes(), router_reader_.LagBytes()) < kMaxLagBytes) {
+      if (std::max(gateway_reader_.LagBytes(), router_reader_.LagBytes()) < kMaxLagBytes &&
+          (fix_gateway_ == nullptr || fix_gateway_->LagBytes() < kMaxLagBytes)) {
         engine_thread_.DoWork();
       }
       break;
@@ -227,6 +242,9 @@ std::int64_t SimulatedNode::RunOnce(Thread thread) {
       break;
     case kRouter:
       router_.DoWork();
+      break;
+    case kFixGateway:
+      fix_gateway_->DoWork();
       break;
     case kThreads:
       break;
@@ -243,6 +261,9 @@ void SimulatedNode::Tick() {
                     if (timeline_.now_ns() >= paused_until_ns_) {
                       ListenIfComplete();
                       gateway_.OnTick();
+                      if (fix_gateway_ != nullptr) {
+                        fix_gateway_->OnTick();
+                      }
                       // The engine thread checks whether a snapshot is due.
                       Schedule(kEngine, 0);
                       Wake();
@@ -263,6 +284,9 @@ void SimulatedNode::ListenIfComplete() {
       router_reader_.Empty() && gateway_reader_.Empty()) {
     listens_from_ = kListens;
     network_.Listen(address_, gateway_);
+    if (fix_gateway_ != nullptr) {
+      network_.Listen(FixAddress(address_), *fix_gateway_);
+    }
   }
 }
 

@@ -28,6 +28,7 @@
 #include "sequencer/log_clock.h"
 #include "sequencer/sequencer_thread.h"
 #include "sequencer/state_machine_driver.h"
+#include "testing/simulation/fix_gateway.h"
 #include "testing/simulation/gateway.h"
 #include "testing/simulation/log_checker.h"
 #include "testing/simulation/pace.h"
@@ -50,6 +51,7 @@ struct NodeSetup {
   std::string cluster;                        // the cluster's name
   std::shared_ptr<const PartitionState> map;  // null: all symbols belong to this cluster
   Pace pace = {};
+  FixBook* fix_book = nullptr;  // null: the node has no FIX port
 };
 
 class SimulatedNode {
@@ -83,7 +85,7 @@ class SimulatedNode {
   class Witness;
   static constexpr std::int64_t kListens = -1;
   static constexpr std::int64_t kAfterDoubt = -2;
-  enum Thread : std::size_t { kSequencer, kEngine, kGateway, kRouter, kThreads };
+  enum Thread : std::size_t { kSequencer, kEngine, kGateway, kRouter, kFixGateway, kThreads };
 
   [[nodiscard]] bool HasWork(Thread thread) const;
   // Schedules each thread that has work.
@@ -122,6 +124,7 @@ class SimulatedNode {
   EventsRouter router_;
   PartitionView partition_;
   SimulatedGateway gateway_;
+  std::unique_ptr<SimulatedFixGateway> fix_gateway_;  // may be null
   LogChecker::Cursor cursor_;
   std::int64_t listens_from_;  // a log position; kListens: listening; kAfterDoubt: not yet known
   std::int64_t paused_until_ns_ = 0;

@@ -2,11 +2,26 @@
 
 #include <cstddef>
 #include <span>
+#include <vector>
 
+#include "protocol/entry.h"
+#include "protocol/sessions.h"
 #include "testing/simulation/timeline.h"
 
 namespace lockstep::simulation {
 namespace {
+
+std::vector<std::byte> WithoutOrderNumbers(std::span<const std::byte> entry) {
+  std::vector<std::byte> copy(entry.begin(), entry.end());
+  EntryReader reader(copy);
+  for (auto command = reader.Next(); !command.empty(); command = reader.Next()) {
+    if (ReadMessageHeader(command).template_id == sbe::SessionStep::sbeTemplateId() &&
+        DecodeSessionStep(command).kind == StepKind::EXECUTE) {
+      Decode<sbe::SessionStep>(command).number(0);
+    }
+  }
+  return copy;
+}
 
 class FaultyEngine final : public StateMachine {
  public:
@@ -17,6 +32,10 @@ class FaultyEngine final : public StateMachine {
   }
   void Apply(std::int64_t position, std::int64_t timestamp_ns,
              std::span<const std::byte> entry) override {
+    if (planted_ == Planted::kCountsNoOrders) {
+      engine_.Apply(position, timestamp_ns, WithoutOrderNumbers(entry));
+      return;
+    }
     if (planted_ == Planted::kForgetsRequests) {
       // Engine time runs faster than real time, identically on each replica.
       constexpr std::int64_t kFaster = 1'200;
@@ -48,8 +67,9 @@ class FaultyEngine final : public StateMachine {
 
 std::unique_ptr<StateMachine> MakeFaulty(Planted planted, std::int32_t member,
                                          StateMachine& engine) {
-  const bool is_faulty =
-      planted == Planted::kForgetsRequests || (planted == Planted::kForgetsAnOrder && member == 1);
+  const bool is_faulty = planted == Planted::kForgetsRequests ||
+                         planted == Planted::kCountsNoOrders ||
+                         (planted == Planted::kForgetsAnOrder && member == 1);
   return is_faulty ? std::make_unique<FaultyEngine>(planted, engine) : nullptr;
 }
 

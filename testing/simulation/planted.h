@@ -22,6 +22,9 @@ enum class Planted : std::uint8_t {
   kLosesAPart,         // one open order does not arrive
   kLeavesRequests,     // the remembered requests stay behind
   kAssignsTooEarly,    // the map assigns the symbol before the target has opened it
+  // Faults of durable FIX sessions:
+  kSkipsResentFills,  // a resend covers fills with a SequenceReset
+  kCountsNoOrders,    // the engine executes an order without advancing the incoming number
   // Faults of the custody connectors:
   kSharesClaimant,     // both connectors claim under one name, and always pay
   kReleasesOnTimeout,  // a paid withdrawal is released if its confirmation gets no response

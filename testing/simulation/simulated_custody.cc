@@ -27,7 +27,11 @@ SimulatedCustody::SimulatedCustody(SimulatedCluster& cluster, std::uint64_t cust
       timeline_(timeline),
       planted_(planted),
       book_(verdict) {
-  cluster.log_checker().Observe([this](auto command, auto event) { OnEvent(command, event); });
+  cluster.log_checker().Observe([this](auto command, auto event) {
+    if (!command.empty()) {
+      OnEvent(command, event);
+    }
+  });
   RunOnce();
 }
 

@@ -10,6 +10,7 @@
 #include "protocol/order_attributes.h"
 #include "protocol/query_kind.h"
 #include "protocol/rules.h"
+#include "testing/simulation/fix_gateway.h"
 
 namespace lockstep::simulation {
 namespace {
@@ -35,6 +36,7 @@ SimulationRun::SimulationRun(const SimulationOptions& options)
       timeline_(options.seed),
       transfer_book_(verdict_),
       migrations_(verdict_, NameOf(0)),
+      fix_book_(verdict_, options.planted),
       network_(timeline_) {
   for (std::int32_t number = 0; number < options.clusters; ++number) {
     markets_.push_back(
@@ -46,7 +48,8 @@ SimulationRun::SimulationRun(const SimulationOptions& options)
                           .planted = options.planted,
                           .prints_events = options.prints_events,
                           .map = options.clusters > 1 ? MapFor(NameOf(number)) : nullptr,
-                          .pace = options.pace},
+                          .pace = options.pace,
+                          .fix_book = options.has_fix && number == 0 ? &fix_book_ : nullptr},
              keys_, timeline_, network_, verdict_,
              LogChecker::Books{.transfer_book = transfer_book_,
                                .migrations = migrations_,
@@ -67,6 +70,11 @@ SimulationRun::SimulationRun(const SimulationOptions& options)
     custody_ = std::make_unique<SimulatedCustody>(*markets_.front().cluster,
                                                   static_cast<std::uint64_t>(options.traders),
                                                   timeline_, verdict_, options.planted);
+  }
+  if (options.has_fix) {
+    AddFixTraders(markets_.front());
+    markets_.front().cluster->KeepKillingLeaders();
+    timeline_.After(options.duration_ns / 4, [this] { BeginOutage(); });
   }
   ScheduleAuctions();
   ScheduleProfileChanges();
@@ -127,6 +135,7 @@ SimulationReport SimulationRun::Run() {
     report.deleveragings += positions.CountOf(sbe::HoldingChange::DELEVERAGING);
     report.fundings += positions.CountOf(sbe::HoldingChange::FUNDING);
     report.crashes += market.cluster->crashes();
+    report.leader_crashes += market.cluster->leader_crashes();
     for (const auto& client : market.clients) {
       report.responses += client->answered();
       report.repeated += client->repeated();
@@ -137,6 +146,9 @@ SimulationReport SimulationRun::Run() {
     custody_->book().Reconcile(markets_.front().cluster->AnyEngine()->ReadBalanceSheet());
     report.payouts = custody_->book().payouts();
   }
+  for (const auto& trader : fix_traders_) {
+    report.fix.Add(trader->Totals());
+  }
   report.fault = verdict_.fault();
   return report;
 }
@@ -145,6 +157,9 @@ void SimulationRun::Repair() {
   is_repaired_ = true;
   if (custody_ != nullptr) {
     custody_->Finish();
+  }
+  for (const auto& trader : fix_traders_) {
+    trader->Finish();
   }
   for (const auto& migrator : migrators_) {
     migrator->Finish();
@@ -179,6 +194,11 @@ std::string SimulationRun::Missing() {
       if (!client->HasBooksOf(*market.cluster)) {
         return "the correct book at a subscriber of cluster " + name;
       }
+    }
+  }
+  for (const auto& trader : fix_traders_) {
+    if (std::string missing = trader->Missing(); !missing.empty()) {
+      return missing;
     }
   }
   return custody_ == nullptr ? std::string() : custody_->Missing();
@@ -232,6 +252,41 @@ void SimulationRun::AddClients(Market& market) {
                          return NextTraderRequest(market, client, commands);
                        }},
         timeline_, network_, log_checker, verdict_));
+  }
+}
+
+// They share their accounts with binary clients, so they also get reports of all other order types.
+void SimulationRun::AddFixTraders(Market& market) {
+  market.cluster->log_checker().Observe(
+      [this](auto command, auto event) { fix_book_.OnEvent(command, event); });
+  std::vector<std::string> addresses;
+  for (const MemberAddress& member : market.cluster->addresses().members()) {
+    addresses.push_back(FixAddress(member.SbeAddress()));
+  }
+  const auto add = [&](const std::string& name, std::uint64_t account, bool is_drop_copy) {
+    fix_traders_.push_back(std::make_unique<FixTrader>(
+        FixSetup{
+            .name = name,
+            .target = markets_.size() > 1 ? market.cluster->name() : "LOCKSTEP",
+            .credentials = AddKey(name, AccountId(account), kPermissionRead | kPermissionTrade),
+            .addresses = addresses,
+            .is_drop_copy = is_drop_copy,
+            .cancels_on_disconnect = account == 2,
+            .pace = options_.pace},
+        std::span(kNames).first(SymbolsOf(market)), fix_book_, timeline_, network_, verdict_));
+  };
+  add("TRADER1", 1, false);
+  add("TRADER2", 2, false);
+  add("RISK1", 1, true);
+}
+
+void SimulationRun::BeginOutage() {
+  if (options_.outage == Outage::kOfAllNodes) {
+    markets_.front().cluster->BlackOut(kOutageNs);
+  } else if (options_.outage == Outage::kOfFixClients) {
+    for (const auto& trader : fix_traders_) {
+      trader->Disconnect(kOutageNs);
+    }
   }
 }
 
@@ -314,7 +369,7 @@ std::span<const std::byte> SimulationRun::NextOperatorRequest(Market& market,
                             kSource, ++market.deposits);
   }
   // Later deposits are rare.
-  if (is_repaired_ || !timeline_.OneIn(3)) {
+  if (is_repaired_ || options_.outage == Outage::kOfAllNodes || !timeline_.OneIn(3)) {
     return {};
   }
   return commands.Deposit(1 + timeline_.Below(static_cast<std::uint64_t>(options_.traders)),
@@ -325,7 +380,7 @@ std::span<const std::byte> SimulationRun::NextOperatorRequest(Market& market,
 std::span<const std::byte> SimulationRun::NextTraderRequest(const Market& market,
                                                             const SimulatedClient& client,
                                                             CommandBuilder& commands) {
-  if (market.steps < StepsToOpen(market)) {
+  if (market.steps < StepsToOpen(market) || options_.outage == Outage::kOfAllNodes) {
     return {};
   }
   if (market.cluster->log_checker().positions().has_contract() && timeline_.OneIn(2)) {

@@ -18,6 +18,8 @@
 #include "testing/simulation/client.h"
 #include "testing/simulation/cluster.h"
 #include "testing/simulation/coordinator.h"
+#include "testing/simulation/fix_book.h"
+#include "testing/simulation/fix_trader.h"
 #include "testing/simulation/migration_book.h"
 #include "testing/simulation/network.h"
 #include "testing/simulation/pace.h"
@@ -31,6 +33,14 @@
 
 namespace lockstep::simulation {
 
+// An outage begins after a quarter of the run, and must end before the run does.
+inline constexpr std::int64_t kOutageNs = 300 * kNsPerSecond;
+enum class Outage : std::uint8_t {
+  kNone,
+  kOfFixClients,  // the other clients keep trading
+  kOfAllNodes,    // only FIX clients trade, because a binary client's retry is safe for just 120 s
+};
+
 struct SimulationOptions {
   std::uint64_t seed = 1;
   // How long faults are injected, in virtual time. After that, the clusters must recover.
@@ -41,6 +51,8 @@ struct SimulationOptions {
   std::int32_t traders = 4;   // per cluster; all clusters use the same account ids
   bool has_contract = false;  // a perpetual contract, on the last cluster
   bool has_custody = false;   // deposits and withdrawals, on the first cluster
+  bool has_fix = false;       // durable FIX sessions and more leader crashes, on the first cluster
+  Outage outage = Outage::kNone;  // requires has_fix
   bool loses_disks = false;
   Planted planted = Planted::kNothing;
   bool prints_events = false;  // on stderr
@@ -62,7 +74,9 @@ struct SimulationReport {
   std::uint64_t repeated = 0;
   std::uint64_t sent_again = 0;
   std::uint64_t crashes = 0;
+  std::uint64_t leader_crashes = 0;
   std::uint64_t events = 0;
+  FixTotals fix = {};
 };
 
 class SimulationRun {
@@ -83,6 +97,8 @@ class SimulationRun {
   };
 
   void AddClients(Market& market);
+  void AddFixTraders(Market& market);
+  void BeginOutage();
   [[nodiscard]] Credentials AddKey(const std::string& name, AccountId account,
                                    std::uint32_t permissions);
   [[nodiscard]] std::size_t AssetsOf(const Market& market) const;
@@ -114,11 +130,13 @@ class SimulationRun {
   TransferBook transfer_book_;
   MigrationBook migrations_;
   RequestBook requests_;
+  FixBook fix_book_;
   Network network_;
   KeyTable keys_;
   std::vector<Market> markets_;
   std::vector<std::unique_ptr<SimulatedCoordinator>> coordinators_;
   std::vector<std::unique_ptr<SymbolMigrator>> migrators_;
+  std::vector<std::unique_ptr<FixTrader>> fix_traders_;
   std::unique_ptr<PerpetualMarket> perpetual_;  // null: no contract
   std::unique_ptr<SimulatedCustody> custody_;   // null: no custody
   std::uint64_t epoch_ = 0;                     // of the last map

@@ -32,7 +32,8 @@ constexpr std::uint64_t kFixedSeeds = 128;
 
 std::string HowToRepeat(std::uint64_t seed) {
   return "repeat: LOCKSTEP_SEED=" + std::to_string(seed) +
-         " build/release/simulation_test --gtest_filter=Simulation.RandomRuns\n";
+         " build/release/simulation_test --gtest_filter=Simulation." +
+         testing::UnitTest::GetInstance()->current_test_info()->name() + "\n";
 }
 
 // The command that reproduces the run, printed even if an assertion aborts the process.
@@ -92,24 +93,30 @@ SimulationOptions OptionsForSeed(std::uint64_t seed) {
   return options;
 }
 
-TEST(Simulation, RandomRuns) {
-  const std::uint64_t one = NumberFrom("LOCKSTEP_SEED", 0);
-  std::uint64_t first = 1;
-  std::uint64_t wanted = kFixedSeeds;
-  if (one != 0) {
-    first = one;
-    wanted = 1;
-  } else if (const std::uint64_t new_seeds = NumberFrom("LOCKSTEP_SEEDS", 0); new_seeds != 0) {
-    first += std::random_device()();
-    wanted = new_seeds;
+struct Seeds {
+  std::uint64_t first;
+  std::uint64_t count;
+  bool prints_events = false;
+};
+
+// The seeds from 1 to `fixed`, unless the environment asks for others.
+Seeds ChosenSeeds(std::uint64_t fixed) {
+  if (const std::uint64_t one = NumberFrom("LOCKSTEP_SEED", 0); one != 0) {
+    return {one, 1, true};
   }
+  const std::uint64_t count = NumberFrom("LOCKSTEP_SEEDS", 0);
+  return count == 0 ? Seeds{1, fixed} : Seeds{std::uint64_t{1} + std::random_device()(), count};
+}
+
+TEST(Simulation, RandomRuns) {
+  const auto [first, wanted, prints_events] = ChosenSeeds(kFixedSeeds);
   SimulationReport all;
   const auto began = Clock::now();
   std::uint64_t count = 0;
   for (; count < wanted; ++count) {
     const std::uint64_t seed = first + count;
     SimulationOptions options = OptionsForSeed(seed);
-    options.prints_events = one != 0;
+    options.prints_events = prints_events;
     const SimulationReport report = RunSimulation(options);
     ASSERT_EQ(report.fault, "") << "at " << static_cast<double>(report.ended_ns) / 1e9 << " s\n"
                                 << HowToRepeat(seed);
@@ -141,6 +148,58 @@ TEST(Simulation, RandomRuns) {
   EXPECT_TRUE(count < 16 || all.payouts > 0);
 }
 
+SimulationOptions FixOptionsForSeed(std::uint64_t seed) {
+  SimulationOptions options = {.seed = seed, .has_fix = true};
+  switch (seed % 8) {
+    case 0:
+    case 4:
+      options.duration_ns = 2 * kOutageNs;
+      options.pace = kQuiet;
+      options.outage = seed % 8 == 0 ? Outage::kOfFixClients : Outage::kOfAllNodes;
+      break;
+    case 1:
+    case 5:
+      options.has_contract = true;
+      break;
+    case 2:
+      options.clusters = 2;
+      break;
+    case 3:
+      options.loses_disks = true;
+      options.has_custody = true;
+      break;
+    default:
+      break;
+  }
+  return options;
+}
+
+TEST(Simulation, FixSessionsLoseNothing) {
+  const Seeds seeds = ChosenSeeds(kFixedSeeds / 8);
+  FixTotals all;
+  std::uint64_t leader_crashes = 0;
+  for (std::uint64_t seed = seeds.first; seed < seeds.first + seeds.count; ++seed) {
+    SimulationOptions options = FixOptionsForSeed(seed);
+    options.prints_events = seeds.prints_events;
+    const SimulationReport report = RunSimulation(options);
+    EXPECT_EQ(report.fault, "") << "at " << report.ended_ns / kNsPerMs << " ms\n"
+                                << HowToRepeat(seed);
+    all.Add(report.fix);
+    leader_crashes += report.leader_crashes;
+  }
+  std::printf(
+      "%lu leader crashes, %lu logons, %lu requests (%lu stale), %lu messages, %lu fills resent, "
+      "%lu forced fills\n",
+      leader_crashes, all.logons, all.requests, all.stale_requests, all.messages, all.resent_fills,
+      all.forced_fills);
+  if (seeds.count >= 16) {
+    EXPECT_GE(leader_crashes, 100U);
+    EXPECT_GT(all.stale_requests, 0U);
+    EXPECT_GT(all.resent_fills, 0U);
+    EXPECT_GT(all.forced_fills, 0U);
+  }
+}
+
 // That entry produces more than half a megabyte of events.
 TEST(Simulation, AnAuctionEndsWithAThousandTrades) {
   EXPECT_EQ(RunSimulation(OptionsForSeed(1'604'370'338)).fault, "");
@@ -158,8 +217,11 @@ TEST(Simulation, AContractRunsThroughAFunding) {
 }
 
 TEST(Simulation, ASeedIsDeterministic) {
-  const SimulationOptions options = {
-      .seed = 4'711, .duration_ns = 5'000'000'000, .clusters = 2, .has_custody = true};
+  const SimulationOptions options = {.seed = 4'711,
+                                     .duration_ns = 5'000'000'000,
+                                     .clusters = 2,
+                                     .has_custody = true,
+                                     .has_fix = true};
   const SimulationReport first = RunSimulation(options);
   const SimulationReport second = RunSimulation(options);
   EXPECT_EQ(first.hash, second.hash);
@@ -175,6 +237,8 @@ std::string FaultFoundWith(Planted planted, std::int32_t clusters = 1) {
             RunSimulation({.seed = seed,
                            .clusters = clusters,
                            .has_custody = planted >= Planted::kSharesClaimant,
+                           .has_fix = planted == Planted::kSkipsResentFills ||
+                                      planted == Planted::kCountsNoOrders,
                            .loses_disks = planted == Planted::kTrustsEmptyDisk,
                            .planted = planted});
         !report.fault.empty()) {
@@ -218,6 +282,14 @@ TEST(Simulation, FindsThatRequestsStayBehind) {
 TEST(Simulation, FindsThatTheMapAssignsTheTargetTooEarly) {
   EXPECT_THAT(FaultFoundWith(Planted::kAssignsTooEarly, 2),
               testing::HasSubstr("which does not trade it"));
+}
+
+TEST(Simulation, FindsAFillThatAResendSkips) {
+  EXPECT_THAT(FaultFoundWith(Planted::kSkipsResentFills), testing::HasSubstr("where the log has"));
+}
+
+TEST(Simulation, FindsAFixOrderExecutedTwice) {
+  EXPECT_THAT(FaultFoundWith(Planted::kCountsNoOrders), testing::HasSubstr("a second response"));
 }
 
 TEST(Simulation, FindsAWithdrawalPaidTwice) {
