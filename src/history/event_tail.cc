@@ -11,6 +11,7 @@
 #include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 #include "lockstep_sbe/AssetDefinition.h"
+#include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/ExecutionReport.h"
@@ -21,6 +22,7 @@
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/Posting.h"
 #include "lockstep_sbe/RulesActivated.h"
+#include "lockstep_sbe/SessionEvent.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/SymbolPart.h"
 #include "lockstep_sbe/Trade.h"
@@ -151,6 +153,11 @@ void EventTail::OnEvent(std::span<const std::byte> event) {
     case sbe::MarkPrice::sbeTemplateId():
     case sbe::Posting::sbeTemplateId():
       break;
+    case sbe::BalanceUpdate::sbeTemplateId():
+      if (Decode<sbe::BalanceUpdate>(event).reply().privateSequence() == 0) {
+        return;
+      }
+      break;
     case sbe::PaymentReport::sbeTemplateId():
       if (Decode<sbe::PaymentReport>(event).isRepeat() != 0) {
         return;
@@ -173,6 +180,7 @@ void EventTail::OnEvent(std::span<const std::byte> event) {
     case sbe::SymbolDefinition::sbeTemplateId():
     case sbe::ContractDefinition::sbeTemplateId():
     case sbe::RulesActivated::sbeTemplateId():
+    case sbe::SessionEvent::sbeTemplateId():
       Forward(event);
       return;
     default:

@@ -5,6 +5,7 @@
 // and mark price events, postings, payments, BatchEnds, and migration events. Such events up to
 // `start_position` are skipped. Definitions and RulesActivated pass at any log position: the ledger
 // needs them all, and the definitions of an image show that a snapshot was loaded.
+// For durable sessions, sequenced BalanceUpdates pass too, and SessionEvents at any log position.
 // Threads: runs its own thread. The owner calls Start, Recovered and Stop; any thread may call the
 // other methods.
 #pragma once

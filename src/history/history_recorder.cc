@@ -2,6 +2,9 @@
 
 #include <cstdio>
 
+#include "base/limits.h"
+#include "history/store/keys.h"
+
 namespace lockstep {
 namespace {
 
@@ -59,6 +62,24 @@ void HistoryRecorder::Ask(std::int64_t log_position,
                           std::function<void(const HistoryView&)> query) {
   tail_.Hurry(log_position);
   writer_.Ask(log_position, std::move(query));
+}
+
+void HistoryRecorder::ReadSessionWindow(std::int64_t log_position, const SessionWindowQuery& query,
+                                        WindowHandler done) {
+  tail_.Hurry(log_position);
+  writer_.ReadSessionWindow(log_position, query, std::move(done));
+}
+
+void HistoryRecorder::WasClientIdUsed(std::int64_t log_position, AccountId account, SymbolId symbol,
+                                      std::string_view client_order_id,
+                                      std::function<void(Result<bool>)> done) {
+  // No order has an overlong id, and the empty id has no row.
+  const bool fits = client_order_id.size() <= limits::kMaxClientOrderIdBytes;
+  const HistoryKey key = HistoryKey::OfClientId(account, symbol, fits ? client_order_id : "");
+  Ask(log_position, [this, key, done = std::move(done)](const HistoryView& view) {
+    std::string value;
+    done(view.status().ok() ? store_->Get(key, value) : std::unexpected(view.status()));
+  });
 }
 
 void HistoryRecorder::QueryMarket(

@@ -31,6 +31,7 @@
 #include "base/status.h"
 #include "base/threads/event_ring.h"
 #include "history/api/history.h"
+#include "history/api/session_messages.h"
 #include "history/backlog.h"
 #include "history/event_tail.h"
 #include "history/history_writer.h"
@@ -58,7 +59,7 @@ struct HistoryOptions {
   HistoryWriter::WarningHandler warn;
 };
 
-class HistoryRecorder final : public History {
+class HistoryRecorder final : public History, public SessionHistory {
  public:
   // The recorder's state for metrics. The fields are not read atomically as a group.
   struct Summary {
@@ -99,6 +100,11 @@ class HistoryRecorder final : public History {
   // Stop runs all pending queries, with status kUnavailable if their log position was not reached.
   // Queries after Stop run the same way, on the caller's thread.
   void Ask(std::int64_t log_position, std::function<void(const HistoryView&)> query) override;
+  void ReadSessionWindow(std::int64_t log_position, const SessionWindowQuery& query,
+                         WindowHandler done) override;
+  void WasClientIdUsed(std::int64_t log_position, AccountId account, SymbolId symbol,
+                       std::string_view client_order_id,
+                       std::function<void(Result<bool>)> done) override;
 
   // Exports the rows of a migrating symbol: see HistoryWriter::QueryRows.
   void QueryRows(std::int64_t log_position, SymbolId symbol, ExportCursor after,

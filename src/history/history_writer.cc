@@ -10,6 +10,7 @@
 #include "base/time_units.h"
 #include "history/store/store_view.h"
 #include "history/stored_books.h"
+#include "history/stored_sessions.h"
 
 namespace lockstep {
 namespace {
@@ -78,6 +79,14 @@ void HistoryWriter::QueryRows(std::int64_t log_position, SymbolId symbol, Export
         done(view.status().ok() ? row_writer_.ExportRows(symbol, after)
                                 : std::unexpected(view.status()));
       });
+}
+
+void HistoryWriter::ReadSessionWindow(std::int64_t log_position, const SessionWindowQuery& query,
+                                      SessionHistory::WindowHandler done) {
+  Ask(log_position, [this, query, done = std::move(done)](const HistoryView& view) {
+    done(view.status().ok() ? ReadStoredWindow(store_, query, row_writer_.folded_ns())
+                            : std::unexpected(view.status()));
+  });
 }
 
 void HistoryWriter::NotifyPushed() {

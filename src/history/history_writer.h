@@ -33,6 +33,7 @@
 #include "base/status.h"
 #include "base/threads/waker.h"
 #include "history/api/history.h"
+#include "history/api/session_messages.h"
 #include "history/backlog.h"
 #include "history/completeness.h"
 #include "history/history_trail.h"
@@ -70,6 +71,9 @@ class HistoryWriter {
   // thread, or on the caller's thread after Stop.
   void QueryRows(std::int64_t log_position, SymbolId symbol, ExportCursor after,
                  std::function<void(Result<HistoryPage>)> done);
+  // See SessionHistory::ReadSessionWindow.
+  void ReadSessionWindow(std::int64_t log_position, const SessionWindowQuery& query,
+                         SessionHistory::WindowHandler done);
   // Signals that the backlog has more events.
   void NotifyPushed();
   // Records that this process has lost the events that follow the backlog.

@@ -6,6 +6,7 @@
 #include "history/folds/report_fields.h"
 #include "history/store/history_records.h"
 #include "history/store/keys.h"
+#include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
@@ -15,6 +16,7 @@
 #include "lockstep_sbe/PaymentReport.h"
 #include "lockstep_sbe/Posting.h"
 #include "lockstep_sbe/RulesActivated.h"
+#include "lockstep_sbe/SessionEvent.h"
 #include "lockstep_sbe/SymbolPart.h"
 #include "lockstep_sbe/Trade.h"
 #include "lockstep_sbe/TransferReport.h"
@@ -130,7 +132,16 @@ Status RowWriter::OnEvent(std::span<const std::byte> event) {
       return Status::Ok();
     case sbe::ExecutionReport::sbeTemplateId():
       in_entry_ = true;
-      return OnReport(event);
+      LOCKSTEP_RETURN_IF_ERROR(OnReport(event));
+      sessions_.OnAccountEvent(event, rows_);
+      return Status::Ok();
+    case sbe::BalanceUpdate::sbeTemplateId():
+      in_entry_ = true;
+      sessions_.OnAccountEvent(event, rows_);
+      return Status::Ok();
+    case sbe::SessionEvent::sbeTemplateId():
+      in_entry_ = sessions_.OnSessionEvent(event, folded_position_, rows_) || in_entry_;
+      return Status::Ok();
     case sbe::HoldingUpdate::sbeTemplateId():
       in_entry_ = true;
       contracts_.OnPositionUpdate(event, rows_);
@@ -293,7 +304,7 @@ Status RowWriter::WritePending() {
   batch_finished_ = false;
   is_open_ahead_ = false;
   stored_position_ = folded_position_;
-  return retention_.Advance(folded_ns_, open_);
+  return retention_.Advance(folded_ns_, open_, sessions_.has_sessions());
 }
 
 }  // namespace lockstep

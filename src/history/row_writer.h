@@ -25,6 +25,7 @@
 #include "history/folds/ledger_fold.h"
 #include "history/folds/modification_fold.h"
 #include "history/folds/order_fold.h"
+#include "history/folds/session_fold.h"
 #include "history/folds/trade_fold.h"
 #include "history/store/open_order_index.h"
 #include "history/store/retention.h"
@@ -81,6 +82,7 @@ class RowWriter {
   [[nodiscard]] bool HasMigration() const { return exports_.Any() || imports_.Any(); }
   // The log position of the newest entry in the batch, or in the store if there is no batch.
   [[nodiscard]] std::int64_t folded_position() const { return folded_position_; }
+  [[nodiscard]] std::int64_t folded_ns() const { return folded_ns_; }
   [[nodiscard]] bool in_entry() const { return in_entry_; }
   [[nodiscard]] bool batch_finished() const { return batch_finished_; }
   [[nodiscard]] bool is_open_ahead() const { return is_open_ahead_; }
@@ -114,6 +116,7 @@ class RowWriter {
   ContractFold contracts_;
   ModificationFold modifications_;
   LedgerFold ledger_;
+  SessionFold sessions_;
   Retention retention_;
   SymbolImport imports_;
   SymbolExport exports_;

@@ -90,7 +90,8 @@ void NaiveHistory::Apply(std::span<const std::byte> event) {
     preventions_[key].push_back(prevention);
     preventions_[{order.account, order.symbol, prevention.counter_order_id}].push_back(prevention);
   }
-  if (report.endReason() == sbe::EndReason::AMEND) {
+  // An order from a loaded snapshot has no earlier report.
+  if (report.endReason() == sbe::EndReason::AMEND && orders_.contains(key)) {
     const StoredOrder& before = orders_.at(key);
     amendments_[key].push_back({.execution_id = report.executionId(),
                                 .old_client_order_id = before.client_order_id.empty()

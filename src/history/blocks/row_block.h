@@ -19,8 +19,9 @@ namespace lockstep {
 
 // Where the row with this key belongs among the blocks. Also converts a key prefix.
 [[nodiscard]] std::string BlockKeyOf(std::string_view row_key);
+// Includes the tables after 'z', whose blocks have the characters after 'Z'.
 [[nodiscard]] constexpr bool IsBlockKey(std::string_view key) {
-  return key.front() >= 'A' && key.front() <= 'Z';
+  return key.front() >= 'A' && key.front() < 'a';
 }
 
 // The letter of the table to which a row or a block belongs.

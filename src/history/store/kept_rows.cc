@@ -2,12 +2,17 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <span>
 #include <string>
 
+#include "base/time_units.h"
 #include "history/blocks/row_block.h"
 #include "history/store/history_records.h"
 #include "history/store/keys.h"
+#include "lockstep_sbe/EventHeader.h"
 #include "protocol/candle.h"
+#include "protocol/entry.h"
+#include "protocol/sessions.h"
 
 namespace lockstep {
 namespace {
@@ -84,24 +89,32 @@ std::int64_t TimeOfRow(HistoryTable table, std::string_view value) {
   }
 }
 
+constexpr bool HasEventRows(HistoryTable table) {
+  return table == HistoryTable::kAccountEvents || table == HistoryTable::kSessionEvents;
+}
+
 // The filter for one compaction.
 class RetentionFilter final : public rocksdb::CompactionFilter {
  public:
-  explicit RetentionFilter(std::shared_ptr<const KeptRows> kept) : kept_(std::move(kept)) {}
+  // If `kept` is null, only event rows expire.
+  RetentionFilter(std::shared_ptr<const KeptRows> kept, std::int64_t events_since_ns)
+      : kept_(std::move(kept)), events_since_ns_(events_since_ns) {}
 
   [[nodiscard]] const char* Name() const override { return "lockstep.KeptRows"; }
   // Returns true to remove the row. A block keeps its key when it loses some of its rows.
   bool Filter(int /*level*/, const rocksdb::Slice& key, const rocksdb::Slice& value,
               std::string* new_value, bool* value_changed) const override {
+    if (kept_ == nullptr &&
+        !HasEventRows(static_cast<HistoryTable>(TableLetterOf(key.ToStringView())))) {
+      return false;
+    }
     if (!IsBlockKey(key.ToStringView())) {
-      return !kept_->Contains(key.ToStringView(), value.ToStringView());
+      return !IsKept(key.ToStringView(), value.ToStringView());
     }
     if (!block_.Unpack(value.ToStringView()).ok()) {
       return false;  // a query reports it
     }
-    const auto is_kept = [this](const RowBlock::Row& row) {
-      return kept_->Contains(row.key, row.value);
-    };
+    const auto is_kept = [this](const RowBlock::Row& row) { return IsKept(row.key, row.value); };
     if (std::ranges::all_of(block_.rows(), is_kept)) {
       return false;
     }
@@ -119,13 +132,35 @@ class RetentionFilter final : public rocksdb::CompactionFilter {
   }
 
  private:
+  [[nodiscard]] bool IsKept(std::string_view key, std::string_view value) const {
+    if (!HasEventRows(static_cast<HistoryTable>(key.front()))) {
+      return kept_ == nullptr || kept_->Contains(key, value);
+    }
+    const auto stamp = StampOfEventRow(value);
+    return !stamp || stamp->time_ns >= events_since_ns_;
+  }
+
   const std::shared_ptr<const KeptRows> kept_;
+  const std::int64_t events_since_ns_;
   // RocksDB uses a filter from a factory on one thread only.
   mutable RowBlock block_;
   mutable BlockBuilder rest_;
 };
 
 }  // namespace
+
+const std::int64_t kEventRowKeepNs = (kSessionRetentionSeconds + 3'600) * kNsPerSecond;
+
+std::optional<EventStamp> StampOfEventRow(std::string_view value) {
+  const auto event = std::as_bytes(std::span(value));
+  if (event.size() < kMessageHeaderBytes + sbe::EventHeader::encodedLength() ||
+      event.size() < kMessageHeaderBytes + ReadMessageHeader(event).block_length) {
+    return std::nullopt;
+  }
+  // All events begin with the EventHeader, so any event's codec can read it.
+  auto any = Decode<sbe::SessionEvent>(event);
+  return EventStamp{.log_position = any.header().position(), .time_ns = any.header().timestampNs()};
+}
 
 bool KeptRows::Contains(std::string_view key, std::string_view value) const {
   const auto table = static_cast<HistoryTable>(key.front());
@@ -165,7 +200,7 @@ void KeptRowsFilter::Publish(KeptRows kept) {
 std::unique_ptr<rocksdb::CompactionFilter> KeptRowsFilter::CreateCompactionFilter(
     const rocksdb::CompactionFilter::Context& /*context*/) {
   const std::lock_guard lock(mutex_);
-  return kept_ == nullptr ? nullptr : std::make_unique<RetentionFilter>(kept_);
+  return std::make_unique<RetentionFilter>(kept_, events_since_ns_.load());
 }
 
 }  // namespace lockstep

@@ -8,9 +8,11 @@
 
 #include <rocksdb/compaction_filter.h>
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -19,6 +21,18 @@
 #include "history/api/history.h"
 
 namespace lockstep {
+
+// Event rows are the two tables of durable sessions, whose values are whole SBE events. No setting
+// changes their retention. The extra hour lets a session that returns late finish its resend.
+extern const std::int64_t kEventRowKeepNs;
+
+struct EventStamp {
+  std::int64_t log_position = 0;
+  std::int64_t time_ns = 0;
+};
+
+// Empty if the value is too short for its event.
+[[nodiscard]] std::optional<EventStamp> StampOfEventRow(std::string_view value);
 
 struct NewestTrade {
   SymbolId symbol;
@@ -39,6 +53,8 @@ class KeptRowsFilter final : public rocksdb::CompactionFilterFactory {
  public:
   // Until the first call, all rows are kept.
   void Publish(KeptRows kept);
+  // Event rows ignore KeptRows, and are removed if they are older than `since_ns`.
+  void KeepEventRows(std::int64_t since_ns) { events_since_ns_ = since_ns; }
 
   [[nodiscard]] const char* Name() const override { return "lockstep.KeptRows"; }
   std::unique_ptr<rocksdb::CompactionFilter> CreateCompactionFilter(
@@ -47,6 +63,7 @@ class KeptRowsFilter final : public rocksdb::CompactionFilterFactory {
  private:
   std::mutex mutex_;  // guards kept_
   std::shared_ptr<const KeptRows> kept_;
+  std::atomic<std::int64_t> events_since_ns_{0};
 };
 
 }  // namespace lockstep

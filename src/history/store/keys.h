@@ -55,6 +55,8 @@ enum class HistoryTable : char {
   kLedger = 'z',               // account, then time, log position and index of the last row
   kBookTotals = '{',           // asset, book, start of the minute
   kPayments = '|',             // owner, kind, creation time, id, command index
+  kAccountEvents = '}',        // account, private sequence
+  kSessionEvents = '~',        // stream, outgoing number
 };
 
 // Whether the table's rows may be in blocks (row_block.h).
@@ -67,6 +69,8 @@ enum class HistoryTable : char {
     case HistoryTable::kContractOrders:
     case HistoryTable::kOrders:
     case HistoryTable::kTrades:
+    case HistoryTable::kAccountEvents:
+    case HistoryTable::kSessionEvents:
       return true;
     default:
       return false;
@@ -83,6 +87,8 @@ enum class HistoryTable : char {
     case HistoryTable::kPayments:
       return 1;
     case HistoryTable::kLedger:
+    case HistoryTable::kAccountEvents:
+    case HistoryTable::kSessionEvents:
       return 1 + 8;
     case HistoryTable::kAggregateTrades:
     case HistoryTable::kCandles:

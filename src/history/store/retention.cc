@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "history/store/kept_rows.h"
 #include "history/store/stored_market.h"
 
 namespace lockstep {
@@ -14,6 +15,14 @@ constexpr std::int64_t kSteps = 16;
 constexpr std::int64_t kMaxStepNs = 3'600 * kNsPerSecond;
 
 }  // namespace
+
+Status Retention::Advance(std::int64_t now_ns, const OpenOrderIndex& open, bool has_sessions) {
+  store_.KeepEventRows(now_ns - kEventRowKeepNs);
+  if (has_sessions) {
+    LOCKSTEP_RETURN_IF_ERROR(store_.RewriteFilesEvery(kEventRowKeepNs / kNsPerSecond));
+  }
+  return keep_ns_ == 0 || now_ns < next_ns_ ? Status::Ok() : Publish(now_ns, open);
+}
 
 Status Retention::Publish(std::int64_t now_ns, const OpenOrderIndex& open) {
   auto trades = FindNewestTrades(store_);

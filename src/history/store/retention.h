@@ -15,15 +15,13 @@ namespace lockstep {
 
 class Retention {
  public:
-  // A `keep_seconds` of 0 keeps rows forever.
+  // A `keep_seconds` of 0 keeps rows forever, except for event rows (kept_rows.h).
   Retention(HistoryStore& store, std::int64_t keep_seconds)
       : store_(store), keep_ns_(keep_seconds * kNsPerSecond) {}
 
   // Call after each write. `now_ns` is the engine time of the newest stored entry, and `open` holds
-  // the store's open orders.
-  [[nodiscard]] Status Advance(std::int64_t now_ns, const OpenOrderIndex& open) {
-    return keep_ns_ == 0 || now_ns < next_ns_ ? Status::Ok() : Publish(now_ns, open);
-  }
+  // the store's open orders. `has_sessions`: a durable session exists, so event rows accumulate.
+  [[nodiscard]] Status Advance(std::int64_t now_ns, const OpenOrderIndex& open, bool has_sessions);
 
  private:
   [[nodiscard]] Status Publish(std::int64_t now_ns, const OpenOrderIndex& open);

@@ -183,7 +183,7 @@ Status FromRocksDb(const rocksdb::Status& status) {
 
 HistoryStore::HistoryStore(std::string directory, std::int64_t keep_seconds)
     : directory_(std::move(directory)),
-      keep_seconds_(keep_seconds),
+      rewrite_seconds_(keep_seconds == 0 ? 0 : std::max<std::int64_t>(keep_seconds / kRewrites, 1)),
       write_error_(std::make_shared<FirstError>()),
       damage_(std::make_shared<FirstError>()) {}
 
@@ -201,12 +201,9 @@ Status HistoryStore::OpenDatabase(bool create_if_missing) {
   rocksdb::Options options = StoreOptions();
   options.create_if_missing = create_if_missing;
   options.listeners.push_back(write_error_);
-  if (keep_seconds_ != 0) {
-    options.compaction_filter_factory = filter_;
-    // Files of old rows are never compacted with new ones, so nothing else would rewrite them.
-    options.periodic_compaction_seconds =
-        static_cast<std::uint64_t>(std::max<std::int64_t>(keep_seconds_ / kRewrites, 1));
-  }
+  options.compaction_filter_factory = filter_;
+  // Files of old rows are never compacted with new ones, so nothing else would rewrite them.
+  options.periodic_compaction_seconds = static_cast<std::uint64_t>(rewrite_seconds_);
   // RocksDB's threads keep the normal priority. Without idle cores, low-priority compactions would
   // never finish. RocksDB would then stall writes, which throttles the exchange.
   const rocksdb::Status status = OpenRocksDb(
@@ -222,6 +219,15 @@ Status HistoryStore::OpenDatabase(bool create_if_missing) {
             directory_ + ": another process uses this directory (" + text + ")"};
   }
   return {FromRocksDb(status).code(), directory_ + ": " + text};
+}
+
+Status HistoryStore::RewriteFilesEvery(std::int64_t seconds) {
+  if (rewrite_seconds_ != 0 && rewrite_seconds_ <= seconds) {
+    return Status::Ok();
+  }
+  LOCKSTEP_RETURN_IF_ERROR(Problem());
+  rewrite_seconds_ = seconds;
+  return TrackWrite(db_->SetOptions({{"periodic_compaction_seconds", std::to_string(seconds)}}));
 }
 
 Status HistoryStore::CheckDiskSpace() const {

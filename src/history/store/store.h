@@ -49,6 +49,10 @@ class HistoryStore {
   [[nodiscard]] Status Sync();
   // Sets the retention rules from now on. Requires a retention period.
   void Keep(KeptRows kept) { filter_->Publish(std::move(kept)); }
+  void KeepEventRows(std::int64_t since_ns) { filter_->KeepEventRows(since_ns); }
+  // Makes RocksDB rewrite each file at least this often, which removes the file's expired rows. Does
+  // nothing if that is already the case.
+  [[nodiscard]] Status RewriteFilesEvery(std::int64_t seconds);
   // Creates `directory`, which must not exist, as a separate database with everything written so
   // far. Files are shared if the file system supports it. May overlap any other call. Returns
   // kUnavailable while Problem() is an error.
@@ -83,7 +87,7 @@ class HistoryStore {
   [[nodiscard]] Status TrackWrite(const rocksdb::Status& status) const;
 
   const std::string directory_;
-  const std::int64_t keep_seconds_;
+  std::int64_t rewrite_seconds_;  // 0: files are not rewritten because of their age
   // RocksDB's threads use these too.
   std::shared_ptr<FirstError> write_error_;
   std::shared_ptr<FirstError> damage_;  // errors seen by reads
