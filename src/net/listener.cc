@@ -75,7 +75,15 @@ Result<std::unique_ptr<Listener>> Listener::Open(ListenerOptions options, IoThre
   }
   std::unique_ptr<Listener> listener(
       new Listener(std::move(options), loop, counters, std::move(on_accept)));
-  LOCKSTEP_RETURN_IF_ERROR(listener->Bind());
+  LOCKSTEP_RETURN_IF_ERROR(listener->Bind(listener->options_.port));
+  const int fd = listener->socket_.get();
+  sockaddr_storage bound{};
+  socklen_t length = sizeof(bound);
+  if ((!listener->options_.starts_suspended && listen(fd, kBacklog) != 0) ||
+      getsockname(fd, reinterpret_cast<sockaddr*>(&bound), &length) != 0) {
+    return std::unexpected(listener->ListenError());
+  }
+  listener->port_ = PortOf(bound);
   if (certificate != nullptr) {
     listener->handshaker_ = std::make_unique<TlsHandshaker>(
         std::move(certificate), listener->options_.handshaker, counters,
@@ -104,8 +112,8 @@ Listener::~Listener() {
   }
 }
 
-Status Listener::Bind() {
-  const FoundAddress address = ParseNumeric(options_.address, options_.port);
+Status Listener::Bind(std::uint16_t port) {
+  const FoundAddress address = ParseNumeric(options_.address, port);
   if (address == nullptr) {
     return {StatusCode::kInvalidArgument, "'" + options_.address + "' is not a numeric address"};
   }
@@ -118,22 +126,30 @@ Status Listener::Bind() {
     // The system's default may exclude IPv4 clients.
     setsockopt(fd, IPPROTO_IPV6, IPV6_V6ONLY, &kOff, sizeof(kOff));
   }
-  sockaddr_storage bound{};
-  socklen_t length = sizeof(bound);
   if (fd < 0 || setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &kOn, sizeof(kOn)) != 0 ||
-      bind(fd, address->ai_addr, address->ai_addrlen) != 0 || listen(fd, kBacklog) != 0 ||
-      getsockname(fd, reinterpret_cast<sockaddr*>(&bound), &length) != 0) {
-    return {StatusCode::kIoError, "cannot listen on " + InBrackets(options_.address) + ":" +
-                                      std::to_string(options_.port) + ": " + std::strerror(errno)};
+      bind(fd, address->ai_addr, address->ai_addrlen) != 0) {
+    Status error = ListenError();
+    socket_.Close();
+    return error;
   }
-  port_ = PortOf(bound);
   return Status::Ok();
+}
+
+Status Listener::ListenError() const {
+  return {StatusCode::kIoError, "cannot listen on " + InBrackets(options_.address) + ":" +
+                                    std::to_string(options_.port) + ": " + std::strerror(errno)};
 }
 
 void Listener::Start() {
   if (handshaker_ != nullptr) {
     handshaker_->Start();
   }
+  if (!options_.starts_suspended) {
+    StartAccepting();
+  }
+}
+
+void Listener::StartAccepting() {
   // The loop also reports clients that have already connected.
   is_accepting_ = loop_.Add(socket_.get(), *this);
   LOCKSTEP_ASSERT(is_accepting_);
@@ -148,8 +164,28 @@ void Listener::Close() {
   }
 }
 
+void Listener::Suspend() {
+  loop_.Remove(socket_.get(), *this);
+  is_accepting_ = false;
+  // Unlike close, this also works while a forked child shares the socket. It gives up a port that
+  // the system has chosen, so a new socket takes over. If that fails, Resume tries again.
+  shutdown(socket_.get(), SHUT_RDWR);
+  static_cast<void>(Bind(port_));
+}
+
+Status Listener::Resume() {
+  if (!socket_.IsOpen()) {
+    LOCKSTEP_RETURN_IF_ERROR(Bind(port_));
+  }
+  if (listen(socket_.get(), kBacklog) != 0) {
+    return ListenError();
+  }
+  StartAccepting();
+  return Status::Ok();
+}
+
 void Listener::AcceptPending() {
-  if (is_paused_ || !socket_.IsOpen()) {
+  if (is_paused_ || !is_accepting_) {
     return;
   }
   for (int i = 0; i < kMaxAcceptsPerBatch; ++i) {

@@ -36,6 +36,7 @@ struct ListenerOptions {
   // If set, the port accepts only TLS 1.3.
   CertificateFiles certificate = {};
   TlsHandshakerOptions handshaker = {};
+  bool starts_suspended = false;  // see Listener::Suspend
 };
 
 class Listener final : private ReadyHandler {
@@ -59,6 +60,12 @@ class Listener final : private ReadyHandler {
   // TLS handshake are still handed over. Idempotent.
   void Close();
 
+  // Keeps the port bound, but lets the kernel refuse all clients, including those that wait to be
+  // accepted. Requires a port that listens.
+  void Suspend();
+  // Listens again. Requires Start. kIoError: another process has taken the port.
+  [[nodiscard]] Status Resume();
+
   // Treats the non-blocking `socket` as a plaintext connection from `peer_address` to this port.
   void Admit(FileDescriptor socket, std::string peer_address);
 
@@ -68,7 +75,9 @@ class Listener final : private ReadyHandler {
   Listener(ListenerOptions options, IoThread& loop, PortCounters& counters,
            AcceptCallback on_accept);
 
-  [[nodiscard]] Status Bind();
+  [[nodiscard]] Status Bind(std::uint16_t port);
+  [[nodiscard]] Status ListenError() const;
+  void StartAccepting();
   void OnReady(Readiness) override { AcceptPending(); }
   void AcceptPending();
   void OnAccepted(FileDescriptor socket, std::string peer_address);

@@ -69,6 +69,28 @@ TEST_F(ListenerTest, ConnectionOverALimitGetsNoSlot) {
   EXPECT_TRUE(accepted_[0].slot.granted());
 }
 
+TEST_F(ListenerTest, SuspendedPortListensAgainAtTheSameNumber) {
+  Open({.starts_suspended = true});
+  for (std::size_t round = 1; round <= 3; ++round) {
+    ASSERT_TRUE(listener_->Resume().ok());
+    const RawConnection client(listener_->port());
+    AwaitAccepted(round);
+    listener_->Suspend();
+  }
+}
+
+TEST_F(ListenerTest, ResumeFailsOnlyWhileAnotherSocketListens) {
+  Open({.starts_suspended = true});
+  {
+    const auto other = Listener::Open({.port = listener_->port()}, loop_, counters_, nullptr);
+    ASSERT_TRUE(other) << other.error().message();
+    EXPECT_THAT(listener_->Resume().message(), HasSubstr("cannot listen on 127.0.0.1"));
+  }
+  ASSERT_TRUE(listener_->Resume().ok());
+  const RawConnection client(listener_->port());
+  AwaitAccepted(1);
+}
+
 TEST_F(ListenerTest, ProxyIsExemptFromThePerAddressLimit) {
   Open({.max_connections_per_address = 1,
         .is_proxy = [](std::string_view peer) { return peer == "127.0.0.1"; }});
