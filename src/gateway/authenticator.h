@@ -12,6 +12,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <span>
 #include <string_view>
 
 #include "auth/crypto/ed25519.h"
@@ -45,11 +46,16 @@ class Authenticator {
                                    std::int64_t wall_ns,
                                    std::shared_ptr<const KeyRecord>& key) const;
 
+  // Whether `signature` is the key's HMAC or Ed25519 signature of `text`; its length says which.
+  // A null key takes as long as any other.
+  [[nodiscard]] bool IsSignedBy(const KeyRecord* key, std::span<const std::byte> text,
+                                std::span<const std::byte> signature) const;
+
   [[nodiscard]] const KeyStore& keys() const { return keys_; }
 
  private:
-  [[nodiscard]] bool IsSignedBy(const KeyRecord* key, const LogonClaim& claim,
-                                const LogonChallenge& challenge) const;
+  [[nodiscard]] bool CoversChallenge(const KeyRecord* key, const LogonClaim& claim,
+                                     const LogonChallenge& challenge) const;
 
   const KeyStore& keys_;
   std::int64_t window_ns_;

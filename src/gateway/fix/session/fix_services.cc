@@ -1,0 +1,59 @@
+#include "gateway/fix/session/fix_services.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <utility>
+
+#include "base/counter.h"
+#include "lockstep_sbe/BatchEnd.h"
+#include "lockstep_sbe/LeadershipTerm.h"
+#include "protocol/entry.h"
+
+namespace lockstep::fix {
+namespace {
+
+constexpr std::uint32_t kLogLinesPerSecond = 5;
+
+}  // namespace
+
+Services::Services(const NodeParts& parts, EventRing::Reader& reader, Counters& fix_counters,
+                   ClusterCounters& cluster_counters, Post post_to_loop)
+    : NodeParts(parts),
+      counters(fix_counters),
+      post(std::move(post_to_loop)),
+      authenticator(keys, limits.timestamp_window_ns),
+      in_flight(cluster, clock, cluster_counters),
+      ingress(commands, queries, node, nullptr, &keys),
+      egress(reader, nullptr, clock, node, this),
+      log_throttle(kLogLinesPerSecond) {
+  egress.DeliverSessionEvents();
+  ReadClock();
+}
+
+void Services::OnRingEvent(std::uint16_t template_id, std::span<const std::byte> message) {
+  if (template_id == sbe::BatchEnd::sbeTemplateId()) {
+    log_position = Decode<sbe::BatchEnd>(message).position();
+  } else if (template_id == sbe::LeadershipTerm::sbeTemplateId()) {
+    auto term = Decode<sbe::LeadershipTerm>(message);
+    in_flight.OnLeadershipTerm(term.term(), term.endedTenure());
+  } else {
+    reference.Apply(message);
+  }
+}
+
+bool Services::Submit(std::span<std::byte> command, const Origin& origin) {
+  if (!in_flight.AcceptsCommands()) {
+    return false;
+  }
+  const bool is_written = ingress.SubmitCommand(command, origin, wall_ns);
+  Count(is_written ? counters.commands_accepted : counters.back_pressured);
+  return is_written;
+}
+
+std::int64_t Services::PositionToRead() const {
+  return engine_position == nullptr ? log_position : std::max(log_position, engine_position());
+}
+
+}  // namespace lockstep::fix

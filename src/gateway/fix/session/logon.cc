@@ -1,0 +1,267 @@
+#include "gateway/fix/session/logon.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <cstdio>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "auth/crypto/base64.h"
+#include "auth/crypto/hmac.h"
+#include "auth/key_store.h"
+#include "base/ascii.h"
+#include "base/counter.h"
+#include "base/smooth_clock.h"
+#include "base/time_units.h"
+#include "gateway/fix/codec/message.h"
+#include "gateway/fix/codec/message_writer.h"
+#include "gateway/fix/codec/tags.h"
+#include "gateway/fix/codec/validation.h"
+#include "gateway/fix/session/fix_counters.h"
+#include "gateway/fix/session/fix_services.h"
+#include "gateway/fix/session/fix_session.h"
+#include "protocol/decimal.h"
+#include "protocol/rules.h"
+#include "protocol/sessions.h"
+#include "routing/partition_view.h"
+
+namespace lockstep::fix {
+namespace {
+
+using Verdict = std::optional<LogonRefusal>;
+
+constexpr std::size_t kMaxBinanceCompIdBytes = 8;
+constexpr std::int64_t kMinBinanceHeartbeatSeconds = 5;
+constexpr std::int64_t kMaxHeartbeatSeconds = 60;
+constexpr std::int64_t kResponseModeOnlyAcks = 2;
+constexpr std::int64_t kFullReports = 1;
+constexpr std::int64_t kMaxLogonAgeNs = 60 * kNsPerSecond;
+constexpr int kMsToNsScale = 6;
+
+Verdict Malformed(std::string text) {
+  return LogonRefusal{LogonFailure::kMalformed, std::move(text)};
+}
+
+bool IsCompId(std::string_view text, Dialect dialect) {
+  if (dialect == Dialect::kBinance) {
+    return !text.empty() && text.size() <= kMaxBinanceCompIdBytes &&
+           std::ranges::all_of(text,
+                               [](char c) { return IsAlphanumeric(c) || c == '-' || c == '_'; });
+  }
+  return !text.empty() && text.size() <= kMaxSessionNameBytes &&
+         std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; });
+}
+
+std::string OwnCompId(Dialect dialect, const Services& services) {
+  if (dialect == Dialect::kBinance) {
+    return "SPOT";
+  }
+  return services.partition != nullptr ? services.partition->own() : "LOCKSTEP";
+}
+
+void ReadLogon(const Message& message, Logon& logon) {
+  logon.dialect = message.Has(tag::kMessageHandling) ? Dialect::kBinance : Dialect::kStandard;
+  logon.client_comp_id = message.Text(tag::kSenderCompId);
+  logon.server_comp_id = message.Text(tag::kTargetCompId);
+  logon.number = static_cast<std::uint64_t>(
+      std::max<std::int64_t>(message.Int(tag::kMsgSeqNum).value_or(0), 0));
+  logon.heartbeat_seconds = message.Int(tag::kHeartBtInt).value_or(0);
+  logon.resets_numbers = message.Flag(tag::kResetSeqNumFlag);
+  logon.is_drop_copy = message.Flag(tag::kDropCopyFlag);
+  logon.cancels_on_disconnect = message.Flag(tag::kCancelOnDisconnect);
+  logon.follows_migrations = message.Flag(tag::kSessionsOnAllClusters);
+  logon.only_own_responses = message.Int(tag::kResponseMode) == kResponseModeOnlyAcks;
+  logon.api_key = message.Text(tag::kUsername);
+}
+
+Verdict CheckLogonHeader(const Message& message, const Logon& logon, const Services& services) {
+  if (message.Text(tag::kBeginString) != kFix44) {
+    return Malformed("BeginString (8) must be FIX.4.4.");
+  }
+  if (const auto violation = Validate(message, logon.dialect)) {
+    return Malformed(std::string(TextOf(violation->reason)) + " (" +
+                     std::to_string(violation->tag) + ").");
+  }
+  if (!IsCompId(logon.client_comp_id, logon.dialect)) {
+    return Malformed(logon.dialect == Dialect::kBinance
+                         ? "SenderCompID (49) must match ^[a-zA-Z0-9-_]{1,8}$."
+                         : "SenderCompID (49) must be 1 to 32 visible ASCII characters.");
+  }
+  if (const std::string own = OwnCompId(logon.dialect, services); logon.server_comp_id != own) {
+    return Malformed("TargetCompID (56) must be " + own + ".");
+  }
+  if (logon.number != 1 && (logon.resets_numbers || !logon.IsDurable())) {
+    return Malformed("MsgSeqNum (34) must be 1, because this session starts anew.");
+  }
+  return logon.number == 0 ? Malformed("MsgSeqNum (34) must be positive.") : std::nullopt;
+}
+
+Verdict CheckLogonOptions(const Message& message, const Logon& logon) {
+  const bool is_binance = logon.dialect == Dialect::kBinance;
+  if (message.Int(tag::kEncryptMethod).value_or(0) != 0) {
+    return Malformed("EncryptMethod (98) must be 0.");
+  }
+  const std::int64_t min_seconds = is_binance ? kMinBinanceHeartbeatSeconds : 1;
+  if (logon.heartbeat_seconds < min_seconds || logon.heartbeat_seconds > kMaxHeartbeatSeconds) {
+    return Malformed("HeartBtInt (108) must be from " + std::to_string(min_seconds) + " to " +
+                     std::to_string(kMaxHeartbeatSeconds) + ".");
+  }
+  if (is_binance && !logon.resets_numbers) {
+    return Malformed("ResetSeqNumFlag (141) must be Y.");
+  }
+  if (message.Int(tag::kExecutionReportType).value_or(kFullReports) != kFullReports) {
+    return Malformed("ExecutionReportType (25045) must be 1: all reports are full.");
+  }
+  if (logon.port == Port::kMarket &&
+      (logon.is_drop_copy || logon.cancels_on_disconnect || logon.follows_migrations)) {
+    return Malformed("Tags 8013, 9406 and 20001 are for the order port.");
+  }
+  return std::nullopt;
+}
+
+// Requires a signature or a password. If the Logon has both, both must be right.
+bool ProvesKey(const Message& message, const KeyRecord* key, const Services& services) {
+  const std::string text = SignedTextOf(message);
+  const auto bytes = std::as_bytes(std::span(text));
+  if (message.Has(tag::kPassword)) {
+    // Gateways do not have the secret, so they compare signatures.
+    const std::string_view password = message.Text(tag::kPassword);
+    const Mac mac = HmacSha256Key(std::as_bytes(std::span(password))).Sign({bytes});
+    const bool is_right = services.authenticator.IsSignedBy(key, bytes, mac);
+    if (!is_right || !message.Has(tag::kRawData)) {
+      return is_right;
+    }
+  }
+  const auto signature = Base64Decode(message.Text(tag::kRawData), Base64Form::kStandard);
+  return signature && services.authenticator.IsSignedBy(key, bytes, *signature);
+}
+
+bool IsUsableFrom(const KeyRecord* key, const Logon& logon, const Services& services) {
+  return key != nullptr && key->IsUsable(services.clock.WallNs()) &&
+         key->addresses.Admits(logon.peer);
+}
+
+Verdict CheckLogonTime(const Message& message, const Logon& logon, const Services& services) {
+  const std::int64_t window_ns = services.limits.timestamp_window_ns;
+  std::int64_t max_age_ns = window_ns;
+  if (message.Has(tag::kRecvWindow) &&
+      (message.Decimal(tag::kRecvWindow, kMsToNsScale, max_age_ns) != DecimalError::kNone ||
+       max_age_ns < 0 || max_age_ns > kMaxLogonAgeNs)) {
+    return Malformed("RecvWindow (25000) must be from 0 to 60000.");
+  }
+  if (!logon.is_tls) {
+    // The signature does not cover RecvWindow, so an eavesdropper could raise it.
+    max_age_ns = std::min(max_age_ns, window_ns);
+  }
+  const std::int64_t sent_ns = message.TimeNs(tag::kSendingTime).value_or(0);
+  // The system clock may have been stepped, and the process clock may not have caught up yet.
+  for (const std::int64_t now_ns : {services.clock.WallNs(), MachineNsOf(services.clock)}) {
+    if (sent_ns >= now_ns - max_age_ns && sent_ns <= now_ns + window_ns) {
+      return std::nullopt;
+    }
+  }
+  return LogonRefusal{LogonFailure::kClock, "SendingTime (52) is too far from the server's clock."};
+}
+
+Verdict Authorize(const KeyRecord& key, const Services& services, Logon& logon) {
+  logon.account = key.account;
+  if (logon.port == Port::kMarket) {
+    return std::nullopt;
+  }
+  if ((key.permissions & kPermissionRead) == 0 || key.account.IsNone()) {
+    return LogonRefusal{LogonFailure::kPermission,
+                        "The order port needs an account's key with the READ permission."};
+  }
+  logon.is_drop_copy = logon.is_drop_copy || (key.permissions & kPermissionTrade) == 0;
+  if (logon.is_drop_copy && logon.cancels_on_disconnect) {
+    return LogonRefusal{LogonFailure::kPermission,
+                        "A drop copy cannot cancel on disconnect (8013)."};
+  }
+  if (logon.IsDurable() && services.reference.rules() < kRulesOfSessions) {
+    return LogonRefusal{LogonFailure::kUnavailable, "Durable sessions need rules " +
+                                                        std::to_string(kRulesOfSessions) +
+                                                        ", which this cluster has not activated."};
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::string SignedTextOf(const Message& message) {
+  std::string text(message.Text(tag::kMsgType));
+  for (const Tag part :
+       {tag::kSenderCompId, tag::kTargetCompId, tag::kMsgSeqNum, tag::kSendingTime}) {
+    text.append(1, kSoh).append(message.Text(part));
+  }
+  return text;
+}
+
+std::optional<LogonRefusal> VerifyLogon(const Message& message, const Services& services,
+                                        Logon& logon) {
+  if (message.type() != MsgType::kLogon) {
+    return Malformed("The first message must be a Logon.");
+  }
+  ReadLogon(message, logon);
+  if (Verdict refusal = CheckLogonHeader(message, logon, services)) {
+    return refusal;
+  }
+  if (Verdict refusal = CheckLogonOptions(message, logon)) {
+    return refusal;
+  }
+  if (message.Has(tag::kPassword) && !(services.accepts_passwords && logon.is_tls)) {
+    return LogonRefusal{LogonFailure::kCredentials,
+                        "This port accepts no Password (554). Sign the Logon in RawData (96)."};
+  }
+  if (logon.api_key.empty() || (!message.Has(tag::kPassword) && !message.Has(tag::kRawData))) {
+    return LogonRefusal{
+        LogonFailure::kCredentials,
+        "A Logon needs the API key in Username (553) and a signature in RawData (96)."};
+  }
+  const auto key =
+      logon.api_key.size() <= kMaxApiKeyBytes ? services.keys.Find(logon.api_key) : nullptr;
+  // One response for all causes, so that a stranger cannot learn which keys exist.
+  if (!ProvesKey(message, key.get(), services) || !IsUsableFrom(key.get(), logon, services)) {
+    return LogonRefusal{LogonFailure::kCredentials, "Invalid API key, signature or IP address."};
+  }
+  if (Verdict refusal = CheckLogonTime(message, logon, services)) {
+    return refusal;
+  }
+  return Authorize(*key, services, logon);
+}
+
+bool IsStillAuthorized(const Logon& logon, const Services& services) {
+  std::uint32_t needed = 0;
+  if (logon.port == Port::kOrder) {
+    needed = logon.is_drop_copy ? kPermissionRead : kPermissionRead | kPermissionTrade;
+  }
+  const auto key = services.keys.Find(logon.api_key);
+  return IsUsableFrom(key.get(), logon, services) && (key->permissions & needed) == needed;
+}
+
+void RefuseLogon(const Logon& logon, const LogonRefusal& refusal, Services& services,
+                 Transport& transport) {
+  Count(services.counters.logons_refused.at(static_cast<std::size_t>(refusal.failure)));
+  if (services.log_throttle.Take(services.monotonic_ns)) {
+    const bool is_printable = IsCompId(logon.client_comp_id, Dialect::kStandard);
+    std::fprintf(stderr, "fix: refused the Logon of %s from %s: %s\n",
+                 is_printable ? logon.client_comp_id.c_str() : "?", logon.peer.c_str(),
+                 refusal.text.c_str());
+  }
+  // QuickFIX counts any Logout as the message that it has expected, and would skip a report.
+  const bool starts_anew = logon.resets_numbers || logon.dialect == Dialect::kBinance;
+  if (starts_anew && !logon.client_comp_id.empty() && !logon.server_comp_id.empty()) {
+    MessageWriter writer(logon.dialect);
+    writer.Begin(MsgType::kLogout).Text(tag::kText, refusal.text);
+    transport.output().Append(writer.Finish({.sender = logon.server_comp_id,
+                                             .target = logon.client_comp_id,
+                                             .number = 1,
+                                             .sending_time_ns = services.wall_ns}));
+  }
+  transport.Close();
+}
+
+}  // namespace lockstep::fix
