@@ -40,6 +40,8 @@ struct ExchangeArguments {
   std::string data_directory;
   std::string listen;
   std::string sbe;
+  std::string fix_orders;
+  std::string fix_market;
   std::string config_path;
   CertificateFiles tls;
   TrustedProxies trusted_proxies;
@@ -138,6 +140,12 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   if (!arguments.sbe.empty()) {
     config.sbe_address = arguments.sbe;
   }
+  if (!arguments.fix_orders.empty()) {
+    config.fix.order_address = arguments.fix_orders;
+  }
+  if (!arguments.fix_market.empty()) {
+    config.fix.market_address = arguments.fix_market;
+  }
   if (Status status = CheckKind(config, kind); !status.ok()) {
     std::fprintf(stderr, "%s: %s\n", name, status.message().c_str());
     return 2;
@@ -196,6 +204,10 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
 
 void AddCommonOptions(CLI::App& command, ExchangeArguments& arguments) {
   AddClientOptions(command, arguments.tls, arguments.trusted_proxies, arguments.allowed_origins);
+  command.add_option("--fix-orders", arguments.fix_orders,
+                     "Address:port for FIX order entry and drop copy (default: none; port 0: any)");
+  command.add_option("--fix-market", arguments.fix_market,
+                     "Address:port for FIX market data (default: none; port 0: any)");
   command.add_option("--dev-symbols", arguments.dev_symbols,
                      "Which of BTCUSDT,ETHUSDT --dev creates; default: both");
   command.add_flag("--dev-feeds", arguments.dev_feeds,

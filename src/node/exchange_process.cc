@@ -264,7 +264,7 @@ std::string ExchangeProcess::ReadyLine() const {
   if (config_.dev && access(keys.c_str(), F_OK) == 0) {
     line += " keys=" + keys;
   }
-  return line;
+  return line + fix_.ready_text();
 }
 
 // Keeps page faults off the order's path, and makes a node 10 % faster under full load.
@@ -312,6 +312,7 @@ void ExchangeProcess::Watch() {
     return;
   }
   storage_refused_ = failed;
+  fix_.SetStorageFailed(failed);
   if (failed) {
     const std::string why = sequencer_->StorageError();
     std::fprintf(stderr, "storage: commands are no longer accepted: %s\n", why.c_str());
@@ -393,9 +394,11 @@ bool ExchangeProcess::Stop() {
     }
   }
   if (was_serving) {
+    fix_.BeginDrain();
     const bool actions_drained = admin_->Drain(kDrainNs);
     const bool orders_drained = binance_->Drain(kDrainNs);
     drained = sbe_.Drain(kDrainNs) && orders_drained && actions_drained;
+    drained = fix_.AwaitDrain(kDrainNs) && drained;
   }
   sequencer_thread_.Stop();
   if (aeron_ != nullptr) {
@@ -417,6 +420,7 @@ bool ExchangeProcess::Stop() {
     history_->Stop();
   }
   sbe_.Stop();
+  fix_.Stop();
   keys_->Stop();
   partition_.Stop();
   StopAll(trading_loops_);

@@ -9,7 +9,7 @@
 //
 // While both are idle, the binary gateway's thread does the work of a standalone exchange's
 // sequencer and engine threads itself (FastPath).
-// Other threads: the trading loops (HTTP), the stream loops (market data WebSockets), the audit
+// Other threads: the trading loops (HTTP), the stream loops (market data WebSockets), the FIX loops, the audit
 // log's writer, and the main thread, which monitors storage.
 // Threads: only the main thread, which calls Start, may call the methods; any thread may call
 // Health.
@@ -54,6 +54,7 @@
 #include "node/dev_setup.h"
 #include "node/exchange_pools.h"
 #include "node/node_partition.h"
+#include "node/services/node_fix.h"
 #include "node/services/node_keys.h"
 #include "node/services/visitor_routes.h"
 #include "node/services/web_page.h"
@@ -120,6 +121,7 @@ class ExchangeProcess {
   void AwaitMarket();
   void MakeBinanceGateway();
   void MakeStreamSessions();
+  void StartFixGateway();
   [[nodiscard]] IoThread& first_trading_loop() { return *trading_loops_.front(); }
   void MakeAdminGateway();
   void MakeClusterNode();
@@ -172,6 +174,7 @@ class ExchangeProcess {
   StreamPublisher streams_;
   EventsRouter router_;
   SbeServer sbe_;
+  NodeFix fix_{config_, events_};
   SequencerThread sequencer_thread_;
   EngineThread engine_thread_;
   FastPath fast_path_{sequencer_thread_, engine_thread_, events_, clock_};

@@ -19,6 +19,7 @@
 #include "auth/feed/listen_key_sync.h"
 #include "base/status.h"
 #include "base/time_units.h"
+#include "gateway/fix/session/fix_services.h"
 #include "gateway/sbe/sbe_server.h"
 #include "net/web/route_table.h"
 #include "net/web/web_server.h"
@@ -92,6 +93,7 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
   if (const auto members = ReadMemberAddresses(config.members); !members) {
     return std::unexpected(members.error());
   }
+  LOCKSTEP_RETURN_IF_ERROR(NodeFix::Check(config));
   ForbidCoreFiles();
   std::error_code error;
   std::filesystem::create_directories(config.data_directory, error);
@@ -212,6 +214,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   AddBinanceMetrics(metrics_, binance_->counters());
   AddOrderMetrics(metrics_, "http", binance_->latencies());
   AddOrderMetrics(metrics_, "sbe", sbe_.latencies());
+  StartFixGateway();
   MakeStreamSessions();
   AddAdminMetrics(metrics_, admin_->counters(), *audit_);
   keys_->AddMetrics(metrics_);
@@ -278,6 +281,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
                 [this](std::span<const std::byte> command) { return commands_.TryWrite(command); });
   }
   LOCKSTEP_RETURN_IF_ERROR(sbe_.Listen());
+  LOCKSTEP_RETURN_IF_ERROR(fix_.Listen());
   // The reference data belongs to the trading loop.
   first_trading_loop().Post(
       [this] { partition_.Begin(OwnCluster(), binance_->shared().reference.symbols()); });
@@ -337,6 +341,22 @@ void ExchangeProcess::MakeBinanceGateway() {
                   .more_loops = std::move(more_loops),
                   .listen_keys = listen_keys_,
               });
+}
+
+void ExchangeProcess::StartFixGateway() {
+  fix_.Start({.clock = log_clock_,
+              .keys = keys_->store(),
+              .commands = commands_,
+              .queries = queries_,
+              .node = NodeId(NodeOf(config_)),
+              .accepts_passwords = config_.fix.accepts_passwords,
+              .history = history_.get(),
+              .session_history = history_.get(),
+              .market_data = &router_,
+              .cluster = membership_.get(),
+              .partition = partition_.view(),
+              .engine_position = [this] { return driver_.applied_position(); }},
+             WithFastPath({}).fast_path, metrics_);
 }
 
 void ExchangeProcess::MakeStreamSessions() {

@@ -299,6 +299,11 @@ std::vector<MachineCheck> CheckMachine(const ExchangeConfig& config) {
   CheckCertificate(config, checks);
   CheckPort(config.http_address, SOCK_STREAM, 1, checks);
   CheckPort(config.sbe_address, SOCK_STREAM, 1, checks);
+  for (const std::string& address : {config.fix.order_address, config.fix.market_address}) {
+    if (!address.empty()) {
+      CheckPort(address, SOCK_STREAM, 1, checks);
+    }
+  }
   if (!config.members.empty()) {
     CheckNodeParts(config, checks);
     CheckDatagrams(config, checks);

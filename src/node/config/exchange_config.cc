@@ -381,6 +381,9 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
               [&config](std::int64_t value) {
                 config.gateway_loops = static_cast<std::size_t>(value);
               })},
+      {"fix", "orders", Text(config.fix.order_address)},
+      {"fix", "market", Text(config.fix.market_address)},
+      {"fix", "passwords", Flag(config.fix.accepts_passwords)},
       {"tls", "certificate", Text(config.tls.chain)},
       {"tls", "key", Text(config.tls.key)},
       {"tls", "ca", Text(config.trusted_ca)},
@@ -398,6 +401,7 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"cores", "sequencer", OneCore(config.aeron.cores.consensus)},
       {"cores", "engine", OneCore(config.aeron.cores.engine)},
       {"cores", "sbe", CoreList(config.sbe_cores)},
+      {"cores", "fix", CoreList(config.fix.cores)},
       {"cores", "http", CoreList(config.http_cores)},
       {"snapshot", "log_mib", scaled(config.engine_thread.snapshot_log_bytes, kMebibyte, 1 << 20)},
       {"snapshot", "interval_seconds",
@@ -493,8 +497,9 @@ std::string CheckThreads(const ExchangeConfig& config, const std::vector<const K
   if (!config.members.empty() && is_set("journal", "fast_path")) {
     return "journal.fast_path is for a standalone exchange: a cluster's node has no fast path";
   }
-  for (const auto& [name, cores] :
-       {std::pair("cores.sbe", &config.sbe_cores), {"cores.http", &config.http_cores}}) {
+  for (const auto& [name, cores] : {std::pair("cores.sbe", &config.sbe_cores),
+                                    {"cores.http", &config.http_cores},
+                                    {"cores.fix", &config.fix.cores}}) {
     if (!cores->empty() && cores->size() != config.gateway_loops) {
       return std::string(name) +
              " must have one core for each loop, and exchange.gateway_loops is " +
@@ -528,7 +533,12 @@ std::string TakeStandby(ClusterMember standby, const std::vector<const Key*>& ta
 // Called after all settings are read, so that an unknown name is reported first.
 Status CheckAddresses(const ExchangeConfig& config) {
   for (const auto& [name, address] : {std::pair("exchange.listen", &config.http_address),
-                                      {"exchange.sbe", &config.sbe_address}}) {
+                                      {"exchange.sbe", &config.sbe_address},
+                                      {"fix.orders", &config.fix.order_address},
+                                      {"fix.market", &config.fix.market_address}}) {
+    if (address->empty() && std::string_view(name).starts_with("fix.")) {
+      continue;
+    }
     if (const auto parsed = ParseListenAddress(*address); !parsed) {
       return {StatusCode::kInvalidArgument,
               std::string(name) + " must be an address: " + parsed.error().message()};

@@ -63,6 +63,14 @@ struct CoordinatorConfig {
   std::string cluster = "A";  // name of this process's cluster in the map
 };
 
+struct FixConfig {
+  // address:port; empty: the port is closed.
+  std::string order_address;
+  std::string market_address;
+  bool accepts_passwords = false;  // a Logon may carry the API secret; requires TLS
+  std::vector<int> cores;          // like ExchangeConfig::sbe_cores
+};
+
 inline constexpr std::size_t kMaxGatewayLoops = 16;
 
 // The number of gateway loops of each kind for a machine with `cores` cores. The other threads of a
@@ -102,11 +110,12 @@ struct ExchangeConfig {
   std::string data_directory;
   std::string http_address = "127.0.0.1:8080";
   std::string sbe_address = "127.0.0.1:9001";
-  CertificateFiles tls;            // for both ports; empty: no TLS
+  FixConfig fix;
+  CertificateFiles tls;            // for all client ports; empty: no TLS
   TrustedProxies trusted_proxies;  // proxies that may forward the client's address
   AllowedOrigins allowed_origins;  // origins whose pages may use the HTTP port
   std::string trusted_ca;          // file of trusted CA certificates; empty: the system's
-  // The number of event loops for each of HTTP, market streams and the binary protocol.
+  // The number of event loops for each of HTTP, market streams, the binary protocol and FIX.
   std::size_t gateway_loops = GatewayLoopsFor(std::thread::hardware_concurrency());
   // The cores on which the loops poll, one for each loop; empty: the loops sleep when idle. The
   // cores of the other threads are in aeron.cores, also for a standalone exchange.

@@ -15,7 +15,7 @@ namespace lockstep {
 
 // lockstep_binance_…: the counterparts of the binary gateway's lockstep_gateway_… metrics.
 void AddBinanceMetrics(Metrics& metrics, const GatewayCounters& counters);
-// lockstep_order_…: order latency from gateway to engine and back. `gateway` is "http" or "sbe",
+// lockstep_order_…: order latency from gateway to engine and back. `gateway` is "http", "sbe" or "fix",
 // and `latencies` has one element per loop.
 void AddOrderMetrics(Metrics& metrics, const char* gateway,
                      const std::vector<const OrderLatencies*>& latencies);
