@@ -13,7 +13,6 @@
 #include <string_view>
 #include <utility>
 
-#include "auth/key_table.h"
 #include "base/clock.h"
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"
@@ -39,6 +38,7 @@
 #include "market_data/feed_messages.h"
 #include "market_data/price_levels.h"
 #include "protocol/entry.h"
+#include "testing/support/one_key.h"
 
 namespace lockstep::fix {
 namespace {
@@ -139,7 +139,7 @@ class MarketHubTest : public testing::Test, MarketDataFeed, Transport {
   Message message_;
   OutputBuffer output_;
   SystemClock clock_;
-  KeyTable keys_;
+  testing_support::OneKey keys_{"key", AccountId(1), 0, "secret"};
   IngressRing ingress_{65'536};
   EventRing events_{65'536, INT64_MAX, [] {}};
   Counters counters_;

@@ -3,7 +3,7 @@
 //
 // A gap in the client's numbers ends a session of Binance's dialect. The standard dialect sends a
 // ResendRequest, and answers the client's ResendRequest with a gap fill.
-// Whoever ends the session, input stops at once, but output continues until the application
+// When the session ends, input stops at once, but output continues until the application
 // IsSettled. The Logout is the last message.
 // Threads: the loop thread.
 #pragma once
