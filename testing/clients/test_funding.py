@@ -21,9 +21,9 @@ NODE_HOME = ROOT / "build/clients/node"
 class FastMarket:
     """A contract with hourly funding. The maker has sold 0.5 BTC to the taker, who has 1,000 USDT."""
 
-    def __init__(self, machine):
+    def __init__(self, machine, exchange_class=Exchange):
         self.machine = machine
-        self.exchange = Exchange("--dev-feeds", environment=machine.environment)
+        self.exchange = exchange_class("--dev-feeds", environment=machine.environment)
         address, data = self.exchange.address, self.exchange.data
         open_contract(address, data, 60_000, contract_options=["--funding-hours", "1"], environment=machine.environment)
         files = [json.loads((data / f"feed-{account}.json").read_text()) for account in FEEDS]

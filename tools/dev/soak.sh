@@ -1,12 +1,13 @@
 # shellcheck shell=bash
 # ./dev soak [NAME…]: the tests that take too long for CI. Every randomised test prints its seed.
 source tools/dev/lib/sanitizers.sh
+source tools/dev/lib/clients.sh
 
 rounds=${SOAK_ROUNDS:-200}
 
 soak_simulation() {
   compile release simulation_test
-  LOCKSTEP_SEEDS=$((rounds * 100)) stage simulation build/release/simulation_test --gtest_filter=Simulation.RandomRuns
+  LOCKSTEP_SEEDS=$((rounds * 100)) stage simulation build/release/simulation_test --gtest_filter=Simulation.RandomRuns:Simulation.FixSessionsLoseNothing
 }
 
 soak_solvency() {
@@ -36,6 +37,16 @@ soak_faults() {
 
 soak_custody() { LOCKSTEP_PAYMENTS=$((rounds * 50)) counted_stage custody ./dev test test_custody_faults; }
 
+# Runs pytest directly, because the test runner would stop it after 30 minutes.
+soak_fix() {
+  local pytest=(build/clients/python/bin/python -m pytest -qsx)
+  compile release lockstep lockstep_class_archive
+  provide_test_python
+  provide_quickfix_clients
+  LOCKSTEP_FIX_KILLS=$(((rounds + 1) / 2)) LOCKSTEP_FIX_OUTAGE_S=300 stage fix "${pytest[@]}" testing/clients/test_fix_failover.py
+  LOCKSTEP_FIX_REAL_TIME=1 stage fix-scripts "${pytest[@]}" testing/clients/test_fix_scripts.py
+}
+
 soak_asan() {
   setup sanitize
   counted_stage asan build_and_test asan "${ASAN_IN_SOAK[@]}"
@@ -61,4 +72,4 @@ soak_arm64() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test
-run_chosen soak "simulation solvency crashes clusters faults custody asan tsan fuzz arm64 operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody fix asan tsan fuzz arm64 operators" "$@"

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Installs the third-party clients that testing/clients drives, at the versions pinned there.
+source tools/dev/lib/quickfix.sh
 
 # Python compiles a module when a test first imports it, and must be allowed to cache the bytecode.
 unset PYTHONDONTWRITEBYTECODE
@@ -50,12 +51,15 @@ provide_go_bot() {
     say "the go-binance bot could not be built, so its test is skipped: is Go 1.19 or newer, and is its module proxy reachable?"
 }
 
+provide_test_python() { provide_python_packages "ccxt, python-binance and pytest" build/clients/python python3 testing/clients/requirements.txt; }
+
 provide_clients() {  # test-file…
-  provide_python_packages "ccxt, python-binance and pytest" build/clients/python python3 testing/clients/requirements.txt
+  provide_test_python
   # freqtrade pins package versions that conflict with the other clients.
   ! grep -q freqtrade "$@" || provide_python_packages freqtrade build/freqtrade python3 testing/clients/requirements-freqtrade.txt
   ! grep -q nautilus "$@" || provide_nautilus
   ! grep -q go_binance "$@" || provide_go_bot
+  ! grep -q stock_fix "$@" || provide_quickfix_clients
   unless_done build/clients/node/installed testing/clients/package*.json -- install_node_clients
   cp testing/clients/*.mjs build/clients/node
 }
