@@ -11,6 +11,7 @@
 #include "bench/endurance_bench.h"
 #include "bench/engine_bench.h"
 #include "bench/failover_bench.h"
+#include "bench/fix_bench.h"
 #include "bench/history_bench.h"
 #include "bench/http_bench.h"
 #include "bench/journal_bench.h"
@@ -39,6 +40,7 @@ void AddBenchCommand(CLI::App& root, int& exit_code) {
   AddTriggerBench(bench, exit_code);
   AddContractBench(bench, exit_code);
   AddFailoverBench(bench, exit_code);
+  AddFixBench(bench, exit_code);
   AddHistoryBench(bench, exit_code);
   AddJournalBench(bench, exit_code);
   AddMarketDataBench(bench, exit_code);

@@ -29,6 +29,16 @@ TEST(ToolsTest, BenchForwardsArgumentsAndExitCode) {
   EXPECT_THAT(measured.output, HasSubstr("p99_to_echo"));
 }
 
+TEST(ToolsTest, FixBenchGetsEveryReportLiveAndResent) {
+  const TemporaryDirectory directory;
+  const Finished measured =
+      RunLockstep({"bench", "fix", "--parts=cpu,latency,rate", "--rounds=1", "--orders=4000",
+                   "--seconds=0.1", "--warm-up=0", "--dir", directory.path()});
+  EXPECT_EQ(measured.exit_code, 0) << measured.output;
+  EXPECT_THAT(measured.output, HasSubstr("FIX / SBE"));
+  EXPECT_THAT(measured.output, HasSubstr("resent reports a second"));
+}
+
 TEST(ToolsTest, ClusterFloodEndsWithEveryOrderStored) {
   const TemporaryDirectory directory;
   const Finished measured =

@@ -1,6 +1,19 @@
 # shellcheck shell=bash
 # ./dev bench
 source tools/dev/lib/compile.sh
+source tools/dev/lib/quickfix.sh
+
+bench_fix() {  # lockstep
+  local acceptor=build/bench/quickfix_acceptor peer=()
+  say "fix"
+  if ! uses_conda && provide_quickfix; then
+    compile_with_quickfix -O2 bench/peers/quickfix_acceptor.cpp -o "$acceptor"
+    peer=(--quickfix "$acceptor" --dictionary schema/fix/lockstep-fix44.xml)
+  else
+    say "fix: without QuickFIX, which needs Debian's libquickfix-dev and the system's compiler"
+  fi
+  "$1" bench fix "${peer[@]}"
+}
 
 bench() {
   local lockstep=$PWD/build/release/lockstep flow=../shared/data/flow tape name
@@ -24,6 +37,7 @@ bench() {
     say "$name"
     "$lockstep" bench "$name"
   done
+  bench_fix "$lockstep"
   if command -v wrk >/dev/null && [ -x /usr/sbin/nginx ]; then
     say "rest"
     "$lockstep" bench rest

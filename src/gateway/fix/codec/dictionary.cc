@@ -5,7 +5,7 @@
 namespace lockstep::fix {
 namespace {
 
-#include "fix_tables.inc"
+#include <fix_tables.inc>
 
 }  // namespace
 
