@@ -125,7 +125,12 @@ std::optional<Mismatch> SideBySide::Execute(std::span<const Step> steps,
       for (const Step& step : steps) {
         commands.push_back(step.message);
       }
-      const auto entry = Entry(commands);
+      auto entry = Entry(commands);
+      const std::uint8_t writer = steps.front().writer;
+      Decode<sbe::EntryHeader>(entry)
+          .bootId(1U + (writer & 1U))
+          .originNode(static_cast<std::uint16_t>(1U + (writer & 2U)))
+          .reserved(static_cast<std::uint16_t>(writer & 4U));
       ++position_;
       const std::int64_t timestamp_ns = steps.front().timestamp_ns;
       mismatch.left = left_.Apply(position_, timestamp_ns, entry);
@@ -237,6 +242,7 @@ std::string Describe(const Run& run, const Mismatch& mismatch) {
           " steps_in_entry=" + std::to_string(limits.steps_in_entry) +
           " holdings_in_entry=" + std::to_string(limits.positions_in_entry) + "\n";
   std::int64_t timestamp_ns = -1;
+  std::uint8_t writer = 0;
   for (const Step& step : run.steps) {
     if (step.kind == StepKind::kReload) {
       text += "reload\n";
@@ -245,6 +251,9 @@ std::string Describe(const Run& run, const Mismatch& mismatch) {
     if (step.kind != StepKind::kQuery && step.timestamp_ns != timestamp_ns) {
       timestamp_ns = step.timestamp_ns;
       text += "time " + std::to_string(timestamp_ns) + "\n";
+    }
+    if (step.kind == StepKind::kCommand && std::exchange(writer, step.writer) != step.writer) {
+      text += "# another writer takes over\n";
     }
     text += step.kind == StepKind::kQuery ? "? " : step.kind == StepKind::kJoined ? "& " : "> ";
     text += ExactText(step.message) + "\n";

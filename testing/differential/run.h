@@ -31,6 +31,8 @@ struct Step {
   // shrinking drops earlier steps and the ids shift.
   std::uint64_t serial = 0;
   std::uint64_t names_order_of = 0;
+  // Bits 0, 1 and 2 change the boot id, node and ingress epoch of the entry that this step begins.
+  std::uint8_t writer = 0;
 };
 
 struct Run {

@@ -326,7 +326,8 @@ void ModelEngine::SetPoolSizes(std::span<const std::byte> command) {
     limit = named == 0 ? limit : named;
     return limit >= held && limit <= largest;
   };
-  const std::size_t accounts = std::max(accounts_.size(), Custody(*this).NeededAccounts());
+  const std::size_t accounts =
+      std::max({accounts_.size(), Custody(*this).NeededAccounts(), sessions_.sessions.size()});
   const bool valid = set(limits.max_accounts, codec.accounts(), accounts, 16'777'216) &&
                      set(limits.max_assets, codec.assets(), assets_.size(), 4'096) &&
                      set(limits.max_symbols, codec.symbols(), symbols_.size(), 4'096) &&

@@ -5,12 +5,12 @@
 #include <vector>
 
 #include "base/limits.h"
+#include "base/time_units.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
 namespace {
 
-constexpr std::int64_t kNsPerSecond = 1'000'000'000;
 constexpr std::int64_t kCallPhaseNs = 30 * kNsPerSecond;
 constexpr std::int64_t kSpreadNs = 15 * kNsPerSecond;
 

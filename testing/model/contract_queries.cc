@@ -5,6 +5,7 @@
 #include "base/limits.h"
 #include "protocol/rules.h"
 #include "testing/model/contracts.h"
+#include "testing/model/durable_sessions.h"
 
 namespace lockstep::model {
 
@@ -36,6 +37,13 @@ void Contracts::Report(const PositionKey& key, const PositionChange& change) {
       engine_.rules_ >= kRulesOfSolvency && (change.what == sbe::HoldingChange::TAKEOVER ||
                                              change.what == sbe::HoldingChange::DELEVERAGING);
   engine_.events_.PositionUpdate(engine_.AddressOf(account, key.contract), ViewOf(key), marked);
+  if (change.closed_lots != 0) {
+    DurableSessions(engine_).ReportForcedFill(account,
+                                              {.bought_lots = -change.closed_lots,
+                                               .notional = Narrow(Absolute(change.closed_notional)),
+                                               .symbol = key.contract,
+                                               .cause = static_cast<std::uint8_t>(change.what)});
+  }
 }
 
 void Contracts::ReportForced(const PositionKey& key, const PositionChange& change) {

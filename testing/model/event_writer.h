@@ -24,6 +24,10 @@
 #include "testing/model/futures_state.h"
 #include "testing/model/state.h"
 
+namespace lockstep {
+struct SessionEvent;
+}
+
 namespace lockstep::model {
 
 using Message = std::vector<std::byte>;  // one SBE message with its message header
@@ -219,6 +223,9 @@ class EventWriter {
   void HouseFunds(sbe::LedgerBook::Value book, std::uint32_t asset, std::uint32_t contract,
                   Wide balance, Wide collectable);
   void PositionsClosed(std::uint32_t remaining);
+
+  // ---- durable_sessions.cc ----
+  void Session(const SessionEvent& fields, bool image);
 
  private:
   static void PutContractAttributes(sbe::ExecutionReport& event, const Order& order,

@@ -8,9 +8,11 @@
 #include "base/limits.h"
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
+#include "protocol/trailing_record.h"
 #include "protocol/transfers.h"
 #include "testing/model/contracts.h"
 #include "testing/model/custody.h"
+#include "testing/model/durable_sessions.h"
 
 namespace lockstep::model {
 namespace {
@@ -54,7 +56,8 @@ void KeepIfValid(std::string client_order_id, CommandContext& context) {
 }
 
 // Reads the fields that a Reject echoes. Variable-length fields must be read in schema order.
-void ReadSymbolAndClientId(std::span<const std::byte> command, CommandContext& context) {
+void ReadSymbolAndClientId(std::span<const std::byte> command, std::uint32_t rules,
+                           CommandContext& context) {
   switch (context.template_id) {
     case sbe::NewOrder::SBE_TEMPLATE_ID: {
       ReadSymbol<sbe::NewOrder>(command, context);
@@ -97,6 +100,7 @@ void ReadSymbolAndClientId(std::span<const std::byte> command, CommandContext& c
     case sbe::CancelAll::SBE_TEMPLATE_ID:
       return ReadSymbol<sbe::CancelAll>(command, context);
     case sbe::ReplaceOrder::SBE_TEMPLATE_ID:
+      KeepIfValid(std::string(rules >= 8 ? TrailingField(command, 1) : ""), context);
       return ReadSymbol<sbe::ReplaceOrder>(command, context);
     case sbe::CreateSymbol::SBE_TEMPLATE_ID:
       return ReadSymbol<sbe::CreateSymbol>(command, context);
@@ -124,8 +128,9 @@ std::vector<Message> ModelEngine::Apply(std::int64_t log_position, std::int64_t 
   log_position_ = log_position;
   const std::int64_t before_ns = now_ns_;
   now_ns_ = std::max(now_ns_, timestamp_ns);
-  BeginEntry(before_ns);
   EntryReader reader(entry);
+  const sbe::EntryHeader header = reader.Header();
+  BeginEntry({header.bootId(), header.originNode(), header.reserved()}, before_ns);
   std::uint16_t index = 0;
   for (auto command = reader.Next(); !command.empty(); command = reader.Next()) {
     context_ = ReadContext(command);
@@ -156,6 +161,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   }
   if (IsMigrationCommand(context_.template_id) ||  // the model does not implement §12
       (rules_ < 8 && IsCustodyCommand(context_.template_id)) ||
+      (rules_ < 8 && context_.template_id == sbe::SessionStep::SBE_TEMPLATE_ID) ||
       (rules_ < 6 && IsContractCommand(context_.template_id)) ||
       (rules_ < 4 && IsListCommand(context_.template_id)) ||
       (rules_ < 6 && IsAccountProfileCommand(context_.template_id)) ||
@@ -170,7 +176,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
     case ShapeError::kNone:
       break;
   }
-  ReadSymbolAndClientId(command, context_);
+  ReadSymbolAndClientId(command, rules_, context_);
   // A command rejected because of its request id is not decoded further, so its Reject has no
   // client order id.
   CommandContext unread = context_;
@@ -285,9 +291,20 @@ void ModelEngine::Dispatch(std::span<const std::byte> command) {
       return TransferDone(command);
     case sbe::TransferBack::SBE_TEMPLATE_ID:
       return TransferBack(command);
+    case sbe::SessionStep::SBE_TEMPLATE_ID:
+      return DurableSessions(*this).Step(command);
     default:  // Tick
       return;
   }
+}
+
+void ModelEngine::DispatchPayload(std::span<const std::byte> command) {
+  const CommandContext step = context_;
+  context_.template_id = ReadMessageHeader(command).template_id;
+  ReadSymbolAndClientId(command, rules_, context_);
+  events_.BeginCommand(context_);
+  Dispatch(command);
+  context_ = step;
 }
 
 bool ModelEngine::IsForgotten(const RememberedRequest& request) const {

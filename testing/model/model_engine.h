@@ -5,7 +5,7 @@
 // Where to look: requests and dispatch: model_engine.cc and sequenced_requests.cc. §4:
 // order_checks.cc. §5: matching.cc. §6: order_commands.cc. §7: admin_commands.cc. §9 and §10:
 // queries.cc. §11: transfers.cc. §13: triggers.cc. §14: lists.cc. §16: auctions.cc.
-// Perpetual contracts: contracts.h. §20: custody.h.
+// Perpetual contracts: contracts.h. §20: custody.h. §21: durable_sessions.h.
 // Tests of the comparison itself override the virtual functions with wrong rules.
 // Threads: one.
 #pragma once
@@ -26,6 +26,7 @@
 #include "protocol/order_attributes.h"
 #include "testing/model/custody_state.h"
 #include "testing/model/event_writer.h"
+#include "testing/model/session_state.h"
 #include "testing/model/state.h"
 
 namespace lockstep::model {
@@ -56,6 +57,7 @@ class ModelEngine {
   [[nodiscard]] const std::vector<PeerCluster>& clusters() const { return clusters_; }
   [[nodiscard]] const Futures& futures() const { return futures_; }
   [[nodiscard]] const CustodyState& custody() const { return custody_; }
+  [[nodiscard]] const SessionState& sessions() const { return sessions_; }
 
  protected:
   // §2: what the buyer pays for a fill.
@@ -75,10 +77,13 @@ class ModelEngine {
  private:
   friend class Contracts;
   friend class Custody;
+  friend class DurableSessions;
 
   // ---- model_engine.cc ----
   void ApplyCommand(std::span<const std::byte> command);
   void Dispatch(std::span<const std::byte> command);
+  // Runs the command of a SessionStep under the step's header.
+  void DispatchPayload(std::span<const std::byte> command);
   // Responds to a repeated request.
   void RespondToDuplicate(RememberedRequest& first, std::span<const std::byte> command);
   // Executes a command and returns the result to remember.
@@ -209,7 +214,7 @@ class ModelEngine {
   void RunTriggered(Symbol& symbol);
   // Called after a command that may have traded.
   void AfterTrades(Symbol& symbol);
-  void BeginEntry(std::int64_t before_ns);
+  void BeginEntry(const EntryWriter& writer, std::int64_t before_ns);
 
   // ---- auctions.cc: §16 ----
   [[nodiscard]] bool IsInRange(const Symbol& symbol, std::int64_t price) const;
@@ -280,8 +285,13 @@ class ModelEngine {
                               EndReason reason, OrderGroup group = OrderGroup::kAll);
   void CancelAllAfter(std::span<const std::byte> command);
   void EndCountdowns();
+  // A `contract` of 0 stands for all symbols. Returns the number of cancelled orders.
+  std::int64_t CancelOnDisconnect(std::uint64_t account, std::uint32_t contract);
   static bool IsLevel(std::uint8_t peg) { return peg <= 101 || (peg >= 128 && peg <= 228); }
   void AmendOrder(std::span<const std::byte> command);
+  // AmendOrder from check 4 on.
+  void Shrink(Symbol& symbol, Order& order, std::int64_t new_quantity,
+              const std::string& new_client_id);
   [[nodiscard]] static Reason CheckSmallerQuantity(const Symbol& symbol, std::int64_t price,
                                                    std::int64_t quantity);
   void ReplaceOrder(std::span<const std::byte> command);
@@ -367,6 +377,7 @@ class ModelEngine {
   std::set<std::pair<std::uint64_t, std::uint32_t>> account_symbols_;
   Futures futures_;
   CustodyState custody_;
+  SessionState sessions_;
   std::int64_t now_ns_ = 0;
   std::int64_t log_position_ = 0;
 

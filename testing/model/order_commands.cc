@@ -4,6 +4,7 @@
 #include "base/limits.h"
 #include "protocol/commands.h"
 #include "protocol/order_attributes.h"
+#include "protocol/trailing_record.h"
 #include "testing/model/contracts.h"
 #include "testing/model/model_engine.h"
 
@@ -228,14 +229,18 @@ void ModelEngine::EndCountdowns() {
     }
     const auto [account, contract] = first->first;
     countdowns_.erase(first);
-    std::vector<Symbol*> open;
-    for (auto& [id, symbol] : symbols_) {
-      if (symbol.status != sbe::TradingStatus::CLOSED && (contract == 0 || contract == id)) {
-        open.push_back(&symbol);
-      }
-    }
-    cancelled += 1 + CancelOrdersOf(account, open, sbe::Side::NONE, sbe::EndReason::DISCONNECT);
+    cancelled += 1 + CancelOnDisconnect(account, contract);
   }
+}
+
+std::int64_t ModelEngine::CancelOnDisconnect(std::uint64_t account, std::uint32_t contract) {
+  std::vector<Symbol*> open;
+  for (auto& [id, symbol] : symbols_) {
+    if (symbol.status != sbe::TradingStatus::CLOSED && (contract == 0 || contract == id)) {
+      open.push_back(&symbol);
+    }
+  }
+  return CancelOrdersOf(account, open, sbe::Side::NONE, sbe::EndReason::DISCONNECT);
 }
 
 Reason ModelEngine::CheckSmallerQuantity(const Symbol& symbol, std::int64_t price,
@@ -271,7 +276,11 @@ void ModelEngine::AmendOrder(std::span<const std::byte> command) {
   if (named.order == nullptr) {
     return Reject(named.reason);
   }
-  Order& order = *named.order;
+  Shrink(symbol, *named.order, new_quantity, new_client_id);
+}
+
+void ModelEngine::Shrink(Symbol& symbol, Order& order, std::int64_t new_quantity,
+                         const std::string& new_client_id) {
   if (new_quantity <= 0) {
     return Reject(INVALID_QUANTITY, order.id);
   }
@@ -336,11 +345,31 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   if (!symbol.IsOpenForOrders()) {
     return Reject(MARKET_CLOSED);
   }
+  const std::string new_client_id(rules_ >= 8 ? TrailingField(command, 1) : "");
+  if (!IsClientOrderId(new_client_id)) {
+    return Reject(INVALID_CLIENT_ORDER_ID);
+  }
   const Named named = LookUp(symbol, codec.orderId(), named_client_id);
   if (named.order == nullptr) {
     return Reject(named.reason);
   }
   const Order before = *named.order;
+  if (!new_client_id.empty()) {
+    if (codec.sideRaw() != 0 && codec.sideRaw() != before.side) {
+      return Reject(INVALID_SIDE, before.id);
+    }
+    if (codec.reduceOnly() != 0 && !(symbol.is_contract && before.IsReducing())) {
+      return Reject(WRONG_HOLDING_SIDE, before.id);
+    }
+    const Order* holder = FindByClientId(symbol, context_.account, new_client_id);
+    if (holder != nullptr && holder != named.order) {
+      return Reject(DUPLICATE_CLIENT_ORDER_ID, before.id);
+    }
+    if ((codec.newPrice() == 0 ? codec.peg() == 0 : codec.newPrice() == before.price) &&
+        codec.newQuantity() != 0 && codec.newQuantity() < before.quantity) {
+      return Shrink(symbol, *named.order, codec.newQuantity(), new_client_id);
+    }
+  }
   if (before.stage != Stage::kBook || before.list != 0) {
     return Reject(INVALID_ORDER_TYPE, before.id);
   }
@@ -379,10 +408,11 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   if (!new_price && !new_quantity) {
     return Reject(NOTHING_TO_CHANGE, before.id);
   }
+  const bool may_cancel = is_new_contract && new_client_id.empty();
   const std::int64_t used = before.quantity - before.leaves;
   if (after.quantity <= used) {
-    return is_new_contract ? CancelResting(symbol, before.id, sbe::EndReason::CANCEL_REPLACE, {})
-                           : Reject(INVALID_QUANTITY, before.id);
+    return may_cancel ? CancelResting(symbol, before.id, sbe::EndReason::CANCEL_REPLACE, {})
+                      : Reject(INVALID_QUANTITY, before.id);
   }
   after.leaves = after.quantity - used;
   Reason reason = new_price ? CheckPriceFilters(symbol, after.price) : kPass;
@@ -400,7 +430,7 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   }
   bool crosses = symbol.Crosses(after.IsBuy(), after.price);
   if (crosses && after.type == sbe::OrderType::LIMIT_MAKER) {
-    return is_new_contract && Contracts(*this).CheckD(symbol, after) == kPass
+    return may_cancel && Contracts(*this).CheckD(symbol, after) == kPass
                ? CancelResting(symbol, before.id, sbe::EndReason::CANCEL_REPLACE, {})
                : Reject(WOULD_TAKE_LIQUIDITY, before.id);
   }
@@ -439,6 +469,10 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   details.exec_type = sbe::ExecType::REPLACED;
   details.status = after.status;
   details.leaves = after.leaves;
+  if (!new_client_id.empty() && new_client_id != before.client_order_id) {
+    details.request_client_order_id = before.client_order_id;
+    after.client_order_id = new_client_id;
+  }
   Report(symbol, after, details);
   if (crosses || after.display != 0 || symbol.is_contract) {
     Book(symbol, {sbe::BookAction::REMOVE, before.id, before.side, before.price, 0, before.price,

@@ -5,6 +5,7 @@
 #include "protocol/entry.h"
 #include "testing/model/contracts.h"
 #include "testing/model/custody.h"
+#include "testing/model/durable_sessions.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
@@ -181,6 +182,7 @@ std::vector<Message> ModelEngine::Image() {
     events_.FeeTierDefinition(AddressOf(0, 0), fee_asset_, number, tier, true);
   }
   Custody(*this).QueryTerms(true);
+  DurableSessions(*this).WriteImage();
   for (const auto& [id, symbol] : symbols_) {
     for (const bool bids : {true, false}) {
       for (const std::uint64_t order_id : symbol.InPriority(bids)) {

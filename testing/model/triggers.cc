@@ -5,6 +5,7 @@
 
 #include "base/limits.h"
 #include "testing/model/contracts.h"
+#include "testing/model/durable_sessions.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
@@ -425,7 +426,7 @@ void ModelEngine::ArmTrigger(Symbol& symbol, std::uint64_t order_id) {
   CheckTriggers(symbol, symbol.last_trade_price);
 }
 
-void ModelEngine::BeginEntry(std::int64_t before_ns) {
+void ModelEngine::BeginEntry(const EntryWriter& writer, std::int64_t before_ns) {
   activations_left_ = kMaxPerEntry;
   context_ = {};
   context_.log_position = log_position_;
@@ -433,6 +434,7 @@ void ModelEngine::BeginEntry(std::int64_t before_ns) {
   context_.now_ns = now_ns_;
   events_.BeginCommand(context_);
   events_.SetUnsolicited(true);
+  DurableSessions(*this).BeginEntry(writer, before_ns);
   Contracts(*this).BeginEntry(before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000);
   EndCountdowns();
   events_.SetUnsolicited(false);

@@ -1,0 +1,358 @@
+// docs/matching.md §21.
+#include "testing/model/durable_sessions.h"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "base/limits.h"
+#include "base/time_units.h"
+#include "lockstep_sbe/Query.h"
+#include "protocol/commands.h"
+#include "protocol/entry.h"
+
+namespace lockstep::model {
+
+using enum sbe::RejectReason::Value;
+
+namespace {
+
+constexpr std::uint32_t kSessionPlaces = 16;
+constexpr std::int64_t kSessionIdleSeconds = 604'800;
+
+std::string SessionNameOf(const SessionStep& step) {
+  std::string name(SbeBuffer(step.payload.data()), step.payload.size());
+  name.erase(name.find_last_not_of('\0') + 1);
+  return name;
+}
+
+OrderSummary SummarizeOrder(const Order& order) {
+  OrderSummary summary{
+      .order_id = order.id,
+      .price_ticks = order.price,
+      .stop_price_ticks = order.trigger,
+      .quantity_lots = order.quantity,
+      .display_lots = order.display,
+      .leaves_lots = order.leaves,
+      .cumulative_lots = order.cumulative_quantity,
+      .cumulative_quote = order.cumulative_quote,
+      .symbol = order.symbol,
+      .status = static_cast<std::uint8_t>(order.OpenStatus()),
+      .side = static_cast<std::uint8_t>(order.side),
+      .type = static_cast<std::uint8_t>(order.type),
+      .time_in_force = static_cast<std::uint8_t>(order.time_in_force),
+      .reduce_only = static_cast<std::uint8_t>(order.in_contract && order.IsReducing()),
+      .client_id_length = static_cast<std::uint8_t>(order.client_order_id.size())};
+  order.client_order_id.copy(summary.client_id, sizeof(summary.client_id));
+  return summary;
+}
+
+template <class Detail>
+std::span<const std::byte> BytesOfDetail(const Detail& detail) {
+  return std::as_bytes(std::span(&detail, 1));
+}
+
+}  // namespace
+
+void DurableSessions::BeginEntry(const EntryWriter& writer, std::int64_t before_ns) {
+  if (writer != state_.writer) {
+    state_.writer = writer;
+    CloseAll();
+  }
+  const std::int64_t second = engine_.now_ns_ / kNsPerSecond;
+  if (second / 3'600 == before_ns / kNsPerSecond / 3'600) {
+    return;
+  }
+  for (std::size_t i = state_.sessions.size(); i-- > 0;) {
+    DurableSession& session = state_.sessions[i];
+    if (session.connection == 0 && second - session.closed_second >= kSessionIdleSeconds) {
+      Write(session, {.kind = SessionEventKind::FORGOTTEN});
+      session = state_.sessions.back();
+      state_.sessions.pop_back();
+    }
+  }
+}
+
+bool DurableSessions::IsWellFormed() const {
+  constexpr MessageShape kPayloads[] = {
+      ShapeOf<sbe::NewOrder>(1),  ShapeOf<sbe::CancelOrder>(2),  ShapeOf<sbe::CancelOrderList>(2),
+      ShapeOf<sbe::CancelAll>(0), ShapeOf<sbe::ReplaceOrder>(1), ShapeOf<sbe::Query>(1)};
+  switch (step_.kind) {
+    case sbe::SessionStepKind::NONE:
+      return false;
+    case sbe::SessionStepKind::CLOSE_ALL:
+      return engine_.context_.account == 0;
+    case sbe::SessionStepKind::OPEN:
+      return step_.number != 0 && !step_.payload.empty() && step_.payload.size() <= 32;
+    case sbe::SessionStepKind::EXECUTE:
+      return step_.note.size() <= 160 && CheckShape(step_.payload, kPayloads) == ShapeError::kNone;
+    default:
+      return true;
+  }
+}
+
+void DurableSessions::Step(std::span<const std::byte> command) {
+  step_ = DecodeSessionStep(command);
+  if (!IsWellFormed()) {
+    return Refuse(MALFORMED_COMMAND);
+  }
+  if (step_.kind == sbe::SessionStepKind::CLOSE_ALL) {
+    return CloseAll();
+  }
+  if (step_.kind == sbe::SessionStepKind::OPEN) {
+    return Open();
+  }
+  DurableSession* session = FindConnection(step_.connection);
+  if (session == nullptr || session->account != engine_.context_.account ||
+      (step_.number != 0 && step_.number != session->next_in)) {
+    return Refuse(SESSION_OUT_OF_STEP);
+  }
+  const std::uint64_t previous_next_in = session->next_in;
+  session->next_in = std::max({session->next_in, step_.number + 1, step_.next_in});
+  switch (step_.kind) {
+    case sbe::SessionStepKind::SEND:
+      return Send(*session, {.kind = SessionEventKind::NOTE, .note = step_.note});
+    case sbe::SessionStepKind::BARRIER:
+      return Write(*session, {.kind = SessionEventKind::STATE, .note = step_.note});
+    case sbe::SessionStepKind::CLOSE:
+      if (!step_.note.empty()) {
+        Send(*session, {.kind = SessionEventKind::NOTE, .note = step_.note});
+      }
+      return Close(*session);
+    case sbe::SessionStepKind::EXECUTE:
+      return ReadMessageHeader(step_.payload).template_id == sbe::Query::SBE_TEMPLATE_ID
+                 ? QueryOrders(*session, previous_next_in)
+                 : Execute(*session);
+    default:
+      return;
+  }
+}
+
+void DurableSessions::Open() {
+  DurableSession fresh{.account = engine_.context_.account, .name = SessionNameOf(step_)};
+  const auto known = std::ranges::find_if(state_.sessions, [&](const DurableSession& other) {
+    return other.account == fresh.account && other.name == fresh.name &&
+           (other.options & kSessionIsDropCopy) == (step_.options & kSessionIsDropCopy);
+  });
+  const bool is_known = known != state_.sessions.end();
+  while (FindAt(fresh.account, fresh.place) != nullptr) {
+    ++fresh.place;
+  }
+  if (!is_known && fresh.place == kSessionPlaces) {
+    return Refuse(TOO_MANY_SESSIONS);
+  }
+  if (step_.connection != 0) {
+    if (!is_known || known->connection != step_.connection || step_.number != 1) {
+      return Refuse(SESSION_OUT_OF_STEP);
+    }
+  } else if (is_known && known->connection != 0) {
+    return Refuse(SESSION_CONNECTED);
+  } else if (is_known && known->needs_reset && step_.number != 1) {
+    return Refuse(SESSION_NEEDS_RESET);
+  }
+  DurableSession* session = is_known ? &*known : Add(fresh);
+  if (session == nullptr) {
+    return;
+  }
+
+  if (is_known && step_.number == 1) {
+    Write(*session, {.kind = SessionEventKind::FORGOTTEN});
+  }
+  if (!is_known || step_.number == 1) {
+    session->stream = ++state_.last_stream;
+    session->next_in = 1;
+    session->own_messages = 0;
+    session->earlier_sequence = engine_.accounts_.at(session->account).private_sequence;
+  }
+  session->needs_reset = step_.number < session->next_in;
+  if (session->needs_reset) {
+    return Send(*session, {.kind = SessionEventKind::NUMBER_TOO_LOW, .note = step_.note});
+  }
+  session->options = step_.options;
+  session->next_in += step_.number == session->next_in ? 1U : 0U;
+  if (session->connection == 0) {
+    session->connection = ++state_.last_connection;
+    state_.connections.push_back(session->connection);
+  }
+  Send(*session, {.kind = SessionEventKind::OPENED, .note = step_.note});
+}
+
+DurableSession* DurableSessions::Add(const DurableSession& session) {
+  const bool lacks_row = engine_.LacksRow(session.account, engine_.context_.is_sender_registered);
+  if (state_.sessions.size() >= engine_.limits_.max_accounts ||
+      (lacks_row && engine_.accounts_.size() >= engine_.limits_.max_accounts)) {
+    Refuse(EXCHANGE_FULL);
+    return nullptr;
+  }
+  if (lacks_row) {
+    engine_.AddAccount(session.account);
+  } else if (!engine_.accounts_.contains(session.account)) {
+    Refuse(UNKNOWN_ACCOUNT);
+    return nullptr;
+  }
+  return &state_.sessions.emplace_back(session);
+}
+
+template <class Codec>
+const Order* DurableSessions::NamedOrder() {
+  auto codec = Decode<Codec>(step_.payload);
+  Symbol* symbol = engine_.FindSymbol(codec.symbol());
+  return symbol == nullptr
+             ? nullptr
+             : engine_.LookUp(*symbol, codec.orderId(), codec.getOrigClientOrderIdAsString()).order;
+}
+
+void DurableSessions::Execute(DurableSession& session) {
+  engine_.DispatchPayload(step_.payload);
+  const std::uint16_t kind = ReadMessageHeader(step_.payload).template_id;
+  const Outcome& outcome = engine_.outcome_;
+  if (outcome.reason != NONE) {
+    const Order* order = kind == sbe::CancelOrder::SBE_TEMPLATE_ID ? NamedOrder<sbe::CancelOrder>()
+                         : kind == sbe::ReplaceOrder::SBE_TEMPLATE_ID
+                             ? NamedOrder<sbe::ReplaceOrder>()
+                             : nullptr;
+    const OrderSummary summary = order == nullptr ? OrderSummary() : SummarizeOrder(*order);
+    Send(session, {.kind = SessionEventKind::REJECTED,
+                   .reason = static_cast<std::uint16_t>(outcome.reason),
+                   .note = step_.note,
+                   .detail = BytesOfDetail(summary).first(order == nullptr ? 0 : sizeof(summary))});
+  } else if (kind == sbe::CancelAll::SBE_TEMPLATE_ID) {
+    Send(session, {.kind = SessionEventKind::CANCELED_ALL,
+                   .count = static_cast<std::uint32_t>(outcome.cumulative_quantity),
+                   .note = step_.note});
+  }
+}
+
+void DurableSessions::QueryOrders(DurableSession& session, std::uint64_t previous_next_in) {
+  const auto query = Decode<sbe::Query>(step_.payload);
+  const bool is_single = query.kind() == 1;
+  const auto reject = [&](Reason reason) {
+    Send(session, {.kind = SessionEventKind::REJECTED,
+                   .reason = static_cast<std::uint16_t>(reason),
+                   .note = step_.note});
+  };
+  if (!is_single && query.kind() != 2) {
+    return reject(UNKNOWN_COMMAND);
+  }
+  if ((is_single || query.symbol() != 0) && engine_.FindSymbol(query.symbol()) == nullptr) {
+    return reject(UNKNOWN_SYMBOL);
+  }
+  const Order* named = NamedOrder<sbe::Query>();
+  if (is_single && named == nullptr && step_.options == 1) {
+    session.next_in = previous_next_in;
+    return Write(session, {.kind = SessionEventKind::STATE, .note = step_.note});
+  }
+  std::vector<OrderSummary> found;
+  for (const auto& [symbol_id, symbol] : engine_.symbols_) {
+    for (const auto& [id, order] : symbol.orders) {
+      if (order.account == session.account &&
+          (query.symbol() == 0 || query.symbol() == symbol_id) && (!is_single || &order == named)) {
+        found.push_back(SummarizeOrder(order));
+      }
+    }
+  }
+  const auto count = static_cast<std::uint32_t>(found.size());
+  found.resize(std::max(count, 1U));
+  found.back().is_last = 1;
+  for (const OrderSummary& summary : found) {
+    Send(session, {.kind = SessionEventKind::STATUS,
+                   .count = count,
+                   .note = step_.note,
+                   .detail = BytesOfDetail(summary)});
+  }
+}
+
+void DurableSessions::Close(DurableSession& session) {
+  Write(session, {.kind = SessionEventKind::CLOSED});
+  *std::ranges::find(state_.connections, session.connection) = state_.connections.back();
+  state_.connections.pop_back();
+  session.connection = 0;
+  session.closed_second = engine_.now_ns_ / kNsPerSecond;
+  if ((session.options & kSessionCancelsOnDisconnect) != 0 &&
+      (session.options & kSessionIsDropCopy) == 0) {
+    const bool was_unsolicited = engine_.events_.SetUnsolicited(true);
+    engine_.CancelOnDisconnect(session.account, 0);
+    engine_.events_.SetUnsolicited(was_unsolicited);
+  }
+}
+
+void DurableSessions::CloseAll() {
+  while (!state_.connections.empty()) {
+    Close(*std::ranges::find(state_.sessions, state_.connections.back(),
+                             &DurableSession::connection));
+  }
+}
+
+void DurableSessions::ReportForcedFill(std::uint64_t account, const ForcedFill& fill) {
+  for (std::uint32_t place = 0; place < kSessionPlaces; ++place) {
+    if (DurableSession* session = FindAt(account, place); session != nullptr) {
+      Send(*session, {.kind = SessionEventKind::POSITION_CHANGED, .detail = BytesOfDetail(fill)});
+    }
+  }
+}
+
+void DurableSessions::WriteImage() {
+  for (const DurableSession& session : state_.sessions) {
+    Write(session, {.kind = SessionEventKind::STATE}, true);
+  }
+}
+
+DurableSession* DurableSessions::FindAt(std::uint64_t account, std::uint32_t place) {
+  const auto found = std::ranges::find_if(state_.sessions, [&](const DurableSession& session) {
+    return session.account == account && session.place == place;
+  });
+  return found == state_.sessions.end() ? nullptr : &*found;
+}
+
+DurableSession* DurableSessions::FindConnection(std::uint64_t connection) {
+  const auto found = std::ranges::find(state_.sessions, connection, &DurableSession::connection);
+  return connection == 0 || found == state_.sessions.end() ? nullptr : &*found;
+}
+
+void DurableSessions::Refuse(Reason reason) {
+  engine_.outcome_.reason = reason;
+  engine_.events_.Session({.kind = SessionEventKind::REFUSED,
+                           .reason = static_cast<std::uint16_t>(reason),
+                           .account = engine_.context_.account,
+                           .connection = step_.connection,
+                           .note = step_.note},
+                          false);
+}
+
+std::uint64_t DurableSessions::NextOut(const DurableSession& session) const {
+  return 1 + session.own_messages + engine_.accounts_.at(session.account).private_sequence -
+         session.earlier_sequence;
+}
+
+void DurableSessions::Send(DurableSession& session, SessionEvent event) {
+  event.number = NextOut(session);
+  ++session.own_messages;
+  Write(session, event);
+}
+
+void DurableSessions::Write(const DurableSession& session, SessionEvent event, bool image) {
+  event.account = session.account;
+  event.stream = session.stream;
+  event.connection = session.connection;
+  event.next_in = session.next_in;
+  event.next_out = NextOut(session);
+  event.account_sequence = engine_.accounts_.at(session.account).private_sequence;
+  engine_.events_.Session(event, image);
+}
+
+void EventWriter::Session(const SessionEvent& fields, bool image) {
+  std::byte bytes[limits::kMaxEventBytes] = {};
+  auto event = Encode<sbe::SessionEvent>(bytes, sizeof(bytes));
+  Header(event, {fields.account}, image);
+  if (fields.account == context_.account) {
+    Reply(event, {});
+  }
+  event.stream(fields.stream).connection(fields.connection).number(fields.number);
+  event.nextIn(fields.next_in).nextOut(fields.next_out).accountSequence(fields.account_sequence);
+  event.count(fields.count).reason(static_cast<Reason>(fields.reason)).kind(fields.kind);
+  event.putNote(SbeBuffer(fields.note.data()), static_cast<std::uint8_t>(fields.note.size()));
+  event.putDetail(SbeBuffer(fields.detail.data()), static_cast<std::uint8_t>(fields.detail.size()));
+  Add(bytes, event);
+}
+
+}  // namespace lockstep::model
