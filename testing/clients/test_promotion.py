@@ -15,6 +15,8 @@ from cluster import MEMBERS, TIMEOUT_S
 from clusters import Clusters
 from custody import NO_RATE_LIMITS
 from exchange import LOCKSTEP, wait_until
+from fix_client import FixClient, limit_order
+from fix_exchange import MARKET_PORT_OFFSET, ORDER_PORT_OFFSET, listens
 from rest import Rest, now_ms
 from signed_api import SignedApi
 from standby import SiteLink, TwoSites
@@ -72,6 +74,10 @@ class Sites(TwoSites):
         for member in MEMBERS:
             with open(self.data / f"node{member}.toml", "a") as file:
                 file.write(f"peer_port = {self.back_link.ports[0]}\nlease_seconds = {self.lease_seconds}\n{limits}")
+        # No node has a FIX market port, so the standby can use member 0's.
+        self.fix_addresses = [f"127.0.0.1:{port + ORDER_PORT_OFFSET}" for port in self.http] + [f"127.0.0.1:{self.http[0] + MARKET_PORT_OFFSET}"]
+        for config, address in zip([*(self.data / f"node{member}.toml" for member in MEMBERS), self.standby_config], self.fix_addresses):
+            config.write_text(f'[fix]\norders = "{address}"\n\n{config.read_text()}')
 
     def _start_proxy(self, http, binary):
         # With a lease, there is no market before the standby runs.
@@ -91,6 +97,19 @@ class Sites(TwoSites):
         with contextlib.suppress(requests.RequestException):
             response = Rest(address, self.keys[account]).call("POST", "/api/v3/order", order, signed=True)
             return response.json() if response.ok else None
+
+    def await_fix_port(self):
+        found = []
+        wait_until(lambda: found.extend(filter(listens, self.fix_addresses)) or found, TIMEOUT_S)
+        return found[0]
+
+    def used_fix_session(self):
+        """Returns a client that has logged out. Message 2 to it refused an order."""
+        client = FixClient(self.await_fix_port(), self.keys["maker"])
+        client.logon()
+        client.send("D", limit_order("refused", 1, 1, 1, symbol="NONE"))
+        client.logout()
+        return client
 
     def await_order(self, address):
         wait_until(lambda: self.order(address), TIMEOUT_S)
@@ -200,7 +219,29 @@ def check_nothing_is_paid_twice(custody, paid, unpaid, lost):
     assert {int(row["id"]): row["status"] for row in custody.capital("GET", "withdraw/history")} == {paid: 6, unpaid: 5, new: 6}
 
 
+def check_a_fix_session_needs_a_reset(client, address):
+    wait_until(lambda: listens(address), TIMEOUT_S)
+    client.connect(address)
+    client.send_logon()
+    assert client.until_closed() == []
+    client.connect()
+    client.next_out = 1
+    assert client.logon().number == 1
+    client.logout()
+
+
+def check_a_fix_session_continues(client, address):
+    client.connect(address)
+    newest = client.logon().number
+    client.send("2", {7: 2, 16: newest})
+    refusal, *reports = client.sync()
+    refusal.check("8", {34: 2, 11: "refused", 43: "Y"})
+    assert reports and reports[-1].number == newest - 1
+    client.logout()
+
+
 def test_a_site_is_cut_off_under_load_and_returns(sites):
+    fix = sites.used_fix_session()
     custody = Custody(sites.members[0], sites.keys)
     custody.offer()
     paid, unpaid = custody.withdraw(), custody.withdraw()
@@ -224,6 +265,7 @@ def test_a_site_is_cut_off_under_load_and_returns(sites):
     assert all((fill["tradeId"] > end["lastTradeId"]) == (order["clientOrderId"] in missing) for order in accepted for fill in order["fills"])
     assert [(row["id"], row["state"]) for row in report["withdrawals"]] == [(paid, "APPROVED"), (unpaid, "APPROVED")]
     check_nothing_is_paid_twice(Custody(sites.standby_address, sites.keys), paid, unpaid, lost)
+    check_a_fix_session_needs_a_reset(fix, sites.fix_addresses[-1])
     assert subprocess.run([LOCKSTEP, "inspect", "audit", sites.standby_data]).returncode == 0
     assert promote(sites.standby_config) == report
 
@@ -281,6 +323,7 @@ def start_three_from_seed(sites, seed):
 
 def test_a_planned_switch_to_three_members_loses_nothing(sites):
     seed = sites.data / "seed"
+    fix = sites.used_fix_session()
     Custody(sites.members[0], sites.keys).offer()
     sites.await_caught_up()
     assert "stop the standby first" in cluster_command("promote", "--config", sites.standby_config).stderr
@@ -300,6 +343,7 @@ def test_a_planned_switch_to_three_members_loses_nothing(sites):
     start_three_from_seed(sites, seed)
     sites.await_order(sites.standby_address)
     assert ids_of(accepted).items() <= sites.orders_at(sites.standby_address).items()
+    check_a_fix_session_continues(fix, sites.await_fix_port())
     Custody(sites.standby_address, sites.keys).withdraw()
     wait_until(lambda: all(sites.serves(member) and (sites.data / f"node{member}/predecessor-fence").exists() for member in (1, 2)), TIMEOUT_S)
 
