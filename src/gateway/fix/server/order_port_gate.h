@@ -32,7 +32,7 @@ class OrderPortGate {
   // Takes control of a suspended listener. It listens on return if the node accepts commands.
   void Begin(Listener& listener);
   void SetStorageFailed(bool has_failed);
-  // Closes the port for good. The current tenure goes on for its sessions.
+  // Closes the port permanently. The current tenure goes on for its sessions.
   void Shut();
 
   [[nodiscard]] bool is_listening() const { return is_listening_; }

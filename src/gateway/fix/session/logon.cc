@@ -95,7 +95,7 @@ Verdict CheckLogonHeader(const Message& message, const Logon& logon, const Servi
     return Malformed("TargetCompID (56) must be " + own + ".");
   }
   if (logon.number != 1 && (logon.resets_numbers || !logon.IsDurable())) {
-    return Malformed("MsgSeqNum (34) must be 1, because this session starts anew.");
+    return Malformed("MsgSeqNum (34) must be 1, because this Logon resets the numbers.");
   }
   return logon.number == 0 ? Malformed("MsgSeqNum (34) must be positive.") : std::nullopt;
 }
@@ -252,8 +252,8 @@ void RefuseLogon(const Logon& logon, const LogonRefusal& refusal, Services& serv
                  refusal.text.c_str());
   }
   // QuickFIX counts any Logout as the message that it has expected, and would skip a report.
-  const bool starts_anew = logon.resets_numbers || logon.dialect == Dialect::kBinance;
-  if (starts_anew && !logon.client_comp_id.empty() && !logon.server_comp_id.empty()) {
+  const bool is_reset = logon.resets_numbers || logon.dialect == Dialect::kBinance;
+  if (is_reset && !logon.client_comp_id.empty() && !logon.server_comp_id.empty()) {
     MessageWriter writer(logon.dialect);
     writer.Begin(MsgType::kLogout).Text(tag::kText, refusal.text);
     transport.output().Append(writer.Finish({.sender = logon.server_comp_id,
