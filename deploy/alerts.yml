@@ -380,3 +380,44 @@ groups:
           summary: "Cluster {{ $labels.cluster }} needs more than a second to process one second's liquidations."
           runbook: "Liquidations continue in every log entry. If the index price is wrong, stop the feeders: liquidations are suspended without an index."
           docs: docs/futures.md#monitoring
+
+  - name: lockstep-fix
+    rules:
+      - alert: LockstepFixOrderPortClosed
+        expr: lockstep_fix_order_port_listening == 0 and lockstep_cluster_takes_commands == 1
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} leads its cluster, but its FIX order port does not listen."
+          runbook: "The node's stderr has the reason. Stop the process that has taken the port, or make the leader step down."
+          docs: docs/fix-operations.md#failover-and-shutdown
+      - alert: LockstepFixResendFailed
+        expr: increase(lockstep_fix_resends_failed_total[10m]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} could not resend the messages that a FIX client has missed."
+          runbook: "Run `lockstep cluster verify`. If this node's history has a gap, make it step down. Otherwise the client must reset its session and reconcile its orders."
+          docs: docs/fix-operations.md#monitoring
+      - alert: LockstepFixLogonsRefused
+        expr: rate(lockstep_fix_logon_failures_total{reason!~"malformed|timeout"}[2m]) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} keeps refusing FIX Logons: {{ $labels.reason }}."
+          runbook: "The client may see only a closed connection. Find its SenderCompID and the reason in the node's stderr, and tell its owner."
+          docs: docs/fix-operations.md#refused-logons
+      - alert: LockstepFixBackPressure
+        expr: rate(lockstep_fix_back_pressured_total[2m]) > 0
+        for: 3m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} is delaying FIX orders: its disk or engine cannot keep up."
+          runbook: "If the leader's disk is slow, make the leader step down. Otherwise migrate symbols to another cluster."
+          docs: docs/fix-operations.md#limits
+      - alert: LockstepFixSlowConsumers
+        expr: increase(lockstep_fix_slow_consumers_total[10m]) > 2
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} is disconnecting FIX clients that read too slowly."
+          runbook: "If many clients are affected, check this machine's network. If only one is, ask its owner to subscribe to fewer symbols."
+          docs: docs/fix-operations.md#limits

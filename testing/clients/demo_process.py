@@ -26,6 +26,7 @@ def running_demo(directory, *options):
     """The demo keeps its data in `directory`/data."""
     output = directory / "output"
     environment = os.environ | {"LOCKSTEP": LOCKSTEP, "DEMO_DATA": str(directory / "data"), "DEMO_HTTP_PORT": "0", "DEMO_SBE_PORT": "0"}
+    environment |= {"DEMO_FIX_ORDER_PORT": "0", "DEMO_FIX_MARKET_PORT": "0"}
     environment.pop("DEMO_SECONDS", None)
     with output.open("w") as file:
         process = subprocess.Popen(["./dev", "demo", *options], cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, stdout=file, stderr=subprocess.STDOUT)

@@ -404,3 +404,44 @@ tests:
     promql_expr_test:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepBackupGap"}', value: 1}]}
+
+  - name: LockstepFixOrderPortClosed
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_fix_order_port_listening{instance="a",cluster="A"}', values: '1x10 0x10'}
+      - {series: 'lockstep_cluster_takes_commands{instance="a",cluster="A"}', values: '1x20'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 18m, exp_samples: [{labels: '{alertname="LockstepFixOrderPortClosed"}', value: 1}]}
+
+  - name: LockstepFixResendFailed
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_fix_resends_failed_total{instance="a",cluster="A"}', values: '0x10 1x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 18m, exp_samples: [{labels: '{alertname="LockstepFixResendFailed"}', value: 1}]}
+
+  - name: LockstepFixLogonsRefused
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_fix_logon_failures_total{instance="a",cluster="A",reason="clock"}', values: '0x10 2+2x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 18m, exp_samples: [{labels: '{alertname="LockstepFixLogonsRefused"}', value: 1}]}
+
+  - name: LockstepFixBackPressure
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_fix_back_pressured_total{instance="a",cluster="A"}', values: '0x10 50+50x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 18m, exp_samples: [{labels: '{alertname="LockstepFixBackPressure"}', value: 1}]}
+
+  - name: LockstepFixSlowConsumers
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_fix_slow_consumers_total{instance="a",cluster="A"}', values: '0x10 1+1x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 18m, exp_samples: [{labels: '{alertname="LockstepFixSlowConsumers"}', value: 1}]}

@@ -3,7 +3,7 @@
 source tools/dev/lib/processes.sh
 
 cluster() {  # [--keep]
-  local data first auth i node_pids=()
+  local data first auth i node_pids=() fix_orders=() fix_market=()
   data=${CLUSTER_DATA:-build/cluster}
   use_program lockstep lockstep_class_archive
   if [ "${1:-}" != --keep ]; then
@@ -19,6 +19,9 @@ cluster() {  # [--keep]
   for i in 0 1 2; do
     cluster_settings "$i" "$data" "${http[@]}" >"$data/node$i.toml"
     auth_settings "$auth" "$data" >>"$data/node$i.toml"
+    fix_orders+=("127.0.0.1:$(choose_port $((9101 + 10 * i + first - 8080)))")
+    fix_market+=("127.0.0.1:$(choose_port $((9201 + 10 * i + first - 8080)))")
+    printf '\n[fix]\norders = "%s"\nmarket = "%s"\n' "${fix_orders[$i]}" "${fix_market[$i]}" >>"$data/node$i.toml"
     start_process "$data/node$i.log" "$lockstep" node --dev --config "$data/node$i.toml"
     node_pids+=("${demo_pids[-1]}")
   done
@@ -38,6 +41,8 @@ cluster() {  # [--keep]
 
    trade in your browser http://127.0.0.1:$first
    operator console      http://127.0.0.1:$first/ops   kill the leader there to watch a failover
+   FIX orders            ${fix_orders[*]}   only the leader listens: docs/fix.md
+   FIX market data       ${fix_market[*]}
    keys                  $data/keys/dev-keys.json   (maker, taker, admin)
    logs, snapshots       $data/node0 … node2   output: $data/node0.log …
 

@@ -3,7 +3,7 @@
 source tools/dev/lib/processes.sh
 
 demo() {  # [--keep]
-  local data=${DEMO_DATA:-build/demo} http sbe exchange pid
+  local data=${DEMO_DATA:-build/demo} http sbe fix_orders fix_market exchange pid
   use_program lockstep
   if [ "${1:-}" != --keep ]; then
     rm -rf "$data"
@@ -14,15 +14,19 @@ demo() {  # [--keep]
   fi
   http=${DEMO_HTTP_PORT:-$(choose_port 8080)}
   sbe=${DEMO_SBE_PORT:-$(choose_port 9001)}
+  fix_orders=${DEMO_FIX_ORDER_PORT:-$(choose_port 9101)}
+  fix_market=${DEMO_FIX_MARKET_PORT:-$(choose_port 9201)}
   trap stop_demo EXIT
   trap 'exit 130' INT TERM
   start_process "$data/exchange.log" "$lockstep" exchange --config deploy/exchange.toml --dev --dev-feeds --auth --data "$data" \
-    --listen "127.0.0.1:$http" --sbe "127.0.0.1:$sbe"
+    --listen "127.0.0.1:$http" --sbe "127.0.0.1:$sbe" --fix-orders "127.0.0.1:$fix_orders" --fix-market "127.0.0.1:$fix_market"
   exchange=${demo_pids[0]}
   await_ready "$exchange" "$data/exchange.log"
   # If a port was given as 0, the exchange has picked one.
-  http=$(sed -n 's/^ready.* http=[^ ]*:\([0-9]*\).*/\1/p' "$data/exchange.log")
-  sbe=$(sed -n 's/^ready.* sbe=[^ ]*:\([0-9]*\).*/\1/p' "$data/exchange.log")
+  http=$(ready_port http "$data")
+  sbe=$(ready_port sbe "$data")
+  fix_orders=$(ready_port fix_orders "$data")
+  fix_market=$(ready_port fix_market "$data")
   # The data of an older demo may have no perpetual.
   curl -sf "http://127.0.0.1:$http/fapi/v1/premiumIndex?symbol=BTCUSDT" >/dev/null ||
     open_perpetual "$http" "$data" >/dev/null
@@ -39,6 +43,7 @@ Lockstep is running: bots trade the spot markets and the perpetual, at simulated
    WebSocket API          ws://127.0.0.1:$http/ws-api/v3   with the user data streams
    perpetual futures      http://127.0.0.1:$http/fapi/v1   ws://127.0.0.1:$http/fstream/ws/btcusdt@markPrice   docs/futures.md
    orders, binary (SBE)   127.0.0.1:$sbe
+   FIX 4.4                127.0.0.1:$fix_orders (orders, drop copy)   127.0.0.1:$fix_market (market data)   docs/fix.md
    users and their keys   http://127.0.0.1:$http/auth/v1   docs/auth.md
    deposits, withdrawals  http://127.0.0.1:$http/sapi/v1/capital   play money on the network PLAY: docs/custody.md
    health and metrics     http://127.0.0.1:$http/healthz   http://127.0.0.1:$http/metrics
@@ -62,6 +67,10 @@ TEXT
   stop_demo
   demo_summary "$data"
   grep -q ' [1-9][0-9]* trades, ' "$data/bots.log" || fail "nothing was traded"
+}
+
+ready_port() {  # name data
+  sed -n "s/^ready.* $1=[^ ]*:\\([0-9]*\\).*/\\1/p" "$2/exchange.log"
 }
 
 dev_admin_key() {  # data field

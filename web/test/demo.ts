@@ -15,7 +15,14 @@ export interface Demo {
 /** Returns when the demo has printed its address. */
 export async function startDemo(): Promise<Demo> {
   const directory = mkdtempSync(join(tmpdir(), "lockstep-demo-"));
-  const settings = { DEMO_DATA: directory, DEMO_HTTP_PORT: "0", DEMO_SBE_PORT: "0", DEMO_SECONDS: "" };
+  const settings = {
+    DEMO_DATA: directory,
+    DEMO_HTTP_PORT: "0",
+    DEMO_SBE_PORT: "0",
+    DEMO_FIX_ORDER_PORT: "0",
+    DEMO_FIX_MARKET_PORT: "0",
+    DEMO_SECONDS: "",
+  };
   const child = spawn(resolve(import.meta.dirname, "../../dev"), ["demo"], {
     env: { ...process.env, ...settings, LOCKSTEP },
     stdio: ["ignore", "pipe", "inherit"],
