@@ -8,6 +8,7 @@ import hmac
 import secrets
 import socket
 import ssl
+import sys
 
 SOH = "\x01"
 TIMEOUT_S = 60  # long enough for a busy machine
@@ -52,10 +53,14 @@ class Message(dict):
 
     def __init__(self, raw):
         self.raw = raw
-        self.fields = [(int(tag), value) for tag, _, value in (field.partition("=") for field in raw.decode("latin-1").split(SOH)[:-1])]
         super().__init__(reversed(self.fields))
         self.type = self[35]
         self.number = int(self[34])
+
+    @property
+    def fields(self):
+        # Computed on demand, with shared values, because a soak test keeps several hundred thousand messages.
+        return [(int(tag), sys.intern(value)) for tag, _, value in (field.partition("=") for field in self.raw.decode("latin-1").split(SOH)[:-1])]
 
     def __repr__(self):
         return self.raw.decode("latin-1").replace(SOH, "|")

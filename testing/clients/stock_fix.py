@@ -59,6 +59,7 @@ class StockClient:
         self.home = pathlib.Path(self.directory.name)
         self.messages, self.read = defaultdict(list), defaultdict(int)
         self.logged_on, self.rejects = set(), []
+        self.logons = 0
         self.changed = threading.Condition()
         # QuickFIX/J has a FIX44.xml in its jar, but Debian's QuickFIX has none.
         if dictionary or engine == "quickfix":
@@ -123,6 +124,7 @@ class StockClient:
 
     def _record(self, word, rest):
         if word in (b"logon", b"logout"):
+            self.logons += word == b"logon"
             (self.logged_on.add if word == b"logon" else self.logged_on.discard)(rest.decode().removesuffix(self.suffix))
         elif word in (b"sent", b"received"):
             message = Message(rest)

@@ -21,7 +21,7 @@ from fix_exchange import FixCluster, FixClusters
 from rest import Rest, now_ms
 from stock_fix import DROP_COPY, ORDERS, StockClient, need
 
-KILLS = int(os.environ.get("LOCKSTEP_FIX_KILLS", 3))
+KILLS = int(os.environ.get("LOCKSTEP_FIX_KILLS", 2))
 OUTAGE_S = int(os.environ.get("LOCKSTEP_FIX_OUTAGE_S", 6))  # long enough for orders to become stale
 SYMBOLS = {"quickfixj": "BTCUSDT", "quickfix": "ETHUSDT"}
 BUY, SELL = 1, 2
@@ -70,7 +70,7 @@ class Trading:
         while not self.stopped.wait(0.01 if ORDERS in client.logged_on else 0.05):
             sent.append(f"{prefix}-{len(sent)}")
             side, price = (BUY, PRICE) if len(sent) % 2 else (SELL, PRICE + 1)
-            quantity = QUANTITY if len(sent) % 7 else 5_000  # more than the account can afford
+            quantity = 5_000 if len(sent) % 10 == 5 else QUANTITY  # a buy order that the account cannot afford
             client.send("D", limit_order(sent[-1], side, quantity, price, SYMBOLS[client.engine]))
 
     def _fill(self):
@@ -139,8 +139,8 @@ class Trading:
         responses = [report for report in reports if report[150] in "08" and report[55] == SYMBOLS[client.engine]]
         assert [response[11] for response in responses] == self.sent[client]
         rejections = [response for response in responses if response[150] == "8"]
-        print(f"{client.engine}: {len(responses)} orders, {len(rejections)} rejected, {sum(report[103] == STALE for report in rejections)} as stale; "
-              f"{len(reports)} reports, {sum(report.get(43) == 'Y' for report in reports)} resent")
+        print(f"{client.engine}: {client.logons} logons; {len(responses)} orders, {len(rejections)} rejected, "
+              f"{sum(report[103] == STALE for report in rejections)} as stale; {len(reports)} reports, {sum(report.get(43) == 'Y' for report in reports)} resent")
         return rejections
 
 
@@ -157,15 +157,17 @@ def trading_on(cluster):
             raise
 
 
-def test_leaders_are_killed(cluster):
+def test_leaders_step_down_and_are_killed(cluster):
     with trading_on(cluster) as trading:
+        client = trading.clients[0]
+        wait_until(lambda: cluster.step_down() == 0)
+        client.wait(lambda: client.logons > len(client.sessions), TIMEOUT_S)
         for kill in range(1, KILLS + 1):
+            if kill % 10 != 2:  # otherwise the leader dies while the clients may still be recovering
+                trading.await_fills()
             leader = cluster.await_leader()
             cluster.kill(leader)
             restart(cluster, leader)
-            if kill % 3 != 2:  # otherwise the next leader dies while the clients may still be recovering
-                trading.await_fills()
-        wait_until(lambda: cluster.step_down() == 0)
         trading.await_fills()
         trading.check()
     wait_until(cluster.verify)

@@ -188,13 +188,13 @@ def test_a_fill_after_logout_is_resent_over_tls(engine, tmp_path):
                 assert client.sync(session) == []
 
 
-def test_drop_copies_follow_positions_through_a_liquidation(engine):
+def test_drop_copies_follow_positions_through_a_liquidation():
     exchange = FixExchange("--dev-feeds")
     market = Market(exchange)
     try:
         market.taker.signed("POST", "/fapi/v1/marginType", symbol="BTCUSDT", marginType="ISOLATED")
         market.taker.signed("POST", "/fapi/v1/leverage", symbol="BTCUSDT", leverage=50)
-        with connect(engine, exchange, "maker") as short, connect(engine, exchange, "taker") as long:
+        with connect("quickfix", exchange, "maker") as short, connect("quickfixj", exchange, "taker") as long:
             long.send("D", limit_order("reduce", SELL, 0.1, 60_000, CONTRACT) | {77: "C"})
             long.expect("8", {150: 8})
             for client, side in ((short, SELL), (long, BUY)):
