@@ -118,6 +118,16 @@ class FixPorts:
     """Opens the FIX ports on each node. A `node` is an index of `self.http`."""
 
     def __enter__(self):
+        def has_rules(port):
+            with contextlib.suppress(requests.ConnectionError):
+                return re.search(r"^lockstep_rules [1-9]", requests.get(f"http://127.0.0.1:{port}/metrics", timeout=60).text, re.MULTILINE)
+
+        ports = self.http.values() if isinstance(self.http, dict) else self.http
+        # A new cluster refuses durable sessions until all members are up and it has activated the newest rules.
+        with contextlib.ExitStack() as on_error:
+            on_error.push(self)
+            wait_until(lambda: all(map(has_rules, ports)))
+            on_error.pop_all()
         return self
 
     def __exit__(self, error, *_):
@@ -137,18 +147,6 @@ class FixPorts:
 
 class FixCluster(FixPorts, Cluster):
     """A node is a member's number."""
-
-    def __enter__(self):
-        def has_rules(port):
-            with contextlib.suppress(requests.ConnectionError):
-                return re.search(r"^lockstep_rules [1-9]", requests.get(f"http://127.0.0.1:{port}/metrics", timeout=60).text, re.MULTILINE)
-
-        # A new cluster refuses durable sessions until all members are up and it has activated the newest rules.
-        with contextlib.ExitStack() as on_error:
-            on_error.push(self)
-            wait_until(lambda: all(map(has_rules, self.http)))
-            on_error.pop_all()
-        return self
 
     def await_order_port(self):
         """Returns the leader's order port, once it listens."""
