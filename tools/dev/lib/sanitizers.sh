@@ -24,14 +24,16 @@ build_and_test() {  # preset executable…
   "${fixed_addresses[@]}" python3 -u tools/test_runner/main.py --preset "$@"
 }
 
-# Every fuzzer does the same number of runs from the same seed. FUZZ_SEED=0 picks a random seed.
+# Every fuzzer starts from the same seed. FUZZ_SEED=0 picks a random seed.
 fuzz() {  # runs
-  local source name pids=() names=() at code
+  local source name runs pids=() names=() at code
   for source in testing/fuzz/*_fuzz.cc; do
     name=$(basename "$source" .cc)
+    runs=$1
+    [ "$name" != fix_session_fuzz ] || runs=$((runs / 10))  # each run starts an engine
     rm -rf "build/fuzz/found/$name"
     mkdir -p "build/fuzz/found/$name" "build/fuzz/corpus/${name%_fuzz}"
-    "build/fuzz/$name" -seed="${FUZZ_SEED:-1}" -runs="$1" -rss_limit_mb=2048 -artifact_prefix="build/logs/$name-" \
+    "build/fuzz/$name" -seed="${FUZZ_SEED:-1}" -runs="$runs" -rss_limit_mb=2048 -artifact_prefix="build/logs/$name-" \
       "build/fuzz/found/$name" "build/fuzz/corpus/${name%_fuzz}" >"build/logs/fuzz-$name.log" 2>&1 &
     pids+=("$!") names+=("$name")
   done
