@@ -74,7 +74,7 @@ class Connector:
     """Gives a session of Binance's connector the methods of FixClient."""
 
     def __init__(self, create, exchange, key):
-        self.session = create(key["apiKey"], key["privateKey"], endpoint=f"tcp+tls://{exchange.fix_address}", heart_bt_int=60)
+        self.session = create(key["apiKey"], key["privateKey"], endpoint=f"tcp+tls://{exchange.fix_address}", heart_bt_int=60, sender_comp_id=unique_name())
         self.expect("A")
 
     def send(self, message_type, fields):

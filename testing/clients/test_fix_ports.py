@@ -134,6 +134,29 @@ def test_a_signature_works_once_without_tls(plain):
         assert "SendingTime" in client.expect("5")[58]
 
 
+def test_a_binance_sender_comp_id_is_unique_among_the_active_sessions_of_an_account(plain):
+    same = {"binance": True, "sender": unique_name()}
+    times = ({52: timestamp(step / 100)} for step in range(1, 9))  # a signature works once
+    first = plain.session(**same)
+    for market in (False, False, True):  # the two loops take turns
+        with refusals(plain, "already_connected"):
+            second = plain.connect(market=market, **same)
+            second.send_logon(header=next(times))
+            second.expect("3", {34: 1, 45: 1, 25016: -1033})
+            assert "currently in use" in logout_text(second)
+    plain.session("taker", **same).logout()
+    plain.session(sender=first.sender).logout()  # the standard dialect has its own names
+    first.logout()[-1].check("5", {58: "Logout acknowledgment."})
+
+    def logs_on(header=None):
+        with plain.connect(**same) as client:
+            client.send_logon(header=header)
+            return client.next().type == "A"
+
+    assert logs_on(next(times))
+    wait_until(logs_on)  # that client has left without a Logout
+
+
 def test_only_tls_lets_recv_window_admit_an_older_logon(plain, secure):
     header = {52: timestamp(-10), 25000: 60000}
     secure.connect(binance=True).logon(header=header)

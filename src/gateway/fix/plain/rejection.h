@@ -15,6 +15,7 @@ namespace binance_code {
 inline constexpr int kNotServedHere = -1008;
 inline constexpr int kUnsupportedOperation = -1020;
 inline constexpr int kInvalidTimestamp = -1021;
+inline constexpr int kCompIdInUse = -1033;
 inline constexpr int kIllegalCharacters = -1100;
 inline constexpr int kMissingField = -1102;
 inline constexpr int kUnknownField = -1103;

@@ -10,6 +10,7 @@
 
 #include "base/counter.h"
 #include "gateway/fix/codec/tags.h"
+#include "gateway/fix/plain/rejection.h"
 #include "gateway/fix/server/fix_loop.h"
 #include "gateway/fix/session/fix_counters.h"
 #include "net/port_counters.h"
@@ -106,6 +107,12 @@ void Connection::OnLogon(const Message& message) {
   if (!UseUpSignature(message)) {
     return Refuse(
         {LogonFailure::kReplayed, "This signature was used before. Send a new SendingTime (52)."});
+  }
+  if (logon_.dialect == Dialect::kBinance && !loop_.comp_ids().Claim(logon_)) {
+    return Refuse({.failure = LogonFailure::kAlreadyConnected,
+                   .text = "SenderCompId(49) is currently in use. Concurrent use of the same "
+                           "SenderCompId within one account is not allowed.",
+                   .binance_code = binance_code::kCompIdInUse});
   }
   if (logon_.is_tls && logon_.dialect == Dialect::kBinance) {
     output_.KeepRecords();
@@ -237,6 +244,9 @@ void Connection::OnDeadline(std::int64_t /*now_ns*/) {
 void Connection::Close() {
   if (state_ >= State::kClosing) {
     return;
+  }
+  if (state_ != State::kAwaitingLogon && logon_.dialect == Dialect::kBinance) {
+    loop_.comp_ids().Release(logon_);  // before the client sees the end, and logs on again
   }
   state_ = State::kClosing;
   output_.Seal();

@@ -14,6 +14,7 @@
 #include "gateway/cluster_counters.h"
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/market/market_hub.h"
+#include "gateway/fix/server/active_comp_ids.h"
 #include "gateway/fix/server/fix_connection.h"
 #include "gateway/fix/server/recent_logons.h"
 #include "gateway/fix/session/fix_counters.h"
@@ -35,6 +36,7 @@ struct SharedByLoops {
   // A SendingTime may be early or late by the window.
   RecentLogons order_logons{2 * parts.limits.timestamp_window_ns};
   RecentLogons market_logons{2 * parts.limits.timestamp_window_ns};
+  ActiveCompIds comp_ids{};
 };
 
 class Loop {
@@ -78,6 +80,7 @@ class Loop {
   [[nodiscard]] ConnectionTable& table() { return table_; }
   // All connections parse into this one.
   [[nodiscard]] Message& message() { return message_; }
+  [[nodiscard]] ActiveCompIds& comp_ids() { return shared_.comp_ids; }
   [[nodiscard]] RecentLogons& recent_logons(Port port) {
     return port == Port::kOrder ? shared_.order_logons : shared_.market_logons;
   }

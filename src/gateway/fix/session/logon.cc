@@ -255,11 +255,21 @@ void RefuseLogon(const Logon& logon, const LogonRefusal& refusal, Services& serv
   const bool is_reset = logon.resets_numbers || logon.dialect == Dialect::kBinance;
   if (is_reset && !logon.client_comp_id.empty() && !logon.server_comp_id.empty()) {
     MessageWriter writer(logon.dialect);
-    writer.Begin(MsgType::kLogout).Text(tag::kText, refusal.text);
-    transport.output().Append(writer.Finish({.sender = logon.server_comp_id,
-                                             .target = logon.client_comp_id,
-                                             .number = 1,
-                                             .sending_time_ns = services.wall_ns}));
+    std::uint64_t number = 0;
+    const auto send = [&] {
+      writer.Text(tag::kText, refusal.text);
+      transport.output().Append(writer.Finish({.sender = logon.server_comp_id,
+                                               .target = logon.client_comp_id,
+                                               .number = ++number,
+                                               .sending_time_ns = services.wall_ns}));
+    };
+    if (refusal.binance_code != 0) {
+      writer.Begin(MsgType::kReject).Int(tag::kRefSeqNum, logon.number);
+      writer.Int(tag::kErrorCode, refusal.binance_code);
+      send();
+    }
+    writer.Begin(MsgType::kLogout);
+    send();
   }
   transport.Close();
 }

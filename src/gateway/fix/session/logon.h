@@ -49,6 +49,7 @@ struct Logon {
 struct LogonRefusal {
   LogonFailure failure;
   std::string text;
+  int binance_code = 0;  // if set, a Reject with this ErrorCode precedes the Logout
 };
 
 // The values of tags 35, 49, 56, 34 and 52, joined by SOH.
