@@ -10,6 +10,7 @@
 #include "gateway/fix/codec/tags.h"
 #include "gateway/fix/codec/validation.h"
 #include "gateway/fix/durable/session_note.h"
+#include "gateway/fix/session/fix_session.h"
 #include "gateway/fix/session/logon.h"
 
 namespace lockstep::fix {

@@ -14,8 +14,6 @@
 
 namespace lockstep::fix {
 
-// How far SendingTime may be from the node's clock, in either direction.
-inline constexpr std::int64_t kSendingTimeToleranceNs = 120 * kNsPerSecond;
 // FIX engines resend whatever was sent during an outage, and old prices must not trade.
 inline constexpr std::int64_t kMaxOrderDelayNs = 5 * kNsPerSecond;
 

@@ -31,7 +31,6 @@ namespace {
 
 using Reason = SessionRejectReason;
 
-constexpr std::int64_t kMaxClockDifferenceNs = 120 * kNsPerSecond;
 constexpr int kReceiveWindowScale = 3;  // milliseconds with three decimals
 constexpr std::int64_t kMaxReceiveWindowUs = 60'000'000;
 constexpr int kUnsupportedMessageType = 3;  // BusinessRejectReason
@@ -190,7 +189,8 @@ bool PlainSession::CheckSendingTime(const Message& message) {
     Reject(message, {.reason = Reason::kRequiredTagMissing, .tag = tag::kOrigSendingTime});
     return false;
   }
-  if (*first_sent_ns > sent_ns || std::abs(services().wall_ns - sent_ns) > kMaxClockDifferenceNs) {
+  if (*first_sent_ns > sent_ns ||
+      std::abs(services().wall_ns - sent_ns) > kSendingTimeToleranceNs) {
     Reject(message, {.reason = Reason::kSendingTimeAccuracy, .tag = tag::kSendingTime});
     LogOut(TextOf(Reason::kSendingTimeAccuracy));
     return false;

@@ -12,6 +12,7 @@
 #include <string_view>
 
 #include "base/strong_id.h"
+#include "base/time_units.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/fix/session/logon.h"
 #include "gateway/fix/session/output_buffer.h"
@@ -106,6 +107,8 @@ class Session : public EgressSession {
   [[nodiscard]] virtual bool IsSettled() const { return true; }
 };
 
+// After the Logon: how far SendingTime may be from the node's clock, in either direction.
+inline constexpr std::int64_t kSendingTimeToleranceNs = 120 * kNsPerSecond;
 // Longer than CommandsInFlight holds a command.
 inline constexpr std::int64_t kMaxEndingNs = 3'000'000'000;
 
