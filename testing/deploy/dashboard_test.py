@@ -37,7 +37,7 @@ class Dashboard(unittest.TestCase):
         cls.start(directory, "auth", "--data", directory / "auth", "serve", "--listen", auth, "--feed-secret", secret)
         cls.cluster = Cluster(directory / "cluster", auth=auth, secret=secret)
         cls.addClassCleanup(cls.cluster.stop)
-        cls.exchange = Exchange(directory / "exchange")
+        cls.exchange = Exchange(directory / "exchange", "--fix-orders", "127.0.0.1:0")
         cls.addClassCleanup(cls.exchange.process.kill)
         cls.exchange.await_ready()
         cls.cluster.await_ready()
