@@ -1,5 +1,5 @@
 // Writes the seed corpus. `write_fuzz_seeds DIR` creates DIR/frame_parser and DIR/session with a
-// file for each sample message, alone and after a logon, and DIR/http and DIR/websocket.
+// file for each sample message, alone and after a logon, and the other fuzzers' folders.
 #include <algorithm>
 #include <cstdio>
 #include <exception>
@@ -128,6 +128,44 @@ void WriteWebSeeds(const std::filesystem::path& folder) {
   Write(folder / "websocket", "all", all);
 }
 
+// fix_session_fuzz.cc describes the format.
+void WriteFixSessionSeeds(const std::filesystem::path& folder) {
+  const auto seed = [&](const std::string& name, const std::string& data) {
+    Write(folder / "fix_session", name, data);
+  };
+  const std::string time = "19700102-00:00:00|";
+  const std::string buy = "55=S|54=1|60=" + time;
+  const std::string bid = "11=a|" + buy + "38=1.5|40=2|44=99|59=1|\n";
+  const std::string resend = "2|7=1|16=0|\n";
+  seed("replace", "0D|" + bid + "G|11=b|41=a|" + buy + "38=2|40=2|44=100|\n" + resend);
+  seed("cancel", "0+D|" + bid + "F|11=b|41=a|37=1-3|" + buy + "\nq|11=c|530=1|" + buy);
+  seed("status", "8D|" + bid + "H|11=a|790=x|55=S|54=1|\nAF|584=x|585=7|\n" + resend);
+  seed("types", "0D|11=a|" + buy + "152=50|40=1|\nD|11=b|" + buy + "38=2|40=4|44=99|99=101|111=1|");
+  seed("repeats", "0D|97=Y|" + bid + "D|43=Y|122=" + time + bid + "j|45=1|372=8|380=0|");
+  const std::string gap = "1|34=4|112=x|\n4|43=Y|122=" + time + "123=Y|36=4|\n\n\n4|36=9|\n5|34=9|";
+  seed("gap", "0" + gap);
+  seed("market_gap", "2" + resend + gap);
+  seed("drop_copy", "4D|" + bid + "3|45=1|\nA|34=1|98=0|108=30|95=1|96=x|141=Y|553=key|");
+
+  const std::string order = "55=S|54=1|38=1.5|40=2|44=99|59=1|";
+  const std::string open = "1D|25000=5000|11=a|" + order + "\n";
+  seed("binance_amend", open + "+XAK|11=b|41=a|55=S|38=1|\nF|11=c|37=3|55=S|\nXLQ|6136=x|\n5|");
+  seed("binance_replace", open + "XCN|25033=1|25034=c|41=a|11=b|" + order + "\nq|11=d|55=S|530=1|");
+  seed("binance_types",
+       "9D|11=a|55=S|54=1|152=50|40=1|\nD|11=b|55=S|54=2|38=1|40=P|1094=5|835=1|\n"
+       "D|11=c|55=S|54=2|38=1|40=3|1100=4|1101=1|1107=2|1109=D|1102=90|");
+  seed("binance_list", "1E|73=2|11=a|" + order + "11=b|" + order +
+                           "25010=1|25011=3|25012=0|25013=1|1385=2|25014=l|\nF|11=c|55=S|25015=l|");
+
+  for (const std::string session : {"2", "3"}) {
+    seed("market" + session, session +
+                                 "V|262=a|263=1|264=5|266=Y|267=2|269=0|269=1|146=1|55=S|\n"
+                                 "V|262=b|263=1|264=1|265=1|267=2|269=0|269=1|146=1|55=S|\n\n"
+                                 "V|262=b|263=2|264=1|267=1|269=2|146=1|55=S|");
+    seed("symbols" + session, session + "x|320=a|559=4|\nx|320=b|559=0|55=S|\n1|112=x|\n5|");
+  }
+}
+
 }  // namespace
 }  // namespace lockstep
 
@@ -139,6 +177,7 @@ int main(int argc, char** argv) {
   try {
     lockstep::WriteSeeds(argv[1]);
     lockstep::WriteWebSeeds(argv[1]);
+    lockstep::WriteFixSessionSeeds(argv[1]);
   } catch (const std::exception& error) {
     std::fprintf(stderr, "write_fuzz_seeds: %s\n", error.what());
     return 1;
