@@ -31,6 +31,11 @@ class SleepingMachine:
         self.slept_s += seconds
         self.times[1] = self.slept_s * 10**9
 
+    def step(self, seconds):
+        """Sets the wall clock, and leaves the other clocks alone."""
+        self.set_s += seconds
+        self.times[0] = self.set_s * 10**9
+
     def second_of_hour(self):
         return time.time() + self.set_s + self.slept_s - self.hour_start_s
 
