@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "base/leadership.h"
 #include "base/limits.h"
 #include "base/time_units.h"
 #include "sequencer/sequencer_for_test.h"
@@ -19,6 +20,8 @@ class LogClockTest : public testing::Test {
  protected:
   static constexpr std::uint16_t kThisNode = 7;
 
+  LogClockTest() { leadership_.SetLeader(0); }
+
   void ApplyAt(std::int64_t time_ns, std::uint16_t node = 1) {
     std::array<std::byte, limits::kMinBatchBytes> buffer{};
     EntryBuilder builder(buffer.data(), buffer.size());
@@ -31,7 +34,9 @@ class LogClockTest : public testing::Test {
   SmoothClock clock_{machine_};
   EventRing events_{65'536, 1'000'000'000, [] {}};
   CommandRecorder state_;
-  StateMachineDriver driver_{state_, events_, clock_, {.node = kThisNode}};
+  Leadership leadership_;
+  StateMachineDriver driver_{
+      state_, events_, clock_, {.node = kThisNode, .leadership = &leadership_}};
   LogClock log_{clock_, driver_};
   std::int64_t position_ = 0;
 };
@@ -93,6 +98,15 @@ TEST_F(LogClockTest, ReplayingAnOldLogDoesNotHoldTimeBack) {
     machine_.AdvanceNs(50 * kNsPerMs);
     ApplyAt(kStart - kHour - i * kNsPerSecond);
   }
+  EXPECT_EQ(log_.WallNs(), machine_.WallNs());
+}
+
+// A node applies the end of its own log only during the election, after a pause.
+TEST_F(LogClockTest, APauseInTheReplayDoesNotHoldTimeBack) {
+  leadership_.SetLeader(Leadership::kNoLeader);
+  ApplyAt(kStart - 301 * kNsPerSecond);
+  machine_.AdvanceNs(kNsPerSecond);
+  ApplyAt(kStart - 300 * kNsPerSecond);
   EXPECT_EQ(log_.WallNs(), machine_.WallNs());
 }
 

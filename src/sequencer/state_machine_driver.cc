@@ -148,10 +148,16 @@ void StateMachineDriver::EndSilence() {
   silent_up_to_.store(0);
 }
 
-// Log time advances much faster than real time during a replay from disk or a catch-up.
+// Only a follower can measure its leader's clock. Any other node is applying old entries, however
+// slowly. During a follower's catch-up, log time advances much faster than real time.
 void StateMachineDriver::UpdateLag(std::int64_t timestamp_ns, std::int64_t now_ns) {
   constexpr std::int64_t kMaxSpeedRatio = 4;
   constexpr std::int64_t kSampleNs = 100 * kNsPerMs;
+  if (const Leadership* leadership = origin_.leadership;
+      leadership != nullptr && (leadership->leader() == Leadership::kNoLeader ||
+                                leadership->ingress_epoch() != Leadership::kNoIngressEpoch)) {
+    return;
+  }
   const std::int64_t passed_ns = now_ns - earlier_applied_ns_;
   if (passed_ns < 0 || passed_ns >= kSampleNs) {
     is_live_ = earlier_ns_ != 0 && timestamp_ns - earlier_ns_ <= kMaxSpeedRatio * passed_ns;
