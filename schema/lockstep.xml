@@ -1539,7 +1539,7 @@
     <field name="number" id="3" type="uint64" description="The incoming message's sequence number, which must equal the session's nextIn; 0: the step counts no message"/>
     <field name="nextIn" id="4" type="uint64" description="Raises the session's nextIn to this value, if it is higher"/>
     <field name="kind" id="5" type="SessionStepKind"/>
-    <field name="options" id="6" type="uint8" description="For OPEN. 1: cancel on disconnect; 2: drop copy; 4: orders may migrate. For EXECUTE. 1: only if the queried order is open"/>
+    <field name="options" id="6" type="uint8" description="For OPEN. 1: cancel on disconnect; 2: drop copy; 4: orders may migrate. For EXECUTE. 1: only if the queried order is open. For CLOSE. 1: the session needs a reset"/>
     <data name="payload" id="7" type="varString" description="The session's name, or a whole command whose CommandHeader is ignored"/>
     <data name="note" id="8" type="varString" description="Bytes that the step's SessionEvents return"/>
   </sbe:message>

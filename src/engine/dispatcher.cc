@@ -287,8 +287,6 @@ RejectReason Dispatcher::Dispatch(std::span<const std::byte> command) {
       return orders_.PlaceOrderList(command);
     case sbe::CancelOrderList::sbeTemplateId():
       return orders_.CancelOrderList(command);
-    case sbe::SessionStep::sbeTemplateId():
-      return sessions_.Step(command);
     case sbe::Tick::sbeTemplateId():
       parts_.requests.ForgetExpired(kForgetPerTick);
       return RejectReason::NONE;
@@ -298,6 +296,9 @@ RejectReason Dispatcher::Dispatch(std::span<const std::byte> command) {
 }
 
 RejectReason Dispatcher::DispatchOther(std::span<const std::byte> command) {
+  if (parts_.current.context.template_id == sbe::SessionStep::sbeTemplateId()) {
+    return sessions_.Step(command);
+  }
   if (IsMigrationCommand(parts_.current.context.template_id)) {
     return migrations_.Apply(command);
   }

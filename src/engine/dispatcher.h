@@ -12,7 +12,7 @@
 #include "engine/commands/house_commands.h"
 #include "engine/commands/order_commands.h"
 #include "engine/commands/perpetual_commands.h"
-#include "engine/commands/session_commands.h"
+#include "engine/commands/session_steps.h"
 #include "engine/commands/transfer_commands.h"
 #include "engine/commands/withdrawal_commands.h"
 #include "engine/config/engine_limits.h"
@@ -75,7 +75,7 @@ class Dispatcher {
   CustodyCommands custody_;
   WithdrawalCommands withdrawals_;
   HouseCommands house_;
-  SessionCommands sessions_;
+  SessionSteps sessions_;
   LookAhead look_ahead_;
   bool is_outgrown_ = false;
 };

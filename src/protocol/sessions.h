@@ -41,6 +41,8 @@ inline constexpr std::uint8_t kSessionFollowsMigrations = 4;
 // The option of an EXECUTE step. A query for one order that is not open then counts no message and
 // gets a STATE event, so that the gateway can answer from history.
 inline constexpr std::uint8_t kStepOnlyIfOpen = 1;
+// The option of a CLOSE step: only a reset opens the session again.
+inline constexpr std::uint8_t kStepNeedsReset = 1;
 
 using StepKind = sbe::SessionStepKind::Value;
 using SessionEventKind = sbe::SessionEventKind::Value;

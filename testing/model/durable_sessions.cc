@@ -118,6 +118,7 @@ void DurableSessions::Step(std::span<const std::byte> command) {
       if (!step_.note.empty()) {
         Send(*session, {.kind = SessionEventKind::NOTE, .note = step_.note});
       }
+      session->needs_reset = step_.options == kStepNeedsReset;
       return Close(*session);
     case sbe::SessionStepKind::EXECUTE:
       return ReadMessageHeader(step_.payload).template_id == sbe::Query::SBE_TEMPLATE_ID

@@ -26,11 +26,11 @@ const std::string kDocument = testing_support::SourceDirectory() + "/docs/protoc
 const std::string kSchema = testing_support::SourceDirectory() + "/schema/lockstep.xml";
 // Messages that only occur in the log or in a ring, so clients never receive them.
 const std::set<std::string> kNotOnTheWire = {
-    "Tick",         "SetPoolSizes",   "ActivateRules", "RulesActivated", "EntryHeader",
-    "BatchEnd",     "LeadershipTerm", "TransferOut",   "TransferIn",     "TransferDone",
-    "TransferBack", "TransferReport", "FundsMissing",  "TransferRow",    "TransferPair",
-    "MoveSymbol",   "ImportChunk",    "ImportAhead",   "MoveReport",     "SymbolPart",
-    "MarginRow",    "OpenInterestRow"};
+    "Tick",         "SetPoolSizes",    "ActivateRules", "RulesActivated", "EntryHeader",
+    "BatchEnd",     "LeadershipTerm",  "TransferOut",   "TransferIn",     "TransferDone",
+    "TransferBack", "TransferReport",  "FundsMissing",  "TransferRow",    "TransferPair",
+    "MoveSymbol",   "ImportChunk",     "ImportAhead",   "MoveReport",     "SymbolPart",
+    "MarginRow",    "OpenInterestRow", "SessionStep",   "SessionEvent"};
 // Only the HTTP gateways and history use these.
 const std::set<std::string> kCustodyMessages = {
     "SetCustodyTerms", "AddDepositAddress", "AssignDepositAddress", "ListWithdrawalAddress",

@@ -77,6 +77,7 @@ std::vector<SampleMessage> SampleCommands() {
     m.orderId(42).newPrice(4'350'125).newQuantity(100'000).symbol(1);
     m.peg(0).side(sbe::Side::NONE).reduceOnly(0).reserved(0);
     m.putOrigClientOrderId(std::string_view("my-order-1"));
+    m.putClientOrderId(std::string_view("my-order-2"));
   }));
   samples.push_back(Make<sbe::CancelReplace>("CancelReplace", [](sbe::CancelReplace& m) {
     FillCommandHeader(m.header());

@@ -16,6 +16,7 @@
 
 #include "lockstep_sbe/Reject.h"
 #include "protocol/commands.h"
+#include "protocol/sessions.h"
 #include "testing/support/directories.h"
 
 namespace lockstep::testing {
@@ -86,6 +87,10 @@ std::string KeyOf(const Message& command) {
   switch (ReadMessageHeader(command).template_id) {
     case sbe::NewOrder::SBE_TEMPLATE_ID:
       return "new " + TypeName<sbe::NewOrder>(command);
+    case sbe::SessionStep::SBE_TEMPLATE_ID: {
+      const auto payload = DecodeSessionStep(command).payload;
+      return KeyOf(Message(payload.begin(), payload.end()));
+    }
     case sbe::CancelReplace::SBE_TEMPLATE_ID:
       return "cancel_replace " + TypeName<sbe::CancelReplace>(command);
     default:
@@ -218,13 +223,35 @@ Pairs Allowed() {
       INVALID_CLIENT_ORDER_ID,  UNKNOWN_ORDER,      ORDER_ID_MISMATCH,   INVALID_QUANTITY,
       AMEND_NOT_A_REDUCTION,    QUANTITY_TOO_SMALL, QUANTITY_NOT_ON_LOT, NOTIONAL_TOO_SMALL,
       DUPLICATE_CLIENT_ORDER_ID};
-  table[TemplateKey<sbe::ReplaceOrder>()] = {
-      UNKNOWN_ACCOUNT,      ACCOUNT_DISABLED,   UNKNOWN_SYMBOL,      MARKET_CLOSED,
-      UNKNOWN_ORDER,        ORDER_ID_MISMATCH,  INVALID_PRICE,       INVALID_QUANTITY,
-      NOTHING_TO_CHANGE,    PRICE_TOO_LOW,      PRICE_TOO_HIGH,      PRICE_NOT_ON_TICK,
-      QUANTITY_TOO_SMALL,   QUANTITY_TOO_LARGE, QUANTITY_NOT_ON_LOT, NOTIONAL_TOO_SMALL,
-      NOTIONAL_TOO_LARGE,   PRICE_OUTSIDE_BAND, POST_ONLY_MARKET,    WOULD_TAKE_LIQUIDITY,
-      INSUFFICIENT_BALANCE, INVALID_ORDER_TYPE, POSITION_TOO_LARGE,  TOO_MANY_PARTS};
+  table[TemplateKey<sbe::ReplaceOrder>()] = {UNKNOWN_ACCOUNT,
+                                             ACCOUNT_DISABLED,
+                                             UNKNOWN_SYMBOL,
+                                             MARKET_CLOSED,
+                                             UNKNOWN_ORDER,
+                                             ORDER_ID_MISMATCH,
+                                             INVALID_PRICE,
+                                             INVALID_QUANTITY,
+                                             NOTHING_TO_CHANGE,
+                                             PRICE_TOO_LOW,
+                                             PRICE_TOO_HIGH,
+                                             PRICE_NOT_ON_TICK,
+                                             QUANTITY_TOO_SMALL,
+                                             QUANTITY_TOO_LARGE,
+                                             QUANTITY_NOT_ON_LOT,
+                                             NOTIONAL_TOO_SMALL,
+                                             NOTIONAL_TOO_LARGE,
+                                             PRICE_OUTSIDE_BAND,
+                                             POST_ONLY_MARKET,
+                                             WOULD_TAKE_LIQUIDITY,
+                                             INSUFFICIENT_BALANCE,
+                                             INVALID_ORDER_TYPE,
+                                             POSITION_TOO_LARGE,
+                                             TOO_MANY_PARTS,
+                                             DUPLICATE_CLIENT_ORDER_ID,
+                                             INVALID_CLIENT_ORDER_ID,
+                                             INVALID_SIDE,
+                                             WRONG_HOLDING_SIDE,
+                                             AMEND_NOT_A_REDUCTION};
   table[TemplateKey<sbe::PlaceOrderList>()] = {UNKNOWN_ACCOUNT,       ACCOUNT_DISABLED,
                                                UNKNOWN_SYMBOL,        MARKET_CLOSED,
                                                INVALID_LIST,          INVALID_SIDE,

@@ -122,7 +122,10 @@ class KeyedTable {
     return static_cast<std::uint32_t>(MixWords<sizeof(key)>(hash_seed_, &key));
   }
   [[nodiscard]] std::uint32_t SlotOf(const TableKey& key) const {
-    return index_.Find(HashOf(key), [&](std::uint32_t slot) { return rows_[slot - 1].key == key; });
+    return index_.Find(HashOf(key), [&](std::uint32_t slot) {
+      const TableKey& other = rows_[slot - 1].key;
+      return other[0] == key[0] && other[1] == key[1] && other[2] == key[2];
+    });
   }
 
   Row* rows_;

@@ -20,11 +20,11 @@
 
 namespace lockstep {
 
-class SessionCommands {
+class SessionSteps {
  public:
   // The arguments must outlive this object.
-  SessionCommands(EngineState& state, CurrentCommand& current, EventWriter& events,
-                  Matcher& matcher, const PerpetualMarkets& perpetuals, OrderCommands& orders)
+  SessionSteps(EngineState& state, CurrentCommand& current, EventWriter& events, Matcher& matcher,
+               const PerpetualMarkets& perpetuals, OrderCommands& orders)
       : state_(state),
         current_(current),
         events_(events),
@@ -54,7 +54,7 @@ class SessionCommands {
   // `known`: null for a new session.
   [[nodiscard]] RejectReason CheckOpen(const SessionStep& step, const SessionRow* known) const;
   void Connect(const TableKey& key, SessionRow session, const SessionStep& step);
-  void Close(TableKey key);
+  void Close(TableKey key, bool needs_reset = false);
   void CloseAll();
   void ForgetExpired();
 

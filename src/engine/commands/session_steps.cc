@@ -1,4 +1,4 @@
-#include "engine/commands/session_commands.h"
+#include "engine/commands/session_steps.h"
 
 #include <algorithm>
 #include <string_view>
@@ -31,12 +31,12 @@ bool IsWellFormedStep(const SessionStep& step, std::uint64_t account) {
 
 }  // namespace
 
-std::uint64_t SessionCommands::Writer() const {
+std::uint64_t SessionSteps::Writer() const {
   const auto header = EntryReader(entry_).Header();
   return Mix(header.bootId(), header.originNode(), header.reserved());
 }
 
-void SessionCommands::RunDueWork(std::uint32_t previous_second) {
+void SessionSteps::RunDueWork(std::uint32_t previous_second) {
   if (HasDeadConnections()) {
     CloseAll();
   }
@@ -46,7 +46,7 @@ void SessionCommands::RunDueWork(std::uint32_t previous_second) {
   }
 }
 
-RejectReason SessionCommands::Step(std::span<const std::byte> command) {
+RejectReason SessionSteps::Step(std::span<const std::byte> command) {
   const SessionStep step = DecodeSessionStep(command);
   const std::uint64_t account = current_.context.account;
   if (!IsWellFormedStep(step, account)) {
@@ -85,14 +85,14 @@ RejectReason SessionCommands::Step(std::span<const std::byte> command) {
   if (step.kind == StepKind::BARRIER) {
     reporter_.Report(session, {.kind = SessionEventKind::STATE, .note = step.note});
   } else if (step.kind == StepKind::CLOSE) {
-    Close(session);
+    Close(session, step.options == kStepNeedsReset);
   }
   return RejectReason::NONE;
 }
 
 // ---- opening ----
 
-RejectReason SessionCommands::Open(const SessionStep& step) {
+RejectReason SessionSteps::Open(const SessionStep& step) {
   const SessionName name(std::string_view(SbeBuffer(step.payload.data()), step.payload.size()));
   const std::optional<TableKey> key = FindPlace(name, step.options);
   if (!key) {
@@ -130,8 +130,8 @@ RejectReason SessionCommands::Open(const SessionStep& step) {
 
 // The role is part of a session's identity, so a key that may only read cannot reset a session that
 // trades.
-std::optional<TableKey> SessionCommands::FindPlace(const SessionName& name,
-                                                   std::uint8_t options) const {
+std::optional<TableKey> SessionSteps::FindPlace(const SessionName& name,
+                                                std::uint8_t options) const {
   std::optional<TableKey> free;
   for (std::uint64_t place = 0; place < kMaxSessionsPerAccount; ++place) {
     const TableKey key = {current_.context.account, place};
@@ -146,7 +146,7 @@ std::optional<TableKey> SessionCommands::FindPlace(const SessionName& name,
   return free;
 }
 
-RejectReason SessionCommands::CheckOpen(const SessionStep& step, const SessionRow* known) const {
+RejectReason SessionSteps::CheckOpen(const SessionStep& step, const SessionRow* known) const {
   if (step.connection != 0) {
     const bool resets =
         known != nullptr && known->connection == step.connection && step.number == 1;
@@ -166,7 +166,7 @@ RejectReason SessionCommands::CheckOpen(const SessionStep& step, const SessionRo
              : CheckAccountWithoutRow(state_, IsSenderRegistered(state_, current_.context), true);
 }
 
-void SessionCommands::Connect(const TableKey& key, SessionRow session, const SessionStep& step) {
+void SessionSteps::Connect(const TableKey& key, SessionRow session, const SessionStep& step) {
   SessionTable& table = *state_.sessions;
   session.connection = step.connection != 0 ? step.connection : ++table.last_connection;
   session.options = step.options;
@@ -180,13 +180,14 @@ void SessionCommands::Connect(const TableKey& key, SessionRow session, const Ses
 
 // ---- closing ----
 
-void SessionCommands::Close(TableKey key) {
+void SessionSteps::Close(TableKey key, bool needs_reset) {
   reporter_.Report(key, {.kind = SessionEventKind::CLOSED});
   SessionTable& table = *state_.sessions;
   SessionRow session = *table.sessions.Find(key);
   const TableKey connection = {key[0], session.connection};
   session.next_in = table.connections.Find(connection)->next_in;
   session.connection = 0;
+  session.needs_reset = needs_reset ? 1 : session.needs_reset;
   session.closed_second = state_.clock.second;
   table.connections.Erase(connection);
   table.sessions.Put(key, session);
@@ -199,7 +200,7 @@ void SessionCommands::Close(TableKey key) {
   }
 }
 
-void SessionCommands::CloseAll() {
+void SessionSteps::CloseAll() {
   while (state_.sessions != nullptr && !state_.sessions->connections.rows().empty()) {
     const auto& last = state_.sessions->connections.rows().back();
     Close({last.key[0], last.value.place});
@@ -207,7 +208,7 @@ void SessionCommands::CloseAll() {
 }
 
 // From the last row to the first, because the last row fills the place of an erased one.
-void SessionCommands::ForgetExpired() {
+void SessionSteps::ForgetExpired() {
   auto& sessions = state_.sessions->sessions;
   for (std::size_t i = sessions.rows().size(); i-- != 0;) {
     const auto [key, session] = sessions.rows()[i];
