@@ -287,7 +287,7 @@ void DurableSession::Receive(const Message& message) {
   if (number == 0 && message.type() != MsgType::kSequenceReset) {
     return LogOut("MsgSeqNum is missing or is not a positive integer");
   }
-  if (const auto fatal = FindFatalViolation(message, context_.logon, services_.wall_ns)) {
+  if (const auto fatal = FindFatalViolation(message, context_.logon, services_)) {
     Reject(message, *fatal, inbound_.Take(number));
     return LogOut(TextOf(fatal->reason));
   }

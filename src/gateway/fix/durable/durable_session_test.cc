@@ -18,6 +18,7 @@
 
 #include "base/clock.h"
 #include "base/limits.h"
+#include "base/smooth_clock.h"
 #include "base/status.h"
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"
@@ -187,7 +188,8 @@ class DurableSessionTest : public ::testing::Test, public Transport, public Sess
   EventRing events{kRingBytes, kNsPerSecond, [] {}};
   Counters counters;
   ClusterCounters cluster_counters;
-  Services services{{.clock = clock,
+  SmoothClock log_clock{clock};
+  Services services{{.clock = log_clock,
                      .keys = keys,
                      .commands = commands,
                      .queries = commands,
@@ -199,6 +201,14 @@ class DurableSessionTest : public ::testing::Test, public Transport, public Sess
   Logon logon{.client_comp_id = "FIRM", .server_comp_id = "US", .account = kFirm};
   std::unique_ptr<Session> session = MakeDurableSession({SessionId(1), services, *this, logon});
 };
+
+TEST_F(DurableSessionTest, SendingTimeFollowsTheSystemClockWhileLogTimeLags) {
+  EXPECT_EQ(Commit(tag::kSendingTime), "A:1=20270115-08:00:00.000");
+  clock.StepWallNs(300 * kNsPerSecond);
+  Wait(0);
+  Offer(MsgType::kTestRequest, 2, "112=x|");
+  EXPECT_EQ(Commit(tag::kSendingTime), "0:2=20270115-08:05:00.000");
+}
 
 TEST_F(DurableSessionTest, NothingIsReadOrSentBeforeTheOpenIsCommitted) {
   EXPECT_EQ(Offer(MsgType::kHeartbeat, 2), Intake::kNotNow);

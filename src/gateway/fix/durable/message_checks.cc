@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <cstdlib>
 #include <optional>
 #include <string_view>
 
@@ -35,7 +34,7 @@ Tag FieldOutOfRange(const Message& message) {
 }  // namespace
 
 std::optional<Violation> FindFatalViolation(const Message& message, const Logon& logon,
-                                            std::int64_t wall_ns) {
+                                            const Services& services) {
   const auto differs = [&](Tag field, std::string_view expected) {
     const std::string_view value = message.Text(field);
     return !value.empty() && value != expected;
@@ -47,7 +46,7 @@ std::optional<Violation> FindFatalViolation(const Message& message, const Logon&
     return Violation{SessionRejectReason::kCompIdProblem, tag::kTargetCompId};
   }
   const std::optional<std::int64_t> sent_ns = message.TimeNs(tag::kSendingTime);
-  if (sent_ns && std::abs(*sent_ns - wall_ns) > kSendingTimeToleranceNs) {
+  if (sent_ns && !services.IsCurrent(*sent_ns, kSendingTimeToleranceNs, kSendingTimeToleranceNs)) {
     return Violation{SessionRejectReason::kSendingTimeAccuracy, tag::kSendingTime};
   }
   if (sent_ns && message.Flag(tag::kPossDupFlag) &&

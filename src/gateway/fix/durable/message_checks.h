@@ -10,6 +10,7 @@
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/codec/tags.h"
 #include "gateway/fix/codec/validation.h"
+#include "gateway/fix/session/fix_services.h"
 #include "gateway/fix/session/logon.h"
 
 namespace lockstep::fix {
@@ -19,7 +20,8 @@ inline constexpr std::int64_t kMaxOrderDelayNs = 5 * kNsPerSecond;
 
 // Finds a wrong CompID or time, which gets a Reject and a Logout. Ignores a missing or malformed one.
 [[nodiscard]] std::optional<Violation> FindFatalViolation(const Message& message,
-                                                          const Logon& logon, std::int64_t wall_ns);
+                                                          const Logon& logon,
+                                                          const Services& services);
 
 // Finds a violation that gets only a Reject: those of Validate, and those that no dictionary states.
 [[nodiscard]] std::optional<Violation> FindViolation(const Message& message);

@@ -209,7 +209,8 @@ void OutboundStream::FailResend(const Status& status) {
   DropResends(Mode::kOnlyLogout);
   const std::string text = "Message " + std::to_string(next_) +
                            " is no longer stored. Log on with MsgSeqNum 1 to reset the session.";
-  steps_.Submit({.kind = StepKind::CLOSE}, {.type = NoteType::kLogout, .text = text});
+  steps_.Submit({.kind = StepKind::CLOSE, .options = kStepNeedsReset},
+                {.type = NoteType::kLogout, .text = text});
 }
 
 // ---- writing ----
@@ -245,16 +246,17 @@ void OutboundStream::FinishMessage(bool has_body, std::int64_t original_ns) {
 void OutboundStream::FillGap() {
   if (gap_start_ != next_) {
     writer_.Begin(MsgType::kSequenceReset).Flag(tag::kGapFillFlag, true).Int(tag::kNewSeqNo, next_);
-    Append(std::exchange(gap_start_, next_), context_.services.wall_ns);
+    Append(std::exchange(gap_start_, next_), context_.services.machine_ns);
   }
 }
 
 void OutboundStream::Append(std::uint64_t number, std::int64_t original_ns) {
-  context_.transport.output().Append(writer_.Finish({.sender = context_.logon.server_comp_id,
-                                                     .target = context_.logon.client_comp_id,
-                                                     .number = number,
-                                                     .sending_time_ns = context_.services.wall_ns,
-                                                     .original_time_ns = original_ns}));
+  context_.transport.output().Append(
+      writer_.Finish({.sender = context_.logon.server_comp_id,
+                      .target = context_.logon.client_comp_id,
+                      .number = number,
+                      .sending_time_ns = context_.services.machine_ns,
+                      .original_time_ns = original_ns}));
   heartbeats_.OnSent(context_.services.monotonic_ns);
 }
 

@@ -5,7 +5,6 @@
 #include <bit>
 #include <cstddef>
 #include <cstdint>
-#include <cstdlib>
 #include <optional>
 #include <span>
 #include <string>
@@ -169,8 +168,8 @@ bool PlainSession::CheckReceiveWindow(const Message& message) {
             .text = "RecvWindow (25000) must be 0 to 60000, with at most three decimals."});
     return false;
   }
-  const std::int64_t age_ns = services().wall_ns - message.TimeNs(tag::kSendingTime).value_or(0);
-  if (age_ns <= -kNsPerSecond || age_ns > window_us * kNsPerUs) {
+  const std::int64_t sent_ns = message.TimeNs(tag::kSendingTime).value_or(0);
+  if (!services().IsCurrent(sent_ns, window_us * kNsPerUs, kNsPerSecond)) {
     Reject(message, {.reason = Reason::kSendingTimeAccuracy,
                      .tag = tag::kSendingTime,
                      .text = "Timestamp for this request is outside of the recvWindow."});
@@ -190,7 +189,7 @@ bool PlainSession::CheckSendingTime(const Message& message) {
     return false;
   }
   if (*first_sent_ns > sent_ns ||
-      std::abs(services().wall_ns - sent_ns) > kSendingTimeToleranceNs) {
+      !services().IsCurrent(sent_ns, kSendingTimeToleranceNs, kSendingTimeToleranceNs)) {
     Reject(message, {.reason = Reason::kSendingTimeAccuracy, .tag = tag::kSendingTime});
     LogOut(TextOf(Reason::kSendingTimeAccuracy));
     return false;
@@ -305,7 +304,7 @@ void PlainSession::OnLimitQuery(const Message& message) {
 void PlainSession::Send() { SendAs(next_out_++, /*is_resent=*/false); }
 
 void PlainSession::SendAs(std::uint64_t number, bool is_resent) {
-  const std::int64_t now_ns = services().wall_ns;
+  const std::int64_t now_ns = services().machine_ns;
   transport().output().Append(writer_.Finish({.sender = logon().server_comp_id,
                                               .target = logon().client_comp_id,
                                               .number = number,

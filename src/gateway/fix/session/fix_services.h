@@ -12,6 +12,7 @@
 
 #include "auth/key_store.h"
 #include "base/clock.h"
+#include "base/smooth_clock.h"
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
@@ -70,9 +71,20 @@ struct Services final : NodeParts, EventObserver {
   // The owner calls this before it hands input, events, posted work or a tick to the sessions.
   void ReadClock() {
     wall_ns = clock.WallNs();
+    machine_ns = following_clock == nullptr ? wall_ns : following_clock->MachineNs();
     monotonic_ns = clock.MonotonicNs();
   }
 
+  // Whether a client's SendingTime is current by either clock.
+  [[nodiscard]] bool IsCurrent(std::int64_t sent_ns, std::int64_t max_age_ns,
+                               std::int64_t max_lead_ns) const {
+    const auto fits = [&](std::int64_t now_ns) {
+      return sent_ns >= now_ns - max_age_ns && sent_ns <= now_ns + max_lead_ns;
+    };
+    return fits(machine_ns) || fits(wall_ns);
+  }
+
+  const FollowingClock* const following_clock = dynamic_cast<const FollowingClock*>(&clock);
   Counters& counters;
   // Runs work on the loop later. The session that has posted it may be gone by then.
   const Post post;
@@ -83,7 +95,8 @@ struct Services final : NodeParts, EventObserver {
   ReferenceData reference;        // also has the active rules
   std::int64_t log_position = 0;  // the newest entry whose events have all arrived
   // As of ReadClock, so that a message costs no clock call.
-  std::int64_t wall_ns = 0;
+  std::int64_t wall_ns = 0;     // log time, which follows a step of the system clock only slowly
+  std::int64_t machine_ns = 0;  // for SendingTime, which clients compare with their own clocks
   std::int64_t monotonic_ns = 0;
   Throttle log_throttle;  // keeps refused Logons from flooding the node's log
 };

@@ -15,7 +15,6 @@
 #include "auth/key_store.h"
 #include "base/ascii.h"
 #include "base/counter.h"
-#include "base/smooth_clock.h"
 #include "base/time_units.h"
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/codec/message_writer.h"
@@ -158,11 +157,8 @@ Verdict CheckLogonTime(const Message& message, const Logon& logon, const Service
     max_age_ns = std::min(max_age_ns, window_ns);
   }
   const std::int64_t sent_ns = message.TimeNs(tag::kSendingTime).value_or(0);
-  // The system clock may have been stepped, and the process clock may not have caught up yet.
-  for (const std::int64_t now_ns : {services.clock.WallNs(), MachineNsOf(services.clock)}) {
-    if (sent_ns >= now_ns - max_age_ns && sent_ns <= now_ns + window_ns) {
-      return std::nullopt;
-    }
+  if (services.IsCurrent(sent_ns, max_age_ns, window_ns)) {
+    return std::nullopt;
   }
   return LogonRefusal{LogonFailure::kClock, "SendingTime (52) is too far from the server's clock."};
 }
@@ -261,7 +257,7 @@ void RefuseLogon(const Logon& logon, const LogonRefusal& refusal, Services& serv
       transport.output().Append(writer.Finish({.sender = logon.server_comp_id,
                                                .target = logon.client_comp_id,
                                                .number = ++number,
-                                               .sending_time_ns = services.wall_ns}));
+                                               .sending_time_ns = services.machine_ns}));
     };
     if (refusal.binance_code != 0) {
       writer.Begin(MsgType::kReject).Int(tag::kRefSeqNum, logon.number);
