@@ -33,6 +33,7 @@ struct Arguments {
   std::size_t commands = SIZE_MAX;
   std::size_t batch_bytes = limits::kMinBatchBytes;
   std::uint32_t rules = 0;
+  FlowStyle style;
   bool json = false;
 };
 
@@ -243,12 +244,15 @@ Result<Figures> Measure(const Arguments& arguments) {
   if (!flow) {
     return std::unexpected(flow.error());
   }
-  const EncodedEntries market = EncodeMarket(1'000, arguments.rules);
-  const EncodedEntries prefill = EncodeFlow(*flow, 0, flow->prefill, arguments.batch_bytes);
+  const EncodedEntries market =
+      EncodeMarket(1'000, arguments.style.sessions ? kNewestRules : arguments.rules);
+  const EncodedEntries prefill =
+      EncodeFlow(*flow, 0, flow->prefill, arguments.batch_bytes, arguments.style);
   Figures figures;
   figures.commands = std::min(arguments.commands, flow->records.size() - flow->prefill);
   const std::size_t end = flow->prefill + figures.commands;
-  const EncodedEntries batched = EncodeFlow(*flow, flow->prefill, end, arguments.batch_bytes);
+  const EncodedEntries batched =
+      EncodeFlow(*flow, flow->prefill, end, arguments.batch_bytes, arguments.style);
   const double stamps_per_ns = StampsPerNs();
   {
     TestBed bed(market, prefill, true);
@@ -267,7 +271,7 @@ Result<Figures> Measure(const Arguments& arguments) {
     const double ns = static_cast<double>(TimeAll(bed, batched)) / stamps_per_ns;
     figures.millions_per_second.push_back(static_cast<double>(figures.commands) / ns * 1'000);
   }
-  const EncodedEntries single = EncodeFlow(*flow, flow->prefill, end, 0);
+  const EncodedEntries single = EncodeFlow(*flow, flow->prefill, end, 0, arguments.style);
   const std::uint64_t stamp_cost = StampCost();
   for (int run = 0; run < arguments.latency_runs; ++run) {
     TestBed bed(market, prefill, false);
@@ -344,6 +348,9 @@ void AddEngineBench(CLI::App& bench, int& exit_code) {
       ->check(CLI::Range(limits::kMinBatchBytes, limits::kMaxBatchBytes));
   command.add_option("--rules", arguments->rules, "Rules number of the log")
       ->check(CLI::Range(0U, kNewestRules));
+  command.add_flag("--client-ids", arguments->style.client_ids, "Name orders by client order id");
+  command.add_flag("--sessions", arguments->style.sessions,
+                   "Send through durable sessions, under the newest rules");
   command.add_flag("--json", arguments->json, "Print one JSON object");
   command.callback([arguments, &exit_code] {
     const Result<Figures> figures = Measure(*arguments);

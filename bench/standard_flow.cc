@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "protocol/commands.h"
 #include "protocol/request_window.h"
+#include "protocol/sessions.h"
 
 namespace lockstep {
 namespace {
@@ -64,6 +65,36 @@ class EntryWriter {
     codec.header().flags(kCommandIsSequenced);
     fill(codec);
     const std::span<const std::byte> command(bytes, kMessageHeaderBytes + codec.encodedLength());
+    if (uses_sessions_) {
+      AddStep(account, {.kind = StepKind::EXECUTE,
+                        .connection = account,
+                        .number = 1 + requests_[account],
+                        .payload = command});
+    } else {
+      Append(command);
+    }
+  }
+
+  // Opens a session for each owner, or continues those that have sent the `earlier` records.
+  void UseSessions(std::span<const FlowRecord> earlier) {
+    uses_sessions_ = true;
+    for (std::uint64_t owner = 1; earlier.empty() && owner <= kMaxOwners; ++owner) {
+      AddStep(owner,
+              {.kind = StepKind::OPEN, .number = 1, .payload = std::as_bytes(std::span("TAPE"))});
+    }
+    for (const FlowRecord& record : earlier) {
+      ++requests_[record.owner];
+    }
+  }
+
+  void AddStep(std::uint64_t account, const SessionStep& step) {
+    std::byte bytes[limits::kMaxCommandBytes];
+    const std::span<std::byte> command = EncodeSessionStep(step, bytes);
+    Decode<sbe::SessionStep>(command).header().account(account);
+    Append(command);
+  }
+
+  void Append(std::span<const std::byte> command) {
     if (builder_.count() != 0 && !single_ && builder_.Add(command)) {
       return;
     }
@@ -86,6 +117,7 @@ class EntryWriter {
  private:
   EncodedEntries* out_;
   bool single_;
+  bool uses_sessions_ = false;
   std::vector<std::byte> buffer_;
   EntryBuilder builder_;
   std::uint64_t batch_ = 0;
@@ -94,12 +126,12 @@ class EntryWriter {
   std::vector<std::uint64_t> requests_;
 };
 
-void AddOrder(EntryWriter& writer, const FlowRecord& record,
-              sbe::TimeInForce::Value time_in_force) {
+void AddOrder(EntryWriter& writer, const FlowRecord& record, sbe::TimeInForce::Value time_in_force,
+              const std::string& client_id) {
   writer.Add<sbe::NewOrder>(record.owner, [&](auto& order) {
     order.symbol(kSymbol).side(record.side == 1 ? sbe::Side::BUY : sbe::Side::SELL);
     order.orderType(sbe::OrderType::LIMIT).timeInForce(time_in_force);
-    order.price(record.price).quantity(record.quantity).putClientOrderId("", 0);
+    order.price(record.price).quantity(record.quantity).putClientOrderId(client_id);
   });
 }
 
@@ -175,28 +207,37 @@ EncodedEntries EncodeMarket(std::uint32_t accounts, std::uint32_t rules) {
 }
 
 EncodedEntries EncodeFlow(const StandardFlow& flow, std::size_t from, std::size_t to,
-                          std::size_t batch_bytes) {
+                          std::size_t batch_bytes, FlowStyle style) {
   EncodedEntries entries;
   EntryWriter writer(entries, batch_bytes, from + 1);
+  if (style.sessions) {
+    writer.UseSessions(std::span(flow.records).first(from));
+  }
   for (std::size_t i = from; i < to; ++i) {
     const FlowRecord& record = flow.records[i];
+    const std::string client_id =
+        style.client_ids ? "order-" + std::to_string(record.order_id) : "";
+    const std::uint64_t order_id = style.client_ids ? 0 : record.order_id;
     switch (record.type) {
       case 1:
-        AddOrder(writer, record, sbe::TimeInForce::GTC);
+        AddOrder(writer, record, sbe::TimeInForce::GTC, client_id);
         break;
       case 2:
-        AddOrder(writer, record, sbe::TimeInForce::IOC);
+        AddOrder(writer, record, sbe::TimeInForce::IOC, client_id);
         break;
       case 3:
         writer.Add<sbe::CancelOrder>(record.owner, [&](auto& cancel) {
-          cancel.symbol(kSymbol).orderId(record.order_id);
-          cancel.putOrigClientOrderId("", 0).putClientOrderId("", 0);
+          cancel.symbol(kSymbol).orderId(order_id);
+          cancel.putOrigClientOrderId(client_id).putClientOrderId(client_id);
         });
         break;
       case 4:
         writer.Add<sbe::ReplaceOrder>(record.owner, [&](auto& replace) {
-          replace.symbol(kSymbol).orderId(record.order_id).newPrice(record.price);
-          replace.putOrigClientOrderId("", 0);
+          replace.symbol(kSymbol).orderId(order_id).newPrice(record.price);
+          replace.putOrigClientOrderId(client_id);
+          if (style.client_ids) {
+            replace.putClientOrderId(client_id);
+          }
         });
         break;
       default:

@@ -43,8 +43,13 @@ struct EncodedEntries {
 // Encodes the commands that create the market: symbol 1 and `accounts` funded accounts.
 [[nodiscard]] EncodedEntries EncodeMarket(std::uint32_t accounts, std::uint32_t rules);
 
+struct FlowStyle {
+  bool client_ids = false;  // commands name their orders by client order id, as FIX clients do
+  bool sessions = false;    // each owner sends through a durable session, which record 0 opens
+};
+
 // Encodes records [from, to) as entries of at most `batch_bytes`; 0 gives one command per entry.
 [[nodiscard]] EncodedEntries EncodeFlow(const StandardFlow& flow, std::size_t from, std::size_t to,
-                                        std::size_t batch_bytes);
+                                        std::size_t batch_bytes, FlowStyle style = {});
 
 }  // namespace lockstep
