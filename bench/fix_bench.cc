@@ -49,6 +49,7 @@ struct FixBenchArguments {
   std::string dictionary;
   std::vector<std::string> codec_peers;
   int rounds = 5;
+  int nodes_per_attempt = 3;
   std::uint64_t orders = 100'000;
   double seconds = 3;
   double warm_up_seconds = 10;
@@ -262,23 +263,28 @@ class FixBench {
     LOCKSTEP_RETURN_IF_ERROR(Retry([&] { return binary.answered() > 0; }));
     FixLoad ours(keys_.maker);
     int member = 0;
-    const auto log_on_to_next = [&] {
-      member = (member + 1) % cluster->size();
-      return ours.LogOn(LastReadyLine(*cluster, member)).ok();
+    const auto log_on = [&] {
+      for (int tried = 0; tried < arguments_.nodes_per_attempt; ++tried) {
+        member = (member + 1) % cluster->size();
+        if (ours.LogOn(LastReadyLine(*cluster, member)).ok()) {
+          return true;
+        }
+      }
+      return false;
     };
-    LOCKSTEP_RETURN_IF_ERROR(Retry(log_on_to_next));
+    LOCKSTEP_RETURN_IF_ERROR(Retry(log_on));
     for (int round = 0; round < arguments_.rounds; ++round) {
       SleepNs(2 * kNsPerSecond);
       // A busy machine may have elected another leader meanwhile.
       while (!ours.Receive().ok()) {
-        LOCKSTEP_RETURN_IF_ERROR(Retry(log_on_to_next));
+        LOCKSTEP_RETURN_IF_ERROR(Retry(log_on));
       }
       const int leader = member;
       const std::int64_t killed_ns = clock_.MonotonicNs();
       kill(cluster->pid(leader), SIGKILL);
       binary.Arm();
       LOCKSTEP_RETURN_IF_ERROR(Retry([&] { return !ours.Receive().ok(); }, kNsPerMs));
-      LOCKSTEP_RETURN_IF_ERROR(Retry(log_on_to_next));
+      LOCKSTEP_RETURN_IF_ERROR(Retry(log_on));
       LOCKSTEP_RETURN_IF_ERROR(ours.RunInWindow(1, 1));
       outage.Add(FixComparison::kOurs,
                  static_cast<double>(clock_.MonotonicNs() - killed_ns) / kNsPerMs);
@@ -372,6 +378,10 @@ void AddFixBench(CLI::App& bench, int& exit_code) {
       .add_option("--warm-up", arguments->warm_up_seconds,
                   "Seconds for the new exchange to prepare its memory and log")
       ->check(CLI::NonNegativeNumber);
+  command
+      .add_option("--nodes-per-attempt", arguments->nodes_per_attempt,
+                  "Nodes that the FIX client tries every 50 ms in a failover")
+      ->check(CLI::Range(1, 3));
   SetBenchCallback(command, exit_code, [arguments] { return FixBench(*arguments).Run(); });
 }
 
