@@ -46,7 +46,8 @@ LIBRARIES = {
     "gateway/fix/binance": "protocol history routing gateway/api gateway/binance gateway gateway/fix/codec gateway/fix/session gateway/fix/plain",
     "gateway/fix/standard": "protocol history routing gateway/fix/codec",
     "gateway/fix/durable": "protocol history gateway gateway/fix/codec gateway/fix/session gateway/fix/standard",
-    "gateway/fix/server": "net protocol market_data gateway gateway/fix/codec gateway/fix/session gateway/fix/market gateway/fix/binance gateway/fix/durable",
+    "gateway/fix/server": "net protocol auth market_data gateway gateway/fix/codec gateway/fix/session gateway/fix/plain gateway/fix/market "
+                          "gateway/fix/binance gateway/fix/durable",
     "gateway/admin": "net protocol auth audit history routing gateway gateway/api gateway/ledger",
     "auth_service": "net protocol auth audit auth/feed store gateway gateway/api",
     "relay": "net routing gateway/api",
