@@ -344,18 +344,18 @@ void ExchangeProcess::MakeBinanceGateway() {
 }
 
 void ExchangeProcess::StartFixGateway() {
-  fix_.Start({.clock = log_clock_,
-              .keys = keys_->store(),
-              .commands = commands_,
-              .queries = queries_,
-              .node = NodeId(NodeOf(config_)),
-              .accepts_passwords = config_.fix.accepts_passwords,
-              .history = history_.get(),
-              .session_history = history_.get(),
-              .market_data = &router_,
-              .cluster = membership_.get(),
-              .partition = partition_.view(),
-              .engine_position = [this] { return driver_.applied_position(); }},
+  fix_.Start(fix::NodeParts{.clock = log_clock_,
+                            .keys = keys_->store(),
+                            .commands = commands_,
+                            .queries = queries_,
+                            .node = NodeId(NodeOf(config_)),
+                            .accepts_passwords = config_.fix.accepts_passwords,
+                            .history = history_.get(),
+                            .session_history = history_.get(),
+                            .market_data = &router_,
+                            .cluster = membership_.get(),
+                            .partition = partition_.view(),
+                            .engine_position = [this] { return driver_.applied_position(); }},
              WithFastPath({}).fast_path, metrics_);
 }
 

@@ -103,7 +103,8 @@ void FixInitiator::Write(fix::MessageWriter& message, std::uint64_t number,
                          std::int64_t original_ns) {
   const std::string_view text =
       message.Finish({setup_.name, setup_.target, number, clock_.WallNs(), original_ns});
-  static_cast<void>(stream_->Write(std::as_bytes(std::span(text))));  // Read notices the end
+  // Read notices the end of the stream.
+  [[maybe_unused]] const auto written = stream_->Write(std::as_bytes(std::span(text)));
   sent_ns_ = timeline_.now_ns();
 }
 

@@ -31,7 +31,9 @@ bool ReadTag(const char* text, std::size_t& at, Tag& number) {
   for (; IsDigit(text[at]); ++at) {
     number = number * 10 + static_cast<Tag>(text[at] - '0');
   }
-  return at > start && at - start <= kMaxTagDigits && text[at++] == '=';
+  const bool is_tag = at > start && at - start <= kMaxTagDigits && text[at] == '=';
+  ++at;
+  return is_tag;
 }
 
 std::size_t FindSoh(const char* text, std::size_t at) {

@@ -40,7 +40,7 @@ inline std::uint64_t SpreadDigits(std::uint64_t value) {
 
 // Writes the last `count` of eight spread digits. The count is at least 1.
 inline char* PutDigits(char* out, std::uint64_t digits, int count) {
-  digits = (digits | kEachByte * '0') >> (64 - 8 * count);
+  digits = (digits | kEachByte * '0') >> ((64 - 8 * count) & 63);
   std::memcpy(out, &digits, sizeof digits);
   return out + count;
 }
