@@ -2,6 +2,8 @@
 """Proves that every gate works: a scratch copy with one planted violation must fail, and the same
 copy without it must pass."""
 
+import glob
+import json
 import os
 import re
 import shutil
@@ -9,6 +11,8 @@ import subprocess
 import sys
 import tempfile
 import unittest
+
+from tidy import cache_folder
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
@@ -193,7 +197,7 @@ class Tools(Gate):
     def test_tidy(self):
         shutil.copy(os.path.join(ROOT, ".clang-tidy"), self.root)
         tidy = (os.path.join(HERE, "tidy.py"), "--root", self.root)
-        env = dict(os.environ, XDG_CACHE_HOME=os.path.join(self.root, "cache"))
+        env = self.empty_tidy_cache()
         cases = {
             "bugprone-": "int Half(bool a) {\n  if (a) {\n    return 1;\n  } else if (a) {\n    return 1;\n  }\n  return 0;\n}\n",
             "clang-analyzer-": "int Read() {\n  const int* nothing = nullptr;\n  return *nothing;\n}\n",
@@ -211,9 +215,35 @@ class Tools(Gate):
                 self.write("src/a.cc", text)
                 self.fires(expected, *tidy, env=env)
 
-    def commands(self, name):
-        return (f'[{{"directory": "{self.root}", "file": "{self.root}/src/{name}",'
-                f' "command": "c++ -std=c++23 -c {self.root}/src/{name}"}}]')
+    def test_tidy_of_joined_files(self):
+        shutil.copy(os.path.join(ROOT, ".clang-tidy"), self.root)
+        tidy = (os.path.join(HERE, "tidy.py"), "--root", self.root)
+        env = self.empty_tidy_cache()
+        self.write("build/dev/compile_commands.json", self.commands("a.cc", "b.cc"))
+        self.write("src/a.cc", "#include <cstddef>\nstd::size_t One() { return 1; }\n")
+        null = "int Read() {\n  const int* nothing = nullptr;\n  return *nothing;\n}\n"
+        clash = "int One() { return 1; }\n"
+        self.write("src/b.cc", null)
+        self.fires("src/b.cc:3:10", *tidy, env=env)
+        self.write("src/b.cc", clash)
+        self.passes(*tidy, env=env)
+        self.write("src/b.cc", "#include <cstddef>\n")
+        self.fires("misc-include-cleaner", *tidy, "--each", env=env)
+        self.write("src/a.cc", null + clash)
+        self.write("src/b.cc", clash)
+        self.fires("src/a.cc:3:10", *tidy, env=env)
+
+    def empty_tidy_cache(self):
+        """Keeps only the plugin, which is slow to build."""
+        cache = os.path.join(self.root, "cache")
+        os.makedirs(os.path.join(cache, "lockstep-tidy"))
+        for plugin in glob.glob(os.path.join(cache_folder(), "*.so")):
+            shutil.copy(plugin, os.path.join(cache, "lockstep-tidy"))
+        return dict(os.environ, XDG_CACHE_HOME=cache)
+
+    def commands(self, *names):
+        paths = [f"{self.root}/src/{name}" for name in names]
+        return json.dumps([{"directory": self.root, "file": path, "command": f"c++ -std=c++23 -c {path}"} for path in paths])
 
 
 class Objects(Gate):

@@ -1,9 +1,12 @@
 #!/usr/bin/env python3
 """Runs clang-tidy on all of our .cc files, one process per core, and caches which files are clean.
 
-    tidy.py [--fix] [--build DIR] [--jobs N] [FILE…]
+    tidy.py [--fix] [--each] [--build DIR] [--jobs N] [FILE…]
 
-A file is checked again only if the file, a header that it includes directly (ours, or one generated
+Files are linted in units of several (tidy_units.py). A unit does not show an include that only
+another of its files needs. With --each, --fix or named files, each file is linted alone.
+
+A unit is checked again only if a file, a header that it includes directly (ours, or one generated
 from the schema), the lint settings or its compile flags have changed; the cache key is a hash of
 all of these. Indirect includes are ignored: they rarely change a finding, and any change in
 src/base would invalidate the whole cache.
@@ -16,13 +19,16 @@ include is not reported if another header provides the name, but --fix adds it.
 import argparse
 import concurrent.futures
 import hashlib
+import itertools
 import json
 import os
 import re
+import shlex
 import subprocess
 import sys
 
 from common import includes, read, without_comments
+from tidy_units import COMPILE_ERROR, JoinedFile, units_of
 
 TIDY = "clang-tidy-19"
 CLANG_HEADERS = "/usr/lib/llvm-19/include"
@@ -34,8 +40,10 @@ TEST_CHECKS = "-clang-analyzer-*,-performance-unnecessary-*,-bugprone-implicit-w
 
 # Debian's RapidJSON contains an unused template that does not compile. Without delayed parsing,
 # clang reports it. Library assertions are disabled, as in a release build, because the analyzer would follow them.
-DIALECT = ["-DNDEBUG", "-Wno-unknown-warning-option", "-fdelayed-template-parsing", "-Wno-delayed-template-parsing-in-cxx20",
-           "-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
+# The analyzer does not run after an error, so warnings stay warnings.
+# libstdc++ has a member named __is_signed, which clang takes for its keyword in a delayed template from a precompiled header.
+DIALECT = ["-DNDEBUG", "-Wno-error", "-Wno-unknown-warning-option", "-fdelayed-template-parsing", "-Wno-delayed-template-parsing-in-cxx20",
+           "-D__is_signed=__is_signed_member", "-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
 # Ignored because another header provides the name. standard_headers.py reports the real omissions.
 MISSING_INCLUDE = "is directly included [misc-include-cleaner"
 
@@ -53,20 +61,19 @@ class Commands:
         os.makedirs(self.folder, exist_ok=True)
         with open(os.path.join(root, build, "compile_commands.json"), encoding="utf-8") as file:
             database = json.load(file)
-        self.of, self.precompiled, jobs = {}, {}, []
+        self.flags, self.target, self.precompiled, jobs = {}, {}, {}, []
         for entry in database:
             pch = re.search(r" -include (\S*/(\w+)\.dir/cmake_pch\.hxx)", entry["command"])
             entry["command"] = re.sub(r" -Winvalid-pch| -fpch-preprocess| -include \S*/cmake_pch.hxx", "", entry["command"])
             path = os.path.relpath(os.path.join(entry["directory"], entry["file"]), root)
             if path.endswith("/cmake_pch.hxx.cxx") and pch:
                 jobs.append((pch[2], pch[1], entry))
-            elif re.match(r"(src|bench|testing)/", path):
-                self.of.setdefault(path, entry["command"].replace(root, "."))
-                if pch:
-                    self.precompiled[path] = os.path.join(self.folder, f"{pch[2]}.pch")
-        with open(os.path.join(self.folder, "compile_commands.json"), "w", encoding="utf-8") as file:
-            json.dump(database, file)
+            elif re.match(r"(src|bench|testing)/", path) and path not in self.flags:
+                self.flags[path] = re.sub(r"^\S+| -[oc] \S+", "", entry["command"])
+                self.target[path] = "".join(re.findall(r" -o CMakeFiles/([^/]+)", entry["command"]))
+                self.precompiled[path] = os.path.join(self.folder, f"{pch[2] if pch else 'lockstep_headers'}.pch")
         if not jobs:
+            self.precompiled = {}
             print("tidy: this run will be slow: compile_commands.json lists no precompiled headers")
         for name, header, entry in jobs:
             self.precompile(name, header, entry)
@@ -74,7 +81,7 @@ class Commands:
     def precompile(self, name, header, entry):
         flags = re.findall(r" -(?:std=|D|O|m|isystem )\S+", entry["command"])
         target = os.path.join(self.folder, f"{name}.pch")
-        command = f"clang++-19 {' '.join(DIALECT)} {''.join(flags)} -w -x c++-header {header} -o {target}"
+        command = f"clang++-19 {' '.join(DIALECT)} {''.join(flags)} -w -fpch-instantiate-templates -x c++-header {header} -o {target}"
         done = subprocess.run(command, shell=True, cwd=entry["directory"], capture_output=True, text=True)
         if done.returncode != 0:
             print(f"tidy: this run will be slow: the standard headers cannot be precompiled: {done.stderr.strip()[-500:]}")
@@ -128,13 +135,61 @@ class Key:
                     break
         return found
 
-    def of(self, path, flags):
-        digest = hashlib.sha256(self.common + flags.encode())
-        for one in sorted({path, *self.direct(path)}):
+    def of(self, unit, flags):
+        digest = hashlib.sha256(self.common + flags.replace(self.root, ".").encode())
+        for one in sorted({*unit, *(header for path in unit for header in self.direct(path))}):
             # Each generated header includes all types, so ignore the includes: a new type would change every header.
             own = re.sub(r"^#include .*\n", "", self.text(one), flags=re.MULTILINE) if "/codecs/" in one else self.text(one)
             digest.update(one.encode() + b"\0" + own.encode() + b"\0")
         return digest.hexdigest()
+
+
+class Linter:
+    def __init__(self, root: str, build: str, fixes: bool) -> None:
+        self.root = root
+        self.commands = Commands(root, build)
+        self.key = Key(root, build)
+        os.makedirs(cache_folder(), exist_ok=True)
+        self.options = [*build_plugin(cache_folder()), "--quiet", f"--config-file={root}/.clang-tidy", f"--header-filter={HEADERS}"]
+        if fixes:
+            self.options += ["--fix", "--fix-errors", "--format-style=file"]
+
+    def checks_of(self, path: str) -> str:
+        if path.endswith("_test.cc") or path.startswith("testing/"):
+            return TEST_CHECKS
+        return RAPIDJSON_CHECKS if re.search(r"rapidjson/|protocol/text/json_reader\.h", self.key.text(path)) else ""
+
+    def settings_of(self, path: str) -> tuple[str, ...]:
+        return self.commands.target[path], self.commands.flags[path], self.checks_of(path)
+
+    def marker_of(self, unit: list[str]) -> str:
+        """The file whose existence says that the unit is clean."""
+        return os.path.join(cache_folder(), self.key.of(unit, self.commands.flags[unit[0]]))
+
+    def lint(self, unit: list[str]) -> dict[str, list[str]]:
+        """Returns the findings of each file that has any."""
+        suspects = unit
+        if len(unit) > 1:
+            joined = JoinedFile(os.path.join(self.commands.folder, unit[0].replace("/", "-")), {path: self.key.text(path) for path in unit})
+            suspects = joined.suspects(self.run(joined.path, like=unit[0]))
+        findings = {path: found for path in suspects if (found := self.run(os.path.join(self.root, path), like=path))}
+        if not findings:
+            open(self.marker_of(unit), "w", encoding="utf-8").close()
+        return findings
+
+    def run(self, path: str, like: str) -> list[str]:
+        """Lints `path` with the settings of `like`. Each finding comes with its notes, on further lines."""
+        command = [TIDY, *self.options, f"--checks={self.checks_of(like)}", path, "--", *shlex.split(self.commands.flags[like]), *DIALECT]
+        precompiled = ["-include-pch", self.commands.precompiled[like]] if like in self.commands.precompiled else []
+        done = subprocess.run(command + precompiled, cwd=self.root, capture_output=True, text=True)
+        # Retry without the precompiled header if it was built with different flags.
+        if precompiled and re.search(r"PCH file|precompiled header", done.stdout + done.stderr):
+            done = subprocess.run(command, cwd=self.root, capture_output=True, text=True)
+        diagnostics = re.split(r"^(?=\S+:\d+:\d+: (?:error|warning): )", done.stdout.replace(self.root + "/", ""), flags=re.MULTILINE)
+        findings = [text for text in diagnostics if COMPILE_ERROR in text or (re.match(r"[^/]\S+:\d+:", text) and MISSING_INCLUDE not in text)]
+        if done.returncode < 0 or (done.returncode != 0 and not done.stdout.strip()):
+            findings.append(f"{like}: clang-tidy failed: {' '.join(done.stderr.split())[-2000:]}")
+        return findings
 
 
 def main():
@@ -144,66 +199,35 @@ def main():
     parser.add_argument("--jobs", type=int, default=len(os.sched_getaffinity(0)))
     parser.add_argument("--progress", action="store_true", help="print [done/total] after each file")
     parser.add_argument("--fix", action="store_true", help="let clang-tidy fix what it can")
+    parser.add_argument("--each", action="store_true", help="lint each file alone, which takes about twice as long")
     parser.add_argument("files", nargs="*")
     args = parser.parse_args()
     root = os.path.abspath(args.root)
 
-    commands = Commands(root, args.build)
-    wanted = sorted(set(args.files) & set(commands.of) if args.files else commands.of)
+    linter = Linter(root, args.build, args.fix)
+    wanted = sorted(path for path in linter.commands.flags if not args.files or path in args.files)
     if not wanted:
         print("tidy: found nothing to check")
         return 1
 
-    key = Key(root, args.build)
-    cache = cache_folder()
-    os.makedirs(cache, exist_ok=True)
-    plugin = build_plugin(cache)
-    todo = []
-    for path in wanted:
-        marker = os.path.join(cache, key.of(path, commands.of[path]))
-        if args.fix or not os.path.exists(marker):
-            todo.append((path, marker))
-
-    def lint(item):
-        path, marker = item
-        command = [TIDY, *plugin, "-p", commands.folder, "--quiet", f"--header-filter={HEADERS}"]
-        command += [f"--extra-arg={word}" for word in DIALECT]
-        checks = ""
-        if "rapidjson/" in key.text(path) or "protocol/text/json_reader.h" in key.text(path):
-            checks = RAPIDJSON_CHECKS
-        if path.endswith("_test.cc") or path.startswith("testing/"):
-            checks = TEST_CHECKS
-        if checks:
-            command.append(f"--checks={checks}")
-        if args.fix:
-            command += ["--fix", "--fix-errors", "--format-style=file"]
-        precompiled = [f"--extra-arg={word}" for word in ("-include-pch", commands.precompiled.get(path)) if path in commands.precompiled]
-        done = subprocess.run(command + precompiled + [path], cwd=root, capture_output=True, text=True)
-        # Retry without the precompiled header if it was built with different flags.
-        if precompiled and re.search(r"PCH file|precompiled header", done.stdout + done.stderr):
-            done = subprocess.run(command + [path], cwd=root, capture_output=True, text=True)
-        findings = [line.replace(root + "/", "") for line in done.stdout.splitlines()
-                    if re.match(r"[^/]\S+:\d+:\d+: (?:error|warning): ", line.replace(root + "/", "")) and MISSING_INCLUDE not in line]
-        if done.returncode != 0 and not done.stdout.strip():
-            findings.append(f"{path}: clang-tidy failed: {done.stderr.strip()[-2000:]}")
-        if not findings:
-            open(marker, "w", encoding="utf-8").close()
-        return findings
+    units = [[path] for path in wanted] if args.each or args.fix or args.files else units_of(root, wanted, linter.settings_of)
+    todo = [unit for unit in units if args.fix or not os.path.exists(linter.marker_of(unit))]
 
     bad, reported = 0, set()
     # Run fixes serially, so that two files do not both edit a shared header.
     jobs = 1 if args.fix else args.jobs
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
-        for count, findings in enumerate(pool.map(lint, todo), 1):
+        for count, findings in enumerate(pool.map(linter.lint, todo), 1):
             if args.progress:
                 print(f"[{count}/{len(todo)}]", flush=True)
-            bad += 1 if findings else 0
-            for line in findings:
+            bad += len(findings)
+            for finding in itertools.chain(*findings.values()):
+                line = finding.splitlines()[0]
                 # Report a finding in a header once, not for each file that includes the header.
                 if line not in reported:
                     reported.add(line)
                     print(line.replace(",-warnings-as-errors", "").replace(": error: ", ": "))
-    print(f"tidy: {len(wanted)} files, {len(wanted) - len(todo)} known to be clean, {bad} with findings")
+    print(f"tidy: {len(wanted)} files, {len(wanted) - sum(map(len, todo))} known to be clean, {bad} with findings")
     return 1 if bad else 0
 
 

@@ -50,23 +50,36 @@ check_released() {
   fi
   compile release programs lockstep_class_archive lockstep_sdk
   quietly install-sdk cmake --install build/release --component sdk --prefix "$sdk"
-  # These two checks mostly wait, so the linter fills its cache on the idle cores meanwhile.
-  [ -z "$lints_later" ] || { prepare_lint && { nice -n 19 tools/checks/tidy.py >/dev/null 2>&1 & }; }
   stage released-data "$released/check_data.py" build/release/lockstep
   stage released-interface "$released/check_interface.py" build/release/lockstep . --sdk "$sdk"
 }
 
+# The other checks use one core at most, so the linter fills its cache on the idle cores meanwhile.
+start_early_lint() {
+  prepare_lint
+  set -m  # its own process group
+  with_huge_pages nice -n 19 tools/checks/tidy.py >/dev/null 2>&1 &
+  early_lint=$!
+  set +m
+  disown
+  trap stop_early_lint EXIT
+}
+
+stop_early_lint() {
+  [ -z "${early_lint:-}" ] || kill -- "-$early_lint" 2>/dev/null || true
+  early_lint=
+}
+
 check_tidy() {
   local outcome=0
-  wait
+  stop_early_lint
   prepare_lint
   say "linting C++"
-  tools/checks/tidy.py --progress 2>&1 | progress tidy || outcome=$?
+  with_huge_pages tools/checks/tidy.py --progress 2>&1 | progress tidy || outcome=$?
   stage tidy replay_outcome build/logs/tidy.log "$outcome"
 }
 
-lints_later=
-[ $# -gt 0 ] || lints_later=yes
 setup check
+[ $# -gt 0 ] || start_early_lint
 say "checking"
 run_chosen check "format shell web python structure site planted objects released tidy" "$@"

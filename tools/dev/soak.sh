@@ -2,6 +2,7 @@
 # ./dev soak [NAME…]: the tests that take too long for CI. Every randomised test prints its seed.
 source tools/dev/lib/sanitizers.sh
 source tools/dev/lib/clients.sh
+source tools/dev/lib/lint.sh
 
 rounds=${SOAK_ROUNDS:-200}
 
@@ -63,6 +64,12 @@ soak_fuzz() {
   FUZZ_SEED=${FUZZ_SEED:-0} fuzz $((rounds * 10000))
 }
 
+soak_tidy() {
+  setup check
+  prepare_lint
+  stage tidy with_huge_pages tools/checks/tidy.py --each
+}
+
 soak_arm64() {
   setup arm64
   compile release engine_test
@@ -72,4 +79,4 @@ soak_arm64() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test
-run_chosen soak "simulation solvency crashes clusters faults custody fix asan tsan fuzz arm64 operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody fix asan tsan fuzz tidy arm64 operators" "$@"

@@ -4,6 +4,9 @@ source tools/dev/lib/common.sh
 source tools/dev/lib/page.sh
 source tools/dev/lib/needs.sh
 
+# Clang runs faster when malloc uses huge pages.
+with_huge_pages() { GLIBC_TUNABLES=glibc.malloc.hugetlb=1 "$@"; }
+
 # Warnings are errors in CI only: new warnings from a newer compiler must not break a user's build.
 configure() {  # preset
   local options=(--preset "$1" "-DLOCKSTEP_WERROR=${LOCKSTEP_WERROR:-OFF}") stamp=build/$1/configured-with state
@@ -21,7 +24,7 @@ compile() {  # preset target…
   [ "$preset" != release ] || build_page
   configure "$preset"
   say "building $preset"
-  if ! NINJA_STATUS='[%f/%t] ' cmake --build --preset "$preset" -t "$@" -- -k "${LOCKSTEP_FAILURES:-1}" 2>&1 | progress "build-$preset"; then
+  if ! NINJA_STATUS='[%f/%t] ' with_huge_pages cmake --build --preset "$preset" -t "$@" -- -k "${LOCKSTEP_FAILURES:-1}" 2>&1 | progress "build-$preset"; then
     grep -v '^\[[0-9]*/[0-9]*\]' "$log" | cut -c1-400 | head -n 100 >&2
     fail "the build of preset $preset failed; its output is in $log"
   fi
