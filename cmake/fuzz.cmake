@@ -12,6 +12,8 @@ function(lockstep_fuzzers)
   add_executable(write_fuzz_seeds ${CMAKE_SOURCE_DIR}/testing/fuzz/write_seeds.cc ${samples})
   target_include_directories(write_fuzz_seeds PRIVATE ${CMAKE_SOURCE_DIR})
   target_link_libraries(write_fuzz_seeds PRIVATE lockstep_auth lockstep_protocol lockstep_options)
+  lockstep_precompile(write_fuzz_seeds)
+  lockstep_unity(write_fuzz_seeds)
   add_custom_target(fuzz_corpus
     COMMAND write_fuzz_seeds ${CMAKE_BINARY_DIR}/corpus
     COMMENT "Writing the fuzzers' seed corpus" VERBATIM)
@@ -24,6 +26,7 @@ function(lockstep_fuzzers)
     target_link_libraries(${name} PRIVATE lockstep_gateway_sbe lockstep_gateway_streams lockstep_gateway_binance
       lockstep_gateway_fix_codec lockstep_options)
     target_link_options(${name} PRIVATE -fsanitize=fuzzer)
+    lockstep_precompile(${name})
     add_dependencies(fuzzers ${name})
   endforeach()
   target_link_libraries(fix_session_fuzz PRIVATE lockstep_gateway_fix_durable lockstep_gateway_fix_binance lockstep_gateway_fix_market lockstep_engine)

@@ -44,6 +44,18 @@ function(lockstep_library folder)
   set_property(GLOBAL APPEND PROPERTY LOCKSTEP_LIBRARIES ${name})
 endfunction()
 
+# Sets `result` to the sources that the engine's allowlist of symbols names.
+function(lockstep_files_with_own_symbols sources result)
+  set(allowlist ${CMAKE_SOURCE_DIR}/tools/checks/engine_symbols.txt)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${allowlist})
+  file(READ ${allowlist} text)
+  string(REGEX MATCHALL "[a-z_]+\\.cc" names "${text}")
+  list(JOIN names "|" names)
+  list(FILTER sources INCLUDE REGEX "/(${names})$")
+  list(TRANSFORM sources REPLACE "^${CMAKE_SOURCE_DIR}/" "")
+  set(${result} ${sources} PARENT_SCOPE)
+endfunction()
+
 # lockstep_engine(DEPENDS targets…): defines the library lockstep_engine. It has no precompiled headers, so that it cannot include a clock by accident.
 #
 # A command passes through a dozen small files, so in a release build GCC optimises the engine as a whole. An executable links one of two forms:
@@ -63,10 +75,12 @@ function(lockstep_engine)
         list(APPEND flags -mstore-max=256)
       endif()
     endif()
-    # One object per file, for tools/checks/purity_objects.py.
+    # For tools/checks/purity_objects.py. Each file that its allowlist names gets its own object.
     add_library(lockstep_engine_files STATIC EXCLUDE_FROM_ALL ${sources})
     lockstep_link_library(lockstep_engine_files ${ARG_DEPENDS})
     target_compile_options(lockstep_engine_files PRIVATE ${flags})
+    lockstep_files_with_own_symbols("${sources}" alone)
+    lockstep_unity(lockstep_engine_files ${alone})
   elseif(LOCKSTEP_SANITIZE MATCHES "address|thread")
     set(flags -O1)  # millions of commands in a test
   endif()

@@ -43,6 +43,8 @@ endif()
 # Sanitizer builds are only for tests. Low optimisation halves the combined build and test time.
 if(LOCKSTEP_SANITIZE MATCHES "address|thread")
   set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g1")
+elseif(LOCKSTEP_SANITIZE STREQUAL "fuzzer")
+  set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g1")
 endif()
 if(NOT LOCKSTEP_SANITIZE STREQUAL "" AND NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   message(FATAL_ERROR "sanitizers are clang's: use the presets asan, tsan and fuzz")
@@ -62,6 +64,10 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   include_directories(BEFORE SYSTEM ${CMAKE_BINARY_DIR}/headers)
 endif()
 
+if(LOCKSTEP_SANITIZE MATCHES "address|fuzzer")
+  file(RELATIVE_PATH ignorelist ${CMAKE_BINARY_DIR} ${CMAKE_SOURCE_DIR}/cmake/ubsan_ignorelist.txt)  # relative, for the compiler cache
+  add_compile_options(-fsanitize-ignorelist=${ignorelist})
+endif()
 if(LOCKSTEP_SANITIZE STREQUAL "address")
   add_compile_definitions(LOCKSTEP_SANITIZE_ADDRESS)
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
@@ -90,6 +96,9 @@ if(CCACHE)
     add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
   endif()
 endif()
+
+# Most tests use neither RocksDB nor curl, and loading them takes longer than the test.
+add_link_options(LINKER:--as-needed)
 
 # mold and lld link a test in under a second; the default linker takes several.
 find_program(QUICK_LINKER NAMES ld.mold ld.lld NAMES_PER_DIR)

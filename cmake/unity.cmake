@@ -1,4 +1,4 @@
-# lockstep_unity(target): compiles groups of the target's files as single units, because parsing headers dominates the cost of a small file.
+# lockstep_unity(target [file…]): compiles groups of the target's other files as single units, because parsing headers dominates the cost of a small file.
 # The dev preset turns this off. cmake/unity_groups.py decides which files can share a group.
 #
 # CMake's own UNITY_BUILD writes absolute paths, which would stop other folders from sharing the compiler cache.
@@ -18,7 +18,7 @@ function(lockstep_unity target)
   set(sources ${all})
   list(FILTER sources INCLUDE REGEX "\\.cc$")
   list(TRANSFORM sources REPLACE "^${CMAKE_SOURCE_DIR}/" "")
-  list(REMOVE_ITEM sources ${lockstep_compiled_alone})
+  list(REMOVE_ITEM sources ${lockstep_compiled_alone} ${ARGN})
   list(JOIN sources "\n" text)
   set(folder ${CMAKE_BINARY_DIR}/unity)
   lockstep_write(${folder}/${target} "${text}\n")

@@ -19,7 +19,6 @@
 #include <filesystem>
 #include <fstream>
 #include <functional>
-#include <iterator>
 #include <memory>
 #include <random>
 #include <string>
@@ -28,6 +27,7 @@
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/leadership.h"
+#include "base/os/text_file.h"
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
 #include "sequencer/aeron/jvm/aeron_jars.h"
@@ -249,8 +249,7 @@ class AeronSequencerTest : public testing::Test {
     });
   }
   [[nodiscard]] std::string FileText(const std::string& name) const {
-    std::ifstream file(directory_.Path("") + name);
-    return {std::istreambuf_iterator<char>(file), {}};
+    return ReadWholeTextFile(directory_.Path(name)).value_or("");
   }
 
   const TemporaryDirectory directory_;

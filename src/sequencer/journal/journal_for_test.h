@@ -11,13 +11,13 @@
 #include <cstdint>
 #include <cstring>
 #include <fstream>
-#include <iterator>
 #include <span>
 #include <string>
 #include <vector>
 
 #include "base/clock.h"
 #include "base/crc32c.h"
+#include "base/os/text_file.h"
 #include "base/state_machine.h"
 #include "protocol/entry.h"
 #include "sequencer/journal/journal_sequencer.h"
@@ -135,8 +135,7 @@ inline void AppendAndApply(JournalSequencer& sequencer, StateMachine& state, std
 }
 
 inline std::vector<std::byte> ReadWholeFile(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  const std::vector<char> chars((std::istreambuf_iterator<char>(file)), {});
+  const std::string chars = ReadWholeTextFile(path).value_or("");
   std::vector<std::byte> bytes(chars.size());
   if (!chars.empty()) {
     std::memcpy(bytes.data(), chars.data(), chars.size());
