@@ -3,78 +3,26 @@
 #include <fcntl.h>
 
 #include <algorithm>
-#include <cstring>
-#include <span>
 #include <utility>
 
 #include "base/os/posix_file.h"
+#include "sequencer/journal/loaded_segment.h"
 
 namespace lockstep {
 namespace {
 
-// The bytes of one segment in memory. If the file is too short, the rest is zero.
-struct LoadedSegment {
-  std::vector<std::byte> bytes;
-  std::int64_t file_bytes = 0;
-
-  Status Load(const Segment& segment) {
-    auto file = OpenFile(segment.path, O_RDONLY);
-    if (!file) {
-      return file.error();
-    }
-    bytes.assign(static_cast<std::size_t>(segment.bytes), std::byte{0});
-    const auto got = ReadAt(file->get(), segment.path, bytes, 0);
-    if (!got) {
-      return got.error();
-    }
-    const auto size = FileBytes(file->get(), segment.path);
-    if (!size) {
-      return size.error();
-    }
-    file_bytes = *size;
-    return Status::Ok();
-  }
-
-  [[nodiscard]] std::span<const std::byte> From(const Segment& segment,
-                                                std::int64_t position) const {
-    return std::span<const std::byte>(bytes).subspan(
-        static_cast<std::size_t>(position - segment.base));
-  }
-};
-
 std::string Where(const Segment& segment, std::int64_t position) {
   return segment.path + ": offset " + std::to_string(position - segment.base);
-}
-
-// memcmp compares many bytes at a time. Recovery reads whole segments, which may be mostly empty.
-bool IsZero(std::span<const std::byte> bytes) {
-  return bytes.front() == std::byte{0} &&
-         std::memcmp(bytes.data(), bytes.data() + 1, bytes.size() - 1) == 0;
-}
-
-// The position after the last non-zero byte at or after `from`; `from` if all are zero.
-std::int64_t EndOfData(const Segment& segment, const LoadedSegment& loaded, std::int64_t from) {
-  constexpr std::size_t kPart = 4'096;
-  auto rest = loaded.From(segment, from);
-  while (rest.size() > kPart && IsZero(rest.last(kPart))) {
-    rest = rest.first(rest.size() - kPart);
-  }
-  while (!rest.empty() && rest.back() == std::byte{0}) {
-    rest = rest.first(rest.size() - 1);
-  }
-  return from + static_cast<std::int64_t>(rest.size());
 }
 
 // The first frame from `from` on that says "durable beyond `bad`"; -1: there is none.
 std::int64_t FindProof(const Segment& segment, const LoadedSegment& loaded, std::int64_t from,
                        std::int64_t bad) {
   FrameView frame{};
-  const std::int64_t end =
-      std::min(EndOfData(segment, loaded, from),
-               segment.End() - static_cast<std::int64_t>(kLogFrameHeaderBytes));
+  const std::int64_t end = std::min(
+      loaded.EndOfData(from), segment.End() - static_cast<std::int64_t>(kLogFrameHeaderBytes));
   for (std::int64_t at = from; at <= end; at += 8) {
-    if (ReadFrame(loaded.From(segment, at), at, frame) == nullptr &&
-        frame.header.durable_start > bad) {
+    if (ReadFrame(loaded.From(at), at, frame) == nullptr && frame.header.durable_start > bad) {
       return at;
     }
   }
@@ -127,9 +75,9 @@ Status Reader::EnterNextSegment(const FrameView& end_frame) {
                                          ": the segment is full, but the next one, at position " +
                                          std::to_string(current().End()) + ", is missing"};
   }
-  if (loaded_.file_bytes != current().bytes) {
+  if (loaded_.file_bytes() != current().bytes) {
     return {StatusCode::kCorruption,
-            Where(current(), current().base + loaded_.file_bytes) + ": the segment is truncated"};
+            Where(current(), current().base + loaded_.file_bytes()) + ": the segment is truncated"};
   }
   ++end_.segment;
   end_.position = current().FirstFrame();
@@ -160,9 +108,9 @@ Status Reader::DecideTail(const char* reason) {
   std::string proof_path = current().path;
   std::int64_t proof_base = current().base;
   end_.keep_segments = segments_.size();
-  end_.torn_end = EndOfData(current(), loaded_, bad);
+  end_.torn_end = loaded_.EndOfData(bad);
   end_.torn_reason = reason;
-  if (loaded_.file_bytes != current().bytes) {
+  if (loaded_.file_bytes() != current().bytes) {
     end_.torn_reason = "the segment is truncated";
     end_.torn_end = std::max(end_.torn_end, current().End());
   }
@@ -173,7 +121,7 @@ Status Reader::DecideTail(const char* reason) {
     proof_path = segments_[i].path;
     proof_base = segments_[i].base;
     const std::int64_t first = segments_[i].FirstFrame();
-    if (later.file_bytes != segments_[i].bytes || EndOfData(segments_[i], later, first) != first) {
+    if (later.file_bytes() != segments_[i].bytes || later.EndOfData(first) != first) {
       end_.keep_segments = std::min(end_.keep_segments, i);
     }
   }
@@ -195,7 +143,7 @@ Result<LogEnd> Reader::Run() {
   Status status = Seek();
   while (status.ok()) {
     FrameView frame{};
-    const char* wrong = ReadFrame(loaded_.From(current(), end_.position), end_.position, frame);
+    const char* wrong = ReadFrame(loaded_.From(end_.position), end_.position, frame);
     if (wrong != nullptr) {
       status = DecideTail(wrong);
       break;
