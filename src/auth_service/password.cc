@@ -51,9 +51,6 @@ std::optional<HashParts> Read(const std::string& text) {
 
 PasswordHasher::PasswordHasher(const PasswordCost& cost) : cost_(cost) {
   LOCKSTEP_ASSERT(sodium_init() >= 0);
-  std::array<char, 32> password{};
-  randombytes_buf(password.data(), password.size());
-  dummy_hash_ = Hash({password.data(), password.size()});
 }
 
 std::string PasswordHasher::Hash(std::string_view password) const {
@@ -68,7 +65,9 @@ std::string PasswordHasher::Hash(std::string_view password) const {
 
 bool PasswordHasher::Verify(std::string_view hash, std::string_view password) const {
   ++runs_;
-  const auto known = Read(std::string(hash.empty() ? std::string_view(dummy_hash_) : hash));
+  const HashParts unknown_user{.memory_kib = static_cast<unsigned>(cost_.memory_bytes / 1'024),
+                               .passes = static_cast<unsigned>(cost_.passes)};
+  const auto known = hash.empty() ? unknown_user : Read(std::string(hash));
   if (!known) {
     return false;
   }

@@ -35,7 +35,6 @@ class PasswordHasher {
  private:
   mutable std::atomic<std::uint64_t> runs_{0};
   PasswordCost cost_;
-  std::string dummy_hash_;  // the hash of a random password that nobody knows
 };
 
 }  // namespace lockstep
