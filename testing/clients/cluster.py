@@ -1,5 +1,6 @@
 """Three real nodes behind the HAProxy configuration in deploy/, so that clients use a single URL."""
 
+import contextlib
 import json
 import pathlib
 import shutil
@@ -37,6 +38,15 @@ def start_haproxy(shipped, changes, directory):
         return subprocess.Popen([HAPROXY, "-db", "-f", str(path)], stdout=output, stderr=output)
 
 
+def await_rules(urls, ca=None):
+    """A new cluster follows rules 0, and refuses all newer features, until its leader has seen every member."""
+    def has_rules(url):
+        with contextlib.suppress(requests.RequestException):
+            return requests.get(f"{url}/cluster/v1/status", timeout=5, verify=ca).json().get("rules")
+
+    wait_until(lambda: all(map(has_rules, urls)), TIMEOUT_S)
+
+
 class Cluster:
     """Starts the nodes on free ports in a temporary directory, and stops them by process id.
 
@@ -63,6 +73,8 @@ class Cluster:
             self.await_leader()
             # The first leader creates the market.
             wait_until(lambda: requests.get(f"http://{self.address}/api/v3/exchangeInfo?symbol=BTCUSDT", timeout=5).status_code == 200, TIMEOUT_S)
+            if program == LOCKSTEP:
+                await_rules([f"http://127.0.0.1:{port}" for port in self.http])
         except BaseException:
             print(self.tail())
             self.stop()

@@ -8,6 +8,7 @@ import subprocess
 import tempfile
 
 import requests
+from cluster import await_rules
 from exchange import LOCKSTEP, wait_until
 from local_processes import free_ports
 
@@ -48,6 +49,8 @@ class Clusters:
                 self.start(node)
             for name in names:
                 self.await_leader(name)
+            if nodes > 1:
+                await_rules([f"{self.scheme}://{self.address(*node)}" for node in self.http], self.ca)
             self.start_coordinator()
             self._place()
             for edge in range(edges):

@@ -1,8 +1,6 @@
 """Exchanges with both FIX ports open: one process, a three-node cluster, and two clusters."""
 
-import contextlib
 import itertools
-import re
 import socket
 import tempfile
 import threading
@@ -118,16 +116,6 @@ class FixPorts:
     """Opens the FIX ports on each node. A `node` is an index of `self.http`."""
 
     def __enter__(self):
-        def has_rules(port):
-            with contextlib.suppress(requests.ConnectionError):
-                return re.search(r"^lockstep_rules [1-9]", requests.get(f"http://127.0.0.1:{port}/metrics", timeout=60).text, re.MULTILINE)
-
-        ports = self.http.values() if isinstance(self.http, dict) else self.http
-        # A new cluster refuses durable sessions until all members are up and it has activated the newest rules.
-        with contextlib.ExitStack() as on_error:
-            on_error.push(self)
-            wait_until(lambda: all(map(has_rules, ports)))
-            on_error.pop_all()
         return self
 
     def __exit__(self, error, *_):

@@ -43,8 +43,6 @@ def clusters():
 
 def test_a_countdown_survives_a_failover(cluster):
     silent, alive = (Rest(cluster.address, cluster.keys[name]) for name in ("maker", "taker"))
-    # A new cluster activates the latest rules shortly after it creates its market.
-    wait_until(lambda: silent.call("POST", COUNTDOWN, {"timestamp": now_ms(), "countdownTime": 0}, signed=True).status_code == 200)
     for client in (silent, alive):
         client.signed("POST", "/api/v3/order", symbol="BTCUSDT", **ORDER)
     started = time.monotonic()
