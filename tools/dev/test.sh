@@ -10,11 +10,11 @@ mapfile -t targets < <(grep '_test$' <<<"$chosen")
 mapfile -t clients < <(grep '^testing/clients/' <<<"$chosen")
 ! grep -q / <<<"$chosen" || targets+=(lockstep lockstep_class_archive)
 [ $# -gt 0 ] || targets=(all)
-compile release "${targets[@]}"
 if grep -q / <<<"$chosen"; then
   quietly page-install install_page_tools || fail "Node.js and the web UI's tools could not be installed: are PyPI and npm reachable?"
 fi
-[ ${#clients[@]} -eq 0 ] || provide_clients "${clients[@]}"
+# Installing the clients leaves cores idle, so the build runs meanwhile. Unlike a background job, a pipeline stops on Ctrl-C.
+{ { [ ${#clients[@]} -eq 0 ] || provide_clients "${clients[@]}" >&3; } | compile release "${targets[@]}"; } 3>&1
 say "testing"
 [ -d "$(shared_directory)" ] || echo "   $(shared_directory) does not exist: tests that need its recorded markets or released programs are skipped and listed at the end"
 LOCKSTEP=$PWD/build/release/lockstep exec python3 -u tools/test_runner/main.py "$@"

@@ -16,9 +16,9 @@ from jobs import RUN_ALONE, TIMEOUT_S, Job, Lane
 
 GIB_PER_CLUSTER = 3
 COMPUTE_NICENESS = 5
-# The lanes that a worker takes jobs from, in order of preference. Workers help other lanes, but one worker in three never runs a cluster.
+# The lanes that a worker takes jobs from, in order of preference. Workers help other lanes, but only the cluster lane's run clusters.
 SOURCES = {Lane.CLUSTER: (Lane.CLUSTER, Lane.PROCESS, Lane.COMPUTE),
-           Lane.PROCESS: (Lane.PROCESS, Lane.CLUSTER, Lane.COMPUTE),
+           Lane.PROCESS: (Lane.PROCESS, Lane.COMPUTE),
            Lane.COMPUTE: (Lane.COMPUTE, Lane.PROCESS)}
 
 
@@ -34,8 +34,9 @@ class Run:
 def lane_widths() -> dict[Lane, int]:
     cores = int(os.environ.get("LOCKSTEP_JOBS") or len(os.sched_getaffinity(0)))
     memory_gib = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") >> 30
-    # Three nodes need more than one core at start-up, and overloaded nodes waste their time on elections.
-    return dict.fromkeys(Lane, max(1, min(cores // 2, memory_gib // GIB_PER_CLUSTER)))
+    # On average, a cluster test keeps 0.7 cores busy and any other test 0.4. Overloaded nodes would waste their time on elections.
+    clusters = max(1, min(cores, memory_gib // GIB_PER_CLUSTER))
+    return dict.fromkeys(Lane, max(1, clusters // 2)) | {Lane.CLUSTER: clusters}
 
 
 def kill_group(leader: int) -> None:
