@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "history/store/keys.h"
 
 namespace lockstep {

@@ -4,7 +4,7 @@
 
 #include "history/folds/payment_rows.h"
 #include "history/folds/report_fields.h"
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "history/store/keys.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/BatchEnd.h"

@@ -13,7 +13,7 @@
 #include "history/folds/book_totals.h"
 #include "history/folds/ledger_fold.h"
 #include "history/folds/payment_rows.h"
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "history/store/keys.h"
 
 namespace lockstep {

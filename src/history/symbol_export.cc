@@ -5,7 +5,7 @@
 #include <cstring>
 #include <string>
 
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 
 namespace lockstep {
 namespace {

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "testing/support/temporary_directory.h"
 
 namespace lockstep {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "history/records/history_records.h"
 #include "history/store/candle_rows.h"
-#include "history/store/history_records.h"
 
 namespace lockstep {
 namespace {

@@ -75,7 +75,7 @@ LAYERS = {
     "sequencer/aeron": "jvm election|recording .",
     "auth": "crypto .",
     "market_data/streams": "market .",
-    "history": "api blocks store folds .",
+    "history": "api blocks|records store folds .",
     "client": ". rest",
     "gateway/binance": "common spot|futures|wallet listen_keys .",
     "gateway/admin": "actions .",

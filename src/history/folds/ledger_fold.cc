@@ -8,7 +8,7 @@
 
 #include "base/power_of_ten.h"
 #include "base/strong_id.h"
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/EventHeader.h"
 #include "lockstep_sbe/ExecType.h"

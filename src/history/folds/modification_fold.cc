@@ -1,7 +1,7 @@
 #include "history/folds/modification_fold.h"
 
 #include "history/api/history.h"
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "history/store/keys.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"

@@ -5,7 +5,7 @@
 #include "base/strong_id.h"
 #include "base/time_units.h"
 #include "history/folds/report_fields.h"
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "history/store/keys.h"
 #include "protocol/entry.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "history/store/keys.h"
 #include "lockstep_sbe/LedgerBook.h"
 #include "lockstep_sbe/LedgerReason.h"

@@ -4,7 +4,7 @@
 #include <cstddef>
 
 #include "history/api/closings.h"
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 
 namespace lockstep {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/time_units.h"
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "history/store/keys.h"
 #include "lockstep_sbe/Trade.h"
 #include "protocol/entry.h"

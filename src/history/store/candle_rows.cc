@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <optional>
 
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 
 namespace lockstep {
 namespace {

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "base/limits.h"
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "history/store/keys.h"
 #include "history/store/row_range.h"
 

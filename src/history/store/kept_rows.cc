@@ -7,7 +7,7 @@
 
 #include "base/time_units.h"
 #include "history/blocks/row_block.h"
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "history/store/keys.h"
 #include "lockstep_sbe/EventHeader.h"
 #include "protocol/candle.h"

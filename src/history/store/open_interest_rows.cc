@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 
 namespace lockstep {
 

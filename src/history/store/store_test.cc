@@ -16,7 +16,7 @@
 #include "base/strong_id.h"
 #include "history/api/history.h"
 #include "history/blocks/row_block.h"
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 #include "history/store/kept_rows.h"
 #include "history/store/keys.h"
 #include "history/store/row_batch.h"

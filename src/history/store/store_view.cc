@@ -7,9 +7,9 @@
 
 #include "history/api/closings.h"
 #include "history/api/merge_range.h"
+#include "history/records/history_records.h"
 #include "history/store/candle_rows.h"
 #include "history/store/closing_rows.h"
-#include "history/store/history_records.h"
 #include "history/store/income_rows.h"
 #include "history/store/keys.h"
 #include "history/store/list_rows.h"

@@ -3,8 +3,8 @@
 #include <cstddef>
 
 #include "base/time_units.h"
+#include "history/records/history_records.h"
 #include "history/store/candle_rows.h"
-#include "history/store/history_records.h"
 #include "history/store/keys.h"
 
 namespace lockstep {

@@ -9,8 +9,8 @@
 #include <string>
 #include <utility>
 
+#include "history/records/history_records.h"
 #include "history/store/candle_rows.h"
-#include "history/store/history_records.h"
 #include "history/store/open_order_index.h"
 #include "history/store/store.h"
 #include "history/store/store_view.h"

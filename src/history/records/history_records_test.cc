@@ -1,4 +1,4 @@
-#include "history/store/history_records.h"
+#include "history/records/history_records.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
