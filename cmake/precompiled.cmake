@@ -32,7 +32,7 @@ function(lockstep_precompiled_headers target flags)
   list(JOIN lines "\n" text)
   set(source ${CMAKE_BINARY_DIR}/${target}.cc)
   if(LOCKSTEP_SANITIZE)
-    # The codecs do not exist yet when the text is hashed, so the schema's hash stands for them.
+    # The codecs do not exist yet when the text is hashed, so the schema's hash stands for them. Only the real build defines the macro.
     file(SHA256 ${CMAKE_SOURCE_DIR}/schema/lockstep.xml schema_sum)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/schema/lockstep.xml)
     string(APPEND text "\n#include <fmt/format.h>\n#ifdef SBE_NO_BOUNDS_CHECK\n#include <lockstep_sbe/text_form/codecs.h>\n#endif")

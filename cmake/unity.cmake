@@ -1,4 +1,5 @@
-# lockstep_unity(target [file…]): compiles groups of the target's other files as single units, because parsing headers dominates the cost of a small file.
+# lockstep_unity(target [file…]): compiles groups of the target's files as single units, because parsing headers dominates the cost of a small file.
+# The named files are compiled alone.
 # The dev preset turns this off. cmake/unity_groups.py decides which files can share a group.
 #
 # CMake's own UNITY_BUILD writes absolute paths, which would stop other folders from sharing the compiler cache.
