@@ -21,3 +21,9 @@ endif()
 set_property(GLOBAL PROPERTY JOB_POOLS compilers=${jobs})
 set(CMAKE_JOB_POOL_COMPILE compilers)
 set(CMAKE_JOB_POOL_LINK compilers)
+
+# GCC spends a tenth of its time on collecting garbage in a large unit. If memory allows, it collects only above 900 MB.
+math(EXPR fitting_twice "${fitting} / 2")
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND LOCKSTEP_UNITY AND fitting_twice GREATER_EQUAL jobs)
+  add_compile_options(--param=ggc-min-heapsize=900000)
+endif()

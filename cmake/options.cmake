@@ -89,7 +89,8 @@ if(CCACHE)
   # The first two settings let another clone or build folder share the cache. The third stops a cache miss from
   # running the preprocessor twice. ccache's manual recommends the rest for precompiled headers.
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=true CCACHE_DEPEND=true
-    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=true ${CCACHE})
+    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=true
+    "CCACHE_IGNOREOPTIONS=--param=ggc-*" ${CCACHE})  # that option (jobs.cmake) does not change the output
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-fpch-preprocess>)
   else()
