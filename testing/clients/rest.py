@@ -39,6 +39,7 @@ class Rest:
         self.key = keys["apiKey"]
         self.secret = keys["apiSecret"]
         self.session = requests.Session()
+        self.session.trust_env = False  # loopback needs no proxy, and looking for one slows every request
         if source:
             self.session.mount("http://", SourceAddressAdapter(source))
 

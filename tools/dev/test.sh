@@ -17,4 +17,5 @@ fi
 { { [ ${#clients[@]} -eq 0 ] || provide_clients "${clients[@]}" >&3; } | compile release "${targets[@]}"; } 3>&1
 say "testing"
 [ -d "$(shared_directory)" ] || echo "   $(shared_directory) does not exist: tests that need its recorded markets or released programs are skipped and listed at the end"
+export NODE_COMPILE_CACHE=$PWD/build/node-cache
 LOCKSTEP=$PWD/build/release/lockstep exec python3 -u tools/test_runner/main.py "$@"

@@ -5,6 +5,16 @@ source tools/dev/lib/quickfix.sh
 # Python compiles a module when a test first imports it, and must be allowed to cache the bytecode.
 unset PYTHONDONTWRITEBYTECODE
 
+# Distributions build Python with profile-guided optimisation; pyenv and similar tools do not. Prefers the system's if the versions match.
+fastest_python() {
+  local version='import sys, ensurepip; print(sys.version_info[:2])'
+  if [ ! -d build/conda ] && [ "$(/usr/bin/python3 -c "$version" 2>/dev/null)" = "$(python3 -c "$version")" ]; then
+    echo /usr/bin/python3
+  else
+    echo python3
+  fi
+}
+
 install_python_packages() {  # what home python requirements
   local log
   log=install-$(basename "$4" .txt)
@@ -51,12 +61,14 @@ provide_go_bot() {
     say "the go-binance bot could not be built, so its test is skipped: is Go 1.19 or newer, and is its module proxy reachable?"
 }
 
-provide_test_python() { provide_python_packages "ccxt, python-binance and pytest" build/clients/python python3 testing/clients/requirements.txt; }
+provide_test_python() {
+  provide_python_packages "ccxt, python-binance and pytest" build/clients/python "$(fastest_python)" testing/clients/requirements.txt
+}
 
 provide_clients() {  # test-file…
   provide_test_python
   # freqtrade pins package versions that conflict with the other clients.
-  ! grep -q freqtrade "$@" || provide_python_packages freqtrade build/freqtrade python3 testing/clients/requirements-freqtrade.txt
+  ! grep -q freqtrade "$@" || provide_python_packages freqtrade build/freqtrade "$(fastest_python)" testing/clients/requirements-freqtrade.txt
   ! grep -q nautilus "$@" || provide_nautilus
   ! grep -q go_binance "$@" || provide_go_bot
   ! grep -q stock_fix "$@" || provide_quickfix_clients
