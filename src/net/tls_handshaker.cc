@@ -1,5 +1,8 @@
 #include "net/tls_handshaker.h"
 
+#include <poll.h>
+#include <sys/socket.h>
+
 #include <chrono>
 #include <cstdio>
 #include <utility>
@@ -14,6 +17,15 @@ namespace {
 
 constexpr std::chrono::seconds kReloadInterval{1};
 constexpr std::chrono::milliseconds kDeadlineInterval{100};
+
+// Whether the peer has started a handshake and then closed its side, so that it can never finish.
+bool IsAbandoned(int socket) {
+  constexpr char kHandshakeRecord = 22;  // RFC 8446 §5.1
+  pollfd closed{.fd = socket, .events = POLLRDHUP, .revents = 0};
+  char first = 0;
+  return poll(&closed, 1, 0) == 1 && recv(socket, &first, 1, MSG_PEEK | MSG_DONTWAIT) == 1 &&
+         first == kHandshakeRecord;
+}
 
 }  // namespace
 
@@ -96,6 +108,12 @@ void TlsHandshaker::Enqueue(AcceptedSocket connection) {
 }
 
 void TlsHandshaker::Begin(AcceptedSocket connection) {
+  // On a busy machine, clients time out in the queue and reconnect. If the thread still signed for
+  // each of them, it might never reach a client that is waiting.
+  if (IsAbandoned(connection.socket.get())) {
+    Count(counters_.tls_handshakes_failed);
+    return;
+  }
   connection.tls = certificate_->Accept(connection.socket.get());
   const auto handshake = std::make_shared<Handshake>(std::move(connection), *this);
   table_.Add(handshake);

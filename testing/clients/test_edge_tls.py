@@ -62,10 +62,16 @@ def test_nodes_with_an_untrusted_certificate_receive_nothing(certificates):
     try:
         client = Rest(clusters.edge, clusters.keys["maker"])
         order = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.01", "price": "1000"}
-        response = client.call("POST", "/api/v3/order", {"timestamp": now_ms(), **order}, signed=True)
-        assert response.status_code == 503 and "nothing was done" in response.json()["msg"], response.text
-        for process in ("edge0", "coordinator"):
-            wait_until(lambda: f"tls: https://{clusters.address('A')} is refused: certificate verify failed" in (clusters.data / f"{process}.log").read_text())
+        reason = f"tls: https://{clusters.address('A')} is refused: certificate verify failed"
+
+        def is_refused_for_its_certificate():
+            """The edge connects only for a request, and gives up after a second. A busy node may not have shown its certificate by then."""
+            response = client.call("POST", "/api/v3/order", {"timestamp": now_ms(), **order}, signed=True)
+            assert response.status_code == 503 and "nothing was done" in response.json()["msg"], response.text
+            return reason in (clusters.data / "edge0.log").read_text()
+
+        wait_until(is_refused_for_its_certificate)
+        wait_until(lambda: reason in (clusters.data / "coordinator.log").read_text())
         nodes = requests.get(f"http://{clusters.coordinator}/coordinator/v1/nodes", timeout=5).json()["nodes"]
         assert [node["role"] for node in nodes] == ["UNREACHABLE", "UNREACHABLE"]
         # The node is running and has not received the order.
