@@ -11,6 +11,24 @@ execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executab
 set(lockstep_compiled_alone src/sequencer/state_machine_driver.cc src/sequencer/members/join_gate.cc src/sequencer/members/recovery_rule.cc
   src/history/event_tail.cc src/base/clock.cc testing/purity/memory_counter.cc)
 
+# Sets `result` to each source's group. Every edit makes CMake run again, so the groups of unchanged sources are read from a file.
+function(lockstep_unity_groups list_file sources result)
+  set(script ${CMAKE_SOURCE_DIR}/cmake/unity_groups.py)
+  list(JOIN sources "\n" text)
+  lockstep_write(${list_file} "${text}\n")
+  foreach(input IN LISTS script list_file sources)
+    cmake_path(ABSOLUTE_PATH input BASE_DIRECTORY ${CMAKE_SOURCE_DIR})
+    if(${input} IS_NEWER_THAN ${list_file}.groups)
+      execute_process(COMMAND ${unity_python} -I -S ${script} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+        INPUT_FILE ${list_file} OUTPUT_VARIABLE groups COMMAND_ERROR_IS_FATAL ANY)
+      file(WRITE ${list_file}.groups "${groups}")
+      break()
+    endif()
+  endforeach()
+  file(STRINGS ${list_file}.groups groups)
+  set(${result} ${groups} PARENT_SCOPE)
+endfunction()
+
 function(lockstep_unity target)
   if(NOT LOCKSTEP_UNITY)
     return()
@@ -20,12 +38,8 @@ function(lockstep_unity target)
   list(FILTER sources INCLUDE REGEX "\\.cc$")
   list(TRANSFORM sources REPLACE "^${CMAKE_SOURCE_DIR}/" "")
   list(REMOVE_ITEM sources ${lockstep_compiled_alone} ${ARGN})
-  list(JOIN sources "\n" text)
   set(folder ${CMAKE_BINARY_DIR}/unity)
-  lockstep_write(${folder}/${target} "${text}\n")
-  execute_process(COMMAND ${unity_python} -I -S ${CMAKE_SOURCE_DIR}/cmake/unity_groups.py WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
-    INPUT_FILE ${folder}/${target} OUTPUT_VARIABLE groups OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
-  string(REPLACE "\n" ";" groups "${groups}")
+  lockstep_unity_groups(${folder}/${target} "${sources}" groups)
   foreach(source group IN ZIP_LISTS sources groups)
     string(APPEND text_${group} "#include \"${source}\"\n")
     list(REMOVE_ITEM all ${source} ${CMAKE_SOURCE_DIR}/${source})
