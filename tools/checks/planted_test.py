@@ -83,6 +83,8 @@ class Sources(Gate):
         self.passes(self.check("standard_headers.py"), self.root)
         self.write("src/base/b.cc", '#include "base/a.h"\n\nstd::array<int, 2> b;\n')
         self.fires("src/base/b.cc:3: std::array needs #include <array>", self.check("standard_headers.py"), self.root)
+        self.write("src/base/b.cc", "#include <fmt/format.h>\nauto b = fmt::join(a, comma);\n")
+        self.fires("src/base/b.cc:2: fmt::join needs #include <fmt/ranges.h>", self.check("standard_headers.py"), self.root)
 
     def test_folders(self):
         self.write("src/base/a.h", "\n")

@@ -29,6 +29,8 @@ NAMES = {
     "vector": r"vector",
 }
 USES = {header: re.compile(rf"\bstd::(?:{names})\b") for header, names in NAMES.items()}
+# Since fmt 11, which is newer than the version in CI.
+USES["fmt/ranges.h"] = re.compile(r"\bfmt::join\b")
 # Headers that another header provides, according to the standard or to a library that we use.
 PROVIDES = {
     "string": {"string_view"}, "thread": {"chrono"}, "condition_variable": {"mutex", "chrono"}, "sstream": {"string"}, "filesystem": {"string", "chrono"},

@@ -76,7 +76,15 @@ soak_arm64() {
   stage arm64 testing/arm64/run.sh
 }
 
+# Runs the demo in a clone of the last commit. conda-forge's compiler and libraries are years newer than those in CI.
+soak_conda() {
+  local clone=build/conda-clone
+  rm -rf "$clone"
+  git clone -q . "$clone"
+  LOCKSTEP_SETUP=conda LOCKSTEP_WERROR=OFF DEMO_SECONDS=10 stage conda "$clone/dev" demo
+}
+
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test
-run_chosen soak "simulation solvency crashes clusters faults custody fix asan tsan fuzz tidy arm64 operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody fix asan tsan fuzz tidy arm64 conda operators" "$@"

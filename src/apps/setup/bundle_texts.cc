@@ -1,6 +1,7 @@
 #include "apps/setup/bundle_texts.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <map>
 #include <string>
