@@ -280,6 +280,7 @@ export class Cluster {
     });
     try {
       await cluster.awaitLeader();
+      await cluster.awaitRules();
     } catch (error) {
       await cluster.stop();
       throw error;
@@ -295,6 +296,16 @@ export class Cluster {
     closeSync(log);
     child.once("exit", () => this.killed.has(node) || this.run(node, settings));
     this.nodes[node] = child;
+  }
+
+  /** A new cluster refuses all features newer than rules 0 until its leader has seen every member. */
+  private async awaitRules(): Promise<void> {
+    for (const address of this.addresses) {
+      await until(async () => {
+        const response = await fetch(`${address}/cluster/v1/status`).catch(() => null);
+        return response?.ok === true && (await response.json()).rules > 0;
+      });
+    }
   }
 
   /** Returns the leader's index, or null. */
