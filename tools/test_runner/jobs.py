@@ -32,6 +32,7 @@ class Job:
     lane: Lane
     environment: dict[str, str] = field(default_factory=dict)
     report: Path | None = None  # JUnit XML, if the job runs several tests
+    file_count: int = 1
     missing: str = ""  # why this machine cannot run the job
 
 
@@ -71,7 +72,7 @@ def script_job(root: Path, files: list[Path], reports: Path) -> Job:
                     "--test-reporter=spec", "--test-reporter-destination=stdout"]
     if file.suffix == ".py":
         command = [str(root / "build/clients/python/bin/python"), "-m", "pytest", "-q", "--junitxml", str(report), *map(str, files)]
-        job = Job("clients", name, command, root, lane, report=report)
+        job = Job("clients", name, command, root, lane, report=report, file_count=len(files))
     elif file.suffix == ".mjs":
         job = Job("clients", name, ["node", *node_options, file.name], root / "build/clients/node", lane, report=report)
     else:

@@ -18,7 +18,7 @@ from selection import select
 ROOT = Path(__file__).resolve().parents[2]
 FAILURE_TAIL_LINES = 80
 # Estimates for jobs that have not yet run in this checkout.
-DEFAULT_SECONDS = {Lane.CLUSTER: 15.0, Lane.PROCESS: 2.0, Lane.COMPUTE: 0.1}
+DEFAULT_SECONDS = {Lane.CLUSTER: 9.0, Lane.PROCESS: 1.0, Lane.COMPUTE: 0.1}
 DEFAULT_FILE_SECONDS = 20.0
 
 
@@ -30,7 +30,7 @@ class Durations:
         self._known = json.loads(path.read_text()) if path.exists() else {}
 
     def expected(self, job: Job) -> float:
-        default = DEFAULT_FILE_SECONDS if job.report else DEFAULT_SECONDS[job.lane]
+        default = DEFAULT_FILE_SECONDS * job.file_count if job.report else DEFAULT_SECONDS[job.lane]
         return float(self._known.get(f"{job.suite} {job.name}", {}).get("seconds", default))
 
     def record(self, run: Run) -> None:
