@@ -52,6 +52,10 @@ class SmoothClock final : public FollowingClock {
   [[nodiscard]] std::int64_t WallNs() const override;
   [[nodiscard]] std::int64_t MachineNs() const override { return machine_.WallNs(); }
   [[nodiscard]] std::int64_t MonotonicNs() const override { return machine_.MonotonicNs(); }
+  // Like MonotonicNs, but includes the time spent in system suspend.
+  [[nodiscard]] std::int64_t SinceBootNs() const {
+    return since_boot_ == nullptr ? machine_.MonotonicNs() : since_boot_();
+  }
 
   // Serializes the slew in progress as one line. Empty if this clock agrees with the system clock.
   [[nodiscard]] std::string SlewText() const;
@@ -67,9 +71,6 @@ class SmoothClock final : public FollowingClock {
     [[nodiscard]] std::int64_t At(std::int64_t boot_ns) const;
   };
 
-  [[nodiscard]] std::int64_t SinceBootNs() const {
-    return since_boot_ == nullptr ? machine_.MonotonicNs() : since_boot_();
-  }
   // Returns the system's wall time minus its time since boot, which only a step changes.
   [[nodiscard]] std::int64_t MeasureOffsetNs() const;
   [[nodiscard]] Slew ReadSlew() const;

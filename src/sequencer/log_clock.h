@@ -40,15 +40,16 @@ class LogClock final : public FollowingClock {
   const SmoothClock& clock_;
   const StateMachineDriver& driver_;
   std::atomic<std::int64_t> observed_ns_{0};
+  [[nodiscard]] std::int64_t NewestNs() const;
   // Log time at `now_ns`: it starts from `log_ns_` and converges on `wall_ns`.
   [[nodiscard]] std::int64_t Continue(std::int64_t wall_ns, std::int64_t now_ns) const;
 
   mutable std::atomic<bool> is_offset_{false};
   mutable std::mutex mutex_;  // guards the following
-  // While log time differs from the wall clock: a log time, and the monotonic time at which it was
+  // While log time differs from the wall clock: a log time, and the time since boot at which it was
   // valid.
   mutable std::int64_t log_ns_ = 0;
-  mutable std::int64_t monotonic_ns_ = 0;
+  mutable std::int64_t since_boot_ns_ = 0;
 };
 
 }  // namespace lockstep

@@ -5,7 +5,10 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <utility>
 
+#include "base/clock.h"
 #include "base/leadership.h"
 #include "base/limits.h"
 #include "base/time_units.h"
@@ -115,6 +118,45 @@ TEST_F(LogClockTest, IsNeverBehindTheSnapshotTime) {
   EXPECT_EQ(log_.WallNs(), kStart + kNsPerSecond);
   machine_.AdvanceNs(10);
   EXPECT_EQ(log_.WallNs(), kStart + kNsPerSecond + 5);
+}
+
+// Runs `meanwhile` once, as if the caller were preempted right after it has read the wall clock.
+struct PreemptedClock final : Clock {
+  explicit PreemptedClock(const Clock& real) : machine(real) {}
+
+  [[nodiscard]] std::int64_t WallNs() const override {
+    const std::int64_t wall_ns = machine.WallNs();
+    std::exchange(meanwhile, [] {})();
+    return wall_ns;
+  }
+  [[nodiscard]] std::int64_t MonotonicNs() const override { return machine.MonotonicNs(); }
+
+  const Clock& machine;
+  mutable std::function<void()> meanwhile = [] {};
+};
+
+TEST_F(LogClockTest, APreemptedReaderDoesNotSetTimeBack) {
+  const PreemptedClock preempted(machine_);
+  const SmoothClock smooth(preempted);
+  const LogClock log(smooth, driver_);
+  preempted.meanwhile = [&] {
+    machine_.AdvanceNs(kNsPerMs);
+    ApplyAt(log.WallNs(), kThisNode);
+    machine_.AdvanceNs(kNsPerSecond);
+  };
+  EXPECT_GE(log.WallNs(), kStart);
+  EXPECT_EQ(log.WallNs(), kStart + kNsPerMs + kNsPerSecond);
+}
+
+TEST_F(LogClockTest, ConvergesDuringASuspend) {
+  static std::int64_t since_boot_ns = 0;
+  const SmoothClock smooth(machine_, [] { return since_boot_ns; });
+  LogClock log(smooth, driver_);
+  log.Observe(kStart + kNsPerSecond);
+  EXPECT_EQ(log.AheadNs(), kNsPerSecond);
+  since_boot_ns += 600 * kNsPerSecond;
+  machine_.StepWallNs(600 * kNsPerSecond);
+  EXPECT_EQ(log.AheadNs(), 0);
 }
 
 }  // namespace
