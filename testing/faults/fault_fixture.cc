@@ -39,7 +39,7 @@ void FaultTest::MakeHosts(LocalClusterOptions options, FaultSetup setup) {
   }
   auto disks = PowerDisks::Make(paths);
   if (!disks) {
-    GTEST_SKIP() << "cannot create disks that lose power";
+    GTEST_SKIP() << "disks that lose power need loop devices and mkfs.ext4";
   }
   disks_ = std::move(*disks);
   ASSERT_NO_FATAL_FAILURE(MakeCluster(std::move(options)));
