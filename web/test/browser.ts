@@ -113,10 +113,17 @@ export async function axeViolations(page: Page): Promise<string[]> {
     .map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(" ")}`);
 }
 
+/** Waits for the login dialog to close. If it stays open, the failure shows what it says. */
+export async function awaitLogin(page: Page): Promise<void> {
+  await page
+    .waitForSelector("dialog", { state: "detached" })
+    .catch(async () => assert.fail(`the login did not finish: ${await page.innerText("dialog")}`));
+}
+
 export async function logInAsGuest(page: Page): Promise<void> {
   await page.click("nav .login");
   await page.click("#demo");
-  await page.waitForSelector("dialog", { state: "detached" });
+  await awaitLogin(page);
 }
 
 /** Fills in the ticket and submits the order. */

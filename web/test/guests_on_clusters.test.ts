@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import type { Browser } from "playwright-core";
-import { logInAsGuest, openPage, order, startBrowser } from "./browser.ts";
+import { awaitLogin, logInAsGuest, openPage, order, startBrowser } from "./browser.ts";
 import { Cluster, Clusters, LOCKSTEP, signedRequest, startProcess, stopProcess, until } from "./exchange.ts";
 import { claimFunds, createApiKey, DEMO_FUNDS, freeBalances, guestToken, registerUser } from "./guests.ts";
 
@@ -100,7 +100,7 @@ test("a guest on a follower is funded once, although the leader dies before its 
     { times: 1 },
   );
   await page.click("#demo");
-  await page.waitForSelector("dialog", { state: "detached" });
+  await awaitLogin(page);
   await page.waitForSelector(".balances :text('100,000.00')");
   const successor = cluster.addresses[await cluster.awaitLeader()] as string;
   assert.notEqual(successor, cluster.addresses[leader]);
