@@ -94,9 +94,9 @@ void LocalNode::ReadOutput() const {
 void LocalNode::Pause() {
   is_paused_ = true;
   child_.Signal(SIGSTOP);
-  // Wait until the process has stopped.
-  int status = 0;
-  waitpid(child_.pid(), &status, WUNTRACED);
+  // Wait until the process has stopped. WNOWAIT leaves that report in place for a second Pause.
+  siginfo_t report{};
+  waitid(P_PID, static_cast<id_t>(child_.pid()), &report, WSTOPPED | WEXITED | WNOWAIT);
 }
 
 void LocalNode::Resume() {

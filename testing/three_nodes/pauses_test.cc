@@ -46,6 +46,7 @@ TEST_F(ClusterPausesTest, ResumedLeaderServesNoStaleReads) {
   ASSERT_TRUE(client);
   ASSERT_TRUE((*client)->Logon(keys().maker));
   cluster().Pause(leader);
+  cluster().Pause(leader);  // must not block: mixed faults can pause a node twice
   const auto paused_at = steady_clock::now();
   AwaitLeader(leader);
   AwaitAcknowledged(100);
