@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <initializer_list>
 #include <optional>
@@ -85,11 +86,12 @@ TEST_F(DamageTest, RecoversFromDamagedHistory) {
 }
 
 // The node's state is correct, its history has no gap, and every checksum matches.
-TEST_F(DamageTest, HistoryThatDiffersFromTheMajorityIsHealed) {
+TEST_F(DamageTest, ALeaderWhoseHistoryDiffersFromTheMajorityIsHealed) {
   cluster().Kill(kNode);
   cluster().SetExecutable(kNode, testing_support::BuildDirectory() + "/lockstep_unrecorded");
   Start(kNode);
   AwaitCompleteLogs();
+  ASSERT_NO_FATAL_FAILURE(LetLead(kNode));
   StartTraders();
   AwaitLine("history differs from the majority's");
   AwaitLine("heal: this node now has the data of member");
@@ -102,21 +104,27 @@ class PurgedDamageTest : public FaultTest {
   void SetUp() override { StartHosts({.cluster_settings = "log_term_mib = 1\nsegment_mib = 1"}); }
 };
 
+// If both followers left at once, neither would find a majority to copy from.
 TEST_F(PurgedDamageTest, HistoryIsCopiedIfTheLogIsPurged) {
   StartTraders(5'000);
   ASSERT_TRUE(Await([&] { return StateOf(0).value_or(NodeState()).position > 1 << 20; }));
   SetRate(25);
   ASSERT_NO_FATAL_FAILURE(TakeSnapshot(1));
   ASSERT_NO_FATAL_FAILURE(TakeSnapshot(2));
-  const int follower = Follower(AwaitLeader());
-  ASSERT_TRUE(Await([&] { return StatusOf(follower).value_or(NodeStatus()).log_start > 0; }));
-  cluster().Kill(follower);
-  for (const auto& file : MarketFilesOf(cluster().data_directory(follower))) {
-    if (file.parent_path().filename() == "history" && file.extension() == ".log") {
-      DamageFile(file, Damage::kFlippedBit, 0.1);
-    }
+  const int leader = AwaitLeader();
+  const std::array followers = {Follower(leader, 1), Follower(leader, 2)};
+  for (const int follower : followers) {
+    ASSERT_TRUE(Await([&] { return StatusOf(follower).value_or(NodeStatus()).log_start > 0; }));
   }
-  Start(follower);
+  for (const int follower : followers) {
+    cluster().Kill(follower);
+    for (const auto& file : MarketFilesOf(cluster().data_directory(follower))) {
+      if (file.parent_path().filename() == "history" && file.extension() == ".log") {
+        DamageFile(file, Damage::kFlippedBit, 0.1);
+      }
+    }
+    Start(follower);
+  }
   AwaitLine("history lacks the positions after");
   AwaitLine("heal: this node now has the data of member");
   AwaitCompleteLogs();

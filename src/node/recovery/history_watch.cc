@@ -46,8 +46,12 @@ void HistoryWatch::Step(const Newcomer& own, std::span<const NodeStatus> others)
   Compare(others);
   const std::string fault = Describe();
   if (fault.empty()) {
+    faulty_since_ns_.reset();
     return;
   }
+  const std::int64_t now_ns = clock_.MonotonicNs();
+  const std::int64_t since_ns = faulty_since_ns_.value_or(now_ns);
+  faulty_since_ns_ = since_ns;
   // An earlier version does not report its gaps, and a starting node may not have found them yet.
   const auto is_better = [](const NodeStatus& other) {
     return other.knows_recovery && other.phase == "serving" && other.history_fault.empty();
@@ -60,7 +64,7 @@ void HistoryWatch::Step(const Newcomer& own, std::span<const NodeStatus> others)
         config_.members.size() / 2) {
       history_.RejectQueriesAfterGap(false);
     }
-  } else if (!FindHealDonors(own, others, config_.members.size()).donors.empty() &&
+  } else if (MayLeaveToHeal(own.member, now_ns - since_ns, others, config_.members.size()) &&
              !std::exchange(has_tried_, true)) {
     std::fprintf(stderr, "cluster: %s\n", fault.c_str());
     HealByRestart(config_, fault, {});

@@ -7,9 +7,11 @@
 
 #include <atomic>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 
+#include "base/clock.h"
 #include "history/history_recorder.h"
 #include "node/config/exchange_config.h"
 #include "sequencer/members/join_gate.h"
@@ -30,9 +32,11 @@ class HistoryWatch {
  private:
   void Compare(std::span<const NodeStatus> others);
 
+  const SystemClock clock_;
   const ExchangeConfig& config_;
   HistoryRecorder& history_;
   std::atomic<std::int64_t> differs_at_{0};  // a log position; 0: history agrees
+  std::optional<std::int64_t> faulty_since_ns_;
   bool has_tried_ = false;
 };
 

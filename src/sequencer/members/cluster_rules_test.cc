@@ -316,6 +316,39 @@ TEST(HealRule, KeepsEntriesThatMayExistOnlyOnThisNode) {
   EXPECT_FALSE(FindHealDonors({.member = 0}, nodes, 3).donors.empty()) << "there is no log here";
 }
 
+TEST(HealRule, ALeaderMayLeaveAndSoMayAFollowerThatIsAheadOfTheLatestStatus) {
+  auto nodes = Majority();
+  nodes.front().committed = 0;
+  EXPECT_TRUE(MayLeaveToHeal(0, kHealNoticeNs, nodes, 3));
+  for (NodeStatus& node : nodes) {
+    node.role = "follower";
+    node.leader = 0;
+  }
+  EXPECT_TRUE(MayLeaveToHeal(0, kHealNoticeNs, nodes, 3));
+}
+
+TEST(HealRule, ANodeStaysIfTheOthersCannotTradeWithoutIt) {
+  const auto may_leave_if = [](auto change) {
+    auto nodes = Majority();
+    change(nodes.back());
+    return MayLeaveToHeal(0, kHealNoticeNs, nodes, 3);
+  };
+  EXPECT_FALSE(may_leave_if([](NodeStatus& node) { node.phase = "stopping"; }));
+  EXPECT_FALSE(may_leave_if([](NodeStatus& node) { node.log_doubt = "the disk is new"; }));
+  EXPECT_FALSE(may_leave_if([](NodeStatus& node) { node.leader = -1; }));
+  EXPECT_FALSE(may_leave_if([](NodeStatus& node) { --node.term; }));
+  EXPECT_FALSE(may_leave_if([](NodeStatus& node) { ++node.digests.back().digest; }));
+  EXPECT_FALSE(MayLeaveToHeal(0, kHealNoticeNs, Majority(), 5));
+}
+
+TEST(HealRule, MembersLeaveOneAtATime) {
+  auto nodes = Majority();
+  EXPECT_FALSE(MayLeaveToHeal(0, kHealNoticeNs - 1, nodes, 3));
+  nodes.back().history_fault = "history is damaged";
+  EXPECT_TRUE(MayLeaveToHeal(0, kHealNoticeNs, nodes, 3));
+  EXPECT_FALSE(MayLeaveToHeal(3, kHealNoticeNs, nodes, 3));
+}
+
 constexpr std::int64_t kDayNs = 86'400 * kNsPerSecond;
 
 TEST(PurgeRule, KeepsWhatAnyMemberMayNeed) {

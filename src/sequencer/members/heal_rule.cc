@@ -67,4 +67,21 @@ HealResponse FindHealDonors(const Newcomer& own, std::span<const NodeStatus> oth
   return response;
 }
 
+bool MayLeaveToHeal(std::int32_t member, std::int64_t reported_for_ns,
+                    std::span<const NodeStatus> others, std::size_t cluster_size) {
+  const auto leaves_earlier = [&](const NodeStatus& node) {
+    return node.member < member && !node.history_fault.empty();
+  };
+  if (reported_for_ns < kHealNoticeNs || std::ranges::any_of(others, leaves_earlier)) {
+    return false;
+  }
+  return std::ranges::any_of(others, [&](const NodeStatus& one) {
+    const auto agrees = [&](const NodeStatus& node) {
+      return node.phase == "serving" && node.log_doubt.empty() && node.leader >= 0 &&
+             node.term == one.term && HasSameDigests(node, one);
+    };
+    return std::cmp_greater(std::ranges::count_if(others, agrees), cluster_size / 2);
+  });
+}
+
 }  // namespace lockstep

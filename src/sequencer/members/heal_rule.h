@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "base/time_units.h"
 #include "sequencer/members/join_gate.h"
 #include "sequencer/members/node_status.h"
 
@@ -26,5 +27,15 @@ struct HealResponse {
 // `others` holds the status of each other node that has responded.
 [[nodiscard]] HealResponse FindHealDonors(const Newcomer& own, std::span<const NodeStatus> others,
                                           std::size_t cluster_size);
+
+// How long a running node reports a fault of its history before it may leave. A status can be two
+// seconds old, so a member may leave that long after the report, and be missed that much later.
+inline constexpr std::int64_t kHealNoticeNs = 4 * kNsPerSecond;
+
+// Whether a running node, even the leader, may leave the cluster to replace its history. A majority
+// must be able to trade without it. If several histories are faulty, the lowest member id leaves
+// first. `reported_for_ns` is how long the node's status has shown the fault.
+[[nodiscard]] bool MayLeaveToHeal(std::int32_t member, std::int64_t reported_for_ns,
+                                  std::span<const NodeStatus> others, std::size_t cluster_size);
 
 }  // namespace lockstep
