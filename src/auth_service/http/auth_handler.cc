@@ -43,6 +43,12 @@ AuthResult<std::string> Dispatch(const AuthEndpoint& endpoint, AuthService& serv
   }
 }
 
+// Inside an exchange, orders come first. A separate service exists to serve these requests, and at
+// a low priority, other programs can delay a password check past the relay's timeout.
+ThreadKind WorkerKind(const KeyStore* node_keys) {
+  return node_keys == nullptr ? ThreadKind::kNormal : ThreadKind::kBackground;
+}
+
 }  // namespace
 
 AuthHandler::AuthHandler(AuthService& service, IoThread& loop, std::optional<MasterKey> feed_secret,
@@ -51,8 +57,8 @@ AuthHandler::AuthHandler(AuthService& service, IoThread& loop, std::optional<Mas
       loop_(loop),
       node_keys_(node_keys),
       await_effect_(std::move(await_effect)),
-      passwords_("passwords", ThreadKind::kBackground, kMaxQueuedPasswords),
-      others_("auth", ThreadKind::kBackground, kMaxQueuedOthers) {
+      passwords_("passwords", WorkerKind(node_keys), kMaxQueuedPasswords),
+      others_("auth", WorkerKind(node_keys), kMaxQueuedOthers) {
   // Create the signing key now if there is none, so that gateways have it before the first token.
   // An error does not matter here: without the store, no tokens are issued.
   const auto key_set = service.tokens().KeySetJson();

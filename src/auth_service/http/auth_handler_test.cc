@@ -2,6 +2,7 @@
 #include "auth_service/http/auth_handler.h"
 
 #include <gtest/gtest.h>
+#include <sys/resource.h>
 
 #include <atomic>
 #include <cstdint>
@@ -97,6 +98,23 @@ TEST_F(AuthHandlerTest, StopReleasesQueuedRequestsOnTheLoop) {
     std::this_thread::yield();
   }
   EXPECT_EQ(counts.elsewhere, 0);
+}
+
+TEST_F(AuthHandlerTest, ASeparateServiceHashesPasswordsAtThePriorityOfItsProcess) {
+  Counts counts;
+  std::atomic<int> nice{PRIO_MAX};
+  IoThread loop;
+  loop.Start();
+  AuthHandler handler(*service_, loop, std::nullopt, [&] { nice = getpriority(PRIO_PROCESS, 0); });
+  loop.Post([&] {
+    handler.Handle(Registration("user"),
+                   std::make_shared<RecordingResponder>(counts, std::this_thread::get_id()));
+  });
+  while (counts.on_loop == 0) {
+    std::this_thread::yield();
+  }
+  handler.Stop();
+  EXPECT_EQ(nice, getpriority(PRIO_PROCESS, 0));
 }
 
 }  // namespace

@@ -26,7 +26,7 @@ struct SchedulingAttributes {
 // The shortest slice that Linux grants. A woken thread may preempt a running thread that has a
 // longer slice; otherwise it waits up to 3 ms for that slice to end.
 constexpr std::uint64_t kLowLatencySliceNs = 100'000;
-constexpr std::uint64_t kBackgroundSliceNs = 3'000'000;
+constexpr std::uint64_t kLongSliceNs = 3'000'000;
 constexpr int kBackgroundNice = 10;
 // The nice value at process startup; individual threads may have changed theirs since.
 const int kProcessNice = getpriority(PRIO_PROCESS, 0);
@@ -40,7 +40,9 @@ void ConfigureThread(const char* name, ThreadKind kind) {
   attributes.runtime_ns = kLowLatencySliceNs;
   if (kind == ThreadKind::kBackground) {
     attributes.nice += kBackgroundNice;
-    attributes.runtime_ns = kBackgroundSliceNs;
+  }
+  if (kind == ThreadKind::kBackground || kind == ThreadKind::kNormal) {
+    attributes.runtime_ns = kLongSliceNs;
   }
   const int default_nice = attributes.nice;
   if (kind == ThreadKind::kUrgent) {

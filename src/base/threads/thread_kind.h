@@ -15,6 +15,9 @@ enum class ThreadKind : std::uint8_t {
   kLowLatency,
   // Background work: can catch up later, from memory or disk.
   kBackground,
+  // Long computations that a client waits for. Gets a fair share of a busy machine, but a waking
+  // kLowLatency thread may preempt it.
+  kNormal,
 };
 
 // Added to the process's nice value for kUrgent.
