@@ -12,20 +12,42 @@
 namespace lockstep::testing_system {
 namespace {
 
-using FaultyNetworkTest = FaultTest;
+class FaultyNetworkTest : public FaultTest {
+ protected:
+  // The leader's heartbeats and votes still arrive.
+  void DropLogOf(int leader) {
+    const std::string log = fmt::format("ip saddr {} udp dport 9103", MemberHost(leader));
+    ASSERT_TRUE(network().Drop(Follower(leader, 1), log).ok());
+    ASSERT_TRUE(network().Drop(Follower(leader, 2), log).ok());
+  }
+
+  void ExpectReplaced(int leader) {
+    AwaitLeader(leader);
+    AwaitTrading(100);
+    ASSERT_TRUE(network().Heal().ok());
+    AwaitCompleteLogs();
+    StopAndCompare();
+  }
+};
 
 TEST_F(FaultyNetworkTest, LeaderWhoseLogDoesNotArriveIsReplaced) {
   StartTraders();
   const int leader = AwaitLeader();
-  for (const int member : {Follower(leader, 1), Follower(leader, 2)}) {
-    ASSERT_TRUE(
-        network().Drop(member, fmt::format("ip saddr 10.0.0.{} udp dport 9103", leader + 1)).ok());
-  }
-  AwaitLeader(leader);
-  AwaitTrading(100);
-  ASSERT_TRUE(network().Heal().ok());
-  AwaitCompleteLogs();
-  StopAndCompare();
+  DropLogOf(leader);
+  ExpectReplaced(leader);
+}
+
+// The followers miss their first chance, so the old leader wins again: it has the longest log.
+TEST_F(FaultyNetworkTest, WinnerWhoseLogDoesNotArriveLetsAnotherWin) {
+  StartTraders();
+  const int leader = AwaitLeader();
+  DropLogOf(leader);
+  cluster().Pause(Follower(leader, 1));
+  cluster().Pause(Follower(leader, 2));
+  ASSERT_TRUE(Await([&] { return !cluster().Leader(); }));
+  cluster().Resume(Follower(leader, 1));
+  cluster().Resume(Follower(leader, 2));
+  ExpectReplaced(leader);
 }
 
 TEST_F(FaultyNetworkTest, MemberCatchesUpBehindAFirewallThatDropsFragments) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <utility>
 
 namespace lockstep {
 namespace {
@@ -65,8 +66,22 @@ void ElectionPacer::Prepare(AeronTurn& turn, std::int64_t now_ns) {
   turn.gives_up = gives_up ? 1 : 0;
   if (gives_up) {
     waits_since_ns_ = kNotWaiting;
-    yields_until_ns_ = now_ns + kYieldNs;
+    Yield(now_ns);
   }
+}
+
+void ElectionPacer::Yield(std::int64_t now_ns) {
+  if (last_.election == kAeronElectionClosed) {
+    yields_until_ns_ = now_ns + kYieldNs;
+    return;
+  }
+  // While they waited for this winner's log, the other members reached their longest time-outs.
+  const std::int64_t election_ns =
+      kMaxBackoff * (timeouts_.heartbeat_timeout_ns + timeouts_.nomination_step_ns +
+                     timeouts_.election_timeout_ns + round_trip_ns_);
+  // Members that have just started, or come late in a long list, need more time.
+  const std::int64_t factor = std::exchange(has_won_in_vain_, true) ? 2 : 1;
+  yields_until_ns_ = now_ns + factor * (kYieldNs + election_ns);
 }
 
 void ElectionPacer::OnDutyCycle(const AeronBlock& block, std::int64_t now_ns) {
@@ -99,6 +114,7 @@ void ElectionPacer::AdjustBackoff(const AeronBlock& block, std::int64_t now_ns) 
     }
   } else if (is_closed) {
     is_slow_start_ = false;
+    has_won_in_vain_ = false;
     exited_leader_ = -1;
     term_began_ns_ = now_ns;
     relaxed_ns_ = now_ns;

@@ -1,8 +1,8 @@
 // Bounds every wait of a leader, and adapts election time-outs to the network and the machines.
 //
 // - A leader steps down if no majority follows it, or if its entries are not committed. It then
-//   stays silent briefly so that another member can win, because its own log may be failing to
-//   replicate.
+//   stays silent so that another member can win, because its own log may be failing to replicate.
+//   The silence must outlast the others' election: with the longest log, it would veto them all.
 // - The time-outs grow with the round trip between the members. They double while elections fail or
 //   terms are short, and halve again while a term lasts.
 // - If the leader's process has exited, it holds no lease, so the election starts early. Two missed
@@ -25,6 +25,7 @@ class ElectionPacer {
  public:
   // A new leader usually needs a tenth of this time to gain a majority of followers.
   static constexpr std::int64_t kLeaderPatienceNs = 1'500'000'000;
+  // The silence after a term. A winner that no majority has followed stays silent for longer.
   static constexpr std::int64_t kYieldNs = 700'000'000;
   // A term that lasts this long is a success.
   static constexpr std::int64_t kStableNs = 1'000'000'000;
@@ -53,6 +54,7 @@ class ElectionPacer {
   static constexpr std::int64_t kNotWaiting = -1;
 
   [[nodiscard]] std::int64_t StepTimeoutNs() const;
+  void Yield(std::int64_t now_ns);
   void SetHeartbeats(AeronTurn& turn) const;
   void WatchLeader(const AeronBlock& block, std::int64_t now_ns);
   void AdjustBackoff(const AeronBlock& block, std::int64_t now_ns);
@@ -63,6 +65,7 @@ class ElectionPacer {
   std::int64_t round_trip_ns_ = 0;
   std::int64_t waits_since_ns_ = kNotWaiting;  // as a leader
   std::int64_t yields_until_ns_ = 0;
+  bool has_won_in_vain_ = false;  // since the last complete election
   std::int64_t exited_leader_ = -1;
   std::int64_t exited_ns_ = 0;
   std::int64_t failures_ = 0;

@@ -9,6 +9,9 @@
 namespace lockstep {
 namespace {
 
+constexpr AeronBlock kWinnerWaits{.role = kAeronLeaderRole,
+                                  .election = kAeronElectionLeaderLogReplication};
+
 class ElectionPacerTest : public testing::Test {
  protected:
   AeronTurn CycleAfter(std::int64_t pause_ns, const AeronBlock& block) {
@@ -22,6 +25,16 @@ class ElectionPacerTest : public testing::Test {
     CycleAfter(kNsPerMs, {.election = kAeronElectionCandidateBallot});
     return CycleAfter(kNsPerMs, {.election = kAeronElectionCanvass});
   }
+  // Lets a leader wait until it gives up. Returns how long it then stays silent.
+  std::int64_t YieldAfter(const AeronBlock& waits) {
+    while (CycleAfter(kNsPerMs, waits).gives_up == 0) {
+    }
+    const std::int64_t gave_up_ns = now_ns_;
+    do {
+      CycleAfter(kNsPerMs, {.election = kAeronElectionCanvass});
+    } while (pacer_.Yields(now_ns_));
+    return now_ns_ - gave_up_ns;
+  }
   static AeronBlock Leading(std::int64_t committed, std::int64_t recorded) {
     return {.role = kAeronLeaderRole,
             .election = kAeronElectionClosed,
@@ -34,13 +47,26 @@ class ElectionPacerTest : public testing::Test {
 };
 
 TEST_F(ElectionPacerTest, AWinnerWithoutFollowersStepsDownAndYields) {
-  const AeronBlock waits{.role = kAeronLeaderRole, .election = kAeronElectionLeaderLogReplication};
-  CycleAfter(0, waits);
-  EXPECT_EQ(CycleAfter(ElectionPacer::kLeaderPatienceNs - 1, waits).gives_up, 0);
-  EXPECT_EQ(CycleAfter(1, waits).gives_up, 1);
+  CycleAfter(0, kWinnerWaits);
+  EXPECT_EQ(CycleAfter(ElectionPacer::kLeaderPatienceNs - 1, kWinnerWaits).gives_up, 0);
+  EXPECT_EQ(CycleAfter(1, kWinnerWaits).gives_up, 1);
   EXPECT_EQ(CycleAfter(0, {.election = kAeronElectionCanvass}).gives_up, 0);
   EXPECT_TRUE(pacer_.Yields(now_ns_));
-  EXPECT_FALSE(pacer_.Yields(now_ns_ + ElectionPacer::kYieldNs));
+}
+
+TEST_F(ElectionPacerTest, AWinnerYieldsForLongerThanTheOthersNeedAtTheirLongestTimeouts) {
+  AeronTurn others;
+  for (int ballot = 0; ballot < 5; ++ballot) {
+    others = FailBallot();
+  }
+  const std::int64_t last_of_three_ns =
+      2 * ElectionPacer::kMaxBackoff * AeronTimeouts{}.nomination_step_ns;
+  const std::int64_t first_ns = YieldAfter(kWinnerWaits);
+  EXPECT_GT(first_ns, others.step_timeout_ns + last_of_three_ns + others.election_timeout_ns);
+  EXPECT_EQ(YieldAfter(kWinnerWaits), 2 * first_ns);
+  EXPECT_EQ(YieldAfter(kWinnerWaits), 2 * first_ns) << "the others may need this member's vote";
+  EXPECT_EQ(YieldAfter(Leading(100, 200)), ElectionPacer::kYieldNs);
+  EXPECT_EQ(YieldAfter(kWinnerWaits), first_ns);
 }
 
 TEST_F(ElectionPacerTest, ALeaderStepsDownOnlyIfNothingIsCommitted) {
