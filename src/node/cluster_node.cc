@@ -304,6 +304,7 @@ std::string ClusterNode::StatusJson() const {
   status.log = is_examined ? parts_.sequencer.log_state() : std::nullopt;
   status.cluster_id = recovery_.cluster_id();
   status.history_fault = history_watch_.Describe();
+  status.cannot_heal = history_watch_.cannot_heal();
   status.history_sums = parts_.history.trail().Recent();
   status.round_trip_ns = peers_.LongestRoundTripNs(kFreshNs);
   status.is_direct = IsReachedDirectly(parts_.config);

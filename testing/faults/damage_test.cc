@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <fstream>
 #include <initializer_list>
 #include <optional>
 #include <string>
@@ -101,29 +102,64 @@ TEST_F(DamageTest, ALeaderWhoseHistoryDiffersFromTheMajorityIsHealed) {
 
 class PurgedDamageTest : public FaultTest {
  protected:
-  void SetUp() override { StartHosts({.cluster_settings = "log_term_mib = 1\nsegment_mib = 1"}); }
-};
-
-// If both followers left at once, neither would find a majority to copy from.
-TEST_F(PurgedDamageTest, HistoryIsCopiedIfTheLogIsPurged) {
-  StartTraders(5'000);
-  ASSERT_TRUE(Await([&] { return StateOf(0).value_or(NodeState()).position > 1 << 20; }));
-  SetRate(25);
-  ASSERT_NO_FATAL_FAILURE(TakeSnapshot(1));
-  ASSERT_NO_FATAL_FAILURE(TakeSnapshot(2));
-  const int leader = AwaitLeader();
-  const std::array followers = {Follower(leader, 1), Follower(leader, 2)};
-  for (const int follower : followers) {
-    ASSERT_TRUE(Await([&] { return StatusOf(follower).value_or(NodeStatus()).log_start > 0; }));
+  // Trades until both followers have purged the start of their logs.
+  void SetUp() override {
+    StartHosts({.cluster_settings = "log_term_mib = 1\nsegment_mib = 1"});
+    if (IsSkipped() || HasFatalFailure()) {
+      return;
+    }
+    StartTraders(5'000);
+    ASSERT_TRUE(Await([&] { return StateOf(0).value_or(NodeState()).position > 1 << 20; }));
+    SetRate(25);
+    ASSERT_NO_FATAL_FAILURE(TakeSnapshot(1));
+    ASSERT_NO_FATAL_FAILURE(TakeSnapshot(2));
+    const int leader = AwaitLeader();
+    followers_ = {Follower(leader, 1), Follower(leader, 2)};
+    std::ranges::sort(followers_);
+    for (const int follower : followers_) {
+      ASSERT_TRUE(Await([&] { return StatusOf(follower).value_or(NodeStatus()).log_start > 0; }));
+    }
   }
-  for (const int follower : followers) {
-    cluster().Kill(follower);
-    for (const auto& file : MarketFilesOf(cluster().data_directory(follower))) {
+
+  void RestartWithDamagedHistory(int member) {
+    cluster().Kill(member);
+    for (const auto& file : MarketFilesOf(cluster().data_directory(member))) {
       if (file.parent_path().filename() == "history" && file.extension() == ".log") {
         DamageFile(file, Damage::kFlippedBit, 0.1);
       }
     }
-    Start(follower);
+    Start(member);
+  }
+
+  void ForbidHealing(int member) {
+    const std::string path = cluster().settings_path(member);
+    std::string settings;
+    std::getline(std::ifstream(path), settings, '\0');
+    std::ofstream(path) << settings.insert(settings.find("log_term_mib"), "heal = false\n");
+  }
+
+  std::array<int, 2> followers_{};  // in the order of their ids
+};
+
+TEST_F(PurgedDamageTest, MemberThatMayNotHealDoesNotHoldUpTheNext) {
+  ForbidHealing(followers_[0]);
+  RestartWithDamagedHistory(followers_[0]);
+  ASSERT_TRUE(
+      Await([&] { return !StatusOf(followers_[0]).value_or(NodeStatus()).history_fault.empty(); }));
+  RestartWithDamagedHistory(followers_[1]);
+  AwaitLine("heal: this node now has the data of member");
+  EXPECT_TRUE(Await([&] {
+    const auto status = StatusOf(followers_[1]);
+    return status && status->phase == "serving" && status->history_fault.empty();
+  }));
+  EXPECT_TRUE(Await([&] { return StatusOf(followers_[0]).value_or(NodeStatus()).cannot_heal; }));
+  AwaitTrading();
+}
+
+// If both followers left at once, neither would find a majority to copy from.
+TEST_F(PurgedDamageTest, HistoryIsCopiedIfTheLogIsPurged) {
+  for (const int follower : followers_) {
+    RestartWithDamagedHistory(follower);
   }
   AwaitLine("history lacks the positions after");
   AwaitLine("heal: this node now has the data of member");

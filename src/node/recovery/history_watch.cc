@@ -6,7 +6,6 @@
 #include <cstddef>
 #include <cstdio>
 #include <iterator>
-#include <utility>
 #include <vector>
 
 #include "node/recovery/node_heal.h"
@@ -64,10 +63,11 @@ void HistoryWatch::Step(const Newcomer& own, std::span<const NodeStatus> others)
         config_.members.size() / 2) {
       history_.RejectQueriesAfterGap(false);
     }
-  } else if (MayLeaveToHeal(own.member, now_ns - since_ns, others, config_.members.size()) &&
-             !std::exchange(has_tried_, true)) {
+  } else if (!cannot_heal() &&
+             MayLeaveToHeal(own.member, now_ns - since_ns, others, config_.members.size())) {
     std::fprintf(stderr, "cluster: %s\n", fault.c_str());
     HealByRestart(config_, fault, {});
+    cannot_heal_.store(true);
   }
 }
 

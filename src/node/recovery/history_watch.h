@@ -2,7 +2,7 @@
 // Until then, the node serves no queries from a history with a gap. If no member has a better
 // history, the node serves what it has.
 //
-// Threads: the owner calls Step; any thread may call Describe.
+// Threads: the owner calls Step; any thread may call Describe and cannot_heal.
 #pragma once
 
 #include <atomic>
@@ -26,6 +26,8 @@ class HistoryWatch {
 
   // A readable description of what is wrong with history. Empty if nothing is.
   [[nodiscard]] std::string Describe() const;
+  // True once the node has had its turn to heal, and was not allowed to (node_heal.h).
+  [[nodiscard]] bool cannot_heal() const { return cannot_heal_.load(); }
   // Call a few times a second. May restart the process.
   void Step(const Newcomer& own, std::span<const NodeStatus> others);
 
@@ -37,7 +39,7 @@ class HistoryWatch {
   HistoryRecorder& history_;
   std::atomic<std::int64_t> differs_at_{0};  // a log position; 0: history agrees
   std::optional<std::int64_t> faulty_since_ns_;
-  bool has_tried_ = false;
+  std::atomic<bool> cannot_heal_{false};
 };
 
 }  // namespace lockstep

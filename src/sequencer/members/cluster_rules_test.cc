@@ -347,6 +347,8 @@ TEST(HealRule, MembersLeaveOneAtATime) {
   nodes.back().history_fault = "history is damaged";
   EXPECT_TRUE(MayLeaveToHeal(0, kHealNoticeNs, nodes, 3));
   EXPECT_FALSE(MayLeaveToHeal(3, kHealNoticeNs, nodes, 3));
+  nodes.back().cannot_heal = true;
+  EXPECT_TRUE(MayLeaveToHeal(3, kHealNoticeNs, nodes, 3));
 }
 
 constexpr std::int64_t kDayNs = 86'400 * kNsPerSecond;

@@ -70,7 +70,7 @@ HealResponse FindHealDonors(const Newcomer& own, std::span<const NodeStatus> oth
 bool MayLeaveToHeal(std::int32_t member, std::int64_t reported_for_ns,
                     std::span<const NodeStatus> others, std::size_t cluster_size) {
   const auto leaves_earlier = [&](const NodeStatus& node) {
-    return node.member < member && !node.history_fault.empty();
+    return node.member < member && !node.history_fault.empty() && !node.cannot_heal;
   };
   if (reported_for_ns < kHealNoticeNs || std::ranges::any_of(others, leaves_earlier)) {
     return false;

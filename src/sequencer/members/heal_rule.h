@@ -33,8 +33,8 @@ struct HealResponse {
 inline constexpr std::int64_t kHealNoticeNs = 4 * kNsPerSecond;
 
 // Whether a running node, even the leader, may leave the cluster to replace its history. A majority
-// must be able to trade without it. If several histories are faulty, the lowest member id leaves
-// first. `reported_for_ns` is how long the node's status has shown the fault.
+// must be able to trade without it. If several histories are faulty, the lowest member id that can
+// heal leaves first. `reported_for_ns` is how long the node's status has shown the fault.
 [[nodiscard]] bool MayLeaveToHeal(std::int32_t member, std::int64_t reported_for_ns,
                                   std::span<const NodeStatus> others, std::size_t cluster_size);
 

@@ -53,6 +53,7 @@ void WriteRecovery(const NodeStatus& status, JsonWriter& json) {
   json.Field("clusterId", status.cluster_id);
   json.Field("waitsFor", status.waits_for);
   json.Field("historyFault", status.history_fault);
+  json.Field("cannotHeal", status.cannot_heal);
   json.ObjectsField("historySums", status.history_sums, [&](const DigestAt& at) {
     json.Field("position", at.position);
     json.Field("sum", Hex(at.digest));
@@ -79,6 +80,7 @@ void ReadRecovery(const JsonReader& reader, NodeStatus& status) {
   reader.Take("clusterId", status.cluster_id);
   reader.Take("waitsFor", status.waits_for);
   reader.Take("historyFault", status.history_fault);
+  reader.Take("cannotHeal", status.cannot_heal);
   reader.TakeEach("historySums", [&](const JsonReader& one) {
     DigestAt& at = status.history_sums.emplace_back();
     std::string sum;

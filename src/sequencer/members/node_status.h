@@ -73,6 +73,7 @@ struct NodeStatus {
   std::string cluster_id{};              // see identity_rule.h
   std::string waits_for{};               // why the node is held
   std::string history_fault{};           // what the node's history lacks; empty: nothing
+  bool cannot_heal = false;              // it keeps that history until an operator acts
   std::vector<DigestAt> history_sums{};  // see history/history_trail.h
   std::int64_t round_trip_ns = 0;        // to the farthest responding member; 0: none responds
   bool is_direct = false;  // no proxy can stand between its `rest` address and its HTTP port
