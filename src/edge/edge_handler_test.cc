@@ -23,7 +23,6 @@
 namespace lockstep {
 namespace {
 
-using std::chrono::milliseconds;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
@@ -33,6 +32,8 @@ using testing::UnorderedElementsAre;
 using testing_support::FakeRequest;
 using testing_support::TwoWebNodes;
 using testing_support::WebNode;
+
+constexpr std::chrono::seconds kPatience{60};
 
 // Returns a parameter's value as a node would parse it.
 std::string ParameterValue(const std::string& target, std::string_view name) {
@@ -57,6 +58,8 @@ class EdgeHandlerTest : public ::testing::Test {
     std::optional<HttpReply> reply;
     edge_.Handle(FakeRequest(target, method), std::make_shared<Responder>(reply));
     while (!reply) {
+      // A failed attempt is then the last one, however quick the machine is.
+      clock_.AdvanceNs(std::chrono::nanoseconds(kPatience).count());
       loop_.Turn(true);
     }
     return std::move(*reply);
@@ -66,7 +69,7 @@ class EdgeHandlerTest : public ::testing::Test {
   WebNode a_{[](const HttpRequest&) { return HttpReply{.body = R"([{"symbol":"A"}])"}; }};
   std::unique_ptr<WebNode> b_ = std::make_unique<WebNode>(
       [](const HttpRequest&) { return HttpReply{.body = R"([{"symbol":"B"}])"}; });
-  SystemClock clock_;
+  SimulatedClock clock_{0};
   IoThread loop_;
   HttpClient client_{loop_};
   std::shared_ptr<const PartitionState> state_ = TwoWebNodes(a_.port(), b_->port());
@@ -74,9 +77,7 @@ class EdgeHandlerTest : public ::testing::Test {
                       client_,
                       clock_,
                       [this] { return state_; },
-                      {.deadline = milliseconds(300),
-                       .down_deadline = milliseconds(100),
-                       .attempt = milliseconds(60)}};
+                      {.deadline = kPatience, .down_deadline = kPatience, .attempt = kPatience}};
   EdgeHandler edge_{calls_, [this] { return state_; }};
 };
 

@@ -15,6 +15,8 @@ namespace {
 
 constexpr std::chrono::milliseconds kFirstPause{10};
 constexpr std::chrono::milliseconds kMaxPause{100};
+// An attempt with less time would probably time out, and turn "nothing was done" into "unknown".
+constexpr std::chrono::milliseconds kMinAttempt{50};
 constexpr int kMaxHops = 4;  // to another cluster, to its leader, and one more
 // A node's response to a command that was in flight when the node lost leadership.
 constexpr std::string_view kStatusUnknown = R"("code":-1007,)";
@@ -159,7 +161,7 @@ void ClusterCalls::Attempt(const std::shared_ptr<Call>& call) {
        .target = call->request->target,
        .headers = call->request->headers,
        .body = call->request->body,
-       .timeout = std::clamp(remaining, std::chrono::milliseconds(1), limits_.attempt)},
+       .timeout = std::min(std::max(remaining, kMinAttempt), limits_.attempt)},
       [this, call](Result<HttpResult> response) { OnResponse(call, std::move(response)); });
 }
 
@@ -215,7 +217,7 @@ void ClusterCalls::RecordLeader(const std::string& name, const std::string& addr
 
 void ClusterCalls::Retry(const std::shared_ptr<Call>& call) {
   call->hops = 0;
-  if (clock_.MonotonicNs() + call->pause.count() * kNsPerMs >= call->until_ns) {
+  if (clock_.MonotonicNs() + (call->pause + kMinAttempt).count() * kNsPerMs >= call->until_ns) {
     if (!call->got_response) {
       silent_.insert(call->cluster);
     }

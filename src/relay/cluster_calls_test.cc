@@ -26,36 +26,45 @@ using testing_support::TwoWebNodes;
 using testing_support::WebNode;
 
 constexpr const char* kNothingDone = R"({"code":-1001,"msg":"Nothing was done: no leader"})";
+constexpr std::chrono::seconds kDeadline{60};
 
-HttpReply NothingDone() { return {.status = 503, .body = kNothingDone}; }
-
+// The deadline follows a simulated clock. Only an attempt's timeout is in real time.
 class ClusterCallsTest : public ::testing::Test {
  protected:
-  // Sends an order, and runs the loop until the response arrives.
-  HttpResult PlaceOrder(const std::string& cluster) {
+  void SetUp() override { LimitAttemptsTo(kDeadline); }
+
+  void LimitAttemptsTo(milliseconds attempt) {
+    calls_ = std::make_unique<ClusterCalls>(
+        loop_, client_, clock_, [this] { return state_; },
+        ClusterCalls::Limits{.deadline = kDeadline, .attempt = attempt});
+  }
+
+  // By default, the deadline passes with the third such reply.
+  HttpReply NothingDone(std::chrono::nanoseconds takes = kDeadline / 3) {
+    clock_.AdvanceNs(takes.count());
+    return {.status = 503, .body = kNothingDone};
+  }
+
+  // Sends an order, lets `time` pass, and runs the loop until the response arrives.
+  HttpResult PlaceOrder(const std::string& cluster, std::chrono::nanoseconds time = {}) {
     std::optional<HttpResult> response;
-    calls_.Send(
+    calls_->Send(
         cluster, ClusterCalls::Recipient::kLeader,
         std::make_shared<const RelayedRequest>(RelayedRequest{
             .method = HttpMethod::kPost, .target = "/api/v3/order", .headers = {}, .body = {}}),
         [&](HttpResult result) { response = std::move(result); });
+    clock_.AdvanceNs(time.count());
     while (!response) {
       loop_.Turn(true);
     }
     return std::move(*response);
   }
 
-  SystemClock clock_;
+  SimulatedClock clock_{0};
   IoThread loop_;
   HttpClient client_{loop_};
   std::shared_ptr<const PartitionState> state_;
-  ClusterCalls calls_{loop_,
-                      client_,
-                      clock_,
-                      [this] { return state_; },
-                      {.deadline = milliseconds(500),
-                       .down_deadline = milliseconds(200),
-                       .attempt = milliseconds(60)}};
+  std::unique_ptr<ClusterCalls> calls_;
 };
 
 TEST_F(ClusterCallsTest, RetriesTheSameRequestUntilItIsServed) {
@@ -71,15 +80,24 @@ TEST_F(ClusterCallsTest, RetriesTheSameRequestUntilItIsServed) {
 }
 
 TEST_F(ClusterCallsTest, ReportsNotExecutedOnlyWhenThatIsCertain) {
-  WebNode node([](const HttpRequest&) { return NothingDone(); });
+  WebNode node([&](const HttpRequest&) { return NothingDone(); });
   state_ = TwoWebNodes(node.port(), 1);
   EXPECT_EQ(PlaceOrder("A").body, kNothingDone);
-  EXPECT_FALSE(calls_.IsSilent("A"));
-  EXPECT_THAT(PlaceOrder("B").body, HasSubstr("Cluster B is not responding: nothing was done"));
-  EXPECT_TRUE(calls_.IsSilent("B"));
+  EXPECT_FALSE(calls_->IsSilent("A"));
+  EXPECT_THAT(PlaceOrder("B", kDeadline).body,
+              HasSubstr("Cluster B is not responding: nothing was done"));
+  EXPECT_TRUE(calls_->IsSilent("B"));
+}
+
+TEST_F(ClusterCallsTest, DoesNotRetryIfNoResponseCouldArriveInTime) {
+  WebNode node([&](const HttpRequest&) { return NothingDone(kDeadline - milliseconds(15)); });
+  state_ = TwoWebNodes(node.port(), 1);
+  EXPECT_EQ(PlaceOrder("A").body, kNothingDone);
+  EXPECT_EQ(node.received().size(), 1U);
 }
 
 TEST_F(ClusterCallsTest, NodeThatTimesOutMayHaveExecutedTheRequest) {
+  LimitAttemptsTo(milliseconds(60));
   int attempts = 0;
   WebNode node([&](const HttpRequest&) {
     return ++attempts == 1 ? std::nullopt : std::optional(NothingDone());
