@@ -105,8 +105,8 @@ TEST_F(EtcdTest, WatchesFromAGivenRevision) {
 
 TEST_F(EtcdTest, ReportsUnavailableWhenAllMembersAreDown) {
   ASSERT_NO_FATAL_FAILURE(StartEtcd(1));
+  ASSERT_TRUE(Client()->Commit({}, std::vector<EtcdWrite>{{"a", "1"}}));
   const auto client = Client(100);
-  ASSERT_TRUE(client->Commit({}, std::vector<EtcdWrite>{{"a", "1"}}));
   etcd_->Kill(0);
   const auto failed = client->Read({.keys = {.key = "a"}});
   ASSERT_FALSE(failed);

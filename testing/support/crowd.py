@@ -3,16 +3,20 @@
 
 KIND: silent, partial (half a request), body (a request without the last byte of its body) or
 websocket (upgraded, subscribed to crowd@trade).
-Prints "open N" when all are connected. Then it reads commands from standard input:
+Prints "open N" when the server has accepted them all. Then it reads commands from standard input:
 - "count" prints how many connections the server has not closed.
 - "read" waits for one text message on each WebSocket and prints how many received one.
 - The program exits at end of input."""
 
+import contextlib
 import resource
 import select
 import socket
 import sys
 
+# The crowd never gets further ahead of the server than this. Otherwise it would fill the kernel's accept queue on a slow machine,
+# and another client's wait would measure that machine and TCP's retransmissions, not the server's fairness.
+WAVE = 250
 PING, TEXT = b"\x89", b"\x81"  # the first byte of a frame
 SENT = {
     "silent": b"",
@@ -35,6 +39,22 @@ def connect(port, kind):
     except ConnectionError:
         pass  # the server has already closed the connection; "count" reports that
     return connection
+
+
+def await_accepted(port):
+    """The server accepts connections in order, so it has accepted all earlier ones when it closes this one."""
+    with socket.create_connection(("127.0.0.1", port), timeout=60) as connection, contextlib.suppress(ConnectionError):
+        connection.sendall(b"GET /healthz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
+        while connection.recv(4096):
+            pass
+
+
+def connect_all(port, count, kind):
+    connections = []
+    while len(connections) < count:
+        connections += [connect(port, kind) for _ in range(min(WAVE, count - len(connections)))]
+        await_accepted(port)
+    return connections
 
 
 def still_open(connections):
@@ -78,7 +98,7 @@ def main():
     port, count, kind = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3]
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
-    connections = [connect(port, kind) for _ in range(count)]
+    connections = connect_all(port, count, kind)
     print("open", len(connections), flush=True)
     for line in sys.stdin:
         print(still_open(connections) if line.strip() == "count" else read_one(connections), flush=True)

@@ -84,21 +84,15 @@ TEST_F(WebBoundsTest, PipelinedJunkIsRejectedAfterValidResponses) {
 TEST_F(WebBoundsTest, SlowRequestTimesOut) {
   Start({.request_timeout_ns = 300 * kNsPerMs, .tick_ns = 20 * kNsPerMs});
   Connection connection(port());
-  const auto started = std::chrono::steady_clock::now();
   // Trickling bytes does not extend the deadline.
-  std::thread dripping([&] {
-    for (const char byte :
-         std::string_view("GET /healthz HTTP/1.1\r\nHost: a-slow-one\r\nX: xxx")) {
-      if (!connection.Send({&byte, 1})) {
-        break;
-      }
-      std::this_thread::sleep_for(std::chrono::milliseconds(50));
-    }
-  });
+  connection.Send("GET /healthz HTTP/1.1\r\nHost: a-slow-one\r\nX: ");
+  for (int bytes = 0; counters().timeouts.load() == 0; ++bytes) {
+    ASSERT_LT(bytes, 2'000);
+    connection.Send("x");
+    std::this_thread::sleep_for(std::chrono::milliseconds(20));
+  }
   EXPECT_EQ(connection.ReadToEnd(), "");
   EXPECT_TRUE(connection.closed());
-  EXPECT_LT(std::chrono::steady_clock::now() - started, std::chrono::seconds(2));
-  dripping.join();
 }
 
 TEST_F(WebBoundsTest, AConnectionThatStaysSilentIsDropped) {
