@@ -37,16 +37,14 @@ TEST_F(FaultyNetworkTest, LeaderWhoseLogDoesNotArriveIsReplaced) {
   ExpectReplaced(leader);
 }
 
-// The followers miss their first chance, so the old leader wins again: it has the longest log.
+// While one follower is paused, only the old leader can win: it has the longest log.
 TEST_F(FaultyNetworkTest, WinnerWhoseLogDoesNotArriveLetsAnotherWin) {
   StartTraders();
   const int leader = AwaitLeader();
   DropLogOf(leader);
-  cluster().Pause(Follower(leader, 1));
-  cluster().Pause(Follower(leader, 2));
-  ASSERT_TRUE(Await([&] { return !cluster().Leader(); }));
-  cluster().Resume(Follower(leader, 1));
-  cluster().Resume(Follower(leader, 2));
+  cluster().Pause(Follower(leader));
+  AwaitLine("failed to join live log");
+  cluster().Resume(Follower(leader));
   ExpectReplaced(leader);
 }
 
