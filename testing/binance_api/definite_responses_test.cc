@@ -177,6 +177,7 @@ TEST_F(DefiniteResponses, ANewEpochDoesNotDelayOlderRequests) {
 TEST_F(DefiniteResponses, NoResponseIsFalseWheneverTheEpochCloses) {
   constexpr int kRounds = 60;
   constexpr int kOrdersInRound = 40;
+  constexpr int kChangesPerOrder = 500;
   struct SentOrder {
     std::string id;
     std::shared_ptr<TestResponse> response;
@@ -198,8 +199,16 @@ TEST_F(DefiniteResponses, NoResponseIsFalseWheneverTheEpochCloses) {
     leadership.Open(round);
     send();  // at least one is always in flight
     std::atomic<bool> stop{false};
+    // Each change posts work to every loop, and `send` runs the loops until none is left. Without a
+    // limit, the changes could keep it from ever returning.
+    std::atomic<int> changes_left{0};
     std::thread sequencer([&] {
       while (!stop.load()) {
+        if (changes_left.load() == 0) {
+          std::this_thread::yield();
+          continue;
+        }
+        --changes_left;
         leadership.Close();
         leadership.Open(round);
         for (int i = 0; i < round * 20; ++i) {
@@ -208,6 +217,7 @@ TEST_F(DefiniteResponses, NoResponseIsFalseWheneverTheEpochCloses) {
       }
     });
     for (int i = 1; i < kOrdersInRound; ++i) {
+      changes_left.store(kChangesPerOrder);
       send();
     }
     stop.store(true);
