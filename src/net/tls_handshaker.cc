@@ -115,6 +115,9 @@ void TlsHandshaker::Begin(AcceptedSocket connection) {
     return;
   }
   connection.tls = certificate_->Accept(connection.socket.get());
+  if (!options_.sends_session_ticket) {
+    connection.tls->SendNoSessionTicket();
+  }
   const auto handshake = std::make_shared<Handshake>(std::move(connection), *this);
   table_.Add(handshake);
   if (!handshake->has_slot()) {

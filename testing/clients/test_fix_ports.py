@@ -209,6 +209,10 @@ def test_split_messages_are_joined_and_oversized_ones_end_the_session(secure, ki
     assert "too large" in logout_text(client)
 
 
+def test_no_session_ticket_can_cross_a_logon(secure):
+    assert not secure.session(binance=True).socket.session.has_ticket
+
+
 def test_tls_records_of_binance_sessions_hold_whole_messages(secure):
     client = secure.session(binance=True)
     count = 5_000

@@ -105,6 +105,8 @@ TlsSession::TlsSession(SSL_CTX& settings, int socket, Side side)
   side == Side::kServer ? SSL_set_accept_state(ssl_.get()) : SSL_set_connect_state(ssl_.get());
 }
 
+void TlsSession::SendNoSessionTicket() { SSL_set_num_tickets(ssl_.get(), 0); }
+
 TlsSession::~TlsSession() = default;
 
 TlsSession::Progress TlsSession::ClassifyError(int result) {

@@ -38,6 +38,8 @@ class TlsSession {
   TlsSession(const TlsSession&) = delete;
   TlsSession& operator=(const TlsSession&) = delete;
 
+  // Servers may call this before the handshake. The client then cannot resume the session.
+  void SendNoSessionTicket();
   // Clients call this before the handshake: see ExpectHost in trust.h.
   void ExpectHost(const std::string& host);
   // Advances the handshake, which must finish first. On kWouldBlock, call again when readable.

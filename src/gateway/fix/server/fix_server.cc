@@ -52,7 +52,11 @@ Result<std::uint16_t> Server::Listen(Port port, const std::string& host, std::ui
        .max_connections = limits.max_connections,
        .max_connections_per_address = limits.max_connections_per_address,
        .certificate = tls_,
-       .handshaker = {.thread_name = "fix tls", .timeout_ns = limits.logon_timeout_ns},
+       // Binance's connector reads and writes one TLS session on two threads, without a lock. It
+       // can lose its Logon if a session ticket arrives at the same moment.
+       .handshaker = {.thread_name = "fix tls",
+                      .timeout_ns = limits.logon_timeout_ns,
+                      .sends_session_ticket = false},
        .starts_suspended = port == Port::kOrder},
       loops_.front()->thread(), port_counters_,
       [this, port](AcceptedSocket accepted) { OnAccepted(std::move(accepted), port); });
