@@ -1,5 +1,6 @@
 #include "net/tls_handshaker.h"
 
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <sys/socket.h>
 
@@ -43,7 +44,7 @@ class TlsHandshaker::Handshake final : public TcpConnection {
         return;
       case TlsSession::Progress::kDone:
         Count(handshaker_.counters_.tls_handshakes);
-        handshaker_.on_done_(Release());
+        Finish();
         return;
       case TlsSession::Progress::kFailed:
         Count(handshaker_.counters_.tls_handshakes_failed);
@@ -59,6 +60,17 @@ class TlsHandshaker::Handshake final : public TcpConnection {
   }
 
  private:
+  void Finish() {
+    AcceptedSocket connection = Release();
+    if (!handshaker_.options_.sends_session_ticket) {
+      // No data carries the ACK of the handshake's end. Under Nagle's algorithm, the client's first
+      // message would wait 40 ms for a delayed ACK.
+      constexpr int kOn = 1;
+      setsockopt(connection.socket.get(), SOL_TCP, TCP_QUICKACK, &kOn, sizeof(kOn));
+    }
+    handshaker_.on_done_(std::move(connection));
+  }
+
   void Fail() {
     if (!tls()->PeerSpeaksHttp() || !handshaker_.options_.plaintext_response) {
       Close();
