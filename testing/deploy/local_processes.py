@@ -18,10 +18,10 @@ _reservations = []
 
 
 def free_ports(count):
-    """Returns the first of `count` (at most 100) consecutive ports below the ephemeral range. The ports stay reserved until this process
-    exits, as testing/launch/local_port.h describes."""
+    """Returns the first of `count` (at most 100) consecutive ports. They stay reserved until this process exits.
+    testing/launch/local_port.h explains the range and the reservation."""
     for _ in range(1000):
-        first = random.randrange(10000, 30900, 10)
+        first = random.randrange(10100, 30900, 10)
         reservations, probes = [], []
         try:
             for port in range(first, first + count, 10):

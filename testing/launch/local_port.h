@@ -10,8 +10,9 @@
 
 namespace lockstep {
 
-// Below the ephemeral range, so that no client takes a port while its server is stopped.
-inline constexpr int kFirstLocalPort = 10'000;
+// Below the ephemeral range, so that no client takes a port while its server is stopped. Above
+// 10080, to which browsers and Node.js refuse to connect (the Fetch standard's last "bad port").
+inline constexpr int kFirstLocalPort = 10'100;
 inline constexpr int kLastLocalPort = 31'000;
 
 // Reserves the block of ten ports that contains `port` until this process exits. Returns false if

@@ -281,11 +281,18 @@ export class Cluster {
     try {
       await cluster.awaitLeader();
       await cluster.awaitRules();
-    } catch (error) {
+    } catch (cause) {
+      const output = cluster.output();
       await cluster.stop();
-      throw error;
+      throw new Error(`the cluster did not start\n${output}`, { cause });
     }
     return cluster;
+  }
+
+  private output(): string {
+    return this.addresses
+      .map((address, node) => `${address}:\n${readFileSync(join(this.directory, `node${node}.log`), "utf8")}`)
+      .join("\n");
   }
 
   private run(node: number, settings: string): void {
@@ -358,21 +365,23 @@ export function stopProcess(child: ChildProcess, signal: NodeJS.Signals): Promis
 }
 
 /**
- * Returns the first of `count` consecutive free ports below the ephemeral range. They stay reserved until this process
- * exits, as testing/launch/local_port.h describes.
+ * Returns the first of `count` consecutive free ports. They stay reserved until this process exits.
+ * testing/launch/local_port.h explains the range and the reservation.
  */
 export async function freePorts(count: number): Promise<number> {
   for (;;) {
-    const first = 10_000 + 10 * Math.floor(Math.random() * 2_000);
+    const first = 10_100 + 10 * Math.floor(Math.random() * 2_000);
     const ports = Array.from({ length: count }, (_, index) => first + index);
-    const tried = await Promise.all([
-      ...ports.filter((port) => port % 10 === 0).map(reserve),
-      ...ports.map(isFree),
-    ]);
-    if (tried.every((free) => free)) {
+    const blocks = ports.filter((port) => port % 10 === 0);
+    // Probing a port of another test would keep its server from binding.
+    if ((await holdsForAll(blocks, reserve)) && (await holdsForAll(ports, isFree))) {
       return first;
     }
   }
+}
+
+async function holdsForAll(ports: number[], check: (port: number) => Promise<boolean>): Promise<boolean> {
+  return (await Promise.all(ports.map(check))).every(Boolean);
 }
 
 function reserve(port: number): Promise<boolean> {
