@@ -23,6 +23,7 @@
 #include "lockstep_sbe/SessionReject.h"
 #include "testing/launch/private_network.h"
 #include "testing/support/directories.h"
+#include "testing/support/http_get.h"
 
 namespace lockstep::testing_system {
 namespace {
@@ -41,6 +42,11 @@ void ClusterPartitionTest::SetUpWith(const std::string& cluster_settings) {
   MakeCluster(
       {.cluster_settings = "mtu = 1408\n" + cluster_settings, .hosts = network_->members()});
   StartCluster();
+}
+
+bool ClusterPartitionTest::TakesPart(int member) const {
+  return HttpGet(cluster().http_address(member), "/cluster/v1/status")
+      .body.contains(R"("phase":"serving")");
 }
 
 Status ClusterPartitionTest::RunIntruder(int host, const std::string& arguments) {

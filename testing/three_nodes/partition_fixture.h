@@ -27,6 +27,8 @@ class ClusterPartitionTest : public ClusterTest {
   void SetUpWith(const std::string& cluster_settings);
 
   [[nodiscard]] PrivateNetwork& network() { return *network_; }
+  // Whether the node has started its consensus module. It need not have caught up.
+  [[nodiscard]] bool TakesPart(int member) const;
   // Runs AeronIntruder.java on this host. Returns kUnavailable with the output if it fails.
   [[nodiscard]] Status RunIntruder(int host, const std::string& arguments);
 

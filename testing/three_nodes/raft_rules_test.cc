@@ -89,6 +89,30 @@ TEST_F(ClusterRaftRulesTest, FollowerKeepsItsEntriesOfTheCurrentTerm) {
   StopAndCompare();
 }
 
+// A member that has entries to replay hears from a leader that knows no commit position yet. Then
+// that leader dies, and the third member needs a vote.
+TEST_F(ClusterRaftRulesTest, FollowerDoesNotWaitForTheCommitPositionOfADeadLeader) {
+  StartTraders();
+  AwaitAcknowledged(100);
+  const int follower = Follower(AwaitLeader());
+  cluster().Kill(follower);
+  ASSERT_TRUE(network().Drop(follower, "ip saddr != 10.0.0.99 meta l4proto udp").ok());
+  ASSERT_TRUE(cluster().Start(follower).ok());
+  ASSERT_TRUE(Await([&] { return TakesPart(follower); })) << cluster().Tail();
+  const int leader = AwaitLeader();
+  SendAs("leadership", follower, leader, TermAt(leader));
+  cluster().Kill(leader);
+  const std::size_t before = cluster().LineCount();
+  ASSERT_TRUE(network().Heal().ok());
+  AwaitAcknowledged(100);
+  for (const NodeLine& line : cluster().Lines(before)) {
+    EXPECT_FALSE(line.text.contains("the election has made no progress")) << cluster().Tail();
+  }
+  ASSERT_TRUE(cluster().Start(leader).ok());
+  AwaitCaughtUp(leader);
+  StopAndCompare();
+}
+
 // The new leader's only follower joins its log but receives no entries, so not even the term's
 // first entry is committed. The third member returns, and must acknowledge that entry while it is
 // still catching up.

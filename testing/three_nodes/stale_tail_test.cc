@@ -14,7 +14,6 @@
 
 #include "sequencer/aeron/recording/recorded_end.h"
 #include "testing/support/directories.h"
-#include "testing/support/http_get.h"
 #include "testing/three_nodes/partition_fixture.h"
 
 namespace lockstep::testing_system {
@@ -109,10 +108,7 @@ TEST_F(ClusterStaleTailTest, DoesNotCountAsAnAckEvenWithoutTheJoinGate) {
   ASSERT_FALSE(HasFatalFailure());
   RestartWithInboundBlocked("lockstep_ungated");
   // The node joins but prints no ready line, because it cannot catch up.
-  ASSERT_TRUE(Await([&] {
-    return HttpGet(cluster().http_address(former()), "/cluster/v1/status")
-        .body.contains(R"("phase":"serving")");
-  })) << cluster().Tail();
+  ASSERT_TRUE(Await([&] { return TakesPart(former()); })) << cluster().Tail();
   CheckOrderWithoutAFollower();
 }
 

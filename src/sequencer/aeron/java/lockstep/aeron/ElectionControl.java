@@ -20,6 +20,7 @@ final class ElectionControl {
 
   private final ConsensusModule.Context context;
   private final RaftRules rules;
+  private final CommitTimeout commitTimeout;
   private final Object agent;
   private final Field election;
   private final Field recorded;
@@ -52,6 +53,7 @@ final class ElectionControl {
     absentLeader = Internals.mutable(election.getType(), "gracefulClosedLeaderId", int.class);
     slowTickDeadline = Internals.patchedLong(agent, "slowTickDeadlineNs");
     failElection = Internals.method(election.getType(), "handleError", long.class, Throwable.class);
+    commitTimeout = new CommitTimeout(context, election.getType());
   }
 
   void beforeTurn(final Turn turn, final boolean isElecting) throws ReflectiveOperationException {
@@ -79,6 +81,8 @@ final class ElectionControl {
     }
     if (turn.givesUp()) {
       stepDown();
+    } else if (isElecting && commitTimeout.hasExpired(election.get(agent), turn)) {
+      abandonElection("the leader has sent no commit position");
     }
   }
 
@@ -96,15 +100,18 @@ final class ElectionControl {
   }
 
   private void stepDown() throws ReflectiveOperationException {
-    final Object current = election.get(agent);
-    if (current == null) {
+    if (election.get(agent) == null) {
       enterElection.invoke(agent, false, "the leader steps down: no majority records its entries");
     } else {
-      failElection.invoke(
-          current,
-          context.clusterClock().timeNanos(),
-          new ClusterEvent("the election is abandoned: no majority follows its winner"));
+      abandonElection("no majority follows its winner");
     }
+  }
+
+  private void abandonElection(final String why) throws ReflectiveOperationException {
+    failElection.invoke(
+        election.get(agent),
+        context.clusterClock().timeNanos(),
+        new ClusterEvent("the election is abandoned: " + why));
   }
 
   /** When this leader last sent its commit position, or this follower last received one. */
