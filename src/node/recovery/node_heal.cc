@@ -246,6 +246,7 @@ void HealByRestart(const ExchangeConfig& config, const std::string& why, const s
 AeronOptions HealingAeronOptions(const ExchangeConfig& config, const Clock& clock) {
   AeronOptions options = AeronOptionsOf(config, clock);
   options.on_damaged_log = [config](const std::string& why) { HealByRestart(config, why, why); };
+  options.restart = RestartProcess;
   return options;
 }
 

@@ -35,7 +35,7 @@ namespace lockstep {
 // reported on stderr). `seen` is the status of this node and its peers, kept as evidence.
 void HealByRestart(const ExchangeConfig& config, const std::string& why, const std::string& seen);
 
-// AeronOptionsOf, plus the hook that heals the node if its log is damaged.
+// AeronOptionsOf, plus the hooks that heal or restart the node.
 [[nodiscard]] AeronOptions HealingAeronOptions(const ExchangeConfig& config, const Clock& clock);
 
 // Whether SIGTERM or SIGINT is pending. The process blocks these signals and handles them later.

@@ -250,6 +250,13 @@ void AeronConsensus::Report(std::string_view text, bool is_fatal) {
     ReportDamage(options_, std::string(text));
     is_fatal = true;
   }
+  if (IsMissedEntriesReport(text)) {
+    options_.warn("the engine has missed entries, so this node is restarting");
+    if (options_.restart) {
+      options_.restart();
+    }
+    is_fatal = true;
+  }
   // The consensus module reports on the sequencer thread.
   const bool is_from_module = text.starts_with("consensus module: ");
   if (is_from_module && lost_.OnFailedElection(text)) {

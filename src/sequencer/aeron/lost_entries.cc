@@ -5,6 +5,11 @@
 
 namespace lockstep {
 
+bool IsMissedEntriesReport(std::string_view text) {
+  // From ClusteredServiceAgent.joinActiveLog.
+  return text.starts_with("service: ") && text.contains("Cluster log must be contiguous");
+}
+
 bool IsDamageReport(std::string_view text) {
   static constexpr std::array<std::string_view, 5> kReports = {
       "no usable snapshot reaches", "the snapshot's record ", "unknown recording id",

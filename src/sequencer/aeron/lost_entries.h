@@ -27,6 +27,10 @@ class LostEntries {
   int times_ = 0;
 };
 
+// Whether the service reports that a log closed before it had read all entries. It then rejects the
+// next log, and the consensus module waits for it forever.
+[[nodiscard]] bool IsMissedEntriesReport(std::string_view text);
+
 // Whether Aeron reports that its files contradict each other. A restart would not help.
 [[nodiscard]] bool IsDamageReport(std::string_view text);
 

@@ -52,5 +52,13 @@ TEST(LostEntriesTest, AFinishedElectionResetsTheCount) {
   }
 }
 
+TEST(LostEntriesTest, TheServiceReportsEntriesThatItMissed) {
+  EXPECT_TRUE(IsMissedEntriesReport(
+      "service: io.aeron.cluster.client.ClusterException: ERROR - Cluster log must be contiguous "
+      "for joining image: expectedPosition=416 joinPosition=512"));
+  EXPECT_FALSE(IsMissedEntriesReport(kBehind));
+  EXPECT_FALSE(IsMissedEntriesReport(kTimeout));
+}
+
 }  // namespace
 }  // namespace lockstep

@@ -114,6 +114,8 @@ struct AeronOptions {
   // been executed, and the process exits when this function returns. `why` gives the location and
   // the kind of damage. Called on any thread.
   std::function<void(const std::string& why)> on_damaged_log;
+  // Called on any thread when only a new process can continue. The process exits if this returns.
+  std::function<void()> restart;
   // Unset: writes a line to stderr.
   WarningHandler warn;
 };
