@@ -42,6 +42,7 @@
 #include "sequencer/sequencer_for_test.h"
 #include "sequencer/sequencer_thread.h"
 #include "sequencer/state_machine_driver.h"
+#include "testing/launch/local_port.h"
 #include "testing/support/temporary_directory.h"
 
 namespace lockstep {
@@ -229,6 +230,13 @@ bool Contains(const std::vector<std::string>& all, const std::string& one) {
 
 class AeronSequencerTest : public testing::Test {
  protected:
+  // A member needs several ports, so it gets the whole reserved block of ten.
+  void SetUp() override {
+    const auto ports = ChooseLocalPorts(1);
+    ASSERT_TRUE(ports) << ports.error().message();
+    port_ = static_cast<std::uint16_t>(ports->front() / 10 * 10);
+  }
+
   // Starts a node in a child process, sends it a command and waits until the command is applied.
   // Returns the exit code.
   int RunNode(const std::string& command, std::int64_t skip_entry = -1) {
@@ -253,7 +261,7 @@ class AeronSequencerTest : public testing::Test {
   }
 
   const TemporaryDirectory directory_;
-  std::uint16_t port_ = static_cast<std::uint16_t>(20'000 + getpid() % 20'000);
+  std::uint16_t port_ = 0;
 };
 
 TEST_F(AeronSequencerTest, AnEntryThatCrashesTheNodeIsReportedAndCanBeSkipped) {
