@@ -67,6 +67,8 @@ class ScriptedClientTest : public ::testing::Test {
 
   // Expects that the node received the test's only command `count` times, always with the same id.
   static void ExpectReceived(const ScriptedNode& node, std::size_t count, const RequestId& id) {
+    // A node that has not responded may not have read the command yet.
+    Await([&] { return node.received().size() >= count; });
     EXPECT_EQ(node.received(), std::vector<RequestId>(count, id));
   }
   static RequestId IdOf(const sdk::OrderResponse& response) {
