@@ -2,8 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
+#include <string_view>
 #include <thread>
 
 #include "client/command_builder.h"
@@ -11,6 +13,7 @@
 #include "client/wire.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "testing/three_nodes/cluster_fixture.h"
+#include "testing/three_nodes/paused_thread.h"
 
 namespace lockstep::testing_system {
 namespace {
@@ -20,6 +23,28 @@ using std::chrono::steady_clock;
 
 class ClusterPausesTest : public ClusterTest {
  protected:
+  [[nodiscard]] bool HasPrinted(std::string_view text) const {
+    return std::ranges::any_of(cluster().Lines(),
+                               [text](const NodeLine& line) { return line.text.contains(text); });
+  }
+
+  // Kills the leader while the engine of the last member in line is paused. That member votes for
+  // the other, but cannot join its log. The engine resumes after the winner has closed the log.
+  void ElectWithPausedEngine() {
+    const int leader = AwaitLeader();
+    {
+      const PausedThread engine(cluster().pid(Follower(leader, 2)), "engine");
+      if (!engine.is_paused()) {
+        GTEST_SKIP() << "this machine does not allow ptrace";
+      }
+      cluster().Kill(leader);
+      std::this_thread::sleep_for(milliseconds(3'000));
+    }
+    AwaitLeader(leader);
+    ASSERT_TRUE(cluster().Start(leader).ok());
+    AwaitCaughtUp(leader);
+  }
+
   // Every query response from a node that was paused must be as of log position `position` or
   // later. Repeats the query for two seconds, or until the connection closes.
   static void ExpectNoStaleReads(SbeClient& client, std::int64_t position) {
@@ -73,6 +98,18 @@ TEST_F(ClusterPausesTest, FollowerThatFellFarBehindCatchesUp) {
   cluster().Resume(follower);
   // A node may exit when it notices that it was absent for too long.
   AwaitCaughtUpWithRestarts(follower);
+  StopAndCompare();
+}
+
+TEST_F(ClusterPausesTest, EngineDoesNotWaitForALogThatWasClosed) {
+  // On a busy machine, the paused member may win, or the winner may keep its log open for longer.
+  EXPECT_TRUE(Await([this] {
+    ElectWithPausedEngine();
+    return IsSkipped() || HasPrinted("the log was closed before the engine could join it");
+  })) << cluster().Tail();
+  EXPECT_FALSE(HasPrinted("the election has made no progress")) << cluster().Tail();
+  StartTraders();
+  AwaitAcknowledged(100);
   StopAndCompare();
 }
 

@@ -65,6 +65,7 @@ final class Node {
   private static CatchUpTerm catchUpTerm;
   private static ElectionControl control;
   private static final Turn turn = new Turn();
+  private static final JoinTimeout joinTimeout = new JoinTimeout();
   private static final LogTime logTime = new LogTime();
   private static final HelperIdle clientIdle = new HelperIdle(Node::clientPauseNs);
   private static ExchangeService service;
@@ -88,11 +89,34 @@ final class Node {
 
   /** For the service: between duty cycles it waits until C++ signals work. */
   private static final class ServiceIdle extends StepIdle {
+    private long beganNs = System.nanoTime();
+
     @Override
     public void idle(final int workCount) {
       if (workCount <= 0) {
         Natives.waitForCommits();
       }
+    }
+
+    @Override
+    public void idle() {
+      joinTimeout.checkService(System.nanoTime() - beganNs);
+      super.idle();
+    }
+
+    @Override
+    public void reset() {
+      super.reset();
+      beganNs = System.nanoTime();
+    }
+  }
+
+  /** For the consensus module: it stops waiting for a service that has given up. */
+  private static final class ModuleIdle extends StepIdle {
+    @Override
+    public void idle() {
+      joinTimeout.checkModule();
+      super.idle();
     }
   }
 
@@ -286,7 +310,7 @@ final class Node {
             .archiveContext(Contexts.localArchive(settings).idleStrategy(new StepIdle()))
             .useAgentInvoker(true)
             .clusterClock(logTime)
-            .idleStrategySupplier(StepIdle::new)
+            .idleStrategySupplier(ModuleIdle::new)
             .random(new StaggeredNomination(settings))
             .terminationHook(() -> Natives.report("the consensus module has stopped", true));
     module = ConsensusModule.launch(context);
