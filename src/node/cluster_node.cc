@@ -339,9 +339,10 @@ void ClusterNode::RestartIfStalled(std::span<const NodeStatus> others) {
                                 .log_end = parts_.sequencer.log_state().value_or(LogState()).end,
                                 .applied = parts_.driver.applied_position()};
   if (stall_rule_.HasStalled(own, others, parts_.clock.MonotonicNs())) {
-    std::fputs(
-        "cluster: the election has made no progress here for 30 s, so this node is restarting\n",
-        stderr);
+    fmt::print(stderr,
+               "cluster: the election has made no progress here for 30 s, so this node is "
+               "restarting (Aeron's election state: {})\n",
+               parts_.sequencer.election_state());
     RestartProcess();
   }
 }

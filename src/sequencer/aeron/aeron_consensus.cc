@@ -169,6 +169,7 @@ bool AeronConsensus::IsGateClosed() const {
 
 void AeronConsensus::PublishModuleState() {
   const bool in_election = block_.election != kAeronElectionClosed;
+  election_state_.store(block_.election, std::memory_order_relaxed);
   threads_.SetInElection(in_election);
   threads_.SetInSnapshot(block_.module_state == kAeronStateSnapshot);
   PublishLogState({.end = {.term = block_.log_term, .position = block_.log_position},
