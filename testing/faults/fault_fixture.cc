@@ -39,7 +39,7 @@ void FaultTest::MakeHosts(LocalClusterOptions options, FaultSetup setup) {
   }
   auto disks = PowerDisks::Make(paths);
   if (!disks) {
-    GTEST_SKIP() << "disks that lose power need loop devices and mkfs.ext4";
+    GTEST_SKIP() << "disks that lose power need loop devices and mke2fs";
   }
   disks_ = std::move(*disks);
   ASSERT_NO_FATAL_FAILURE(MakeCluster(std::move(options)));

@@ -15,7 +15,7 @@ BUILD_NEEDS=(g++:c++ cmake:cmake ninja-build:ninja pkgconf:pkg-config default-jd
 ACCELERATORS=(ccache:ccache mold:mold make:make)
 TEST_NEEDS=(libgtest-dev:gtest/gtest.h libgmock-dev:gmock/gmock.h python3-venv:venv make:make)
 TEST_PROGRAMS=(etcd-server:etcd haproxy:haproxy chromium-headless-shell:chromium-headless-shell strace:strace iproute2:ip nftables:nft zstd:zstd
-  wireguard-tools:wg wireguard-go:wireguard-go tcpdump:tcpdump promtool:promtool)
+  wireguard-tools:wg wireguard-go:wireguard-go tcpdump:tcpdump promtool:promtool e2fsprogs:mke2fs)
 CHECK_NEEDS=(clang-19:clang++-19 clang-format-19:clang-format-19 clang-tidy-19:clang-tidy-19 libclang-19-dev:/usr/lib/llvm-19/include/clang/AST
   llvm-19-dev:/usr/lib/llvm-19/include/llvm/ADT)
 CHECK_PROGRAMS=(shellcheck:shellcheck promtool:promtool zstd:zstd)
