@@ -10,7 +10,8 @@ set(aeron_jar ${CMAKE_BINARY_DIR}/lockstep-aeron.jar)
 add_custom_command(
   OUTPUT ${aeron_jar}
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${aeron_classes}
-  COMMAND ${Java_JAVAC_EXECUTABLE} --release 17 -Xlint:all $<$<BOOL:${LOCKSTEP_WERROR}>:-Werror> -cp ${AERON_JAR} -d ${aeron_classes} ${aeron_sources}
+  COMMAND ${Java_JAVAC_EXECUTABLE} -J-XX:TieredStopAtLevel=1 --release 17 -Xlint:all $<$<BOOL:${LOCKSTEP_WERROR}>:-Werror>
+          -cp ${AERON_JAR} -d ${aeron_classes} ${aeron_sources}
   COMMAND ${Java_JAR_EXECUTABLE} --create --file ${aeron_jar} -C ${aeron_classes} .
   COMMAND ${CMAKE_COMMAND} -E copy_if_different ${AERON_JAR} ${CMAKE_BINARY_DIR}/aeron-all.jar
   DEPENDS ${aeron_sources} ${AERON_JAR}

@@ -8,7 +8,7 @@ set(codec_stamp ${codec_dir}/stamp)
 add_custom_command(
   OUTPUT ${codec_stamp}
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${codec_dir}
-  COMMAND ${Java_JAVA_EXECUTABLE} --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED
+  COMMAND ${Java_JAVA_EXECUTABLE} -XX:TieredStopAtLevel=1 --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED
           -Dsbe.output.dir=${codec_dir} -Dsbe.target.language=cpp
           -Dsbe.validation.stop.on.error=true -Dsbe.validation.warnings.fatal=true
           -cp "${SBE_TOOL_JARS}" uk.co.real_logic.sbe.SbeTool ${CMAKE_SOURCE_DIR}/schema/lockstep.xml

@@ -108,7 +108,8 @@ provide_seaweedfs() {
 
 download_jars() {
   say "downloading Aeron and sbe-tool from Maven Central (6 MB)"
-  quietly maven mvn -B -f tools/dev/pom.xml dependency:copy ||
+  # Java's optimising compiler only costs time in so short a run.
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" quietly maven mvn -B -f tools/dev/pom.xml dependency:copy ||
     fail "Aeron and sbe-tool could not be downloaded from Maven Central: check the network, or the mirror in Maven's settings"
   sha256sum -c --quiet tools/dev/jars.sha256 || fail "a downloaded file does not match its SHA-256 checksum"
 }
