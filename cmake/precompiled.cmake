@@ -2,6 +2,8 @@
 # of a small file. Each file must still include what it uses: tools/checks/standard_headers.py
 # reports missing includes.
 #
+# A unity build also precompiles the codecs and more of the standard library. The dev preset does not, so the linter reports a missing include of those.
+#
 # lockstep_precompile(target [COLD|TEST]): for targets whose only options are lockstep_options. Also sets the flags for that kind of code.
 #
 # GCC optimises a file at the level of its precompiled headers, whatever the file's own flags are. So each kind of code has its own headers.
@@ -16,6 +18,9 @@ function(lockstep_precompile target)
     set(headers lockstep_cold_headers)
   endif()
   target_compile_options(${target} PRIVATE ${LOCKSTEP_${ARGN}_FLAGS})
+  if(lockstep_precompiles_codecs AND NOT LOCKSTEP_SANITIZE)
+    target_link_libraries(${target} PRIVATE lockstep_codecs)  # GCC needs the macro with which the codecs were precompiled
+  endif()
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     target_compile_options(${target} PRIVATE "SHELL:-include-pch CMakeFiles/${headers}.dir/${headers}.cc.o")
     add_dependencies(${target} ${headers}_ready)
@@ -31,21 +36,29 @@ function(lockstep_precompiled_headers target flags)
   list(TRANSFORM ARGN REPLACE "(.+)" "#include \\1" OUTPUT_VARIABLE lines)
   list(JOIN lines "\n" text)
   set(source ${CMAKE_BINARY_DIR}/${target}.cc)
+  set(headers ${ARGN})
   if(LOCKSTEP_SANITIZE)
-    # The codecs do not exist yet when the text is hashed, so the schema's hash stands for them. Only the real build defines the macro.
-    file(SHA256 ${CMAKE_SOURCE_DIR}/schema/lockstep.xml schema_sum)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/schema/lockstep.xml)
-    string(APPEND text "\n#include <fmt/format.h>\n#ifdef SBE_NO_BOUNDS_CHECK\n#include <lockstep_sbe/text_form/codecs.h>\n#endif")
+    string(APPEND text "\n#include <fmt/format.h>")
+  endif()
+  if(lockstep_precompiles_codecs)
+    # The codecs do not exist yet when the text is hashed, so the hashes of their sources stand for them. Only the real build defines the macro.
+    foreach(input schema/lockstep.xml tools/dev/jars.sha256 cmake/text_form.py)
+      file(SHA256 ${CMAKE_SOURCE_DIR}/${input} input_sum)
+      string(APPEND codecs_sum ${input_sum})
+      set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/${input})
+    endforeach()
+    list(APPEND headers <lockstep_sbe/text_form/codecs.h>)
+    string(APPEND text "\n#ifdef SBE_NO_BOUNDS_CHECK\n#include <lockstep_sbe/text_form/codecs.h>\n#endif")
   endif()
   lockstep_write(${source} "${text}\n")
   execute_process(COMMAND ${CMAKE_CXX_COMPILER} -std=c++23 ${gtest_includes} -E -P -x c++ ${source}
     OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
-  string(SHA256 sum "${text}${flags}${schema_sum}")
+  string(SHA256 sum "${text}${flags}${codecs_sum}")
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${source})
   target_compile_options(${target} PRIVATE ${flags})
   target_link_libraries(${target} PRIVATE lockstep_options)
-  if(LOCKSTEP_SANITIZE)
-    target_link_libraries(${target} PRIVATE lockstep_codecs fmt::fmt)
+  if(lockstep_precompiles_codecs)
+    target_link_libraries(${target} PRIVATE lockstep_codecs $<$<BOOL:${LOCKSTEP_SANITIZE}>:fmt::fmt>)
   endif()
   set(folder ${CMAKE_BINARY_DIR}/CMakeFiles/${target}.dir)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
@@ -54,15 +67,19 @@ function(lockstep_precompiled_headers target flags)
     add_custom_target(${target}_ready DEPENDS $<TARGET_OBJECTS:${target}>)
     lockstep_write(${folder}/${target}.cc.o.sum ${sum})
   else()
-    target_precompile_headers(${target} PRIVATE ${ARGN})
+    target_precompile_headers(${target} PRIVATE ${headers})
     lockstep_write(${folder}/cmake_pch.hxx.gch.sum ${sum})
   endif()
 endfunction()
 
 set(standard <algorithm> <array> <atomic> <chrono> <cstddef> <cstdint> <cstring> <expected> <functional> <map> <memory> <mutex> <optional> <span> <string>
   <string_view> <thread> <utility> <vector>)
+if(LOCKSTEP_UNITY OR LOCKSTEP_SANITIZE)
+  set(lockstep_precompiles_codecs ON)
+  list(APPEND standard <charconv> <condition_variable> <deque> <list> <set> <unordered_map>)
+endif()
 if(LOCKSTEP_SANITIZE)
-  list(APPEND standard <charconv> <condition_variable> <deque> <filesystem> <fstream> <future> <random> <set> <unordered_map>)
+  list(APPEND standard <filesystem> <fstream> <future> <random>)
 endif()
 lockstep_precompiled_headers(lockstep_headers "" ${standard})
 if(LOCKSTEP_COLD_FLAGS)
