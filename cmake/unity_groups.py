@@ -9,7 +9,7 @@ import re
 import sys
 
 # A full group compiles in about 20 s, which is the rebuild time after a change to any of its files.
-MAX_IN_GROUP = 17
+MAX_IN_GROUP = 21
 MAX_TESTS_IN_GROUP = 8
 UNNAMED = re.compile(r"^namespace \{\n(.*?)^\}  // namespace$", re.DOTALL | re.MULTILINE)
 TYPE = re.compile(r"(?:template\s*<.*>\s*)?(?:struct|class|enum class|enum|union|concept)\s+(\w+)")

@@ -17,8 +17,7 @@
 namespace lockstep {
 namespace {
 
-// The delays before reconnecting to a node: after a lost connection, and after a timeout.
-constexpr std::int64_t kLostRetryNs = 10 * kNsPerMs;
+// The delay before reconnecting to a node after a timeout.
 constexpr std::int64_t kSilentRetryNs = 1'000 * kNsPerMs;
 
 // `message`: a command or a query.

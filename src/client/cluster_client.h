@@ -28,6 +28,7 @@
 
 #include "base/clock.h"
 #include "base/strong_id.h"
+#include "base/time_units.h"
 #include "client/client_host.h"
 #include "client/command_builder.h"
 #include "client/credentials.h"
@@ -140,6 +141,9 @@ class ClusterClient {
   [[nodiscard]] const ClusterClientCounters& counters() const { return counters_; }
 
  private:
+  // The delay before reconnecting to a node after a lost connection.
+  static constexpr std::int64_t kLostRetryNs = 10 * kNsPerMs;
+
   struct Subscription {
     std::uint32_t symbol = 0;
     std::uint8_t kind = 0;

@@ -42,7 +42,6 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kLostRetryNs = 10 * kNsPerMs;
 constexpr std::int64_t kRefusedRetryNs = 100 * kNsPerMs;
 constexpr std::int64_t kBackPressureNs = 10 * kNsPerMs;
 // A node may have a stale partition map, or none yet.

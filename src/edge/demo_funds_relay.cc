@@ -8,7 +8,7 @@
 namespace lockstep {
 namespace {
 
-void Reject(HttpResponder& responder, ErrorKind kind) {
+void RespondWithError(HttpResponder& responder, ErrorKind kind) {
   ApiResponse response = ErrorResponse(MakeError(kind));
   responder.Send({.status = response.status, .body = std::move(response.body)});
 }
@@ -18,11 +18,11 @@ void Reject(HttpResponder& responder, ErrorKind kind) {
 void DemoFundsRelay::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
   const bool is_claim = request.method() == HttpMethod::kPost;
   if (request.path() != kDemoFundsPath || (!is_claim && request.method() != HttpMethod::kGet)) {
-    return Reject(*responder, ErrorKind::kNotFound);
+    return RespondWithError(*responder, ErrorKind::kNotFound);
   }
   const auto state = state_();
   if (state == nullptr || state->map().clusters.empty()) {
-    return Reject(*responder, ErrorKind::kOwnerUnknown);
+    return RespondWithError(*responder, ErrorKind::kOwnerUnknown);
   }
   std::vector<std::string> clusters = {DemoFundsCluster(state->map())};
   for (const PartitionCluster& cluster : state->map().clusters) {

@@ -14,7 +14,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::chrono::milliseconds kPollInterval{20};
+constexpr std::chrono::milliseconds kDueCheckInterval{20};
 // Well below the transport's response timeout.
 constexpr std::uint32_t kMaxWaitMs = 10'000;
 constexpr std::string_view kParameter = "question=";
@@ -84,7 +84,7 @@ void FeedWaiters::Run() {
     if (waiters.empty()) {
       wake_.wait(lock, is_due);
     } else {
-      wake_.wait_for(lock, kPollInterval, is_due);
+      wake_.wait_for(lock, kDueCheckInterval, is_due);
     }
     std::ranges::move(arrived_, std::back_inserter(waiters));
     arrived_.clear();

@@ -29,10 +29,10 @@ namespace {
 constexpr std::size_t kAlignment = 8;
 
 // Request ids come from a MAC, so they need no further hashing.
-std::uint32_t HashOf(RequestId id) { return static_cast<std::uint32_t>(id.high); }
+std::uint32_t SlotHashOf(RequestId id) { return static_cast<std::uint32_t>(id.high); }
 
 std::uint64_t SlotOf(const RequestKey& key, std::size_t offset) {
-  return std::uint64_t{HashOf(key.id)} << 32U | (offset / kAlignment + 1);
+  return std::uint64_t{SlotHashOf(key.id)} << 32U | (offset / kAlignment + 1);
 }
 
 std::size_t OffsetOf(std::uint64_t slot) { return ((slot & UINT32_MAX) - 1) * kAlignment; }
@@ -55,7 +55,7 @@ ResponseCache::Record& ResponseCache::At(std::size_t offset) const {
 }
 
 std::optional<ApiResponse> ResponseCache::Find(const RequestKey& key) const {
-  const std::uint32_t hash = HashOf(key.id);
+  const std::uint32_t hash = SlotHashOf(key.id);
   for (std::size_t i = hash & slot_mask_; slots_[i] != 0; i = (i + 1) & slot_mask_) {
     if (slots_[i] >> 32U != hash) {
       continue;
@@ -120,7 +120,7 @@ std::size_t ResponseCache::MakeRoom(std::size_t bytes) {
 }
 
 void ResponseCache::Prefetch(RequestId id) const {
-  __builtin_prefetch(&slots_[HashOf(id) & slot_mask_], 1);
+  __builtin_prefetch(&slots_[SlotHashOf(id) & slot_mask_], 1);
 }
 
 void ResponseCache::EvictOldest() {

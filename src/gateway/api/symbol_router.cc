@@ -11,11 +11,11 @@ namespace lockstep {
 namespace {
 
 // A new map reaches all nodes within this time.
-constexpr std::uint32_t kRetryAfterS = 1;
+constexpr std::uint32_t kMapRetryAfterS = 1;
 
 void RejectWithRetry(const ApiCall& call, const ApiError& error) {
   ApiResponse response = ErrorResponse(error);
-  response.retry_after_s = kRetryAfterS;
+  response.retry_after_s = kMapRetryAfterS;
   call.reply->Send(std::move(response));
 }
 

@@ -17,9 +17,8 @@ namespace {
 constexpr std::string_view kPlainText = "text/plain; charset=utf-8";
 constexpr std::string_view kPrometheusText = "text/plain; version=0.0.4; charset=utf-8";
 constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
-// Binance's codes: DISCONNECTED, UNKNOWN and UNAUTHORIZED.
+// Binance's codes: DISCONNECTED and UNAUTHORIZED.
 constexpr int kCodeUnavailable = -1001;
-constexpr int kCodeUnknown = -1000;
 constexpr int kCodeUnauthorized = -1002;
 // A peer that sends more than this after the final response is not going to read it.
 constexpr std::size_t kMaxDiscarded = std::size_t{1} << 20U;

@@ -23,6 +23,8 @@ struct ResponseFraming {
 // any header whose value contains a line break, to prevent header injection.
 void AppendResponseHead(std::string& head, const HttpReply& reply, const ResponseFraming& framing);
 
+inline constexpr int kCodeUnknown = -1000;  // Binance's UNKNOWN
+
 // Builds an error response from the server itself, in Binance's error format.
 [[nodiscard]] HttpReply MakeErrorReply(unsigned status, int code, std::string_view text);
 

@@ -18,7 +18,6 @@ namespace {
 
 // File descriptors for the rest of the process: the log, the history, the binary gateway.
 constexpr std::size_t kOtherDescriptors = 2'048;
-constexpr int kCodeUnknown = -1000;  // Binance's UNKNOWN
 
 WebServerOptions ClampToDescriptorLimit(WebServerOptions options) {
   const std::size_t descriptors = RaiseDescriptorLimit();

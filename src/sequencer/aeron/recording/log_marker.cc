@@ -26,7 +26,7 @@ struct StoredMarker {
 };
 static_assert(sizeof(StoredMarker) == 72 && std::has_unique_object_representations_v<StoredMarker>);
 
-std::uint32_t ChecksumOf(const StoredMarker& stored) {
+std::uint32_t MarkerChecksumOf(const StoredMarker& stored) {
   return Crc32c(std::as_bytes(std::span(&stored, 1)).subspan(sizeof(stored.checksum)));
 }
 
@@ -61,7 +61,7 @@ Result<LogMarker> ReadLogMarker(const std::string& data_directory) {
   if (!got) {
     return std::unexpected(got.error());
   }
-  if (*got != sizeof(stored) || stored.checksum != ChecksumOf(stored) ||
+  if (*got != sizeof(stored) || stored.checksum != MarkerChecksumOf(stored) ||
       stored.version != kMarkerVersion) {
     return Error(StatusCode::kCorruption, path + " is damaged");
   }
@@ -82,7 +82,7 @@ Status WriteLogMarker(const std::string& data_directory, const LogMarker& marker
                       .term = marker.term,
                       .committed = marker.committed,
                       .mount = marker.mount};
-  stored.checksum = ChecksumOf(stored);
+  stored.checksum = MarkerChecksumOf(stored);
   const std::string path = MarkerPath(data_directory);
   const auto file = OpenFile(path, O_WRONLY | O_CREAT);
   if (!file) {

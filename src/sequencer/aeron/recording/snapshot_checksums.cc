@@ -39,7 +39,8 @@ Checksums ReadChecksums(const std::string& data_directory) {
 }
 
 // Bytes after the end of the file count as zeros, because a copy ends with its last frame.
-std::optional<std::uint32_t> ChecksumOf(const std::string& data_directory, std::int64_t id) {
+std::optional<std::uint32_t> RecordingChecksumOf(const std::string& data_directory,
+                                                 std::int64_t id) {
   const std::string path = fmt::format("{}/archive/{}-0.rec", data_directory, id);
   const auto file = OpenFile(path, O_RDONLY);
   std::vector<std::byte> bytes(kCheckedBytes);
@@ -56,7 +57,7 @@ Status StoreSnapshotChecksums(const std::string& data_directory,
   for (const auto& recording : recordings.last(std::min(recordings.size(), kMaxRecordings))) {
     const auto known = stored.find(recording);
     const auto checksum =
-        known != stored.end() ? known->second : ChecksumOf(data_directory, recording.id);
+        known != stored.end() ? known->second : RecordingChecksumOf(data_directory, recording.id);
     if (checksum) {
       text += fmt::format("{} {} {}\n", recording.position, recording.id, *checksum);
       has_new = has_new || known == stored.end();
@@ -72,7 +73,7 @@ std::vector<std::int64_t> FindDamagedSnapshots(const std::string& data_directory
   for (const SnapshotRecording& recording : recordings) {
     const auto known = stored.find(recording);
     const auto found =
-        known != stored.end() ? ChecksumOf(data_directory, recording.id) : std::nullopt;
+        known != stored.end() ? RecordingChecksumOf(data_directory, recording.id) : std::nullopt;
     if (found && *found != known->second) {
       damaged.push_back(recording.id);
     }
