@@ -47,11 +47,11 @@ Result<std::unique_ptr<PowerDisks>> PowerDisks::Make(const std::vector<std::stri
   }
   std::unique_ptr<PowerDisks> disks(new PowerDisks());
   for (const std::string& path : paths) {
-    Status status = Shell(
-        fmt::format("mkdir -p '{0}' && truncate -s 2G '{0}.image' && "
-                    "mke2fs -t ext4 -q -b 4096 -N 4096 -J size=16 -E lazy_journal_init=1 "
-                    "'{0}.image'",
-                    path));
+    Status status =
+        Shell(fmt::format("mkdir -p '{0}' && truncate -s 2G '{0}.image' && "
+                          "mke2fs -t ext4 -q -b 4096 -N 4096 -J size=16 -E lazy_journal_init=1 "
+                          "'{0}.image'",
+                          path));
     status = status.ok() ? MountImage(path) : status;
     if (!status.ok()) {
       return std::unexpected(status);
