@@ -89,46 +89,32 @@ AeronSequencer::~AeronSequencer() {
 Status AeronSequencer::Recover(StateMachine& state) {
   LOCKSTEP_ASSERT(threads_.has_wakers());
   service_.SetStateMachine(state);
-  Status status = CheckOptions(options_);
-  if (status.ok()) {
-    status = MakeDirectories(options_.directory);
-  }
-  if (status.ok()) {
-    status = LockDirectory(options_, lock_);
-  }
-  if (status.ok()) {
-    status = service_.WatchAborts();
-  }
-  if (status.ok()) {
-    status = CheckSpace(options_.directory, options_.segment_bytes);
-  }
-  if (status.ok()) {
-    status = CheckDriverSpace(options_);
-  }
-  if (status.ok()) {
-    status = RemoveStaleMarks(options_.directory);
-  }
-  if (status.ok()) {
-    status = snapshots_.Prepare();
-  }
-  if (status.ok()) {
-    status = OpenLog();
-  }
-  if (status.ok()) {
-    status = JavaMachine::Create(options_.java);
-  }
+  LOCKSTEP_RETURN_IF_ERROR(CheckOptions(options_));
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(options_.directory));
+  LOCKSTEP_RETURN_IF_ERROR(LockDirectory(options_, lock_));
+  LOCKSTEP_RETURN_IF_ERROR(service_.WatchAborts());
+  LOCKSTEP_RETURN_IF_ERROR(CheckSpace(options_.directory, options_.segment_bytes));
+  LOCKSTEP_RETURN_IF_ERROR(CheckDriverSpace(options_));
+  LOCKSTEP_RETURN_IF_ERROR(RemoveStaleMarks(options_.directory));
+  LOCKSTEP_RETURN_IF_ERROR(snapshots_.Prepare());
+  LOCKSTEP_RETURN_IF_ERROR(OpenLog());
+  LOCKSTEP_RETURN_IF_ERROR(JavaMachine::Create(options_.java));
   const auto log_base = ReadLogBase(options_.directory);
-  if (status.ok() && !log_base) {
-    status = log_base.error();
+  if (!log_base) {
+    return log_base.error();
   }
-  if (status.ok()) {
-    status = AeronNode::Bind({.threads = &threads_, .service = &service_, .consensus = &consensus_},
-                             *log_base);
+  LOCKSTEP_RETURN_IF_ERROR(AeronNode::Bind(
+      {.threads = &threads_, .service = &service_, .consensus = &consensus_}, *log_base));
+  LOCKSTEP_RETURN_IF_ERROR(BindLogTime(*options_.clock));
+
+  started_ = true;
+  const std::int64_t start = FindLogRecording(options_.directory).value_or(RecordingExtent()).start;
+  Status status =
+      AeronNode::Start(AeronSettingsText(options_) + fmt::format("log.start={}\n", start));
+  if (IsDamageReport(status.message())) {
+    ReportDamage(options_, status.message());
   }
-  if (status.ok()) {
-    status = BindLogTime(*options_.clock);
-  }
-  return status.ok() ? StartAeron() : status;
+  return status.ok() ? ReserveMappedFiles(options_.directory) : status;
 }
 
 Status AeronSequencer::OpenLog() {
@@ -141,17 +127,6 @@ Status AeronSequencer::OpenLog() {
     ReportDamage(options_, state.error().message());
   }
   return state.error();
-}
-
-Status AeronSequencer::StartAeron() {
-  started_ = true;
-  const std::int64_t start = FindLogRecording(options_.directory).value_or(RecordingExtent()).start;
-  Status status =
-      AeronNode::Start(AeronSettingsText(options_) + fmt::format("log.start={}\n", start));
-  if (IsDamageReport(status.message())) {
-    ReportDamage(options_, status.message());
-  }
-  return status.ok() ? ReserveMappedFiles(options_.directory) : status;
 }
 
 Status AeronSequencer::UpdateLogMarker() {

@@ -153,7 +153,6 @@ class AeronSequencer final : public Sequencer {
 
  private:
   [[nodiscard]] Status OpenLog();
-  [[nodiscard]] Status StartAeron();
 
   const AeronOptions options_;
   Leadership& leadership_;
