@@ -137,7 +137,10 @@ TEST_F(UnansweredRequestsTest, EachExecutesOnceAndIsAnsweredByTheNextLeader) {
     EXPECT_TRUE(number > half.size() || executed.contains(order_id)) << "request " << number;
   }
   EXPECT_EQ(all.size(), orders.size());
-  EXPECT_EQ(OpenOrderIds(), all);
+  const std::set<std::uint64_t> open = OpenOrderIds();
+  EXPECT_EQ(open, all) << open.size() << " are open, and " << OpenOrderIds().size()
+                       << " a moment later\n"
+                       << cluster().Tail();
 
   // The exchange remembers the last 128 request numbers and executes no older request.
   const Order next = MakeOrder();
