@@ -12,6 +12,10 @@
 // contents of the ingress ring. Every command written before the epoch closed is therefore either
 // logged or dropped.
 //
+// A follower may report an entry to a client before the leader has applied it. So a query needs two
+// things: the lease, which proves that no other node leads, and every batch that this node had
+// appended when the query arrived. This is Raft's read index.
+//
 // Threads: see the section headings below.
 #pragma once
 
@@ -54,6 +58,10 @@ class Leadership {
   // applied, the lease runs until `until_ns` (monotonic clock, measured from a time before the
   // command was logged).
   void ExpectLease(std::uint64_t batch_sequence, std::int64_t until_ns);
+  // Call after appending a batch, before the next commit.
+  void OnOwnBatchAppended(std::uint64_t batch_sequence) {
+    appended_batch_.store(batch_sequence, std::memory_order_release);
+  }
   // Sets the node that accepts commands; kNoLeader if the leader is unknown or presumed dead.
   // `term` is the latest term known to the sequencer. Listeners see it together with the leader.
   void SetLeader(std::int32_t member, std::int64_t term = 0);
@@ -66,8 +74,10 @@ class Leadership {
   // Returns the last closed epoch. When this node's ingress closes, all epochs up to this one have
   // ended.
   [[nodiscard]] std::uint64_t LastClosed() const;
-  // Call after applying a batch that this node logged during the current run.
+  // Call after applying a batch that this node logged during the current run, before publishing its
+  // BatchEnd.
   void OnOwnBatchApplied(std::uint64_t batch_sequence) {
+    applied_batch_.store(batch_sequence, std::memory_order_release);
     if (batch_sequence >= expected_batch_.load(std::memory_order_acquire)) {
       RenewLease(batch_sequence);
     }
@@ -82,11 +92,18 @@ class Leadership {
   [[nodiscard]] std::int32_t leader() const { return leader_.load(std::memory_order_acquire); }
   // The highest term passed to SetLeader.
   [[nodiscard]] std::int64_t term() const { return term_.load(std::memory_order_acquire); }
-  // True while this node may serve account queries: it has applied everything that any node has
-  // acknowledged. `now_ns` is monotonic time.
+  // True while no other node can lead, and this node has applied every entry of earlier leaders.
+  // `now_ns` is monotonic time.
   [[nodiscard]] bool HoldsLease(std::int64_t now_ns) const {
     return ingress_epoch() != kNoIngressEpoch &&
            now_ns < lease_until_ns_.load(std::memory_order_acquire);
+  }
+  // The batch that must be applied before a query that arrives now is served.
+  [[nodiscard]] std::uint64_t read_index() const {
+    return appended_batch_.load(std::memory_order_acquire);
+  }
+  [[nodiscard]] bool HasApplied(std::uint64_t read_index) const {
+    return applied_batch_.load(std::memory_order_acquire) >= read_index;
   }
 
  private:
@@ -111,6 +128,9 @@ class Leadership {
   std::atomic<std::int64_t> term_{0};
   std::atomic<std::int64_t> lease_until_ns_{INT64_MIN};
   std::atomic<std::uint64_t> expected_batch_{UINT64_MAX};
+  // Written for every batch, so each has its own cache line.
+  alignas(64) std::atomic<std::uint64_t> appended_batch_{0};
+  alignas(64) std::atomic<std::uint64_t> applied_batch_{0};
   mutable std::mutex mutex_;  // guards the members below
   std::int64_t expected_until_ns_ = INT64_MIN;
   std::vector<IngressEpoch> epochs_;  // the last kRemembered epochs, oldest first

@@ -45,7 +45,7 @@ class DevSetup {
   [[nodiscard]] static bool IsQuery(std::span<const std::byte> query) {
     return query.size() == kQueryBytes;
   }
-  // `holds_lease` means that the engine has applied everything that any node has acknowledged.
+  // `holds_lease` means that the engine has applied every entry of earlier leaders.
   void Respond(const MatchingEngine& engine, bool holds_lease);
 
  private:

@@ -108,6 +108,9 @@ bool Batcher::AppendPending() {
     times_refused_.fetch_add(1, std::memory_order_relaxed);
     return false;
   }
+  if (options_.leadership != nullptr) {
+    options_.leadership->OnOwnBatchAppended(batch_sequence_);
+  }
   if (pending_has_tick_) {
     tick_batch_ = batch_sequence_;
     pending_has_tick_ = false;

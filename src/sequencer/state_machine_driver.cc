@@ -8,6 +8,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
+#include <optional>
 #include <thread>
 #include <utility>
 
@@ -186,6 +187,7 @@ void StateMachineDriver::Apply(std::int64_t position, std::int64_t timestamp_ns,
     log_hash_ += HashOfEntry(position, timestamp_ns, entry);
   }
   std::uint64_t commands = 0;
+  std::optional<std::uint64_t> own_batch;
   const EntryReader reader(entry);
   if (reader.IsEntry()) {
     auto header = reader.Header();
@@ -213,10 +215,8 @@ void StateMachineDriver::Apply(std::int64_t position, std::int64_t timestamp_ns,
         .reserved(0);
     ring_.Commit(kBytes);
     if (own) {
-      own_batch_applied_.store(header.batchSequence(), std::memory_order_release);
-      if (origin_.leadership != nullptr) {
-        origin_.leadership->OnOwnBatchApplied(header.batchSequence());
-      }
+      own_batch = header.batchSequence();
+      own_batch_applied_.store(*own_batch, std::memory_order_release);
     }
   }
   if (timestamp_ns > time_ns_.load(std::memory_order_relaxed)) {
@@ -231,6 +231,10 @@ void StateMachineDriver::Apply(std::int64_t position, std::int64_t timestamp_ns,
   entries_applied_.fetch_add(1, std::memory_order_relaxed);
   applied_position_.store(position, std::memory_order_release);
   version_.store(version + 2, std::memory_order_release);
+  // This admits queries, which then read the position above.
+  if (own_batch && origin_.leadership != nullptr) {
+    origin_.leadership->OnOwnBatchApplied(*own_batch);
+  }
   ring_.Publish();
   // Comes last, so that a thread that waits for this count finds the events on the ring.
   commands_applied_.fetch_add(commands, std::memory_order_release);

@@ -143,6 +143,29 @@ TEST_F(RedirectTest, HeldRequestsAreServedWhenThisNodeTakesOver) {
   EXPECT_EQ(counters().served_late.load(), 4U);
 }
 
+TEST_F(RedirectTest, AQueryWaitsForTheBatchesThatWereAppendedBeforeIt) {
+  Lead();
+  leadership.OnOwnBatchAppended(2);
+  const auto queries = {Begin(kGet, kAccount, "", fixture.maker),
+                        Begin(kGet, "/api/v3/openOrders", "", fixture.maker),
+                        Begin(kGet, "/admin/v1/assets", "", fixture.admin)};
+  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("100"), fixture.maker).status, 200U);
+  for (const auto& response : queries) {
+    EXPECT_EQ(response->status, 0U);
+  }
+  leadership.OnOwnBatchAppended(3);
+  const auto later = Begin(kGet, kAccount, "", fixture.maker);
+  leadership.OnOwnBatchApplied(2);
+  for (const auto& response : queries) {
+    fixture.RunUntilResponse(*response);
+    EXPECT_EQ(response->status, 200U) << response->body;
+  }
+  EXPECT_EQ(later->status, 0U);
+  Lose(2);
+  EXPECT_EQ(later->status, 307U);
+  EXPECT_EQ(counters().held.load(), 0U) << "none of them waited for a leader";
+}
+
 TEST_F(RedirectTest, HeldRequestsAreRedirectedWhenALeaderIsKnown) {
   const auto order = Begin(kPost, kOrder, Limit("100"), fixture.maker);
   const auto action = Begin(kPost, "/admin/v1/account", "accountId=77", fixture.admin);

@@ -180,14 +180,14 @@ RestResponse ClusterTest::SendToLeader(const Credentials& key, RestMethod method
 
 // ---- node state ----
 
+bool ClusterTest::HasPrinted(std::string_view text) const {
+  return std::ranges::any_of(cluster_->Lines(),
+                             [text](const NodeLine& line) { return line.text.contains(text); });
+}
+
 void ClusterTest::AwaitLine(const std::string& text) {
-  ASSERT_TRUE(Await([&] {
-    return std::ranges::any_of(cluster_->Lines(), [&](const NodeLine& line) {
-      return line.text.find(text) != std::string::npos;
-    });
-  })) << "no line with: "
-      << text << "\n"
-      << cluster_->Tail();
+  ASSERT_TRUE(Await([&] { return HasPrinted(text); })) << "no line with: " << text << "\n"
+                                                       << cluster_->Tail();
 }
 
 std::optional<NodeState> ClusterTest::StateOf(int member) const {

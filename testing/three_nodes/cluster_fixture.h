@@ -66,6 +66,7 @@ class ClusterTest : public ::testing::Test {
   [[nodiscard]] RestResponse SendToLeader(const Credentials& key, RestMethod method,
                                           std::string_view path, RestParameters parameters) const;
 
+  [[nodiscard]] bool HasPrinted(std::string_view text) const;
   // Waits until a node has printed this text.
   void AwaitLine(const std::string& text);
 

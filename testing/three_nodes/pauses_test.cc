@@ -2,16 +2,23 @@
 
 #include <gtest/gtest.h>
 
-#include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
-#include <string_view>
+#include <future>
+#include <optional>
+#include <span>
 #include <thread>
+#include <utility>
 
+#include "client/cluster_client.h"
 #include "client/command_builder.h"
+#include "client/rest/spot_responses.h"
 #include "client/sbe_client.h"
 #include "client/wire.h"
+#include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/QueryEnd.h"
+#include "lockstep_sbe/RequestReplayed.h"
 #include "testing/three_nodes/cluster_fixture.h"
 #include "testing/three_nodes/paused_thread.h"
 
@@ -23,11 +30,6 @@ using std::chrono::steady_clock;
 
 class ClusterPausesTest : public ClusterTest {
  protected:
-  [[nodiscard]] bool HasPrinted(std::string_view text) const {
-    return std::ranges::any_of(cluster().Lines(),
-                               [text](const NodeLine& line) { return line.text.contains(text); });
-  }
-
   // Kills the leader while the engine of the last member in line is paused. That member votes for
   // the other, but cannot join its log. The engine resumes after the winner has closed the log.
   void ElectWithPausedEngine() {
@@ -87,6 +89,46 @@ TEST_F(ClusterPausesTest, ResumedLeaderServesNoStaleReads) {
   ExpectNoStaleReads(**client, now->position);
   AwaitAcknowledged(100);
   StopAndCompare();
+}
+
+TEST_F(ClusterPausesTest, QuerySeesAnOrderThatOnlyAFollowerHasReported) {
+  ClusterClientOptions options;
+  options.nodes = {cluster().sbe_address(0), cluster().sbe_address(1), cluster().sbe_address(2)};
+  options.credentials = keys().maker;
+  options.deadline_ms = 0;
+  std::size_t placed = 0;
+  ClusterClientHandlers handlers;
+  handlers.on_outcome = [&](const RequestId&, Outcome, std::span<const std::byte> message) {
+    const auto again = As<sbe::RequestReplayed>(message);
+    placed += As<sbe::ExecutionReport, 2>(message) || (again && again->orderId() != 0) ? 1U : 0U;
+  };
+  ClusterClient client(options, handlers);
+  CommandBuilder commands;
+  const auto place = [&] {
+    const auto order = commands.NewOrder(
+        {.symbol = 1, .side = sbe::Side::BUY, .price_ticks = 5'000'000, .quantity_lots = 100});
+    client.Submit(commands.last_request_id(), order);
+    return Await([&] {
+      client.Poll(5);
+      return client.in_flight() == 0;
+    });
+  };
+  // Orders are rejected until the leader has created the market and funded the account.
+  ASSERT_TRUE(Await([&] { return place() && placed == 1; })) << cluster().Tail();
+
+  std::optional<PausedThread> engine(std::in_place, cluster().pid(AwaitLeader()), "engine");
+  if (!engine->is_paused()) {
+    GTEST_SKIP() << "this machine does not allow ptrace";
+  }
+  ASSERT_TRUE(place()) << cluster().Tail();
+  auto response = std::async(std::launch::async, [this] {
+    return SendToLeader(keys().maker, RestMethod::kGet, "/api/v3/openOrders", {});
+  });
+  response.wait_for(milliseconds(200));
+  engine.reset();
+  const auto open = ParseOrders(response.get().body);
+  ASSERT_TRUE(open);
+  EXPECT_EQ(open->size(), 2U);
 }
 
 TEST_F(ClusterPausesTest, FollowerThatFellFarBehindCatchesUp) {

@@ -21,9 +21,14 @@ ApiResponse WithHint(const ApiError& error, const LeaderHint& hint) {
 }  // namespace
 
 bool LeaderRouter::Admits(Need need) const {
-  if (cluster_ == nullptr) {
-    return true;
-  }
+  return cluster_ == nullptr || Admits(need, cluster_->leadership().read_index());
+}
+
+bool LeaderRouter::Admits(Need need, std::uint64_t read_index) const {
+  return Leads(need) && (need == Need::kCommands || cluster_->leadership().HasApplied(read_index));
+}
+
+bool LeaderRouter::Leads(Need need) const {
   if (in_flight_.has_resigned()) {
     return false;
   }
@@ -61,12 +66,18 @@ void LeaderRouter::Hold(const ApiCall& call, Need need, Serve serve, std::int64_
     RejectWithoutLeader(call);
     return;
   }
-  Count(counters_.held);
+  const bool waits_for_leader = need == Need::kCommands || !Leads(need);
+  if (waits_for_leader) {
+    Count(counters_.held);
+  }
   Count(counters_.held_now);
   held_.push_back({.call = call,
                    .need = need,
                    .serve = std::move(serve),
-                   .until_ns = std::min(until_ns, now_ns + limits_.hold_ns)});
+                   .until_ns = std::min(until_ns, now_ns + limits_.hold_ns),
+                   .read_index = cluster_->leadership().read_index(),
+                   .waits_for_leader = waits_for_leader});
+  on_hold_();
 }
 
 void LeaderRouter::Divert(const ApiCall& call, Need need, Serve serve, std::int64_t until_ns) {
@@ -85,11 +96,14 @@ void LeaderRouter::Review() {
   review_is_due_ = false;
   // `serve` may call Hold again.
   for (Held& held : std::exchange(held_, {})) {
-    if (held.serve != nullptr && Admits(held.need)) {
-      Count(counters_.served_late);
+    const bool is_admitted = Admits(held.need, held.read_index);
+    if (held.serve != nullptr && is_admitted) {
+      if (held.waits_for_leader) {
+        Count(counters_.served_late);
+      }
       held.serve();
     } else if (!Redirect(held.call)) {
-      if (held.until_ns > clock_.MonotonicNs() && !Admits(held.need)) {
+      if (held.until_ns > clock_.MonotonicNs() && !is_admitted) {
         held_.push_back(std::move(held));
         continue;
       }

@@ -23,7 +23,7 @@ namespace {
 
 // This gateway's fixed sessions. The remaining ids are for gateways that share its loop.
 constexpr std::uint64_t kOwnSessions = 2;
-// How long the loop does not doze after it has submitted a command or a query.
+// How long the loop does not doze after it has submitted or held a request.
 constexpr std::int64_t kAwakeNs = kNsPerSecond;
 
 }  // namespace
@@ -45,8 +45,7 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       ingress_(
           around.commands, around.queries, config.node,
           [this](std::function<void()> wake) {
-            awake_until_ns_ = state_.clock.MonotonicNs() + kAwakeNs;
-            reader_.Doze(false);
+            StayAwake();
             trading_.WhenIdle(std::move(wake));
           },
           &around.keys),
@@ -54,7 +53,7 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       history_(state_, around.history, trading_),
       in_flight_(around.cluster, around.clock, shared.cluster_counters),
       leader_router_(around.cluster, config.leader_routing, around.clock, trading_, in_flight_,
-                     shared.cluster_counters),
+                     shared.cluster_counters, [this] { StayAwake(); }),
       symbol_router_(around.partition, around.clock, shared.cluster_counters),
       submitter_(SessionId(sessions.first_fixed), config.orders, ingress_, egress_, history_,
                  around.clock, shared.counters, in_flight_, leader_router_, symbol_router_),
@@ -95,6 +94,11 @@ void GatewayLoop::PumpEvents() {
   } else if (handled > 1 && handled < kMaxEventsPerPoll && MayDoze()) {
     Doze();  // not after a lone event, which ends an idle cluster's Tick
   }
+}
+
+void GatewayLoop::StayAwake() {
+  awake_until_ns_ = state_.clock.MonotonicNs() + kAwakeNs;
+  reader_.Doze(false);
 }
 
 bool GatewayLoop::MayDoze() const {

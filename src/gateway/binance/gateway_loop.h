@@ -76,6 +76,7 @@ class GatewayLoop final : public EventObserver {
 
  private:
   void PumpEvents();
+  void StayAwake();
   [[nodiscard]] bool MayDoze() const;
   void Doze();
   void OnLeadership();

@@ -131,6 +131,47 @@ TEST_F(SbeClusterTest, QueriesNeedTheLease) {
   EXPECT_EQ(TemplateOf(client.Receive()), sbe::QueryEnd::sbeTemplateId());
 }
 
+TEST_F(SbeClusterTest, AQueryWaitsForTheBatchesThatWereAppendedBeforeIt) {
+  Lead();
+  WireClient client = fixture_.LoggedOn(fixture_.trader);
+  // The report of a later order shows that the gateway has read the query, and not served it.
+  const auto send_query = [&](std::uint64_t request) {
+    client.SendMessage(QueryMessage(request));
+    client.SendMessage(NewOrderMessage(request + 1));
+    ExpectReport(client.Receive(), request + 1);
+  };
+  leadership_.OnOwnBatchAppended(2);
+  send_query(1);
+  leadership_.OnOwnBatchAppended(3);
+  send_query(3);
+  EXPECT_EQ(fixture_.server->counters().queries_accepted.load(), 0U);
+  leadership_.OnOwnBatchApplied(2);
+  client.SendMessage(NewOrderMessage(5));
+  const Bytes end = client.ReceiveTemplate(sbe::QueryEnd::sbeTemplateId());
+  EXPECT_EQ(Decode<sbe::QueryEnd>(end).reply().requestIdLow(), 1U);
+  LoseLeadership();
+  ExpectRedirect(client.ReceiveTemplate(sbe::Redirect::sbeTemplateId()), 3, Leadership::kNoLeader);
+  ExpectDrains(client);
+}
+
+TEST_F(SbeClusterTest, AHeldQueryEndsWithItsSession) {
+  Lead();
+  leadership_.OnOwnBatchAppended(2);
+  WireClient gone = fixture_.LoggedOn(fixture_.trader);
+  gone.SendMessage(QueryMessage(1));
+  gone.SendMessage(NewOrderMessage(2));
+  ExpectReport(gone.Receive(), 2);
+  gone.Close();
+  while (fixture_.server->counters().connections_open.load() != 0) {
+    std::this_thread::yield();
+  }
+  WireClient client = fixture_.LoggedOn(fixture_.trader);
+  leadership_.OnOwnBatchApplied(2);
+  client.SendMessage(NewOrderMessage(3));
+  ExpectReport(client.Receive(), 3);
+  EXPECT_EQ(fixture_.server->counters().queries_accepted.load(), 0U);
+}
+
 TEST_F(SbeClusterTest, DroppedCommandsAreRedirectedAndLaterOnesAreAnswered) {
   Lead();
   WireClient client = fixture_.LoggedOn(fixture_.trader);

@@ -25,6 +25,12 @@ constexpr std::string_view kUnknownText = "outcome unknown, retry with the same 
 
 }  // namespace
 
+SessionCommands::~SessionCommands() {
+  if (queries_ != 0) {
+    services_.held_queries.Forget(*this);
+  }
+}
+
 void SessionCommands::OnQuery(std::span<std::byte> message) {
   HandleResendFlag(message);
   if (!session_.MayRead()) {
@@ -37,8 +43,30 @@ void SessionCommands::OnQuery(std::span<std::byte> message) {
     RedirectToLeader(RequestIdOf(message, template_id), template_id);
   } else if (InFlightCount() >= services_.limits.max_in_flight) {
     session_.RejectMessage(message, Error::TOO_MANY_REQUESTS, "too many outstanding requests");
-  } else if (!services_.ingress.SubmitQuery(message, session_.origin(),
-                                            session_.received_wall_ns_)) {
+  } else if (services_.held_queries.Hold(*this, message, session_.received_wall_ns_)) {
+    ++queries_;
+  } else {
+    SubmitQuery(message, session_.received_wall_ns_);
+  }
+}
+
+void SessionCommands::OnReleased(std::span<std::byte> query, std::int64_t received_ns,
+                                 bool may_serve) {
+  --queries_;
+  if (session_.state() != Session::State::kActive) {
+    return;
+  }
+  if (may_serve) {
+    SubmitQuery(query, received_ns);
+  } else {
+    const std::uint16_t template_id = ReadMessageHeader(query).template_id;
+    RedirectToLeader(RequestIdOf(query, template_id), template_id);
+  }
+  session_.FlushEvents();
+}
+
+void SessionCommands::SubmitQuery(std::span<std::byte> message, std::int64_t received_ns) {
+  if (!services_.ingress.SubmitQuery(message, session_.origin(), received_ns)) {
     Count(services_.counters.back_pressured);
     session_.RejectMessage(message, Error::BACK_PRESSURED, "the engine is behind",
                            kBackPressureRetryMs);

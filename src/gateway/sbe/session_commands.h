@@ -19,6 +19,7 @@
 #include "base/status.h"
 #include "gateway/commands_in_flight.h"
 #include "gateway/egress_publisher.h"
+#include "gateway/sbe/held_queries.h"
 #include "gateway/sbe/session_services.h"
 #include "protocol/request_window.h"
 
@@ -32,10 +33,11 @@ struct SentCommand : WrittenCommand {
   bool is_sequenced = false;
 };
 
-class SessionCommands final : private CommandTable<SentCommand>::User {
+class SessionCommands final : private CommandTable<SentCommand>::User, private HeldQueries::Sender {
  public:
   SessionCommands(Session& session, SessionServices& services)
       : session_(session), services_(services), commands_(services.in_flight, *this) {}
+  ~SessionCommands() override;
   SessionCommands(const SessionCommands&) = delete;
   SessionCommands& operator=(const SessionCommands&) = delete;
 
@@ -73,6 +75,8 @@ class SessionCommands final : private CommandTable<SentCommand>::User {
 
  private:
   void OnResolution(Resolution resolution, CommandTable<SentCommand>::Commands& commands) override;
+  void OnReleased(std::span<std::byte> query, std::int64_t received_ns, bool may_serve) override;
+  void SubmitQuery(std::span<std::byte> message, std::int64_t received_ns);
   // Redirects a message that this node cannot serve.
   void RedirectToLeader(const RequestId& request_id, std::uint16_t template_id);
   void Hold(std::span<const std::byte> message, bool announced);
@@ -112,7 +116,7 @@ class SessionCommands final : private CommandTable<SentCommand>::User {
   std::deque<Held> held_;
   // The outstanding sequenced requests of each series, keyed by the high half of the request id.
   std::map<std::uint64_t, RequestWindow> series_;
-  std::size_t queries_ = 0;
+  std::size_t queries_ = 0;  // held or submitted
 
   bool sequences_requests_ = false;
   bool flags_resends_ = false;   // the client flags its resends (kCommandResumes)

@@ -1,6 +1,7 @@
 #include "gateway/sbe/session_services.h"
 
 #include "gateway/sbe/session.h"
+#include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/LeadershipTerm.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/RulesActivated.h"
@@ -14,6 +15,7 @@ SessionServices::SessionServices(const Parts& parts)
       counters(parts.counters),
       cluster_counters(parts.cluster_counters),
       in_flight(parts.cluster, parts.clock, cluster_counters),
+      held_queries(parts.cluster == nullptr ? nullptr : &parts.cluster->leadership()),
       authenticator(parts.keys, parts.limits.timestamp_window_ns),
       ingress(parts.commands, parts.queries, parts.node, nullptr, &parts.keys),
       events(parts.limits.private_event_bytes),
@@ -28,7 +30,9 @@ void SessionServices::OnRingEvent(std::uint16_t template_id, std::span<const std
   if (audited != nullptr) {
     audited->OnRingEvent(template_id, message);
   }
-  if (template_id == sbe::LeadershipTerm::sbeTemplateId()) {
+  if (template_id == sbe::BatchEnd::sbeTemplateId()) {
+    held_queries.Release();
+  } else if (template_id == sbe::LeadershipTerm::sbeTemplateId()) {
     auto term = Decode<sbe::LeadershipTerm>(message);
     in_flight.OnLeadershipTerm(term.term(), term.endedTenure());
   } else if (template_id == sbe::RulesActivated::sbeTemplateId()) {
@@ -40,6 +44,7 @@ void SessionServices::OnRingEvent(std::uint16_t template_id, std::span<const std
 
 std::optional<LeaderHint> SessionServices::OnLeadership() {
   in_flight.OnLeadership();
+  held_queries.Release();
   if (!in_flight.AcceptsCommands()) {
     // If these cancels were sent once this node leads again, they would hit orders placed in the
     // meantime.

@@ -27,6 +27,7 @@
 #include "gateway/ingress_adapter.h"
 #include "gateway/private_event_store.h"
 #include "gateway/sbe/audited_commands.h"
+#include "gateway/sbe/held_queries.h"
 #include "lockstep_sbe/SessionError.h"
 #include "market_data/feed.h"
 #include "routing/partition_view.h"
@@ -77,6 +78,7 @@ struct SessionServices final : EventObserver {
   GatewayCounters& counters;
   ClusterCounters& cluster_counters;
   CommandsInFlight in_flight;
+  HeldQueries held_queries;
   const Authenticator authenticator;
   IngressAdapter ingress;
   PrivateEventStore events;

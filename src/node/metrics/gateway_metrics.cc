@@ -13,7 +13,8 @@ void AddDiverted(Metrics& metrics, const char* gateway, const ClusterCounters& c
   const CounterMetrics add(metrics, "lockstep_cluster_");
   const Metrics::Labels labels = {{"gateway", gateway}};
   add.Counter("held", "Requests that waited for a leader", counters.held, labels);
-  add.Gauge("held", "Requests currently waiting for a leader", counters.held_now, labels);
+  add.Gauge("held", "Requests currently waiting for a leader, or for commands in flight",
+            counters.held_now, labels);
   add.Counter("served_late", "Requests that waited and were then served here", counters.served_late,
               labels);
   add.Counter("never_happened",
