@@ -62,6 +62,7 @@ SimulatedNode::SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network
                              LogChecker& log_checker, Verdict& verdict)
     : name_(setup.name),
       address_(setup.addresses.Find(setup.member)->SbeAddress()),
+      skips_read_index_(setup.planted == Planted::kSkipsReadIndex),
       disk_(setup.disk),
       timeline_(timeline),
       network_(network),
@@ -110,7 +111,7 @@ SimulatedNode::SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network
       sequencer_thread_({}, batcher_, sequencer_, commands_, clock_),
       witness_(std::make_unique<Witness>(*this)),
       engine_thread_(
-          {.entries_per_cycle = 4}, sequencer_, *witness_, queries_,
+          {.entries_per_cycle = 1 + timeline.Below(4)}, sequencer_, *witness_, queries_,
           [this](std::span<const std::byte> query) {
             engine_.Query(query);
             events_.Publish();
@@ -190,11 +191,13 @@ bool SimulatedNode::HasWork(Thread thread) const {
 
 void SimulatedNode::Wake() {
   for (std::size_t thread = 0; thread < kThreads; ++thread) {
-    if (HasWork(static_cast<Thread>(thread))) {
+    if (HasWork(static_cast<Thread>(thread)) && timeline_.now_ns() >= preempted_until_ns_[thread]) {
       // Sometimes another process has the core.
-      const bool is_late = timeline_.OneIn(2'000);
-      Schedule(static_cast<Thread>(thread), is_late ? timeline_.Between(kNsPerMs, 30 * kNsPerMs)
-                                                    : timeline_.Between(500, 20'000));
+      if (timeline_.OneIn(500)) {
+        preempted_until_ns_[thread] =
+            timeline_.now_ns() + timeline_.Between(kNsPerMs, 30 * kNsPerMs);
+      }
+      Schedule(static_cast<Thread>(thread), timeline_.Between(500, 20'000));
     }
   }
 }
@@ -210,8 +213,9 @@ void SimulatedNode::Schedule(Thread thread, std::int64_t delay_ns) {
       return;  // the process has exited, or the thread ran earlier
     }
     next_run_ns_[thread] = INT64_MAX;
-    if (timeline_.now_ns() < paused_until_ns_) {
-      Schedule(thread, paused_until_ns_ - timeline_.now_ns());
+    if (const std::int64_t until_ns = std::max(paused_until_ns_, preempted_until_ns_[thread]);
+        timeline_.now_ns() < until_ns) {
+      Schedule(thread, until_ns - timeline_.now_ns());
       return;
     }
     const std::int64_t sleep_ns = RunOnce(thread);
@@ -226,6 +230,9 @@ std::int64_t SimulatedNode::RunOnce(Thread thread) {
   switch (thread) {
     case kSequencer:
       sequencer_thread_.DoWork();
+      if (skips_read_index_) {
+        leadership_.OnOwnBatchAppended(0);
+      }
       return std::max<std::int64_t>(std::min(sequencer_.MaxSleepNs(), batcher_.TickDueInNs()),
                                     1'000);
     case kEngine:

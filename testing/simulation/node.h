@@ -98,6 +98,7 @@ class SimulatedNode {
 
   const std::string name_;
   const std::string address_;
+  const bool skips_read_index_;
   const SimulatedDisk& disk_;
   Timeline& timeline_;
   Network& network_;
@@ -128,6 +129,7 @@ class SimulatedNode {
   LogChecker::Cursor cursor_;
   std::int64_t listens_from_;  // a log position; kListens: listening; kAfterDoubt: not yet known
   std::int64_t paused_until_ns_ = 0;
+  std::array<std::int64_t, kThreads> preempted_until_ns_{};
   std::array<std::int64_t, kThreads> next_run_ns_;  // INT64_MAX: not scheduled
   std::shared_ptr<const void> alive_ = std::make_shared<int>(0);
 };

@@ -12,6 +12,7 @@ enum class Planted : std::uint8_t {
   kNothing,
   kForgetsRequests,       // requests are remembered for 0.1 s instead of 120 s
   kRespondsBeforeCommit,  // the leader executes entries before they are replicated
+  kSkipsReadIndex,        // the leader serves a query before it has applied what a follower has
   kForgetsAnOrder,        // member 1 skips every 1,000th entry
   kReturnsCredited,       // a Coordinator returns transfers that have been credited
   kLosesSynced,           // disks lose entries that they reported as synced

@@ -256,6 +256,11 @@ TEST(Simulation, FindsResponsesBeforeTheCommit) {
   EXPECT_NE(FaultFoundWith(Planted::kRespondsBeforeCommit), "");
 }
 
+TEST(Simulation, FindsAStaleRead) {
+  EXPECT_THAT(FaultFoundWith(Planted::kSkipsReadIndex),
+              testing::HasSubstr("had been reported before"));
+}
+
 TEST(Simulation, FindsAReplicaThatForgetsAnOrder) {
   EXPECT_THAT(FaultFoundWith(Planted::kForgetsAnOrder),
               testing::HasSubstr("has a different entry"));
