@@ -68,9 +68,11 @@ def run_all(jobs: list[Job], logs: Path, durations: Durations) -> Results:
             now = time.monotonic()
             if now - shown >= pause:
                 shown = now
+                # The longest jobs start first, so nothing may finish for minutes.
+                done = work_done + sum(min(seconds, expected[id(job)]) for job, seconds in scheduler.running())
                 # Estimate the rate from the worker count at first, and from measured progress once there is enough of it.
-                rate = work_done / (now - started) if work_done > work / 4 else sum(lane_widths().values())
-                print(f"   {100 * work_done / work:3.0f} %, about {minutes((work - work_done) / rate)} left: {total.count()}", end=end)
+                rate = done / (now - started) if done > work / 4 else sum(lane_widths().values())
+                print(f"   {100 * done / work:3.0f} %, about {minutes((work - done) / rate)} left: {total.count()}", end=end)
     durations.save()
     print("\033[K" * sys.stdout.isatty() + f"   tested in {minutes(time.monotonic() - started)}")
     return total

@@ -37,6 +37,15 @@ class Verdicts(unittest.TestCase):
         self.assertEqual(self.run_job("echo '<s><testcase/></s>' >r.xml; exit 1", "r.xml"), Results(1, ["A.B"]))
         self.assertEqual(self.run_job("true", "missing.xml"), Results(failed=["A.B"]))
 
+    def test_a_running_job_counts_as_progress(self):
+        job = Job("suite", "A.B", ["sh", "-c", "until [ -e seen ]; do sleep 0.01; done"], self.folder, Lane.PROCESS)
+        scheduler = Scheduler([job], self.folder)
+        for _ in scheduler.runs():
+            if [running for running, seconds in scheduler.running() if seconds > 0] == [job]:
+                (self.folder / "seen").touch()
+        self.assertTrue((self.folder / "seen").exists())
+        self.assertEqual(scheduler.running(), [])
+
     def test_servers_are_killed_when_their_test_exits(self):
         self.run_job("sleep 600 & echo $! >pid")
         state = pathlib.Path("/proc", (self.folder / "pid").read_text().strip(), "stat")

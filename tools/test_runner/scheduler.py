@@ -51,7 +51,7 @@ class Scheduler:
         self._waiting = list(jobs)
         self._logs = logs
         self._lock = threading.Lock()
-        self._running: set[int] = set()
+        self._running: dict[int, tuple[Job, float]] = {}  # by process group, with the start time
         self._finished: queue.Queue[Run] = queue.Queue()
         self._left = len(jobs)
 
@@ -70,6 +70,11 @@ class Scheduler:
                 self._waiting.clear()
                 for leader in self._running:
                     kill_group(leader)
+
+    def running(self) -> list[tuple[Job, float]]:
+        """The jobs that are running, each with its seconds so far."""
+        with self._lock:
+            return [(job, time.monotonic() - started) for job, started in self._running.values()]
 
     def _run_all(self) -> None:
         workers = [threading.Thread(target=self._work, args=(lane,), daemon=True) for lane, width in lane_widths().items() for _ in range(width)]
@@ -102,7 +107,7 @@ class Scheduler:
             # The job gets its own process group, so that the servers of a crashed or hung test can be killed too.
             process = subprocess.Popen(job.command, cwd=job.directory, env=os.environ | job.environment, stdin=subprocess.DEVNULL,
                                        stdout=output, stderr=output, process_group=0)
-            self._running.add(process.pid)
+            self._running[process.pid] = (job, started)
         if job.lane is Lane.COMPUTE:
             # Servers wake up thousands of times while they wait, so lower the priority of compute jobs to keep a core available.
             os.setpriority(os.PRIO_PGRP, process.pid, os.nice(0) + COMPUTE_NICENESS)
@@ -114,5 +119,5 @@ class Scheduler:
         limit.cancel()
         with self._lock:
             kill_group(process.pid)
-            self._running.remove(process.pid)
+            del self._running[process.pid]
         return Run(job, process.returncode, log, time.monotonic() - started, usage.ru_utime + usage.ru_stime)
