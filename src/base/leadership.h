@@ -128,7 +128,7 @@ class Leadership {
   std::atomic<std::int64_t> term_{0};
   std::atomic<std::int64_t> lease_until_ns_{INT64_MIN};
   std::atomic<std::uint64_t> expected_batch_{UINT64_MAX};
-  // Written for every batch, so each has its own cache line.
+  // Two threads write these for every batch, so they are on separate cache lines.
   alignas(64) std::atomic<std::uint64_t> appended_batch_{0};
   alignas(64) std::atomic<std::uint64_t> applied_batch_{0};
   mutable std::mutex mutex_;  // guards the members below

@@ -40,7 +40,7 @@ class LeaderRouter {
   enum class Need : std::uint8_t { kCommands, kLease };
   using Serve = std::function<void()>;
 
-  // `cluster` is null on a standalone node. `on_hold` is called whenever a request is held.
+  // `cluster` is null on a standalone node. `on_hold` keeps the loop awake for a held request.
   LeaderRouter(ClusterMembership* cluster, const LeaderRouterLimits& limits, const Clock& clock,
                IoThread& trading, const CommandsInFlight& in_flight, ClusterCounters& counters,
                std::function<void()> on_hold)
