@@ -51,7 +51,7 @@ struct BinanceSessionRig final : Transport {
   }
 
   // Sends a D, F or XCN. All its client order ids are `id`.
-  Intake Request(MsgType type, std::string_view id) {
+  Intake Request(MsgType type, std::string_view id, bool only_if_new = false) {
     writer.Begin(type).Text(tag::kClOrdId, id).Text(tag::kSymbol, "BTCUSDT");
     if (type != MsgType::kOrderCancelRequest) {
       writer.Char(tag::kSide, '1').Char(tag::kOrdType, '1').Int(tag::kOrderQty, 1);
@@ -61,6 +61,9 @@ struct BinanceSessionRig final : Transport {
     }
     if (type == MsgType::kCancelAndNewOrder) {
       writer.Int(tag::kCancelReplaceMode, 1).Text(tag::kCancelClOrdId, id);
+    }
+    if (only_if_new) {
+      writer.Int(tag::kCancelRestrictions, 1);
     }
     const bool is_parsed = message.Parse(writer.Finish({"FIRM", "SPOT", next_number}));
     LOCKSTEP_ASSERT(is_parsed);

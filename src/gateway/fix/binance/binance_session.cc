@@ -53,6 +53,8 @@ struct PendingRequest : WrittenCommand {
 // The engine's cancel has no restrictions, so a query checks the order's status first, as for REST.
 struct StatusQuery {
   std::uint64_t message_number = 0;  // MsgSeqNum of the request that waits; 0: none
+  std::uint64_t read_index = 0;      // see base/leadership.h
+  bool is_submitted = false;
   bool is_answered = false;
   sbe::OrderStatus::Value status = sbe::OrderStatus::NONE;  // NONE: the order is not open
 };
@@ -123,7 +125,7 @@ class OrderSession final : public PlainSession, private CommandTable<PendingRequ
   [[nodiscard]] Intake SubmitRestricted(const Message& message, CommandBytes& command);
   [[nodiscard]] Intake Submit(const Message& message, CommandBytes& command,
                               const ApiError* cancel_error = nullptr);
-  void QueryStatus(std::uint64_t message_number);
+  void QueryStatus();
   void OnQueryResponse(const PrivateEvent& event);
   void Describe(const Message& message, PendingRequest& request) const;
 
@@ -209,11 +211,17 @@ Intake OrderSession::Submit(const Message& message, CommandBytes& command,
 
 Intake OrderSession::SubmitRestricted(const Message& message, CommandBytes& command) {
   const auto number = static_cast<std::uint64_t>(message.Int(tag::kMsgSeqNum).value_or(0));
-  // A query would overtake the commands in flight.
-  if (query_.message_number != number && pending_.empty()) {
-    QueryStatus(number);
+  const ClusterMembership* const cluster = services().cluster;
+  if (query_.message_number != number) {
+    query_ = {.message_number = number,
+              .read_index = cluster == nullptr ? 0 : cluster->leadership().read_index()};
   }
-  if (query_.message_number != number || !query_.is_answered) {
+  // A query would overtake the commands in flight, and entries that a follower has reported.
+  if (!query_.is_submitted && pending_.empty() &&
+      (cluster == nullptr || cluster->leadership().HasApplied(query_.read_index))) {
+    QueryStatus();
+  }
+  if (!query_.is_answered) {
     return Intake::kNotNow;
   }
   const auto status = std::exchange(query_, {}).status;
@@ -237,15 +245,16 @@ Intake OrderSession::SubmitRestricted(const Message& message, CommandBytes& comm
   return Intake::kTaken;
 }
 
-void OrderSession::QueryStatus(std::uint64_t message_number) {
+void OrderSession::QueryStatus() {
   const CancelRequest& cancel = translator_.last().cancel;
-  auto query = CommandBytes::Of<sbe::Query>({.high = 0, .low = message_number}, [&](auto& codec) {
+  const RequestId id{.high = 0, .low = query_.message_number};
+  auto query = CommandBytes::Of<sbe::Query>(id, [&](auto& codec) {
     codec.kind(static_cast<std::uint8_t>(QueryKind::kOrder)).symbol(cancel.symbol->id.value());
     codec.orderId(cancel.order.order_id.value()).putOrigClientOrderId(cancel.order.client_order_id);
   });
   if (services().ingress.SubmitQuery(query.bytes(), {id_, logon().account}, services().wall_ns)) {
     Count(services().counters.queries_accepted);
-    query_ = {.message_number = message_number};
+    query_.is_submitted = true;
   }
 }
 

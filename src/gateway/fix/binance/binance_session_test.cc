@@ -93,6 +93,19 @@ TEST_F(BinanceSessionTest, TheLimitOfCommandsInFlightDelaysARequest) {
   EXPECT_EQ(Order("b"), Intake::kTaken);
 }
 
+TEST_F(BinanceSessionTest, ARestrictedCancelReadsTheStatusAfterTheBatchesThatPrecededIt) {
+  const auto cancel = [&] { return rig.Request(MsgType::kOrderCancelRequest, "a", true); };
+  rig.leadership.OnOwnBatchAppended(1);
+  EXPECT_EQ(cancel(), Intake::kNotNow);
+  EXPECT_TRUE(rig.queries.Empty());
+
+  rig.leadership.OnOwnBatchAppended(2);
+  rig.leadership.OnOwnBatchApplied(1);
+  EXPECT_EQ(cancel(), Intake::kNotNow);
+  EXPECT_EQ(cancel(), Intake::kNotNow);
+  EXPECT_EQ(rig.counters.queries_accepted.load(), 1U);
+}
+
 TEST_F(BinanceSessionTest, ReportsOnlySpotOrders) {
   rig.Report("spot", 1);
   rig.Report("contract", 2);
