@@ -31,8 +31,7 @@ constexpr const char* kEndPath = "/cluster/v1/backup/end";
 
 // Extracts the reason from the node's error response.
 std::string ErrorMessage(const std::string& body) {
-  rapidjson::Document document;
-  document.Parse(body.data(), body.size());
+  const rapidjson::Document document = ParseJson(body);
   std::string text = JsonReader(document).Text("msg");
   return text.empty() ? body : text;
 }
@@ -86,8 +85,7 @@ Result<BackupManifest> BackupClient::AwaitManifest() {
     if (!response) {
       return std::unexpected(response.error());
     }
-    rapidjson::Document document;
-    document.Parse(response->data(), response->size());
+    const rapidjson::Document document = ParseJson(*response);
     const std::string state = JsonReader(document).Text("state");
     if (state == "READY") {
       return ParseBackupManifest(JsonReader(document).Text("manifest"));

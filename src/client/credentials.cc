@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "base/os/plain_text.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
@@ -36,8 +37,7 @@ Result<KeysFile> ReadKeysFile(const std::string& path) {
   if (!text) {
     return Error(text.error().code(), "the keys file " + text.error().message());
   }
-  rapidjson::Document document;
-  document.Parse(text->data(), text->size());
+  const rapidjson::Document document = ParseJson(*text);
   KeysFile keys;
   if (document.HasParseError() || !document.IsObject() ||
       !ReadMember(document, "maker", keys.maker) || !ReadMember(document, "taker", keys.taker) ||

@@ -39,8 +39,7 @@ Result<std::vector<sdk::Trade>> Fetch(const TradeFetcher::Request& request) {
 
 Result<std::vector<sdk::Trade>> ParseHistoricalTrades(std::string_view symbol,
                                                       std::string_view body) {
-  rapidjson::Document document;
-  document.Parse(body.data(), body.size());
+  const rapidjson::Document document = ParseJson(body);
   if (document.HasParseError() || !document.IsArray()) {
     return Error(StatusCode::kCorruption, "historicalTrades is not an array");
   }

@@ -12,6 +12,7 @@
 #include "lockstep_sbe/FuturesWalletRow.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "protocol/query_kind.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
@@ -104,7 +105,7 @@ Result<double> FetchLastPrice(const std::vector<std::string>& addresses,
     const auto response = RestClient(address).SendWithRetries(request, kSetupTimeoutMs);
     problem = response ? response->body : response.error().message();
     rapidjson::Document json;
-    if (response && json.Parse(response->body.c_str()).IsObject()) {
+    if (response && ParseJson(response->body, json) && json.IsObject()) {
       const auto price = json.FindMember("price");
       if (price != json.MemberEnd() && price->value.IsString()) {
         return std::strtod(price->value.GetString(), nullptr);

@@ -24,11 +24,7 @@ constexpr unsigned kRejected = 400;
 
 // Skips the parsing of a response that lacks `member`, as most do.
 rapidjson::Document ParseIfItHas(std::string_view member, std::string_view response) {
-  rapidjson::Document document;
-  if (response.contains(member)) {
-    document.Parse(response.data(), response.size());
-  }
-  return document;
+  return response.contains(member) ? ParseJson(response) : rapidjson::Document();
 }
 
 // Returns null if a name on the path is missing.
@@ -114,8 +110,7 @@ class RestOrder final : public FundedRequest, public std::enable_shared_from_thi
     if (!response.body.contains(R"("missing")")) {
       return shortfalls;
     }
-    rapidjson::Document body;
-    body.Parse(response.body.data(), response.body.size());
+    rapidjson::Document body = ParseJson(response.body);
     AddShortfall(Descend(body, {"missing"}), shortfalls);
     if (body.IsArray()) {
       for (rapidjson::Value& part : body.GetArray()) {

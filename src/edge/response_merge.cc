@@ -70,11 +70,10 @@ rapidjson::Document FoldObjects(const std::vector<std::string>& responses, const
   rapidjson::Document first;
   for (const std::string& response : responses) {
     if (!first.IsObject()) {
-      first.Parse(response.data(), response.size());
+      first = ParseJson(response);
       continue;
     }
-    rapidjson::Document document;
-    document.Parse(response.data(), response.size());
+    rapidjson::Document document = ParseJson(response);
     if (!document.HasParseError() && document.IsObject()) {
       add(first, document);
     }
@@ -169,8 +168,7 @@ std::string MergeResults(const std::vector<std::string>& responses, ResponseMerg
   const std::string* rejection = nullptr;
   rapidjson::Document merged = FoldObjects(responses, [](rapidjson::Document&, const Json&) {});
   for (const std::string& response : responses) {
-    rapidjson::Document document;
-    document.Parse(response.data(), response.size());
+    const rapidjson::Document document = ParseJson(response);
     const Json* const status = FindJsonMember(document, "status");
     const Json* const result = FindJsonMember(document, "result");
     const bool succeeded = status != nullptr && status->IsInt() && status->GetInt() == kOk;
@@ -186,9 +184,7 @@ std::string MergeResults(const std::vector<std::string>& responses, ResponseMerg
   if (rejection != nullptr || merge == nullptr) {
     return rejection != nullptr ? *rejection : responses.front();
   }
-  const std::string text = merge(results);
-  rapidjson::Document result(&merged.GetAllocator());
-  result.Parse(text.data(), text.size());
+  rapidjson::Document result = ParseJson(merge(results));
   GetMember(merged, "result")->Swap(result);  // every response has a result
   return SerializeJson(merged);
 }

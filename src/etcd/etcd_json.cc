@@ -52,8 +52,7 @@ void ForEach(const Json& object, const char* name, const Visit& visit) {
 // Parses an etcd response and passes it to `read`, which returns false if the response is malformed.
 template <class Response, class Read>
 Result<Response> Parse(std::string_view json, const Read& read) {
-  rapidjson::Document document;
-  document.Parse(json.data(), json.size());
+  const rapidjson::Document document = ParseJson(json);
   Response response{};
   if (document.HasParseError() || !document.IsObject() || !read(document, response)) {
     return Error(StatusCode::kCorruption, "the server's response is not etcd's JSON");
@@ -236,8 +235,7 @@ Result<EtcdWatchLine> ParseWatchLine(std::string_view json) {
 }
 
 EtcdError ParseEtcdError(std::string_view json) {
-  rapidjson::Document document;
-  document.Parse(json.data(), json.size());
+  const rapidjson::Document document = ParseJson(json);
   if (document.HasParseError() || !document.IsObject()) {
     return {.code = 0, .message = std::string(json.substr(0, 200))};
   }

@@ -8,9 +8,7 @@
 namespace lockstep {
 
 Status ParseJsonObject(std::string_view text, rapidjson::Document& document) {
-  constexpr unsigned kFlags =
-      rapidjson::kParseNumbersAsStringsFlag | rapidjson::kParseIterativeFlag;
-  document.Parse<kFlags>(text.data(), text.size());
+  document = ParseJson(text, JsonNumbers::kAsStrings);
   return document.HasParseError() || !document.IsObject()
              ? Status(StatusCode::kInvalidArgument,
                       "'" + PrintableText(text) + "' is not a complete JSON object")

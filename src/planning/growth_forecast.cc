@@ -9,6 +9,8 @@
 #include <tuple>
 #include <utility>
 
+#include "protocol/text/json_reader.h"
+
 namespace lockstep {
 namespace {
 
@@ -109,8 +111,7 @@ Status AddRows(const WatchedLimit& limit, const PrometheusQuery& run_query, doub
 }  // namespace
 
 Result<std::vector<PrometheusSample>> ParsePrometheusResponse(std::string_view json) {
-  rapidjson::Document document;
-  document.Parse(json.data(), json.size());
+  const rapidjson::Document document = ParseJson(json);
   if (!document.HasParseError() && document.IsObject() && document.HasMember("error") &&
       document["error"].IsString()) {
     return Error(StatusCode::kIoError,

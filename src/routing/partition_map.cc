@@ -217,8 +217,7 @@ std::string ToJson(const PartitionMap& map) {
 }
 
 Result<std::vector<PartitionNode>> ParsePartitionNodes(std::string_view json) {
-  rapidjson::Document document;
-  document.Parse(json.data(), json.size());
+  const rapidjson::Document document = ParseJson(json);
   if (document.HasParseError()) {
     return Error(StatusCode::kCorruption, "the list of nodes is not JSON");
   }

@@ -18,6 +18,7 @@
 #include "client/rest/rest_request.h"
 #include "client/rest/spot_api.h"
 #include "protocol/contracts.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
@@ -25,7 +26,7 @@ namespace {
 // A response from /fapi.
 class FapiResponse {
  public:
-  explicit FapiResponse(const std::string& body = "{}") { json_.Parse(body.c_str()); }
+  explicit FapiResponse(const std::string& body = "{}") : json_(ParseJson(body)) {}
 
   // Looks up a string by JSON pointer. Returns "" if there is none.
   [[nodiscard]] std::string Text(const std::string& pointer) const {

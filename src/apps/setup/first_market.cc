@@ -15,6 +15,7 @@
 #include "client/credentials.h"
 #include "client/rest/rest_request.h"
 #include "protocol/decimal.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep::setup {
 namespace {
@@ -31,8 +32,7 @@ Result<std::string> FieldOf(const Result<std::string>& response, const char* nam
   if (!response) {
     return response;
   }
-  rapidjson::Document document;
-  document.Parse(response->c_str());
+  const rapidjson::Document document = ParseJson(*response);
   if (!document.IsObject() || !document.HasMember(name)) {
     return Error(StatusCode::kCorruption, fmt::format("the response has no {}", name));
   }

@@ -3,6 +3,7 @@
 #include <rapidjson/document.h>
 
 #include "protocol/decimal.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
@@ -110,8 +111,7 @@ std::optional<ApiRejection> ToRejection(const Json& json) {
 template <class Read>
 auto Parse(std::string_view body, Read read)
     -> Result<decltype(read(std::declval<const Json&>(), std::declval<Reader&>()))> {
-  rapidjson::Document document;
-  document.Parse(body.data(), body.size());
+  const rapidjson::Document document = ParseJson(body);
   if (document.HasParseError()) {
     return Error(StatusCode::kCorruption, "the response is not JSON: " + std::string(body));
   }
@@ -208,8 +208,7 @@ SpotReport ReadReport(const Json& event, Reader& reader) {
 }  // namespace
 
 std::optional<ApiRejection> ParseRejection(std::string_view body) {
-  rapidjson::Document document;
-  document.Parse(body.data(), body.size());
+  const rapidjson::Document document = ParseJson(body);
   return document.HasParseError() ? std::nullopt : ToRejection(document);
 }
 
@@ -241,8 +240,7 @@ Result<SpotOrder> ParseAmendedOrder(std::string_view body) {
 }
 
 Result<SpotCancelReplace> ParseCancelReplace(std::string_view body) {
-  rapidjson::Document document;
-  document.Parse(body.data(), body.size());
+  const rapidjson::Document document = ParseJson(body);
   if (document.HasParseError()) {
     return Error(StatusCode::kCorruption, "the response is not JSON: " + std::string(body));
   }

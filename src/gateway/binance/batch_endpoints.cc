@@ -72,12 +72,10 @@ class PartReply final : public ApiReply {
 
 using Json = rapidjson::Value;
 
-// Numbers keep their original text. The parser is iterative, so deep nesting uses no stack.
+// Numbers keep their original text.
 rapidjson::Document ReadList(ParameterReader& reader, std::string_view name,
                              std::string_view text) {
-  rapidjson::Document list;
-  list.Parse<rapidjson::kParseNumbersAsStringsFlag | rapidjson::kParseIterativeFlag>(text.data(),
-                                                                                     text.size());
+  rapidjson::Document list = ParseJson(text, JsonNumbers::kAsStrings);
   if (list.HasParseError() || !list.IsArray()) {
     reader.Fail(ErrorKind::kInvalidJsonParameter, name);
   } else if (list.Empty() || list.Size() > BatchEndpoints::kMaxOrders) {

@@ -8,8 +8,7 @@
 namespace lockstep {
 
 Result<ExchangeInfoParts> SplitExchangeInfo(std::string_view json) {
-  rapidjson::Document document;
-  document.Parse(json.data(), json.size());
+  const rapidjson::Document document = ParseJson(json);
   if (document.HasParseError() || !document.IsObject()) {
     return Error(StatusCode::kCorruption, "exchangeInfo is not a JSON object");
   }

@@ -6,8 +6,6 @@
 #pragma once
 
 #include <rapidjson/document.h>
-#include <rapidjson/stringbuffer.h>
-#include <rapidjson/writer.h>
 
 #include <cstdint>
 #include <string>
@@ -18,13 +16,18 @@
 
 namespace lockstep {
 
-// Parses `text` into `document`. Returns false unless the text is exactly one JSON value. The parser
-// does not recurse, so deep nesting cannot overflow the stack.
-[[nodiscard]] inline bool ParseJson(std::string_view text, rapidjson::Document& document) {
-  // RapidJSON would stop at a NUL and ignore the rest.
-  return !text.contains('\0') &&
-         !document.Parse<rapidjson::kParseIterativeFlag>(text.data(), text.size()).HasParseError();
-}
+// RapidJSON parses, copies and writes values recursively, so this limit protects the stack.
+inline constexpr int kMaxJsonDepth = 64;
+
+enum class JsonNumbers : std::uint8_t { kAsNumbers, kAsStrings };
+
+// The document has a parse error unless `text` is exactly one JSON value within kMaxJsonDepth.
+[[nodiscard]] rapidjson::Document ParseJson(std::string_view text,
+                                            JsonNumbers numbers = JsonNumbers::kAsNumbers);
+// The same, but returns whether the text was valid.
+[[nodiscard]] bool ParseJson(std::string_view text, rapidjson::Document& document);
+
+[[nodiscard]] std::string SerializeJson(const rapidjson::Value& value);
 
 [[nodiscard]] inline std::string_view JsonStringView(const rapidjson::Value& string) {
   return {string.GetString(), string.GetStringLength()};
@@ -45,13 +48,6 @@ namespace lockstep {
                                                      const char* name) {
   const rapidjson::Value* const value = FindJsonMember(object, name);
   return value != nullptr && value->IsString() ? JsonStringView(*value) : std::string_view();
-}
-
-[[nodiscard]] inline std::string SerializeJson(const rapidjson::Value& value) {
-  rapidjson::StringBuffer buffer;
-  rapidjson::Writer<rapidjson::StringBuffer> writer(buffer);
-  value.Accept(writer);
-  return {buffer.GetString(), buffer.GetSize()};
 }
 
 class JsonReader {

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/os/text_encoding.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {
@@ -157,9 +158,7 @@ std::string BitstampReader::ParseLine(std::string_view line, TapeEvent& event, b
       IsOther(prefix.name)) {
     return {};  // skip without parsing: a book snapshot is long and not needed
   }
-  rapidjson::Document document;
-  const std::string_view json = line.substr(brace);
-  document.Parse<rapidjson::kParseNumbersAsStringsFlag>(json.data(), json.size());
+  const rapidjson::Document document = ParseJson(line.substr(brace), JsonNumbers::kAsStrings);
   if (document.HasParseError() || !document.IsObject()) {
     return "'" + PrintableText(line) +
            "' is not a line of bitstamp-l3: it contains no complete JSON object";
