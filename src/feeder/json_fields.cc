@@ -8,7 +8,7 @@
 namespace lockstep {
 
 Status ParseJsonObject(std::string_view text, rapidjson::Document& document) {
-  document = ParseJson(text, JsonNumbers::kAsStrings);
+  document = ParseForeignJson(text);
   return document.HasParseError() || !document.IsObject()
              ? Status(StatusCode::kInvalidArgument,
                       "'" + PrintableText(text) + "' is not a complete JSON object")

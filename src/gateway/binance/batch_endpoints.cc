@@ -72,10 +72,9 @@ class PartReply final : public ApiReply {
 
 using Json = rapidjson::Value;
 
-// Numbers keep their original text.
 rapidjson::Document ReadList(ParameterReader& reader, std::string_view name,
                              std::string_view text) {
-  rapidjson::Document list = ParseJson(text, JsonNumbers::kAsStrings);
+  rapidjson::Document list = ParseForeignJson(text);
   if (list.HasParseError() || !list.IsArray()) {
     reader.Fail(ErrorKind::kInvalidJsonParameter, name);
   } else if (list.Empty() || list.Size() > BatchEndpoints::kMaxOrders) {

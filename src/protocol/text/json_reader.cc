@@ -26,25 +26,30 @@ bool IsNestedTooDeeply(std::string_view json) {
   return false;
 }
 
-}  // namespace
-
-rapidjson::Document ParseJson(std::string_view text, JsonNumbers numbers) {
-  // RapidJSON would stop at a NUL and ignore the rest.
-  if (text.empty() || text.contains('\0') || IsNestedTooDeeply(text)) {
-    text = "";  // a parse error
+// RapidJSON would stop at a NUL and ignore the rest, so such a text becomes an empty one: an error.
+template <unsigned kFlags>
+rapidjson::Document Parse(std::string_view text) {
+  if (text.empty() || text.contains('\0')) {
+    text = "";
   }
   rapidjson::Document document;
-  if (numbers == JsonNumbers::kAsStrings) {
-    document.Parse<rapidjson::kParseNumbersAsStringsFlag>(text.data(), text.size());
-  } else {
-    document.Parse(text.data(), text.size());
-  }
+  document.Parse<kFlags>(text.data(), text.size());
   return document;
+}
+
+}  // namespace
+
+rapidjson::Document ParseJson(std::string_view text) {
+  return Parse<rapidjson::kParseNoFlags>(IsNestedTooDeeply(text) ? "" : text);
 }
 
 bool ParseJson(std::string_view text, rapidjson::Document& document) {
   document = ParseJson(text);
   return !document.HasParseError();
+}
+
+rapidjson::Document ParseForeignJson(std::string_view text) {
+  return Parse < rapidjson::kParseNumbersAsStringsFlag | rapidjson::kParseIterativeFlag > (text);
 }
 
 std::string SerializeJson(const rapidjson::Value& value) {

@@ -19,13 +19,14 @@ namespace lockstep {
 // RapidJSON parses, copies and writes values recursively, so this limit protects the stack.
 inline constexpr int kMaxJsonDepth = 64;
 
-enum class JsonNumbers : std::uint8_t { kAsNumbers, kAsStrings };
-
 // The document has a parse error unless `text` is exactly one JSON value within kMaxJsonDepth.
-[[nodiscard]] rapidjson::Document ParseJson(std::string_view text,
-                                            JsonNumbers numbers = JsonNumbers::kAsNumbers);
+[[nodiscard]] rapidjson::Document ParseJson(std::string_view text);
 // The same, but returns whether the text was valid.
 [[nodiscard]] bool ParseJson(std::string_view text, rapidjson::Document& document);
+
+// For a message from other software, whose unknown members are ignored. Numbers become strings with
+// their original digits. Any depth is accepted, so never copy or serialize the document's values.
+[[nodiscard]] rapidjson::Document ParseForeignJson(std::string_view text);
 
 [[nodiscard]] std::string SerializeJson(const rapidjson::Value& value);
 

@@ -18,7 +18,6 @@ TEST(ParseJson, AcceptsNestingUpToTheLimit) {
   EXPECT_EQ(SerializeJson(ParseJson(deepest)), deepest);
   EXPECT_TRUE(ParseJson(R"({"a":)" + deepest + "}").HasParseError());
   EXPECT_TRUE(ParseJson(NestedArrays(500'000)).HasParseError());
-  EXPECT_TRUE(ParseJson(NestedArrays(500'000), JsonNumbers::kAsStrings).HasParseError());
 }
 
 TEST(ParseJson, CountsNeitherSiblingsNorBracketsInStringsAsNesting) {
@@ -32,11 +31,14 @@ TEST(ParseJson, RejectsAnythingButOneValue) {
   for (const std::string_view text : {std::string_view(), std::string_view("{}{}"),
                                       std::string_view("[1"), std::string_view("{}\0x", 4)}) {
     EXPECT_TRUE(ParseJson(text).HasParseError()) << text;
+    EXPECT_TRUE(ParseForeignJson(text).HasParseError()) << text;
   }
 }
 
-TEST(ParseJson, CanKeepTheDigitsOfNumbers) {
-  EXPECT_EQ(SerializeJson(ParseJson("[0.10]", JsonNumbers::kAsStrings)), R"(["0.10"])");
+TEST(ParseForeignJson, KeepsTheDigitsOfNumbersBesideAMemberOfAnyDepth) {
+  const rapidjson::Document message =
+      ParseForeignJson(R"({"extra":)" + NestedArrays(500'000) + R"(,"price":0.10})");
+  EXPECT_EQ(FindJsonString(message, "price"), "0.10");
 }
 
 }  // namespace

@@ -158,7 +158,7 @@ std::string BitstampReader::ParseLine(std::string_view line, TapeEvent& event, b
       IsOther(prefix.name)) {
     return {};  // skip without parsing: a book snapshot is long and not needed
   }
-  const rapidjson::Document document = ParseJson(line.substr(brace), JsonNumbers::kAsStrings);
+  const rapidjson::Document document = ParseForeignJson(line.substr(brace));
   if (document.HasParseError() || !document.IsObject()) {
     return "'" + PrintableText(line) +
            "' is not a line of bitstamp-l3: it contains no complete JSON object";
