@@ -65,23 +65,25 @@ class RestOrder final : public FundedRequest, public std::enable_shared_from_thi
         done_(std::move(done)) {}
 
   void Attempt(std::function<void(const Shortfalls&)> done) override {
-    calls_.Send(owner_, ClusterCalls::Recipient::kLeader, WithHeader(kMayTransferHeader, "1"),
+    calls_.Send(owner_, ClusterCalls::Recipient::kLeader, request_,
                 [self = shared_from_this(), done = std::move(done)](HttpResult response) {
                   const Shortfalls shortfalls = self->TakeShortfalls(response);
                   if (shortfalls.empty()) {
                     self->Respond(std::move(response));
                   }
                   done(shortfalls);
-                });
+                },
+                {.name = kMayTransferHeader, .value = "1"});
   }
 
   void Fetch(const std::string& source, const FundsFetch& fetch,
              std::function<void(std::int64_t)> done) override {
-    calls_.Send(source, ClusterCalls::Recipient::kLeader, WithHeader(kFetchHeader, ToText(fetch)),
+    calls_.Send(source, ClusterCalls::Recipient::kLeader, request_,
                 [done = std::move(done)](const HttpResult& response) {
                   const rapidjson::Document body = ParseIfItHas(R"("units")", response.body);
                   done(UnitsOf(&body));
-                });
+                },
+                {.name = kFetchHeader, .value = ToText(fetch)});
   }
 
   void Finish() override {
@@ -91,18 +93,6 @@ class RestOrder final : public FundedRequest, public std::enable_shared_from_thi
   }
 
  private:
-  [[nodiscard]] std::shared_ptr<const RelayedRequest> WithHeader(std::string_view name,
-                                                                 std::string value) const {
-    auto request = std::make_shared<RelayedRequest>(RelayedRequest{.method = request_->method,
-                                                                   .target = request_->target,
-                                                                   .headers = {},
-                                                                   .body = request_->body});
-    request->headers.reserve(request_->headers.size() + 1);
-    request->headers = request_->headers;
-    request->headers.emplace_back(name, std::move(value));
-    return request;
-  }
-
   // The response is one error, or a batch's array of results and errors.
   Shortfalls TakeShortfalls(const HttpResult& response) {
     Shortfalls shortfalls;

@@ -52,6 +52,7 @@ struct ClusterCalls::Call {
   std::string cluster;
   Recipient recipient;
   std::shared_ptr<const RelayedRequest> request;
+  ExtraHeader extra;
   Done done;
   std::int64_t until_ns = 0;
   std::string address;      // address of the current attempt, as in the map
@@ -112,11 +113,13 @@ bool ClusterCalls::IsUnknown(const HttpResult& response) {
 }
 
 void ClusterCalls::Send(const std::string& cluster, Recipient recipient,
-                        std::shared_ptr<const RelayedRequest> request, Done done) {
+                        std::shared_ptr<const RelayedRequest> request, Done done,
+                        ExtraHeader extra) {
   auto call = std::make_shared<Call>();
   call->cluster = cluster;
   call->recipient = recipient;
   call->request = std::move(request);
+  call->extra = std::move(extra);
   call->done = std::move(done);
   const auto state = state_();
   const bool is_down = IsSilent(cluster) || (state != nullptr && state->IsDown(cluster));
@@ -155,14 +158,21 @@ void ClusterCalls::Attempt(const std::shared_ptr<Call>& call) {
     return Retry(call);
   }
   const std::chrono::milliseconds remaining((call->until_ns - clock_.MonotonicNs()) / kNsPerMs);
-  client_.Send(
-      {.address = call->address,
-       .method = call->request->method,
-       .target = call->request->target,
-       .headers = call->request->headers,
-       .body = call->request->body,
-       .timeout = std::min(std::max(remaining, kMinAttempt), limits_.attempt)},
-      [this, call](Result<HttpResult> response) { OnResponse(call, std::move(response)); });
+  const RelayedRequest& request = *call->request;
+  attempt_.address = call->address;
+  attempt_.method = request.method;
+  attempt_.target = request.target;
+  attempt_.headers.resize(request.headers.size() + (call->extra.name.empty() ? 0 : 1));
+  std::ranges::copy(request.headers, attempt_.headers.begin());
+  if (!call->extra.name.empty()) {
+    attempt_.headers.back().first = call->extra.name;
+    attempt_.headers.back().second = call->extra.value;
+  }
+  attempt_.body = request.body;
+  attempt_.timeout = std::min(std::max(remaining, kMinAttempt), limits_.attempt);
+  client_.Send(attempt_, [this, call](Result<HttpResult> response) {
+    OnResponse(call, std::move(response));
+  });
 }
 
 void ClusterCalls::OnResponse(const std::shared_ptr<Call>& call, Result<HttpResult> response) {

@@ -17,6 +17,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -55,6 +56,10 @@ class ClusterCalls {
   enum class Recipient : std::uint8_t { kLeader, kAny };
   using State = std::function<std::shared_ptr<const PartitionState>()>;
   using Done = std::function<void(HttpResult)>;
+  struct ExtraHeader {
+    std::string_view name;  // static storage; empty: no header
+    std::string value;
+  };
 
   // `state` returns the newest map, or null if there is none yet.
   ClusterCalls(IoThread& loop, HttpClient& client, const Clock& clock, State state,
@@ -62,7 +67,7 @@ class ClusterCalls {
 
   // Calls `done` once, on the loop, after this function has returned.
   void Send(const std::string& cluster, Recipient recipient,
-            std::shared_ptr<const RelayedRequest> request, Done done);
+            std::shared_ptr<const RelayedRequest> request, Done done, ExtraHeader extra = {});
 
   // Whether the last request got no response from any node. This is the only health signal while no
   // Coordinator is available.
@@ -94,6 +99,7 @@ class ClusterCalls {
   std::map<std::string, std::string> leaders_;  // by cluster: the last node to respond as leader
   std::set<std::string> silent_;                // cluster names
   std::size_t rotation_ = 0;
+  HttpCall attempt_;  // reused, so that its strings need no allocation
 };
 
 }  // namespace lockstep

@@ -34,9 +34,10 @@ class HttpClient::Impl {
     loop_.Every(kSweepInterval, [this] { Sweep(); });
   }
 
-  void Send(HttpCall call, Done done) {
+  void Send(const HttpCall& call, Done done) {
     ++in_flight_;
     auto request = std::make_unique<PendingRequest>();
+    request->address = call.address;
     request->deadline_ns = clock_.MonotonicNs() + call.timeout.count() * kNsPerMs;
     request->is_head = call.method == HttpMethod::kHead;
     request->done = std::move(done);
@@ -44,14 +45,12 @@ class HttpClient::Impl {
     if (pool == pools_.end()) {
       const auto server = ParseAddress(call.address);
       if (!server) {
-        request->address = std::move(call.address);
         return Fail(std::move(request), server.error());
       }
       pool =
           pools_.emplace(call.address, Pool{.server = *server, .authority = server->HostAndPort()})
               .first;
     }
-    request->address = std::move(call.address);
     auto text =
         HttpRequestText(call.method, pool->second.authority, call.target, call.headers, call.body);
     if (!text) {
@@ -245,7 +244,7 @@ HttpClient::HttpClient(IoThread& loop) : impl_(std::make_unique<Impl>(loop)) {}
 
 HttpClient::~HttpClient() = default;
 
-void HttpClient::Send(HttpCall call, Done done) { impl_->Send(std::move(call), std::move(done)); }
+void HttpClient::Send(const HttpCall& call, Done done) { impl_->Send(call, std::move(done)); }
 std::size_t HttpClient::in_flight() const { return impl_->in_flight(); }
 
 }  // namespace lockstep

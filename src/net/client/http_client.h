@@ -57,7 +57,7 @@ class HttpClient {
   HttpClient& operator=(const HttpClient&) = delete;
 
   // Calls `done` once, never before Send has returned.
-  void Send(HttpCall call, Done done);
+  void Send(const HttpCall& call, Done done);
 
   // Threads: any.
   [[nodiscard]] std::size_t in_flight() const;

@@ -29,7 +29,9 @@ class Responder final : public HttpResponder {
   explicit Responder(std::weak_ptr<HttpConnection> connection, IoThread* owner_loop = nullptr)
       : connection_(std::move(connection)), owner_loop_(owner_loop) {}
   ~Responder() override {
-    Send(MakeErrorReply(500, kCodeUnknown, "The handler sent no response."));
+    if (!connection_.expired()) {
+      Send(MakeErrorReply(500, kCodeUnknown, "The handler sent no response."));
+    }
   }
   Responder(const Responder&) = delete;
   Responder& operator=(const Responder&) = delete;
