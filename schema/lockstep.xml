@@ -280,6 +280,7 @@
       <validValue name="TOO_MANY_SESSIONS">90</validValue>
       <validValue name="SESSION_NEEDS_RESET">91</validValue>
       <validValue name="SESSION_OUT_OF_STEP">92</validValue>
+      <validValue name="CANCEL_RESTRICTED">93</validValue>
     </enum>
     <enum name="HoldingSide" encodingType="uint8" description="Position side. BOTH: one-way mode, with one position per contract. LONG and SHORT: hedge mode, with one position on each side">
       <validValue name="BOTH">0</validValue>
@@ -500,7 +501,7 @@
     <field name="header" id="1" type="CommandHeader"/>
     <field name="orderId" id="2" type="uint64"/>
     <field name="symbol" id="3" type="uint32"/>
-    <field name="reserved" id="4" type="uint32"/>
+    <field name="reserved" id="4" type="uint32" description="Since rules 8, 1 cancels only an order whose status is NEW, and 2 only one that is PARTIALLY_FILLED"/>
     <data name="origClientOrderId" id="5" type="varString"/>
     <data name="clientOrderId" id="6" type="varString"/>
   </sbe:message>
@@ -550,7 +551,7 @@
     <field name="timeInForce" id="9" type="TimeInForce"/>
     <field name="selfTradePrevention" id="10" type="SelfTradePrevention"/>
     <field name="mode" id="11" type="CancelReplaceMode"/>
-    <field name="reserved8" id="12" type="uint8"/>
+    <field name="reserved8" id="12" type="uint8" description="Restricts the cancel, as CancelOrder's reserved does"/>
     <field name="reserved16" id="13" type="uint16"/>
     <field name="reserved32" id="14" type="uint32"/>
     <data name="cancelClientOrderId" id="15" type="varString"/>

@@ -7,8 +7,7 @@
 
 namespace lockstep {
 
-inline constexpr sbe::RejectReason::Value kLastRejectReason =
-    sbe::RejectReason::SESSION_OUT_OF_STEP;
+inline constexpr sbe::RejectReason::Value kLastRejectReason = sbe::RejectReason::CANCEL_RESTRICTED;
 inline constexpr sbe::EndReason::Value kLastEndReason = sbe::EndReason::MIGRATION;
 
 // Whether a command rejected for this reason definitely had no effect. A request that is too old to

@@ -61,6 +61,8 @@ inline constexpr std::uint32_t kRulesOfMarketStops = 8;
 inline constexpr std::uint32_t kRulesOfLabels = 8;  // spot orders keep their StrategyLabels
 // A replacement cannot give an iceberg more than kMaxParts slices.
 inline constexpr std::uint32_t kRulesOfReplacedIcebergs = 8;
+// A cancel can name the status that its order must have.
+inline constexpr std::uint32_t kRulesOfCancelRestrictions = 8;
 
 // Order lists and CancelReplace report a shortfall to an edge, as NewOrder does.
 inline constexpr std::uint32_t kRulesOfFundedLists = 8;

@@ -3,7 +3,9 @@
 
 #include <string>
 
+#include "protocol/rules.h"
 #include "testing/binance_api/gateway_fixture.h"
+#include "testing/support/commands.h"
 
 namespace lockstep {
 namespace {
@@ -108,6 +110,41 @@ TEST_F(BinanceCancelReplace, CancelRestrictionsFailTheCancel) {
   EXPECT_EQ(allow.status, 409U);
   EXPECT_TRUE(IsOpen(1));
   EXPECT_TRUE(IsOpen(3));
+}
+
+TEST_F(BinanceCancelReplace, CancelRestrictionsSeeAFillThatIsStillInFlight) {
+  fixture_.Apply(
+      testing::Bytes(testing::ActivateRules{.rules = kNewestRules, .known_by_all = kNewestRules}));
+  fixture_.Run();
+  const auto start = [this](HttpMethod method, std::string_view path, const std::string& query,
+                            const TestKey& key) {
+    auto response = fixture_.Start(method, path, fixture_.Sign(query, key), {}, key.api_key);
+    fixture_.Run();
+    return response;
+  };
+  const std::string only_new = "&cancelRestrictions=ONLY_NEW";
+  fixture_.HoldCommands(true);
+  const auto fill =
+      start(kPost, "/api/v3/order", LimitParameters("SELL", "0.5", "80"), fixture_.maker);
+  const auto cancel =
+      start(kDelete, "/api/v3/order", "symbol=BTCUSDT&orderId=1" + only_new, fixture_.taker);
+  const auto stop =
+      start(kPost, kPath, Request("1", "STOP_ON_FAILURE", kGood + only_new), fixture_.taker);
+  const auto allow =
+      start(kPost, kPath, Request("1", "ALLOW_FAILURE", kGood + only_new), fixture_.taker);
+  fixture_.HoldCommands(false);
+  fixture_.RunUntilResponse(*allow);
+
+  constexpr std::string_view kRestricted =
+      R"({"code":-2011,"msg":"Order was not canceled due to cancel restrictions."})";
+  EXPECT_TRUE(fill->body.contains(R"("status":"FILLED")")) << fill->body;
+  EXPECT_EQ(cancel->body, kRestricted);
+  EXPECT_TRUE(stop->body.contains(kRestricted) && stop->body.contains("NOT_ATTEMPTED"))
+      << stop->body;
+  EXPECT_EQ(allow->status, 409U);
+  EXPECT_TRUE(allow->body.contains(kRestricted)) << allow->body;
+  EXPECT_TRUE(IsOpen(1));
+  EXPECT_TRUE(IsOpen(4));
 }
 
 TEST(BinanceCancelReplaceLimits, CancelOnlyModeCancelsOverTheOrderLimit) {

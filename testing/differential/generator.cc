@@ -142,13 +142,16 @@ Message Generator::AnyCommand(const model::ModelEngine& model) {
   const bool by_client_id = !by_id || random_.Chance(30);
   const std::uint64_t order_id = by_id ? target.order_id : 0;
   const std::string orig = by_client_id ? target.client_order_id : "";
+  // Two of the values restrict a cancel; the others must not.
+  const auto only_in_status = static_cast<std::uint8_t>(dice % 10);
   if (dice < 590) {
     return Bytes(CancelOrder{.account = target.account,
                              .symbol = target.symbol,
                              .order_id = order_id,
                              .orig_client_order_id = orig,
                              .client_order_id = RandomClientId(),
-                             .origin = RandomOrigin()});
+                             .origin = RandomOrigin(),
+                             .only_in_status = only_in_status});
   }
   if (dice < 595) {
     return Bytes(CancelAllAfter{
@@ -201,6 +204,7 @@ Message Generator::AnyCommand(const model::ModelEngine& model) {
     }
     command.cancel_order_id = order_id;
     command.cancel_client_order_id = orig;
+    command.only_in_status = only_in_status;
     command.mode = static_cast<std::uint8_t>(random_.Chance(95) ? random_.Between(0, 1)
                                                                 : random_.Between(2, 255));
     return Bytes(command);

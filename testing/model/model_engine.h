@@ -275,7 +275,7 @@ class ModelEngine {
     Reason reason = sbe::RejectReason::NONE;
   };
   [[nodiscard]] Named LookUp(Symbol& symbol, std::uint64_t order_id,
-                             const std::string& client_order_id);
+                             const std::string& client_order_id, std::uint32_t only_in_status = 0);
   // The first checks of all commands on an existing order.
   [[nodiscard]] Reason CheckAccountAndSymbol(bool allow_disabled);
   void NewOrder(std::span<const std::byte> command);

@@ -60,7 +60,8 @@ void ModelEngine::NewOrder(std::span<const std::byte> command) {
 }
 
 ModelEngine::Named ModelEngine::LookUp(Symbol& symbol, std::uint64_t order_id,
-                                       const std::string& client_order_id) {
+                                       const std::string& client_order_id,
+                                       std::uint32_t only_in_status) {
   const auto by_id = symbol.orders.find(order_id);
   const Order* first = by_id != symbol.orders.end() && by_id->second.account == context_.account
                            ? &by_id->second
@@ -72,7 +73,12 @@ ModelEngine::Named ModelEngine::LookUp(Symbol& symbol, std::uint64_t order_id,
   if (order_id != 0 && !client_order_id.empty() && first != second) {
     return {nullptr, ORDER_ID_MISMATCH};
   }
-  return {&symbol.orders.at((first != nullptr ? first : second)->id), kPass};
+  Order& order = symbol.orders.at((first != nullptr ? first : second)->id);
+  if (rules_ >= 8 && (only_in_status == 1 || only_in_status == 2) &&
+      order.OpenStatus() != only_in_status) {
+    return {nullptr, CANCEL_RESTRICTED};
+  }
+  return {&order, kPass};
 }
 
 Reason ModelEngine::CheckAccountAndSymbol(bool allow_disabled) {
@@ -132,7 +138,7 @@ void ModelEngine::CancelOrder(std::span<const std::byte> command) {
     return Reject(INVALID_CLIENT_ORDER_ID);
   }
   Symbol& symbol = *FindSymbol(codec.symbol());
-  const Named named = LookUp(symbol, codec.orderId(), named_client_id);
+  const Named named = LookUp(symbol, codec.orderId(), named_client_id, codec.reserved());
   if (named.order == nullptr) {
     return Reject(named.reason);
   }
@@ -507,7 +513,7 @@ void ModelEngine::CancelReplace(std::span<const std::byte> command) {
     return Reject(reason);
   }
   Symbol& symbol = *FindSymbol(request.symbol);
-  const Named named = LookUp(symbol, codec.cancelOrderId(), named_client_id);
+  const Named named = LookUp(symbol, codec.cancelOrderId(), named_client_id, codec.reserved8());
   if (named.order != nullptr) {
     const Reason reason = CheckStep22(symbol, request, named.order->id);
     if (reason != kPass) {

@@ -198,9 +198,9 @@ Pairs Allowed() {
     }
     table[command + "no type"] = {INVALID_ORDER_TYPE};
   }
-  table[TemplateKey<sbe::CancelOrder>()] = {UNKNOWN_ACCOUNT,         UNKNOWN_SYMBOL,
-                                            MARKET_CLOSED,           UNKNOWN_ORDER,
-                                            INVALID_CLIENT_ORDER_ID, ORDER_ID_MISMATCH};
+  table[TemplateKey<sbe::CancelOrder>()] = {
+      UNKNOWN_ACCOUNT,         UNKNOWN_SYMBOL,    MARKET_CLOSED,    UNKNOWN_ORDER,
+      INVALID_CLIENT_ORDER_ID, ORDER_ID_MISMATCH, CANCEL_RESTRICTED};
   const auto add_to = [&table](const std::string& key, const std::vector<Reason>& more) {
     table[key].insert(table[key].end(), more.begin(), more.end());
   };
@@ -213,7 +213,7 @@ Pairs Allowed() {
   add_to("new limit_maker", {INVALID_PEG});
   add_to("new market by quantity", {INVALID_PEG});
   add_to("new stop", {INVALID_PEG});
-  add_to("cancel_replace limit", {POSITION_TOO_LARGE});
+  add_to("cancel_replace limit", {POSITION_TOO_LARGE, CANCEL_RESTRICTED});
   add_to("cancel_replace stop", {UNKNOWN_ORDER, TOO_MANY_TRIGGER_ORDERS});
   table[TemplateKey<sbe::CancelAll>()] = {UNKNOWN_ACCOUNT, UNKNOWN_SYMBOL, MARKET_CLOSED,
                                           INVALID_SIDE};

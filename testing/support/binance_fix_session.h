@@ -19,6 +19,7 @@
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/NewOrder.h"
+#include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "protocol/entry.h"
 #include "protocol/frame.h"
@@ -91,6 +92,21 @@ struct BinanceSessionRig final : Transport {
     event.own = commands.Read(respond, 1) == 1;
     event.framed = frame;
     session->OnPrivateEvent(event);
+  }
+
+  // Answers the status query of the request that waits.
+  void AnswerQuery(sbe::OrderStatus::Value status) {
+    std::array<std::byte, 512> frame{};
+    auto report =
+        Encode<sbe::ExecutionReport>(&frame[kFrameHeaderBytes], frame.size() - kFrameHeaderBytes);
+    report.orderStatus(status).reply().requestIdLow(next_number);
+    PrivateEvent event{};
+    event.is_query_response = true;
+    event.framed = frame;
+    for (const auto id : {sbe::ExecutionReport::sbeTemplateId(), sbe::QueryEnd::sbeTemplateId()}) {
+      event.template_id = id;  // both begin with the same headers
+      session->OnPrivateEvent(event);
+    }
   }
 
   SimulatedClock clock{0};

@@ -141,7 +141,7 @@ Command Bytes(const NewOrder& command) {
 Command Bytes(const CancelOrder& command) {
   Buffer buffer{};
   auto codec = Begin<sbe::CancelOrder>(buffer, command.account, command.origin);
-  codec.orderId(command.order_id).symbol(command.symbol);
+  codec.orderId(command.order_id).symbol(command.symbol).reserved(command.only_in_status);
   codec.putOrigClientOrderId(std::string_view(command.orig_client_order_id))
       .putClientOrderId(std::string_view(command.client_order_id));
   return Finish(buffer, codec);
@@ -190,6 +190,7 @@ Command Bytes(const CancelReplace& command) {
   auto codec = Begin<sbe::CancelReplace>(buffer, command.order.account, command.order.origin);
   PutOrder(codec, command.order);
   codec.cancelOrderId(command.cancel_order_id).mode(Raw<sbe::CancelReplaceMode>(command.mode));
+  codec.reserved8(command.only_in_status);
   codec.putCancelClientOrderId(std::string_view(command.cancel_client_order_id))
       .putClientOrderId(std::string_view(command.order.client_order_id));
   PutAttributes(codec, command.order);

@@ -78,6 +78,7 @@ struct CancelOrder {
   std::string orig_client_order_id{};
   std::string client_order_id{};
   Origin origin{};
+  std::uint8_t only_in_status = 0;
 };
 
 struct CancelAll {
@@ -124,6 +125,7 @@ struct CancelReplace {
   std::uint64_t cancel_order_id = 0;
   std::string cancel_client_order_id{};
   std::uint8_t mode = 0;
+  std::uint8_t only_in_status = 0;
 };
 
 // An order of type 0 is omitted.

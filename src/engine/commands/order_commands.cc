@@ -18,6 +18,17 @@ namespace {
 // Limits the work of countdowns in one entry, so that other commands are served in between.
 constexpr std::uint64_t kMaxCancelsPerEntry = 1'000;
 
+// Fails the lookup unless the order has the status that the cancel asks for. The field was once
+// unused, so any other value is ignored: an older client may not have cleared it.
+OrderLookup ApplyRestriction(const EngineState& state, OrderLookup named, std::uint32_t status) {
+  const bool is_restricted = status == OrderStatus::NEW || status == OrderStatus::PARTIALLY_FILLED;
+  if (is_restricted && named.slot != kNoOrder && state.rules() >= kRulesOfCancelRestrictions &&
+      CurrentStatus(state.orders[named.slot]) != status) [[unlikely]] {
+    return {kNoOrder, RejectReason::CANCEL_RESTRICTED};
+  }
+  return named;
+}
+
 }  // namespace
 
 RejectReason OrderCommands::FindParties(std::uint32_t symbol_id, std::uint64_t order_id,
@@ -167,7 +178,8 @@ RejectReason OrderCommands::CancelOrder(std::span<const std::byte> command) {
   if (reason == RejectReason::NONE && CurrentSymbol().IsClosed()) {
     reason = RejectReason::MARKET_CLOSED;
   }
-  const OrderLookup named = FindOrderToChange(reason, order_id, original_id, client_id);
+  const OrderLookup named = ApplyRestriction(
+      state_, FindOrderToChange(reason, order_id, original_id, client_id), codec.reserved());
   if (named.reason != RejectReason::NONE) {
     return reporter_.RejectOrder(named.reason, client_id);
   }
@@ -329,7 +341,8 @@ RejectReason OrderCommands::CancelReplace(std::span<const std::byte> command) {
     return reporter_.RejectOrder(reason, request.client_id);
   }
 
-  const OrderLookup named = FindNamedOrder(cancel_id, cancel_client_id);
+  const OrderLookup named =
+      ApplyRestriction(state_, FindNamedOrder(cancel_id, cancel_client_id), codec.reserved8());
   if (named.slot != 0) {
     reason = CheckLimitsAfterCancel(state_, named.slot, request);
     if (reason != RejectReason::NONE) {

@@ -285,6 +285,9 @@ ApiError MakeError(sbe::RejectReason::Value reason, RejectedAction action) {
           "Unknown order sent.");
     case Reason::ORDER_ID_MISMATCH:
       return MakeError(ErrorKind::kClientOrderIdMismatch);
+    case Reason::CANCEL_RESTRICTED:
+      return MakeError(ErrorKind::kCancelRejected,
+                       "Order was not canceled due to cancel restrictions.");
     case Reason::AMEND_NOT_A_REDUCTION:
       return MakeError(ErrorKind::kAmendRejected,
                        "Order amend (quantity increase) is not supported.");

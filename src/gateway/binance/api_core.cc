@@ -21,7 +21,7 @@ bool IsCredentialError(ErrorKind kind) {
          kind == ErrorKind::kInvalidSignature || kind == ErrorKind::kRejectedToken;
 }
 
-// A cancel with restrictions reads the order's status first, so it needs the lease like a query.
+// Under older rules a restricted cancel reads the order's status first, so it needs the lease.
 LeaderRouter::Need RoutingNeed(const Endpoint& endpoint, const Parameters& parameters) {
   return IsCommand(endpoint.security) && !parameters.Has("cancelRestrictions")
              ? LeaderRouter::Need::kCommands

@@ -39,6 +39,7 @@ CommandBytes CommandBytes::Cancel(const CancelRequest& request, const RequestId&
   CommandBytes command;
   auto codec = command.Begin<sbe::CancelOrder>(id);
   codec.orderId(request.order.order_id.value()).symbol(request.symbol->id.value());
+  codec.reserved(request.only_in_status);
   codec.putOrigClientOrderId(request.order.client_order_id);
   codec.putClientOrderId(request.client_order_id);
   command.End(codec);
@@ -96,7 +97,7 @@ CommandBytes CommandBytes::CancelReplace(const CancelReplaceRequest& request, co
   codec.price(place.price).quantity(place.quantity).quoteQuantity(place.quote_quantity);
   codec.symbol(place.symbol->id.value()).side(place.side).orderType(place.type);
   codec.timeInForce(place.time_in_force).selfTradePrevention(place.self_trade_prevention);
-  codec.mode(request.mode);
+  codec.mode(request.mode).reserved8(request.cancel.only_in_status);
   codec.putCancelClientOrderId(request.cancel.order.client_order_id);
   codec.putClientOrderId(place.client_order_id);
   AppendAttributes(place.attributes, codec);

@@ -44,7 +44,7 @@ struct CancelRequest {
   const SymbolInfo* symbol = nullptr;
   OrderIds order;
   std::string client_order_id;  // the cancel's own id
-                                // The status that the order must have to be cancelled; NONE: any.
+  // The status that the order must have to be cancelled; NONE: any.
   sbe::OrderStatus::Value only_in_status = sbe::OrderStatus::NONE;
 };
 

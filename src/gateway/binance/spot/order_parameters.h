@@ -13,9 +13,6 @@
 
 namespace lockstep {
 
-inline constexpr std::string_view kCancelRestrictedText =
-    "Order was not canceled due to cancel restrictions.";
-
 enum class ListKind : std::uint8_t {
   kOldOco,  // the deprecated endpoint order/oco
   kOco,

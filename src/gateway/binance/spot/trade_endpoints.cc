@@ -16,7 +16,7 @@ namespace lockstep {
 namespace {
 
 ApiResponse NotAllowed() {
-  return ErrorResponse(MakeError(ErrorKind::kCancelRejected, kCancelRestrictedText));
+  return ErrorResponse(MakeError(sbe::RejectReason::CANCEL_RESTRICTED, RejectedAction::kCancel));
 }
 
 }  // namespace
@@ -56,7 +56,8 @@ void TradeEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
 
 void TradeEndpoints::CheckRestrictions(const ApiCall& call, const CancelRequest& request,
                                        std::function<void(bool)> then) {
-  if (request.only_in_status == sbe::OrderStatus::NONE) {
+  if (request.only_in_status == sbe::OrderStatus::NONE ||
+      state_.reference.rules() >= kRulesOfCancelRestrictions) {
     then(true);
     return;
   }

@@ -20,8 +20,8 @@ class TradeEndpoints : public EndpointGroup {
   void CancelReplace(const ApiCall& call, ParameterReader& reader);
 
  private:
-  // If the cancel has restrictions, queries the order's status first. Then calls `then` with
-  // whether the order may be cancelled.
+  // Calls `then` with whether to submit the cancel. Before kRulesOfCancelRestrictions the engine
+  // ignores restrictions, so this queries the order's status first.
   void CheckRestrictions(const ApiCall& call, const CancelRequest& request,
                          std::function<void(bool)> then);
   void SubmitCancelReplace(const ApiCall& call, const CancelReplaceRequest& request);

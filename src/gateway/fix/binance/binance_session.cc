@@ -15,7 +15,6 @@
 #include "gateway/api/api_error.h"
 #include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/order_request.h"
-#include "gateway/binance/spot/order_parameters.h"
 #include "gateway/commands_in_flight.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/event_headers.h"
@@ -50,7 +49,7 @@ struct PendingRequest : WrittenCommand {
   RequestEcho echo;
 };
 
-// The engine's cancel has no restrictions, so a query checks the order's status first, as for REST.
+// Before kRulesOfCancelRestrictions, a query checks the order's status first, as for REST.
 struct StatusQuery {
   std::uint64_t message_number = 0;  // MsgSeqNum of the request that waits; 0: none
   std::uint64_t read_index = 0;      // see base/leadership.h
@@ -165,8 +164,9 @@ Intake OrderSession::OnRequest(const Message& message) {
   }
   auto command = translator_.Translate(message, next_id_);
   if (command) {
-    return message.Has(tag::kCancelRestrictions) ? SubmitRestricted(message, *command)
-                                                 : Submit(message, *command);
+    const bool needs_status = message.Has(tag::kCancelRestrictions) &&
+                              services().reference.rules() < kRulesOfCancelRestrictions;
+    return needs_status ? SubmitRestricted(message, *command) : Submit(message, *command);
   }
   if (const auto rejection = AsRejection(command.error())) {
     Reject(message, *rejection);
@@ -228,9 +228,10 @@ Intake OrderSession::SubmitRestricted(const Message& message, CommandBytes& comm
   if (status == translator_.last().cancel.only_in_status) {
     return Submit(message, command);
   }
-  const ApiError error = status == sbe::OrderStatus::NONE
-                             ? MakeError(sbe::RejectReason::UNKNOWN_ORDER, RejectedAction::kCancel)
-                             : MakeError(ErrorKind::kCancelRejected, kCancelRestrictedText);
+  const ApiError error =
+      MakeError(status == sbe::OrderStatus::NONE ? sbe::RejectReason::UNKNOWN_ORDER
+                                                 : sbe::RejectReason::CANCEL_RESTRICTED,
+                RejectedAction::kCancel);
   PendingRequest request;
   Describe(message, request);
   if (request.allows_failure) {
@@ -360,7 +361,8 @@ void OrderSession::OnListReport(std::span<const std::byte> event, PendingRequest
 
 void OrderSession::OnReject(sbe::RejectReason::Value reason, PendingRequest& request) {
   if (request.owes_cancel && (reason == sbe::RejectReason::UNKNOWN_ORDER ||
-                              reason == sbe::RejectReason::ORDER_ID_MISMATCH)) {
+                              reason == sbe::RejectReason::ORDER_ID_MISMATCH ||
+                              reason == sbe::RejectReason::CANCEL_RESTRICTED)) {
     RefuseCancel(request, MakeError(reason, RejectedAction::kCancel));
   } else {
     Refuse(request, MakeError(reason, ActionOf(request.echo.type())));

@@ -106,6 +106,20 @@ TEST_F(BinanceSessionTest, ARestrictedCancelReadsTheStatusAfterTheBatchesThatPre
   EXPECT_EQ(rig.counters.queries_accepted.load(), 1U);
 }
 
+TEST_F(BinanceSessionTest, UnderOlderRulesTheQueriedStatusDecidesARestrictedCancel) {
+  const auto cancel_in = [&](sbe::OrderStatus::Value status) {
+    EXPECT_EQ(rig.Request(MsgType::kOrderCancelRequest, "a", true), Intake::kNotNow);
+    rig.AnswerQuery(status);
+    EXPECT_EQ(rig.Request(MsgType::kOrderCancelRequest, "a", true), Intake::kTaken);
+  };
+  cancel_in(sbe::OrderStatus::PARTIALLY_FILLED);
+  EXPECT_EQ(Sent(), "9a-2011 ");
+  EXPECT_TRUE(rig.commands.Empty());
+  cancel_in(sbe::OrderStatus::NEW);
+  EXPECT_EQ(Sent(), "");
+  EXPECT_FALSE(rig.commands.Empty());
+}
+
 TEST_F(BinanceSessionTest, ReportsOnlySpotOrders) {
   rig.Report("spot", 1);
   rig.Report("contract", 2);

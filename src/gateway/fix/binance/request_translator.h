@@ -29,7 +29,7 @@ class RequestTranslator {
   RequestTranslator(const ReferenceData& reference, const PartitionView* partition)
       : reference_(reference), partition_(partition) {}
 
-  // Requires a trading request that has passed Validate. The caller enforces CancelRestrictions.
+  // Requires a trading request that has passed Validate.
   [[nodiscard]] ApiResult<CommandBytes> Translate(const Message& message, const RequestId& id);
 
   // The last translated request: `place` of a D, `cancel` of an F, or all of an XCN.
