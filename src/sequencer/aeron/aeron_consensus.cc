@@ -115,8 +115,7 @@ std::size_t AeronConsensus::RunModule() {
   pacer_.OnDutyCycle(block_, now_ns - turn.uncounted_ns);
   snapshots_.MeasurePause(block_.ready != 0 && block_.module_state == kAeronStateSnapshot, now_ns);
   SnapshotIfDue();
-  threads_.SetHeartbeatDue(now_ns - block_.heartbeat_age_ns +
-                           options_.timeouts.heartbeat_interval_ns +
+  threads_.SetHeartbeatDue(now_ns - block_.heartbeat_age_ns + pacer_.LeaderIntervalNs() +
                            (block_.role == kAeronLeaderRole ? 0 : kHeartbeatJitterNs));
   // Heartbeats and uncommitted entries do not concern the service.
   if (block_.commit_position != before.commit_position || block_.ready != before.ready ||

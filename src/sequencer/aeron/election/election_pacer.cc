@@ -32,6 +32,14 @@ void ElectionPacer::OnExit(std::int32_t member, std::int64_t now_ns) {
   }
 }
 
+// A follower's threshold is lower, so that it expects the long interval whenever its leader uses it.
+// With the defaults, that interval leaves one heartbeat between two ticks instead of three.
+std::int64_t ElectionPacer::LeaderIntervalNs() const {
+  const std::int64_t usual_ns = timeouts_.heartbeat_interval_ns;
+  const std::int64_t long_gap_ns = last_.role == kAeronLeaderRole ? 2 * usual_ns : usual_ns;
+  return commit_gap_ns_ >= long_gap_ns ? usual_ns * 7 / 4 : usual_ns;
+}
+
 void ElectionPacer::SetHeartbeats(AeronTurn& turn) const {
   turn.heartbeat_timeout_ns = timeouts_.heartbeat_timeout_ns * backoff_;
   turn.heartbeat_interval_ns = timeouts_.heartbeat_interval_ns;
@@ -40,8 +48,11 @@ void ElectionPacer::SetHeartbeats(AeronTurn& turn) const {
       0);
   if (last_.role == kAeronLeaderRole) {
     turn.heartbeat_timeout_ns += longer_by_ns;
-  } else if (last_.election == kAeronElectionClosed &&
-             last_.commit_position == last_.log_position) {
+    turn.heartbeat_interval_ns = LeaderIntervalNs();
+    return;
+  }
+  turn.heartbeat_timeout_ns += LeaderIntervalNs() - timeouts_.heartbeat_interval_ns;
+  if (last_.election == kAeronElectionClosed && last_.commit_position == last_.log_position) {
     turn.heartbeat_interval_ns += longer_by_ns;
   }
 }
@@ -59,7 +70,7 @@ void ElectionPacer::Prepare(AeronTurn& turn, std::int64_t now_ns) {
   turn.exited_leader = exited_leader_;
   if (exited_leader_ >= 0) {
     turn.heartbeat_timeout_ns =
-        std::min(turn.heartbeat_timeout_ns, kMissedHeartbeats * timeouts_.heartbeat_interval_ns);
+        std::min(turn.heartbeat_timeout_ns, kMissedHeartbeats * LeaderIntervalNs());
   }
   const std::int64_t patience_ns = std::max(kLeaderPatienceNs, turn.step_timeout_ns * 3 / 2);
   const bool gives_up = waits_since_ns_ != kNotWaiting && now_ns - waits_since_ns_ >= patience_ns;
@@ -87,6 +98,13 @@ void ElectionPacer::Yield(std::int64_t now_ns) {
 void ElectionPacer::OnDutyCycle(const AeronBlock& block, std::int64_t now_ns) {
   WatchLeader(block, now_ns);
   AdjustBackoff(block, now_ns);
+  if (block.election != kAeronElectionClosed) {
+    commit_gap_ns_ = 0;
+    committed_ns_.reset();
+  } else if (block.commit_position != last_.commit_position) {
+    commit_gap_ns_ = now_ns - committed_ns_.value_or(now_ns);
+    committed_ns_ = now_ns;
+  }
   last_ = block;
 }
 

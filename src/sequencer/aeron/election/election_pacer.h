@@ -9,12 +9,15 @@
 //   heartbeats are still required, so that a wrong report cannot end a healthy term.
 // - A follower whose whole log is committed sends fewer heartbeats, because they would be half of an
 //   idle leader's wake-ups. A leader waits that much longer for its followers.
+// - A leader whose commits are far apart sends fewer heartbeats too, and its followers wait that much
+//   longer. Each side judges by the gap between the last two commits.
 //
 // Threads: the sequencer thread.
 // Times are monotonic, and advance only while the node is listening (listening_clock.h).
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "sequencer/aeron/jvm/aeron_natives.h"
 #include "sequencer/aeron/jvm/aeron_options.h"
@@ -45,6 +48,8 @@ class ElectionPacer {
   void Prepare(AeronTurn& turn, std::int64_t now_ns);
   // Call this after each duty cycle.
   void OnDutyCycle(const AeronBlock& block, std::int64_t now_ns);
+  // How often this leader sends heartbeats, or the longest interval that this follower expects.
+  [[nodiscard]] std::int64_t LeaderIntervalNs() const;
   // Whether the module must skip this duty cycle.
   [[nodiscard]] bool Yields(std::int64_t now_ns) const {
     return last_.election == kAeronElectionCanvass && now_ns < yields_until_ns_;
@@ -63,6 +68,8 @@ class ElectionPacer {
   AeronBlock last_;
   bool is_slow_start_ = false;
   std::int64_t round_trip_ns_ = 0;
+  std::optional<std::int64_t> committed_ns_;   // the last commit of this term
+  std::int64_t commit_gap_ns_ = 0;             // 0 until its second commit
   std::int64_t waits_since_ns_ = kNotWaiting;  // as a leader
   std::int64_t yields_until_ns_ = 0;
   bool has_won_in_vain_ = false;  // since the last complete election

@@ -129,6 +129,29 @@ TEST_F(ElectionPacerTest, OnlyAFollowerWithNothingToCommitSendsFewerHeartbeats) 
             usual.heartbeat_interval_ns);
 }
 
+TEST_F(ElectionPacerTest, ALeaderSendsFewerHeartbeatsWhileItsCommitsAreFarApart) {
+  CycleAfter(0, Leading(32, 32));
+  EXPECT_EQ(CycleAfter(29 * kNsPerMs, Leading(64, 64)).heartbeat_interval_ns, 15 * kNsPerMs);
+  EXPECT_EQ(CycleAfter(50 * kNsPerMs, Leading(96, 96)).heartbeat_interval_ns, 26'250'000);
+  EXPECT_EQ(CycleAfter(kNsPerMs, Leading(128, 128)).heartbeat_interval_ns, 15 * kNsPerMs);
+  CycleAfter(50 * kNsPerMs, Leading(160, 160));
+  EXPECT_EQ(CycleAfter(0, kWinnerWaits).heartbeat_interval_ns, 15 * kNsPerMs);
+}
+
+TEST_F(ElectionPacerTest, AFollowerWaitsLongerWheneverItsLeaderMayBeIdle) {
+  AeronBlock follows{.election = kAeronElectionClosed, .leader = 1};
+  const auto timeout_after_commit = [&](std::int64_t gap_ms) {
+    follows.commit_position += 32;
+    return CycleAfter(gap_ms * kNsPerMs, follows).heartbeat_timeout_ns;
+  };
+  timeout_after_commit(0);
+  EXPECT_EQ(timeout_after_commit(14), 150 * kNsPerMs);
+  EXPECT_EQ(timeout_after_commit(15), 161'250'000);
+  pacer_.OnExit(1, now_ns_);
+  EXPECT_EQ(timeout_after_commit(50), 52'500'000) << "two of the long intervals";
+  EXPECT_EQ(timeout_after_commit(1), 30 * kNsPerMs);
+}
+
 TEST_F(ElectionPacerTest, ABallotOutlastsTheRoundTrip) {
   pacer_.SetRoundTrip(2 * kNsPerMs);
   EXPECT_EQ(CycleAfter(0, {.election = kAeronElectionCanvass}).election_timeout_ns, 40 * kNsPerMs);
