@@ -21,7 +21,7 @@ bool IsCredentialError(ErrorKind kind) {
          kind == ErrorKind::kInvalidSignature || kind == ErrorKind::kRejectedToken;
 }
 
-// Under older rules a restricted cancel reads the order's status first, so it needs the lease.
+// A restricted cancel needs the lease under all rules, because under older ones it starts as a query.
 LeaderRouter::Need RoutingNeed(const Endpoint& endpoint, const Parameters& parameters) {
   return IsCommand(endpoint.security) && !parameters.Has("cancelRestrictions")
              ? LeaderRouter::Need::kCommands

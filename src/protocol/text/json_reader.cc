@@ -49,7 +49,9 @@ bool ParseJson(std::string_view text, rapidjson::Document& document) {
 }
 
 rapidjson::Document ParseForeignJson(std::string_view text) {
-  return Parse < rapidjson::kParseNumbersAsStringsFlag | rapidjson::kParseIterativeFlag > (text);
+  constexpr unsigned kFlags =
+      rapidjson::kParseNumbersAsStringsFlag | rapidjson::kParseIterativeFlag;
+  return Parse<kFlags>(text);
 }
 
 std::string SerializeJson(const rapidjson::Value& value) {

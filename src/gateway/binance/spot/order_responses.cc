@@ -20,11 +20,6 @@ constexpr std::size_t kTypicalResponseBytes = 768;
 
 bool IsOk(const ApiResponse& response) { return response.status == 200; }
 
-bool IsCancelRejection(Reason::Value reason) {
-  return reason == Reason::UNKNOWN_ORDER || reason == Reason::ORDER_ID_MISMATCH ||
-         reason == Reason::CANCEL_RESTRICTED;
-}
-
 ApiResponse RejectionResponse(Reason::Value reason, RejectedAction action) {
   return ErrorResponse(MakeError(reason, action));
 }

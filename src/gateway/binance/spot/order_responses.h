@@ -14,6 +14,12 @@ struct ResponseStyle {
   bool microseconds = false;
 };
 
+// Whether a CancelReplace's rejection concerns its cancel rather than its new order.
+[[nodiscard]] constexpr bool IsCancelRejection(sbe::RejectReason::Value reason) {
+  using enum sbe::RejectReason::Value;
+  return reason == UNKNOWN_ORDER || reason == ORDER_ID_MISMATCH || reason == CANCEL_RESTRICTED;
+}
+
 [[nodiscard]] ApiResponse PlaceResponse(const ResponseStyle& style, const PlaceRequest& request,
                                         const CommandOutcome& outcome);
 [[nodiscard]] ApiResponse CancelResponse(const ResponseStyle& style, const CancelRequest& request,

@@ -15,6 +15,7 @@
 #include "gateway/api/api_error.h"
 #include "gateway/binance/common/command_bytes.h"
 #include "gateway/binance/common/order_request.h"
+#include "gateway/binance/spot/order_responses.h"
 #include "gateway/commands_in_flight.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/event_headers.h"
@@ -360,9 +361,7 @@ void OrderSession::OnListReport(std::span<const std::byte> event, PendingRequest
 // ---- refusals ----
 
 void OrderSession::OnReject(sbe::RejectReason::Value reason, PendingRequest& request) {
-  if (request.owes_cancel && (reason == sbe::RejectReason::UNKNOWN_ORDER ||
-                              reason == sbe::RejectReason::ORDER_ID_MISMATCH ||
-                              reason == sbe::RejectReason::CANCEL_RESTRICTED)) {
+  if (request.owes_cancel && IsCancelRejection(reason)) {
     RefuseCancel(request, MakeError(reason, RejectedAction::kCancel));
   } else {
     Refuse(request, MakeError(reason, ActionOf(request.echo.type())));

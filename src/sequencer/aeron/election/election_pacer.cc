@@ -98,6 +98,11 @@ void ElectionPacer::Yield(std::int64_t now_ns) {
 void ElectionPacer::OnDutyCycle(const AeronBlock& block, std::int64_t now_ns) {
   WatchLeader(block, now_ns);
   AdjustBackoff(block, now_ns);
+  MeasureCommitGap(block, now_ns);
+  last_ = block;
+}
+
+void ElectionPacer::MeasureCommitGap(const AeronBlock& block, std::int64_t now_ns) {
   if (block.election != kAeronElectionClosed) {
     commit_gap_ns_ = 0;
     committed_ns_.reset();
@@ -105,7 +110,6 @@ void ElectionPacer::OnDutyCycle(const AeronBlock& block, std::int64_t now_ns) {
     commit_gap_ns_ = now_ns - committed_ns_.value_or(now_ns);
     committed_ns_ = now_ns;
   }
-  last_ = block;
 }
 
 void ElectionPacer::WatchLeader(const AeronBlock& block, std::int64_t now_ns) {

@@ -61,6 +61,7 @@ class ElectionPacer {
   [[nodiscard]] std::int64_t StepTimeoutNs() const;
   void Yield(std::int64_t now_ns);
   void SetHeartbeats(AeronTurn& turn) const;
+  void MeasureCommitGap(const AeronBlock& block, std::int64_t now_ns);
   void WatchLeader(const AeronBlock& block, std::int64_t now_ns);
   void AdjustBackoff(const AeronBlock& block, std::int64_t now_ns);
 
