@@ -9,6 +9,7 @@ import secrets
 import socket
 import ssl
 import sys
+import time
 
 SOH = "\x01"
 TIMEOUT_S = 60  # long enough for a busy machine
@@ -18,6 +19,12 @@ TRAILER_BYTES = len("10=000\x01")
 def timestamp(offset_s=0):
     moment = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=offset_s)
     return moment.strftime("%Y%m%d-%H:%M:%S.%f")[:-3]
+
+
+def logon_timestamp():
+    """Waits for a new millisecond. A port without TLS accepts each signature once, and two Logons may differ only in their SendingTime."""
+    time.sleep(0.001)
+    return timestamp()
 
 
 def unique_name():
@@ -129,7 +136,7 @@ class FixClient:
         return frame(pairs_of(full_header) + pairs_of(fields))
 
     def encode_logon(self, fields=None, header=None):
-        header = {49: self.sender, 56: self.target, 52: timestamp()} | (header or {})
+        header = {49: self.sender, 56: self.target, 52: logon_timestamp()} | (header or {})
         signature = logon_signature(self.keys, header[49], header[56], header.get(34, self.next_out), header[52])
         body = {98: 0, 108: 30, 95: len(signature), 96: signature, 553: self.keys["apiKey"]} | ({141: "Y", 25035: 2} if self.binance else {})
         return self.encode("A", body | (fields or {}), header)

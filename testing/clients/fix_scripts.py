@@ -5,9 +5,8 @@ orders. Their symbols are unknown here, so an expected order stands for its one 
 
 import contextlib
 import re
-import time
 
-from fix_client import SOH, logon_signature, timestamp, unique_name
+from fix_client import SOH, logon_signature, logon_timestamp, timestamp, unique_name
 
 LINE = re.compile(r"([iIeE])(?:(\d),)?(.*)")
 TIME = re.compile(r"<TIME([+-]\d+)?>")
@@ -34,7 +33,6 @@ class ScriptPlayer:
             elif action == "E":
                 self.check(client.receive(), text)
             elif action + text == "iCONNECT":
-                time.sleep(0.002)  # a port accepts each signature once, so a new Logon needs a new SendingTime
                 self.clients[connection] = self.exchange.connect(self.keys)
             elif action + text == "iDISCONNECT":
                 client.close()
@@ -42,7 +40,7 @@ class ScriptPlayer:
                 assert action + text == "eDISCONNECT" and client.until_closed() == [], client.received
 
     def fields_of(self, text):
-        now = timestamp()
+        now = logon_timestamp() if f"{SOH}35=A{SOH}" in text else timestamp()
         text = TIME.sub(lambda found: timestamp(int(found[1])) if found[1] else now, text)
         names = {"TW44": self.sender, "ISLD": "LOCKSTEP"}
         pairs = (field.split("=", 1) for field in text.split(SOH) if field)

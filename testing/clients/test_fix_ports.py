@@ -134,26 +134,35 @@ def test_a_signature_works_once_without_tls(plain):
         assert "SendingTime" in client.expect("5")[58]
 
 
+def test_logons_signed_in_quick_succession_are_all_accepted(plain):
+    client = plain.connect()
+    for logon in [client.encode_logon(RESET, {34: 1}) for _ in range(5)]:
+        client.connect()
+        client.send_raw(logon)
+        client.expect("A")
+        client.next_out = 2
+        client.logout()
+
+
 def test_a_binance_sender_comp_id_is_unique_among_the_active_sessions_of_an_account(plain):
     same = {"binance": True, "sender": unique_name()}
-    times = ({52: timestamp(step / 100)} for step in range(1, 9))  # a signature works once
     first = plain.session(**same)
     for market in (False, False, True):  # the two loops take turns
         with refusals(plain, "already_connected"):
             second = plain.connect(market=market, **same)
-            second.send_logon(header=next(times))
+            second.send_logon()
             second.expect("3", {34: 1, 45: 1, 25016: -1033})
             assert "currently in use" in logout_text(second)
     plain.session("taker", **same).logout()
     plain.session(sender=first.sender).logout()  # the standard dialect has its own names
     first.logout()[-1].check("5", {58: "Logout acknowledgment."})
 
-    def logs_on(header=None):
+    def logs_on():
         with plain.connect(**same) as client:
-            client.send_logon(header=header)
+            client.send_logon()
             return client.next().type == "A"
 
-    assert logs_on(next(times))
+    assert logs_on()
     wait_until(logs_on)  # that client has left without a Logout
 
 
