@@ -256,7 +256,7 @@ bool HistoryWriter::ProcessEvents() {
       break;
     }
   }
-  saw_events_ = saw_events_ || events != 0;
+  saw_events_ = saw_events_ || events > 1;  // a lone event ends an idle cluster's Tick
   return events != 0;
 }
 

@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <string>
+#include <thread>
 
 #include "testing/faults/fault_fixture.h"
 #include "testing/support/run_lockstep.h"
@@ -116,6 +117,22 @@ TEST_F(FaultyNetworkTest, DISABLED_FailoverByRoundTrip) {
     fmt::print("round trip {} ms: another node accepts orders after{} ms\n", round_trip_ms, times);
   }
   StopAndCompare();
+}
+
+// A measurement for docs/benchmarks.md. An idle cluster has the fewest heartbeats to spare.
+TEST_F(FaultyNetworkTest, DISABLED_IdleElectionsByPacketLoss) {
+  const auto term = [&] { return StatusOf(AwaitLeader()).value_or(NodeStatus()).term; };
+  for (const int percent : {5, 10, 20, 30}) {
+    const std::int64_t first_term = term();
+    for (int member = 0; member < 3; ++member) {
+      const std::string loss = fmt::format("meta l4proto udp numgen random mod 100 lt {}", percent);
+      ASSERT_TRUE(network().Drop(member, loss).ok());
+    }
+    std::this_thread::sleep_for(std::chrono::seconds(30));
+    ASSERT_TRUE(network().Heal().ok());
+    fmt::print("{} % loss: {} new terms in 30 s\n", percent, term() - first_term);
+  }
+  AwaitCompleteLogs();
 }
 
 }  // namespace

@@ -67,8 +67,13 @@ std::int64_t AeronThreads::MaxConsensusSleepNs() const {
 
 void AeronThreads::WaitInSequencerLoop(Waker& waker, std::int64_t timeout_ns) {
   if (!IsShared()) {
-    waker.Wait(timeout_ns);
-  } else if (sockets_.Wait(waker.fd(), timeout_ns)) {
+    waker.Wait(std::min(timeout_ns, ListeningClock::kUsualLagNs / 2));
+    return;
+  }
+  const std::int64_t began_ns = options_.clock->MonotonicNs();
+  const bool has_packets = sockets_.Wait(waker.fd(), timeout_ns);
+  listening_clock_.OnWait(std::min(options_.clock->MonotonicNs() - began_ns, timeout_ns));
+  if (has_packets) {
     AeronNode::RunIo();  // so that the module's next duty cycle finds the packets
   }
 }

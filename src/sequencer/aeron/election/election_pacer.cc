@@ -13,7 +13,8 @@ constexpr std::int64_t kMaxFailures =
     kFreeFailures + std::countr_zero(static_cast<std::uint64_t>(ElectionPacer::kMaxBackoff));
 // To join a log, the members exchange a request, a set-up frame and a status.
 constexpr std::int64_t kRoundTripsPerStep = 4;
-constexpr std::int64_t kMissedHeartbeats = 2;  // after the leader's exit
+// With the defaults, an idle leader's ticks are 50 ms apart, and so replace its heartbeats.
+constexpr std::int64_t kIdleIntervalFactor = 4;
 constexpr std::int64_t kQuietHeartbeatsPerTimeout = 3;
 
 }  // namespace
@@ -33,11 +34,14 @@ void ElectionPacer::OnExit(std::int32_t member, std::int64_t now_ns) {
 }
 
 // A follower's threshold is lower, so that it expects the long interval whenever its leader uses it.
-// With the defaults, that interval leaves one heartbeat between two ticks instead of three.
 std::int64_t ElectionPacer::LeaderIntervalNs() const {
   const std::int64_t usual_ns = timeouts_.heartbeat_interval_ns;
-  const std::int64_t long_gap_ns = last_.role == kAeronLeaderRole ? 2 * usual_ns : usual_ns;
-  return commit_gap_ns_ >= long_gap_ns ? usual_ns * 7 / 4 : usual_ns;
+  const bool is_idle = last_.role == kAeronLeaderRole
+                           ? commit_gap_ns_ >= 2 * usual_ns && !lossy_until_ns_
+                           : commit_gap_ns_ >= usual_ns;
+  // A follower that has just joined still has the usual time-out, which must outlast two intervals.
+  const std::int64_t max_ns = std::max(usual_ns, timeouts_.heartbeat_timeout_ns * 2 / 5);
+  return is_idle ? std::min(usual_ns * kIdleIntervalFactor, max_ns) : usual_ns;
 }
 
 void ElectionPacer::SetHeartbeats(AeronTurn& turn) const {
@@ -70,7 +74,7 @@ void ElectionPacer::Prepare(AeronTurn& turn, std::int64_t now_ns) {
   turn.exited_leader = exited_leader_;
   if (exited_leader_ >= 0) {
     turn.heartbeat_timeout_ns =
-        std::min(turn.heartbeat_timeout_ns, kMissedHeartbeats * LeaderIntervalNs());
+        std::min(turn.heartbeat_timeout_ns, LeaderIntervalNs() + timeouts_.heartbeat_interval_ns);
   }
   const std::int64_t patience_ns = std::max(kLeaderPatienceNs, turn.step_timeout_ns * 3 / 2);
   const bool gives_up = waits_since_ns_ != kNotWaiting && now_ns - waits_since_ns_ >= patience_ns;
@@ -99,6 +103,7 @@ void ElectionPacer::OnDutyCycle(const AeronBlock& block, std::int64_t now_ns) {
   WatchLeader(block, now_ns);
   AdjustBackoff(block, now_ns);
   MeasureCommitGap(block, now_ns);
+  WatchLoss(block, now_ns);
   last_ = block;
 }
 
@@ -109,6 +114,14 @@ void ElectionPacer::MeasureCommitGap(const AeronBlock& block, std::int64_t now_n
   } else if (block.commit_position != last_.commit_position) {
     commit_gap_ns_ = now_ns - committed_ns_.value_or(now_ns);
     committed_ns_ = now_ns;
+  }
+}
+
+void ElectionPacer::WatchLoss(const AeronBlock& block, std::int64_t now_ns) {
+  if (block.naks != last_.naks) {
+    lossy_until_ns_ = now_ns + kLossyNs;
+  } else if (lossy_until_ns_ && now_ns >= *lossy_until_ns_) {
+    lossy_until_ns_.reset();
   }
 }
 

@@ -5,12 +5,13 @@
 //   The silence must outlast the others' election: with the longest log, it would veto them all.
 // - The time-outs grow with the round trip between the members. They double while elections fail or
 //   terms are short, and halve again while a term lasts.
-// - If the leader's process has exited, it holds no lease, so the election starts early. Two missed
-//   heartbeats are still required, so that a wrong report cannot end a healthy term.
+// - If the leader's process has exited, it holds no lease, so the election starts early. A heartbeat
+//   must still be one interval overdue, so that a wrong report cannot end a healthy term.
 // - A follower whose whole log is committed sends fewer heartbeats, because they would be half of an
 //   idle leader's wake-ups. A leader waits that much longer for its followers.
 // - A leader whose commits are far apart sends fewer heartbeats too, and its followers wait that much
-//   longer. Each side judges by the gap between the last two commits.
+//   longer. Each side judges by the gap between the last two commits. While packets get lost, the
+//   leader sends as many heartbeats as usual.
 //
 // Threads: the sequencer thread.
 // Times are monotonic, and advance only while the node is listening (listening_clock.h).
@@ -33,6 +34,8 @@ class ElectionPacer {
   // A term that lasts this long is a success.
   static constexpr std::int64_t kStableNs = 1'000'000'000;
   static constexpr std::int64_t kMaxBackoff = 8;
+  // The network counts as lossy for this long after a member has asked for a lost packet.
+  static constexpr std::int64_t kLossyNs = 10'000'000'000;
 
   explicit ElectionPacer(const AeronTimeouts& timeouts) : timeouts_(timeouts) {}
 
@@ -62,6 +65,7 @@ class ElectionPacer {
   void Yield(std::int64_t now_ns);
   void SetHeartbeats(AeronTurn& turn) const;
   void MeasureCommitGap(const AeronBlock& block, std::int64_t now_ns);
+  void WatchLoss(const AeronBlock& block, std::int64_t now_ns);
   void WatchLeader(const AeronBlock& block, std::int64_t now_ns);
   void AdjustBackoff(const AeronBlock& block, std::int64_t now_ns);
 
@@ -72,6 +76,7 @@ class ElectionPacer {
   std::optional<std::int64_t> committed_ns_;   // the last commit of this term
   std::int64_t commit_gap_ns_ = 0;             // 0 until its second commit
   std::int64_t waits_since_ns_ = kNotWaiting;  // as a leader
+  std::optional<std::int64_t> lossy_until_ns_;
   std::int64_t yields_until_ns_ = 0;
   bool has_won_in_vain_ = false;  // since the last complete election
   std::int64_t exited_leader_ = -1;

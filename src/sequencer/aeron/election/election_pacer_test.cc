@@ -132,10 +132,31 @@ TEST_F(ElectionPacerTest, OnlyAFollowerWithNothingToCommitSendsFewerHeartbeats) 
 TEST_F(ElectionPacerTest, ALeaderSendsFewerHeartbeatsWhileItsCommitsAreFarApart) {
   CycleAfter(0, Leading(32, 32));
   EXPECT_EQ(CycleAfter(29 * kNsPerMs, Leading(64, 64)).heartbeat_interval_ns, 15 * kNsPerMs);
-  EXPECT_EQ(CycleAfter(50 * kNsPerMs, Leading(96, 96)).heartbeat_interval_ns, 26'250'000);
+  EXPECT_EQ(CycleAfter(50 * kNsPerMs, Leading(96, 96)).heartbeat_interval_ns, 60 * kNsPerMs);
   EXPECT_EQ(CycleAfter(kNsPerMs, Leading(128, 128)).heartbeat_interval_ns, 15 * kNsPerMs);
   CycleAfter(50 * kNsPerMs, Leading(160, 160));
   EXPECT_EQ(CycleAfter(0, kWinnerWaits).heartbeat_interval_ns, 15 * kNsPerMs);
+}
+
+TEST_F(ElectionPacerTest, AnIdleLeaderSendsTheUsualHeartbeatsWhilePacketsGetLost) {
+  CycleAfter(0, Leading(32, 32));
+  AeronBlock leads = Leading(64, 64);
+  EXPECT_EQ(CycleAfter(50 * kNsPerMs, leads).heartbeat_interval_ns, 60 * kNsPerMs);
+  leads.naks = 1;
+  EXPECT_EQ(CycleAfter(kNsPerMs, leads).heartbeat_interval_ns, 15 * kNsPerMs);
+  EXPECT_EQ(CycleAfter(ElectionPacer::kLossyNs - 1, leads).heartbeat_interval_ns, 15 * kNsPerMs);
+  EXPECT_EQ(CycleAfter(1, leads).heartbeat_interval_ns, 60 * kNsPerMs);
+}
+
+TEST(IdleHeartbeatsTest, TwoFitIntoTheUsualTimeout) {
+  const AeronTimeouts timeouts{.heartbeat_interval_ns = 50 * kNsPerMs};
+  ElectionPacer pacer(timeouts);
+  for (const std::int64_t tick : {1, 2}) {
+    pacer.OnDutyCycle(
+        {.role = kAeronLeaderRole, .election = kAeronElectionClosed, .commit_position = tick * 32},
+        tick * kNsPerSecond);
+  }
+  EXPECT_EQ(pacer.LeaderIntervalNs(), 60 * kNsPerMs);
 }
 
 TEST_F(ElectionPacerTest, AFollowerWaitsLongerWheneverItsLeaderMayBeIdle) {
@@ -146,9 +167,9 @@ TEST_F(ElectionPacerTest, AFollowerWaitsLongerWheneverItsLeaderMayBeIdle) {
   };
   timeout_after_commit(0);
   EXPECT_EQ(timeout_after_commit(14), 150 * kNsPerMs);
-  EXPECT_EQ(timeout_after_commit(15), 161'250'000);
+  EXPECT_EQ(timeout_after_commit(15), 195 * kNsPerMs);
   pacer_.OnExit(1, now_ns_);
-  EXPECT_EQ(timeout_after_commit(50), 52'500'000) << "two of the long intervals";
+  EXPECT_EQ(timeout_after_commit(50), 75 * kNsPerMs) << "a long interval and a usual one";
   EXPECT_EQ(timeout_after_commit(1), 30 * kNsPerMs);
 }
 

@@ -6,7 +6,7 @@
 // With this class, a time-out advances only after the I/O thread has read the sockets and the
 // consensus module has read the messages. Real silence is detected a few duty cycles later.
 //
-// Threads: OnIoCycle runs on the I/O thread, OnDutyCycle on the consensus module's thread.
+// Threads: OnIoCycle runs on the I/O thread, all other methods on the consensus module's thread.
 // All times are monotonic.
 #pragma once
 
@@ -20,7 +20,7 @@ namespace lockstep {
 
 class ListeningClock {
  public:
-  // Idle threads sleep for less than this. Shorter gaps have no effect.
+  // A shorter gap between two duty cycles has no effect.
   static constexpr std::int64_t kUsualLagNs = 30'000'000;
   // A duty cycle may read only one packet from each socket. A heartbeat waits behind fewer packets
   // than this, and a steady stream of other packets must not stop the clock.
@@ -36,6 +36,10 @@ class ListeningClock {
     oldest_ns = now_ns;
   }
 
+  // Call this after a wait that any packet would have ended: such a wait is listening too.
+  // `waited_ns` must exclude the time by which the wait overran its time-out.
+  void OnWait(std::int64_t waited_ns) { heard_until_ns_ += waited_ns; }
+
   // Call this when the consensus module starts a duty cycle. Returns how much of the elapsed time
   // does not count yet.
   [[nodiscard]] std::int64_t OnDutyCycle(std::int64_t now_ns) {
@@ -43,7 +47,7 @@ class ListeningClock {
       counted_ns_ = now_ns;  // the first cycle
     }
     const std::int64_t heard_until_ns = heard_until_ns_;
-    heard_until_ns_ = read_until_ns_.load(std::memory_order_acquire);
+    heard_until_ns_ = std::max(heard_until_ns, read_until_ns_.load(std::memory_order_acquire));
     counted_ns_ = std::max(counted_ns_, std::min(now_ns, heard_until_ns + kUsualLagNs));
     return now_ns - counted_ns_;
   }

@@ -46,6 +46,24 @@ TEST(ListeningClockTest, AfterAStallMessagesAreReadBeforeTheTimeCounts) {
   EXPECT_EQ(clock.OnDutyCycle(1'505 * kNsPerMs), 0) << "the silence is real";
 }
 
+TEST(ListeningClockTest, AWaitForPacketsCountsButAStallAfterItDoesNot) {
+  ListeningClock clock;
+  std::int64_t now_ns = kNsPerSecond;
+  const auto cycle_after_wait = [&](std::int64_t stall_ms) {
+    now_ns += (60 + stall_ms) * kNsPerMs;
+    clock.OnWait(60 * kNsPerMs);
+    const std::int64_t uncounted_ns = clock.OnDutyCycle(now_ns);
+    clock.OnIoCycle(now_ns, false);
+    return uncounted_ns;
+  };
+  clock.OnIoCycle(now_ns, false);
+  EXPECT_EQ(clock.OnDutyCycle(now_ns), 0);
+  for (int wait = 0; wait < 5; ++wait) {
+    EXPECT_EQ(cycle_after_wait(0), 0) << wait;
+  }
+  EXPECT_EQ(cycle_after_wait(400), 400 * kNsPerMs - ListeningClock::kUsualLagNs);
+}
+
 TEST(ListeningClockTest, ABacklogOfPacketsDelaysTheClockButCannotStopIt) {
   ListeningClock clock;
   RunIdle(clock, 1'000, 1'101);

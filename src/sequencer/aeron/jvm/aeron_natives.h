@@ -26,8 +26,9 @@ struct AeronBlock {
   std::int64_t log_term = -1;  // as in LogState
   std::int64_t log_position = 0;
   std::int64_t newest_term = -1;
-  std::int64_t heartbeat_age_ns =
-      0;  // since a leader sent its commit position, or a follower got it
+  // The time since a leader sent its commit position, or a follower got it.
+  std::int64_t heartbeat_age_ns = 0;
+  std::int64_t naks = 0;  // how often other members have asked this one to resend lost packets
 };
 // The parameters of one duty cycle of the consensus module. Turn.java reads the same fields.
 struct AeronTurn {

@@ -48,7 +48,7 @@ struct AeronTimeouts {
   std::int64_t canvass_timeout_ns = 2'000'000'000;
   std::int64_t session_timeout_ns = 10'000'000'000;
   std::int64_t driver_timer_ns = 10'000'000;
-  std::int64_t driver_status_ns = 50'000'000;
+  std::int64_t driver_status_ns = 100'000'000;
   std::int64_t driver_receiver_ns = 2'000'000'000;
 };
 
@@ -91,7 +91,7 @@ struct AeronOptions {
   std::int64_t lock_wait_ns = 3'000'000'000;
   AeronCores cores;
   // The max sleep of an idle thread that is not pinned to a core:
-  std::int64_t idle_ns = 29'000'000;         // the consensus module; just below kUsualLagNs
+  std::int64_t idle_ns = 65'000'000;         // the consensus module
   std::int64_t io_idle_ns = 8'000'000;       // driver and archive, while starting or stopping
   std::int64_t engine_idle_ns = 60'000'000;  // the engine
   // The max sleep of all three during an election or a snapshot, which consist of many small steps.

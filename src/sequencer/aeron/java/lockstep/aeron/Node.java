@@ -10,6 +10,7 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import java.io.File;
 import java.io.IOException;
 import java.util.Random;
@@ -21,6 +22,7 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
 
 /**
  * One member of the cluster: media driver, archive, consensus module and service container, and the
@@ -53,9 +55,11 @@ final class Node {
   private static final int LOG_POSITION = 72;
   private static final int NEWEST_TERM = 80;
   private static final int HEARTBEAT_AGE = 88;
-  private static final int BLOCK_BYTES = 96;
+  private static final int NAKS = 96;
+  private static final int BLOCK_BYTES = 104;
 
   private static MediaDriver driver;
+  private static AtomicCounter naks;
   private static IoCycles io;
   private static Archive archive;
   private static ClusteredServiceContainer container;
@@ -199,6 +203,7 @@ final class Node {
         sockets.launch(
             QuietSockets.use(Contexts.driver(settings, errors("media driver")))
                 .asyncExecutorIdleStrategy(resolver));
+    naks = driver.context().systemCounters().get(SystemCounterDescriptor.NAK_MESSAGES_RECEIVED);
     final DriverTurns driverTurns = new DriverTurns(driver, resolver);
     archive = Archive.launch(Contexts.archive(settings, driverTurns, errors("archive")));
     io = new IoCycles(driver, sockets, driverTurns, archive);
@@ -401,6 +406,7 @@ final class Node {
     block.putLong(SNAPSHOTS, context.snapshotCounter().get());
     block.putLong(LOG_POSITION, control.logPosition());
     block.putLong(HEARTBEAT_AGE, logTime.timeNanos() - control.lastHeartbeatNs());
+    block.putLong(NAKS, naks.get());
     if (hadElection || hasElection) {
       block.putLong(LOG_TERM, control.logTerm());
       block.putLong(NEWEST_TERM, control.newestTerm());
