@@ -63,6 +63,7 @@ nav:
       - docs/fix.md
       - docs/fix-market-data.md
       - docs/fix-binance.md
+      - docs/udp-feed.md
       - docs/futures.md
       - docs/feeder.md
       - docs/auth.md

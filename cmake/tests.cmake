@@ -93,7 +93,7 @@ function(lockstep_test_libraries)
   add_library(lockstep_testing STATIC ${sources})
   target_include_directories(lockstep_testing PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(lockstep_testing PUBLIC lockstep_launch lockstep_model lockstep_client_sdk lockstep_traffic lockstep_auth_service lockstep_history
-    lockstep_test_directories PRIVATE lockstep_options GTest::gtest)
+    lockstep_market_data lockstep_test_directories PRIVATE lockstep_options GTest::gtest)
   lockstep_precompile(lockstep_testing TEST)
   lockstep_unity(lockstep_testing)
 

@@ -1029,6 +1029,19 @@
     <field name="unsubscribe" id="6" type="uint8"/>
     <field name="reserved16" id="7" type="uint16"/>
   </sbe:message>
+  <sbe:message name="FeedResendRequest" id="92" description="Requests packets of this node's UDP feed. The response is up to 256 packets, then FeedResendEnd">
+    <field name="feedId" id="1" type="uint64"/>
+    <field name="firstPacket" id="2" type="uint64"/>
+    <field name="count" id="3" type="uint32"/>
+    <field name="reserved32" id="4" type="uint32"/>
+  </sbe:message>
+  <sbe:message name="FeedResendEnd" id="93" description="Ends the response to a FeedResendRequest. If feedId differs from the request's, or firstAvailable is above firstPacket, the packets are gone">
+    <field name="feedId" id="1" type="uint64" description="The feed that this node sends now"/>
+    <field name="firstPacket" id="2" type="uint64"/>
+    <field name="firstAvailable" id="3" type="uint64"/>
+    <field name="sentCount" id="4" type="uint32"/>
+    <field name="reserved32" id="5" type="uint32"/>
+  </sbe:message>
 
   <!-- ============================== derived market data ============================== -->
   <sbe:message name="DepthUpdate" id="100" description="All of a symbol's price levels that one log entry changed. firstUpdateId is the previous lastUpdateId + 1. Quantity 0 removes a level. With snapshot = 1, the levels replace the client's whole book">
@@ -1065,6 +1078,13 @@
       <field name="reserved16" id="13" type="uint16"/>
       <field name="reserved32" id="14" type="uint32"/>
     </group>
+  </sbe:message>
+  <sbe:message name="FeedPacket" id="102" description="Starts a packet of the UDP feed. The packet's messages follow, each in its own frame">
+    <field name="feedId" id="1" type="uint64" description="Identifies one run of one node"/>
+    <field name="packetNumber" id="2" type="uint64" description="Counts from 1 within the feed"/>
+    <field name="member" id="3" type="int32" description="The sender's member id; -1: a standalone exchange or a standby"/>
+    <field name="messageCount" id="4" type="uint16" description="0: a heartbeat"/>
+    <field name="reserved16" id="5" type="uint16"/>
   </sbe:message>
 
   <!-- ============================== transfers between clusters ============================== -->

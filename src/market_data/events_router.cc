@@ -71,6 +71,9 @@ void EventsRouter::Sleep(bool dozing) {
   if (observer_ != nullptr) {
     sleep_ns = std::min(sleep_ns, observer_->MaxSleepNs());
   }
+  if (packet_feed_ != nullptr) {
+    sleep_ns = std::min(sleep_ns, packet_feed_->MaxSleepNs());
+  }
   Waker& waker = reader_.waker();
   reader_.Doze(dozing);
   waker.Arm();
@@ -82,7 +85,8 @@ void EventsRouter::Sleep(bool dozing) {
 }
 
 bool EventsRouter::HasSubscribers() const {
-  return !subscriptions_.empty() || (observer_ != nullptr && observer_->HasSubscribers());
+  return !subscriptions_.empty() || packet_feed_ != nullptr ||
+         (observer_ != nullptr && observer_->HasSubscribers());
 }
 
 bool EventsRouter::IsIdle() const {
@@ -98,6 +102,9 @@ std::size_t EventsRouter::DoWork() {
   const std::size_t events = reader_.Poll(
       [this](std::span<const std::byte> message) { OnEvent(message); }, kEventsPerCycle);
   events_.fetch_add(events, std::memory_order_relaxed);
+  if (packet_feed_ != nullptr) {
+    packet_feed_->Flush();
+  }
   // Requests wait while the ring has more events, because snapshots of large books must not delay
   // the engine. They also wait in mid-entry, when the books hold unpublished changes.
   if (events == kEventsPerCycle || !unpublished_.empty()) {
@@ -228,7 +235,7 @@ void EventsRouter::OnEvent(std::span<const std::byte> message) {
     case sbe::Trade::sbeTemplateId(): {
       const SymbolId symbol = SymbolOf(message);
       SymbolFeed& feed = Known(symbol);
-      MarkUnpublished(symbol, feed);
+      OnBookChange(symbol, feed, message);
       feed.ApplyTrade(message);
       break;
     }
@@ -236,7 +243,7 @@ void EventsRouter::OnEvent(std::span<const std::byte> message) {
       const SymbolId symbol = SymbolOf(message);
       SymbolFeed& feed = Known(symbol);
       if ((FlagsOf(message) & kEventImage) == 0) {
-        MarkUnpublished(symbol, feed);
+        OnBookChange(symbol, feed, message);
       }
       feed.ApplyBookUpdate(message);
       break;
@@ -279,6 +286,14 @@ void EventsRouter::OnEvent(std::span<const std::byte> message) {
   }
 }
 
+void EventsRouter::OnBookChange(SymbolId symbol, SymbolFeed& feed,
+                                std::span<const std::byte> message) {
+  MarkUnpublished(symbol, feed);
+  if (packet_feed_ != nullptr) {
+    packet_feed_->AddEvent(message);
+  }
+}
+
 void EventsRouter::OnDefinition(std::span<const std::byte> message) {
   const std::uint16_t template_id = ReadMessageHeader(message).template_id;
   const bool image = (FlagsOf(message) & kEventImage) != 0;
@@ -304,6 +319,9 @@ void EventsRouter::OnDefinition(std::span<const std::byte> message) {
   const std::uint64_t symbol_sequence = definition.header().symbolSequence();
   if (!image && symbol_sequence != feed->book().symbol_sequence()) {
     MarkUnpublished(symbol, *feed);
+    if (packet_feed_ != nullptr) {
+      packet_feed_->AddDefinition(message);
+    }
   }
   feed->ApplyDefinition(symbol_sequence, definition.status(), image);
 }
@@ -335,6 +353,9 @@ void EventsRouter::OnBatchEnd(std::span<const std::byte> message) {
   auto end = Decode<sbe::BatchEnd>(message);
   timestamp_ns_.store(end.timestampNs(), std::memory_order_relaxed);
   position_.store(end.position(), std::memory_order_relaxed);
+  if (packet_feed_ != nullptr) {
+    packet_feed_->EndEntry(end.replaying() != 0);
+  }
   for (const auto& [symbol, feed] : unpublished_) {
     if (end.replaying() != 0) {
       feed->Discard();

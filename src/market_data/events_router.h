@@ -32,6 +32,7 @@
 #include "market_data/event_counts.h"
 #include "market_data/feed.h"
 #include "market_data/market_observer.h"
+#include "market_data/packet_feed.h"
 #include "market_data/symbol_feed.h"
 
 namespace lockstep {
@@ -56,6 +57,9 @@ class EventsRouter final : public MarketDataFeed {
   ~EventsRouter() override { Stop(); }
   EventsRouter(const EventsRouter&) = delete;
   EventsRouter& operator=(const EventsRouter&) = delete;
+
+  // Also publishes all books through `feed`, which must outlive the router. Call this before Start.
+  void SetPacketFeed(PacketFeed& feed) { packet_feed_ = &feed; }
 
   void Start();
   // Drains the ring, then stops the thread. Idempotent. Nothing may be written to the ring
@@ -104,6 +108,8 @@ class EventsRouter final : public MarketDataFeed {
   void HandleDisconnected(SubscriberId subscriber);
 
   void OnEvent(std::span<const std::byte> message);
+  // Handles a Trade or a BookUpdate, apart from its effect on the book.
+  void OnBookChange(SymbolId symbol, SymbolFeed& feed, std::span<const std::byte> message);
   void OnDefinition(std::span<const std::byte> message);
   void OnMigrationReport(std::span<const std::byte> message);
   void OnBatchEnd(std::span<const std::byte> message);
@@ -115,6 +121,7 @@ class EventsRouter final : public MarketDataFeed {
 
   EventRing::Reader& reader_;
   MarketObserver* observer_;
+  PacketFeed* packet_feed_ = nullptr;
   std::thread thread_;
   std::atomic<bool> stopping_{false};
 

@@ -56,6 +56,7 @@
 #include "node/node_partition.h"
 #include "node/services/node_fix.h"
 #include "node/services/node_keys.h"
+#include "node/services/node_udp_feed.h"
 #include "node/services/visitor_routes.h"
 #include "node/services/web_page.h"
 #include "sequencer/aeron/aeron_sequencer.h"
@@ -172,6 +173,7 @@ class ExchangeProcess {
   DevSetup dev_setup_{config_, *keys_, queries_, [this] { PublishVisitorKey(); }};
   std::unique_ptr<AuditLog> audit_;
   StreamPublisher streams_;
+  NodeUdpFeed udp_feed_{config_, boot_id_, clock_};
   EventsRouter router_;
   SbeServer sbe_;
   NodeFix fix_{config_, events_};

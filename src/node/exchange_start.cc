@@ -200,6 +200,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   metrics_.AddCounter("lockstep_log_fast_path_total",
                       "Commits on a thread of the binary gateway instead of the sequencer thread",
                       {}, [this] { return static_cast<double>(fast_path_.runs()); });
+  LOCKSTEP_RETURN_IF_ERROR(udp_feed_.Open(router_, metrics_));
   log_time_watch_.AddMetrics(metrics_);
   AddDiskMetrics(metrics_, config_.data_directory);
   auto listen_key_sync = StartListenKeySync(config_, *listen_keys_, log_clock_);
@@ -282,6 +283,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   }
   LOCKSTEP_RETURN_IF_ERROR(sbe_.Listen());
   LOCKSTEP_RETURN_IF_ERROR(fix_.Listen());
+  udp_feed_.Begin();
   // The reference data belongs to the trading loop.
   first_trading_loop().Post(
       [this] { partition_.Begin(OwnCluster(), binance_->shared().reference.symbols()); });

@@ -1,5 +1,6 @@
 #include "lockstep_sbe/BookSnapshot.h"
 #include "lockstep_sbe/DepthUpdate.h"
+#include "lockstep_sbe/FeedPacket.h"
 #include "testing/protocol_doc/make_sample.h"
 #include "testing/protocol_doc/sample_messages.h"
 
@@ -21,6 +22,9 @@ std::vector<SampleMessage> SampleMarketData() {
     auto& orders = m.ordersCount(1);
     orders.next().orderId(42).price(4'350'025).quantity(50'000).side(sbe::Side::BUY);
     orders.reserved8(0).reserved16(0).reserved32(0);
+  }));
+  samples.push_back(Make<sbe::FeedPacket>("FeedPacket", [](sbe::FeedPacket& m) {
+    m.feedId(1'700'000'000'000'000'000).packetNumber(512).member(1).messageCount(2).reserved16(0);
   }));
   return samples;
 }

@@ -7,6 +7,8 @@
 
 #include "auth/crypto/hmac.h"
 #include "lockstep_sbe/Challenge.h"
+#include "lockstep_sbe/FeedResendEnd.h"
+#include "lockstep_sbe/FeedResendRequest.h"
 #include "lockstep_sbe/Heartbeat.h"
 #include "lockstep_sbe/Logon.h"
 #include "lockstep_sbe/LogonAck.h"
@@ -103,6 +105,14 @@ std::vector<SampleMessage> SampleSessionMessages() {
         .symbolSequence(900)
         .symbol(1);
     m.kind(sbe::MarketDataKind::DEPTH).unsubscribe(0).reserved16(0);
+  }));
+  samples.push_back(
+      Make<sbe::FeedResendRequest>("FeedResendRequest", [](sbe::FeedResendRequest& m) {
+        m.feedId(1'700'000'000'000'000'000).firstPacket(512).count(3).reserved32(0);
+      }));
+  samples.push_back(Make<sbe::FeedResendEnd>("FeedResendEnd", [](sbe::FeedResendEnd& m) {
+    m.feedId(1'700'000'000'000'000'000).firstPacket(512).firstAvailable(1).sentCount(3);
+    m.reserved32(0);
   }));
   return samples;
 }

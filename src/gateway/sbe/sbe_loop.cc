@@ -31,7 +31,8 @@ SbeLoop::SbeLoop(const SbeLoopServices& shared, EventRing::Reader& reader, Sessi
                  .cluster_counters = shared.cluster_counters,
                  .cluster = shared.cluster,
                  .audited = audited_.get(),
-                 .partition = shared.partition}),
+                 .partition = shared.partition,
+                 .feed_packets = shared.config.feed_packets}),
       table_(thread_, clock_,
              {.connections_open = shared.counters.connections_open,
               // Sessions count their own received bytes.

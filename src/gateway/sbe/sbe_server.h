@@ -43,6 +43,7 @@
 #include "gateway/gateway_limits.h"
 #include "gateway/order_latencies.h"
 #include "market_data/feed.h"
+#include "market_data/packet_store.h"
 #include "net/tls/server_certificate.h"
 #include "routing/partition_view.h"
 
@@ -60,6 +61,8 @@ struct SbeServerConfig {
   // Commits and applies a loop's commands on that loop's thread, if it can: see
   // sequencer/fast_path.h. Unset: the loops always wake the sequencer.
   std::function<bool(const std::function<void()>& poll)> fast_path = nullptr;
+  // The packets that clients may request; must outlive the server. Null: there is no UDP feed.
+  const PacketStore* feed_packets = nullptr;
 };
 
 // Why the server rejects commands. The values match the schema's SessionError, so that this header

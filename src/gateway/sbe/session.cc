@@ -5,6 +5,7 @@
 #include "base/smooth_clock.h"
 #include "gateway/event_headers.h"
 #include "gateway/sbe/client_message.h"
+#include "lockstep_sbe/FeedResendRequest.h"
 #include "lockstep_sbe/Heartbeat.h"
 #include "lockstep_sbe/Logon.h"
 #include "lockstep_sbe/Logout.h"
@@ -26,10 +27,17 @@ using Error = sbe::SessionError;
 constexpr std::uint32_t kMigratingRetryMs = 20;
 // A new map reaches all nodes within this time.
 constexpr std::uint32_t kNoMapRetryMs = 500;
+// With PacketStore::kMaxResend packets each, enough to recover from the loss of a whole busy feed.
+constexpr std::uint32_t kFeedResendsPerSecond = 100;
 
 constexpr MessageShape kSessionShapes[] = {
-    ShapeOf<sbe::Logon>(1),         ShapeOf<sbe::Heartbeat>(0), ShapeOf<sbe::Logout>(0),
-    ShapeOf<sbe::ResendRequest>(0), ShapeOf<sbe::Subscribe>(0), ShapeOf<sbe::Query>(1),
+    ShapeOf<sbe::Logon>(1),
+    ShapeOf<sbe::Heartbeat>(0),
+    ShapeOf<sbe::Logout>(0),
+    ShapeOf<sbe::ResendRequest>(0),
+    ShapeOf<sbe::Subscribe>(0),
+    ShapeOf<sbe::Query>(1),
+    ShapeOf<sbe::FeedResendRequest>(0),
 };
 
 bool IsMigrationReject(const PrivateEvent& event) {
@@ -65,6 +73,7 @@ Session::Session(SessionId id, SessionServices& services, SessionTransport& tran
       challenge_(NewChallenge()),
       parser_(services.limits.max_inbound_message_bytes),
       throttle_(services.limits.max_messages_per_second),
+      feed_resend_throttle_(kFeedResendsPerSecond),
       event_feed_(services.events, services.clock, services.limits.resend_window_bytes),
       commands_(*this, services),
       started_ns_(services.clock.MonotonicNs()),
@@ -156,6 +165,8 @@ void Session::OnSessionMessage(std::uint16_t template_id, std::span<const std::b
     RejectMessage(message, Error::NOT_LOGGED_ON, "wait for LogonAck");
   } else if (template_id == sbe::ResendRequest::sbeTemplateId()) {
     OnResendRequest(message);
+  } else if (template_id == sbe::FeedResendRequest::sbeTemplateId()) {
+    OnFeedResendRequest(message);
   } else {
     OnSubscribe(message);
   }
@@ -247,6 +258,25 @@ void Session::OnResendRequest(std::span<const std::byte> message) {
     return;
   }
   PumpEvents();
+}
+
+void Session::OnFeedResendRequest(std::span<const std::byte> message) {
+  const PacketStore* const store = services_.feed_packets;
+  if (store == nullptr) {
+    RejectMessage(message, Error::UNKNOWN_TEMPLATE, "this node has no UDP feed");
+    return;
+  }
+  if (!feed_resend_throttle_.Take(last_received_ns_)) {
+    RejectMessage(message, Error::TOO_MANY_REQUESTS, "resends of the UDP feed per second",
+                  feed_resend_throttle_.RetryAfterMs(last_received_ns_));
+    return;
+  }
+  auto request = Decode<sbe::FeedResendRequest>(message);
+  const auto found = store->Find(request.feedId(), request.firstPacket(), request.count());
+  for (const PacketStore::Packet& packet : found.packets) {
+    outbound_.AppendShared(packet);
+  }
+  Send(MakeFeedResendEnd(store->feed_id(), request.firstPacket(), found).bytes());
 }
 
 void Session::OnSubscribe(std::span<const std::byte> message) {

@@ -116,6 +116,7 @@ class Session final : public EgressSession {
   void CompleteLogon(std::uint64_t last_private_sequence);
   void OnHeartbeat(std::span<const std::byte> message);
   void OnResendRequest(std::span<const std::byte> message);
+  void OnFeedResendRequest(std::span<const std::byte> message);
   void OnSubscribe(std::span<const std::byte> message);
   // Returns false, after responding to the client, if this cluster does not own the symbol.
   [[nodiscard]] bool IsServedHere(std::span<const std::byte> message);
@@ -150,6 +151,7 @@ class Session final : public EgressSession {
   LogonChallenge challenge_;
   FrameParser parser_;
   Throttle throttle_;
+  Throttle feed_resend_throttle_;
   OutboundQueue outbound_;
   EventFeed event_feed_;
   SessionCommands commands_;

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "lockstep_sbe/Challenge.h"
+#include "lockstep_sbe/FeedResendEnd.h"
 #include "lockstep_sbe/Heartbeat.h"
 #include "lockstep_sbe/LogonAck.h"
 #include "lockstep_sbe/NewLeaderEvent.h"
@@ -129,6 +130,14 @@ FramedMessage MakeResendEnd(std::uint64_t from_sequence, std::uint64_t to_sequen
   return MakeFramed<sbe::ResendEnd>([&](sbe::ResendEnd& message) {
     message.fromSequence(from_sequence).toSequence(to_sequence);
     message.firstAvailable(first_available).sentCount(sent_count);
+  });
+}
+
+FramedMessage MakeFeedResendEnd(std::uint64_t feed_id, std::uint64_t first_packet,
+                                const PacketStore::Found& sent) {
+  return MakeFramed<sbe::FeedResendEnd>([&](sbe::FeedResendEnd& message) {
+    message.feedId(feed_id).firstPacket(first_packet).firstAvailable(sent.first_available);
+    message.sentCount(static_cast<std::uint32_t>(sent.packets.size())).reserved32(0);
   });
 }
 

@@ -12,6 +12,7 @@
 #include "gateway/authenticator.h"
 #include "gateway/cluster_membership.h"
 #include "lockstep_sbe/SessionError.h"
+#include "market_data/packet_store.h"
 #include "routing/partition_view.h"
 
 namespace lockstep {
@@ -59,5 +60,7 @@ FramedMessage MakeNewLeaderEvent(const LeaderHint& hint);
 FramedMessage MakeHeartbeat(std::int64_t sent_ns, bool echo);
 FramedMessage MakeResendEnd(std::uint64_t from_sequence, std::uint64_t to_sequence,
                             std::uint64_t first_available, std::uint64_t sent_count);
+FramedMessage MakeFeedResendEnd(std::uint64_t feed_id, std::uint64_t first_packet,
+                                const PacketStore::Found& sent);
 
 }  // namespace lockstep

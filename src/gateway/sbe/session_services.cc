@@ -24,7 +24,8 @@ SessionServices::SessionServices(const Parts& parts)
       market_data(parts.market_data),
       market_data_sink(parts.market_data_sink),
       audited(parts.audited),
-      partition(parts.partition) {}
+      partition(parts.partition),
+      feed_packets(parts.feed_packets) {}
 
 void SessionServices::OnRingEvent(std::uint16_t template_id, std::span<const std::byte> message) {
   if (audited != nullptr) {

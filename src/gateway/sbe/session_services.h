@@ -30,6 +30,7 @@
 #include "gateway/sbe/held_queries.h"
 #include "lockstep_sbe/SessionError.h"
 #include "market_data/feed.h"
+#include "market_data/packet_store.h"
 #include "routing/partition_view.h"
 
 namespace lockstep {
@@ -56,9 +57,10 @@ struct SessionServices final : EventObserver {
     MarketDataSink* market_data_sink;
     GatewayCounters& counters;
     ClusterCounters& cluster_counters;
-    ClusterMembership* cluster = nullptr;  // null: the node is standalone
-    AuditedCommands* audited = nullptr;    // null: admin commands are not audited here
-    PartitionView* partition = nullptr;    // null: all symbols belong to this node
+    ClusterMembership* cluster = nullptr;       // null: the node is standalone
+    AuditedCommands* audited = nullptr;         // null: admin commands are not audited here
+    PartitionView* partition = nullptr;         // null: all symbols belong to this node
+    const PacketStore* feed_packets = nullptr;  // null: this node has no UDP feed
   };
   explicit SessionServices(const Parts& parts);
 
@@ -89,6 +91,7 @@ struct SessionServices final : EventObserver {
   MarketDataSink* const market_data_sink;
   AuditedCommands* const audited;
   PartitionView* const partition;
+  const PacketStore* const feed_packets;
   std::uint32_t rules = 0;                                // the active rules (protocol/rules.h)
   std::int32_t announced_leader = Leadership::kNoLeader;  // last sent to the sessions
 };

@@ -17,6 +17,7 @@
 #include "base/status.h"
 #include "engine/matching_engine.h"
 #include "gateway/rate_limit/rate_limits.h"
+#include "net/client/datagram_sender.h"
 #include "net/tls/server_certificate.h"
 #include "net/web/allowed_origins.h"
 #include "net/web/trusted_proxies.h"
@@ -139,6 +140,7 @@ struct ExchangeConfig {
   std::size_t query_ring_bytes = std::size_t{1} << 20U;
   std::size_t event_ring_bytes = std::size_t{64} << 20U;
   std::int64_t event_stall_limit_ns = 1'000'000'000;
+  DatagramRoute udp_feed = {};  // no address: no UDP feed
 };
 
 // Reads `path` into `config`. Names are case-insensitive. Returns the errors of ReadSettings, or

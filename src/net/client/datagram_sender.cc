@@ -1,0 +1,82 @@
+#include "net/client/datagram_sender.h"
+
+#include <arpa/inet.h>
+#include <sys/socket.h>
+
+#include <cerrno>
+#include <cstdint>
+#include <expected>
+
+#include "net/address.h"
+
+namespace lockstep {
+namespace {
+
+// Holds a burst of a few thousand packets, if net.core.wmem_max allows it.
+constexpr int kSendBufferBytes = 8 << 20;
+
+const sockaddr* AsGeneric(const sockaddr_in& address) {
+  return reinterpret_cast<const sockaddr*>(&address);
+}
+
+Result<sockaddr_in> ParseIpv4(const std::string& host, std::uint16_t port) {
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_port = htons(port);
+  if (inet_pton(AF_INET, host.c_str(), &address.sin_addr) != 1) {
+    return Error(StatusCode::kInvalidArgument, "\"" + host + "\" is not a numeric IPv4 address");
+  }
+  return address;
+}
+
+Result<FileDescriptor> OpenBound(const DatagramRoute& route) {
+  const auto from = ParseIpv4(route.interface.empty() ? "0.0.0.0" : route.interface, 0);
+  if (!from) {
+    return std::unexpected(from.error());
+  }
+  FileDescriptor udp(socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  if (!udp.IsOpen() || bind(udp.get(), AsGeneric(*from), sizeof(*from)) != 0) {
+    return std::unexpected(IoError(route.interface, "bind", errno));
+  }
+  if (setsockopt(udp.get(), IPPROTO_IP, IP_MULTICAST_IF, &from->sin_addr, sizeof(in_addr)) != 0 ||
+      setsockopt(udp.get(), IPPROTO_IP, IP_MULTICAST_TTL, &route.ttl, sizeof(int)) != 0 ||
+      setsockopt(udp.get(), SOL_SOCKET, SO_SNDBUF, &kSendBufferBytes, sizeof(int)) != 0) {
+    return std::unexpected(IoError(route.address, "setsockopt", errno));
+  }
+  return udp;
+}
+
+}  // namespace
+
+Result<DatagramSender> DatagramSender::Open(const DatagramRoute& route) {
+  const auto address = ParseAddress(route.address);
+  if (!address) {
+    return std::unexpected(address.error());
+  }
+  const auto to = ParseIpv4(address->host, address->port);
+  if (!to) {
+    return std::unexpected(to.error());
+  }
+  // Connecting finds the route. But a connected socket would drop a datagram whenever an earlier one
+  // had no receiver, so only a probe is connected.
+  const auto probe = OpenBound(route);
+  if (!probe) {
+    return std::unexpected(probe.error());
+  }
+  if (connect(probe->get(), AsGeneric(*to), sizeof(*to)) != 0) {
+    return std::unexpected(IoError(route.address, "connect", errno));
+  }
+  auto udp = OpenBound(route);
+  if (!udp) {
+    return std::unexpected(udp.error());
+  }
+  return DatagramSender(std::move(*udp), *to);
+}
+
+int DatagramSender::Send(std::span<const std::byte> datagram) const {
+  const ssize_t sent =
+      sendto(socket_.get(), datagram.data(), datagram.size(), 0, AsGeneric(to_), sizeof(to_));
+  return sent < 0 ? errno : 0;
+}
+
+}  // namespace lockstep
