@@ -73,8 +73,8 @@ void ElectionPacer::Prepare(AeronTurn& turn, std::int64_t now_ns) {
   }
   turn.exited_leader = exited_leader_;
   if (exited_leader_ >= 0) {
-    turn.heartbeat_timeout_ns =
-        std::min(turn.heartbeat_timeout_ns, LeaderIntervalNs() + timeouts_.heartbeat_interval_ns);
+    turn.heartbeat_timeout_ns = std::min(turn.heartbeat_timeout_ns,
+                                         LeaderIntervalNs() + timeouts_.heartbeat_interval_ns / 2);
   }
   const std::int64_t patience_ns = std::max(kLeaderPatienceNs, turn.step_timeout_ns * 3 / 2);
   const bool gives_up = waits_since_ns_ != kNotWaiting && now_ns - waits_since_ns_ >= patience_ns;

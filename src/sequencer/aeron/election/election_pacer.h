@@ -6,7 +6,7 @@
 // - The time-outs grow with the round trip between the members. They double while elections fail or
 //   terms are short, and halve again while a term lasts.
 // - If the leader's process has exited, it holds no lease, so the election starts early. A heartbeat
-//   must still be one interval overdue, so that a wrong report cannot end a healthy term.
+//   must still be half an interval overdue, so that a wrong report cannot end a healthy term.
 // - A follower whose whole log is committed sends fewer heartbeats, because they would be half of an
 //   idle leader's wake-ups. A leader waits that much longer for its followers.
 // - A leader whose commits are far apart sends fewer heartbeats too, and its followers wait that much

@@ -85,7 +85,7 @@ TEST_F(ElectionPacerTest, OnlyTheLeadersExitShortensTheTimeout) {
   pacer_.OnExit(1, now_ns_);
   EXPECT_EQ(CycleAfter(0, follows).heartbeat_timeout_ns, 150 * kNsPerMs);
   pacer_.OnExit(2, now_ns_);
-  EXPECT_EQ(CycleAfter(0, follows).heartbeat_timeout_ns, 30 * kNsPerMs);
+  EXPECT_EQ(CycleAfter(0, follows).heartbeat_timeout_ns, 22'500'000);
   EXPECT_EQ(CycleAfter(30 * kNsPerMs, {.election = kAeronElectionCanvass}).exited_leader, 2);
   EXPECT_EQ(CycleAfter(kNsPerMs, follows).heartbeat_timeout_ns, 150 * kNsPerMs) << "a new term";
 }
@@ -169,8 +169,8 @@ TEST_F(ElectionPacerTest, AFollowerWaitsLongerWheneverItsLeaderMayBeIdle) {
   EXPECT_EQ(timeout_after_commit(14), 150 * kNsPerMs);
   EXPECT_EQ(timeout_after_commit(15), 195 * kNsPerMs);
   pacer_.OnExit(1, now_ns_);
-  EXPECT_EQ(timeout_after_commit(50), 75 * kNsPerMs) << "a long interval and a usual one";
-  EXPECT_EQ(timeout_after_commit(1), 30 * kNsPerMs);
+  EXPECT_EQ(timeout_after_commit(50), 67'500'000) << "a long interval and half a usual one";
+  EXPECT_EQ(timeout_after_commit(1), 22'500'000);
 }
 
 TEST_F(ElectionPacerTest, ABallotOutlastsTheRoundTrip) {
