@@ -94,6 +94,7 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
     return std::unexpected(members.error());
   }
   LOCKSTEP_RETURN_IF_ERROR(NodeFix::Check(config));
+  LOCKSTEP_RETURN_IF_ERROR(NodeUdpFeed::Check(config));
   ForbidCoreFiles();
   std::error_code error;
   std::filesystem::create_directories(config.data_directory, error);

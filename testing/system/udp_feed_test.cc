@@ -147,6 +147,7 @@ TEST_F(UdpFeedTest, UnusableSettingsAreRefused) {
     EXPECT_THAT(refused.output,
                 ::testing::AllOf(::testing::HasSubstr("[udp_feed]"), ::testing::HasSubstr(cause)));
   }
+  EXPECT_FALSE(std::filesystem::exists(data()));
 }
 
 // A measurement for docs/benchmarks.md.

@@ -8,6 +8,28 @@
 #include "base/os/posix_file.h"
 
 namespace lockstep {
+namespace {
+
+Result<DatagramSender> OpenSender(const DatagramRoute& route) {
+  if (route.address.empty()) {
+    return Error(StatusCode::kInvalidArgument, "[udp_feed] needs an address");
+  }
+  auto sender = DatagramSender::Open(route);
+  if (!sender) {
+    return Error(sender.error().code(), "[udp_feed]: " + sender.error().message());
+  }
+  return sender;
+}
+
+}  // namespace
+
+Status NodeUdpFeed::Check(const ExchangeConfig& config) {
+  if (config.udp_feed == DatagramRoute()) {
+    return Status::Ok();
+  }
+  const auto sender = OpenSender(config.udp_feed);
+  return sender ? Status::Ok() : sender.error();
+}
 
 NodeUdpFeed::NodeUdpFeed(const ExchangeConfig& config, std::uint64_t feed_id, const Clock& clock)
     : route_(config.udp_feed) {
@@ -24,13 +46,11 @@ SbeServerConfig NodeUdpFeed::WithResends(SbeServerConfig sbe_config) const {
 
 Status NodeUdpFeed::Open(EventsRouter& router, Metrics& metrics) {
   if (!feed_) {
-    return route_ == DatagramRoute()
-               ? Status::Ok()
-               : Status(StatusCode::kInvalidArgument, "[udp_feed] needs an address");
+    return Status::Ok();
   }
-  auto sender = DatagramSender::Open(route_);
+  auto sender = OpenSender(route_);
   if (!sender) {
-    return {sender.error().code(), "[udp_feed]: " + sender.error().message()};
+    return sender.error();
   }
   sender_ = std::move(*sender);
   router.SetPacketFeed(*feed_);

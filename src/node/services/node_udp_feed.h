@@ -24,6 +24,9 @@ namespace lockstep {
 
 class NodeUdpFeed {
  public:
+  // Finds unusable settings before the data directory is touched. Returns the errors of Open.
+  [[nodiscard]] static Status Check(const ExchangeConfig& config);
+
   // `config` and `clock` must outlive this object.
   NodeUdpFeed(const ExchangeConfig& config, std::uint64_t feed_id, const Clock& clock);
 
