@@ -67,6 +67,7 @@ std::int64_t AeronThreads::MaxConsensusSleepNs() const {
 
 void AeronThreads::WaitInSequencerLoop(Waker& waker, std::int64_t timeout_ns) {
   if (!IsShared()) {
+    // This wait does not watch the sockets, so it must fit into the listening clock's lag.
     waker.Wait(std::min(timeout_ns, ListeningClock::kUsualLagNs / 2));
     return;
   }
