@@ -214,6 +214,7 @@ class Client {
   PositionsResponse Holdings();
 
  private:
+  friend struct ClientOnHost;
   class Impl;
   explicit Client(std::unique_ptr<Impl> impl);
   std::unique_ptr<Impl> impl_;

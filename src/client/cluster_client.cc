@@ -28,6 +28,12 @@ void SetBeginsAgain(std::span<std::byte> message, bool begins_again) {
   header.flags(static_cast<std::uint16_t>(others | (begins_again ? kCommandResumes : 0U)));
 }
 
+bool HasExpiredRequest(const RequestsInFlight& requests, std::int64_t deadline_ms,
+                       std::int64_t now_ns) {
+  return deadline_ms > 0 && !requests.empty() &&
+         now_ns - requests.oldest().submitted_ns > deadline_ms * kNsPerMs;
+}
+
 }  // namespace
 
 ClusterClient::ClusterClient(ClusterClientOptions options, ClusterClientHandlers handlers)
@@ -83,7 +89,8 @@ void ClusterClient::Send() {
     return;
   }
   const std::int64_t now_ns = clock_.MonotonicNs();
-  if (now_ns < hold_until_ns_) {
+  // An attempt after the deadline would turn "never executed" into "unknown".
+  if (now_ns < hold_until_ns_ || HasExpiredRequest(in_flight_, options_.deadline_ms, now_ns)) {
     return;
   }
   NodeLink& node = nodes_[target_];
@@ -137,6 +144,9 @@ std::int64_t ClusterClient::BeginWait(std::int64_t max_wait_ns, std::vector<poll
     }
   }
   const std::int64_t now_ns = clock_.MonotonicNs();
+  if (HasExpiredRequest(in_flight_, options_.deadline_ms, now_ns)) {
+    return 0;
+  }
   return in_flight_.unsent() > 0 && hold_until_ns_ > now_ns
              ? std::min(max_wait_ns, hold_until_ns_ - now_ns)
              : max_wait_ns;
@@ -185,15 +195,11 @@ void ClusterClient::CheckTimeouts() {
     return;
   }
   const std::int64_t now_ns = clock_.MonotonicNs();
-  if (options_.deadline_ms > 0) {
-    const std::int64_t cutoff_ns = now_ns - options_.deadline_ms * kNsPerMs;
-    while (!in_flight_.empty() && in_flight_.oldest().submitted_ns < cutoff_ns) {
-      const RequestInFlight expired = in_flight_.Take(in_flight_.oldest().id);
-      if (handlers_.on_outcome) {
-        handlers_.on_outcome(
-            expired.id, expired.open_attempts == 0 ? Outcome::kNeverExecuted : Outcome::kUnknown,
-            {});
-      }
+  while (HasExpiredRequest(in_flight_, options_.deadline_ms, now_ns)) {
+    const RequestInFlight expired = in_flight_.Take(in_flight_.oldest().id);
+    if (handlers_.on_outcome) {
+      handlers_.on_outcome(
+          expired.id, expired.open_attempts == 0 ? Outcome::kNeverExecuted : Outcome::kUnknown, {});
     }
   }
   if (in_flight_.empty()) {

@@ -17,6 +17,7 @@
 #include "client/requests_in_flight.h"
 #include "client/wire.h"
 #include "client_sdk/client_impl.h"
+#include "client_sdk/client_on_host.h"
 #include "client_sdk/cluster_directory.h"
 #include "client_sdk/cluster_session.h"
 #include "client_sdk/cluster_view.h"
@@ -189,7 +190,12 @@ Client::Client(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Client::~Client() = default;
 
 std::unique_ptr<Client> Client::Open(ClientOptions options, std::string& error) {
-  auto impl = std::make_unique<Impl>(std::move(options));
+  return ClientOnHost::Open(ClientHost::ThisMachine(), std::move(options), error);
+}
+
+std::unique_ptr<Client> ClientOnHost::Open(const ClientHost& host, ClientOptions options,
+                                           std::string& error) {
+  auto impl = std::make_unique<Client::Impl>(host, std::move(options));
   error = impl->Start();
   return error.empty() ? std::unique_ptr<Client>(new Client(std::move(impl))) : nullptr;
 }

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "client/client_host.h"
 #include "client/requests_in_flight.h"
 #include "client_sdk/address_options.h"
 #include "client_sdk/cluster_directory.h"
@@ -35,8 +36,8 @@ struct OrderCommand {
 
 class Client::Impl {
  public:
-  explicit Impl(ClientOptions options)
-      : address_error_(NormaliseAddresses(options)), options_(std::move(options)) {}
+  Impl(const ClientHost& host, ClientOptions options)
+      : host_(host), address_error_(NormaliseAddresses(options)), options_(std::move(options)) {}
   // Returns an error message if the options are invalid or no node is usable; empty: the client has
   // started.
   [[nodiscard]] std::string Start();
@@ -50,10 +51,11 @@ class Client::Impl {
  private:
   [[nodiscard]] std::string ValidateOptions() const;
 
+  const ClientHost& host_;
   const std::string address_error_;  // empty: all addresses are valid
   const ClientOptions options_;
   Subscriptions subscriptions_{directory_};
-  ClusterDirectory directory_{options_, [this] { subscriptions_.FollowMigrations(); }};
+  ClusterDirectory directory_{host_, options_, [this] { subscriptions_.FollowMigrations(); }};
 };
 
 }  // namespace lockstep::sdk

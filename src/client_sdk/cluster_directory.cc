@@ -60,7 +60,7 @@ std::string ClusterDirectory::FollowCoordinator() {
   options.on_change = [this](const std::shared_ptr<const PartitionState>& state) {
     HandleMap(state->map());
   };
-  auto follower = PartitionFollower::Start(std::move(options), clock_);
+  auto follower = PartitionFollower::Start(std::move(options), host_.clock());
   if (!follower) {
     return follower.error().message();
   }
@@ -124,7 +124,8 @@ ClusterView* ClusterDirectory::AddCluster(const std::string& name,
   }
   if (cluster == nullptr) {
     clusters_.push_back(std::make_unique<ClusterView>(
-        name, nodes, options_, [this](const std::string& symbol, const SymbolRedirect& migration) {
+        name, nodes, host_, options_,
+        [this](const std::string& symbol, const SymbolRedirect& migration) {
           HandleMigration(symbol, migration);
         }));
     cluster = clusters_.back().get();

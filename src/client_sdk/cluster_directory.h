@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/clock.h"
+#include "client/client_host.h"
 #include "client_sdk/cluster_view.h"
 #include "client_sdk/migration_notice.h"
 #include "client_sdk/task_queue.h"
@@ -39,10 +39,11 @@ struct Listing {
 
 class ClusterDirectory {
  public:
-  // `options` must outlive this object. `on_change` is called without any lock when symbols may
+  // `host` and `options` must outlive this object. `on_change` is called without any lock when symbols may
   // have migrated.
-  ClusterDirectory(const sdk::ClientOptions& options, std::function<void()> on_change)
-      : options_(options), on_change_(std::move(on_change)) {}
+  ClusterDirectory(const ClientHost& host, const sdk::ClientOptions& options,
+                   std::function<void()> on_change)
+      : host_(host), options_(options), on_change_(std::move(on_change)) {}
   ~ClusterDirectory();
   ClusterDirectory(const ClusterDirectory&) = delete;
   ClusterDirectory& operator=(const ClusterDirectory&) = delete;
@@ -90,9 +91,9 @@ class ClusterDirectory {
   void LookUpNext(std::vector<ClusterView*> candidates, const std::string& symbol,
                   std::function<void(const Listing&)> then);
 
+  const ClientHost& host_;
   const sdk::ClientOptions& options_;
   const std::function<void()> on_change_;
-  SystemClock clock_;
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<std::unique_ptr<ClusterView>> clusters_;  // clusters are never removed

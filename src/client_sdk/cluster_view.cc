@@ -49,18 +49,21 @@ class ClusterView::ReferenceQuery final : public Operation {
 };
 
 ClusterView::ClusterView(std::string name, const std::vector<sdk::NodeAddress>& nodes,
-                         const sdk::ClientOptions& options, OnMigrated on_migrated)
+                         const ClientHost& host, const sdk::ClientOptions& options,
+                         OnMigrated on_migrated)
     : name_(std::move(name)),
       options_(options),
       on_migrated_(std::move(on_migrated)),
       executions_(name_, options, [this]() -> ClusterSession& { return session_; }),
       market_feed_([this]() -> ClusterSession& { return session_; }),
-      session_(SessionOptions(nodes, options), SessionHandlers(),
+      session_(SessionOptions(nodes, host, options), SessionHandlers(),
                options.on_execution || options.on_holding) {}
 
 ClusterClientOptions ClusterView::SessionOptions(const std::vector<sdk::NodeAddress>& nodes,
+                                                 const ClientHost& host,
                                                  const sdk::ClientOptions& options) {
   ClusterClientOptions session;
+  session.host = &host;
   session.nodes = ToNodes(nodes);
   session.transport = options.transport == sdk::Transport::kBinary      ? NodeTransport::kBinaryPort
                       : options.transport == sdk::Transport::kWebSocket ? NodeTransport::kWebSocket

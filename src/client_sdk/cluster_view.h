@@ -15,6 +15,7 @@
 #include <string_view>
 #include <vector>
 
+#include "client/client_host.h"
 #include "client/cluster_client.h"
 #include "client_sdk/cluster_session.h"
 #include "client_sdk/execution_feed.h"
@@ -33,8 +34,8 @@ class ClusterView {
   using OnMigrated =
       std::function<void(const std::string& symbol, const SymbolRedirect& migration)>;
 
-  // `options` must outlive this object.
-  ClusterView(std::string name, const std::vector<sdk::NodeAddress>& nodes,
+  // `host` and `options` must outlive this object.
+  ClusterView(std::string name, const std::vector<sdk::NodeAddress>& nodes, const ClientHost& host,
               const sdk::ClientOptions& options, OnMigrated on_migrated);
   ~ClusterView() { Stop(); }
   ClusterView(const ClusterView&) = delete;
@@ -66,7 +67,8 @@ class ClusterView {
   class ReferenceQuery;
 
   [[nodiscard]] static ClusterClientOptions SessionOptions(
-      const std::vector<sdk::NodeAddress>& nodes, const sdk::ClientOptions& options);
+      const std::vector<sdk::NodeAddress>& nodes, const ClientHost& host,
+      const sdk::ClientOptions& options);
   [[nodiscard]] ClusterSession::Handlers SessionHandlers();
   void SetReference(std::shared_ptr<const ReferenceData> reference);
 

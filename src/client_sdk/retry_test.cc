@@ -5,6 +5,7 @@
 #include <atomic>
 #include <cstdint>
 #include <functional>
+#include <future>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -20,6 +21,8 @@
 
 namespace lockstep {
 namespace {
+
+constexpr milliseconds kLongestPause(160);  // between two attempts
 
 class SdkRetryTest : public ScriptedClientTest, public testing::WithParamInterface<sdk::Transport> {
  protected:
@@ -89,12 +92,18 @@ TEST_P(SdkRetryTest, ANodeThatWasNotInTheListIsFoundByAHint) {
 TEST_P(SdkRetryTest, ARedirectLoopBacksOff) {
   a_.SetScript([this](const auto& request) { request.Redirect(5, &b_); });
   b_.SetScript([this](const auto& request) { request.Redirect(5, &a_); });
-  Open(milliseconds(1'000));
-  const sdk::OrderResponse response = Place();
-  EXPECT_EQ(response.outcome, sdk::Outcome::kNotExecuted) << response.reason;
-  // The first request, three hints, then pauses of at least 5, 10, 20, 40 and 80 ms.
-  EXPECT_LE(a_.received().size() + b_.received().size(), 4U + 4U + 1'000U / 80U + 1U);
-  EXPECT_GE(a_.received().size() + b_.received().size(), 4U);
+  OpenWithStoppedClock(milliseconds(900));
+  auto response = BeginPlacing();
+  // The first request and three hints need no time. Each further attempt follows a pause.
+  std::uint64_t attempts = 4;
+  ASSERT_TRUE(AwaitRedirects(attempts));
+  for (int pauses = 0; pauses < 5; ++pauses) {
+    host_.Advance(kLongestPause);
+    ASSERT_TRUE(AwaitRedirects(++attempts));
+  }
+  host_.Advance(kLongestPause);
+  EXPECT_EQ(response.get().outcome, sdk::Outcome::kNotExecuted);
+  EXPECT_EQ(a_.received().size() + b_.received().size(), attempts);
 }
 
 TEST_P(SdkRetryTest, AllNodesAreTriedWhileThereIsNoLeader) {
@@ -153,7 +162,7 @@ TEST_P(SdkRetryTest, FailsOverWhenTheConnectionBreaks) {
 
 TEST_P(SdkRetryTest, AnOfflineNodeIsSkipped) {
   for (const bool standby : {true, false}) {
-    Open(milliseconds(3'000), standby);
+    Open(milliseconds(60'000), standby);
     a_.GoOffline();
     EXPECT_TRUE(Place().ok());
     EXPECT_TRUE(a_.received().empty());
@@ -214,9 +223,15 @@ TEST_P(SdkRetryTest, BackPressureAndRateLimitsAreRetriedOnTheSameNode) {
 TEST_P(SdkRetryTest, APossiblyExecutedRequestIsUnknownAtTheDeadline) {
   a_.SetScript(Ignore);
   b_.SetScript([](const auto& request) { request.Redirect(5, nullptr); });
-  Open(milliseconds(500));
-  const sdk::OrderResponse response = Place();
+  Open(milliseconds(60'000));
+  auto placing = BeginPlacing();
+  // After the response timeout and a pause, the second node turns the request away.
+  ASSERT_TRUE(AwaitRedirects(1));
+  host_.StopClock();
+  host_.Advance(milliseconds(60'001));
+  const sdk::OrderResponse response = placing.get();
   EXPECT_EQ(response.outcome, sdk::Outcome::kUnknown);
+  host_.ResumeClock();
   // Resent with the same id, the request gets a response.
   a_.SetScript([](const auto& request) { request.Replay(); });
   sdk::NewOrder order = SomeOrder();
@@ -228,15 +243,25 @@ TEST_P(SdkRetryTest, APossiblyExecutedRequestIsUnknownAtTheDeadline) {
 
 TEST_P(SdkRetryTest, ARequestThatNoNodeAcceptedIsNotExecuted) {
   a_.SetScript([](const auto& request) { request.Redirect(5, nullptr); });
-  b_.SetScript(
-      [](const auto& request) { request.SessionReject(sbe::SessionError::SHUTTING_DOWN); });
-  Open(milliseconds(300));
-  EXPECT_EQ(Place().outcome, sdk::Outcome::kNotExecuted);
+  b_.SetScript([this](const auto& request) {
+    request.SessionReject(sbe::SessionError::SHUTTING_DOWN);
+    b_.NotifyNewLeader(5, nullptr);
+  });
+  OpenWithStoppedClock(milliseconds(300));
+  auto refused = BeginPlacing();
+  ASSERT_TRUE(AwaitRedirects(1));
+  host_.Advance(kLongestPause);
+  // The client handles the event after the rejection. Until then, the outcome is unknown.
+  ASSERT_TRUE(Await([this] { return client_->Statistics().leader_changes_told >= 1; }));
+  // Both the pause and the deadline pass, and the client must make no further attempt.
+  host_.Advance(kLongestPause);
+  EXPECT_EQ(refused.get().outcome, sdk::Outcome::kNotExecuted);
+  EXPECT_EQ(a_.received().size() + b_.received().size(), 2U);
+
   a_.GoOffline();
   b_.GoOffline();
-  // The first command may have been executed: the client wrote it before noticing that the nodes
-  // were gone.
-  static_cast<void>(Place());
+  ASSERT_TRUE(Await([this] { return client_->Statistics().connections_lost == 2; }));
+  host_.ResumeClock();
   EXPECT_EQ(Place().outcome, sdk::Outcome::kNotExecuted);
 }
 
@@ -366,14 +391,21 @@ TEST_P(SdkRetryTest, AFollowerOfTheWrongClusterIsEnoughToStart) {
 TEST_P(SdkRetryTest, BalancesComeFromTheClustersThatRespond) {
   ScriptedNode other(Accept);
   a_.SetScript([&](const auto& request) { request.RedirectToCluster("B", other); });
-  Open(milliseconds(500));
+  OpenWithStoppedClock(milliseconds(500));
   ASSERT_TRUE(Place().ok());  // now the client knows both clusters
   const sdk::BalancesResponse both = client_->Balances();
   EXPECT_TRUE(both.ok());
   EXPECT_EQ(both.balances.size(), 2U);
   EXPECT_TRUE(both.missing.empty());
   other.GoOffline();
-  const sdk::BalancesResponse one = client_->Balances();
+  // The deadline passes only after the client has handled an event that follows the response.
+  ASSERT_TRUE(Await([this] { return a_.queries() == 2; }));  // the symbols, and the first balances
+  auto asking = std::async(std::launch::async, [this] { return client_->Balances(); });
+  EXPECT_TRUE(Await([this] { return a_.queries() == 3; }));
+  a_.NotifyNewLeader(5, nullptr);
+  EXPECT_TRUE(Await([this] { return client_->Statistics().leader_changes_told >= 1; }));
+  host_.ResumeClock();
+  const sdk::BalancesResponse one = asking.get();
   EXPECT_TRUE(one.ok()) << one.reason;
   EXPECT_EQ(one.balances.size(), 1U);
   EXPECT_EQ(one.missing, std::vector<std::string>{"B"});

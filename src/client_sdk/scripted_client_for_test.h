@@ -6,14 +6,18 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
+#include <future>
 #include <memory>
 #include <string>
 #include <thread>
 #include <vector>
 
 #include "base/strong_id.h"
+#include "client_sdk/client_on_host.h"
 #include "client_sdk/scripted_node_for_test.h"
+#include "client_sdk/stoppable_host_for_test.h"
 #include "lockstep/sdk.h"
 
 namespace lockstep {
@@ -25,7 +29,7 @@ inline void Ignore(const ScriptedRequest&) {}
 
 // Waits for a condition that must become true soon.
 inline bool Await(const std::function<bool()>& condition) {
-  for (int i = 0; i < 10'000 && !condition(); ++i) {
+  for (int i = 0; i < 60'000 && !condition(); ++i) {
     std::this_thread::sleep_for(milliseconds(1));
   }
   return condition();
@@ -34,7 +38,12 @@ inline bool Await(const std::function<bool()>& condition) {
 class ScriptedClientTest : public ::testing::Test {
  protected:
   // Opens a client that is connected to both nodes.
-  void Open(milliseconds deadline = milliseconds(3'000), bool standby = true) {
+  void Open(milliseconds deadline = milliseconds(60'000), bool standby = true) {
+    OpenWithStoppedClock(deadline, standby);
+    host_.ResumeClock();
+  }
+  void OpenWithStoppedClock(milliseconds deadline, bool standby = true) {
+    host_.StopClock();
     sdk::ClientOptions options;
     for (const ScriptedNode* node : {&a_, &b_}) {
       options.nodes.push_back({.sbe = node->address(),
@@ -48,7 +57,7 @@ class ScriptedClientTest : public ::testing::Test {
     options.deadline = deadline;
     options.standby = standby;
     std::string error;
-    client_ = sdk::Client::Open(options, error);
+    client_ = sdk::ClientOnHost::Open(host_, options, error);
     ASSERT_NE(client_, nullptr) << error;
     ASSERT_TRUE(!standby || Await([this] { return client_->Statistics().connections == 2; }));
   }
@@ -65,6 +74,17 @@ class ScriptedClientTest : public ::testing::Test {
     return client_->PlaceOrder(SomeOrder(type));
   }
 
+  std::future<sdk::OrderResponse> BeginPlacing() {
+    const auto response = std::make_shared<std::promise<sdk::OrderResponse>>();
+    client_->PlaceOrder(SomeOrder(),
+                        [response](const sdk::OrderResponse& done) { response->set_value(done); });
+    return response->get_future();
+  }
+  // Waits until the client has handled this many redirects since it was opened.
+  [[nodiscard]] bool AwaitRedirects(std::uint64_t count) const {
+    return Await([&] { return client_->Statistics().redirects >= count; });
+  }
+
   // Expects that the node received the test's only command `count` times, always with the same id.
   static void ExpectReceived(const ScriptedNode& node, std::size_t count, const RequestId& id) {
     // A node that has not responded may not have read the command yet.
@@ -79,6 +99,7 @@ class ScriptedClientTest : public ::testing::Test {
   bool uses_rest_ = false;  // the client knows the nodes' HTTP ports
   ScriptedNode a_{Accept};  // the client tries this node first
   ScriptedNode b_{Accept};
+  StoppableHost host_;
   std::unique_ptr<sdk::Client> client_;
 };
 

@@ -450,7 +450,9 @@ void ScriptedNode::HandleMessage(int connection, std::span<const std::byte> mess
   }
   const ScriptedRequest request(connection, message);
   if (template_id == sbe::Query::sbeTemplateId()) {
-    return RespondToQuery(connection, message);
+    RespondToQuery(connection, message);
+    ++queries_;
+    return;
   }
   Script script;
   {

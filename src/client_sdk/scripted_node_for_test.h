@@ -114,6 +114,8 @@ class ScriptedNode {
   [[nodiscard]] std::vector<RequestId> received() const;
   [[nodiscard]] std::vector<std::byte> last_command() const;
   [[nodiscard]] std::size_t connections() const;
+  // Number of queries that have had their response.
+  [[nodiscard]] std::size_t queries() const { return queries_.load(); }
   // Number of acknowledged subscriptions.
   [[nodiscard]] std::size_t subscriptions() const { return subscriptions_.load(); }
 
@@ -137,6 +139,7 @@ class ScriptedNode {
   std::atomic<bool> refuses_logons_{false};
   std::atomic<bool> interrupts_query_{false};
   std::atomic<std::size_t> subscriptions_{0};
+  std::atomic<std::size_t> queries_{0};
   mutable std::mutex mutex_;
   Script script_;
   std::vector<RequestId> received_;

@@ -15,7 +15,7 @@ namespace {
 class SdkSequencedRequestsTest : public ScriptedClientTest {};
 
 TEST_F(SdkSequencedRequestsTest, ASeriesContinuesUntilAnOutcomeIsUnknown) {
-  Open(milliseconds(500));
+  OpenWithStoppedClock(milliseconds(500));
   const RequestId first = IdOf(Place());
   EXPECT_EQ(first.low, 1U);
   for (std::uint64_t number = 2; number <= 300; ++number) {
@@ -23,7 +23,10 @@ TEST_F(SdkSequencedRequestsTest, ASeriesContinuesUntilAnOutcomeIsUnknown) {
   }
   a_.SetScript(Ignore);
   b_.SetScript(Ignore);
-  const sdk::OrderResponse lost = Place();
+  auto placing = BeginPlacing();
+  ASSERT_TRUE(Await([this] { return a_.received().size() == 301; }));
+  host_.Advance(milliseconds(501));
+  const sdk::OrderResponse lost = placing.get();
   EXPECT_EQ(lost.outcome, sdk::Outcome::kUnknown);
   EXPECT_EQ(IdOf(lost), (RequestId{first.high, 301}));
   // The program may resend the lost order, so no later number may push it out of its series.
