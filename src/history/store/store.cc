@@ -81,6 +81,9 @@ rocksdb::CompressionType BestCompression() {
 
 rocksdb::Options StoreOptions() {
   rocksdb::BlockBasedTableOptions table;
+  // The newest format that RocksDB 7.8 reads. Builds with different versions of RocksDB open each
+  // other's data directories, and copy history between nodes.
+  table.format_version = 5;
   // One shard: only one thread reads, and a single file's filter would fill a smaller shard.
   table.block_cache = rocksdb::NewLRUCache(64 * kMiB, 0);
   table.cache_index_and_filter_blocks = true;
