@@ -16,6 +16,7 @@
 #include "backup/store/s3_settings.h"
 #include "backup/store/s3_xml.h"
 #include "base/hex.h"
+#include "net/tls/trust.h"
 
 namespace lockstep {
 namespace {
@@ -216,8 +217,11 @@ class S3Store final : public ObjectStore {
     set(CURLOPT_LOW_SPEED_TIME, kS3StallSeconds);
     set(CURLOPT_WRITEFUNCTION, &AppendS3Body);
     set(CURLOPT_WRITEDATA, &response.body);
-    if (!settings_.ca_file.empty()) {
-      set(CURLOPT_CAINFO, settings_.ca_file.c_str());
+    // The release archive's libcurl does not know where this system keeps its CAs.
+    if (const std::string trusted =
+            settings_.ca_file.empty() ? SystemCaBundle() : settings_.ca_file;
+        !trusted.empty()) {
+      set(CURLOPT_CAINFO, trusted.c_str());
     }
     if (request.method == "PUT") {
       set(CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(request.body.size()));

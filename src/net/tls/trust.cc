@@ -4,6 +4,7 @@
 #include <openssl/x509.h>
 #include <openssl/x509_vfy.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <array>
 #include <cstdint>
@@ -44,10 +45,12 @@ Result<std::shared_ptr<SSL_CTX>> MakeSettings(ServerKind kind, const char* file)
       SSL_CTX_set_default_verify_paths(settings.get()) != 1) {
     return Error(StatusCode::kInvalidArgument, "cannot load the system's CA certificates");
   }
-  if (file != nullptr && is_third_party) {
-    // SSL_CERT_FILE has displaced the system's bundle from the default paths. Some systems have no
-    // bundle, only a directory.
-    SSL_CTX_load_verify_file(settings.get(), X509_get_default_cert_file());
+  // The default paths lack the system's bundle if SSL_CERT_FILE has displaced it, or if this
+  // OpenSSL was built for another system. Some systems have no bundle, only a directory.
+  if (const std::string bundle = SystemCaBundle();
+      !bundle.empty() &&
+      (file != nullptr ? is_third_party : bundle != X509_get_default_cert_file())) {
+    SSL_CTX_load_verify_file(settings.get(), bundle.c_str());
   }
   if (file != nullptr) {
     const auto trusted = ReadCertificates(file);
@@ -66,6 +69,17 @@ Result<std::shared_ptr<SSL_CTX>> MakeSettings(ServerKind kind, const char* file)
 }
 
 }  // namespace
+
+std::string SystemCaBundle() {
+  // OpenSSL's own, and those of Debian and Arch, of Red Hat, and of SUSE.
+  for (const char* const path : {X509_get_default_cert_file(), "/etc/ssl/certs/ca-certificates.crt",
+                                 "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem"}) {
+    if (access(path, R_OK) == 0) {
+      return path;
+    }
+  }
+  return {};
+}
 
 Status TrustOnly(const std::string& file) {
   setenv(kCertFileVariable, file.c_str(), 1);

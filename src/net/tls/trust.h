@@ -20,6 +20,9 @@ enum class ServerKind : std::uint8_t {
   kThirdParty,
 };
 
+// The file with the CAs that this system trusts; empty: none was found.
+[[nodiscard]] std::string SystemCaBundle();
+
 // For its own servers, makes this process trust only the CAs (or individual certificates) in the PEM file `file`. Call
 // it before starting any thread. kInvalidArgument: the file contains no certificate.
 [[nodiscard]] Status TrustOnly(const std::string& file);
