@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { account } from "./account/account.ts";
 import { ApiKeysDialog } from "./account/api_keys_dialog.tsx";
-import { LoginDialog } from "./account/login_dialog.tsx";
+import { LoginDialog, useIsDemo } from "./account/login_dialog.tsx";
 import { useChanges } from "./common/changes.ts";
 import { HelpDialog } from "./common/dialogs.tsx";
 import { AppearanceButtons, Brand } from "./common/header.tsx";
@@ -17,11 +17,12 @@ import { StatusFrame } from "./panels/status_line.tsx";
 import { ticket } from "./ticket/ticket.ts";
 import { TicketPanel } from "./ticket/ticket_panel.tsx";
 
-type DialogName = "login" | "keys" | "help" | "markets" | null;
+type DialogName = "login" | "demo" | "keys" | "help" | "markets" | null;
 
 export function App() {
   useChanges("settings", "market");
   const [open, setOpen] = useState<DialogName>(null);
+  const isDemo = useIsDemo();
   useShortcuts(setOpen);
   return (
     <>
@@ -34,12 +35,17 @@ export function App() {
         <main>
           <ChartPanel />
           <BookPanel />
-          <TicketPanel onLogin={() => setOpen("login")} onHelp={() => setOpen("help")} />
+          <TicketPanel
+            isDemo={isDemo}
+            onLogin={() => setOpen(isDemo ? "demo" : "login")}
+            onHelp={() => setOpen("help")}
+          />
           {market.instrument?.isContract ? <PositionsPanel /> : <OrdersPanel />}
         </main>
       </StatusFrame>
       {open === "markets" && <MarketList onClose={() => setOpen(null)} />}
       {open === "login" && <LoginDialog onClose={() => setOpen(null)} />}
+      {open === "demo" && <LoginDialog startsDemo onClose={() => setOpen(null)} />}
       {open === "keys" && account.session && (
         <ApiKeysDialog session={account.session} onClose={() => setOpen(null)} />
       )}

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Browser, Page } from "playwright-core";
-import { axeViolations, expectText, logInAsGuest, openPage, startBrowser } from "./browser.ts";
+import { awaitLogin, axeViolations, expectText, logInAsGuest, openPage, startBrowser } from "./browser.ts";
 import { Exchange, signedRequest, until } from "./exchange.ts";
 import { createApiKey, DEMO_FUNDS, freeBalances, guestAccountId, guestToken } from "./guests.ts";
 
@@ -31,7 +31,8 @@ async function logOut(page: Page): Promise<void> {
 }
 
 test("one click gives a funded account, whose API key works for a bot", async () => {
-  await logInAsGuest(first);
+  await first.click("#send:text('Trade with demo funds')");
+  await awaitLogin(first);
   await first.waitForSelector(".balances :text('100,000.00')");
   const key = await createApiKey(first, "TRADE");
   const buy = { symbol: "BTCUSDT", side: "BUY", type: "LIMIT_MAKER", price: "50000", quantity: "0.1" };

@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { useChanges } from "../common/changes.ts";
 import { Dialog } from "../common/dialogs.tsx";
 import { explainError, t } from "../common/i18n.ts";
@@ -26,8 +26,17 @@ async function fetchOffer<T>(path: string): Promise<T | null> {
 
 const useOffer = <T,>(path: string) => useResource(path, () => fetchOffer<T>(path));
 
+/** Whether the exchange is a demo that gives its visitors play money. */
+export const useIsDemo = (): boolean => Boolean(useOffer<Key>("/dev/key").value);
+
+interface Props {
+  /** The visitor has asked for play money: log in as a guest without another click. */
+  startsDemo?: boolean;
+  onClose: () => void;
+}
+
 /** Logs in as a demo's guest, with a username and password, or with an API key. */
-export function LoginDialog({ onClose }: { onClose: () => void }) {
+export function LoginDialog({ startsDemo = false, onClose }: Props) {
   useChanges("account", "connection");
   const auth = useOffer("/.well-known/jwks.json");
   const funds = useOffer("/dev/funds");
@@ -38,7 +47,10 @@ export function LoginDialog({ onClose }: { onClose: () => void }) {
     setClaim("sent");
     setClaim(await claimDemoFunds());
   };
+  // The guest's form is mounted again after the funds arrive, and must not log in a second time.
+  const hasEntered = useRef(false);
   const enter = (session: Session) => {
+    hasEntered.current = true;
     account.logInAs(session);
     return fund();
   };
@@ -47,9 +59,17 @@ export function LoginDialog({ onClose }: { onClose: () => void }) {
       onClose();
     }
   }, [account.isLive, claim]);
+  const shared = sharedKey.value ?? null;
+  const hasGuests = Boolean(auth.value && funds.value);
+  useEffect(() => {
+    if (startsDemo && !pending && !hasGuests && shared) {
+      void account.logIn(shared);
+    }
+  }, [!pending]);
+  const title = t(startsDemo ? "demo" : "logIn");
   if (claim && account.session) {
     return (
-      <Dialog title={t("logIn")} onClose={onClose}>
+      <Dialog title={title} onClose={onClose}>
         {claim === "sent" ? (
           <p role="status">{tLogin("loggingIn")}</p>
         ) : (
@@ -68,14 +88,13 @@ export function LoginDialog({ onClose }: { onClose: () => void }) {
       </Dialog>
     );
   }
-  const shared = sharedKey.value ?? null;
   return (
-    <Dialog title={t("logIn")} onClose={onClose}>
+    <Dialog title={title} onClose={onClose}>
       {claim && claim !== "sent" && <RejectionMessage reason={claim} />}
       {pending ? (
         <PanelState state={pending.state} error={pending.error} />
-      ) : auth.value && funds.value ? (
-        <GuestForm shared={shared} onSession={enter} />
+      ) : hasGuests ? (
+        <GuestForm shared={shared} submitsAtOnce={startsDemo && !hasEntered.current} onSession={enter} />
       ) : (
         shared && (
           <div class="demo">
@@ -86,7 +105,7 @@ export function LoginDialog({ onClose }: { onClose: () => void }) {
           </div>
         )
       )}
-      {auth.value ? (
+      {startsDemo ? null : auth.value ? (
         <>
           <PasswordForm mayBeDemo={funds.value !== null} onSession={enter} />
           <details>
@@ -122,9 +141,20 @@ function useLogin(onSession: OnSession) {
   return { needsCode, rejection, isSent, submit };
 }
 
-function GuestForm({ shared, onSession }: { shared: Key | null; onSession: OnSession }) {
+interface GuestFormProps {
+  shared: Key | null;
+  submitsAtOnce: boolean;
+  onSession: OnSession;
+}
+
+function GuestForm({ shared, submitsAtOnce, onSession }: GuestFormProps) {
   const { needsCode, rejection, isSent, submit } = useLogin(onSession);
   const isReturning = guestName() !== null;
+  useEffect(() => {
+    if (submitsAtOnce) {
+      void submit(openGuestSession(""));
+    }
+  }, []);
   useEffect(() => {
     if (shared && rejection?.code === REGISTRATION_CLOSED) {
       void account.logIn(shared);

@@ -20,11 +20,13 @@ import { Preview } from "./ticket_preview.tsx";
 import { Balances, Receipts } from "./ticket_receipts.tsx";
 
 interface Props {
+  /** `onLogin` gives a visitor play money. */
+  isDemo: boolean;
   onLogin: () => void;
   onHelp: () => void;
 }
 
-export function TicketPanel({ onLogin, onHelp }: Props) {
+export function TicketPanel({ isDemo, onLogin, onHelp }: Props) {
   useChanges("ticket", "market", "settings", "account", "connection");
   const { instrument } = market;
   const { form } = ticket;
@@ -73,7 +75,7 @@ export function TicketPanel({ onLogin, onHelp }: Props) {
             <Preview instrument={instrument} kind={kind} />
           </>
         )}
-        <SendButton instrument={instrument} kind={kind} onLogin={onLogin} />
+        <SendButton instrument={instrument} kind={kind} isDemo={isDemo} onLogin={onLogin} />
       </form>
       {account.user && instrument && <PanelState state={accountState(instrument)} />}
       <Receipts instrument={instrument} />
@@ -144,17 +146,18 @@ function onFieldKeyDown(event: TargetedKeyboardEvent<HTMLFormElement>): void {
 interface ButtonProps {
   instrument: Instrument | null;
   kind: Kind;
+  isDemo: boolean;
   onLogin: () => void;
 }
 
 function SendButton(props: ButtonProps) {
   useChanges("book", "ticker", "trades");
-  const { instrument, kind, onLogin } = props;
+  const { instrument, kind, isDemo, onLogin } = props;
   const estimate = ticket.estimate();
   const isWarned = ticket.state === "warned" && estimate?.warning;
   const { text, isReady } = account.user
     ? buttonState(instrument, estimate, kind)
-    : { text: t("logInToTrade"), isReady: true };
+    : { text: t(isDemo ? "demo" : "logInToTrade"), isReady: true };
   return (
     <div class="send">
       {ticket.rejection && <p class="rejection">{explainRejection(ticket.rejection)}</p>}
