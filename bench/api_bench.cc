@@ -47,7 +47,7 @@ constexpr std::string_view kApiKey =
     "benchbenchbenchbenchbenchbenchbenchbenchbenchbenchbenchbenchbenc";
 constexpr std::string_view kSecret = "secret";
 
-struct Arguments {
+struct ApiArguments {
   int rounds = 200;
   double target_us = 10;
   bool json = false;
@@ -215,7 +215,7 @@ struct Cost {
 };
 
 // Returns the cost per order, as the median over all rounds.
-Cost Measure(int rounds) {
+Cost MeasureApi(int rounds) {
   GatewayHarness harness;
   std::vector<double> in;
   std::vector<double> out;
@@ -241,8 +241,8 @@ Cost Measure(int rounds) {
   return {.in_ns = median_ns(in), .out_ns = median_ns(out)};
 }
 
-int Run(const Arguments& arguments) {
-  const Cost cost = Measure(arguments.rounds);
+int Run(const ApiArguments& arguments) {
+  const Cost cost = MeasureApi(arguments.rounds);
   const double sum_us = (cost.in_ns + cost.out_ns) / 1'000;
   const bool met = sum_us <= arguments.target_us;
   if (arguments.json) {
@@ -265,7 +265,7 @@ int Run(const Arguments& arguments) {
 }  // namespace
 
 void AddApiBench(CLI::App& bench, int& exit_code) {
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<ApiArguments>();
   CLI::App& command = *bench.add_subcommand(
       "api", "Cost of a signed order in the Binance gateway, without sockets");
   command.add_option("--rounds", arguments->rounds, "Rounds of 512 orders")

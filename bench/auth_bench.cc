@@ -37,7 +37,7 @@ constexpr double kMaxNs = 500;
 constexpr double kMaxRatio = 1.3;
 constexpr char kOpensslCommand[] = "openssl speed -seconds 1 -hmac sha256 -bytes 120 2>/dev/null";
 
-struct Arguments {
+struct AuthArguments {
   int rounds = 3;
   std::size_t keys = 10'000'000;
   bool json = false;
@@ -244,7 +244,7 @@ LookUps MeasureLookUps(std::size_t count) {
   return result;
 }
 
-int Run(const Arguments& arguments) {
+int Run(const AuthArguments& arguments) {
   KeyTable keys;
   const std::vector<SignedRequest> by_hmac = SignWithHmac(keys);
   const std::vector<SignedRequest> by_ed25519 = SignWithEd25519(keys);
@@ -300,7 +300,7 @@ int Run(const Arguments& arguments) {
 }  // namespace
 
 void AddAuthBench(CLI::App& bench, int& exit_code) {
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<AuthArguments>();
   CLI::App& command =
       *bench.add_subcommand("auth", "Verify signed requests, and look up one key among millions");
   command

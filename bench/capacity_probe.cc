@@ -40,9 +40,9 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
+constexpr std::uint32_t kProbeSymbol = 1;  // BTCUSDT, created by --dev
 constexpr int kSyncs = 500;
-constexpr std::uint64_t kWarmUpOrders = 10'000;  // these fault in memory and files
+constexpr std::uint64_t kProbeWarmUpOrders = 10'000;  // these fault in memory and files
 constexpr std::size_t kWindow = 1'024;
 constexpr double kSbeSeconds = 4;
 constexpr double kRestWarmUpSeconds = 0.5;
@@ -228,7 +228,7 @@ class CapacityProbe {
   }
 
   Status MeasureSbe() {
-    const auto first = Trade(kWarmUpOrders, kWindow);
+    const auto first = Trade(kProbeWarmUpOrders, kWindow);
     if (!first) {
       return first.error();
     }
@@ -237,7 +237,7 @@ class CapacityProbe {
     if (!before) {
       return before.error();
     }
-    const auto traded = Trade(std::max(orders, kWarmUpOrders), kWindow);
+    const auto traded = Trade(std::max(orders, kProbeWarmUpOrders), kWindow);
     if (!traded) {
       return traded.error();
     }
@@ -345,7 +345,7 @@ class CapacityProbe {
 
   Result<WindowFigures> Trade(std::uint64_t orders, std::size_t window) {
     const std::array<SbeClient*, 2> both = {clients_[0].get(), clients_[1].get()};
-    return RunWindow(both, kSymbol, orders, window);
+    return RunWindow(both, kProbeSymbol, orders, window);
   }
 
   Result<Reading> Read() {

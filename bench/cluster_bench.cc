@@ -193,7 +193,7 @@ std::string MembersJson(const std::map<std::string, MemberFigures>& all) {
   return text;
 }
 
-Status Measure(ClusterArguments& arguments) {
+Status MeasureCluster(ClusterArguments& arguments) {
   ClusterOrdersOptions& orders = arguments.orders;
   orders.directory = arguments.directory.empty() ? std::filesystem::temp_directory_path().string()
                                                  : arguments.directory;
@@ -311,7 +311,7 @@ void AddClusterBench(CLI::App& bench, int& exit_code) {
   cluster.add_option("--dir", arguments->directory,
                      "Directory for the nodes' data; default: the system's temporary directory");
   cluster.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
-  SetBenchCallback(cluster, exit_code, [arguments] { return Measure(*arguments); });
+  SetBenchCallback(cluster, exit_code, [arguments] { return MeasureCluster(*arguments); });
 }
 
 }  // namespace lockstep

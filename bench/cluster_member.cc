@@ -53,16 +53,16 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;   // BTCUSDT, created by --dev
-constexpr std::uint64_t kAccount = 1;  // the --dev maker account
+constexpr std::uint32_t kMemberSymbol = 1;  // BTCUSDT, created by --dev
+constexpr std::uint64_t kAccount = 1;       // the --dev maker account
 constexpr const char* kOrderName = "load";
-constexpr std::uint64_t kWarmUpOrders = 400'000;
+constexpr std::uint64_t kMemberWarmUpOrders = 400'000;
 constexpr std::int64_t kTimeoutMs = 120'000;
 constexpr int kSpinIterations = 30;
 constexpr long kMaxPauseNs = 100'000;
 
 NewOrderFields LoadOrder() {
-  return {.symbol = kSymbol,
+  return {.symbol = kMemberSymbol,
           .side = sbe::Side::BUY,
           .price_ticks = 100'000,  // 1,000.00: far below any market
           .quantity_lots = 1'000,
@@ -120,7 +120,7 @@ class EngineMember {
     while (driver_.commands_applied() < *submitted) {
       Idle();
     }
-    Flood(kWarmUpOrders, load.in_flight);
+    Flood(kMemberWarmUpOrders, load.in_flight);
     AtRate(load.rate, load.seconds);
     const std::int64_t start_ns = clock_.MonotonicNs();
     Flood(load.orders, load.in_flight);
@@ -186,7 +186,7 @@ class EngineMember {
   void SendOne() {
     const auto command = sent_ % 2 == 0
                              ? builder_.NewOrder(LoadOrder())
-                             : builder_.CancelOrder(kSymbol, {.client_order_id = kOrderName});
+                             : builder_.CancelOrder(kMemberSymbol, {.client_order_id = kOrderName});
     std::array<std::byte, limits::kMaxCommandBytes> copy;
     std::ranges::copy(command, copy.begin());
     while (!ingress_.SubmitCommand(std::span(copy).first(command.size()),

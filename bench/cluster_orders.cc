@@ -31,7 +31,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
+constexpr std::uint32_t kClusterSymbol = 1;  // BTCUSDT, created by --dev
 constexpr std::int64_t kTimeoutNs = 60'000 * kNsPerMs;
 // The warm-up sends at most this many orders at full speed, so that Java compiles its hot code.
 constexpr std::uint64_t kWarmUpOrders = 200'000;
@@ -106,7 +106,7 @@ class ClusterOrders {
   Status AwaitMarket() {
     for (const std::int64_t start_ns = clock_.MonotonicNs();;) {
       const std::array<SbeClient*, 1> one = {clients_[0].get()};
-      const auto responses = RunWindow(one, kSymbol, 2, 1);
+      const auto responses = RunWindow(one, kClusterSymbol, 2, 1);
       if (responses && responses->rejected == 0) {
         return Status::Ok();
       }
@@ -149,7 +149,7 @@ class ClusterOrders {
     }
     // RunOpenLoop rounds the number of orders down.
     const double orders = static_cast<double>(EvenCount(options_.rate * seconds)) + 0.5;
-    auto figures = RunOpenLoop(*clients_[0], kSymbol, options_.rate, orders / options_.rate);
+    auto figures = RunOpenLoop(*clients_[0], kClusterSymbol, options_.rate, orders / options_.rate);
     clients_.clear();
     return figures;
   }

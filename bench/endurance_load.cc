@@ -24,7 +24,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
+constexpr std::uint32_t kEnduranceSymbol = 1;  // BTCUSDT, created by --dev
 constexpr const char* kOrder = "endurance";
 constexpr int kTries = 500;
 constexpr std::uint64_t kRepeatEvery = 1'000;  // even: the first command of a pair
@@ -97,7 +97,7 @@ Outcome EnduranceLoad::SendAndWait(std::span<const std::byte> command) {
 }
 
 void EnduranceLoad::AwaitMarket() {
-  const NewOrderFields order = {.symbol = kSymbol,
+  const NewOrderFields order = {.symbol = kEnduranceSymbol,
                                 .side = sbe::Side::BUY,
                                 .price_ticks = 100'000,
                                 .quantity_lots = 1'000,
@@ -105,7 +105,7 @@ void EnduranceLoad::AwaitMarket() {
   while (SendAndWait(commands_.NewOrder(order)) == Outcome::kRejected && !stopping_.load()) {
     client_.Poll(10);
   }
-  SendAndWait(commands_.CancelOrder(kSymbol, {.order_id = 0, .client_order_id = kOrder}));
+  SendAndWait(commands_.CancelOrder(kEnduranceSymbol, {.order_id = 0, .client_order_id = kOrder}));
 }
 
 std::uint64_t EnduranceLoad::QueryLastSequence() {
@@ -117,12 +117,12 @@ void EnduranceLoad::SubmitNext() {
   const bool places = submitted_ % 2 == 0;
   const auto command =
       places || trades_
-          ? commands_.NewOrder({.symbol = kSymbol,
+          ? commands_.NewOrder({.symbol = kEnduranceSymbol,
                                 .side = places ? sbe::Side::BUY : sbe::Side::SELL,
                                 .price_ticks = 100'000,
                                 .quantity_lots = 1'000,
                                 .client_order_id = places ? kOrder : ""})
-          : commands_.CancelOrder(kSymbol, {.order_id = 0, .client_order_id = kOrder});
+          : commands_.CancelOrder(kEnduranceSymbol, {.order_id = 0, .client_order_id = kOrder});
   const RequestId id = commands_.last_request_id();
   if (submitted_ % kRepeatEvery == 0) {
     repetitions_.push_back({.id = id, .command = {command.begin(), command.end()}});

@@ -26,7 +26,7 @@
 namespace lockstep {
 namespace {
 
-struct Arguments {
+struct EngineArguments {
   std::string flow;
   int runs = 5;
   int latency_runs = 3;
@@ -239,7 +239,7 @@ struct Figures {
   std::size_t commands = 0;
 };
 
-Result<Figures> Measure(const Arguments& arguments) {
+Result<Figures> MeasureEngine(const EngineArguments& arguments) {
   Result<StandardFlow> flow = ReadStandardFlow(arguments.flow);
   if (!flow) {
     return std::unexpected(flow.error());
@@ -294,7 +294,7 @@ double Median(std::vector<double> values) {
   return values[values.size() / 2];
 }
 
-void Print(const Arguments& arguments, const Figures& figures) {
+void Print(const EngineArguments& arguments, const Figures& figures) {
   const Tally& tally = figures.tally;
   const Histogram& latency = figures.latency_ns;
   const double median = Median(figures.millions_per_second);
@@ -338,7 +338,7 @@ void Print(const Arguments& arguments, const Figures& figures) {
 }  // namespace
 
 void AddEngineBench(CLI::App& bench, int& exit_code) {
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<EngineArguments>();
   CLI::App& command = *bench.add_subcommand("engine", "The whole engine on a standard order flow");
   command.add_option("--flow", arguments->flow, "PEERFLW1 file, plain or .zst")->required();
   command.add_option("--runs", arguments->runs, "Throughput runs, each on a fresh engine");
@@ -353,7 +353,7 @@ void AddEngineBench(CLI::App& bench, int& exit_code) {
                    "Send through durable sessions, under the newest rules");
   command.add_flag("--json", arguments->json, "Print one JSON object");
   command.callback([arguments, &exit_code] {
-    const Result<Figures> figures = Measure(*arguments);
+    const Result<Figures> figures = MeasureEngine(*arguments);
     if (!figures) {
       fmt::print(stderr, "bench engine: {}\n", figures.error().message());
       exit_code = 1;

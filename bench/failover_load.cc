@@ -24,7 +24,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
+constexpr std::uint32_t kFailoverSymbol = 1;  // BTCUSDT, created by --dev
 constexpr std::uint8_t kDepthKind = 2;
 
 }  // namespace
@@ -58,12 +58,12 @@ void FailoverLoad::Run(double orders_per_second) {
     while (submitted_ns_.size() < due) {
       const OrderRef order = {.client_order_id = "failover"};
       const auto command = submitted_ns_.size() % 2 == 0
-                               ? commands.NewOrder({.symbol = kSymbol,
+                               ? commands.NewOrder({.symbol = kFailoverSymbol,
                                                     .side = sbe::Side::BUY,
                                                     .price_ticks = 100'000,
                                                     .quantity_lots = 10'000,
                                                     .client_order_id = order.client_order_id})
-                               : commands.CancelOrder(kSymbol, order);
+                               : commands.CancelOrder(kFailoverSymbol, order);
       submitted_ns_.push_back(now_ns);
       client_.Submit(commands.last_request_id(), command);
     }
@@ -95,7 +95,7 @@ Result<std::unique_ptr<DepthListener>> DepthListener::Start(const std::string& s
     return std::unexpected(client.error());
   }
   CommandBuilder commands;
-  if (Status sent = (*client)->Send(commands.Subscribe(kSymbol, kDepthKind)); !sent.ok()) {
+  if (Status sent = (*client)->Send(commands.Subscribe(kFailoverSymbol, kDepthKind)); !sent.ok()) {
     return std::unexpected(sent);
   }
   return std::unique_ptr<DepthListener>(new DepthListener(std::move(*client)));

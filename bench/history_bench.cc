@@ -31,7 +31,7 @@ using SteadyClock = std::chrono::steady_clock;
 constexpr std::size_t kRingBytes = std::size_t{64} << 20U;
 constexpr std::size_t kBacklogBytes = std::size_t{8} << 20U;
 
-struct Arguments {
+struct HistoryArguments {
   std::uint64_t orders = 1'000'000;
   int orders_per_entry = 10;
   double rate = 40'000;
@@ -79,8 +79,8 @@ std::size_t WaitingBytes(const HistoryRecorder& recorder) {
 }
 
 // With `rate` 0, writes as fast as history can consume.
-StoreFigures Store(HistoryRecorder& recorder, OrderStream& stream, const Arguments& arguments,
-                   std::uint64_t orders, double rate) {
+StoreFigures Store(HistoryRecorder& recorder, OrderStream& stream,
+                   const HistoryArguments& arguments, std::uint64_t orders, double rate) {
   const double cpu_before = OthersCpuSeconds();
   const auto started = SteadyClock::now();
   for (std::uint64_t done = 0; done < orders;
@@ -130,7 +130,7 @@ QueryFigures TimeQuery(HistoryRecorder& recorder, std::string name, int count,
 }
 
 std::vector<QueryFigures> TimeAllQueries(HistoryRecorder& recorder, const OrderStream& stream,
-                                         const Arguments& arguments) {
+                                         const HistoryArguments& arguments) {
   const auto account = [](std::uint64_t random) {
     return AccountId(1 + random % OrderStream::kAccounts);
   };
@@ -179,7 +179,7 @@ std::vector<QueryFigures> TimeAllQueries(HistoryRecorder& recorder, const OrderS
   return figures;
 }
 
-void Print(const Arguments& arguments, const StoreFigures& flood, const StoreFigures& paced,
+void Print(const HistoryArguments& arguments, const StoreFigures& flood, const StoreFigures& paced,
            const std::vector<QueryFigures>& queries) {
   if (arguments.json) {
     std::string rows;
@@ -210,7 +210,7 @@ void Print(const Arguments& arguments, const StoreFigures& flood, const StoreFig
   }
 }
 
-int RunHistoryBench(const Arguments& arguments) {
+int RunHistoryBench(const HistoryArguments& arguments) {
   std::string directory = arguments.directory + "/lockstep-history-bench-XXXXXX";
   if (mkdtemp(directory.data()) == nullptr) {
     fmt::print(stderr, "{}: cannot create a directory there\n", arguments.directory);
@@ -247,7 +247,7 @@ int RunHistoryBench(const Arguments& arguments) {
 void AddHistoryBench(CLI::App& bench, int& exit_code) {
   CLI::App& command =
       *bench.add_subcommand("history", "Cost of storing and querying order history");
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<HistoryArguments>();
   arguments->directory = std::filesystem::temp_directory_path().string();
   command.add_option("--orders", arguments->orders, "Orders stored before the queries")
       ->check(CLI::Range(10'000, 1'000'000'000))

@@ -87,7 +87,7 @@ Status Load(std::uint16_t port, const HttpBenchArguments& arguments, HttpFigures
   return Status::Ok();
 }
 
-Status Measure(const HttpBenchArguments& arguments) {
+Status MeasureHttp(const HttpBenchArguments& arguments) {
   auto server = WebBenchServer::Start();
   if (!server) {
     return server.error();
@@ -131,7 +131,7 @@ void AddHttpBench(CLI::App& bench, int& exit_code) {
       "--serve", arguments->serve_seconds,
       "Only run the server for this many seconds, so that another program can measure it");
   http.add_flag("--json", arguments->json, "Print one JSON object instead of a line");
-  SetBenchCallback(http, exit_code, [arguments] { return Measure(*arguments); });
+  SetBenchCallback(http, exit_code, [arguments] { return MeasureHttp(*arguments); });
 }
 
 }  // namespace lockstep

@@ -19,7 +19,7 @@
 namespace lockstep {
 namespace {
 
-struct Arguments {
+struct JournalArguments {
   std::string directory = ".";
   double seconds = 20;
   std::vector<double> rates = {1'000, 10'000, 50'000};
@@ -67,7 +67,8 @@ class ScratchDirectory {
   std::string path_;
 };
 
-Result<JournalLoadFigures> RunJournal(const Arguments& arguments, double rate, double seconds) {
+Result<JournalLoadFigures> RunJournal(const JournalArguments& arguments, double rate,
+                                      double seconds) {
   const ScratchDirectory scratch(arguments.directory);
   if (scratch.path().empty()) {
     return Error(StatusCode::kIoError, arguments.directory + ": cannot create a directory there");
@@ -75,7 +76,7 @@ Result<JournalLoadFigures> RunJournal(const Arguments& arguments, double rate, d
   return LoadJournal(scratch.path(), rate, seconds);
 }
 
-Result<Figures> Measure(const Arguments& arguments) {
+Result<Figures> MeasureJournal(const JournalArguments& arguments) {
   Figures figures;
   const double seconds = arguments.seconds / static_cast<double>(arguments.rates.size() + 1);
   for (const double rate : arguments.rates) {
@@ -189,8 +190,8 @@ void PrintJson(const Figures& figures) {
       snapshot.replay_commands_per_second);
 }
 
-int Run(const Arguments& arguments) {
-  const auto figures = Measure(arguments);
+int Run(const JournalArguments& arguments) {
+  const auto figures = MeasureJournal(arguments);
   if (!figures) {
     fmt::print(stderr, "bench journal: {}\n", figures.error().message());
     return 1;
@@ -209,7 +210,7 @@ void AddJournalBench(CLI::App& bench, int& exit_code) {
   CLI::App& journal = *bench.add_subcommand(
       "journal",
       "Group commit compared with a bare fdatasync, throughput, and snapshots of a full engine");
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<JournalArguments>();
   journal.add_option("--dir", arguments->directory, "Directory on the disk to measure")
       ->check(CLI::ExistingDirectory)
       ->capture_default_str();

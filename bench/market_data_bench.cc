@@ -22,12 +22,12 @@
 namespace lockstep {
 namespace {
 
-constexpr SymbolId kSymbol(1);
+constexpr SymbolId kFeedSymbol(1);
 // Small enough to stay in cache after the engine thread has written to it.
 constexpr std::size_t kRingBytes = std::size_t{1} << 20U;
 constexpr int kCommandsPerChunk = 1'000;
 
-struct Arguments {
+struct MarketDataArguments {
   std::uint64_t commands = 2'000'000;
   int commands_per_entry = 20;
   bool json = false;
@@ -128,7 +128,7 @@ double Route(EventRing& ring, EventsRouter& router) {
   return CpuSeconds() - started;
 }
 
-Figures Measure(const Shape& shape, const Arguments& arguments) {
+Figures MeasureMarketData(const Shape& shape, const MarketDataArguments& arguments) {
   EventRing ring(kRingBytes, INT64_MAX, [] {});
   SystemClock clock;
   EventRing::Reader& reader = ring.Attach();
@@ -136,7 +136,7 @@ Figures Measure(const Shape& shape, const Arguments& arguments) {
   EventsRouter router(reader, shape.wanted == Wanted::kNothingNoStreams ? nullptr : &streams);
   CountingSink sink;
   CountingStreamSink stream_sink;
-  SyntheticMarket market(kSymbol, ring, shape.levels_per_side, clock.WallNs());
+  SyntheticMarket market(kFeedSymbol, ring, shape.levels_per_side, clock.WallNs());
   market.WriteDefinition();
   while (market.open_orders() < shape.resting_orders) {
     for (int i = 0; i < kCommandsPerChunk; ++i) {
@@ -151,10 +151,10 @@ Figures Measure(const Shape& shape, const Arguments& arguments) {
     Route(ring, router);
   }
   if (shape.wanted == Wanted::kBinary) {
-    router.Subscribe(SubscriberId(1), sink, kSymbol, FeedKind::kTrades, {});
-    router.Subscribe(SubscriberId(2), sink, kSymbol, FeedKind::kDepth, {});
+    router.Subscribe(SubscriberId(1), sink, kFeedSymbol, FeedKind::kTrades, {});
+    router.Subscribe(SubscriberId(2), sink, kFeedSymbol, FeedKind::kDepth, {});
     figures.depth_snapshot_ms = Route(ring, router) * 1e3;
-    router.Subscribe(SubscriberId(3), sink, kSymbol, FeedKind::kOrders, {});
+    router.Subscribe(SubscriberId(3), sink, kFeedSymbol, FeedKind::kOrders, {});
     figures.orders_snapshot_ms = Route(ring, router) * 1e3;
   }
   const std::uint64_t bytes_before = sink.bytes() + stream_sink.bytes();
@@ -176,12 +176,12 @@ Figures Measure(const Shape& shape, const Arguments& arguments) {
   figures.commands_per_second = static_cast<double>(arguments.commands) / routing;
   figures.delivered_bytes = sink.bytes() + stream_sink.bytes() - bytes_before;
   figures.json_messages = stream_sink.messages();
-  figures.levels = router.FindBook(kSymbol)->depth().LevelCount();
-  figures.orders = router.FindBook(kSymbol)->orders().size();
+  figures.levels = router.FindBook(kFeedSymbol)->depth().LevelCount();
+  figures.orders = router.FindBook(kFeedSymbol)->orders().size();
   return figures;
 }
 
-void RunMarketDataBench(const Arguments& arguments) {
+void RunMarketDataBench(const MarketDataArguments& arguments) {
   constexpr std::array<Shape, 7> kShapes = {{
       {.name = "small book, no streams",
        .levels_per_side = 500,
@@ -218,7 +218,7 @@ void RunMarketDataBench(const Arguments& arguments) {
   }
   std::string json;
   for (const Shape& shape : kShapes) {
-    const Figures figures = Measure(shape, arguments);
+    const Figures figures = MeasureMarketData(shape, arguments);
     if (arguments.json) {
       json += fmt::format(
           "{}{{\"name\":\"{}\",\"orders\":{},\"levels\":{},\"ns_per_event\":{:.1f},"
@@ -255,7 +255,7 @@ void RunMarketDataBench(const Arguments& arguments) {
 void AddMarketDataBench(CLI::App& bench, int& exit_code) {
   CLI::App& command = *bench.add_subcommand(
       "market-data", "Cost of building and publishing market data from engine events");
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<MarketDataArguments>();
   command.add_option("--commands", arguments->commands, "Commands whose events are routed")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();

@@ -44,7 +44,8 @@ struct Pair {
   double all_us = 0;
 };
 
-Result<std::vector<Pair>> Measure(const RestBenchArguments& arguments, const std::string& scratch) {
+Result<std::vector<Pair>> MeasureRest(const RestBenchArguments& arguments,
+                                      const std::string& scratch) {
   const std::string config = scratch + "/exchange.toml";
   std::ofstream(config) << "[limits]\nweight_per_minute = 0\nrequests_per_5_minutes = 0\n"
                            "orders_per_10_seconds = 0\norders_per_day = 0\n"
@@ -167,7 +168,7 @@ Status Run(const RestBenchArguments& arguments) {
   if (Status status = MakeDirectories(scratch.path()); !status.ok()) {
     return status;
   }
-  const auto pairs = Measure(arguments, scratch.path());
+  const auto pairs = MeasureRest(arguments, scratch.path());
   if (!pairs) {
     return pairs.error();
   }

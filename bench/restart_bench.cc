@@ -24,7 +24,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
+constexpr std::uint32_t kRestartSymbol = 1;  // BTCUSDT, created by --dev
 
 struct RestartBenchArguments {
   std::string program = BesideProgram("lockstep");
@@ -43,11 +43,11 @@ Status Load(const LocalExchange& exchange, double rate, double seconds) {
   if (!client) {
     return client.error();
   }
-  const auto figures = RunOpenLoop(**client, kSymbol, rate, seconds);
+  const auto figures = RunOpenLoop(**client, kRestartSymbol, rate, seconds);
   return figures ? Status::Ok() : figures.error();
 }
 
-Status Measure(const RestartBenchArguments& arguments, const std::string& data) {
+Status MeasureRestart(const RestartBenchArguments& arguments, const std::string& data) {
   const SystemClock clock;
   auto exchange = LocalExchange::Start(arguments.program, data);
   if (!exchange) {
@@ -97,7 +97,7 @@ void AddRestartBench(CLI::App& bench, int& exit_code) {
                                    ? std::filesystem::temp_directory_path().string()
                                    : arguments->directory;
     const std::string data = parent + "/lockstep-restart-" + std::to_string(getpid());
-    Status status = Measure(*arguments, data);
+    Status status = MeasureRestart(*arguments, data);
     std::error_code ignored;
     std::filesystem::remove_all(data, ignored);
     return status;

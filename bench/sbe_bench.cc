@@ -39,10 +39,10 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
+constexpr std::uint32_t kSbeSymbol = 1;  // BTCUSDT, created by --dev
 constexpr int kSyncs = 1'000;
-constexpr std::uint64_t kWarmUpOrders = 10'000;  // these fault in memory
-constexpr std::size_t kWindow = 1'024;           // orders in flight
+constexpr std::uint64_t kSbeWarmUpOrders = 10'000;  // these fault in memory
+constexpr std::size_t kWindow = 1'024;              // orders in flight
 // A new exchange touches its memory and prepares its next log segment in this time.
 constexpr double kWarmUpSeconds = 10;
 constexpr double kEchoWarmUpSeconds = 0.2;
@@ -228,12 +228,12 @@ Status MeasurePeakRate(const SbeBenchArguments& arguments) {
     return maker ? taker.error() : maker.error();
   }
   const std::array<SbeClient*, 2> both = {maker->get(), taker->get()};
-  const auto first = RunWindow(both, kSymbol, kWarmUpOrders, kWindow);
+  const auto first = RunWindow(both, kSbeSymbol, kSbeWarmUpOrders, kWindow);
   if (!first) {
     return first.error();
   }
   const auto orders = static_cast<std::uint64_t>(first->PerSecond() * arguments.seconds);
-  const auto traded = RunWindow(both, kSymbol, std::max(orders, kWarmUpOrders), kWindow);
+  const auto traded = RunWindow(both, kSbeSymbol, std::max(orders, kSbeWarmUpOrders), kWindow);
   if (!traded) {
     return traded.error();
   }
@@ -268,12 +268,12 @@ Result<RateFigures> MeasureOrders(const SbeBenchArguments& arguments, Target& ta
   }
   // An even number of commands leaves no order in the book.
   const double warm_up_commands = 2 * std::floor(rate * warm_up_seconds / 2);
-  if (const auto warm_up = RunOpenLoop(**client, kSymbol, rate, (warm_up_commands + 0.5) / rate);
+  if (const auto warm_up = RunOpenLoop(**client, kSbeSymbol, rate, (warm_up_commands + 0.5) / rate);
       !warm_up) {
     return std::unexpected(warm_up.error());
   }
   auto before = target.ReadMetrics();
-  auto figures = RunOpenLoop(**client, kSymbol, rate, arguments.seconds);
+  auto figures = RunOpenLoop(**client, kSbeSymbol, rate, arguments.seconds);
   if (!figures) {
     return std::unexpected(figures.error());
   }
@@ -289,7 +289,7 @@ Result<RateFigures> MeasureOrders(const SbeBenchArguments& arguments, Target& ta
                      .fast_path_commits = increase("lockstep_log_fast_path_total")};
 }
 
-Status Measure(const SbeBenchArguments& arguments) {
+Status MeasureSbe(const SbeBenchArguments& arguments) {
   // Otherwise the kernel may wake this thread up to 50 µs late.
   prctl(PR_SET_TIMERSLACK, 1);
   Target target;
@@ -352,7 +352,7 @@ void AddSbeBench(CLI::App& bench, int& exit_code) {
       ->excludes("--most");
   sbe.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
   SetBenchCallback(sbe, exit_code, [arguments] {
-    return arguments->peak_rate ? MeasurePeakRate(*arguments) : Measure(*arguments);
+    return arguments->peak_rate ? MeasurePeakRate(*arguments) : MeasureSbe(*arguments);
   });
 }
 

@@ -39,7 +39,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
+constexpr std::uint32_t kSdkSymbol = 1;  // BTCUSDT, created by --dev
 constexpr std::int64_t kPriceTicks = 100'000;
 constexpr std::int64_t kQuantityLots = 10'000;
 constexpr double kMaxRatio = 1.10;
@@ -120,7 +120,7 @@ class BareSocket {
 
 // Repeatedly places a resting order and cancels it. The first round trips are a warm-up.
 template <class Place, class Cancel>
-Result<double> Measure(int round_trips, Place place, Cancel cancel) {
+Result<double> MeasureSdk(int round_trips, Place place, Cancel cancel) {
   constexpr int kWarmUp = 50;
   const SystemClock clock;
   Histogram round_trip_ns;
@@ -145,17 +145,17 @@ Result<double> MeasureRaw(const LocalExchange& exchange, const Credentials& key,
   }
   BareSocket socket(std::move(*client));
   CommandBuilder commands;
-  return Measure(
+  return MeasureSdk(
       round_trips,
       [&] {
-        return socket.RoundTrip(commands.NewOrder({.symbol = kSymbol,
+        return socket.RoundTrip(commands.NewOrder({.symbol = kSdkSymbol,
                                                    .side = sbe::Side::BUY,
                                                    .price_ticks = kPriceTicks,
                                                    .quantity_lots = kQuantityLots,
                                                    .client_order_id = "bench"}));
       },
       [&] {
-        return socket.RoundTrip(commands.CancelOrder(kSymbol, {.client_order_id = "bench"}));
+        return socket.RoundTrip(commands.CancelOrder(kSdkSymbol, {.client_order_id = "bench"}));
       });
 }
 
@@ -175,7 +175,7 @@ Result<double> MeasureSdk(const LocalExchange& exchange, const Credentials& key,
   order.quantity = {kQuantityLots, 5};
   order.client_order_id = "bench";
   const sdk::OrderRef placed{.order_id = 0, .client_order_id = "bench"};
-  return Measure(
+  return MeasureSdk(
       round_trips, [&] { return client->PlaceOrder(order).ok(); },
       [&] { return client->CancelOrder("BTCUSDT", placed).ok(); });
 }

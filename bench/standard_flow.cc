@@ -26,7 +26,7 @@ struct FlowHeader {
 };
 static_assert(sizeof(FlowHeader) == 64);
 
-constexpr std::uint32_t kSymbol = 1;
+constexpr std::uint32_t kFlowSymbol = 1;
 constexpr std::size_t kMaxOwners = 1'000;
 // Enough for the tape, and small enough for a thousand accounts.
 constexpr std::int64_t kFunds = 1'000'000'000'000'000;
@@ -129,7 +129,7 @@ class EntryWriter {
 void AddOrder(EntryWriter& writer, const FlowRecord& record, sbe::TimeInForce::Value time_in_force,
               const std::string& client_id) {
   writer.Add<sbe::NewOrder>(record.owner, [&](auto& order) {
-    order.symbol(kSymbol).side(record.side == 1 ? sbe::Side::BUY : sbe::Side::SELL);
+    order.symbol(kFlowSymbol).side(record.side == 1 ? sbe::Side::BUY : sbe::Side::SELL);
     order.orderType(sbe::OrderType::LIMIT).timeInForce(time_in_force);
     order.price(record.price).quantity(record.quantity).putClientOrderId(client_id);
   });
@@ -188,7 +188,7 @@ EncodedEntries EncodeMarket(std::uint32_t accounts, std::uint32_t rules) {
   }
   writer.Add<sbe::CreateSymbol>(0, [&](auto& command) {
     char name[16] = "BASEQUOTE";
-    command.symbol(kSymbol).baseAsset(1).quoteAsset(2).priceScale(6).quantityScale(0);
+    command.symbol(kFlowSymbol).baseAsset(1).quoteAsset(2).priceScale(6).quantityScale(0);
     command.makerFeePpm(1'000).takerFeePpm(1'000).status(sbe::TradingStatus::TRADING);
     command.filters().tickMultiple(1).lotMultiple(1).minQuantity(1).minNotional(1);
     command.putName(name);
@@ -227,13 +227,13 @@ EncodedEntries EncodeFlow(const StandardFlow& flow, std::size_t from, std::size_
         break;
       case 3:
         writer.Add<sbe::CancelOrder>(record.owner, [&](auto& cancel) {
-          cancel.symbol(kSymbol).orderId(order_id);
+          cancel.symbol(kFlowSymbol).orderId(order_id);
           cancel.putOrigClientOrderId(client_id).putClientOrderId(client_id);
         });
         break;
       case 4:
         writer.Add<sbe::ReplaceOrder>(record.owner, [&](auto& replace) {
-          replace.symbol(kSymbol).orderId(order_id).newPrice(record.price);
+          replace.symbol(kFlowSymbol).orderId(order_id).newPrice(record.price);
           replace.putOrigClientOrderId(client_id);
           if (style.client_ids) {
             replace.putClientOrderId(client_id);

@@ -24,7 +24,7 @@ using Clock = std::chrono::steady_clock;
 constexpr std::int64_t kPrice = 10'000'000;
 constexpr std::uint32_t kAccounts = 1'000;
 
-struct Arguments {
+struct TriggerArguments {
   std::uint32_t untriggered = 1'000'000;
   std::uint32_t triggered = 100'000;
   std::uint32_t trades = 500'000;
@@ -147,7 +147,7 @@ void MeasureCascade(std::uint32_t triggered) {
 }  // namespace
 
 void AddTriggerBench(CLI::App& bench, int& exit_code) {
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<TriggerArguments>();
   CLI::App& command = *bench.add_subcommand("triggers", "Cost of conditional (stop) orders");
   command.add_option("--waiting", arguments->untriggered, "Conditional orders that never trigger")
       ->check(CLI::Range(1U, 2'000'000U));

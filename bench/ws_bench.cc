@@ -284,7 +284,7 @@ Status RunBoth(const WsLoad& load, double bare_seconds, int loops, std::vector<W
   return Status::Ok();
 }
 
-Status Measure(const WsBenchArguments& arguments) {
+Status MeasureWs(const WsBenchArguments& arguments) {
   // Otherwise the kernel may wake this thread up to 50 µs late.
   prctl(PR_SET_TIMERSLACK, 1);
   std::vector<WsFigures> all;
@@ -331,7 +331,7 @@ void AddWsBench(CLI::App& bench, int& exit_code) {
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
   ws.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
-  SetBenchCallback(ws, exit_code, [arguments] { return Measure(*arguments); });
+  SetBenchCallback(ws, exit_code, [arguments] { return MeasureWs(*arguments); });
 }
 
 }  // namespace lockstep

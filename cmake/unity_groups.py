@@ -25,7 +25,7 @@ def names(text: str) -> dict[str, str | None]:
         for values in PLAIN_ENUM.findall(block):
             found |= dict.fromkeys(re.findall(r"\b(k\w+)", values))
         for line in block.splitlines():
-            if not line or not (line[0].isalpha() or line[0] == "[") or line.startswith(("static_assert", "TEST")):
+            if not line or not (line[0].isalpha() or line[0] == "[") or line.startswith(("static_assert", "TEST", "INSTANTIATE_TEST")):
                 continue
             if match := TYPE.match(line) or ALIAS.match(line) or NAMED.search(line.replace("alignas(", "")):
                 found[match[1]] = line if line.startswith("using ") and line.endswith(";") else None

@@ -9,7 +9,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::string_view kOrder = "/api/v3/order";
+constexpr std::string_view kValidOrder = "/api/v3/order";
 
 struct Case {
   HttpMethod method;
@@ -24,7 +24,7 @@ std::string Error(int code, const std::string& message) {
 }
 
 Case Order(const std::string& query, int code, const std::string& message, unsigned status = 400) {
-  return {HttpMethod::kPost, kOrder, query, status, Error(code, message)};
+  return {HttpMethod::kPost, kValidOrder, query, status, Error(code, message)};
 }
 
 TEST(BinanceErrors, NewOrderErrors) {
@@ -99,9 +99,9 @@ TEST(BinanceErrors, NewOrderErrors) {
       Order(limit + "&quantity=%ff&price=50", -1100, "Illegal characters found in a parameter."),
   };
   BinanceFixture fixture;
-  fixture.Signed(HttpMethod::kPost, kOrder, limit + "&quantity=1&price=60&newClientOrderId=taken",
-                 fixture.taker);
-  fixture.Signed(HttpMethod::kPost, kOrder,
+  fixture.Signed(HttpMethod::kPost, kValidOrder,
+                 limit + "&quantity=1&price=60&newClientOrderId=taken", fixture.taker);
+  fixture.Signed(HttpMethod::kPost, kValidOrder,
                  "symbol=BTCUSDT&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=150",
                  fixture.maker);
   for (const Case& one : cases) {
@@ -115,16 +115,16 @@ TEST(BinanceErrors, OtherEndpointErrors) {
   using enum HttpMethod;
   const std::string unknown_order = Error(-2011, "Unknown order sent.");
   const std::vector<Case> cases = {
-      {kGet, kOrder, "symbol=BTCUSDT", 400,
+      {kGet, kValidOrder, "symbol=BTCUSDT", 400,
        Error(-1102,
              "Param 'origClientOrderId' or 'orderId' must be sent, but both were empty/null!")},
-      {kGet, kOrder, "symbol=BTCUSDT&orderId=99", 400, Error(-2013, "Order does not exist.")},
-      {kGet, kOrder, "symbol=BTCUSDT&orderId=x", 400,
+      {kGet, kValidOrder, "symbol=BTCUSDT&orderId=99", 400, Error(-2013, "Order does not exist.")},
+      {kGet, kValidOrder, "symbol=BTCUSDT&orderId=x", 400,
        Error(-1100,
              "Illegal characters found in parameter 'orderId'; legal range is "
              "'^[0-9]{1,20}$'.")},
-      {kDelete, kOrder, "symbol=BTCUSDT&orderId=99", 400, unknown_order},
-      {kDelete, kOrder, "symbol=BTCUSDT&orderId=1&cancelRestrictions=NEVER", 400,
+      {kDelete, kValidOrder, "symbol=BTCUSDT&orderId=99", 400, unknown_order},
+      {kDelete, kValidOrder, "symbol=BTCUSDT&orderId=1&cancelRestrictions=NEVER", 400,
        Error(-1145, "Invalid cancelRestrictions")},
       {kDelete, "/api/v3/openOrders", "symbol=BTCUSDT", 400, unknown_order},
       {kPut, "/api/v3/order/amend/keepPriority", "symbol=BTCUSDT&orderId=9&newQty=1", 400,
@@ -132,7 +132,7 @@ TEST(BinanceErrors, OtherEndpointErrors) {
       {kGet, "/api/v3/klines", "symbol=BTCUSDT&interval=7m", 400,
        Error(-1120, "Invalid interval.")},
       {kGet, "/api/v3/nothing", "", 404, Error(-1000, "No such endpoint.")},
-      {kPut, kOrder, "", 405, Error(-1000, "This endpoint does not support this method.")},
+      {kPut, kValidOrder, "", 405, Error(-1000, "This endpoint does not support this method.")},
       {kGet, "/api/v3/myTrades", "symbol=BTCUSDT&startTime=0&endTime=172800000", 400,
        Error(-1127, "More than 24 hours between startTime and endTime.")},
       {kGet, "/api/v3/exchangeInfo", "symbols=%5B%22BTCUSDT%22%2C%22BTCUSDT%22%5D", 400,
@@ -161,7 +161,7 @@ TEST(BinanceErrors, AnUnknownAccountIsReportedAsDisabled) {
   const TestKey nobody{std::string(64, 'n'), "s"};
   fixture.keys.Add(nobody, AccountId(77), kPermissionRead | kPermissionTrade);
   const TestResponse response = fixture.Signed(
-      HttpMethod::kPost, kOrder,
+      HttpMethod::kPost, kValidOrder,
       "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100", nobody);
   EXPECT_EQ(response.body, Error(-2010, "This action is disabled on this account."));
 }

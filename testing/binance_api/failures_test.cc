@@ -10,7 +10,7 @@ namespace lockstep {
 namespace {
 
 using enum HttpMethod;
-constexpr std::string_view kOrder = "/api/v3/order";
+constexpr std::string_view kDoomedOrder = "/api/v3/order";
 constexpr std::string_view kBusy =
     R"({"code":-1008,"msg":"Server is currently overloaded with other requests. )"
     R"(Please try again in a few minutes."})";
@@ -23,10 +23,10 @@ TEST(BinanceFailures, AStorageFailureRejectsNewOrdersAndHoldsThoseInFlight) {
   BinanceFixture fixture;
   fixture.HoldCommands(true);
   const std::string text = fixture.Sign(Limit("100"), fixture.maker);
-  const auto in_flight = fixture.Start(kPost, kOrder, {}, text, fixture.maker.api_key);
+  const auto in_flight = fixture.Start(kPost, kDoomedOrder, {}, text, fixture.maker.api_key);
   fixture.gateway->SetRefusal(TradingRefusal::kStorageFailed);
   fixture.Run();
-  const TestResponse rejected = fixture.Signed(kPost, kOrder, Limit("101"), fixture.maker);
+  const TestResponse rejected = fixture.Signed(kPost, kDoomedOrder, Limit("101"), fixture.maker);
   EXPECT_EQ(rejected.status, 503U);
   EXPECT_EQ(rejected.body, kBusy);
   EXPECT_EQ(fixture.Send(HttpMethod::kGet, "/sapi/v1/system/status", "").body,
@@ -42,7 +42,7 @@ TEST(BinanceFailures, AStorageFailureRejectsNewOrdersAndHoldsThoseInFlight) {
   fixture.HoldCommands(false);
   fixture.gateway->SetRefusal(TradingRefusal::kNone);
   fixture.Run();
-  const TestResponse again = fixture.Send(kPost, kOrder, {}, text, fixture.maker.api_key);
+  const TestResponse again = fixture.Send(kPost, kDoomedOrder, {}, text, fixture.maker.api_key);
   EXPECT_EQ(again.status, 200U);
   EXPECT_TRUE(again.body.contains(R"("orderId":1)")) << again.body;
 }
@@ -50,8 +50,8 @@ TEST(BinanceFailures, AStorageFailureRejectsNewOrdersAndHoldsThoseInFlight) {
 TEST(BinanceFailures, AResultDuringTheHoldIsDelivered) {
   BinanceFixture fixture;
   fixture.HoldCommands(true);
-  const auto in_flight = fixture.Start(kPost, kOrder, {}, fixture.Sign(Limit("100"), fixture.maker),
-                                       fixture.maker.api_key);
+  const auto in_flight = fixture.Start(
+      kPost, kDoomedOrder, {}, fixture.Sign(Limit("100"), fixture.maker), fixture.maker.api_key);
   fixture.gateway->SetRefusal(TradingRefusal::kStorageFailed);
   fixture.Run();
   fixture.HoldCommands(false);
@@ -64,9 +64,9 @@ TEST(BinanceFailures, AFullRingRejectsAnOrderWithoutCountingIt) {
   config.orders.max_in_flight = 1;
   BinanceFixture fixture(config);
   fixture.HoldCommands(true);
-  const auto first = fixture.Start(kPost, kOrder, {}, fixture.Sign(Limit("100"), fixture.maker),
-                                   fixture.maker.api_key);
-  const TestResponse second = fixture.Signed(kPost, kOrder, Limit("101"), fixture.maker);
+  const auto first = fixture.Start(
+      kPost, kDoomedOrder, {}, fixture.Sign(Limit("100"), fixture.maker), fixture.maker.api_key);
+  const TestResponse second = fixture.Signed(kPost, kDoomedOrder, Limit("101"), fixture.maker);
   EXPECT_EQ(second.status, 503U);
   EXPECT_EQ(second.body, kBusy);
   fixture.HoldCommands(false);
@@ -89,7 +89,7 @@ TEST(BinanceFailures, WeightIsLimitedPerAddress) {
   EXPECT_GT(wait_s, 0);
   EXPECT_LE(wait_s, 60);
   // Orders have no weight.
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("100"), fixture.maker).status, 200U);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("100"), fixture.maker).status, 200U);
   fixture.clock.AdvanceNs(wait_s * 1'000 * kNsPerMs);
   EXPECT_EQ(fixture.Send(kGet, "/api/v3/exchangeInfo", "").status, 200U);
 }
@@ -102,14 +102,14 @@ TEST(BinanceFailures, BadCredentialsCountAgainstTheAddress) {
   BinanceFixture fixture(config);
   TestKey wrong = fixture.maker;
   wrong.secret += "x";
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("100"), fixture.maker).status, 200U);
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("100"), wrong).status, 400U);
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("100"), fixture.unknown).status, 401U);
-  EXPECT_EQ(fixture.Send(kPost, kOrder, {}, Limit("100"), "Bearer x").status, 401U);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("100"), fixture.maker).status, 200U);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("100"), wrong).status, 400U);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("100"), fixture.unknown).status, 401U);
+  EXPECT_EQ(fixture.Send(kPost, kDoomedOrder, {}, Limit("100"), "Bearer x").status, 401U);
   // The address is now over the limit, and two more requests get it banned.
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("101"), wrong).status, 400U);
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("102"), wrong).status, 400U);
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("103"), fixture.maker).status, 418U);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("101"), wrong).status, 400U);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("102"), wrong).status, 400U);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("103"), fixture.maker).status, 418U);
   // Requests to the admin API and the Auth service count too, whatever their result.
   BinanceFixture other(config);
   for (int i = 0; i < 3; ++i) {
@@ -136,7 +136,7 @@ TEST(BinanceFailures, AnAddressThatIgnores429IsBanned) {
             R"({"code":-1003,"msg":"Way too much request weight used; IP banned until )"
             R"(1700000120000. Please use WebSocket Streams for live updates to avoid bans."})");
   // The ban covers every path, and further requests do not change it.
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("100"), fixture.maker).status, 418U);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("100"), fixture.maker).status, 418U);
   for (const char* path : {"/admin/v1/symbols", "/node/v1/revocation", "/auth/v1/refresh",
                            "/.well-known/jwks.json", "/metrics", "/ws", "/stream", "/sbe", "/"}) {
     EXPECT_EQ(fixture.Send(kGet, path, "").status, 418U) << path;
@@ -159,28 +159,28 @@ TEST(BinanceFailures, OrdersAreLimitedPerAccount) {
   BinanceGatewayConfig config;
   config.rate_limits.orders_per_10_seconds = 2;
   BinanceFixture fixture(config);
-  EXPECT_EQ(
-      fixture.Signed(kPost, kOrder, Limit("100"), fixture.maker).Header("X-MBX-ORDER-COUNT-10S"),
-      "1");
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("100"), fixture.maker)
+                .Header("X-MBX-ORDER-COUNT-10S"),
+            "1");
   // An order that the engine rejects does not count.
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("0.01"), fixture.maker).status, 400U);
-  EXPECT_EQ(
-      fixture.Signed(kPost, kOrder, Limit("101"), fixture.maker).Header("X-MBX-ORDER-COUNT-10S"),
-      "2");
-  const TestResponse over = fixture.Signed(kPost, kOrder, Limit("102"), fixture.maker);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("0.01"), fixture.maker).status, 400U);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("101"), fixture.maker)
+                .Header("X-MBX-ORDER-COUNT-10S"),
+            "2");
+  const TestResponse over = fixture.Signed(kPost, kDoomedOrder, Limit("102"), fixture.maker);
   EXPECT_EQ(over.status, 429U);
   EXPECT_EQ(
       over.body,
       R"({"code":-1015,"msg":"Too many new orders; current limit is 2 orders per 10 SECOND."})");
   EXPECT_FALSE(over.Header("Retry-After").empty());
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("102"), fixture.taker).status, 200U);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("102"), fixture.taker).status, 200U);
   EXPECT_EQ(
       fixture.Signed(kGet, "/api/v3/rateLimit/order", "", fixture.maker).body,
       R"([{"rateLimitType":"ORDERS","interval":"SECOND","intervalNum":10,"limit":2,"count":2},)"
       R"({"rateLimitType":"ORDERS","interval":"DAY","intervalNum":1,"limit":200000000,)"
       R"("count":2}])");
   fixture.clock.AdvanceNs(10'000 * kNsPerMs);
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("103"), fixture.maker).status, 200U);
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("103"), fixture.maker).status, 200U);
 }
 
 TEST(BinanceFailures, AnEvictedResponseIsRebuiltFromHistory) {
@@ -188,18 +188,19 @@ TEST(BinanceFailures, AnEvictedResponseIsRebuiltFromHistory) {
   config.orders.response_bytes = 3'000;
   BinanceFixture fixture(config);
   const std::string first = fixture.Sign(Limit("100"), fixture.maker);
-  const TestResponse response = fixture.Send(kPost, kOrder, {}, first, fixture.maker.api_key);
+  const TestResponse response = fixture.Send(kPost, kDoomedOrder, {}, first, fixture.maker.api_key);
   for (int i = 0; i < 10; ++i) {
-    fixture.Signed(kPost, kOrder, Limit(std::to_string(50 + i)), fixture.maker);
+    fixture.Signed(kPost, kDoomedOrder, Limit(std::to_string(50 + i)), fixture.maker);
   }
   // The gateway has evicted the response, but the engine remembers the request, and history has the
   // rest.
-  EXPECT_EQ(fixture.Send(kPost, kOrder, {}, first, fixture.maker.api_key).body, response.body);
+  EXPECT_EQ(fixture.Send(kPost, kDoomedOrder, {}, first, fixture.maker.api_key).body,
+            response.body);
 }
 
 TEST(BinanceFailures, IncompleteHistoryIsAnErrorRatherThanAShorterList) {
   BinanceFixture fixture;
-  fixture.Signed(kPost, kOrder, Limit("100"), fixture.maker);
+  fixture.Signed(kPost, kDoomedOrder, Limit("100"), fixture.maker);
   fixture.FailHistory();
   for (const char* path : {"/api/v3/openOrders", "/api/v3/allOrders", "/api/v3/myTrades"}) {
     const TestResponse response = fixture.Signed(kGet, path, "symbol=BTCUSDT", fixture.maker);
@@ -208,18 +209,18 @@ TEST(BinanceFailures, IncompleteHistoryIsAnErrorRatherThanAShorterList) {
               R"({"code":-1001,"msg":"Internal error; unable to process your request. )"
               R"(Please try again."})");
   }
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, Limit("101"), fixture.maker).status, 200U)
+  EXPECT_EQ(fixture.Signed(kPost, kDoomedOrder, Limit("101"), fixture.maker).status, 200U)
       << "trading must not wait for history";
 }
 
 TEST(BinanceFailures, ShutdownCompletesOrdersInFlight) {
   BinanceFixture fixture;
-  const auto order = fixture.Start(kPost, kOrder, {}, fixture.Sign(Limit("100"), fixture.maker),
-                                   fixture.maker.api_key);
+  const auto order = fixture.Start(
+      kPost, kDoomedOrder, {}, fixture.Sign(Limit("100"), fixture.maker), fixture.maker.api_key);
   fixture.gateway->SetRefusal(TradingRefusal::kShuttingDown);
   fixture.Run();
   EXPECT_EQ(order->status, 200U);
-  const TestResponse late = fixture.Signed(kPost, kOrder, Limit("101"), fixture.maker);
+  const TestResponse late = fixture.Signed(kPost, kDoomedOrder, Limit("101"), fixture.maker);
   EXPECT_EQ(late.status, 503U);
   EXPECT_EQ(late.body, R"({"code":-1016,"msg":"This service is no longer available."})");
 }

@@ -17,7 +17,7 @@ using ::testing::HasSubstr;
 using ::testing::Not;
 
 using enum HttpMethod;
-constexpr std::string_view kOrder = "/api/v3/order";
+constexpr std::string_view kRoutedOrder = "/api/v3/order";
 constexpr char kNodesOfB[] =
     R"("cluster":"B","epoch":7,"nodes":[{"node":0,"rest":"http://b-0:8080","webSocket":"ws://b-0:8080","sbe":"b-0:9001"},)"
     R"({"node":1,"rest":"http://b-1:8080","webSocket":"ws://b-1:8080","sbe":"b-1:9001"}])";
@@ -35,13 +35,14 @@ class OtherClusters : public ::testing::Test {
 TEST_F(OtherClusters, AnOrderIsRedirectedToTheOwnersLeaderWithTheMapEpoch) {
   view_.Set(testing_support::TwoClusters());
   const std::string text = fixture_.Sign(Bid("ETHUSDT"), fixture_.maker);
-  const TestResponse response = fixture_.Send(kPost, kOrder, "", text, fixture_.maker.api_key);
+  const TestResponse response =
+      fixture_.Send(kPost, kRoutedOrder, "", text, fixture_.maker.api_key);
   EXPECT_EQ(response.status, 307U);
   EXPECT_EQ(response.Header("Location"), "http://b-1:8080/api/v3/order");
   EXPECT_EQ(response.body,
             std::string(R"({"code":-1008,"msg":"Nothing was done: ETHUSDT trades on another )") +
                 R"(cluster. Send the request to http://b-1:8080.",)" + kNodesOfB + "}");
-  const TestResponse own = fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker);
+  const TestResponse own = fixture_.Signed(kPost, kRoutedOrder, Bid("BTCUSDT"), fixture_.maker);
   EXPECT_EQ(own.status, 200U) << own.body;
   EXPECT_EQ(own.Header("X-Lockstep-Cluster"), "A");
 }
@@ -81,17 +82,19 @@ TEST_F(OtherClusters, AnUnreachableClusterGives503) {
     node.role = NodeRole::kUnreachable;
   }
   view_.Set(std::make_shared<const PartitionState>(std::move(parts)));
-  const TestResponse response = fixture_.Signed(kPost, kOrder, Bid("ETHUSDT"), fixture_.maker);
+  const TestResponse response =
+      fixture_.Signed(kPost, kRoutedOrder, Bid("ETHUSDT"), fixture_.maker);
   EXPECT_EQ(response.status, 503U);
   EXPECT_EQ(response.Header("Retry-After"), "1");
   EXPECT_EQ(response.body, R"({"code":-1001,"msg":"Cluster B is not responding: nothing was done. )"
                            R"(Retry the same request."})");
-  EXPECT_EQ(fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker).status, 200U);
+  EXPECT_EQ(fixture_.Signed(kPost, kRoutedOrder, Bid("BTCUSDT"), fixture_.maker).status, 200U);
 }
 
 TEST_F(OtherClusters, AnUnsignedOrderIsRejectedWithoutARedirect) {
   view_.Set(testing_support::TwoClusters());
-  EXPECT_EQ(fixture_.Send(kPost, kOrder, "", Bid("ETHUSDT"), fixture_.maker.api_key).status, 400U);
+  EXPECT_EQ(fixture_.Send(kPost, kRoutedOrder, "", Bid("ETHUSDT"), fixture_.maker.api_key).status,
+            400U);
 }
 
 TEST_F(OtherClusters, ARedirectLoopEndsWith503) {
@@ -99,25 +102,26 @@ TEST_F(OtherClusters, ARedirectLoopEndsWith503) {
   const std::string text = fixture_.Sign(Bid("ETHUSDT"), fixture_.maker);
   std::string statuses;
   for (int i = 0; i < 4; ++i) {
-    statuses +=
-        std::to_string(fixture_.Send(kPost, kOrder, "", text, fixture_.maker.api_key).status) + " ";
+    statuses += std::to_string(
+                    fixture_.Send(kPost, kRoutedOrder, "", text, fixture_.maker.api_key).status) +
+                " ";
   }
   EXPECT_EQ(statuses, "307 307 503 503 ");
 }
 
 TEST_F(OtherClusters, OrdersAreRejectedUntilThereIsAMap) {
-  const TestResponse early = fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker);
+  const TestResponse early = fixture_.Signed(kPost, kRoutedOrder, Bid("BTCUSDT"), fixture_.maker);
   EXPECT_EQ(early.status, 503U);
   EXPECT_EQ(early.Header("Retry-After"), "1");
   view_.Set(testing_support::TwoClusters());
-  EXPECT_EQ(fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker).status, 200U);
+  EXPECT_EQ(fixture_.Signed(kPost, kRoutedOrder, Bid("BTCUSDT"), fixture_.maker).status, 200U);
 }
 
 TEST_F(OtherClusters, ASymbolThatIsNotPlacedHereIsNotServedEvenIfTheEngineHasIt) {
   auto parts = testing_support::TwoClusters()->parts();
   parts.map.symbols.erase(parts.map.symbols.begin());
   view_.Set(std::make_shared<const PartitionState>(parts));
-  EXPECT_THAT(fixture_.Signed(kPost, kOrder, Bid("BTCUSDT"), fixture_.maker).body,
+  EXPECT_THAT(fixture_.Signed(kPost, kRoutedOrder, Bid("BTCUSDT"), fixture_.maker).body,
               HasSubstr("-1121"));
 }
 

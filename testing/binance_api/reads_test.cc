@@ -9,7 +9,7 @@ namespace lockstep {
 namespace {
 
 using enum HttpMethod;
-constexpr std::string_view kOrder = "/api/v3/order";
+constexpr std::string_view kQueriedOrder = "/api/v3/order";
 
 std::string Limit(const std::string& side, const std::string& quantity, const std::string& price) {
   return "symbol=BTCUSDT&side=" + side + "&type=LIMIT&timeInForce=GTC&quantity=" + quantity +
@@ -17,8 +17,8 @@ std::string Limit(const std::string& side, const std::string& quantity, const st
 }
 
 void Trade(BinanceFixture& fixture) {
-  fixture.Signed(kPost, kOrder, Limit("SELL", "0.5", "100"), fixture.maker);
-  fixture.Signed(kPost, kOrder, Limit("BUY", "0.2", "100"), fixture.taker);
+  fixture.Signed(kPost, kQueriedOrder, Limit("SELL", "0.5", "100"), fixture.maker);
+  fixture.Signed(kPost, kQueriedOrder, Limit("BUY", "0.2", "100"), fixture.taker);
 }
 
 TEST(BinanceReads, PingTimeAndTheirUnits) {
@@ -164,7 +164,8 @@ TEST(BinanceReads, AnAccountsOrdersAndTrades) {
   BinanceFixture fixture;
   Trade(fixture);
   EXPECT_EQ(
-      fixture.Signed(kGet, kOrder, "symbol=BTCUSDT&origClientOrderId=SELL100", fixture.maker).body,
+      fixture.Signed(kGet, kQueriedOrder, "symbol=BTCUSDT&origClientOrderId=SELL100", fixture.maker)
+          .body,
       R"({"symbol":"BTCUSDT","orderId":1,"orderListId":-1,"clientOrderId":"SELL100",)"
       R"("price":"100.00000000","origQty":"0.50000000","executedQty":"0.20000000",)"
       R"("cummulativeQuoteQty":"20.00000000","status":"PARTIALLY_FILLED","timeInForce":"GTC",)"

@@ -12,7 +12,7 @@ namespace lockstep {
 namespace {
 
 using enum HttpMethod;
-constexpr std::string_view kOrder = "/api/v3/order";
+constexpr std::string_view kKeptOrder = "/api/v3/order";
 constexpr std::string_view kAmend = "/api/v3/order/amend/keepPriority";
 constexpr std::string_view kCancelReplace = "/api/v3/order/cancelReplace";
 constexpr std::string_view kOpenOrders = "/api/v3/openOrders";
@@ -29,13 +29,13 @@ class BinanceRestart : public ::testing::Test {
     return sent.first;
   }
   TestResponse Place(const std::string& parameters) {
-    return Send(kPost, kOrder, "symbol=BTCUSDT&type=LIMIT&timeInForce=GTC&" + parameters);
+    return Send(kPost, kKeptOrder, "symbol=BTCUSDT&type=LIMIT&timeInForce=GTC&" + parameters);
   }
   TestResponse Replace(const std::string& cancel, const std::string& order) {
     return Send(kPost, kCancelReplace, "symbol=BTCUSDT&side=BUY&" + cancel + "&" + order);
   }
   void PlaceAsMaker(const std::string& parameters) {
-    fixture_.Signed(kPost, kOrder, "symbol=BTCUSDT&timeInForce=GTC&type=LIMIT&" + parameters,
+    fixture_.Signed(kPost, kKeptOrder, "symbol=BTCUSDT&timeInForce=GTC&type=LIMIT&" + parameters,
                     fixture_.maker);
   }
 
@@ -75,7 +75,7 @@ TEST_F(BinanceRestart, Amends) {
   EXPECT_EQ(Send(kPut, kAmend, "symbol=BTCUSDT&orderId=1&newQty=9").status, 400U);
   // The order trades again and is then cancelled.
   PlaceAsMaker("side=SELL&quantity=1&price=80");
-  Send(kDelete, kOrder, "symbol=BTCUSDT&orderId=1");
+  Send(kDelete, kKeptOrder, "symbol=BTCUSDT&orderId=1");
   ExpectTheSameAfterARestart();
 }
 
@@ -135,7 +135,7 @@ TEST_F(BinanceRestart, RejectedCancelReplaces) {
 
 TEST_F(BinanceRestart, OrdersByQuoteQuantity) {
   PlaceAsMaker("side=SELL&quantity=1&price=100");
-  EXPECT_EQ(Send(kPost, kOrder, "symbol=BTCUSDT&side=BUY&type=MARKET&quoteOrderQty=20").status,
+  EXPECT_EQ(Send(kPost, kKeptOrder, "symbol=BTCUSDT&side=BUY&type=MARKET&quoteOrderQty=20").status,
             200U);
   ExpectTheSameAfterARestart();
 }

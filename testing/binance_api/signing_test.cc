@@ -15,7 +15,7 @@ namespace {
 
 using enum HttpMethod;
 constexpr std::string_view kAccount = "/api/v3/account";
-constexpr std::string_view kOrder = "/api/v3/order";
+constexpr std::string_view kSignedOrder = "/api/v3/order";
 constexpr std::string_view kBadSignature =
     R"({"code":-1022,"msg":"Signature for this request is not valid."})";
 constexpr std::string_view kBadKey =
@@ -34,13 +34,15 @@ TEST(BinanceSigning, BinancesOwnExampleIsValid) {
   // The signature is accepted: the only error is that the symbol does not exist here.
   const std::string unknown_symbol = R"({"code":-1121,"msg":"Invalid symbol."})";
   const std::string all = first + "&" + second;
-  EXPECT_EQ(fixture.Send(kPost, kOrder, all + signature, {}, key.api_key).body, unknown_symbol);
-  EXPECT_EQ(fixture.Send(kPost, kOrder, {}, all + signature, key.api_key).body, unknown_symbol);
+  EXPECT_EQ(fixture.Send(kPost, kSignedOrder, all + signature, {}, key.api_key).body,
+            unknown_symbol);
+  EXPECT_EQ(fixture.Send(kPost, kSignedOrder, {}, all + signature, key.api_key).body,
+            unknown_symbol);
   // If the parameters are split between query and body, the signed text has no '&' between the two
   // parts.
   EXPECT_EQ(
       fixture
-          .Send(kPost, kOrder, first,
+          .Send(kPost, kSignedOrder, first,
                 second +
                     "&signature=0fd168b8ddb4876a0358a8d14d0c9f3da0e9b20c5d52b2a00fcf7d1c602f9a77",
                 key.api_key)
@@ -118,7 +120,7 @@ TEST(BinanceSigning, RemovingAnAddressFromAKeyEndsItsStreams) {
     fixture.WaitForTimer();
   }
   EXPECT_THAT(socket->Take(), ::testing::HasSubstr("eventStreamTerminated"));
-  fixture.Signed(kPost, kOrder,
+  fixture.Signed(kPost, kSignedOrder,
                  "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=1",
                  fixture.maker);
   EXPECT_TRUE(socket->texts.empty());
@@ -139,7 +141,8 @@ TEST(BinanceSigning, KeysAndPermissions) {
   EXPECT_EQ(fixture.Signed(kGet, kAccount, "", fixture.unknown).status, 401U);
   EXPECT_EQ(fixture.Signed(kGet, kAccount, "", fixture.disabled).body, kBadKey);
   EXPECT_EQ(fixture.Signed(kGet, kAccount, "", fixture.reader_only).status, 200U);
-  EXPECT_EQ(fixture.Signed(kPost, kOrder, "symbol=BTCUSDT", fixture.reader_only).body, kBadKey);
+  EXPECT_EQ(fixture.Signed(kPost, kSignedOrder, "symbol=BTCUSDT", fixture.reader_only).body,
+            kBadKey);
   const TestKey wrong{fixture.maker.api_key, "wrong"};
   const TestResponse response = fixture.Signed(kGet, kAccount, "", wrong);
   EXPECT_EQ(response.body, kBadSignature);
@@ -215,7 +218,7 @@ TEST(BinanceSigning, AnyChangeInvalidatesTheSignature) {
   const std::string head = "symbol=BTCUSDT&newClientOrderId=a%2Db&side=BUY";
   const std::string text = fixture.Sign(head, fixture.maker);
   const auto error_of = [&](const std::string& query) {
-    return fixture.Send(kPost, kOrder, query, {}, fixture.maker.api_key).body;
+    return fixture.Send(kPost, kSignedOrder, query, {}, fixture.maker.api_key).body;
   };
   const std::string rest = text.substr(head.size());
   const std::string baseline = error_of(text);
@@ -238,7 +241,7 @@ TEST(BinanceSigning, AnyChangeInvalidatesTheSignature) {
   for (const auto& [what, query] : changed) {
     EXPECT_EQ(error_of(query), kBadSignature) << what;
   }
-  EXPECT_EQ(fixture.Send(kPost, kOrder, text, "quantity=1", fixture.maker.api_key).body,
+  EXPECT_EQ(fixture.Send(kPost, kSignedOrder, text, "quantity=1", fixture.maker.api_key).body,
             kBadSignature);
   // A duplicate name is rejected even with a valid signature, because two readers could pick
   // different values.
@@ -254,7 +257,7 @@ TEST(BinanceSigning, AReplayGetsTheOriginalResponse) {
   const std::string text = fixture.Sign(
       "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100", fixture.maker);
   const auto send = [&] {
-    return fixture.Send(kPost, kOrder, text, {}, fixture.maker.api_key).body;
+    return fixture.Send(kPost, kSignedOrder, text, {}, fixture.maker.api_key).body;
   };
   const std::string first = send();
   EXPECT_THAT(first, ::testing::HasSubstr("\"orderId\":1,"));
@@ -268,7 +271,7 @@ TEST(BinanceSigning, ANonceMakesAResignedRequestADuplicate) {
   const auto place = [&](const std::string& more) {
     fixture.clock.AdvanceNs(kNsPerMs);  // another timestamp and another signature
     return fixture
-        .Signed(kPost, kOrder,
+        .Signed(kPost, kSignedOrder,
                 "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100" + more,
                 fixture.maker)
         .body;
@@ -280,14 +283,14 @@ TEST(BinanceSigning, ANonceMakesAResignedRequestADuplicate) {
   EXPECT_THAT(place(""), ::testing::HasSubstr("\"orderId\":3,"));
   // Nonces belong to one account and one endpoint.
   EXPECT_THAT(fixture
-                  .Signed(kPost, kOrder,
+                  .Signed(kPost, kSignedOrder,
                           "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100"
                           "&nonce=try-1",
                           fixture.taker)
                   .body,
               ::testing::HasSubstr("\"orderId\":4,"));
   EXPECT_THAT(fixture
-                  .Signed(HttpMethod::kDelete, kOrder, "symbol=BTCUSDT&orderId=1&nonce=try-1",
+                  .Signed(HttpMethod::kDelete, kSignedOrder, "symbol=BTCUSDT&orderId=1&nonce=try-1",
                           fixture.maker)
                   .body,
               ::testing::HasSubstr("CANCELED"));
@@ -302,15 +305,15 @@ TEST(BinanceSigning, ANonceMakesAResignedRequestADuplicate) {
 
 TEST(BinanceSigning, AQueryAndACancelWithTheSameBytesAreDistinct) {
   BinanceFixture fixture;
-  fixture.Signed(kPost, kOrder,
+  fixture.Signed(kPost, kSignedOrder,
                  "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100",
                  fixture.maker);
   const std::string text = fixture.Sign("symbol=BTCUSDT&orderId=1", fixture.maker);
-  EXPECT_TRUE(fixture.Send(kGet, kOrder, text, {}, fixture.maker.api_key)
+  EXPECT_TRUE(fixture.Send(kGet, kSignedOrder, text, {}, fixture.maker.api_key)
                   .body.contains(R"("status":"NEW")"));
-  EXPECT_TRUE(fixture.Send(HttpMethod::kDelete, kOrder, text, {}, fixture.maker.api_key)
+  EXPECT_TRUE(fixture.Send(HttpMethod::kDelete, kSignedOrder, text, {}, fixture.maker.api_key)
                   .body.contains(R"("status":"CANCELED")"));
-  EXPECT_TRUE(fixture.Send(kGet, kOrder, text, {}, fixture.maker.api_key)
+  EXPECT_TRUE(fixture.Send(kGet, kSignedOrder, text, {}, fixture.maker.api_key)
                   .body.contains(R"("status":"CANCELED")"));
 }
 

@@ -16,7 +16,8 @@ namespace {
 using ::testing::HasSubstr;
 using ::testing::Not;
 
-constexpr char kOrder[] = "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100";
+constexpr char kTokenOrder[] =
+    "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100";
 constexpr char kRejected[] =
     R"({"code":-1002,"msg":"The access token is wrong or expired, or its session has ended."})";
 constexpr std::int64_t kStartMs = BinanceFixture::kStartNs / 1'000'000;
@@ -41,7 +42,8 @@ class TokenTest : public ::testing::Test {
          .expires_s = now_s + kTokenLifeS});
   }
   TestResponse Place(const std::string& token, const std::string& more = {}) {
-    return fixture_.Send(HttpMethod::kPost, "/api/v3/order", {}, kOrder + more, "Bearer " + token);
+    return fixture_.Send(HttpMethod::kPost, "/api/v3/order", {}, kTokenOrder + more,
+                         "Bearer " + token);
   }
   TestResponse Query(const std::string& token, const std::string& query = {}) {
     return fixture_.Send(HttpMethod::kGet, "/api/v3/openOrders", query, {}, "Bearer " + token);

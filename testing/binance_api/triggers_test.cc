@@ -11,7 +11,7 @@ namespace lockstep {
 namespace {
 
 using enum HttpMethod;
-constexpr std::string_view kOrder = "/api/v3/order";
+constexpr std::string_view kTriggerOrder = "/api/v3/order";
 const std::string kStop =
     "symbol=BTCUSDT&side=SELL&type=STOP_LOSS_LIMIT&timeInForce=GTC&quantity=0.5&price=94&stopPrice="
     "95&newClientOrderId=";
@@ -23,14 +23,15 @@ class BinanceTriggers : public ::testing::Test {
         testing::ActivateRules{.rules = kRulesOfTrails, .known_by_all = kRulesOfTrails}));
   }
   void TradeAt(const std::string& price) {
-    fixture_.Signed(kPost, kOrder, LimitParameters("SELL", "0.1", price), fixture_.maker);
-    fixture_.Signed(kPost, kOrder, LimitParameters("BUY", "0.1", price), fixture_.taker);
+    fixture_.Signed(kPost, kTriggerOrder, LimitParameters("SELL", "0.1", price), fixture_.maker);
+    fixture_.Signed(kPost, kTriggerOrder, LimitParameters("BUY", "0.1", price), fixture_.taker);
   }
   std::string Place(const std::string& order) {
-    return fixture_.Signed(kPost, kOrder, order, fixture_.maker).body;
+    return fixture_.Signed(kPost, kTriggerOrder, order, fixture_.maker).body;
   }
   std::string StopNow() {
-    return fixture_.Signed(kGet, kOrder, "symbol=BTCUSDT&origClientOrderId=stop", fixture_.maker)
+    return fixture_
+        .Signed(kGet, kTriggerOrder, "symbol=BTCUSDT&origClientOrderId=stop", fixture_.maker)
         .body;
   }
 

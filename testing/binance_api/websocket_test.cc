@@ -12,7 +12,7 @@ namespace lockstep {
 namespace {
 
 using enum HttpMethod;
-constexpr std::string_view kOrder = "/api/v3/order";
+constexpr std::string_view kSocketOrder = "/api/v3/order";
 
 std::string Call(const std::string& id, const std::string& method, const std::string& params) {
   return "{\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":" + params + "}";
@@ -166,8 +166,8 @@ std::unique_ptr<TestSocket> Subscribed(BinanceFixture& fixture, const TestKey& k
 TEST(BinanceUserStream, OrderLifecycle) {
   BinanceFixture fixture;
   const auto socket = Subscribed(fixture, fixture.maker);
-  fixture.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100", "&newClientOrderId=mine"),
-                 fixture.maker);
+  fixture.Signed(kPost, kSocketOrder,
+                 LimitParameters("SELL", "0.5", "100", "&newClientOrderId=mine"), fixture.maker);
   EXPECT_EQ(socket->Take(),
             R"({"subscriptionId":0,"event":{"e":"executionReport","E":1700000000000,"s":"BTCUSDT",)"
             R"("c":"mine","S":"SELL","o":"LIMIT","f":"GTC","q":"0.50000000","p":"100.00000000",)"
@@ -179,7 +179,7 @@ TEST(BinanceUserStream, OrderLifecycle) {
             R"({"subscriptionId":0,"event":{"e":"outboundAccountPosition","E":1700000000000,)"
             R"("u":1700000000000,"B":[{"a":"USDT","f":"1000000.00000000","l":"0.00000000"},)"
             R"({"a":"BTC","f":"99.50000000","l":"0.50000000"}]}})");
-  fixture.Signed(kPost, kOrder, LimitParameters("BUY", "0.2", "100"), fixture.taker);
+  fixture.Signed(kPost, kSocketOrder, LimitParameters("BUY", "0.2", "100"), fixture.taker);
   const std::string trade = socket->Take();
   EXPECT_TRUE(trade.contains(R"("x":"TRADE","X":"PARTIALLY_FILLED")")) << trade;
   EXPECT_TRUE(trade.contains(R"("l":"0.20000000","z":"0.20000000","L":"100.00000000",)"
@@ -187,7 +187,8 @@ TEST(BinanceUserStream, OrderLifecycle) {
       << trade;
   EXPECT_TRUE(trade.contains(R"("t":1,)") && trade.contains(R"("m":true)")) << trade;
   EXPECT_TRUE(socket->Take().contains("outboundAccountPosition"));
-  fixture.Signed(kDelete, kOrder, "symbol=BTCUSDT&orderId=1&newClientOrderId=bye", fixture.maker);
+  fixture.Signed(kDelete, kSocketOrder, "symbol=BTCUSDT&orderId=1&newClientOrderId=bye",
+                 fixture.maker);
   const std::string cancel = socket->Take();
   EXPECT_TRUE(cancel.contains(R"("c":"bye",)") && cancel.contains(R"("C":"mine","x":"CANCELED")"))
       << cancel;
@@ -197,9 +198,9 @@ TEST(BinanceUserStream, OrderLifecycle) {
 
 TEST(BinanceUserStream, PreventedQuantityHasItsOwnFields) {
   BinanceFixture fixture;
-  fixture.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100"), fixture.maker);
+  fixture.Signed(kPost, kSocketOrder, LimitParameters("SELL", "0.5", "100"), fixture.maker);
   const auto socket = Subscribed(fixture, fixture.maker);
-  fixture.Signed(kPost, kOrder,
+  fixture.Signed(kPost, kSocketOrder,
                  LimitParameters("BUY", "0.3", "100", "&selfTradePreventionMode=EXPIRE_TAKER"),
                  fixture.maker);
   EXPECT_TRUE(socket->Take().contains(R"("x":"NEW")"));
@@ -242,9 +243,9 @@ TEST(BinanceUserStream, AllowsOneSubscriptionPerAccountUntilUnsubscribe) {
   EXPECT_EQ(socket->Take(), R"({"id":6,"status":200,"result":{}})");
   EXPECT_TRUE(
       socket->Take().contains(R"({"subscriptionId":0,"event":{"e":"eventStreamTerminated")"));
-  fixture.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100"), fixture.maker);
+  fixture.Signed(kPost, kSocketOrder, LimitParameters("SELL", "0.5", "100"), fixture.maker);
   EXPECT_EQ(socket->Take(), "");
-  fixture.Signed(kPost, kOrder, LimitParameters("SELL", "0.5", "100"), fixture.taker);
+  fixture.Signed(kPost, kSocketOrder, LimitParameters("SELL", "0.5", "100"), fixture.taker);
   EXPECT_TRUE(socket->Take().starts_with(R"({"subscriptionId":1,)"));
 }
 
