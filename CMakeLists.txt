@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(lockstep VERSION 0.1.0 LANGUAGES CXX)
+project(lockstep VERSION 0.4.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -13,6 +13,7 @@ option(LOCKSTEP_TESTS "Build the tests, if GoogleTest is installed" ON)
 option(LOCKSTEP_WERROR "Treat warnings as errors, as CI does" OFF)
 option(LOCKSTEP_LTO "Optimise the engine of a release as a whole" ON)
 option(LOCKSTEP_UNITY "Compile several files as one: a whole build is quicker, a change of one file slower" ON)
+set(LOCKSTEP_X86_LEVEL 3 CACHE STRING "The x86-64 level that the programs need: 2 (SSE4.2) or 3 (AVX2)")
 set(LOCKSTEP_SANITIZE "" CACHE STRING "address (with undefined), thread, fuzzer or empty")
 
 find_package(Threads REQUIRED)
@@ -97,7 +98,8 @@ target_link_libraries(lockstep_backup PRIVATE CURL::libcurl EXPAT::EXPAT)
 lockstep_library(planning COLD DEPENDS lockstep_engine lockstep_client lockstep_net_web fmt::fmt)
 lockstep_library(traffic COLD DEPENDS lockstep_client_sdk lockstep_auth fmt::fmt ZLIB::ZLIB)
 lockstep_library(feeder COLD DEPENDS lockstep_traffic)
-lockstep_library(demo COLD DEPENDS lockstep_traffic lockstep_engine lockstep_sequencer_journal lockstep_gateway_admin)
+lockstep_library(demo COLD DEPENDS lockstep_traffic lockstep_engine lockstep_sequencer_journal lockstep_gateway_admin lockstep_sequencer_members
+  PkgConfig::SQLITE)
 lockstep_library(node COLD
   DEPENDS lockstep_engine lockstep_sequencer_journal lockstep_sequencer_aeron lockstep_market_data_streams lockstep_gateway_sbe lockstep_auth_service
   lockstep_gateway_binance lockstep_gateway_fix lockstep_pages lockstep_edge lockstep_coordinator lockstep_backup tomlplusplus::tomlplusplus fmt::fmt)

@@ -1,4 +1,7 @@
+#include <fmt/format.h>
+
 #include <CLI/CLI.hpp>
+#include <atomic>
 #include <cinttypes>
 #include <cstdio>
 #include <memory>
@@ -10,7 +13,12 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "client/credentials.h"
+#include "demo/custody/play_chain.h"
+#include "demo/custody/play_custody.h"
 #include "demo/demo_bots.h"
+#include "demo/launch/cluster_demo.h"
+#include "demo/launch/demo_options.h"
+#include "demo/launch/standalone_demo.h"
 #include "demo/past_log.h"
 #include "net/address.h"
 
@@ -20,6 +28,45 @@ namespace {
 int FailDemo(const Status& status, int exit_code) {
   std::fprintf(stderr, "demo: %s\n", status.message().c_str());
   return exit_code;
+}
+
+int FailDemo(const Status& status) {
+  const bool is_bad_input = status.code() == StatusCode::kInvalidArgument;
+  return FailDemo(status, is_bad_input ? kExitBadInput : kExitFailed);
+}
+
+void PrintDemoReady() {
+  std::puts("ready");
+  std::fflush(stdout);
+}
+
+std::string CheckDemoPath(const std::string& path) {
+  return path.empty() ? "the path is empty" : "";
+}
+
+int RunWholeDemo(const DemoOptions& options) {
+  constexpr int kExitInterrupted = 130;
+  const std::atomic<bool>& stop = WatchStopSignals();
+  const Status status = (options.is_cluster ? RunClusterDemo : RunStandaloneDemo)(options, stop);
+  if (status.ok()) {
+    return 0;
+  }
+  return stop.load() && status.code() == StatusCode::kUnavailable ? kExitInterrupted
+                                                                  : FailDemo(status);
+}
+
+int RunDemoSend(const std::string& directory, const PlayTransfer& transfer) {
+  auto chain =
+      PlayChain::Open(fmt::format("{}/{}", directory, kPlayChainFile), PlayChain::IfMissing::kFail);
+  if (!chain) {
+    return FailDemo(chain.error(), kExitBadInput);
+  }
+  const auto transaction = chain->Send(transfer.address, transfer.asset, transfer.amount);
+  if (!transaction) {
+    return FailDemo(transaction.error());
+  }
+  std::puts(transaction->c_str());
+  return 0;
 }
 
 int RunDemoHistory(const PastLogOptions& options) {
@@ -41,10 +88,7 @@ int RunDemoTrade(DemoBotsOptions options, const std::string& addresses,
   }
   options.addresses = *parsed;
   options.keys = *keys;
-  options.on_ready = [] {
-    std::puts("ready");
-    std::fflush(stdout);
-  };
+  options.on_ready = PrintDemoReady;
   const auto summary = RunDemoBots(options, WatchStopSignals());
   if (!summary) {
     return FailDemo(summary.error(), kExitFailed);
@@ -59,7 +103,7 @@ void AddDemoHistory(CLI::App& demo, int& exit_code) {
   auto options = std::make_shared<PastLogOptions>();
   history.add_option("--data", options->directory, "Data directory; must be new or empty")
       ->required()
-      ->check([](const std::string& path) { return path.empty() ? "the path is empty" : ""; });
+      ->check(CheckDemoPath);
   history.add_option("--days", options->days, "Length of the history")
       ->check(CLI::Range(1, 365))
       ->capture_default_str();
@@ -82,13 +126,90 @@ void AddDemoTrade(CLI::App& demo, int& exit_code) {
   });
 }
 
+void AddDemoCustody(CLI::App& demo, int& exit_code) {
+  CLI::App& custody = *demo.add_subcommand(
+      "custody", "Credit deposits and pay withdrawals on the network PLAY, until stopped");
+  auto address = std::make_shared<std::string>("127.0.0.1:8080");
+  auto directory = std::make_shared<std::string>();
+  custody.add_option("--http", *address, "A standalone exchange that runs with --dev")
+      ->capture_default_str();
+  custody.add_option("--data", *directory, "Directory with dev-keys.json; it gets play-chain.db")
+      ->required()
+      ->check(CheckDemoPath);
+  custody.callback([address, directory, &exit_code] {
+    const Status status = RunPlayCustody(*address, *directory, PrintDemoReady, WatchStopSignals());
+    exit_code = status.ok() ? 0 : FailDemo(status);
+  });
+}
+
+void AddDemoSend(CLI::App& demo, int& exit_code) {
+  CLI::App& send = *demo.add_subcommand("send", "Send play money to a deposit address of the demo");
+  auto directory = std::make_shared<std::string>(DemoOptions().directory);
+  auto transfer = std::make_shared<PlayTransfer>();
+  send.add_option("--data", *directory, "The demo's data directory")
+      ->check(CheckDemoPath)
+      ->capture_default_str();
+  send.add_option("address", transfer->address, "The address that the wallet page shows")
+      ->required();
+  send.add_option("asset", transfer->asset, "For example USDT")->required();
+  send.add_option("amount", transfer->amount, "For example 2.5")->required();
+  send.callback(
+      [directory, transfer, &exit_code] { exit_code = RunDemoSend(*directory, *transfer); });
+}
+
+// Call this after adding the subcommands, which accept none of these options.
+void AddWholeDemo(CLI::App& demo, int& exit_code) {
+  auto options = std::make_shared<DemoOptions>();
+  CLI::Option* const cluster = demo.add_flag(
+      "--cluster", options->is_cluster,
+      "Run three clusters behind a Coordinator and an edge; the key k kills a leader");
+  demo.add_option("--nodes", options->nodes, "Nodes in each cluster")
+      ->check(CLI::IsMember({1, 3}))
+      ->needs(cluster)
+      ->capture_default_str();
+  demo.add_option("--data", options->directory, "Data directory; an earlier demo's data is deleted")
+      ->check(CheckDemoPath)
+      ->capture_default_str();
+  demo.add_flag("--keep", options->keeps_data, "Continue with the data that is there")
+      ->excludes(cluster);
+  demo.add_option("--seconds", options->seconds,
+                  "Stop after this many seconds; 0: on SIGINT or SIGTERM")
+      ->check(CLI::NonNegativeNumber);
+  demo.add_option("--port", options->port,
+                  "HTTP port; 0: any. Default: the first free one from 8080. With --cluster: the "
+                  "edge's port and the first of 170, from 8000");
+  demo.add_option("--sbe-port", options->sbe_port, "The same for the binary protocol, from 9001")
+      ->excludes(cluster);
+  demo.add_option("--fix-order-port", options->fix_order_port, "The same for FIX orders, from 9101")
+      ->excludes(cluster);
+  demo.add_option("--fix-market-port", options->fix_market_port,
+                  "The same for FIX market data, from 9201")
+      ->excludes(cluster);
+  for (CLI::App* const subcommand : demo.get_subcommands({})) {
+    for (CLI::Option* const option : demo.get_options()) {
+      if (option != demo.get_help_ptr()) {
+        subcommand->excludes(option);
+      }
+    }
+  }
+  demo.callback([&demo, options, &exit_code] {
+    if (demo.get_subcommands().empty()) {
+      exit_code = RunWholeDemo(*options);
+    }
+  });
+}
+
 }  // namespace
 
 void AddDemoCommand(CLI::App& root, int& exit_code) {
-  CLI::App& demo = *root.add_subcommand("demo", "Simulate several markets with play money");
-  demo.require_subcommand(1);
+  CLI::App& demo =
+      *root.add_subcommand("demo", "Run an exchange with simulated markets and play money");
+  demo.require_subcommand(0, 1);
   AddDemoHistory(demo, exit_code);
   AddDemoTrade(demo, exit_code);
+  AddDemoCustody(demo, exit_code);
+  AddDemoSend(demo, exit_code);
+  AddWholeDemo(demo, exit_code);
 }
 
 }  // namespace lockstep

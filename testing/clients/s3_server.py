@@ -24,7 +24,7 @@ class S3Server:
 
     def __init__(self, directory):
         if not WEED.exists():
-            pytest.skip("SeaweedFS is missing: ./dev test installs it if micromamba, mamba or conda is on the PATH")
+            pytest.skip("SeaweedFS is missing: ./dev test all installs it if micromamba, mamba or conda is on the PATH")
         self.key, self.secret = secrets.token_hex(8), secrets.token_hex(16) + "/+"
         identity = {"name": "test", "credentials": [{"accessKey": self.key, "secretKey": self.secret}], "actions": ["Admin"]}
         (directory / "s3.json").write_text(json.dumps({"identities": [identity]}))

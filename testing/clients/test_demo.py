@@ -2,12 +2,14 @@
 
 import itertools
 import subprocess
+import sys
 import time
 from decimal import Decimal
 
 import pytest
 import requests
 from demo_process import running_demo
+from documents import ROOT
 from exchange import LOCKSTEP, wait_until
 from rest import Rest, now_ms
 
@@ -136,3 +138,28 @@ def test_existing_data_gets_bots_but_no_past(demo, tmp_path):
             assert len(get(running, market, "klines", interval="1h")) <= 2
         for market in (BTC, ETH):
             assert get(running, market, "exchangeInfo")["symbols"] == get(demo, market, "exchangeInfo")["symbols"]
+
+
+def test_play_money_is_deposited_and_withdrawn_and_the_example_reads_the_same_chain(demo):
+    data, taker = demo.keys_file.parent, Rest(demo.address, demo.keys("taker"))
+    address = taker.signed("GET", "/sapi/v1/capital/deposit/address", coin="SOL", network="PLAY")["address"]
+    refused = lockstep("demo", "send", "--data", data, address, "SOL", "1,5", check=False)
+    assert refused.returncode == 2 and "'1,5' is not a positive amount" in refused.stderr
+    lockstep("demo", "send", "--data", data, address, "SOL", "1.5")
+    for command in (("deposit", "SOL", "2"), ("withdraw", "SOL", "3")):
+        subprocess.run([sys.executable, ROOT / "examples/custody/play_customer.py", f"http://{demo.address}", data, *command], check=True, timeout=120)
+    poll(lambda: sorted(Decimal(row["amount"]) for row in taker.signed("GET", "/sapi/v1/capital/deposit/hisrec", coin="SOL")) == [Decimal("1.5"), 2])
+    poll(lambda: [row["status"] for row in taker.signed("GET", "/sapi/v1/capital/withdraw/history", coin="SOL")] == [6])
+    transfers = subprocess.check_output([sys.executable, ROOT / "examples/custody/play_chain.py", data / "play-chain.db", "transfers"], text=True, timeout=120)
+    assert transfers.count("SOL from wallet to play-taker") == 1
+
+
+def test_the_demo_deletes_neither_foreign_files_nor_a_running_demos_data(demo, tmp_path):
+    (tmp_path / "letter").write_text("")
+    for directory, reason in ((tmp_path, "no demo has created"), (demo.keys_file.parent, "another demo runs")):
+        refused = lockstep("demo", "--data", directory, check=False)
+        assert refused.returncode == 2 and reason in refused.stderr
+    assert (tmp_path / "letter").exists() and demo.keys_file.exists()
+    for options in (("--cluster", "--keep"), ("--nodes", 1), ("--cluster", "--port", 0), ("--seconds", -1), ("--seconds", 1, "history")):
+        assert lockstep("demo", *options, "--data", tmp_path / "new", check=False).returncode == 2, options
+    assert not (tmp_path / "new").exists()

@@ -18,10 +18,10 @@ _reservations = []
 
 
 def free_ports(count):
-    """Returns the first of `count` (at most 100) consecutive ports. They stay reserved until this process exits.
+    """Returns the first of `count` consecutive ports. They stay reserved until this process exits.
     testing/launch/local_port.h explains the range and the reservation."""
     for _ in range(1000):
-        first = random.randrange(10100, 30900, 10)
+        first = random.randrange(10100, 31000 - count, 10)
         reservations, probes = [], []
         try:
             for port in range(first, first + count, 10):

@@ -53,11 +53,11 @@ LIBRARIES = {
     "relay": "net routing gateway/api",
     "edge": "net protocol market_data client routing gateway/streams gateway/api gateway/rate_limit relay",
     "coordinator": "net net/web protocol auth audit client sequencer/members store routing gateway/api gateway/admin relay",
-    "backup": "protocol client",
+    "backup": "net protocol client",
     "planning": "net/web protocol engine",
     "traffic": "protocol auth client",
     "feeder": "net protocol client traffic",
-    "demo": "protocol engine sequencer/journal client gateway/admin traffic",
+    "demo": "protocol engine sequencer/journal client sequencer/members routing gateway/admin traffic",
     "node": "net net/web pages protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
             "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup liabilities",
@@ -82,6 +82,7 @@ LAYERS = {
     "auth_service": ". http",
     "traffic": ". replay",
     "backup": ". shipping store",
+    "demo": ". custody|launch",
     "node": "config|metrics cluster|services recovery standby promotion .",
     "apps": "common . admin|inspect|top setup|store cluster",
 }

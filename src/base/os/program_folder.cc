@@ -5,9 +5,13 @@
 
 namespace lockstep {
 
-std::string BesideProgram(std::string_view name) {
+std::string ProgramPath() {
   std::error_code ignored;
-  return (std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path() / name).string();
+  return std::filesystem::read_symlink("/proc/self/exe", ignored).string();
+}
+
+std::string BesideProgram(std::string_view name) {
+  return (std::filesystem::path(ProgramPath()).parent_path() / name).string();
 }
 
 }  // namespace lockstep

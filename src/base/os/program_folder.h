@@ -8,6 +8,9 @@
 
 namespace lockstep {
 
+// The path of the running executable, after following links.
+[[nodiscard]] std::string ProgramPath();
+
 // Returns the path of `name` in that folder, after following links. The file need not exist.
 [[nodiscard]] std::string BesideProgram(std::string_view name);
 

@@ -66,22 +66,6 @@ start_process() {  # log command…
   demo_pids+=("$!")
 }
 
-# High leverage gets the bots liquidated within minutes.
-open_perpetual() {  # port keys [symbol-create-option…]
-  local admin=("$lockstep" admin --http "127.0.0.1:$1" --keys "$2/dev-keys.json")
-  "${admin[@]}" symbol create BTCUSDT.P --base BTC --quote USDT --price-scale 2 --quantity-scale 3 --maker-fee 0.0002 --taker-fee 0.0005 "${@:3}"
-  "${admin[@]}" contract set BTCUSDT.P --feeds 901,902,903 --fund 2000 --mark 60000 --tiers 0:200:0.004,250000:50:0.01,5000000:10:0.05
-}
-
-# All three feeds read the same source here. In production, each would read a different venue.
-start_feeder() {  # port data keys source
-  local feeds=() account
-  for account in 901 902 903; do
-    feeds+=(--feed "$3/feed-$account.json" "$4")
-  done
-  start_process "$2/feeder.log" "$lockstep" feeder --http "127.0.0.1:$1" --symbol BTCUSDT.P "${feeds[@]}"
-}
-
 # Returns when the bots have sent their first quotes.
 start_bots() {  # addresses data keys
   start_process "$2/bots.log" "$lockstep" demo trade --http "$1" --keys "$3/dev-keys.json"

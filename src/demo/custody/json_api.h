@@ -1,0 +1,50 @@
+// Signed requests whose responses are JSON.
+//
+// Threads: one at a time.
+#pragma once
+
+#include <rapidjson/document.h>
+
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "base/status.h"
+#include "client/credentials.h"
+#include "client/rest/rest_request.h"
+#include "client/rest/spot_api.h"
+#include "protocol/text/json_reader.h"
+
+namespace lockstep {
+
+class JsonApi {
+ public:
+  JsonApi(std::string address, Credentials key) : api_(std::move(address), std::move(key)) {}
+
+  // Any response but 200 is an error, with the response as its message.
+  [[nodiscard]] Status Call(RestMethod method, std::string_view path, RestParameters parameters,
+                            rapidjson::Document* response = nullptr) {
+    const auto received = api_.rest().Send(api_.Sign(method, path, std::move(parameters)));
+    if (!received) {
+      return received.error();
+    }
+    if (received->status != 200 || (response != nullptr && !ParseJson(received->body, *response))) {
+      return {StatusCode::kUnavailable, std::string(path) + ": " + received->body};
+    }
+    return Status::Ok();
+  }
+
+ private:
+  SpotApi api_;
+};
+
+// A member's text, or the digits of a number. Empty: there is no such member.
+[[nodiscard]] inline std::string JsonMemberText(const rapidjson::Value& object, const char* name) {
+  const rapidjson::Value* const value = FindJsonMember(object, name);
+  if (value == nullptr) {
+    return {};
+  }
+  return value->IsString() ? std::string(JsonStringView(*value)) : SerializeJson(*value);
+}
+
+}  // namespace lockstep

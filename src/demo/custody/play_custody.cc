@@ -1,0 +1,59 @@
+#include "demo/custody/play_custody.h"
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <cstdio>
+#include <random>
+#include <thread>
+
+#include "client/credentials.h"
+#include "demo/custody/json_api.h"
+#include "demo/custody/play_chain.h"
+#include "demo/custody/play_connector.h"
+#include "demo/custody/play_customer.h"
+
+namespace lockstep {
+
+Status RunPlayCustody(const std::string& http_address, const std::string& directory,
+                      const std::function<void()>& on_ready, const std::atomic<bool>& stop) {
+  constexpr std::chrono::milliseconds kTick{100};
+  constexpr unsigned kTicksPerRound = 10;
+  constexpr unsigned kTicksPerPayment = 100;
+  const auto keys = ReadKeysFile(directory + "/dev-keys.json");
+  if (!keys) {
+    return keys.error();
+  }
+  auto chain = PlayChain::Open(fmt::format("{}/{}", directory, kPlayChainFile),
+                               PlayChain::IfMissing::kCreate);
+  if (!chain) {
+    return chain.error();
+  }
+  JsonApi admin(http_address, keys->admin);
+  JsonApi customer(http_address, keys->taker);
+  PlayConnector connector(admin, *chain);
+  LOCKSTEP_RETURN_IF_ERROR(SetUpPlayNetwork(admin, customer, *chain));
+  LOCKSTEP_RETURN_IF_ERROR(connector.RunRound());
+  on_ready();
+
+  const auto report = [](const Status& status) {
+    if (!status.ok()) {
+      fmt::print("{}\n", status.message());
+    }
+    std::fflush(stdout);
+  };
+  std::random_device random;
+  std::uniform_real_distribution<double> amount(10, 100);
+  for (unsigned tick = 0; !stop.load(); ++tick) {
+    if (tick % kTicksPerPayment == 0) {
+      report(DepositAndWithdraw(customer, *chain, fmt::format("{:.2f}", amount(random))));
+    }
+    if (tick % kTicksPerRound == 0) {
+      report(connector.RunRound());
+    }
+    std::this_thread::sleep_for(kTick);
+  }
+  return Status::Ok();
+}
+
+}  // namespace lockstep
