@@ -1,11 +1,8 @@
 # What `./dev test` needs in addition to environment.yml, from conda-forge.
-# conda-forge has no HAProxy, Chromium, iproute2 or nftables: the tests that use them need the system's own.
-# Size: about 30 MB to download
+# Size: under 1 MB to download
 name: lockstep
 channels:
   - conda-forge
   - nodefaults
 dependencies:
   - gtest  # with gmock
-  - etcd >=3.4
-  - strace

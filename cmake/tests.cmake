@@ -1,14 +1,14 @@
 # Defines a GoogleTest executable for each folder in src/ and testing/ that has *_test.cc files: src/gateway/sbe gets gateway_sbe_test.
 
 # A test's label selects its lane in tools/test_runner. Executables that are not listed here use the `compute` lane.
-set(LOCKSTEP_CLUSTER_TESTS three_nodes_test faults_test)
+set(LOCKSTEP_CLUSTER_TESTS failover_test three_nodes_test faults_test)
 set(LOCKSTEP_PROCESS_TESTS system_test tools_program_test hostile_test sdk_package_test sequencer_aeron_test etcd_test store_test net_web_test binance_api_test)
 
-# The files of testing/three_nodes that testing/faults uses too.
+# The files of testing/three_nodes that testing/failover and testing/faults use too.
 set(LOCKSTEP_CLUSTER_FIXTURES "cluster_fixture|cluster_trader|operations_fixture")
 
 # These tests start `lockstep`.
-set(LOCKSTEP_TESTS_OF_PROGRAM three_nodes_test faults_test system_test sdk_package_test)
+set(LOCKSTEP_TESTS_OF_PROGRAM failover_test three_nodes_test faults_test system_test sdk_package_test)
 
 # Gateway tests, which also run with several event loops (testing/support/test_loops.h).
 set(LOCKSTEP_TESTS_WITH_LOOPS net_web_test binance_api_test gateway_sbe_test)
@@ -49,11 +49,45 @@ function(lockstep_register_tests name)
   endif()
 endfunction()
 
-function(lockstep_test_executable name sources)
+# Sets `result` to the libraries whose headers the sources include, so that a test builds no more than it uses.
+function(lockstep_used_libraries name sources result)
+  list(TRANSFORM sources REPLACE "^${CMAKE_SOURCE_DIR}/" "")
+  list(JOIN sources "\n" text)
+  set(list_file ${CMAKE_BINARY_DIR}/used/${name})
+  lockstep_write(${list_file} "${text}\n")
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources})
+  execute_process(COMMAND ${unity_python} -I -S cmake/used_libraries.py WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+    INPUT_FILE ${list_file} OUTPUT_VARIABLE folders COMMAND_ERROR_IS_FATAL ANY)
   get_property(libraries GLOBAL PROPERTY LOCKSTEP_LIBRARIES)
+  set(used)
+  foreach(folder IN LISTS folders)
+    if(folder MATCHES "^testing/(launch|model)$")
+      list(APPEND used lockstep_${CMAKE_MATCH_1})
+    endif()
+    # A subfolder that is not a library belongs to its parent.
+    while(folder MATCHES "^src/(.+)")
+      string(REPLACE "/" "_" library lockstep_${CMAKE_MATCH_1})
+      if(library IN_LIST libraries)
+        list(APPEND used ${library})
+        break()
+      endif()
+      cmake_path(GET folder PARENT_PATH folder)
+    endwhile()
+  endforeach()
+  list(REMOVE_DUPLICATES used)
+  set(${result} ${used} PARENT_SCOPE)
+endfunction()
+
+function(lockstep_test_executable name sources)
+  lockstep_used_libraries(${name} "${sources}" used)
+  list(PREPEND used ${ARGN})
+  # These libraries call the engine, whose code each executable links in one of two forms (libraries.cmake).
+  if(used MATCHES "lockstep_(engine|model|planning|demo|node|testing|cluster_fixtures)(;|$)")
+    list(PREPEND used lockstep_engine_for_tests)
+  endif()
   add_executable(${name} ${sources})
   target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR})
-  target_link_libraries(${name} PRIVATE lockstep_engine_for_tests ${ARGN} lockstep_launch ${libraries} lockstep_test_directories lockstep_options
+  target_link_libraries(${name} PRIVATE ${used} lockstep_test_directories lockstep_options
     GTest::gtest GTest::gmock GTest::gtest_main fmt::fmt ZLIB::ZLIB PkgConfig::ZSTD)
   if(NOT name IN_LIST LOCKSTEP_OPTIMISED_TESTS)
     lockstep_precompile(${name} TEST)
@@ -121,13 +155,13 @@ function(lockstep_tests)
     list(FILTER tests INCLUDE REGEX "_test\\.cc$")
     # Sanitizers are too slow for three JVMs that hold sub-second elections, and they replace malloc, so purity_test could not count allocations.
     # Packages and benchmarks are never built with a sanitizer.
-    if(NOT tests OR (name MATCHES "^(three_nodes|faults|sdk_package|purity|tools_program)$" AND NOT LOCKSTEP_SANITIZE STREQUAL ""))
+    if(NOT tests OR (name MATCHES "^(failover|three_nodes|faults|sdk_package|purity|tools_program)$" AND NOT LOCKSTEP_SANITIZE STREQUAL ""))
       continue()
     endif()
     if(name MATCHES "^(support|model|launch)$")
       set(sources ${tests})
     endif()
-    if(name MATCHES "^(three_nodes|faults)$")
+    if(name MATCHES "^(failover|three_nodes|faults)$")
       list(FILTER sources EXCLUDE REGEX "/(${LOCKSTEP_CLUSTER_FIXTURES})\\.cc$")
       lockstep_test_executable(${name}_test "${sources}" lockstep_cluster_fixtures)
     else()
@@ -137,8 +171,9 @@ function(lockstep_tests)
   if(LOCKSTEP_SANITIZE STREQUAL "")
     add_dependencies(sdk_package_test lockstep_sdk)
     add_dependencies(tools_program_test programs)
-    add_dependencies(three_nodes_test lockstep_class_archive)
-    add_dependencies(faults_test lockstep_class_archive)
+    foreach(name IN LISTS LOCKSTEP_CLUSTER_TESTS)
+      add_dependencies(${name} lockstep_class_archive)
+    endforeach()
     # In order: a node that drops an order, admits every joining node immediately, has a clock 3 s fast, loses a trade from history, or trusts an empty disk.
     lockstep_planted(three_nodes_test divergent sequencer/state_machine_driver.cc LOCKSTEP_PLANTED_DIVERGENCE)
     lockstep_planted(three_nodes_test ungated sequencer/members/join_gate.cc LOCKSTEP_PLANTED_OPEN_GATE)

@@ -148,6 +148,15 @@ TEST(Simulation, RandomRuns) {
   EXPECT_TRUE(count < 16 || all.payouts > 0);
 }
 
+// One seed for each kind of run, for the quick tier of tests. RandomRuns has none of these seeds.
+TEST(Simulation, EachKindOfRunOnce) {
+  for (std::uint64_t seed = 144; seed < 154; ++seed) {
+    const SimulationReport report = RunSimulation(OptionsForSeed(seed));
+    ASSERT_EQ(report.fault, "") << HowToRepeat(seed);
+    EXPECT_GT(report.responses, 0U);
+  }
+}
+
 SimulationOptions FixOptionsForSeed(std::uint64_t seed) {
   SimulationOptions options = {.seed = seed, .has_fix = true};
   switch (seed % 8) {

@@ -16,7 +16,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-using testing::HasSubstr;
+using ::testing::HasSubstr;
 using testing::StartsWith;
 
 class AddressesTest : public SystemTest {

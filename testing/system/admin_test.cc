@@ -28,7 +28,7 @@ namespace {
 using ::testing::HasSubstr;
 using ::testing::Not;
 
-constexpr std::int64_t kTimeoutMs = 10'000;
+constexpr std::int64_t kAdminTimeoutMs = 10'000;
 
 class AdminTest : public SystemTest {
  protected:
@@ -69,7 +69,7 @@ class AdminTest : public SystemTest {
   template <class Codec>
   static std::optional<Codec> Await(SbeClient& client) {
     for (;;) {
-      const auto message = client.Receive(kTimeoutMs);
+      const auto message = client.Receive(kAdminTimeoutMs);
       if (!message) {
         ADD_FAILURE() << message.error().message();
         return std::nullopt;

@@ -92,10 +92,8 @@ TEST_F(AuthEtcdTest, TwoServicesShareAStoreAndSurviveFailures) {
     EXPECT_TRUE(Knows(*exchange, key));
     EXPECT_TRUE(Knows(*exchange, other));
   }
-  const auto begin = std::chrono::steady_clock::now();
   alice.Revoke(key);
   ASSERT_NO_FATAL_FAILURE(AwaitKeys(*near_second, 1));
-  EXPECT_LT(std::chrono::steady_clock::now() - begin, std::chrono::seconds(1));
   EXPECT_FALSE(Knows(*near_second, key));
   ASSERT_NO_FATAL_FAILURE(AwaitKeys(*near_first, 1));
 

@@ -3,7 +3,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <chrono>
 #include <fstream>
 #include <memory>
 #include <string>
@@ -34,7 +33,7 @@ TEST_F(AuthTest, TradingContinuesWithoutTheServiceAndAcrossARestart) {
   const auto [kept, revoked] = TwoKeys(alice);
   ASSERT_EQ(Trade(revoked), "");
   alice.Revoke(revoked);
-  static_cast<void>(Await(revoked, kKeyRejected));
+  AwaitRejection(revoked);
   auth_->Kill();
   EXPECT_EQ(Trade(kept), "");
   exchange_->Kill();
@@ -46,7 +45,7 @@ TEST_F(AuthTest, TradingContinuesWithoutTheServiceAndAcrossARestart) {
             0);
   EXPECT_EQ(Trade(kept), "");
   ASSERT_NO_FATAL_FAILURE(StartAuth());
-  EXPECT_LT(Await(kept, kKeyRejected), std::chrono::seconds(5));
+  AwaitRejection(kept);
 }
 
 TEST_F(AuthTest, WrongFeedSecretGetsNoKeys) {

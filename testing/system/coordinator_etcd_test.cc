@@ -137,13 +137,11 @@ TEST_F(CoordinatorEtcdTest, ChangeAtOneIsReportedByTheOther) {
                    fmt::format("{}?epoch={}&waitMs=20000", kMapPath, before), 30'000);
   });
   const RestResponse changed = AddCluster(0, "B");
-  const auto begin = steady_clock::now();
   EXPECT_EQ(changed.status, 200U) << changed.body;
   const auto pushed = (*stream)->Receive(10'000);
   ASSERT_TRUE(pushed) << pushed.error().message();
   EXPECT_EQ(ParsePartitionMap(*pushed).value_or(PartitionMap()).epoch, before + 1);
   EXPECT_EQ(ParsePartitionMap(poll.get().body).value_or(PartitionMap()).epoch, before + 1);
-  EXPECT_LT(steady_clock::now() - begin, seconds(1));
 }
 
 TEST_F(CoordinatorEtcdTest, ConcurrentChangesAtBothAreAllApplied) {

@@ -20,7 +20,7 @@ namespace {
 constexpr std::size_t kOutstanding = 32;
 constexpr std::size_t kRememberedResponses = 16;
 constexpr std::uint64_t kHistory = 1'000;
-constexpr std::int64_t kTimeoutMs = 20'000;
+constexpr std::int64_t kTraderTimeoutMs = 20'000;
 
 }  // namespace
 
@@ -35,7 +35,7 @@ void CrashTrader::Fault(const std::string& what) {
 
 void CrashTrader::Reconnect(const std::string& sbe_address) {
   connection_lost_ = false;
-  auto client = SbeClient::Connect(sbe_address, kTimeoutMs);
+  auto client = SbeClient::Connect(sbe_address, kTraderTimeoutMs);
   if (!client) {
     return Fault(client.error().message());
   }
@@ -65,7 +65,7 @@ void CrashTrader::Reconnect(const std::string& sbe_address) {
 
 void CrashTrader::AwaitResendEnd() {
   do {
-    if (!PollOnce(kTimeoutMs)) {
+    if (!PollOnce(kTraderTimeoutMs)) {
       return Fault("the resend did not end");
     }
   } while (last_template_ != sbe::ResendEnd::sbeTemplateId());
@@ -81,7 +81,7 @@ void CrashTrader::Retry(const Request& request, bool was_answered) {
   }
   last_response_ = {};
   while (last_response_ != request.id) {
-    if (!PollOnce(kTimeoutMs)) {
+    if (!PollOnce(kTraderTimeoutMs)) {
       return Fault("a retried request got no response");
     }
   }
@@ -167,7 +167,7 @@ void CrashTrader::Settle() {
     return Fault("the connection broke before everything was answered");
   }
   while (!outstanding_.empty() && fault().empty()) {
-    if (!PollOnce(kTimeoutMs)) {
+    if (!PollOnce(kTraderTimeoutMs)) {
       return Fault("a request got no response");
     }
   }

@@ -17,7 +17,7 @@ namespace {
 
 using testing::AllOf;
 using testing::ContainsRegex;
-using testing::HasSubstr;
+using ::testing::HasSubstr;
 using testing::Not;
 
 class DoctorTest : public SystemTest {

@@ -105,7 +105,7 @@ TEST_F(ExchangeThreadsTest, PinnedThreadsServeOrders) {
 }
 
 TEST_F(ExchangeThreadsTest, CoresThatCannotTakeEffectAreRefused) {
-  using testing::HasSubstr;
+  using ::testing::HasSubstr;
   const std::string core = std::to_string(UsableCores().front());
   EXPECT_THAT(Refusal("[cores]\nengine = 9999\n"), HasSubstr("cores.engine must be one of"));
   EXPECT_THAT(Refusal("[cores]\nsbe = [9999]\n"), HasSubstr("cores.sbe must be a list"));

@@ -17,7 +17,7 @@ constexpr std::int64_t kTickE8 = 1'000'000;
 constexpr std::int64_t kLotE8 = 1'000;
 constexpr std::size_t kOpenOrders = 40;
 constexpr std::size_t kRememberedResponses = 12;
-constexpr std::int64_t kTimeoutMs = 30'000;
+constexpr std::int64_t kRestTimeoutMs = 30'000;
 
 }  // namespace
 
@@ -38,7 +38,7 @@ void RestTrader::Reconnect(const std::string& address) {
   const std::int64_t restarted_ms = SystemClock().WallNs() / kNsPerMs;
   api_ = std::make_unique<SpotApi>(address, credentials_, options_);
   for (const Sent& sent : answered_) {
-    const auto response = api_->rest().Send(sent.request, kTimeoutMs);
+    const auto response = api_->rest().Send(sent.request, kRestTimeoutMs);
     ++repeated_;
     if (!response) {
       return Fault("a retried request got no response: " + response.error().message());
@@ -53,7 +53,7 @@ void RestTrader::Reconnect(const std::string& address) {
     return;
   }
   Sent sent = *std::exchange(unanswered_, std::nullopt);
-  auto response = api_->rest().Send(sent.request, kTimeoutMs);
+  auto response = api_->rest().Send(sent.request, kRestTimeoutMs);
   if (!response || !response->IsDefinite()) {
     return Fault("the result of a request is still unknown: " +
                  (response ? response->body : response.error().message()));
@@ -64,7 +64,7 @@ void RestTrader::Reconnect(const std::string& address) {
   HandleResponse(sent);
   executed_before_ += last_done_ms_ < restarted_ms ? 1 : 0;
   // The response must not change from now on.
-  const auto again = api_->rest().Send(sent.request, kTimeoutMs);
+  const auto again = api_->rest().Send(sent.request, kRestTimeoutMs);
   if (!again || again->body != response->body) {
     Fault("two different responses to one request: " + response->body + " and " +
           (again ? again->body : again.error().message()));
@@ -73,7 +73,7 @@ void RestTrader::Reconnect(const std::string& address) {
 
 bool RestTrader::Trade() {
   Sent sent = RandomRequest();
-  auto response = api_->rest().Send(sent.request, kTimeoutMs);
+  auto response = api_->rest().Send(sent.request, kRestTimeoutMs);
   if (!response || !response->IsDefinite()) {
     unanswered_ = std::move(sent);
     return false;

@@ -23,7 +23,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-constexpr std::int64_t kTimeoutMs = 20'000;
+constexpr std::int64_t kClockTimeoutMs = 20'000;
 constexpr std::int64_t kHour = 3'600;
 
 class SetClockTest : public SystemTest {
@@ -46,8 +46,8 @@ class SetClockTest : public SystemTest {
   }
   void Connect() {
     auto client = SbeClient::Begin(exchange_->sbe_address(), host_);
-    ASSERT_TRUE(client && (*client)->Receive(kTimeoutMs)) << "no challenge";
-    const auto logon = (*client)->Logon(keys_.maker, {}, kTimeoutMs);
+    ASSERT_TRUE(client && (*client)->Receive(kClockTimeoutMs)) << "no challenge";
+    const auto logon = (*client)->Logon(keys_.maker, {}, kClockTimeoutMs);
     ASSERT_TRUE(logon) << logon.error().message();
     client_ = std::move(*client);
   }
@@ -55,7 +55,7 @@ class SetClockTest : public SystemTest {
   // Sends a command and returns the log time of its entry.
   std::int64_t LogTimeOf(std::span<const std::byte> command) {
     EXPECT_TRUE(client_->Send(command).ok());
-    const auto message = client_->Receive(kTimeoutMs);
+    const auto message = client_->Receive(kClockTimeoutMs);
     EXPECT_TRUE(message) << message.error().message();
     auto report = message ? As<sbe::ExecutionReport>(*message) : std::nullopt;
     EXPECT_TRUE(report);
@@ -136,11 +136,11 @@ TEST_F(SetClockTest, RequestsAreStillDeduplicatedAfterTheClockIsSetForward) {
       api.Sign(RestMethod::kGet, "/api/v3/openOrders", RestParameters().Add("symbol", "BTCUSDT"));
   machine_->SetAhead(kHour);
   // The exchange cannot know which time is correct, so it serves clients with either time.
-  EXPECT_EQ(api.rest().Send(signed_before, kTimeoutMs)->status, 200);
+  EXPECT_EQ(api.rest().Send(signed_before, kClockTimeoutMs)->status, 200);
   EXPECT_EQ(api.OpenOrders("BTCUSDT")->size(), 1U);
   Connect();
   EXPECT_TRUE(client_->Send(kept).ok());
-  EXPECT_TRUE(client_->Receive(kTimeoutMs));
+  EXPECT_TRUE(client_->Receive(kClockTimeoutMs));
   EXPECT_EQ(api.OpenOrders("BTCUSDT")->size(), 1U) << "the request was executed twice";
   const std::int64_t after_ns = TimeOfAnOrder();
   EXPECT_LT(after_ns - before_ns, kHour / 2 * kNsPerSecond);
@@ -186,7 +186,7 @@ TEST_F(SetClockTest, DeduplicationSurvivesARestartAfterTheClockIsCorrected) {
   Start();
   ASSERT_FALSE(HasFatalFailure());
   EXPECT_TRUE(client_->Send(kept).ok());
-  EXPECT_TRUE(client_->Receive(kTimeoutMs));
+  EXPECT_TRUE(client_->Receive(kClockTimeoutMs));
   SpotApi api(exchange_->http_address(), keys_.maker);
   EXPECT_EQ(api.OpenOrders("BTCUSDT")->size(), 1U) << "the request was executed twice";
   EXPECT_LT(TimeOfAnOrder() - before_ns, kHour / 2 * kNsPerSecond);

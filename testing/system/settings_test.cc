@@ -13,7 +13,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-using testing::HasSubstr;
+using ::testing::HasSubstr;
 
 class SettingsTest : public SystemTest {
  protected:

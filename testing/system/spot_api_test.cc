@@ -13,7 +13,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-constexpr std::int64_t kTimeoutMs = 20'000;
+constexpr std::int64_t kApiTimeoutMs = 20'000;
 constexpr std::int64_t kPriceE8 = 60'000'00'000'000;
 constexpr std::int64_t kQuantityE8 = 1'000'000;
 
@@ -36,7 +36,7 @@ class SpotApiTest : public SystemTest {
   // Returns the next message that contains `text`. Fails the test if none arrives.
   static std::string Await(StreamClient& stream, std::string_view text) {
     for (;;) {
-      const auto message = stream.Receive(kTimeoutMs);
+      const auto message = stream.Receive(kApiTimeoutMs);
       if (!message) {
         ADD_FAILURE() << "no " << text << ": " << message.error().message();
         return {};
@@ -140,7 +140,7 @@ TEST_F(SpotApiTest, StreamReportsThatTheExchangeIsDown) {
   auto market = StreamClient::Open(exchange_->http_address(), "/ws/btcusdt@trade");
   ASSERT_TRUE(market) << market.error().message();
   exchange_->Kill();
-  EXPECT_EQ((*market)->Receive(kTimeoutMs).error().code(), StatusCode::kIoError);
+  EXPECT_EQ((*market)->Receive(kApiTimeoutMs).error().code(), StatusCode::kIoError);
   EXPECT_FALSE((*market)->Send("{}").ok());
   const auto again = StreamClient::Open(exchange_->http_address(), "/ws");
   ASSERT_FALSE(again);

@@ -27,9 +27,9 @@
 namespace lockstep::testing_system {
 namespace {
 
-using testing::HasSubstr;
+using ::testing::HasSubstr;
 
-constexpr std::int64_t kTimeoutMs = 20'000;
+constexpr std::int64_t kTlsTimeoutMs = 20'000;
 
 class TlsTest : public SystemTest {
  protected:
@@ -57,7 +57,7 @@ TEST_F(TlsTest, OrdersEventsAndAdminCommandsWorkOverTls) {
   const auto placed =
       maker.PlaceOrder(testing_support::LimitOrder("SELL", 60'000'00'000'000, 1'000'000));
   ASSERT_TRUE(placed) << placed.error().message();
-  const auto event = (*events)->Receive(kTimeoutMs);
+  const auto event = (*events)->Receive(kTlsTimeoutMs);
   ASSERT_TRUE(event) << event.error().message();
   EXPECT_THAT(std::string(*event), HasSubstr("executionReport"));
 
@@ -79,7 +79,7 @@ TEST_F(TlsTest, BinaryGatewaySupportsTls) {
   EXPECT_TRUE((*client)->Logon(keys->maker));
   // The SDK's client, which never blocks.
   ClusterClient cluster({.nodes = {address}, .credentials = keys->maker}, {});
-  const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTimeoutMs);
+  const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(kTlsTimeoutMs);
   while (!cluster.IsReady() && std::chrono::steady_clock::now() < end) {
     cluster.Poll(10);
   }

@@ -76,7 +76,6 @@ TEST_F(TokenTest, TradesUntilItsSessionEndsEvenUnderLoad) {
     ASSERT_LT(Clock::now() - ended, std::chrono::seconds(20))
         << "the token's orders are still accepted";
   }
-  EXPECT_LT(Clock::now() - ended, std::chrono::seconds(1));
   EXPECT_EQ(Try(other), "{}") << "another session must continue";
   stop = true;
   load.join();

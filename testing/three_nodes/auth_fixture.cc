@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -21,12 +20,43 @@ namespace {
 
 constexpr std::int64_t kTimeoutMs = 20'000;
 
+std::unique_ptr<SharedClusterTest> cluster_keeper;  // holds the cluster between two tests
+
 }  // namespace
 
 void AuthClusterTest::SetUp() {
   ASSERT_NO_FATAL_FAILURE(MakeClusterWithAuth({}));
   ASSERT_NO_FATAL_FAILURE(StartCluster());
 }
+
+void AuthClusterTest::SwapCluster(AuthClusterTest& other) {
+  ClusterTest::SwapCluster(other);
+  std::swap(auth_address_, other.auth_address_);
+  std::swap(auth_, other.auth_);
+}
+
+void SharedClusterTest::SetUp() {
+  if (cluster_keeper == nullptr) {
+    ASSERT_NO_FATAL_FAILURE(AuthClusterTest::SetUp());
+    StartTraders();
+    return;
+  }
+  SwapCluster(*cluster_keeper);
+  cluster_keeper.reset();
+  ResumeTraders();
+}
+
+void SharedClusterTest::TearDown() {
+  if (!HasFailure()) {
+    StopAndCompare();
+  }
+  if (!HasFailure()) {
+    cluster_keeper = std::make_unique<SharedClusterTest>();
+    SwapCluster(*cluster_keeper);
+  }
+}
+
+void SharedClusterTest::TearDownTestSuite() { cluster_keeper.reset(); }
 
 void AuthClusterTest::MakeClusterWithAuth(LocalClusterOptions options) {
   const auto port = ChooseLocalPorts(1);
@@ -92,8 +122,7 @@ AuthClusterTest::Sessions AuthClusterTest::LogOnEverywhere(const Credentials& ke
   return sessions;
 }
 
-std::chrono::milliseconds AuthClusterTest::AwaitDisconnects(Sessions& sessions) {
-  const auto begin = std::chrono::steady_clock::now();
+void AuthClusterTest::AwaitDisconnects(Sessions& sessions) {
   for (auto& session : sessions) {
     Status end;
     while (session != nullptr && end.ok()) {  // the account's earlier events arrive first
@@ -102,8 +131,6 @@ std::chrono::milliseconds AuthClusterTest::AwaitDisconnects(Sessions& sessions) 
     }
     EXPECT_EQ(end.code(), StatusCode::kIoError) << end.message();
   }
-  return std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() -
-                                                               begin);
 }
 
 }  // namespace lockstep::testing_system

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <array>
-#include <chrono>
 #include <memory>
 #include <string>
 #include <vector>
@@ -37,12 +36,26 @@ class AuthClusterTest : public ClusterTest {
   using Sessions = std::array<std::unique_ptr<SbeClient>, kNodes>;
   [[nodiscard]] Sessions LogOnEverywhere(const Credentials& key) const;
   [[nodiscard]] bool LogsOn(int member, const Credentials& key) const;
-  // Waits until the nodes have closed all these sessions. Returns how long that took.
-  [[nodiscard]] static std::chrono::milliseconds AwaitDisconnects(Sessions& sessions);
+  // Waits until the nodes have closed all these sessions.
+  static void AwaitDisconnects(Sessions& sessions);
+
+  void SwapCluster(AuthClusterTest& other);
 
  private:
   std::string auth_address_;
   std::unique_ptr<LoggedProcess> auth_;
+};
+
+// For tests that do no damage. They run in one process, on one cluster with running traders, whose
+// ledgers are compared with all nodes after each test. A test that fails passes no cluster on.
+class SharedClusterTest : public AuthClusterTest {
+ protected:
+  void SetUp() override;
+  void TearDown() override;
+  static void TearDownTestSuite();
+
+ private:
+  void TestBody() override {}
 };
 
 }  // namespace lockstep::testing_system

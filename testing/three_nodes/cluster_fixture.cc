@@ -76,6 +76,13 @@ void ClusterTest::ReadKeys() {
   keys_ = *read;
 }
 
+void ClusterTest::SwapCluster(ClusterTest& other) {
+  std::swap(directory_, other.directory_);
+  std::swap(cluster_, other.cluster_);
+  std::swap(keys_, other.keys_);
+  std::swap(traders_, other.traders_);
+}
+
 bool ClusterTest::Await(const std::function<bool()>& condition) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
   // Most conditions query a node, so back off during a long wait.

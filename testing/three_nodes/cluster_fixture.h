@@ -38,9 +38,11 @@ class ClusterTest : public ::testing::Test {
   void MakeCluster(LocalClusterOptions options = {});
   void StartCluster();
   void ReadKeys();
+  // Exchanges the directory, the nodes and the traders with another fixture.
+  void SwapCluster(ClusterTest& other);
 
   // Removed after the test. Node 0 has its data in node0, and so on.
-  [[nodiscard]] const std::string& directory() const { return directory_.path(); }
+  [[nodiscard]] const std::string& directory() const { return directory_->path(); }
   [[nodiscard]] LocalCluster& cluster() const { return *cluster_; }
   [[nodiscard]] const KeysFile& keys() const { return *keys_; }
   // A follower; `which` selects the first or the second node after the leader.
@@ -107,7 +109,7 @@ class ClusterTest : public ::testing::Test {
   void CompareWithLeader(ClusterTrader& trader);
   void CompareTradesOn(int member);
 
-  const TemporaryDirectory directory_;
+  std::unique_ptr<TemporaryDirectory> directory_ = std::make_unique<TemporaryDirectory>();
   std::unique_ptr<LocalCluster> cluster_;
   std::optional<KeysFile> keys_;
   std::vector<std::unique_ptr<ClusterTrader>> traders_;

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdlib>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -21,23 +20,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-int Rounds() {
-  const char* set = std::getenv("LOCKSTEP_CLUSTER_ROUNDS");
-  return set != nullptr ? std::atoi(set) : 2;
-}
-
 using ClusterKillsTest = ClusterTest;
-
-TEST_F(ClusterKillsTest, LeaderKilledAgainAndAgain) {
-  StartTraders();
-  const int rounds = Rounds();
-  for (int round = 0; round < rounds; ++round) {
-    SCOPED_TRACE("round " + std::to_string(round));
-    KillAndRestartLeader();
-    ASSERT_FALSE(HasFatalFailure());
-  }
-  StopAndCompare();
-}
 
 // The client missed or lost the response and signs the request again, so only the nonce is the
 // same.

@@ -23,10 +23,10 @@ soak_crashes() {
 }
 
 soak_clusters() {
-  compile release three_nodes_test
-  LOCKSTEP_CLUSTER_ROUNDS=$rounds stage leaders build/release/three_nodes_test --gtest_filter='*LeaderKilledAgainAndAgain'
+  compile release failover_test three_nodes_test
+  LOCKSTEP_CLUSTER_ROUNDS=$rounds stage leaders build/release/failover_test
   LOCKSTEP_OPEN_ORDERS=100000 LOCKSTEP_MARKET_MOVES=10 LOCKSTEP_MOVE_RATE=300 stage moves build/release/three_nodes_test --gtest_filter='MarketMigration*'
-  stage clusters build/release/three_nodes_test --gtest_filter='-*LeaderKilledAgainAndAgain' --gtest_repeat=$((rounds / 10 + 1)) --gtest_break_on_failure
+  stage clusters build/release/three_nodes_test --gtest_repeat=$((rounds / 10 + 1)) --gtest_break_on_failure
 }
 
 soak_faults() {
@@ -86,5 +86,5 @@ soak_conda() {
 
 soak_operators() { counted_stage operators ./dev operators; }
 
-setup test
+setup test-all
 run_chosen soak "simulation solvency crashes clusters faults custody fix asan tsan fuzz tidy arm64 conda operators" "$@"

@@ -1,15 +1,17 @@
 # shellcheck shell=bash
-# ./dev test [NAME…]: builds once, then runs the tests in all languages.
+# ./dev test [all|rest|NAME…]: builds once, then runs the tests in all languages. tools/test_runner/tiers.py has the tiers.
 source tools/dev/lib/compile.sh
 source tools/dev/lib/clients.sh
 
-[ $# -gt 0 ] || need_disk 6
+[ $# -gt 0 ] || set -- quick
+[[ $1 != all && $1 != rest ]] || need_disk 6
 setup test
 chosen=$(python3 tools/test_runner/main.py --needs "$@")
+! grep -qx programs <<<"$chosen" || setup test-all
 mapfile -t targets < <(grep '_test$' <<<"$chosen")
 mapfile -t clients < <(grep '^testing/clients/' <<<"$chosen")
 ! grep -q / <<<"$chosen" || targets+=(lockstep lockstep_class_archive)
-[ $# -gt 0 ] || targets=(all)
+[[ $1 != all && $1 != rest ]] || targets=(all)
 if grep -q / <<<"$chosen"; then
   quietly page-install install_page_tools || fail "Node.js and the web UI's tools could not be installed: are PyPI and npm reachable?"
 fi

@@ -4,15 +4,17 @@ import json
 import re
 import shutil
 import subprocess
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import Enum
 from pathlib import Path
 
 TIMEOUT_S = 1800
 PYTEST_JOBS_PER_WORKER = 3
 BROWSERS = ("chromium-headless-shell", "chromium")
-# Six nodes under load. Beside another cluster on two cores, all of them can end up in endless elections.
-RUN_ALONE = ("MarketMigrationTest.",)
+# Six or nine nodes under load. Beside another cluster on two cores, all of them can end up in endless elections.
+RUN_ALONE = ("MarketMigrationTest.", "test_cluster_demo.py")
+# The tests of such a suite run in one process, so that they can share a cluster.
+SHARED_SUITE = re.compile(r"Shared\w*ClusterTest(?=\.)")
 
 
 class Lane(Enum):
@@ -33,6 +35,7 @@ class Job:
     environment: dict[str, str] = field(default_factory=dict)
     report: Path | None = None  # JUnit XML, if the job runs several tests
     file_count: int = 1
+    test_count: int = 1  # of a job without a report
     missing: str = ""  # why this machine cannot run the job
 
 
@@ -49,6 +52,16 @@ def ctest_jobs(build: Path, executables: set[str]) -> list[Job]:
             environment = dict(setting.split("=", 1) for setting in properties.get("ENVIRONMENT", []))
             jobs.append(Job(suite, test["name"].split("  # ")[0], test["command"], build, Lane(properties["LABELS"][0]), environment))
     return jobs
+
+
+def join_shared_suites(jobs: list[Job]) -> list[Job]:
+    groups: dict[tuple[str, str], list[Job]] = {}
+    for job in jobs:
+        shared = SHARED_SUITE.match(job.name)
+        groups.setdefault((job.suite, shared[0] if shared else job.name), []).append(job)
+    return [group[0] if len(group) == 1 else
+            replace(group[0], name=name, test_count=len(group), command=[group[0].command[0], "--gtest_filter=" + ":".join(job.name for job in group)])
+            for (_, name), group in groups.items()]
 
 
 def script_files(root: Path) -> list[Path]:
@@ -85,7 +98,7 @@ def script_job(root: Path, files: list[Path], reports: Path) -> Job:
 
 def script_jobs(root: Path, files: list[Path], reports: Path, widths: dict[Lane, int]) -> list[Job]:
     """Pytest takes two seconds to import the clients, so its files are grouped into just enough processes to keep each lane busy."""
-    shared = [file for file in files if file.suffix == ".py" and not needs_browser(file)]
+    shared = [file for file in files if file.suffix == ".py" and not needs_browser(file) and not file.name.startswith(RUN_ALONE)]
     groups = [[file] for file in files if file not in shared]
     for lane, width in widths.items():
         of_lane = [file for file in shared if lane_of(file) is lane]

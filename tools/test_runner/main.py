@@ -10,10 +10,11 @@ import time
 from contextlib import closing
 from pathlib import Path
 
-from jobs import Job, Lane, ctest_jobs, script_jobs
+from jobs import Job, Lane, ctest_jobs, join_shared_suites, script_jobs
 from results import Results, results_of
 from scheduler import Run, Scheduler, lane_widths
 from selection import select
+from tiers import Tier
 
 ROOT = Path(__file__).resolve().parents[2]
 FAILURE_TAIL_LINES = 80
@@ -81,7 +82,7 @@ def run_all(jobs: list[Job], logs: Path, durations: Durations) -> Results:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--preset", default="release")
-    parser.add_argument("--needs", action="store_true", help="only print the executables and script files that the names select")
+    parser.add_argument("--needs", action="store_true", help="only print the executables and script files that the names select, and 'programs' if they start other programs")
     parser.add_argument("names", nargs="*")
     args = parser.parse_args()
     try:
@@ -90,18 +91,21 @@ def main() -> int:
         print(f"dev: {error.args[0]}", file=sys.stderr)
         return 2
     if args.needs:
-        print(*selection.executables, *(file.relative_to(ROOT) for file in selection.scripts), sep="\n")
+        print(*selection.executables, *(file.relative_to(ROOT) for file in selection.scripts), *["programs"] * selection.needs_other_programs(), sep="\n")
         return 0
 
     build, logs = ROOT / "build" / args.preset, ROOT / "build/logs" / f"tests-{args.preset}"
     shutil.rmtree(logs, ignore_errors=True)
     logs.mkdir(parents=True)
-    jobs = [job for job in ctest_jobs(build, set(selection.executables)) if selection.contains(job)]
+    jobs = join_shared_suites([job for job in ctest_jobs(build, set(selection.executables)) if selection.contains(job)])
     jobs += script_jobs(ROOT, selection.scripts, logs, lane_widths())
     total = run_all(jobs, logs, Durations(build / "test-durations.json"))
     total.failed += [f"{name} has no test to run" for name in selection.executables if not any(job.suite == name for job in jobs)]
     for line in [*total.skip_report(), *(f"failed: {name}" for name in total.failed)]:
         print(f"   {line}")
+    if selection.tier is Tier.QUICK:
+        print("   Not run: more clusters, faults, the JVM's and etcd's tests, third-party clients, the web UI, and the long random runs.")
+        print("   `./dev test rest` runs those, and `./dev test all` runs everything.")
     print(total.count())
     return 1 if total.failed else 0
 

@@ -35,8 +35,8 @@ class Results:
 
 def parse_gtest(run: Run) -> Results:
     output = run.log.read_text(errors="replace")
-    if re.search(r"^\[  PASSED  \] [1-9]", output, re.MULTILINE):
-        return Results(passed=1)
+    if passed := re.search(r"^\[  PASSED  \] ([1-9]\d*)", output, re.MULTILINE):
+        return Results(passed=min(int(passed[1]), run.job.test_count))
     if "[  SKIPPED ]" in output:
         reason = SKIP_REASON.search(output)
         return Results(skipped=[(run.job.name, reason[1] if reason else "no reason given")])

@@ -4,12 +4,14 @@ import pathlib
 import tempfile
 import time
 import unittest
+from fnmatch import fnmatchcase
 
-from jobs import Job, Lane, script_files, script_jobs
+from jobs import Job, Lane, join_shared_suites, script_files, script_jobs
 from main import ROOT
 from results import Results, results_of
 from scheduler import Scheduler
-from selection import select
+from selection import executable_of, select, tests_in
+from tiers import SUITES, Tier, suite_of
 
 
 class Verdicts(unittest.TestCase):
@@ -66,6 +68,34 @@ class Scripts(unittest.TestCase):
             jobs = script_jobs(ROOT, files, ROOT / "build", dict.fromkeys(Lane, width))
             run = [pathlib.Path(word).name for job in jobs for word in job.command if word.endswith((".py", ".mjs", ".ts"))]
             self.assertCountEqual(run, [file.name for file in files])
+
+
+class Tiers(unittest.TestCase):
+    def test_every_test_is_in_exactly_one_tier(self):
+        everything, quick, rest = (select(ROOT, [name]) for name in ("all", "quick", "rest"))
+        self.assertEqual((quick.scripts, rest.scripts), ([], everything.scripts))
+        for source in [*ROOT.glob("src/**/*_test.cc"), *ROOT.glob("testing/*/*_test.cc")]:
+            for test in tests_in(source):
+                job = Job(executable_of(ROOT, source), test, [], ROOT, Lane.COMPUTE)
+                self.assertEqual(sum(job.suite in tier.executables and tier.contains(job) for tier in (quick, rest)), 1, test)
+
+    def test_the_table_lists_every_folder_of_testing_and_nothing_that_is_gone(self):
+        self.assertLessEqual({executable_of(ROOT, source) for source in ROOT.glob("testing/*/*_test.cc")}, set(SUITES))
+        self.assertLessEqual(set(SUITES), set(select(ROOT, ["all"]).executables))
+        sources = [*ROOT.glob("src/**/*_test.cc"), *ROOT.glob("testing/*/*_test.cc")]
+        for name, suite in SUITES.items():
+            tests = [test for source in sources if executable_of(ROOT, source) == name for test in tests_in(source)] + [f"{name}.2_loops"]
+            for pattern in suite.exceptions:
+                self.assertTrue(any(fnmatchcase(test, pattern) for test in tests), pattern)
+
+    def test_only_tests_outside_the_quick_tier_get_other_programs(self):
+        self.assertEqual([select(ROOT, [name]).needs_other_programs() for name in ("quick", "src/base", "src/etcd", "all")], [False, False, True, True])
+        self.assertIs(suite_of("failover_test").tier, Tier.QUICK)
+
+    def test_the_tests_of_a_shared_cluster_become_one_job(self):
+        jobs = [Job("suite", name, ["program", f"--gtest_filter={name}"], ROOT, Lane.CLUSTER) for name in ("SharedClusterTest.A", "Own.B", "SharedClusterTest.C")]
+        self.assertEqual([(job.command[1], job.test_count) for job in join_shared_suites(jobs)],
+                         [("--gtest_filter=SharedClusterTest.A:SharedClusterTest.C", 2), ("--gtest_filter=Own.B", 1)])
 
 
 class Names(unittest.TestCase):

@@ -6,6 +6,7 @@ from functools import cache
 from pathlib import Path
 
 from jobs import Job, script_files
+from tiers import Tier, suite_of
 
 GTEST = re.compile(r"^TEST(?:_F|_P)?\(\s*(\w+),\s*(\w+)\)", re.MULTILINE)
 LIBRARY = re.compile(r"^lockstep_library\(([\w/]+)", re.MULTILINE)
@@ -15,8 +16,15 @@ LIBRARY = re.compile(r"^lockstep_library\(([\w/]+)", re.MULTILINE)
 class Selection:
     executables: dict[str, set[str]] = field(default_factory=dict)  # the selected tests as "Suite.Name"; an empty set selects all
     scripts: list[Path] = field(default_factory=list)
+    tier: Tier | None = None  # None: tests of any tier
+
+    def needs_other_programs(self) -> bool:
+        """Whether a selected test may start a program that the demo does not need."""
+        return self.tier is not Tier.QUICK and (bool(self.scripts) or any(suite_of(name).has(Tier.REST) for name in self.executables))
 
     def contains(self, job: Job) -> bool:
+        if self.tier is not None:
+            return suite_of(job.suite).tier_of(job.name) is self.tier
         tests = self.executables[job.suite]
         # A parameterised test is named Prefix/Suite.Name/Parameter.
         return not tests or any(part in tests for part in job.name.split("/"))
@@ -40,11 +48,16 @@ def tests_in(source: Path) -> set[str]:
 
 
 def select(root: Path, names: list[str]) -> Selection:
-    """Selects everything if `names` is empty. Raises LookupError if a name matches no test."""
+    """Selects everything for "all" or no name, and a tier for its name. Raises LookupError if a name matches no test."""
     sources = sorted([*root.glob("src/**/*_test.cc"), *root.glob("testing/*/*_test.cc")])
     scripts = script_files(root)
-    if not names:
-        return Selection({executable_of(root, source): set() for source in sources}, scripts)
+    executables = dict.fromkeys(executable_of(root, source) for source in sources)
+    if not names or "all" in names:
+        return Selection({name: set() for name in executables}, scripts)
+    if tier := next((tier for tier in Tier if tier.value in names), None):
+        if len(names) > 1:
+            raise LookupError(f"'{tier.value}' is a whole tier of tests, and cannot be combined with other names")
+        return Selection({name: set() for name in executables if suite_of(name).has(tier)}, scripts if tier is Tier.REST else [], tier)
     selection, whole = Selection(), set()
     for name in names:
         path = root / {"clients": "testing/clients", "pages": "web/test"}.get(name, name)

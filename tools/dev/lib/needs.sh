@@ -13,7 +13,8 @@ BUILD_NEEDS=(g++:c++ cmake:cmake ninja-build:ninja pkgconf:pkg-config default-jd
   rapidjson-dev:rapidjson/document.h librocksdb-dev:rocksdb/db.h libcurl4-openssl-dev:curl/curl.h libexpat1-dev:expat.h)
 # These tools only speed up builds. They are installed along with other packages, but never trigger a root prompt on their own.
 ACCELERATORS=(ccache:ccache mold:mold make:make)
-TEST_NEEDS=(libgtest-dev:gtest/gtest.h libgmock-dev:gmock/gmock.h python3-venv:venv make:make)
+TEST_NEEDS=(libgtest-dev:gtest/gtest.h libgmock-dev:gmock/gmock.h)
+CLIENT_NEEDS=(python3-venv:venv make:make)
 TEST_PROGRAMS=(etcd-server:etcd haproxy:haproxy chromium-headless-shell:chromium-headless-shell strace:strace iproute2:ip nftables:nft zstd:zstd
   wireguard-tools:wg wireguard-go:wireguard-go tcpdump:tcpdump promtool:promtool e2fsprogs:mke2fs)
 CHECK_NEEDS=(clang-19:clang++-19 clang-format-19:clang-format-19 clang-tidy-19:clang-tidy-19 libclang-19-dev:/usr/lib/llvm-19/include/clang/AST
@@ -123,8 +124,9 @@ setup() {  # job…
   for job in "$@"; do
     case $job in
       build) ;;
-      test) environment=environment-test.yml needs+=("${TEST_NEEDS[@]}") programs+=("${TEST_PROGRAMS[@]}") ;;
-      check) from_debian+=("${TEST_NEEDS[@]}" "${CHECK_NEEDS[@]}") programs+=("${CHECK_PROGRAMS[@]}") ;;
+      test) environment=environment-test.yml needs+=("${TEST_NEEDS[@]}") ;;
+      test-all) environment=environment-test.yml needs+=("${TEST_NEEDS[@]}" "${CLIENT_NEEDS[@]}") programs+=("${TEST_PROGRAMS[@]}") ;;
+      check) from_debian+=("${TEST_NEEDS[@]}" "${CLIENT_NEEDS[@]}" "${CHECK_NEEDS[@]}") programs+=("${CHECK_PROGRAMS[@]}") ;;
       sanitize) from_debian+=("${TEST_NEEDS[@]}" "${SANITIZE_NEEDS[@]}") programs+=("${TEST_PROGRAMS[@]}") ;;
       package) from_debian+=("${PACKAGE_NEEDS[@]}") ;;
       operators) from_debian+=("${OPERATORS_NEEDS[@]}") programs+=("${OPERATORS_PROGRAMS[@]}" "${TEST_PROGRAMS[@]}") ;;
@@ -137,8 +139,11 @@ setup() {  # job…
   fi
   provide "$environment" "${needs[@]}"
   provide "" "${from_debian[@]}"
+  [[ " $* " != *" test-all "* ]] || ! uses_conda || conda_provide environment-test-all.yml
   provide_programs "${programs[@]}"
-  [[ " $* " != *" test "* ]] || provide_released_libraries
-  [[ " $* " != *" test "* ]] || provide_seaweedfs
+  if [[ " $* " == *" test-all "* ]]; then
+    provide_released_libraries
+    provide_seaweedfs
+  fi
   has_jars || download_jars
 }
