@@ -215,7 +215,9 @@ class Tools(Gate):
         for expected, text in cases.items():
             with self.subTest(expected=expected):
                 self.write("src/a.cc", text)
-                self.fires(expected, *tidy, env=env)
+                if expected == "clang-analyzer-":
+                    self.passes(*tidy, env=env)  # a clean lint must not count for the analyzer
+                self.fires(expected, *tidy, *["--analyzer"] * (expected == "clang-analyzer-"), env=env)
 
     def test_tidy_of_joined_files(self):
         shutil.copy(os.path.join(ROOT, ".clang-tidy"), self.root)
@@ -226,14 +228,14 @@ class Tools(Gate):
         null = "int Read() {\n  const int* nothing = nullptr;\n  return *nothing;\n}\n"
         clash = "int One() { return 1; }\n"
         self.write("src/b.cc", null)
-        self.fires("src/b.cc:3:10", *tidy, env=env)
+        self.fires("src/b.cc:3:10", *tidy, "--analyzer", env=env)
         self.write("src/b.cc", clash)
         self.passes(*tidy, env=env)
         self.write("src/b.cc", "#include <cstddef>\n")
         self.fires("misc-include-cleaner", *tidy, "--each", env=env)
         self.write("src/a.cc", null + clash)
         self.write("src/b.cc", clash)
-        self.fires("src/a.cc:3:10", *tidy, env=env)
+        self.fires("src/a.cc:3:10", *tidy, "--analyzer", env=env)
 
     def empty_tidy_cache(self):
         """Keeps only the plugin, which is slow to build."""

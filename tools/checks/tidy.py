@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs clang-tidy on all of our .cc files, one process per core, and caches which files are clean.
 
-    tidy.py [--fix] [--each] [--build DIR] [--jobs N] [FILE…]
+    tidy.py [--analyzer] [--fix] [--each] [--build DIR] [--jobs N] [FILE|FOLDER…]
 
 Files are linted in units of several (tidy_units.py). A unit does not show an include that only
 another of its files needs. With --each, --fix or named files, each file is linted alone.
@@ -11,8 +11,11 @@ from the schema), the lint settings or its compile flags have changed; the cache
 all of these. Indirect includes are ignored: they rarely change a finding, and any change in
 src/base would invalidate the whole cache.
 
-The static analyzer skips tests, where it would spend most of the run on gtest's macros. In other
-files, its time per function is limited. misc-include-cleaner reports unused includes. A missing
+The static analyzer takes longer than all other checks together, so it runs only with --analyzer, and
+then alone. It skips tests, where it would spend most of the run on gtest's macros. In other
+files, its time per function is limited.
+
+misc-include-cleaner reports unused includes. A missing
 include is not reported if another header provides the name, but --fix adds it.
 """
 
@@ -35,8 +38,10 @@ CLANG_HEADERS = "/usr/lib/llvm-19/include"
 PLUGIN = "tools/checks/own_code.cc"
 HEADERS = r"(^|/)(src|include|bench|testing)/.*"
 # The analyzer reports RapidJSON's own allocators as leaks and double frees.
-RAPIDJSON_CHECKS = "-clang-analyzer-cplusplus.NewDelete*,-clang-analyzer-cplusplus.PlacementNew,-clang-analyzer-unix.Malloc"
-TEST_CHECKS = "-clang-analyzer-*,-performance-unnecessary-*,-bugprone-implicit-widening-of-multiplication-result"
+RAPIDJSON_CHECKS = ",-clang-analyzer-cplusplus.NewDelete*,-clang-analyzer-cplusplus.PlacementNew,-clang-analyzer-unix.Malloc"
+LINT_CHECKS = "-clang-analyzer-*"
+ANALYZER_CHECKS = "-bugprone-*,-clang-diagnostic-*,-performance-*,-misc-*,-readability-*"
+TEST_CHECKS = ",-performance-unnecessary-*,-bugprone-implicit-widening-of-multiplication-result"
 
 # Debian's RapidJSON contains an unused template that does not compile. Without delayed parsing,
 # clang reports it. Library assertions are disabled, as in a release build, because the analyzer would follow them.
@@ -46,6 +51,10 @@ DIALECT = ["-DNDEBUG", "-Wno-error", "-Wno-unknown-warning-option", "-fdelayed-t
            "-D__is_signed=__is_signed_member", "-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
 # Ignored because another header provides the name. standard_headers.py reports the real omissions.
 MISSING_INCLUDE = "is directly included [misc-include-cleaner"
+
+
+def is_test(path: str) -> bool:
+    return path.endswith("_test.cc") or path.startswith("testing/")
 
 
 def cache_folder():
@@ -145,8 +154,9 @@ class Key:
 
 
 class Linter:
-    def __init__(self, root: str, build: str, fixes: bool) -> None:
+    def __init__(self, root: str, build: str, fixes: bool, analyzes: bool) -> None:
         self.root = root
+        self.analyzes = analyzes
         self.commands = Commands(root, build)
         self.key = Key(root, build)
         os.makedirs(cache_folder(), exist_ok=True)
@@ -155,16 +165,16 @@ class Linter:
             self.options += ["--fix", "--fix-errors", "--format-style=file"]
 
     def checks_of(self, path: str) -> str:
-        if path.endswith("_test.cc") or path.startswith("testing/"):
-            return TEST_CHECKS
-        return RAPIDJSON_CHECKS if re.search(r"rapidjson/|protocol/text/json_reader\.h", self.key.text(path)) else ""
+        if not self.analyzes:
+            return LINT_CHECKS + (TEST_CHECKS if is_test(path) else "")
+        return ANALYZER_CHECKS + (RAPIDJSON_CHECKS if re.search(r"rapidjson/|protocol/text/json_reader\.h", self.key.text(path)) else "")
 
     def settings_of(self, path: str) -> tuple[str, ...]:
         return self.commands.target[path], self.commands.flags[path], self.checks_of(path)
 
     def marker_of(self, unit: list[str]) -> str:
         """The file whose existence says that the unit is clean."""
-        return os.path.join(cache_folder(), self.key.of(unit, self.commands.flags[unit[0]]))
+        return os.path.join(cache_folder(), self.key.of(unit, self.commands.flags[unit[0]] + self.checks_of(unit[0])))
 
     def lint(self, unit: list[str]) -> dict[str, list[str]]:
         """Returns the findings of each file that has any."""
@@ -198,19 +208,22 @@ def main():
     parser.add_argument("--build", default="build/dev", help="the folder with compile_commands.json; must not be a unity build")
     parser.add_argument("--jobs", type=int, default=len(os.sched_getaffinity(0)))
     parser.add_argument("--progress", action="store_true", help="print [done/total] after each file")
+    parser.add_argument("--analyzer", action="store_true", help="run the static analyzer instead of the other checks")
     parser.add_argument("--fix", action="store_true", help="let clang-tidy fix what it can")
     parser.add_argument("--each", action="store_true", help="lint each file alone, which takes about twice as long")
     parser.add_argument("files", nargs="*")
     args = parser.parse_args()
     root = os.path.abspath(args.root)
 
-    linter = Linter(root, args.build, args.fix)
-    wanted = sorted(path for path in linter.commands.flags if not args.files or path in args.files)
+    linter = Linter(root, args.build, args.fix, args.analyzer)
+    folders = tuple(f"{name}/" for name in args.files)
+    wanted = sorted(path for path in linter.commands.flags if not args.files or path in args.files or path.startswith(folders))
     if not wanted:
         print("tidy: found nothing to check")
         return 1
 
-    units = [[path] for path in wanted] if args.each or args.fix or args.files else units_of(root, wanted, linter.settings_of)
+    wanted = [path for path in wanted if not (args.analyzer and is_test(path))]
+    units = [[path] for path in wanted] if args.each or args.fix or set(args.files) & set(wanted) else units_of(root, wanted, linter.settings_of)
     todo = [unit for unit in units if args.fix or not os.path.exists(linter.marker_of(unit))]
 
     bad, reported = 0, set()

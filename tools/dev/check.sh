@@ -71,12 +71,8 @@ stop_early_lint() {
 }
 
 check_tidy() {
-  local outcome=0
   stop_early_lint
-  prepare_lint
-  say "linting C++"
-  with_huge_pages tools/checks/tidy.py --progress 2>&1 | progress tidy || outcome=$?
-  stage tidy replay_outcome build/logs/tidy.log "$outcome"
+  lint tidy
 }
 
 setup check
