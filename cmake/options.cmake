@@ -27,7 +27,7 @@ endfunction()
 
 # Every supported machine has SSE4.2 (CRC32C); x86-64-v3 (2013 and later) adds BMI2 and AVX2.
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
-  add_compile_options(-march=x86-64-v3)
+  add_compile_options(-march=x86-64-v${LOCKSTEP_X86_LEVEL})
 elseif(CMAKE_SYSTEM_PROCESSOR MATCHES "aarch64|arm64")
   add_compile_options(-march=armv8-a+crc)
 endif()

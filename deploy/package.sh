@@ -10,7 +10,7 @@ output=$(cd "$2" && pwd)
 cd "$source_directory"
 # The commit time makes each commit a newer version than the previous one.
 version=$(sed -n 's/^project(lockstep VERSION \([0-9.]*\).*/\1/p' CMakeLists.txt)+$(TZ=UTC git log -1 --date=format-local:%Y%m%d%H%M%S --format=%cd.%h)
-rm -rf "$output"/lockstep-* "$output"/*.deb "$output"/*.buildinfo "$output"/*.changes
+rm -rf "$output"/lockstep-*/ "$output"/*.deb "$output"/*.buildinfo "$output"/*.changes
 tree=$output/lockstep-$version
 mkdir "$tree"
 cp -r deploy/debian "$tree/debian"

@@ -1,4 +1,4 @@
-"""A minimal Debian 12 chroot for installing packages. It shares the machine's kernel and loopback, and has no init system."""
+"""A minimal Debian chroot for installing packages. It shares the machine's kernel and loopback, and has no init system."""
 
 import shutil
 import subprocess
@@ -10,11 +10,11 @@ from machine import SmallDisk
 class BareDebian:
     """Needs root. The chroot lives in memory and disappears when this process exits."""
 
-    def __init__(self, directory):
+    def __init__(self, directory, release="bookworm"):
         self.disk = SmallDisk(directory / "debian", "3g")
         self.root = self.disk.path
         # apt in the chroot uses the host's sources, and so the same mirror.
-        result = subprocess.run(["mmdebstrap", "--variant=minbase", "--mode=root", "bookworm", self.root], capture_output=True, text=True)
+        result = subprocess.run(["mmdebstrap", "--variant=minbase", "--mode=root", release, self.root], capture_output=True, text=True)
         assert result.returncode == 0, result.stderr[-2000:]
         # The chroot gets its own /proc and the few devices that mmdebstrap created; nothing is shared with the host.
         subprocess.run(["mount", "-t", "proc", "proc", self.root / "proc"], check=True)

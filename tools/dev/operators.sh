@@ -21,4 +21,6 @@ for at in "${!parts[@]}"; do
   wait "${pids[$at]}" || code=$?
   stage "${parts[$at]// /-}" replay_outcome "build/logs/operators-${parts[$at]// /-}.log" "$code"
 done
+# The nine nodes of the demo need the machine for themselves.
+stage archive_test.py python3 testing/deploy/archive_test.py
 end_stages

@@ -21,7 +21,7 @@ compile() {  # preset target…
   local preset=$1 log=build/logs/build-$1.log started=$SECONDS
   shift
   need_disk 2
-  [ "$preset" != release ] || build_page
+  [[ $preset != release && $preset != archive ]] || build_page
   configure "$preset"
   say "building $preset"
   if ! NINJA_STATUS='[%f/%t] ' with_huge_pages cmake --build --preset "$preset" -t "$@" -- -k "${LOCKSTEP_FAILURES:-1}" 2>&1 | progress "build-$preset"; then

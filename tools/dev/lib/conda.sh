@@ -4,16 +4,16 @@
 conda_tool() { command -v micromamba || command -v mamba || command -v conda; }
 uses_conda() { [ -f build/conda/environment.yml.done ]; }
 
-conda_install() {  # environment-file
-  local tool
-  tool=$(conda_tool) || fail "build/conda needs more packages, but micromamba, mamba and conda are not on the PATH"
-  say "installing from conda-forge into build/conda: $1, $(sed -n 's/^# Size: //p' "$1")"
+conda_install() {  # environment-file [folder]
+  local tool home=${2:-build/conda}
+  tool=$(conda_tool) || fail "$home needs more packages, but micromamba, mamba and conda are not on the PATH"
+  say "installing from conda-forge into $home: $1, $(sed -n 's/^# Size: //p' "$1")"
   sed -n '/^dependencies:/,$s/^ *- *\([a-z0-9_+-]*\).*/\1/p' "$1" | xargs | fold -s -w 110 | sed 's/^/   /'
   local verb=(env create)
-  if [ -d build/conda/conda-meta ]; then
+  if [ -d "$home/conda-meta" ]; then
     if [ "${tool##*/}" = micromamba ]; then verb=(install); else verb=(env update); fi
   fi
-  CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true quietly conda "$tool" "${verb[@]}" --prefix "$PWD/build/conda" --file "$1" ||
+  CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true quietly conda "$tool" "${verb[@]}" --prefix "$PWD/$home" --file "$1" ||
     fail "$tool could not install $1; its output is in build/logs/conda.log"
 }
 

@@ -12,6 +12,8 @@
 #include <system_error>
 #include <utility>
 
+#include "base/os/program_folder.h"
+
 namespace lockstep {
 namespace {
 
@@ -125,6 +127,10 @@ std::vector<std::string> InstalledJavas(const std::string& directory) {
 }
 
 Result<std::vector<std::string>> JavaHomes(const std::string& setting) {
+  if (std::string bundled = BesideProgram("java");
+      setting.empty() && !JavaVersionOf(bundled).empty()) {
+    return std::vector{std::move(bundled)};
+  }
   const char* const variable = std::getenv("JAVA_HOME");
   const std::string home = !setting.empty() || variable == nullptr ? setting : variable;
   if (!home.empty()) {

@@ -24,8 +24,9 @@ inline constexpr int kNewestTestedJava = 25;
 // The installations below `directory` that are not too old: tested versions from the newest down, then later versions from the oldest up, then unknown versions. Links to other listed directories are omitted.
 [[nodiscard]] std::vector<std::string> InstalledJavas(const std::string& directory);
 
-// The directories in which to search for Java, in order. `setting`, from the node's settings, takes
-// precedence over JAVA_HOME, and JAVA_HOME over the installed versions. The `java` on the PATH,
+// The directories in which to search for Java, in order. `setting`, from the node's settings, comes
+// first, then the release archive's runtime in the folder `java` beside the program, then JAVA_HOME,
+// then the installed versions. The `java` on the PATH,
 // such as conda's, comes last, unless no installed version is tested. kNotFound: the configured version is too old, or none is installed.
 [[nodiscard]] Result<std::vector<std::string>> JavaHomes(const std::string& setting);
 
