@@ -2,7 +2,7 @@
 openapi: 3.1.0
 info:
   title: Lockstep admin API
-  version: 0.1.0
+  version: 0.4.0
   description: >-
     Requests are signed as in Binance's spot API, with an HMAC-SHA256 of the raw query string and body. The key needs the ADMIN
     permission, or a role that docs/admin.md lists for the endpoint. Identical bytes are the same request, and execute only once.

@@ -7,8 +7,11 @@
 #include <cstddef>
 #include <cstdio>
 #include <filesystem>
+#include <fstream>
 #include <string>
+#include <utility>
 
+#include "base/program_version.h"
 #include "client/credentials.h"
 #include "testing/launch/local_exchange.h"
 #include "testing/support/directories.h"
@@ -49,6 +52,19 @@ TEST(SdkPackageTest, TheExampleIsBuiltFromTheInstalledPackageAndTrades) {
       RunShell("cd '" + example + "' && cmake -S . -B build -DCMAKE_PREFIX_PATH='" + prefix +
                "' && cmake --build build");
   ASSERT_EQ(built.exit_code, 0) << built.output;
+
+  for (const auto& [version, is_found] :
+       {std::pair{"0.1", true}, {kProgramVersion, true}, {"99", false}}) {
+    const std::string project = directory.Path(version);
+    std::filesystem::create_directory(project);
+    std::ofstream(project + "/CMakeLists.txt")
+        << "cmake_minimum_required(VERSION 3.16)\nproject(user CXX)\nfind_package(Lockstep "
+        << version << " REQUIRED)\nmessage(\"found ${Lockstep_VERSION}\")\n";
+    const ShellResult asked = RunShell(
+        "cd '" + project + "' && cmake -S . -B build -DCMAKE_PREFIX_PATH='" + prefix + "'");
+    EXPECT_EQ(asked.output.contains(std::string("found ") + kProgramVersion), is_found)
+        << asked.output;
+  }
 
   // The exchange embeds a Coordinator, so that both kinds of address work.
   const auto exchange = LocalExchange::Start(BuildDirectory() + "/lockstep", directory.Path("data"),
