@@ -220,7 +220,7 @@ test("a reload keeps the login, and logging out forgets the key", async () => {
   await page.reload();
   await page.waitForSelector(".balances :text('93,999.00')");
   await page.click("nav .login");
-  await page.waitForSelector("#send:has-text('Log in')");
+  await page.waitForSelector("#send:has-text('Trade with demo funds')");
   assert.equal(await page.evaluate(() => sessionStorage.length), 0);
 });
 

@@ -76,7 +76,7 @@ test("an API key has only the selected permissions, and stops working when revok
 test("logging out ends the session, and a wrong password is rejected with a message", async () => {
   await page.keyboard.press("Escape");
   await page.click("nav .login");
-  await page.waitForSelector("#send:has-text('Log in')");
+  await page.waitForSelector("#send:has-text('Trade with demo funds')");
   assert.equal(await page.evaluate(() => sessionStorage.length), 0);
   await page.click("nav .login");
   await page.fill("[name=name]", "anna");
