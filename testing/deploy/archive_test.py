@@ -14,7 +14,7 @@ import urllib.request
 
 from bare_debian import BareDebian
 from local_market import signed
-from local_processes import ROOT, free_ports, wait_until
+from local_processes import LOCKSTEP, ROOT, free_ports, wait_until
 
 PACKAGES = pathlib.Path(os.environ.get("PACKAGES", ROOT / "build/package"))
 FOLDER = "/tmp/a folder"
@@ -81,6 +81,22 @@ class Debian12(unittest.TestCase):
 
 class Debian13(Debian12):
     release = "trixie"
+
+
+class OtherBuilds(unittest.TestCase):
+    def test_the_archive_and_this_systems_build_open_each_others_data(self):
+        """Each has its own RocksDB."""
+        archive = next(PACKAGES.glob("lockstep-*-linux-x86_64.tar.gz"), None)
+        if archive is None or not os.path.exists(LOCKSTEP):
+            self.skipTest("the test needs both builds: ./dev package")
+        directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="lockstep-archive-")))
+        subprocess.run(["tar", "xf", archive, "-C", directory, "--strip-components=1"], check=True)
+        ports = [f"--{name}=0" for name in ("port", "sbe-port", "fix-order-port", "fix-market-port")]
+        # A start writes the rows of the previous run into table files.
+        for program in (directory / "lockstep", directory / "lockstep", LOCKSTEP, LOCKSTEP, directory / "lockstep"):
+            done = subprocess.run([program, "demo", "--keep", "--data", directory / "data", "--seconds=3", *ports], capture_output=True, text=True, timeout=240)
+            self.assertEqual(done.returncode, 0, done.stderr)
+            self.assertNotIn("history", (directory / "data/exchange.log").read_text())
 
 
 if __name__ == "__main__":
