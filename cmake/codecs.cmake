@@ -19,7 +19,7 @@ add_custom_command(
 set(text_form_dir ${codec_dir}/lockstep_sbe/text_form)
 set(text_form_inputs ${CMAKE_SOURCE_DIR}/cmake/text_form.py ${CMAKE_SOURCE_DIR}/schema/lockstep.xml ${CMAKE_SOURCE_DIR}/schema/text_form.txt)
 add_custom_command(
-  OUTPUT ${text_form_dir}/codecs.h ${text_form_dir}/tables.inc
+  OUTPUT ${text_form_dir}/codecs.h ${text_form_dir}/command_ids.h ${text_form_dir}/tables.inc
   COMMAND ${Python3_EXECUTABLE} ${text_form_inputs} ${text_form_dir}
   DEPENDS ${codec_stamp} ${text_form_inputs}
   COMMENT "Generating the text form of messages" VERBATIM)

@@ -79,6 +79,13 @@ def message_tables(schema: Schema, message: str, word: str, words: list[str]) ->
     return definitions, f'    Message<sbe::{message}>("{word}", {header}, k{message}Fields, {f"k{message}Data" if keys else "{}"}, {filters}),'
 
 
+def command_ids(schema: Schema) -> str:
+    """Lists the template ids of all commands, so that the compiler finds one that has no row in protocol/commands.h."""
+    ids = [message.attrib["id"] for name, message in schema.messages.items()
+           if name != "Query" and any(field.attrib["type"] == "CommandHeader" for field in message.iterfind("field"))]
+    return f"#pragma once\n#include <cstdint>\nnamespace lockstep::sbe {{\ninline constexpr std::uint16_t kCommandIds[] = {{{', '.join(ids)}}};\n}}\n"
+
+
 def main(schema_path: str, text_form_path: str, output: str) -> None:
     schema = Schema(schema_path)
     text = re.sub(r"#.*", "", Path(text_form_path).read_text())
@@ -88,6 +95,7 @@ def main(schema_path: str, text_form_path: str, output: str) -> None:
     body = "\n".join([*(definitions for definitions, _ in tables), "constexpr MessageText kMessages[] = {", *(row for _, row in tables), "};"])
     Path(output).mkdir(parents=True, exist_ok=True)
     Path(output, "codecs.h").write_text("#pragma once\n" + includes)
+    Path(output, "command_ids.h").write_text(command_ids(schema))
     Path(output, "tables.inc").write_text(body + "\n")
 
 

@@ -5,7 +5,7 @@ info:
   version: 0.4.0
   description: >-
     Requests are signed as in Binance's spot API, with an HMAC-SHA256 of the raw query string and body. The key needs the ADMIN
-    permission, or a role that docs/admin.md lists for the endpoint. Identical bytes are the same request, and execute only once.
+    permission, or a role that docs/permissions.md lists for the endpoint. Identical bytes are the same request, and execute only once.
 servers:
   - url: http://127.0.0.1:8080
 security:
@@ -30,6 +30,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -144,6 +145,7 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -177,6 +179,7 @@ paths:
           schema: {type: string, enum: [TRADING, POST_ONLY, CANCEL_ONLY, HALT, CLOSED, AUCTION]}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -261,6 +264,7 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -289,6 +293,7 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -310,6 +315,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -331,6 +337,7 @@ paths:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -357,6 +364,7 @@ paths:
           schema: {type: string, enum: [ACTIVE, DISABLED]}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -388,6 +396,7 @@ paths:
           schema: {type: boolean, default: false}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -414,6 +423,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0, maximum: 4294967295}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -465,6 +475,7 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -485,6 +496,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -523,6 +535,7 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -540,6 +553,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -579,6 +593,7 @@ paths:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -620,6 +635,7 @@ paths:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -639,6 +655,7 @@ paths:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -660,6 +677,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -685,6 +703,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -721,6 +740,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -743,6 +763,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -773,6 +794,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -804,6 +826,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -842,6 +865,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 0}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -884,6 +908,7 @@ paths:
           schema: {type: integer, format: int64}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -920,6 +945,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -976,6 +1002,7 @@ paths:
           schema: {type: boolean}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -993,6 +1020,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1021,6 +1049,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1066,6 +1095,7 @@ paths:
           schema: {type: integer, format: int64}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1091,6 +1121,7 @@ paths:
           schema: {type: integer, format: int64}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1112,6 +1143,7 @@ paths:
           schema: {type: integer, format: int64}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1134,6 +1166,7 @@ paths:
           schema: {type: integer, format: int64}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1161,6 +1194,7 @@ paths:
           schema: {type: integer, format: int64}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1192,6 +1226,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1219,6 +1254,7 @@ paths:
           schema: {type: integer, format: int64}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1252,6 +1288,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1284,6 +1321,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1302,6 +1340,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1330,6 +1369,7 @@ paths:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1348,6 +1388,7 @@ paths:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1386,6 +1427,7 @@ paths:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1409,6 +1451,7 @@ paths:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1431,6 +1474,7 @@ paths:
           schema: {type: integer, format: int64}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1453,6 +1497,7 @@ paths:
           schema: {type: integer, format: int64}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1495,6 +1540,7 @@ paths:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1526,6 +1572,7 @@ paths:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -1560,6 +1607,11 @@ components:
       in: query
       description: Maximum age of the request in milliseconds. Default 5000, at most 60000
       schema: {type: number, maximum: 60000}
+    signedRoute:
+      name: signedRoute
+      in: query
+      description: The request's method and path, such as `POST /admin/v1/deposit`. It binds the signature to this action. New installations require it
+      schema: {type: string}
     signature:
       name: signature
       in: query

@@ -126,6 +126,7 @@ paths:
         '200': {$ref: '#/components/responses/Done'}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
   /auth/v1/password:
     put:
@@ -311,6 +312,7 @@ paths:
                 addresses: {$ref: '#/components/schemas/Addresses'}
                 expiresAt: {$ref: '#/components/schemas/Time'}
                 publicKey: {type: string, description: 'An Ed25519 public key in PEM format. If it is omitted, the service generates a secret'}
+                password: {$ref: '#/components/schemas/KeyPassword'}
                 code: {$ref: '#/components/schemas/Code'}
       responses:
         '200': {$ref: '#/components/responses/NewKey'}
@@ -337,6 +339,7 @@ paths:
                 permissions: {$ref: '#/components/schemas/Permissions'}
                 addresses: {$ref: '#/components/schemas/Addresses'}
                 expiresAt: {$ref: '#/components/schemas/Time'}
+                password: {$ref: '#/components/schemas/KeyPassword'}
                 code: {$ref: '#/components/schemas/Code'}
       responses:
         '200':
@@ -360,6 +363,7 @@ paths:
         '200': {$ref: '#/components/responses/Done'}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
   /auth/v1/key/rotation:
     post:
@@ -377,11 +381,13 @@ paths:
                 apiKey: {$ref: '#/components/schemas/ApiKey'}
                 overlapSeconds: {type: integer, minimum: 0, maximum: 604800, description: 'How long the old key remains valid'}
                 publicKey: {type: string, description: 'The new public key, if the old key had one'}
+                password: {$ref: '#/components/schemas/KeyPassword'}
                 code: {$ref: '#/components/schemas/Code'}
       responses:
         '200': {$ref: '#/components/responses/NewKey'}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Refused'}
+        '403': {$ref: '#/components/responses/Refused'}
         '404': {$ref: '#/components/responses/Refused'}
         '409': {$ref: '#/components/responses/Refused'}
   /.well-known/jwks.json:
@@ -420,6 +426,9 @@ components:
   schemas:
     Name: {type: string, minLength: 3, maxLength: 64, pattern: '^[A-Za-z0-9._+@-]+$'}
     Password: {type: string, minLength: 12, maxLength: 1024}
+    KeyPassword:
+      type: string
+      description: The user's password. It is required if the key has WITHDRAW, FEED or a role, or is for another account than a sub-account's session
     Code: {type: string, description: 'A 6-digit authenticator code, or a recovery code. Required if the user has an authenticator'}
     Label: {type: string, minLength: 1, maxLength: 64}
     Time: {type: integer, minimum: 0}

@@ -118,6 +118,7 @@ paths:
       summary: Lines of this Coordinator's audit log, like a node's GET /admin/v1/audit (openapi-admin.yaml)
       parameters:
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {description: 'The same response as in openapi-admin.yaml'}
@@ -128,6 +129,7 @@ paths:
       summary: The sender's own account and permissions. Needs SUPPORT, RISK, FINANCE or ADMIN, and works while all clusters are down
       parameters:
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -150,6 +152,7 @@ paths:
         - {name: name, in: query, schema: {type: string}}
         - {name: accountId, in: query, schema: {type: integer, format: int64}}
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {description: 'The same response as in openapi-auth.yaml'}
@@ -169,6 +172,7 @@ paths:
           description: The nodes as JSON, in the same format as in the map
           schema: {type: string}
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Done'}
@@ -181,6 +185,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Done'}
@@ -193,6 +198,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Done'}
@@ -208,6 +214,7 @@ paths:
         - {name: scale, in: query, required: true, schema: {type: integer, minimum: 0, maximum: 8}}
         - {name: assetId, in: query, required: true, schema: {type: integer, minimum: 1}}
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Queued'}
@@ -222,6 +229,7 @@ paths:
         - $ref: '#/components/parameters/accountId'
         - {name: status, in: query, required: true, schema: {enum: [ACTIVE, DISABLED]}}
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Queued'}
@@ -235,6 +243,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/accountId'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Queued'}
@@ -248,6 +257,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/accountId'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Queued'}
@@ -261,6 +271,7 @@ paths:
       parameters:
         - {name: all, in: query, required: false, schema: {type: boolean}}
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200':
@@ -288,6 +299,7 @@ paths:
           in: query
           schema: {enum: [SPOT], default: SPOT}
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Done'}
@@ -299,6 +311,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/symbol'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Done'}
@@ -317,6 +330,7 @@ paths:
           description: Name of a cluster
           schema: {$ref: '#/components/schemas/Name'}
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Done'}
@@ -328,6 +342,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/symbol'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Done'}
@@ -345,6 +360,7 @@ paths:
         - $ref: '#/components/parameters/symbolId'
         - $ref: '#/components/parameters/cluster'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {$ref: '#/components/responses/Done'}
@@ -362,6 +378,7 @@ paths:
           schema: {enum: [status, filters, fees]}
         - $ref: '#/components/parameters/symbol'
         - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/signedRoute'
         - $ref: '#/components/parameters/signature'
       responses:
         '200': {description: 'The same response as in openapi-admin.yaml'}
@@ -396,6 +413,11 @@ components:
       required: true
       description: The current time, in ms since 1970
       schema: {type: integer}
+    signedRoute:
+      name: signedRoute
+      in: query
+      description: The request's method and path, such as `POST /admin/v1/deposit`. It binds the signature to this action. New installations require it
+      schema: {type: string}
     signature:
       name: signature
       in: query

@@ -2226,6 +2226,7 @@ paths:
         '200':
           description: The metrics.
           content: {text/plain: {schema: {type: string, pattern: '^# HELP lockstep_'}}}
+        '403': {description: 'The request has no operator''s credentials, and does not come from an internal address.'}
 components:
   securitySchemes:
     ApiKey: {type: apiKey, in: header, name: X-MBX-APIKEY}

@@ -33,7 +33,7 @@
     <composite name="CommandHeader" description="48 bytes. Starts every command. The client sets the request id and leaves the rest 0 for the gateway to fill in. flags = 1 marks a sequenced request: requestIdLow is its number in the series requestIdHigh">
       <type name="originNode" primitiveType="uint16"/>
       <type name="flags" primitiveType="uint16"/>
-      <type name="reserved" primitiveType="uint32"/>
+      <type name="reserved" primitiveType="uint32" description="If the command is about a sub-account, its owner's main account"/>
       <type name="originSession" primitiveType="uint64"/>
       <type name="requestIdHigh" primitiveType="uint64"/>
       <type name="requestIdLow" primitiveType="uint64"/>

@@ -10,6 +10,7 @@ from typing import Any
 
 MAX_REDIRECTS = 4
 TIMEOUT_S = 10
+TRADING_ROOTS = ("/api/", "/sapi/", "/fapi/", "/dev/")
 
 
 class Rejected(Exception):
@@ -40,6 +41,8 @@ class SignedApi:
 
     def call(self, method: str, path: str, **parameters: object) -> Any:
         """Returns the response's JSON, or raises Rejected or Unavailable."""
+        if not path.startswith(TRADING_ROOTS):
+            parameters["signedRoute"] = f"{method} {path}"  # so that nobody can send a claim again as a release
         query = urllib.parse.urlencode(parameters | {"timestamp": time.time_ns() // 1000})
         signature = hmac.new(self.secret, query.encode(), "sha256").hexdigest()
         try:

@@ -44,6 +44,7 @@ struct AuthArguments {
   std::vector<std::string> permissions = {"READ"};
   std::vector<std::string> addresses;
   std::int64_t days = 0;
+  std::int64_t hold_hours = UserService::kDefaultHoldMs / kMsPerHour;
   std::string public_key_file;
   std::uint64_t from = 1;
   std::uint64_t count = 0;
@@ -124,6 +125,13 @@ int SetRoles(const AuthArguments& arguments) {
   });
 }
 
+int AttachAccount(const AuthArguments& arguments) {
+  return WithService(arguments, [&](AuthService& service) {
+    return ReportResult(
+        service.users().AttachAccount(CommandLine(), arguments.user, arguments.account), PrintUser);
+  });
+}
+
 int SkipAccounts(const AuthArguments& arguments) {
   return WithService(arguments, [&](AuthService& service) {
     return ReportResult(service.users().SkipAccounts(CommandLine(), arguments.count),
@@ -152,10 +160,13 @@ int ResetPassword(const AuthArguments& arguments) {
   }
   return WithService(arguments, [&](AuthService& service) {
     return ReportResult(service.users().ResetPassword(CommandLine(), arguments.user, *password,
-                                                      arguments.without_authenticator),
-                        [](const std::string& name) {
-                          std::printf("%s has a new password; all sessions have ended\n",
-                                      name.c_str());
+                                                      arguments.without_authenticator,
+                                                      arguments.hold_hours * kMsPerHour),
+                        [&](const std::string& name) {
+                          std::printf(
+                              "%s has a new password; all sessions have ended, and withdrawals are "
+                              "suspended for %s hours\n",
+                              name.c_str(), std::to_string(arguments.hold_hours).c_str());
                         });
   });
 }
@@ -247,11 +258,12 @@ int RevokeKey(const AuthArguments& arguments) {
     if (!key) {
       return Fail(key.error());
     }
-    return ReportResult(
-        service.keys().Revoke(CommandLine(), key->user, key->api_key), [](const ApiKey& revoked) {
-          std::printf("revoked: a key of %s for account %llu\n", revoked.user.c_str(),
-                      static_cast<unsigned long long>(revoked.account));
-        });
+    return ReportResult(service.keys().Revoke(CommandLine(), key->user, key->api_key),
+                        [](const ApiKey& revoked) {
+                          std::printf("revoked: a key of %s for account %llu\n",
+                                      revoked.user.empty() ? "no user" : revoked.user.c_str(),
+                                      static_cast<unsigned long long>(revoked.account));
+                        });
   });
 }
 
@@ -344,11 +356,20 @@ void AddUserCommands(CLI::App& auth, const Shared& arguments, int& exit_code) {
                     "Replace a user's roles; keys and logins lose the others", SetRoles));
   add_roles(roles, "roles")->required();
   Add(group, arguments, exit_code, "list", "List all users", ListUsers);
-  with_name(Add(group, arguments, exit_code, "password",
-                "Set a new password, read from standard input, and end all sessions",
-                ResetPassword))
-      .add_flag("--without-authenticator", arguments->without_authenticator,
-                "Also remove the second factor");
+  CLI::App& password = with_name(
+      Add(group, arguments, exit_code, "password",
+          "Set a new password, read from standard input; end all sessions, and suspend withdrawals",
+          ResetPassword));
+  password.add_flag("--without-authenticator", arguments->without_authenticator,
+                    "Also remove the second factor");
+  password.add_option("--hold-hours", arguments->hold_hours, "How long withdrawals stay suspended")
+      ->capture_default_str()
+      ->check(CLI::Range(0, 8'760));
+  with_name(Add(group, arguments, exit_code, "attach",
+                "Give the user an account that has no owner, as a sub-account", AttachAccount))
+      .add_option("account", arguments->account, "The account's id")
+      ->required()
+      ->check(CLI::Range(std::int64_t{1}, INT64_MAX));
   with_name(Add(group, arguments, exit_code, "disable",
                 "Disable a user, including sessions and keys",
                 [](const AuthArguments& parsed) { return SetDisabled(parsed, true); }));
@@ -398,6 +419,7 @@ void AddAuthCommand(CLI::App& root, int& exit_code) {
   CLI::App& serve = *auth.add_subcommand("serve", "Run the service until SIGTERM");
   serve.final_callback([arguments, &exit_code] { exit_code = Serve(*arguments); });
   AddHttpOptions(serve, arguments->server.http);
+  AddSignedRoutesOption(serve, arguments->server.requires_signed_routes);
   serve.add_option("--feed-secret", arguments->server.feed_secret,
                    "Secret file shared with the gateways; without it they receive no keys");
   serve.add_flag("--closed", arguments->is_closed,

@@ -18,6 +18,7 @@ void AddCoordinatorCommand(CLI::App& root, int& exit_code) {
       ->capture_default_str();
   AddEtcdOptions(coordinator, "LOCKSTEP_COORDINATOR_ETCD", config->etcd);
   AddHttpOptions(coordinator, config->http);
+  AddSignedRoutesOption(coordinator, config->requires_signed_routes);
   coordinator.add_option(
       "--keys", config->key_directory,
       "Directory with the operators' keys, the same as on the nodes; default: DATA");

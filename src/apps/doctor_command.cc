@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "apps/common/exit_codes.h"
+#include "apps/common/operator_keys.h"
 #include "apps/common/subcommands.h"
 #include "base/os/shell_command.h"
 #include "net/tls/trust.h"
@@ -19,6 +20,7 @@
 #include "node/file_checks.h"
 #include "node/link_checks.h"
 #include "node/machine_checks.h"
+#include "node/owner_checks.h"
 
 namespace lockstep {
 namespace {
@@ -79,6 +81,7 @@ int CheckBeforeStart(const DoctorArguments& arguments) {
           {.outcome = CheckOutcome::kFault, .subject = "certificate", .text = trusted.message()});
     }
   }
+  std::ranges::move(CheckAccountOwners(config), std::back_inserter(checks));
   std::vector<SurveyedNode> others;
   for (const MemberAddresses& member : MembersOf(config, false)) {
     others.push_back(QueryNode(member));
@@ -116,6 +119,11 @@ void AddDoctorCommand(CLI::App& root, int& exit_code) {
                        "Settings of an exchange or a node that is not running yet");
   what->add_option("--node", arguments->node, "HTTP address:port of any node of a running cluster");
   what->require_option(1);
+  doctor
+      .add_option_function<std::string>(
+          "--keys", &UseKeysForStatus,
+          "File with an operator's key, to read the nodes' status; default: the environment")
+      ->check(CLI::ExistingFile);
   doctor
       .add_option("--data", arguments->data_directory,
                   "Data directory, if it is not in the settings")

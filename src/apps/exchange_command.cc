@@ -70,7 +70,7 @@ Status CheckKind(const ExchangeConfig& config, Kind kind) {
   if (config.data_directory.empty()) {
     return {StatusCode::kInvalidArgument, "no data directory: --data or [exchange] data"};
   }
-  return Status::Ok();
+  return CheckAuthPlacement(config);
 }
 
 Status PrepareData(const ExchangeConfig& config, Kind kind) {

@@ -127,8 +127,9 @@ int ShowTrace(const TraceArguments& arguments) {
   bool found = *known;
   if (!found) {  // another node of the cluster may have served the request
     const SurveyedNode queried = QueryNode({.id = -1, .rest = arguments.http, .sbe = {}});
+    const auto& status = queried.status ? queried.status : queried.public_part;
     for (const MemberAddresses& member :
-         queried.status ? queried.status->members : std::vector<MemberAddresses>()) {
+         status ? status->members : std::vector<MemberAddresses>()) {
       found = ShowTracesAt(member.rest, arguments.id).value_or(false) || found;
     }
   }

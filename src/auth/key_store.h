@@ -24,28 +24,13 @@
 
 #include "auth/crypto/ed25519.h"
 #include "auth/crypto/hmac.h"
+#include "auth/signed_routes.h"
 #include "base/ascii.h"
 #include "base/strong_id.h"
 #include "net/address_list.h"
+#include "protocol/permissions.h"  // IWYU pragma: export
 
 namespace lockstep {
-
-// Bits of KeyRecord::permissions and of LogonAck.permissions.
-inline constexpr std::uint32_t kPermissionRead = 1;      // query own orders and balances
-inline constexpr std::uint32_t kPermissionTrade = 2;     // place, change and cancel orders
-inline constexpr std::uint32_t kPermissionTransfer = 4;  // transfer funds between own wallets
-// Definitions, statuses, deposits, withdrawals.
-inline constexpr std::uint32_t kPermissionAdmin = 8;
-inline constexpr std::uint32_t kPermissionFeed = 16;      // post index prices for contracts
-inline constexpr std::uint32_t kPermissionWithdraw = 32;  // request and cancel own withdrawals
-// Operators' roles. ADMIN may do everything that they may.
-inline constexpr std::uint32_t kPermissionSupport = 64;   // read the admin API
-inline constexpr std::uint32_t kPermissionRisk = 128;     // also halt markets and freeze accounts
-inline constexpr std::uint32_t kPermissionFinance = 256;  // also approve withdrawals, collect fees
-inline constexpr std::uint32_t kPermissionCustody = 512;  // credit deposits and pay withdrawals
-inline constexpr std::uint32_t kReadingRoles =
-    kPermissionSupport | kPermissionRisk | kPermissionFinance;
-inline constexpr std::uint32_t kAllRoles = kPermissionAdmin | kReadingRoles | kPermissionCustody;
 
 struct KeyRecord {
   static constexpr std::int64_t kNever = INT64_MAX;
@@ -69,6 +54,7 @@ struct KeyRecord {
   std::uint32_t permissions;
   bool enabled;
   std::int64_t expires_ns = kNever;  // wall clock
+  std::int64_t opened_ms = 0;        // for a token: see TokenClaims
   // The HMAC key: the bytes of apiSecret as the user received it. An Ed25519 key has unknown random
   // bytes here, so that no HMAC ever matches.
   HmacSha256Key hmac;
@@ -119,6 +105,20 @@ class KeyStore {
   [[nodiscard]] virtual std::vector<AccountId> SubAccountsOf(AccountId /*account*/) const {
     return {};
   }
+  // Whether the Auth service can no longer issue this id to a new user. If it can, this starts a
+  // reservation and returns false: ask again soon.
+  [[nodiscard]] virtual bool Reserve(AccountId /*account*/) const { return true; }
+  // After a reset of the password or the authenticator, the wall time at which the user may
+  // withdraw again.
+  [[nodiscard]] virtual std::int64_t WithdrawalsHeldUntilNs(AccountId /*main_account*/) const {
+    return 0;
+  }
+
+  // Shared by all routes that accept these keys.
+  [[nodiscard]] virtual SignedRoutes& signed_routes() const { return signed_routes_; }
+
+ private:
+  mutable SignedRoutes signed_routes_;
 };
 
 // Falls back to the second store for keys that the first does not know.
@@ -150,6 +150,14 @@ class LayeredKeyStore final : public KeyStore {
     auto found = first_.SubAccountsOf(account);
     return !found.empty() ? std::move(found) : second_.SubAccountsOf(account);
   }
+  [[nodiscard]] bool Reserve(AccountId account) const override {
+    return first_.Reserve(account) && second_.Reserve(account);
+  }
+  [[nodiscard]] std::int64_t WithdrawalsHeldUntilNs(AccountId main_account) const override {
+    return std::max(first_.WithdrawalsHeldUntilNs(main_account),
+                    second_.WithdrawalsHeldUntilNs(main_account));
+  }
+  [[nodiscard]] SignedRoutes& signed_routes() const override { return second_.signed_routes(); }
 
  private:
   const KeyStore& first_;

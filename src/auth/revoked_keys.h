@@ -49,6 +49,10 @@ class RevokedKeys final : public KeyStore {
   [[nodiscard]] std::vector<AccountId> SubAccountsOf(AccountId account) const override {
     return keys_.SubAccountsOf(account);
   }
+  [[nodiscard]] bool Reserve(AccountId account) const override { return keys_.Reserve(account); }
+  [[nodiscard]] std::int64_t WithdrawalsHeldUntilNs(AccountId main_account) const override {
+    return keys_.WithdrawalsHeldUntilNs(main_account);
+  }
 
   // Revokes a key immediately, and blocks until that is on disk. On an error the key is revoked,
   // but a restart would restore it. Also accepts session ids, and keys that this node does not know

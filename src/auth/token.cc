@@ -57,6 +57,7 @@ std::optional<TokenClaims> ReadClaims(std::string_view encoded, std::int64_t now
   claims.permissions = PermissionsIn(reader.Text("scope"));
   claims.issued_s = reader.Number("iat");
   claims.expires_s = reader.Number("exp");
+  reader.Take("opened", claims.opened_ms);
   if (reader.Text("iss") != kIssuer || reader.Text("aud") != kAudience ||
       now_s + kTokenSkewS < reader.Number("nbf") || now_s >= claims.expires_s ||
       account == nullptr || !account->IsUint64() || !reader.wrong().empty()) {
@@ -79,6 +80,9 @@ std::string TokenText(std::string_view key_id, const TokenClaims& claims) {
     json.Field("iat", claims.issued_s);
     json.Field("nbf", claims.issued_s);
     json.Field("exp", claims.expires_s);
+    if (claims.opened_ms != 0) {
+      json.Field("opened", claims.opened_ms);
+    }
   });
   return HeaderOf(key_id) + "." + Encoded(text);
 }

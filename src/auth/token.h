@@ -29,6 +29,9 @@ struct TokenClaims {
   std::uint32_t permissions = 0;  // scope: space-separated permission names
   std::int64_t issued_s = 0;      // iat and nbf
   std::int64_t expires_s = 0;     // exp
+  // opened: when the service issued the account's id, if it has recorded that. A gateway uses it to
+  // recognise an id that a restored service has issued for the second time.
+  std::int64_t opened_ms = 0;
 };
 
 struct TokenKey {

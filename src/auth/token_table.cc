@@ -18,6 +18,7 @@ std::shared_ptr<const KeyRecord> ToKeyRecord(const TokenClaims& claims) {
   randombytes_buf(random_hmac.data(), random_hmac.size());
   auto record = std::make_shared<KeyRecord>(claims.account, claims.permissions, random_hmac);
   record->expires_ns = claims.expires_s * kNsPerSecond;
+  record->opened_ms = claims.opened_ms;
   return record;
 }
 

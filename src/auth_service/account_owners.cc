@@ -7,12 +7,15 @@
 #include <vector>
 
 #include "auth/feed/key_change.h"
+#include "auth_service/user_changes.h"
+#include "protocol/registered_accounts.h"
 #include "store/record_store.h"
 
 namespace lockstep {
 namespace {
 
 constexpr char kOwnersComplete[] = "owners-complete";
+constexpr char kNextAccount[] = "next-account";
 constexpr std::size_t kUsersPerPage = 1'000;
 constexpr std::size_t kAccountsPerCommit = RecordStore::kMaxWrites / 2;
 
@@ -51,16 +54,63 @@ Status BackfillPage(Vault& vault, const std::vector<Vault::OpenedRecord>& record
 
 }  // namespace
 
+std::uint64_t NextAccount(Vault::Transaction& transaction) {
+  const auto next = transaction.Read(kNextAccount);
+  return next ? std::stoull(*next) : kFirstRegisteredAccount;
+}
+
+void ContinueAccountsAbove(Vault::Transaction& transaction, std::uint64_t account) {
+  if (NextAccount(transaction) <= account) {
+    transaction.Write(kNextAccount, std::to_string(account + 1));
+  }
+}
+
+UserAccount OpenAccount(Vault::Transaction& transaction, std::string label) {
+  UserAccount account{
+      .id = NextAccount(transaction), .label = std::move(label), .opened_ms = transaction.NowMs()};
+  while (ReadKeyRecord(transaction, ReservationChangeName(account.id))) {
+    ++account.id;
+  }
+  ContinueAccountsAbove(transaction, account.id);
+  Announce(transaction, AccountChangeName(account.id, account.opened_ms), account.id);
+  return account;
+}
+
+std::optional<std::int64_t> IssueOf(Vault::Transaction& transaction, std::uint64_t account) {
+  const auto record = ReadKeyRecord(transaction, AccountChangeName(account));
+  const auto issued =
+      record ? ToIssuedAccount({.api_key = record->api_key, .account = AccountId(record->account)})
+             : std::nullopt;
+  return issued ? std::optional(issued->opened_ms) : std::nullopt;
+}
+
+bool ReserveAccount(Vault::Transaction& transaction, std::uint64_t account) {
+  const std::uint64_t next = NextAccount(transaction);
+  if (IssueOf(transaction, account) || ReadKeyRecord(transaction, ReservationChangeName(account))) {
+    return false;
+  }
+  Announce(transaction, ReservationChangeName(account), 0);
+  // A commit checks only the records that it writes, and must conflict with a registration.
+  transaction.Write(kNextAccount, std::to_string(next));
+  return true;
+}
+
+std::optional<User> OwnerOf(Vault::Transaction& transaction, std::uint64_t account) {
+  const auto name = transaction.Read(OwnerRecordName(account));
+  return name ? ReadUserRecord(transaction, *name) : std::nullopt;
+}
+
+void ForgetOwner(Vault::Transaction& transaction, std::uint64_t account) {
+  transaction.Delete(OwnerRecordName(account));
+}
+
 void RecordOwner(Vault::Transaction& transaction, const User& user, std::uint64_t account) {
   if (transaction.Read(OwnerRecordName(account))) {
     return;
   }
   transaction.Write(OwnerRecordName(account), user.name);
   if (const std::uint64_t main_account = user.accounts.at(0).id; account != main_account) {
-    const std::string name = SubAccountChangeName(account);
-    static_cast<void>(transaction.Read(KeyRecordName(name)));
-    transaction.Write(KeyRecordName(name),
-                      ToJson(ApiKey{.api_key = name, .account = main_account, .is_revoked = true}));
+    Announce(transaction, SubAccountChangeName(account), main_account);
   }
 }
 

@@ -1,4 +1,5 @@
-// Records which user owns each account.
+// Issues account ids, and records which user owns each account. An id is issued at most once, and
+// never if an operator has reserved it.
 //
 // Shape: the record owner/<account> holds the user's name. A sub-account also has a record in the
 // key feed, which tells the gateways its main account.
@@ -6,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "auth_service/auth_error.h"
@@ -15,6 +17,20 @@
 
 namespace lockstep {
 
+// Issues the next id, and announces it to the gateways.
+[[nodiscard]] UserAccount OpenAccount(Vault::Transaction& transaction, std::string label);
+// The id at which OpenAccount continues.
+[[nodiscard]] std::uint64_t NextAccount(Vault::Transaction& transaction);
+void ContinueAccountsAbove(Vault::Transaction& transaction, std::uint64_t account);
+// When the id was issued, as in IssuedAccount; nullopt: it never was.
+[[nodiscard]] std::optional<std::int64_t> IssueOf(Vault::Transaction& transaction,
+                                                  std::uint64_t account);
+// Returns false if the id is already issued or reserved.
+bool ReserveAccount(Vault::Transaction& transaction, std::uint64_t account);
+
+[[nodiscard]] std::optional<User> OwnerOf(Vault::Transaction& transaction, std::uint64_t account);
+// Requires OwnerOf in the same transaction.
+void ForgetOwner(Vault::Transaction& transaction, std::uint64_t account);
 // Records that `user` owns `account`, unless the store already says so.
 void RecordOwner(Vault::Transaction& transaction, const User& user, std::uint64_t account);
 // Returns the user's name. kNotFound.

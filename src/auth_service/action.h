@@ -18,6 +18,10 @@ struct Caller {
   std::string client = {};  // the client's User-Agent
   // A command line with write access to the store's files; it needs no second factor.
   bool is_trusted = false;
+  // For a request with a token: whether it also has the right password, and the account to which
+  // the session is restricted (0: the main account, which covers all others).
+  bool has_password = false;
+  std::uint64_t only_account = 0;
 };
 
 // Names and values of the request's parameters. Never a password, a code, a token or a secret.

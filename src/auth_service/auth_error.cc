@@ -32,6 +32,8 @@ constexpr std::array kRows = {
     Row{AuthErrorKind::kWrongMethod, 405, -9115, "This endpoint does not support this method."},
     Row{AuthErrorKind::kFeedRefused, 403, -9116,
         "The request is not sealed with the feed's secret."},
+    Row{AuthErrorKind::kPasswordNeeded, 403, -9117,
+        "Such a key is stronger than a login: send the 'password' too."},
 };
 
 static_assert(IsIndexedByKind(kRows), "the table is indexed by kind");

@@ -30,6 +30,7 @@ enum class AuthErrorKind : std::uint8_t {
   kNoSuchEndpoint,   // -9114
   kWrongMethod,      // -9115
   kFeedRefused,      // -9116
+  kPasswordNeeded,   // -9117
 };
 
 struct AuthError {

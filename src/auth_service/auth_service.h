@@ -11,6 +11,7 @@
 #include <string>
 
 #include "auth/crypto/master_key.h"
+#include "auth/signed_routes.h"
 #include "auth_service/feed_service.h"
 #include "auth_service/key_service.h"
 #include "auth_service/token_service.h"
@@ -53,6 +54,7 @@ class AuthService {
   [[nodiscard]] UserService& users() { return users_; }
   [[nodiscard]] KeyService& keys() { return keys_; }
   [[nodiscard]] FeedService& feed() { return feed_; }
+  [[nodiscard]] SignedRoutes& signed_routes() { return signed_routes_; }
 
  private:
   struct MasterKeys {
@@ -72,6 +74,7 @@ class AuthService {
   UserService users_;
   KeyService keys_;
   FeedService feed_;
+  SignedRoutes signed_routes_;
 };
 
 }  // namespace lockstep

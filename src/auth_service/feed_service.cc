@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "auth/crypto/seal.h"
+#include "auth_service/store_repair.h"
 #include "base/hex.h"
 #include "base/time_units.h"
 #include "net/address_list.h"
@@ -24,6 +25,7 @@ KeyChange ToKeyChange(const ApiKey& key) {
   change.account = AccountId(key.account);
   change.active = !key.is_revoked && !key.is_suspended;
   if (!change.active) {
+    change.ending = key.is_revoked ? KeyChange::Ending::kRevoked : KeyChange::Ending::kSuspended;
     return change;
   }
   change.permissions = key.permissions;
@@ -85,6 +87,10 @@ Result<FeedService::Response> FeedService::Read(const FeedPosition& known) {
     Wipe(record.text);
   }
   return response;
+}
+
+Result<ReportResponse> FeedService::Take(const GatewayReport& report) {
+  return TakeReport(vault_, report);
 }
 
 Result<std::vector<std::byte>> LocalKeySource::Fetch(const FeedPosition& known,

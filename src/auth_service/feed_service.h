@@ -1,8 +1,9 @@
 // Reads the key changes that gateways receive (auth/feed/key_change.h) from the vault.
 //
 // A gateway's position is valid as long as the store's history still contains it. After a restore
-// from a backup, a gateway that has seen more than the backup contains must read all keys again.
-// The same holds if the store no longer remembers the position.
+// from a backup, a gateway that has seen more than the backup contains reports what the store lacks
+// (store_repair.h), and reads all keys again. It does so too if the store no longer remembers the
+// position.
 // Threads: any.
 #pragma once
 
@@ -35,6 +36,7 @@ class FeedService {
     [[nodiscard]] bool HasChanges() const { return head.restart || head.count != 0; }
   };
   [[nodiscard]] Result<Response> Read(const FeedPosition& known);
+  [[nodiscard]] Result<ReportResponse> Take(const GatewayReport& report);
   // Increases with every change in the store. Cheap.
   [[nodiscard]] Result<std::uint64_t> Version();
 
@@ -49,6 +51,9 @@ class LocalKeySource final : public KeySource {
 
   [[nodiscard]] Result<std::vector<std::byte>> Fetch(const FeedPosition& known,
                                                      std::int64_t wait_ms) override;
+  [[nodiscard]] Result<ReportResponse> Report(const GatewayReport& report) override {
+    return feed_.Take(report);
+  }
 
  private:
   FeedService& feed_;

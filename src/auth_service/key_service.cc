@@ -9,6 +9,7 @@
 #include "auth/crypto/hmac.h"
 #include "auth/key_store.h"
 #include "auth/permission_names.h"
+#include "auth_service/user_changes.h"
 #include "auth_service/user_roles.h"
 #include "base/hex.h"
 #include "base/strings.h"
@@ -30,6 +31,30 @@ ActionDetails DetailsOf(const ApiKey& key) {
           {"addresses", JoinWithCommas(key.addresses)},
           {"expires", std::to_string(key.expires_ms)}};
 }
+
+bool Covers(const Caller& caller, const ApiKey& key) {
+  return caller.only_account == 0 || caller.only_account == key.account;
+}
+
+// A token lasts minutes, and a key may last for ever. So even a token that has WITHDRAW or a role
+// cannot put it into a key by itself.
+bool NeedsPassword(const Caller& caller, const ApiKey& key) {
+  return !caller.is_trusted && !caller.has_password &&
+         ((key.permissions & ~kDefaultPermissions) != 0 || !Covers(caller, key));
+}
+
+bool Widens(const ApiKey& before, const ApiKey& after) {
+  const auto is_old = [&](const std::string& address) {
+    return std::ranges::count(before.addresses, address) != 0;
+  };
+  return (after.permissions & ~before.permissions) != 0 || after.account != before.account ||
+         (before.expires_ms != 0 &&
+          (after.expires_ms == 0 || after.expires_ms > before.expires_ms)) ||
+         (!before.addresses.empty() &&
+          (after.addresses.empty() || !std::ranges::all_of(after.addresses, is_old)));
+}
+
+AuthError PasswordNeeded() { return MakeAuthError(AuthErrorKind::kPasswordNeeded); }
 
 }  // namespace
 
@@ -142,8 +167,7 @@ AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, User& user, Ap
   }
   user.keys.push_back(key.api_key);
   transaction.Write(UserRecordName(user.name), ToJson(user));
-  static_cast<void>(transaction.Read(KeyRecordName(key.api_key)));
-  transaction.Write(KeyRecordName(key.api_key), ToJson(key));
+  WriteKeyRecord(transaction, key);
   created.key = std::move(key);
   return created;
 }
@@ -162,6 +186,9 @@ AuthResult<NewApiKey> KeyService::Create(const Caller& caller, const std::string
     ApiKey key{.label = "key", .account = user->accounts.at(0).id, .permissions = kPermissionRead};
     if (const auto good = Apply(attributes, *user, key); !good) {
       return refuse(good.error());
+    }
+    if (NeedsPassword(caller, key)) {
+      return refuse(PasswordNeeded());
     }
     if (const auto good = users_.UseCode(caller, *user, code); !good) {
       return refuse(good.error());
@@ -210,14 +237,19 @@ AuthResult<ApiKey> KeyService::Change(const Caller& caller, const std::string& u
     if (!owned) {
       return refuse(owned.error());
     }
+    const ApiKey before = owned->key;
     if (const auto good = Apply(attributes, owned->user, owned->key); !good) {
       return refuse(good.error());
+    }
+    if ((!Covers(caller, before) && !caller.has_password) ||
+        (Widens(before, owned->key) && NeedsPassword(caller, owned->key))) {
+      return refuse(PasswordNeeded());
     }
     if (const auto good = users_.UseCode(caller, owned->user, code); !good) {
       return refuse(good.error());
     }
     transaction.Write(UserRecordName(user_name), ToJson(owned->user));
-    transaction.Write(KeyRecordName(api_key), ToJson(owned->key));
+    WriteKeyRecord(transaction, owned->key);
     LogDone(transaction, caller, "CHANGE_KEY", user_name, DetailsOf(owned->key));
     return owned->key;
   });
@@ -242,6 +274,9 @@ AuthResult<NewApiKey> KeyService::Rotate(const Caller& caller, const std::string
                                   "To rotate an Ed25519 key, send a new 'publicKey'; "
                                   "to rotate an HMAC key, omit it."));
     }
+    if (NeedsPassword(caller, owned->key)) {
+      return refuse(PasswordNeeded());
+    }
     if (const auto good = users_.UseCode(caller, owned->user, code); !good) {
       return refuse(good.error());
     }
@@ -255,7 +290,7 @@ AuthResult<NewApiKey> KeyService::Rotate(const Caller& caller, const std::string
     ApiKey& old = owned->key;
     const std::int64_t ends_ms = NowMs() + overlap_s * 1'000;
     old.expires_ms = old.expires_ms == 0 ? ends_ms : std::min(old.expires_ms, ends_ms);
-    transaction.Write(KeyRecordName(api_key), ToJson(old));
+    WriteKeyRecord(transaction, old);
     ActionDetails details = DetailsOf(created->key);
     details.emplace_back("insteadOf", api_key);
     LogDone(transaction, caller, "ROTATE_KEY", user_name, details);
@@ -266,17 +301,19 @@ AuthResult<NewApiKey> KeyService::Rotate(const Caller& caller, const std::string
 AuthResult<ApiKey> KeyService::Revoke(const Caller& caller, const std::string& user_name,
                                       const std::string& api_key) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<ApiKey> {
-    auto owned = ReadOwned(transaction, user_name, api_key);
-    if (!owned) {
-      return LogRefused(transaction, caller, "REVOKE_KEY", user_name, owned.error());
+    auto user = ReadUserRecord(transaction, user_name);
+    auto key = IsApiKeyFormat(api_key) ? ReadKeyRecord(transaction, api_key) : std::nullopt;
+    if (!key || key->is_revoked || key->user != user_name || !Covers(caller, *key)) {
+      return LogRefused(transaction, caller, "REVOKE_KEY", user_name,
+                        MakeAuthError(AuthErrorKind::kNotFound, "API key"));
     }
-    owned->key.is_revoked = true;
-    owned->key.hmac_values.clear();
-    std::erase(owned->user.keys, api_key);
-    transaction.Write(UserRecordName(user_name), ToJson(owned->user));
-    transaction.Write(KeyRecordName(api_key), ToJson(owned->key));
+    key->is_revoked = true;
+    RevokeKey(transaction, user ? &*user : nullptr, *key);
+    if (user) {
+      WriteUserRecord(transaction, *user);
+    }
     LogDone(transaction, caller, "REVOKE_KEY", user_name, {{"apiKey", api_key}});
-    return owned->key;
+    return *key;
   });
 }
 

@@ -1,7 +1,7 @@
 // API keys: their owners create, change, rotate and revoke them.
 //
-// A secret is shown once; the store keeps only what verifies signatures. A user with a second
-// factor needs a code for every change that extends a key's rights. A revoked key stays revoked.
+// A secret is shown once; the store keeps only what verifies signatures. A key that is stronger
+// than a default login needs the password. A user with a second factor needs a code for every change that extends a key's rights. A revoked key stays revoked.
 // Threads: any.
 #pragma once
 
@@ -57,6 +57,7 @@ class KeyService {
   [[nodiscard]] AuthResult<NewApiKey> Rotate(const Caller& caller, const std::string& user,
                                              const std::string& api_key, std::int64_t overlap_s,
                                              std::string_view public_key, std::string_view code);
+  // `user` is empty for a key without an owner.
   [[nodiscard]] AuthResult<ApiKey> Revoke(const Caller& caller, const std::string& user,
                                           const std::string& api_key);
   // Finds a key of any user.

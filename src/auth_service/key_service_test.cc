@@ -94,6 +94,7 @@ TEST_F(KeyServiceTest, RejectsInvalidOrForbiddenAttributes) {
   EXPECT_EQ(CreateCode({.expires_ms = 1}), -9101);
   EXPECT_TRUE(keys().List("alice")->empty());
   ASSERT_TRUE(users().Create(caller_, "operator", kPassword, true));
+  caller_.has_password = true;
   EXPECT_EQ(Code(keys().Create(caller_, "operator", {.permissions = kPermissionAdmin}, "", "")), 0);
   EXPECT_EQ(PermissionsOf({"READ", "BORROW"}).error().code, -9101);
 }

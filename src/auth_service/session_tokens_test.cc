@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "auth/feed/key_change.h"
@@ -101,6 +102,7 @@ TEST_F(SessionTokensTest, RemovingARoleTakesItFromKeysAndSessions) {
   EXPECT_EQ(LogInCode({.permissions = kPermissionRisk}), -9108);
   EXPECT_EQ(Code(users().SetRoles(caller_, "alice", kPermissionTrade)), -9101);
   ASSERT_TRUE(users().SetRoles(caller_, "alice", kPermissionRisk | kPermissionSupport));
+  caller_.has_password = true;
   const auto both = keys().Create(caller_, "alice",
                                   {.permissions = kPermissionRisk | kPermissionSupport}, "", "");
   const auto only = keys().Create(caller_, "alice", {.permissions = kPermissionRisk}, "", "");
@@ -253,6 +255,41 @@ TEST_F(SessionTokensTest, ANewSigningKeyIsKnownBeforeItSignsAndTheOldOneUntilIts
   Sync(gateway_);
   const std::int64_t back_ns = clock_.WallNs() - 40 * kMinuteNs;
   EXPECT_FALSE(gateway_.FindBearer(old.access_token, back_ns));
+}
+
+TEST_F(SessionTokensTest, ATokenNeedsThePasswordForAStrongerKey) {
+  ASSERT_TRUE(users().SetRoles(caller_, "alice", kPermissionAdmin));
+  const std::uint64_t sub = users().AddAccount(caller_, "alice", "bot").value().id;
+  const Tokens of_main = LogIn();
+  const Tokens of_sub = LogInFor({.account = sub});
+  const auto send = [&](HttpMethod method, const Tokens& tokens, const std::string& members,
+                        std::string_view path = "/auth/v1/key") {
+    const std::string response = Call(method, path, tokens, "{" + members + "}");
+    return response.starts_with('{') ? "ok" : response;
+  };
+  const std::string password = R"(,"password":")" + std::string(kPassword) + '"';
+  const std::string withdraws = R"("permissions":["WITHDRAW"],"addresses":["0.0.0.0/0"])";
+  for (const auto& [tokens, members] : {std::pair(of_main, withdraws),
+                                        {of_main, R"("permissions":["ADMIN"])"},
+                                        {of_sub, R"("accountId":10001)"}}) {
+    EXPECT_EQ(send(HttpMethod::kPost, tokens, members), "-9117") << members;
+    EXPECT_EQ(send(HttpMethod::kPost, tokens, members + R"(,"password":"guess")"), "-9103");
+    EXPECT_EQ(send(HttpMethod::kPost, tokens, members + password), "ok");
+    clock_.AdvanceNs(kMinuteNs);  // passwords count as login attempts
+  }
+  EXPECT_EQ(send(HttpMethod::kPost, of_sub, R"("accountId":)" + std::to_string(sub)), "ok");
+  EXPECT_EQ(send(HttpMethod::kPost, of_main, R"("permissions":["TRADE"])"), "ok");
+
+  // A change or a rotation is no way around.
+  const auto all = keys().List("alice").value();
+  const std::string strong = R"("apiKey":")" + all.front().api_key + '"';
+  const std::string weak = R"("apiKey":")" + all.back().api_key + '"';
+  EXPECT_EQ(send(HttpMethod::kPut, of_main, weak + "," + withdraws), "-9117");
+  EXPECT_EQ(send(HttpMethod::kPut, of_sub, weak + R"(,"label":"mine")"), "-9117");
+  EXPECT_EQ(send(HttpMethod::kPut, of_main, strong + R"(,"addresses":["10.0.0.1"])"), "-9117");
+  EXPECT_EQ(send(HttpMethod::kPut, of_main, strong + R"(,"label":"payouts")"), "ok");
+  EXPECT_EQ(send(HttpMethod::kPost, of_main, strong, "/auth/v1/key/rotation"), "-9117");
+  EXPECT_EQ(send(HttpMethod::kPost, of_main, strong + password, "/auth/v1/key/rotation"), "ok");
 }
 
 }  // namespace

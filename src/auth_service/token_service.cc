@@ -144,7 +144,8 @@ AuthResult<std::string> TokenService::Issue(const std::string& user, const UserS
                                          .account = AccountId(session.account),
                                          .permissions = session.permissions,
                                          .issued_s = now_ms / kMsPerSecond,
-                                         .expires_s = now_ms / kMsPerSecond + kTokenLifeS});
+                                         .expires_s = now_ms / kMsPerSecond + kTokenLifeS,
+                                         .opened_ms = session.opened_ms});
   KeyPair pair = PairOf(key);
   Ed25519Signature signature;
   crypto_sign_ed25519_detached(Raw(signature), nullptr,

@@ -32,6 +32,7 @@ std::string ToJson(const User& user) {
     json.Field("operator", user.is_operator);
     json.Field("roles", user.roles);
     json.Field("disabled", user.is_disabled);
+    json.Field("heldUntil", user.held_until_ms);
     json.Field("totp", user.totp_secret);
     json.Field("offeredTotp", user.offered_totp_secret);
     json.Field("totpStep", user.totp_step);
@@ -39,6 +40,8 @@ std::string ToJson(const User& user) {
     json.ObjectsField("accounts", user.accounts, [&](const UserAccount& account) {
       json.Field("id", account.id);
       json.Field("label", account.label);
+      json.Field("opened", account.opened_ms);
+      json.Field("attached", account.is_attached);
     });
     json.ObjectsField("sessions", user.sessions, [&](const UserSession& session) {
       json.Field("id", session.id);
@@ -51,6 +54,7 @@ std::string ToJson(const User& user) {
       json.Field("client", session.client);
       json.Field("account", session.account);
       json.Field("permissions", session.permissions);
+      json.Field("opened", session.opened_ms);
     });
     json.ListField("keys", user.keys);
   });
@@ -64,6 +68,7 @@ User UserFromJson(std::string_view text) {
     fields.Take("operator", user.is_operator);
     fields.Take("roles", user.roles);
     fields.Take("disabled", user.is_disabled);
+    fields.Take("heldUntil", user.held_until_ms);
     fields.Take("totp", user.totp_secret);
     fields.Take("offeredTotp", user.offered_totp_secret);
     fields.Take("totpStep", user.totp_step);
@@ -72,6 +77,8 @@ User UserFromJson(std::string_view text) {
       UserAccount& account = user.accounts.emplace_back();
       parts.Take("id", account.id);
       parts.Take("label", account.label);
+      parts.Take("opened", account.opened_ms);
+      parts.Take("attached", account.is_attached);
     });
     fields.TakeEach("sessions", [&](const JsonReader& parts) {
       UserSession& session = user.sessions.emplace_back();
@@ -85,6 +92,7 @@ User UserFromJson(std::string_view text) {
       parts.Take("client", session.client);
       parts.Take("account", session.account);
       parts.Take("permissions", session.permissions);
+      parts.Take("opened", session.opened_ms);
     });
     fields.Take("keys", user.keys);
   });
@@ -105,6 +113,7 @@ std::string ToJson(const ApiKey& key) {
     json.Field("suspended", key.is_suspended);
     json.Field("hmac", key.hmac_values);
     json.Field("publicKey", key.public_key);
+    json.Field("changed", key.changed_ms);
   });
 }
 
@@ -125,6 +134,7 @@ ApiKey ApiKeyFromJson(std::string_view text) {
     fields.Take("suspended", key.is_suspended);
     fields.Take("hmac", key.hmac_values);
     fields.Take("publicKey", key.public_key);
+    fields.Take("changed", key.changed_ms);
   });
 }
 

@@ -22,6 +22,8 @@ inline constexpr std::uint32_t kDefaultPermissions =
 struct UserAccount {
   std::uint64_t id = 0;  // the account number at the exchange
   std::string label = {};
+  std::int64_t opened_ms = 0;  // as in the feed's IssuedAccount
+  bool is_attached = false;    // by an operator, after it had existed without this user
 };
 
 struct UserSession {
@@ -36,6 +38,7 @@ struct UserSession {
   // What the session's tokens permit at the gateways.
   std::uint64_t account = 0;  // 0: the user's main account
   std::uint32_t permissions = kDefaultPermissions;
+  std::int64_t opened_ms = 0;  // of the account
 };
 
 struct User {
@@ -45,6 +48,7 @@ struct User {
   bool is_operator = false;  // has all roles
   std::uint32_t roles = 0;   // bits of kAllRoles, if the user is not an operator
   bool is_disabled = false;
+  std::int64_t held_until_ms = 0;        // no withdrawals until then, after a reset
   std::string totp_secret = {};          // hexadecimal; empty: no second factor
   std::string offered_totp_secret = {};  // not yet confirmed
   std::int64_t totp_step = 0;            // step of the last code that was used
@@ -57,7 +61,7 @@ struct User {
 
 struct ApiKey {
   std::string api_key = {};
-  std::string user = {};
+  std::string user = {};  // empty: recovered from a gateway, and its user is lost
   std::string label = {};
   std::uint64_t account = 0;
   std::uint32_t permissions = 0;
@@ -73,6 +77,7 @@ struct ApiKey {
   // secret itself is not stored.
   std::string hmac_values = {};
   std::string public_key = {};  // PEM
+  std::int64_t changed_ms = 0;
 };
 
 // A token signing key.

@@ -7,8 +7,9 @@
 #include <span>
 #include <utility>
 
-#include "auth_service/fingerprint.h"
-#include "auth_service/totp.h"
+#include "auth_service/credentials/fingerprint.h"
+#include "auth_service/credentials/totp.h"
+#include "auth_service/user_changes.h"
 #include "auth_service/user_service.h"
 #include "base/hex.h"
 #include "base/time_units.h"
@@ -38,6 +39,12 @@ std::string Upper(std::string_view text) {
   std::ranges::transform(upper, upper.begin(),
                          [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
   return upper;
+}
+
+// Each reset moves the time on, so that a gateway's copy shows whether the store has seen it.
+void HoldWithdrawals(Transaction& transaction, User& user, std::int64_t hold_ms) {
+  user.held_until_ms = std::max(user.held_until_ms + 1, transaction.NowMs() + hold_ms);
+  AnnounceStanding(transaction, user);
 }
 
 }  // namespace
@@ -201,7 +208,7 @@ AuthResult<std::string> UserService::RemoveTotp(const Caller& caller, const Logg
     return std::unexpected(right.error());
   }
   return ChangeUser(caller, "REMOVE_TOTP", who.user.name,
-                    [&](Transaction& /*transaction*/, User& user) -> AuthResult<bool> {
+                    [&](Transaction& transaction, User& user) -> AuthResult<bool> {
                       if (user.totp_secret.empty()) {
                         return Refuse(AuthErrorKind::kConflict, "The user has no authenticator.");
                       }
@@ -210,12 +217,14 @@ AuthResult<std::string> UserService::RemoveTotp(const Caller& caller, const Logg
                       }
                       user.totp_secret.clear();
                       user.recovery_hashes.clear();
+                      HoldWithdrawals(transaction, user, kDefaultHoldMs);
                       return true;
                     });
 }
 
 AuthResult<std::string> UserService::ResetPassword(const Caller& caller, const std::string& name,
-                                                   std::string_view password, bool without_totp) {
+                                                   std::string_view password, bool without_totp,
+                                                   std::int64_t hold_ms) {
   if (const auto good = CheckNewPassword(name, password); !good) {
     return std::unexpected(good.error());
   }
@@ -224,6 +233,7 @@ AuthResult<std::string> UserService::ResetPassword(const Caller& caller, const s
                     [&](Transaction& transaction, User& user) -> AuthResult<bool> {
                       user.password = hash;
                       EndSessions(transaction, user, [](const UserSession&) { return true; });
+                      HoldWithdrawals(transaction, user, hold_ms);
                       if (without_totp) {
                         user.totp_secret.clear();
                         user.recovery_hashes.clear();
@@ -236,18 +246,7 @@ AuthResult<std::string> UserService::SetDisabled(const Caller& caller, const std
                                                  bool disabled) {
   return ChangeUser(caller, disabled ? "DISABLE_USER" : "ENABLE_USER", name,
                     [&](Transaction& transaction, User& user) -> AuthResult<bool> {
-                      user.is_disabled = disabled;
-                      if (disabled) {
-                        EndSessions(transaction, user, [](const UserSession&) { return true; });
-                      }
-                      for (const std::string& api_key : user.keys) {
-                        const std::string record = KeyRecordName(api_key);
-                        if (const auto text = transaction.Read(record)) {
-                          ApiKey key = ApiKeyFromJson(*text);
-                          key.is_suspended = disabled;
-                          transaction.Write(record, ToJson(key));
-                        }
-                      }
+                      SetUserDisabled(transaction, user, disabled);
                       return true;
                     });
 }

@@ -2,13 +2,16 @@
 
 #include <algorithm>
 #include <cctype>
+#include <utility>
 
-#include "auth/feed/key_change.h"
 #include "auth/key_store.h"
 #include "auth/permission_names.h"
 #include "auth_service/account_owners.h"
+#include "auth_service/key_service.h"
+#include "auth_service/user_changes.h"
 #include "auth_service/user_roles.h"
 #include "base/ascii.h"
+#include "protocol/registered_accounts.h"
 
 namespace lockstep {
 namespace {
@@ -16,32 +19,47 @@ namespace {
 using Transaction = Vault::Transaction;
 
 constexpr std::size_t kMaxLabelBytes = 64;
-constexpr char kNextAccount[] = "next-account";
+constexpr char kNoIdsLeft[] = "Account ids end at 4294967295.";
 
-void RemoveFromKeys(Transaction& transaction, User& user, std::uint32_t permissions) {
-  std::erase_if(user.keys, [&](const std::string& api_key) {
-    const auto text = transaction.Read(KeyRecordName(api_key));
-    ApiKey key = text ? ApiKeyFromJson(*text) : ApiKey();
-    if ((key.permissions & permissions) == 0) {
-      return false;
+// Returns the keys of an account that were recovered without their user.
+Result<std::vector<std::string>> FindOrphanedKeys(Vault& vault, std::uint64_t account) {
+  constexpr std::size_t kKeysPerPage = 1'000;
+  std::vector<std::string> found;
+  for (std::uint64_t version = 0;;) {
+    const auto page = vault.ListChanged(kKeyRecords, version, kKeysPerPage);
+    if (!page) {
+      return std::unexpected(page.error());
     }
-    key.permissions &= ~permissions;
-    if (key.permissions == 0) {
-      key.is_revoked = true;
-      key.hmac_values.clear();
+    for (const Vault::OpenedRecord& record : page->records) {
+      const ApiKey key = record.text.empty() ? ApiKey() : ApiKeyFromJson(record.text);
+      if (key.account == account && key.user.empty() && !key.is_revoked) {
+        found.push_back(key.api_key);
+      }
     }
-    transaction.Write(KeyRecordName(api_key), ToJson(key));
-    return key.is_revoked;
-  });
+    if (!page->more) {
+      return found;
+    }
+    version = page->records.back().version;
+  }
 }
 
-// Returns the first of `count` unused ids.
-std::uint64_t TakeAccountIds(Vault::Transaction& transaction, const UserSettings& settings,
-                             std::uint64_t count) {
-  const auto next = transaction.Read(kNextAccount);
-  const std::uint64_t id = next ? std::stoull(*next) : settings.first_account;
-  transaction.Write(kNextAccount, std::to_string(id + count));
-  return id;
+// The keys lose their roles, which nobody has granted to this user.
+void HandOverKeys(Transaction& transaction, User& user, const std::vector<std::string>& api_keys) {
+  for (const std::string& api_key : api_keys) {
+    auto key = ReadKeyRecord(transaction, api_key);
+    if (!key || key->is_revoked || !key->user.empty()) {
+      continue;
+    }
+    key->user = user.name;
+    key->permissions &= ~kAllRoles;
+    key->is_suspended = user.is_disabled;
+    if (key->permissions == 0 || user.keys.size() >= KeyService::kMaxKeys) {
+      RevokeKey(transaction, nullptr, std::move(*key));
+    } else {
+      user.keys.push_back(api_key);
+      WriteKeyRecord(transaction, std::move(*key));
+    }
+  }
 }
 
 }  // namespace
@@ -111,7 +129,10 @@ AuthResult<User> UserService::Create(const Caller& caller, std::string_view name
         !good) {
       return std::unexpected(good.error());
     }
-    user.accounts.push_back({.id = OpenAccount(transaction), .label = "main"});
+    user.accounts.push_back(OpenAccount(transaction, "main"));
+    if (user.accounts[0].id > kLastRegisteredAccount) {
+      return Refuse(AuthErrorKind::kConflict, kNoIdsLeft);
+    }
     RecordOwner(transaction, user, user.accounts[0].id);
     transaction.Write(record, ToJson(user));
     LogDone(transaction, caller, "REGISTER", user.name,
@@ -133,10 +154,7 @@ AuthResult<User> UserService::SetRoles(const Caller& caller, const std::string& 
     if (const auto good = AssignRoles(user, roles); !good) {
       return LogRefused(transaction, caller, "SET_ROLES", name, good.error());
     }
-    const std::uint32_t denied = kAllRoles & ~RolesOf(user);
-    RemoveFromKeys(transaction, user, denied);
-    EndSessions(transaction, user,
-                [denied](const UserSession& one) { return (one.permissions & denied) != 0; });
+    EnforceRoles(transaction, user);
     transaction.Write(UserRecordName(name), ToJson(user));
     LogDone(transaction, caller, "SET_ROLES", name,
             {{"roles", PermissionText(RolesOf(user), ',')}});
@@ -146,20 +164,48 @@ AuthResult<User> UserService::SetRoles(const Caller& caller, const std::string& 
 
 AuthResult<std::uint64_t> UserService::SkipAccounts(const Caller& caller, std::uint64_t count) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<std::uint64_t> {
-    const std::uint64_t next = TakeAccountIds(transaction, settings_, count) + count;
+    const std::uint64_t next = NextAccount(transaction) + count;
+    if (next > kLastRegisteredAccount) {
+      return Refuse(AuthErrorKind::kConflict, kNoIdsLeft);
+    }
+    ContinueAccountsAbove(transaction, next - 1);
     LogDone(transaction, caller, "SKIP_ACCOUNTS", "", {{"next", std::to_string(next)}});
     return next;
   });
 }
 
-std::uint64_t UserService::OpenAccount(Transaction& transaction) const {
-  const std::uint64_t id = TakeAccountIds(transaction, settings_, 1);
-  // Announce the account to gateways as an API key that is always revoked: the feed has no other
-  // kind of record.
-  const std::string name = AccountChangeName(id);
-  transaction.Write(KeyRecordName(name),
-                    ToJson(ApiKey{.api_key = name, .account = id, .is_revoked = true}));
-  return id;
+AuthResult<User> UserService::AttachAccount(const Caller& caller, const std::string& name,
+                                            std::uint64_t account) {
+  const auto orphaned_keys = FindOrphanedKeys(vault_, account);
+  if (!orphaned_keys) {
+    return Refuse(AuthErrorKind::kStoreFailed);
+  }
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<User> {
+    const auto refuse = [&](AuthErrorKind kind, const std::string& text) {
+      return LogRefused(transaction, caller, "ATTACH_ACCOUNT", name, MakeAuthError(kind, text));
+    };
+    auto user = ReadUserRecord(transaction, name);
+    if (!user) {
+      return refuse(AuthErrorKind::kNotFound, "user");
+    }
+    if (const auto owner = OwnerOf(transaction, account)) {
+      return refuse(AuthErrorKind::kConflict,
+                    "This account belongs to " + owner->name + ", and keeps its owner for ever.");
+    }
+    if (user->accounts.size() >= kMaxAccounts) {
+      return refuse(AuthErrorKind::kTooMany, std::to_string(kMaxAccounts) + " accounts");
+    }
+    ReserveAccount(transaction, account);
+    user->accounts.push_back({.id = account,
+                              .label = "attached",
+                              .opened_ms = IssueOf(transaction, account).value_or(0),
+                              .is_attached = true});
+    RecordOwner(transaction, *user, account);
+    HandOverKeys(transaction, *user, *orphaned_keys);
+    WriteUserRecord(transaction, *user);
+    LogDone(transaction, caller, "ATTACH_ACCOUNT", name, {{"account", std::to_string(account)}});
+    return *user;
+  });
 }
 
 AuthResult<bool> UserService::CheckNewPassword(std::string_view name, std::string_view password) {
@@ -223,7 +269,10 @@ AuthResult<UserAccount> UserService::AddAccount(const Caller& caller, const std:
     if (user.accounts.size() >= kMaxAccounts) {
       return Refuse(AuthErrorKind::kTooMany, std::to_string(kMaxAccounts) + " accounts");
     }
-    UserAccount account{.id = OpenAccount(transaction), .label = *label};
+    UserAccount account = OpenAccount(transaction, *label);
+    if (account.id > kLastRegisteredAccount) {
+      return Refuse(AuthErrorKind::kConflict, kNoIdsLeft);
+    }
     user.accounts.push_back(account);
     RecordOwner(transaction, user, account.id);
     transaction.Write(record, ToJson(user));

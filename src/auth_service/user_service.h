@@ -8,7 +8,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -17,7 +16,7 @@
 #include "auth_service/action.h"
 #include "auth_service/attempt_limits.h"
 #include "auth_service/auth_error.h"
-#include "auth_service/password.h"
+#include "auth_service/credentials/password.h"
 #include "auth_service/token_service.h"
 #include "auth_service/user_records.h"
 #include "auth_service/vault.h"
@@ -27,7 +26,6 @@ namespace lockstep {
 
 struct UserSettings {
   bool registration_is_open = true;  // false: only the command line can create users
-  std::uint64_t first_account = 10'001;
   PasswordCost password_cost;
   AttemptSettings attempts;
 };
@@ -44,6 +42,7 @@ struct LoggedIn {
   User user;
   std::string session;
   std::uint32_t permissions = 0;
+  std::uint64_t account = 0;
 };
 
 // What the tokens of a session permit at the gateways.
@@ -60,6 +59,8 @@ class UserService {
   static constexpr std::size_t kMaxSessions = 20;
   static constexpr std::size_t kMaxAccounts = 50;
   static constexpr std::int64_t kSessionLifeMs = 30 * std::int64_t{86'400'000};  // when idle
+  // How long withdrawals stay suspended after a reset or the removal of the authenticator.
+  static constexpr std::int64_t kDefaultHoldMs = 86'400'000;
 
   UserService(Vault& vault, TokenService& tokens, const Clock& clock, const UserSettings& settings);
 
@@ -104,12 +105,18 @@ class UserService {
   [[nodiscard]] AuthResult<User> SetRoles(const Caller& caller, const std::string& name,
                                           std::uint32_t roles);
   [[nodiscard]] AuthResult<User> Find(const std::string& name);
-  // Ends all sessions. Keeps the second factor unless `without_totp`.
+  // Ends all sessions, and suspends withdrawals for `hold_ms`. Keeps the second factor unless
+  // `without_totp`.
   [[nodiscard]] AuthResult<std::string> ResetPassword(const Caller& caller, const std::string& name,
-                                                      std::string_view password, bool without_totp);
+                                                      std::string_view password, bool without_totp,
+                                                      std::int64_t hold_ms = kDefaultHoldMs);
   // Disabling ends the user's sessions and suspends the user's keys; enabling restores the keys.
   [[nodiscard]] AuthResult<std::string> SetDisabled(const Caller& caller, const std::string& name,
                                                     bool disabled);
+  // Makes an account without an owner a sub-account of the user, with the keys that it may have.
+  // Cost: reads all keys.
+  [[nodiscard]] AuthResult<User> AttachAccount(const Caller& caller, const std::string& name,
+                                               std::uint64_t account);
   // Leaves `count` account ids unused, because a restored store has forgotten its newest accounts.
   // Returns the next id.
   [[nodiscard]] AuthResult<std::uint64_t> SkipAccounts(const Caller& caller, std::uint64_t count);
@@ -118,14 +125,16 @@ class UserService {
   // A wrong code counts as a failed login.
   [[nodiscard]] AuthResult<bool> UseCode(const Caller& caller, User& user, std::string_view code);
 
+  // A wrong password counts as a failed login.
+  [[nodiscard]] AuthResult<bool> CheckPassword(const Caller& caller, const User& user,
+                                               std::string_view password);
+
   [[nodiscard]] const PasswordHasher& hasher() const { return hasher_; }
 
  private:
   [[nodiscard]] std::int64_t NowMs() const { return clock_.WallNs() / 1'000'000; }
   [[nodiscard]] static AuthResult<bool> CheckNewPassword(std::string_view name,
                                                          std::string_view password);
-  // Allocates the next account number and announces the account to the exchange.
-  [[nodiscard]] std::uint64_t OpenAccount(Vault::Transaction& transaction) const;
   [[nodiscard]] AuthResult<bool> CountAttempt(const Caller& caller, const std::string& name);
   // Whether another code may be tried for this user.
   [[nodiscard]] AuthResult<bool> AdmitCode(const std::string& name);
@@ -135,8 +144,6 @@ class UserService {
   template <class Change>
   [[nodiscard]] AuthResult<std::string> ChangeUser(const Caller& caller, std::string_view action,
                                                    const std::string& name, const Change& change);
-  [[nodiscard]] AuthResult<bool> CheckPassword(const Caller& caller, const User& user,
-                                               std::string_view password);
   [[nodiscard]] AuthResult<Tokens> BeginSession(const Caller& caller, const User& known,
                                                 std::string_view code,
                                                 const SessionAttributes& attributes,
@@ -145,11 +152,6 @@ class UserService {
                                               UserSession& session);
   [[nodiscard]] AuthResult<Tokens> TokensFor(const std::string& user, const UserSession& session,
                                              std::string refresh_token);
-  // Removes the sessions of `user` for which `ends` returns true, and returns their number.
-  // Notifies the gateways, which would otherwise accept the sessions' tokens until they expire. The
-  // caller saves `user` afterwards.
-  std::size_t EndSessions(Vault::Transaction& transaction, User& user,
-                          const std::function<bool(const UserSession&)>& ends) const;
 
   Vault& vault_;
   TokenService& tokens_;

@@ -8,8 +8,8 @@
 #include <thread>
 #include <vector>
 
+#include "auth_service/credentials/totp.h"
 #include "auth_service/service_fixture_for_test.h"
-#include "auth_service/totp.h"
 #include "base/hex.h"
 #include "base/time_units.h"
 

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "auth/crypto/base64.h"
-#include "auth/feed/key_change.h"
 #include "auth/permission_names.h"
-#include "auth_service/fingerprint.h"
+#include "auth_service/credentials/fingerprint.h"
+#include "auth_service/user_changes.h"
 #include "auth_service/user_roles.h"
 #include "auth_service/user_service.h"
 #include "base/hex.h"
@@ -20,9 +20,6 @@ namespace {
 using Transaction = Vault::Transaction;
 
 constexpr std::size_t kMaxClientBytes = 100;
-// Each new record of ended sessions removes up to this many expired ones, so that few exist at any
-// time.
-constexpr std::size_t kMaxRemovedPerWrite = 2;
 
 std::string RandomText() {
   std::array<std::byte, 32> bytes{};
@@ -133,9 +130,11 @@ AuthResult<Tokens> UserService::BeginSession(const Caller& caller, const User& k
 AuthResult<bool> UserService::Apply(const SessionAttributes& attributes, const User& user,
                                     UserSession& session) {
   session.account = attributes.account.value_or(user.accounts.at(0).id);
-  if (std::ranges::find(user.accounts, session.account, &UserAccount::id) == user.accounts.end()) {
+  const auto account = std::ranges::find(user.accounts, session.account, &UserAccount::id);
+  if (account == user.accounts.end()) {
     return Refuse(AuthErrorKind::kNotFound, "account of this user");
   }
+  session.opened_ms = account->opened_ms;
   session.permissions = attributes.permissions.value_or(kDefaultPermissions);
   if (session.permissions == 0) {
     return Refuse(AuthErrorKind::kBadRequest, "A session needs at least one permission.");
@@ -171,7 +170,8 @@ AuthResult<Tokens> UserService::Refresh(const Caller& caller, std::string_view r
     const auto text = transaction.Read(record);
     User user = text ? UserFromJson(*text) : User();
     const auto session = std::ranges::find(user.sessions, token->session, &UserSession::id);
-    if (session == user.sessions.end() || session->expires_ms <= NowMs()) {
+    if (session == user.sessions.end() || session->expires_ms <= NowMs() ||
+        session->created_ms < SessionsValidFromMs(transaction)) {
       return Refuse(AuthErrorKind::kNotLoggedIn);
     }
     refreshed = {};
@@ -215,19 +215,19 @@ AuthResult<LoggedIn> UserService::Authenticate(std::string_view access_token) {
   if (!*claims) {
     return Refuse(AuthErrorKind::kNotLoggedIn);
   }
-  auto user = Find((*claims)->user);
-  if (!user && user.error().kind == AuthErrorKind::kStoreFailed) {
-    return std::unexpected(user.error());
-  }
   // Check the store too: the token itself stays valid for a few more minutes.
-  if (!user || user->is_disabled ||
-      std::ranges::find(user->sessions, (*claims)->session, &UserSession::id) ==
-          user->sessions.end()) {
-    return Refuse(AuthErrorKind::kNotLoggedIn);
-  }
-  return LoggedIn{.user = std::move(*user),
-                  .session = (*claims)->session,
-                  .permissions = (*claims)->permissions};
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<LoggedIn> {
+    User user = ReadUserRecord(transaction, (*claims)->user).value_or(User());
+    const auto session = std::ranges::find(user.sessions, (*claims)->session, &UserSession::id);
+    if (user.is_disabled || session == user.sessions.end() ||
+        session->created_ms < SessionsValidFromMs(transaction)) {
+      return Refuse(AuthErrorKind::kNotLoggedIn);
+    }
+    return LoggedIn{.user = std::move(user),
+                    .session = (*claims)->session,
+                    .permissions = (*claims)->permissions,
+                    .account = (*claims)->account.value()};
+  });
 }
 
 AuthResult<std::string> UserService::EndSession(const Caller& caller, const std::string& user_name,
@@ -244,33 +244,6 @@ AuthResult<std::string> UserService::EndSession(const Caller& caller, const std:
     LogDone(transaction, caller, "END_SESSION", user.name, {{"session", session}});
     return session;
   });
-}
-
-std::size_t UserService::EndSessions(Transaction& transaction, User& user,
-                                     const std::function<bool(const UserSession&)>& ends) const {
-  EndedSessions ended{.ended_ms = NowMs()};
-  const std::size_t count = std::erase_if(user.sessions, [&](const UserSession& one) {
-    if (!ends(one)) {
-      return false;
-    }
-    if (EndedSessions{.ended_ms = one.used_ms}.forget_ns() > clock_.WallNs()) {
-      ended.sessions.push_back(one.id);
-    }
-    return true;
-  });
-  if (ended.sessions.empty()) {
-    return count;  // the last tokens of these sessions have expired
-  }
-  const std::string name = EndedSessionsChangeName(ended);
-  transaction.Write(KeyRecordName(name), ToJson(ApiKey{.api_key = name, .is_revoked = true}));
-  const auto old = vault_.store().List(KeyRecordName(kEndedSessionsMark), "", kMaxRemovedPerWrite);
-  for (const StoredRecord& record : old.value_or(std::vector<StoredRecord>())) {
-    const KeyChange change{.api_key = record.name.substr(KeyRecordName("").size())};
-    if (ToEndedSessions(change)->forget_ns() < clock_.WallNs() && transaction.Read(record.name)) {
-      transaction.Delete(record.name);
-    }
-  }
-  return count;
 }
 
 }  // namespace lockstep

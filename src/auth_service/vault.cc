@@ -66,21 +66,34 @@ std::optional<std::string> Vault::Transaction::Read(const std::string& name) {
   if (!status_.ok()) {
     return std::nullopt;
   }
+  if (const auto written = writes_.find(name); written != writes_.end()) {
+    return written->second;
+  }
+  if (const auto read = reads_.find(name); read != reads_.end()) {
+    return read->second.text;
+  }
   auto record = vault_.store_.Read(name);
   if (!record) {
     status_ = record.error();
     return std::nullopt;
   }
-  versions_[name] = *record ? (*record)->version : 0;
+  FirstRead& read = reads_[name];
   if (!*record) {
     return std::nullopt;
   }
+  read.version = (*record)->version;
   auto text = vault_.Open(**record);
   if (!text) {
     status_ = text.error();
     return std::nullopt;
   }
-  return std::move(*text);
+  read.text = std::move(*text);
+  return read.text;
+}
+
+void Vault::Transaction::Replace(const std::string& name, std::string text) {
+  static_cast<void>(Read(name));
+  Write(name, std::move(text));
 }
 
 void Vault::AddLines(Transaction& transaction) {
@@ -104,7 +117,7 @@ Vault::CommitResult Vault::Commit(Transaction& transaction) {
     for (auto& [name, text] : transaction.writes_) {
       RecordWrite& write = writes.emplace_back();
       write.name = name;
-      write.expected_version = transaction.versions_[name];
+      write.expected_version = transaction.reads_[name].version;
       if (text) {
         write.value = SealRecord(next_ ? *next_ : key_, name, *text);
         Wipe(*text);

@@ -42,16 +42,21 @@ class Vault {
 
   class Transaction {
    public:
-    // Returns the record's text. Returns nullopt if there is no such record, or if status() reports
+    // Returns the record's text as of the first read, with this transaction's writes. Returns nullopt if there is no such record, or if status() reports
     // an error.
     [[nodiscard]] std::optional<std::string> Read(const std::string& name);
     // A record that exists must be read before it is written or deleted.
     void Write(const std::string& name, std::string text) { writes_[name] = std::move(text); }
+    // Writes a record whether or not it has been read.
+    void Replace(const std::string& name, std::string text);
     void Delete(const std::string& name) { writes_[name] = std::nullopt; }
     // Adds a line to the audit log; `members` are JSON members.
     void Log(std::string members) { lines_.push_back(std::move(members)); }
 
     [[nodiscard]] const Status& status() const { return status_; }
+    [[nodiscard]] std::int64_t NowMs() const { return vault_.clock_.WallNs() / 1'000'000; }
+    // For reads that need not be part of the transaction.
+    [[nodiscard]] RecordStore& store() { return vault_.store_; }
 
    private:
     friend class Vault;
@@ -59,7 +64,11 @@ class Vault {
 
     Vault& vault_;
     Status status_;
-    std::map<std::string, std::uint64_t> versions_;  // the versions that were read
+    struct FirstRead {
+      std::uint64_t version = 0;
+      std::optional<std::string> text;
+    };
+    std::map<std::string, FirstRead> reads_;
     std::map<std::string, std::optional<std::string>> writes_;
     std::vector<std::string> lines_;
   };

@@ -61,6 +61,7 @@ TEST_F(VaultTest, RetriesAfterAWriteConflict) {
       });
       EXPECT_TRUE(other);
     }
+    EXPECT_EQ(std::stoi(transaction.Read("counter").value_or("0")), before) << "a read repeats";
     transaction.Write("counter", std::to_string(before + 1));
     return before + 1;
   });

@@ -2,6 +2,7 @@
 
 #include <rapidjson/document.h>
 
+#include <cstdlib>
 #include <string_view>
 
 #include "base/os/plain_text.h"
@@ -56,6 +57,16 @@ std::string KeysFileText(const KeysFile& keys) {
   text.append(",\n ");
   AppendMember("admin", keys.admin, text);
   return text.append("}\n");
+}
+
+std::optional<Credentials> EnvironmentKey() {
+  const char* const key = std::getenv("LOCKSTEP_API_KEY");
+  const char* const secret = std::getenv("LOCKSTEP_API_SECRET");
+  if (key == nullptr || secret == nullptr) {
+    return std::nullopt;
+  }
+  // Strip the carriage return that ends each value when a shell reads a Windows .env file.
+  return Credentials{.api_key = PlainLine(key), .api_secret = PlainLine(secret)};
 }
 
 }  // namespace lockstep

@@ -1,6 +1,7 @@
 // API keys, and the file with the three keys that `lockstep exchange --dev` creates.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "base/status.h"
@@ -13,6 +14,9 @@ struct Credentials {
   // Replaces the secret for a key that signs with Ed25519: PKCS #8 as PEM. Only SbeClient uses it.
   std::string private_key = {};
 };
+
+// The key in LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET; nullopt: one of them is not set.
+[[nodiscard]] std::optional<Credentials> EnvironmentKey();
 
 struct KeysFile {
   Credentials maker;

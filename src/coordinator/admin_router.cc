@@ -12,6 +12,7 @@
 #include "base/status.h"
 #include "base/time_units.h"
 #include "coordinator/queued_action.h"
+#include "gateway/admin/actions/action_commands.h"
 #include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/actions/admin_requests.h"
 #include "gateway/api/api_call.h"
@@ -21,6 +22,7 @@
 #include "gateway/api/signed_text.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
+#include "protocol/command_senders.h"
 #include "protocol/reference_data.h"
 #include "protocol/text/json_writer.h"
 #include "routing/partition_map.h"
@@ -85,7 +87,8 @@ ApiResult<std::string> ChooseCluster(const PartitionMap& map, const AdminEndpoin
 }
 
 // Validates the parameters as a node would, as far as that needs no state of a cluster.
-QueuedAction ReadQueuedAction(const AdminEndpoint& endpoint, ParameterReader& reader) {
+QueuedAction ReadQueuedAction(const AdminEndpoint& endpoint, const Identity& sender,
+                              ParameterReader& reader) {
   const ReferenceData no_reference;
   QueuedAction action{.endpoint = &endpoint};
   if (endpoint.id == AdminEndpointId::kCreateAsset) {
@@ -95,7 +98,12 @@ QueuedAction ReadQueuedAction(const AdminEndpoint& endpoint, ParameterReader& re
                          {"assetId", std::to_string(asset.id.value())},
                          {"scale", std::to_string(asset.scale)}};
   } else if (endpoint.id == AdminEndpointId::kSymbolStatus) {
-    static_cast<void>(ReadSymbolStatus(reader, no_reference));
+    // The clusters will see only the Coordinator's key.
+    const auto status = ReadSymbolStatus(reader, no_reference).status;
+    if (!OperatorMaySend(AdminCommand::SetSymbolStatus({}, status, {}).bytes(),
+                         sender.permissions)) {
+      reader.Fail(ErrorKind::kRejectedApiKey);
+    }
     action.parameters.emplace("all", "true");
     action.parameters.emplace("status", reader.Mandatory("status"));
     if (const auto from = reader.Optional("from")) {
@@ -112,19 +120,23 @@ QueuedAction ReadQueuedAction(const AdminEndpoint& endpoint, ParameterReader& re
   return action;
 }
 
+// Returns the sender of a request that AuditedActions has admitted, with the id that a node would
+// give the request.
+ApiResult<Identity> SenderOf(const Authorization& authorization, AdminEndpointId endpoint,
+                             const HttpRequest& request, ParameterReader& reader) {
+  const std::string route = RouteOf(request);
+  return authorization.Check(FindSignedText(request.query(), request.body()),
+                             ReadCredentialHeaders(request),
+                             {.endpoint = static_cast<std::uint64_t>(endpoint),
+                              .peer = request.peer_address(),
+                              .route = route},
+                             request.received_ns(), reader);
+}
+
 // Returns a text that two requests share if a node would treat them as duplicates.
-std::string DuplicateKey(const Authorization& authorization, const AdminEndpoint& endpoint,
-                         const HttpRequest& request, ParameterReader& reader) {
-  const auto identity = authorization.Check(
-      FindSignedText(request.query(), request.body()), ReadCredentialHeaders(request),
-      {.endpoint = static_cast<std::uint64_t>(endpoint.id), .peer = request.peer_address()},
-      request.received_ns(), reader);
-  if (!identity) {
-    reader.Fail(identity.error());
-    return {};
-  }
-  return std::to_string(identity->account.value()) + "-" +
-         std::to_string(identity->request_id.high) + "-" + std::to_string(identity->request_id.low);
+std::string DuplicateKey(const Identity& sender) {
+  return std::to_string(sender.account.value()) + "-" + std::to_string(sender.request_id.high) +
+         "-" + std::to_string(sender.request_id.low);
 }
 
 Result<std::string> ProgressMembers(const Result<QueuedAction>& action) {
@@ -198,10 +210,15 @@ void AdminRouter::Forward(const AdminEndpoint& endpoint, const HttpRequest& requ
 void AdminRouter::Queue(const AdminEndpoint& endpoint, const HttpRequest& request,
                         const std::shared_ptr<HttpResponder>& responder) {
   const auto prepare = [&](ParameterReader& reader) -> AuditedActions::Task {
-    QueuedAction action = ReadQueuedAction(endpoint, reader);
+    const auto sender =
+        SenderOf(Authorization(deps_.keys, deps_.clock), endpoint.id, request, reader);
+    if (!sender) {
+      reader.Fail(sender.error());
+      return nullptr;
+    }
+    QueuedAction action = ReadQueuedAction(endpoint, *sender, reader);
     action.time_ms = request.received_ns() / kNsPerMs;
-    action.request =
-        DuplicateKey(Authorization(deps_.keys, deps_.clock), endpoint, request, reader);
+    action.request = DuplicateKey(*sender);
     action.nonce = NewNonce();
     return [this, action](const AuditedActions::Finish& finish) {
       deps_.driver.Submit(action, [finish](const Result<QueuedAction>& progress) {
@@ -232,10 +249,8 @@ void AdminRouter::ShowActions(const HttpRequest& request,
 
 void AdminRouter::ShowOperator(const HttpRequest& request, HttpResponder& responder) {
   const auto respond = [&](ParameterReader& reader) {
-    const Authorization authorization(deps_.keys, deps_.clock);
-    const auto identity = authorization.Check(
-        FindSignedText(request.query(), request.body()), ReadCredentialHeaders(request),
-        {.peer = request.peer_address()}, request.received_ns(), reader);
+    const auto identity = SenderOf(Authorization(deps_.keys, deps_.clock),
+                                   AdminEndpointId::kOperator, request, reader);
     if (!identity) {
       return AuditedActions::Reject(responder, identity.error());
     }

@@ -40,6 +40,24 @@ OperatorCalls::Key EnvironmentKeyOr(OperatorCalls::Key fallback) {
   return [key] { return std::optional(key); };
 }
 
+std::shared_ptr<RelayedRequest> SignedByOperator(const NamedKey& key, HttpMethod method,
+                                                 std::string_view path, std::string text) {
+  const Mac mac = key.record->hmac.Sign({std::as_bytes(std::span(text))});
+  text += "&signature=" + HexEncode(mac);
+  auto request =
+      std::make_shared<RelayedRequest>(RelayedRequest{.method = method,
+                                                      .target = std::string(path),
+                                                      .headers = {{"X-MBX-APIKEY", key.api_key}},
+                                                      .body = {}});
+  if (method == HttpMethod::kGet) {
+    request->target.append("?").append(text);
+  } else {
+    request->headers.emplace_back("Content-Type", "application/x-www-form-urlencoded");
+    request->body = std::move(text);
+  }
+  return request;
+}
+
 }  // namespace
 
 OperatorCalls::OperatorCalls(const Clock& clock, ClusterCalls& calls, Key key)
@@ -64,21 +82,18 @@ bool OperatorCalls::TrySend(const std::string& cluster, HttpMethod method, std::
   }
   parameters.Add("recvWindow", std::uint64_t{kRecvWindowMs});
   parameters.Add("timestamp", static_cast<std::uint64_t>(clock_.WallNs() / kNsPerUs));
-  std::string text = parameters.text();
-  const Mac mac = key->record->hmac.Sign({std::as_bytes(std::span(text))});
-  text += "&signature=" + HexEncode(mac);
-  auto request =
-      std::make_shared<RelayedRequest>(RelayedRequest{.method = method,
-                                                      .target = std::string(path),
-                                                      .headers = {{"X-MBX-APIKEY", key->api_key}},
-                                                      .body = {}});
-  if (method == HttpMethod::kGet) {
-    request->target.append("?").append(text);
-  } else {
-    request->headers.emplace_back("Content-Type", "application/x-www-form-urlencoded");
-    request->body = std::move(text);
-  }
-  calls_.Send(cluster, ClusterCalls::Recipient::kLeader, std::move(request), std::move(done));
+  auto without_route = SignedByOperator(*key, method, path, parameters.text());
+  AddSignedRoute(parameters, method, path);
+  calls_.Send(cluster, ClusterCalls::Recipient::kLeader,
+              SignedByOperator(*key, method, path, parameters.text()),
+              [this, cluster, without_route = std::move(without_route),
+               done = std::move(done)](HttpResult response) {
+                if (MayNotKnowSignedRoute(response.status, response.body)) {
+                  calls_.Send(cluster, ClusterCalls::Recipient::kLeader, without_route, done);
+                } else {
+                  done(std::move(response));
+                }
+              });
   return true;
 }
 

@@ -13,44 +13,6 @@ namespace {
 // How many expired requests a Tick forgets. The limit keeps each entry short.
 constexpr std::size_t kForgetPerTick = 100'000;
 
-// Returns the symbol id in the command, or 0 if the command has none.
-std::uint32_t SymbolNamedBy(std::span<const std::byte> command) {
-  switch (ReadMessageHeader(command).template_id) {
-    case sbe::NewOrder::sbeTemplateId():
-      return Decode<sbe::NewOrder>(command).symbol();
-    case sbe::CancelOrder::sbeTemplateId():
-      return Decode<sbe::CancelOrder>(command).symbol();
-    case sbe::CancelAll::sbeTemplateId():
-      return Decode<sbe::CancelAll>(command).symbol();
-    case sbe::AmendOrder::sbeTemplateId():
-      return Decode<sbe::AmendOrder>(command).symbol();
-    case sbe::ReplaceOrder::sbeTemplateId():
-      return Decode<sbe::ReplaceOrder>(command).symbol();
-    case sbe::CancelReplace::sbeTemplateId():
-      return Decode<sbe::CancelReplace>(command).symbol();
-    case sbe::PlaceOrderList::sbeTemplateId():
-      return Decode<sbe::PlaceOrderList>(command).symbol();
-    case sbe::CancelOrderList::sbeTemplateId():
-      return Decode<sbe::CancelOrderList>(command).symbol();
-    case sbe::CreateSymbol::sbeTemplateId():
-      return Decode<sbe::CreateSymbol>(command).symbol();
-    case sbe::SetSymbolStatus::sbeTemplateId():
-      return Decode<sbe::SetSymbolStatus>(command).symbol();
-    case sbe::SetSymbolRules::sbeTemplateId():
-      return Decode<sbe::SetSymbolRules>(command).symbol();
-    case sbe::SetContract::sbeTemplateId():
-      return Decode<sbe::SetContract>(command).symbol();
-    case sbe::PostPrice::sbeTemplateId():
-      return Decode<sbe::PostPrice>(command).symbol();
-    case sbe::ChangeHolding::sbeTemplateId():
-      return Decode<sbe::ChangeHolding>(command).symbol();
-    case sbe::DelistContract::sbeTemplateId():
-      return Decode<sbe::DelistContract>(command).symbol();
-    default:
-      return 0;
-  }
-}
-
 void Remember(const ExecutionOutcome& from, RequestOutcome& to) {
   to.order_id = from.order_id;
   to.cumulative_lots = from.cumulative_lots;
@@ -178,6 +140,9 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
   ReadContext(command);
   current.expected_order = upcoming.order;
   parts_.events.BeginCommand(index, current.context);
+  if (current.context.main_account != 0) [[unlikely]] {
+    InheritFreeze(command);
+  }
 
   if ((current.context.request_id_high | current.context.request_id_low) == 0) {
     parts_.requests.ForgetExpired(Deduplicator::kForgetPerCommand);
@@ -220,6 +185,20 @@ bool Dispatcher::GiveOwnQuota() {
   }
   state.accounts.EnsureRow(context.account, account);
   return true;
+}
+
+void Dispatcher::InheritFreeze(std::span<const std::byte> command) {
+  EngineState& state = parts_.state;
+  const CommandContext& context = parts_.current.context;
+  const std::uint64_t target = TargetAccountOf(command);
+  const std::uint64_t id = target != 0 ? target : context.account;
+  if (state.rules() < kRulesOfFrozenCustomers || id == 0 || state.accounts.Find(id) != kNoAccount) {
+    return;
+  }
+  const AccountSlot owner = state.accounts.Find(context.main_account);
+  if (owner != kNoAccount && !state.accounts[owner].IsActive() && state.HasRoomForAccount()) {
+    state.accounts.Add(id, sbe::AccountStatus::DISABLED);
+  }
 }
 
 void Dispatcher::ReadContext(std::span<const std::byte> command) {
@@ -299,7 +278,7 @@ RejectReason Dispatcher::DispatchOther(std::span<const std::byte> command) {
   if (parts_.current.context.template_id == sbe::SessionStep::sbeTemplateId()) {
     return sessions_.Step(command);
   }
-  if (IsMigrationCommand(parts_.current.context.template_id)) {
+  if (FamilyOf(parts_.current.context.template_id) == CommandFamily::kMigration) {
     return migrations_.Apply(command);
   }
   NameSymbol(command);
@@ -311,10 +290,6 @@ RejectReason Dispatcher::DispatchOther(std::span<const std::byte> command) {
 }
 
 RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
-  const auto adjust_balance = [&](const auto& codec, bool is_deposit) {
-    return admin_.AdjustBalance(codec.targetAccount(), codec.asset(), codec.amount(),
-                                codec.source(), codec.number(), is_deposit);
-  };
   const auto end_transfer = [&](auto codec, bool is_credited) {
     transfers_.EndTransfer(codec.getTargetAsStringView(), codec.number(), is_credited);
     return RejectReason::NONE;
@@ -342,9 +317,9 @@ RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
     case sbe::ActivateRules::sbeTemplateId():
       return admin_.ActivateRules(command);
     case sbe::Deposit::sbeTemplateId():
-      return adjust_balance(Decode<sbe::Deposit>(command), true);
+      return admin_.AdjustBalance<sbe::Deposit>(command);
     case sbe::Withdraw::sbeTemplateId():
-      return adjust_balance(Decode<sbe::Withdraw>(command), false);
+      return admin_.AdjustBalance<sbe::Withdraw>(command);
     case sbe::TransferOut::sbeTemplateId():
       return transfers_.TransferOut(command);
     case sbe::TransferIn::sbeTemplateId():
@@ -374,8 +349,8 @@ RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
     case sbe::ClosePositions::sbeTemplateId():
       return house_.ClosePositions();
     default:
-      return IsContractCommand(template_id) ? contracts_.Execute(command)
-                                            : RejectReason::UNKNOWN_COMMAND;
+      return FamilyOf(template_id) == CommandFamily::kContract ? contracts_.Execute(command)
+                                                               : RejectReason::UNKNOWN_COMMAND;
   }
 }
 

@@ -53,6 +53,8 @@ class Dispatcher {
   // Accounts without a row share one request quota, which one of them could use up. A registered
   // account then gets a row, and with it a quota of its own.
   [[gnu::noinline]] bool GiveOwnQuota();
+  // Gives a frozen customer's sub-account a disabled row, before anything can give it an active one.
+  [[gnu::noinline]] void InheritFreeze(std::span<const std::byte> command);
   void ReadContext(std::span<const std::byte> command);
   void RejectMalformed(std::uint16_t index, std::span<const std::byte> command, ShapeError error);
   // Responds to a request that is not executed: with its first outcome, or with a Reject.

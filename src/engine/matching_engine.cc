@@ -143,6 +143,16 @@ bool MatchingEngine::HasAccount(AccountId account) const {
   return parts().state.accounts.Find(account.value()) != 0;
 }
 
+std::vector<AccountId> MatchingEngine::Accounts() const {
+  const AccountTable& table = parts().state.accounts;
+  std::vector<AccountId> accounts;
+  accounts.reserve(table.count());
+  for (const AccountSlot slot : table.slots()) {
+    accounts.emplace_back(table[slot].id);
+  }
+  return accounts;
+}
+
 Status MatchingEngine::Audit() const {
   return Auditor(parts().state, parts().requests, parts().perpetuals).Audit();
 }

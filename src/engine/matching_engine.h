@@ -61,6 +61,8 @@ class MatchingEngine final : public StateMachine {
   // no state. Does not check permissions: the gateway has authenticated the account in the header.
   void Query(std::span<const std::byte> query) const;
   [[nodiscard]] bool HasAccount(AccountId account) const;
+  // The accounts that have a row, in order of creation.
+  [[nodiscard]] std::vector<AccountId> Accounts() const;
 
   // Prefaults part of the memory that the next million commands need. Returns false once all of
   // that memory is committed.

@@ -58,6 +58,9 @@ struct GatewayLimits {
   std::size_t max_in_flight = 65'536;
   // (symbol, kind) pairs per session: enough for every kind of every symbol.
   std::size_t max_subscriptions = 1'024;
+
+  // Refuses Deposit and Withdraw, because only the admin API asks for a second operator.
+  bool adjustments_need_admin_api = false;
 };
 
 static_assert(limits::kMaxCommandBytes + kFrameHeaderBytes <= limits::kMaxWireMessageBytes);

@@ -4,73 +4,60 @@
 
 #include "auth/key_store.h"
 #include "base/limits.h"
-#include "lockstep_sbe/CancelAll.h"
-#include "lockstep_sbe/CollectFunds.h"
+#include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/CommandHeader.h"
-#include "lockstep_sbe/CreateAccount.h"
-#include "lockstep_sbe/CreditDeposit.h"
-#include "lockstep_sbe/Deposit.h"
-#include "lockstep_sbe/InternalTransfer.h"
-#include "lockstep_sbe/ListWithdrawalAddress.h"
 #include "lockstep_sbe/Query.h"
-#include "lockstep_sbe/SetAccountStatus.h"
-#include "lockstep_sbe/SetAccountTerms.h"
-#include "lockstep_sbe/SetContract.h"
-#include "lockstep_sbe/Withdraw.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/query_kind.h"
 #include "protocol/registered_accounts.h"
 
 namespace lockstep {
-namespace {
 
-// Returns the account that an operator's command names in its body, or 0.
-std::uint64_t TargetAccountOf(std::span<const std::byte> message) {
-  switch (ReadMessageHeader(message).template_id) {
-    case sbe::CreateAccount::sbeTemplateId():
-      return Decode<sbe::CreateAccount>(message).newAccount();
-    case sbe::SetAccountStatus::sbeTemplateId():
-      return Decode<sbe::SetAccountStatus>(message).targetAccount();
-    case sbe::SetAccountTerms::sbeTemplateId():
-      return Decode<sbe::SetAccountTerms>(message).targetAccount();
-    case sbe::Deposit::sbeTemplateId():
-      return Decode<sbe::Deposit>(message).targetAccount();
-    case sbe::Withdraw::sbeTemplateId():
-      return Decode<sbe::Withdraw>(message).targetAccount();
-    case sbe::ListWithdrawalAddress::sbeTemplateId():
-      return Decode<sbe::ListWithdrawalAddress>(message).targetAccount();
-    case sbe::CreditDeposit::sbeTemplateId():
-      return Decode<sbe::CreditDeposit>(message).targetAccount();
-    case sbe::InternalTransfer::sbeTemplateId():
-      return Decode<sbe::InternalTransfer>(message).targetAccount();
-    case sbe::CollectFunds::sbeTemplateId():
-      return Decode<sbe::CollectFunds>(message).targetAccount();
-    case sbe::SetContract::sbeTemplateId():
-      return Decode<sbe::SetContract>(message).fundAccount();
-    default:
-      return 0;
+bool IngressAdapter::ReserveTarget(std::span<const std::byte> command) const {
+  const std::uint16_t template_id = ReadMessageHeader(command).template_id;
+  const bool sets_status = template_id == sbe::SetAccountStatus::sbeTemplateId();
+  const bool may_open = sets_status || template_id == sbe::CreateAccount::sbeTemplateId() ||
+                        template_id == sbe::SetContract::sbeTemplateId();
+  if (!may_open || keys_ == nullptr || keys_->Reserve(AccountId(TargetAccountOf(command)))) {
+    return true;
   }
+  // A freeze waits for nothing.
+  return sets_status &&
+         Decode<sbe::SetAccountStatus>(command).statusRaw() == sbe::AccountStatus::DISABLED;
 }
 
-}  // namespace
+std::uint32_t IngressAdapter::OwnerOf(AccountId account) const {
+  const AccountId main_account = keys_->MainAccountOf(account);
+  return main_account == account ? 0 : static_cast<std::uint32_t>(main_account.value());
+}
 
-std::uint16_t IngressAdapter::RegistrationFlags(std::span<const std::byte> message,
-                                                AccountId sender) const {
-  if (keys_ == nullptr) {
-    return 0;
+std::uint32_t IngressAdapter::OwnerOfSender(AccountId sender) {
+  KnownOwner& known = owners_[sender.value() % owners_.size()];
+  if (known.account != sender) {
+    known = {.account = sender, .owner = OwnerOf(sender)};
   }
-  const AccountId target(TargetAccountOf(message));
-  return static_cast<std::uint16_t>(
-      (keys_->IsRegistered(sender) ? kCommandSenderIsRegistered : 0U) |
-      (!target.IsNone() && keys_->IsRegistered(target) ? kCommandTargetIsRegistered : 0U));
+  return known.owner;
 }
 
 void IngressAdapter::StampHeader(std::span<std::byte> message, const Origin& origin,
                                  std::int64_t received_ns) {
   sbe::CommandHeader header(SbeBuffer(message.data()), kMessageHeaderBytes, message.size(),
                             sbe::CommandHeader::sbeSchemaVersion());
-  header.originNode(node_.value()).reserved(0);
-  header.flags(origin.flags | RegistrationFlags(message, origin.account));
+  std::uint16_t flags = origin.flags;
+  std::uint32_t owner = 0;
+  if (keys_ != nullptr) {
+    if (keys_->IsRegistered(origin.account)) {
+      flags |= kCommandSenderIsRegistered;
+      owner = OwnerOfSender(origin.account);
+    }
+    if (const AccountId target(TargetAccountOf(message)); !target.IsNone()) {
+      const bool is_registered = keys_->IsRegistered(target);
+      flags |= is_registered ? kCommandTargetIsRegistered : std::uint16_t{0};
+      owner = is_registered ? OwnerOf(target) : 0;
+    }
+  }
+  header.originNode(node_.value()).flags(flags).reserved(owner);
   header.originSession(origin.session.value());
   header.account(origin.account.value());
   header.gatewayReceivedNs(received_ns);

@@ -1,17 +1,19 @@
 // Ingress: writes a validated client message to the command ring or the query ring.
 //
 // The client controls only the request id in the message header. The gateway overwrites all other
-// fields in place: node, session, account, flags and receive time. If a ring is full, the call returns
+// fields in place: node, session, account, owner, flags and receive time. If a ring is full, the call returns
 // false without blocking. The rings' readers are woken at the end of the loop iteration, so
 // everything received in one iteration becomes one log entry with one sync.
 //
 // Threads: one gateway's I/O thread; the rings accept several writers.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <span>
+#include <string_view>
 #include <utility>
 
 #include "base/strong_id.h"
@@ -55,6 +57,13 @@ class IngressAdapter {
   [[nodiscard]] bool SubmitCommand(std::span<std::byte> message, const Origin& origin,
                                    std::int64_t received_ns);
 
+  // An operator's command that may open an account must wait until this returns true, or else a new
+  // user could get the same id. Ask again on each tick, for at most kReservationTimeoutNs.
+  [[nodiscard]] bool ReserveTarget(std::span<const std::byte> command) const;
+  static constexpr std::int64_t kReservationTimeoutNs = 2'000'000'000;
+  static constexpr std::string_view kNotReservedText =
+      "the Auth service has not confirmed that it will give this account id to no user";
+
   // `message` must be a Query that passed the shape check. Returns false if the ring is full.
   [[nodiscard]] bool SubmitQuery(std::span<std::byte> message, const Origin& origin,
                                  std::int64_t received_ns);
@@ -72,8 +81,9 @@ class IngressAdapter {
   static constexpr int kMaxOnFastPath = 16;
 
   void StampHeader(std::span<std::byte> message, const Origin& origin, std::int64_t received_ns);
-  [[nodiscard]] std::uint16_t RegistrationFlags(std::span<const std::byte> message,
-                                                AccountId sender) const;
+  // Both return a sub-account's main account, and 0 for any other account.
+  [[nodiscard]] std::uint32_t OwnerOf(AccountId account) const;
+  [[nodiscard]] std::uint32_t OwnerOfSender(AccountId sender);
   [[nodiscard]] bool Write(IngressRing& ring, std::span<const std::byte> message);
   void EndIteration();
   void WakeReaders();
@@ -83,6 +93,12 @@ class IngressAdapter {
   NodeId node_;
   AfterIteration after_iteration_;
   const KeyStore* keys_;
+  // A cache, so that a command takes no lock.
+  struct KnownOwner {
+    AccountId account;
+    std::uint32_t owner = 0;
+  };
+  std::array<KnownOwner, 1'024> owners_{};
   std::function<bool()> fast_path_;
   int unsignalled_commands_ = 0;
   int unsignalled_queries_ = 0;

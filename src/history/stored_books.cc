@@ -134,4 +134,28 @@ std::vector<Payment> StoredBooks::Payments(const PaymentQuery& query) const {
   return std::move(*payments);
 }
 
+Result<std::map<std::uint64_t, std::int64_t>> ReadFirstLedgerTimes(const std::string& directory) {
+  const auto store = HistoryStore::OpenReadOnly(directory);
+  if (!store) {
+    return std::unexpected(store.error());
+  }
+  std::map<std::uint64_t, std::int64_t> times;
+  StatementQuery query{
+      .limit = 1, .cursor = StatementCursor{.from = {.account = 1}, .last_position = INT64_MAX}};
+  while (query.cursor) {
+    StatementPage page;
+    page.last_position = INT64_MAX;
+    LOCKSTEP_RETURN_IF_ERROR(FillStatement(**store, query, page));
+    query.cursor = page.next;
+    if (!page.rows.empty()) {
+      const LedgerRowId& first = page.rows.front().id;
+      times.emplace(first.account, first.time_ns);
+      if (query.cursor) {
+        query.cursor->from = {.account = first.account + 1};
+      }
+    }
+  }
+  return times;
+}
+
 }  // namespace lockstep

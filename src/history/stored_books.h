@@ -5,6 +5,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <string>
 #include <vector>
 
 #include "base/status.h"
@@ -40,5 +42,9 @@ class StoredBooks final : public BooksView {
   const std::int64_t stored_position_;
   mutable Status status_;
 };
+
+// Returns the time of each account's first ledger row. Another process may be using the directory.
+[[nodiscard]] Result<std::map<std::uint64_t, std::int64_t>> ReadFirstLedgerTimes(
+    const std::string& directory);
 
 }  // namespace lockstep

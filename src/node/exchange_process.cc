@@ -244,6 +244,10 @@ PartitionCluster ExchangeProcess::OwnCluster() const {
 }
 
 void ExchangeProcess::HandleQuery(std::span<const std::byte> query) {
+  if (query.size() == kAccountsQueryBytes) {
+    keys_->ReserveExisting(engine_.Accounts());
+    return;
+  }
   if (DevSetup::IsQuery(query)) {
     dev_setup_.Respond(engine_, leadership_.HoldsLease(clock_.MonotonicNs()));
     return;
@@ -260,7 +264,7 @@ std::string ExchangeProcess::ReadyLine() const {
                      " sbe=" + WithPort(config_.sbe_address, sbe_.port()) +
                      " data=" + config_.data_directory +
                      " position=" + std::to_string(driver_.applied_position());
-  const std::string keys = NodeKeys::DirectoryOf(config_) + "/" + kDevKeysFile;
+  const std::string keys = config_.KeyDirectory() + "/" + kDevKeysFile;
   if (config_.dev && access(keys.c_str(), F_OK) == 0) {
     line += " keys=" + keys;
   }

@@ -51,9 +51,11 @@
 #include "node/cluster/standalone_status.h"
 #include "node/cluster_node.h"
 #include "node/config/exchange_config.h"
+#include "node/config/member_secret.h"
 #include "node/dev_setup.h"
 #include "node/exchange_pools.h"
 #include "node/node_partition.h"
+#include "node/services/internal_access.h"
 #include "node/services/node_fix.h"
 #include "node/services/node_keys.h"
 #include "node/services/node_udp_feed.h"
@@ -131,6 +133,8 @@ class ExchangeProcess {
   [[nodiscard]] Result<std::vector<WebRoute>> WebRoutes();
   // The addresses of this process for clients of other clusters.
   [[nodiscard]] PartitionCluster OwnCluster() const;
+  // A query of this size asks for all accounts. Every real query is longer.
+  static constexpr std::size_t kAccountsQueryBytes = 16;
   void HandleQuery(std::span<const std::byte> query);
   [[nodiscard]] std::optional<std::string> Health() const;
   [[nodiscard]] std::optional<std::string> WhyNotLeading() const;
@@ -200,6 +204,8 @@ class ExchangeProcess {
   SbeWebSocketTransport sbe_websocket_;
   std::vector<std::unique_ptr<StreamSessions>> stream_sessions_;  // one for each stream loop
   std::unique_ptr<WebSocketHandlersByLoop> stream_handler_;
+  InternalAccess access_{config_.internal_addresses, keys_->store(), log_clock_,
+                         StatusToken(config_)};
   std::unique_ptr<WebServer> web_;
   PeerPort peer_port_;
 };

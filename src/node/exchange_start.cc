@@ -2,6 +2,7 @@
 #include <time.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
@@ -128,6 +129,7 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
   sbe_config.node = NodeId(NodeOf(config));
   sbe_config.tls = config.tls;
   sbe_config.cores = config.sbe_cores;
+  sbe_config.limits.adjustments_need_admin_api = !config.second_operator.thresholds.empty();
   JournalOptions journal = config.journal;
   journal.directory = config.data_directory;
   WebServerOptions web_options;
@@ -136,6 +138,7 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
   web_options.tls = config.tls;
   web_options.trusted_proxies = config.trusted_proxies;
   web_options.allowed_origins = config.allowed_origins;
+  web_options.internal_addresses = config.internal_addresses;
   web_options.limits.max_connections_per_address = config.connections_per_address;
   std::unique_ptr<ExchangeProcess> process(
       new ExchangeProcess(config, std::move(*keys), std::move(*audit), sbe_config, journal));
@@ -234,6 +237,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
     return routes.error();
   }
   LOCKSTEP_RETURN_IF_ERROR(peer_port_.Open(config_, log_clock_, first_trading_loop(), *routes));
+  access_.GuardStatus(*routes);
   auto web = WebServer::Start(
       web_options,
       {.clock = log_clock_,
@@ -243,6 +247,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
        .trouble = [this] { return Health(); },
        .why_not_leading = [this] { return WhyNotLeading(); },
        .refuse = [this](const HttpRequest& request) { return binance_->Refuse(request); },
+       .is_operator = [this](const HttpRequest& request) { return access_.IsOperator(request); },
        .more_trading = AllButFirst(trading_loops_),
        .more_streams = AllButFirst(stream_loops_)},
       std::move(*routes));
@@ -274,6 +279,10 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
     LOCKSTEP_RETURN_IF_ERROR(ApplyDevSetup());
   }
   AwaitMarket();
+  if (!config_.auth.service.empty() &&
+      queries_.TryWrite(std::array<std::byte, kAccountsQueryBytes>{})) {
+    keys_->AwaitReservations();
+  }
   LOCKSTEP_RETURN_IF_ERROR(pools_.Check());
   std::fprintf(stderr, "pools: %s\n", pools_.Describe().c_str());
   if (!IsInCluster()) {
@@ -398,7 +407,8 @@ void ExchangeProcess::MakeAdminGateway() {
                                  .read_history =
                                      [this](std::function<void(const HistoryView&)> query) {
                                        history_->Ask(driver_.applied_position(), std::move(query));
-                                     }});
+                                     },
+                                 .second_operator = config_.second_operator});
   revocations_ = std::make_unique<RevocationHandler>(
       RevocationHandler::Dependencies{.clock = log_clock_,
                                       .keys = keys_->store(),

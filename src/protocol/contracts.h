@@ -9,7 +9,6 @@
 #include <string_view>
 
 #include "base/limits.h"
-#include "lockstep_sbe/DelistContract.h"
 #include "lockstep_sbe/SetContract.h"
 
 namespace lockstep {
@@ -35,11 +34,6 @@ inline constexpr std::uint32_t kMaxContractId = 9'000;
 
 // Selects which of an account's orders in a contract CancelAll cancels.
 enum class OrderGroup : std::uint8_t { kAll, kInBook, kWithTrigger };
-
-constexpr bool IsContractCommand(std::uint16_t template_id) {
-  return template_id >= sbe::SetContract::sbeTemplateId() &&
-         template_id <= sbe::DelistContract::sbeTemplateId();
-}
 
 // A margin tier: the max leverage and maintenance margin rate for a position notional of at least
 // `floor`.

@@ -10,9 +10,7 @@
 #include <string_view>
 
 #include "base/limits.h"
-#include "lockstep_sbe/ClosePositions.h"
 #include "lockstep_sbe/PaymentReport.h"
-#include "lockstep_sbe/SetCustodyTerms.h"
 #include "protocol/entry.h"
 
 namespace lockstep {
@@ -23,11 +21,6 @@ inline constexpr std::size_t kMaxAddressTagBytes = 48;
 // Enough for a transaction id of 88 characters and an output index.
 inline constexpr std::size_t kMaxExternalIdBytes = 100;
 inline constexpr std::uint32_t kMaxListedAddresses = 20;  // per account
-
-constexpr bool IsCustodyCommand(std::uint16_t template_id) {
-  return template_id >= sbe::SetCustodyTerms::sbeTemplateId() &&
-         template_id <= sbe::ClosePositions::sbeTemplateId();
-}
 
 // Whether `text` may be an address, a tag or an id: visible ASCII without quotes and separators.
 constexpr bool IsPaymentText(std::string_view text, std::size_t max_bytes) {
@@ -76,7 +69,19 @@ struct NetworkTerms {
   std::uint32_t address_delay_s = 86'400;
   std::uint32_t withdraw_enabled = 1;
   NetworkName network{};
+
+  friend bool operator==(const NetworkTerms&, const NetworkTerms&) = default;
 };
+
+// Limits and approvals belong to the asset. Makes those of `terms` as strict as those of `other`.
+constexpr void TightenLimits(NetworkTerms& terms, const NetworkTerms& other) {
+  if (other.daily_limit != 0 && (terms.daily_limit == 0 || other.daily_limit < terms.daily_limit)) {
+    terms.daily_limit = other.daily_limit;
+  }
+  terms.daily_count = std::min(terms.daily_count, other.daily_count);
+  terms.approval_above = std::min(terms.approval_above, other.approval_above);
+  terms.second_approval_above = std::min(terms.second_approval_above, other.second_approval_above);
+}
 
 // See PaymentReport in the schema.
 struct Payment {

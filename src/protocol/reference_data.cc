@@ -119,6 +119,15 @@ const NetworkTerms* ReferenceData::FindTerms(AssetId asset, std::string_view net
   return found == custody_terms_.end() ? nullptr : &*found;
 }
 
+NetworkTerms ReferenceData::WithAssetLimits(NetworkTerms terms) const {
+  for (const NetworkTerms& other : custody_terms_) {
+    if (other.asset == terms.asset) {
+      TightenLimits(terms, other);
+    }
+  }
+  return terms;
+}
+
 const AssetInfo* ReferenceData::FindAsset(AssetId id) const {
   const auto found = assets_.find(id);
   return found == assets_.end() ? nullptr : &found->second;

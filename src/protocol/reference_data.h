@@ -109,6 +109,8 @@ class ReferenceData {
   [[nodiscard]] const std::vector<NetworkTerms>& custody_terms() const { return custody_terms_; }
   // An empty `network` selects the default. The result is null, or valid until the next Apply.
   [[nodiscard]] const NetworkTerms* FindTerms(AssetId asset, std::string_view network) const;
+  // Returns `terms` with the strictest limits of all its asset's networks.
+  [[nodiscard]] NetworkTerms WithAssetLimits(NetworkTerms terms) const;
 
  private:
   std::uint32_t rules_ = 0;

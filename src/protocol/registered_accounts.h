@@ -7,6 +7,11 @@
 
 namespace lockstep {
 
+// The first id that the Auth service issues.
+inline constexpr std::uint64_t kFirstRegisteredAccount = 10'001;
+// The last id, because CommandHeader.reserved must be able to name a sub-account's main account.
+inline constexpr std::uint64_t kLastRegisteredAccount = UINT32_MAX;
+
 // CommandHeader flag: the header's account is registered.
 inline constexpr std::uint16_t kCommandSenderIsRegistered = 8;
 // CommandHeader flag: the account that an operator's command names in its body is registered.

@@ -14,7 +14,7 @@
 namespace lockstep {
 
 // The highest rules number that this release knows.
-inline constexpr std::uint32_t kNewestRules = 8;
+inline constexpr std::uint32_t kNewestRules = 9;
 
 // Rules 0 are those of commit 7efe502.
 
@@ -72,5 +72,12 @@ inline constexpr std::uint32_t kRulesOfRegisteredAccounts = 8;
 inline constexpr std::uint32_t kRulesOfCustody = 8;
 // Durable sessions, and replacements that give their order a new client order id.
 inline constexpr std::uint32_t kRulesOfSessions = 8;
+
+// A frozen customer's new sub-accounts are frozen, and a market that reopens drops frozen orders.
+inline constexpr std::uint32_t kRulesOfFrozenCustomers = 9;
+// The strictest withdrawal limits of an asset's networks apply to all of them.
+inline constexpr std::uint32_t kRulesOfAssetLimits = 9;
+// An OperatorStamp makes a credit, a debit or a collection wait for a second operator.
+inline constexpr std::uint32_t kRulesOfSecondOperator = 9;
 
 }  // namespace lockstep

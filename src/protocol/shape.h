@@ -59,8 +59,8 @@ struct ShapeTable {
 };
 
 // Requires that all ids are below kIds.
-template <std::size_t kIds, std::size_t N>
-constexpr ShapeTable<kIds> ShapesById(const MessageShape (&shapes)[N]) {
+template <std::size_t kIds>
+constexpr ShapeTable<kIds> ShapesById(std::span<const MessageShape> shapes) {
   ShapeTable<kIds> table{};
   for (const MessageShape& shape : shapes) {
     table.shapes[shape.template_id] = shape;
@@ -82,8 +82,8 @@ ShapeError CheckShape(std::span<const std::byte> message, const ShapeTable<kIds>
 }
 
 // Finds the message's template in `shapes` and checks the message.
-template <std::size_t N>
-ShapeError CheckShape(std::span<const std::byte> message, const MessageShape (&shapes)[N]) {
+inline ShapeError CheckShape(std::span<const std::byte> message,
+                             std::span<const MessageShape> shapes) {
   if (message.size() < kMessageHeaderBytes) {
     return ShapeError::kMalformed;
   }

@@ -6,11 +6,6 @@
 #include <cstdint>
 #include <string_view>
 
-#include "lockstep_sbe/ImportAhead.h"
-#include "lockstep_sbe/MoveSymbol.h"
-#include "lockstep_sbe/TransferBack.h"
-#include "lockstep_sbe/TransferOut.h"
-
 namespace lockstep {
 
 // CommandHeader flag in a NewOrder: if the free balance is insufficient, the sender may transfer
@@ -25,17 +20,6 @@ constexpr bool IsClusterName(std::string_view name) {
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-.";
   return !name.empty() && name.size() <= kMaxClusterNameBytes &&
          name.find_first_not_of(kAllowed) == std::string_view::npos;
-}
-
-constexpr bool IsTransferCommand(std::uint16_t template_id) {
-  return template_id >= sbe::TransferOut::sbeTemplateId() &&
-         template_id <= sbe::TransferBack::sbeTemplateId();
-}
-
-// The commands that migrate symbols between clusters. They need the same rules as transfers.
-constexpr bool IsMigrationCommand(std::uint16_t template_id) {
-  return template_id >= sbe::MoveSymbol::sbeTemplateId() &&
-         template_id <= sbe::ImportAhead::sbeTemplateId();
 }
 
 }  // namespace lockstep

@@ -179,6 +179,17 @@ Result<bool> EtcdStore::WasAt(const StorePoint& point) {
   return found ? Result<bool>(*found == point) : std::unexpected(found.error());
 }
 
+Result<bool> EtcdStore::HasForgotten(std::uint64_t version) {
+  auto found = Last();
+  if (found && found->version > version) {
+    found = LastAt(static_cast<std::int64_t>(version));
+    if (!found && found.error().code() == StatusCode::kNotFound) {
+      return true;  // compacted
+    }
+  }
+  return found ? Result<bool>(false) : std::unexpected(found.error());
+}
+
 Status EtcdStore::Commit(std::span<const RecordWrite> writes) {
   std::vector<EtcdCondition> conditions;
   std::vector<EtcdWrite> changes;

@@ -40,6 +40,7 @@ class EtcdStore final : public RecordStore {
                                                    std::size_t limit) override;
   [[nodiscard]] Result<StorePoint> Last() override;
   [[nodiscard]] Result<bool> WasAt(const StorePoint& point) override;
+  [[nodiscard]] Result<bool> HasForgotten(std::uint64_t version) override;
   [[nodiscard]] Status Commit(std::span<const RecordWrite> writes) override;
 
  private:

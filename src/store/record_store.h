@@ -68,6 +68,8 @@ class RecordStore {
   // Whether this point is in the store's history. Also returns false if the point is too old to
   // check.
   [[nodiscard]] virtual Result<bool> WasAt(const StorePoint& point) = 0;
+  // Whether WasAt can no longer check a point with this version.
+  [[nodiscard]] virtual Result<bool> HasForgotten(std::uint64_t version) = 0;
 
   // The writes are durable when this returns. kAlreadyExists: a record does not have the expected
   // version, and nothing was written. After any other error, the writes may or may not have

@@ -355,6 +355,12 @@ Result<ChangedRecords> SqliteStore::ListChanged(const std::string& prefix, std::
 }
 Result<StorePoint> SqliteStore::Last() { return impl_->Last(); }
 Result<bool> SqliteStore::WasAt(const StorePoint& point) { return impl_->WasAt(point); }
+Result<bool> SqliteStore::HasForgotten(std::uint64_t version) {
+  const auto last = Last();
+  return last ? Result<bool>(version + kKeptCommits <= last->version)
+              : std::unexpected(last.error());
+}
+
 Status SqliteStore::Commit(std::span<const RecordWrite> writes) { return impl_->Commit(writes); }
 
 }  // namespace lockstep

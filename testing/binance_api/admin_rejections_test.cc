@@ -380,9 +380,11 @@ TEST_F(AdminFullDisk, RejectsAnActionBeforeExecutingIt) {
               HasSubstr(R"({"code":-9010,"msg":"Nothing was done, because the audit )"
                         "log cannot be written: "));
   EXPECT_THAT(response.body, HasSubstr("No space left on device"));
-  EXPECT_EQ(
-      fixture.Signed(kGet, kAccount, "accountId=" + std::to_string(account), fixture.admin).status,
-      404U);
+  EXPECT_EQ(fixture
+                .Signed(kGet, kAccount, "recvWindow=9000&accountId=" + std::to_string(account),
+                        fixture.admin)
+                .status,
+            404U);
   std::filesystem::remove(directory_.Path("filler"));
   EXPECT_EQ(
       fixture.Signed(kPost, kAccount, "accountId=" + std::to_string(account), fixture.admin).status,

@@ -46,6 +46,10 @@ class Operator:
     def set_terms(self, network, **terms):
         self("PUT", "custody/terms", **{"asset": "USDT", "network": network, "withdrawalFee": 1, "approvalAbove": 10**9, "addressDelaySeconds": 0} | terms)
 
+    def lift_limits(self, network):
+        """The limits belong to the asset, so an earlier test may have set them."""
+        self.set_terms(network, dailyLimit=0, dailyCount=100, secondApprovalAbove=10**9)
+
     def fund(self, book):
         row, = (row for row in self("GET", "funds")["funds"] if (row["book"], row["asset"]) == (book, "USDT"))
         return Decimal(row["balance"]), Decimal(row["collectable"])
@@ -71,7 +75,7 @@ class Customer:
 
     def use_network(self, network):
         self.network = network
-        self.admin.set_terms(network)
+        self.admin.lift_limits(network)
         self.allow(HOME)
 
     def allow(self, address):
@@ -86,7 +90,7 @@ class Customer:
         self.headers = {"Authorization": f"Bearer {self.auth('POST', 'login', **self.login, **more)['accessToken']}"}
 
     def create_key(self, permissions=("READ", "TRADE", "TRANSFER", "WITHDRAW"), **more):
-        key = self.auth("POST", "key", permissions=permissions, addresses=["127.0.0.1"], **more)
+        key = self.auth("POST", "key", permissions=permissions, addresses=["127.0.0.1"], password=PASSWORD, **more)
         return {"apiKey": key["apiKey"], "apiSecret": key["secretKey"]}
 
     def capital(self, method, name, **parameters):

@@ -35,7 +35,7 @@ class Caller:
 
     def __call__(self, method, name, status=200, /, **parameters):
         operation = (method, name)
-        parameters = {"timestamp": now_ms()} | parameters
+        parameters = {"timestamp": now_ms(), "signedRoute": f"{method} /admin/v1/{name}"} | parameters
         documented = self.parameters_of(operation)
         if status == 200:
             assert {key for key, one in documented.items() if one.get("required")} <= set(parameters) | {"signature"}, operation

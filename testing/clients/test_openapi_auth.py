@@ -132,6 +132,11 @@ def test_every_operation_matches_its_schema(service):
     own_token, call.token = call.token, call("logIn", name="sam", password=PASSWORD, permissions=["SUPPORT"])["accessToken"]
     assert call("showCustomer", name="alice") == call("showCustomer", accountId=created["accounts"][0]["accountId"])
     call("showCustomer", 404, accountId=1)
+    call.token = call("logIn", name="sam", password=PASSWORD)["accessToken"]
+    call("createKey", 403, permissions=["SUPPORT"])
+    strong = call("createKey", permissions=["SUPPORT"], password=PASSWORD)["apiKey"]
+    call("changeKey", apiKey=strong, permissions=["READ", "SUPPORT"], password=PASSWORD)
+    call("rotateKey", apiKey=strong, password=PASSWORD)
     call.token = own_token
     call("changePassword", password=PASSWORD, newPassword=PASSWORD + "!", code=codes.pop())
     sessions = call("showSessions")["sessions"]

@@ -124,7 +124,7 @@ def test_the_debt_stays_with_the_fund(cluster, feeds):
 
     replace_programs_under_load(cluster)
 
-    assert metric(cluster, "lockstep_rules") == 8
+    assert metric(cluster, "lockstep_rules") >= 8
     assert "follows rules" not in doctor(cluster)
     assert (position_of(maker), position_of(taker)) == (-1, 1)
     wait_until(lambda: metric(cluster, "lockstep_fund_debt") == 1_700, TIMEOUT_S)

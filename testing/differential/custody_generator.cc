@@ -69,6 +69,7 @@ Step CustodyGenerator::Next(const model::ModelEngine& model) {
   } else {
     sent_.push_back(LineOf({AnyCommand(model),
                             {"flags", random_.Pick<int>({0, 0, 2, 24, 26})},
+                            {"main", random_.Chance(20) ? RandomAccount() : 0},
                             {"request", random_.Chance(10) ? random_.Between(1, 1'000) : 0}}));
   }
   return {random_.Chance(10) ? StepKind::kJoined : StepKind::kCommand, now_ns_,
@@ -79,7 +80,7 @@ std::string CustodyGenerator::AnyCommand(const model::ModelEngine& model) {
   const std::int64_t choice = random_.Between(0, 99);
   const std::int64_t account = RandomAccount();
   if (choice < 1) {
-    return "activate_rules rules=8 known_by_all=8";
+    return LineOf({"activate_rules", {"rules", random_.Chance(95) ? 8 : 9}, {"known_by_all", 9}});
   }
   if (choice < 5) {
     return RandomTerms();
@@ -103,7 +104,8 @@ std::string CustodyGenerator::AnyCommand(const model::ModelEngine& model) {
                    {"asset", RandomAsset()},
                    {"amount", RandomAmount()},
                    RandomAddress(20),
-                   {"external_id", RandomText(2'000, 100)}});
+                   {"external_id", RandomText(2'000, 100)},
+                   RandomStamp()});
   }
   if (choice < 57) {
     return LineOf({"request_withdrawal",
@@ -170,7 +172,16 @@ std::string CustodyGenerator::RandomCollection() {
                               {"spot_fees", "futures_fees", "insurance", "insurance", "custody"})},
                  {"asset", RandomAsset()},
                  {"symbol", random_.Between(0, 4)},
-                 {"amount", RandomAmount()}});
+                 {"amount", RandomAmount()},
+                 RandomStamp()});
+}
+
+std::string CustodyGenerator::RandomStamp() {
+  // The actions 1 and 4097 share a place.
+  return random_.Chance(70) ? ""
+                            : LineOf({{"operator", random_.Between(1, 2)},
+                                      {"threshold", random_.Pick<int>({0, 100, 10'000})},
+                                      {"action", random_.Pick<int>({1, 2, 4'097})}});
 }
 
 std::string CustodyGenerator::RandomAddress(std::int64_t choices) {

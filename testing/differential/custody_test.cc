@@ -11,6 +11,7 @@
 #include "lockstep_sbe/HouseFunds.h"
 #include "lockstep_sbe/Posting.h"
 #include "lockstep_sbe/Reject.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "testing/differential/contract_generator.h"
 #include "testing/differential/custody_generator.h"
@@ -63,7 +64,7 @@ void CountCustody(const std::vector<Message>& events, CustodyCounts& counts) {
     const std::uint16_t kind = ReadMessageHeader(event).template_id;
     if (kind == sbe::Reject::sbeTemplateId()) {
       if (const auto reject = Decode<sbe::Reject>(event);
-          IsCustodyCommand(reject.commandTemplateId())) {
+          FamilyOf(reject.commandTemplateId()) == CommandFamily::kCustody) {
         ++counts[sbe::RejectReason::c_str(reject.reason())];
       }
     } else if (kind == sbe::PaymentReport::sbeTemplateId()) {

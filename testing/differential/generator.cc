@@ -4,6 +4,7 @@
 
 #include "base/time_units.h"
 #include "engine/book/price_window.h"
+#include "protocol/commands.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
 #include "protocol/transfers.h"
@@ -799,7 +800,8 @@ Message Generator::Garbage(Message command) {
   }
   if (command.size() >= kMessageHeaderBytes) {
     const std::uint16_t template_id = ReadMessageHeader(command).template_id;
-    if (IsMigrationCommand(template_id) || IsContractCommand(template_id)) {
+    if (FamilyOf(template_id) == CommandFamily::kMigration ||
+        FamilyOf(template_id) == CommandFamily::kContract) {
       command[2] = std::byte{0};  // this run covers neither migrations nor contracts
     }
   }

@@ -22,7 +22,7 @@ Step RequestNumbers::Change(Step step) {
   if (steps_until_rules_-- == 0) {
     const std::uint32_t rules = random_.Pick<std::uint32_t>(
         {kRulesOfSequencedRequests, kRulesOfTransfers, kRulesOfTriggers, kRulesOfTrails,
-         kRulesOfIcebergs, kRulesOfAccountProfiles, kRulesOfSolvency, kRulesOfSolvency});
+         kRulesOfIcebergs, kRulesOfAccountProfiles, kRulesOfSolvency, kNewestRules});
     step.message = Bytes(ActivateRules{.rules = rules, .known_by_all = rules});
     return step;
   }

@@ -164,6 +164,16 @@ void ModelEngine::SetSymbolStatus(std::span<const std::byte> command) {
                                symbol->status == sbe::TradingStatus::CLOSED))) {
     return Reject(INVALID_DEFINITION);
   }
+  if (rules_ >= 9 && symbol->status == sbe::TradingStatus::CLOSED &&
+      codec.statusRaw() != sbe::TradingStatus::CLOSED) {
+    const bool was_unsolicited = events_.SetUnsolicited(true);
+    for (const auto& [id, account] : accounts_) {
+      if (account.status == sbe::AccountStatus::DISABLED) {
+        CancelOrdersOf(id, {symbol}, sbe::Side::NONE, sbe::EndReason::CANCEL_ALL);
+      }
+    }
+    events_.SetUnsolicited(was_unsolicited);
+  }
   const bool was_collecting = symbol->IsCollecting();
   symbol->status = static_cast<TradingStatus>(codec.statusRaw());
   if (symbol->is_contract) {
@@ -256,15 +266,16 @@ void ModelEngine::SetAccountStatus(std::span<const std::byte> command) {
 }
 
 void ModelEngine::Deposit(std::span<const std::byte> command) {
-  AdjustBalance(Decode<sbe::Deposit>(command), true);
+  AdjustBalance<sbe::Deposit>(command, true);
 }
 
 void ModelEngine::Withdraw(std::span<const std::byte> command) {
-  AdjustBalance(Decode<sbe::Withdraw>(command), false);
+  AdjustBalance<sbe::Withdraw>(command, false);
 }
 
 template <class Codec>
-void ModelEngine::AdjustBalance(const Codec& codec, bool deposit) {
+void ModelEngine::AdjustBalance(std::span<const std::byte> command, bool deposit) {
+  const auto codec = Decode<Codec>(command);
   const auto account = accounts_.find(codec.targetAccount());
   if (account == accounts_.end()) {
     return Reject(UNKNOWN_ACCOUNT);
@@ -305,6 +316,10 @@ void ModelEngine::AdjustBalance(const Codec& codec, bool deposit) {
   }
   if (source == sources_.end() && sources_.size() >= limits_.max_sources) {
     return Reject(TOO_MANY_SOURCES);
+  }
+  if (const Reason reason = Custody(*this).AdmitOperator(command, 0, codec.asset(), codec.amount());
+      reason != NONE) {
+    return Reject(reason);
   }
   sources_[codec.source()] = codec.number();
   if (rules_ >= 8) {

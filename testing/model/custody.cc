@@ -95,7 +95,8 @@ Custody::Rows Custody::CountRows() const {
       totals.insert({payment.account, payment.asset});
     }
   }
-  rows.totals = totals.size();
+  rows.totals = totals.size() + state_.moved_alone.size();
+  rows.receipts += state_.proposals.size();
   return rows;
 }
 

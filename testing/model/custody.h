@@ -21,6 +21,9 @@ class Custody {
  public:
   explicit Custody(ModelEngine& engine) : engine_(engine), state_(engine.custody_) {}
 
+  // "A second operator". The stamp follows the command's `data_fields`.
+  [[nodiscard]] Reason AdmitOperator(std::span<const std::byte> command, int data_fields,
+                                     std::uint32_t asset, std::int64_t amount);
   void Dispatch(std::span<const std::byte> command);
   // The smallest pool of accounts that has room for the custody tables.
   [[nodiscard]] std::size_t NeededAccounts() const;

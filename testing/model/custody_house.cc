@@ -3,6 +3,8 @@
 #include <cstdlib>
 
 #include "protocol/commands.h"
+#include "protocol/operator_stamp.h"
+#include "protocol/trailing_record.h"
 #include "testing/model/contracts.h"
 #include "testing/model/custody.h"
 
@@ -62,6 +64,39 @@ std::uint32_t Custody::QueryFunds() {
   return static_cast<std::uint32_t>(funds.size());
 }
 
+Reason Custody::AdmitOperator(std::span<const std::byte> command, int data_fields,
+                              std::uint32_t asset, std::int64_t amount) {
+  const auto stamp = TrailingRecord<OperatorStamp>(command, data_fields);
+  if (engine_.rules_ < 9 || stamp.main_account == 0) {
+    return NONE;
+  }
+  const std::int64_t today = engine_.now_ns_ / 86'400'000'000'000;
+  const auto known = state_.moved_alone.find({stamp.main_account, asset});
+  const bool is_first = known == state_.moved_alone.end();
+  const Wide total =
+      Wide{amount} + (!is_first && known->second.day == today ? known->second.amount : 0);
+  if (total <= stamp.threshold) {
+    if (is_first && CountRows().totals >= 8 * PoolOfAccounts()) {
+      return EXCHANGE_FULL;
+    }
+    state_.moved_alone[{stamp.main_account, asset}] = {today, Narrow(total)};
+    return NONE;
+  }
+  const auto place = state_.proposals.find(stamp.action % 4'096);
+  if (place == state_.proposals.end()) {
+    if (CountRows().receipts >= 64 * PoolOfAccounts()) {
+      return EXCHANGE_FULL;
+    }
+  } else if (const CustodyState::Proposal& first = place->second; first.action == stamp.action &&
+                                                                  first.by != stamp.main_account &&
+                                                                  first.day + 1 >= today) {
+    state_.proposals.erase(place);
+    return NONE;
+  }
+  state_.proposals[stamp.action % 4'096] = {stamp.action, stamp.main_account, today};
+  return NEEDS_OTHER_APPROVER;
+}
+
 Reason Custody::Collect(Command command) {
   const auto codec = Decode<sbe::CollectFunds>(command);
   const std::uint64_t account = codec.targetAccount();
@@ -88,6 +123,9 @@ Reason Custody::Collect(Command command) {
   }
   if (codec.amount() > Collectable(fund)) {
     return INSUFFICIENT_BALANCE;
+  }
+  if (const Reason reason = AdmitOperator(command, 0, fund.asset, codec.amount()); reason != NONE) {
+    return reason;
   }
   BalanceOf(fund) -= codec.amount();
   engine_.futures_.paid_in -= is_spot ? 0 : codec.amount();

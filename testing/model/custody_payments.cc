@@ -105,6 +105,10 @@ Reason Custody::Credit(Command command) {
   if (CountRows().receipts >= 64 * PoolOfAccounts()) {
     return EXCHANGE_FULL;
   }
+  if (const Reason reason = AdmitOperator(command, 3, deposit.asset, deposit.amount);
+      reason != NONE) {
+    return reason;
+  }
   deposit.owner = deposit.account;
   deposit = Record(deposit);
   total += deposit.amount;
@@ -185,8 +189,14 @@ Reason Custody::Hold(Payment withdrawal, const NetworkTerms& terms) {
       }
     }
   }
-  if (count > terms.daily_count || total > limits::kMaxAmount ||
-      (terms.daily_limit != 0 && total > terms.daily_limit)) {
+  const auto on_some_network = [&](const auto& is_exceeded) {
+    return std::ranges::any_of(state_.terms, [&](const NetworkTerms& any) {
+      return (engine_.rules_ >= 9 ? any.asset == terms.asset : &any == &terms) && is_exceeded(any);
+    });
+  };
+  if (total > limits::kMaxAmount || on_some_network([&](const NetworkTerms& any) {
+        return count > any.daily_count || (any.daily_limit != 0 && total > any.daily_limit);
+      })) {
     return DAILY_LIMIT_REACHED;
   }
   const Rows rows = CountRows();
@@ -198,9 +208,9 @@ Reason Custody::Hold(Payment withdrawal, const NetworkTerms& terms) {
     return reason;
   }
   withdrawal.state = PaymentState::HELD;
-  if (total > terms.second_approval_above) {
+  if (on_some_network([&](const auto& any) { return total > any.second_approval_above; })) {
     withdrawal.approvals_missing = 2;
-  } else if (total > terms.approval_above) {
+  } else if (on_some_network([&](const auto& any) { return total > any.approval_above; })) {
     withdrawal.approvals_missing = 1;
   } else {
     withdrawal.state = PaymentState::APPROVED;

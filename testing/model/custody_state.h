@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "protocol/custody.h"
@@ -20,6 +21,15 @@ struct CustodyState {
     PaymentAddress address;
     std::int64_t listed_ns = 0;
   };
+  struct Moved {
+    std::int64_t day = 0;
+    std::int64_t amount = 0;
+  };
+  struct Proposal {
+    std::uint64_t action = 0;
+    std::uint64_t by = 0;
+    std::int64_t day = 0;
+  };
   using Allowlist = std::array<std::optional<Listed>, 20>;
 
   std::vector<NetworkTerms> terms;  // in order of creation
@@ -27,6 +37,8 @@ struct CustodyState {
   std::map<std::uint64_t, Allowlist> allowlists;
   std::vector<Payment> payments;    // by id − 1
   std::vector<std::uint64_t> open;  // ids of open withdrawals, in the order of the query
+  std::map<std::pair<std::uint64_t, std::uint32_t>, Moved> moved_alone;  // by operator and asset
+  std::map<std::uint64_t, Proposal> proposals;                           // by place
 };
 
 }  // namespace lockstep::model

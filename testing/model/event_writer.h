@@ -53,6 +53,7 @@ struct CommandContext {
   bool may_transfer = false;          // a flag of the command header
   bool is_sender_registered = false;  // a flag of the command header
   bool is_target_registered = false;  // a flag of the command header
+  std::uint64_t main_account = 0;
   std::int64_t received_ns = 0;
 };
 

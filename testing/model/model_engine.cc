@@ -39,6 +39,7 @@ CommandContext ReadContext(std::span<const std::byte> command) {
     context.may_transfer = (header.flags() & 2) != 0;
     context.is_sender_registered = (header.flags() & 8) != 0;
     context.is_target_registered = (header.flags() & 16) != 0;
+    context.main_account = header.reserved();
     context.received_ns = header.gatewayReceivedNs();
   }
   return context;
@@ -159,13 +160,16 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
       context_.template_id <= sbe::TransferBack::SBE_TEMPLATE_ID) {
     return Reject(UNKNOWN_COMMAND);
   }
-  if (IsMigrationCommand(context_.template_id) ||  // the model does not implement §12
-      (rules_ < 8 && IsCustodyCommand(context_.template_id)) ||
-      (rules_ < 8 && context_.template_id == sbe::SessionStep::SBE_TEMPLATE_ID) ||
-      (rules_ < 6 && IsContractCommand(context_.template_id)) ||
-      (rules_ < 4 && IsListCommand(context_.template_id)) ||
-      (rules_ < 6 && IsAccountProfileCommand(context_.template_id)) ||
-      (rules_ < 5 && context_.template_id == sbe::CancelAllAfter::SBE_TEMPLATE_ID)) {
+  const std::uint16_t id = context_.template_id;
+  if (FamilyOf(id) == CommandFamily::kMigration ||  // the model does not implement §12
+      (rules_ < 8 && FamilyOf(id) == CommandFamily::kCustody) ||
+      (rules_ < 8 && id == sbe::SessionStep::SBE_TEMPLATE_ID) ||
+      (rules_ < 6 && FamilyOf(id) == CommandFamily::kContract) ||
+      (rules_ < 4 && (id == sbe::PlaceOrderList::SBE_TEMPLATE_ID ||
+                      id == sbe::CancelOrderList::SBE_TEMPLATE_ID)) ||
+      (rules_ < 6 &&
+       (id == sbe::SetFeeTier::SBE_TEMPLATE_ID || id == sbe::SetAccountTerms::SBE_TEMPLATE_ID)) ||
+      (rules_ < 5 && id == sbe::CancelAllAfter::SBE_TEMPLATE_ID)) {
     return Reject(UNKNOWN_COMMAND);
   }
   switch (CheckShape(command, kCommandShapes)) {
@@ -177,6 +181,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
       break;
   }
   ReadSymbolAndClientId(command, rules_, context_);
+  InheritFreeze(command);
   // A command rejected because of its request id is not decoded further, so its Reject has no
   // client order id.
   CommandContext unread = context_;
@@ -234,10 +239,10 @@ RememberedRequest ModelEngine::Execute(std::span<const std::byte> command) {
 }
 
 void ModelEngine::Dispatch(std::span<const std::byte> command) {
-  if (IsContractCommand(context_.template_id)) {
+  if (FamilyOf(context_.template_id) == CommandFamily::kContract) {
     return Contracts(*this).Dispatch(command);
   }
-  if (IsCustodyCommand(context_.template_id)) {
+  if (FamilyOf(context_.template_id) == CommandFamily::kCustody) {
     return Custody(*this).Dispatch(command);
   }
   switch (context_.template_id) {

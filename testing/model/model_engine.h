@@ -320,6 +320,7 @@ class ModelEngine {
   // Like HasCapacity, but gives a registered account a row if the shared quota is used up.
   [[nodiscard]] bool FindCapacity(std::size_t slots);
   // Runs the command with an empty row for a registered account, and drops the row if it is unused.
+  void InheritFreeze(std::span<const std::byte> command);
   void DispatchWithRow(std::span<const std::byte> command);
   void DropRow(std::uint64_t account);
 
@@ -354,7 +355,7 @@ class ModelEngine {
                                bool& more);
 
   template <class Codec>
-  void AdjustBalance(const Codec& command, bool deposit);
+  void AdjustBalance(std::span<const std::byte> command, bool deposit);
   void RespondWithSymbol(Symbol& symbol);
 
   EngineLimits limits_;

@@ -63,6 +63,19 @@ bool ModelEngine::LacksRow(std::uint64_t account, bool is_registered) const {
   return rules_ >= 8 && is_registered && account != 0 && !accounts_.contains(account);
 }
 
+// Since rules 9.
+void ModelEngine::InheritFreeze(std::span<const std::byte> command) {
+  const std::uint64_t target = TargetAccountOf(command);
+  const std::uint64_t account = target != 0 ? target : context_.account;
+  const auto owner = accounts_.find(context_.main_account);
+  if (rules_ >= 9 && account != 0 && !accounts_.contains(account) && owner != accounts_.end() &&
+      owner->second.status == sbe::AccountStatus::DISABLED &&
+      accounts_.size() < limits_.max_accounts) {
+    AddAccount(account);
+    accounts_.at(account).status = sbe::AccountStatus::DISABLED;
+  }
+}
+
 bool ModelEngine::FindCapacity(std::size_t slots) {
   if (!HasCapacity(slots) && LacksRow(context_.account, context_.is_sender_registered) &&
       accounts_.size() < limits_.max_accounts) {

@@ -284,6 +284,11 @@ Pairs Allowed() {
                                         TOO_MANY_SOURCES};
   table[TemplateKey<sbe::Withdraw>()] = {UNKNOWN_ACCOUNT, UNKNOWN_ASSET, INVALID_AMOUNT,
                                          INSUFFICIENT_BALANCE, TOO_MANY_SOURCES};
+  for (const std::string& key :
+       {TemplateKey<sbe::Deposit>(), TemplateKey<sbe::Withdraw>(),
+        TemplateKey<sbe::CreditDeposit>(), TemplateKey<sbe::CollectFunds>()}) {
+    table[key].push_back(NEEDS_OTHER_APPROVER);
+  }
   table[TemplateKey<sbe::SetFeeTier>()] = {UNKNOWN_ASSET, INVALID_DEFINITION, UNKNOWN_COMMAND};
   table[TemplateKey<sbe::SetAccountTerms>()] = {UNKNOWN_ACCOUNT, INVALID_DEFINITION,
                                                 UNKNOWN_COMMAND};

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "auth_service/totp.h"
+#include "auth_service/credentials/totp.h"
 #include "client/rest/spot_api.h"
 #include "client/rest/stream_client.h"
 #include "client/sbe_client.h"

@@ -79,7 +79,7 @@ LAYERS = {
     "client": ". rest",
     "gateway/binance": "common spot|futures|wallet listen_keys .",
     "gateway/admin": "actions .",
-    "auth_service": ". http",
+    "auth_service": "credentials . http",
     "traffic": ". replay",
     "backup": ". shipping store",
     "demo": ". custody|launch",

@@ -171,6 +171,9 @@ int Seed(const BackupArguments& arguments) {
       return FailBackup(status);
     }
   }
+  if (Status status = CheckAuthPlacement(config); !status.ok()) {
+    return FailBackup(status);
+  }
   return CreateBackup(arguments.directory, [&](const std::string& directory) {
     auto seed = SeedFromJournal(arguments.journal, config.engine, directory);
     if (seed || seed.error().code() != StatusCode::kNotFound) {

@@ -20,6 +20,7 @@
 #include "apps/cluster/cluster_recover_command.h"
 #include "apps/cluster/cluster_upgrade_command.h"
 #include "apps/common/exit_codes.h"
+#include "apps/common/operator_keys.h"
 #include "apps/common/subcommands.h"
 #include "apps/setup/setup_commands.h"
 #include "apps/store/store_command.h"
@@ -211,8 +212,10 @@ void AddClusterCommand(CLI::App& root, int& exit_code) {
   auto arguments = std::make_shared<Arguments>();
   cluster.add_option("--node", arguments->node, "HTTP address:port of any node")
       ->capture_default_str();
-  cluster.add_option("--keys", arguments->keys,
-                     "File with the operator's key (dev-keys.json); default: the environment");
+  cluster
+      .add_option("--keys", arguments->keys,
+                  "File with the operator's key (dev-keys.json); default: the environment")
+      ->each(&UseKeysForStatus);
   cluster.add_flag("--json", arguments->json, "Print the raw JSON responses");
   const auto add = [&](const char* name, const char* help, std::function<int()> run) {
     cluster.add_subcommand(name, help)

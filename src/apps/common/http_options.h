@@ -7,6 +7,7 @@
 
 #include "net/tls/server_certificate.h"
 #include "net/web/allowed_origins.h"
+#include "net/web/internal_addresses.h"
 #include "net/web/trusted_proxies.h"
 #include "node/services/service_setup.h"
 
@@ -24,9 +25,9 @@ inline void AddTlsOptions(CLI::App& command, CertificateFiles& files) {
 
 // `value` is a Value, or an optional<Value> that stays empty if the option is absent.
 template <class Value>
-void AddParsedOption(CLI::App& command, const std::string& name, auto& value,
-                     const std::string& help) {
-  command.add_option_function<std::string>(
+CLI::Option* AddParsedOption(CLI::App& command, const std::string& name, auto& value,
+                             const std::string& help) {
+  return command.add_option_function<std::string>(
       name,
       [name, &value](const std::string& text) {
         auto parsed = Value::Parse(text);
@@ -55,11 +56,22 @@ inline void AddHttpOptions(CLI::App& command, HttpPortOptions& place) {
   command.add_option("--listen", place.address, "HTTP address:port (port 0: any)")
       ->capture_default_str();
   AddClientOptions(command, place.tls, place.trusted_proxies, place.allowed_origins);
+  AddParsedOption<InternalAddresses>(
+      command, "--internal-addresses", place.internal_addresses,
+      "Comma-separated addresses and networks that may read /metrics; default: *, all")
+      ->envname("LOCKSTEP_INTERNAL_ADDRESSES");
   command
       .add_option("--connections-per-address", place.connections_per_address,
                   "Maximum connections from one address; trusted proxies are exempt")
       ->capture_default_str()
       ->check(CLI::PositiveNumber);
+}
+
+inline void AddSignedRoutesOption(CLI::App& command, bool& is_required) {
+  command
+      .add_flag("--require-signed-routes", is_required,
+                "Refuse an operator's signed request unless it names its method and path")
+      ->envname("LOCKSTEP_REQUIRE_SIGNED_ROUTES");
 }
 
 }  // namespace lockstep

@@ -1,8 +1,6 @@
 #include "apps/common/operator_keys.h"
 
-#include <cstdlib>
-
-#include "base/os/plain_text.h"
+#include "node/cluster/cluster_survey.h"
 
 namespace lockstep {
 
@@ -14,15 +12,19 @@ Result<Credentials> FindOperatorKey(const std::string& keys_file) {
     }
     return keys->admin;
   }
-  const char* const key = std::getenv("LOCKSTEP_API_KEY");
-  const char* const secret = std::getenv("LOCKSTEP_API_SECRET");
-  if (key == nullptr || secret == nullptr) {
+  const auto key = EnvironmentKey();
+  if (!key) {
     return Error(StatusCode::kInvalidArgument,
                  "pass --keys FILE, or set LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET in the "
                  "environment");
   }
-  // Strip the carriage return that ends each value when a shell reads a Windows .env file.
-  return Credentials{.api_key = PlainLine(key), .api_secret = PlainLine(secret)};
+  return *key;
+}
+
+void UseKeysForStatus(const std::string& keys_file) {
+  if (const auto key = FindOperatorKey(keys_file)) {
+    SetStatusKey(*key);
+  }
 }
 
 }  // namespace lockstep

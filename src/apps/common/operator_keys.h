@@ -12,4 +12,8 @@ namespace lockstep {
 // and LOCKSTEP_API_SECRET. kInvalidArgument: neither source exists.
 [[nodiscard]] Result<Credentials> FindOperatorKey(const std::string& keys_file);
 
+// Makes the file's key the one with which this process reads the nodes' status, if the file can be
+// read.
+void UseKeysForStatus(const std::string& keys_file);
+
 }  // namespace lockstep

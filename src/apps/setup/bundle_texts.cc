@@ -37,6 +37,14 @@ std::string ScrapeJob(std::string_view job, const std::vector<std::string>& targ
       cluster.empty() ? "" : fmt::format("        labels: {{cluster: \"{}\"}}\n", cluster));
 }
 
+std::string InternalAddressesOf(const ClusterPlan& plan) {
+  std::string list = "127.0.0.1,::1";
+  for (const std::string& address : SplitAddresses(plan.options.internal_addresses)) {
+    list += "," + address;
+  }
+  return list;
+}
+
 }  // namespace
 
 std::string NodeSettingsText(const ClusterPlan& plan, const PlannedHost& own) {
@@ -49,6 +57,11 @@ sbe = ":{}"
 data = "/var/lib/lockstep"
 keys = "/var/lib/lockstep/keys"
 reject_unfilled_fok = true
+
+[operators]
+internal_addresses = "{}"
+require_signed_routes = true
+finance_collects_alone = false
 
 [tls]
 certificate = "/etc/lockstep/chain.pem"
@@ -63,7 +76,7 @@ secret = "/etc/lockstep/feed.secret"
 member = {}
 file_sync = 1
 )",
-      own.Role(), plan.options.name, kRestPort, kBinaryPort,
+      own.Role(), plan.options.name, kRestPort, kBinaryPort, InternalAddressesOf(plan),
       plan.hosts.front().Url("https", kAuthPort),
       own.IsStandby() ? "\"standby\"" : std::to_string(own.member));
   for (const PlannedHost& host : plan.hosts) {
@@ -155,6 +168,7 @@ std::string PrometheusText(const ClusterPlan& plan) {
     machines.push_back(host.Url("", kNodeExporterPort));
   }
   return R"(# Copy this file to /etc/prometheus, with ca.pem and /usr/share/doc/lockstep/deploy/alerts.yml.
+# The nodes and the Auth service serve metrics only to their internal addresses (docs/network.md).
 global:
   scrape_interval: 5s
   evaluation_interval: 5s
@@ -212,10 +226,11 @@ std::string AuthDropIn(const ClusterPlan& plan) {
 LoadCredential=
 ExecStart=
 ExecStart=/usr/bin/lockstep auth --data /var/lib/lockstep-auth serve --listen :{}{} \
-  --feed-secret /etc/lockstep/auth-feed.secret \
+  --feed-secret /etc/lockstep/auth-feed.secret --require-signed-routes --internal-addresses {} \
   --tls-cert /etc/lockstep/chain.pem --tls-key /etc/lockstep/auth-key.pem
 )",
-                     kAuthPort, plan.options.is_closed ? " --closed" : "");
+                     kAuthPort, plan.options.is_closed ? " --closed" : "",
+                     InternalAddressesOf(plan));
 }
 
 }  // namespace lockstep::setup

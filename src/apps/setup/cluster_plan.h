@@ -52,6 +52,7 @@ struct InitOptions {
   std::string tunnel_network = "198.19.0.0/28";
   bool has_jumbo_frames = false;
   bool is_closed = false;
+  std::string internal_addresses;  // besides the loopback addresses
 };
 
 struct ClusterPlan {

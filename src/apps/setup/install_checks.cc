@@ -131,7 +131,8 @@ Status CheckClusterIsNew(const ExchangeConfig& config) {
     if (!has_run && member.id != config.member) {
       MemberAddresses addresses;  // only the public address, because the tunnel is not up yet
       addresses.rest = member.rest;
-      const auto status = QueryNode(addresses).status;
+      const SurveyedNode seen = QueryNode(addresses);
+      const auto& status = seen.status ? seen.status : seen.public_part;
       has_run = status && (status->applied > 0 || (status->log && status->log->end.position > 0));
     }
   }

@@ -63,6 +63,7 @@ Result<OperatorSession> OperatorSession::Open(const std::string& directory, int 
 }
 
 std::string OperatorSession::FindLeader() {
+  SetStatusKey(keys_.admin);
   std::string trouble;
   for (std::size_t at = 0; at < members_.size(); ++at) {
     MemberAddresses addresses;

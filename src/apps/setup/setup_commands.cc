@@ -16,6 +16,7 @@
 #include "apps/setup/first_market.h"
 #include "apps/setup/operator_session.h"
 #include "base/status.h"
+#include "net/web/trusted_proxies.h"
 #include "node/cluster/cluster_survey.h"
 
 namespace lockstep::setup {
@@ -109,6 +110,14 @@ void AddInitOptions(CLI::App& command, InitOptions& options) {
       ->capture_default_str();
   command.add_flag("--jumbo-frames", options.has_jumbo_frames,
                    "The network between the members has an MTU of at least 8320");
+  command
+      .add_option(
+          "--internal-addresses", options.internal_addresses,
+          "Comma-separated addresses and networks that may read metrics, such as Prometheus's")
+      ->check([](const std::string& list) {
+        const auto parsed = TrustedProxies::Parse(list);
+        return parsed ? std::string() : parsed.error().message();
+      });
   command.add_flag("--closed", options.is_closed,
                    "Close registration; only operators can create users");
 }

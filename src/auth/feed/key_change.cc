@@ -3,6 +3,7 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <memory>
 #include <utility>
@@ -14,10 +15,30 @@
 namespace lockstep {
 namespace {
 
-enum Flag : std::uint8_t { kActive = 1, kEd25519 = 2 };
+enum Flag : std::uint8_t { kActive = 1, kEd25519 = 2, kRevoked = 4, kSuspended = 8 };
 
 constexpr char kTokenKeyMark = '%';
 constexpr char kSubAccountMark = '^';
+constexpr char kAccountMark = '@';
+constexpr char kReservationMark = '!';
+constexpr char kStandingMark = '#';
+
+// Reads the numbers of a name such as "#10001:0:8:0". Those that the name lacks are 0.
+template <std::size_t kCount>
+std::optional<std::array<std::int64_t, kCount>> NumbersIn(std::string_view name, char mark) {
+  if (!name.starts_with(mark)) {
+    return std::nullopt;
+  }
+  std::array<std::int64_t, kCount> numbers{};
+  const char* const end = name.data() + name.size();
+  const char* at = name.data();
+  for (std::size_t i = 0; i < kCount && at != end; ++i) {
+    at = std::from_chars(at + 1, end, numbers[i]).ptr;
+  }
+  return numbers;
+}
+
+}  // namespace
 
 KeyChange TakeKeyChange(PlainReader& reader) {
   KeyChange change;
@@ -26,6 +47,9 @@ KeyChange TakeKeyChange(PlainReader& reader) {
   change.api_key = reader.TakeText();
   change.account = AccountId(reader.Take<std::uint64_t>());
   if (!change.active) {
+    change.ending = (flags & kRevoked) != 0     ? KeyChange::Ending::kRevoked
+                    : (flags & kSuspended) != 0 ? KeyChange::Ending::kSuspended
+                                                : KeyChange::Ending::kUnknown;
     return change;
   }
   change.permissions = reader.Take<std::uint32_t>();
@@ -43,9 +67,43 @@ KeyChange TakeKeyChange(PlainReader& reader) {
   return change;
 }
 
-}  // namespace
+std::string AccountChangeName(std::uint64_t account, std::int64_t opened_ms) {
+  return kAccountMark + std::to_string(account) +
+         (opened_ms == 0 ? "" : ":" + std::to_string(opened_ms));
+}
 
-std::string AccountChangeName(std::uint64_t account) { return "@" + std::to_string(account); }
+std::optional<IssuedAccount> ToIssuedAccount(const KeyChange& change) {
+  const auto numbers = NumbersIn<2>(change.api_key, kAccountMark);
+  if (!numbers || change.account.IsNone()) {
+    return std::nullopt;
+  }
+  return IssuedAccount{.id = change.account.value(), .opened_ms = (*numbers)[1]};
+}
+
+std::string ReservationChangeName(std::uint64_t account) {
+  return kReservationMark + std::to_string(account);
+}
+
+std::optional<AccountId> ToReservedAccount(const KeyChange& change) {
+  const auto numbers = NumbersIn<1>(change.api_key, kReservationMark);
+  return numbers ? std::optional(AccountId(static_cast<std::uint64_t>((*numbers)[0])))
+                 : std::nullopt;
+}
+
+std::string StandingChangeName(std::uint64_t main_account, const Standing& standing) {
+  return kStandingMark + std::to_string(main_account) + (standing.is_disabled ? ":1:" : ":0:") +
+         std::to_string(standing.roles) + ":" + std::to_string(standing.held_until_ms);
+}
+
+std::optional<Standing> ToStanding(const KeyChange& change) {
+  const auto numbers = NumbersIn<4>(change.api_key, kStandingMark);
+  if (!numbers || change.account.IsNone()) {
+    return std::nullopt;
+  }
+  return Standing{.is_disabled = (*numbers)[1] != 0,
+                  .roles = static_cast<std::uint32_t>((*numbers)[2]),
+                  .held_until_ms = (*numbers)[3]};
+}
 
 std::string SubAccountChangeName(std::uint64_t sub_account) {
   return kSubAccountMark + std::to_string(sub_account);
@@ -131,7 +189,10 @@ void AppendFeedHead(std::vector<std::byte>& to, const FeedHead& head) {
 }
 
 void AppendKeyChange(std::vector<std::byte>& to, const KeyChange& change) {
-  AppendNumber(to, static_cast<std::uint8_t>((change.active ? unsigned{kActive} : 0U) |
+  const unsigned ending = change.ending == KeyChange::Ending::kRevoked     ? unsigned{kRevoked}
+                          : change.ending == KeyChange::Ending::kSuspended ? unsigned{kSuspended}
+                                                                           : 0U;
+  AppendNumber(to, static_cast<std::uint8_t>(ending | (change.active ? unsigned{kActive} : 0U) |
                                              (change.ed25519 ? unsigned{kEd25519} : 0U)));
   AppendText(to, change.api_key);
   AppendNumber(to, change.account.value());

@@ -59,12 +59,41 @@ struct KeyChange {
   HmacSha256Key::Values hmac{};
   std::optional<Ed25519PublicKey> ed25519 = {};
   std::vector<AddressRange> addresses = {};  // at most 255
+  // Why the key is not active. Release 0.3 does not say.
+  enum class Ending : std::uint8_t { kUnknown, kRevoked, kSuspended };
+  Ending ending = Ending::kUnknown;
+
+  friend bool operator==(const KeyChange&, const KeyChange&) = default;
 };
 
 // ---- changes that do not concern an API key ----
 
+// A name may carry values after a colon. A later change with the same subject supersedes it.
+[[nodiscard]] inline std::string_view SubjectOf(std::string_view name) {
+  return name.substr(0, name.find(':'));
+}
+
 // Announces a new account. Such a change is never active.
-[[nodiscard]] std::string AccountChangeName(std::uint64_t account);
+struct IssuedAccount {
+  std::uint64_t id = 0;
+  std::int64_t opened_ms = 0;  // the service's wall clock; 0: issued by release 0.3 or earlier
+};
+[[nodiscard]] std::string AccountChangeName(std::uint64_t account, std::int64_t opened_ms = 0);
+[[nodiscard]] std::optional<IssuedAccount> ToIssuedAccount(const KeyChange& change);
+
+// Confirms that the service will never issue an id. Such a change has no `account`.
+[[nodiscard]] std::string ReservationChangeName(std::uint64_t account);
+[[nodiscard]] std::optional<AccountId> ToReservedAccount(const KeyChange& change);
+
+// What limits a user beyond the keys; `account` is the main account. A user has such a change only
+// after an operator's action or a reset. It is never active.
+struct Standing {
+  bool is_disabled = false;
+  std::uint32_t roles = 0;
+  std::int64_t held_until_ms = 0;  // no withdrawals until then
+};
+[[nodiscard]] std::string StandingChangeName(std::uint64_t main_account, const Standing& standing);
+[[nodiscard]] std::optional<Standing> ToStanding(const KeyChange& change);
 
 // Announces a sub-account's owner; `account` is the main account. Such a change is never active, so
 // a gateway that does not know this kind of change ignores it.
@@ -96,6 +125,7 @@ void AppendFeedPosition(std::vector<std::byte>& to, const FeedPosition& position
 [[nodiscard]] FeedPosition TakeFeedPosition(PlainReader& reader);
 void AppendFeedHead(std::vector<std::byte>& to, const FeedHead& head);
 void AppendKeyChange(std::vector<std::byte>& to, const KeyChange& change);
+[[nodiscard]] KeyChange TakeKeyChange(PlainReader& reader);
 
 // Parses a response and calls `on_change` for each change. kCorruption: the response is malformed.
 [[nodiscard]] Result<FeedHead> ReadFeedResponse(

@@ -1,5 +1,7 @@
 #include "auth/feed/key_feed.h"
 
+#include <sodium.h>
+
 #include <algorithm>
 #include <chrono>
 #include <deque>
@@ -8,6 +10,8 @@
 
 #include "auth/crypto/plain_bytes.h"
 #include "auth/crypto/seal.h"
+#include "auth/feed/gateway_report.h"
+#include "auth/feed/lost_changes.h"
 #include "base/threads/stop_thread.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
@@ -25,6 +29,13 @@ constexpr std::chrono::milliseconds kRetry{100};
 constexpr std::int64_t kLateNs = 600 * kNsPerSecond;
 
 std::string Seconds(std::int64_t ns) { return std::to_string(ns / kNsPerSecond) + " s"; }
+
+Status HistoryChanged() { return {StatusCode::kUnavailable, "its store has changed its history"}; }
+
+bool IsRestart(std::span<const std::byte> response) {
+  const auto head = ReadFeedResponse(response, [](const KeyChange& /*change*/) {});
+  return !head || head->restart;
+}
 
 // Writes one frame of the copy: the time of the request, and the response.
 Status WriteFrame(KeyCopy& copy, std::int64_t requested_wall_ns,
@@ -45,6 +56,7 @@ KeyFeed::KeyFeed(Options options, MasterKey key, std::unique_ptr<KeySource> sour
       key_(std::move(key)),
       source_(std::move(source)),
       clock_(clock),
+      known_(options_.request_reservation),
       fresh_ns_(clock.MonotonicNs()) {
   LoadCopy();
   thread_ = std::thread([this] { Run(); });
@@ -63,7 +75,8 @@ void KeyFeed::Log(const std::string& text) const {
 KeyFeed::Summary KeyFeed::GetSummary() const {
   return {.keys = known_.key_count(),
           .version = version_.load(),
-          .age_ns = clock_.MonotonicNs() - fresh_ns_.load()};
+          .age_ns = clock_.MonotonicNs() - fresh_ns_.load(),
+          .gone_back_ns = gone_back_ns_.load()};
 }
 
 bool KeyFeed::AwaitContact(std::int64_t timeout_ms) {
@@ -148,7 +161,7 @@ void KeyFeed::Step() {
   if (resync_ == nullptr && !copy_ && clock_.MonotonicNs() - written_ns_ > kWriteFreshnessNs) {
     StartResync();
   }
-  if (resync_ == nullptr || position_.version != 0) {
+  if (resync_ == nullptr || (position_.version != 0 && !resync_->repaired)) {
     FetchChanges();
   }
   if (resync_ != nullptr) {
@@ -173,15 +186,94 @@ void KeyFeed::FetchChanges() {
   if (!head) {
     OnFailure(head.error());
   } else if (head->restart) {
-    Log("keys: the Auth service's store does not match the keys known here: reading all "
-        "keys again");
-    position_ = {};
-    StartResync();
+    resync_.reset();
+    if (const auto repaired = RepairStore()) {
+      StartResync(*repaired);
+    } else {
+      OnFailure({repaired.error().code(),
+                 "its store does not match the keys known here, and "
+                 "cannot be repaired: " +
+                     repaired.error().message()});
+    }
   } else {
     AdvancePosition(*head, requested_ns);
     Persist(*response, requested_wall_ns, head->count != 0);
   }
   Wipe(*response);
+}
+
+Result<std::vector<KeyChange>> KeyFeed::FindLostChanges() {
+  if (!copy_) {
+    return Error(StatusCode::kIoError, "this node has no copy on disk");
+  }
+  LostChanges lost;
+  const auto copy = KeyCopy::Open(options_.copy_path, key_, [&](std::span<const std::byte> frame) {
+    static_cast<void>(
+        ReadFeedResponse(frame.subspan(sizeof(std::int64_t)), [&](const KeyChange& change) {
+          lost.AddKnown(change);
+        }).has_value());
+  });
+  if (!copy) {
+    return std::unexpected(copy.error());
+  }
+  for (FeedHead head{.position = {}, .more = true}; head.more;) {
+    const auto response = source_->Fetch(head.position, 0);
+    const auto next =
+        response
+            ? ReadFeedResponse(*response, [&](const KeyChange& change) { lost.AddStored(change); })
+            : std::unexpected(response.error());
+    if (!next || next->restart) {
+      return std::unexpected(next ? HistoryChanged() : next.error());
+    }
+    head = *next;
+  }
+  return lost.Find();
+}
+
+Result<FeedPosition> KeyFeed::RepairStore() {
+  GatewayReport report{.kind = GatewayReport::Kind::kRepair,
+                       .known = position_,
+                       .contact_ms = (clock_.WallNs() - GetSummary().age_ns) / kNsPerMs,
+                       .last_account = known_.last_account()};
+  // The first report has no changes, so that the service stops reissuing ids as soon as possible.
+  auto response = source_->Report(report);
+  if (!response) {
+    return std::unexpected(response.error());
+  }
+  const FeedPosition first = response->position;
+  const bool has_gone_back = response->has_gone_back;
+  if (has_gone_back) {
+    gone_back_ns_ = clock_.WallNs();
+  }
+  const auto lost = FindLostChanges();
+  if (!lost) {
+    return std::unexpected(lost.error());
+  }
+  for (std::span rest(*lost); !rest.empty(); rest = rest.subspan(report.changes.size())) {
+    const auto page = rest.first(std::min(rest.size(), GatewayReport::kMaxItems));
+    report.changes.assign(page.begin(), page.end());
+    randombytes_buf(&report.id, sizeof(report.id));
+    response = source_->Report(report);
+    if (!response) {
+      return std::unexpected(response.error());
+    }
+  }
+  // The store that was compared must be the one that has taken all reports.
+  const auto check = source_->Fetch({.version = response->position.version,
+                                     .store_version = first.store_version,
+                                     .store_commit = first.store_commit},
+                                    0);
+  if (!check || IsRestart(*check)) {
+    return std::unexpected(check ? HistoryChanged() : check.error());
+  }
+  Log(has_gone_back
+          ? "keys: THE AUTH SERVICE'S STORE HAS GONE BACK: it is restored, empty or "
+            "another one. It has taken over " +
+                std::to_string(lost->size()) +
+                " changes from this node, but users and passwords may be lost (docs/auth.md)"
+          : "keys: the Auth service no longer remembers this node's position: reading "
+            "all keys again");
+  return response->position;
 }
 
 void KeyFeed::AdvancePosition(const FeedHead& head, std::int64_t requested_ns) {
@@ -191,6 +283,7 @@ void KeyFeed::AdvancePosition(const FeedHead& head, std::int64_t requested_ns) {
     return;
   }
   fresh_ns_ = requested_ns;
+  known_.SetStale(false);
   if (std::exchange(alarmed_, false)) {
     Log("keys: the Auth service is responding again");
   }
@@ -205,13 +298,12 @@ void KeyFeed::OnFailure(const Status& status) {
 
 void KeyFeed::CheckAge(const std::string& reason) {
   const std::int64_t age_ns = clock_.MonotonicNs() - fresh_ns_.load();
-  if (age_ns > options_.max_age_ns && (known_.key_count() != 0 || position_.version != 0)) {
-    known_.Clear();
-    position_ = {};
-    copy_.reset();
+  if (age_ns > options_.max_age_ns && position_.version != 0 && !known_.is_stale()) {
+    known_.SetStale(true);
     alarmed_ = true;
     Log("keys: the known keys are " + Seconds(age_ns) +
-        " old: keys of the Auth service are not accepted until it responds (" + reason + ")");
+        " old: they can only cancel orders and halt markets until the Auth service responds (" +
+        reason + ")");
   } else if (age_ns > options_.alarm_age_ns && !alarmed_) {
     Log("keys: the Auth service has not responded for " + Seconds(age_ns) +
         ": the known keys stay valid (" + reason + ")");
@@ -235,19 +327,33 @@ void KeyFeed::Persist(std::span<const std::byte> response, std::int64_t requeste
   }
 }
 
-void KeyFeed::StartResync() {
+void KeyFeed::StartResync(std::optional<FeedPosition> repaired) {
   auto copy = KeyCopy::Create(options_.copy_path, key_);
   written_ns_ = clock_.MonotonicNs();
   if (!copy) {
     Log("keys: there is no copy on disk: " + copy.error().message());
-    if (position_.version != 0) {
+    if (position_.version != 0 && !repaired) {
       return;  // the keys in memory are still complete
     }
   }
   resync_ = std::make_unique<Resync>();
+  resync_->repaired = repaired;
   if (copy) {
     resync_->copy = std::move(*copy);
   }
+}
+
+Status KeyFeed::CheckHistory(const Resync& resync) {
+  FeedPosition base = resync.repaired.value_or(position_);
+  if (base.version == 0) {
+    return Status::Ok();
+  }
+  base.version = std::max<std::uint64_t>(resync.position.version, 1);
+  const auto response = source_->Fetch(base, 0);
+  if (!response) {
+    return response.error();
+  }
+  return IsRestart(*response) ? HistoryChanged() : Status::Ok();
 }
 
 void KeyFeed::FetchResyncPage() {
@@ -259,7 +365,7 @@ void KeyFeed::FetchResyncPage() {
     OnFailure(response.error());
     return;
   }
-  const bool is_first = position_.version == 0;
+  const bool is_first = position_.version == 0 || resync.repaired;
   const auto head = ReadFeedResponse(*response, [&](const KeyChange& change) {
     if (is_first && options_.on_change) {
       options_.on_change(change);
@@ -272,8 +378,7 @@ void KeyFeed::FetchResyncPage() {
       // Start over: changes alone would not remove keys that the service no longer has.
       StartResync();
     }
-    OnFailure(head ? Status(StatusCode::kUnavailable, "its store has changed its history")
-                   : head.error());
+    OnFailure(head ? HistoryChanged() : head.error());
     return;
   }
   resync.position = head->position;
@@ -288,6 +393,10 @@ void KeyFeed::FetchResyncPage() {
   Wipe(*response);
   if (head->more) {
     return;
+  }
+  if (const Status same = CheckHistory(resync); !same.ok()) {
+    resync_.reset();
+    return OnFailure(same);
   }
   if (resync.copy && !resync.copy->Publish().ok()) {
     resync.copy.reset();

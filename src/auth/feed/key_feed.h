@@ -7,9 +7,12 @@
 // one while the old one stays in use.
 //
 // Without the service, the table stays as it is. The feed raises an alarm after alarm_age_ns; after
-// max_age_ns it stops accepting the keys. A revocation takes effect one fdatasync before it is on
+// max_age_ns the keys can only cancel orders and halt markets. A revocation takes effect one fdatasync before it is on
 // disk: if the node crashes in between and restarts without the service, the key is valid again
 // until the service responds.
+//
+// If the service's store does not have the feed's position, it may be restored, empty or foreign.
+// The feed then keeps its table until the service has taken over what it lacks (gateway_report.h).
 //
 // Threads: any thread may call keys(), GetSummary() and AwaitContact; the other methods belong to
 // the owner. The feed's thread calls `log_line` and `on_change`.
@@ -24,6 +27,7 @@
 #include <optional>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "auth/crypto/master_key.h"
 #include "auth/feed/key_change.h"
@@ -49,6 +53,8 @@ class KeyFeed {
     // The constructor calls this for each account in the copy whose change arrived shortly before
     // the previous run ended, and so may not have taken effect. May be null.
     std::function<void(AccountId)> on_late_account;
+    // See KnownKeys. May be null.
+    std::function<void(AccountId)> request_reservation;
   };
 
   // Reads the copy, if it exists, and starts the thread. `key` seals the copy.
@@ -67,7 +73,8 @@ class KeyFeed {
   struct Summary {
     std::size_t keys = 0;
     std::uint64_t version = 0;
-    std::int64_t age_ns = 0;  // time since the table was last known to be in sync
+    std::int64_t age_ns = 0;        // time since the table was last known to be in sync
+    std::int64_t gone_back_ns = 0;  // the wall time at which the store was last found to be older
   };
   [[nodiscard]] Summary GetSummary() const;
 
@@ -77,6 +84,8 @@ class KeyFeed {
     KnownKeys known;
     std::optional<KeyCopy> copy;
     FeedPosition position;
+    // After a repair, where the store was then; the feed's own position means nothing to it.
+    std::optional<FeedPosition> repaired;
   };
   enum class Contact : std::uint8_t { kNone, kMade, kFailed };
 
@@ -85,7 +94,12 @@ class KeyFeed {
   void Step();
   void FetchChanges();
   void FetchResyncPage();
-  void StartResync();
+  void StartResync(std::optional<FeedPosition> repaired = std::nullopt);
+  // Whether the store still has the history on which the resync builds.
+  [[nodiscard]] Status CheckHistory(const Resync& resync);
+  // Returns the store's position once it has everything that the copy has.
+  [[nodiscard]] Result<FeedPosition> RepairStore();
+  [[nodiscard]] Result<std::vector<KeyChange>> FindLostChanges();
   void AdvancePosition(const FeedHead& head, std::int64_t requested_ns);
   void OnFailure(const Status& status);
   void CheckAge(const std::string& reason);
@@ -112,6 +126,7 @@ class KeyFeed {
   // The monotonic time at which the table was last known to be in sync.
   std::atomic<std::int64_t> fresh_ns_;
   std::atomic<std::uint64_t> version_{0};
+  std::atomic<std::int64_t> gone_back_ns_{0};
 
   std::mutex mutex_;
   std::condition_variable changed_;

@@ -59,6 +59,25 @@ class Service {
     changed_.notify_all();
   }
 
+  // Release 0.3 takes no reports.
+  void SetTakesReports(bool takes_reports) {
+    const std::lock_guard lock(mutex_);
+    takes_reports_ = takes_reports;
+  }
+  // Keeps its own version of a key. auth_service/store_repair_test.cc tests the real rules.
+  Result<ReportResponse> Take(const GatewayReport& report) {
+    const std::lock_guard lock(mutex_);
+    if (is_down_ || !takes_reports_) {
+      return Error(StatusCode::kUnavailable, "it takes no reports");
+    }
+    for (const KeyChange& change : report.changes) {
+      keys_.try_emplace(change.api_key, ++version_, change);
+    }
+    return ReportResponse{
+        .position = {.version = version_, .store_version = version_, .store_commit = history_},
+        .has_gone_back = true};
+  }
+
   Result<std::vector<std::byte>> Fetch(const FeedPosition& known, std::int64_t wait_ms) {
     std::unique_lock lock(mutex_);
     const auto is_due = [&] {
@@ -109,6 +128,7 @@ class Service {
   std::uint64_t version_ = 0;
   std::uint64_t history_ = 1;
   bool is_down_ = false;
+  bool takes_reports_ = true;
   int good_responses_ = -1;  // good responses before the malformed one; -1: no limit
 };
 
@@ -117,6 +137,9 @@ class Source final : public KeySource {
   explicit Source(Service& service) : service_(service) {}
   Result<std::vector<std::byte>> Fetch(const FeedPosition& known, std::int64_t wait_ms) override {
     return service_.Fetch(known, wait_ms);
+  }
+  Result<ReportResponse> Report(const GatewayReport& report) override {
+    return service_.Take(report);
   }
 
  private:
@@ -281,7 +304,8 @@ TEST_F(KeyFeedTest, VerifiesTokensFromItsCopyWhileTheServiceIsDown) {
   EXPECT_TRUE(accepts(*feed, kept));
   EXPECT_FALSE(accepts(*feed, ended));
   clock_.AdvanceNs(25 * 3'600 * kNsPerSecond);
-  AwaitLine("keys of the Auth service are not accepted");
+  AwaitLine("they can only cancel orders");
+  EXPECT_FALSE(accepts(*feed, kept));
 }
 
 TEST(KeyChangeNames, IdentifyTheKindOfChange) {
@@ -317,22 +341,31 @@ TEST_F(KeyFeedTest, AccountsFromJustBeforeShutdownAreReportedAgain) {
   EXPECT_THAT(late_, testing::Not(testing::Contains(1U)));
 }
 
-TEST_F(KeyFeedTest, StopsAcceptingKeysAfterADayWithoutContact) {
-  service_.Put("key", 1);
+TEST_F(KeyFeedTest, AfterADayWithoutContactKeysOnlyCancelAndHalt) {
+  constexpr std::uint32_t kAll = kPermissionRead | kPermissionTrade | kPermissionWithdraw;
+  service_.PutAny({.api_key = "key", .active = true, .account = AccountId(1), .permissions = kAll});
+  service_.PutAny(
+      {.api_key = "admin", .active = true, .account = AccountId(2), .permissions = kAllRoles});
+  service_.Put("reader", 1);
   const auto feed = Start();
   ASSERT_TRUE(feed->AwaitContact(20'000));
   service_.SetDown(true);
   clock_.AdvanceNs(23 * 3'600 * kNsPerSecond);
   AwaitLine("the known keys stay valid");
-  EXPECT_NE(feed->keys().Find("key"), nullptr);
+  EXPECT_EQ(feed->keys().Find("key")->permissions, kAll);
+  const std::uint64_t generation = feed->keys().generation();
   clock_.AdvanceNs(2 * 3'600 * kNsPerSecond);
-  AwaitLine("keys of the Auth service are not accepted");
-  EXPECT_EQ(feed->keys().Find("key"), nullptr);
+  AwaitLine("they can only cancel orders");
+  EXPECT_NE(feed->keys().generation(), generation) << "open sessions check their keys again";
+  EXPECT_EQ(feed->keys().Find("key")->permissions, kPermissionCancel);
+  EXPECT_EQ(feed->keys().Find("admin")->permissions, kPermissionHalt);
+  EXPECT_EQ(feed->keys().Find("reader"), nullptr);
   service_.SetDown(false);
-  AwaitKey(*feed, "key", true);
+  AwaitKey(*feed, "reader", true);
+  EXPECT_EQ(feed->keys().Find("key")->permissions, kAll);
 }
 
-TEST_F(KeyFeedTest, DoesNotStartFromACopyThatIsTooOld) {
+TEST_F(KeyFeedTest, DoesNotTrustACopyThatIsTooOld) {
   service_.Put("key", 1);
   {
     ASSERT_TRUE(Start()->AwaitContact(20'000));
@@ -341,32 +374,37 @@ TEST_F(KeyFeedTest, DoesNotStartFromACopyThatIsTooOld) {
   clock_.AdvanceNs(25 * 3'600 * kNsPerSecond);
   const auto feed = Start();
   EXPECT_EQ(feed->keys().Find("key"), nullptr);
-  AwaitLine("keys of the Auth service are not accepted");
+  AwaitLine("they can only cancel orders");
 }
 
-TEST_F(KeyFeedTest, ResyncsIfTheServiceHasAnotherHistory) {
-  service_.Put("old", 1);
-  service_.Put("both", 1);
-  const auto feed = Start();
-  ASSERT_TRUE(feed->AwaitContact(20'000));
-  service_.StartOver();
-  service_.Put("both", 2);
-  AwaitKey(*feed, "old", false);
-  service_.Put("last", 3);
-  AwaitKey(*feed, "last", true);
-  EXPECT_EQ(feed->keys().Find("both")->account, AccountId(2));
-}
-
-// Even if the resync fails at first, keys that the service no longer has must disappear.
-TEST_F(KeyFeedTest, DropsStaleKeysEvenIfTheResyncFailsAtFirst) {
+TEST_F(KeyFeedTest, IgnoresAnotherHistoryUntilItHasTakenOverTheKeys) {
   service_.Put("old", 1);
   const auto feed = Start();
   ASSERT_TRUE(feed->AwaitContact(20'000));
-  service_.CorruptResponseAfter(1);  // the response that reports another history
+  service_.SetTakesReports(false);
   service_.StartOver();
   service_.Put("new", 2);
+  clock_.AdvanceNs(6 * kNsPerSecond);
+  AwaitLine("cannot be repaired");
+  EXPECT_NE(feed->keys().Find("old"), nullptr);
+  EXPECT_EQ(feed->keys().Find("new"), nullptr);
+  service_.SetTakesReports(true);
   AwaitKey(*feed, "new", true);
-  AwaitKey(*feed, "old", false);  // after all keys were read
+  EXPECT_NE(feed->keys().Find("old"), nullptr);
+}
+
+TEST_F(KeyFeedTest, ARepairSurvivesAFailureAtAnyStep) {
+  service_.Put("old", 1);
+  const auto feed = Start();
+  ASSERT_TRUE(feed->AwaitContact(20'000));
+  for (int step = 1; step < 5; ++step) {
+    const std::string key = "new" + std::to_string(step);
+    service_.CorruptResponseAfter(step);
+    service_.StartOver();
+    service_.Put(key, 2);
+    AwaitKey(*feed, key, true);
+    EXPECT_NE(feed->keys().Find("old"), nullptr);
+  }
 }
 
 TEST_F(KeyFeedTest, IgnoresACopyThatIsDamagedOrHasAnotherMasterKey) {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "auth/feed/gateway_report.h"
 #include "auth/feed/key_change.h"
 #include "base/status.h"
 
@@ -20,6 +21,8 @@ class KeySource {
   // Threads: one caller.
   [[nodiscard]] virtual Result<std::vector<std::byte>> Fetch(const FeedPosition& known,
                                                              std::int64_t wait_ms) = 0;
+  // Has the errors of Fetch. The report may have taken effect in spite of an error.
+  [[nodiscard]] virtual Result<ReportResponse> Report(const GatewayReport& report) = 0;
 };
 
 }  // namespace lockstep

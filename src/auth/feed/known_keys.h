@@ -1,5 +1,6 @@
 // Everything that a gateway has received from the Auth service's feed: API keys, the data that
-// verifies tokens, the registered accounts and the owners of sub-accounts.
+// verifies tokens, the registered and the reserved accounts, the owners of sub-accounts and the
+// users' standings.
 //
 // Threads: as for KeyStore; one thread at a time may make changes.
 #pragma once
@@ -7,6 +8,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -26,25 +28,32 @@ namespace lockstep {
 
 class KnownKeys final : public KeyStore {
  public:
-  KnownKeys() = default;
+  // Reserve calls `request_reservation`, on its caller's thread; null: it only looks.
+  explicit KnownKeys(std::function<void(AccountId)> request_reservation = nullptr)
+      : request_reservation_(std::move(request_reservation)) {}
   KnownKeys(const KnownKeys&) = delete;
   KnownKeys& operator=(const KnownKeys&) = delete;
 
-  [[nodiscard]] std::shared_ptr<const KeyRecord> Find(std::string_view api_key) const override {
-    return all_.Find(api_key);
-  }
+  [[nodiscard]] std::shared_ptr<const KeyRecord> Find(std::string_view api_key) const override;
   [[nodiscard]] std::optional<TokenBearer> FindBearer(std::string_view token,
-                                                      std::int64_t wall_ns) const override {
-    return all_.FindBearer(token, wall_ns);
+                                                      std::int64_t wall_ns) const override;
+  [[nodiscard]] std::uint64_t generation() const override {
+    return all_.generation() + stale_changes_.load();
   }
-  [[nodiscard]] std::uint64_t generation() const override { return all_.generation(); }
   // Accounts are never removed, so Replace and Clear keep them.
   [[nodiscard]] bool IsRegistered(AccountId account) const override {
     return account.value() >= first_account_.load() && account.value() <= last_account_.load();
   }
   [[nodiscard]] AccountId MainAccountOf(AccountId account) const override;
   [[nodiscard]] std::vector<AccountId> SubAccountsOf(AccountId account) const override;
+  [[nodiscard]] bool Reserve(AccountId account) const override;
+  [[nodiscard]] std::int64_t WithdrawalsHeldUntilNs(AccountId main_account) const override;
   [[nodiscard]] std::size_t key_count() const { return keys_.size(); }
+  [[nodiscard]] std::uint64_t last_account() const { return last_account_.load(); }
+
+  // Stale keys have only StalePermissionsOf their permissions, and no token is accepted.
+  void SetStale(bool is_now_stale);
+  [[nodiscard]] bool is_stale() const { return stale_changes_.load() % 2 != 0; }
 
   void Apply(const KeyChange& change);
   // Removes everything that has expired by `wall_ns`.
@@ -55,7 +64,12 @@ class KnownKeys final : public KeyStore {
 
  private:
   void Register(std::uint64_t account);
+  void ApplyToAccounts(const KeyChange& change);
+  // A restored service can sign tokens before any gateway has corrected it.
+  [[nodiscard]] bool Contradicts(const KeyRecord& token) const;
 
+  const std::function<void(AccountId)> request_reservation_;
+  std::atomic<std::uint64_t> stale_changes_{0};
   // The service issues consecutive ids, so two numbers describe all accounts.
   std::atomic<std::uint64_t> first_account_{UINT64_MAX};
   std::atomic<std::uint64_t> last_account_{0};
@@ -66,6 +80,9 @@ class KnownKeys final : public KeyStore {
   mutable std::mutex owners_mutex_;                         // guards the following members
   std::map<AccountId, AccountId> main_accounts_;            // by sub-account
   std::set<std::pair<AccountId, AccountId>> sub_accounts_;  // main account and sub-account
+  std::set<AccountId> reserved_;
+  std::map<AccountId, Standing> standings_;  // by main account
+  std::int64_t last_opened_ms_ = 0;          // the latest IssuedAccount::opened_ms
 };
 
 }  // namespace lockstep

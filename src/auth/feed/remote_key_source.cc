@@ -12,6 +12,8 @@ namespace {
 
 // Time for the network and for a page of thousands of keys, on top of the long-poll timeout.
 constexpr std::int64_t kResponseMs = 2'000;
+// Time for a commit for each change of a report.
+constexpr std::int64_t kReportMs = 5'000;
 
 }  // namespace
 
@@ -23,8 +25,30 @@ Result<std::vector<std::byte>> RemoteKeySource::Fetch(const FeedPosition& known,
   const FeedRequest request = MakeFeedRequest(known, static_cast<std::uint32_t>(wait_ms));
   RestParameters parameters;
   parameters.Add("question", SealFeedRequest(secret_, request));
-  const auto response =
-      client_.Send(MakePublicRequest(kFeedPath, parameters), wait_ms + kResponseMs);
+  return Exchange(MakePublicRequest(kFeedPath, parameters), request, wait_ms + kResponseMs);
+}
+
+Result<ReportResponse> RemoteKeySource::Report(const GatewayReport& report) {
+  const FeedRequest request = MakeFeedRequest({}, 0);
+  const auto plain = Exchange({.method = RestMethod::kPost,
+                               .target = std::string(kFeedPath),
+                               .api_key = {},
+                               .body = SealReport(secret_, request, report)},
+                              request, kReportMs);
+  if (!plain) {
+    return std::unexpected(plain.error());
+  }
+  auto response = DecodeReportResponse(*plain);
+  if (!response) {
+    return Error(StatusCode::kCorruption, address_ + ": the response to a report is malformed");
+  }
+  return std::move(*response);
+}
+
+Result<std::vector<std::byte>> RemoteKeySource::Exchange(const RestRequest& sent,
+                                                         const FeedRequest& request,
+                                                         std::int64_t timeout_ms) {
+  const auto response = client_.Send(sent, timeout_ms);
   if (!response) {
     return std::unexpected(response.error());
   }

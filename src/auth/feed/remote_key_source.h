@@ -5,6 +5,7 @@
 
 #include "auth/crypto/master_key.h"
 #include "auth/feed/key_source.h"
+#include "auth/feed/sealed_messages.h"
 #include "client/rest/rest_client.h"
 
 namespace lockstep {
@@ -16,8 +17,13 @@ class RemoteKeySource final : public KeySource {
 
   [[nodiscard]] Result<std::vector<std::byte>> Fetch(const FeedPosition& known,
                                                      std::int64_t wait_ms) override;
+  [[nodiscard]] Result<ReportResponse> Report(const GatewayReport& report) override;
 
  private:
+  [[nodiscard]] Result<std::vector<std::byte>> Exchange(const RestRequest& sent,
+                                                        const FeedRequest& request,
+                                                        std::int64_t timeout_ms);
+
   std::string address_;
   MasterKey secret_;
   RestClient client_;

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "auth/crypto/master_key.h"
+#include "auth/feed/gateway_report.h"
 #include "auth/feed/key_change.h"
 
 namespace lockstep {
@@ -38,6 +39,16 @@ struct FeedRequest {
 // Returns nullopt if the text was not sealed with this secret.
 [[nodiscard]] std::optional<FeedRequest> UnsealFeedRequest(const MasterKey& secret,
                                                            std::string_view text);
+
+// A report is the body of a POST to the same path. Its response is sealed like any other.
+struct ReportRequest {
+  FeedRequest request;  // only its challenge counts
+  GatewayReport report;
+};
+[[nodiscard]] std::string SealReport(const MasterKey& secret, const FeedRequest& request,
+                                     const GatewayReport& report);
+[[nodiscard]] std::optional<ReportRequest> UnsealReport(const MasterKey& secret,
+                                                        std::string_view text);
 
 [[nodiscard]] std::vector<std::byte> SealFeedResponse(const MasterKey& secret,
                                                       const FeedRequest& request,

@@ -86,6 +86,10 @@ void AuthHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
     feed_->Handle(request.query(), std::move(responder));
     return;
   }
+  if (feed_ && request.path() == kFeedPath && request.method() == HttpMethod::kPost) {
+    feed_->HandleReport(request.body(), responder);
+    return;
+  }
   for (const AuthEndpoint& endpoint : AuthEndpoints()) {
     if (endpoint.path == request.path() && endpoint.method == request.method()) {
       Post(endpoint, request, responder);
@@ -104,7 +108,9 @@ void AuthHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
 void AuthHandler::Post(const AuthEndpoint& endpoint, const HttpRequest& request,
                        const std::shared_ptr<HttpResponder>& responder) {
   auto copy = std::make_shared<AuthRequest>(Copy(request, node_keys_));
-  const bool taken = (endpoint.is_slow ? passwords_ : others_)
+  // A request for a key may bring the password.
+  const bool is_slow = endpoint.is_slow || request.body().contains("\"password\"");
+  const bool taken = (is_slow ? passwords_ : others_)
                          .TryPost([this, &endpoint, copy, waiting = responder]() mutable {
                            auto response = Dispatch(endpoint, service_, *copy);
                            Wipe(copy->body);

@@ -23,31 +23,34 @@ namespace {
 // Reads keys directly from the store, so unlike a gateway's Find, this one blocks.
 class StoredKeys final : public KeyStore {
  public:
-  explicit StoredKeys(KeyService& keys) : keys_(keys) {}
+  explicit StoredKeys(AuthService& service) : service_(service) {}
 
   [[nodiscard]] std::shared_ptr<const KeyRecord> Find(std::string_view api_key) const override {
-    const auto key = keys_.Find(std::string(api_key));
+    const auto key = service_.keys().Find(std::string(api_key));
     return key ? ToKeyRecord(ToKeyChange(*key)) : nullptr;
   }
   [[nodiscard]] std::uint64_t generation() const override { return 0; }
+  [[nodiscard]] SignedRoutes& signed_routes() const override { return service_.signed_routes(); }
 
  private:
-  KeyService& keys_;
+  AuthService& service_;
 };
 
 // Verifies the request's token or signature, and returns its permissions.
 AuthResult<std::uint32_t> SenderPermissions(AuthService& service, const AuthRequest& request,
                                             ParameterReader& reader) {
   if (request.api_key.empty()) {
+    reader.Ignore("signedRoute");
     const auto who = service.users().Authenticate(request.access_token);
     return who ? AuthResult<std::uint32_t>(who->permissions) : std::unexpected(who.error());
   }
-  const StoredKeys stored(service.keys());
+  const StoredKeys stored(service);
   const Authorization authorization(request.keys != nullptr ? *request.keys : stored,
                                     service.clock());
   const auto identity =
       authorization.Check(FindSignedText(request.query, ""), {.api_key = request.api_key},
-                          {.peer = request.caller.peer}, service.clock().WallNs(), reader);
+                          {.peer = request.caller.peer, .route = "GET /auth/v1/customer"},
+                          service.clock().WallNs(), reader);
   if (identity) {
     return identity->permissions;
   }

@@ -47,6 +47,17 @@ Response AsUser(AuthService& service, const AuthRequest& request, const Action& 
 [[nodiscard]] std::optional<std::uint64_t> ReadAccount(JsonBody& body);
 [[nodiscard]] std::optional<std::uint32_t> ReadPermissions(JsonBody& body);
 
+[[nodiscard]] inline bool HasDefaultPermissions(const LoggedIn& who) {
+  return (who.permissions & kDefaultPermissions) == kDefaultPermissions;
+}
+[[nodiscard]] inline bool IsForMainAccount(const LoggedIn& who) {
+  return who.account == who.user.accounts.at(0).id;
+}
+[[nodiscard]] inline std::unexpected<AuthError> RefuseLimitedSession() {
+  return Refuse(AuthErrorKind::kNotAllowed,
+                "This session has limited permissions and cannot change anything here.");
+}
+
 // AsUser for requests with a body: calls `read(body)` first, then `action(user, fields)`. These
 // requests can grant permissions, so a session with fewer than the default permissions may not send
 // them.
@@ -54,9 +65,8 @@ template <class Read, class Action>
 Response AsUser(AuthService& service, const AuthRequest& request, const Read& read,
                 const Action& action) {
   return AsUser(service, request, [&](const LoggedIn& who) -> Response {
-    if ((who.permissions & kDefaultPermissions) != kDefaultPermissions) {
-      return Refuse(AuthErrorKind::kNotAllowed,
-                    "This session has limited permissions and cannot change anything here.");
+    if (!HasDefaultPermissions(who)) {
+      return RefuseLimitedSession();
     }
     JsonBody body(request.body);
     const auto fields = read(body);

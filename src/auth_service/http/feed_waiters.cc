@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -19,6 +20,15 @@ constexpr std::chrono::milliseconds kDueCheckInterval{20};
 constexpr std::uint32_t kMaxWaitMs = 10'000;
 constexpr std::string_view kParameter = "question=";
 
+HttpReply SealedReply(const MasterKey& secret, const FeedRequest& request,
+                      std::span<const std::byte> response) {
+  const auto sealed = SealFeedResponse(secret, request, response);
+  HttpReply reply;
+  reply.body.assign(reinterpret_cast<const char*>(sealed.data()), sealed.size());
+  reply.content_type = "application/octet-stream";
+  return reply;
+}
+
 }  // namespace
 
 FeedWaiters::FeedWaiters(FeedService& feed, MasterKey secret, IoThread& loop)
@@ -26,7 +36,30 @@ FeedWaiters::FeedWaiters(FeedService& feed, MasterKey secret, IoThread& loop)
 
 FeedWaiters::~FeedWaiters() { Stop(); }
 
-void FeedWaiters::Stop() { StopThread(thread_, mutex_, stop_, wake_); }
+void FeedWaiters::Stop() {
+  StopThread(thread_, mutex_, stop_, wake_);
+  if (auto waiting = reports_.Stop(); !waiting.empty()) {
+    loop_.Post([waiting = std::move(waiting)] {});  // see Run
+  }
+}
+
+void FeedWaiters::HandleReport(std::string_view body,
+                               const std::shared_ptr<HttpResponder>& responder) {
+  auto sent = UnsealReport(secret_, body);
+  if (!sent) {
+    return responder->Send(ReplyOf(MakeAuthError(AuthErrorKind::kFeedRefused)));
+  }
+  Waiter waiter{.request = sent->request, .until_ns = 0, .seen_version = 0, .responder = responder};
+  const bool is_taken = reports_.TryPost([this, waiter,
+                                          report = std::move(sent->report)]() mutable {
+    const auto response = feed_.Take(report);
+    Respond(waiter, response ? SealedReply(secret_, waiter.request, EncodeReportResponse(*response))
+                             : ReplyOf(MakeAuthError(AuthErrorKind::kStoreFailed)));
+  });
+  if (!is_taken) {
+    responder->Send(ReplyOf(MakeAuthError(AuthErrorKind::kBusy)));
+  }
+}
 
 void FeedWaiters::Handle(std::string_view query, std::shared_ptr<HttpResponder> responder) {
   const auto request = query.starts_with(kParameter)
@@ -67,11 +100,7 @@ bool FeedWaiters::Serve(Waiter& waiter, std::uint64_t version) {
   if (!response->HasChanges() && !is_late) {
     return false;
   }
-  const auto sealed = SealFeedResponse(secret_, waiter.request, response->bytes);
-  HttpReply reply;
-  reply.body.assign(reinterpret_cast<const char*>(sealed.data()), sealed.size());
-  reply.content_type = "application/octet-stream";
-  Respond(waiter, std::move(reply));
+  Respond(waiter, SealedReply(secret_, waiter.request, response->bytes));
   return true;
 }
 

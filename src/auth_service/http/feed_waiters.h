@@ -16,6 +16,8 @@
 #include "auth/crypto/master_key.h"
 #include "auth/feed/sealed_messages.h"
 #include "auth_service/feed_service.h"
+#include "base/threads/thread_kind.h"
+#include "base/threads/work_queue.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
 
@@ -30,6 +32,8 @@ class FeedWaiters {
 
   // Handles a request for kFeedPath.
   void Handle(std::string_view query, std::shared_ptr<HttpResponder> responder);
+  // Handles a POST to that path.
+  void HandleReport(std::string_view body, const std::shared_ptr<HttpResponder>& responder);
   void Stop();
 
  private:
@@ -47,6 +51,7 @@ class FeedWaiters {
   FeedService& feed_;
   const MasterKey secret_;
   IoThread& loop_;
+  WorkQueue reports_{"key reports", ThreadKind::kNormal, 256};
   std::mutex mutex_;
   std::condition_variable wake_;
   std::vector<Waiter> arrived_;

@@ -28,6 +28,7 @@ struct KeyFields {
   KeyAttributes attributes;
   std::string public_key;
   std::string code;
+  std::optional<std::string> password;
   std::int64_t overlap_s = 0;
 };
 
@@ -39,7 +40,33 @@ KeyFields ReadAttributes(JsonBody& body) {
   fields.attributes.addresses = body.OptionalTexts("addresses");
   fields.attributes.expires_ms = body.OptionalNumber("expiresAt");
   fields.code = body.OptionalText("code").value_or("");
+  fields.password = body.OptionalText("password");
   return fields;
+}
+
+Caller CallerOf(const AuthRequest& request, const LoggedIn& who) {
+  Caller caller = request.caller;
+  caller.only_account = IsForMainAccount(who) ? 0 : who.account;
+  return caller;
+}
+
+// AsUser for the endpoints that take KeyFields. Checks the password, if there is one, and calls
+// `action(caller, user, fields)`.
+template <class Read, class Action>
+Response AsKeyOwner(AuthService& service, const AuthRequest& request, const Read& read,
+                    const Action& action) {
+  return AsUser(
+      service, request, read, [&](const LoggedIn& who, const KeyFields& fields) -> Response {
+        Caller caller = CallerOf(request, who);
+        if (fields.password) {
+          if (const auto right = service.users().CheckPassword(caller, who.user, *fields.password);
+              !right) {
+            return std::unexpected(right.error());
+          }
+          caller.has_password = true;
+        }
+        return action(caller, who.user.name, fields);
+      });
 }
 
 }  // namespace
@@ -84,57 +111,61 @@ Response ShowKeys(AuthService& service, const AuthRequest& request) {
 }
 
 Response CreateKey(AuthService& service, const AuthRequest& request) {
-  return AsUser(
+  return AsKeyOwner(
       service, request,
       [](JsonBody& body) {
         KeyFields fields = ReadAttributes(body);
         fields.public_key = body.OptionalText("publicKey").value_or("");
         return fields;
       },
-      [&](const LoggedIn& who, const KeyFields& fields) {
-        return Written(service.keys().Create(request.caller, who.user.name, fields.attributes,
-                                             fields.public_key, fields.code),
-                       NewKeyResponse);
+      [&](const Caller& caller, const std::string& user, const KeyFields& fields) {
+        return Written(
+            service.keys().Create(caller, user, fields.attributes, fields.public_key, fields.code),
+            NewKeyResponse);
       });
 }
 
 Response ChangeKey(AuthService& service, const AuthRequest& request) {
-  return AsUser(
+  return AsKeyOwner(
       service, request,
       [](JsonBody& body) {
         KeyFields fields = ReadAttributes(body);
         fields.api_key = body.Text("apiKey");
         return fields;
       },
-      [&](const LoggedIn& who, const KeyFields& fields) {
-        return Written(service.keys().Change(request.caller, who.user.name, fields.api_key,
-                                             fields.attributes, fields.code),
-                       KeyResponse);
+      [&](const Caller& caller, const std::string& user, const KeyFields& fields) {
+        return Written(
+            service.keys().Change(caller, user, fields.api_key, fields.attributes, fields.code),
+            KeyResponse);
       });
 }
 
 Response RotateKey(AuthService& service, const AuthRequest& request) {
-  return AsUser(
+  return AsKeyOwner(
       service, request,
       [](JsonBody& body) {
         KeyFields fields;
         fields.api_key = body.Text("apiKey");
         fields.public_key = body.OptionalText("publicKey").value_or("");
         fields.code = body.OptionalText("code").value_or("");
+        fields.password = body.OptionalText("password");
         fields.overlap_s = body.OptionalNumber("overlapSeconds").value_or(0);
         return fields;
       },
-      [&](const LoggedIn& who, const KeyFields& fields) {
-        return Written(service.keys().Rotate(request.caller, who.user.name, fields.api_key,
-                                             fields.overlap_s, fields.public_key, fields.code),
+      [&](const Caller& caller, const std::string& user, const KeyFields& fields) {
+        return Written(service.keys().Rotate(caller, user, fields.api_key, fields.overlap_s,
+                                             fields.public_key, fields.code),
                        NewKeyResponse);
       });
 }
 
 Response RevokeKey(AuthService& service, const AuthRequest& request) {
   return AsUser(service, request, [&](const LoggedIn& who) -> Response {
+    if (!HasDefaultPermissions(who)) {
+      return RefuseLimitedSession();
+    }
     const auto api_key = Parameter(request, "apiKey");
-    return api_key ? Written(service.keys().Revoke(request.caller, who.user.name, *api_key),
+    return api_key ? Written(service.keys().Revoke(CallerOf(request, who), who.user.name, *api_key),
                              [](const ApiKey&) { return std::string("{}"); })
                    : api_key;
   });

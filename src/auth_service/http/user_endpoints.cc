@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "auth/permission_names.h"
+#include "auth_service/credentials/totp.h"
 #include "auth_service/http/endpoint_helpers.h"
-#include "auth_service/totp.h"
 #include "auth_service/user_roles.h"
 #include "base/hex.h"
 
@@ -102,6 +102,10 @@ Response ShowSessions(AuthService& service, const AuthRequest& request) {
 Response EndSession(AuthService& service, const AuthRequest& request) {
   return AsUser(service, request, [&](const LoggedIn& who) -> Response {
     const auto id = Parameter(request, "id");
+    if (id && !id->empty() && *id != who.session &&
+        !(HasDefaultPermissions(who) && IsForMainAccount(who))) {
+      return RefuseLimitedSession();
+    }
     return id ? Done(service.users().EndSession(request.caller, who.user.name,
                                                 id->empty() ? who.session : *id))
               : id;

@@ -126,7 +126,14 @@ RestClient::RestClient(std::string address) : impl_(std::make_unique<Impl>(std::
 RestClient::~RestClient() = default;
 
 Result<RestResponse> RestClient::Send(const RestRequest& request, std::int64_t timeout_ms) {
-  return impl_->Send(request, timeout_ms);
+  auto response = impl_->Send(request, timeout_ms);
+  if (response && !request.target_without_route.empty() &&
+      MayNotKnowSignedRoute(response->status, response->body)) {
+    RestRequest older = request;
+    older.target = request.target_without_route;
+    return impl_->Send(older, timeout_ms);
+  }
+  return response;
 }
 
 int RestClient::connection() const { return impl_->connection(); }

@@ -3,7 +3,9 @@
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
 
+#include <algorithm>
 #include <array>
+#include <utility>
 
 #include "base/ascii.h"
 #include "base/hex.h"
@@ -69,10 +71,27 @@ RestRequest MakeSignedRequest(RestMethod method, std::string_view path, RestPara
                               std::uint32_t recv_window_ms) {
   parameters.Add("recvWindow", std::uint64_t{recv_window_ms});
   parameters.Add("timestamp", static_cast<std::uint64_t>(timestamp_us));
-  const std::string signature = SignatureOf(parameters.text(), credentials.api_secret);
-  parameters.Add("signature", signature);
-  return {
-      .method = method, .target = Target(path, parameters.text()), .api_key = credentials.api_key};
+  const auto signed_target = [&](RestParameters all) {
+    const std::string signature = SignatureOf(all.text(), credentials.api_secret);
+    return Target(path, all.Add("signature", signature).text());
+  };
+  RestRequest request{
+      .method = method, .target = signed_target(parameters), .api_key = credentials.api_key};
+  constexpr std::array<std::string_view, 6> kOperatorRoots = {
+      "/admin/", "/coordinator/", "/cluster/", "/node/", "/auth/", "/metrics"};
+  if (std::ranges::any_of(kOperatorRoots, [&](auto root) { return path.starts_with(root); })) {
+    AddSignedRoute(parameters, method, path);
+    request.target_without_route = std::exchange(request.target, signed_target(parameters));
+  }
+  return request;
+}
+
+void AddSignedRoute(RestParameters& parameters, RestMethod method, std::string_view path) {
+  parameters.Add("signedRoute", std::string(NameOf(method)) + " " + std::string(path));
+}
+
+bool MayNotKnowSignedRoute(unsigned status, std::string_view body) {
+  return status == 400 && body.contains("Not all sent parameters were read");
 }
 
 std::string SignatureOf(std::string_view text, std::string_view secret) {

@@ -35,6 +35,8 @@ struct RestRequest {
   std::string target;   // path?query, with the signature last
   std::string api_key;  // empty: a public request
   std::string body{};   // JSON; empty: none
+  // The target without signedRoute, for a server of release 0.3; empty: `target` has none.
+  std::string target_without_route{};
 };
 
 [[nodiscard]] RestRequest MakePublicRequest(std::string_view path,
@@ -48,6 +50,12 @@ struct RestRequest {
                                             const Credentials& credentials,
                                             std::int64_t timestamp_us,
                                             std::uint32_t recv_window_ms);
+
+// Binds an operator's signature to one method and path. MakeSignedRequest does so for every path
+// outside the trading API.
+void AddSignedRoute(RestParameters& parameters, RestMethod method, std::string_view path);
+// Whether this is how a server of release 0.3 refuses that parameter, without any effect.
+[[nodiscard]] bool MayNotKnowSignedRoute(unsigned status, std::string_view body);
 
 // HMAC-SHA256 in lower-case hexadecimal digits.
 [[nodiscard]] std::string SignatureOf(std::string_view text, std::string_view secret);

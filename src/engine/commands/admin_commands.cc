@@ -1,11 +1,13 @@
 #include "engine/commands/admin_commands.h"
 
 #include <algorithm>
+#include <type_traits>
 
 #include "base/power_of_ten.h"
 #include "engine/checks/account_checks.h"
 #include "engine/checks/definition_checks.h"
 #include "engine/commands/command_decoder.h"
+#include "engine/commands/second_operator.h"
 #include "lockstep_sbe/AccountTerm.h"
 
 namespace lockstep {
@@ -101,6 +103,9 @@ RejectReason AdminCommands::SetSymbolStatus(std::span<const std::byte> command) 
     return RejectReason::INVALID_DEFINITION;
   }
 
+  if (symbol.IsClosed() && status != TradingStatus::CLOSED) {
+    reporter_.Unsolicited([&] { matcher_.CancelFrozenOrders(slot); });
+  }
   const bool was_in_auction = symbol.IsInAuction();
   state_.symbols.SetStatus(symbol, status);
   if (symbol.is_contract) {
@@ -245,13 +250,19 @@ RejectReason AdminCommands::SetFeeTier(std::span<const std::byte> command) {
   return RejectReason::NONE;
 }
 
-RejectReason AdminCommands::AdjustBalance(std::uint64_t account_id, std::uint32_t asset_id,
-                                          std::int64_t amount, std::uint64_t source_id,
-                                          std::uint64_t number, bool is_deposit) {
+template <class Codec>
+RejectReason AdminCommands::AdjustBalance(std::span<const std::byte> command) {
+  constexpr bool kIsDeposit = std::is_same_v<Codec, sbe::Deposit>;
+  const auto codec = Decode<Codec>(command);
+  const std::uint64_t account_id = codec.targetAccount();
+  const std::uint32_t asset_id = codec.asset();
+  const std::int64_t amount = codec.amount();
+  const std::uint64_t source_id = codec.source();
+  const std::uint64_t number = codec.number();
   AccountSlot account = state_.accounts.Find(account_id);
   if (account == 0) {
     const RejectReason reason = CheckAccountWithoutRow(
-        state_, IsTargetRegistered(state_, current_.context, account_id), is_deposit);
+        state_, IsTargetRegistered(state_, current_.context, account_id), kIsDeposit);
     if (reason != RejectReason::NONE) {
       return reason;
     }
@@ -267,7 +278,7 @@ RejectReason AdminCommands::AdjustBalance(std::uint64_t account_id, std::uint32_
   const std::uint32_t source = state_.sources.Find(source_id);
   const bool is_new_source = source == state_.sources.count();
   const std::uint64_t last_number = is_new_source ? 0 : state_.sources.all()[source].last_number;
-  const std::int64_t change = is_deposit ? amount : -amount;
+  const std::int64_t change = kIsDeposit ? amount : -amount;
   NumberedAmount requested{.number = number, .account = account, .asset = asset, .amount = change};
   if (number <= last_number) {
     using Resolution = AppliedNumbers::Resolution;
@@ -282,14 +293,18 @@ RejectReason AdminCommands::AdjustBalance(std::uint64_t account_id, std::uint32_
                                           ledger.Of(account, asset), true);
     return RejectReason::NONE;
   }
-  if (is_deposit && amount > limits::kMaxAmount - ledger.Totals(asset).net_deposits) {
+  if (kIsDeposit && amount > limits::kMaxAmount - ledger.Totals(asset).net_deposits) {
     return RejectReason::INVALID_AMOUNT;
   }
-  if (!is_deposit && ledger.Of(account, asset).free < amount) {
+  if (!kIsDeposit && ledger.Of(account, asset).free < amount) {
     return RejectReason::INSUFFICIENT_BALANCE;
   }
   if (is_new_source && state_.sources.count() >= state_.Capacity(Pool::kSources)) {
     return RejectReason::TOO_MANY_SOURCES;
+  }
+  if (const RejectReason reason = AdmitOperatorAction(state_, command, asset_id, amount);
+      reason != RejectReason::NONE) {
+    return reason;
   }
 
   state_.accounts.EnsureRow(account_id, account);
@@ -308,6 +323,9 @@ RejectReason AdminCommands::AdjustBalance(std::uint64_t account_id, std::uint32_
                           source_id);
   return RejectReason::NONE;
 }
+
+template RejectReason AdminCommands::AdjustBalance<sbe::Deposit>(std::span<const std::byte>);
+template RejectReason AdminCommands::AdjustBalance<sbe::Withdraw>(std::span<const std::byte>);
 
 // ---- the engine itself ----
 

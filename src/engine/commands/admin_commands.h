@@ -43,8 +43,8 @@ class AdminCommands {
   RejectReason SetAccountTerms(std::span<const std::byte> command);
   RejectReason SetFeeTier(std::span<const std::byte> command);
   // Applies a Deposit or a Withdraw, at most once for each number of a source.
-  RejectReason AdjustBalance(std::uint64_t account_id, std::uint32_t asset_id, std::int64_t amount,
-                             std::uint64_t source_id, std::uint64_t number, bool is_deposit);
+  template <class Codec>
+  RejectReason AdjustBalance(std::span<const std::byte> command);
 
   // ---- the engine itself; both take effect from the next entry on ----
 

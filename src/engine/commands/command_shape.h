@@ -9,15 +9,10 @@
 #include <span>
 
 #include "engine/state/current_command.h"
-#include "lockstep_sbe/CancelAllAfter.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "protocol/commands.h"
-#include "protocol/contracts.h"
-#include "protocol/custody.h"
 #include "protocol/entry.h"
-#include "protocol/rules.h"
 #include "protocol/shape.h"
-#include "protocol/transfers.h"
 
 namespace lockstep {
 
@@ -59,29 +54,6 @@ bool HasUsualShapeOf(std::span<const std::byte> command) {
          command[kSize - 1] == std::byte{0};
 }
 
-// The first rules number that knows a command.
-constexpr std::uint32_t FirstRulesOf(std::uint16_t template_id) {
-  if (IsTransferCommand(template_id) || IsMigrationCommand(template_id)) {
-    return kRulesOfTransfers;
-  }
-  if (IsCustodyCommand(template_id)) {
-    return kRulesOfCustody;
-  }
-  if (template_id == sbe::SessionStep::sbeTemplateId()) {
-    return kRulesOfSessions;
-  }
-  if (IsListCommand(template_id)) {
-    return kRulesOfLists;
-  }
-  if (IsAccountProfileCommand(template_id)) {
-    return kRulesOfAccountProfiles;
-  }
-  if (IsContractCommand(template_id)) {
-    return kRulesOfContracts;
-  }
-  return template_id == sbe::CancelAllAfter::sbeTemplateId() ? kRulesOfCountdowns : 0;
-}
-
 // Whether a command has this schema version's block and only empty text fields, as most commands
 // do. Any other command needs CheckUnusualShape.
 inline bool HasUsualShape(std::span<const std::byte> command) {
@@ -95,7 +67,7 @@ inline bool HasUsualShape(std::span<const std::byte> command) {
     constexpr std::uint16_t kTexts[] = {0, 0xff00, 0xffff};
     std::array<Usual, kIds> usual{};
     for (const MessageShape& shape : kCommandShapes) {
-      if (FirstRulesOf(shape.template_id) != 0) {
+      if (RowOf(shape.template_id).first_rules != 0) {
         continue;  // not known under all rules
       }
       usual[shape.template_id] = {
@@ -124,7 +96,7 @@ inline bool HasUsualShape(std::span<const std::byte> command) {
   const ShapeError shape = CheckShape(command, kCommandShapesById);
   const std::uint16_t id =
       command.size() < kMessageHeaderBytes ? 0 : ReadMessageHeader(command).template_id;
-  return rules < FirstRulesOf(id) ? ShapeError::kUnknownTemplate : shape;
+  return rules < RowOf(id).first_rules ? ShapeError::kUnknownTemplate : shape;
 }
 
 }  // namespace lockstep

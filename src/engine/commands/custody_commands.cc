@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "base/limits.h"
+#include "engine/commands/second_operator.h"
 #include "lockstep_sbe/AddDepositAddress.h"
 #include "lockstep_sbe/AssignDepositAddress.h"
 #include "lockstep_sbe/CreditDeposit.h"
@@ -210,6 +211,11 @@ RejectReason CustodyCommands::CreditDeposit(std::span<const std::byte> command) 
   }
   if (!HasRoom(custody.receipts)) {
     return RejectReason::EXCHANGE_FULL;
+  }
+  if (const RejectReason reason =
+          AdmitOperatorAction(state_, command, deposit.asset, deposit.amount);
+      reason != RejectReason::NONE) {
+    return reason;
   }
 
   custody.last_payment_id = deposit.id;

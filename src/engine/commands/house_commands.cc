@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <span>
 
+#include "engine/commands/second_operator.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
 #include "lockstep_sbe/CollectFunds.h"
 #include "lockstep_sbe/HouseFunds.h"
@@ -95,6 +96,10 @@ RejectReason HouseCommands::CollectFunds(std::span<const std::byte> command) {
   }
   if (amount > CollectableOf(fund)) {
     return RejectReason::INSUFFICIENT_BALANCE;
+  }
+  if (const RejectReason reason = AdmitOperatorAction(state_, command, codec.asset(), amount);
+      reason != RejectReason::NONE) {
+    return reason;
   }
 
   if (book == Book::SPOT_FEES) {

@@ -30,6 +30,17 @@ std::uint8_t ApprovalsFor(const NetworkTerms& terms, std::int64_t daily_total) {
 
 }  // namespace
 
+NetworkTerms WithdrawalCommands::WithAssetLimits(NetworkTerms terms) const {
+  if (state_.rules() >= kRulesOfAssetLimits) {
+    for (const auto& [key, other] : state_.custody->terms.rows()) {
+      if (other.asset == terms.asset) {
+        TightenLimits(terms, other);
+      }
+    }
+  }
+  return terms;
+}
+
 RejectReason WithdrawalCommands::CheckTerms(const Payment& withdrawal, const NetworkTerms& terms,
                                             const DailyUsage& usage) const {
   const std::int64_t gross = withdrawal.amount + withdrawal.fee;
@@ -101,7 +112,8 @@ RejectReason WithdrawalCommands::Request(std::span<const std::byte> command) {
   const DailyUsage* const last = custody.usage.Find({account, withdrawal.asset});
   const DailyUsage usage = last != nullptr && last->day == today ? *last : DailyUsage{};
   const std::uint32_t asset = state_.assets.Find(withdrawal.asset);
-  if (const RejectReason reason = CheckTerms(withdrawal, *terms, usage);
+  const NetworkTerms in_force = WithAssetLimits(*terms);
+  if (const RejectReason reason = CheckTerms(withdrawal, in_force, usage);
       reason != RejectReason::NONE) {
     return reason;
   }
@@ -113,7 +125,7 @@ RejectReason WithdrawalCommands::Request(std::span<const std::byte> command) {
     return reason;
   }
 
-  withdrawal.approvals_missing = ApprovalsFor(*terms, usage.amount + gross);
+  withdrawal.approvals_missing = ApprovalsFor(in_force, usage.amount + gross);
   withdrawal.state =
       withdrawal.approvals_missing == 0 ? PaymentState::APPROVED : PaymentState::HELD;
   custody.last_payment_id = withdrawal.id;

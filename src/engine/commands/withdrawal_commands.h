@@ -22,6 +22,8 @@ class WithdrawalCommands : public PaymentHandler {
   RejectReason Advance(std::span<const std::byte> command);
 
  private:
+  // Cost: linear in the number of terms, which only the operator adds.
+  [[nodiscard]] NetworkTerms WithAssetLimits(NetworkTerms terms) const;
   // Checks a new withdrawal against the terms and the allowlist. `usage` excludes it.
   [[nodiscard]] RejectReason CheckTerms(const Payment& withdrawal, const NetworkTerms& terms,
                                         const DailyUsage& usage) const;

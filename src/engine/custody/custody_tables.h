@@ -51,6 +51,17 @@ struct Receipt {
 [[nodiscard]] TableKey AddressKey(const PaymentAddress& address);
 [[nodiscard]] TableKey PaymentIdKey(std::uint64_t scope, std::string_view id);
 [[nodiscard]] constexpr TableKey OutcomeKey(std::uint64_t withdrawal) { return {0, 0, withdrawal}; }
+// What an operator has moved alone, in the table `usage`.
+[[nodiscard]] constexpr TableKey OperatorUsageKey(std::uint64_t main_account, std::uint32_t asset) {
+  return {main_account, asset, 1};
+}
+// An action that waits for a second operator, in the table `receipts`: the result is the first
+// operator, and the content is a hash of the action and the day. The number of places bounds the proposals
+// that nobody takes up; a new proposal replaces the one in its place.
+[[nodiscard]] constexpr TableKey ProposalKey(std::uint64_t action) {
+  constexpr std::uint64_t kPlaces = 4'096;
+  return {0, 2, action % kPlaces};
+}
 // Hashes the account, asset, address, and the amount with its fee.
 [[nodiscard]] std::uint64_t ContentOf(const Payment& payment);
 
@@ -76,9 +87,9 @@ class CustodyTables {
   KeyedTable<DepositAddress, 4> deposit_addresses;  // NetworkKey(number)
   KeyedTable<std::uint64_t, 8> address_numbers;     // AddressKey, and NetworkKey(account)
   KeyedTable<ListedAddress, 4> allowlists;          // account, place
-  KeyedTable<DailyUsage, 8> usage;                  // account, asset
+  KeyedTable<DailyUsage, 8> usage;                  // account, asset; and OperatorUsageKey
   KeyedTable<Payment, 1> withdrawals;               // id
-  KeyedTable<Receipt, 64> receipts;                 // PaymentIdKey and OutcomeKey
+  KeyedTable<Receipt, 64> receipts;                 // PaymentIdKey, OutcomeKey, ProposalKey
 };
 
 }  // namespace lockstep

@@ -1,9 +1,11 @@
 // The Matcher's handling of replacements, amendments and cancels: §6 of docs/matching.md.
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "engine/book/records.h"
 #include "engine/book/slots.h"
@@ -187,6 +189,24 @@ std::uint64_t Matcher::CancelAll(AccountSlot account, SymbolSlot only, std::uint
     count += before - pair.open_count;
   }
   return count;
+}
+
+void Matcher::CancelFrozenOrders(SymbolSlot symbol) {
+  if (state_.rules() < kRulesOfFrozenCustomers) {
+    return;
+  }
+  const OrderTable& orders = state_.orders;
+  std::vector<AccountSlot> frozen;
+  for (const AccountSlot account : state_.accounts.slots()) {
+    if (!state_.accounts[account].IsActive() &&
+        orders.pairs[orders.pairs.Find(account, symbol)].open_count != 0) {
+      frozen.push_back(account);
+    }
+  }
+  std::ranges::sort(frozen, {}, [&](AccountSlot account) { return state_.accounts[account].id; });
+  for (const AccountSlot account : frozen) {
+    CancelAll(account, symbol, 0, OrderGroup::kAll, EndReason::CANCEL_ALL);
+  }
 }
 
 }  // namespace lockstep

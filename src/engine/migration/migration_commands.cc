@@ -102,6 +102,11 @@ RejectReason MigrationCommands::MoveSymbol(std::span<const std::byte> command) {
     state_.migrations.Set(slot, migration);
   }
   ReportMigration(slot, rejection);
+  // After the report, because the target's history and market data take the symbol over there.
+  if (migration.role == Role::OPEN && (before == Role::COMING || before == Role::FROZEN) &&
+      !CurrentSymbol().IsClosed()) {
+    reporter_.Unsolicited([&] { matcher_.CancelFrozenOrders(current_.parties.symbol); });
+  }
   return RejectReason::NONE;
 }
 

@@ -94,6 +94,33 @@ TEST_F(MigrationTest, OrdersKeepIdsLocksAndTheirPlaceInTheQueue) {
   EXPECT_EQ(b_.sink().First<sbe::ExecutionReport>()->orderId(), 1U);
 }
 
+TEST_F(MigrationTest, AFreezeDuringAMigrationCancelsTheOrdersOnEitherSide) {
+  for (Cluster* const cluster : {&a_, &b_}) {
+    cluster->Send<sbe::ActivateRules>(
+        [](auto& c) { c.rules(kRulesOfFrozenCustomers).knownByAll(kRulesOfFrozenCustomers); });
+  }
+  const auto freeze = [](Cluster& cluster, std::uint64_t account) {
+    cluster.Send<sbe::SetAccountStatus>(
+        [&](auto& c) { c.targetAccount(account).status(sbe::AccountStatus::DISABLED); });
+  };
+  const auto cancelled = [](Cluster& cluster) {
+    auto report = cluster.sink().First<sbe::ExecutionReport>();
+    return report && report->orderStatus() == sbe::OrderStatus::CANCELED ? report->orderId() : 0;
+  };
+  a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
+  a_.Order(2, {1, 2}, sbe::Side::SELL, 100, 10);
+  a_.Migrate(Step::EXPORT_SYMBOL, 1);
+  freeze(a_, 1);
+  a_.Migrate(Step::EXPORT_BACK, 1);
+  EXPECT_EQ(cancelled(a_), 1U);
+
+  const Report frozen = a_.Migrate(Step::EXPORT_SYMBOL, 2);
+  Copy(a_, b_, 2);
+  freeze(b_, 2);
+  b_.Migrate(Step::OPEN_IMPORTED, 2, frozen);
+  EXPECT_EQ(cancelled(b_), 2U);
+}
+
 TEST_F(MigrationTest, ARepeatedRequestGetsItsFirstResultOnTheNewCluster) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   a_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);  // a sequenced request

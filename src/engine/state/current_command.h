@@ -24,7 +24,7 @@ using ExecType = sbe::ExecType::Value;
 struct CommandHeaderView {
   std::uint16_t origin_node;
   std::uint16_t flags;
-  std::uint32_t reserved;
+  std::uint32_t main_account;  // the schema's `reserved`
   std::uint64_t origin_session;
   std::uint64_t request_id_high;
   std::uint64_t request_id_low;

@@ -23,6 +23,7 @@
 #include "lockstep_sbe/RulesActivated.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/TransferReport.h"
+#include "protocol/command_senders.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 
@@ -31,7 +32,9 @@ namespace {
 
 // Returns a command's outcome from its last event, and nullopt for any other event.
 std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
-  if ((EventHeaderOf(event.message()).flags() & kEventLastOfCommand) == 0) {
+  // Cancels may follow the report that opens a migrated symbol.
+  if ((EventHeaderOf(event.message()).flags() & kEventLastOfCommand) == 0 &&
+      event.template_id != sbe::MoveReport::sbeTemplateId()) {
     return std::nullopt;
   }
   StepOutcome outcome;
@@ -108,7 +111,11 @@ AdminExecutor::~AdminExecutor() { parts_.egress.Remove(session_); }
 
 void AdminExecutor::Execute(const ApiCall& call, AdminAction action, const AuditAttempt& intent) {
   std::optional<ApiError> error;
-  if (refusal_) {
+  if (!std::ranges::all_of(action.steps, [&](ActionStep& step) {
+        return OperatorMaySend(step.command.bytes(), call.identity.permissions);
+      })) {
+    error = MakeError(ErrorKind::kRejectedApiKey);
+  } else if (refusal_) {
     error = MakeError(*refusal_);
   } else if (in_flight() >= kMaxInFlight) {
     error = MakeError(ErrorKind::kBusy);
@@ -152,8 +159,21 @@ void AdminExecutor::OnIntent(const RequestKey& key, const Result<std::uint64_t>&
     return;
   }
   action->intent = *number;
+  Begin(action);
+}
+
+void AdminExecutor::Begin(Actions::Place action) {
+  const RequestKey key = action->key;
   if (refusal_) {
     Reject(action, MakeError(*refusal_));
+  } else if (!action->action.steps.empty() &&
+             !parts_.ingress.ReserveTarget(action->action.steps.front().command.bytes())) {
+    if (parts_.clock.WallNs() - action->received_ns < IngressAdapter::kReservationTimeoutNs) {
+      unreserved_.push_back(key);
+    } else {
+      Reject(action,
+             MakeAdminError(AdminErrorKind::kNotReserved, IngressAdapter::kNotReservedText));
+    }
   } else if (SendSteps(*action)) {
     if (action->action.steps.empty()) {
       Complete(action);
@@ -223,23 +243,25 @@ void AdminExecutor::FlushEvents() {
 void AdminExecutor::Complete(Actions::Place action) {
   AuditOutcome audit_outcome{.intent = action->intent, .result = "DONE"};
   std::vector<StepOutcome> outcomes;
-  auto reason = sbe::RejectReason::NONE;
+  std::optional<ApiError> error;
   for (const auto& outcome : action->outcomes) {
     outcomes.push_back(*outcome);
     audit_outcome.position = std::max(audit_outcome.position, outcome->position);
     audit_outcome.already_applied =
         audit_outcome.already_applied || outcome->already_applied || outcome->replayed;
-    if (reason == sbe::RejectReason::NONE) {
-      reason = outcome->reason;
+    if (!error && action->action.explain) {
+      error = action->action.explain(*outcome);
+    }
+    if (!error && outcome->reason != sbe::RejectReason::NONE) {
+      error = MakeAdminError(outcome->reason, action->action.what);
     }
   }
-  if (reason != sbe::RejectReason::NONE) {
-    const ApiError error = MakeAdminError(reason, action->action.what);
+  if (error) {
     audit_outcome.result = "REFUSED";
-    audit_outcome.code = error.code;
-    audit_outcome.reason = error.message;
+    audit_outcome.code = error->code;
+    audit_outcome.reason = error->message;
     parts_.audit.Conclude(audit_outcome);
-    Finish(action, ErrorResponse(error));
+    Finish(action, ErrorResponse(*error));
     return;
   }
   parts_.audit.Conclude(audit_outcome);
@@ -268,6 +290,13 @@ void AdminExecutor::Finish(Actions::Place action, ApiResponse response) {
 }
 
 void AdminExecutor::OnTick() {
+  for (const RequestKey& key : std::exchange(unreserved_, {})) {
+    // A resent request may have taken the place of an abandoned one.
+    if (const auto action = actions_.Find(key);
+        action != actions_.end() && action->intent != 0 && action->sent == 0) {
+      Begin(action);
+    }
+  }
   for (const RequestKey& key : std::exchange(unsent_, {})) {
     const auto action = actions_.Find(key);
     if (action != actions_.end() && !SendSteps(*action)) {

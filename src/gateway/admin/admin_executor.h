@@ -102,6 +102,8 @@ class AdminExecutor final : public EgressSession, private CommandTable<ActionInF
   };
 
   void OnIntent(const RequestKey& key, const Result<std::uint64_t>& number);
+  // Called once the intent is durable, and again while the action waits for a reservation.
+  void Begin(Actions::Place action);
   // Submits the remaining steps. Returns false if some are still unsent.
   bool SendSteps(ActionInFlight& action);
   // Called when every step has its outcome.
@@ -120,6 +122,7 @@ class AdminExecutor final : public EgressSession, private CommandTable<ActionInF
   Actions actions_;
   std::unordered_map<RequestId, StepRef, IdHash> steps_;  // keyed by the step's request id
   std::vector<Actions::Place> complete_;                  // since the last flush
+  std::vector<RequestKey> unreserved_;                    // see IngressAdapter::ReserveTarget
   std::vector<RequestKey> unsent_;                  // actions with steps that found the ring full
   std::unordered_set<std::string> being_replaced_;  // AdminAction::replaces
 };

@@ -71,6 +71,7 @@ class AdminGateway::Impl final : public HttpHandler {
   explicit Impl(const Dependencies& deps)
       : reference_(deps.shared.reference),
         keys_(deps.keys),
+        second_operator_(deps.second_operator),
         trading_(deps.trading),
         partition_(deps.partition),
         authorization_(deps.keys, deps.clock),
@@ -130,7 +131,8 @@ class AdminGateway::Impl final : public HttpHandler {
  private:
   void Run(const AdminEndpoint& endpoint, ApiCall& call, const HttpRequest& request) {
     OperatorRequest received(request, NameOf(endpoint), static_cast<std::uint64_t>(endpoint.id),
-                             authorization_, reference_, endpoint.roles);
+                             authorization_, reference_, endpoint.roles,
+                             static_cast<std::uint64_t>(TwinOf(endpoint.id)));
     const AuditAttempt& attempt = received.attempt();
     if (!received.identity()) {
       Reject(call, attempt, received.identity().error());
@@ -219,6 +221,9 @@ class AdminGateway::Impl final : public HttpHandler {
                                      .main_account = keys_.MainAccountOf(call.identity.account)},
                                     reader, reference_);
     reader.CheckAllRead();
+    if (!reader.failed()) {
+      second_operator_.Apply(action, call.identity, keys_, reference_, reader);
+    }
     if (reader.failed()) {
       Reject(call, attempt, *reader.error());
     } else {
@@ -261,6 +266,7 @@ class AdminGateway::Impl final : public HttpHandler {
 
   const ReferenceData& reference_;
   const KeyStore& keys_;
+  const SecondOperatorRule second_operator_;
   IoThread& trading_;
   const PartitionView* const partition_;
   GatewayCounters counters_;

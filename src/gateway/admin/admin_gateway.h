@@ -19,6 +19,7 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/strong_id.h"
+#include "gateway/admin/actions/second_operator_rule.h"
 #include "gateway/api/shared_loop.h"
 #include "gateway/gateway_counters.h"
 #include "history/api/history.h"
@@ -44,6 +45,7 @@ class AdminGateway {
     const PartitionView* partition = nullptr;  // null: there are no other clusters
     // Runs a query once history has everything that the engine has applied.
     std::function<void(std::function<void(const HistoryView&)>)> read_history{};
+    SecondOperatorRule second_operator{};
   };
   explicit AdminGateway(const Dependencies& deps);
   ~AdminGateway();

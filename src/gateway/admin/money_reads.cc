@@ -26,7 +26,8 @@ std::string_view StateName(const Payment& payment) {
 void WriteAllTerms(JsonWriter& json, const ReferenceData& reference,
                    const QueryResponse& response) {
   json.Objects(response.custody.terms, [&](const CustodyRows::Terms& row) {
-    WriteTermsMembers(json, reference.assets().at(AssetId(row.terms.asset)), row.terms);
+    WriteTermsMembers(json, reference.assets().at(AssetId(row.terms.asset)),
+                      reference.WithAssetLimits(row.terms));
     json.Field("unusedAddresses", row.unused_addresses);
   });
 }

@@ -10,7 +10,8 @@ namespace lockstep {
 
 OperatorRequest::OperatorRequest(const HttpRequest& request, std::string_view action,
                                  std::uint64_t endpoint, const Authorization& authorization,
-                                 const ReferenceData& reference, std::uint32_t roles)
+                                 const ReferenceData& reference, std::uint32_t roles,
+                                 std::optional<std::uint64_t> twin_endpoint)
     : reader_(parameters_, reference) {
   if (std::optional<ApiError> error = parameters_.AddUrlEncoded(request.query(), request.body())) {
     reader_.Fail(std::move(*error));
@@ -19,10 +20,13 @@ OperatorRequest::OperatorRequest(const HttpRequest& request, std::string_view ac
   const CredentialHeaders headers = ReadCredentialHeaders(request);
   sender_ = authorization.SenderName(text, headers, request.received_ns());
   json_ = ParametersJson(parameters_);
+  const std::string route = RouteOf(request);
   const AccessRequirements demand{.permissions = kPermissionAdmin,
                                   .endpoint = endpoint,
                                   .peer = request.peer_address(),
-                                  .any_of = roles};
+                                  .any_of = roles,
+                                  .route = route,
+                                  .twin_endpoint = twin_endpoint};
   identity_ = authorization.Check(text, headers, demand, request.received_ns(), reader_);
   attempt_ = {.by = "HTTP",
               .action = action,

@@ -9,6 +9,7 @@
 #include <cstring>
 #include <initializer_list>
 #include <memory>
+#include <ranges>
 #include <span>
 #include <utility>
 
@@ -131,6 +132,22 @@ RequestId NewRequestId() {
   return id;
 }
 
+// Whether every signed pair has one of these names.
+bool HasOnlyPairs(const SignedText& text, std::initializer_list<std::string_view> names) {
+  return std::ranges::all_of(text.parts, [&](std::string_view part) {
+    return std::ranges::all_of(part | std::views::split('&'), [&](const auto& range) {
+      const std::string_view pair(range.begin(), range.end());
+      return pair.empty() || std::ranges::count(names, pair.substr(0, pair.find('='))) != 0;
+    });
+  });
+}
+
+ApiError RouteError(std::string message) {
+  ApiError error = MakeError(ErrorKind::kInvalidSignature);
+  error.message = std::move(message);
+  return error;
+}
+
 // A signature or an API key takes precedence over a token.
 bool UsesToken(const SignedText& text, const CredentialHeaders& headers) {
   return !headers.token.empty() && headers.api_key.empty() && text.api_key.empty() &&
@@ -156,6 +173,19 @@ std::uint32_t RequiredPermissions(Security security) {
       break;
   }
   return 0;
+}
+
+std::string RouteOf(std::string_view method_and_path) {
+  constexpr std::string_view kCoordinator = " /coordinator/";
+  std::string route(method_and_path);
+  if (const std::size_t at = route.find(kCoordinator); at != std::string::npos) {
+    route.replace(at, kCoordinator.size(), route.ends_with("/customer") ? " /auth/" : " /admin/");
+  }
+  return route;
+}
+
+std::string RouteOf(const HttpRequest& request) {
+  return RouteOf(std::string(NameOf(request.method())) + " " + std::string(request.path()));
 }
 
 CredentialHeaders ReadCredentialHeaders(const HttpRequest& request) {
@@ -210,6 +240,33 @@ std::optional<TokenBearer> Authorization::FindToken(std::string_view token,
   return bearer || machine_ns == wall_ns ? bearer : keys_.FindBearer(token, machine_ns);
 }
 
+std::optional<ApiError> Authorization::CheckRoute(const SignedText& text,
+                                                  const RequestId& signature,
+                                                  std::string_view route, std::int64_t wall_ns,
+                                                  ParameterReader& reader) const {
+  constexpr char kOtherRoute[] = "This signature belongs to another method or path.";
+  // The futures API drops unknown parameters before this check, so search the signed bytes.
+  if (std::ranges::any_of(text.parts,
+                          [](std::string_view part) { return part.contains("signedRoute="); })) {
+    const bool is_this_route =
+        !route.empty() && RouteOf(reader.Optional("signedRoute").value_or("")) == route;
+    return is_this_route ? std::nullopt : std::optional(RouteError(kOtherRoute));
+  }
+  SignedRoutes& routes = keys_.signed_routes();
+  if (routes.is_required()) {
+    return route.empty() ? std::nullopt
+                         : std::optional(RouteError(
+                               "This exchange requires the signed parameter signedRoute='" +
+                               std::string(route) + "'."));
+  }
+  const bool is_plain_read = (route.empty() || route.starts_with("GET ")) &&
+                             HasOnlyPairs(text, {"timestamp", "recvWindow", "apiKey"});
+  return routes.Bind(signature, {.route = route, .is_plain_read = is_plain_read}, wall_ns)
+             ? std::nullopt
+             : std::optional(
+                   RouteError(std::string(kOtherRoute) + " Sign a new timestamp, or signedRoute."));
+}
+
 ApiResult<Identity> Authorization::Check(const SignedText& text, const CredentialHeaders& headers,
                                          const AccessRequirements& required, std::int64_t wall_ns,
                                          ParameterReader& reader) const {
@@ -217,6 +274,9 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const Credentia
     return std::unexpected(MakeError(kind, name));
   };
   if (UsesToken(text, headers)) {
+    if (!required.route.empty()) {
+      reader.Ignore("signedRoute");
+    }
     const auto bearer = FindBearer(headers.token, wall_ns);
     // The query string and the body together identify the request.
     return bearer ? CheckLogon(*bearer, text.parts[0], text.parts[3], required, wall_ns, reader)
@@ -258,10 +318,15 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const Credentia
     return reject(ErrorKind::kRejectedApiKey);
   }
   CheckTime(wall_ns, reader);
-  RequestId id = RequestIdOf(signature, required.endpoint);
+  RequestId id = RequestIdOf(signature, required.twin_endpoint.value_or(required.endpoint));
   ReadNonce(reader, required.endpoint, id);
   if (reader.failed()) {
     return std::unexpected(*reader.error());
+  }
+  if ((found->permissions & (kAllRoles | kPermissionHalt)) != 0) {
+    if (auto error = CheckRoute(text, RequestIdOf(signature, 0), required.route, wall_ns, reader)) {
+      return std::unexpected(std::move(*error));
+    }
   }
   return Identity{.account = found->account,
                   .permissions = found->permissions,

@@ -12,6 +12,7 @@
 //   -2015         the key lacks the permission, or may not be used from this address
 //   -1102, -1100  timestamp and recvWindow are missing or malformed
 //   -1131, -1021  recvWindow is too large, or the timestamp is outside it
+//   -1022         an operator's bytes were signed for another route, or must name theirs
 //
 // So only a client that has the secret learns that its clock is wrong.
 //
@@ -53,11 +54,20 @@ struct AccessRequirements {
   // The sender's numeric address. If it is unknown, a key with an address whitelist is rejected.
   std::string_view peer = {};
   std::uint32_t any_of = 0;  // roles; each of them suffices instead of `permissions`
+  // For an operator's route: the result of RouteOf. Empty: the trading API.
+  std::string_view route = {};
+  // Replaces `endpoint` in an id that comes from the signature. If two routes with the same
+  // parameters share it, the log treats the same bytes as one request on either route.
+  std::optional<std::uint64_t> twin_endpoint = {};
 
   [[nodiscard]] bool IsMetBy(std::uint32_t granted) const {
     return (granted & permissions) == permissions || (granted & any_of) != 0;
   }
 };
+
+// Returns "METHOD /path". A path at a Coordinator becomes the path to which it is forwarded.
+[[nodiscard]] std::string RouteOf(std::string_view method_and_path);
+[[nodiscard]] std::string RouteOf(const HttpRequest& request);
 
 // The credentials in a request's headers.
 struct CredentialHeaders {
@@ -103,6 +113,11 @@ class Authorization {
   [[nodiscard]] std::uint64_t generation() const { return keys_.generation(); }
 
  private:
+  // Returns why a key with a role may not use this signature on this route.
+  [[nodiscard]] std::optional<ApiError> CheckRoute(const SignedText& text,
+                                                   const RequestId& signature,
+                                                   std::string_view route, std::int64_t wall_ns,
+                                                   ParameterReader& reader) const;
   // Reports timestamp and recvWindow errors in `reader`.
   void CheckTime(std::int64_t wall_ns, ParameterReader& reader) const;
   [[nodiscard]] std::optional<TokenBearer> FindToken(std::string_view token,

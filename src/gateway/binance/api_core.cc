@@ -38,9 +38,12 @@ bool NeedsOwnerLoop(const Endpoint& endpoint) {
 std::optional<ApiError> ApiCore::Authorize(ApiCall& call, ParameterReader& reader,
                                            const SignedText& text,
                                            const CredentialHeaders& headers) {
+  const bool cancels =
+      call.endpoint->security == Security::kTrade && call.endpoint->method == HttpMethod::kDelete;
   const AccessRequirements required{.permissions = RequiredPermissions(call.endpoint->security),
                                     .endpoint = static_cast<std::uint64_t>(call.endpoint->id),
-                                    .peer = call.peer};
+                                    .peer = call.peer,
+                                    .any_of = cancels ? kPermissionCancel : 0};
   const bool by_logon = call.logon != nullptr && text.signature.empty() && text.api_key.empty();
   auto identity =
       call.endpoint->security == Security::kKey && !by_logon

@@ -10,17 +10,11 @@
 namespace lockstep {
 
 bool IsOrderCommand(std::uint16_t template_id) {
-  return (template_id >= sbe::NewOrder::sbeTemplateId() &&
-          template_id <= sbe::CancelAllAfter::sbeTemplateId()) ||
-         template_id == sbe::PostPrice::sbeTemplateId() ||
-         template_id == sbe::ChangeHolding::sbeTemplateId();
+  return RowOf(template_id).on_binary_port == OnBinaryPort::kCustomerMessage;
 }
 
 bool IsAdminCommand(std::uint16_t template_id) {
-  return (template_id >= sbe::CreateAsset::sbeTemplateId() &&
-          template_id <= sbe::SetAccountTerms::sbeTemplateId()) ||
-         template_id == sbe::SetContract::sbeTemplateId() ||
-         template_id == sbe::DelistContract::sbeTemplateId();
+  return RowOf(template_id).on_binary_port == OnBinaryPort::kAdminMessage;
 }
 
 RequestId RequestIdOf(std::span<const std::byte> message, std::uint16_t template_id) {
@@ -40,52 +34,14 @@ RequestId RequestIdOf(std::span<const std::byte> message, std::uint16_t template
 }
 
 std::uint32_t SymbolOf(std::span<const std::byte> message, std::uint16_t template_id) {
-  std::size_t offset = kMessageHeaderBytes;
-  switch (template_id) {
-    case sbe::NewOrder::sbeTemplateId():
-      offset += sbe::NewOrder::symbolEncodingOffset();
-      break;
-    case sbe::CancelOrder::sbeTemplateId():
-      offset += sbe::CancelOrder::symbolEncodingOffset();
-      break;
-    case sbe::CancelAll::sbeTemplateId():
-      offset += sbe::CancelAll::symbolEncodingOffset();
-      break;
-    case sbe::AmendOrder::sbeTemplateId():
-      offset += sbe::AmendOrder::symbolEncodingOffset();
-      break;
-    case sbe::ReplaceOrder::sbeTemplateId():
-      offset += sbe::ReplaceOrder::symbolEncodingOffset();
-      break;
-    case sbe::CancelReplace::sbeTemplateId():
-      offset += sbe::CancelReplace::symbolEncodingOffset();
-      break;
-    case sbe::PlaceOrderList::sbeTemplateId():
-      offset += sbe::PlaceOrderList::symbolEncodingOffset();
-      break;
-    case sbe::CancelOrderList::sbeTemplateId():
-      offset += sbe::CancelOrderList::symbolEncodingOffset();
-      break;
-    case sbe::PostPrice::sbeTemplateId():
-      offset += sbe::PostPrice::symbolEncodingOffset();
-      break;
-    case sbe::ChangeHolding::sbeTemplateId():
-      offset += sbe::ChangeHolding::symbolEncodingOffset();
-      break;
-    case sbe::Query::sbeTemplateId():
-      offset += sbe::Query::symbolEncodingOffset();
-      break;
-    case sbe::Subscribe::sbeTemplateId():
-      offset += sbe::Subscribe::symbolEncodingOffset();
-      break;
-    default:
-      return 0;
+  if (template_id == sbe::Query::sbeTemplateId()) {
+    return FieldAt<std::uint32_t>(message, sbe::Query::symbolEncodingOffset());
   }
-  std::uint32_t symbol = 0;
-  if (message.size() >= offset + sizeof(symbol)) {
-    std::memcpy(&symbol, message.data() + offset, sizeof(symbol));
+  if (template_id == sbe::Subscribe::sbeTemplateId()) {
+    static_assert(sbe::Subscribe::symbolEncodingOffset() != CommandRow::kNoField);
+    return FieldAt<std::uint32_t>(message, sbe::Subscribe::symbolEncodingOffset());
   }
-  return symbol;
+  return IsOrderCommand(template_id) ? SymbolNamedBy(message) : 0;
 }
 
 }  // namespace lockstep

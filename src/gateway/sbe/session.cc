@@ -14,6 +14,7 @@
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/ResendRequest.h"
 #include "lockstep_sbe/Subscribe.h"
+#include "protocol/command_senders.h"
 #include "protocol/commands.h"
 #include "protocol/request_window.h"
 #include "protocol/shape.h"
@@ -206,6 +207,11 @@ void Session::OnLogon(std::span<const std::byte> message) {
       Count(services_.counters.logon_failures);
       Close(Error::TIMESTAMP_OUTSIDE_WINDOW, "timestampNs is too far from the server's clock");
       return;
+  }
+  if (logon.cancelOnDisconnect() != 0 && !CustomerMaySendAll<sbe::CancelAll>(key->permissions)) {
+    Count(services_.counters.logon_failures);
+    Close(Error::PERMISSION_DENIED, "cancelOnDisconnect needs a key with TRADE");
+    return;
   }
   account_ = key->account;
   permissions_ = key->permissions;
@@ -401,6 +407,15 @@ void Session::CheckKeyStillValid() {
   }
   if (!key->addresses.Admits(transport_.PeerAddress())) {
     Close(Error::BAD_CREDENTIALS, "the API key is no longer allowed from this address");
+    return;
+  }
+  if (key->account != account_) {
+    Close(Error::BAD_CREDENTIALS, "the API key now belongs to another account");
+    return;
+  }
+  // The cancel happens now, while it is still the consequence of a logon that was allowed.
+  if (cancel_on_disconnect_ && !CustomerMaySendAll<sbe::CancelAll>(key->permissions)) {
+    Close(Error::BAD_CREDENTIALS, "the API key has lost TRADE, which cancelOnDisconnect needs");
     return;
   }
   if (!MayRead() && (key->permissions & kPermissionRead) != 0) {

@@ -7,9 +7,9 @@
 #include "gateway/event_headers.h"
 #include "gateway/sbe/client_message.h"
 #include "gateway/sbe/session.h"
-#include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CommandHeader.h"
-#include "lockstep_sbe/PostPrice.h"
+#include "protocol/command_senders.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
 
@@ -22,6 +22,31 @@ constexpr std::uint32_t kBackPressureRetryMs = 10;
 // An election takes tenths of a second.
 constexpr std::uint32_t kNoLeaderRetryMs = 50;
 constexpr std::string_view kUnknownText = "outcome unknown, retry with the same request id";
+
+bool AdjustsBalance(std::uint16_t template_id) {
+  return template_id == sbe::Deposit::sbeTemplateId() ||
+         template_id == sbe::Withdraw::sbeTemplateId();
+}
+
+// Returns an empty text if a key with these permissions may send the command.
+std::string_view WhyDenied(std::span<const std::byte> command, std::uint32_t permissions,
+                           const GatewayLimits& limits) {
+  const std::uint16_t template_id = ReadMessageHeader(command).template_id;
+  if (IsAdminCommand(template_id)) {
+    // The narrower roles work only in the admin API, which completes their actions.
+    if (!OperatorMaySend(command, permissions & kPermissionAdmin)) {
+      return "this key lacks the ADMIN permission";
+    }
+    return limits.adjustments_need_admin_api && AdjustsBalance(template_id)
+               ? "credits and debits may need a second operator: use the admin API"
+               : "";
+  }
+  if (CustomerMaySend(command, permissions)) {
+    return {};
+  }
+  return SendersOf(command).customer == kPermissionFeed ? "this key lacks the FEED permission"
+                                                        : "this key may not TRADE";
+}
 
 }  // namespace
 
@@ -79,14 +104,14 @@ void SessionCommands::SubmitQuery(std::span<std::byte> message, std::int64_t rec
 void SessionCommands::OnCommand(std::span<std::byte> message) {
   HandleResendFlag(message);
   const std::uint16_t template_id = ReadMessageHeader(message).template_id;
-  const std::uint32_t needed = IsAdminCommand(template_id)                      ? kPermissionAdmin
-                               : template_id == sbe::PostPrice::sbeTemplateId() ? kPermissionFeed
-                                                                                : kPermissionTrade;
-  const bool audited = needed == kPermissionAdmin && services_.audited != nullptr;
-  if ((session_.permissions_ & needed) == 0) {
-    const std::string_view text = needed == kPermissionAdmin ? "this key lacks the ADMIN permission"
-                                  : needed == kPermissionFeed ? "this key lacks the FEED permission"
-                                                              : "this key may not TRADE";
+  const bool is_admin = IsAdminCommand(template_id);
+  const bool audited = is_admin && services_.audited != nullptr;
+  if (AdjustsBalance(template_id)) {
+    // Only a gateway may append an OperatorStamp.
+    message = message.first(kMessageHeaderBytes + ReadMessageHeader(message).block_length);
+  }
+  if (const std::string_view text = WhyDenied(message, session_.permissions_, services_.limits);
+      !text.empty()) {
     if (audited) {
       services_.audited->RecordRejection(session_.sender(), message, Error::PERMISSION_DENIED,
                                          text);
@@ -113,6 +138,8 @@ void SessionCommands::Hold(std::span<const std::byte> message, bool announced) {
                    .intent = 0,
                    .received_ns = session_.received_wall_ns_});
   if (announced) {
+    // Starts the reservation now, so that many commands share one round trip.
+    static_cast<void>(services_.ingress.ReserveTarget(message));
     services_.audited->Announce(session_.sender(), message);
   }
 }
@@ -140,8 +167,22 @@ void SessionCommands::OnAnnounced(const Result<std::uint64_t>& intent) {
 void SessionCommands::SendHeld() {
   while (!held_.empty() && !held_.front().waits && session_.state() == Session::State::kActive &&
          FitsItsSeries(held_.front().message)) {
+    const bool is_reserved = services_.ingress.ReserveTarget(held_.front().message);
+    if (!is_reserved && services_.clock.WallNs() - held_.front().received_ns <
+                            IngressAdapter::kReservationTimeoutNs) {
+      return;
+    }
     Held held = std::move(held_.front());
     held_.pop_front();
+    if (!is_reserved) {
+      if (held.intent != 0) {
+        services_.audited->Rejected(held.intent, Error::BACK_PRESSURED,
+                                    IngressAdapter::kNotReservedText);
+      }
+      session_.RejectMessage(held.message, Error::BACK_PRESSURED, IngressAdapter::kNotReservedText,
+                             kNoLeaderRetryMs);
+      continue;
+    }
     const SendResult sent = SendCommand(held.message, held.received_ns, held.intent);
     if (sent == SendResult::kNoRoom) {
       held_.push_front(std::move(held));

@@ -200,6 +200,18 @@ Result<std::unique_ptr<HistoryStore>> HistoryStore::Open(const std::string& dire
   return store;
 }
 
+Result<std::unique_ptr<const HistoryStore>> HistoryStore::OpenReadOnly(
+    const std::string& directory) {
+  std::unique_ptr<HistoryStore> store(new HistoryStore(directory, 0));
+  const rocksdb::Status status = OpenRocksDb(store->db_, [&](auto* opened) {
+    return rocksdb::DB::OpenForReadOnly(StoreOptions(), directory, opened);
+  });
+  if (!status.ok()) {
+    return Error(FromRocksDb(status).code(), directory + ": " + status.ToString());
+  }
+  return store;
+}
+
 Status HistoryStore::OpenDatabase(bool create_if_missing) {
   rocksdb::Options options = StoreOptions();
   options.create_if_missing = create_if_missing;

@@ -36,6 +36,9 @@ class HistoryStore {
   // within half of that period.
   [[nodiscard]] static Result<std::unique_ptr<HistoryStore>> Open(const std::string& directory,
                                                                   std::int64_t keep_seconds = 0);
+  // Sees the rows as they are now, even while another process has the store open.
+  [[nodiscard]] static Result<std::unique_ptr<const HistoryStore>> OpenReadOnly(
+      const std::string& directory);
   ~HistoryStore();
   HistoryStore(const HistoryStore&) = delete;
   HistoryStore& operator=(const HistoryStore&) = delete;

@@ -355,6 +355,11 @@ void HttpConnection::RespondWithMetrics(const ParsedRequest& request) {
     Respond(MethodNotAllowed());
     return;
   }
+  if (!services_.MayReadMetrics(request)) {
+    Respond(MakeErrorReply(403, kCodeUnauthorized,
+                           "Metrics are for operators and for the internal_addresses."));
+    return;
+  }
   HttpReply reply = PlainText(200, services_.MetricsText());
   reply.content_type = kPrometheusText;
   Respond(std::move(reply));

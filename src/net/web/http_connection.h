@@ -38,6 +38,7 @@ class HttpServices {
   [[nodiscard]] virtual std::optional<std::string> WhyNotLeading() const = 0;
   // Returns a response that rejects the request, or nullopt to let it through.
   [[nodiscard]] virtual std::optional<HttpReply> Refuse(const HttpRequest& request) const = 0;
+  [[nodiscard]] virtual bool MayReadMetrics(const HttpRequest& request) const = 0;
   [[nodiscard]] virtual std::string MetricsText() const = 0;
   [[nodiscard]] virtual const TrustedProxies& proxies() const = 0;
   [[nodiscard]] virtual const AllowedOrigins& origins() const = 0;

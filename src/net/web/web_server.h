@@ -8,7 +8,7 @@
 //   /metrics  the metrics in Prometheus format
 //   204       OPTIONS on a route, and OPTIONS *
 //   400, 413, 414, 431, 505  a request that cannot be parsed; closes the connection
-//   403       a page whose origin is not allowed (allowed_origins.h)
+//   403       a page whose origin is not allowed (allowed_origins.h); /metrics for a stranger
 //   404       a path without a route
 //   405       /healthz, /leaderz and /metrics with a method other than GET and HEAD
 //   421       a URL whose scheme this port does not serve
@@ -33,6 +33,7 @@
 #include "net/io_thread.h"
 #include "net/tls/server_certificate.h"
 #include "net/web/allowed_origins.h"
+#include "net/web/internal_addresses.h"
 #include "net/web/metrics.h"
 #include "net/web/route_table.h"
 #include "net/web/trusted_proxies.h"
@@ -51,6 +52,8 @@ struct WebServerOptions {
   // Requests from these peers are attributed to the client in X-Forwarded-For.
   TrustedProxies trusted_proxies = {};
   AllowedOrigins allowed_origins = {};
+  // Only these and operators get /metrics.
+  InternalAddresses internal_addresses = {};
 };
 
 // The referenced objects outlive the server. The functions may be called on any trading loop.
@@ -66,6 +69,8 @@ struct WebServices {
   // An optional filter for all requests except /healthz and /leaderz. Returns a response that
   // rejects the request, or nullopt to let it through.
   std::function<std::optional<HttpReply>(const HttpRequest&)> refuse = nullptr;
+  // Whether the request carries an operator's credentials. Null: this process knows no operators.
+  std::function<bool(const HttpRequest&)> is_operator = nullptr;
   // Additional loops; see WebRoute::on_each_loop.
   std::vector<IoThread*> more_trading = {};
   std::vector<IoThread*> more_streams = {};

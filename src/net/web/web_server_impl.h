@@ -43,6 +43,10 @@ class WebServer::Impl final : public HttpServices {
   }
   [[nodiscard]] std::string MetricsText() const override { return services_.metrics.Serialize(); }
   [[nodiscard]] const TrustedProxies& proxies() const override { return options_.trusted_proxies; }
+  [[nodiscard]] bool MayReadMetrics(const HttpRequest& request) const override {
+    return options_.internal_addresses.Admits(request) ||
+           (services_.is_operator && services_.is_operator(request));
+  }
   [[nodiscard]] const AllowedOrigins& origins() const override { return options_.allowed_origins; }
   [[nodiscard]] WebLoop& first_loop() override { return *trading_.front(); }
   [[nodiscard]] WebLoop& NextStreamLoop() override {

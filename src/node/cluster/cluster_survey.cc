@@ -7,10 +7,12 @@
 #include <utility>
 
 #include "base/clock.h"
+#include "base/time_units.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "net/address.h"
 #include "node/config/member_addresses.h"
+#include "node/config/member_secret.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
@@ -29,16 +31,54 @@ std::string DescribeError(const RestResponse& response) {
                      refusal.value_or("not a node of a cluster?"));
 }
 
+std::optional<Credentials>& StatusKey() {
+  static std::optional<Credentials> key = EnvironmentKey();
+  return key;
+}
+
+SurveyedNode AskForStatus(const MemberAddresses& addresses, const RestRequest& request) {
+  const SystemClock clock;
+  SurveyedNode seen{.addresses = addresses, .status = {}, .json = {}, .trouble = {}};
+  RestClient client(addresses.HttpAddress());
+  const std::int64_t sent_ns = clock.WallNs();
+  auto response = client.Send(request, kTimeoutMs);
+  const std::int64_t middle_ns = sent_ns + (clock.WallNs() - sent_ns) / 2;
+  if (!response) {
+    seen.trouble = response.error().message();
+    return seen;
+  }
+  if (response->status != 200) {
+    seen.trouble = DescribeError(*response);
+    return seen;
+  }
+  auto status = ParseNodeStatus(response->body);
+  if (!status) {
+    seen.trouble = status.error().message();
+    return seen;
+  }
+  if (status->is_public_part) {
+    seen.trouble = kOnlyPublicStatus;
+    seen.public_part = std::move(*status);
+    return seen;
+  }
+  seen.json = std::move(response->body);
+  seen.clock_offset_ns = status->wall_ns - middle_ns;
+  seen.status = std::move(*status);
+  return seen;
+}
+
 }  // namespace
 
 std::vector<MemberAddresses> MembersOf(const ExchangeConfig& config, bool with_own) {
+  const std::string token = StatusToken(config);
   std::vector<MemberAddresses> addresses;
   for (const ClusterMember& member : config.members) {
     if (with_own || member.id != config.member) {
       addresses.push_back({.id = member.id,
                            .rest = member.rest,
                            .sbe = member.sbe,
-                           .peer = member.peer_port == 0 ? "" : PeerAddressOf(member)});
+                           .peer = member.peer_port == 0 ? "" : PeerAddressOf(member),
+                           .token = token});
     }
   }
   return addresses;
@@ -62,30 +102,20 @@ void PrintClusterError(const std::string& text) {
   std::fprintf(stderr, "cluster: %s\n", text.c_str());
 }
 
+void SetStatusKey(const Credentials& key) { StatusKey() = key; }
+
 SurveyedNode QueryNode(const MemberAddresses& addresses) {
-  const SystemClock clock;
-  SurveyedNode seen{.addresses = addresses, .status = {}, .json = {}, .trouble = {}};
-  RestClient client(addresses.HttpAddress());
-  const std::int64_t sent_ns = clock.WallNs();
-  auto response = client.Send(MakePublicRequest("/cluster/v1/status"), kTimeoutMs);
-  const std::int64_t middle_ns = sent_ns + (clock.WallNs() - sent_ns) / 2;
-  if (!response) {
-    seen.trouble = response.error().message();
-    return seen;
-  }
-  if (response->status != 200) {
-    seen.trouble = DescribeError(*response);
-    return seen;
-  }
-  auto status = ParseNodeStatus(response->body);
-  if (!status) {
-    seen.trouble = status.error().message();
-    return seen;
-  }
-  seen.json = std::move(response->body);
-  seen.clock_offset_ns = status->wall_ns - middle_ns;
-  seen.status = std::move(*status);
-  return seen;
+  constexpr char kPath[] = "/cluster/v1/status";
+  constexpr std::uint32_t kRecvWindowMs = 60'000;
+  RestRequest request = MakePublicRequest(kPath);
+  request.api_key = addresses.token;
+  const SurveyedNode seen = AskForStatus(addresses, request);
+  const std::optional<Credentials>& credentials = StatusKey();
+  return seen.public_part && credentials
+             ? AskForStatus(addresses,
+                            MakeSignedRequest(RestMethod::kGet, kPath, {}, *credentials,
+                                              SystemClock().WallNs() / kNsPerUs, kRecvWindowMs))
+             : seen;
 }
 
 std::vector<SurveyedNode> QueryAllNodes(const std::string& address) {

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "client/credentials.h"
 #include "node/config/exchange_config.h"
 #include "sequencer/members/node_status.h"
 
@@ -21,6 +22,7 @@ struct ClusterArguments {
 struct SurveyedNode {
   MemberAddresses addresses;
   std::optional<NodeStatus> status;
+  std::optional<NodeStatus> public_part{};  // instead of the status, if the node does not trust us
   std::string json;
   std::string trouble;               // why there is no status
   std::int64_t clock_offset_ns = 0;  // remote minus local clock, ± half a round trip
@@ -33,7 +35,11 @@ struct SurveyedNode {
 
 void PrintClusterError(const std::string& text);
 
+// Sends the members' token if `addresses` has it. If that gets only the public part, asks again with
+// the key of SetStatusKey, or else with the key in LOCKSTEP_API_KEY.
 [[nodiscard]] SurveyedNode QueryNode(const MemberAddresses& addresses);
+// Call this before any thread queries a node.
+void SetStatusKey(const Credentials& key);
 // Queries all members that the node at `address` lists. If that node does not respond, prints the
 // error to stderr and returns nothing.
 [[nodiscard]] std::vector<SurveyedNode> QueryAllNodes(const std::string& address);

@@ -111,18 +111,20 @@ std::function<std::string(const toml::node&)> Proxies(TrustedProxies& proxies) {
   };
 }
 
-std::function<std::string(const toml::node&)> Origins(AllowedOrigins& origins) {
-  return [&origins](const toml::node& node) -> std::string {
-    std::string allowed = "\"*\", or a string of origins separated by commas";
-    const auto list = node.value_exact<std::string>();
-    if (!list) {
+template <class Value>
+std::function<std::string(const toml::node&)> Parsed(Value& value,
+                                                     Result<Value> (*parse)(std::string_view),
+                                                     const char* allowed) {
+  return [&value, parse, allowed](const toml::node& node) -> std::string {
+    const auto text = node.value_exact<std::string>();
+    if (!text) {
       return allowed;
     }
-    auto parsed = AllowedOrigins::Parse(*list);
+    auto parsed = parse(*text);
     if (!parsed) {
-      return allowed + ": " + parsed.error().message();
+      return std::string(allowed) + ": " + parsed.error().message();
     }
-    origins = std::move(*parsed);
+    value = std::move(*parsed);
     return {};
   };
 }
@@ -374,13 +376,23 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"exchange", "data", Text(config.data_directory)},
       {"exchange", "keys", Text(config.key_directory)},
       {"exchange", "trusted_proxies", Proxies(config.trusted_proxies)},
-      {"exchange", "allowed_origins", Origins(config.allowed_origins)},
+      {"exchange", "allowed_origins",
+       Parsed(config.allowed_origins, &AllowedOrigins::Parse,
+              "\"*\", or a string of origins separated by commas")},
       {"exchange", "reject_unfilled_fok", Flag(config.rejects_unfilled_fok)},
       {"exchange", "gateway_loops",
        Number(1, kMaxGatewayLoops,
               [&config](std::int64_t value) {
                 config.gateway_loops = static_cast<std::size_t>(value);
               })},
+      {"operators", "internal_addresses",
+       Parsed(config.internal_addresses, &InternalAddresses::Parse,
+              "\"*\", or addresses and networks separated by commas")},
+      {"operators", "require_signed_routes", Flag(config.requires_signed_routes)},
+      {"operators", "second_operator_above",
+       Parsed(config.second_operator.thresholds, &SecondOperatorRule::Parse,
+              "a string such as \"USDT=10000, BTC=0.1\"")},
+      {"operators", "finance_collects_alone", Flag(config.second_operator.finance_collects_alone)},
       {"fix", "orders", Text(config.fix.order_address)},
       {"fix", "market", Text(config.fix.market_address)},
       {"fix", "passwords", Flag(config.fix.accepts_passwords)},
@@ -596,6 +608,16 @@ Status ReadConfigFile(const std::string& path, ExchangeConfig& config) {
   }
   if (Status status = CheckAddresses(config); !status.ok()) {
     return {status.code(), path + ": " + status.message()};
+  }
+  return Status::Ok();
+}
+
+Status CheckAuthPlacement(const ExchangeConfig& config) {
+  if (config.auth.service == AuthConfig::kEmbedded && config.members.size() > 1) {
+    return {StatusCode::kInvalidArgument,
+            "a cluster of several members cannot embed the Auth service, because each node would "
+            "give the same account ids to other users. Run `lockstep auth --data DATA/auth serve` "
+            "on the existing users, and name it in [auth] service (docs/backup.md)"};
   }
   return Status::Ok();
 }

@@ -16,10 +16,12 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "engine/matching_engine.h"
+#include "gateway/admin/actions/second_operator_rule.h"
 #include "gateway/rate_limit/rate_limits.h"
 #include "net/client/datagram_sender.h"
 #include "net/tls/server_certificate.h"
 #include "net/web/allowed_origins.h"
+#include "net/web/internal_addresses.h"
 #include "net/web/trusted_proxies.h"
 #include "net/web/web_limits.h"
 #include "sequencer/aeron/jvm/aeron_options.h"
@@ -93,6 +95,9 @@ struct ExchangeConfig {
   AeronOptions aeron;  // the process sets members, directory, clock and jars
   // The directory of the API keys; empty: the data directory.
   std::string key_directory;
+  [[nodiscard]] const std::string& KeyDirectory() const {
+    return key_directory.empty() ? data_directory : key_directory;
+  }
   AuthConfig auth;
   CoordinatorConfig coordinator;
   // Whether to start even though part of the data was lost.
@@ -112,10 +117,13 @@ struct ExchangeConfig {
   std::string http_address = "127.0.0.1:8080";
   std::string sbe_address = "127.0.0.1:9001";
   FixConfig fix;
-  CertificateFiles tls;            // for all client ports; empty: no TLS
-  TrustedProxies trusted_proxies;  // proxies that may forward the client's address
-  AllowedOrigins allowed_origins;  // origins whose pages may use the HTTP port
-  std::string trusted_ca;          // file of trusted CA certificates; empty: the system's
+  CertificateFiles tls;                  // for all client ports; empty: no TLS
+  TrustedProxies trusted_proxies;        // proxies that may forward the client's address
+  AllowedOrigins allowed_origins;        // origins whose pages may use the HTTP port
+  InternalAddresses internal_addresses;  // who may read metrics and the status without a key
+  bool requires_signed_routes = false;   // of operators' signed requests
+  SecondOperatorRule second_operator;
+  std::string trusted_ca;  // file of trusted CA certificates; empty: the system's
   // The number of event loops for each of HTTP, market streams, the binary protocol and FIX.
   std::size_t gateway_loops = GatewayLoopsFor(std::thread::hardware_concurrency());
   // The cores on which the loops poll, one for each loop; empty: the loops sleep when idle. The
@@ -146,6 +154,10 @@ struct ExchangeConfig {
 // Reads `path` into `config`. Names are case-insensitive. Returns the errors of ReadSettings, or
 // kInvalidArgument with the setting and its allowed values, or with the most similar name.
 [[nodiscard]] Status ReadConfigFile(const std::string& path, ExchangeConfig& config);
+
+// kInvalidArgument: each of several nodes would embed an Auth service of its own, and all would
+// issue the same account ids.
+[[nodiscard]] Status CheckAuthPlacement(const ExchangeConfig& config);
 
 // The Aeron options of the member that `config` describes. No hook is set.
 [[nodiscard]] AeronOptions AeronOptionsOf(const ExchangeConfig& config, const Clock& clock);

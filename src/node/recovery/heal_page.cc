@@ -29,6 +29,7 @@ HealPage::HealPage(const ExchangeConfig& config) {
   const auto options = ToWebOptions({.address = config.http_address,
                                      .tls = config.tls,
                                      .trusted_proxies = config.trusted_proxies,
+                                     .internal_addresses = config.internal_addresses,
                                      .connections_per_address = config.connections_per_address});
   Status status = options ? Status::Ok() : options.error();
   if (status.ok()) {

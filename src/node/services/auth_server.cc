@@ -38,6 +38,7 @@ Status AuthServer::Run() {
     return service.error();
   }
   service_ = std::move(*service);
+  service_->signed_routes().SetRequired(config_.requires_signed_routes);
   handler_ = std::make_unique<AuthHandler>(*service_, loop_, std::move(secret));
   auto web = WebServer::Start(
       *options,

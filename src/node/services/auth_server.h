@@ -26,6 +26,7 @@ struct AuthServerConfig {
   // The secret file shared with the gateways. Empty if no gateway runs in another process.
   std::string feed_secret;
   UserSettings users;
+  bool requires_signed_routes = false;
 };
 
 class AuthServer {

@@ -31,11 +31,13 @@ Status CoordinatorServer::Run() {
   for_keys.data_directory = config_.data_directory;
   for_keys.key_directory = config_.key_directory;
   for_keys.auth = config_.auth;
+  for_keys.requires_signed_routes = config_.requires_signed_routes;
   auto keys = NodeKeys::Open(for_keys);
   if (!keys) {
     return keys.error();
   }
   keys_ = std::move(*keys);
+  access_.emplace(config_.http.internal_addresses, keys_->store(), clock_);
   // All versions create the audit log after the store.
   const StoreLocation place{.directory = config_.data_directory,
                             .file = "coordinator.db",
@@ -73,7 +75,8 @@ Status CoordinatorServer::Run() {
        .stream = loop_,
        .metrics = metrics_,
        .trouble = [this] { return StoreHealth(coordinator_->Problem()); },
-       .refuse = [this](const HttpRequest& request) { return guard_.Refuse(request); }},
+       .refuse = [this](const HttpRequest& request) { return guard_.Refuse(request); },
+       .is_operator = [this](const HttpRequest& request) { return access_->IsOperator(request); }},
       std::move(routes));
   if (!web) {
     return web.error();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "audit/audit_log.h"
@@ -13,6 +14,7 @@
 #include "net/web/metrics.h"
 #include "net/web/web_server.h"
 #include "node/config/exchange_config.h"
+#include "node/services/internal_access.h"
 #include "node/services/node_keys.h"
 #include "node/services/service_guard.h"
 #include "node/services/service_setup.h"
@@ -28,7 +30,8 @@ struct CoordinatorServerConfig {
   HttpPortOptions http = {.address = "127.0.0.1:8060"};
   std::string key_directory;  // holds the operators' keys; empty: the data directory
   AuthConfig auth;            // additional keys from the Auth service
-  bool begin_anew = false;    // whether an empty map may replace one that was lost
+  bool requires_signed_routes = false;
+  bool begin_anew = false;  // whether an empty map may replace one that was lost
 };
 
 class CoordinatorServer {
@@ -53,6 +56,7 @@ class CoordinatorServer {
   SystemClock clock_;
   Metrics metrics_;
   std::unique_ptr<NodeKeys> keys_;
+  std::optional<InternalAccess> access_;
   std::unique_ptr<RecordStore> store_;
   std::unique_ptr<AuditLog> audit_;
   IoThread loop_{"coordinator"};

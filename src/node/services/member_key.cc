@@ -2,36 +2,22 @@
 
 #include <algorithm>
 #include <expected>
-#include <span>
 #include <utility>
 
-#include "auth/crypto/hmac.h"
 #include "auth/crypto/master_key.h"
-#include "base/hex.h"
 #include "base/strong_id.h"
 #include "node/config/member_addresses.h"
-#include "node/services/node_keys.h"
+#include "node/config/member_secret.h"
 
 namespace lockstep {
 namespace {
 
 std::string NameOf(std::int32_t member) { return "lockstepMember" + std::to_string(member); }
 
-Result<std::string> SharedSecret(const ExchangeConfig& config) {
-  const auto key =
-      MasterKey::Load(config.auth.secret.empty() ? NodeKeys::DirectoryOf(config) + "/master.key"
-                                                 : config.auth.secret);
-  if (!key) {
-    return std::unexpected(key.error());
-  }
-  static constexpr std::string_view kPurpose = "lockstep members of a cluster 1";
-  return HexEncode(HmacSha256Key(key->bytes()).Sign({std::as_bytes(std::span(kPurpose))}));
-}
-
 }  // namespace
 
 Result<Credentials> MemberCredentials(const ExchangeConfig& config) {
-  auto secret = SharedSecret(config);
+  auto secret = MemberSecret(config);
   if (!secret) {
     return std::unexpected(secret.error());
   }
@@ -41,12 +27,12 @@ Result<Credentials> MemberCredentials(const ExchangeConfig& config) {
 
 Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(const ExchangeConfig& config,
                                                           ListenKeys& keys, const Clock& clock) {
-  auto digits = SharedSecret(config);
+  auto digits = MemberSecret(config);
   if (!digits) {
     // Without an Auth service, a missing `auth.secret` does not keep a node from starting.
     ExchangeConfig without_secret = config;
     without_secret.auth.secret.clear();
-    digits = SharedSecret(without_secret);
+    digits = MemberSecret(without_secret);
   }
   auto secret = digits ? MasterKey::FromHex(*digits) : std::unexpected(digits.error());
   if (!secret) {
@@ -63,7 +49,7 @@ Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(const ExchangeConfig& 
 }
 
 MemberKeys::MemberKeys(const ExchangeConfig& config) {
-  const auto secret = SharedSecret(config);
+  const auto secret = MemberSecret(config);
   if (!secret) {
     return;
   }

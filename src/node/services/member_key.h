@@ -1,8 +1,5 @@
 // The key with which a cluster member authenticates when it requests a copy of another member's
-// data. Each member derives it from a shared secret.
-//
-// The secret is [auth] secret if it is set, otherwise the master key of the API keys, which is the
-// same on every node (docs/operations.md). The key is only valid for the route /cluster.
+// data. Its secret is that of config/member_secret.h. The key is only valid for the route /cluster.
 #pragma once
 
 #include <cstdint>

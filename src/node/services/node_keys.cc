@@ -53,12 +53,8 @@ Result<std::unique_ptr<EmbeddedKeyStore>> OpenLocalKeys(const std::string& direc
 
 }  // namespace
 
-std::string NodeKeys::DirectoryOf(const ExchangeConfig& config) {
-  return config.key_directory.empty() ? config.data_directory : config.key_directory;
-}
-
 std::string NodeKeys::VisitorKeyPath(const ExchangeConfig& config) {
-  return DirectoryOf(config) + "/" + kVisitorKeyFile;
+  return config.KeyDirectory() + "/" + kVisitorKeyFile;
 }
 
 Status NodeKeys::EnsureDevAccounts(const AccountNumbers& absent) {
@@ -76,7 +72,7 @@ Status NodeKeys::EnsureDevAccounts(const AccountNumbers& absent) {
 }
 
 Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, bool is_new_market) {
-  auto local = OpenLocalKeys(DirectoryOf(config));
+  auto local = OpenLocalKeys(config.KeyDirectory());
   if (!local) {
     return std::unexpected(local.error());
   }
@@ -96,9 +92,9 @@ Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, b
     std::fprintf(stderr,
                  "keys: %s/keys.sealed has none, so no user or operator can log on; with "
                  "--auth users create their own (docs/auth.md)\n",
-                 DirectoryOf(config).c_str());
+                 config.KeyDirectory().c_str());
   }
-  auto key = MasterKey::Load(DirectoryOf(config) + "/master.key");
+  auto key = MasterKey::Load(config.KeyDirectory() + "/master.key");
   if (!key) {
     return std::unexpected(key.error());
   }
@@ -110,23 +106,24 @@ Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, b
     return std::unexpected(revoked.error());
   }
   keys->revoked_ = std::move(*revoked);
+  keys->store().signed_routes().SetRequired(config.requires_signed_routes);
   return keys;
 }
 
-Result<std::unique_ptr<KeySource>> NodeKeys::MakeSource(const ExchangeConfig& config) {
+Status NodeKeys::OpenService(const ExchangeConfig& config) {
   if (!config.auth.secret.empty()) {
     auto secret = MasterKey::Load(config.auth.secret);
     if (!secret) {
-      return std::unexpected(secret.error());
+      return secret.error();
     }
     feed_secret_ = std::move(*secret);
   }
   if (config.auth.service != AuthConfig::kEmbedded) {
     if (!feed_secret_) {
-      return Error(StatusCode::kInvalidArgument,
-                   "auth.secret must name the file that the Auth service also has");
+      return {StatusCode::kInvalidArgument,
+              "auth.secret must name the file that the Auth service also has"};
     }
-    return std::make_unique<RemoteKeySource>(config.auth.service, feed_secret_->Copy());
+    return Status::Ok();
   }
   const std::string directory = config.data_directory + "/auth";
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
@@ -134,7 +131,7 @@ Result<std::unique_ptr<KeySource>> NodeKeys::MakeSource(const ExchangeConfig& co
   // service.
   auto lock = LockDataDirectory(directory, clock_, kKeysLockWaitNs);
   if (!lock) {
-    return std::unexpected(lock.error());
+    return lock.error();
   }
   service_lock_ = std::move(*lock);
   UserSettings settings;
@@ -142,18 +139,22 @@ Result<std::unique_ptr<KeySource>> NodeKeys::MakeSource(const ExchangeConfig& co
   auto service = AuthService::Open({.directory = directory, .begin_anew = config.begin_anew},
                                    settings, clock_);
   if (!service) {
-    return std::unexpected(service.error());
+    return service.error();
   }
   service_ = std::move(*service);
-  return std::make_unique<LocalKeySource>(service_->feed());
+  return Status::Ok();
+}
+
+std::unique_ptr<KeySource> NodeKeys::MakeSource(const ExchangeConfig& config) const {
+  if (service_ != nullptr) {
+    return std::make_unique<LocalKeySource>(service_->feed());
+  }
+  return std::make_unique<RemoteKeySource>(config.auth.service, feed_secret_->Copy());
 }
 
 Status NodeKeys::Connect(const ExchangeConfig& config) {
-  auto source = MakeSource(config);
-  if (!source) {
-    return source.error();
-  }
-  auto key = MasterKey::Load(DirectoryOf(config) + "/master.key");
+  LOCKSTEP_RETURN_IF_ERROR(OpenService(config));
+  auto key = MasterKey::Load(config.KeyDirectory() + "/master.key");
   if (!key) {
     return key.error();
   }
@@ -169,7 +170,9 @@ Status NodeKeys::Connect(const ExchangeConfig& config) {
   options.on_change = [open = options.on_late_account](const KeyChange& change) {
     open(change.account);
   };
-  feed_ = std::make_unique<KeyFeed>(std::move(options), std::move(*key), std::move(*source),
+  reservations_ = std::make_unique<AccountReservations>(MakeSource(config));
+  options.request_reservation = [this](AccountId account) { reservations_->Request(account); };
+  feed_ = std::make_unique<KeyFeed>(std::move(options), std::move(*key), MakeSource(config),
                                     feed_clock_);
   feed_->AwaitContact(kFirstContactMs);
   layers_ = std::make_unique<LayeredKeyStore>(feed_->keys(), *local_);
@@ -197,6 +200,21 @@ void NodeKeys::AwaitKnown() const {
   }
 }
 
+void NodeKeys::ReserveExisting(const std::vector<AccountId>& accounts) {
+  for (const AccountId account : accounts) {
+    static_cast<void>(store().Reserve(account));
+  }
+  has_reserved_existing_ = true;
+}
+
+void NodeKeys::AwaitReservations() const {
+  const std::int64_t end_ns = clock_.MonotonicNs() + kFirstContactMs * kNsPerMs;
+  while (service_ != nullptr && (!has_reserved_existing_ || reservations_->pending() != 0) &&
+         clock_.MonotonicNs() < end_ns) {
+    std::this_thread::sleep_for(kPollInterval);
+  }
+}
+
 void NodeKeys::AddMetrics(Metrics& metrics) const {
   if (feed_ == nullptr) {
     return;
@@ -207,6 +225,10 @@ void NodeKeys::AddMetrics(Metrics& metrics) const {
   metrics.AddGauge("lockstep_key_feed_age_seconds",
                    "Time since the keys were last in sync with the Auth service", {},
                    [this] { return static_cast<double>(feed_->GetSummary().age_ns) * 1e-9; });
+  metrics.AddGauge("lockstep_key_feed_gone_back_timestamp_seconds",
+                   "When the Auth service's store was last found to be restored, empty or foreign",
+                   {},
+                   [this] { return static_cast<double>(feed_->GetSummary().gone_back_ns) * 1e-9; });
   metrics.AddGauge("lockstep_key_feed_keys", "Valid keys of the Auth service", {},
                    [this] { return static_cast<double>(feed_->GetSummary().keys); });
   metrics.AddGauge("lockstep_key_feed_version", "Known version of the service's store", {},

@@ -6,14 +6,17 @@
 // Threads: any thread may call store(); the owner calls the other methods.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "auth/embedded_key_store.h"
+#include "auth/feed/account_reservations.h"
 #include "auth/feed/key_feed.h"
 #include "auth/feed/unopened_accounts.h"
 #include "auth/key_store.h"
@@ -47,7 +50,6 @@ class NodeKeys {
     return local_->FindWith(kPermissionAdmin);
   }
   [[nodiscard]] RevokedKeys& revoked() { return *revoked_; }
-  [[nodiscard]] static std::string DirectoryOf(const ExchangeConfig& config);
   // The file with the key that the web page gives to visitors of a --dev exchange.
   [[nodiscard]] static std::string VisitorKeyPath(const ExchangeConfig& config);
 
@@ -61,6 +63,13 @@ class NodeKeys {
   [[nodiscard]] HttpHandler* MakeHandler(IoThread& loop);
   void AddMetrics(Metrics& metrics) const;
 
+  // Keeps the Auth service from issuing the ids of the engine's `accounts`, such as those that an
+  // operator has opened under an earlier release.
+  // Threads: any.
+  void ReserveExisting(const std::vector<AccountId>& accounts);
+  // Waits a few seconds at most until an embedded service knows those ids.
+  void AwaitReservations() const;
+
   // Call regularly. While the log's `rules` need a row for every account, passes `submit` the
   // commands that open new users' accounts, until `submit` returns false.
   void OpenAccounts(std::uint32_t rules, MarketLeader leader,
@@ -69,9 +78,11 @@ class NodeKeys {
 
  private:
   NodeKeys(const ExchangeConfig& config, std::unique_ptr<EmbeddedKeyStore> local)
-      : directory_(DirectoryOf(config)), dev_feeds_(config.dev_feeds), local_(std::move(local)) {}
+      : directory_(config.KeyDirectory()), dev_feeds_(config.dev_feeds), local_(std::move(local)) {}
   [[nodiscard]] Status Connect(const ExchangeConfig& config);
-  [[nodiscard]] Result<std::unique_ptr<KeySource>> MakeSource(const ExchangeConfig& config);
+  // Loads the feed's secret, and opens an embedded service.
+  [[nodiscard]] Status OpenService(const ExchangeConfig& config);
+  [[nodiscard]] std::unique_ptr<KeySource> MakeSource(const ExchangeConfig& config) const;
   // Waits up to a second until the gateways have all keys of the embedded service, and the engine
   // accepts their accounts.
   void AwaitKnown() const;
@@ -88,6 +99,8 @@ class NodeKeys {
   std::optional<MasterKey> feed_secret_;
   std::unique_ptr<AuthHandler> handler_;
   UnopenedAccounts new_accounts_{clock_};
+  std::unique_ptr<AccountReservations> reservations_;  // null like feed_
+  std::atomic<bool> has_reserved_existing_{false};
   std::unique_ptr<KeyFeed> feed_;  // null if there are only local keys
   std::unique_ptr<LayeredKeyStore> layers_;
   std::unique_ptr<RevokedKeys> revoked_;  // on top of all other stores

@@ -37,6 +37,7 @@ Result<WebServerOptions> ToWebOptions(const HttpPortOptions& place) {
   options.tls = place.tls;
   options.trusted_proxies = place.trusted_proxies;
   options.allowed_origins = place.allowed_origins;
+  options.internal_addresses = place.internal_addresses;
   return options;
 }
 

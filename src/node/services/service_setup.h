@@ -10,6 +10,7 @@
 #include "base/status.h"
 #include "net/tls/server_certificate.h"
 #include "net/web/allowed_origins.h"
+#include "net/web/internal_addresses.h"
 #include "net/web/metrics.h"
 #include "net/web/trusted_proxies.h"
 #include "net/web/web_limits.h"
@@ -26,10 +27,11 @@ void ForbidCoreFiles();
 
 // The options of a service's HTTP port.
 struct HttpPortOptions {
-  std::string address = {};             // address:port
-  CertificateFiles tls = {};            // empty: no TLS
-  TrustedProxies trusted_proxies = {};  // proxies that may forward the client's address
-  AllowedOrigins allowed_origins = {};  // origins whose pages may use the port
+  std::string address = {};                   // address:port
+  CertificateFiles tls = {};                  // empty: no TLS
+  TrustedProxies trusted_proxies = {};        // proxies that may forward the client's address
+  AllowedOrigins allowed_origins = {};        // origins whose pages may use the port
+  InternalAddresses internal_addresses = {};  // who may read the metrics
   std::size_t connections_per_address = WebLimits().max_connections_per_address;
 };
 

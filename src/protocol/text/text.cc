@@ -11,6 +11,8 @@
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/PlaceOrderList.h"
+#include "protocol/commands.h"
+#include "protocol/operator_stamp.h"
 #include "protocol/order_attributes.h"
 #include "protocol/position_totals.h"
 #include "protocol/sessions.h"
@@ -29,7 +31,8 @@ constexpr std::string_view kRawWord = "raw";
 constexpr std::string_view kExecutes = " > ";
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
-// A field of a trailing record: OrderAttributes, ListLabels, SymbolLimits or PositionTotals.
+// A field of a trailing record: OrderAttributes, ListLabels, SymbolLimits, PositionTotals or
+// OperatorStamp.
 struct TrailerField {
   std::string_view key;
   std::size_t offset;
@@ -74,6 +77,11 @@ constexpr std::array<TrailerField, 4> kLimits = {
 constexpr std::array<TrailerField, 1> kTotals = {
     {{.key = "realised", .offset = offsetof(PositionTotals, realised), .bytes = 8}}};
 
+constexpr std::array<TrailerField, 3> kStamp = {
+    {{.key = "operator", .offset = offsetof(OperatorStamp, main_account), .bytes = 8},
+     {.key = "threshold", .offset = offsetof(OperatorStamp, threshold), .bytes = 8},
+     {.key = "action", .offset = offsetof(OperatorStamp, action), .bytes = 8}}};
+
 // Large enough for any trailing record.
 using Trailer = std::array<std::byte, std::max(sizeof(OrderAttributes), sizeof(SymbolLimits))>;
 
@@ -81,7 +89,16 @@ bool IsOrderList(const MessageText& message) {
   return message.shape.template_id == sbe::PlaceOrderList::sbeTemplateId();
 }
 
+bool MayHaveStamp(const MessageText& message) {
+  const std::uint16_t id = message.shape.template_id;
+  return id == sbe::Deposit::sbeTemplateId() || id == sbe::Withdraw::sbeTemplateId() ||
+         id == sbe::CreditDeposit::sbeTemplateId() || id == sbe::CollectFunds::sbeTemplateId();
+}
+
 std::span<const TrailerField> TrailerFields(const MessageText& message) {
+  if (MayHaveStamp(message)) {
+    return kStamp;
+  }
   if (message.shape.template_id == sbe::HoldingUpdate::sbeTemplateId()) {
     return kTotals;
   }
@@ -101,6 +118,9 @@ std::int64_t ValueOf(const TrailerField& item, const Trailer& trailer) {
 
 // Returns how many bytes of the trailing record a message carries.
 std::size_t SizeOf(const Trailer& trailer, const MessageText& message) {
+  if (MayHaveStamp(message)) {
+    return sizeof(OperatorStamp);
+  }
   if (!message.is_extended) {
     return IsOrderList(message) ? sizeof(ListLabels) : sizeof(SymbolLimits);
   }

@@ -49,6 +49,7 @@ constexpr Field kCommandHeader[] = {
     {"node", AT(CommandHeader, originNode), kUint16},
     {"received", AT(CommandHeader, gatewayReceivedNs), kInt64},
     {"flags", AT(CommandHeader, flags), kUint16},
+    {"main", AT(CommandHeader, reserved), kUint32},
 };
 
 constexpr Field kEventHeader[] = {

@@ -409,7 +409,7 @@ TEST(NodeStatusJson, AnOlderReleaseSendsNoLogHashesEntryFormatOrRules) {
     const std::size_t begin = text.find(from);
     text.erase(begin, text.find(to) - begin);
   };
-  cut("\"logHashes\"", "\"members\"");
+  cut("\"logHashes\"", "\"pools\"");
   const auto back = ParseNodeStatus(text);
   ASSERT_TRUE(back.has_value()) << back.error().message() << text;
   EXPECT_EQ(back->digests, (Trail{{100, 7, 0}}));

@@ -99,25 +99,41 @@ void ReadRecovery(const JsonReader& reader, NodeStatus& status) {
   }
 }
 
+void WritePublicPart(const NodeStatus& status, JsonWriter& json) {
+  json.Field("member", status.member);
+  json.Field("phase", status.phase);
+  json.Field("role", status.role);
+  json.Field("term", status.term);
+  json.Field("leader", status.leader);
+  json.Field("takesCommands", status.takes_commands);
+  json.Field("appliedPosition", status.applied);
+  json.Field("wallNs", status.wall_ns);
+  json.ObjectsField("members", status.members, [&](const MemberAddresses& member) {
+    json.Field("id", member.id);
+    json.Field("rest", member.rest);
+    json.Field("sbe", member.sbe);
+  });
+}
+
 }  // namespace
+
+std::string ToPublicJson(const NodeStatus& status) {
+  return JsonObject([&](JsonWriter& json) {
+    WritePublicPart(status, json);
+    json.Field("publicPart", true);
+  });
+}
 
 std::string ToJson(const NodeStatus& status) {
   return JsonObject([&](JsonWriter& json) {
-    json.Field("member", status.member);
-    json.Field("phase", status.phase);
-    json.Field("role", status.role);
-    json.Field("term", status.term);
-    json.Field("leader", status.leader);
-    json.Field("takesCommands", status.takes_commands);
+    WritePublicPart(status, json);
     json.Field("held", status.is_held);
     json.Field("committedPosition", status.committed);
-    json.Field("appliedPosition", status.applied);
     json.Field("snapshotPosition", status.snapshot);
     json.Field("olderSnapshotPosition", status.older_snapshot);
     json.Field("logStartPosition", status.log_start);
     json.Field("logBase", status.log_base);
     json.Field("digest", Hex(status.digest));
-    json.Field("wallNs", status.wall_ns);
     json.ListField("digests", status.digests, [&](const DigestAt& at) {
       json.BeginArray();
       json.Value(at.position);
@@ -132,11 +148,6 @@ std::string ToJson(const NodeStatus& status) {
     json.Field("rules", status.rules);
     json.Field("newestRules", status.newest_rules);
     json.Field("firstRules", status.first_rules);
-    json.ObjectsField("members", status.members, [&](const MemberAddresses& member) {
-      json.Field("id", member.id);
-      json.Field("rest", member.rest);
-      json.Field("sbe", member.sbe);
-    });
     json.ObjectsField("pools", status.pools, [&](const PoolSize& pool) {
       json.Field("name", pool.name);
       json.Field("size", pool.size);
@@ -155,14 +166,23 @@ Result<NodeStatus> ParseNodeStatus(std::string_view json) {
     status.term = reader.Number("term");
     status.leader = static_cast<std::int32_t>(reader.Number("leader"));
     status.takes_commands = reader.Flag("takesCommands");
-    status.committed = reader.Number("committedPosition");
     status.applied = reader.Number("appliedPosition");
+    status.wall_ns = reader.Number("wallNs");
+    reader.ForEach("members", [&](JsonReader& member) {
+      status.members.push_back({.id = static_cast<std::int32_t>(member.Number("id")),
+                                .rest = member.Text("rest"),
+                                .sbe = member.Text("sbe")});
+    });
+    reader.Take("publicPart", status.is_public_part);
+    if (status.is_public_part) {
+      return Status::Ok();
+    }
+    status.committed = reader.Number("committedPosition");
     status.snapshot = reader.Number("snapshotPosition");
     status.older_snapshot = reader.Number("olderSnapshotPosition");
     status.log_start = reader.Number("logStartPosition");
     status.log_base = reader.Number("logBase");
     status.digest = FromHex(reader.Text("digest"));
-    status.wall_ns = reader.Number("wallNs");
     ReadDigests(reader.Find("digests"), status.digests);
     ReadLogHashes(reader, status.digests);
     reader.Take("held", status.is_held);
@@ -171,11 +191,6 @@ Result<NodeStatus> ParseNodeStatus(std::string_view json) {
     reader.Take("rules", status.rules);
     reader.Take("newestRules", status.newest_rules);
     reader.Take("firstRules", status.first_rules);
-    reader.ForEach("members", [&](JsonReader& member) {
-      status.members.push_back({.id = static_cast<std::int32_t>(member.Number("id")),
-                                .rest = member.Text("rest"),
-                                .sbe = member.Text("sbe")});
-    });
     reader.TakeEach("pools", [&](const JsonReader& pool) {
       PoolSize& size = status.pools.emplace_back();
       pool.Take("name", size.name);

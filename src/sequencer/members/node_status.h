@@ -20,6 +20,8 @@ struct MemberAddresses {
   std::string sbe;
   // The member's peer port. Only the settings name it, because only members can reach it.
   std::string peer{};
+  // Sent in place of an API key, to get the whole status; only a member knows it.
+  std::string token{};
 
   // Where to send requests for the route /cluster.
   [[nodiscard]] const std::string& HttpAddress() const { return peer.empty() ? rest : peer; }
@@ -44,6 +46,8 @@ struct NodeStatus {
   std::int64_t term = -1;
   std::int32_t leader = -1;  // member id; -1: unknown
   bool takes_commands = false;
+  // The node has shown only the members of ToPublicJson.
+  bool is_public_part = false;
   // The node waits until it may take part in elections: see join_gate.h.
   bool is_held = false;
   std::int64_t committed = 0;  // log positions
@@ -81,6 +85,12 @@ struct NodeStatus {
 };
 
 [[nodiscard]] std::string ToJson(const NodeStatus& status);
+// What a client needs to find the leader: member, phase, role, term, leader, takes_commands,
+// applied, wall_ns and members.
+[[nodiscard]] std::string ToPublicJson(const NodeStatus& status);
+inline constexpr char kOnlyPublicStatus[] =
+    "shows only its public status: pass an operator's --keys, or use one of its [operators] "
+    "internal_addresses";
 // kCorruption: the text is not a valid status; the message names the JSON field.
 [[nodiscard]] Result<NodeStatus> ParseNodeStatus(std::string_view json);
 

@@ -82,7 +82,8 @@ bool PeerWatcher::Pause(Peer& peer, int connection) {
 void PeerWatcher::Watch(Peer& peer) {
   auto active = std::make_unique<RestClient>(peer.addresses.HttpAddress());
   auto idle = std::make_unique<RestClient>(peer.addresses.HttpAddress());
-  const RestRequest request = MakePublicRequest("/cluster/v1/status");
+  RestRequest request = MakePublicRequest("/cluster/v1/status");
+  request.api_key = peer.addresses.token;
   bool is_reported = false;
   do {
     std::swap(active, idle);
@@ -100,7 +101,12 @@ void PeerWatcher::Watch(Peer& peer) {
       continue;
     }
     auto status = ParseNodeStatus(response->body);
-    if (status && status->member == peer.addresses.id) {
+    if (status && status->is_public_part) {
+      if (!std::exchange(is_reported, true)) {
+        std::fprintf(stderr, "cluster: member %d has another secret, and %s\n", peer.addresses.id,
+                     kOnlyPublicStatus);
+      }
+    } else if (status && status->member == peer.addresses.id) {
       const std::lock_guard lock(mutex_);
       peer.heard_ns = clock_.MonotonicNs();
       // The peer read its clock at some moment between request and response.

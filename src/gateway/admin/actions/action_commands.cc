@@ -38,6 +38,16 @@ void PutRules(Codec& codec, const SymbolRules& rules) {
 
 }  // namespace
 
+bool AdminCommand::AppendRecord(std::span<const std::byte> record) {
+  if (size_ + 1 + record.size() > buffer_.size()) {
+    return false;
+  }
+  buffer_[size_] = static_cast<std::byte>(record.size());
+  std::ranges::copy(record, std::span(buffer_).subspan(size_ + 1).begin());
+  size_ += 1 + record.size();
+  return true;
+}
+
 AdminCommand AdminCommand::CreateAsset(const AssetInfo& asset, const RequestId& id) {
   AdminCommand command;
   auto codec = command.Begin<sbe::CreateAsset>(id);

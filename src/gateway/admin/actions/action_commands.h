@@ -86,6 +86,8 @@ class AdminCommand {
  public:
   [[nodiscard]] std::span<std::byte> bytes() { return std::span(buffer_).first(size_); }
   [[nodiscard]] const RequestId& id() const { return id_; }
+  // Adds a trailing record (protocol/trailing_record.h). Returns false if it does not fit.
+  [[nodiscard]] bool AppendRecord(std::span<const std::byte> record);
 
   static AdminCommand CreateAsset(const AssetInfo& asset, const RequestId& id);
   static AdminCommand CreateSymbol(const NewSymbol& symbol, const RequestId& id);

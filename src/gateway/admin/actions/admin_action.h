@@ -56,6 +56,8 @@ struct AdminAction {
   std::string what;  // the action's subject, for error texts: "BTCUSDT"
   // Writes the response's JSON members. Called only if no step was rejected.
   std::function<void(JsonWriter& json, const std::vector<StepOutcome>& outcomes)> write_response;
+  // Optional: returns an error for a step's outcome, instead of the usual one or of a success.
+  std::function<std::optional<ApiError>(const StepOutcome& outcome)> explain;
 };
 
 struct ActionRequest {

@@ -18,7 +18,7 @@ constexpr std::array kEndpoints = {
                   Scope::kEverywhere},
     AdminEndpoint{Id::kCreateSymbol, kPost, "/admin/v1/symbol", "CREATE_SYMBOL"},
     AdminEndpoint{Id::kSymbolStatus, kPut, "/admin/v1/symbol/status", "SET_SYMBOL_STATUS",
-                  kPermissionRisk, Scope::kEverywhere},
+                  kPermissionRisk | kPermissionHalt, Scope::kEverywhere},
     AdminEndpoint{Id::kSymbolFilters, kPut, "/admin/v1/symbol/filters", "SET_SYMBOL_FILTERS"},
     AdminEndpoint{Id::kSymbolFees, kPut, "/admin/v1/symbol/fees", "SET_SYMBOL_FEES"},
     AdminEndpoint{Id::kContract, kPut, "/admin/v1/contract", "SET_CONTRACT"},
@@ -73,7 +73,7 @@ constexpr std::array kEndpoints = {
     AdminEndpoint{Id::kAccountOverview, kGet, "/admin/v1/account/overview", "", kReaders,
                   Scope::kCluster},
     AdminEndpoint{Id::kCancelOrders, kDelete, "/admin/v1/account/orders", "CANCEL_ORDERS",
-                  kPermissionRisk, Scope::kEverywhere},
+                  kPermissionRisk | kPermissionHalt, Scope::kEverywhere},
     AdminEndpoint{Id::kClosePositions, kDelete, "/admin/v1/account/positions", "CLOSE_POSITIONS",
                   kPermissionRisk, Scope::kEverywhere},
     AdminEndpoint{Id::kLedger, kGet, "/admin/v1/ledger", "", kReaders, Scope::kCluster},
@@ -86,6 +86,23 @@ constexpr std::array kEndpoints = {
 }  // namespace
 
 std::span<const AdminEndpoint> AdminEndpoints() { return kEndpoints; }
+
+AdminEndpointId TwinOf(AdminEndpointId id) {
+  switch (id) {
+    case Id::kWithdraw:
+      return Id::kDeposit;
+    case Id::kRejectWithdrawal:
+      return Id::kApproveWithdrawal;
+    case Id::kReleaseWithdrawal:
+      return Id::kClaimWithdrawal;
+    case Id::kDisallowAddress:
+      return Id::kAllowAddress;
+    case Id::kClosePositions:
+      return Id::kCancelOrders;
+    default:
+      return id;
+  }
+}
 
 AdminEndpointMatch FindAdminEndpoint(HttpMethod method, std::string_view path) {
   AdminEndpointMatch match;

@@ -79,6 +79,10 @@ struct AdminEndpoint {
 
 [[nodiscard]] std::span<const AdminEndpoint> AdminEndpoints();
 
+// Returns the endpoint that takes the same parameters for another action, or else `id` itself. Of
+// two such endpoints, both return the first.
+[[nodiscard]] AdminEndpointId TwinOf(AdminEndpointId id);
+
 struct AdminEndpointMatch {
   const AdminEndpoint* endpoint = nullptr;  // null: not found
   bool path_known = false;                  // the path exists, with another method

@@ -53,6 +53,7 @@ constexpr std::array kRows = {
     Row{AdminErrorKind::kWrongCluster, 409, -9024, "This is the wrong cluster: {}."},
     Row{AdminErrorKind::kWithdrawalsSuspended, 409, -9025,
         "Withdrawals of this asset are suspended on this network."},
+    Row{AdminErrorKind::kNotReserved, 503, -9026, "Nothing was done: {}."},
 };
 
 static_assert(IsIndexedByKind(kRows), "the table is indexed by kind");

@@ -38,6 +38,7 @@ enum class AdminErrorKind : std::uint8_t {
   kUnknownAddress,        // -9023
   kWrongCluster,          // -9024 {why}
   kWithdrawalsSuspended,  // -9025
+  kNotReserved,           // -9026 {why}
 };
 
 [[nodiscard]] ApiError MakeAdminError(AdminErrorKind kind, std::string_view argument = {});

@@ -9,7 +9,8 @@ namespace lockstep {
 namespace {
 
 bool IsAuthParameter(std::string_view name) {
-  return name == "signature" || name == "timestamp" || name == "recvWindow" || name == "apiKey";
+  return name == "signature" || name == "timestamp" || name == "recvWindow" || name == "apiKey" ||
+         name == "signedRoute";
 }
 
 }  // namespace

@@ -1,7 +1,9 @@
 #include "gateway/admin/actions/custody_actions.h"
 
 #include <array>
+#include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -44,6 +46,14 @@ void WritePaymentOutcome(JsonWriter& json, const std::vector<StepOutcome>& outco
   json.Field("alreadyApplied", outcome.already_applied || outcome.replayed);
 }
 
+NetworkTerms WithLimitsOf(const NetworkTerms& source, NetworkTerms terms) {
+  terms.daily_limit = source.daily_limit;
+  terms.daily_count = source.daily_count;
+  terms.approval_above = source.approval_above;
+  terms.second_approval_above = source.second_approval_above;
+  return terms;
+}
+
 AdminAction MakeTerms(const ActionRequest& request, ParameterReader& reader,
                       const ReferenceData& reference) {
   const AssetInfo* const asset = ReadAsset(reader, reference, "asset");
@@ -52,8 +62,12 @@ AdminAction MakeTerms(const ActionRequest& request, ParameterReader& reader,
     return {};
   }
   const NetworkTerms* const current = reference.FindTerms(asset->id, network.view());
+  const NetworkTerms* const any = reference.FindTerms(asset->id, {});
   NetworkTerms terms =
       current != nullptr ? *current : NetworkTerms{.asset = asset->id.value(), .network = network};
+  if (any != nullptr) {
+    terms = WithLimitsOf(reference.WithAssetLimits(*any), terms);
+  }
   for (const auto& [name, member] : kAmountTerms) {
     terms.*member =
         ReadUnits(reader, name, asset->scale, 0, limits::kMaxAmount).value_or(terms.*member);
@@ -64,7 +78,19 @@ AdminAction MakeTerms(const ActionRequest& request, ParameterReader& reader,
       reader.Boolean("withdrawEnable").value_or(terms.withdraw_enabled != 0) ? 1 : 0;
   AdminAction action = CustodyStep<sbe::SetCustodyTerms>(
       request, asset->name, [&](auto& codec) { PutNetworkTerms(codec, terms); });
-  action.replaces = asset->name + " on " + std::string(network.view());
+  // The limits belong to the asset. A step is numbered by its network, so that a retry agrees.
+  std::size_t step = 0;
+  for (const NetworkTerms& other : reference.custody_terms()) {
+    ++step;
+    if (const NetworkTerms changed = WithLimitsOf(terms, other);
+        other.asset == terms.asset && other.network != network && changed != other) {
+      const auto fill = [&](auto& codec) { PutNetworkTerms(codec, changed); };
+      action.steps.push_back(
+          {.command = AdminCommand::Of<sbe::SetCustodyTerms>(StepId(request.id, step), fill),
+           .account = request.account});
+    }
+  }
+  action.replaces = "the terms of " + asset->name;
   action.write_response = [asset, terms](JsonWriter& json, const auto& /*outcomes*/) {
     WriteTermsMembers(json, *asset, terms);
   };
@@ -140,6 +166,15 @@ AdminAction MakeWithdrawalStep(const ActionRequest& request, ParameterReader& re
     codec.withdrawalId(id).actor(actor).state(state).putExternalId(external_id);
   });
   action.write_response = WritePaymentOutcome;
+  // The log may know these bytes from the twin endpoint, and then returns that one's result.
+  action.explain = [state](const StepOutcome& outcome) -> std::optional<ApiError> {
+    const bool is_own =
+        outcome.count == state || (state == State::APPROVED && outcome.count == State::HELD);
+    if (!outcome.replayed || outcome.reason != sbe::RejectReason::NONE || is_own) {
+      return std::nullopt;
+    }
+    return MakeAdminError(AdminErrorKind::kWrongWithdrawalState);
+  };
   return action;
 }
 

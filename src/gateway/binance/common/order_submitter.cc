@@ -7,6 +7,8 @@
 #include "lockstep_sbe/CancelAllAfter.h"
 #include "lockstep_sbe/ChangeHolding.h"
 #include "lockstep_sbe/PostPrice.h"
+#include "protocol/command_senders.h"
+#include "protocol/commands.h"
 #include "protocol/custody.h"
 #include "protocol/transfers.h"
 
@@ -49,6 +51,9 @@ void OrderSubmitter::Prefetch(std::string_view signature) const {
 
 void OrderSubmitter::Submit(const ApiCall& call, SymbolId symbol, CommandBytes command,
                             ResponseBuilder build_response) {
+  if (!CustomerMaySend(command.bytes(), call.identity.permissions)) {
+    return call.Reject(MakeError(ErrorKind::kRejectedApiKey));
+  }
   if (refusal_) {
     return call.Reject(MakeError(*refusal_));
   }
@@ -122,7 +127,7 @@ void OrderSubmitter::Complete(Orders::Place order) {
     } else if (replayed.command_template_id == sbe::ChangeHolding::sbeTemplateId()) {
       outcome.position_change =
           ChangedPosition{.leverage = 0, .log_position = replayed.first_position};
-    } else if (IsCustodyCommand(replayed.command_template_id)) {
+    } else if (FamilyOf(replayed.command_template_id) == CommandFamily::kCustody) {
       outcome.payment_id = replayed.order_id.value();
     } else if (replayed.command_template_id == sbe::PostPrice::sbeTemplateId()) {
       outcome.has_posted_price = true;

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 
 #include "base/time_units.h"
 #include "gateway/binance/wallet/wallet_requests.h"
@@ -55,6 +56,18 @@ NetworkName CapitalEndpoints::ReadNetworkOf(ParameterReader& reader, const Asset
 void CapitalEndpoints::RequireMainAccount(const ApiCall& call, ParameterReader& reader) const {
   if (keys_.MainAccountOf(call.identity.account) != call.identity.account) {
     reader.Fail(MainAccountOnlyError());
+  }
+}
+
+void CapitalEndpoints::RequireNoHold(const ApiCall& call, ParameterReader& reader) const {
+  const std::int64_t until_ns = keys_.WithdrawalsHeldUntilNs(call.identity.account);
+  if (call.received_ns < until_ns) {
+    ApiError error = MakeWalletError(sbe::RejectReason::WITHDRAWALS_SUSPENDED);
+    error.message =
+        "The password or the authenticator was reset, so new withdrawals and addresses are "
+        "suspended until " +
+        std::to_string(until_ns / kNsPerMs) + ". Earlier withdrawals go on.";
+    reader.Fail(std::move(error));
   }
 }
 
@@ -112,6 +125,7 @@ void CapitalEndpoints::AssignAddress(const ApiCall& call, const std::string& coi
 
 void CapitalEndpoints::Withdraw(const ApiCall& call, ParameterReader& reader) {
   RequireMainAccount(call, reader);
+  RequireNoHold(call, reader);
   const AssetInfo asset = ReadCoin(reader, state_.reference, "coin");
   const PaymentAddress address = ReadPaymentAddress(reader, ReadNetworkOf(reader, asset));
   const std::int64_t amount = ReadWalletAmount(reader, asset);
@@ -162,6 +176,8 @@ void CapitalEndpoints::ChangeAllowlist(const ApiCall& call, ParameterReader& rea
   RequireMainAccount(call, reader);
   if (!is_removal && !call.identity.by_token) {
     reader.Fail(SecondFactorError());
+  } else if (!is_removal) {
+    RequireNoHold(call, reader);
   }
   const PaymentAddress address = ReadPaymentAddress(reader, ReadNetwork(reader));
   if (!ValidateParameters(call, reader)) {

@@ -27,6 +27,7 @@ class CapitalEndpoints : public EndpointGroup {
   [[nodiscard]] NetworkName ReadNetworkOf(ParameterReader& reader, const AssetInfo& asset) const;
   // Sub-accounts would multiply a user's daily limits.
   void RequireMainAccount(const ApiCall& call, ParameterReader& reader) const;
+  void RequireNoHold(const ApiCall& call, ParameterReader& reader) const;
   void AssignAddress(const ApiCall& call, const std::string& coin, const NetworkName& network);
   // Responds with the payment's id, if the command has one.
   void Submit(const ApiCall& call, const CommandBytes& command);

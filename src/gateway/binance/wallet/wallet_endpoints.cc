@@ -48,7 +48,7 @@ void WriteCoins(JsonWriter& json, const ReferenceData& reference,
                 const std::vector<AssetBalance>& balances) {
   std::map<AssetId, std::vector<NetworkTerms>> offered;
   for (const NetworkTerms& terms : reference.custody_terms()) {
-    offered[AssetId(terms.asset)].push_back(terms);
+    offered[AssetId(terms.asset)].push_back(reference.WithAssetLimits(terms));
   }
   json.List(reference.assets(), [&](const auto& coin) {
     const auto balance = std::ranges::find(balances, coin.first, &AssetBalance::asset);

@@ -23,6 +23,8 @@
 #include "gateway/fix/session/fix_counters.h"
 #include "gateway/fix/session/fix_services.h"
 #include "gateway/fix/session/fix_session.h"
+#include "protocol/command_senders.h"
+#include "protocol/commands.h"
 #include "protocol/decimal.h"
 #include "protocol/rules.h"
 #include "protocol/sessions.h"
@@ -163,6 +165,13 @@ Verdict CheckLogonTime(const Message& message, const Logon& logon, const Service
   return LogonRefusal{LogonFailure::kClock, "SendingTime (52) is too far from the server's clock."};
 }
 
+// Everything that an order entry session of either dialect can send or cause.
+bool MayEnterOrders(const KeyRecord& key) {
+  return CustomerMaySendAll<sbe::NewOrder, sbe::CancelOrder, sbe::CancelAll, sbe::AmendOrder,
+                            sbe::ReplaceOrder, sbe::CancelReplace, sbe::PlaceOrderList,
+                            sbe::CancelOrderList, sbe::SessionStep>(key.permissions);
+}
+
 Verdict Authorize(const KeyRecord& key, const Services& services, Logon& logon) {
   logon.account = key.account;
   if (logon.port == Port::kMarket) {
@@ -172,7 +181,7 @@ Verdict Authorize(const KeyRecord& key, const Services& services, Logon& logon) 
     return LogonRefusal{LogonFailure::kPermission,
                         "The order port needs an account's key with the READ permission."};
   }
-  logon.is_drop_copy = logon.is_drop_copy || (key.permissions & kPermissionTrade) == 0;
+  logon.is_drop_copy = logon.is_drop_copy || !MayEnterOrders(key);
   if (logon.is_drop_copy && logon.cancels_on_disconnect) {
     return LogonRefusal{LogonFailure::kPermission,
                         "A drop copy cannot cancel on disconnect (8013)."};
@@ -230,12 +239,13 @@ std::optional<LogonRefusal> VerifyLogon(const Message& message, const Services& 
 }
 
 bool IsStillAuthorized(const Logon& logon, const Services& services) {
-  std::uint32_t needed = 0;
-  if (logon.port == Port::kOrder) {
-    needed = logon.is_drop_copy ? kPermissionRead : kPermissionRead | kPermissionTrade;
-  }
   const auto key = services.keys.Find(logon.api_key);
-  return IsUsableFrom(key.get(), logon, services) && (key->permissions & needed) == needed;
+  if (!IsUsableFrom(key.get(), logon, services)) {
+    return false;
+  }
+  return logon.port != Port::kOrder ||
+         (key->account == logon.account && (key->permissions & kPermissionRead) != 0 &&
+          (logon.is_drop_copy || MayEnterOrders(*key)));
 }
 
 void RefuseLogon(const Logon& logon, const LogonRefusal& refusal, Services& services,

@@ -1,4 +1,4 @@
-#include "auth_service/fingerprint.h"
+#include "auth_service/credentials/fingerprint.h"
 
 #include <sodium.h>
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "auth_service/password.h"
-#include "auth_service/totp.h"
+#include "auth_service/credentials/password.h"
+#include "auth_service/credentials/totp.h"
 
 namespace lockstep {
 namespace {

@@ -1,4 +1,4 @@
-#include "auth_service/password.h"
+#include "auth_service/credentials/password.h"
 
 #include <sodium.h>
 

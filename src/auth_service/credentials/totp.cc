@@ -1,4 +1,4 @@
-#include "auth_service/totp.h"
+#include "auth_service/credentials/totp.h"
 
 #include <openssl/crypto.h>
 #include <openssl/evp.h>

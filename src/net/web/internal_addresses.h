@@ -1,0 +1,50 @@
+// The addresses that may read metrics and internal status without a key.
+//
+// Threads: immutable.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "base/status.h"
+#include "net/web/trusted_proxies.h"
+#include "net/web_handler.h"
+
+namespace lockstep {
+
+class InternalAddresses {
+ public:
+  InternalAddresses() = default;  // everybody
+
+  // Parses "*", or a list as TrustedProxies::Parse does, which may be empty.
+  [[nodiscard]] static Result<InternalAddresses> Parse(std::string_view list) {
+    InternalAddresses addresses;
+    if (list != "*") {
+      auto listed = TrustedProxies::Parse(list);
+      if (!listed) {
+        return std::unexpected(listed.error());
+      }
+      addresses.listed_ = std::move(*listed);
+    }
+    return addresses;
+  }
+
+  [[nodiscard]] bool is_restricted() const { return listed_.has_value(); }
+
+  // A listed proxy that is not trusted must not lend its address to its clients.
+  [[nodiscard]] bool Admits(const HttpRequest& request) const {
+    const std::string_view forwarded = request.Header("X-Forwarded-For");
+    return !listed_ || (listed_->Trusts(request.peer_address()) &&
+                        (forwarded.empty() || listed_->Trusts(LastHopOf(forwarded))));
+  }
+
+ private:
+  static std::string_view LastHopOf(std::string_view forwarded) {
+    return forwarded.substr(forwarded.find_last_of(", ") + 1);
+  }
+
+  std::optional<TrustedProxies> listed_;
+};
+
+}  // namespace lockstep

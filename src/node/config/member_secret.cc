@@ -1,0 +1,33 @@
+#include "node/config/member_secret.h"
+
+#include <cstddef>
+#include <span>
+
+#include "auth/crypto/hmac.h"
+#include "auth/crypto/master_key.h"
+#include "base/hex.h"
+#include "base/strings.h"
+
+namespace lockstep {
+namespace {
+
+Result<std::string> DeriveMemberSecret(const ExchangeConfig& config, std::string_view purpose) {
+  const auto key = MasterKey::Load(
+      config.auth.secret.empty() ? config.KeyDirectory() + "/master.key" : config.auth.secret);
+  if (!key) {
+    return std::unexpected(key.error());
+  }
+  return HexEncode(HmacSha256Key(key->bytes()).Sign({AsBytes(purpose)}));
+}
+
+}  // namespace
+
+Result<std::string> MemberSecret(const ExchangeConfig& config) {
+  return DeriveMemberSecret(config, "lockstep members of a cluster 1");
+}
+
+std::string StatusToken(const ExchangeConfig& config) {
+  return DeriveMemberSecret(config, "lockstep status of a member 1").value_or("");
+}
+
+}  // namespace lockstep

@@ -1,0 +1,23 @@
+// The secret with which a cluster's members recognise each other over HTTP.
+//
+// It derives from [auth] secret if that is set, otherwise from the master key of the API keys, which
+// is the same on every node (docs/operations.md).
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "base/status.h"
+#include "node/config/exchange_config.h"
+
+namespace lockstep {
+
+// Returns 64 hexadecimal digits, or the errors of MasterKey::Load.
+[[nodiscard]] Result<std::string> MemberSecret(const ExchangeConfig& config);
+
+// Sent in place of an API key, this lets a member read another's whole status, and nothing else. It
+// has no timestamp, so that members with wrong clocks still see each other.
+// Empty if the secret cannot be loaded.
+[[nodiscard]] std::string StatusToken(const ExchangeConfig& config);
+
+}  // namespace lockstep
