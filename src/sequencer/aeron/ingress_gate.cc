@@ -6,23 +6,30 @@
 #include <cstdlib>
 #include <ctime>
 
-#include "lockstep_sbe/CancelReplace.h"
-#include "lockstep_sbe/NewOrder.h"
-#include "lockstep_sbe/PlaceOrderList.h"
-#include "lockstep_sbe/ReplaceOrder.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/sessions.h"
+#include "protocol/shape.h"
 
 namespace lockstep {
 namespace {
 
-// Ticks, prices and cancels on disconnect go on at a site that is cut off, so they do not count.
-bool PlacesOrder(std::span<const std::byte> entry) {
+AtFence FenceOf(std::span<const std::byte> command) {
+  return command.size() < kMessageHeaderBytes
+             ? AtFence::kPasses
+             : RowOf(ReadMessageHeader(command).template_id).at_fence;
+}
+
+bool HasHeldCommand(std::span<const std::byte> entry) {
   EntryReader reader(entry);
-  for (auto command = reader.Next(); command.size() >= kMessageHeaderBytes;
-       command = reader.Next()) {
-    const std::uint16_t id = ReadMessageHeader(command).template_id;
-    if (id == sbe::NewOrder::sbeTemplateId() || id == sbe::ReplaceOrder::sbeTemplateId() ||
-        id == sbe::CancelReplace::sbeTemplateId() || id == sbe::PlaceOrderList::sbeTemplateId()) {
+  for (auto command = reader.Next(); !command.empty(); command = reader.Next()) {
+    AtFence fence = FenceOf(command);
+    if (fence == AtFence::kAsItsPayload &&
+        CheckShape(command, kCommandShapesById) == ShapeError::kNone) {
+      const SessionStep step = DecodeSessionStep(command);
+      fence = step.kind == StepKind::EXECUTE ? FenceOf(step.payload) : AtFence::kPasses;
+    }
+    if (fence == AtFence::kHeld) {
       return true;
     }
   }
@@ -55,7 +62,7 @@ std::optional<IngressGate::LastBatch> IngressGate::last_batch() const {
 
 bool IngressGate::Admits(std::span<const std::byte> entry, std::int64_t now_ns) {
   // The response that ends a hold may also close the gate, so the order of these checks matters.
-  return !(PlacesOrder(entry) && HoldsOrder(now_ns)) && IsOpen(now_ns);
+  return !(HasHeldCommand(entry) && HoldsOrder(now_ns)) && IsOpen(now_ns);
 }
 
 bool IngressGate::HoldsOrder(std::int64_t now_ns) {

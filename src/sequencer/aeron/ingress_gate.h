@@ -22,6 +22,7 @@ class IngressGate {
   // The site may have been cut off if the last order and the standby's last response came within
   // kTogetherNs of each other, and no order has come for kQuietNs. The next order then waits for
   // one more attempt to ask the standby, for at most kMaxHoldNs. That happens once per outage.
+  // Each command that protocol/commands.h marks as held counts as an order here.
   static constexpr std::int64_t kTogetherNs = 2 * kNsPerSecond;
   static constexpr std::int64_t kQuietNs = 4 * kNsPerSecond;
   static constexpr std::int64_t kMaxHoldNs = kNsPerSecond;

@@ -5,12 +5,14 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <vector>
 
+#include "base/limits.h"
 #include "base/time_units.h"
-#include "lockstep_sbe/NewOrder.h"
-#include "lockstep_sbe/Tick.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/sessions.h"
 
 namespace lockstep {
 namespace {
@@ -18,9 +20,22 @@ namespace {
 class IngressGateTest : public ::testing::Test {
  protected:
   template <class Command>
-  static std::vector<std::byte> EntryWith() {
-    std::array<std::byte, 256> command{};
+  static std::array<std::byte, 200> Empty() {
+    std::array<std::byte, 200> command{};
     Encode<Command>(command.data(), command.size());
+    return command;
+  }
+  template <class Command>
+  static std::vector<std::byte> EntryWith() {
+    return EntryOf(Empty<Command>());
+  }
+  template <class Command>
+  static std::vector<std::byte> FixEntryWith() {
+    std::array<std::byte, limits::kMaxCommandBytes> step{};
+    return EntryOf(
+        EncodeSessionStep({.kind = StepKind::EXECUTE, .payload = Empty<Command>()}, step));
+  }
+  static std::vector<std::byte> EntryOf(std::span<const std::byte> command) {
     std::vector<std::byte> entry(512);
     EntryBuilder builder(entry.data(), entry.size());
     builder.Begin(1, 1, 7);
@@ -66,6 +81,14 @@ TEST_F(IngressGateTest, TheFirstOrderAfterACutWaitsForANewAttempt) {
   EXPECT_FALSE(AdmitsOrderAt(200));
   gate_.OnStandbyAsked(At(200), false);
   EXPECT_TRUE(AdmitsOrderAt(200));
+}
+
+TEST_F(IngressGateTest, FixOrdersAndWithdrawalsWaitToo) {
+  EXPECT_TRUE(gate_.Admits(FixEntryWith<sbe::CancelOrder>(), At(200)));
+  EXPECT_FALSE(gate_.Admits(FixEntryWith<sbe::NewOrder>(), At(200)));
+  EXPECT_FALSE(gate_.Admits(EntryWith<sbe::RequestWithdrawal>(), At(200)));
+  EXPECT_FALSE(gate_.Admits(EntryWith<sbe::AdvanceWithdrawal>(), At(200)));
+  EXPECT_FALSE(gate_.Admits(EntryWith<sbe::Withdraw>(), At(200)));
 }
 
 TEST_F(IngressGateTest, AnOutageDelaysOneOrderForALimitedTime) {
