@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseMetrics, quantile, total } from "../src/ops/health/metrics.ts";
+import { parseMetrics, quantile, total } from "../src/ops/health/metric_values.ts";
 
 const orders = (http: number[], sbe: number[]) =>
   parseMetrics(

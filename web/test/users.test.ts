@@ -65,6 +65,10 @@ test("an API key has only the selected permissions, and stops working when revok
   await assert.rejects(request("DELETE", "/api/v3/openOrders", { symbol: "BTCUSDT" }), /-2015/);
   await page.click(".api-keys button");
   await page.waitForSelector(".api-keys li", { state: "detached" });
+  await page.check("[value=WITHDRAW]");
+  await page.fill("#new-key [name=password]", "correct horse battery");
+  await page.click("#new-key [type=submit]");
+  await expectText(page, ".api-keys li", /READ · WITHDRAW/);
   await until(() =>
     request("GET", "/api/v3/openOrders").then(
       () => false,

@@ -4,6 +4,7 @@ import { Dialog } from "../common/dialogs.tsx";
 import { t } from "../common/i18n.ts";
 import { PanelState } from "../common/panel_state.tsx";
 import { useResource } from "../common/resource.ts";
+import { guestPassword } from "./guest.ts";
 import { CodeField, NEEDS_OTP_CODES, NO_RESPONSE_CODES, RejectionMessage } from "./login_dialog.tsx";
 import { tLogin } from "./login_texts.ts";
 import type { Rejection, Session } from "./session.ts";
@@ -50,11 +51,13 @@ export function ApiKeysDialog({ session, onClose }: { session: Session; onClose:
       .split(/[\s,]+/)
       .filter(Boolean);
     const permissions = form.getAll("permission");
+    const password = withdraws && (guestPassword(session.name) ?? form.get("password"));
     return send("POST", "key", {
       label: form.get("label"),
       permissions,
       addresses,
       ...(code && { code }),
+      ...(password && { password }),
     });
   };
   return (
@@ -129,6 +132,12 @@ export function ApiKeysDialog({ session, onClose }: { session: Session; onClose:
             placeholder="10.0.0.0/24, 2001:db8::1"
           />
         </label>
+        {withdraws && guestPassword(session.name) === null && (
+          <label>
+            {t("password")}
+            <input type="password" name="password" required autocomplete="current-password" />
+          </label>
+        )}
         {needsCode && <CodeField />}
         {isKeyUnknown ? (
           <p role="alert" class="sell">

@@ -173,6 +173,11 @@ export const tOps = defineTexts({
   helpSnapshot: ["Check that the machine has free memory.", "请确认本机有空闲内存。"],
   ruleKeys: ["Key feed age", "新密钥送达"],
   helpKeys: ["The Auth service is not responding. Restart it.", "Auth 服务无应答，请重新启动。"],
+  ruleAuthStore: ["Time since the Auth store went back", "Auth 存储回退至今"],
+  helpAuthStore: [
+    "The Auth service's store is restored or empty. Keys still work, but users may be lost.",
+    "Auth 服务的存储已被恢复或清空。密钥仍然有效，但可能丢失了用户。",
+  ],
   ruleCertificate: ["Certificate expires in", "证书剩余"],
   helpCertificate: ["Replace the certificate files. No restart is needed.", "请更换证书文件，无需重启。"],
 });

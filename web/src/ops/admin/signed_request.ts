@@ -1,4 +1,5 @@
 // Sends a signed request to one server, as docs/api.md describes: the signature covers the query string.
+// Outside the trading API, that string also names the method and the path.
 import type { Parameters } from "../../common/sign.ts";
 import { tAdmin } from "./texts.ts";
 
@@ -68,7 +69,8 @@ export async function sendSigned(
   parameters: Parameters,
 ): Promise<Reply> {
   const timestamp = Math.floor(Date.now() + server.minClockOffsetMs);
-  const all = Object.entries({ ...parameters, recvWindow: RECV_WINDOW_MS, timestamp });
+  const route = path.startsWith("/api/") ? {} : { signedRoute: `${method} ${path}` };
+  const all = Object.entries({ ...parameters, ...route, recvWindow: RECV_WINDOW_MS, timestamp });
   const query = new URLSearchParams(all.map(([name, value]) => [name, String(value)])).toString();
   return send(`${server.address}${path}?${query}&signature=${await sign(query)}`, {
     method,

@@ -1,7 +1,8 @@
 // The alerts that one node's metrics can raise. Thresholds and remedies match deploy/alerts.yml.
 
 import type { OpsTextKey } from "../i18n.ts";
-import { maxReaderLag, metrics, total } from "./metrics.ts";
+import { maxReaderLag, total } from "./metric_values.ts";
+import { metrics } from "./metrics.ts";
 import { nodes } from "./nodes.ts";
 
 export interface Alert {
@@ -56,6 +57,7 @@ export function currentAlerts(): Alert[] {
   const behind =
     (level("lockstep_log_committed_position") ?? 0) - (level("lockstep_log_applied_position") ?? 0);
   const expiresAt = level("lockstep_web_tls_certificate_expires_seconds");
+  const goneBackAt = level("lockstep_key_feed_gone_back_timestamp_seconds");
   const free = diskFree();
   const milliseconds = (value: number) => `${(value * 1_000).toFixed(0)} ms`;
   const perSecond = (value: number) => `${value.toFixed(1)} /s`;
@@ -91,6 +93,14 @@ export function currentAlerts(): Alert[] {
       level("lockstep_key_feed_age_seconds"),
       5,
       (value) => `${value.toFixed(1)} s`,
+    ),
+    rule(
+      "ruleAuthStore",
+      "helpAuthStore",
+      goneBackAt ? (Date.now() / 1_000 - goneBackAt) / 3_600 : null,
+      1,
+      (hours) => `${hours.toFixed(1)} h`,
+      "≥",
     ),
     rule(
       "ruleCertificate",

@@ -6,8 +6,12 @@ import { metrics } from "./metrics.ts";
 
 const MAX_RESOURCES = 5;
 
+export function MetricsState() {
+  return metrics.needsLogin ? <p class="soft">{tOps("adminToSee")}</p> : <PanelState state={metrics.state} />;
+}
+
 export function AlertsPanel() {
-  useChanges("metrics", "nodes");
+  useChanges("metrics", "nodes", "operator");
   const alerts = currentAlerts();
   const firing = alerts.filter(({ fires }) => fires).length;
   return (
@@ -15,7 +19,7 @@ export function AlertsPanel() {
       <h2>
         {tOps("alerts")} {firing > 0 && <span class="warn">{`${firing} ${tOps("firing")}`}</span>}
       </h2>
-      <PanelState state={metrics.state} />
+      <MetricsState />
       <ul>
         {alerts.map(({ textKey, help, value, limit, fires }) => (
           <li key={textKey} class={fires ? "fires" : value === null ? "unknown" : ""}>

@@ -1,5 +1,4 @@
 import { useChanges } from "../../common/changes.ts";
-import { PanelState } from "../../common/panel_state.tsx";
 import type { OnAction } from "../admin/actions.ts";
 import { AuditPanel } from "../admin/audit_panel.tsx";
 import type { Market } from "../admin/market_buttons.tsx";
@@ -7,10 +6,11 @@ import { NODE_API, operator } from "../admin/operator.ts";
 import { useRead } from "../admin/reads.tsx";
 import { type OpsTextKey, tOps } from "../i18n.ts";
 import { bytes } from "./alerts.ts";
-import { AlertsPanel } from "./alerts_panel.tsx";
+import { AlertsPanel, MetricsState } from "./alerts_panel.tsx";
 import { DrillPanel } from "./drill_panel.tsx";
 import { MarketsPanel } from "./markets_panel.tsx";
-import { MAX_SAMPLES, metrics, total } from "./metrics.ts";
+import { total } from "./metric_values.ts";
+import { MAX_SAMPLES, metrics } from "./metrics.ts";
 import { nodes } from "./nodes.ts";
 import { NodesPanel } from "./nodes_panel.tsx";
 import { drawLine, Plot } from "./plot.tsx";
@@ -81,7 +81,7 @@ function Summary({ markets }: { markets: Market[] }) {
         </div>
         <p class="soft">
           {leader &&
-            `${tOps("node")} ${leader.id} ${tOps("isLeader")} · ${leader.status?.committedPosition.toLocaleString("en")}`}
+            `${tOps("node")} ${leader.id} ${tOps("isLeader")} · ${(leader.status?.committedPosition ?? leader.status?.appliedPosition)?.toLocaleString("en")}`}
         </p>
       </div>
       <p class="big">
@@ -96,7 +96,7 @@ function Summary({ markets }: { markets: Market[] }) {
 }
 
 function MetricsPanel() {
-  useChanges("metrics");
+  useChanges("metrics", "operator");
   const plain = (value: number) => value.toLocaleString("en", { maximumFractionDigits: value < 10 ? 1 : 0 });
   const milliseconds = (value: number) => `${(value * 1_000).toFixed(1)} ms`;
   const appliedPositions = metrics.levels("lockstep_log_applied_position");
@@ -122,7 +122,7 @@ function MetricsPanel() {
         <h2>
           {tOps("metrics")} <span class="soft">{tOps("metricsScope")}</span>
         </h2>
-        <PanelState state={metrics.state} />
+        <MetricsState />
       </div>
       {all.map(({ textKey, values, format }) => {
         const now = values.at(-1) ?? null;

@@ -1,6 +1,7 @@
 // Polls each node of the page's cluster twice a second. A standalone exchange counts as a cluster of one.
 // A slow node is not a dead one: it keeps its last status, and does not delay the polls of the other nodes.
 import { markChanged } from "../../common/changes.ts";
+import { operator } from "../admin/operator.ts";
 import { type Server, sleep } from "../admin/signed_request.ts";
 
 export interface Status {
@@ -9,11 +10,12 @@ export interface Status {
   term: number;
   leader: number;
   takesCommands: boolean;
-  committedPosition: number;
   appliedPosition: number;
-  snapshotPosition: number;
   wallNs: number;
-  digests: [position: number, digest: string][];
+  /** The node shows the other fields only to operators and to its internal addresses. */
+  publicPart?: boolean;
+  committedPosition?: number;
+  digests?: [position: number, digest: string][];
   version?: string;
   members?: { id: number; rest: string }[];
 }
@@ -36,6 +38,8 @@ export interface ClusterNode extends Server {
   failures: number;
   isUnreachable: boolean;
   isSlow: boolean;
+  /** The node has shown only the public part of its status. */
+  needsKey: boolean;
   /** The node's clock minus this computer's, accurate to half a round trip. */
   clockOffsetMs: number;
   activity: Activity[];
@@ -66,6 +70,7 @@ function newNode(id: number, address: string): ClusterNode {
     failures: 0,
     isUnreachable: false,
     isSlow: false,
+    needsKey: false,
     clockOffsetMs: 0,
     minClockOffsetMs: 0,
     activity: [],
@@ -116,7 +121,7 @@ class Nodes {
   lag(node: ClusterNode): number {
     // A status from a later round of polls would make the node seem to lag.
     const comparable = this.all.filter(({ statusAt }) => statusAt < node.statusAt + INTERVAL_MS / 2);
-    const newest = Math.max(...comparable.map(({ status }) => status?.committedPosition ?? 0));
+    const newest = Math.max(...comparable.map(({ status }) => status?.committedPosition ?? status?.appliedPosition ?? 0));
     return Math.max(0, newest - (node.status?.appliedPosition ?? 0));
   }
 
@@ -186,11 +191,14 @@ class Nodes {
     );
   }
 
-  private async fetchStatus({ address }: ClusterNode): Promise<Status | null> {
+  private async fetchStatus(node: ClusterNode): Promise<Status | null> {
+    const path = "/cluster/v1/status";
+    node.needsKey ||= node.status?.publicPart === true;
     try {
-      const response = await fetch(`${address}/cluster/v1/status`, {
-        signal: AbortSignal.timeout(TIMEOUT_MS),
-      });
+      if (node.needsKey && operator.profile) {
+        return JSON.parse((await operator.send("GET", path, {}, node)).text) as Status;
+      }
+      const response = await fetch(`${node.address}${path}`, { signal: AbortSignal.timeout(TIMEOUT_MS) });
       this.isNotANode = response.status === 404;
       return response.ok ? ((await response.json()) as Status) : null;
     } catch {
