@@ -293,8 +293,15 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "The Auth service has not responded to {{ $labels.instance }} for {{ $value | humanizeDuration }}: trading continues, but new keys and revocations are not arriving."
-          runbook: "Restart the service. After a day (auth.max_age_seconds), nodes reject its keys. To revoke a key in the meantime, run `lockstep admin key revoke` against every node."
+          runbook: "Restart the service. After a day (auth.max_age_seconds), its keys can only cancel orders and halt markets. To revoke a key in the meantime, run `lockstep admin key revoke` against every node."
           docs: docs/auth.md#how-keys-reach-the-gateways
+      - alert: LockstepAuthStoreWentBack
+        expr: time() - lockstep_key_feed_gone_back_timestamp_seconds < 3600 and lockstep_key_feed_gone_back_timestamp_seconds > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} knew more than the Auth service's store, which is restored or empty. Keys and revocations are safe, but users and passwords may be lost."
+          runbook: "If the service has the wrong volume, stop it and start it on the right one. After a restore, run `lockstep doctor` and attach the accounts that have no owner."
+          docs: docs/auth.md#restore
       - alert: LockstepAuthRecordDamaged
         expr: lockstep_auth_damaged_records > 0
         labels: {severity: page}

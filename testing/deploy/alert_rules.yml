@@ -257,6 +257,15 @@ tests:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="LockstepKeysOld"}', value: 1}]}
 
+  - name: LockstepAuthStoreWentBack
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_key_feed_gone_back_timestamp_seconds{instance="a",cluster="A"}', values: '0x10 660x70'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="LockstepAuthStoreWentBack"}', value: 1}]}
+      - {expr: *firing, eval_time: 75m, exp_samples: []}
+
   - name: LockstepAuthRecordDamaged
     interval: 1m
     input_series:
