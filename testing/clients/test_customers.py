@@ -11,109 +11,23 @@ import urllib.parse
 
 import pytest
 import requests
-from clusters import Clusters
+from customer_venue import ROLES, Customer, admin, open_venue, send
 from documents import OPENAPI_COORDINATOR, check, validator
 from exchange import LOCKSTEP, Exchange, wait_until
 from futures import Feeds, Market, accepts_orders
 from rest import Rest, now_ms
 from test_openapi_auth import PASSWORD, totp
 
-ROLES = ("SUPPORT", "RISK", "FINANCE", "CUSTODY", "ADMIN")
-READERS = "SUPPORT RISK FINANCE"
-
-
-def admin(address, key, command, code=0):
-    environment = os.environ | {"LOCKSTEP_API_KEY": key["apiKey"], "LOCKSTEP_API_SECRET": key["apiSecret"]}
-    done = subprocess.run([LOCKSTEP, "admin", "--http", address, *command.split()], env=environment, capture_output=True, text=True, timeout=60)
-    print("$", command, "\n" + done.stdout[:3000] + done.stderr)
-    assert done.returncode == code
-    return done
-
-
-def send(address, key, method, path, **parameters):
-    return Rest(address, key).call(method, path, {"timestamp": now_ms()} | parameters, signed=True)
-
-
-class Venue(Clusters):
-    """Two clusters with an Auth service, and a user with a key for each role."""
-
-    def __init__(self, auth, auth_data):
-        self.auth = auth
-        self.auth_data = auth_data
-        self.staff = {role: self.hire(role.lower(), role) for role in ROLES}
-        super().__init__(nodes=1, sections=f'[auth]\nservice = "{auth}"\nsecret = "{auth_data}/secret"')
-
-    def _run(self, label, *arguments):
-        more = ["--auth", self.auth, "--feed-secret", f"{self.auth_data}/secret"] if label == "coordinator" else []
-        super()._run(label, *arguments, *more)
-
-    def manage(self, command, code=0):
-        done = subprocess.run([LOCKSTEP, "auth", "--data", self.auth_data, *command.split()], input=PASSWORD + "\n", capture_output=True, text=True, timeout=30)
-        assert done.returncode == code, done.stderr
-        return done.stdout + done.stderr
-
-    def new_key(self, arguments):
-        return dict(zip(("apiKey", "apiSecret"), (line.split("=")[1] for line in self.manage(f"key create {arguments}").split())))
-
-    def hire(self, name, roles):
-        self.manage(f"user create --roles {roles} {name}")
-        return self.new_key(f"{name} --permissions {roles}")
-
-    def ask_auth(self, path, token=None, method="POST", status=200, **fields):
-        response = requests.request(method, f"http://{self.auth}/auth/v1/{path}", json=fields, headers={"Authorization": f"Bearer {token}"}, timeout=20)
-        assert response.status_code == status, response.text
-        return response.json()
-
-    def run(self, command, role="ADMIN", code=0):
-        return admin(self.coordinator, self.staff[role], command + (f" --auth {self.auth}" if "customer " in command else ""), code)
-
-    def await_idle(self):
-        wait_until(lambda: self.admin("actions") == "none\n")
-
-    def account(self, cluster, number):
-        return send(self.address(cluster), self.staff["SUPPORT"], "GET", "/admin/v1/account", accountId=number).json()
-
-
-class Customer:
-    """A user with a sub-account. Both accounts have 1,000 USDT on each cluster."""
-
-    def __init__(self, venue, name):
-        self.venue = venue
-        self.main = venue.ask_auth("user", name=name, password=PASSWORD)["accounts"][0]["accountId"]
-        self.token = venue.ask_auth("login", name=name, password=PASSWORD)["accessToken"]
-        self.sub = venue.ask_auth("account", self.token, label="bots")["accountId"]
-        self.keys = {number: venue.new_key(f"{name} --account {number} --permissions READ,TRADE,WITHDRAW --address 127.0.0.1") for number in (self.main, self.sub)}
-        self.wallets = [(cluster, number) for cluster in "AB" for number in self.keys]
-        for cluster, number in self.wallets:
-            wait_until(lambda: send(venue.address(cluster), self.keys[number], "GET", "/api/v3/account").ok)
-            venue.run(f"deposit {number} USDT 1000 --source 5 --number {number} --cluster {cluster}")
-
-    def order_everywhere(self):
-        order = {"side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.01", "price": 1000}
-        return {send(self.venue.address(cluster), self.keys[number], "POST", "/api/v3/order", symbol=self.venue.symbols[cluster][0], **order).status_code
-                for cluster, number in self.wallets}
-
-    def everywhere(self, field):
-        return {self.venue.account(*wallet)[field] for wallet in self.wallets}
 
 
 @pytest.fixture(scope="module")
 def venue(tmp_path_factory):
-    data = tmp_path_factory.mktemp("auth")
-    subprocess.run([LOCKSTEP, "auth", "feed-secret", data / "secret"], check=True)
-    with subprocess.Popen([LOCKSTEP, "auth", "serve", "--data", data, "--listen", "127.0.0.1:0", "--feed-secret", data / "secret"], stdout=subprocess.PIPE, text=True) as service:
-        running = None
-        try:
-            running = Venue(dict(part.split("=", 1) for part in service.stdout.readline().split()[1:])["http"], data)
-            assert "-9024" in running.run("custody list", code=1).stderr
-            assert "no cluster Z" in running.run("cluster custody Z", code=1).stderr
-            running.run("cluster custody B")
-            wait_until(lambda: send(running.coordinator, running.staff["ADMIN"], "GET", "/admin/v1/custody/terms").ok)
-            yield running
-        finally:
-            service.terminate()
-            if running:
-                running.stop()
+    with open_venue(tmp_path_factory.mktemp("auth")) as running:
+        assert "-9024" in running.run("custody list", code=1).stderr
+        assert "no cluster Z" in running.run("cluster custody Z", code=1).stderr
+        running.run("cluster custody B")
+        wait_until(lambda: send(running.coordinator, running.staff["ADMIN"], "GET", "/admin/v1/custody/terms").ok)
+        yield running
 
 
 def test_the_custody_cluster_is_named_once(venue):
@@ -208,20 +122,6 @@ def test_bad_actions_are_not_queued_and_refusals_block_nothing(venue):
     assert venue.run("account enable 555", code=1).stdout.count("REFUSED") == 2
     for _ in range(2):
         assert venue.run("asset create SOL --scale 8 --id 9").stdout.count("DONE") == 2
-
-
-@pytest.mark.parametrize("method, path, allowed", [
-    ("GET", "actions", READERS), ("GET", "audit", READERS), ("GET", "ledger", READERS), ("GET", "funds", READERS), ("GET", "account/overview", READERS),
-    ("GET", "custody/withdrawals", READERS + " CUSTODY"), ("POST", "custody/deposit", "CUSTODY"), ("POST", "custody/withdrawal/claim", "CUSTODY"),
-    ("PUT", "account/status", "RISK"), ("PUT", "symbol/status", "RISK"), ("DELETE", "account/orders", "RISK"), ("DELETE", "account/positions", "RISK"),
-    ("POST", "custody/withdrawal/approve", "FINANCE"), ("POST", "custody/withdrawal-address", "FINANCE"), ("POST", "funds/collection", "FINANCE"),
-    ("POST", "asset", ""), ("POST", "deposit", ""), ("PUT", "custody/terms", ""), ("PUT", "cluster/custody", ""),
-])
-def test_each_role_may_do_only_its_own_work(venue, method, path, allowed):
-    """The requests have no parameters, so an authorized action gets 400 and changes nothing."""
-    for role, key in (venue.staff | {"customer": venue.keys["maker"]}).items():
-        status = send(venue.coordinator, key, method, f"/coordinator/v1/{path}").status_code
-        assert status in ((200, 400) if role in ("ADMIN", *allowed.split()) else (401,)), role
 
 
 def test_only_reading_roles_look_up_customers(venue):

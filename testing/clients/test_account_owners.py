@@ -1,0 +1,144 @@
+"""An account keeps its owner, whatever an operator does to the Auth service. src/auth_service/store_repair_test.cc has the rules of a repair."""
+
+import json
+import re
+import shutil
+import time
+
+import pytest
+from binary_client import COMMANDS, BinaryClient, error_of
+from customer_venue import admin, send
+from exchange import wait_until
+from local_processes import LOCKSTEP, Process, fetch, free_ports
+from service_host import run
+from test_openapi_auth import PASSWORD
+
+
+class Installation:
+    """A standalone exchange with a separate Auth service. Nothing runs at first."""
+
+    def __init__(self, directory):
+        self.directory = directory
+        self.port = free_ports(3)
+        self.address, self.binary_address, self.auth_address = (f"127.0.0.1:{self.port + offset}" for offset in range(3))
+        self.store, self.settings, self.processes = directory / "auth", directory / "exchange.toml", []
+        run(LOCKSTEP, "auth", "feed-secret", directory / "secret")
+        self.configure(f'[auth]\nservice = "{self.auth_address}"\nsecret = "{directory}/secret"\n')
+
+    def configure(self, sections):
+        self.settings.write_text(f'[exchange]\nlisten = "{self.address}"\nsbe = "{self.binary_address}"\ndata = "{self.directory}/data"\n{sections}')
+
+    def _serve(self, url, *arguments):
+        self.processes.append(Process(self.directory / f"{len(self.processes)}.log", LOCKSTEP, *arguments))
+        wait_until(lambda: fetch(url))
+        return self.processes[-1]
+
+    def start_auth(self):
+        return self._serve(f"http://{self.auth_address}/healthz", "auth", "--data", self.store, "serve", "--listen", self.auth_address, "--feed-secret", self.directory / "secret")
+
+    def start_exchange(self):
+        process = self._serve(f"http://{self.address}/api/v3/depth?symbol=BTCUSDT", "exchange", "--dev", "--config", self.settings, "--data", self.directory / "data")
+        self.operator = json.loads((self.directory / "data/dev-keys.json").read_text())["admin"]
+        return process
+
+    def auth(self, command, code=0):
+        return run(LOCKSTEP, "auth", "--data", self.store, *command.split(), input=PASSWORD + "\n", code=code)
+
+    def new_user(self, name):
+        return int(re.search(r"accounts=(\d+)", self.auth(f"user create {name}"))[1])
+
+    def new_key(self, arguments):
+        key = dict(zip(("apiKey", "apiSecret"), re.findall("=(.*)", self.auth(f"key create {arguments} --permissions READ"))))
+        wait_until(lambda: self.balances(key) is not None)
+        return key
+
+    def balances(self, key):
+        response = send(self.address, key, "GET", "/api/v3/account", omitZeroBalances=True)
+        return [float(one["free"]) for one in response.json()["balances"]] if response.ok else None
+
+    def admin(self, command, code=0):
+        return admin(self.address, self.operator, command, code)
+
+    def doctor(self):
+        return "\n".join(line for line in run(LOCKSTEP, "doctor", "--config", self.settings, code=None).splitlines() if "accounts" in line)
+
+
+@pytest.fixture
+def site(tmp_path):
+    installation = Installation(tmp_path)
+    yield installation
+    for process in installation.processes:
+        process.kill()
+
+
+def test_no_user_gets_an_id_that_an_operator_has_opened(site):
+    service = site.start_auth()
+    site.start_exchange()
+    site.admin("account create 10002")
+    with BinaryClient(site.binary_address, site.operator) as client:
+        assert error_of(client.ask(COMMANDS["CreateAccount"].encode(newAccount=10_003))[-1]) is None
+        assert [site.new_user(name) for name in ("first", "second")] == [10_001, 10_004]
+
+        service.kill()
+        assert error_of(client.ask(COMMANDS["CreateAccount"].encode(newAccount=10_006))[-1]) == "BACK_PRESSURED"
+    assert "-9026" in site.admin("account create 10007", code=1).stderr
+    site.admin("account create 7")
+    site.admin("account disable 10008")
+
+
+def test_a_service_on_an_empty_volume_gives_nothing_away_and_can_go_back_to_the_right_one(site):
+    service = site.start_auth()
+    site.start_exchange()
+    account = site.new_user("alice")
+    key = site.new_key("alice")
+    site.admin(f"deposit {account} USDT 50000 --source 2 --number 1")
+    service.kill()
+
+    site.store.rename(site.directory / "volume")
+    service = site.start_auth()
+    wait_until(lambda: re.search(r"^lockstep_key_feed_gone_back_timestamp_seconds [1-9]", fetch(f"http://{site.address}/metrics"), re.M))
+    assert site.new_user("stranger") > account
+    assert site.balances(site.new_key("stranger")) == []
+    assert site.balances(key) == [50_000]
+    assert f"no user owns {account}" in site.doctor()
+    site.new_user("alice")
+    site.auth(f"user attach alice {account}")
+    assert "belongs to alice" in site.auth(f"user attach stranger {account}", code=1)
+    assert "ATTACH_ACCOUNT" in site.auth("log")
+    assert site.balances(site.new_key(f"alice --account {account}")) == [50_000]
+    assert "no account was in use before its owner got it" in site.doctor()
+    service.kill()
+
+    shutil.rmtree(site.store)
+    (site.directory / "volume").rename(site.store)
+    site.start_auth()
+    assert site.balances(site.new_key("alice")) == site.balances(key) == [50_000]
+    assert site.new_user("third") == account + 3
+
+
+def test_an_older_installation_reserves_its_accounts_and_doctor_finds_a_collision(site):
+    with_auth = site.settings.read_text()
+    site.configure("")
+    exchange = site.start_exchange()
+    for account in (10_001, 10_002):
+        site.admin(f"account create {account}")
+    exchange.stop()
+    time.sleep(0.6)  # doctor allows for clocks that differ
+    site.store.mkdir()
+    assert site.new_user("early") == 10_001
+
+    site.settings.write_text(with_auth)
+    site.start_auth()
+    site.start_exchange()
+    wait_until(lambda: "RESERVE_ACCOUNT" in site.auth("log"))
+    assert site.new_user("late") == 10_003
+    assert "in use before their owners got them: 10001. " in site.doctor()
+
+
+def test_several_members_cannot_embed_the_auth_service(site):
+    members = "".join(f'[[cluster.members]]\nid = {member}\nhost = "127.0.0.1"\nport = {20_000 + 10 * member}\nrest = "127.0.0.1:{member + 1}"\nsbe = "127.0.0.1:{member + 4}"\n'
+                      for member in range(3))
+    site.configure(f'[auth]\nservice = "embedded"\n[cluster]\nmember = 0\n{members}')
+    for command in (["node"], ["cluster", "seed", "--from-journal", site.directory / "data", site.directory / "seed"], ["doctor"]):
+        assert "cannot embed the Auth service" in run(LOCKSTEP, *command, "--config", site.settings, code=None)
+    assert not (site.directory / "data/cluster").exists() and not (site.directory / "seed").exists()
