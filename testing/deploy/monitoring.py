@@ -2,6 +2,7 @@
 
 import http.server
 import json
+import os
 import re
 import threading
 import urllib.parse
@@ -11,6 +12,14 @@ from local_processes import ROOT, Process, fetch, fetch_json, free_ports, wait_u
 # A test cannot wait out the real rules' durations or write that much log. `promtool test rules` checks the unmodified rules.
 WINDOW = "60s"
 DELAY = "1s"
+
+
+def alertmanager_command():
+    """Debian's build reads its templates from /usr/share, so a copy that ./dev has only unpacked needs its own view of that directory."""
+    unpacked = ROOT / "build/programs/root/usr/share"
+    if os.path.exists("/usr/share/prometheus/alertmanager") or not (unpacked / "prometheus/alertmanager").exists():
+        return ["prometheus-alertmanager"]
+    return ["unshare", "--map-root-user", "--mount", "sh", "-c", 'mount --bind "$0" /usr/share && exec prometheus-alertmanager "$@"', unpacked]
 
 
 def shortened(rules):
@@ -76,7 +85,7 @@ class Monitoring:
             "route": {"receiver": "operator", "group_by": ["..."], "group_wait": "0s", "group_interval": "1s"},
             "receivers": [{"name": "operator", "webhook_configs": [{"url": f"http://{self.receiver.address}/"}]}]}))
         self.processes = [
-            Process(directory / "alertmanager.log", "prometheus-alertmanager", "--config.file", directory / "alertmanager.yml",
+            Process(directory / "alertmanager.log", *alertmanager_command(), "--config.file", directory / "alertmanager.yml",
                     "--storage.path", directory / "alertmanager", "--web.listen-address", self.alertmanager, "--cluster.listen-address="),
             Process(directory / "prometheus.log", "prometheus", "--config.file", directory / "prometheus.yml",
                     "--storage.tsdb.path", directory / "prometheus", "--web.listen-address", self.prometheus,

@@ -11,6 +11,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import tomllib
 import unittest
 import urllib.request
 
@@ -130,6 +131,23 @@ class Packages(unittest.TestCase):
             self.debian.run("apt-get", action, "--yes", "lockstep")
             self.assertEqual(data(), before)
         self.assertFalse((self.debian.root / "etc/lockstep/exchange.toml").exists())
+
+    def test_only_a_new_installation_is_strict(self):
+        self.install("lockstep_*.deb")
+        settings, environment = (self.debian.root / "etc/lockstep" / name for name in ("exchange.toml", "services.env"))
+        shipped = settings.read_text()
+        self.assertTrue(tomllib.loads(shipped)["operators"]["require_signed_routes"])
+        self.assertIn("LOCKSTEP_REQUIRE_SIGNED_ROUTES=true", environment.read_text())
+
+        # These are dpkg's steps when it replaces the unedited settings of release 0.3.
+        environment.unlink()
+        settings.write_text(shipped.replace("[operators]", ""))
+        self.debian.run("/var/lib/dpkg/info/lockstep.preinst", "upgrade", "0.1.0")
+        settings.write_text(shipped)
+        self.debian.run("/var/lib/dpkg/info/lockstep.postinst", "configure", "0.1.0")
+        self.assertEqual(tomllib.loads(settings.read_text()), {name: part for name, part in tomllib.loads(shipped).items() if name != "operators"})
+        self.assertFalse(environment.exists())
+        self.debian.run("apt-get", "purge", "--yes", "lockstep")
 
     def test_market_runs_without_a_checkout(self):
         self.install("lockstep_*.deb")
