@@ -90,6 +90,7 @@ nav:
       - docs/fix-operations.md
       - docs/capacity.md
       - docs/security.md
+      - docs/permissions.md
   - Reference:
       - Matching rules: docs/matching.md
       - Futures rules: docs/futures-rules.md

@@ -17,6 +17,7 @@
 #include "auth_service/user_changes.h"
 #include "auth_service/user_records.h"
 #include "auth_service/user_roles.h"
+#include "base/assert.h"
 #include "base/hex.h"
 #include "base/time_units.h"
 #include "net/address_list.h"
@@ -192,7 +193,8 @@ class Repair {
       user->held_until_ms = known.held_until_ms;
       user->password.clear();
     }
-    static_cast<void>(AssignRoles(*user, RolesOf(*user) & known.roles));
+    const auto assigned = AssignRoles(*user, RolesOf(*user) & known.roles);
+    LOCKSTEP_ASSERT(assigned.has_value());
     EnforceRoles(transaction, *user);
     if (known.is_disabled) {
       SetUserDisabled(transaction, *user, true);

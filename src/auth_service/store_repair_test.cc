@@ -3,7 +3,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <cstddef>
 #include <cstdint>
 #include <filesystem>
 #include <memory>
@@ -173,9 +172,9 @@ TEST_F(StoreRepairTest, AReservedIdIsSkippedEvenAfterARestore) {
 }
 
 TEST_F(StoreRepairTest, MoreChangesThanFitOneReportAllArrive) {
-  std::vector<std::string> all;
-  for (std::size_t i = 0; i < 2 * GatewayReport::kMaxItems; ++i) {
-    all.push_back(NewKey("alice"));
+  std::vector<std::string> all(2 * GatewayReport::kMaxItems);
+  for (std::string& key : all) {
+    key = NewKey("alice");
   }
   LoseStore(false);
   Connect();

@@ -3,7 +3,6 @@
 import csv
 import http.server
 import json
-import os
 import subprocess
 import threading
 import time
@@ -17,7 +16,6 @@ from exchange import LOCKSTEP, Exchange, wait_until
 from futures import Feeds, Market, accepts_orders
 from rest import Rest, now_ms
 from test_openapi_auth import PASSWORD, totp
-
 
 
 @pytest.fixture(scope="module")

@@ -7,9 +7,7 @@
 
 #include "base/limits.h"
 #include "protocol/commands.h"
-#include "protocol/contracts.h"
 #include "protocol/trailing_record.h"
-#include "protocol/transfers.h"
 #include "testing/model/contracts.h"
 #include "testing/model/custody.h"
 #include "testing/model/durable_sessions.h"

@@ -397,6 +397,30 @@ TEST(ManyOrdersTest, ACommandWithoutAnIdDoesNotFindAnOrderThatHasJustEnded) {
   EXPECT_EQ(Play(text, MakeEngineMachine), "");
 }
 
+// The engine cancels these in batches.
+TEST(ManyOrdersTest, AMarketThatReopensLosesAllFrozenOrdersInTheOrderOfTheirAccounts) {
+  constexpr int kAccounts = 2'111;
+  std::string text =
+      "limits accounts=4096 orders=4096 account_symbols=4096\n"
+      "> activate_rules rules=9 known_by_all=9\n< rules\n"
+      "> create_asset asset=1 name=A scale=2\n< asset\n"
+      "> create_asset asset=2 name=B scale=2\n< asset\n"
+      "> create_symbol symbol=1 name=AB base=1 quote_asset=2 price_scale=2 trading\n< symbol\n";
+  std::string freezes;
+  std::string cancels;
+  for (int i = 1; i <= kAccounts; ++i) {
+    const std::string id = std::to_string(i * 1'000 % kAccounts + 1);
+    text += "> deposit target=" + id + " asset=2 amount=9 flags=16 source=1 number=";
+    text += std::to_string(i) + "\n< balance\n> new account=" + id;
+    text += " symbol=1 buy limit price=1 qty=1 gtc\n< report new\n< book add\n";
+    freezes += "> set_account_status disabled target=" + id + "\n< account\n";
+    cancels += "< report canceled account=" + std::to_string(i) + "\n< book remove\n";
+  }
+  text += "> set_symbol_status symbol=1 closed\n< symbol\n" + freezes +
+          "> set_symbol_status symbol=1 trading\n" + cancels + "< symbol\n";
+  EXPECT_EQ(Play(text, MakeEngineMachine), "");
+}
+
 TEST(ScenarioRunnerTest, ErrorsGiveTheLineNumber) {
   const auto play = [](const std::string& text) { return Play(text, MakeModelMachine); };
   EXPECT_EQ(play("> tick\n"), "");

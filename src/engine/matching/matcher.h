@@ -68,7 +68,7 @@ class Matcher {
   std::uint64_t CancelAll(AccountSlot account, SymbolSlot only, std::uint8_t side, OrderGroup group,
                           EndReason reason);
   // Since rules 9, cancels the orders of disabled accounts in a market that reopens, because a
-  // freeze skips closed markets. Cost: linear in the number of accounts.
+  // freeze skips closed markets. Cost: a pass over all accounts for each 1,024 such accounts.
   void CancelFrozenOrders(SymbolSlot symbol);
   // Ends one booked order and unlocks `locked`. Leaves the rest of its list alone.
   void End(OrderSlot slot, std::int64_t locked, const OrderReport& report);

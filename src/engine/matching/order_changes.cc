@@ -2,10 +2,11 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "engine/book/records.h"
 #include "engine/book/slots.h"
@@ -196,16 +197,32 @@ void Matcher::CancelFrozenOrders(SymbolSlot symbol) {
     return;
   }
   const OrderTable& orders = state_.orders;
-  std::vector<AccountSlot> frozen;
-  for (const AccountSlot account : state_.accounts.slots()) {
-    if (!state_.accounts[account].IsActive() &&
-        orders.pairs[orders.pairs.Find(account, symbol)].open_count != 0) {
-      frozen.push_back(account);
+  const auto id_of = [&](AccountSlot account) { return state_.accounts[account].id; };
+  // The engine does not allocate, so each pass collects only the lowest ids that remain.
+  std::array<AccountSlot, 1'024> batch{};
+  std::uint64_t last_id = 0;
+  for (std::size_t count = batch.size(); count == batch.size();) {
+    count = 0;
+    for (const AccountSlot account : state_.accounts.slots()) {
+      if (state_.accounts[account].IsActive() || id_of(account) <= last_id ||
+          orders.pairs[orders.pairs.Find(account, symbol)].open_count == 0) {
+        continue;
+      }
+      if (count == batch.size()) {
+        if (id_of(account) > id_of(batch.front())) {
+          continue;
+        }
+        std::ranges::pop_heap(batch, {}, id_of);
+        --count;
+      }
+      batch[count++] = account;
+      std::ranges::push_heap(std::span(batch).first(count), {}, id_of);
     }
-  }
-  std::ranges::sort(frozen, {}, [&](AccountSlot account) { return state_.accounts[account].id; });
-  for (const AccountSlot account : frozen) {
-    CancelAll(account, symbol, 0, OrderGroup::kAll, EndReason::CANCEL_ALL);
+    std::ranges::sort_heap(std::span(batch).first(count), {}, id_of);
+    for (const AccountSlot account : std::span(batch).first(count)) {
+      CancelAll(account, symbol, 0, OrderGroup::kAll, EndReason::CANCEL_ALL);
+      last_id = id_of(account);
+    }
   }
 }
 

@@ -9,7 +9,6 @@
 #include "lockstep_sbe/PostPrice.h"
 #include "protocol/command_senders.h"
 #include "protocol/commands.h"
-#include "protocol/custody.h"
 #include "protocol/transfers.h"
 
 namespace lockstep {

@@ -121,7 +121,9 @@ class Nodes {
   lag(node: ClusterNode): number {
     // A status from a later round of polls would make the node seem to lag.
     const comparable = this.all.filter(({ statusAt }) => statusAt < node.statusAt + INTERVAL_MS / 2);
-    const newest = Math.max(...comparable.map(({ status }) => status?.committedPosition ?? status?.appliedPosition ?? 0));
+    const newest = Math.max(
+      ...comparable.map(({ status }) => status?.committedPosition ?? status?.appliedPosition ?? 0),
+    );
     return Math.max(0, newest - (node.status?.appliedPosition ?? 0));
   }
 
