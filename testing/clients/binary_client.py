@@ -1,11 +1,13 @@
 """A small blocking client of the binary protocol. Its messages are the samples of docs/protocol.md, with changed fields."""
 
+import contextlib
 import dataclasses
 import hmac
 import os
 import re
 import socket
 import struct
+import threading
 import time
 
 from documents import ROOT
@@ -78,6 +80,16 @@ class BinaryClient:
     def __exit__(self, *_):
         self.stream.close()
         self.socket.close()
+
+    def keep_alive(self):
+        """Sends heartbeats until the connection ends."""
+        def beat():
+            with contextlib.suppress(OSError):
+                while True:
+                    self.socket.sendall(SAMPLES["Heartbeat"].encode(echo=0))
+                    time.sleep(1)
+
+        threading.Thread(target=beat, daemon=True).start()
 
     def receive(self):
         """Returns the next frame, or None once the exchange has closed the connection."""

@@ -7,7 +7,7 @@ import time
 
 import requests
 import websocket
-from binary_client import COMMANDS, BinaryClient
+from binary_client import COMMANDS, BinaryClient, error_of
 from customer_venue import ROLES, Venue, send
 from exchange import wait_until
 from fix_client import FixClient
@@ -27,6 +27,20 @@ weight_per_minute = 0
 EVERYTHING = PERMISSIONS + ROLES
 SECRET = "owners-secret"  # a part of the owner's client order ids and withdrawal address
 ORDER = {"side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.01", "price": 1000}
+OTO = ("symbol", "workingType", "workingSide", "workingQuantity", "workingPrice", "workingTimeInForce", "pendingSide", "pendingQuantity", "pendingType", "pendingPrice",
+       "pendingTimeInForce")
+VALUES = {
+    "symbol": "BTCUSDT", "pair": "BTCUSDT", "interval": "1m", "period": "5m", "contractType": "PERPETUAL", "cancelReplaceMode": "ALLOW_FAILURE", "newQty": "0.009",
+    "countdownTime": 60_000, "aboveType": "STOP_LOSS", "belowType": "LIMIT_MAKER", "workingType": "LIMIT", "workingSide": "BUY", "workingQuantity": "0.01",
+    "workingPrice": 900, "workingTimeInForce": "GTC", "pendingSide": "SELL", "pendingQuantity": "0.01", "pendingType": "LIMIT", "pendingPrice": 2000,
+    "pendingTimeInForce": "GTC", "pendingAboveType": "LIMIT_MAKER", "pendingBelowType": "STOP_LOSS", "asset": "USDT", "coin": "USDT", "amount": 10, "fromSymbol": "A",
+    "toSymbol": "B", "network": "PLAY", "address": SECRET, "fromAccountType": "SPOT", "toAccountType": "SPOT", "algoType": "CONDITIONAL", "dualSidePosition": "true",
+    "leverage": 7, "marginType": "ISOLATED", "scale": 2, "assetId": 9, "baseAsset": "ETH", "quoteAsset": "BTC", "priceScale": 2, "quantityScale": 2, "tradeGroupId": 3,
+    "feeds": "901,902,903", "tier": 1, "volume": 1, "source": 7, "number": 1, "to": "B", "list": "00", "target": "B", "symbolId": 9, "step": "EXPORT_BACK", "cluster": "Z",
+    "externalId": "tx", "claimant": 1, "txId": "tx", "book": "SPOT_FEES", "nodes": "127.0.0.1:1/127.0.0.1:1", "status": "DISABLED"}
+SPECIAL = {"asset/transfer": {"type": "ISOLATEDMARGIN_ISOLATEDMARGIN"}, "futures/transfer": {"type": 1}, "positionMargin": {"type": 1}, "asset": {"asset": "NEW"},
+           "symbol/status": {"status": "CANCEL_ONLY"}, "symbol/filters": {"minQty": "0.001"}, "symbol/fees": {"takerFee": "0.002"}, "contract": {"symbol": "BTCUSDT.P"},
+           "symbol": {"symbol": "ETHBTC"}, "placement": {"symbol": "ETHBTC"}, "feedPrice": {"price": 60_000}}
 
 
 class PermissionVenue(FixPorts, Venue):
@@ -125,6 +139,7 @@ class PermissionVenue(FixPorts, Venue):
     def _open_sessions(self):
         key = {"apiKey": self.own.key, "apiSecret": self.own.secret}
         self.binary = BinaryClient(f"127.0.0.1:{self.http['A', 0] + 1}", key)
+        self.binary.keep_alive()
         self.fix = {is_binance: FixClient(self.fix_address(("A", 0)), key, target=None if is_binance else "A", binance=is_binance) for is_binance in (False, True)}
         for session in self.fix.values():
             session.logon({108: 60})
@@ -151,7 +166,7 @@ class PermissionVenue(FixPorts, Venue):
 
     def read_owner(self):
         """Returns the owner's orders, money and settings. Fails if one of the owner's sessions has ended."""
-        assert self.binary.ask(COMMANDS["Query"].encode(), "QueryEnd")
+        assert not error_of(self.binary.ask(COMMANDS["Query"].encode(), "QueryEnd")[-1])
         for session in self.fix.values():
             session.sync()
         self.stream.send('{"id":1,"method":"LIST_SUBSCRIPTIONS"}')
@@ -162,19 +177,3 @@ class PermissionVenue(FixPorts, Venue):
     def read_everything(self):
         return (self.read_owner() + [self.operate("GET", path).json() for path in ("symbols", "assets", "fees", "funds", "custody/terms", "transfers")] +
                 [requests.get(f"http://{self.coordinator}/coordinator/v1/map", timeout=TIMEOUT_S).json(), self.operate("GET", "account", accountId=self.owner).json()])
-
-
-OTO = ("symbol", "workingType", "workingSide", "workingQuantity", "workingPrice", "workingTimeInForce", "pendingSide", "pendingQuantity", "pendingType", "pendingPrice",
-       "pendingTimeInForce")
-VALUES = {
-    "symbol": "BTCUSDT", "pair": "BTCUSDT", "interval": "1m", "period": "5m", "contractType": "PERPETUAL", "cancelReplaceMode": "ALLOW_FAILURE", "newQty": "0.009",
-    "countdownTime": 60_000, "aboveType": "STOP_LOSS", "belowType": "LIMIT_MAKER", "workingType": "LIMIT", "workingSide": "BUY", "workingQuantity": "0.01",
-    "workingPrice": 900, "workingTimeInForce": "GTC", "pendingSide": "SELL", "pendingQuantity": "0.01", "pendingType": "LIMIT", "pendingPrice": 2000,
-    "pendingTimeInForce": "GTC", "pendingAboveType": "LIMIT_MAKER", "pendingBelowType": "STOP_LOSS", "asset": "USDT", "coin": "USDT", "amount": 10, "fromSymbol": "A",
-    "toSymbol": "B", "network": "PLAY", "address": SECRET, "fromAccountType": "SPOT", "toAccountType": "SPOT", "algoType": "CONDITIONAL", "dualSidePosition": "true",
-    "leverage": 7, "marginType": "ISOLATED", "scale": 2, "assetId": 9, "baseAsset": "ETH", "quoteAsset": "BTC", "priceScale": 2, "quantityScale": 2, "tradeGroupId": 3,
-    "feeds": "901,902,903", "tier": 1, "volume": 1, "source": 7, "number": 1, "to": "B", "list": "00", "target": "B", "symbolId": 9, "step": "EXPORT_BACK", "cluster": "Z",
-    "externalId": "tx", "claimant": 1, "txId": "tx", "book": "SPOT_FEES", "nodes": "127.0.0.1:1/127.0.0.1:1", "status": "DISABLED"}
-SPECIAL = {"asset/transfer": {"type": "ISOLATEDMARGIN_ISOLATEDMARGIN"}, "futures/transfer": {"type": 1}, "positionMargin": {"type": 1}, "asset": {"asset": "NEW"},
-           "symbol/status": {"status": "CANCEL_ONLY"}, "symbol/filters": {"minQty": "0.001"}, "symbol/fees": {"takerFee": "0.002"}, "contract": {"symbol": "BTCUSDT.P"},
-           "symbol": {"symbol": "ETHBTC"}, "placement": {"symbol": "ETHBTC"}, "feedPrice": {"price": 60_000}}

@@ -47,8 +47,8 @@ class Installation:
     def new_user(self, name):
         return int(re.search(r"accounts=(\d+)", self.auth(f"user create {name}"))[1])
 
-    def new_key(self, arguments):
-        key = dict(zip(("apiKey", "apiSecret"), re.findall("=(.*)", self.auth(f"key create {arguments} --permissions READ"))))
+    def new_key(self, arguments, permissions="READ"):
+        key = dict(zip(("apiKey", "apiSecret"), re.findall("=(.*)", self.auth(f"key create {arguments} --permissions {permissions}"))))
         wait_until(lambda: self.balances(key) is not None)
         return key
 
@@ -133,6 +133,42 @@ def test_an_older_installation_reserves_its_accounts_and_doctor_finds_a_collisio
     wait_until(lambda: "RESERVE_ACCOUNT" in site.auth("log"))
     assert site.new_user("late") == 10_003
     assert "in use before their owners got them: 10001. " in site.doctor()
+
+
+def test_without_the_service_old_keys_only_cancel_and_halt(site):
+    site.settings.write_text(site.settings.read_text() + "max_age_seconds = 3\n")
+    service = site.start_auth()
+    site.start_exchange()
+    account = site.new_user("rita --roles RISK")
+    key = site.new_key("rita", "READ,TRADE,RISK")
+    site.admin(f"deposit {account} USDT 100 --source 2 --number 1")
+    order = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.01", "price": 1000}
+    wait_until(lambda: send(site.address, key, "POST", "/api/v3/order", newClientOrderId="old", **order).ok)
+    service.kill()
+    wait_until(lambda: site.balances(key) is None)
+    assert send(site.address, key, "POST", "/api/v3/order", **order).status_code == 401
+    assert send(site.address, key, "DELETE", "/api/v3/order", symbol="BTCUSDT", origClientOrderId="old").json()["status"] == "CANCELED"
+    admin(site.address, key, "halt --symbol BTCUSDT")
+    for command in ("resume --symbol BTCUSDT", "account enable 1"):
+        assert "-2015" in admin(site.address, key, command, 1).stderr
+    site.start_auth()
+    wait_until(lambda: site.balances(key) == [100])
+
+
+def test_an_embedded_service_moves_out_with_its_users(site):
+    separate, site.store = site.settings.read_text(), site.directory / "data/auth"
+    site.configure('[auth]\nservice = "embedded"\n')
+    exchange = site.start_exchange()
+    account = site.new_user("alice")
+    key = site.new_key("alice")
+    site.admin(f"deposit {account} USDT 100 --source 2 --number 1")
+    exchange.stop()
+    site.store = site.store.rename(site.directory / "auth")
+    site.settings.write_text(separate)
+    site.start_auth()
+    site.start_exchange()
+    assert site.new_user("bob") == account + 1
+    assert site.balances(site.new_key("alice")) == site.balances(key) == [100]
 
 
 def test_several_members_cannot_embed_the_auth_service(site):

@@ -20,6 +20,8 @@ from test_openapi_auth import PASSWORD
 
 CUSTOMER_PORTS = ("REST", "WebSocket API", "binary", "standard FIX", "Binance's FIX", "edge", "edge's WebSocket API")
 PORTS = (*CUSTOMER_PORTS, "admin API", "cluster API", "Coordinator")
+# A Coordinator refuses these for everybody (docs/clusters.md).
+NOT_RELAYED = ("/account/fees", "/account/group", "/fees/tier", "/v1/fees", "/transfer", "/transfers", "/transfers/in", "/transfers/end", "/moves/step", "/moves/import")
 
 
 @pytest.fixture(scope="module")
@@ -60,10 +62,6 @@ def attempts(venue, port, credential):
         "cluster API": lambda: http_port(venue.member, "Operators' API", NODE, values, credential),
         "Coordinator": lambda: http_port(venue.coordinator, "Operators' API", [*relayed, *COORDINATOR, Operation("GET", "/metrics")], coordinator_values, credential),
     }[port]()
-
-
-# A Coordinator refuses these for everybody (docs/clusters.md).
-NOT_RELAYED = ("/account/fees", "/account/group", "/fees/tier", "/v1/fees", "/transfer", "/transfers", "/transfers/in", "/transfers/end", "/moves/step", "/moves/import")
 
 
 def wrong_outcomes(venue, port, credentials, is_allowed):
@@ -128,7 +126,7 @@ def test_no_port_has_a_way_around(venue):
 
 
 def test_the_tools_read_a_status_with_an_operators_key(venue, tmp_path):
-    """This node's only internal address is another one."""
+    """127.0.0.1 is not an internal address of this node."""
     (tmp_path / "keys.json").write_text(json.dumps(dict.fromkeys(("maker", "taker", "admin"), venue.staff["SUPPORT"] | {"account": 1})))
     for before, after in ((["cluster"], ["status"]), (["doctor"], [])):
         command = [LOCKSTEP, *before, "--node", venue.member]
