@@ -73,9 +73,10 @@ def strict(tmp_path_factory):
         yield venue
 
 
-def test_a_claim_in_the_old_way_is_no_release_even_after_a_restart(upgraded):
-    alice, connector = upgraded.customer("alice"), upgraded.hire("connector", "CUSTODY")
-    signed = Rest(upgraded.address, connector).signed_text(id=upgraded.withdraw(alice)["id"], claimant=1, recvWindow=60_000)
+@pytest.mark.parametrize("more", [{}, {"nonce": "first"}])
+def test_a_claim_in_the_old_way_is_no_release_even_after_a_restart(upgraded, more):
+    alice, connector = upgraded.customer(f"alice{len(more)}"), upgraded.hire(f"connector{len(more)}", "CUSTODY")
+    signed = Rest(upgraded.address, connector).signed_text(id=upgraded.withdraw(alice)["id"], claimant=1, recvWindow=60_000, **more)
 
     def send(step):
         return requests.post(f"http://{upgraded.address}/admin/v1/custody/withdrawal/{step}?{signed}", headers={"X-MBX-APIKEY": connector["apiKey"]}, timeout=20).json()

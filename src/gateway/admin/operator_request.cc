@@ -21,12 +21,17 @@ OperatorRequest::OperatorRequest(const HttpRequest& request, std::string_view ac
   sender_ = authorization.SenderName(text, headers, request.received_ns());
   json_ = ParametersJson(parameters_);
   const std::string route = RouteOf(request);
+  // The next leader must recognise a claim's bytes at the release. Both steps are safe to repeat,
+  // so they need no nonce.
+  const bool is_unbound_claim =
+      !parameters_.Has("signedRoute") && (route.ends_with("/claim") || route.ends_with("/release"));
   const AccessRequirements demand{.permissions = kPermissionAdmin,
                                   .endpoint = endpoint,
                                   .peer = request.peer_address(),
                                   .any_of = roles,
                                   .route = route,
-                                  .twin_endpoint = twin_endpoint};
+                                  .twin_endpoint = twin_endpoint,
+                                  .prefers_signature = is_unbound_claim};
   identity_ = authorization.Check(text, headers, demand, request.received_ns(), reader_);
   attempt_ = {.by = "HTTP",
               .action = action,

@@ -318,7 +318,9 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const Credentia
     return reject(ErrorKind::kRejectedApiKey);
   }
   CheckTime(wall_ns, reader);
-  RequestId id = RequestIdOf(signature, required.twin_endpoint.value_or(required.endpoint));
+  const RequestId of_signature =
+      RequestIdOf(signature, required.twin_endpoint.value_or(required.endpoint));
+  RequestId id = of_signature;
   ReadNonce(reader, required.endpoint, id);
   if (reader.failed()) {
     return std::unexpected(*reader.error());
@@ -331,7 +333,7 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const Credentia
   return Identity{.account = found->account,
                   .permissions = found->permissions,
                   .api_key = std::string(key),
-                  .request_id = id,
+                  .request_id = required.prefers_signature ? of_signature : id,
                   .by_ed25519 = found->ed25519 != nullptr,
                   .has_ip_allowlist = !found->addresses.ranges().empty()};
 }

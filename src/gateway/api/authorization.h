@@ -59,6 +59,8 @@ struct AccessRequirements {
   // Replaces `endpoint` in an id that comes from the signature. If two routes with the same
   // parameters share it, the log treats the same bytes as one request on either route.
   std::optional<std::uint64_t> twin_endpoint = {};
+  // Takes the id from the signature even if there is a nonce.
+  bool prefers_signature = false;
 
   [[nodiscard]] bool IsMetBy(std::uint32_t granted) const {
     return (granted & permissions) == permissions || (granted & any_of) != 0;
