@@ -149,6 +149,7 @@
       <validValue name="GOOD_TILL_DATE">19</validValue>
       <validValue name="PRICE_PROTECTION">20</validValue>
       <validValue name="MIGRATION">21</validValue>
+      <validValue name="FILL_LIMIT">22</validValue>
     </enum>
     <enum name="Liquidity" encodingType="uint8">
       <validValue name="NONE">0</validValue>

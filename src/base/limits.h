@@ -38,6 +38,13 @@ inline constexpr std::size_t kMaxWireMessageBytes = 16'384;
 static_assert(kMaxCommandBytes < kMinBatchBytes);
 static_assert(kMinBatchBytes <= kMaxBatchBytes);
 
+// ---- work, since rules 9 ----
+
+// How many resting orders and iceberg slices one order may meet. What is left of it then expires.
+inline constexpr std::uint32_t kMaxFillsPerOrder = 2'000;
+// How many orders a CancelAll visits in one entry. It continues in the following entries.
+inline constexpr std::uint32_t kMaxCancelsPerEntry = 1'000;
+
 // ---- time ----
 
 // How long request ids are remembered, in engine time: longer than any client's retry deadline.

@@ -79,5 +79,10 @@ inline constexpr std::uint32_t kRulesOfFrozenCustomers = 9;
 inline constexpr std::uint32_t kRulesOfAssetLimits = 9;
 // An OperatorStamp makes a credit, a debit or a collection wait for a second operator.
 inline constexpr std::uint32_t kRulesOfSecondOperator = 9;
+// Each customer has a share of each pool, and the end of a pool is kept for what must not fail.
+inline constexpr std::uint32_t kRulesOfShares = 9;
+// A command does bounded work in one entry: an order's fills have a limit, and a CancelAll
+// continues in later entries.
+inline constexpr std::uint32_t kRulesOfBoundedWork = 9;
 
 }  // namespace lockstep

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 
+#include "base/limits.h"
 #include "engine/config/pool_sizes.h"
 #include "engine/config/safeguards.h"
 #include "protocol/rules.h"
@@ -34,6 +35,11 @@ struct EngineLimits {
   // delisting visit. The engine serves other commands between the entries.
   std::uint32_t steps_in_entry = 64;
   std::uint32_t positions_in_entry = 1'000;
+  // The same for one order's fills, and for the orders that a CancelAll visits.
+  std::uint32_t fills_per_order = limits::kMaxFillsPerOrder;
+  std::uint32_t cancels_in_entry = limits::kMaxCancelsPerEntry;
+  // A bit for each FairLimit that this engine leaves out. Only tests set it.
+  std::uint32_t omitted_fair_limits = 0;
   // The safeguards of rules 8 that this engine leaves out. Only tests set it.
   Safeguards omitted_safeguards{};
   // Whether Posting events are written. They affect no state and no other event. Only tests clear it.
