@@ -41,7 +41,8 @@ static_assert(kMinBatchBytes <= kMaxBatchBytes);
 // ---- work, since rules 9 ----
 
 // How many resting orders and iceberg slices one order may meet. What is left of it then expires.
-inline constexpr std::uint32_t kMaxFillsPerOrder = 2'000;
+// Our recordings of Binance have at most 735 trades of one symbol in a millisecond.
+inline constexpr std::uint32_t kMaxFillsPerOrder = 10'000;
 // How many orders a CancelAll visits in one entry. It continues in the following entries.
 inline constexpr std::uint32_t kMaxCancelsPerEntry = 1'000;
 

@@ -6,6 +6,7 @@
 #include "engine/checks/account_checks.h"
 #include "engine/commands/command_shape.h"
 #include "engine/commands/fast_reprice.h"
+#include "engine/commands/request_priority.h"
 
 namespace lockstep {
 namespace {
@@ -48,6 +49,7 @@ Dispatcher::Dispatcher(const EngineLimits& engine_limits, EventSink& sink)
       house_(parts_.state, parts_.current, parts_.events, parts_.perpetuals),
       sessions_(parts_.state, parts_.current, parts_.events, parts_.matcher, parts_.perpetuals,
                 orders_),
+      sweeps_(parts_.state, parts_.current, parts_.events, parts_.requests, parts_.matcher),
       look_ahead_(parts_.state, parts_.requests, parts_.perpetuals) {}
 
 void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
@@ -67,7 +69,7 @@ void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
   sessions_.BeginEntry(entry);
   if (state.orders.attributes.totals().triggered != 0 || previous_second != state.clock.second ||
       state.countdowns.NextDeadlineNs() <= state.clock.now_ns || parts_.perpetuals.HasWork() ||
-      sessions_.HasDeadConnections()) [[unlikely]] {
+      sessions_.HasDeadConnections() || state.HasPendingWork()) [[unlikely]] {
     RunDueWork(previous_second);
   }
   std::uint16_t index = 0;
@@ -85,7 +87,8 @@ void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
 
 std::int64_t Dispatcher::NextDeadlineNs() const {
   const EngineState& state = parts_.state;
-  if (parts_.matcher.stops().HasTriggered() || parts_.perpetuals.HasWork()) {
+  if (parts_.matcher.stops().HasTriggered() || parts_.perpetuals.HasWork() ||
+      state.HasPendingWork()) {
     return state.clock.now_ns;
   }
   const bool needs_every_second = state.symbols.has_auction() || parts_.perpetuals.is_open();
@@ -101,6 +104,10 @@ void Dispatcher::RunDueWork(std::uint32_t previous_second) {
   sessions_.RunDueWork(previous_second);
   parts_.perpetuals.BeginEntry(is_new_second);
   orders_.EndCountdowns();
+  if (parts_.state.HasPendingWork()) {
+    sweeps_.Continue();
+    parts_.matcher.auctions().ContinueUncrossing();
+  }
   if (is_new_second && parts_.state.rules() >= kRulesOfAuctions) {
     parts_.matcher.auctions().OnSecond(previous_second);
   }
@@ -142,12 +149,13 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
   parts_.events.BeginCommand(index, current.context);
   if (current.context.main_account != 0) [[unlikely]] {
     InheritFreeze(command);
+    LearnOwner(command);
   }
 
   if ((current.context.request_id_high | current.context.request_id_low) == 0) {
     parts_.requests.ForgetExpired(Deduplicator::kForgetPerCommand);
     Dispatch(command);
-  } else if (const auto [outcome, is_new, rejection] = Admit(upcoming.hashes); is_new) {
+  } else if (const auto [outcome, is_new, rejection] = Admit(upcoming); is_new) {
     // The request is already remembered; only its outcome is still to be filled in.
     outcome->log_position = parts_.state.clock.log_position;
     outcome->command_index = index;
@@ -167,13 +175,36 @@ void Dispatcher::ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& up
 }
 
 // The loop runs at most twice. A second call of Admit would keep the compiler from inlining it.
-Deduplicator::Verdict Dispatcher::Admit(const Deduplicator::Hashes& hashes) {
+Deduplicator::Verdict Dispatcher::Admit(const LookAhead::Upcoming& upcoming) {
   for (;;) {
-    const Deduplicator::Verdict verdict = parts_.requests.Admit(parts_.current.context, hashes);
-    if (verdict.rejection != RejectReason::REQUEST_TABLE_FULL || !GiveOwnQuota()) [[likely]] {
+    const Deduplicator::Verdict verdict =
+        parts_.requests.Admit(parts_.current.context, upcoming.hashes);
+    if (verdict.rejection != RejectReason::REQUEST_TABLE_FULL) [[likely]] {
+      return verdict;
+    }
+    if (parts_.state.Has(FairLimit::kReserves)) {
+      return AdmitBeyondShare(upcoming);
+    }
+    if (!GiveOwnQuota()) {
       return verdict;
     }
   }
+}
+
+Deduplicator::Verdict Dispatcher::AdmitBeyondShare(const LookAhead::Upcoming& upcoming) {
+  const CommandContext& context = parts_.current.context;
+  switch (PriorityOf(parts_.state, parts_.perpetuals, context, upcoming.command)) {
+    case RequestPriority::kRepeatable:
+      return {&unremembered_, true, RejectReason::NONE};
+    case RequestPriority::kClosing:
+      return parts_.requests.AdmitToReserve(context, upcoming.hashes, Deduplicator::Part::kClosing);
+    case RequestPriority::kOperator:
+      return parts_.requests.AdmitToReserve(context, upcoming.hashes,
+                                            Deduplicator::Part::kOperators);
+    case RequestPriority::kOrdinary:
+      break;
+  }
+  return {nullptr, false, RejectReason::REQUEST_TABLE_FULL};
 }
 
 bool Dispatcher::GiveOwnQuota() {
@@ -198,6 +229,16 @@ void Dispatcher::InheritFreeze(std::span<const std::byte> command) {
   const AccountSlot owner = state.accounts.Find(context.main_account);
   if (owner != kNoAccount && !state.accounts[owner].IsActive() && state.HasRoomForAccount()) {
     state.accounts.Add(id, sbe::AccountStatus::DISABLED);
+  }
+}
+
+void Dispatcher::LearnOwner(std::span<const std::byte> command) {
+  EngineState& state = parts_.state;
+  const CommandContext& context = parts_.current.context;
+  if (state.Has(FairLimit::kSubAccounts)) {
+    const std::uint64_t target = TargetAccountOf(command);
+    state.customers.SetOwner(state.accounts.Find(target != 0 ? target : context.account),
+                             context.main_account);
   }
 }
 
@@ -229,10 +270,10 @@ void Dispatcher::RespondWithoutExecuting(std::span<const std::byte> command,
                                          const RequestOutcome* first, RejectReason rejection) {
   NameSymbol(command);
   const Reporter reporter(parts_.state, parts_.current, parts_.events);
-  if (first != nullptr) {
-    parts_.events.WriteRequestReplayed(reporter.SymbolSequence(), *first);
-  } else {
+  if (first == nullptr) {
     reporter.RejectCommand(rejection);
+  } else if (!sweeps_.RedirectResponse()) {
+    parts_.events.WriteRequestReplayed(reporter.SymbolSequence(), *first);
   }
 }
 

@@ -8,6 +8,7 @@
 
 #include "base/event_sink.h"
 #include "engine/commands/admin_commands.h"
+#include "engine/commands/cancel_sweeps.h"
 #include "engine/commands/custody_commands.h"
 #include "engine/commands/house_commands.h"
 #include "engine/commands/order_commands.h"
@@ -42,19 +43,23 @@ class Dispatcher {
   [[nodiscard]] bool is_outgrown() const { return is_outgrown_; }
 
  private:
-  // Runs the work that time or an earlier entry has left: sessions, risk, countdowns, auctions
-  // and stops.
+  // Runs the work that time or an earlier entry has left: sessions, risk, countdowns, cancels,
+  // auctions and stops.
   [[gnu::noinline]] void RunDueWork(std::uint32_t previous_second);
   // Activates the pool sizes and the rules that the entry has set.
   void ActivateSettings();
 
   void ApplyCommand(std::uint16_t index, const LookAhead::Upcoming& upcoming);
-  [[nodiscard]] Deduplicator::Verdict Admit(const Deduplicator::Hashes& hashes);
-  // Accounts without a row share one request quota, which one of them could use up. A registered
+  [[nodiscard]] Deduplicator::Verdict Admit(const LookAhead::Upcoming& upcoming);
+  // Since rules 9: finds room for what must not fail.
+  [[gnu::noinline]] Deduplicator::Verdict AdmitBeyondShare(const LookAhead::Upcoming& upcoming);
+  // Under rules 8, accounts without a row share one request quota. If it is used up, a registered
   // account then gets a row, and with it a quota of its own.
   [[gnu::noinline]] bool GiveOwnQuota();
   // Gives a frozen customer's sub-account a disabled row, before anything can give it an active one.
   [[gnu::noinline]] void InheritFreeze(std::span<const std::byte> command);
+  // Records the owner of the sub-account that the command is about, if that has a row.
+  [[gnu::noinline]] void LearnOwner(std::span<const std::byte> command);
   void ReadContext(std::span<const std::byte> command);
   void RejectMalformed(std::uint16_t index, std::span<const std::byte> command, ShapeError error);
   // Responds to a request that is not executed: with its first outcome, or with a Reject.
@@ -78,7 +83,9 @@ class Dispatcher {
   WithdrawalCommands withdrawals_;
   HouseCommands house_;
   SessionSteps sessions_;
+  CancelSweeps sweeps_;
   LookAhead look_ahead_;
+  RequestOutcome unremembered_{};  // takes the outcome of a request that has no slot
   bool is_outgrown_ = false;
 };
 

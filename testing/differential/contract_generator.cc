@@ -45,11 +45,12 @@ ContractGenerator::ContractGenerator(std::uint64_t seed)
       now_ns_(random_.Between(1'700'000'000, 1'700'100'000) * kNsPerSecond),
       accounts_(random_.Chance(5) ? 150 : random_.Between(3, 12)),
       jump_rate_(random_.Pick<int>({2, 10, 40})),
-      first_rules_(random_.Pick<std::uint32_t>({6, 7, 7, 8, 8, 8, 8})) {
+      first_rules_(random_.Pick<std::uint32_t>({6, 7, 7, 8, 8, 9, 9})) {
   limits_.max_accounts = 256;
   limits_.max_orders = random_.Pick<std::uint32_t>({12, 60, 60, 60});
   limits_.max_account_symbols = random_.Pick<std::uint32_t>({12, 512, 512, 512});
   limits_.max_requests = 256;
+  limits_.fills_per_order = seed % 2 == 0 ? 2 : 12;
   limits_.steps_in_entry = random_.Pick<std::uint32_t>({1, 2, 64});
   limits_.positions_in_entry = random_.Pick<std::uint32_t>({1, 3, 1'000});
   // The order of creation differs from the order of ids.
@@ -65,7 +66,7 @@ ContractGenerator::ContractGenerator(std::uint64_t seed)
 
 std::vector<Step> ContractGenerator::Opening() {
   std::vector<Message> commands = {
-      Bytes(ActivateRules{.rules = first_rules_, .known_by_all = 8}),
+      Bytes(ActivateRules{.rules = first_rules_, .known_by_all = 9}),
       Bytes(CreateAsset{.asset = 1, .name = "BTC", .scale = 4}),
       Bytes(CreateAsset{.asset = kMarginAsset, .name = "USDT", .scale = 8}),
       Bytes(CreateSymbol{.symbol = kSpotSymbol, .name = "SPOT"})};
@@ -347,7 +348,7 @@ Message ContractGenerator::AdminCommand() {
     return Bytes(DelistContract{.symbol = market.id});
   }
   if (what < 18) {
-    return Bytes(ActivateRules{.rules = random_.Pick<std::uint32_t>({7, 8}), .known_by_all = 8});
+    return Bytes(ActivateRules{.rules = random_.Pick<std::uint32_t>({7, 8}), .known_by_all = 9});
   }
   if (what < 27) {
     return Bytes(SetPoolSizes{.orders = As<std::uint32_t>(random_.Between(10, 100))});

@@ -54,6 +54,7 @@ Generator::Generator(std::uint64_t seed) : random_(seed) {
   limits_.max_sources = static_cast<std::uint32_t>(random_.Between(2, 4));
   limits_.newest_rules = UINT32_MAX;
   limits_.writes_postings = false;
+  limits_.fills_per_order = 2 + static_cast<std::uint32_t>(seed % 7);
   rich_ = random_.Chance(60);
   middle_price_ = random_.Pick<std::int64_t>({10, 100, 100, 1'000, 123'457});
 }

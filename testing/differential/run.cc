@@ -240,6 +240,7 @@ std::string Describe(const Run& run, const Mismatch& mismatch) {
           " requests=" + std::to_string(limits.max_requests) +
           " sources=" + std::to_string(limits.max_sources) +
           " steps_in_entry=" + std::to_string(limits.steps_in_entry) +
+          " fills_per_order=" + std::to_string(limits.fills_per_order) +
           " holdings_in_entry=" + std::to_string(limits.positions_in_entry) + "\n";
   std::int64_t timestamp_ns = -1;
   std::uint8_t writer = 0;

@@ -174,6 +174,7 @@ void ModelEngine::SetSymbolStatus(std::span<const std::byte> command) {
     }
     events_.SetUnsolicited(was_unsolicited);
   }
+  uncrossing_.erase(symbol->id);
   const bool was_collecting = symbol->IsCollecting();
   symbol->status = static_cast<TradingStatus>(codec.statusRaw());
   if (symbol->is_contract) {
@@ -184,7 +185,9 @@ void ModelEngine::SetSymbolStatus(std::span<const std::byte> command) {
     RunTriggered(*symbol);
   } else if (symbol->ends_ns != 0 && (symbol->status == sbe::TradingStatus::TRADING ||
                                       symbol->status == sbe::TradingStatus::POST_ONLY)) {
-    EndAuction(*symbol, FindClearing(*symbol));
+    if (const Clearing found = FindClearing(*symbol); !PostponeAuction(*symbol, found)) {
+      EndAuction(*symbol, found);
+    }
   }
   RespondWithSymbol(*symbol);
 }

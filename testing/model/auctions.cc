@@ -73,9 +73,12 @@ void ModelEngine::OnSecond(std::int64_t before_ns) {
       ReportAuction(symbol, sbe::AuctionState::EXTENDED, found);
     } else {
       symbol.status = sbe::TradingStatus::TRADING;
+      const bool is_postponed = PostponeAuction(symbol, found);
       ++symbol.sequence;
       events_.SymbolDefinition(AddressOf(0, symbol.id), symbol, false);
-      EndAuction(symbol, found);
+      if (!is_postponed) {
+        EndAuction(symbol, found);
+      }
     }
   }
 }
@@ -103,6 +106,44 @@ void ModelEngine::EndAuction(Symbol& symbol, const Clearing& found) {
   events_.SetUnsolicited(before);
   RunTriggered(symbol);
   outcome_ = command_outcome;
+}
+
+bool ModelEngine::PostponeAuction(Symbol& symbol, const Clearing& found) {
+  std::uint64_t slices = 0;
+  for (const bool buy : {true, false}) {
+    for (const Part& part : PartsInPriority(symbol, buy)) {
+      slices += symbol.orders.at(part.order).Allows(found.price) ? 1U : 0U;
+    }
+  }
+  if (found.quantity == 0 || slices <= MaxFills()) {
+    return false;
+  }
+  uncrossing_[symbol.id] = {found, symbol.status};
+  symbol.status = sbe::TradingStatus::CANCEL_ONLY;
+  return true;
+}
+
+void ModelEngine::ContinueAuction() {
+  if (uncrossing_.empty()) {
+    return;
+  }
+  Symbol& symbol = symbols_.at(uncrossing_.begin()->first);
+  const auto [found, status] = uncrossing_.begin()->second;
+  std::uint32_t trades = 0;
+  while (TradeFirstPair(symbol, found.price)) {
+    if (++trades == limits_.cancels_in_entry) {
+      return;
+    }
+  }
+  if (const Clearing rest = FindClearing(symbol); rest.quantity != 0) {
+    uncrossing_[symbol.id].first = rest;
+    return;
+  }
+  uncrossing_.erase(symbol.id);
+  symbol.status = status;
+  ++symbol.sequence;
+  events_.SymbolDefinition(AddressOf(0, symbol.id), symbol, false);
+  EndAuction(symbol, found);
 }
 
 Clearing ModelEngine::FindClearing(const Symbol& symbol) const {

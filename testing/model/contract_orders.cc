@@ -109,12 +109,26 @@ Reason Contracts::CheckD(const Symbol& symbol, const OrderRequest& request) cons
 }
 
 Reason Contracts::CheckFToL(const Symbol& symbol, const Order& order) const {
+  for (const std::uint64_t fills : {0U, 8U, 64U, 512U, 4'096U}) {
+    if (engine_.rules_ >= 9 && !order.IsReducing() && fills < engine_.MaxFills()) {
+      const ModelEngine::Execution part = DryRun(symbol, order, fills);
+      if (const Reason reason = part.is_cut ? CheckPart(symbol, order, part, 0) : NONE;
+          reason != NONE) {
+        return reason;
+      }
+    }
+  }
+  const ModelEngine::Execution now = !futures_.has_safeguards ? engine_.WouldExecute(symbol, order)
+                                     : order.IsReducing()
+                                         ? ModelEngine::Execution{order.leaves, 0}
+                                         : DryRun(symbol, order, engine_.MaxFills());
+  return CheckPart(symbol, order, now, order.MayRest() ? order.leaves - now.quantity : 0);
+}
+
+Reason Contracts::CheckPart(const Symbol& symbol, const Order& order,
+                            const ModelEngine::Execution& now, std::int64_t later) const {
   const Contract& contract = futures_.contracts.at(symbol.id);
   const PositionKey key = KeyOf(order);
-  const ModelEngine::Execution now = !futures_.has_safeguards ? engine_.WouldExecute(symbol, order)
-                                     : order.IsReducing() ? ModelEngine::Execution{order.leaves, 0}
-                                                          : DryRun(symbol, order);
-  const std::int64_t later = order.MayRest() ? order.leaves - now.quantity : 0;
   const Wide notional = now.cost + symbol.notional.Floor(order.price, later);
   if (notional > limits::kMaxAmount) {
     return HOLDING_TOO_LARGE;
@@ -138,7 +152,8 @@ Reason Contracts::CheckFToL(const Symbol& symbol, const Order& order) const {
   return HasCapacity(key) ? CheckKToL(order, now.quantity + later, notional) : TOO_MANY_HOLDINGS;
 }
 
-ModelEngine::Execution Contracts::DryRun(const Symbol& symbol, const Order& order) const {
+ModelEngine::Execution Contracts::DryRun(const Symbol& symbol, const Order& order,
+                                         std::uint64_t max_fills) const {
   ModelEngine::Execution execution;
   if (order.price != 0 && !symbol.Crosses(order.IsBuy(), order.price)) {
     return execution;
@@ -153,6 +168,10 @@ ModelEngine::Execution Contracts::DryRun(const Symbol& symbol, const Order& orde
     }
     if (trial.HasCancelled(maker)) {
       continue;
+    }
+    if (max_fills-- == 0) {
+      execution.is_cut = true;
+      break;
     }
     if (engine_.IsSelfTradePrevented(maker, order)) {
       left -= order.stp == sbe::SelfTradePrevention::EXPIRE_MAKER ? 0
@@ -373,11 +392,21 @@ OpenNotional Contracts::OpenOfBothSides(const Order& order) const {
 
 // ---- §4 ----
 
-bool Contracts::WouldBeFilled(const Symbol& symbol, const Order& taker) const {
+bool Contracts::IsClosing(const OrderRequest& request) const {
+  Order order;
+  static_cast<OrderRequest&>(order) = request;
+  order.account = engine_.context_.account;
+  const std::int64_t closable = order.position_side > sbe::HoldingSide::SHORT
+                                    ? 0
+                                    : ledger_.Closable(KeyOf(order), order.IsBuy());
+  return closable != 0 && (order.IsReducing() || (!order.MayRest() && order.quantity <= closable));
+}
+
+ModelEngine::Execution Contracts::TryOnCopy(const Symbol& symbol, const Order& taker) const {
   ModelEngine copy = engine_;
   Order order = taker;
   copy.MatchAndRest(copy.symbols_.at(symbol.id), order);
-  return order.cumulative_quantity == order.quantity;
+  return {order.cumulative_quantity, order.cumulative_quote, copy.was_cut_};
 }
 
 PositionKey Contracts::PositionKeyFor(const Order& order) const {

@@ -32,7 +32,9 @@ class Contracts {
   [[nodiscard]] Reason CheckReplacement(Symbol& symbol, const Order& before, const Order& after);
   // Activates the order at the front of Symbol::next.
   void ActivateNext(Symbol& symbol);
-  [[nodiscard]] bool WouldBeFilled(const Symbol& symbol, const Order& taker) const;
+  [[nodiscard]] ModelEngine::Execution TryOnCopy(const Symbol& symbol, const Order& taker) const;
+  // Whether the sender's order may use the reserves for closing orders.
+  [[nodiscard]] bool IsClosing(const OrderRequest& request) const;
   // Returns false if one of the two orders expired instead of matching.
   bool TryMatch(Symbol& symbol, Order& maker, Order& taker, std::int64_t lots);
   // Books the match, and stores its PnL, fee and funding in both orders for their reports.
@@ -97,7 +99,11 @@ class Contracts {
                                     std::int64_t lots) const;
   [[nodiscard]] Order OrderOf(const OrderRequest& request, std::uint64_t account) const;
   // What the order would execute, skipping makers that would expire or be cancelled.
-  [[nodiscard]] ModelEngine::Execution DryRun(const Symbol& symbol, const Order& order) const;
+  [[nodiscard]] ModelEngine::Execution DryRun(const Symbol& symbol, const Order& order,
+                                              std::uint64_t max_fills) const;
+  // Checks f to l for what trades `now`, and the lots that rest `later`.
+  [[nodiscard]] Reason CheckPart(const Symbol& symbol, const Order& order,
+                                 const ModelEngine::Execution& now, std::int64_t later) const;
   // Lots that a reducing order can close after the reducing orders ahead of it.
   [[nodiscard]] Wide ReducibleLots(const Symbol& symbol, const Order& order) const;
   [[nodiscard]] std::vector<const Order*> OrdersOf(std::uint64_t account) const;

@@ -146,15 +146,12 @@ Reason ModelEngine::CheckListPlacement(Symbol& symbol, const ListRequest& reques
   if (FreeFor(symbol, orders[0]) < need) {
     return INSUFFICIENT_BALANCE;
   }
-  std::size_t open_orders = 0;
   std::size_t open_lists = 0;
   for (const auto& [id, any] : symbols_) {
-    open_orders += any.orders.size();
     open_lists += any.lists.size();
   }
   const bool new_pair = !account_symbols_.contains({context_.account, symbol.id});
-  const bool is_full = open_orders + orders.size() > limits_.max_orders ||
-                       open_lists > limits_.max_orders / 8 ||
+  const bool is_full = !HasRoomForOrders(orders.size()) || open_lists > limits_.max_orders / 8 ||
                        (new_pair && account_symbols_.size() >= limits_.max_account_symbols);
   return is_full ? EXCHANGE_FULL : kPass;
 }
@@ -272,13 +269,11 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
   symbol.orders.erase(first);
   working.status = sbe::OrderStatus::NEW;
   working.working_ns = now_ns_;
-  const bool killed = working.time_in_force == sbe::TimeInForce::FOK &&
-                      WouldExecute(symbol, working).quantity < working.leaves;
+  const EndReason killed = KillReason(symbol, working);
   report_new(working);
   first_price_ = 0;
-  if (killed) {
-    ReportEnd(symbol, working, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
-              sbe::EndReason::FILL_OR_KILL);
+  if (killed != sbe::EndReason::NONE) {
+    ReportEnd(symbol, working, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED, killed);
   } else {
     MatchAndRest(symbol, working);
   }

@@ -1,6 +1,7 @@
 // docs/matching.md §5, with the ledger of §2 and the reports of §8.
 #include <algorithm>
 #include <list>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -91,7 +92,13 @@ std::vector<ModelEngine::Part> ModelEngine::PartsInPriority(const Symbol& symbol
   return parts;
 }
 
-ModelEngine::Execution ModelEngine::WouldExecute(const Symbol& symbol, const Order& order) const {
+ModelEngine::Execution ModelEngine::WouldExecute(const Symbol& symbol, const Order& order,
+                                                 bool is_check) const {
+  const auto& balances = accounts_.at(order.account).balances;
+  const auto balance = balances.find(order.IsBuy() ? symbol.quote_asset : symbol.base_asset);
+  const Wide funds = balance == balances.end() ? 0 : balance->second.free + balance->second.locked;
+  std::set<std::uint64_t> expired;
+  std::uint64_t met = 0;
   Order taker = order;
   Execution execution;
   for (const auto& [maker_id, shown] : PartsInPriority(symbol, !taker.IsBuy())) {
@@ -101,10 +108,20 @@ ModelEngine::Execution ModelEngine::WouldExecute(const Symbol& symbol, const Ord
     if (max_lots == 0 || !taker.Allows(maker.price) || !IsInRange(symbol, maker.price)) {
       return execution;
     }
+    if (expired.contains(maker_id)) {
+      continue;
+    }
+    execution.is_cut = met++ == MaxFills();
+    const Wide spent =
+        taker.IsBuy() ? execution.cost : Multiply(execution.quantity, symbol.base_units_per_lot);
+    if (execution.is_cut || (is_check && rules_ >= 9 && spent > funds)) {
+      return execution;
+    }
     const std::int64_t quantity = Narrow(std::min<Wide>(max_lots, shown));
     if (IsSelfTradePrevented(maker, taker)) {
       switch (EffectiveMode(taker)) {
         case sbe::SelfTradePrevention::EXPIRE_MAKER:
+          expired.insert(maker_id);
           continue;
         case sbe::SelfTradePrevention::DECREMENT:
           taker.leaves -= quantity;
@@ -129,6 +146,18 @@ ModelEngine::Execution ModelEngine::WouldExecute(const Symbol& symbol, const Ord
     }
   }
   return execution;
+}
+
+EndReason ModelEngine::KillReason(const Symbol& symbol, const Order& order) {
+  if (order.time_in_force != sbe::TimeInForce::FOK) {
+    return sbe::EndReason::NONE;
+  }
+  const Execution found = symbol.is_contract && rules_ >= 7
+                              ? Contracts(*this).TryOnCopy(symbol, order)
+                              : WouldExecute(symbol, order);
+  return found.quantity >= order.leaves ? sbe::EndReason::NONE
+         : found.is_cut                 ? sbe::EndReason::FILL_LIMIT
+                                        : sbe::EndReason::FILL_OR_KILL;
 }
 
 // ---- ledger ----
@@ -225,19 +254,15 @@ void ModelEngine::AcceptAndMatch(Symbol& symbol, Order& order) {
   order.id = ++symbol.last_order_id;
   order.created_ns = now_ns_;
   order.working_ns = order.IsExtended() ? now_ns_ : 0;
-  const bool killed =
-      order.time_in_force == sbe::TimeInForce::FOK &&
-      (symbol.is_contract && rules_ >= 7 ? !Contracts(*this).WouldBeFilled(symbol, order)
-                                         : WouldExecute(symbol, order).quantity < order.quantity);
+  const EndReason killed = KillReason(symbol, order);
   Lock(symbol, order, order.leaves);
   ReportDetails details;
   details.exec_type = sbe::ExecType::NEW;
   details.status = sbe::OrderStatus::NEW;
   details.leaves = order.leaves;
   Report(symbol, order, details);
-  if (killed) {
-    ReportEnd(symbol, order, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
-              sbe::EndReason::FILL_OR_KILL);
+  if (killed != sbe::EndReason::NONE) {
+    ReportEnd(symbol, order, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED, killed);
   } else {
     MatchAndRest(symbol, order);
   }
@@ -263,6 +288,8 @@ void ModelEngine::MatchAndRest(Symbol& symbol, Order& taker) {
   const std::int64_t executed_before = taker.cumulative_quantity;
   first_price_ = 0;
   std::int64_t last_price = 0;
+  std::uint64_t met = 0;
+  was_cut_ = false;
   for (Order* maker = BestMaker(symbol, taker); maker != nullptr && !symbol.IsCollecting();
        maker = BestMaker(symbol, taker)) {
     if (!taker.HasBudget() && taker.leaves == 0) {
@@ -276,6 +303,11 @@ void ModelEngine::MatchAndRest(Symbol& symbol, Order& taker) {
         taker.HasBudget() ? BudgetLots(symbol, taker, maker->price) : Wide{taker.leaves};
     if (max_lots == 0) {
       break;
+    }
+    if (met++ == MaxFills() && !taker.is_forced) {
+      was_cut_ = true;
+      return ReportEnd(symbol, taker, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
+                       sbe::EndReason::FILL_LIMIT);
     }
     if (IsSelfTradePrevented(*maker, taker)) {
       if (Prevent(symbol, *maker, taker)) {

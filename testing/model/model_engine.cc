@@ -180,6 +180,8 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   }
   ReadSymbolAndClientId(command, rules_, context_);
   InheritFreeze(command);
+  LearnOwner(TargetAccountOf(command) != 0 ? TargetAccountOf(command) : context_.account,
+             context_.main_account);
   // A command rejected because of its request id is not decoded further, so its Reject has no
   // client order id.
   CommandContext unread = context_;
@@ -204,10 +206,10 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   if (context_.is_sequenced || series_.contains(series)) {
     return ApplySequenced(command, series);
   }
-  if (!FindCapacity(1)) {
-    return Reject(REQUEST_TABLE_FULL);
+  const std::optional<std::uint64_t> holder = FindHolder(1, command);
+  if (!holder) {
+    return ApplyWithoutSlot(command);
   }
-  const std::uint64_t holder = HolderOfRequest();
   requests_[key] = Execute(command);
   requests_[key].holder = holder;
 }

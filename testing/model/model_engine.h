@@ -142,7 +142,8 @@ class ModelEngine {
   // ---- matching.cc: §5 ----
   struct Execution {
     std::int64_t quantity = 0;
-    Wide cost = 0;  // what a buyer would pay
+    Wide cost = 0;        // what a buyer would pay
+    bool is_cut = false;  // by the limit of fills
   };
   // A visible slice of a resting order.
   struct Part {
@@ -152,7 +153,14 @@ class ModelEngine {
   // The slices on one side, in matching priority.
   [[nodiscard]] static std::vector<Part> PartsInPriority(const Symbol& symbol, bool buy);
   // What the taker would trade if it were placed now. Changes nothing.
-  [[nodiscard]] Execution WouldExecute(const Symbol& symbol, const Order& taker) const;
+  // With `is_check`, the run ends once the account could not pay for it.
+  [[nodiscard]] Execution WouldExecute(const Symbol& symbol, const Order& taker,
+                                       bool is_check = false) const;
+  [[nodiscard]] std::uint64_t MaxFills() const {
+    return rules_ >= 9 ? limits_.fills_per_order : UINT64_MAX;
+  }
+  // Why a FOK order expires; NONE for one that is filled, and for any other order.
+  [[nodiscard]] EndReason KillReason(const Symbol& symbol, const Order& order);
   // The largest quantity that a budget buys or sells at a price.
   [[nodiscard]] Wide BudgetLots(const Symbol& symbol, const Order& taker, std::int64_t price) const;
   void PlaceOrder(Symbol& symbol, const OrderRequest& request);
@@ -224,6 +232,9 @@ class ModelEngine {
   void BeginVolatilityAuction(Symbol& symbol);
   void OnSecond(std::int64_t before_ns);
   void EndAuction(Symbol& symbol, const Clearing& found);
+  // Returns true if the auction has too many trades for this entry.
+  bool PostponeAuction(Symbol& symbol, const Clearing& found);
+  void ContinueAuction();
   [[nodiscard]] Clearing FindClearing(const Symbol& symbol) const;
   // Returns false if no two orders match at this price.
   bool TradeFirstPair(Symbol& symbol, std::int64_t price);
@@ -321,6 +332,17 @@ class ModelEngine {
   [[nodiscard]] bool FindCapacity(std::size_t slots);
   // Runs the command with an empty row for a registered account, and drops the row if it is unused.
   void InheritFreeze(std::span<const std::byte> command);
+  void LearnOwner(std::uint64_t account, std::uint64_t owner);
+  // Whether the account belongs to the sender's customer.
+  [[nodiscard]] bool IsOfSender(std::uint64_t account) const;
+  [[nodiscard]] bool IsSenderFunded() const;
+  [[nodiscard]] bool HasRoomForOrders(std::size_t wanted) const;
+  [[nodiscard]] bool IsOperatorsCommand(std::span<const std::byte> command) const;
+  [[nodiscard]] bool IsClosingOrder(std::span<const std::byte> command);
+  // Who is charged for the request's slots; nullopt if there is no room.
+  [[nodiscard]] std::optional<std::uint64_t> FindHolder(std::size_t slots,
+                                                        std::span<const std::byte> command);
+  void ApplyWithoutSlot(std::span<const std::byte> command);
   void DispatchWithRow(std::span<const std::byte> command);
   void DropRow(std::uint64_t account);
 
@@ -376,6 +398,9 @@ class ModelEngine {
   std::map<SeriesKey, Series> series_;
   // Every (account, symbol) pair that has ever had an order.
   std::set<std::pair<std::uint64_t, std::uint32_t>> account_symbols_;
+  std::map<std::uint64_t, std::uint64_t> owners_;  // by sub-account
+  // Auctions whose trades go on, by symbol, each with the status that follows.
+  std::map<std::uint32_t, std::pair<Clearing, TradingStatus>> uncrossing_;
   Futures futures_;
   CustodyState custody_;
   SessionState sessions_;
@@ -385,9 +410,11 @@ class ModelEngine {
   std::uint32_t fee_asset_ = 0;  // the asset of fee tier volumes; 0: none
   std::map<int, FeeTier> fee_tiers_;
 
-  std::uint64_t last_list_ = 0;   // the highest order list id
-  int activations_left_ = 0;      // remaining order activations in this entry
-  std::int64_t first_price_ = 0;  // the last taker's first trade price; 0: no trade
+  std::uint64_t last_list_ = 0;           // the highest order list id
+  int activations_left_ = 0;              // remaining order activations in this entry
+  std::uint64_t activation_reports_ = 0;  // in this entry
+  bool was_cut_ = false;                  // the last taker reached the limit of fills
+  std::int64_t first_price_ = 0;          // the last taker's first trade price; 0: no trade
   std::int64_t last_price_ = 0;
 
   CommandContext context_;  // of the current command

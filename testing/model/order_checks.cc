@@ -168,7 +168,7 @@ Reason ModelEngine::CheckPlain(const Symbol& symbol, OrderRequest& request, bool
     return reason;
   }
   if (rules_ >= 8 && request.quote_quantity > 0 && symbol.filters.max_quantity > 0 &&
-      WouldExecute(symbol, AsOrder(request, context_.account)).quantity >
+      WouldExecute(symbol, AsOrder(request, context_.account), true).quantity >
           symbol.filters.max_quantity) {
     return QUANTITY_TOO_LARGE;
   }
@@ -280,7 +280,8 @@ Reason ModelEngine::CheckLimits(const Symbol& symbol, const std::vector<OrderReq
     adds_iceberg = adds_iceberg || order.display != 0;
     icebergs += order.display != 0 ? 1U : 0U;
     if (order.IsBuy()) {
-      const Wide lots = order.HasBudget() ? WouldExecute(symbol, order).quantity : order.quantity;
+      const Wide lots =
+          order.HasBudget() ? WouldExecute(symbol, order, true).quantity : order.quantity;
       buys = buys || lots != 0;
       buy_lots += lots;
     }
@@ -322,8 +323,10 @@ Reason ModelEngine::CheckSteps23To26(Symbol& symbol, const OrderRequest& request
   if (const Reason reason = CheckSteps23To24(symbol, request); reason != kPass) {
     return reason;
   }
-  return FreeFor(symbol, request) < FundsFor(symbol, request) ? INSUFFICIENT_BALANCE
-                                                              : CheckStep26(symbol);
+  return FreeFor(symbol, request) < FundsFor(symbol, request)
+             ? INSUFFICIENT_BALANCE
+             : CheckStep26(symbol,
+                           rules_ < 9 || AsOrder(request, 0).MayRest() || request.HasTrigger());
 }
 
 Reason ModelEngine::CheckSteps23To24(const Symbol& symbol, const OrderRequest& request) const {
@@ -348,7 +351,7 @@ Reason ModelEngine::CheckStep26(const Symbol& symbol, bool needs_slot) const {
   const bool counters_end =
       std::max({symbol.last_order_id, symbol.last_trade_id, symbol.last_aggregate_trade_id,
                 symbol.last_execution_id, symbol.sequence}) >= limits::kMaxClientVisibleId;
-  if ((needs_slot && AllOpenOrders() >= limits_.max_orders) || counters_end ||
+  if ((needs_slot && !HasRoomForOrders(1)) || counters_end ||
       (new_pair && account_symbols_.size() >= limits_.max_account_symbols)) {
     return EXCHANGE_FULL;
   }

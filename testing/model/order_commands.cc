@@ -32,6 +32,18 @@ OrderRequest ReadRequest(const Codec& codec) {
 
 }  // namespace
 
+bool ModelEngine::IsClosingOrder(std::span<const std::byte> command) {
+  if (context_.template_id != sbe::NewOrder::SBE_TEMPLATE_ID ||
+      !futures_.contracts.contains(context_.symbol) ||
+      !futures_.wallets.contains(context_.account)) {
+    return false;
+  }
+  auto codec = Decode<sbe::NewOrder>(command);
+  OrderRequest request = ReadRequest(codec);
+  ReadAttributes(AttributesOf(command, 1), request);
+  return Contracts(*this).IsClosing(request);
+}
+
 void ModelEngine::NewOrder(std::span<const std::byte> command) {
   auto codec = Decode<sbe::NewOrder>(command);
   OrderRequest request = ReadRequest(codec);

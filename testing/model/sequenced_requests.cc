@@ -61,8 +61,8 @@ void ModelEngine::FreeExpiredBlocks(Series& series) const {
 }
 
 void ModelEngine::ApplySequenced(std::span<const std::byte> command, const SeriesKey& key) {
-  if (!series_.contains(key) && !FindCapacity(kResultsPerBlock)) {
-    return Reject(REQUEST_TABLE_FULL);
+  if (!series_.contains(key) && !FindHolder(kResultsPerBlock, command)) {
+    return ApplyWithoutSlot(command);
   }
   const std::uint64_t number = context_.request_low;
   const bool begins = !series_.contains(key);
@@ -82,10 +82,11 @@ void ModelEngine::ApplySequenced(std::span<const std::byte> command, const Serie
     FreeExpiredBlocks(series);
   }
   if (!series.blocks.contains(BlockOf(number))) {
-    if (!FindCapacity(kResultsPerBlock)) {
-      return Reject(REQUEST_TABLE_FULL);
+    const auto holder = FindHolder(kResultsPerBlock, command);
+    if (!holder) {
+      return ApplyWithoutSlot(command);
     }
-    series.blocks[BlockOf(number)] = HolderOfRequest();
+    series.blocks[BlockOf(number)] = *holder;
   }
   series.highest = std::max(series.highest, number);
   series.executed.insert(number);

@@ -309,7 +309,9 @@ void ModelEngine::AfterTrades(Symbol& symbol) {
 void ModelEngine::RunTriggered(Symbol& symbol) {
   const Outcome command_outcome = outcome_;
   const bool before = events_.SetUnsolicited(true);
+  const std::uint64_t first_report = symbol.last_execution_id - activation_reports_;
   while (!symbol.next.empty() && activations_left_ > 0 &&
+         symbol.last_execution_id - first_report < MaxFills() &&
          (symbol.status == sbe::TradingStatus::TRADING || symbol.IsCollecting())) {
     --activations_left_;
     if (symbol.is_contract) {
@@ -342,16 +344,14 @@ void ModelEngine::RunTriggered(Symbol& symbol) {
     RemoveFromBook(symbol, order);
     order.stage = Stage::kBook;
     order.working_ns = now_ns_;
-    const bool killed = order.time_in_force == sbe::TimeInForce::FOK &&
-                        WouldExecute(symbol, order).quantity < order.leaves;
+    const EndReason killed = KillReason(symbol, order);
     ReportDetails details;
     details.exec_type = sbe::ExecType::NEW;
     details.status = sbe::OrderStatus::NEW;
     details.leaves = order.leaves;
     Report(symbol, order, details);
-    if (killed) {
-      ReportEnd(symbol, order, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
-                sbe::EndReason::FILL_OR_KILL);
+    if (killed != sbe::EndReason::NONE) {
+      ReportEnd(symbol, order, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED, killed);
       AfterOrderEnds(symbol, order);
       continue;
     }
@@ -359,6 +359,7 @@ void ModelEngine::RunTriggered(Symbol& symbol) {
     AfterOrderEnds(symbol, order);
     CheckTriggersOnTrades(symbol);
   }
+  activation_reports_ = symbol.last_execution_id - first_report;
   events_.SetUnsolicited(before);
   outcome_ = command_outcome;
 }
@@ -428,6 +429,7 @@ void ModelEngine::ArmTrigger(Symbol& symbol, std::uint64_t order_id) {
 
 void ModelEngine::BeginEntry(const EntryWriter& writer, std::int64_t before_ns) {
   activations_left_ = kMaxPerEntry;
+  activation_reports_ = 0;
   context_ = {};
   context_.log_position = log_position_;
   context_.command_index = kNoCommand;
@@ -437,6 +439,7 @@ void ModelEngine::BeginEntry(const EntryWriter& writer, std::int64_t before_ns) 
   DurableSessions(*this).BeginEntry(writer, before_ns);
   Contracts(*this).BeginEntry(before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000);
   EndCountdowns();
+  ContinueAuction();
   events_.SetUnsolicited(false);
   if (rules_ >= 5 && before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000) {
     events_.SetUnsolicited(true);

@@ -13,7 +13,7 @@ bool TransfersInstead(const OrderTable& orders, OrderSlot maker, AccountSlot acc
 }
 
 Executable ProbeBook(const EngineState& state, AccountSlot account, const Symbol& symbol,
-                     const OrderRequest& request) {
+                     const OrderRequest& request, ProbeDepth depth) {
   const OrderTable& orders = state.orders;
   const OrderBook& book = orders.book();
   const std::uint32_t pair = orders.pairs.Find(account, state.symbols.SlotOf(symbol));
@@ -21,8 +21,13 @@ Executable ProbeBook(const EngineState& state, AccountSlot account, const Symbol
       request.self_trade_prevention != 0 &&
       (orders.pairs[pair].open_count != 0 || state.profiles.Of(account).trade_group != 0);
   // If no individual order matters, the probe takes a whole level at a time.
-  const bool by_level = symbol.IsExact() && !may_self_trade && !request.IsBudget();
+  const bool by_level =
+      symbol.IsExact() && !may_self_trade && !request.IsBudget() && !state.Has(FairLimit::kFills);
   const bool buys = request.side == kBuy;
+  const Balance& balance = state.ledger.Of(account, symbol.LockedAsset(request.side));
+  const bool ends_with_funds =
+      depth == ProbeDepth::kAffordable && state.Has(FairLimit::kEarlyRefusal);
+  std::uint64_t fills_left = state.MaxFills();
   std::int64_t leaves = request.quantity_lots;
   Int128 budget = request.quote_quantity;
   Executable found;
@@ -54,6 +59,12 @@ Executable ProbeBook(const EngineState& state, AccountSlot account, const Symbol
       if (wanted == 0) {
         return false;
       }
+      const Int128 spent = buys ? found.quote : Int128{found.lots} * symbol.base_units_per_lot;
+      found.is_cut = fills_left-- == 0;
+      if (found.is_cut || (ends_with_funds && spent > balance.free + balance.locked)) {
+        return false;
+      }
+      ++state.probed_orders;
       if (may_self_trade && IsSelfTrade(state, maker, account)) {
         const bool shrinks = request.self_trade_prevention >= kDecrement && !request.IsBudget();
         const std::int64_t lost = shrinks ? std::min(leaves, shown) : 0;
@@ -78,7 +89,10 @@ Executable ProbeBook(const EngineState& state, AccountSlot account, const Symbol
       if (!match(maker, orders[maker].leaves_lots)) {
         return found;
       }
-      if (orders.attributes.HiddenLots(maker) != 0) [[unlikely]] {
+      // An iceberg that the taker expires shows no further slice.
+      if (orders.attributes.HiddenLots(maker) != 0 &&
+          !(request.self_trade_prevention == kExpireMaker && IsSelfTrade(state, maker, account)))
+          [[unlikely]] {
         icebergs[iceberg_count++] = maker;
       }
     }

@@ -17,12 +17,21 @@ namespace lockstep {
 // What a taker would execute now.
 struct Executable {
   std::int64_t lots = 0;
-  Int128 quote = 0;  // what a buyer would pay, or a seller would receive before fees
+  Int128 quote = 0;     // what a buyer would pay, or a seller would receive before fees
+  bool is_cut = false;  // the taker would go on, but has met as many makers as it may
+};
+
+enum class ProbeDepth : std::uint8_t {
+  kWhole,
+  // Since rules 9, a spot order's probe ends with the first fill that its account could not pay,
+  // even with its locked funds. The order then fails the check of its balance.
+  kAffordable,
 };
 
 // Follows the matching rules, including self-trade prevention and icebergs. Uses the scratch.
 [[nodiscard]] Executable ProbeBook(const EngineState& state, AccountSlot account,
-                                   const Symbol& symbol, const OrderRequest& request);
+                                   const Symbol& symbol, const OrderRequest& request,
+                                   ProbeDepth depth = ProbeDepth::kAffordable);
 
 // Whether the maker belongs to the account, or to another account in its trade group.
 [[nodiscard]] inline bool IsSelfTrade(const EngineState& state, OrderSlot maker,

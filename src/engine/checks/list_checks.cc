@@ -10,6 +10,7 @@
 #include "engine/checks/book_probe.h"
 #include "engine/checks/filter_checks.h"
 #include "engine/checks/placement_checks.h"
+#include "engine/checks/share_checks.h"
 
 namespace lockstep {
 namespace {
@@ -101,8 +102,8 @@ RejectReason CheckListPlacement(const EngineState& state, const OrderParties& pa
   if (need > state.ledger.Of(parties.account, symbol.LockedAsset(list.orders[0].side)).free) {
     return RejectReason::INSUFFICIENT_BALANCE;
   }
-  return state.HasRoomForList() ? CheckCapacity(state, parties, list.count)
-                                : RejectReason::EXCHANGE_FULL;
+  return HasShareOfLists(state, parties.account) ? CheckCapacity(state, parties, list.count)
+                                                 : RejectReason::EXCHANGE_FULL;
 }
 
 }  // namespace

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "engine/checks/book_probe.h"
+#include "engine/checks/share_checks.h"
 
 namespace lockstep {
 
@@ -15,10 +15,12 @@ RejectReason CheckSpotPlacement(const EngineState& state, const OrderParties& pa
   }
   const Symbol& symbol = state.symbols[parties.symbol];
   if (state.ledger.Of(parties.account, symbol.LockedAsset(request.side)).free <
-      RequiredFunds(state, parties.account, symbol, request)) {
+      RequiredFunds(state, parties.account, symbol, request, ProbeDepth::kAffordable)) {
     return RejectReason::INSUFFICIENT_BALANCE;
   }
-  return CheckCapacity(state, parties, 1);
+  // Since rules 9, an order that cannot rest may use the spare slot of a full pool.
+  return CheckCapacity(state, parties,
+                       state.Has(FairLimit::kReserves) && !request.MayRest() ? 0 : 1);
 }
 
 RejectReason CheckAgainstOpenOrders(const EngineState& state, const OrderParties& parties,
@@ -50,25 +52,28 @@ RejectReason CheckCapacity(const EngineState& state, const OrderParties& parties
                            std::size_t new_orders) {
   const SymbolRecord& record = state.symbols[parties.symbol].record;
   const std::uint32_t max_orders = state.Capacity(Pool::kOrders);
+  // No share is exceeded in the first quarter of the pool, so most orders need no call.
   const bool is_full =
-      (new_orders != 0 && state.orders.count() + new_orders > max_orders) ||
-      (parties.pair == 0 && !state.HasRoomForPair()) ||
+      (state.orders.count() + new_orders > max_orders / 4 && new_orders != 0 &&
+       !HasShareOfOrders(state, parties.account, new_orders)) ||
+      (parties.pair == 0 && (!HasShareOfPairs(state, parties.account) ||
+                             (parties.account == kNoAccount && !MayAddAccount(state, false)))) ||
       std::max({record.last_order_id, record.last_trade_id, record.last_execution_id,
                 record.sequence}) >= limits::kMaxClientVisibleId - max_orders * 4ULL;
   return is_full ? RejectReason::EXCHANGE_FULL : RejectReason::NONE;
 }
 
 Int128 RequiredFunds(const EngineState& state, AccountSlot account, const Symbol& symbol,
-                     const OrderRequest& request) {
+                     const OrderRequest& request, ProbeDepth depth) {
   if (request.type != kMarket) {
     return symbol.Lock128(request.side, request.price_ticks, request.quantity_lots);
   }
   if (request.side == kBuy) {
     return request.quote_quantity > 0 ? Int128{request.quote_quantity}
-                                      : ProbeBook(state, account, symbol, request).quote;
+                                      : ProbeBook(state, account, symbol, request, depth).quote;
   }
   const std::int64_t lots = request.quote_quantity > 0
-                                ? ProbeBook(state, account, symbol, request).lots
+                                ? ProbeBook(state, account, symbol, request, depth).lots
                                 : request.quantity_lots;
   return static_cast<Int128>(lots) * symbol.base_units_per_lot;
 }

@@ -6,6 +6,7 @@
 
 #include "engine/book/slots.h"
 #include "engine/book/symbol.h"
+#include "engine/checks/book_probe.h"
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
 #include "engine/state/new_order.h"
@@ -22,14 +23,15 @@ namespace lockstep {
                                                   const OrderParties& parties,
                                                   const OrderRequest& request);
 
-// Checks that the exchange has room for `new_orders` more orders and for the pair, and that the
+// Checks that the customer has room for `new_orders` more orders and for the pair, and that the
 // symbol is not about to run out of ids.
 [[nodiscard]] RejectReason CheckCapacity(const EngineState& state, const OrderParties& parties,
                                          std::size_t new_orders);
 
 // The free balance that a new spot order needs.
 [[nodiscard]] Int128 RequiredFunds(const EngineState& state, AccountSlot account,
-                                   const Symbol& symbol, const OrderRequest& request);
+                                   const Symbol& symbol, const OrderRequest& request,
+                                   ProbeDepth depth = ProbeDepth::kWhole);
 
 // Checks SymbolLimits for an account that has `open` and adds `orders`. Several orders form a list.
 [[nodiscard]] RejectReason CheckSymbolLimits(const EngineState& state, AccountSlot account,

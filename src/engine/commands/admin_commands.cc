@@ -104,8 +104,9 @@ RejectReason AdminCommands::SetSymbolStatus(std::span<const std::byte> command) 
   }
 
   if (symbol.IsClosed() && status != TradingStatus::CLOSED) {
-    reporter_.Unsolicited([&] { matcher_.CancelFrozenOrders(slot); });
+    reporter_.Unsolicited([&] { matcher_.mass_cancels().CancelFrozenOrders(slot); });
   }
+  matcher_.auctions().AbandonUncrossing(symbol);
   const bool was_in_auction = symbol.IsInAuction();
   state_.symbols.SetStatus(symbol, status);
   if (symbol.is_contract) {

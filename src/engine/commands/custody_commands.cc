@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "base/limits.h"
+#include "engine/checks/share_checks.h"
 #include "engine/commands/second_operator.h"
 #include "lockstep_sbe/AddDepositAddress.h"
 #include "lockstep_sbe/AssignDepositAddress.h"
@@ -105,6 +106,9 @@ RejectReason CustodyCommands::AssignDepositAddress(std::span<const std::byte> co
   const PaymentAddress address =
       custody.deposit_addresses.Find(NetworkKey(number, network))->address;
   if (known == nullptr) {
+    if (state_.accounts.Find(account) == kNoAccount && !MayAddAccount(state_, false)) {
+      return RejectReason::EXCHANGE_FULL;
+    }
     EnsureRow(account);
     custody.pools.Put(NetworkKey(0, network), {pool->supplied, number});
     custody.deposit_addresses.Put(NetworkKey(number, network), {address, account});
@@ -150,7 +154,13 @@ RejectReason CustodyCommands::ListWithdrawalAddress(std::span<const std::byte> c
     if (place == kMaxListedAddresses) {
       return RejectReason::TOO_MANY_ADDRESSES;
     }
-    if (!HasRoom(allowlists)) {
+    const AccountSlot slot = state_.accounts.Find(account);
+    const bool has_room = account != current_.context.account
+                              ? HasRoom(allowlists)  // an operator's action
+                              : (slot != kNoAccount || MayAddAccount(state_, false)) &&
+                                    HasShareOfPlaces(state_, slot, FairLimit::kAllowlists,
+                                                     allowlists, kMaxListedAddresses);
+    if (!has_room) {
       return RejectReason::EXCHANGE_FULL;
     }
     EnsureRow(account);
@@ -236,6 +246,11 @@ RejectReason CustodyCommands::InternalTransfer(std::span<const std::byte> comman
   const std::uint64_t from = current_.context.account;
   const std::uint64_t to = codec.targetAccount();
   const std::int64_t amount = codec.amount();
+  // The header names the recipient's owner. The sender's requests must count for its own too.
+  if (state_.Has(FairLimit::kSubAccounts) && codec.owner() <= kLastRegisteredAccount) {
+    state_.customers.SetOwner(state_.accounts.Find(from),
+                              static_cast<std::uint32_t>(codec.owner()));
+  }
   if (const RejectReason reason = CheckSender(false); reason != RejectReason::NONE) {
     return reason;
   }
@@ -261,6 +276,9 @@ RejectReason CustodyCommands::InternalTransfer(std::span<const std::byte> comman
     return reason;
   }
 
+  if (state_.accounts.Find(to) == kNoAccount && !MayAddAccount(state_, true)) {
+    return RejectReason::EXCHANGE_FULL;
+  }
   const std::uint64_t id = ++state_.OpenCustody().last_payment_id;
   const auto book = [&](std::uint64_t account, std::int64_t change, std::uint64_t other) {
     reporter_.ChangeBalance({.reason = sbe::LedgerReason::SUB_ACCOUNT_TRANSFER,

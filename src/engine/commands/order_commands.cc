@@ -6,6 +6,8 @@
 #include "engine/checks/attribute_checks.h"
 #include "engine/checks/list_checks.h"
 #include "engine/checks/placement_checks.h"
+#include "engine/checks/share_checks.h"
+#include "engine/commands/cancel_sweeps.h"
 #include "engine/commands/command_decoder.h"
 #include "engine/state/order_locks.h"
 #include "lockstep_sbe/CancelReplaceMode.h"
@@ -14,9 +16,6 @@
 
 namespace lockstep {
 namespace {
-
-// Limits the work of countdowns in one entry, so that other commands are served in between.
-constexpr std::uint64_t kMaxCancelsPerEntry = 1'000;
 
 // Fails the lookup unless the order has the status that the cancel asks for. The field was once
 // unused, so any other value is ignored: an older client may not have cleared it.
@@ -444,6 +443,13 @@ RejectReason OrderCommands::CancelOrderList(std::span<const std::byte> command) 
 // ---- all orders of an account ----
 
 RejectReason OrderCommands::CancelAll(std::span<const std::byte> command) {
+  PendingCancel request;
+  bool is_deferred = false;
+  return CancelAll(command, request, is_deferred);
+}
+
+RejectReason OrderCommands::CancelAll(std::span<const std::byte> command, PendingCancel& request,
+                                      bool& is_deferred) {
   const auto codec = Decode<sbe::CancelAll>(command);
   const bool is_all_symbols = codec.symbol() == 0;
   RejectReason reason = FindParties(codec.symbol(), 0, false);
@@ -468,11 +474,18 @@ RejectReason OrderCommands::CancelAll(std::span<const std::byte> command) {
   }
   const EndReason end_reason =
       codec.reasonRaw() == EndReason::DISCONNECT ? EndReason::DISCONNECT : EndReason::CANCEL_ALL;
-  const std::uint64_t count = matcher_.CancelAll(
-      current_.parties.account, is_all_symbols ? kNoSymbol : current_.parties.symbol, side,
-      static_cast<OrderGroup>(group), end_reason);
+  request.header = static_cast<const CommandHeaderView&>(current_.context);
+  request.filter = {
+      .symbol = current_.parties.symbol, .side = side, .group = static_cast<std::uint8_t>(group)};
+  request.reason = static_cast<std::uint8_t>(end_reason);
+  const auto [count, is_done] =
+      matcher_.mass_cancels().CancelAll(current_.parties.account, request.filter, end_reason);
+  request.count = count;
   current_.outcome = {.cumulative_lots = static_cast<std::int64_t>(count)};
-  reporter_.events().WriteCancelAllReport(reporter_.SymbolSequence(), count);
+  is_deferred = !is_done && DeferResponse(*state_.pending, request);
+  if (!is_deferred) {
+    reporter_.events().WriteCancelAllReport(reporter_.SymbolSequence(), count);
+  }
   return RejectReason::NONE;
 }
 
@@ -482,10 +495,13 @@ RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
   AccountSlot& account = current_.parties.account;
   account = state_.accounts.Find(current_.context.account);
   if (account == 0) {
-    const RejectReason reason = CheckAccountWithoutRow(
-        state_, IsSenderRegistered(state_, current_.context), countdown_ms != 0);
+    const RejectReason reason =
+        CheckAccountWithoutRow(state_, IsSenderRegistered(state_, current_.context), false);
     if (reason != RejectReason::NONE) {
       return reporter_.RejectOrder(reason, {});
+    }
+    if (countdown_ms != 0 && !MayAddAccount(state_, false)) {
+      return reporter_.RejectOrder(RejectReason::EXCHANGE_FULL, {});
     }
   }
   SymbolSlot symbol = kNoSymbol;
@@ -497,7 +513,7 @@ RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
       return reporter_.RejectOrder(RejectReason::UNKNOWN_SYMBOL, {});
     }
     pair = state_.orders.pairs.Find(account, symbol);
-    if (pair == 0 && !state_.HasRoomForPair()) {
+    if (pair == 0 && !HasShareOfPairs(state_, account)) {
       return reporter_.RejectOrder(RejectReason::EXCHANGE_FULL, {});
     }
   }
@@ -516,13 +532,15 @@ void OrderCommands::EndCountdowns() {
   DeadlineHeap& countdowns = state_.countdowns;
   reporter_.Unsolicited([&] {
     std::uint64_t cancels = 0;
-    while (countdowns.NextDeadlineNs() <= state_.clock.now_ns && cancels < kMaxCancelsPerEntry) {
+    while (countdowns.NextDeadlineNs() <= state_.clock.now_ns &&
+           cancels < limits::kMaxCancelsPerEntry) {
       const DeadlineHeap::Deadline ended = countdowns.First();
       countdowns.Remove(ended.slot);
       const SymbolSlot symbol =
           ended.symbol_id == 0 ? kNoSymbol : state_.symbols.Find(ended.symbol_id);
-      cancels += 1 + matcher_.CancelAll(state_.accounts.Find(ended.id), symbol, 0, OrderGroup::kAll,
-                                        EndReason::DISCONNECT);
+      const MassCancels::Result result = matcher_.mass_cancels().CancelAll(
+          state_.accounts.Find(ended.id), {.symbol = symbol}, EndReason::DISCONNECT);
+      cancels += 1 + result.count;
     }
   });
 }

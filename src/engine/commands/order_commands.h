@@ -42,6 +42,9 @@ class OrderCommands {
   [[gnu::noinline]] RejectReason PlaceOrderList(std::span<const std::byte> command);
   [[gnu::noinline]] RejectReason CancelOrderList(std::span<const std::byte> command);
   [[gnu::noinline]] RejectReason CancelAll(std::span<const std::byte> command);
+  // For a durable session, whose fields `request` has. Sets `is_deferred` if a later entry responds.
+  RejectReason CancelAll(std::span<const std::byte> command, PendingCancel& request,
+                         bool& is_deferred);
   [[gnu::noinline]] RejectReason CancelAllAfter(std::span<const std::byte> command);
 
   // Cancels the orders of accounts whose CancelAllAfter countdown has run out. Runs before the

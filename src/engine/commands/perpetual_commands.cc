@@ -4,6 +4,7 @@
 #include <array>
 
 #include "engine/checks/account_checks.h"
+#include "engine/checks/share_checks.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/risk/accounts.h"
 
@@ -251,6 +252,10 @@ RejectReason PerpetualCommands::ChangePosition(std::span<const std::byte> comman
   }
   // Without funds, an account can change only its settings. Both modes are 0 by default.
   if (what == What::LEVERAGE || (!is_amount && value == 1)) {
+    if ((account == kNoAccount && !MayAddAccount(state_, false)) ||
+        (!is_account_wide && perpetual.ExceedsShareOfPositions(account, slot))) {
+      return RejectReason::EXCHANGE_FULL;
+    }
     state_.accounts.EnsureRow(current_.context.account, account);
   }
   current_.parties.account = account;

@@ -5,6 +5,7 @@
 
 #include "engine/checks/order_checks.h"
 #include "engine/events/reporter.h"
+#include "engine/state/order_visits.h"
 #include "engine/state/snapshot_io.h"
 #include "lockstep_sbe/Query.h"
 #include "protocol/commands.h"
@@ -48,8 +49,13 @@ RejectReason SessionOrders::Run(const TableKey& session, const SessionStep& step
     case sbe::CancelOrderList::sbeTemplateId():
       return orders_.CancelOrderList(step.payload);
     case sbe::CancelAll::sbeTemplateId(): {
-      const RejectReason reason = orders_.CancelAll(step.payload);
-      if (reason == RejectReason::NONE) {
+      PendingCancel request{.stream = state_.sessions->sessions.Find(session)->stream,
+                            .session_place = static_cast<std::uint16_t>(session[1]),
+                            .note_bytes = static_cast<std::uint8_t>(step.note.size())};
+      std::ranges::copy(step.note, request.note.begin());
+      bool is_deferred = false;
+      const RejectReason reason = orders_.CancelAll(step.payload, request, is_deferred);
+      if (reason == RejectReason::NONE && !is_deferred) {
         reporter_.Send(session,
                        {.kind = SessionEventKind::CANCELED_ALL,
                         .count = static_cast<std::uint32_t>(current_.outcome.cumulative_lots),
@@ -84,7 +90,7 @@ void SessionOrders::SendRejection(const TableKey& session, const SessionStep& st
                            .detail = BytesOf(summary).first(named == 0 ? 0 : sizeof(summary))});
 }
 
-void SessionOrders::ForEachOpenOrder(const auto& visit) const {
+void SessionOrders::ForEachPair(const auto& visit) const {
   const OrderTable& orders = state_.orders;
   const OrderParties& parties = current_.parties;
   for (const SymbolSlot symbol : state_.symbols.by_id()) {
@@ -92,10 +98,7 @@ void SessionOrders::ForEachOpenOrder(const auto& visit) const {
                             : symbol != parties.symbol) {
       continue;
     }
-    const std::uint32_t pair = orders.pairs.Find(parties.account, symbol);
-    for (OrderSlot slot = orders.pairs[pair].oldest; slot != 0; slot = orders[slot].newer) {
-      visit(slot);
-    }
+    visit(orders.pairs.Find(parties.account, symbol));
   }
 }
 
@@ -129,7 +132,10 @@ RejectReason SessionOrders::SendStatus(const TableKey& session, const SessionSte
   const OrderSlot named = is_one ? NamedBy<sbe::Query>(step.payload) : kNoOrder;
   std::uint32_t count = named == 0 ? 0 : 1;
   if (!is_one) {
-    ForEachOpenOrder([&](OrderSlot) { ++count; });
+    ForEachPair([&](std::uint32_t pair) { count += state_.orders.pairs[pair].open_count; });
+  }
+  if (state_.Has(FairLimit::kStatusReports) && count > state_.engine_limits().fills_per_order) {
+    return RejectReason::TOO_MANY_OPEN_ORDERS;
   }
   std::uint32_t sent = 0;
   const auto send = [&](OrderSlot slot) {
@@ -143,7 +149,7 @@ RejectReason SessionOrders::SendStatus(const TableKey& session, const SessionSte
   if (is_one || count == 0) {
     send(named);
   } else {
-    ForEachOpenOrder(send);
+    ForEachPair([&](std::uint32_t pair) { ForEachOfPair(state_.orders, pair, send); });
   }
   return RejectReason::NONE;
 }

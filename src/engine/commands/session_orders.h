@@ -44,8 +44,8 @@ class SessionOrders {
   // The sender's open order that the command names. Requires the current command's parties.
   template <class Codec>
   [[nodiscard]] OrderSlot NamedBy(std::span<const std::byte> command) const;
-  // Visits the sender's open orders in the current command's symbol, or in all if it names none.
-  void ForEachOpenOrder(const auto& visit) const;
+  // Visits the sender's pair in the current command's symbol, or in all if it names none.
+  void ForEachPair(const auto& visit) const;
   [[nodiscard]] OrderSummary Summarize(OrderSlot slot) const;
 
   EngineState& state_;

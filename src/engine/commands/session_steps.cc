@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "engine/checks/account_checks.h"
+#include "engine/checks/share_checks.h"
 #include "engine/events/reporter.h"
 #include "engine/memory/hash.h"
 #include "protocol/entry.h"
@@ -157,13 +158,19 @@ RejectReason SessionSteps::CheckOpen(const SessionStep& step, const SessionRow* 
            : known->needs_reset != 0 && step.number != 1 ? RejectReason::SESSION_NEEDS_RESET
                                                          : RejectReason::NONE;
   }
+  const AccountSlot account = state_.accounts.Find(current_.context.account);
   if (state_.sessions != nullptr &&
-      !state_.sessions->sessions.HasRoom(state_.Capacity(Pool::kAccounts))) {
+      !HasShareOfPlaces(state_, account, FairLimit::kSessions, state_.sessions->sessions,
+                        kMaxSessionsPerAccount)) {
     return RejectReason::EXCHANGE_FULL;
   }
-  return state_.accounts.Find(current_.context.account) != 0
-             ? RejectReason::NONE
-             : CheckAccountWithoutRow(state_, IsSenderRegistered(state_, current_.context), true);
+  if (account != kNoAccount) {
+    return RejectReason::NONE;
+  }
+  if (!IsSenderRegistered(state_, current_.context)) {
+    return RejectReason::UNKNOWN_ACCOUNT;
+  }
+  return MayAddAccount(state_, false) ? RejectReason::NONE : RejectReason::EXCHANGE_FULL;
 }
 
 void SessionSteps::Connect(const TableKey& key, SessionRow session, const SessionStep& step) {
@@ -194,8 +201,7 @@ void SessionSteps::Close(TableKey key, bool needs_reset) {
   if ((session.options & (kSessionCancelsOnDisconnect | kSessionIsDropCopy)) ==
       kSessionCancelsOnDisconnect) {
     Reporter(state_, current_, events_).Unsolicited([&] {
-      matcher_.CancelAll(state_.accounts.Find(key[0]), kNoSymbol, 0, OrderGroup::kAll,
-                         EndReason::DISCONNECT);
+      matcher_.mass_cancels().CancelAll(state_.accounts.Find(key[0]), {}, EndReason::DISCONNECT);
     });
   }
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/checks/account_checks.h"
+#include "engine/checks/share_checks.h"
 
 namespace lockstep {
 namespace {
@@ -40,9 +41,10 @@ RejectReason TransferCommands::TransferOut(std::span<const std::byte> command) {
   if (pair == 0 && state_.transfers.pair_count() >= state_.Capacity(Pool::kSources)) {
     return RejectReason::TOO_MANY_SOURCES;
   }
-  if (state_.transfers.open_count() >= state_.Capacity(Pool::kAccounts)) {
+  if (!HasShareOfTransfers(state_, account)) {
     return RejectReason::EXCHANGE_FULL;
   }
+  ++state_.customers.Payments(account).transfers;
   pair = pair == 0 ? state_.transfers.AddPair(target) : pair;
   const std::int64_t amount = std::min(free, codec.amount());
   const std::uint64_t number =
@@ -90,7 +92,7 @@ RejectReason TransferCommands::CheckCredit(const sbe::TransferIn& codec,
   if (status != sbe::AccountStatus::ACTIVE) {
     return RejectReason::ACCOUNT_DISABLED;
   }
-  if (account == 0 && !state_.HasRoomForAccount()) {
+  if (account == 0 && !MayAddAccount(state_, true)) {
     return RejectReason::EXCHANGE_FULL;
   }
   return codec.amount() > limits::kMaxAmount - state_.ledger.Totals(asset).net_deposits
@@ -196,6 +198,7 @@ void TransferCommands::EndTransfer(std::string_view target, std::uint64_t number
   const Transfer transfer = state_.transfers[slot];
   const std::uint32_t asset = state_.assets.Find(transfer.asset);
   state_.transfers.Finish(slot);
+  --state_.customers.Payments(state_.accounts.Find(transfer.account)).transfers;
   if (is_credited) {
     state_.ledger.AddDeposit(asset, -transfer.amount);
     reporter_.Post({.reason = sbe::LedgerReason::CLUSTER_TRANSFER,

@@ -7,6 +7,7 @@
 
 #include "base/limits.h"
 #include "base/time_units.h"
+#include "engine/checks/share_checks.h"
 #include "engine/memory/hash.h"
 #include "lockstep_sbe/AdvanceWithdrawal.h"
 #include "lockstep_sbe/LedgerBook.h"
@@ -125,6 +126,11 @@ RejectReason WithdrawalCommands::Request(std::span<const std::byte> command) {
     return reason;
   }
 
+  const AccountSlot slot = state_.accounts.Find(account);
+  if (!HasShareOfWithdrawals(state_, slot)) {
+    return RejectReason::EXCHANGE_FULL;
+  }
+  ++state_.customers.Payments(slot).withdrawals;
   withdrawal.approvals_missing = ApprovalsFor(in_force, usage.amount + gross);
   withdrawal.state =
       withdrawal.approvals_missing == 0 ? PaymentState::APPROVED : PaymentState::HELD;
@@ -136,7 +142,7 @@ RejectReason WithdrawalCommands::Request(std::span<const std::byte> command) {
     custody.receipts.Put(client_key, {withdrawal.id, ContentOf(withdrawal)});
   }
   reporter_.ChangeBalance({.reason = sbe::LedgerReason::WITHDRAWAL,
-                           .account = state_.accounts.Find(account),
+                           .account = slot,
                            .counter_book = sbe::LedgerBook::WITHDRAWALS,
                            .asset = asset,
                            .amount = -gross,
@@ -227,6 +233,7 @@ RejectReason WithdrawalCommands::Claim(Payment withdrawal, std::uint64_t claiman
 }
 
 RejectReason WithdrawalCommands::Finish(const Payment& withdrawal, std::uint64_t content) {
+  --state_.customers.Payments(state_.accounts.Find(withdrawal.account)).withdrawals;
   state_.custody->withdrawals.Erase({withdrawal.id});
   state_.custody->receipts.Put(OutcomeKey(withdrawal.id), {withdrawal.state, content});
   const std::uint32_t asset = state_.assets.Find(withdrawal.asset);

@@ -35,7 +35,7 @@ struct EngineLimits {
   // delisting visit. The engine serves other commands between the entries.
   std::uint32_t steps_in_entry = 64;
   std::uint32_t positions_in_entry = 1'000;
-  // The same for one order's fills, and for the orders that a CancelAll visits.
+  // The same for one order's fills, and for the cancels or auction trades of work that continues.
   std::uint32_t fills_per_order = limits::kMaxFillsPerOrder;
   std::uint32_t cancels_in_entry = limits::kMaxCancelsPerEntry;
   // A bit for each FairLimit that this engine leaves out. Only tests set it.

@@ -5,6 +5,11 @@
 namespace lockstep {
 namespace {
 
+// Accounts without money together hold at most one result in this many.
+constexpr std::uint64_t kUnfundedOneIn = 8;
+// The operators' reserve. The reserve for closing orders lies between it and the customers' part.
+constexpr std::uint64_t kOperatorsOneIn = 64;
+
 bool IsSequenced(const CommandHeaderView& header) {
   return (header.flags & kCommandIsSequenced) != 0;
 }
@@ -53,19 +58,54 @@ void Deduplicator::ForgetExpired(std::size_t limit) {
   sequenced_.ForgetIdle(state_.clock.second, limit);
 }
 
-RequestQuota::Holder Deduplicator::FindHolder(std::uint64_t account) const {
+std::optional<RequestQuota::Holder> Deduplicator::FindRoom(AccountSlot account,
+                                                           std::uint32_t results, Part part) const {
+  using Holder = RequestQuota::Holder;
   static_assert(RequestQuota::kUnknownAccounts == 1);  // an unknown account has slot 0
-  return state_.accounts.Find(account) + 1;
+  const Holder own = account + 1;
+  const std::uint64_t size = state_.Capacity(Pool::kRequests);
+  const std::uint64_t used = quota_.used() + results;
+  const std::uint64_t shared = FundedPart(size);
+  const auto charge = [](bool has_room, Holder holder) {
+    return has_room ? std::optional(holder) : std::nullopt;
+  };
+  const auto held = [&](Holder flag) {
+    return results + state_.customers.Sum(account, [&](AccountSlot slot) {
+      return quota_.HeldBy((slot + 1) | flag);
+    });
+  };
+  if (!state_.Has(FairLimit::kRequests)) {
+    return charge(quota_.HasRoom(own, results, size), own);
+  }
+  switch (part) {
+    case Part::kOperators:
+      return charge(used <= size, RequestQuota::kNobody);
+    case Part::kImported:
+      return charge(used <= shared, own);
+    case Part::kClosing:
+      return charge(IsWithinShare(held(RequestQuota::kClosing), used - std::min(used, shared),
+                                  AllBut(kOperatorsOneIn, size) - shared),
+                    own | RequestQuota::kClosing);
+    case Part::kShare:
+      break;
+  }
+  if (!state_.IsFunded(account)) {
+    return charge(used <= shared && quota_.HeldBy(RequestQuota::kUnknownAccounts) + results <=
+                                        std::max(kMinShare, size / kUnfundedOneIn),
+                  RequestQuota::kUnknownAccounts);
+  }
+  return charge(used <= shared / 2 || IsWithinShare(held(0), used, shared), own);
 }
 
-bool Deduplicator::MakeRoom(RequestQuota::Holder holder, std::uint32_t results) {
-  const std::uint32_t capacity = state_.Capacity(Pool::kRequests);
-  if (quota_.HasRoom(holder, results, capacity)) {
-    return true;
+std::optional<RequestQuota::Holder> Deduplicator::MakeRoom(std::uint64_t account,
+                                                           std::uint32_t results, Part part) {
+  const AccountSlot slot = state_.accounts.Find(account);
+  if (const auto holder = FindRoom(slot, results, part)) {
+    return holder;
   }
   table_.ForgetExpired(state_.clock.now_ns);
   sequenced_.ForgetIdle(state_.clock.second, SIZE_MAX);
-  return quota_.HasRoom(holder, results, capacity);
+  return FindRoom(slot, results, part);
 }
 
 RequestTable::Found Deduplicator::FindInTable(const CommandHeaderView& header,
@@ -96,11 +136,11 @@ Deduplicator::Verdict Deduplicator::AdmitUnderRules0(const CommandContext& comma
 }
 
 Deduplicator::Verdict Deduplicator::AdmitSlowly(const CommandContext& command, const Hashes& hashes,
-                                                SequencedRequests::Place series) {
+                                                SequencedRequests::Place series, Part part) {
   const bool is_alive = sequenced_.IsAlive(series, state_.clock.second);
   // Before its series began, the client may have sent the same request without the flag.
   if (is_alive && !sequenced_.IsYoung(series)) {
-    return AdmitSequenced(command, hashes.series);
+    return AdmitSequenced(command, hashes.series, part);
   }
   const bool has_number = is_alive || IsSequenced(command);
   const std::uint32_t hash =
@@ -109,39 +149,43 @@ Deduplicator::Verdict Deduplicator::AdmitSlowly(const CommandContext& command, c
                                                command.request_id_high),
                                  command.request_id_low)
           : hashes.request;
-  const RequestQuota::Holder holder =
-      has_number ? RequestQuota::kNobody : FindHolder(command.account);
-  bool has_room = true;
+  std::optional<RequestQuota::Holder> holder;
   if (!has_number) {
     ForgetExpired(kForgetPerCommand);
-    has_room = MakeRoom(holder, 1);
+    holder = MakeRoom(command.account, 1, part);
   }
   const auto [known, vacancy] = FindInTable(command, hash);
   if (known != nullptr) {
     return Repeated(command, known->outcome);
   }
   if (has_number) {
-    return AdmitSequenced(command, hashes.series);
+    return AdmitSequenced(command, hashes.series, part);
   }
-  return has_room ? Accepted(Remember(command, hash, vacancy, holder))
-                  : Rejected(RejectReason::REQUEST_TABLE_FULL);
+  return holder ? Accepted(Remember(command, hash, vacancy, *holder))
+                : Rejected(RejectReason::REQUEST_TABLE_FULL);
 }
 
 SequencedRequests::Decision Deduplicator::AdmitToSeries(const SequencedRequests::Request& request,
-                                                        bool is_young) {
-  const SequencedRequests::Room room{.holder = FindHolder(request.account),
-                                     .size = state_.Capacity(Pool::kRequests)};
+                                                        bool is_young, Part part) {
+  // Most requests need no new block. So since rules 9, the first attempt is offered no room.
+  const SequencedRequests::Room room =
+      state_.Has(FairLimit::kRequests)
+          ? SequencedRequests::Room{.holder = RequestQuota::kNobody, .size = 0}
+          : SequencedRequests::Room{.holder = state_.accounts.Find(request.account) + 1,
+                                    .size = state_.Capacity(Pool::kRequests)};
   const SequencedRequests::Decision decision = sequenced_.Admit(request, room, is_young);
-  return decision.verdict == SequencedRequests::Verdict::kFull &&
-                 MakeRoom(room.holder, SequencedRequests::kBlock)
-             ? sequenced_.Admit(request, room, is_young)
-             : decision;
+  if (decision.verdict != SequencedRequests::Verdict::kFull) {
+    return decision;
+  }
+  const auto holder = MakeRoom(request.account, SequencedRequests::kBlock, part);
+  return holder ? sequenced_.Admit(request, {.holder = *holder, .size = SIZE_MAX}, is_young)
+                : decision;
 }
 
 Deduplicator::Verdict Deduplicator::AdmitSequenced(const CommandContext& command,
-                                                   std::uint32_t series_hash) {
+                                                   std::uint32_t series_hash, Part part) {
   const auto [verdict, outcome] =
-      AdmitToSeries(ToRequest(command, series_hash), table_.size() != 0);
+      AdmitToSeries(ToRequest(command, series_hash), table_.size() != 0, part);
   switch (verdict) {
     case SequencedRequests::Verdict::kNew:
       return Accepted(outcome);
@@ -153,6 +197,16 @@ Deduplicator::Verdict Deduplicator::AdmitSequenced(const CommandContext& command
       break;
   }
   return Rejected(RejectReason::REQUEST_TABLE_FULL);
+}
+
+RequestOutcome* Deduplicator::FindOutcome(const CommandHeaderView& request) {
+  const std::uint64_t prefix =
+      RequestPrefix(state_.engine_limits().hash_seed, request.account, request.request_id_high);
+  RequestResult* const known =
+      FindInTable(request, RequestTable::HashOf(prefix, request.request_id_low)).result;
+  return known != nullptr
+             ? &known->outcome
+             : sequenced_.FindOutcome(ToRequest(request, SequencedRequests::HashOf(prefix)));
 }
 
 RejectReason Deduplicator::Import(const CommandHeaderView& request, const RequestOutcome& outcome) {
@@ -167,19 +221,19 @@ RejectReason Deduplicator::Import(const CommandHeaderView& request, const Reques
     stored = &known->outcome;
   } else if (IsSequenced(request) ||
              sequenced_.IsAlive(sequenced_.Find(numbered), state_.clock.second)) {
-    const SequencedRequests::Decision decision = AdmitToSeries(numbered, true);
+    const SequencedRequests::Decision decision = AdmitToSeries(numbered, true, Part::kImported);
     if (decision.verdict == SequencedRequests::Verdict::kFull) {
       return RejectReason::REQUEST_TABLE_FULL;
     }
     is_new = decision.verdict == SequencedRequests::Verdict::kNew;
     stored = decision.outcome;
   } else {
-    const RequestQuota::Holder holder = FindHolder(request.account);
-    if (!MakeRoom(holder, 1)) {
+    const auto holder = MakeRoom(request.account, 1, Part::kImported);
+    if (!holder) {
       return RejectReason::REQUEST_TABLE_FULL;
     }
     is_new = true;
-    stored = Remember(request, hash, FindInTable(request, hash).vacancy, holder);
+    stored = Remember(request, hash, FindInTable(request, hash).vacancy, *holder);
   }
   // If this cluster only turned the request away during the migration, the real outcome wins.
   if (stored != nullptr && (is_new || IsUndecided(*stored))) {

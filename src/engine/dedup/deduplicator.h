@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 
 #include "engine/config/engine_limits.h"
 #include "engine/dedup/request_quota.h"
@@ -39,6 +40,14 @@ class Deduplicator {
     RejectReason rejection;
   };
 
+  // The part of the table in which a new result is stored, since rules 9.
+  enum class Part : std::uint8_t {
+    kShare,      // of the sender's customer
+    kImported,   // all that customers may use
+    kClosing,    // the reserve for closing orders
+    kOperators,  // the whole table
+  };
+
   static std::size_t ArenaBytes(const EngineLimits& engine_limits);
   // Reads the clock, the rules, the pool size and the accounts from `state`. `arena` and `state`
   // must outlive this object.
@@ -55,8 +64,16 @@ class Deduplicator {
     const SequencedRequests::Place series = sequenced_.Find(request);
     RequestOutcome* const next = sequenced_.Next(series, request);
     return next != nullptr ? Verdict{next, true, RejectReason::NONE}
-                           : AdmitSlowly(command, hashes, series);
+                           : AdmitSlowly(command, hashes, series, Part::kShare);
   }
+  // Like Admit, for a request that its customer's share has no room for. Requires rules 9.
+  [[nodiscard]] Verdict AdmitToReserve(const CommandContext& command, const Hashes& hashes,
+                                       Part part) {
+    return AdmitSlowly(command, hashes, sequenced_.Find(ToRequest(command, hashes.series)), part);
+  }
+
+  // The outcome of a request, for a command that ends in a later entry; null if it is forgotten.
+  [[nodiscard]] RequestOutcome* FindOutcome(const CommandHeaderView& request);
 
   // Remembers the outcome of a request that another cluster executed before a symbol migrated here.
   // Returns NONE or REQUEST_TABLE_FULL.
@@ -88,17 +105,21 @@ class Deduplicator {
   Verdict AdmitUnderRules0(const CommandContext& command, std::uint32_t hash);
   // Handles everything but the next number of an active series.
   [[gnu::noinline]] Verdict AdmitSlowly(const CommandContext& command, const Hashes& hashes,
-                                        SequencedRequests::Place series);
-  Verdict AdmitSequenced(const CommandContext& command, std::uint32_t series_hash);
+                                        SequencedRequests::Place series, Part part);
+  Verdict AdmitSequenced(const CommandContext& command, std::uint32_t series_hash, Part part);
   SequencedRequests::Decision AdmitToSeries(const SequencedRequests::Request& request,
-                                            bool is_young);
+                                            bool is_young, Part part);
   [[nodiscard]] RequestTable::Found FindInTable(const CommandHeaderView& header,
                                                 std::uint32_t hash) const;
   RequestOutcome* Remember(const CommandHeaderView& header, std::uint32_t hash,
                            std::uint32_t vacancy, RequestQuota::Holder holder);
-  [[nodiscard]] RequestQuota::Holder FindHolder(std::uint64_t account) const;
-  // Forgets everything that has expired if the holder has no room otherwise.
-  [[nodiscard]] bool MakeRoom(RequestQuota::Holder holder, std::uint32_t results);
+  // Who is charged for the account's new results; nullopt if the part has no room for them.
+  [[nodiscard]] std::optional<RequestQuota::Holder> FindRoom(AccountSlot account,
+                                                             std::uint32_t results,
+                                                             Part part) const;
+  // Like FindRoom, but forgets everything that has expired if there is no room otherwise.
+  [[nodiscard]] std::optional<RequestQuota::Holder> MakeRoom(std::uint64_t account,
+                                                             std::uint32_t results, Part part);
 
   const EngineState& state_;
   RequestQuota quota_;

@@ -109,6 +109,17 @@ class SequencedRequests {
   // series.
   Decision Admit(const Request& request, const Room& room, bool is_young);
 
+  // The stored outcome of a request that was executed; null if its series no longer has it.
+  [[nodiscard]] RequestOutcome* FindOutcome(const Request& request) {
+    const Place slot = Find(request);
+    const Series& series = series_[slot];
+    const std::uint64_t behind = series.top - request.low;
+    Result* const result = slot != 0 && behind < kWindow && series.Has(behind)
+                               ? ResultOf(series, request.low)
+                               : nullptr;
+    return result == nullptr ? nullptr : &result->outcome;
+  }
+
   // Forgets up to `limit` idle series.
   void ForgetIdle(std::uint32_t second, std::size_t limit);
   // When the next series will be forgotten; INT64_MAX if there is no series.

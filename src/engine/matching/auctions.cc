@@ -20,6 +20,26 @@ constexpr std::int64_t kRandomEndNs = 15 * kNsPerSecond;
 constexpr std::int64_t kDigits = 1'000;
 constexpr std::int64_t kEndingDigits = 125;
 
+// Whether more than `limit` orders and iceberg slices would accept the price.
+bool HasMoreSlices(const OrderTable& orders, const Symbol& symbol, std::int64_t price_ticks,
+                   std::int64_t limit) {
+  const OrderBook& book = orders.book();
+  for (const BookHalf& half : symbol.halves) {
+    for (LevelAt at = half.best; at.slot != 0 && !half.IsBetter(price_ticks, at.price_ticks);
+         at = book.NextWorse(half, at)) {
+      for (OrderSlot slot = book.Level(at.slot).first; slot != 0; slot = orders[slot].next) {
+        const std::int64_t hidden = orders.attributes.HiddenLots(slot);
+        limit -=
+            hidden == 0 ? 1 : 2 + (hidden - 1) / orders.attributes.triggers()[slot].display_lots;
+        if (limit < 0) {
+          return true;
+        }
+      }
+    }
+  }
+  return false;
+}
+
 }  // namespace
 
 Auctions::Auctions(Matcher& matcher, EngineState& state, const Reporter& reporter)
@@ -78,8 +98,18 @@ void Auctions::Advance(Symbol& symbol) {
     return;
   }
   state_.symbols.SetStatus(symbol, sbe::TradingStatus::TRADING);
+  const bool is_postponed = Postpone(symbol, clearing);
   reporter_.PublishDefinition(symbol);
-  Uncross(symbol, clearing);
+  if (!is_postponed) {
+    Uncross(symbol, clearing);
+  }
+}
+
+void Auctions::EndAuction(Symbol& symbol) {
+  const Clearing clearing = FindClearing(symbol);
+  if (!Postpone(symbol, clearing)) {
+    Uncross(symbol, clearing);
+  }
 }
 
 void Auctions::Uncross(Symbol& symbol, const Clearing& clearing) {
@@ -97,11 +127,64 @@ void Auctions::Uncross(Symbol& symbol, const Clearing& clearing) {
           symbol, slot, state_.orders[slot].HasTrigger() ? Stage::kTriggered : Stage::kReleased);
     }
     if (clearing.lots != 0) {
-      TradeAtPrice(symbol, clearing.price_ticks);
+      TradeAtPrice(symbol, clearing.price_ticks, UINT64_MAX);
       matcher_.stops().TriggerAt(symbol, clearing.price_ticks);
     }
     matcher_.stops().RunTriggered(symbol);
   });
+}
+
+// ---- trades in several entries ----
+
+bool Auctions::Postpone(Symbol& symbol, const Clearing& clearing) {
+  if (!state_.Has(FairLimit::kAuctionFills) || clearing.lots == 0 ||
+      !HasMoreSlices(state_.orders, symbol, clearing.price_ticks,
+                     state_.engine_limits().fills_per_order)) {
+    return false;
+  }
+  state_.OpenPendingWork().auctions.Put({symbol.record.id}, {clearing, symbol.record.status});
+  state_.symbols.SetStatus(symbol, sbe::TradingStatus::CANCEL_ONLY);
+  return true;
+}
+
+void Auctions::ContinueUncrossing() {
+  const auto rows = state_.pending->auctions.rows();
+  if (!rows.empty()) {
+    const auto& first =
+        *std::ranges::min_element(rows, {}, [](const auto& row) { return row.key[0]; });
+    UncrossPart(state_.symbols[state_.symbols.Find(static_cast<std::uint32_t>(first.key[0]))],
+                first.value);
+  }
+}
+
+void Auctions::FinishUncrossing(Symbol& symbol) {
+  while (const PendingUncross* const pending =
+             state_.HasPendingWork() ? state_.pending->auctions.Find({symbol.record.id})
+                                     : nullptr) {
+    UncrossPart(symbol, *pending);
+  }
+}
+
+void Auctions::AbandonUncrossing(const Symbol& symbol) {
+  if (state_.HasPendingWork() && state_.pending->auctions.Find({symbol.record.id}) != nullptr) {
+    state_.pending->auctions.Erase({symbol.record.id});
+  }
+}
+
+void Auctions::UncrossPart(Symbol& symbol, PendingUncross pending) {
+  if (!TradeAtPrice(symbol, pending.clearing.price_ticks,
+                    state_.engine_limits().cancels_in_entry)) {
+    return;
+  }
+  // After cancels, the orders that remain may cross at another price.
+  if (const Clearing rest = FindClearing(symbol); rest.lots != 0) {
+    state_.pending->auctions.Put({symbol.record.id}, {rest, pending.status});
+    return;
+  }
+  state_.pending->auctions.Erase({symbol.record.id});
+  state_.symbols.SetStatus(symbol, static_cast<std::uint8_t>(pending.status));
+  reporter_.PublishDefinition(symbol);
+  Uncross(symbol, pending.clearing);
 }
 
 // ---- the clearing price ----
@@ -183,25 +266,26 @@ Clearing Auctions::FindClearing(const Symbol& symbol) const {
 // ---- the trades ----
 
 // In each pair, the order that entered the book later is the taker.
-void Auctions::TradeAtPrice(Symbol& symbol, std::int64_t price_ticks) {
+bool Auctions::TradeAtPrice(Symbol& symbol, std::int64_t price_ticks, std::uint64_t max_trades) {
   const OrderTable& orders = state_.orders;
   const auto arrival = [&](OrderSlot slot) {
     const Order& order = orders[slot];
     return std::pair(order.is_extended ? orders.attributes.Of(slot).working_ns : order.created_ns,
                      order.id);
   };
-  for (;;) {
+  for (; max_trades != 0; --max_trades) {
     const LevelAt bid = symbol.Side(kBuy).best;
     const LevelAt ask = symbol.Side(kSell).best;
     if (bid.slot == 0 || ask.slot == 0 || bid.price_ticks < price_ticks ||
         ask.price_ticks > price_ticks) {
-      return;
+      return true;
     }
     const OrderSlot buyer = orders.book().Level(bid.slot).first;
     const OrderSlot seller = orders.book().Level(ask.slot).first;
     const bool buyer_takes = arrival(buyer) > arrival(seller);
     TradePair(symbol, buyer_takes ? buyer : seller, buyer_takes ? seller : buyer, price_ticks);
   }
+  return false;
 }
 
 // Both orders are first in their queues. The taker leaves the book for the trade, and then returns

@@ -24,7 +24,15 @@ class Auctions {
   // Interrupts continuous trading, because an order would trade outside the price range.
   [[gnu::cold, gnu::noinline]] void Interrupt(Symbol& symbol);
   // Ends the call phase now and uncrosses the book. Requires that the status is no longer AUCTION.
-  void EndAuction(Symbol& symbol) { Uncross(symbol, FindClearing(symbol)); }
+  void EndAuction(Symbol& symbol);
+
+  // Since rules 9, an auction with too many trades for one entry makes them in the following
+  // entries, while its symbol is CANCEL_ONLY. Requires pending work.
+  void ContinueUncrossing();
+  // Makes all remaining trades of such an auction now, if the symbol has one.
+  void FinishUncrossing(Symbol& symbol);
+  // Leaves the remaining trades to the next end of the auction, as a halt of the call phase does.
+  void AbandonUncrossing(const Symbol& symbol);
   // Runs at the first entry of each second. `previous_second` is that of the previous entry.
   void OnSecond(std::uint32_t previous_second);
 
@@ -33,7 +41,11 @@ class Auctions {
   void Advance(Symbol& symbol);
   [[nodiscard]] Clearing FindClearing(const Symbol& symbol) const;
   void Uncross(Symbol& symbol, const Clearing& clearing);
-  void TradeAtPrice(Symbol& symbol, std::int64_t price_ticks);
+  // Leaves the trades to later entries, and returns true, if too many orders and slices take part.
+  bool Postpone(Symbol& symbol, const Clearing& clearing);
+  void UncrossPart(Symbol& symbol, PendingUncross pending);
+  // Returns whether no further trade is possible at the price.
+  bool TradeAtPrice(Symbol& symbol, std::int64_t price_ticks, std::uint64_t max_trades);
   void TradePair(Symbol& symbol, OrderSlot taker_slot, OrderSlot maker, std::int64_t price_ticks);
 
   Matcher& matcher_;

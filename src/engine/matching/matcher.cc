@@ -16,6 +16,14 @@ bool IsBudgetSpent(const Taker& taker, std::int64_t last_price_ticks) {
   return taker.symbol->AffordableLots(taker.budget, price) == 0;
 }
 
+// Why a FOK order expires; NONE if it is filled.
+EndReason KillReason(const Executable& found, std::int64_t lots) {
+  if (found.lots >= lots) {
+    return EndReason::NONE;
+  }
+  return found.is_cut ? EndReason::FILL_LIMIT : EndReason::FILL_OR_KILL;
+}
+
 // Gives an unattached taker a row of attributes that holds only its labels.
 [[gnu::cold, gnu::noinline]] void Label(EngineState& state, Symbol& symbol, OrderSlot slot,
                                         StrategyLabels labels) {
@@ -53,7 +61,8 @@ Matcher::Matcher(EngineState& state, CurrentCommand& current, EventWriter& event
       reporter_(state, current, events),
       stops_(*this, state, reporter_),
       lists_(*this, state, current, reporter_),
-      auctions_(*this, state, reporter_) {}
+      auctions_(*this, state, reporter_),
+      mass_cancels_(*this, state) {}
 
 // ---- new orders ----
 
@@ -69,8 +78,10 @@ void Matcher::Place(OrderParties& parties, const OrderRequest& request) {
 
   const std::int64_t unit_lock =
       request.type == kMarket ? 0 : symbol.Lock(request.side, request.price_ticks, 1);
-  const bool is_killed = request.time_in_force == kFillOrKill &&
-                         ProbeBook(state, account, symbol, request).lots < request.quantity_lots;
+  const EndReason killed =
+      request.time_in_force == kFillOrKill
+          ? KillReason(ProbeBook(state, account, symbol, request), request.quantity_lots)
+          : EndReason::NONE;
   if (unit_lock != 0) {
     state.ledger.Lock(account, symbol.LockedAsset(order.side), unit_lock * order.leaves_lots);
   }
@@ -92,8 +103,8 @@ void Matcher::Place(OrderParties& parties, const OrderRequest& request) {
               .is_budget = request.IsBudget(),
               .quote_quantity = request.quote_quantity,
               .unit_lock = unit_lock};
-  if (is_killed) {
-    ExpireTaker(taker, EndReason::FILL_OR_KILL);
+  if (killed != EndReason::NONE) {
+    ExpireTaker(taker, killed);
     return;
   }
   Match(taker);
@@ -124,18 +135,20 @@ Taker Matcher::Submit(Symbol& symbol, OrderSlot slot) {
   const Order& order = state_.orders[slot];
   reporter_.ReportOrder(symbol, order, OrderReport::New());
 
-  const auto would_fill = [&] {
+  const auto probe = [&] {
     return symbol.is_contract && state_.rules() >= kRulesOfEquity
-               ? perpetuals_->WouldFill(slot)
-               : ProbeBook(state_, order.account, symbol, OrderRequest::From(order)).lots >=
-                     order.leaves_lots;
+               ? perpetuals_->Probe(slot)
+               : ProbeBook(state_, order.account, symbol, OrderRequest::From(order),
+                           ProbeDepth::kWhole);
   };
+  const EndReason killed =
+      order.time_in_force == kFillOrKill ? KillReason(probe(), order.leaves_lots) : EndReason::NONE;
   Taker taker = Taker::Attached(state_.orders, symbol, slot);
   if (order.time_in_force == kGoodTillCancel &&
       (!symbol.Crosses(order.side, order.price_ticks) || symbol.IsInAuction())) {
     Rest(symbol, slot, true);
-  } else if (order.time_in_force == kFillOrKill && !would_fill()) {
-    ExpireTaker(taker, EndReason::FILL_OR_KILL);
+  } else if (killed != EndReason::NONE) {
+    ExpireTaker(taker, killed);
   } else {
     Match(taker);
   }
@@ -150,6 +163,7 @@ void Matcher::Match(Taker& taker) {
   const std::int64_t limit_ticks = order.price_ticks == 0 && symbol.is_contract
                                        ? perpetuals_->MarketLimit(order.symbol, order.side)
                                        : order.price_ticks;
+  std::uint64_t fills_left = state_.MaxFills();
   while (taker.is_budget ? !taker.done : order.leaves_lots > 0) {
     const LevelAt best = symbol.BestOpposite(order.side);
     if (best.slot == 0 || (limit_ticks != 0 && !symbol.Crosses(order.side, limit_ticks))) {
@@ -163,6 +177,11 @@ void Matcher::Match(Taker& taker) {
         taker.is_budget ? symbol.AffordableLots(taker.budget, best.price_ticks) : order.leaves_lots;
     if (wanted == 0) {
       break;
+    }
+    // A wall of small orders must not keep a liquidation from the real ones behind it.
+    if (fills_left-- == 0 && !(symbol.is_contract && perpetuals_->IsTakerForced())) [[unlikely]] {
+      ExpireTaker(taker, EndReason::FILL_LIMIT);
+      return;
     }
     const OrderSlot maker = state_.orders.book().Level(best.slot).first;
     if (order.self_trade_prevention != 0 && IsSelfTrade(state_, maker, taker.account)) {

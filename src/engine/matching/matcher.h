@@ -1,8 +1,8 @@
 // Takes validated orders through their life: placement, matching, resting, change and end. §§5 and
 // 6 of docs/matching.md describe the rules. No method here can fail.
 //
-// The Matcher owns three helpers, which call back into it: StopOrders, ContingentOrders and
-// Auctions.
+// The Matcher owns four helpers, which call back into it: StopOrders, ContingentOrders, Auctions
+// and MassCancels.
 #pragma once
 
 #include <cstdint>
@@ -14,6 +14,7 @@
 #include "engine/events/reporter.h"
 #include "engine/matching/auctions.h"
 #include "engine/matching/contingent_orders.h"
+#include "engine/matching/mass_cancels.h"
 #include "engine/matching/perpetual_hooks.h"
 #include "engine/matching/stop_orders.h"
 #include "engine/matching/taker.h"
@@ -38,6 +39,7 @@ class Matcher {
   [[nodiscard]] const StopOrders& stops() const { return stops_; }
   [[nodiscard]] ContingentOrders& lists() { return lists_; }
   [[nodiscard]] Auctions& auctions() { return auctions_; }
+  [[nodiscard]] MassCancels& mass_cancels() { return mass_cancels_; }
 
   // ---- new orders (matcher.cc); these set the current command's outcome ----
 
@@ -63,13 +65,6 @@ class Matcher {
   void Amend(OrderSlot slot, std::int64_t reduction, std::string_view client_id);
   // Cancels an open order and the rest of its list, and sets the current command's outcome.
   void Cancel(OrderSlot slot, EndReason reason, std::string_view request_client_id = {});
-  // Cancels an account's orders and returns how many. kNoSymbol means all symbols that are not
-  // closed; `side` 0 means both sides.
-  std::uint64_t CancelAll(AccountSlot account, SymbolSlot only, std::uint8_t side, OrderGroup group,
-                          EndReason reason);
-  // Since rules 9, cancels the orders of disabled accounts in a market that reopens, because a
-  // freeze skips closed markets. Cost: a pass over all accounts for each 1,024 such accounts.
-  void CancelFrozenOrders(SymbolSlot symbol);
   // Ends one booked order and unlocks `locked`. Leaves the rest of its list alone.
   void End(OrderSlot slot, std::int64_t locked, const OrderReport& report);
 
@@ -116,6 +111,7 @@ class Matcher {
   StopOrders stops_;
   ContingentOrders lists_;
   Auctions auctions_;
+  MassCancels mass_cancels_;
 };
 
 }  // namespace lockstep

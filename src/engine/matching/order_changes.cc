@@ -1,10 +1,8 @@
 // The Matcher's handling of replacements, amendments and cancels: §6 of docs/matching.md.
 
-#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <span>
 #include <string_view>
 #include <utility>
 
@@ -160,70 +158,6 @@ void Matcher::End(OrderSlot slot, std::int64_t locked, const OrderReport& report
     perpetuals_->Forget(slot);
   }
   state_.orders.Erase(slot);
-}
-
-std::uint64_t Matcher::CancelAll(AccountSlot account, SymbolSlot only, std::uint8_t side,
-                                 OrderGroup group, EndReason reason) {
-  const OrderTable& orders = state_.orders;
-  std::uint64_t count = 0;
-  for (const SymbolSlot symbol : state_.symbols.by_id()) {
-    if (only != 0 ? symbol != only : state_.symbols[symbol].IsClosed()) {
-      continue;
-    }
-    const AccountSymbol& pair = orders.pairs[orders.pairs.Find(account, symbol)];
-    const std::uint32_t before = pair.open_count;
-    for (OrderSlot slot = pair.oldest; slot != 0;) {
-      const Order& order = orders[slot];
-      OrderSlot next = order.newer;
-      if ((side == 0 || order.side == side) &&
-          (group == OrderGroup::kAll ||
-           order.HasTrigger() == (group == OrderGroup::kWithTrigger))) {
-        // The rest of the order's list ends with it. Those orders have neighbouring ids.
-        const std::uint32_t list = orders.attributes.ListOf(slot);
-        while (list != 0 && next != 0 && orders.attributes.ListOf(next) == list) {
-          next = orders[next].newer;
-        }
-        Cancel(slot, reason);
-      }
-      slot = next;
-    }
-    count += before - pair.open_count;
-  }
-  return count;
-}
-
-void Matcher::CancelFrozenOrders(SymbolSlot symbol) {
-  if (state_.rules() < kRulesOfFrozenCustomers) {
-    return;
-  }
-  const OrderTable& orders = state_.orders;
-  const auto id_of = [&](AccountSlot account) { return state_.accounts[account].id; };
-  // The engine does not allocate, so each pass collects only the lowest ids that remain.
-  std::array<AccountSlot, 1'024> batch{};
-  std::uint64_t last_id = 0;
-  for (std::size_t count = batch.size(); count == batch.size();) {
-    count = 0;
-    for (const AccountSlot account : state_.accounts.slots()) {
-      if (state_.accounts[account].IsActive() || id_of(account) <= last_id ||
-          orders.pairs[orders.pairs.Find(account, symbol)].open_count == 0) {
-        continue;
-      }
-      if (count == batch.size()) {
-        if (id_of(account) > id_of(batch.front())) {
-          continue;
-        }
-        std::ranges::pop_heap(batch, {}, id_of);
-        --count;
-      }
-      batch[count++] = account;
-      std::ranges::push_heap(std::span(batch).first(count), {}, id_of);
-    }
-    std::ranges::sort_heap(std::span(batch).first(count), {}, id_of);
-    for (const AccountSlot account : std::span(batch).first(count)) {
-      CancelAll(account, symbol, 0, OrderGroup::kAll, EndReason::CANCEL_ALL);
-      last_id = id_of(account);
-    }
-  }
 }
 
 }  // namespace lockstep

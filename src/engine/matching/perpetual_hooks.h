@@ -6,6 +6,7 @@
 #include <cstdint>
 
 #include "engine/book/slots.h"
+#include "engine/checks/book_probe.h"
 #include "engine/matching/taker.h"
 
 namespace lockstep {
@@ -17,8 +18,10 @@ class PerpetualHooks {
 
   // The worst price at which a MARKET order may trade; 0 if there is no bound.
   [[nodiscard]] virtual std::int64_t MarketLimit(SymbolSlot symbol, std::uint8_t side) const = 0;
-  // Whether a FOK taker would be filled completely. Requires kRulesOfEquity.
-  [[nodiscard]] virtual bool WouldFill(OrderSlot taker) = 0;
+  // What a FOK taker would trade. Requires kRulesOfEquity.
+  [[nodiscard]] virtual Executable Probe(OrderSlot taker) = 0;
+  // Whether the current taker is the order of a liquidation or of an insurance fund.
+  [[nodiscard]] virtual bool IsTakerForced() const = 0;
   // Runs before each match. The Matcher expires the order of a bankrupt side.
   [[nodiscard]] virtual Bankrupt CheckMatch(const Taker& taker, OrderSlot maker,
                                             std::int64_t lots) const = 0;

@@ -168,10 +168,19 @@ void StopOrders::RunTriggered(Symbol& symbol) {
   reporter_.Unsolicited([&] {
     while (budget_ != 0 && CanActivate(symbol)) {
       --budget_;
-      if (symbol.is_contract) {
-        matcher_.perpetuals().ActivateStop(symbol.triggered.first);
+      const OrderSlot slot = symbol.triggered.first;
+      const std::uint64_t last_report = symbol.record.last_execution_id;
+      if (state_.HasPendingWork() && state_.pending->IsMarked(state_.orders[slot])) {
+        // On a contract, the stop would become a new order, which its CancelAll does not name.
+        matcher_.mass_cancels().CancelEarly(slot);
+      } else if (symbol.is_contract) {
+        matcher_.perpetuals().ActivateStop(slot);
       } else {
-        Activate(symbol, symbol.triggered.first);
+        Activate(symbol, slot);
+      }
+      reports_ += symbol.record.last_execution_id - last_report;
+      if (state_.Has(FairLimit::kStopFills) && reports_ >= state_.engine_limits().fills_per_order) {
+        budget_ = 0;
       }
     }
   });

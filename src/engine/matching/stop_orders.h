@@ -35,7 +35,10 @@ class StopOrders {
   StopOrders(Matcher& matcher, EngineState& state, const Reporter& reporter);
 
   // Sets how many queued orders may still be activated in this entry.
-  void set_budget(std::uint32_t activations) { budget_ = activations; }
+  void set_budget(std::uint32_t activations) {
+    budget_ = activations;
+    reports_ = 0;
+  }
 
   // After a command's taker has finished: triggers the stops that its trades have crossed, and
   // activates the queued orders.
@@ -79,6 +82,7 @@ class StopOrders {
   EngineState& state_;
   Reporter reporter_;
   std::uint32_t budget_ = 0;
+  std::uint64_t reports_ = 0;  // that the activations of this entry have caused
 };
 
 }  // namespace lockstep

@@ -30,6 +30,9 @@ class KeyedTable {
   };
   static_assert(std::has_unique_object_representations_v<Row>, "padding would reach the digest");
 
+  static std::size_t CapacityFor(std::uint32_t accounts) {
+    return std::min(std::size_t{accounts} * kRowsPerAccount, std::size_t{1} << 28U);
+  }
   static std::size_t ArenaBytes(std::uint32_t max_accounts) {
     return Arena::BytesFor<Row>(CapacityFor(max_accounts)) +
            HashIndex::ArenaBytes(CapacityFor(max_accounts));
@@ -112,9 +115,6 @@ class KeyedTable {
   }
 
  private:
-  static std::size_t CapacityFor(std::uint32_t accounts) {
-    return std::min(std::size_t{accounts} * kRowsPerAccount, std::size_t{1} << 28U);
-  }
   static std::uint64_t DigestOf(const Row& row) {
     return MixWords<sizeof(Row)>(kRowsPerAccount, &row);
   }

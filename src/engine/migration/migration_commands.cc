@@ -105,7 +105,8 @@ RejectReason MigrationCommands::MoveSymbol(std::span<const std::byte> command) {
   // After the report, because the target's history and market data take the symbol over there.
   if (migration.role == Role::OPEN && (before == Role::COMING || before == Role::FROZEN) &&
       !CurrentSymbol().IsClosed()) {
-    reporter_.Unsolicited([&] { matcher_.CancelFrozenOrders(current_.parties.symbol); });
+    reporter_.Unsolicited(
+        [&] { matcher_.mass_cancels().CancelFrozenOrders(current_.parties.symbol); });
   }
   return RejectReason::NONE;
 }
@@ -206,16 +207,21 @@ void MigrationCommands::CancelOrdersOfSessions() {
   reporter_.Unsolicited([&] {
     for (const auto& [key, session] : state_.sessions->sessions.rows()) {
       if ((session.options & (kSessionIsDropCopy | kSessionFollowsMigrations)) == 0) {
-        matcher_.CancelAll(state_.accounts.Find(key[0]), symbol, 0, OrderGroup::kAll,
-                           EndReason::MIGRATION);
+        matcher_.mass_cancels().CancelAtOnce(state_.accounts.Find(key[0]), symbol,
+                                             EndReason::MIGRATION);
       }
     }
   });
 }
 
 void MigrationCommands::Freeze(SymbolMigration& migration) {
-  CancelOrdersOfSessions();
   Symbol& symbol = CurrentSymbol();
+  // Pending work does not migrate.
+  reporter_.Unsolicited([&] {
+    matcher_.mass_cancels().CancelMarkedOrders(current_.parties.symbol);
+    matcher_.auctions().FinishUncrossing(symbol);
+  });
+  CancelOrdersOfSessions();
   migration.role = Role::FROZEN;
   migration.status = symbol.record.status;
   state_.symbols.SetStatus(symbol, sbe::TradingStatus::CLOSED);

@@ -84,7 +84,8 @@ bool MatchSimulator::IsCancelled(OrderSlot slot, const FillTrial& trial) const {
 }
 
 Executable MatchSimulator::DryRun(AccountSlot account, SymbolSlot symbol,
-                                  const OrderRequest& request, bool tries_taker) {
+                                  const OrderRequest& request, bool tries_taker,
+                                  std::uint64_t max_fills) {
   const FuturesContract& contract = state_.risk.Contract(symbol);
   const bool buys = request.side == kBuy;
   const BookHalf& half = engine_.symbols[symbol].Side(buys ? kSell : kBuy);
@@ -104,6 +105,11 @@ Executable MatchSimulator::DryRun(AccountSlot account, SymbolSlot symbol,
     if (IsCancelled(slot, of_maker)) {
       return true;
     }
+    found.is_cut = max_fills-- == 0;
+    if (found.is_cut) {
+      return false;
+    }
+    ++engine_.probed_orders;
     if (request.self_trade_prevention != 0 && IsSelfTrade(engine_, slot, account)) {
       left -= request.self_trade_prevention == kDecrement ? lots : 0;
       return request.self_trade_prevention == kDecrement ||
@@ -139,11 +145,11 @@ Executable MatchSimulator::DryRun(AccountSlot account, SymbolSlot symbol,
   return found;
 }
 
-bool MatchSimulator::WouldFill(OrderSlot slot) {
+Executable MatchSimulator::Probe(OrderSlot slot) {
   const Order& taker = engine_.orders[slot];
   OrderRequest request = OrderRequest::From(taker);
   request.attributes.holding_side = static_cast<std::uint8_t>(state_.OrderAt(slot).side);
-  return DryRun(taker.account, taker.symbol, request, true).lots == taker.leaves_lots;
+  return DryRun(taker.account, taker.symbol, request, true, engine_.MaxFills());
 }
 
 // Since rules 8, the first orders of the book count only if they could trade.

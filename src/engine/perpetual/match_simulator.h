@@ -38,9 +38,10 @@ class MatchSimulator {
   // What the order would trade now, without the makers that it would expire instead. The request's
   // price is its limit. With `tries_taker`, the order stops at a match that it cannot bear.
   [[nodiscard, gnu::noinline]] Executable DryRun(AccountSlot account, SymbolSlot symbol,
-                                                 const OrderRequest& request, bool tries_taker);
-  // Whether all of a new order with a price would trade now. Requires kRulesOfEquity.
-  [[nodiscard]] bool WouldFill(OrderSlot slot);
+                                                 const OrderRequest& request, bool tries_taker,
+                                                 std::uint64_t max_fills);
+  // What a new order with a price would trade now. Requires kRulesOfEquity.
+  [[nodiscard]] Executable Probe(OrderSlot slot);
   // The impact price of one side of the book; 0 if that side is too thin.
   [[nodiscard]] std::int64_t ImpactOf(SymbolSlot slot, std::uint8_t side);
 

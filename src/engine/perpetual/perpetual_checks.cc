@@ -14,6 +14,11 @@
 namespace lockstep {
 namespace {
 
+// How many closing orders of one account and contract may rest beyond the customer's share.
+constexpr std::uint32_t kReservedClosingOrders = 4;
+// A dry run for the margin check meets this many makers at first, then this many times more.
+constexpr std::uint64_t kDryRunGrowth = 8;
+
 // Rejects the features of spot orders that contracts lack, and an invalid position side.
 RejectReason CheckAttributes(std::uint32_t rules, const OrderRequest& request) {
   const OrderAttributes& attributes = request.attributes;
@@ -219,10 +224,20 @@ RejectReason PerpetualChecks::CheckPlacement(const OrderParties& parties,
   if (reason == RejectReason::NONE && !request.HasTrigger()) {
     reason = CheckMargin(account, parties.symbol, request);
   }
+  if (reason != RejectReason::NONE) {
+    return reason;
+  }
+  if (!request.HasTrigger() && state_.ExceedsShareOfPositions(account, parties.symbol)) {
+    return RejectReason::EXCHANGE_FULL;
+  }
   // Since rules 8, an order that cannot rest may use the spare slot of a full pool.
   const bool needs_slot = request.MayRest() || !state_.risk.Has(Safeguard::kFreePlace);
-  return reason != RejectReason::NONE ? reason
-                                      : CheckCapacity(engine_, parties, needs_slot ? 1 : 0);
+  reason = CheckCapacity(engine_, parties, needs_slot ? 1 : 0);
+  const bool uses_reserve = reason != RejectReason::NONE && engine_.Has(FairLimit::kReserves) &&
+                            engine_.HasRoomForOrder() &&
+                            state_.ReducingCount(parties.pair) < kReservedClosingOrders &&
+                            state_.IsClosing(account, parties.symbol, request);
+  return uses_reserve ? CheckCapacity(engine_, parties, 0) : reason;
 }
 
 // ---- margin ----
@@ -280,8 +295,20 @@ RejectReason PerpetualChecks::CheckMargin(AccountSlot account, SymbolSlot slot,
     }
     OrderRequest limited = request;
     limited.price_ticks = limit_ticks;
-    all = is_dry_run ? simulator_.DryRun(account, slot, limited, false)
-                     : ProbeBook(engine_, account, symbol, limited);
+    // What the account cannot afford in part, it cannot afford in whole.
+    const std::uint64_t max_fills = engine_.MaxFills();
+    std::uint64_t fills = engine_.Has(FairLimit::kEarlyRefusal) ? 0 : max_fills;
+    for (;; fills = std::min(max_fills, std::max<std::uint64_t>(fills, 1) * kDryRunGrowth)) {
+      all = is_dry_run ? simulator_.DryRun(account, slot, limited, false, fills)
+                       : ProbeBook(engine_, account, symbol, limited, ProbeDepth::kWhole);
+      if (!all.is_cut || fills == max_fills) {
+        break;
+      }
+      if (const RejectReason reason = CheckAmounts(account, slot, request, all);
+          reason != RejectReason::NONE) {
+        return reason;
+      }
+    }
   }
   const std::int64_t later = request.MayRest() ? request.quantity_lots - all.lots : 0;
   all.lots += later;

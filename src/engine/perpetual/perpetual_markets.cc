@@ -31,11 +31,13 @@ void PerpetualMarkets::Open() {
   parts_ = std::make_unique<Parts>(engine_, current_, events_, matcher_);
   events_.set_perpetuals(&parts_->state);
   matcher_.set_perpetuals(&parts_->orders);
+  engine_.collateral = &parts_->state;
 }
 
 void PerpetualMarkets::Close() {
   matcher_.set_perpetuals(nullptr);
   events_.set_perpetuals(nullptr);
+  engine_.collateral = nullptr;
   parts_.reset();
 }
 

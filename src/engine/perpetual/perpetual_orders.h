@@ -73,7 +73,8 @@ class PerpetualOrders final : public PerpetualHooks {
   [[nodiscard]] std::int64_t MarketLimit(SymbolSlot symbol, std::uint8_t side) const override {
     return checks_.MarketLimit(symbol, side);
   }
-  [[nodiscard]] bool WouldFill(OrderSlot taker) override { return simulator_.WouldFill(taker); }
+  [[nodiscard]] Executable Probe(OrderSlot taker) override { return simulator_.Probe(taker); }
+  [[nodiscard]] bool IsTakerForced() const override { return forced_ != nullptr; }
   [[nodiscard]] Bankrupt CheckMatch(const Taker& taker, OrderSlot maker,
                                     std::int64_t lots) const override {
     return simulator_.CheckMatch(taker, maker, lots);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/time_units.h"
+#include "engine/checks/share_checks.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/liquidation/margin_checks.h"
 
@@ -66,6 +67,29 @@ bool PerpetualState::IsFundAccount(AccountSlot account) const {
     }
   }
   return false;
+}
+
+bool PerpetualState::HasCollateral(AccountSlot account) const {
+  return risk.Account(account).wallet > 0 || OrderAllowance(risk, account) != 0;
+}
+
+bool PerpetualState::ExceedsShareOfPositions(AccountSlot account, SymbolSlot symbol) const {
+  const PoolDemand demand{FairLimit::kPositions, engine_.Capacity(Pool::kAccountSymbols),
+                          risk.ContractAccountCount()};
+  return demand.used < demand.size && risk.FindContractAccount(account, symbol) == 0 &&
+         !HasShare(
+             engine_, account, demand,
+             [&](AccountSlot slot) { return risk.Account(slot).contract_accounts; });
+}
+
+bool PerpetualState::IsClosing(AccountSlot account, SymbolSlot symbol,
+                               const OrderRequest& request) const {
+  const std::int64_t held =
+      PositionSideOf(request) > PositionSide::kShort
+          ? 0
+          : ReducibleLots(risk, account, symbol, PositionSideOf(request), request.side == kBuy);
+  return held != 0 &&
+         (IsReducing(request) || (!request.MayRest() && request.quantity_lots <= held));
 }
 
 bool PerpetualState::HasOrders(AccountSlot account, SymbolSlot only) const {

@@ -69,7 +69,7 @@ static_assert(std::has_unique_object_representations_v<ContractRecord>);
          !MayOpen(PositionSideOf(request), request.side == kBuy);
 }
 
-class PerpetualState final : public PerpetualAttributeSource {
+class PerpetualState final : public PerpetualAttributeSource, public CollateralSource {
  public:
   static std::size_t ArenaBytes(const EngineLimits& engine_limits);
   // `arena` and `engine` must outlive the state.
@@ -105,6 +105,14 @@ class PerpetualState final : public PerpetualAttributeSource {
     return symbol != 0 && contracts_[symbol].fund == account ? FuturesState::FundOf(symbol)
                                                              : std::uint32_t{account};
   }
+  [[nodiscard]] bool HasCollateral(AccountSlot account) const override;
+  // Whether the account needs a new contract account, for which the pool has room and its
+  // customer's share has not.
+  [[nodiscard]] bool ExceedsShareOfPositions(AccountSlot account, SymbolSlot symbol) const;
+  // Whether the order can only reduce a position that the account holds, or is an order that cannot
+  // rest and is no larger than the position against which it trades.
+  [[nodiscard]] bool IsClosing(AccountSlot account, SymbolSlot symbol,
+                               const OrderRequest& request) const;
   // Whether the account has open orders on this contract; kNoSymbol: on any contract.
   [[nodiscard]] bool HasOrders(AccountSlot account, SymbolSlot only) const;
   // The account's open orders on all contracts, including untriggered stops.

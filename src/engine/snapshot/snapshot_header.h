@@ -20,7 +20,8 @@ namespace lockstep {
 //   7  The same under rules with trailing stops; or there has been an order list.
 //   8  An open order is an iceberg, a symbol has a price range or an auction, or a countdown runs.
 //   9  There have been fee tiers, an account has a profile, a symbol has limits, an open order is
-//      pegged, a perpetual contract exists, or there has been a durable session.
+//      pegged, a perpetual contract exists, there has been a durable session, an account has an
+//      owner, or work is pending.
 struct SnapshotHeader {
   static constexpr std::uint64_t kMagic = 0x3145'4e49'474e'454cULL;  // "LENGINE1", little-endian
 
@@ -50,15 +51,15 @@ struct SnapshotHeader {
   // Since rules 8: 0, or the pool of accounts that the custody tables need, at least 1.
   std::uint32_t custody_accounts;
   // ---- since version 5 ----
-  std::uint32_t migrations;  // symbols that have been part of a migration
-  std::uint32_t reserved2;
+  std::uint32_t migrations;    // symbols that have been part of a migration
+  std::uint32_t sub_accounts;  // since rules 9: accounts with a known owner
   // ---- since version 6 ----
   std::uint32_t extended_orders;  // open orders with a row in the AttributeTable
   std::uint32_t waiting_orders;   // extended orders outside the books
   // ---- since version 7 ----
   std::uint64_t last_list_id;
   std::uint32_t lists;
-  std::uint32_t reserved3;
+  std::uint32_t has_pending_work;  // since rules 9: 0 or 1
   // ---- since version 8 ----
   std::uint32_t auctions;  // symbols with a price range or an auction
   std::uint32_t countdowns;

@@ -314,6 +314,42 @@ Status LoadSessions(const Loading& in) {
              : in.state.OpenSessions().Read(in.reader, in.header.session_accounts);
 }
 
+Status LoadOwners(const Loading& in) {
+  using Record = std::array<std::uint32_t, 2>;
+  return ReadEach<Record>(in.reader, in.header.sub_accounts, [&](const Record& record) {
+    if (record[0] > in.state.accounts.count()) {
+      return Corrupt("invalid sub-account");
+    }
+    in.state.customers.SetOwner(AccountSlot{record[0]}, record[1]);
+    return Status::Ok();
+  });
+}
+
+Status CountPayments(const Loading& in) {
+  EngineState& state = in.state;
+  for (std::uint32_t pair = 1; pair <= state.transfers.pair_count(); ++pair) {
+    for (std::uint32_t slot = state.transfers.PairAt(pair).open.oldest; slot != 0;
+         slot = state.transfers[slot].newer) {
+      ++state.customers.Payments(state.accounts.Find(state.transfers[slot].account)).transfers;
+    }
+  }
+  if (state.custody != nullptr) {
+    for (const auto& row : state.custody->withdrawals.rows()) {
+      ++state.customers.Payments(state.accounts.Find(row.value.account)).withdrawals;
+    }
+  }
+  return Status::Ok();
+}
+
+// The digest covers every byte of the section.
+Status LoadPendingWork(const Loading& in) {
+  if (in.header.has_pending_work == 0) {
+    return Status::Ok();
+  }
+  LOCKSTEP_RETURN_IF_ERROR(in.state.OpenPendingWork().Read(in.reader, in.state.engine_limits()));
+  return in.state.HasPendingWork() ? Status::Ok() : Corrupt("the pending work is empty");
+}
+
 // The orders are also walked, because the running digest covers an order that no queue holds.
 Status VerifyDigest(const Loading& in) {
   return EngineDigest(in.state, in.deduplicator, in.perpetuals) == in.header.digest &&
@@ -331,6 +367,7 @@ constexpr std::array kSteps = {LoadAssets,         LoadSymbols,    LoadAccounts,
                                LoadCountdowns,     LoadFeeTiers,   LoadProfiles,
                                LinkOwners,         LoadLimits,     LoadContracts,
                                LoadSolvency,       LoadCustody,    LoadSessions,
+                               LoadOwners,         CountPayments,  LoadPendingWork,
                                VerifyDigest};
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "engine/snapshot/snapshot_saver.h"
 
 #include <algorithm>
+#include <array>
 
 #include "engine/snapshot/saved_attributes.h"
 #include "engine/snapshot/saved_perpetuals.h"
@@ -195,6 +196,14 @@ bool SaveSolvency(const EngineState& state, SnapshotWriter& writer) {
          state.applied_numbers.Write(writer, state.sources.count());
 }
 
+// For each sub-account, its slot and its owner's id.
+bool SaveOwners(const EngineState& state, SnapshotWriter& writer) {
+  return ForEachSlot(state.accounts.slots(), [&](AccountSlot slot) {
+    const std::array<std::uint32_t, 2> record = {slot, state.customers.OwnerOf(slot)};
+    return record[1] == 0 || WriteRecord(writer, record);
+  });
+}
+
 }  // namespace
 
 std::uint64_t EngineDigest(const EngineState& state, const Deduplicator& deduplicator,
@@ -214,7 +223,9 @@ bool SnapshotSaver::Save(SnapshotWriter& writer) const {
          (header.contracts == 0 || SavePerpetuals(state_, perpetuals_, writer)) &&
          (state_.rules() < kRulesOfSolvency || SaveSolvency(state_, writer)) &&
          (state_.custody == nullptr || state_.custody->Write(writer)) &&
-         (state_.sessions == nullptr || state_.sessions->Write(writer));
+         (state_.sessions == nullptr || state_.sessions->Write(writer)) &&
+         (header.sub_accounts == 0 || SaveOwners(state_, writer)) &&
+         (header.has_pending_work == 0 || state_.pending->Write(writer));
 }
 
 SnapshotHeader SnapshotSaver::MakeHeader() const {
@@ -262,6 +273,8 @@ SnapshotHeader SnapshotSaver::MakeHeader() const {
   ForEachProfile(state_, [&](AccountSlot) { return ++header.account_profiles != 0; });
   header.contracts = CountPerpetuals(state_);
 
+  header.sub_accounts = state_.customers.count();
+  header.has_pending_work = state_.HasPendingWork() ? 1 : 0;
   header.version = ChooseVersion(header);
   return header;
 }
@@ -270,7 +283,8 @@ SnapshotHeader SnapshotSaver::MakeHeader() const {
 std::uint32_t SnapshotSaver::ChooseVersion(const SnapshotHeader& header) const {
   const AttributeTable::Totals& totals = state_.orders.attributes.totals();
   if ((header.fee_asset | header.account_profiles | header.symbol_limits | totals.pegged |
-       header.contracts | header.session_accounts) != 0) {
+       header.contracts | header.session_accounts | header.sub_accounts |
+       header.has_pending_work) != 0) {
     return 9;
   }
   if ((totals.icebergs | header.auctions | header.countdowns) != 0) {

@@ -15,7 +15,7 @@ std::size_t EngineState::ArenaBytes(const EngineLimits& engine_limits) {
          Transfers::ArenaBytes({max_accounts, engine_limits.max_sources}) +
          MigrationTable::ArenaBytes(engine_limits.max_symbols) +
          DeadlineHeap::ArenaBytes(std::size_t{max_accounts} + engine_limits.max_account_symbols) +
-         AccountProfileTable::ArenaBytes(max_accounts);
+         AccountProfileTable::ArenaBytes(max_accounts) + CustomerTable::ArenaBytes(max_accounts);
 }
 
 EngineState::EngineState(Arena& arena, const EngineLimits& engine_limits)
@@ -31,6 +31,7 @@ EngineState::EngineState(Arena& arena, const EngineLimits& engine_limits)
       countdowns(arena,
                  std::size_t{engine_limits.max_accounts} + engine_limits.max_account_symbols),
       profiles(arena, engine_limits.max_accounts),
+      customers(arena, engine_limits.max_accounts, accounts),
       limits_(engine_limits),
       sizes_(InitialSizes(engine_limits)) {}
 
@@ -47,8 +48,10 @@ void EngineState::Reset() {
   migrations.Reset();
   countdowns.Reset();
   profiles.Reset();
+  customers.Reset();
   custody.reset();
   sessions.reset();
+  pending.reset();
   Restore(0, InitialSizes(limits_), false);
 }
 
@@ -87,6 +90,28 @@ PoolSizes EngineState::Usage() const {
           sources.count()};
 }
 
+bool EngineState::IsFunded(AccountSlot account) const {
+  if (!Has(FairLimit::kUnfunded)) {
+    return true;
+  }
+  if (account == kNoAccount) {
+    return false;
+  }
+  const Balance* const balances = ledger.OfAccount(account);
+  const auto holds = [&](std::uint32_t asset) {
+    return (balances[asset].free | balances[asset].locked) != 0;
+  };
+  std::uint32_t& recent = customers.RecentAsset(account);
+  if (holds(recent) || (collateral != nullptr && collateral->HasCollateral(account))) {
+    return true;
+  }
+  recent = assets.count();
+  while (recent != 0 && !holds(recent)) {
+    --recent;
+  }
+  return recent != 0;
+}
+
 SymbolSlot EngineState::AddSymbol(const SymbolRecord& record) {
   const SymbolSlot slot = symbols.Add(record, assets);
   orders.OpenBook(slot);
@@ -119,13 +144,21 @@ SessionTable& EngineState::OpenSessions() {
   return *sessions;
 }
 
+PendingWork& EngineState::OpenPendingWork() {
+  if (pending == nullptr) {
+    pending = std::make_unique<PendingWork>(limits_);
+  }
+  return *pending;
+}
+
 // Rules 0 add nothing, because the releases that wrote them had no rules number in their digest.
 std::uint64_t EngineState::Digest() const {
   return (rules_ == 0 ? 0 : Mix(rules_, 4)) + assets.digest() + accounts.digest() +
          symbols.digest() + orders.digest() + ledger.digest() + sources.digest() +
          applied_numbers.digest() + transfers.digest() + migrations.digest() + countdowns.digest() +
          profiles.digest() + (custody == nullptr ? 0 : custody->Digest()) +
-         (sessions == nullptr ? 0 : sessions->Digest());
+         (sessions == nullptr ? 0 : sessions->Digest()) + customers.digest() +
+         (HasPendingWork() ? pending->Digest() : 0);
 }
 
 std::string_view EngineState::FindStaleDigest() const {

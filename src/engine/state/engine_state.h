@@ -17,6 +17,7 @@
 #include "engine/book/slots.h"
 #include "engine/book/symbol.h"
 #include "engine/config/engine_limits.h"
+#include "engine/config/fair_limits.h"
 #include "engine/config/pool_sizes.h"
 #include "engine/config/safeguards.h"
 #include "engine/custody/custody_tables.h"
@@ -26,12 +27,14 @@
 #include "engine/state/account_table.h"
 #include "engine/state/applied_numbers.h"
 #include "engine/state/asset_table.h"
+#include "engine/state/customer_table.h"
 #include "engine/state/deadline_heap.h"
 #include "engine/state/ledger.h"
 #include "engine/state/list_table.h"
 #include "engine/state/migration_table.h"
 #include "engine/state/new_order.h"
 #include "engine/state/order_table.h"
+#include "engine/state/pending_work.h"
 #include "engine/state/source_table.h"
 #include "engine/state/symbol_table.h"
 #include "engine/state/transfer_table.h"
@@ -55,6 +58,15 @@ struct EngineClock {
   [[nodiscard]] std::uint32_t Today() const { return second / AccountProfileTable::kSecondsPerDay; }
 };
 
+// Tells the spot state about the money that the perpetual contracts hold.
+class CollateralSource {
+ public:
+  [[nodiscard]] virtual bool HasCollateral(AccountSlot account) const = 0;
+
+ protected:
+  ~CollateralSource() = default;
+};
+
 class EngineState {
  public:
   static std::size_t ArenaBytes(const EngineLimits& engine_limits);
@@ -71,6 +83,14 @@ class EngineState {
   [[nodiscard]] std::uint32_t rules() const { return rules_; }
   [[nodiscard]] Safeguards safeguards() const {
     return Safeguards::OfRules(rules_).Without(limits_.omitted_safeguards);
+  }
+  [[nodiscard]] bool Has(FairLimit limit) const {
+    static_assert(kRulesOfShares == kRulesOfBoundedWork);
+    return rules_ >= kRulesOfShares && (limits_.omitted_fair_limits & BitOf(limit)) == 0;
+  }
+  // How many resting orders and slices one order may meet.
+  [[nodiscard]] std::uint64_t MaxFills() const {
+    return Has(FairLimit::kFills) ? limits_.fills_per_order : UINT64_MAX;
   }
   // The rules number that applies from the next entry on.
   [[nodiscard]] std::uint32_t next_rules() const { return next_rules_; }
@@ -97,6 +117,8 @@ class EngineState {
   [[nodiscard]] bool HasRoomForList() const {
     return orders.lists.count() < ListTable::MaxFor(Capacity(Pool::kOrders));
   }
+  // Whether the account has any balance or collateral. Cost: the number of assets, if it has none.
+  [[nodiscard]] bool IsFunded(AccountSlot account) const;
   // Whether the sizes come from the log rather than from the settings.
   [[nodiscard]] bool has_logged_sizes() const { return has_logged_sizes_; }
   // The sizes that apply from the next entry on, if the current entry has set any.
@@ -128,9 +150,11 @@ class EngineState {
                 symbol.Lock(order.side, order.price_ticks, lots));
   }
 
-  // Both create their tables, unless they exist.
+  // These create their tables, unless they exist.
   CustodyTables& OpenCustody();
   SessionTable& OpenSessions();
+  PendingWork& OpenPendingWork();
+  [[nodiscard]] bool HasPendingWork() const { return pending != nullptr && !pending->IsEmpty(); }
 
   // ---- countdowns ----
 
@@ -166,8 +190,13 @@ class EngineState {
   MigrationTable migrations;
   DeadlineHeap countdowns;  // of CancelAllAfter, by CountdownSlot
   AccountProfileTable profiles;
-  std::unique_ptr<CustodyTables> custody;  // null before OpenCustody
-  std::unique_ptr<SessionTable> sessions;  // null before OpenSessions
+  CustomerTable customers;
+  std::unique_ptr<CustodyTables> custody;        // null before OpenCustody
+  std::unique_ptr<SessionTable> sessions;        // null before OpenSessions
+  std::unique_ptr<PendingWork> pending;          // null before OpenPendingWork
+  const CollateralSource* collateral = nullptr;  // null without contracts
+  // How many resting orders the checks have looked at. Not replicated: tests count work with it.
+  mutable std::uint64_t probed_orders = 0;
 
  private:
   EngineLimits limits_;

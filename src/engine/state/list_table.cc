@@ -46,6 +46,7 @@ std::uint32_t ListTable::Add(const OrderList& list) {
     index_.Insert(HashOf(list.account_symbol, list.client_id.view()), slot);
   }
   ++pairs_.Counts(list.account_symbol).lists;
+  ++pairs_.Totals(pairs_[list.account_symbol].account).lists;
   digest_ += DigestOf(slot);
   return slot;
 }
@@ -54,6 +55,7 @@ void ListTable::Remove(std::uint32_t slot) {
   const OrderList& list = lists_[slot];
   digest_ -= DigestOf(slot);
   --pairs_.Counts(list.account_symbol).lists;
+  --pairs_.Totals(pairs_[list.account_symbol].account).lists;
   index_.Erase(HashOf(list.account_symbol, list.id), slot);
   if (list.client_id.length != 0) {
     index_.Erase(HashOf(list.account_symbol, list.client_id.view()), slot);

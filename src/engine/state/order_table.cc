@@ -31,7 +31,7 @@ void FreeOrder(OrderPool& orders, OrderSlot slot) {
 std::size_t OrderTable::ArenaBytes(const EngineLimits& engine_limits) {
   const std::uint32_t max_orders = engine_limits.max_orders;
   return OrderBook::ArenaBytes(Slots(engine_limits), engine_limits.max_symbols) +
-         PairTable::ArenaBytes(engine_limits.max_account_symbols) +
+         PairTable::ArenaBytes(engine_limits.max_account_symbols, engine_limits.max_accounts) +
          AttributeTable::ArenaBytes(Slots(engine_limits)) + ListTable::ArenaBytes(max_orders) +
          OrderIdIndex::ArenaBytes(max_orders) + HashIndex::ArenaBytes(max_orders) +
          Arena::BytesFor<OrderSlot>(Slots(engine_limits));
@@ -39,7 +39,7 @@ std::size_t OrderTable::ArenaBytes(const EngineLimits& engine_limits) {
 
 OrderTable::OrderTable(Arena& arena, const EngineLimits& engine_limits, SymbolTable& symbols)
     : book_(arena, Slots(engine_limits), engine_limits.max_symbols),
-      pairs(arena, engine_limits.max_account_symbols),
+      pairs(arena, engine_limits.max_account_symbols, engine_limits.max_accounts),
       attributes(arena, Slots(engine_limits), engine_limits.hash_seed, book_.orders, pairs),
       lists(arena, engine_limits.max_orders, engine_limits.hash_seed, pairs),
       symbols_(symbols),

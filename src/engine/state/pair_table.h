@@ -31,16 +31,26 @@ struct OpenCounts {
 };
 static_assert(sizeof(OpenCounts) == 32);
 
+// What one account holds on all symbols.
+struct AccountCounts {
+  std::uint32_t orders;
+  std::uint32_t lists;
+  std::uint32_t pairs;
+  std::uint32_t reserved;
+};
+
 class PairTable {
  public:
-  static std::size_t ArenaBytes(std::size_t max_pairs) {
+  static std::size_t ArenaBytes(std::size_t max_pairs, std::size_t max_accounts) {
     return SlotPool<AccountSymbol>::ArenaBytes(max_pairs) + HashIndex::ArenaBytes(max_pairs) +
-           Arena::BytesFor<OpenCounts>(max_pairs + 1);
+           Arena::BytesFor<OpenCounts>(max_pairs + 1) +
+           Arena::BytesFor<AccountCounts>(max_accounts + 1);
   }
-  PairTable(Arena& arena, std::size_t max_pairs)
+  PairTable(Arena& arena, std::size_t max_pairs, std::size_t max_accounts)
       : pairs_(arena, max_pairs),
         index_(arena, max_pairs),
-        counts_(arena.ArrayInTurn<OpenCounts>(max_pairs + 1)) {}
+        counts_(arena.ArrayInTurn<OpenCounts>(max_pairs + 1)),
+        totals_(arena.Array<AccountCounts>(max_accounts + 1)) {}
   // Requires that the arena has been cleared.
   void Reset() {
     pairs_.Reset();
@@ -51,6 +61,8 @@ class PairTable {
   [[nodiscard]] const AccountSymbol& operator[](std::uint32_t pair) const { return pairs_[pair]; }
   [[nodiscard]] const OpenCounts& Counts(std::uint32_t pair) const { return counts_[pair]; }
   [[nodiscard]] OpenCounts& Counts(std::uint32_t pair) { return counts_[pair]; }
+  [[nodiscard]] const AccountCounts& Totals(AccountSlot account) const { return totals_[account]; }
+  [[nodiscard]] AccountCounts& Totals(AccountSlot account) { return totals_[account]; }
   [[nodiscard]] std::uint32_t count() const { return pairs_.in_use(); }
   [[nodiscard]] SlotRange<std::uint32_t> slots() const { return {count()}; }
 
@@ -72,6 +84,7 @@ class PairTable {
                     .open_count = 0,
                     .reserved = 0};
     index_.Insert(DenseHash(symbol, account), pair);
+    ++totals_[account].pairs;
     return pair;
   }
 
@@ -85,6 +98,7 @@ class PairTable {
     (pair.newest != 0 ? orders[pair.newest].newer : pair.oldest) = slot;
     pair.newest = slot;
     ++pair.open_count;
+    ++totals_[pair.account].orders;
   }
   // Inserts an order with any id.
   void LinkById(OrderPool& orders, OrderSlot slot) {
@@ -99,6 +113,7 @@ class PairTable {
     (order.older != 0 ? orders[order.older].newer : pair.oldest) = slot;
     (order.newer != 0 ? orders[order.newer].older : pair.newest) = slot;
     ++pair.open_count;
+    ++totals_[pair.account].orders;
   }
   void Unlink(OrderPool& orders, OrderSlot slot) {
     const Order& order = orders[slot];
@@ -106,12 +121,14 @@ class PairTable {
     (order.older != 0 ? orders[order.older].newer : pair.oldest) = order.newer;
     (order.newer != 0 ? orders[order.newer].older : pair.newest) = order.older;
     --pair.open_count;
+    --totals_[pair.account].orders;
   }
 
  private:
   SlotPool<AccountSymbol> pairs_;
   HashIndex index_;
   OpenCounts* counts_;
+  AccountCounts* totals_;
 };
 
 }  // namespace lockstep

@@ -147,7 +147,7 @@ bool FuturesState::HasRoomFor(std::uint32_t account, std::uint32_t contract) con
   }
   const FuturesAccount& owner = Account(account);
   return (owner.contract_accounts + 1U) * (owner.is_hedged ? 2 : 1) <= kMaxPositions &&
-         contract_accounts_.in_use() - fund_contract_accounts_ < max_contract_accounts_;
+         ContractAccountCount() < max_contract_accounts_;
 }
 
 std::uint32_t FuturesState::AddContractAccount(std::uint32_t account, std::uint32_t contract) {

@@ -116,6 +116,10 @@ class FuturesState {
   [[nodiscard]] bool HasRoomFor(std::uint32_t account, std::uint32_t contract) const;
   // Sets a limit below the capacity, so that replicas with different capacities agree.
   void LimitContractAccounts(std::size_t limit) { max_contract_accounts_ = limit; }
+  // The contract accounts in use, without those of the insurance funds.
+  [[nodiscard]] std::size_t ContractAccountCount() const {
+    return contract_accounts_.in_use() - fund_contract_accounts_;
+  }
   // Finds or creates the contract account. Requires HasRoomFor.
   std::uint32_t OpenContractAccount(std::uint32_t account, std::uint32_t contract) {
     const std::uint32_t known = FindContractAccount(account, contract);

@@ -1,0 +1,130 @@
+#include "engine/matching/mass_cancels.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <span>
+
+#include "engine/matching/matcher.h"
+
+namespace lockstep {
+
+MassCancels::Result MassCancels::CancelAll(AccountSlot account, const CancelFilter& filter,
+                                           EndReason reason) {
+  const PairTable& pairs = state_.orders.pairs;
+  const std::uint32_t before = pairs.Totals(account).orders;
+  const auto only = static_cast<SymbolSlot>(filter.symbol);
+  std::uint64_t budget =
+      state_.Has(FairLimit::kCancels) ? state_.engine_limits().cancels_in_entry : UINT64_MAX;
+  std::uint32_t unseen = before;
+  bool is_done = true;
+  for (const SymbolSlot symbol : only != 0 ? std::span(&only, 1) : state_.symbols.by_id()) {
+    if (unseen == 0) {
+      break;
+    }
+    const std::uint32_t pair = pairs.Find(account, symbol);
+    unseen -= pairs[pair].open_count;
+    if (pair != 0 && (only != 0 || !state_.symbols[symbol].IsClosed()) &&
+        !CancelInPair(pair, filter, reason, budget)) {
+      Mark(pair, filter);
+      is_done = false;
+    }
+  }
+  if (!is_done) {
+    const TableKey key = {state_.accounts[account].id};
+    const CancelSweep* const known = state_.pending->sweeps.Find(key);
+    CancelSweep sweep = known != nullptr ? *known : CancelSweep{};
+    sweep.needs_pass = 1;
+    sweep.reason = static_cast<std::uint8_t>(reason);
+    state_.pending->sweeps.Put(key, sweep);
+  }
+  return {.count = before - pairs.Totals(account).orders, .is_done = is_done};
+}
+
+bool MassCancels::CancelInPair(std::uint32_t pair, const CancelFilter& filter, EndReason reason,
+                               std::uint64_t& budget) {
+  const OrderTable& orders = state_.orders;
+  const auto cancel = [&](OrderSlot slot) {
+    if (filter.Has(orders[slot])) {
+      matcher_.Cancel(slot, reason);
+    }
+  };
+  return VisitToCancel(orders, orders.pairs[pair].oldest, budget, cancel) == kNoOrder;
+}
+
+void MassCancels::Mark(std::uint32_t pair, const CancelFilter& filter) {
+  PendingWork& pending = state_.OpenPendingWork();
+  const CancelMarks* const known = pending.marks.Find({pair});
+  CancelMarks marks = known != nullptr ? *known : CancelMarks{};
+  for (const std::uint8_t side : {kBuy, kSell}) {
+    for (const bool has_trigger : {false, true}) {
+      if (filter.Has(side, has_trigger)) {
+        marks.last_ids[CancelMarks::KindOf(side, has_trigger)] =
+            state_.orders[state_.orders.pairs[pair].newest].id;
+      }
+    }
+  }
+  pending.marks.Put({pair}, marks);
+}
+
+void MassCancels::CancelEarly(OrderSlot slot) {
+  const std::uint64_t account = state_.accounts[state_.orders[slot].account].id;
+  matcher_.Cancel(slot, static_cast<EndReason>(state_.pending->sweeps.Find({account})->reason));
+}
+
+void MassCancels::CancelAtOnce(AccountSlot account, SymbolSlot symbol, EndReason reason) {
+  std::uint64_t budget = UINT64_MAX;
+  CancelInPair(state_.orders.pairs.Find(account, symbol), {}, reason, budget);
+}
+
+void MassCancels::CancelMarkedOrders(SymbolSlot symbol) {
+  if (!state_.HasPendingWork()) {
+    return;
+  }
+  const OrderTable& orders = state_.orders;
+  for (const auto& sweep : state_.pending->sweeps.rows()) {
+    const std::uint32_t pair = orders.pairs.Find(state_.accounts.Find(sweep.key[0]), symbol);
+    std::uint64_t budget = UINT64_MAX;
+    VisitToCancel(orders, orders.pairs[pair].oldest, budget, [&](OrderSlot slot) {
+      if (state_.pending->IsMarked(orders[slot])) {
+        CancelEarly(slot);
+      }
+    });
+  }
+}
+
+void MassCancels::CancelFrozenOrders(SymbolSlot symbol) {
+  if (state_.rules() < kRulesOfFrozenCustomers) {
+    return;
+  }
+  const OrderTable& orders = state_.orders;
+  const auto id_of = [&](AccountSlot account) { return state_.accounts[account].id; };
+  // The engine does not allocate, so each pass collects only the lowest ids that remain.
+  std::array<AccountSlot, 1'024> batch{};
+  std::uint64_t last_id = 0;
+  for (std::size_t count = batch.size(); count == batch.size();) {
+    count = 0;
+    for (const AccountSlot account : state_.accounts.slots()) {
+      if (state_.accounts[account].IsActive() || id_of(account) <= last_id ||
+          orders.pairs[orders.pairs.Find(account, symbol)].open_count == 0) {
+        continue;
+      }
+      if (count == batch.size()) {
+        if (id_of(account) > id_of(batch.front())) {
+          continue;
+        }
+        std::ranges::pop_heap(batch, {}, id_of);
+        --count;
+      }
+      batch[count++] = account;
+      std::ranges::push_heap(std::span(batch).first(count), {}, id_of);
+    }
+    std::ranges::sort_heap(std::span(batch).first(count), {}, id_of);
+    for (const AccountSlot account : std::span(batch).first(count)) {
+      CancelAtOnce(account, symbol, EndReason::CANCEL_ALL);
+      last_id = id_of(account);
+    }
+  }
+}
+
+}  // namespace lockstep
