@@ -52,6 +52,7 @@ SUITES = {
     "simulation_test": rest("Simulation.EachKindOfRunOnce", "Simulation.ASeedIsDeterministic"),
     "contracts_test": rest(),
     "deploy_test": rest(),
+    "fairness_test": rest(),
     "faults_test": rest(),
     "history_recording_test": rest(),
     "hostile_test": rest(),
