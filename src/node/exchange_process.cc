@@ -44,8 +44,7 @@ constexpr int kMemorySteps = 8;
 constexpr std::uint64_t kCommandsAhead = 16'384;
 constexpr std::uint64_t kCommandsPerStep = 1'024;
 
-// A reader that blocks the market for this long will not recover. Restarting is better than
-// publishing wrong data.
+// A stuck reader will not recover. Restarting is better than publishing wrong data.
 void StopOnStall() {
   std::fputs("a reader of the event ring is blocked: stopping\n", stderr);
   std::_Exit(3);
@@ -134,7 +133,8 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
                       // Read the processed count first, so that it never exceeds the seen count.
                       const std::uint64_t stored = history_->commands_processed();
                       return HistoryProgress{.seen = history_->commands_seen(), .stored = stored};
-                    }},
+                    },
+                .events = &events_},
                commands_, *sequencer_, driver_, log_clock_),
       keys_(std::move(keys)),
       audit_(std::move(audit)),
@@ -156,6 +156,9 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
       sbe_websocket_([this](const std::string& peer) { return sbe_.Connect(peer); },
                      first_trading_loop()) {
   events_.KeepOutOfForks();
+  events_.SetStarting(true);
+  router_reader_.SetBackground();
+  history_reader_.SetBackground();
 }
 
 ExchangeProcess::~ExchangeProcess() { Stop(); }

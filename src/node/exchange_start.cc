@@ -300,6 +300,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   if (standby_ != nullptr) {
     LOCKSTEP_RETURN_IF_ERROR(standby_->Start());
   }
+  events_.SetStarting(false);
   phase_.store(Phase::kServing);
   web_->SetServing(true);
   return Status::Ok();
@@ -320,7 +321,10 @@ void ExchangeProcess::AwaitMarket() {
   if (cluster_ != nullptr) {
     cluster_->AwaitCatchUp(give_up_ns);
   }
-  const auto lags = [](const EventRing::Reader* reader) { return reader->LagBytes() != 0; };
+  // A busy cluster keeps publishing, so the readers may never all be at the end together.
+  const auto lags = [end = events_.published()](const EventRing::Reader* reader) {
+    return reader->position() < end;
+  };
   while (lags(&router_reader_) || std::ranges::any_of(trading_readers_, lags)) {
     const timespec pause = {0, kNsPerMs};
     nanosleep(&pause, nullptr);

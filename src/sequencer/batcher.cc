@@ -32,7 +32,8 @@ std::int64_t Batcher::TickDueInNs() const {
   if (!leads || pending_has_tick_ || driver_.own_batch_applied() < tick_batch_) {
     return INT64_MAX;
   }
-  const std::int64_t deadline_ns = driver_.next_deadline_ns();
+  const bool is_held = ContinuesWork() && reader_pace_.HoldsTick(driver_.time_ns());
+  const std::int64_t deadline_ns = is_held ? INT64_MAX : driver_.next_deadline_ns();
   const std::int64_t by_deadline_ns =
       deadline_ns == INT64_MAX ? INT64_MAX : deadline_ns - clock_.WallNs();
   if (options_.tick_interval_ns == 0) {
@@ -71,6 +72,10 @@ void Batcher::DropWaiting() {
 }
 
 std::size_t Batcher::AllowedCommands() {
+  waits_for_readers_ = reader_pace_.HoldsCommands(ContinuesWork());
+  if (waits_for_readers_) {
+    return 0;
+  }
   return options_.history ? pace_.Allowed(options_.history(), clock_.MonotonicNs()) : SIZE_MAX;
 }
 

@@ -6,6 +6,7 @@
 // Time: when log time reaches the state machine's next deadline, the batcher puts a Tick before the
 // commands. It logs no further Tick until that one has been applied.
 // History: while history's backlog is too large, IntakePace throttles commands, but not Ticks.
+// Readers: while they lag, ReaderPace holds back commands and the Ticks for continued work.
 // Leadership: while this node accepts no commands, the batcher drops the contents of the ring and
 // logs nothing.
 //
@@ -22,9 +23,11 @@
 #include "base/clock.h"
 #include "base/leadership.h"
 #include "base/limits.h"
+#include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
 #include "protocol/entry.h"
 #include "sequencer/intake_pace.h"
+#include "sequencer/reader_pace.h"
 #include "sequencer/sequencer.h"
 #include "sequencer/state_machine_driver.h"
 
@@ -45,6 +48,8 @@ struct BatcherOptions {
   Leadership* leadership = nullptr;
   // Unset: commands are never throttled.
   std::function<HistoryProgress()> history{};
+  // Null: entries never wait for the readers of the event ring.
+  const EventRing* events = nullptr;
 };
 
 class Batcher {
@@ -62,15 +67,19 @@ class Batcher {
   [[nodiscard]] bool Empty() const { return pending_.empty() && ring_.Empty(); }
   // True if the sequencer rejected the last entry (back pressure or failed storage).
   [[nodiscard]] bool IsHeldBack() const { return !pending_.empty(); }
-  // True if commands remain in the ring because history is behind.
+  // True if commands remain in the ring because history or a reader is behind.
   [[nodiscard]] bool IsPaced() const { return is_paced_; }
+  // True if the next entry waits for the engine or a reader, neither of which wakes this thread.
+  [[nodiscard]] bool NeedsPolling() const {
+    return (is_paced_ && waits_for_readers_) || (ContinuesWork() && !Drops());
+  }
   // True while this node accepts no commands: AppendWaiting then drops all waiting commands.
   [[nodiscard]] bool Drops() const {
     return options_.leadership != nullptr &&
            options_.leadership->ingress_epoch() == Leadership::kNoIngressEpoch;
   }
   // Time until a Tick must be logged; 0 or less: now. INT64_MAX: no deadline, or a Tick has been
-  // logged but not yet applied.
+  // logged but not yet applied, or the Tick waits for a reader.
   [[nodiscard]] std::int64_t TickDueInNs() const;
 
   // ---- any thread ----
@@ -91,6 +100,10 @@ class Batcher {
   }
 
  private:
+  // True if the last entry has left work for the next one.
+  [[nodiscard]] bool ContinuesWork() const {
+    return driver_.next_deadline_ns() <= driver_.time_ns();
+  }
   // Fills pending_ from the ring. Leaves it empty if there is nothing to log.
   void BuildEntry();
   [[nodiscard]] std::size_t AllowedCommands();
@@ -110,6 +123,8 @@ class Batcher {
   bool pending_has_tick_ = false;
   std::uint32_t pending_commands_ = 0;
   IntakePace pace_;
+  ReaderPace reader_pace_{options_.events, clock_};
+  bool waits_for_readers_ = false;
   bool is_paced_ = false;
   std::uint64_t batch_sequence_ = 0;
   // The batch with the last Tick; 0: all Ticks have been applied.

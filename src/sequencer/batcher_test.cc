@@ -2,7 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include <cstddef>
 #include <cstdint>
+#include <cstring>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -216,6 +219,59 @@ TEST_F(BatcherTest, ThrottlesCommandsBelowTheHistoryRateWhileHistoryIsFarBehind)
   batcher.AppendWaiting(1'000);
   EXPECT_EQ(batcher.limit_per_second(), 0U);
   EXPECT_FALSE(batcher.IsPaced());
+}
+
+class BatcherReaderTest : public BatcherTest {
+ protected:
+  void PublishBytes(std::size_t bytes) {
+    for (std::size_t i = 0; i < bytes; i += limits::kMaxEventBytes) {
+      std::memset(ring_.Claim(limits::kMaxEventBytes), 0, limits::kMaxEventBytes);
+      ring_.Commit(limits::kMaxEventBytes);
+    }
+    ring_.Publish();
+  }
+  void Read(std::size_t events) {
+    reader_.Poll([](std::span<const std::byte> /*event*/) {}, events);
+  }
+
+  EventRing ring_{8 * ReaderPace::kMaxLagBytes, INT64_MAX, [] {}};
+  EventRing::Reader& reader_ = ring_.Attach();
+  Batcher paced_{
+      {.origin_node = 3, .boot_id = 77, .events = &ring_}, ingress_, sequencer_, driver_, clock_};
+};
+
+TEST_F(BatcherReaderTest, CommandsWaitForASlowReaderButNotForAStoppedOne) {
+  PublishBytes(2 * ReaderPace::kMaxLagBytes);
+  Send("waits");
+  for (int round = 0; round < 10; ++round) {
+    Read(1);
+    EXPECT_EQ(paced_.AppendWaiting(10), 0U);
+    EXPECT_TRUE(paced_.NeedsPolling());
+    clock_.AdvanceNs(ReaderPace::kMaxWaitNs);
+  }
+  EXPECT_EQ(paced_.AppendWaiting(10), 1U);
+  Read(SIZE_MAX);
+  Send("passes");
+  EXPECT_EQ(paced_.AppendWaiting(10), 1U);
+  EXPECT_FALSE(paced_.NeedsPolling());
+}
+
+TEST_F(BatcherReaderTest, ContinuedWorkWaitsForTheReadersAndLetsCommandsPass) {
+  state_.deadline_ns = 0;
+  driver_.OnLeadership(1, 0);
+  PublishBytes(2 * ReaderPace::kMaxLagForTickBytes);
+  EXPECT_EQ(paced_.AppendWaiting(10), 0U);
+  EXPECT_TRUE(paced_.NeedsPolling());
+  Send("passes");
+  EXPECT_EQ(paced_.AppendWaiting(10), 1U);
+  PublishBytes(ReaderPace::kMaxLagInWorkBytes);
+  Send("waits");
+  EXPECT_EQ(paced_.AppendWaiting(10), 0U);
+  Read(SIZE_MAX);
+  EXPECT_LE(paced_.TickDueInNs(), 0);
+  PublishBytes(ReaderPace::kMaxLagInWorkBytes);
+  clock_.AdvanceNs(ReaderPace::kMaxWaitNs);
+  EXPECT_LE(paced_.TickDueInNs(), 0) << "a liquidation never waits for long";
 }
 
 // A follower must not keep waking up for commands that it will never accept.

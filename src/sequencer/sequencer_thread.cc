@@ -98,6 +98,7 @@ void SequencerThread::Sleep() {
   } else {
     sleep_ns = std::min(sleep_ns, batcher_.TickDueInNs());
     sleep_ns = batcher_.IsPaced() ? std::min(sleep_ns, options_.paced_ns) : sleep_ns;
+    sleep_ns = batcher_.NeedsPolling() ? std::min(sleep_ns, options_.held_back_ns) : sleep_ns;
   }
   if (sleep_ns <= 0) {
     YieldCore();  // the next entry is due sooner than a sleep would end

@@ -30,7 +30,7 @@ struct SequencerThreadOptions {
   std::int64_t spin_ns = 5'000;
   // Max sleep. Limits how late a timed sync or a Tick may be.
   std::int64_t idle_ns = 20'000'000;
-  // Sleep time while the sequencer rejects entries.
+  // Sleep time while the sequencer rejects entries, or the batcher needs polling.
   std::int64_t held_back_ns = 200'000;
   // Sleep time while commands are throttled because history is behind.
   std::int64_t paced_ns = 2'000'000;

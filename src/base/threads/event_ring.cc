@@ -1,13 +1,42 @@
 #include "base/threads/event_ring.h"
 
 #include <sched.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
+#include <chrono>
+#include <fstream>
+#include <string>
+#include <thread>
 
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/time_units.h"
 
 namespace lockstep {
+namespace {
+
+// How often a waiting writer looks at the threads that it waits for.
+constexpr std::int64_t kStallSampleNs = 10 * kNsPerMs;
+// After yielding for this long, the writer sleeps, because the reader may need its core.
+constexpr std::int64_t kWriterYieldNs = kNsPerMs;
+constexpr std::chrono::microseconds kWriterSleep{100};
+
+// Whether a thread of this process runs, or waits for a core or a disk.
+bool IsThreadBusy(int thread_id) {
+  std::ifstream file("/proc/self/task/" + std::to_string(thread_id) + "/stat");
+  if (!file) {
+    return errno != ENOENT;  // a lack of descriptors is a sign of load
+  }
+  std::string line;
+  std::getline(file, line);
+  return line.contains(") R ") || line.contains(") D ");
+}
+
+}  // namespace
+
+void EventRing::Reader::RecordThread() { thread_id_.store(gettid(), std::memory_order_relaxed); }
 
 EventRing::EventRing(std::size_t capacity_bytes, std::int64_t stall_limit_ns,
                      std::function<void()> on_stall)
@@ -39,6 +68,28 @@ std::size_t EventRing::SlowestReader() const {
   return slowest;
 }
 
+std::optional<std::size_t> EventRing::FindLaggingPosition(std::size_t max_lag_bytes) const {
+  const std::size_t quarter = (mask_ + 1) / 4;
+  const std::size_t end = published();
+  std::optional<std::size_t> lowest;
+  for (const auto& reader : std::span(readers_).first(reader_count_)) {
+    const bool is_awaited =
+        !reader->is_background_ && !reader->dozes_.load(std::memory_order_relaxed);
+    const std::size_t position = reader->position();
+    if (position + (is_awaited ? std::min(max_lag_bytes, quarter) : quarter) < end) {
+      lowest = std::min(lowest.value_or(position), position);
+    }
+  }
+  return lowest;
+}
+
+bool EventRing::AreSlowestReadersBusy() const {
+  return std::ranges::all_of(std::span(readers_).first(reader_count_), [this](const auto& reader) {
+    return reader->position() != slowest_cached_ ||
+           IsThreadBusy(reader->thread_id_.load(std::memory_order_relaxed));
+  });
+}
+
 void EventRing::WaitForSpace(std::size_t end) {
   slowest_cached_ = SlowestReader();
   if (end - slowest_cached_ <= mask_ + 1) {
@@ -48,17 +99,31 @@ void EventRing::WaitForSpace(std::size_t end) {
   for (std::size_t i = 0; i < reader_count_; ++i) {
     readers_[i]->waker_.Notify();
   }
-  const std::int64_t started = SystemClock().MonotonicNs();
+  const std::int64_t started_ns = SystemClock().MonotonicNs();
+  std::int64_t sampled_ns = started_ns;
+  // Counts samples, so that a pause of the whole process adds only one.
+  std::int64_t stalled_ns = 0;
   bool reported = false;
   while (end - slowest_cached_ > mask_ + 1) {
     if (writing_reader_ != nullptr) {
       (*writing_reader_)();
     }
-    // Only a reader thread can free space, so yield the core.
-    sched_yield();
-    slowest_cached_ = SlowestReader();
-    if (!reported && SystemClock().MonotonicNs() - started > stall_limit_ns_) {
-      reported = true;
+    const std::int64_t now_ns = SystemClock().MonotonicNs();
+    if (now_ns - started_ns < kWriterYieldNs) {
+      sched_yield();
+    } else {
+      std::this_thread::sleep_for(kWriterSleep);
+    }
+    const std::size_t before = std::exchange(slowest_cached_, SlowestReader());
+    if (slowest_cached_ != before || is_starting_.load()) {
+      stalled_ns = 0;
+      continue;
+    }
+    if (now_ns - sampled_ns >= kStallSampleNs) {
+      sampled_ns = now_ns;
+      stalled_ns += AreSlowestReadersBusy() ? kStallSampleNs / kBusyStallFactor : kStallSampleNs;
+    }
+    if (stalled_ns >= stall_limit_ns_ && !std::exchange(reported, true)) {
       on_stall_();
     }
   }

@@ -5,8 +5,10 @@
 // event is an SBE message with its message header. A length of kPadding means "skip to the end of
 // the block".
 // The writer fills records through EventSink and calls Publish once per log entry to expose them.
-// When a reader falls a whole ring behind, Claim publishes the committed events and waits. After
-// `stall_limit_ns` it calls the stall handler once: a failover is better than wrong market data.
+// When a reader falls a whole ring behind, Claim publishes the committed events and waits. If that
+// reader is stuck, Claim calls the stall handler once: a failover is better than wrong market data.
+// A reader is stuck if it makes no progress for `stall_limit_ns` while its thread sleeps, or for
+// kBusyStallFactor times as long while the thread runs or waits for a core or a disk.
 //
 // Threads: Claim, Commit and Publish run on the engine thread, or on a thread that stands in for it.
 // Each Reader belongs to one thread. Call Attach before the writer starts.
@@ -18,6 +20,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <span>
 #include <utility>
 
@@ -33,6 +36,8 @@ class EventRing final : public EventSink {
  public:
   // Enough for market data, history and every gateway loop.
   static constexpr std::size_t kMaxReaders = 36;
+  // Bounds an endless loop or a dead disk, far beyond what load can cause.
+  static constexpr std::int64_t kBusyStallFactor = 60;
 
   class Reader {
    public:
@@ -51,6 +56,10 @@ class EventRing final : public EventSink {
     // instead. Use this when nothing is waiting for the reader's output, because the writer pays
     // for every wake-up. After Doze(false), check the ring before sleeping, as after Arm.
     void Doze(bool dozes) { dozes_.store(dozes, std::memory_order_relaxed); }
+    // Declares that no response to a command waits for this reader. Call before the writer starts.
+    void SetBackground() { is_background_ = true; }
+    // Bytes read since the ring was created. Any thread.
+    [[nodiscard]] std::size_t position() const { return position_.load(std::memory_order_acquire); }
     // Bytes published and not yet read. Any thread.
     [[nodiscard]] std::size_t LagBytes() const {
       return ring_->published_.load(std::memory_order_acquire) -
@@ -59,7 +68,11 @@ class EventRing final : public EventSink {
 
    private:
     friend class EventRing;
+    void RecordThread();
+
     EventRing* ring_ = nullptr;
+    std::atomic<int> thread_id_{0};  // 0: the reader has never polled
+    bool is_background_ = false;
     alignas(64) std::atomic<std::size_t> position_{0};
     alignas(64) Waker waker_;
     std::atomic<bool> dozes_{false};
@@ -70,6 +83,15 @@ class EventRing final : public EventSink {
 
   // Adds a reader, up to kMaxReaders, that starts at the next published event. The ring owns it.
   Reader& Attach();
+
+  // While the process starts, no reader counts as stuck. Any thread.
+  void SetStarting(bool is_starting) { is_starting_.store(is_starting); }
+
+  // Bytes published since the ring was created. Any thread.
+  [[nodiscard]] std::size_t published() const { return published_.load(std::memory_order_acquire); }
+  // Returns the lowest position among the readers that lag by more than `max_lag_bytes` or a quarter
+  // of the ring. Only the quarter applies to background and dozing readers. Any thread.
+  [[nodiscard]] std::optional<std::size_t> FindLaggingPosition(std::size_t max_lag_bytes) const;
 
   // Makes all committed events visible and wakes the readers that are not dozing.
   void Publish();
@@ -105,6 +127,7 @@ class EventRing final : public EventSink {
   std::byte* ClaimSlowly(std::size_t length) override;
   void CommitSlowly(std::size_t length) override;
   [[nodiscard]] std::size_t SlowestReader() const;
+  [[nodiscard]] bool AreSlowestReadersBusy() const;
   void WaitForSpace(std::size_t end);
 
   std::size_t mask_;
@@ -112,6 +135,7 @@ class EventRing final : public EventSink {
   std::size_t prefaulted_ = 0;
   std::int64_t stall_limit_ns_;
   std::function<void()> on_stall_;
+  std::atomic<bool> is_starting_{false};
   // Writer thread only:
   std::size_t end_position_ = 0;    // end of the free range
   std::size_t slowest_cached_ = 0;  // lower bound on all reader positions
@@ -125,6 +149,9 @@ class EventRing final : public EventSink {
 
 template <class Handler>
 std::size_t EventRing::Reader::Poll(Handler&& handler, std::size_t limit) {
+  if (thread_id_.load(std::memory_order_relaxed) == 0) [[unlikely]] {
+    RecordThread();
+  }
   const std::size_t end = ring_->published_.load(std::memory_order_acquire);
   std::size_t at = position_.load(std::memory_order_relaxed);
   std::size_t count = 0;

@@ -2,9 +2,15 @@
 
 #include <gtest/gtest.h>
 
+#include <atomic>
+#include <chrono>
 #include <cstring>
+#include <optional>
 #include <span>
+#include <thread>
 #include <vector>
+
+#include "base/time_units.h"
 
 namespace lockstep {
 namespace {
@@ -90,6 +96,79 @@ TEST_F(EventRingTest, SilentEventsAreNotPublished) {
   ring_.Publish();
   EXPECT_EQ(Read(), (std::vector<std::uint64_t>{1, 1'000}));
   EXPECT_EQ(stalls_, 0);
+}
+
+TEST_F(EventRingTest, OnlyAReaderThatRespondsMustStayClose) {
+  const auto write = [this](int count) {
+    for (int i = 0; i < count; ++i) {
+      Write(0, limits::kMaxEventBytes);
+    }
+    ring_.Publish();
+  };
+  write(4);
+  EXPECT_EQ(ring_.FindLaggingPosition(1'000), 0U);
+  reader_.Doze(true);
+  EXPECT_EQ(ring_.FindLaggingPosition(1'000), std::nullopt);
+  reader_.Doze(false);
+  reader_.SetBackground();
+  EXPECT_EQ(ring_.FindLaggingPosition(1'000), std::nullopt);
+  write(40);
+  EXPECT_EQ(ring_.FindLaggingPosition(SIZE_MAX), 0U);
+}
+
+// The test's thread is the reader, and another thread writes more than the ring holds.
+class EventRingStallTest : public ::testing::Test {
+ protected:
+  static constexpr std::size_t kEvents = 200;
+
+  ~EventRingStallTest() override {
+    for (std::size_t read = 0; read < kEvents;) {
+      read += Read();
+    }
+    writer_.join();
+  }
+  std::size_t Read() {
+    return reader_.Poll([](std::span<const std::byte> /*event*/) {}, SIZE_MAX);
+  }
+  void Fill() {
+    Read();
+    writer_ = std::thread([this] {
+      for (std::size_t i = 0; i < kEvents; ++i) {
+        std::memset(ring_.Claim(limits::kMaxEventBytes), 0, limits::kMaxEventBytes);
+        ring_.Commit(limits::kMaxEventBytes);
+      }
+      ring_.Publish();
+    });
+    while (reader_.Empty()) {
+      std::this_thread::yield();
+    }
+  }
+
+  std::atomic<bool> has_stalled_{false};
+  EventRing ring_{kCapacity, 20 * kNsPerMs, [this] { has_stalled_ = true; }};
+  EventRing::Reader& reader_ = ring_.Attach();
+  std::thread writer_;
+};
+
+TEST_F(EventRingStallTest, ASleepingReaderIsAFaultOnlyAfterTheStart) {
+  ring_.SetStarting(true);
+  Fill();
+  std::this_thread::sleep_for(std::chrono::milliseconds(100));
+  EXPECT_FALSE(has_stalled_);
+  ring_.SetStarting(false);
+  while (!has_stalled_) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  }
+}
+
+// A busy machine can only lengthen the wait.
+TEST_F(EventRingStallTest, ABusyReaderGetsFarLongerButNotForever) {
+  const auto began = std::chrono::steady_clock::now();
+  Fill();
+  while (!has_stalled_) {
+    std::this_thread::yield();
+  }
+  EXPECT_GE(std::chrono::steady_clock::now() - began, std::chrono::milliseconds(500));
 }
 
 }  // namespace
