@@ -1,5 +1,9 @@
 #include "net/connection_table.h"
 
+#include <algorithm>
+#include <functional>
+#include <string_view>
+#include <unordered_map>
 #include <utility>
 
 #include "net/tcp_connection.h"
@@ -46,6 +50,40 @@ void ConnectionTable::CloseConnections() {
     const std::shared_ptr<TcpConnection> connection = connections_.back();
     connection->CloseOnShutdown();
   }
+}
+
+std::size_t ConnectionTable::ShedBacklog(std::size_t max_bytes) {
+  struct Backlog {
+    std::shared_ptr<TcpConnection> connection;
+    std::size_t bytes;
+    const std::size_t* address_bytes;
+  };
+  std::vector<Backlog> backlogs;
+  std::unordered_map<std::string_view, std::size_t> by_address;
+  std::size_t total = 0;
+  std::size_t largest = 0;
+  for (const auto& connection : connections_) {
+    if (const std::size_t bytes = connection->BacklogBytes(); bytes != 0) {
+      std::size_t& address_bytes = by_address[connection->peer()];
+      address_bytes += bytes;
+      backlogs.push_back(
+          {.connection = connection, .bytes = bytes, .address_bytes = &address_bytes});
+      total += bytes;
+      largest = std::max(largest, bytes);
+    }
+  }
+  if (total - largest <= max_bytes) {
+    return 0;
+  }
+  std::ranges::sort(backlogs, std::greater(), [](const Backlog& backlog) {
+    return std::pair(*backlog.address_bytes, backlog.bytes);
+  });
+  std::size_t closed = 0;
+  for (; total > max_bytes + largest; ++closed) {
+    total -= backlogs[closed].bytes;
+    backlogs[closed].connection->Close();
+  }
+  return closed;
 }
 
 void ConnectionTable::CheckDeadlines() {

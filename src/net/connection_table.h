@@ -33,6 +33,10 @@ class ConnectionTable {
   void Add(const std::shared_ptr<TcpConnection>& connection);
   void Remove(TcpConnection& connection);
   void CloseConnections();
+  // Closes connections until their backlogs, apart from the largest, fit into `max_bytes`. The address
+  // with the most bytes goes first. Returns the number of closed connections.
+  // Cost: visits every connection.
+  std::size_t ShedBacklog(std::size_t max_bytes);
   void SetDeadline(std::size_t index, std::int64_t monotonic_ns) {
     deadlines_ns_[index] = monotonic_ns;
   }

@@ -8,6 +8,7 @@
 
 #include "base/assert.h"
 #include "base/clock.h"
+#include "base/threads/turn_timer.h"
 #include "base/time_units.h"
 
 namespace lockstep {
@@ -53,6 +54,7 @@ void IoThread::Stop() {
     thread_.join();
   }
   // Destroy unexecuted work now: it may refer to other loops, which still exist at this point.
+  std::exchange(deferred_, {}).clear();
   std::vector<std::function<void()>> never_run;
   const std::lock_guard lock(posted_mutex_);
   never_run.swap(posted_);
@@ -116,7 +118,8 @@ void IoThread::Every(std::chrono::milliseconds interval, std::function<void()> w
 // ---- the loop iteration ----
 
 bool IoThread::HasWork() const {
-  return has_posted_.load(std::memory_order_acquire) || stopping_.load(std::memory_order_acquire) ||
+  return !deferred_.empty() || has_posted_.load(std::memory_order_acquire) ||
+         stopping_.load(std::memory_order_acquire) ||
          std::ranges::any_of(watched_, [](const Watched& ring) { return !ring.is_empty(); });
 }
 
@@ -133,9 +136,11 @@ std::size_t IoThread::Turn(bool wait) {
     }
     // Rings come first, so that a request sees the events that were published before it was sent.
     done += DrainRings();
+    const std::int64_t began_ns = drained_ns_;
     done += DispatchReady();
     done += RunPosted();
     done += RunTimers();
+    done += RunDeferred(began_ns);
     if (done != 0 || !wait || stopping_.load(std::memory_order_acquire)) {
       return done;
     }
@@ -180,6 +185,9 @@ std::size_t IoThread::RunAll() {
   const std::size_t count = running_.size();
   for (const auto& work : running_) {
     work();
+    if (&work != &running_.back() && AreRingsDue()) {
+      DrainRings();
+    }
   }
   running_.clear();
   return count;
@@ -195,6 +203,12 @@ std::size_t IoThread::DispatchReady() {
                         .writable = (event.events & (EPOLLOUT | EPOLLHUP | EPOLLERR)) != 0,
                         .ended = ended});
       ++dispatched;
+    }
+    if (next_event_ < event_count_ && AreRingsDue()) {
+      DrainRings();
+      RunPosted();  // sends the responses
+      RunTimers();  // wakes the sequencer
+      drained_ns_ = NowNs();
     }
   }
   next_event_ = 0;
@@ -232,11 +246,35 @@ std::size_t IoThread::DrainRings() {
   std::size_t drained = 0;
   for (const Watched& ring : watched_) {
     if (!ring.is_empty()) {
-      ring.drain();
+      const TurnTimer turn(kMaxCatchUpNs);
+      do {
+        ring.drain();
+      } while (!ring.is_empty() && !turn.IsOver());
       ++drained;
     }
   }
+  drained_ns_ = NowNs();
   return drained;
+}
+
+bool IoThread::AreRingsDue() const { return NowNs() - drained_ns_ >= kRingIntervalNs; }
+
+// The slice grows with the rest of the iteration, so that busy sockets cannot starve the jobs.
+std::size_t IoThread::RunDeferred(std::int64_t iteration_began_ns) {
+  if (deferred_.empty()) {
+    return 0;
+  }
+  std::size_t run = RunIdleWork();
+  const TurnTimer slice(
+      std::clamp(NowNs() - iteration_began_ns, TurnTimer::kTurnNs, kMaxCatchUpNs));
+  std::size_t left = deferred_.size();
+  do {
+    const std::function<void()> work = std::move(deferred_.front());
+    deferred_.pop_front();
+    work();
+    ++run;
+  } while (--left > 0 && !slice.IsOver());
+  return run;
 }
 
 }  // namespace lockstep

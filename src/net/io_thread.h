@@ -3,8 +3,10 @@
 // Each iteration polls once for all ready sockets, reads the rings, calls the sockets' handlers, and
 // runs posted work and due timers. A descriptor is registered once, edge-triggered, and needs no further
 // epoll_ctl call until it is closed. A ring's waker is signalled only while the loop sleeps.
+// A long iteration returns to the rings between any two handlers. Deferred work runs last, and only
+// for a slice of each iteration.
 //
-// Lifetime: Stop or the destructor ends the loop and discards posted work that has not run.
+// Lifetime: Stop or the destructor ends the loop and discards the work that has not run.
 // Threads: any thread may call Post. Call the other methods on the loop, or before Start.
 #pragma once
 
@@ -15,10 +17,12 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <mutex>
 #include <thread>
+#include <utility>
 #include <vector>
 
 #include "base/os/posix_file.h"
@@ -62,6 +66,9 @@ class IoThread {
   void Remove(int descriptor, const ReadyHandler& handler);
 
   void Post(std::function<void()> work);
+  // Queues the next turn of a long job. Jobs take turns in order, and however many there are, a socket
+  // that becomes ready waits only for the current slice.
+  void Defer(std::function<void()> work) { deferred_.push_back(std::move(work)); }
 
   // Runs `work` once, when the loop next has nothing ready, or after kMaxIdleDelayNs at the latest.
   // Use it to wake another thread once for everything that an iteration has produced.
@@ -72,7 +79,7 @@ class IoThread {
   // Calls `work` on the loop repeatedly until Stop, each time `interval` after it last returned.
   void Every(std::chrono::milliseconds interval, std::function<void()> work);
 
-  // Calls `drain` once per iteration while `is_empty` is false. `drain` must do a bounded amount of
+  // Calls `drain` while `is_empty` is false. `drain` must do a bounded amount of
   // work, so that sockets are served in between. The ring's writers notify `waker`, which must
   // outlive Stop.
   void Watch(Waker& waker, std::function<void()> drain, std::function<bool()> is_empty);
@@ -93,6 +100,9 @@ class IoThread {
   };
   static constexpr std::size_t kMaxEventsPerPoll = 256;
   static constexpr std::int64_t kMaxIdleDelayNs = 300'000;
+  // The rings get four times the time of other work, because requests cause their events.
+  static constexpr std::int64_t kRingIntervalNs = 500'000;
+  static constexpr std::int64_t kMaxCatchUpNs = 2'000'000;
 
   [[nodiscard]] bool HasWork() const;
   void WatchWaker(const Waker& waker);
@@ -106,6 +116,8 @@ class IoThread {
   std::size_t RunAll();  // runs everything in running_
   std::size_t RunTimers();
   std::size_t DrainRings();
+  [[nodiscard]] bool AreRingsDue() const;
+  std::size_t RunDeferred(std::int64_t iteration_began_ns);
   void AddTimer(std::int64_t due_ns, Timer timer) { timers_.emplace(due_ns, std::move(timer)); }
 
   const char* name_;
@@ -116,6 +128,8 @@ class IoThread {
   std::size_t event_count_ = 0;
   std::size_t next_event_ = 0;
   std::vector<Watched> watched_;
+  std::int64_t drained_ns_ = 0;  // when DrainRings last ended
+  std::deque<std::function<void()>> deferred_;
   std::vector<std::function<void()>> on_idle_;
   std::int64_t idle_due_ns_ = 0;               // valid while on_idle_ is not empty
   std::multimap<std::int64_t, Timer> timers_;  // keyed by monotonic due time

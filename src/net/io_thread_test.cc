@@ -11,6 +11,7 @@
 #include <future>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <vector>
 
 #include "base/os/posix_file.h"
@@ -139,6 +140,49 @@ TEST(IoThreadTest, OneShotAndRepeatingTimersFireInOrder) {
     loop.Turn(true);
   }
   EXPECT_EQ(order, "ab");
+}
+
+// Each request outlasts the interval between two visits to the ring, and causes an event.
+TEST(IoThreadTest, ReadsTheRingBetweenSlowRequests) {
+  Waker waker;
+  IoThread loop;
+  int unread = 0;
+  int requests = 0;
+  loop.Watch(waker, [&] { unread = 0; }, [&] { return unread == 0; });
+  const auto request = [&] {
+    EXPECT_LE(++unread, 2);
+    ++requests;
+    std::this_thread::sleep_for(milliseconds(3));
+  };
+  std::array<Pair, 8> pairs;
+  Recorder recorder;
+  recorder.on_event = request;
+  for (const Pair& pair : pairs) {
+    ASSERT_TRUE(loop.Add(pair.ours.get(), recorder));
+    loop.Post(request);
+    loop.Defer(request);
+  }
+  RunAll(loop);
+  EXPECT_EQ(requests, 24);
+}
+
+TEST(IoThreadTest, AReadySocketOvertakesDeferredJobs) {
+  IoThread loop;
+  Pair pair;
+  Recorder recorder;
+  ASSERT_TRUE(loop.Add(pair.ours.get(), recorder));
+  RunAll(loop);
+  std::string order;
+  recorder.on_event = [&] { order += 's'; };
+  for (const char job : {'1', '2', '3'}) {
+    loop.Defer([&, job] {
+      order += job;
+      pair.Send("x");
+      std::this_thread::sleep_for(milliseconds(3));
+    });
+  }
+  RunAll(loop);
+  EXPECT_EQ(order, "1s2s3s");
 }
 
 // Another thread fills a ring and posts work while the loop sleeps and wakes. Nothing is missed.

@@ -13,6 +13,8 @@
 
 #include "base/assert.h"
 #include "base/counter.h"
+#include "base/os/descriptor_limit.h"
+#include "base/threads/turn_timer.h"
 #include "net/address.h"
 
 namespace lockstep {
@@ -23,6 +25,8 @@ constexpr std::chrono::milliseconds kAcceptPause{100};
 constexpr int kBacklog = 4'096;
 // After this many accepts, yield to the loop's other sockets.
 constexpr int kMaxAcceptsPerBatch = 64;
+// The same after this time, because a new connection's first request is served at once.
+constexpr std::int64_t kMaxAcceptBatchNs = 2'000'000;
 
 struct Free {
   void operator()(addrinfo* found) const { freeaddrinfo(found); }
@@ -157,7 +161,7 @@ void Listener::StartAccepting() {
 
 void Listener::Close() {
   if (is_accepting_) {
-    AcceptPending();
+    AcceptPending(/*is_last=*/true);
     loop_.Remove(socket_.get(), *this);
     is_accepting_ = false;
     socket_.Close();
@@ -184,20 +188,21 @@ Status Listener::Resume() {
   return Status::Ok();
 }
 
-void Listener::AcceptPending() {
+void Listener::AcceptPending(bool is_last) {
   if (is_paused_ || !is_accepting_) {
     return;
   }
-  for (int i = 0; i < kMaxAcceptsPerBatch; ++i) {
+  const TurnTimer turn(kMaxAcceptBatchNs);
+  for (int i = 0; i < kMaxAcceptsPerBatch && (is_last || !turn.IsOver()); ++i) {
     sockaddr_storage peer{};
     socklen_t length = sizeof(peer);
     FileDescriptor socket(accept4(socket_.get(), reinterpret_cast<sockaddr*>(&peer), &length,
                                   SOCK_NONBLOCK | SOCK_CLOEXEC));
-    if (socket.IsOpen()) {
+    if (socket.IsOpen() && !IsReservedDescriptor(socket.get())) {
       OnAccepted(std::move(socket), FormatPeer(peer));
-    } else if (errno == EAGAIN || errno == EWOULDBLOCK) {
+    } else if (!socket.IsOpen() && (errno == EAGAIN || errno == EWOULDBLOCK)) {
       return;  // the loop reports the next client
-    } else if (errno != ECONNABORTED && errno != EINTR) {
+    } else if (socket.IsOpen() || (errno != ECONNABORTED && errno != EINTR)) {
       Count(counters_.accept_pauses);
       is_paused_ = true;
       loop_.After(kAcceptPause, [this] {

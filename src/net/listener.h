@@ -79,7 +79,8 @@ class Listener final : private ReadyHandler {
   [[nodiscard]] Status ListenError() const;
   void StartAccepting();
   void OnReady(Readiness) override { AcceptPending(); }
-  void AcceptPending();
+  // With `is_last`, the batch does not end early for the sake of other sockets.
+  void AcceptPending(bool is_last = false);
   void OnAccepted(FileDescriptor socket, std::string peer_address);
 
   const ListenerOptions options_;

@@ -33,6 +33,8 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   virtual void OnDeadline(std::int64_t now_ns) = 0;
   // Called after the loop has stopped. Closes the connection and runs any deferred cleanup now.
   virtual void CloseOnShutdown() { Close(); }
+  // The memory of waiting output that ConnectionTable::ShedBacklog counts.
+  [[nodiscard]] virtual std::size_t BacklogBytes() const { return 0; }
   // Closes the connection immediately. Idempotent.
   void Close();
   [[nodiscard]] bool is_open() const { return open_; }
@@ -78,7 +80,7 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   [[nodiscard]] TlsSession::Progress ContinueHandshake();
 
  private:
-  friend class ConnectionTable;  // deadline_ns_, index_, Attach
+  friend class ConnectionTable;  // deadline_ns_, index_, Attach, peer
 
   static constexpr std::size_t kNotInTable = SIZE_MAX;
 

@@ -61,6 +61,11 @@ class HttpResponder {
  public:
   virtual ~HttpResponder() = default;
   virtual void Send(HttpReply reply) = 0;  // call at most once
+  // Like Send, for a body that continues with `tail`, a large text that many responses share.
+  virtual void SendWithTail(HttpReply reply, const std::shared_ptr<const std::string>& tail) {
+    reply.body += *tail;
+    Send(std::move(reply));
+  }
 };
 
 class HttpHandler {
@@ -117,6 +122,8 @@ class WebSocketSession {
   // Receives one complete message within the size limit: valid UTF-8, or any bytes on a binary
   // route. The server rejects messages of the other type (1003).
   virtual void OnText(std::string_view text, std::int64_t received_ns) = 0;
+  // While this is true, the server leaves the client's next messages unread.
+  [[nodiscard]] virtual bool IsBackPressured() const { return false; }
   virtual void OnClosed() = 0;  // do not use the channel afterwards
 };
 

@@ -2,6 +2,8 @@
 
 #include <sys/resource.h>
 
+#include <algorithm>
+
 namespace lockstep {
 
 std::size_t RaiseDescriptorLimit() {
@@ -16,6 +18,15 @@ std::size_t RaiseDescriptorLimit() {
     }
   }
   return limit.rlim_cur;
+}
+
+// The kernel hands out the lowest free number, so a high number means that all below are in use.
+bool IsReservedDescriptor(int descriptor) {
+  constexpr rlim_t kReserved = 768;  // history opens up to 512 files
+  rlimit limit{};
+  return getrlimit(RLIMIT_NOFILE, &limit) == 0 &&
+         static_cast<rlim_t>(descriptor) >=
+             limit.rlim_cur - std::min(kReserved, limit.rlim_cur / 4);
 }
 
 }  // namespace lockstep

@@ -1,5 +1,6 @@
 #include "net/web/http_connection.h"
 
+#include <algorithm>
 #include <array>
 #include <span>
 #include <utility>
@@ -7,6 +8,7 @@
 #include "base/ascii.h"
 #include "base/counter.h"
 #include "base/status.h"
+#include "base/threads/turn_timer.h"
 #include "net/web/response_head.h"
 #include "net/web/websocket_connection.h"
 #include "net/web/websocket_handshake.h"
@@ -22,6 +24,8 @@ constexpr int kCodeUnavailable = -1001;
 constexpr int kCodeUnauthorized = -1002;
 // A peer that sends more than this after the final response is not going to read it.
 constexpr std::size_t kMaxDiscarded = std::size_t{1} << 20U;
+// The kernel copies this much in about one turn.
+constexpr std::size_t kResponsePieceBytes = std::size_t{256} << 10U;
 
 class Responder final : public HttpResponder {
  public:
@@ -41,6 +45,13 @@ class Responder final : public HttpResponder {
       SendOnOwnerLoop(std::move(reply));
     } else if (const auto connection = std::exchange(connection_, {}).lock()) {
       connection->Respond(std::move(reply));
+    }
+  }
+  void SendWithTail(HttpReply reply, const std::shared_ptr<const std::string>& tail) override {
+    if (owner_loop_ != nullptr) {
+      HttpResponder::SendWithTail(std::move(reply), tail);
+    } else if (const auto connection = std::exchange(connection_, {}).lock()) {
+      connection->Respond(std::move(reply), tail);
     }
   }
 
@@ -135,7 +146,16 @@ void HttpConnection::OnDeadline(std::int64_t) {
   Close();
 }
 
+// The connections that share a body each count their part of it.
+std::size_t HttpConnection::BacklogBytes() const {
+  return unsent_body_ == nullptr
+             ? 0
+             : unsent_front_.size() +
+                   unsent_body_->size() / static_cast<std::size_t>(unsent_body_.use_count());
+}
+
 void HttpConnection::OnClose() {
+  unsent_body_.reset();
   parser_.reset();
   static_cast<void>(loop().Hold(held_, 0));
   loop().Remove(*this);
@@ -144,7 +164,7 @@ void HttpConnection::OnClose() {
 // ---- input ----
 
 void HttpConnection::OnReadable() {
-  const ReadResult read = Read(loop().scratch());
+  const ReadResult read = Read(loop().ReadRoom());
   if (read.state == ReadState::kEnded) {
     Close();
     return;
@@ -174,17 +194,25 @@ void HttpConnection::ProcessBuffered() {
 
 void HttpConnection::Process(std::string_view bytes) {
   processing_ = true;
-  while (state_ == State::kReading && is_open() && !bytes.empty()) {
+  const TurnTimer turn;
+  bool yields = false;
+  while (!yields && state_ == State::kReading && is_open() && !bytes.empty()) {
     bytes.remove_prefix(ParseRequest(bytes));
     if (parser_ && parser_->state() == RequestParser::State::kNeedsMore) {
       break;
     }
+    yields = !bytes.empty() && turn.IsOver();
   }
   processing_ = false;
   if (!is_open() || state_ == State::kLingering) {
     return;
   }
-  if (Buffer(bytes) && state_ == State::kReading) {
+  if (!Buffer(bytes) || state_ != State::kReading) {
+    return;
+  }
+  if (yields) {
+    loop().thread().Defer([self = shared_from_this(), this] { ProcessBuffered(); });
+  } else {
     AwaitReadable();
   }
 }
@@ -418,7 +446,7 @@ void HttpConnection::Refuse(unsigned status, std::string_view cause) {
 
 // ---- output ----
 
-void HttpConnection::Respond(HttpReply reply) {
+void HttpConnection::Respond(HttpReply reply, std::shared_ptr<const std::string> tail) {
   if (!is_open() || state_ != State::kResponding) {
     return;
   }
@@ -434,9 +462,17 @@ void HttpConnection::Respond(HttpReply reply) {
                      {.is_http_1_1 = is_http_1_1_,
                       .keep_alive = keep_alive_,
                       .any_origin = any_origin_,
-                      .date = loop().Date()});
-  WriteResponse(head,
-                is_head_ || !HasContent(reply.status) ? std::string() : std::move(reply.body));
+                      .date = loop().Date(),
+                      .tail_bytes = tail == nullptr ? 0 : tail->size()});
+  if (is_head_ || !HasContent(reply.status)) {
+    WriteResponse(head, {});
+  } else if (tail != nullptr) {
+    WriteInTurns(head + reply.body, std::move(tail));
+  } else if (reply.body.size() > kResponsePieceBytes) {
+    WriteInTurns(head, std::make_shared<const std::string>(std::move(reply.body)));
+  } else {
+    WriteResponse(head, std::move(reply.body));
+  }
 }
 
 void HttpConnection::WriteResponse(std::string_view head, std::string body) {
@@ -451,35 +487,56 @@ void HttpConnection::WriteResponse(std::string_view head, std::string body) {
     OnWritten();
     return;
   }
-  if (written.bytes < head.size()) {
-    unsent_ = std::string(head.substr(written.bytes)) + body;
-    unsent_at_ = 0;
-  } else {
-    unsent_at_ = written.bytes - head.size();
-    unsent_ = std::move(body);
-  }
+  const std::size_t of_head = std::min(written.bytes, head.size());
+  WriteInTurns(std::string(head.substr(of_head)),
+               std::make_shared<const std::string>(body.substr(written.bytes - of_head)));
+}
+
+void HttpConnection::WriteInTurns(std::string front, std::shared_ptr<const std::string> body) {
+  unsent_front_ = std::move(front);
+  unsent_body_ = std::move(body);
+  unsent_at_ = 0;
+  written_ns_ = loop().NowNs();
   state_ = State::kWriting;
-  SetDeadline(loop().NowNs() + loop().limits().write_timeout_ns);
-  AwaitWritable();
+  OnWritable();
+  loop().AddBacklog(BacklogBytes());
 }
 
 void HttpConnection::OnWritable() {
-  iovec rest{unsent_.data() + unsent_at_, unsent_.size() - unsent_at_};
-  const WriteResult written = Write(std::span(&rest, 1));
+  SetDeadline(INT64_MAX);  // the wait for a turn is not the client's fault
+  loop().thread().Defer([self = shared_from_this(), this] {
+    if (is_open()) {
+      WritePiece();
+    }
+  });
+}
+
+void HttpConnection::WritePiece() {
+  const std::string_view piece =
+      std::string_view(*unsent_body_).substr(unsent_at_, kResponsePieceBytes);
+  std::array<iovec, 2> parts = {iovec{unsent_front_.data(), unsent_front_.size()},
+                                iovec{const_cast<char*>(piece.data()), piece.size()}};
+  const std::size_t offered = unsent_front_.size() + piece.size();
+  const WriteResult written = Write(parts);
   if (written.failed) {
     Close();
     return;
   }
-  unsent_at_ += written.bytes;
+  const std::size_t of_front = std::min(written.bytes, unsent_front_.size());
+  unsent_front_.erase(0, of_front);
+  unsent_at_ += written.bytes - of_front;
   if (written.bytes > 0) {
-    SetDeadline(loop().NowNs() + loop().limits().write_timeout_ns);
+    written_ns_ = loop().NowNs();
   }
-  if (unsent_at_ < unsent_.size()) {
+  if (written.bytes < offered) {
+    SetDeadline(written_ns_ + loop().limits().write_timeout_ns);
     AwaitWritable();
-    return;
+  } else if (unsent_at_ < unsent_body_->size()) {
+    OnWritable();
+  } else {
+    unsent_body_.reset();
+    OnWritten();
   }
-  unsent_ = {};
-  OnWritten();
 }
 
 void HttpConnection::OnWritten() {

@@ -1,5 +1,6 @@
 // One HTTP/1 connection. It responds to each request before reading the next, until either side
-// closes it, a limit is exceeded or it upgrades to a WebSocket.
+// closes it, a limit is exceeded or it upgrades to a WebSocket. Pipelined requests and large responses
+// take turns with the other connections.
 //
 // Threads: the connection's trading loop only.
 #pragma once
@@ -54,9 +55,10 @@ class HttpConnection final : public TcpConnection {
 
   void Start();
   void OnDeadline(std::int64_t now_ns) override;
+  [[nodiscard]] std::size_t BacklogBytes() const override;
 
   // Called by the responder of the current request.
-  void Respond(HttpReply reply);
+  void Respond(HttpReply reply, std::shared_ptr<const std::string> tail = nullptr);
 
  private:
   enum class State : std::uint8_t { kReading, kResponding, kWriting, kLingering };
@@ -65,7 +67,7 @@ class HttpConnection final : public TcpConnection {
   void OnWritable() override;
   void OnClose() override;
 
-  // Handles the requests in `bytes`, buffers an incomplete one and waits for more.
+  // Handles the requests in `bytes` for one turn, and buffers the rest.
   void Process(std::string_view bytes);
   void ProcessBuffered();
   [[nodiscard]] std::size_t ParseRequest(std::string_view bytes);
@@ -84,6 +86,9 @@ class HttpConnection final : public TcpConnection {
   // Rejects a malformed request and closes the connection.
   void Refuse(unsigned status, std::string_view cause);
   void WriteResponse(std::string_view head, std::string body);
+  // Writes `front` and then `body`, a piece in each turn.
+  void WriteInTurns(std::string front, std::shared_ptr<const std::string> body);
+  void WritePiece();
   void OnWritten();
   void Linger();
 
@@ -93,9 +98,11 @@ class HttpConnection final : public TcpConnection {
   HttpServices& services_;
   std::unique_ptr<RequestParser> parser_;  // null between requests
   std::string buffered_;                   // bytes that no parser has consumed
-  std::string unsent_;
-  std::size_t unsent_at_ = 0;
-  std::size_t held_ = 0;  // buffered bytes charged to the loop
+  std::string unsent_front_;
+  std::shared_ptr<const std::string> unsent_body_;  // null unless the state is kWriting
+  std::size_t unsent_at_ = 0;                       // in unsent_body_
+  std::int64_t written_ns_ = 0;  // when the peer last accepted bytes of the response
+  std::size_t held_ = 0;         // buffered bytes charged to the loop
   std::size_t discarded_ = 0;
   State state_ = State::kReading;
   bool processing_ = false;  // Process is on the call stack

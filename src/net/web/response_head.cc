@@ -52,7 +52,7 @@ void AppendResponseHead(std::string& head, const HttpReply& reply, const Respons
     head += "Content-Type: ";
     head += reply.content_type;
     head += "\r\nContent-Length: ";
-    AppendNumber(head, reply.body.size());
+    AppendNumber(head, reply.body.size() + framing.tail_bytes);
     head += "\r\n";
   }
   if (!HasHeader(reply, "Cache-Control")) {

@@ -12,8 +12,9 @@ namespace lockstep {
 struct ResponseFraming {
   bool is_http_1_1 = true;
   bool keep_alive = true;
-  bool any_origin = false;  // a page of any origin may read this response
-  std::string_view date;    // from HttpDate
+  bool any_origin = false;     // a page of any origin may read this response
+  std::string_view date;       // from HttpDate
+  std::size_t tail_bytes = 0;  // the part of the body that is not in the reply
 };
 
 // Whether a response with this status may have a body.

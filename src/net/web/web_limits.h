@@ -47,14 +47,15 @@ struct WebLimits {
   std::size_t max_body_bytes = std::size_t{64} << 10U;
   // One WebSocket message, with all its fragments. A SUBSCRIBE for 1,024 streams is about 32 KiB.
   std::size_t max_message_bytes = std::size_t{64} << 10U;
-  // The total of incomplete requests and messages on one loop. A request that arrives in one
-  // segment is never buffered, so only slow senders hit this limit. Without it, 100,000
+  // The total of buffered requests and messages on one loop. Every connection may
+  // hold 2 KiB, so only slow senders of large requests hit this limit. Without it, 100,000
   // connections could hold 8 GB.
   std::size_t max_held_bytes = std::size_t{64} << 20U;
   // The send backlog of one WebSocket. A slow consumer that exceeds it is closed (1008).
   std::size_t max_outbound_bytes = std::size_t{8} << 20U;
   // The send backlog of all WebSockets on one loop. Above it, any WebSocket with more than
-  // fair_outbound_bytes queued is closed on its next message.
+  // fair_outbound_bytes queued is closed on its next message. The unsent HTTP responses of a
+  // loop have a limit of the same size (ConnectionTable::ShedBacklog).
   std::size_t max_total_outbound_bytes = std::size_t{256} << 20U;
   std::size_t fair_outbound_bytes = std::size_t{128} << 10U;
 

@@ -4,12 +4,14 @@
 #include <span>
 #include <utility>
 
+#include "base/counter.h"
 #include "net/web/websocket_connection.h"
 
 namespace lockstep {
 namespace {
 
 constexpr std::size_t kSpareParsers = 16;
+constexpr std::size_t kHeldAllowanceBytes = 2'048;
 
 }  // namespace
 
@@ -102,7 +104,21 @@ bool WebLoop::Hold(std::size_t& held, std::size_t now_held) {
   const bool grows = now_held > held;
   held_bytes_ = held_bytes_ - held + now_held;
   held = now_held;
-  return !grows || held_bytes_ <= limits_.max_held_bytes;
+  return !grows || now_held <= kHeldAllowanceBytes || held_bytes_ <= limits_.max_held_bytes;
+}
+
+std::span<char> WebLoop::ReadRoom() {
+  return held_bytes_ > limits_.max_held_bytes / 2 ? scratch().first(kHeldAllowanceBytes / 2)
+                                                  : scratch();
+}
+
+void WebLoop::AddBacklog(std::size_t bytes) {
+  const std::size_t step = limits_.max_total_outbound_bytes / 8;
+  unchecked_backlog_bytes_ += bytes;
+  if (unchecked_backlog_bytes_ > step) {
+    unchecked_backlog_bytes_ = 0;
+    Count(counters_.slow_consumers, ShedBacklog(limits_.max_total_outbound_bytes - step));
+  }
 }
 
 }  // namespace lockstep

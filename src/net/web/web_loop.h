@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -57,8 +58,13 @@ class WebLoop final : public ConnectionTable {
   [[nodiscard]] std::string_view Date() { return date_.At(WallNs()); }
 
   // Updates a connection's count of buffered input from `held` to `now_held` bytes. Returns false
-  // if the count grew and the loop's total is over the limit.
+  // if the count grew beyond a small allowance and the loop's total is over the limit.
   [[nodiscard]] bool Hold(std::size_t& held, std::size_t now_held);
+  // The part of the scratch buffer that one read may fill. It is small while much input is held, so
+  // that requests which wait for their turn stay in the sockets.
+  [[nodiscard]] std::span<char> ReadRoom();
+  // Reports the memory of an HTTP response that was not sent at once. May close any HTTP connection.
+  void AddBacklog(std::size_t bytes);
   std::size_t outbound_bytes = 0;  // queued in all WebSockets
 
   [[nodiscard]] std::size_t number() const { return number_; }
@@ -83,6 +89,7 @@ class WebLoop final : public ConnectionTable {
   std::string head_;
   HttpDate date_;
   std::size_t held_bytes_ = 0;
+  std::size_t unchecked_backlog_bytes_ = 0;  // added since the last ShedBacklog
 };
 
 }  // namespace lockstep

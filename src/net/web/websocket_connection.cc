@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <chrono>
 #include <span>
 #include <utility>
 
 #include "base/counter.h"
+#include "base/threads/turn_timer.h"
 #include "net/web/web_counters.h"
 
 namespace lockstep {
@@ -18,6 +20,7 @@ constexpr std::size_t kMaxPartsPerWrite = 256;
 // A longer queue gains little from more messages in its write.
 constexpr std::size_t kMaxWaitingBytes = std::size_t{64} << 10U;
 constexpr std::string_view kSlowConsumer = "slow consumer";
+constexpr std::chrono::milliseconds kBackPressureRetry{5};
 
 }  // namespace
 
@@ -71,7 +74,7 @@ void WebSocketConnection::Start(UpgradedConnection upgraded) {
 // ---- input ----
 
 void WebSocketConnection::OnReadable() {
-  const ReadResult read = TcpConnection::Read(loop_.scratch());
+  const ReadResult read = TcpConnection::Read(loop_.ReadRoom());
   if (read.state == ReadState::kEnded) {
     TcpConnection::Close();
     return;
@@ -109,12 +112,30 @@ void WebSocketConnection::Read(std::string received) {
     TcpConnection::Close();
     return;
   }
-  AwaitReadable();
+  std::exchange(yields_, false) ? AwaitTurn() : AwaitReadable();
+}
+
+void WebSocketConnection::AwaitTurn() {
+  auto resume = [self = Self()] { self->Read(std::exchange(self->buffered_, {})); };
+  if (IsBackPressured()) {
+    loop_.thread().After(kBackPressureRetry, std::move(resume));
+  } else {
+    loop_.thread().Defer(std::move(resume));
+  }
+}
+
+bool WebSocketConnection::IsBackPressured() const {
+  return state_ == State::kOpen && session_->IsBackPressured();
 }
 
 std::size_t WebSocketConnection::HandleFrames(std::span<char> bytes) {
+  const TurnTimer turn;
   std::size_t used = 0;
   while (is_open() && state_ != State::kLingering) {
+    if (used < bytes.size() && (IsBackPressured() || (used > 0 && turn.IsOver()))) {
+      yields_ = true;
+      return used;
+    }
     const WebSocketReader::Result frame = reader_.Next(bytes.subspan(used));
     if (frame.kind == WebSocketReader::Kind::kNeedsMore) {
       return used;
@@ -154,7 +175,9 @@ void WebSocketConnection::HandleFrame(const WebSocketReader::Result& frame) {
       session_->OnText(frame.payload, loop_.WallNs());
       break;
     case Kind::kPing:
-      Queue(WebSocketOpcode::kPong, std::string(frame.payload));
+      if (!CloseIfSlow()) {
+        Queue(WebSocketOpcode::kPong, std::string(frame.payload));
+      }
       break;
     case Kind::kPong:
       pong_due_ns_ = now_ns + loop_.limits().pong_timeout_ns;
@@ -178,15 +201,19 @@ bool WebSocketConnection::QueueMessage(WebSocketText message) {
   const std::size_t before = queue_.size();
   queue_.Push(std::move(message), message_opcode_);
   loop_.outbound_bytes += queue_.size() - before;
+  return !CloseIfSlow();
+}
+
+bool WebSocketConnection::CloseIfSlow() {
   const WebLimits& limits = loop_.limits();
   const bool unfair = loop_.outbound_bytes > limits.max_total_outbound_bytes &&
                       queue_.size() > limits.fair_outbound_bytes;
   if (queue_.size() > limits.max_outbound_bytes || unfair) {
     Count(loop_.counters().slow_consumers);
     BeginClose(WebSocketCode::kPolicy, kSlowConsumer, State::kClosing);
-    return false;
+    return true;
   }
-  return true;
+  return false;
 }
 
 void WebSocketConnection::Send(WebSocketText message) {

@@ -76,7 +76,11 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
   void OnClose() override;
 
   void Read(std::string received);
-  // Handles the frames at the front of `bytes`; returns how many bytes were used.
+  void AwaitTurn();
+  [[nodiscard]] bool IsBackPressured() const;
+  // Returns true, and begins to close, if too much is queued for the peer.
+  [[nodiscard]] bool CloseIfSlow();
+  // Handles the frames at the front of `bytes` for one turn; returns how many bytes were used.
   [[nodiscard]] std::size_t HandleFrames(std::span<char> bytes);
   void HandleFrame(const WebSocketReader::Result& frame);
   [[nodiscard]] bool Throttled(bool is_message, std::int64_t now_ns);
@@ -98,11 +102,12 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
   WebSocketReader reader_;
   WebSocketQueue queue_;
   std::unique_ptr<WebSocketSession> session_;
-  std::string buffered_;  // an incomplete frame
+  std::string buffered_;  // an incomplete frame, or frames that wait for their turn
   std::size_t held_ = 0;
   Throttle messages_;
   Throttle frames_;
   State state_ = State::kOpen;
+  bool yields_ = false;  // HandleFrames has left frames for the next turn
   bool flush_scheduled_ = false;
   bool blocked_ = false;  // the socket is full, or the handshake is not yet answered
   bool in_table_ = true;
