@@ -1,6 +1,5 @@
 #include "protocol/reference_data.h"
 
-#include <algorithm>
 #include <cstring>
 #include <utility>
 
@@ -47,11 +46,13 @@ void ReferenceData::Apply(std::span<const std::byte> message) {
     assets_[id] = {.id = id,
                    .name = NameInField(definition.name(), sbe::AssetDefinition::nameLength()),
                    .scale = definition.scale()};
+    asset_by_name_[assets_[id].name] = id;
   } else if (template_id == sbe::SymbolDefinition::sbeTemplateId()) {
     auto definition = Decode<sbe::SymbolDefinition>(message);
     const SymbolId id(definition.symbol());
     SymbolInfo& symbol = symbols_[id];
     symbol.id = id;
+    symbol.revision = ++revision_;
     symbol.name = NameInField(definition.name(), sbe::SymbolDefinition::nameLength());
     // An asset is defined before the first symbol that uses it.
     symbol.base = assets_[AssetId(definition.baseAsset())];
@@ -75,16 +76,17 @@ void ReferenceData::Apply(std::span<const std::byte> message) {
                         .funding_interest = definition.fundingInterest(),
                         .liquidation_fee_ppm = definition.liquidationFeePpm(),
                         .closes_ns = definition.closesNs()};
+      symbol->second.revision = ++revision_;
       margin_asset_ = symbol->second.quote.id;
     }
   } else if (template_id == sbe::RulesActivated::sbeTemplateId()) {
     rules_ = Decode<sbe::RulesActivated>(message).rules();
+    ++revision_;
+    for (auto& [id, symbol] : symbols_) {
+      symbol.revision = revision_;
+    }
   } else if (template_id == sbe::CustodyTerms::sbeTemplateId()) {
-    const NetworkTerms terms = TakeNetworkTerms(Decode<sbe::CustodyTerms>(message));
-    const auto known = std::ranges::find_if(custody_terms_, [&](const NetworkTerms& other) {
-      return other.asset == terms.asset && other.network == terms.network;
-    });
-    (known == custody_terms_.end() ? custody_terms_.emplace_back() : *known) = terms;
+    SetTerms(TakeNetworkTerms(Decode<sbe::CustodyTerms>(message)));
   } else if (template_id == sbe::FeeTier::sbeTemplateId()) {
     const auto tier = Decode<sbe::FeeTier>(message);
     const AssetId asset(tier.asset());
@@ -112,18 +114,30 @@ const SymbolInfo* ReferenceData::FindSymbol(std::string_view name) const {
   return found == symbol_by_name_.end() ? nullptr : FindSymbol(found->second);
 }
 
+void ReferenceData::SetTerms(const NetworkTerms& terms) {
+  for (auto [entry, end] = terms_by_asset_.equal_range(terms.asset); entry != end; ++entry) {
+    if (NetworkTerms& known = custody_terms_[entry->second]; known.network == terms.network) {
+      known = terms;
+      return;
+    }
+  }
+  terms_by_asset_.emplace(terms.asset, custody_terms_.size());
+  custody_terms_.push_back(terms);
+}
+
 const NetworkTerms* ReferenceData::FindTerms(AssetId asset, std::string_view network) const {
-  const auto found = std::ranges::find_if(custody_terms_, [&](const NetworkTerms& terms) {
-    return terms.asset == asset.value() && (network.empty() || terms.network.view() == network);
-  });
-  return found == custody_terms_.end() ? nullptr : &*found;
+  for (auto [entry, end] = terms_by_asset_.equal_range(asset.value()); entry != end; ++entry) {
+    const NetworkTerms& terms = custody_terms_[entry->second];
+    if (network.empty() || terms.network.view() == network) {
+      return &terms;
+    }
+  }
+  return nullptr;
 }
 
 NetworkTerms ReferenceData::WithAssetLimits(NetworkTerms terms) const {
-  for (const NetworkTerms& other : custody_terms_) {
-    if (other.asset == terms.asset) {
-      TightenLimits(terms, other);
-    }
+  for (auto [entry, end] = terms_by_asset_.equal_range(terms.asset); entry != end; ++entry) {
+    TightenLimits(terms, custody_terms_[entry->second]);
   }
   return terms;
 }
@@ -134,12 +148,8 @@ const AssetInfo* ReferenceData::FindAsset(AssetId id) const {
 }
 
 const AssetInfo* ReferenceData::FindAsset(std::string_view name) const {
-  for (const auto& [id, asset] : assets_) {
-    if (asset.name == name) {
-      return &asset;
-    }
-  }
-  return nullptr;
+  const auto found = asset_by_name_.find(name);
+  return found == asset_by_name_.end() ? nullptr : FindAsset(found->second);
 }
 
 }  // namespace lockstep

@@ -72,6 +72,7 @@ struct SymbolInfo {
   sbe::TradingStatus::Value status = sbe::TradingStatus::NONE;
   FilterInfo filters;
   std::optional<PerpetualInfo> perpetual = std::nullopt;
+  std::uint64_t revision = 0;  // ReferenceData::revision() after its last change
 };
 
 // The fees for accounts that have traded at least `volume`. See §17 of docs/matching.md.
@@ -101,6 +102,9 @@ class ReferenceData {
   // The rules number of the log (protocol/rules.h).
   [[nodiscard]] std::uint32_t rules() const { return rules_; }
 
+  // Grows whenever a symbol or the rules change. New rules count as a change of every symbol.
+  [[nodiscard]] std::uint64_t revision() const { return revision_; }
+
   // Ordered by id.
   [[nodiscard]] const std::map<SymbolId, SymbolInfo>& symbols() const { return symbols_; }
   [[nodiscard]] const std::map<AssetId, AssetInfo>& assets() const { return assets_; }
@@ -113,13 +117,18 @@ class ReferenceData {
   [[nodiscard]] NetworkTerms WithAssetLimits(NetworkTerms terms) const;
 
  private:
+  void SetTerms(const NetworkTerms& terms);
+
+  std::uint64_t revision_ = 0;
   std::uint32_t rules_ = 0;
   AssetId margin_asset_;
   std::map<AssetId, AssetInfo> assets_;
   std::map<SymbolId, SymbolInfo> symbols_;
   std::map<std::string, SymbolId, std::less<>> symbol_by_name_;
+  std::map<std::string, AssetId, std::less<>> asset_by_name_;
   std::map<int, FeeTierInfo> fee_tiers_;
   std::vector<NetworkTerms> custody_terms_;
+  std::multimap<std::uint32_t, std::size_t> terms_by_asset_;  // indexes into custody_terms_
 };
 
 }  // namespace lockstep

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "base/strong_id.h"
 #include "gateway/api/api_error.h"
@@ -68,6 +69,11 @@ class ApiReply {
  public:
   virtual ~ApiReply() = default;
   virtual void Send(ApiResponse response) = 0;  // call once, on the trading loop
+  // Like Send, for a result that continues with `tail`, a large text that many responses share.
+  virtual void SendWithTail(ApiResponse response, const std::shared_ptr<const std::string>& tail) {
+    response.body += *tail;
+    Send(std::move(response));
+  }
 };
 
 // The sender of a request, as its signature or token proves. A public request has no account.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <string>
+#include <unordered_set>
 #include <utility>
 
 #include "base/ascii.h"
@@ -245,6 +246,7 @@ std::vector<const SymbolInfo*> ParameterReader::Symbols() {
     text.remove_prefix(there ? 1 : 0);
     return there;
   };
+  std::unordered_set<const SymbolInfo*> seen;
   bool well_formed = take('[');
   while (well_formed && !failed()) {
     well_formed = take('"');
@@ -255,7 +257,7 @@ std::vector<const SymbolInfo*> ParameterReader::Symbols() {
     }
     const SymbolInfo* const symbol = FindSymbol(text.substr(0, end));
     text.remove_prefix(end + 1);
-    if (std::ranges::find(symbols, symbol) != symbols.end()) {
+    if (!seen.insert(symbol).second) {
       Fail(ErrorKind::kDuplicateSymbols);
     }
     symbols.push_back(symbol);

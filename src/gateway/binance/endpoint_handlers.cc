@@ -4,8 +4,6 @@
 #include <string>
 #include <string_view>
 
-#include "gateway/binance/spot/exchange_info.h"
-
 namespace lockstep {
 namespace {
 
@@ -31,6 +29,8 @@ EndpointHandlers::EndpointHandlers(const EndpointContext& context, StreamFeed& f
                                    const std::string& data_directory)
     : context_(context),
       market_(context, feed, trading),
+      exchange_info_(context.state, trading),
+      futures_market_(context, trading),
       listen_keys_(listen_keys, context.state.clock, trading),
       capital_(context, keys),
       sub_accounts_(context, keys),
@@ -122,10 +122,7 @@ std::vector<EndpointHandlers::Row> EndpointHandlers::SpotTable() {
       {kTradeFees, Bind(account_, &AccountEndpoints::TradeFees)},
       {kTransfer, Bind(*this, &EndpointHandlers::UniversalTransfer)},
       {kTransferHistory, Bind(*this, &EndpointHandlers::UniversalTransferHistory)},
-      {kExchangeInfo,
-       [this](const ApiCall& call, ParameterReader& reader) {
-         HandleExchangeInfo(call, reader, context_.state);
-       }},
+      {kExchangeInfo, Bind(exchange_info_, &SpotExchangeInfo::Handle)},
   };
 }
 

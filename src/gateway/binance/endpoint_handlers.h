@@ -18,6 +18,7 @@
 #include "gateway/binance/futures/setting_endpoints.h"
 #include "gateway/binance/listen_keys/listen_key_endpoints.h"
 #include "gateway/binance/spot/account_endpoints.h"
+#include "gateway/binance/spot/exchange_info.h"
 #include "gateway/binance/spot/list_endpoints.h"
 #include "gateway/binance/spot/trade_endpoints.h"
 #include "gateway/binance/spot/transfer_endpoints.h"
@@ -55,6 +56,8 @@ class EndpointHandlers {
 
   const EndpointContext context_;
   MarketEndpoints market_;
+  SpotExchangeInfo exchange_info_;
+  FuturesMarketEndpoints futures_market_;
   ListenKeyEndpoints listen_keys_;
   CapitalEndpoints capital_;
   SubAccountEndpoints sub_accounts_;
@@ -71,7 +74,6 @@ class EndpointHandlers {
   AlgoEndpoints algo_{context_};
   FuturesAccountEndpoints futures_account_{context_};
   SettingEndpoints settings_{context_};
-  FuturesMarketEndpoints futures_market_{context_};
   std::array<EndpointHandler, 256> handlers_;  // indexed by EndpointId, which is one byte
 };
 

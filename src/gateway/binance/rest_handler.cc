@@ -33,7 +33,13 @@ class RestReply final : public ApiReply {
   // Adds the age of the data to the response.
   void SetFreshness(const GatewayState& state) { freshness_ = &state; }
 
-  void Send(ApiResponse response) override {
+  void Send(ApiResponse response) override { responder_->Send(ToHttp(std::move(response))); }
+  void SendWithTail(ApiResponse response, const std::shared_ptr<const std::string>& tail) override {
+    responder_->SendWithTail(ToHttp(std::move(response)), tail);
+  }
+
+ private:
+  [[nodiscard]] HttpReply ToHttp(ApiResponse response) const {
     HttpReply reply;
     reply.status = response.status;
     reply.body = std::move(response.body);
@@ -78,10 +84,9 @@ class RestReply final : public ApiReply {
     if (partition_ != nullptr) {
       reply.headers.emplace_back("X-Lockstep-Cluster", partition_->own());
     }
-    responder_->Send(std::move(reply));
+    return reply;
   }
 
- private:
   // A follower always lags the leader a little. These headers show by how much.
   void AddFreshness(HttpReply& reply) const {
     const std::int64_t age_ns =

@@ -24,6 +24,9 @@ constexpr std::uint32_t kDefaultDepth = 100;
 constexpr std::uint32_t kDefaultFuturesDepth = 500;
 constexpr std::uint32_t kMaxDepth = 5'000;
 constexpr std::size_t kMaxTickers = 100;  // per window ticker request
+// While this many queries wait for the feed, each address may have only its fair number waiting.
+constexpr std::size_t kMaxFeedQueries = 4'096;
+constexpr std::size_t kFairFeedQueries = 16;
 
 auto MarketRowWriter(const SymbolInfo* symbol) {
   return [symbol](JsonWriter& json, const auto& row) { WriteMarketRow(json, row, *symbol); };
@@ -68,9 +71,20 @@ void MarketEndpoints::QueryFeed(const ApiCall& call, ParameterReader& reader, Ma
   if (!ValidateParameters(call, reader)) {
     return;
   }
+  const auto own = queries_by_address_.try_emplace(std::string(call.peer)).first;
+  if (queries_ >= kMaxFeedQueries && own->second >= kFairFeedQueries) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+    return;
+  }
+  ++queries_;
+  ++own->second;
   query.microseconds = call.microseconds;
-  feed_.Ask(std::move(query), [&trading = trading_, reply = call.reply](std::string json) {
-    trading.Post([reply, body = std::move(json)]() mutable {
+  feed_.Ask(std::move(query), [this, own, reply = call.reply](std::string json) {
+    trading_.Post([this, own, reply, body = std::move(json)]() mutable {
+      --queries_;
+      if (--own->second == 0) {
+        queries_by_address_.erase(own);
+      }
       reply->Send({.status = 200, .body = std::move(body)});
     });
   });
@@ -90,7 +104,8 @@ void MarketEndpoints::QueryTickers(const ApiCall& call, ParameterReader& reader,
   };
   // The response may have to omit symbols that the feed has.
   const bool is_filtered = status || state_.partition != nullptr ||
-                           std::ranges::any_of(state_.reference.symbols(), is_other);
+                           (one == nullptr && named.empty() &&
+                            std::ranges::any_of(state_.reference.symbols(), is_other));
   query.as_array = one == nullptr;
   if (one != nullptr) {
     named = {one};

@@ -1,6 +1,10 @@
 // The public endpoints that spot and futures share: books, prices, trades and candles.
 #pragma once
 
+#include <cstddef>
+#include <map>
+#include <string>
+
 #include "gateway/binance/common/endpoint_group.h"
 #include "market_data/stream_feed.h"
 #include "net/io_thread.h"
@@ -37,6 +41,9 @@ class MarketEndpoints : public EndpointGroup {
 
   StreamFeed& feed_;
   IoThread& trading_;
+  // Queries that the feed has not answered yet.
+  std::size_t queries_ = 0;
+  std::map<std::string, std::size_t> queries_by_address_;
 };
 
 }  // namespace lockstep

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "gateway/binance/common/history_range.h"
@@ -16,11 +17,37 @@
 
 namespace lockstep {
 
+FuturesMarketEndpoints::FuturesMarketEndpoints(const EndpointContext& context, IoThread& trading)
+    : EndpointGroup(context),
+      contracts_{
+          .texts = {state_.reference, trading, SymbolTexts::Market::kFutures, WriteFuturesSymbol},
+          .suffix = "}"},
+      brackets_{.texts = {state_.reference, trading, SymbolTexts::Market::kFutures, WriteBrackets},
+                .suffix = ""} {}
+
+void FuturesMarketEndpoints::RespondWithList(const ApiCall& call, ApiResponse beginning,
+                                             CachedList& list) {
+  list.texts.WhenCurrent([this, &list, reply = call.reply, response = std::move(beginning)] {
+    if (list.joined == nullptr || list.revision != state_.reference.revision()) {
+      std::string text;
+      text.reserve(list.texts.ArrayBytes());
+      JsonWriter json(text);
+      json.List(ListContracts(state_.reference),
+                [&](const SymbolInfo* symbol) { json.Raw(list.texts.Of(*symbol)); });
+      text += list.suffix;
+      list.joined = std::make_shared<const std::string>(std::move(text));
+      list.revision = state_.reference.revision();
+    }
+    reply->SendWithTail(response, list.joined);
+  });
+}
+
 void FuturesMarketEndpoints::ExchangeInfo(const ApiCall& call, ParameterReader& reader) {
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  call.SendObject([&](JsonWriter& json) {
+  ApiResponse beginning = JsonResponse(call.microseconds, [&](JsonWriter& json) {
+    json.BeginObject();
     json.Field("timezone", "UTC");
     json.TimeField("serverTime", state_.clock.WallNs());
     json.Field("futuresType", "U_MARGINED");
@@ -39,9 +66,9 @@ void FuturesMarketEndpoints::ExchangeInfo(const ApiCall& call, ParameterReader& 
       json.EndObject();
     }
     json.EndArray();
-    json.ListField("symbols", ListContracts(state_.reference),
-                   [&](const SymbolInfo* symbol) { WriteFuturesSymbol(json, *symbol); });
+    json.Key("symbols");
   });
+  RespondWithList(call, std::move(beginning), contracts_);
 }
 
 void FuturesMarketEndpoints::PremiumIndex(const ApiCall& call, ParameterReader& reader) {
@@ -224,6 +251,10 @@ void FuturesMarketEndpoints::InsuranceFunds(const ApiCall& call, ParameterReader
 void FuturesMarketEndpoints::Brackets(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
   if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  if (one == nullptr) {
+    RespondWithList(call, {}, brackets_);
     return;
   }
   call.SendJson([&](JsonWriter& json) {

@@ -157,14 +157,22 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
   json.EndObject();
 }
 
-struct Selection {
-  std::vector<const SymbolInfo*> symbols;
-  bool has_all = false;     // list all symbols instead of `symbols`
-  std::string_view status;  // the status filter; empty: any
-  bool with_permission_sets = true;
-};
+SymbolTexts MakeSpotTexts(const ReferenceData& reference, IoThread& loop,
+                          bool with_permission_sets) {
+  return {reference, loop, SymbolTexts::Market::kSpot,
+          [&reference, with_permission_sets](JsonWriter& json, const SymbolInfo& symbol) {
+            WriteSymbol(json, symbol, reference.rules(), with_permission_sets);
+          }};
+}
 
-Selection ReadSelection(ParameterReader& reader) {
+}  // namespace
+
+SpotExchangeInfo::SpotExchangeInfo(const GatewayState& state, IoThread& trading)
+    : state_(state),
+      full_texts_(MakeSpotTexts(state.reference, trading, true)),
+      short_texts_(MakeSpotTexts(state.reference, trading, false)) {}
+
+SpotExchangeInfo::Selection SpotExchangeInfo::ReadSelection(ParameterReader& reader) {
   Selection selection;
   const SymbolInfo* const one = reader.OptionalSymbol();
   selection.symbols = reader.Symbols();
@@ -188,37 +196,89 @@ Selection ReadSelection(ParameterReader& reader) {
   return selection;
 }
 
-bool IsWanted(const Selection& selection, std::string_view status) {
-  return selection.status.empty() || selection.status == status;
+void SpotExchangeInfo::Handle(const ApiCall& call, ParameterReader& reader) {
+  const Selection selection = ReadSelection(reader);
+  if (!ValidateParameters(call, reader)) {
+    return;
+  }
+  if (selection.has_all || selection.symbols.size() > SymbolTexts::kTextsPerTurn) {
+    TextsFor(selection).WhenCurrent([this, call, selection] { Respond(call, selection); });
+  } else {
+    Respond(call, selection);
+  }
+}
+
+void SpotExchangeInfo::Respond(const ApiCall& call, const Selection& selection) {
+  ApiResponse response;
+  JsonWriter json(response.body, call.microseconds);
+  json.BeginObject();
+  json.Field("timezone", "UTC");
+  json.TimeField("serverTime", state_.clock.WallNs());
+  json.BeginArray("rateLimits");
+  WriteWeightLimit(json, state_.limits.settings(), std::nullopt);
+  WriteOrderLimits(json, state_.limits.settings(), std::nullopt);
+  WriteRawRequestLimit(json, state_.limits.settings());
+  json.EndArray();
+  WriteStrings(json, "exchangeFilters", {});
+  json.Key("symbols");
+  if (selection.has_all) {
+    call.reply->SendWithTail(std::move(response), ListAll(selection));
+    return;
+  }
+  json.List(selection.symbols,
+            [&](const SymbolInfo* symbol) { json.Raw(TextsFor(selection).Of(*symbol)); });
+  json.EndObject();
+  call.reply->Send(std::move(response));
+}
+
+const SpotExchangeInfo::SharedText& SpotExchangeInfo::ListAll(const Selection& selection) {
+  auto partition = state_.partition == nullptr ? nullptr : state_.partition->state();
+  if (revision_ != state_.reference.revision() || partition_ != partition) {
+    revision_ = state_.reference.revision();
+    partition_ = std::move(partition);
+    lists_.clear();
+  }
+  SharedText& list = lists_[{selection.status, selection.with_permission_sets}];
+  if (list == nullptr) {
+    std::string text;
+    text.reserve(TextsFor(selection).ArrayBytes());
+    JsonWriter json(text);
+    json.BeginArray();
+    WriteAll(json, selection);
+    json.EndArray();
+    json.EndObject();
+    list = std::make_shared<const std::string>(std::move(text));
+  }
+  return list;
 }
 
 // Writes this cluster's symbols as they are now, and other clusters' symbols as last reported.
-void WriteAll(JsonWriter& json, const Selection& selection, const GatewayState& state) {
-  const auto partition = state.partition == nullptr ? nullptr : state.partition->state();
+void SpotExchangeInfo::WriteAll(JsonWriter& json, const Selection& selection) {
+  const auto is_wanted = [&](std::string_view status) {
+    return selection.status.empty() || selection.status == status;
+  };
   const auto is_here = [&](const SymbolInfo& symbol) {
     const PlacedSymbol* const placed =
-        partition == nullptr ? nullptr : partition->FindSymbol(symbol.name);
-    return state.partition == nullptr ||
-           (placed != nullptr && placed->cluster == state.partition->own());
+        partition_ == nullptr ? nullptr : partition_->FindSymbol(symbol.name);
+    return state_.partition == nullptr ||
+           (placed != nullptr && placed->cluster == state_.partition->own());
   };
-  for (const auto& [id, symbol] : state.reference.symbols()) {
-    if (is_here(symbol) && !symbol.perpetual && IsWanted(selection, ApiName(symbol.status))) {
-      WriteSymbol(json, symbol, state.reference.rules(), selection.with_permission_sets);
+  for (const auto& [id, symbol] : state_.reference.symbols()) {
+    if (is_here(symbol) && !symbol.perpetual && is_wanted(ApiName(symbol.status))) {
+      json.Raw(TextsFor(selection).Of(symbol));
     }
   }
-  if (partition == nullptr) {
+  if (partition_ == nullptr) {
     return;
   }
-  for (const ListedSymbol& listed : partition->parts().info.symbols) {
-    const PlacedSymbol* const placed = partition->FindSymbol(listed.symbol);
-    if (placed != nullptr && placed->cluster != state.partition->own() &&
-        IsWanted(selection, listed.status)) {
+  for (const ListedSymbol& listed : partition_->parts().info.symbols) {
+    const PlacedSymbol* const placed = partition_->FindSymbol(listed.symbol);
+    if (placed != nullptr && placed->cluster != state_.partition->own() &&
+        is_wanted(listed.status)) {
       json.Raw(listed.json);
     }
   }
 }
-
-}  // namespace
 
 void WriteSymbolFilters(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules) {
   WritePriceAndLotFilters(json, symbol);
@@ -231,31 +291,6 @@ void WriteSymbolFilters(JsonWriter& json, const SymbolInfo& symbol, std::uint32_
     WriteTrailingDelta(json);
   }
   WriteLimits(json, symbol);
-}
-
-void HandleExchangeInfo(const ApiCall& call, ParameterReader& reader, const GatewayState& state) {
-  const Selection selection = ReadSelection(reader);
-  if (!ValidateParameters(call, reader)) {
-    return;
-  }
-  call.SendObject([&](JsonWriter& json) {
-    json.Field("timezone", "UTC");
-    json.TimeField("serverTime", state.clock.WallNs());
-    json.BeginArray("rateLimits");
-    WriteWeightLimit(json, state.limits.settings(), std::nullopt);
-    WriteOrderLimits(json, state.limits.settings(), std::nullopt);
-    WriteRawRequestLimit(json, state.limits.settings());
-    json.EndArray();
-    WriteStrings(json, "exchangeFilters", {});
-    json.BeginArray("symbols");
-    for (const SymbolInfo* symbol : selection.symbols) {
-      WriteSymbol(json, *symbol, state.reference.rules(), selection.with_permission_sets);
-    }
-    if (selection.has_all) {
-      WriteAll(json, selection, state);
-    }
-    json.EndArray();
-  });
 }
 
 }  // namespace lockstep
