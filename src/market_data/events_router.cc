@@ -26,6 +26,7 @@ namespace {
 // Large enough to amortise the cost of a duty cycle, small enough that requests and the ring's
 // writer do not wait long.
 constexpr std::size_t kEventsPerCycle = 4'096;
+constexpr std::size_t kRequestsPerCycle = 256;
 constexpr std::int64_t kMaxSleepNs = 1'000'000'000;
 // The poll interval while there are no subscribers.
 constexpr std::int64_t kDozeNs = 2'000'000;
@@ -119,9 +120,15 @@ std::size_t EventsRouter::DoWork() {
 void EventsRouter::Enqueue(const Request& request) {
   {
     const std::lock_guard lock(requests_mutex_);
-    requests_.push_back(request);
+    std::deque<Request>& own = requests_[request.subscriber.value()];
+    if (own.empty()) {
+      turns_.push_back(request.subscriber.value());
+    } else if (request.type == RequestType::kDisconnected) {
+      own.clear();
+    }
+    own.push_back(request);
+    has_requests_.store(true, std::memory_order_release);
   }
-  has_requests_.store(true, std::memory_order_release);
   reader_.waker().Notify();
 }
 
@@ -139,22 +146,38 @@ void EventsRouter::Disconnected(SubscriberId subscriber) {
   Enqueue({RequestType::kDisconnected, FeedKind::kTrades, SymbolId(), subscriber, nullptr, {}});
 }
 
+std::size_t EventsRouter::WaitingRequests(SubscriberId subscriber) {
+  const std::lock_guard lock(requests_mutex_);
+  const auto own = requests_.find(subscriber.value());
+  return own == requests_.end() ? 0 : own->second.size();
+}
+
+std::optional<EventsRouter::Request> EventsRouter::TakeRequest() {
+  const std::lock_guard lock(requests_mutex_);
+  if (turns_.empty()) {
+    return std::nullopt;
+  }
+  const auto own = requests_.find(turns_.front());
+  turns_.pop_front();
+  const Request request = own->second.front();
+  own->second.pop_front();
+  if (own->second.empty()) {
+    requests_.erase(own);
+  } else {
+    turns_.push_back(own->first);
+  }
+  has_requests_.store(!turns_.empty(), std::memory_order_relaxed);
+  return request;
+}
+
 std::size_t EventsRouter::HandleRequests() {
-  if (next_request_ == taken_requests_.size()) {
-    taken_requests_.clear();
-    next_request_ = 0;
-    if (!has_requests_.load(std::memory_order_acquire)) {
-      return 0;
-    }
-    const std::lock_guard lock(requests_mutex_);
-    has_requests_.store(false, std::memory_order_relaxed);
-    std::swap(taken_requests_, requests_);
+  if (!has_requests_.load(std::memory_order_acquire)) {
+    return 0;
   }
   std::size_t handled = 0;
-  while (next_request_ < taken_requests_.size()) {
-    const bool was_long = Handle(taken_requests_[next_request_++]);
-    ++handled;
-    if (was_long) {
+  while (const std::optional<Request> request = TakeRequest()) {
+    const bool was_long = Handle(*request);
+    if (++handled == kRequestsPerCycle || was_long) {
       break;
     }
   }

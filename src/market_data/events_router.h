@@ -9,7 +9,7 @@
 // - Entries replayed at startup update the books but are not published. An image (a loaded
 //   snapshot) replaces all books.
 // - Requests are handled between entries, so that snapshot and stream join without gaps or
-//   duplicates. After building a snapshot, the router returns to the ring.
+//   duplicates. After a snapshot or a turn of requests, the router returns to the ring.
 //
 // Errors: an event that is inconsistent with the book is a bug and aborts the process.
 // Threads: the owner calls Start and Stop. Any thread may call Subscribe, Unsubscribe, Disconnected
@@ -19,8 +19,10 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <span>
 #include <thread>
 #include <unordered_map>
@@ -71,6 +73,7 @@ class EventsRouter final : public MarketDataFeed {
   void Unsubscribe(SubscriberId subscriber, MarketDataSink& sink, SymbolId symbol, FeedKind kind,
                    RequestId request_id) override;
   void Disconnected(SubscriberId subscriber) override;
+  [[nodiscard]] std::size_t WaitingRequests(SubscriberId subscriber) override;
 
   // One duty cycle. Returns the number of handled events and requests.
   std::size_t DoWork();
@@ -101,6 +104,7 @@ class EventsRouter final : public MarketDataFeed {
   [[nodiscard]] bool HasSubscribers() const;
   [[nodiscard]] bool IsIdle() const;
   void Enqueue(const Request& request);
+  [[nodiscard]] std::optional<Request> TakeRequest();
   std::size_t HandleRequests();
   bool Handle(const Request& request);
   bool HandleSubscribe(const Request& request);
@@ -126,7 +130,8 @@ class EventsRouter final : public MarketDataFeed {
   std::atomic<bool> stopping_{false};
 
   std::mutex requests_mutex_;
-  std::vector<Request> requests_;
+  std::unordered_map<std::uint64_t, std::deque<Request>> requests_;  // by subscriber; none is empty
+  std::deque<std::uint64_t> turns_;  // the keys of requests_, the next to be served first
   std::atomic<bool> has_requests_{false};
 
   // Used only by the router thread:
@@ -136,8 +141,6 @@ class EventsRouter final : public MarketDataFeed {
   std::vector<std::pair<SymbolId, SymbolFeed*>> unpublished_;  // changed in this entry
   std::vector<SymbolFeed*> frozen_;                            // frozen in this entry
   std::unordered_map<std::uint64_t, std::vector<Subscription>> subscriptions_;
-  std::vector<Request> taken_requests_;
-  std::size_t next_request_ = 0;  // index into taken_requests_
   bool image_has_books_ = false;  // the current image has already defined its symbols
 
   EventCounts counts_;

@@ -41,7 +41,7 @@ class MarketDataSink {
 
 // Accepts subscription requests, and sends the responses to the subscriber's sink.
 // Threads: the gateway's I/O thread makes the calls, which wait at most for a short lock. The feed
-// thread handles the requests in call order.
+// thread handles each subscriber's requests in call order, and the subscribers in turn.
 class MarketDataFeed {
  public:
   virtual ~MarketDataFeed() = default;
@@ -58,8 +58,11 @@ class MarketDataFeed {
   virtual void Unsubscribe(SubscriberId subscriber, MarketDataSink& sink, SymbolId symbol,
                            FeedKind kind, RequestId request_id) = 0;
 
-  // Removes all subscriptions of a closed connection.
+  // Removes all subscriptions and waiting requests of a closed connection.
   virtual void Disconnected(SubscriberId subscriber) = 0;
+
+  // How many of the subscriber's requests the feed has yet to handle.
+  [[nodiscard]] virtual std::size_t WaitingRequests(SubscriberId /*subscriber*/) { return 0; }
 };
 
 }  // namespace lockstep

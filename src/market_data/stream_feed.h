@@ -70,6 +70,13 @@ class StreamFeed {
   // that are on the ring at the time of the call. Unknown symbols are omitted, so a single-object
   // result is then {}.
   virtual void Ask(MarketQuery query, std::function<void(std::string)> response) = 0;
+
+  // Counts requests since the start, so that callers can hold back while the feed is behind.
+  struct Progress {
+    std::uint64_t handled = 0;
+    std::uint64_t made = 0;  // at least `handled`
+  };
+  [[nodiscard]] virtual Progress RequestProgress() const { return {}; }
 };
 
 }  // namespace lockstep

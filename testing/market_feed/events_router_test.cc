@@ -213,6 +213,21 @@ TEST_F(EventsRouterTest, SubscribingTwiceIsOneSubscriptionWithAnotherSnapshot) {
   EXPECT_EQ(Of(kAnna).depth_messages(), before + 1);
 }
 
+TEST_F(EventsRouterTest, SubscribersTakeTurnsAndLeaveNoRequestsBehind) {
+  market_.WriteDefinition();
+  RunBatches(5, 5);
+  for (int i = 0; i < 4'000; ++i) {
+    router_.Subscribe(kAnna, sink_, kSymbol, FeedKind::kTrades, {});
+  }
+  router_.Subscribe(kBert, sink_, kSymbol, FeedKind::kTrades, {});
+  router_.DoWork();
+  EXPECT_EQ(router_.WaitingRequests(kBert), 0U);
+  EXPECT_GT(router_.WaitingRequests(kAnna), 3'000U);
+  router_.Disconnected(kAnna);
+  EXPECT_EQ(router_.DoWork(), 1U);
+  EXPECT_EQ(router_.GetSummary().subscriptions, 1U);
+}
+
 TEST_F(EventsRouterTest, UnknownSymbolIsRejected) {
   router_.Subscribe(kAnna, sink_, SymbolId(99), FeedKind::kDepth, {});
   router_.Unsubscribe(kAnna, sink_, SymbolId(99), FeedKind::kDepth, {});

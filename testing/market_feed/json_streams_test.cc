@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "base/clock.h"
 #include "base/strong_id.h"
@@ -194,6 +195,19 @@ TEST_F(JsonStreams, AQuerySeesAllEarlierEventsOnTheRing) {
   market_.EndBatch(++position_);  // not read yet
   EXPECT_EQ(QueryJson({.kind = MarketQueryKind::kDepth, .symbols = {kSymbol}}),
             R"({"lastUpdateId":2,"bids":[],"asks":[["1001.00000000","0.00010000"]]})");
+}
+
+TEST_F(JsonStreams, AQueryOfOneSymbolOvertakesQueriesOfMany) {
+  Define();
+  std::string order;
+  for (int i = 0; i < 3; ++i) {
+    streams_.Ask({.kind = MarketQueryKind::kTicker24h, .symbols = std::vector(500, kSymbol)},
+                 [&](const std::string&) { order += 'm'; });
+  }
+  streams_.Ask({.symbols = {kSymbol}}, [&](const std::string&) { order += '1'; });
+  Work();
+  EXPECT_EQ(order, "1mmm");
+  EXPECT_EQ(streams_.RequestProgress().handled, 4U);
 }
 
 TEST_F(JsonStreams, ResumesFromASeed) {

@@ -82,6 +82,15 @@ void StreamSession::OnText(std::string_view text, std::int64_t) {
   request ? Handle(*request) : SendError(request.error());
 }
 
+bool StreamSession::IsBackPressured() const {
+  constexpr std::uint64_t kBusyRequests = 64;
+  if (last_request_ == 0) {
+    return false;
+  }
+  const StreamFeed::Progress progress = services_.feed->RequestProgress();
+  return progress.handled < last_request_ && progress.made - progress.handled > kBusyRequests;
+}
+
 void StreamSession::Handle(const StreamRequest& request) {
   switch (request.method) {
     case StreamMethod::kSubscribe:
@@ -139,6 +148,9 @@ void StreamSession::ChangeSubscriptions(StreamRequest request) {
     }
   }
   subscribes ? Subscribe(request.names) : Unsubscribe(request.names);
+  if (services_.feed != nullptr) {
+    last_request_ = services_.feed->RequestProgress().made;
+  }
 }
 
 void StreamSession::OpenUserStreams(const std::vector<ListenKeyRequest>& keys) {

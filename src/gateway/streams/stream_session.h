@@ -41,6 +41,10 @@ struct StreamLimits {
   std::size_t max_total_streams = 1'000'000;
   // Lockstep's own topics have the longest names.
   std::size_t max_name_bytes = 64;
+  // Messages that one loop has yet to pass to its sessions: seconds of the busiest market.
+  std::size_t max_undelivered_bytes = std::size_t{128} << 20U;
+  // While more requests wait for the feed, new connections are refused. Each takes about 200 bytes.
+  std::size_t max_waiting_requests = 500'000;
 };
 
 inline constexpr std::string_view kNoUserStreams =
@@ -70,6 +74,8 @@ class StreamSession final : public WebSocketSession {
                 StreamServices& services);
 
   void OnText(std::string_view text, std::int64_t received_ns) override;
+  // True while a busy feed has yet to handle the previous message, so that clients take turns there.
+  [[nodiscard]] bool IsBackPressured() const override;
   void OnClosed() override;
 
   // One message for all its subscribers. The first session that needs the wrapper builds it.
@@ -110,6 +116,7 @@ class StreamSession final : public WebSocketSession {
   const SubscriberId subscriber_;
   WebSocketChannel& channel_;
   StreamServices& services_;
+  std::uint64_t last_request_ = 0;  // the feed's count of requests after this session's last one
   // The options of StreamPath, without its lists, which would enlarge every idle WebSocket.
   bool combined_;
   const bool any_cluster_;

@@ -32,6 +32,14 @@ std::optional<HttpReply> StreamSessions::Refuse(const HttpRequest& request) {
       return StreamRefusal(400, problem);
     }
   }
+  if (services_.feed != nullptr) {
+    const StreamFeed::Progress progress = services_.feed->RequestProgress();
+    if (progress.made - progress.handled > services_.limits.max_waiting_requests) {
+      return HttpReply{.status = 503,
+                       .body = R"({"code":-1008,"msg":"Too many subscriptions are waiting."})",
+                       .headers = {{"Retry-After", "1"}}};
+    }
+  }
   if (!path.listen_keys.empty()) {
     return user_streams_ ? user_streams_->Refuse(request) : StreamRefusal(400, kNoUserStreams);
   }
@@ -94,13 +102,18 @@ void StreamSessions::ServeUserStreams(WebSocketHandler& handler, IoThread& handl
 
 void StreamSessions::DeliverStream(std::span<const SubscriberId> subscribers,
                                    std::shared_ptr<const StreamMessage> message) {
-  if (pending_.Put({{subscribers.begin(), subscribers.end()}, std::move(message)})) {
+  if (pending_.Put(subscribers, std::move(message))) {
     loop_.Post([this] { DeliverPending(); });
   }
 }
 
 void StreamSessions::DeliverPending() {
-  pending_.Take(delivering_);
+  for (const std::uint64_t subscriber : pending_.Take(delivering_)) {
+    if (const auto session = services_.sessions.find(subscriber);
+        session != services_.sessions.end()) {
+      session->second->Close(kCloseServiceRestart, "a stream has a gap");
+    }
+  }
   const std::int64_t now_ns = SystemClock().MonotonicNs();
   for (Pending& pending : delivering_) {
     Deliver(pending, &pending == &delivering_.back(), now_ns);

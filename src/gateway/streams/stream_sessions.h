@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "base/threads/mailbox.h"
 #include "gateway/cluster_membership.h"
+#include "gateway/streams/stream_mailbox.h"
 #include "gateway/streams/stream_pacer.h"
 #include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_session.h"
@@ -35,6 +35,7 @@ class StreamSessions final : public WebSocketHandler, public StreamSink {
 
   // Returns 404 for an unknown path, and 400 for an unknown stream or listenKey in the URL.
   // Redirects with 307 if one other cluster owns all streams in the URL.
+  // Returns 503 while the feed is far behind with its requests.
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request) override;
   [[nodiscard]] std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,
                                                        WebSocketChannel& channel) override;
@@ -56,10 +57,7 @@ class StreamSessions final : public WebSocketHandler, public StreamSink {
   void AnnounceLeader(std::int32_t member);
 
  private:
-  struct Pending {
-    std::vector<SubscriberId> subscribers;
-    std::shared_ptr<const StreamMessage> message;
-  };
+  using Pending = StreamMailbox::Pending;
 
   [[nodiscard]] std::optional<HttpReply> Redirect(const HttpRequest& request,
                                                   const StreamPath& path) const;
@@ -76,7 +74,7 @@ class StreamSessions final : public WebSocketHandler, public StreamSink {
   std::int32_t announced_leader_ = Leadership::kNoLeader;
   std::shared_ptr<const void> alive_ = std::make_shared<int>(0);
 
-  Mailbox<Pending> pending_;
+  StreamMailbox pending_{services_.limits.max_undelivered_bytes};
   // Loop thread only:
   std::vector<Pending> delivering_;
   StreamPacer pacer_;

@@ -95,6 +95,9 @@ class Stream {
   [[nodiscard]] const Moment& now() const { return context_.now; }
   [[nodiscard]] std::string& Begin() { return context_.outbox.Begin(); }
   void Send(StreamRange range = {}) { context_.outbox.Send(topic_, range); }
+  void SendKept(const std::shared_ptr<const StreamMessage>& message) {
+    context_.outbox.SendKept(topic_, message);
+  }
   void WakeAt(std::int64_t monotonic_ns) { context_.timers.WakeAt(*this, monotonic_ns); }
   void WakeWhenPeriodEnds(std::int64_t period_ns) { WakeAt(now().NextPeriodNs(period_ns)); }
   void WakeAtWallTime(std::int64_t time_ns) { WakeAt(now().ToMonotonicNs(time_ns)); }

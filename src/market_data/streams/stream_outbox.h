@@ -6,6 +6,7 @@
 
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "market_data/stream_feed.h"
@@ -27,6 +28,10 @@ class StreamOutbox {
   }
   // Queues the text written since Begin as one message of `topic`, which must live until Deliver.
   void Send(const StreamTopic& topic, StreamRange range);
+  // Queues a message that its stream has kept, without copying it.
+  void SendKept(const StreamTopic& topic, std::shared_ptr<const StreamMessage> message) {
+    messages_.push_back({.topic = &topic, .message = std::move(message)});
+  }
 
   void Deliver();
   void Discard() { messages_.clear(); }

@@ -4,6 +4,8 @@
 
 #include "base/ascii.h"
 #include "base/strong_id.h"
+#include "base/threads/turn_timer.h"
+#include "base/time_units.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "market_data/feed.h"
@@ -15,6 +17,12 @@
 #include "protocol/entry.h"
 
 namespace lockstep {
+namespace {
+
+constexpr std::size_t kWideQuerySymbols = 100;
+constexpr std::int64_t kRequestTurnNs = kNsPerMs;
+
+}  // namespace
 
 // ---- requests ----
 
@@ -22,6 +30,7 @@ void StreamPublisher::Enqueue(Request request) {
   {
     const std::lock_guard lock(requests_mutex_);
     requests_.push_back(std::move(request));
+    ++requests_made_;
   }
   has_requests_.store(true, std::memory_order_release);
   waker_.Notify();
@@ -66,8 +75,13 @@ void StreamPublisher::Continue(SymbolId symbol, SeedReader read) {
   });
 }
 
+StreamFeed::Progress StreamPublisher::RequestProgress() const {
+  return {.handled = requests_handled_.load(), .made = requests_made_.load()};
+}
+
 bool StreamPublisher::RequestsWaiting() const {
-  return next_request_ < taken_requests_.size() || has_requests_.load(std::memory_order_acquire);
+  return !wide_queries_.empty() || next_request_ < taken_requests_.size() ||
+         has_requests_.load(std::memory_order_acquire);
 }
 
 void StreamPublisher::BeginDutyCycle() {
@@ -80,7 +94,7 @@ void StreamPublisher::BeginDutyCycle() {
       std::swap(taken_requests_, requests_);
     }
   }
-  if (!taken_requests_.empty() || !subscriptions_.empty()) {
+  if (!taken_requests_.empty() || !wide_queries_.empty() || !subscriptions_.empty()) {
     context_.now = {.wall_ns = clock_.WallNs(), .monotonic_ns = clock_.MonotonicNs()};
   }
 }
@@ -89,36 +103,52 @@ std::size_t StreamPublisher::Work() { return HandleRequests() + RunTimers(); }
 
 std::size_t StreamPublisher::HandleRequests() {
   std::size_t handled = 0;
-  while (next_request_ < taken_requests_.size()) {
-    const Request& request = taken_requests_[next_request_++];
+  if (next_request_ < taken_requests_.size()) {
+    const TurnTimer turn(kRequestTurnNs);
+    do {
+      Handle(taken_requests_[next_request_++]);
+      ++handled;
+    } while (next_request_ < taken_requests_.size() && !turn.IsOver());
+    requests_handled_ += handled;
+  }
+  if (next_request_ == taken_requests_.size() && !wide_queries_.empty()) {
+    Respond(wide_queries_.front());
+    wide_queries_.pop_front();
     ++handled;
-    switch (request.type) {
-      case RequestType::kSubscribe:
-        Subscribe(request.subscriber, *request.sink, request.name);
-        break;
-      case RequestType::kUnsubscribe:
-        Unsubscribe(request.subscriber, *request.sink, request.name);
-        break;
-      case RequestType::kForget:
-        Forget(request.subscriber, *request.sink);
-        break;
-      case RequestType::kQuery:
-        Respond(request);
-        return handled;
-      case RequestType::kContinue:
-        if (const auto known = symbols_.find(request.query.symbols.front());
-            known != symbols_.end()) {
-          request.step(*known->second);
-        }
-        break;
-    }
   }
   return handled;
 }
 
+void StreamPublisher::Handle(Request& request) {
+  const std::vector<SymbolId>& symbols = request.query.symbols;
+  switch (request.type) {
+    case RequestType::kSubscribe:
+      Subscribe(request.subscriber, *request.sink, request.name);
+      break;
+    case RequestType::kUnsubscribe:
+      Unsubscribe(request.subscriber, *request.sink, request.name);
+      break;
+    case RequestType::kForget:
+      Forget(request.subscriber, *request.sink);
+      break;
+    case RequestType::kQuery:
+      if ((symbols.empty() ? spot_.ids : symbols).size() > kWideQuerySymbols) {
+        wide_queries_.push_back(std::move(request));
+      } else {
+        Respond(request);
+      }
+      break;
+    case RequestType::kContinue:
+      if (const auto known = symbols_.find(symbols.front()); known != symbols_.end()) {
+        request.step(*known->second);
+      }
+      break;
+  }
+}
+
 void StreamPublisher::Respond(const Request& request) {
   if (request.query.symbols.empty()) {
-    request.response(BuildMarketResponse(request.query, markets_, context_.now.wall_ns));
+    request.response(BuildMarketResponse(request.query, spot_.markets, context_.now.wall_ns));
     return;
   }
   std::vector<SymbolMarket*> requested;
@@ -141,6 +171,9 @@ void StreamPublisher::Subscribe(SubscriberId subscriber, StreamSink& sink,
     entry->topic.name = name;
     entry->key = ParseStreamName(name);
     Attach(*entry);
+    if (const auto& key = entry->key; key && entry->symbol == nullptr) {
+      awaiting_symbol_[key->symbol].insert(entry.get());
+    }
   }
   if (entry->topic.subscribers.Add(subscriber, sink)) {
     names_of_[{&sink, subscriber}].push_back(name);
@@ -163,7 +196,7 @@ void StreamPublisher::Attach(Subscription& subscription) {
   }
   const StreamKey& key = *subscription.key;
   if (key.symbol.empty()) {
-    subscription.stream = MakeAllSymbolsStream(key, key.of_contracts ? contracts_ : markets_,
+    subscription.stream = MakeAllSymbolsStream(key, (key.of_contracts ? contracts_ : spot_).markets,
                                                subscription.topic, context_);
     for (const auto& [id, symbol] : symbols_) {
       symbol->Add(*subscription.stream);
@@ -217,6 +250,13 @@ void StreamPublisher::Leave(SubscriberId subscriber, const StreamSink& sink,
       symbol->Remove(*subscription.stream);
     }
   }
+  if (subscription.key && subscription.symbol == nullptr) {
+    const auto awaiting = awaiting_symbol_.find(subscription.key->symbol);
+    awaiting->second.erase(&subscription);
+    if (awaiting->second.empty()) {
+      awaiting_symbol_.erase(awaiting);
+    }
+  }
   subscriptions_.erase(entry);
 }
 
@@ -229,8 +269,9 @@ void StreamPublisher::OnDefinition(std::span<const std::byte> message) {
     const SymbolInfo& info = *reference_.FindSymbol(SymbolId(contract.symbol()));
     SymbolMarket& market = symbols_.at(info.id)->market();
     market.SetText(SymbolText(DisplayName(info.name), info.price_scale, info.quantity_scale));
+    (market.is_contract() ? contracts_ : spot_).Remove(info.id);
     market.MakeContract(AccountId(contract.fundAccount()));
-    ListMarkets();
+    (market.is_contract() ? contracts_ : spot_).Add(info.id, market);
   }
   if (ReadMessageHeader(message).template_id != sbe::SymbolDefinition::sbeTemplateId()) {
     return;
@@ -252,23 +293,28 @@ SymbolObserver& StreamPublisher::OnSymbol(SymbolId symbol, const SymbolBook& boo
 
   SymbolStreams& added = *(symbols_[symbol] = std::move(streams));
   symbol_of_name_[LowerCase(info.name)] = &added;
-  ListMarkets();
-  for (const auto& [name, subscription] : subscriptions_) {
-    if (subscription->stream == nullptr) {
+  spot_.Add(symbol, added.market());
+  for (Subscription* const subscription : awaiting_symbol_[""]) {
+    added.Add(*subscription->stream);
+  }
+  if (const auto awaiting = awaiting_symbol_.extract(LowerCase(info.name))) {
+    for (Subscription* const subscription : awaiting.mapped()) {
       Attach(*subscription);
-    } else if (subscription->symbol == nullptr) {
-      added.Add(*subscription->stream);
     }
   }
   return added;
 }
 
-void StreamPublisher::ListMarkets() {
-  markets_.clear();
-  contracts_.clear();
-  for (const auto& [id, known] : symbols_) {
-    (known->market().is_contract() ? contracts_ : markets_).push_back(&known->market());
-  }
+void StreamPublisher::MarketList::Add(SymbolId id, SymbolMarket& market) {
+  const auto place = std::ranges::lower_bound(ids, id);
+  markets.insert(markets.begin() + (place - ids.begin()), &market);
+  ids.insert(place, id);
+}
+
+void StreamPublisher::MarketList::Remove(SymbolId id) {
+  const auto place = std::ranges::lower_bound(ids, id);
+  markets.erase(markets.begin() + (place - ids.begin()));
+  ids.erase(place);
 }
 
 void StreamPublisher::OnEntryEnd(bool replaying) {

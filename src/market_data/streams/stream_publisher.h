@@ -5,7 +5,8 @@
 // - An entry's messages are delivered when the entry is complete. Periodic messages are delivered
 //   at the first entry boundary after the period ends. Replayed entries produce no messages.
 // - Requests are handled between entries, in order, and after everything that was on the ring when
-//   they were made. Each duty cycle serves at most one query, so that the ring has priority.
+//   they were made. Each duty cycle gives them one turn, so that the ring has priority. Queries of
+//   many symbols wait in their own queue, and other requests overtake them.
 //
 // Threads: any thread may call Continue and the StreamFeed methods. Seed runs before the router
 // starts, all other methods on the router thread.
@@ -14,11 +15,13 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <unordered_map>
@@ -60,6 +63,7 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   void UnsubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) override;
   void ForgetStreams(SubscriberId subscriber, StreamSink& sink) override;
   void Ask(MarketQuery query, std::function<void(std::string)> response) override;
+  [[nodiscard]] Progress RequestProgress() const override;
 
   // MarketObserver
   void BeginDutyCycle() override;
@@ -91,10 +95,18 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
     SymbolStreams* symbol = nullptr;
     std::unique_ptr<Stream> stream;  // null until the stream can start
   };
+  struct MarketList {
+    void Add(SymbolId id, SymbolMarket& market);
+    void Remove(SymbolId id);
+
+    std::vector<SymbolId> ids;           // sorted
+    std::vector<SymbolMarket*> markets;  // in the same order
+  };
   using Owner = std::pair<const StreamSink*, SubscriberId>;
 
   void Enqueue(Request request);
   std::size_t HandleRequests();
+  void Handle(Request& request);
   void Subscribe(SubscriberId subscriber, StreamSink& sink, const std::string& name);
   void Unsubscribe(SubscriberId subscriber, const StreamSink& sink, const std::string& name);
   void Forget(SubscriberId subscriber, const StreamSink& sink);
@@ -103,7 +115,6 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   // Creates the subscription's stream if its symbol is known.
   void Attach(Subscription& subscription);
   void Leave(SubscriberId subscriber, const StreamSink& sink, const std::string& name);
-  void ListMarkets();
   std::size_t RunTimers();
 
   const Clock& clock_;
@@ -112,18 +123,23 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   std::mutex requests_mutex_;
   std::vector<Request> requests_;
   std::atomic<bool> has_requests_{false};
+  std::atomic<std::uint64_t> requests_made_{0};
+  std::atomic<std::uint64_t> requests_handled_{0};
 
   // Used only by the router thread:
   std::vector<Request> taken_requests_;
   std::size_t next_request_ = 0;  // index into taken_requests_
+  std::deque<Request> wide_queries_;
   MarketSeed seed_;
   ReferenceData reference_;
   StreamContext context_;
   std::map<SymbolId, std::unique_ptr<SymbolStreams>> symbols_;
-  std::unordered_map<std::string, SymbolStreams*> symbol_of_name_;                // lower case
-  std::vector<SymbolMarket*> markets_;                                            // spot, by id
-  std::vector<SymbolMarket*> contracts_;                                          // by id
+  std::unordered_map<std::string, SymbolStreams*> symbol_of_name_;  // lower case
+  MarketList spot_;
+  MarketList contracts_;
   std::unordered_map<std::string, std::unique_ptr<Subscription>> subscriptions_;  // by name
+  // The subscriptions that a new symbol concerns, by its name. Those to all symbols are under "".
+  std::map<std::string, std::set<Subscription*>> awaiting_symbol_;
   std::map<Owner, std::vector<std::string>> names_of_;
 };
 

@@ -186,7 +186,7 @@ void AllTickersStream::OnTimer() {
   if (!out.empty()) {
     out += ']';
     Send();
-    value_.clear();
+    value_.reset();
   }
   WakeAtWallTime(next_change_ns);
 }
@@ -195,17 +195,18 @@ void AllTickersStream::OnSubscriber() {
   if (markets_.empty()) {
     return;
   }
-  if (value_.empty() || now().monotonic_ns - value_ns_ >= period_ns_) {
-    value_.clear();
-    value_ns_ = now().monotonic_ns;
+  if (value_ == nullptr || now().monotonic_ns - value_ns_ >= period_ns_) {
+    std::string& out = Begin();
     for (SymbolMarket* market : markets_) {
-      value_ += value_.empty() ? '[' : ',';
-      format_.Append(value_, *market, format_.Read(*market, now().wall_ns), now().wall_ns);
+      out += out.empty() ? '[' : ',';
+      format_.Append(out, *market, format_.Read(*market, now().wall_ns), now().wall_ns);
     }
-    value_ += ']';
+    out += ']';
+    value_ = std::make_shared<const StreamMessage>(
+        StreamMessage{.stream = topic().name, .payload = out});
+    value_ns_ = now().monotonic_ns;
   }
-  Begin() += value_;
-  Send();
+  SendKept(value_);
 }
 
 // ---- <s>@avgPrice ----

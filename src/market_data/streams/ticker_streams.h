@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -85,7 +86,7 @@ class AllTickersStream final : public Stream {
   std::map<const SymbolMarket*, TickerVersion> sent_;
   // The cached message for new subscribers, if any. It may be long, so it is reused within a period
   // until the next update.
-  std::string value_;
+  std::shared_ptr<const StreamMessage> value_;
   std::int64_t value_ns_ = 0;  // monotonic
 };
 
