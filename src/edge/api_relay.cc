@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <string_view>
 #include <utility>
@@ -24,6 +25,8 @@ constexpr std::string_view kId = R"({"id":)";
 constexpr std::string_view kAfterId = R"(,"status":)";
 // A path that only a leader accepts.
 constexpr const char* kApiPath = "/ws-api/v3";
+// A client is not read while this much of its requests is unanswered.
+constexpr std::size_t kMaxUnansweredBytes = std::size_t{512} << 10U;
 
 // Methods that go to every cluster: they concern the whole account, the session or all symbols.
 bool GoesToAllClusters(EndpointId id) {
@@ -137,6 +140,14 @@ class ApiRelay::Client final : public WebSocketSession {
     Send({.id = request.id, .merge = has_own_merge ? FindMerge(id) : &MergeArrays}, parts);
   }
 
+  [[nodiscard]] bool IsBackPressured() const override {
+    std::size_t bytes = 0;
+    for (const PendingRequest& pending : pending_) {
+      bytes += sizeof(pending) + pending.bytes;
+    }
+    return bytes > kMaxUnansweredBytes;
+  }
+
   // Tries to reach the clusters that the subscription is missing.
   void OnTick() {
     const auto state = owner_.deps_.state();
@@ -166,6 +177,7 @@ class ApiRelay::Client final : public WebSocketSession {
     std::set<std::string> missing = {};                 // clusters
     std::map<std::string, std::string> responses = {};  // by cluster
     std::string absent = {};                            // a required cluster that failed to respond
+    std::size_t bytes = 0;                              // sent to the clusters
   };
 
   struct Part {
@@ -215,6 +227,7 @@ class ApiRelay::Client final : public WebSocketSession {
   void Send(PendingRequest pending, const std::vector<Part>& parts) {
     for (const Part& part : parts) {
       pending.missing.insert(part.cluster);
+      pending.bytes += part.text.size();
       owner_.deps_.upstream.loop().Post(
           [upstream = UpstreamFor(part.cluster), text = part.text] { upstream->Send(text); });
     }

@@ -98,6 +98,23 @@ bool NeedsWalletCluster(const Endpoint& endpoint, const PartitionState& state) {
 
 }  // namespace
 
+// Lets the next list be fetched when this one has arrived.
+class EdgeHandler::ListResponder final : public HttpResponder {
+ public:
+  ListResponder(EdgeHandler& edge, std::shared_ptr<HttpResponder> client)
+      : edge_(edge), client_(std::move(client)) {}
+
+  void Send(HttpReply reply) override {
+    client_->Send(std::move(reply));
+    --edge_.lists_in_flight_;
+    edge_.FetchWaitingLists();
+  }
+
+ private:
+  EdgeHandler& edge_;
+  std::shared_ptr<HttpResponder> client_;
+};
+
 std::set<std::string> EdgeHandler::Roots() {
   std::set<std::string> roots;
   for (const Endpoint& endpoint : Endpoints()) {
@@ -173,15 +190,46 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
                      responder);
     }
   }
+  SendWithoutSymbol(relayed, match.endpoint, recipient, std::move(responder));
+}
+
+void EdgeHandler::SendWithoutSymbol(const std::shared_ptr<const RelayedRequest>& request,
+                                    const Endpoint* endpoint, Recipient recipient,
+                                    std::shared_ptr<HttpResponder> responder) {
+  const ResponseMerge merge = endpoint == nullptr ? nullptr : FindMerge(endpoint->id);
+  if (merge == nullptr) {
+    return SendToAny(request, recipient, responder);
+  }
+  std::vector<Part> parts;
   // Every node knows the markets of all clusters.
-  if (merge != nullptr && match.endpoint->id != EndpointId::kExchangeInfo) {
-    std::vector<Part> parts;
+  if (endpoint->id != EndpointId::kExchangeInfo) {
+    const auto state = state_();
     for (const PartitionCluster& cluster : state->map().clusters) {
-      parts.push_back({.cluster = cluster.name, .request = relayed});
+      parts.push_back({.cluster = cluster.name, .request = request});
     }
+  }
+  if (recipient == Recipient::kLeader) {
     return SendToAll(parts, recipient, merge, responder);
   }
-  SendToAny(relayed, recipient, responder);
+  if (waiting_lists_.size() >= kMaxWaitingLists) {
+    return Reject(*responder, MakeError(ErrorKind::kBusy));
+  }
+  waiting_lists_.emplace_back(
+      [this, request, parts, merge,
+       counted = std::make_shared<ListResponder>(*this, std::move(responder))] {
+        parts.empty() ? SendToAny(request, Recipient::kAny, counted)
+                      : SendToAll(parts, Recipient::kAny, merge, counted);
+      });
+  FetchWaitingLists();
+}
+
+void EdgeHandler::FetchWaitingLists() {
+  while (!waiting_lists_.empty() &&
+         lists_in_flight_ * state_()->map().symbols.size() < kMaxSymbolsInFlight) {
+    ++lists_in_flight_;
+    waiting_lists_.front()();
+    waiting_lists_.pop_front();
+  }
 }
 
 std::string EdgeHandler::AnyCluster() const {

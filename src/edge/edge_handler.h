@@ -5,12 +5,17 @@
 // Account-wide and all-symbol queries return whatever the clusters respond; the X-Lockstep-Missing
 // header lists the clusters that did not.
 //
+// Public lists of all symbols can take megabytes each, so only a few are fetched at a time.
+//
 // A signed request is never changed. A command with a token and neither `nonce` nor `timestamp`
 // gets a nonce, so that the edge's own retries execute it only once.
 //
 // Threads: the loop thread.
 #pragma once
 
+#include <cstddef>
+#include <deque>
+#include <functional>
 #include <memory>
 #include <set>
 #include <string>
@@ -28,6 +33,10 @@ namespace lockstep {
 
 class EdgeHandler final : public HttpHandler {
  public:
+  // The total over all lists that are being fetched: about 100 MB of exchangeInfo.
+  static constexpr std::size_t kMaxSymbolsInFlight = 65'536;
+  static constexpr std::size_t kMaxWaitingLists = 8'192;
+
   // With a null `funding`, an order can use only the funds on its own cluster.
   EdgeHandler(ClusterCalls& calls, ClusterCalls::State state, OrderFunding* funding = nullptr)
       : calls_(calls), state_(std::move(state)), funding_(funding) {}
@@ -38,6 +47,8 @@ class EdgeHandler final : public HttpHandler {
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 
  private:
+  class ListResponder;
+
   // Picks a cluster that appears healthy, so that the client does not wait for one that is down.
   [[nodiscard]] std::string AnyCluster() const;
   // The request for one of the clusters that must respond.
@@ -57,10 +68,17 @@ class EdgeHandler final : public HttpHandler {
                  const std::shared_ptr<HttpResponder>& responder);
   void SendToAll(const std::vector<Part>& parts, ClusterCalls::Recipient recipient,
                  ResponseMerge merge, const std::shared_ptr<HttpResponder>& responder);
+  // `endpoint` is null for an unknown path.
+  void SendWithoutSymbol(const std::shared_ptr<const RelayedRequest>& request,
+                         const Endpoint* endpoint, ClusterCalls::Recipient recipient,
+                         std::shared_ptr<HttpResponder> responder);
+  void FetchWaitingLists();
 
   ClusterCalls& calls_;
   const ClusterCalls::State state_;
   OrderFunding* const funding_;
+  std::size_t lists_in_flight_ = 0;
+  std::deque<std::function<void()>> waiting_lists_;
 };
 
 }  // namespace lockstep

@@ -5,10 +5,12 @@
 #include <gtest/gtest.h>
 
 #include <chrono>
+#include <cstddef>
 #include <memory>
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "base/clock.h"
 #include "gateway/api/parameters.h"
@@ -86,6 +88,24 @@ TEST_F(EdgeHandlerTest, RequestGoesToTheOwnerOfItsSymbol) {
   EXPECT_EQ(Request("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost).body, R"([{"symbol":"A"}])");
   EXPECT_EQ(Request(R"(/api/v3/ticker/price?symbols=["ETHUSDT"])").body, R"([{"symbol":"B"}])");
   EXPECT_THAT(a_.received(), ElementsAre("/api/v3/order?symbol=BTCUSDT"));
+}
+
+TEST_F(EdgeHandlerTest, FetchesFewListsAtATimeAndAnswersAll) {
+  constexpr std::size_t kLists = 16;
+  auto parts = state_->parts();
+  parts.map.symbols.resize(EdgeHandler::kMaxSymbolsInFlight / kLists);
+  state_ = std::make_shared<const PartitionState>(std::move(parts));
+  std::vector<std::optional<HttpReply>> replies(3 * kLists);
+  for (auto& reply : replies) {
+    edge_.Handle(FakeRequest("/api/v3/exchangeInfo"), std::make_shared<Responder>(reply));
+  }
+  for (const auto& reply : replies) {
+    while (!reply) {
+      ASSERT_LE(client_.in_flight(), kLists);
+      loop_.Turn(true);
+    }
+    EXPECT_EQ(reply->status, 200U);
+  }
 }
 
 TEST_F(EdgeHandlerTest, SplitRequestCannotSmuggleAnotherRequest) {

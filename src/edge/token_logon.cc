@@ -37,6 +37,7 @@ class TokenSession final : public WebSocketSession, public WebSocketChannel {
   void OnText(std::string_view text, std::int64_t received_ns) override {
     relayed_->OnText(text, received_ns);
   }
+  [[nodiscard]] bool IsBackPressured() const override { return relayed_->IsBackPressured(); }
   void OnClosed() override { relayed_->OnClosed(); }
 
   void Send(WebSocketText message) override {
