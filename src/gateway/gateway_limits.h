@@ -13,6 +13,8 @@ namespace lockstep {
 
 // The loop serves its sockets after this many ring events, so that a burst cannot starve them.
 inline constexpr std::size_t kMaxEventsPerPoll = 1'024;
+// The unsent output of all connections of one binary or FIX loop (ConnectionTable::ShedBacklog).
+inline constexpr std::size_t kMaxLoopBacklogBytes = std::size_t{1} << 30U;
 // How often a gateway checks its timeouts. They are all longer, and idle wake-ups cost CPU.
 inline constexpr std::chrono::milliseconds kGatewayTick{50};
 // How often a loop reads the event ring while no client waits for events.

@@ -43,6 +43,7 @@ class Connection final : public TcpConnection, public SessionTransport {
   void OnTick();
   // The linger period has expired.
   void OnDeadline(std::int64_t /*now_ns*/) override { Close(); }
+  [[nodiscard]] std::size_t BacklogBytes() const override { return session_.outbound().size(); }
 
   [[nodiscard]] Session& session() { return session_; }
 

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/counter.h"
 #include "gateway/gateway_limits.h"
 #include "lockstep_sbe/SessionError.h"
 
@@ -141,6 +142,7 @@ void SbeLoop::OnTick() {
   for (const auto& [id, connection] : connections_) {
     connection->OnTick();
   }
+  Count(services_.counters.slow_consumers, table_.ShedBacklog(kMaxLoopBacklogBytes));
   services_.in_flight.OnTick();
   AdvanceDrain();
 }

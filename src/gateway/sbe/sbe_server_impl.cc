@@ -1,6 +1,7 @@
 #include "gateway/sbe/sbe_server_impl.h"
 
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -10,6 +11,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/os/descriptor_limit.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
 #include "lockstep_sbe/SessionError.h"
@@ -86,6 +88,10 @@ Result<FileDescriptor> SbeServer::Impl::Connect(const std::string& peer_address)
     return std::unexpected(IoError("a connection within the process", "socketpair", errno));
   }
   FileDescriptor client_end(ends[1]);
+  if (IsReservedDescriptor(ends[1])) {
+    close(ends[0]);
+    return std::unexpected(IoError("a connection within the process", "socketpair", EMFILE));
+  }
   // Shared, because posted work must be copyable.
   port_thread().Post([this, peer_address, server_end = std::make_shared<FileDescriptor>(ends[0])] {
     if (is_listening_) {

@@ -90,7 +90,7 @@ Session::Session(SessionId id, SessionServices& services, SessionTransport& tran
 Session::~Session() {
   EnterClosing();
   services_.egress.Remove(id_);
-  if (!subscriptions_.empty()) {
+  if (services_.market_data != nullptr) {
     services_.market_data->Disconnected(SubscriberId(id_.value()));
   }
 }
@@ -302,6 +302,12 @@ void Session::OnSubscribe(std::span<const std::byte> message) {
   const RequestId request_id{request.requestIdHigh(), request.requestIdLow()};
   const auto feed_kind = static_cast<FeedKind>(kind);
   if (request.unsubscribe() == 0 && !IsServedHere(message)) {
+    return;
+  }
+  // Enough to replace every subscription twice without waiting for an acknowledgement.
+  constexpr std::size_t kMaxWaitingRequests = 4'096;
+  if (services_.market_data->WaitingRequests(subscriber) >= kMaxWaitingRequests) {
+    RejectMessage(message, Error::TOO_MANY_SUBSCRIPTIONS, "wait for the earlier acknowledgements");
     return;
   }
   if (request.unsubscribe() != 0) {

@@ -103,6 +103,7 @@ class Session final : public EgressSession {
   [[nodiscard]] Origin origin() const { return {id_, account_}; }
   [[nodiscard]] State state() const { return state_; }
   [[nodiscard]] OutboundQueue& outbound() { return outbound_; }
+  [[nodiscard]] const OutboundQueue& outbound() const { return outbound_; }
   // The number of outstanding commands and queries.
   [[nodiscard]] std::size_t InFlightCount() const { return commands_.InFlightCount(); }
 

@@ -64,6 +64,7 @@ class Connection final : public TcpConnection, private Transport {
   void OnWritable() override;
   void OnDeadline(std::int64_t now_ns) override;
   void OnClose() override;
+  [[nodiscard]] std::size_t BacklogBytes() const override { return output_.size(); }
 
   [[nodiscard]] bool TakesInput() const { return state_ <= State::kActive; }
   [[nodiscard]] Intake DeliverMessages();

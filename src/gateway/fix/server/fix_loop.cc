@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/counter.h"
 #include "base/strong_id.h"
 #include "gateway/fix/binance/binance_session.h"
 #include "gateway/fix/durable/durable_session.h"
@@ -130,6 +131,7 @@ void Loop::OnTick() {
   services_.ReadClock();
   services_.in_flight.OnTick();
   hub_.OnTick();
+  Count(services_.counters.slow_consumers, table_.ShedBacklog(kMaxLoopBacklogBytes));
   for (const auto& connection : connections_) {
     connection->OnTick();
   }
