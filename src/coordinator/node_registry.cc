@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <string_view>
 
 #include "base/time_units.h"
 #include "net/http_request.h"
@@ -40,6 +41,11 @@ NodeRegistry::NodeRegistry(IoThread& loop, HttpClient& client, const Clock& cloc
 
 void NodeRegistry::Follow(const PartitionMap& map) {
   map_ = map;
+  parsed_hashes_.clear();
+  owners_.clear();
+  for (const PlacedSymbol& placed : map.symbols) {
+    owners_.emplace(placed.symbol, placed.cluster);
+  }
   std::map<Key, Node> nodes;
   for (const PartitionCluster& cluster : map.clusters) {
     for (const PartitionNode& node : cluster.nodes) {
@@ -84,13 +90,17 @@ ExchangeInfoParts NodeRegistry::ExchangeInfo() const {
   for (const auto& [cluster, parts] : info_) {
     all.rate_limits = parts.rate_limits;
     for (const ListedSymbol& symbol : parts.symbols) {
-      const PlacedSymbol* const placed = map_.FindSymbol(symbol.symbol);
-      if (placed != nullptr && placed->cluster == cluster) {
+      if (Owns(cluster, symbol)) {
         all.symbols.push_back(symbol);
       }
     }
   }
   return all;
+}
+
+bool NodeRegistry::Owns(const std::string& cluster, const ListedSymbol& symbol) const {
+  const auto owner = owners_.find(symbol.symbol);
+  return owner != owners_.end() && owner->second == cluster;
 }
 
 void NodeRegistry::OnChange() {
@@ -169,15 +179,21 @@ void NodeRegistry::OnSymbols(const std::string& cluster, const Result<HttpResult
   if (!response || response->status != kHttpOk || map_.FindCluster(cluster) == nullptr) {
     return;
   }
+  // This loop may also serve orders, and the list is long. Usually only the time at its start is new.
+  std::string_view list = response->body;
+  if (const std::size_t time_at = list.find("serverTime"); time_at < list.find('[')) {
+    list.remove_prefix(std::min(list.find(',', time_at), list.size()));
+  }
+  const std::size_t hash = std::hash<std::string_view>()(list);
+  if (std::exchange(parsed_hashes_[cluster], hash) == hash) {
+    return;
+  }
   auto parts = SplitExchangeInfo(response->body);
   if (!parts) {
     return;
   }
   // Ignore other clusters' symbols, which the node has learned from the Coordinator.
-  std::erase_if(parts->symbols, [&](const ListedSymbol& symbol) {
-    const PlacedSymbol* const placed = map_.FindSymbol(symbol.symbol);
-    return placed == nullptr || placed->cluster != cluster;
-  });
+  std::erase_if(parts->symbols, [&](const ListedSymbol& symbol) { return !Owns(cluster, symbol); });
   ExchangeInfoParts& known = info_[cluster];
   if (known != *parts) {
     known = std::move(*parts);

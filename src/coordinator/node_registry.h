@@ -6,10 +6,12 @@
 // Threads: the loop thread.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
 #include <string>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -53,11 +55,14 @@ class NodeRegistry {
   void PollSymbols();
   void OnSymbols(const std::string& cluster, const Result<HttpResult>& response);
   void OnChange();
+  [[nodiscard]] bool Owns(const std::string& cluster, const ListedSymbol& symbol) const;
 
   HttpClient& client_;
   const Clock& clock_;
   const std::function<void()> on_change_;
   PartitionMap map_;
+  std::unordered_map<std::string, std::string> owners_;  // the cluster of each symbol in map_
+  std::map<std::string, std::size_t> parsed_hashes_;     // of each cluster's last list under map_
   std::map<Key, Node> nodes_;
   std::map<std::string, ExchangeInfoParts> info_;  // by cluster
   std::uint64_t version_;

@@ -8,6 +8,7 @@
 #include <fstream>
 #include <span>
 #include <string_view>
+#include <unordered_set>
 #include <utility>
 
 #include "base/os/posix_file.h"
@@ -202,10 +203,15 @@ Result<bool> PartitionFollower::FetchInfo(RestClient& client) {
     return std::unexpected(info.error());
   }
   // A Coordinator that started while a cluster was down does not know that cluster's symbols yet.
+  std::unordered_set<std::string_view> missing;
+  for (const PlacedSymbol& placed : known_.map.symbols) {
+    missing.insert(placed.symbol);
+  }
+  for (const ListedSymbol& listed : info->symbols) {
+    missing.erase(listed.symbol);
+  }
   for (const ListedSymbol& known : known_.info.symbols) {
-    if (known_.map.FindSymbol(known.symbol) != nullptr &&
-        std::ranges::find(info->symbols, known.symbol, &ListedSymbol::symbol) ==
-            info->symbols.end()) {
+    if (missing.contains(known.symbol)) {
       info->symbols.push_back(known);
     }
   }
