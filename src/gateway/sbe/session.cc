@@ -90,7 +90,7 @@ Session::Session(SessionId id, SessionServices& services, SessionTransport& tran
 Session::~Session() {
   EnterClosing();
   services_.egress.Remove(id_);
-  if (services_.market_data != nullptr) {
+  if (has_used_feed_) {
     services_.market_data->Disconnected(SubscriberId(id_.value()));
   }
 }
@@ -310,6 +310,7 @@ void Session::OnSubscribe(std::span<const std::byte> message) {
     RejectMessage(message, Error::TOO_MANY_SUBSCRIPTIONS, "wait for the earlier acknowledgements");
     return;
   }
+  has_used_feed_ = true;
   if (request.unsubscribe() != 0) {
     subscriptions_.erase({symbol.value(), kind});
     services_.market_data->Unsubscribe(subscriber, *services_.market_data_sink, symbol, feed_kind,

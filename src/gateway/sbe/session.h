@@ -170,6 +170,7 @@ class Session final : public EgressSession {
 
   // The request id of each subscription, by symbol and kind.
   std::map<std::pair<std::uint32_t, std::uint8_t>, RequestId> subscriptions_;
+  bool has_used_feed_ = false;
   std::uint64_t map_epoch_ = 0;  // partition map epoch at the last subscription check
   std::int64_t received_wall_ns_ = 0;
   std::int64_t started_ns_;  // these three use the monotonic clock
