@@ -89,6 +89,7 @@ nav:
       - docs/wireguard.md
       - docs/fix-operations.md
       - docs/capacity.md
+      - docs/overload.md
       - docs/security.md
       - docs/permissions.md
   - Reference:

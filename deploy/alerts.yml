@@ -66,7 +66,7 @@ groups:
         for: 2s
         labels: {severity: page}
         annotations:
-          summary: "Reader {{ $labels.reader }} on {{ $labels.instance }} lags by half of the event ring; a full ring blocks the engine and then stops the process."
+          summary: "Reader {{ $labels.reader }} on {{ $labels.instance }} lags by half of the event ring; a full ring blocks the engine, and a stuck reader stops the process."
           runbook: "Stop other workloads on this machine. If this happens at every peak, the machine needs more cores; a larger `[rings] events_mib` absorbs short bursts."
           docs: docs/operations.md#cores
       - alert: LockstepBackPressure
