@@ -19,8 +19,8 @@ namespace {
 namespace fs = std::filesystem;
 
 // The parts of a node's state. A restore replaces all of them or none.
-constexpr std::array<std::string_view, 6> kParts = {"archive", "cluster",  "snapshots",
-                                                    "history", "log-base", "first-rules"};
+constexpr std::array<std::string_view, 7> kParts = {
+    "archive", "cluster", "snapshots", "history", "log-base", "first-rules", "skipped-entries"};
 
 Status ToStatus(const fs::path& path, const std::error_code& error) {
   return error ? Status(StatusCode::kIoError, path.string() + ": " + error.message())

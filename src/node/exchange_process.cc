@@ -174,8 +174,7 @@ std::uint16_t ExchangeProcess::NodeOf(const ExchangeConfig& config) {
 std::unique_ptr<Sequencer> ExchangeProcess::MakeSequencer(const JournalOptions& journal) {
   const auto gate = [this](std::int64_t position) { return history_->MakeDurable(position); };
   if (config_.is_standby) {
-    auto standby = std::make_unique<StandbySequencer>(config_.data_directory,
-                                                      config_.aeron.skip_entry, leadership_, gate);
+    auto standby = std::make_unique<StandbySequencer>(config_.data_directory, leadership_, gate);
     standby_log_ = standby.get();
     return standby;
   }

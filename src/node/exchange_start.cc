@@ -36,6 +36,7 @@
 #include "node/promotion/fence.h"
 #include "node/promotion/fence_keeper.h"
 #include "node/recovery/history_repair.h"
+#include "node/recovery/skip_setting.h"
 #include "node/services/exchange_dev.h"
 #include "node/services/member_key.h"
 #include "node/services/node_keys.h"
@@ -117,12 +118,6 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
   if (const std::string& torn = (*audit)->torn_tail(); !torn.empty()) {
     std::fprintf(stderr, "audit: %s\n", torn.c_str());
   }
-  if (config.aeron.skip_entry >= 0) {
-    (*audit)->Append(AuditLog::Kind::kNote,
-                     R"("kind":"SETTING","act":"SKIP_ENTRY","position":)" +
-                         std::to_string(config.aeron.skip_entry),
-                     nullptr);
-  }
   SbeServerConfig sbe_config;
   sbe_config.address = sbe_address->host;
   sbe_config.port = sbe_address->port;
@@ -168,6 +163,7 @@ Status ExchangeProcess::OpenHistory() {
     return history.error();
   }
   history_ = std::move(*history);
+  LOCKSTEP_RETURN_IF_ERROR(AdmitSkipSetting(config_, history_->stored_position(), *audit_));
   LOCKSTEP_RETURN_IF_ERROR(PrepareHistoryReplay(config_, history_->stored_position()));
   auto seed = ReadMarketSeed(*history_);
   if (!seed) {

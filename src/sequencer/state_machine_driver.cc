@@ -21,6 +21,10 @@
 
 #include "base/os/posix_file.h"
 #endif
+#ifdef LOCKSTEP_PLANTED_POISON
+#include <csignal>
+#include <string_view>
+#endif
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/LeadershipTerm.h"
 #include "lockstep_sbe/NewOrder.h"
@@ -55,6 +59,20 @@ constexpr bool IsDropped(std::span<const std::byte> /*entry*/, std::uint64_t /*c
   return false;
 }
 constexpr bool IsMissingInLog() { return false; }
+#endif
+
+#ifdef LOCKSTEP_PLANTED_POISON
+// A test builds with this flag to try the way out of an entry that crashes the engine. A client
+// order id triggers the crash, after the entry has changed the state.
+void CrashOnPoison(std::span<const std::byte> entry) {
+  const std::string_view text(reinterpret_cast<const char*>(entry.data()), entry.size());
+  LOCKSTEP_ASSERT(!text.contains("poison-abort"));
+  if (text.contains("poison-fault")) {
+    std::raise(SIGSEGV);
+  }
+}
+#else
+constexpr void CrashOnPoison(std::span<const std::byte> /*entry*/) {}
 #endif
 
 // The exit code of a node that cannot continue: docs/operations.md.
@@ -178,6 +196,7 @@ void StateMachineDriver::Apply(std::int64_t position, std::int64_t timestamp_ns,
   if (!is_dropped) {
     const std::int64_t began_ns = clock_.MonotonicNs();
     inner_.Apply(position, timestamp_ns, entry);
+    CrashOnPoison(entry);
     applying_ns_ += WorkWithin(clock_.MonotonicNs() - began_ns);
     if (const RulesInForce rules = inner_.Rules(); !rules.is_known) [[unlikely]] {
       ExitForNewerRules(position, rules.number);

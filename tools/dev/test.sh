@@ -11,6 +11,7 @@ chosen=$(python3 tools/test_runner/main.py --needs "$@")
 mapfile -t targets < <(grep '_test$' <<<"$chosen")
 mapfile -t clients < <(grep '^testing/clients/' <<<"$chosen")
 ! grep -q / <<<"$chosen" || targets+=(lockstep lockstep_class_archive)
+! grep -q test_fatal_entry <<<"$chosen" || targets+=(lockstep_poisoned)
 [[ $1 != all && $1 != rest ]] || targets=(all)
 if grep -q / <<<"$chosen"; then
   quietly page-install install_page_tools || fail "Node.js and the web UI's tools could not be installed: are PyPI and npm reachable?"

@@ -148,7 +148,7 @@ void AddStateCommands(CLI::App& inspect, int& exit_code) {
     command.add_flag("--ignore-snapshots", arguments->replay.ignore_snapshots,
                      "Replay from the log's first entry");
     command.add_option("--skip-entry", arguments->replay.skip_entry,
-                       "The nodes' skip_entry setting, if they have one");
+                       "Also leave out the entry at this position");
     command.callback([arguments, run, &exit_code] { exit_code = Report(run(*arguments)); });
     return command;
   };

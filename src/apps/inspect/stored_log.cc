@@ -57,7 +57,12 @@ Result<StoredLog> StoredLog::Open(const std::string& directory, std::int64_t ski
   }
   StoredLog log;
   log.directory_ = directory;
-  log.skipped_ = skipped;
+  const auto recorded = SkippedEntries::Read(directory);
+  if (!recorded) {
+    return std::unexpected(recorded.error());
+  }
+  log.skipped_ = *recorded;
+  log.skipped_.Add(skipped, SkippedEntries::kAnyTime);
   log.is_journal_ = std::filesystem::exists(LogDirectoryOf(directory), error);
   if (log.is_journal_) {
     const auto segments = RetryTornRead([&] { return JournalSegments(directory); });
@@ -108,7 +113,7 @@ Result<std::int64_t> StoredLog::ReadJournal(std::int64_t from, const LogMoment& 
     }
     const LogMoment moment{.position = frame.EndPosition(), .time_ns = frame.header.timestamp_ns};
     is_beyond = is_beyond || !until.Includes(moment);
-    if (!is_beyond && moment.position != skipped_) {
+    if (!is_beyond && !skipped_.Contains(moment.position, moment.time_ns)) {
       visit(moment, frame.payload);
     }
   });
@@ -162,7 +167,7 @@ Result<std::int64_t> StoredLog::ReadRecording(std::int64_t from, const LogMoment
     if (!until.Includes(moment)) {
       return INT64_MAX;
     }
-    if (moment.position == skipped_) {
+    if (skipped_.Contains(moment.position, moment.time_ns)) {
       continue;
     }
     const auto entry = unpacker->Unpack((*next)->logged);

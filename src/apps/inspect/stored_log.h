@@ -10,6 +10,7 @@
 
 #include "apps/inspect/log_moment.h"
 #include "base/status.h"
+#include "sequencer/skipped_entries.h"
 
 namespace lockstep {
 
@@ -17,7 +18,8 @@ class StoredLog {
  public:
   using Visitor = std::function<void(const LogMoment&, std::span<const std::byte> entry)>;
 
-  // `skipped` is the node's setting skip_entry, or 0. kNotFound: there is no log.
+  // Leaves out the directory's skipped entries, and the one at `skipped` unless that is 0.
+  // kNotFound: there is no log.
   [[nodiscard]] static Result<StoredLog> Open(const std::string& directory, std::int64_t skipped);
 
   // The log before this position is gone.
@@ -40,7 +42,7 @@ class StoredLog {
   std::string directory_;
   bool is_journal_ = false;
   std::int64_t start_ = 0;
-  std::int64_t skipped_ = 0;
+  SkippedEntries skipped_;
   std::int64_t base_ = 0;
   std::int64_t recording_ = -1;  // -1: a seed, which has only a snapshot
 };

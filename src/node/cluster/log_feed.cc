@@ -16,6 +16,7 @@
 #include "base/digest_trail.h"
 #include "sequencer/aeron/recording/log_guard.h"
 #include "sequencer/aeron/recording/recording_reader.h"
+#include "sequencer/skipped_entries.h"
 
 namespace lockstep {
 namespace {
@@ -86,6 +87,10 @@ Result<LogChunk> LogFeed::ReadChunk(LogChunkHeader header) {
   if (!recorded) {
     return std::unexpected(recorded.error());
   }
+  const auto skipped = SkippedEntries::Read(directory);
+  if (!skipped) {
+    return std::unexpected(skipped.error());
+  }
   LogChunkWriter writer;
   while (!writer.IsFull()) {
     const auto next = recorded->Next();
@@ -96,7 +101,7 @@ Result<LogChunk> LogFeed::ReadChunk(LogChunkHeader header) {
       break;
     }
     header.to = parts_.log_base + (*next)->position;
-    if (header.to == parts_.config.aeron.skip_entry) {
+    if (skipped->Contains(header.to, (*next)->timestamp_ns)) {
       continue;
     }
     const auto entry = unpacker_->Unpack((*next)->logged);

@@ -413,6 +413,8 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"journal", "sync", Sync(config.journal.sync)},
       {"journal", "sync_interval_ms", scaled(config.journal.sync_interval_ns, kNsPerMs, 10'000)},
       {"journal", "segment_mib", scaled(config.journal.segment_bytes, kMebibyte, 65'536)},
+      {"journal", "skip_entry",
+       Number(0, INT64_MAX, [&config](std::int64_t value) { config.journal.skip_entry = value; })},
       {"journal", "fast_path", Flag(config.fast_path)},
       {"cores", "driver", OneCore(config.aeron.cores.driver)},
       {"cores", "sequencer", OneCore(config.aeron.cores.consensus)},

@@ -105,7 +105,7 @@ Status OldCluster::FetchFrom(const std::string& address) {
     if (const auto appended = log_.Append(*chunk); !appended) {
       return appended.error();
     }
-    LOCKSTEP_RETURN_IF_ERROR(ApplyChunk(*chunk, config_.aeron.skip_entry, state_, progress_));
+    LOCKSTEP_RETURN_IF_ERROR(ApplyChunk(*chunk, state_, progress_));
     const auto& header = chunk->header();
     end = std::min(end, header.to == header.from ? header.to : header.committed);
   }

@@ -153,7 +153,7 @@ Result<std::int64_t> Promotion::TakeOverLog(StateMachine& state) {
     return std::unexpected(channel ? credentials.error() : channel.error());
   }
   ReportPromotion("replaying the standby's log");
-  const auto replayed = ReplayStandby(data_, state, config_.aeron.skip_entry);
+  const auto replayed = ReplayStandby(data_, state);
   if (!replayed) {
     return std::unexpected(replayed.error());
   }

@@ -16,6 +16,7 @@
 #include "base/time_units.h"
 #include "node/cluster/initial_rules.h"
 #include "protocol/text/json_writer.h"
+#include "sequencer/skipped_entries.h"
 
 namespace lockstep {
 namespace {
@@ -109,6 +110,11 @@ Result<BackupManifest> NodeBackup::TryToMake() const {
   if (!position) {
     return std::unexpected(position.error());
   }
+  const auto skipped = SkippedEntries::Read(parts_.data_directory);
+  if (!skipped) {
+    return std::unexpected(skipped.error());
+  }
+  LOCKSTEP_RETURN_IF_ERROR(skipped->Write(directory_));
   if (const std::uint32_t rules = ReadFirstRules(parts_.data_directory); rules != 0) {
     status = WriteFirstRules(directory_, rules);
   }

@@ -41,13 +41,12 @@ bool CompareDigest(std::uint64_t own, std::uint64_t theirs, StandbyProgress& pro
 
 }  // namespace
 
-Status ApplyChunk(const LogChunk& chunk, std::int64_t skip_entry, StateMachine& state,
-                  StandbyProgress& progress) {
+Status ApplyChunk(const LogChunk& chunk, StateMachine& state, StandbyProgress& progress) {
   const LogChunkHeader& header = chunk.header();
   bool has_diverged = false;
   LOCKSTEP_RETURN_IF_ERROR(chunk.Visit([&](const LogEntry& entry) {
     progress.time_ns = std::max(progress.time_ns, entry.time_ns);
-    if (entry.position <= progress.position || entry.position == skip_entry) {
+    if (entry.position <= progress.position) {
       return;
     }
     state.Apply(entry.position, entry.time_ns, entry.bytes);
@@ -73,8 +72,7 @@ Status ApplyChunk(const LogChunk& chunk, std::int64_t skip_entry, StateMachine& 
   return Status::Ok();
 }
 
-Result<StandbyProgress> ReplayStandby(const std::string& data_directory, StateMachine& state,
-                                      std::int64_t skip_entry) {
+Result<StandbyProgress> ReplayStandby(const std::string& data_directory, StateMachine& state) {
   if (!IsStandbyDirectory(data_directory)) {
     return Error(StatusCode::kNotFound, data_directory + " does not hold a standby's data");
   }
@@ -97,7 +95,7 @@ Result<StandbyProgress> ReplayStandby(const std::string& data_directory, StateMa
                         StandbyLogDirectory(data_directory) + " has the log of another cluster");
         }
         progress.cluster_id = chunk.header().cluster_id;
-        return ApplyChunk(chunk, skip_entry, state, progress);
+        return ApplyChunk(chunk, state, progress);
       }));
   if (progress.time_ns == 0) {
     progress.time_ns = snapshot->written_ns;

@@ -27,16 +27,15 @@ struct StandbyProgress {
   std::int64_t mismatch_time_ns = 0;
 };
 
-// Applies the chunk's entries after `progress.position`, except the one at `skip_entry`.
+// Applies the chunk's entries after `progress.position`. A chunk has no skipped entries.
 // kCorruption: the chunk is unreadable, or the state has diverged. kUnimplemented: unknown rules.
-[[nodiscard]] Status ApplyChunk(const LogChunk& chunk, std::int64_t skip_entry, StateMachine& state,
+[[nodiscard]] Status ApplyChunk(const LogChunk& chunk, StateMachine& state,
                                 StandbyProgress& progress);
 
 // Loads the newest valid snapshot and applies the log after it. Ignores a torn tail, and changes no
 // file. The caller holds the directory's lock and has called FinishRestore. The state is suspect if
 // the result has `mismatches`. kNotFound: the directory is not a standby's. See also ApplyChunk.
 [[nodiscard]] Result<StandbyProgress> ReplayStandby(const std::string& data_directory,
-                                                    StateMachine& state,
-                                                    std::int64_t skip_entry = -1);
+                                                    StateMachine& state);
 
 }  // namespace lockstep

@@ -35,10 +35,9 @@ constexpr std::size_t kMaxUnappliedChunks = 4;
 
 }  // namespace
 
-StandbySequencer::StandbySequencer(std::string data_directory, std::int64_t skip_entry,
-                                   const Leadership& leadership, DurabilityGate snapshot_gate)
+StandbySequencer::StandbySequencer(std::string data_directory, const Leadership& leadership,
+                                   DurabilityGate snapshot_gate)
     : directory_(std::move(data_directory)),
-      skip_entry_(skip_entry),
       leadership_(leadership),
       snapshots_(SnapshotDirectoryOf(directory_), ReportStandby),
       // A snapshot waits for a later entry, whose replay tells the gateways the age of their data.
@@ -56,7 +55,7 @@ Status StandbySequencer::Recover(StateMachine& state) {
   }
   lock_ = std::move(*lock);
   LOCKSTEP_RETURN_IF_ERROR(snapshots_.Prepare());
-  const auto replayed = ReplayStandby(directory_, state, skip_entry_);
+  const auto replayed = ReplayStandby(directory_, state);
   if (!replayed && replayed.error().code() == StatusCode::kCorruption) {
     ExitForBadData(replayed.error(), directory_);
   }
@@ -99,7 +98,7 @@ std::size_t StandbySequencer::ApplyCommitted(StateMachine& state, std::size_t /*
   unapplied_.pop_front();
   StandbyProgress after = progress_;
   lock.unlock();
-  if (const Status applied = ApplyChunk(next.chunk, skip_entry_, state, after); !applied.ok()) {
+  if (const Status applied = ApplyChunk(next.chunk, state, after); !applied.ok()) {
     ExitForBadData(applied, directory_);
   }
   SetProgress(after);

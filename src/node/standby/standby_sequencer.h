@@ -35,8 +35,8 @@ namespace lockstep {
 class StandbySequencer final : public Sequencer {
  public:
   // `leadership` must outlive the sequencer.
-  StandbySequencer(std::string data_directory, std::int64_t skip_entry,
-                   const Leadership& leadership, DurabilityGate snapshot_gate);
+  StandbySequencer(std::string data_directory, const Leadership& leadership,
+                   DurabilityGate snapshot_gate);
 
   // Returns the errors of StandbyLogWriter::Append; the caller may try again.
   [[nodiscard]] Status Store(const LogChunk& chunk);
@@ -79,7 +79,6 @@ class StandbySequencer final : public Sequencer {
 
   const SystemClock clock_;
   const std::string directory_;
-  const std::int64_t skip_entry_;
   const Leadership& leadership_;
   FileDescriptor lock_;
   SnapshotStore snapshots_;

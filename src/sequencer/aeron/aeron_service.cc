@@ -5,9 +5,6 @@
 #include <cstdlib>
 #include <utility>
 
-#include "protocol/entry.h"
-#include "protocol/text/text.h"
-
 namespace lockstep {
 
 void ReportDamage(const AeronOptions& options, const std::string& why) {
@@ -27,12 +24,7 @@ AeronService::AeronService(const AeronOptions& options, const Leadership& leader
       report_(std::move(report)) {}
 
 Status AeronService::WatchAborts() {
-  const auto suspect = FatalEntry::Watch(options_.directory + "/aborted-at");
-  if (!suspect) {
-    return suspect.error();
-  }
-  suspect_ = *suspect;
-  return Status::Ok();
+  return fatal_entry_.Watch(options_.directory, options_.skip_entry, report_);
 }
 
 bool AeronService::HasSnapshot(std::int64_t position) {
@@ -53,15 +45,16 @@ void AeronService::OnEntry(std::span<const std::byte> logged, std::int64_t posit
                            std::int64_t timestamp_ns) {
   threads_.traffic().OnApplied(options_.clock->MonotonicNs());
   const auto unpacked = unpacker_.Unpack(logged);
-  if (!unpacked && position != options_.skip_entry) {
-    ExitOnUnreadableEntry(position, unpacked.error());
-  }
   const auto entry = unpacked.value_or(std::span<const std::byte>());
-  const bool is_special = position == suspect_ || position == options_.skip_entry;
-  if (!is_special || ReportSpecialEntry(entry, position)) {
-    FatalEntry::Begin(position);
-    state_->Apply(position, timestamp_ns, entry);
-    FatalEntry::End();
+  const auto is_skipped = fatal_entry_.Skips(position, timestamp_ns, entry);
+  if (!is_skipped) {
+    ExitOnUnreadableEntry(position, is_skipped.error());
+  }
+  if (!*is_skipped) {
+    if (!unpacked) {
+      ExitOnUnreadableEntry(position, unpacked.error());
+    }
+    fatal_entry_.Apply(*state_, position, timestamp_ns, entry);
   }
   applying_ns_.store(state_->ApplyingNs(), std::memory_order_relaxed);
   applied_.store(position, std::memory_order_release);
@@ -76,22 +69,6 @@ void AeronService::ExitOnUnreadableEntry(std::int64_t position, const Status& re
     ReportDamage(options_, why);
   }
   std::_Exit(kAeronFatalExit);
-}
-
-bool AeronService::ReportSpecialEntry(std::span<const std::byte> entry, std::int64_t position) {
-  const bool is_skipped = position == options_.skip_entry;
-  report_(is_skipped
-              ? fmt::format("the entry at position {} is skipped, as configured", position)
-              : fmt::format("the entry at position {} has stopped this process twice, and is tried "
-                            "again; if it stops every node, see `skip_entry` in docs/operations.md",
-                            position));
-  EntryReader reader(entry);
-  if (reader.IsEntry()) {
-    for (auto command = reader.Next(); !command.empty(); command = reader.Next()) {
-      report_("… it contains the command " + ToText(command));
-    }
-  }
-  return !is_skipped;
 }
 
 void AeronService::OnTerm(std::int64_t term, std::int64_t /*position*/, std::int32_t leader) {

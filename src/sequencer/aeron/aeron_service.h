@@ -16,10 +16,10 @@
 #include "base/status.h"
 #include "sequencer/aeron/aeron_snapshots.h"
 #include "sequencer/aeron/aeron_threads.h"
-#include "sequencer/aeron/fatal_entry.h"
 #include "sequencer/aeron/jvm/aeron_natives.h"
 #include "sequencer/aeron/jvm/aeron_options.h"
 #include "sequencer/aeron/recording/entry_packing.h"
+#include "sequencer/fatal_entry.h"
 
 namespace lockstep {
 
@@ -61,9 +61,6 @@ class AeronService final : public AeronServiceHost {
  private:
   // Exits, because the next entry must not be executed: see AeronOptions::on_damaged_log.
   [[noreturn]] void ExitOnUnreadableEntry(std::int64_t position, const Status& reason);
-  // Reports an entry that has crashed this node before, or that the settings skip. Returns true if
-  // the entry must be applied.
-  [[nodiscard]] bool ReportSpecialEntry(std::span<const std::byte> entry, std::int64_t position);
 
   const AeronOptions& options_;
   const Leadership& leadership_;
@@ -75,8 +72,8 @@ class AeronService final : public AeronServiceHost {
   // called. Used only by the service thread.
   std::uint64_t epoch_without_ingress_ = Leadership::kNoIngressEpoch;
   StateMachine* state_ = nullptr;
-  std::int64_t suspect_ = FatalEntry::kNone;  // an entry that has crashed this node twice
-  EntryUnpacker unpacker_;                    // used only by the service thread
+  FatalEntry fatal_entry_;
+  EntryUnpacker unpacker_;  // used only by the service thread
   std::atomic<std::int64_t> applied_{0};
   std::atomic<std::int64_t> applying_ns_{0};  // total time spent applying entries
 };

@@ -33,6 +33,8 @@ struct JournalOptions {
   std::int64_t lock_wait_ns = 3'000'000'000;
   // Recover raises the state's rules number to this value (rules_activation.h). 0: no change.
   std::uint32_t rules = 0;
+  // The position of an entry to skip (fatal_entry.h); -1: none.
+  std::int64_t skip_entry = -1;
   // Must outlive the sequencer.
   const Clock* clock = nullptr;
   DurabilityGate snapshot_gate;

@@ -108,6 +108,10 @@ Status JournalSequencer::LoadSnapshot(StateMachine& state) {
 }
 
 Status JournalSequencer::ReplayLog(StateMachine& state) {
+  LOCKSTEP_RETURN_IF_ERROR(
+      fatal_entry_.Watch(options_.directory, options_.skip_entry, options_.warn));
+  LOCKSTEP_RETURN_IF_ERROR(fatal_entry_.CheckSetting());
+  FatalEntry::WatchFaults();
   auto segments = ListSegments(log_directory_);
   if (!segments) {
     return segments.error();
@@ -126,14 +130,26 @@ Status JournalSequencer::ReplayLog(StateMachine& state) {
     }
     segments->push_back(std::move(*first));
   }
-  const auto end = ReadLog(*segments, recovery_.snapshot_position, [&](const FrameView& frame) {
-    if (frame.header.kind == FrameKind::kEntry) {
-      state.Apply(frame.EndPosition(), frame.header.timestamp_ns, frame.payload);
+  Status status = Status::Ok();
+  std::int64_t applied = recovery_.snapshot_position;
+  auto end = ReadLog(*segments, recovery_.snapshot_position, [&](const FrameView& frame) {
+    if (frame.header.kind != FrameKind::kEntry || !status.ok()) {
+      return;
+    }
+    const auto is_skipped =
+        fatal_entry_.Skips(frame.EndPosition(), frame.header.timestamp_ns, frame.payload);
+    if (!is_skipped) {
+      status = is_skipped.error();
+    } else if (!*is_skipped) {
+      applied = frame.EndPosition();
+      fatal_entry_.Apply(state, applied, frame.header.timestamp_ns, frame.payload);
     }
   });
-  if (!end) {
-    return end.error();
+  if (!end || !status.ok()) {
+    return end ? status : end.error();
   }
+  // The last entry may be a skipped one, whose position neither the state nor history reaches.
+  end->entry_position = applied;
   recovery_.replayed_entries = end->entries;
   return OpenLog(*segments, *end);
 }
@@ -197,7 +213,7 @@ std::size_t JournalSequencer::ApplyCommitted(StateMachine& state, std::size_t li
     apply_cursor_ = frame.EndPosition();
     switch (frame.header.kind) {
       case FrameKind::kEntry:
-        state.Apply(apply_cursor_, frame.header.timestamp_ns, frame.payload);
+        fatal_entry_.Apply(state, apply_cursor_, frame.header.timestamp_ns, frame.payload);
         applied_position_.store(apply_cursor_, std::memory_order_release);
         ++applied;
         break;

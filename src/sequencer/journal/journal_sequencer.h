@@ -6,7 +6,7 @@
 // corruption.
 //
 // Errors of Recover: kCorruption (names file and offset; the files stay unchanged), kIoError,
-// kAlreadyExists (another process uses the directory).
+// kAlreadyExists (another process uses the directory), kInvalidArgument (a mistaken skip_entry).
 // Memory: ring_bytes, and one segment during Recover.
 #pragma once
 
@@ -20,6 +20,7 @@
 #include "base/latency_histogram.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
+#include "sequencer/fatal_entry.h"
 #include "sequencer/journal/journal_options.h"
 #include "sequencer/journal/log_reader.h"
 #include "sequencer/journal/log_writer.h"
@@ -98,6 +99,7 @@ class JournalSequencer final : public Sequencer {
   SegmentAllocator allocator_;
   LogWriter writer_;
   SnapshotKeeper keeper_;
+  FatalEntry fatal_entry_;
   RecoveryReport recovery_;
   Waker* engine_waker_ = nullptr;
   const std::atomic<bool>* wake_engine_early_ = nullptr;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "sequencer/skipped_entries.h"
 
 namespace lockstep {
 
@@ -31,10 +32,15 @@ Result<ReadOnlyReplay> ReplayReadOnly(const std::string& directory, bool use_sna
   if (segments->empty()) {
     return Error(StatusCode::kNotFound, LogDirectoryOf(directory) + ": no log here");
   }
+  const auto skipped = SkippedEntries::Read(directory);
+  if (!skipped) {
+    return std::unexpected(skipped.error());
+  }
   const SystemClock clock;
   const std::int64_t started_ns = clock.MonotonicNs();
-  auto end = ReadLog(*segments, replay.snapshot.position, [&state](const FrameView& frame) {
-    if (frame.header.kind == FrameKind::kEntry) {
+  auto end = ReadLog(*segments, replay.snapshot.position, [&](const FrameView& frame) {
+    if (frame.header.kind == FrameKind::kEntry &&
+        !skipped->Contains(frame.EndPosition(), frame.header.timestamp_ns)) {
       state.Apply(frame.EndPosition(), frame.header.timestamp_ns, frame.payload);
     }
   });

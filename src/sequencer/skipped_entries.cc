@@ -1,0 +1,60 @@
+#include "sequencer/skipped_entries.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <expected>
+#include <fstream>
+#include <span>
+
+#include "base/os/posix_file.h"
+
+namespace lockstep {
+namespace {
+
+std::string SkippedPathOf(const std::string& directory) { return directory + "/skipped-entries"; }
+
+}  // namespace
+
+Result<SkippedEntries> SkippedEntries::Read(const std::string& directory) {
+  const std::string path = SkippedPathOf(directory);
+  SkippedEntries skipped;
+  if (access(path.c_str(), F_OK) != 0 && errno == ENOENT) {
+    return skipped;
+  }
+  std::ifstream lines(path);
+  if (!lines) {
+    return std::unexpected(IoError(path, "open", errno));
+  }
+  do {
+    Entry entry{};
+    if (!(lines >> entry.position >> entry.timestamp_ns) || lines.get() != '\n') {
+      return Error(StatusCode::kCorruption,
+                   path + ": each line must be a position and a timestamp");
+    }
+    skipped.entries_.push_back(entry);
+  } while (lines.peek() != std::ifstream::traits_type::eof());
+  return skipped;
+}
+
+Status SkippedEntries::Write(const std::string& directory) const {
+  if (entries_.empty()) {
+    return Status::Ok();
+  }
+  std::string text;
+  for (const Entry& entry : entries_) {
+    text += std::to_string(entry.position) + " " + std::to_string(entry.timestamp_ns) + "\n";
+  }
+  const std::string temporary = SkippedPathOf(directory) + ".tmp";
+  const auto file = OpenFile(temporary, O_WRONLY | O_CREAT | O_TRUNC);
+  if (!file) {
+    return file.error();
+  }
+  LOCKSTEP_RETURN_IF_ERROR(WriteAt(file->get(), temporary, std::as_bytes(std::span(text)), 0));
+  LOCKSTEP_RETURN_IF_ERROR(SyncData(file->get(), temporary));
+  LOCKSTEP_RETURN_IF_ERROR(RenameFile(temporary, SkippedPathOf(directory)));
+  return SyncDirectory(directory);
+}
+
+}  // namespace lockstep
