@@ -399,7 +399,7 @@ components:
         V: {type: string}
         pm: {type: string, description: The order's priceMatch.}
         gtd: {type: integer, description: The order's goodTillDate.}
-        er: {description: 'Why the order ended. 1: self-trade; 2: IOC remainder; 4: the position was reduced; 5: liquidation, or insufficient equity; 7: delisted; 9: no liquidity.', enum: ['0', '1', '2', '4', '5', '7', '9']}
+        er: {description: 'Why the order ended. 1: self-trade; 2: IOC remainder; 4: the position was reduced; 5: liquidation, or insufficient equity; 7: delisted; 9: no liquidity; 100: the fill limit.', enum: ['0', '1', '2', '4', '5', '7', '9', '100']}
     TradeLite:
       type: object
       additionalProperties: false

@@ -313,6 +313,9 @@ paths:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
           content: {application/json: {schema: {type: array, items: {oneOf: [{$ref: '#/components/schemas/CancelledOrder'}, {$ref: '#/components/schemas/CancelledList'}]}}}}
+        '409':
+          description: All orders were cancelled, but the response cannot list them (-1006).
+          content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '418': {$ref: '#/components/responses/Banned'}
@@ -2544,7 +2547,7 @@ components:
     SelfTradePrevention: {enum: [NONE, EXPIRE_TAKER, EXPIRE_MAKER, EXPIRE_BOTH, DECREMENT, TRANSFER]}
     ExpiryReason:
       enum: [UNFILLED_FOK_ORDER_EXPIRED, UNFILLED_IOC_QUANTITY_EXPIRED, INSUFFICIENT_LIQUIDITY, OCO_TRIGGER, OTO_PHASE_ONE_EXPIRED, REJECTED,
-        EXECUTION_RULE_PRICE_RANGE_EXCEEDED]
+        EXECUTION_RULE_PRICE_RANGE_EXCEEDED, FILL_LIMIT]
     Interval: {enum: [1s, 1m, 3m, 5m, 15m, 30m, 1h, 2h, 4h, 6h, 8h, 12h, 1d, 3d, 1w, 1M]}
     Error:
       type: object

@@ -156,8 +156,7 @@ struct OrderAnswer {
   OrderStatus status = OrderStatus::kUnknown;
   Decimal executed_quantity;
   Decimal executed_quote;
-  // For CancelAll: the number of cancelled orders. Also 0 if an earlier attempt already cancelled
-  // them.
+  // For CancelAll: the number of cancelled orders.
   std::uint64_t cancelled_count = 0;
   // For PlaceOrderList. `order_id` is then the id of the first order (the working order, if any);
   // the other orders have the following ids.
@@ -214,6 +213,8 @@ struct Execution {
   HoldingSide holding_side = HoldingSide::kBoth;
   bool is_liquidation = false;  // the exchange placed the order
   Decimal profit;               // the realised PnL of a kTrade
+  // Why the order expired: a name from the protocol, such as FILL_LIMIT. Otherwise empty.
+  std::string expiry_reason = {};
 };
 
 struct OpenOrder {

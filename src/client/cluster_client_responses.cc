@@ -166,6 +166,13 @@ void ClusterClient::HandleReport(std::size_t node, std::span<const std::byte> me
   }
   const RequestId id{report->reply().requestIdHigh(), report->reply().requestIdLow()};
   RequestInFlight* request = in_flight_.Find(id);
+  if (request != nullptr && request->template_id == sbe::CancelAll::sbeTemplateId()) {
+    // A long CancelAll does not time out while it makes progress.
+    request->submitted_ns = clock_.MonotonicNs();
+    if (node == target_) {
+      last_heard_ns_ = request->submitted_ns;
+    }
+  }
   // The response to these commands is a different message.
   if (request == nullptr || request->template_id == sbe::CancelAll::sbeTemplateId() ||
       request->template_id == sbe::PlaceOrderList::sbeTemplateId()) {

@@ -4,6 +4,7 @@
 
 #include "base/limits.h"
 #include "client/wire.h"
+#include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/QueryEnd.h"
@@ -11,6 +12,7 @@
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/SessionReject.h"
 #include "protocol/contracts.h"
+#include "protocol/last_values.h"
 #include "protocol/order_attributes.h"
 
 namespace lockstep {
@@ -62,6 +64,11 @@ void ReadReplay(std::span<const std::byte> message, const SymbolInfo& symbol,
   if (replayed->reasonRaw() != sbe::RejectReason::NONE) {
     response.outcome = sdk::Outcome::kRejected;
     response.reason = NameOfReason(replayed->reasonRaw());
+    return;
+  }
+  if (replayed->commandTemplateId() == sbe::CancelAll::sbeTemplateId()) {
+    response.cancelled_count = static_cast<std::uint64_t>(replayed->cumulativeQuantity());
+    response.status = sdk::OrderStatus::kCanceled;
     return;
   }
   response.order_id = replayed->orderId();
@@ -235,6 +242,10 @@ sdk::Execution ToExecution(sbe::ExecutionReport& report, const SymbolInfo& symbo
   execution.request_id = {report.reply().requestIdHigh(), report.reply().requestIdLow()};
   execution.side = ToSide(report.sideRaw());
   execution.status = ToStatus(report.orderStatusRaw());
+  if (report.orderStatusRaw() == sbe::OrderStatus::EXPIRED &&
+      report.endReasonRaw() <= kLastEndReason) {
+    execution.expiry_reason = sbe::EndReason::c_str(report.endReason());
+  }
   execution.price = {report.price(), price_scale};
   execution.quantity = {report.quantity(), quantity_scale};
   execution.open_quantity = {report.leavesQuantity(), quantity_scale};

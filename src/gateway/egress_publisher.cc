@@ -40,6 +40,7 @@
 #include "lockstep_sbe/TransferPair.h"
 #include "lockstep_sbe/TransferReport.h"
 #include "lockstep_sbe/TransferRow.h"
+#include "protocol/due_work.h"
 #include "protocol/entry.h"
 
 namespace lockstep {
@@ -52,6 +53,10 @@ bool IsForAccount(std::uint16_t template_id, std::uint64_t private_sequence,
   if (template_id == sbe::SessionEvent::sbeTemplateId()) {
     const std::uint8_t kind = Decode<sbe::SessionEvent>(message).kindRaw();
     return kind == sbe::SessionEventKind::POSITION_CHANGED || kind == sbe::SessionEventKind::CLOSED;
+  }
+  if (template_id == sbe::CancelAllReport::sbeTemplateId()) {
+    // A repeat may have taken the CancelAll over from a session that still awaits its end.
+    return EventHeaderOf(message).commandIndex() == kDueWorkIndex;
   }
   return private_sequence != 0 || template_id == sbe::OrderListReport::sbeTemplateId() ||
          template_id == sbe::HoldingUpdate::sbeTemplateId() ||
@@ -214,7 +219,7 @@ void EgressPublisher::Release(const EntryLatencies::Stamps& stamps, bool is_quer
     }
     if (!replaying) {
       Route(event, pending.origin_session);
-      if (event.own && !is_query_response) {
+      if (event.own && !is_query_response && event.command_index != kDueWorkIndex) {
         answered.OnEvent(event.command_index, reply.receivedNs());
       }
     }

@@ -4,6 +4,7 @@
 #include <cstddef>
 
 #include "gateway/api/command_outcome.h"
+#include "history/api/change_position.h"
 #include "history/folds/report_fields.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/OrderListReport.h"
@@ -74,7 +75,7 @@ void MemoryHistory::OnEvent(std::span<const std::byte> message) {
       fills_.push_back(FillOf(report));
     }
     if (IsKeptChange(report.execType(), report.endReason())) {
-      changes_[{report.header().position(), report.header().commandIndex()}].push_back(
+      changes_[{ChangePositionOf(report), report.header().commandIndex()}].push_back(
           {.order = order, .execution_id = report.executionId()});
     }
     const OrderKey key{order.account.value(), order.symbol.value(), order.order_id.value()};

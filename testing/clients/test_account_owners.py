@@ -6,7 +6,7 @@ import shutil
 import time
 
 import pytest
-from binary_client import COMMANDS, BinaryClient, error_of
+from binary_client import COMMANDS, SAMPLES, BinaryClient, error_of
 from customer_venue import admin, send
 from exchange import wait_until
 from local_processes import LOCKSTEP, Process, fetch, free_ports
@@ -144,10 +144,15 @@ def test_without_the_service_old_keys_only_cancel_and_halt(site):
     site.admin(f"deposit {account} USDT 100 --source 2 --number 1")
     order = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.01", "price": 1000}
     wait_until(lambda: send(site.address, key, "POST", "/api/v3/order", newClientOrderId="old", **order).ok)
+    assert send(site.address, key, "POST", "/api/v3/order", newClientOrderId="other", **order).ok
     service.kill()
     wait_until(lambda: site.balances(key) is None)
     assert send(site.address, key, "POST", "/api/v3/order", **order).status_code == 401
     assert send(site.address, key, "DELETE", "/api/v3/order", symbol="BTCUSDT", origClientOrderId="old").json()["status"] == "CANCELED"
+    with BinaryClient(site.binary_address, key) as client:
+        assert error_of(client.ask(COMMANDS["NewOrder"].encode())[-1]) == "PERMISSION_DENIED"
+        report = client.ask(COMMANDS["CancelAll"].encode(side=0), "CancelAllReport")[-1]
+        assert SAMPLES["CancelAllReport"].read(report, "cancelledCount") == 1
     admin(site.address, key, "halt --symbol BTCUSDT")
     for command in ("resume --symbol BTCUSDT", "account enable 1"):
         assert "-2015" in admin(site.address, key, command, 1).stderr

@@ -1,5 +1,6 @@
 #include "testing/history_recording/naive_history.h"
 
+#include "history/api/change_position.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/Trade.h"
@@ -107,7 +108,7 @@ void NaiveHistory::Apply(std::span<const std::byte> event) {
       (report.execType() == sbe::ExecType::CANCELED &&
        report.endReason() != sbe::EndReason::CANCEL)) {
     order.cancel_client_order_id = request_id;
-    changes_[{order.account, order.symbol, report.header().position(),
+    changes_[{order.account, order.symbol, ChangePositionOf(report),
               report.header().commandIndex()}]
         .push_back({.order = order, .execution_id = report.executionId()});
   }

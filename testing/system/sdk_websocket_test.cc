@@ -3,12 +3,15 @@
 
 #include <atomic>
 #include <chrono>
+#include <cstdint>
 #include <cstdlib>
 #include <filesystem>
+#include <future>
 #include <memory>
 #include <string>
 #include <thread>
 
+#include "base/limits.h"
 #include "client/credentials.h"
 #include "lockstep/client.h"
 #include "testing/launch/local_exchange.h"
@@ -38,6 +41,31 @@ class SdkWebSocketTest : public SystemTest {
   std::unique_ptr<LocalExchange> exchange_;
   sdk::ClientOptions options_;
 };
+
+TEST_F(SdkWebSocketTest, ALongCancelAllHasOneResponseAndAnExpiryHasItsReason) {
+  std::promise<std::string> reason;
+  options_.on_execution = [&](const sdk::Execution& execution) {
+    if (!execution.expiry_reason.empty()) {
+      reason.set_value(execution.expiry_reason);
+    }
+  };
+  options_.deadline = std::chrono::seconds(60);
+  std::string error;
+  const auto client = sdk::Client::Open(options_, error);
+  ASSERT_NE(client, nullptr) << error;
+  sdk::NewOrder order;
+  order.symbol = "BTCUSDT";
+  order.price = "100";
+  order.quantity = "0.1";
+  constexpr std::uint32_t kOrders = limits::kMaxCancelsPerEntry + 10;
+  for (std::uint32_t i = 0; i < kOrders; ++i) {
+    client->PlaceOrder(order, [](const auto& /*result*/) {});
+  }
+  EXPECT_EQ(client->CancelAll("BTCUSDT").cancelled_count, kOrders);
+  order.time_in_force = sdk::TimeInForce::kFillOrKill;
+  ASSERT_TRUE(client->PlaceOrder(order).ok());
+  EXPECT_EQ(reason.get_future().get(), "FILL_OR_KILL");
+}
 
 TEST_F(SdkWebSocketTest, OrdersEventsAndMarketDataWorkOverTls) {
   std::atomic<int> events{0};

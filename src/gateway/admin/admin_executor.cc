@@ -10,6 +10,7 @@
 #include "lockstep_sbe/AddressReport.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BalanceUpdate.h"
+#include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/CustodyTerms.h"
@@ -32,9 +33,10 @@ namespace {
 
 // Returns a command's outcome from its last event, and nullopt for any other event.
 std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
-  // Cancels may follow the report that opens a migrated symbol.
+  // Cancels may follow the report that opens a migrated symbol, and due work that of a CancelAll.
   if ((EventHeaderOf(event.message()).flags() & kEventLastOfCommand) == 0 &&
-      event.template_id != sbe::MoveReport::sbeTemplateId()) {
+      event.template_id != sbe::MoveReport::sbeTemplateId() &&
+      event.template_id != sbe::CancelAllReport::sbeTemplateId()) {
     return std::nullopt;
   }
   StepOutcome outcome;
@@ -202,6 +204,10 @@ bool AdminExecutor::SendSteps(ActionInFlight& action) {
       return false;
     }
     Count(parts_.counters.commands_accepted);
+    if (action.sent == 0 &&
+        ReadMessageHeader(step.command.bytes()).template_id == sbe::CancelAll::sbeTemplateId()) {
+      action.result = WrittenCommand::Result::kPart;  // it may begin without an event
+    }
     steps_[step.command.id()] = {.action = action.key, .step = action.sent};
   }
   return true;

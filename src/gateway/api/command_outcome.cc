@@ -3,8 +3,10 @@
 #include <algorithm>  // IWYU pragma: keep
 #include <utility>
 
+#include "gateway/event_headers.h"
 #include "history/folds/report_fields.h"
 #include "lockstep_sbe/AddressReport.h"
+#include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/FundsMissing.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/OrderListReport.h"
@@ -84,6 +86,8 @@ void CommandOutcome::Add(std::uint16_t template_id, std::span<const std::byte> m
     if (!list || list->list_id == reported.list_id) {
       list = std::move(reported);
     }
+  } else if (template_id == sbe::CancelAllReport::sbeTemplateId()) {
+    cancelled_count = Decode<sbe::CancelAllReport>(message).cancelledCount();
   } else if (template_id == sbe::FundsMissing::sbeTemplateId()) {
     auto event = Decode<sbe::FundsMissing>(message);
     missing = {.asset = AssetId(event.asset()), .units = event.missing()};
@@ -102,7 +106,8 @@ void CommandOutcome::Add(std::uint16_t template_id, std::span<const std::byte> m
     has_posted_price = true;
   } else if (template_id == sbe::RequestReplayed::sbeTemplateId()) {
     auto event = Decode<sbe::RequestReplayed>(message);
-    replayed = {.first_position = event.firstPosition(),
+    replayed = {.id = RequestIdOfEvent(message),
+                .first_position = event.firstPosition(),
                 .first_command_index = event.firstCommandIndex(),
                 .command_template_id = event.commandTemplateId(),
                 .order_id = OrderId(event.orderId()),

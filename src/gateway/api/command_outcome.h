@@ -20,6 +20,7 @@ namespace lockstep {
 
 // The engine's record of a request that it has already executed.
 struct ReplayedRequest {
+  RequestId id = {};
   std::int64_t first_position = 0;
   std::uint16_t first_command_index = 0;
   std::uint16_t command_template_id = 0;
@@ -55,6 +56,7 @@ struct CommandOutcome {
   std::optional<StoredOrder> placed;
   std::vector<StoredFill> fills;  // of `placed`
   std::vector<StoredOrder> cancelled;
+  std::optional<std::uint64_t> cancelled_count;  // of all parts of a CancelAll, once it has ended
   std::optional<StoredOrder> amended;
   std::uint64_t execution_id = 0;  // for an amend
   std::vector<sbe::RejectReason::Value> rejects;
@@ -69,6 +71,7 @@ struct CommandOutcome {
   // Adds one of the command's private events. Call it in event order.
   void Add(std::uint16_t template_id, std::span<const std::byte> message);
   [[nodiscard]] bool WasRejected() const { return !rejects.empty(); }
+  [[nodiscard]] bool EndsCancelAll() const { return cancelled_count || replayed || WasRejected(); }
 
  private:
   void AddReport(sbe::ExecutionReport& report);

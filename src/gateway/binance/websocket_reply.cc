@@ -3,6 +3,7 @@
 #include <string_view>
 #include <utility>
 
+#include "gateway/binance/common/long_responses.h"
 #include "gateway/rate_limit/rate_limit_json.h"
 #include "net/http_request.h"
 #include "protocol/text/json_writer.h"
@@ -30,6 +31,9 @@ std::string WithRetryAfter(std::string_view error, std::int64_t now_ns, std::uin
 void WebSocketReply::Send(ApiResponse response) {
   if (link_->channel == nullptr) {
     return;
+  }
+  if (response.body.size() > kMaxCopiedResponseBytes) {
+    response = WithoutResult("The request succeeded, but its result is too long for a WebSocket.");
   }
   if (!response.details.empty()) {
     response.body.back() = ',';

@@ -5,6 +5,7 @@
 #include "base/smooth_clock.h"
 #include "gateway/event_headers.h"
 #include "gateway/sbe/client_message.h"
+#include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/FeedResendRequest.h"
 #include "lockstep_sbe/Heartbeat.h"
 #include "lockstep_sbe/Logon.h"
@@ -16,6 +17,7 @@
 #include "lockstep_sbe/Subscribe.h"
 #include "protocol/command_senders.h"
 #include "protocol/commands.h"
+#include "protocol/due_work.h"
 #include "protocol/request_window.h"
 #include "protocol/shape.h"
 
@@ -328,7 +330,15 @@ void Session::OnSubscribe(std::span<const std::byte> message) {
 }
 
 void Session::OnPrivateEvent(const PrivateEvent& event) {
-  if (event.own && !event.is_query_response) {
+  const bool is_due_work = event.command_index == kDueWorkIndex;
+  if (is_due_work && event.template_id == sbe::CancelAllReport::sbeTemplateId()) {
+    if ((commands_.OnCancelAllEnd(event) || event.own) && state_ == State::kActive) {
+      Count(services_.counters.private_events_sent);
+      Send(event.framed);
+    }
+    return;
+  }
+  if (event.own && !event.is_query_response && !is_due_work) {
     commands_.OnCommandEvent(event);
   }
   if (state_ == State::kLoggingOn) {

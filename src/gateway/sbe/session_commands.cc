@@ -7,7 +7,12 @@
 #include "gateway/event_headers.h"
 #include "gateway/sbe/client_message.h"
 #include "gateway/sbe/session.h"
+#include "lockstep_sbe/CancelAll.h"
+#include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/CommandHeader.h"
+#include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/Reject.h"
+#include "lockstep_sbe/RequestReplayed.h"
 #include "protocol/command_senders.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
@@ -46,6 +51,14 @@ std::string_view WhyDenied(std::span<const std::byte> command, std::uint32_t per
   }
   return SendersOf(command).customer == kPermissionFeed ? "this key lacks the FEED permission"
                                                         : "this key may not TRADE";
+}
+
+bool IsMassCancellation(const PrivateEvent& event) {
+  if (event.template_id != sbe::ExecutionReport::sbeTemplateId()) {
+    return false;
+  }
+  const auto reason = Decode<sbe::ExecutionReport>(event.message()).endReason();
+  return reason == sbe::EndReason::CANCEL_ALL || reason == sbe::EndReason::DISCONNECT;
 }
 
 }  // namespace
@@ -209,6 +222,9 @@ SessionCommands::SendResult SessionCommands::SendCommand(std::span<std::byte> me
   SentCommand command;
   command.request_id = request_id;
   command.template_id = template_id;
+  if (template_id == sbe::CancelAll::sbeTemplateId()) {
+    command.result = WrittenCommand::Result::kPart;  // it may begin without an event
+  }
   command.is_sequenced = IsSequenced(message);
   Origin from = session_.origin();
   std::uint64_t only_in = Leadership::kNoIngressEpoch;
@@ -306,21 +322,49 @@ void SessionCommands::ReleaseFromSeries(const SentCommand& command) {
 
 // A session's commands reach the engine in the order sent, so a command's first event responds to
 // the oldest command with that request id. That is nearly always the first in the table: only
-// commands that never reached the engine precede it. All events of a command share one log position
-// and command index.
+// commands that never reached the engine precede it, and a CancelAll until its report. The events
+// of a command in its own entry share one log position and command index.
 void SessionCommands::OnCommandEvent(const PrivateEvent& event) {
-  if (event.position == answered_position_ && event.command_index == answered_command_index_) {
+  const bool is_report = event.template_id == sbe::CancelAllReport::sbeTemplateId();
+  if (!is_report && event.position == answered_position_ &&
+      event.command_index == answered_command_index_) {
     return;
   }
-  const auto oldest =
-      std::ranges::find(commands_, RequestIdOfEvent(event.message()), &SentCommand::request_id);
-  if (oldest != commands_.end()) {
-    answered_position_ = event.position;
-    answered_command_index_ = event.command_index;
+  const bool is_last = is_report || event.template_id == sbe::Reject::sbeTemplateId() ||
+                       event.template_id == sbe::RequestReplayed::sbeTemplateId();
+  const auto is_answered = [&](const SentCommand& command) {
+    return is_last || command.template_id != sbe::CancelAll::sbeTemplateId();
+  };
+  const RequestId id = RequestIdOfEvent(event.message());
+  const auto oldest = std::ranges::find_if(commands_, [&](const SentCommand& command) {
+    return command.request_id == id && (is_answered(command) || IsMassCancellation(event));
+  });
+  if (oldest == commands_.end()) {
+    return;
+  }
+  answered_position_ = event.position;
+  answered_command_index_ = event.command_index;
+  if (is_answered(*oldest)) {
     ReleaseFromSeries(*oldest);
     commands_.Remove(oldest);
     SendHeld();
   }
+}
+
+// The one report also responds to the request's repeats. A command without an id has none.
+bool SessionCommands::OnCancelAllEnd(const PrivateEvent& report) {
+  const RequestId id = RequestIdOfEvent(report.message());
+  bool was_awaited = false;
+  for (auto next = commands_.begin(); next != commands_.end();) {
+    const auto command = next++;
+    if (command->request_id == id && (!id.IsNone() || (report.own && !was_awaited))) {
+      ReleaseFromSeries(*command);
+      commands_.Remove(command);
+      was_awaited = true;
+    }
+  }
+  SendHeld();
+  return was_awaited;
 }
 
 void SessionCommands::OnResolution(Resolution resolution,

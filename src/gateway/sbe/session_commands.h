@@ -53,6 +53,9 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
 
   // Stops tracking the command that this event responds to.
   void OnCommandEvent(const PrivateEvent& event);
+  // Stops tracking a CancelAll that has ended in a later entry. Returns false if this session had
+  // not sent it, or has already reported its outcome as unknown.
+  [[nodiscard]] bool OnCancelAllEnd(const PrivateEvent& report);
   void OnQueryEnd() {
     if (queries_ > 0) {
       --queries_;

@@ -4,6 +4,7 @@
 
 #include "base/strong_id.h"
 #include "base/time_units.h"
+#include "history/api/change_position.h"
 #include "history/folds/report_fields.h"
 #include "history/records/history_records.h"
 #include "history/store/keys.h"
@@ -54,7 +55,7 @@ void PutChange(sbe::ExecutionReport& report, const StoredOrder& order,
   change.order.cancel_client_order_id = request_client_order_id;
   EncodeChange(change, value);
   const HistoryKey key =
-      HistoryKey::OfCommand(order.account, order.symbol, report.header().position(),
+      HistoryKey::OfCommand(order.account, order.symbol, ChangePositionOf(report),
                             report.header().commandIndex())
           .Put64(order.order_id.value());
   rows.Put(key, value);

@@ -138,6 +138,8 @@ std::string_view ExpiryReason(sbe::OrderStatus::Value status, sbe::EndReason::Va
       return "OTO_PHASE_ONE_EXPIRED";
     case sbe::EndReason::REJECTED:
       return "REJECTED";
+    case sbe::EndReason::FILL_LIMIT:
+      return "FILL_LIMIT";
     case sbe::EndReason::PRICE_RANGE:
       return "EXECUTION_RULE_PRICE_RANGE_EXCEEDED";
     default:

@@ -1,10 +1,17 @@
 #include "gateway/binance/common/history_access.h"
 
+#include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <iterator>
 #include <optional>
+#include <set>
+#include <utility>
 #include <vector>
 
+#include "history/api/change_position.h"
 #include "protocol/commands.h"
+#include "protocol/due_work.h"
 
 namespace lockstep {
 namespace {
@@ -88,8 +95,15 @@ void RebuildFrom(const HistoryView& view, AccountId account, SymbolId symbol,
     default:
       break;
   }
-  for (StoredChange& change :
-       view.Changes(account, symbol, replayed.first_position, replayed.first_command_index)) {
+  auto changes =
+      view.Changes(account, symbol, replayed.first_position, replayed.first_command_index);
+  if (replayed.command_template_id == sbe::CancelAll::sbeTemplateId() &&
+      std::cmp_less(changes.size(), replayed.cumulative_quantity)) {
+    std::ranges::move(
+        view.Changes(account, symbol, PositionOfLaterParts(replayed.id), kDueWorkIndex),
+        std::back_inserter(changes));
+  }
+  for (StoredChange& change : changes) {
     const bool is_in_list = change.order.attributes.list_id != 0;
     if (IsOpen(change.order.status) && is_in_list && change.order.order_id != replayed.order_id) {
       continue;  // the other leg of an OCO, which was amended too
@@ -101,11 +115,10 @@ void RebuildFrom(const HistoryView& view, AccountId account, SymbolId symbol,
       outcome.cancelled.push_back(std::move(change.order));
     }
   }
+  std::set<std::uint64_t> lists;
   for (const StoredOrder& order : outcome.cancelled) {
-    const bool is_new = order.attributes.list_id != 0 &&
-                        std::ranges::none_of(outcome.ended_lists, [&](const auto& list) {
-                          return list.list_id == order.attributes.list_id;
-                        });
+    const bool is_new =
+        order.attributes.list_id != 0 && lists.insert(order.attributes.list_id).second;
     if (auto list = is_new ? view.OrderList(account, order.attributes.list_id) : std::nullopt) {
       outcome.ended_lists.push_back(std::move(*list));
     }

@@ -3,12 +3,15 @@
 #include <utility>
 
 #include "base/hex.h"
+#include "gateway/binance/common/long_responses.h"
 #include "gateway/event_headers.h"
+#include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CancelAllAfter.h"
 #include "lockstep_sbe/ChangeHolding.h"
 #include "lockstep_sbe/PostPrice.h"
 #include "protocol/command_senders.h"
 #include "protocol/commands.h"
+#include "protocol/entry.h"
 #include "protocol/transfers.h"
 
 namespace lockstep {
@@ -80,6 +83,11 @@ void OrderSubmitter::Submit(const ApiCall& call, SymbolId symbol, CommandBytes c
   static_cast<WrittenCommand&>(order) = written;
   order.build_response = std::move(build_response);
   order.symbol = symbol;
+  order.is_cancel_all =
+      ReadMessageHeader(command.bytes()).template_id == sbe::CancelAll::sbeTemplateId();
+  if (order.is_cancel_all) {
+    order.result = WrittenCommand::Result::kPart;  // it may begin without an event
+  }
   if (leader_router_.is_clustered() || symbol_router_.partition() != nullptr) {
     order.retry = std::make_unique<OrderRetry>(OrderRetry{.call = call, .command = command});
   }
@@ -94,8 +102,10 @@ void OrderSubmitter::OnPrivateEvent(const PrivateEvent& event) {
     return;  // the outcome was already reported as unknown
   }
   order->outcome.Add(event.template_id, event.message());
-  if (order->result == WrittenCommand::Result::kNone) {
+  if (!order->is_cancel_all || order->outcome.EndsCancelAll()) {
     order->result = WrittenCommand::Result::kWhole;
+  }
+  if (!std::exchange(order->is_touched, true)) {
     order->log = {.position = event.position,
                   .sequenced_ns = EventHeaderOf(event.message()).timestampNs(),
                   .matched_ns = ReplyHeaderOf(event.message()).matchedNs()};
@@ -103,10 +113,15 @@ void OrderSubmitter::OnPrivateEvent(const PrivateEvent& event) {
   }
 }
 
-// A command's events all belong to one log entry, and the publisher delivers them together.
+// The publisher delivers an entry's events together. Only a CancelAll has events in several entries.
 void OrderSubmitter::FlushEvents() {
   for (const Orders::Place order : touched_) {
-    Complete(order);
+    if (order->result == WrittenCommand::Result::kWhole) {
+      Complete(order);
+    } else {
+      order->build_response(std::exchange(order->outcome, {}));
+      order->is_touched = false;
+    }
   }
   touched_.clear();
 }
@@ -130,6 +145,8 @@ void OrderSubmitter::Complete(Orders::Place order) {
       outcome.payment_id = replayed.order_id.value();
     } else if (replayed.command_template_id == sbe::PostPrice::sbeTemplateId()) {
       outcome.has_posted_price = true;
+    } else if (order->is_cancel_all && replayed.cumulative_quantity > kMaxRebuiltCancels) {
+      outcome.cancelled_count = static_cast<std::uint64_t>(replayed.cumulative_quantity);
     } else if (replayed.command_template_id != sbe::CancelAllAfter::sbeTemplateId()) {
       rebuilder_.Rebuild(AccountId(order->key.account), order->symbol, replayed,
                          [this, key = order->key](const CommandOutcome& rebuilt) {
@@ -150,6 +167,14 @@ void OrderSubmitter::Complete(Orders::Place order) {
 void OrderSubmitter::Respond(Orders::Place order, const CommandOutcome& outcome) {
   ApiResponse response = order->build_response(outcome);
   response.log = order->log;
+  if (outcome.cancelled_count && response.body.size() > kMaxCopiedResponseBytes) {
+    // The list goes to the latest attempt, because the client has probably given up the others.
+    const auto latest = std::move(order->waiters.back());
+    order->waiters.pop_back();
+    orders_.Respond(order, CancelledWithoutList(*outcome.cancelled_count));
+    latest->Send(std::move(response));
+    return;
+  }
   orders_.Respond(order, std::move(response));
 }
 

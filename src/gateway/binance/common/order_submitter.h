@@ -32,7 +32,8 @@
 
 namespace lockstep {
 
-// Builds the response from the command's outcome. Called once, on the trading loop.
+// Builds the response from the command's outcome. Called once, on the trading loop. For a CancelAll,
+// it is called with each part, and only the response to the part that EndsCancelAll is sent.
 using ResponseBuilder = std::function<ApiResponse(const CommandOutcome&)>;
 
 // Rebuilds the outcome of a command that executed earlier, for example before a restart.
@@ -58,6 +59,8 @@ struct OrderInFlight : SignedRequest {
   ResponseBuilder build_response;
   CommandOutcome outcome;
   SymbolId symbol;
+  bool is_cancel_all = false;
+  bool is_touched = false;  // has had events that are not an earlier part of a CancelAll
   LogTimestamps log;
   std::unique_ptr<OrderRetry> retry;  // null on a standalone node without a Coordinator
 };

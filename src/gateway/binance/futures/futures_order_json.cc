@@ -57,6 +57,8 @@ std::string_view ExpiryCode(const StoredOrder& order) {
       return "7";
     case sbe::EndReason::NO_LIQUIDITY:
       return "9";
+    case sbe::EndReason::FILL_LIMIT:
+      return "100";  // Binance has no such reason
     default:
       return "0";
   }

@@ -85,7 +85,9 @@ void FuturesOrderEndpoints::Submit(const ApiCall& call, const PlaceRequest& requ
           return ErrorResponse(BandError(type, side));
         }
         if (rejects_unfilled && outcome.placed &&
-            outcome.placed->end_reason == sbe::EndReason::FILL_OR_KILL) {
+            (outcome.placed->end_reason == sbe::EndReason::FILL_OR_KILL ||
+             (outcome.placed->end_reason == sbe::EndReason::FILL_LIMIT &&
+              outcome.placed->time_in_force == sbe::TimeInForce::FOK))) {
           return ErrorResponse(FuturesError(-5021,
                                             "Due to the order could not be filled immediately, the "
                                             "FOK order has been rejected."));

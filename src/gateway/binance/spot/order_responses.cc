@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "gateway/binance/common/endpoint_group.h"
-#include "gateway/binance/common/generated_order_id.h"
 #include "gateway/binance/spot/order_json.h"
 #include "protocol/text/json_writer.h"
 
@@ -123,42 +122,6 @@ ApiResponse CancelAllAfterResponse(std::int64_t countdown_ms, const CommandOutco
     return RejectionResponse(outcome.rejects.front(), RejectedAction::kCancel);
   }
   return {.body = R"({"countdownTime":")" + std::to_string(countdown_ms) + "\"}"};
-}
-
-ApiResponse CancelAllResponse(const ResponseStyle& style, const RequestId& id,
-                              const CommandOutcome& outcome) {
-  if (outcome.WasRejected()) {
-    return RejectionResponse(outcome.rejects.front(), RejectedAction::kCancel);
-  }
-  if (outcome.replayed && outcome.replayed->cumulative_quantity !=
-                              static_cast<std::int64_t>(outcome.cancelled.size())) {
-    return Unexpected();
-  }
-  if (outcome.cancelled.empty()) {
-    return RejectionResponse(Reason::NO_OPEN_ORDERS, RejectedAction::kCancel);
-  }
-  ApiResponse response = PreallocatedResponse();
-  JsonWriter json(response.body, style.microseconds);
-  const auto write = [&](const StoredOrder& order) {
-    WriteCancelled(json, order, GenerateClientOrderId(id, order.order_id.value()), style.reference);
-  };
-  json.BeginArray();
-  for (const StoredOrder& order : outcome.cancelled) {
-    if (order.attributes.list_id == 0) {
-      write(order);
-    }
-  }
-  for (const StoredOrderList& list : outcome.ended_lists) {
-    WriteOrderList(json, list, style.reference, [&] {
-      for (const StoredOrder& order : outcome.cancelled) {
-        if (order.attributes.list_id == list.list_id) {
-          write(order);
-        }
-      }
-    });
-  }
-  json.EndArray();
-  return response;
 }
 
 ApiResponse AmendResponse(const ResponseStyle& style, const CommandOutcome& outcome) {

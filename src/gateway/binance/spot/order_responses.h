@@ -26,8 +26,6 @@ struct ResponseStyle {
                                          const CommandOutcome& outcome);
 [[nodiscard]] ApiResponse CancelAllAfterResponse(std::int64_t countdown_ms,
                                                  const CommandOutcome& outcome);
-[[nodiscard]] ApiResponse CancelAllResponse(const ResponseStyle& style, const RequestId& id,
-                                            const CommandOutcome& outcome);
 [[nodiscard]] ApiResponse AmendResponse(const ResponseStyle& style, const CommandOutcome& outcome);
 [[nodiscard]] ApiResponse CancelReplaceResponse(const ResponseStyle& style,
                                                 const CancelReplaceRequest& request,

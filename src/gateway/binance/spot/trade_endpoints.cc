@@ -7,6 +7,7 @@
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/order_fields.h"
 #include "gateway/binance/common/order_filters.h"
+#include "gateway/binance/spot/cancel_all_response.h"
 #include "gateway/binance/spot/commission.h"
 #include "gateway/binance/spot/order_parameters.h"
 #include "gateway/binance/spot/order_responses.h"
@@ -100,10 +101,8 @@ void TradeEndpoints::CancelOpenOrders(const ApiCall& call, ParameterReader& read
     return;
   }
   const RequestId id = call.identity.request_id;
-  submitter_.Submit(
-      call, symbol->id, CommandBytes::CancelAll(symbol->id, side, id),
-      [style = ResponseStyle{state_.reference, call.microseconds},
-       id](const CommandOutcome& outcome) { return CancelAllResponse(style, id, outcome); });
+  submitter_.Submit(call, symbol->id, CommandBytes::CancelAll(symbol->id, side, id),
+                    CancelAllResponse({state_.reference, call.microseconds}, id));
 }
 
 void TradeEndpoints::CancelAllAfter(const ApiCall& call, ParameterReader& reader) {

@@ -177,6 +177,9 @@ void PutState(MessageWriter& writer, const StoredOrder& order, const SymbolInfo&
   if (order.IsWorking()) {
     writer.Time(tag::kWorkingTime, order.WorkingNs());
   }
+  if (order.end_reason == sbe::EndReason::FILL_LIMIT) {
+    writer.Text(tag::kText, "FILL_LIMIT");  // Binance's dictionary has no ExpiryReason for it
+  }
   PutIfSet(writer, tag::kListId, order.attributes.list_id);
   PutIfSet(writer, tag::kPreventedQty, order.prevented_quantity, symbol.quantity_scale);
 }

@@ -108,7 +108,7 @@ class OrderSession final : public PlainSession, private CommandTable<PendingRequ
     }
   }
   void OnPrivateEvent(const PrivateEvent& event) override;
-  // The publisher delivers all events of a command before it flushes.
+  // The publisher delivers all events of an entry before it flushes.
   void FlushEvents() override {
     RemoveAnswered();
     Flush();
@@ -201,6 +201,9 @@ Intake OrderSession::Submit(const Message& message, CommandBytes& command,
   }
   request->number = next_id_.low++;
   Describe(message, *request);
+  if (message.type() == MsgType::kOrderMassCancelRequest) {
+    request->result = WrittenCommand::Result::kPart;  // it may begin without an event
+  }
   if (written == CommandsInFlight::Written::kNotLeading) {
     Refuse(*request, MakeError(ErrorKind::kNoLeader));
     pending_.Remove(request);
@@ -303,13 +306,19 @@ PendingRequest* OrderSession::FindRequest(const PrivateEvent& event) {
   if (answered_ == pending_.end()) {
     return nullptr;
   }
-  answered_->result = WrittenCommand::Result::kWhole;
+  // A mass cancel may continue in later entries.
+  if (answered_->echo.type() != MsgType::kOrderMassCancelRequest ||
+      event.template_id == sbe::CancelAllReport::sbeTemplateId() ||
+      event.template_id == sbe::Reject::sbeTemplateId()) {
+    answered_->result = WrittenCommand::Result::kWhole;
+  }
   return &*answered_;
 }
 
 void OrderSession::RemoveAnswered() {
-  if (answered_ != pending_.end()) {
-    pending_.Remove(std::exchange(answered_, pending_.end()));
+  const auto request = std::exchange(answered_, pending_.end());
+  if (request != pending_.end() && request->result == WrittenCommand::Result::kWhole) {
+    pending_.Remove(request);
   }
 }
 

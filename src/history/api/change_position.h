@@ -1,0 +1,25 @@
+// The position under which history files a StoredChange.
+#pragma once
+
+#include <cstdint>
+
+#include "base/strong_id.h"
+#include "lockstep_sbe/ExecutionReport.h"
+#include "protocol/due_work.h"
+
+namespace lockstep {
+
+// The later parts of a CancelAll are spread over entries, and share them with other due work. They
+// are filed together under a negative position, with kDueWorkIndex.
+[[nodiscard]] constexpr std::int64_t PositionOfLaterParts(const RequestId& id) {
+  return static_cast<std::int64_t>(id.high ^ id.low) | INT64_MIN;
+}
+
+[[nodiscard]] inline std::int64_t ChangePositionOf(sbe::ExecutionReport& report) {
+  const RequestId id{.high = report.reply().requestIdHigh(), .low = report.reply().requestIdLow()};
+  return report.header().commandIndex() == kDueWorkIndex && !id.IsNone()
+             ? PositionOfLaterParts(id)
+             : report.header().position();
+}
+
+}  // namespace lockstep
