@@ -87,6 +87,7 @@ TEST_F(PendingWorkTest, ACountdownContinuesAndAccountsTakeTurns) {
 TEST_F(PendingWorkTest, AStopThatIsDueToBeCancelledLeavesNoNewOrder) {
   market_.Send("new account=2 symbol=25 sell limit price=100 qty=1 gtc");
   market_.Send("new account=1 symbol=25 buy market qty=1 ioc");
+  Bid(1, 25, 2);
   Bid(100, 25);
   ASSERT_EQ(RefusalIn(market_.Send(
                 "new account=1 symbol=25 sell stop_loss_limit trigger=99 price=104 qty=1 gtc")),
@@ -95,6 +96,21 @@ TEST_F(PendingWorkTest, AStopThatIsDueToBeCancelledLeavesNoNewOrder) {
   EXPECT_EQ(Count(market_.Send("new account=2 symbol=25 sell market qty=1 ioc"), "trade"), 1U);
   market_.Drain();
   EXPECT_EQ(market_.state().orders.count(), 0U);
+}
+
+TEST_F(PendingWorkTest, AnOrderThatIsDueToBeCancelledNeverTrades) {
+  for (const int symbol : {1, SmallMarket::kFirstContract}) {
+    Bid(50, symbol);
+    Bid(1, symbol, 2);
+    const auto events = market_.Apply(
+        {"cancel_all account=1",
+         fmt::format("new account=2 symbol={} sell limit price=99 qty=2 fok", symbol),
+         fmt::format("new account=2 symbol={} sell limit price=99 qty=1 fok", symbol)});
+    EXPECT_EQ(Count(events, "report end=fill_or_kill qty=2"), 1U);
+    EXPECT_EQ(Count(events, "trade"), 1U);
+    EXPECT_EQ(Count(events, "report account=1 exec=canceled"), 50U);
+    EXPECT_EQ(Count(market_.Drain(), "canceled_all"), 1U);
+  }
 }
 
 TEST_F(PendingWorkTest, AMigrationTakesNoPendingWorkAlong) {

@@ -143,7 +143,7 @@ void ModelEngine::ContinueAuction() {
   symbol.status = status;
   ++symbol.sequence;
   events_.SymbolDefinition(AddressOf(0, symbol.id), symbol, false);
-  EndAuction(symbol, found);
+  EndAuction(symbol, symbol.last_trade_price == found.price ? found : Clearing{});
 }
 
 Clearing ModelEngine::FindClearing(const Symbol& symbol) const {

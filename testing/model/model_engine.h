@@ -339,7 +339,7 @@ class ModelEngine {
   [[nodiscard]] bool HasRoomForOrders(std::size_t wanted) const;
   [[nodiscard]] bool IsOperatorsCommand(std::span<const std::byte> command) const;
   [[nodiscard]] bool IsClosingOrder(std::span<const std::byte> command);
-  // Who is charged for the request's slots; nullopt if there is no room.
+  // The holder to charge for the request's slots; nullopt if there is no room.
   [[nodiscard]] std::optional<std::uint64_t> FindHolder(std::size_t slots,
                                                         std::span<const std::byte> command);
   void ApplyWithoutSlot(std::span<const std::byte> command);

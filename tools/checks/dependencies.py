@@ -70,7 +70,7 @@ LAYERS = {
     "base": ". os threads",
     "net": "tls . client",
     "protocol": ". text",
-    "engine": "config memory book custody|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
+    "engine": "config memory book accounts|custody|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
               "migration snapshot .",
     "sequencer/aeron": "jvm election|recording .",
     "auth": "crypto .",

@@ -65,6 +65,9 @@ Executable ProbeBook(const EngineState& state, AccountSlot account, const Symbol
         return false;
       }
       ++state.probed_orders;
+      if (state.IsMarked(maker)) {
+        return true;
+      }
       if (may_self_trade && IsSelfTrade(state, maker, account)) {
         const bool shrinks = request.self_trade_prevention >= kDecrement && !request.IsBudget();
         const std::int64_t lost = shrinks ? std::min(leaves, shown) : 0;
@@ -89,8 +92,8 @@ Executable ProbeBook(const EngineState& state, AccountSlot account, const Symbol
       if (!match(maker, orders[maker].leaves_lots)) {
         return found;
       }
-      // An iceberg that the taker expires shows no further slice.
-      if (orders.attributes.HiddenLots(maker) != 0 &&
+      // An iceberg that the taker ends shows no further slice.
+      if (orders.attributes.HiddenLots(maker) != 0 && !state.IsMarked(maker) &&
           !(request.self_trade_prevention == kExpireMaker && IsSelfTrade(state, maker, account)))
           [[unlikely]] {
         icebergs[iceberg_count++] = maker;

@@ -248,6 +248,10 @@ RejectReason OrderCommands::ReplaceOrder(std::span<const std::byte> command) {
     return reporter_.RejectOrder(named.reason, client_id);
   }
 
+  if (state_.IsMarked(named.slot)) [[unlikely]] {
+    return reporter_.RejectOrder(RejectReason::UNKNOWN_ORDER, client_id);
+  }
+
   const OrderSlot slot = named.slot;
   const Order& order = state_.orders[slot];
   const bool has_new_rules = state_.rules() >= kRulesOfContractOrders;

@@ -113,7 +113,7 @@ class Deduplicator {
                                                 std::uint32_t hash) const;
   RequestOutcome* Remember(const CommandHeaderView& header, std::uint32_t hash,
                            std::uint32_t vacancy, RequestQuota::Holder holder);
-  // Who is charged for the account's new results; nullopt if the part has no room for them.
+  // The holder to charge for the account's new results; nullopt if the part has no room for them.
   [[nodiscard]] std::optional<RequestQuota::Holder> FindRoom(AccountSlot account,
                                                              std::uint32_t results,
                                                              Part part) const;

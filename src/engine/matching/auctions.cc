@@ -20,9 +20,11 @@ constexpr std::int64_t kRandomEndNs = 15 * kNsPerSecond;
 constexpr std::int64_t kDigits = 1'000;
 constexpr std::int64_t kEndingDigits = 125;
 
-// Whether more than `limit` orders and iceberg slices would accept the price.
-bool HasMoreSlices(const OrderTable& orders, const Symbol& symbol, std::int64_t price_ticks,
-                   std::int64_t limit) {
+// Whether more than `limit` orders and iceberg slices would accept the price, or an order that is
+// about to be cancelled.
+bool NeedsMoreEntries(const EngineState& state, const Symbol& symbol, std::int64_t price_ticks,
+                      std::int64_t limit) {
+  const OrderTable& orders = state.orders;
   const OrderBook& book = orders.book();
   for (const BookHalf& half : symbol.halves) {
     for (LevelAt at = half.best; at.slot != 0 && !half.IsBetter(price_ticks, at.price_ticks);
@@ -31,7 +33,7 @@ bool HasMoreSlices(const OrderTable& orders, const Symbol& symbol, std::int64_t 
         const std::int64_t hidden = orders.attributes.HiddenLots(slot);
         limit -=
             hidden == 0 ? 1 : 2 + (hidden - 1) / orders.attributes.triggers()[slot].display_lots;
-        if (limit < 0) {
+        if (limit < 0 || state.IsMarked(slot)) {
           return true;
         }
       }
@@ -138,8 +140,8 @@ void Auctions::Uncross(Symbol& symbol, const Clearing& clearing) {
 
 bool Auctions::Postpone(Symbol& symbol, const Clearing& clearing) {
   if (!state_.Has(FairLimit::kAuctionFills) || clearing.lots == 0 ||
-      !HasMoreSlices(state_.orders, symbol, clearing.price_ticks,
-                     state_.engine_limits().fills_per_order)) {
+      !NeedsMoreEntries(state_, symbol, clearing.price_ticks,
+                        state_.engine_limits().fills_per_order)) {
     return false;
   }
   state_.OpenPendingWork().auctions.Put({symbol.record.id}, {clearing, symbol.record.status});
@@ -184,7 +186,9 @@ void Auctions::UncrossPart(Symbol& symbol, PendingUncross pending) {
   state_.pending->auctions.Erase({symbol.record.id});
   state_.symbols.SetStatus(symbol, static_cast<std::uint8_t>(pending.status));
   reporter_.PublishDefinition(symbol);
-  Uncross(symbol, pending.clearing);
+  // If cancels have prevented every trade at the price, it must trigger no stop.
+  const bool has_traded = symbol.record.last_price_ticks == pending.clearing.price_ticks;
+  Uncross(symbol, has_traded ? pending.clearing : Clearing{});
 }
 
 // ---- the clearing price ----
@@ -282,6 +286,10 @@ bool Auctions::TradeAtPrice(Symbol& symbol, std::int64_t price_ticks, std::uint6
     }
     const OrderSlot buyer = orders.book().Level(bid.slot).first;
     const OrderSlot seller = orders.book().Level(ask.slot).first;
+    if (state_.IsMarked(buyer) || state_.IsMarked(seller)) {
+      matcher_.mass_cancels().CancelEarly(state_.IsMarked(buyer) ? buyer : seller);
+      continue;
+    }
     const bool buyer_takes = arrival(buyer) > arrival(seller);
     TradePair(symbol, buyer_takes ? buyer : seller, buyer_takes ? seller : buyer, price_ticks);
   }

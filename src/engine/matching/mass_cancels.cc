@@ -69,7 +69,8 @@ void MassCancels::Mark(std::uint32_t pair, const CancelFilter& filter) {
 
 void MassCancels::CancelEarly(OrderSlot slot) {
   const std::uint64_t account = state_.accounts[state_.orders[slot].account].id;
-  matcher_.Cancel(slot, static_cast<EndReason>(state_.pending->sweeps.Find({account})->reason));
+  const auto reason = static_cast<EndReason>(state_.pending->sweeps.Find({account})->reason);
+  reporter_.Unsolicited([&] { matcher_.Cancel(slot, reason); });
 }
 
 void MassCancels::CancelAtOnce(AccountSlot account, SymbolSlot symbol, EndReason reason) {
@@ -86,7 +87,7 @@ void MassCancels::CancelMarkedOrders(SymbolSlot symbol) {
     const std::uint32_t pair = orders.pairs.Find(state_.accounts.Find(sweep.key[0]), symbol);
     std::uint64_t budget = UINT64_MAX;
     VisitToCancel(orders, orders.pairs[pair].oldest, budget, [&](OrderSlot slot) {
-      if (state_.pending->IsMarked(orders[slot])) {
+      if (state_.IsMarked(slot)) {
         CancelEarly(slot);
       }
     });

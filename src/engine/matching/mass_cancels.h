@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "engine/book/slots.h"
+#include "engine/events/reporter.h"
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
 #include "engine/state/order_table.h"
@@ -40,11 +41,12 @@ class MassCancels {
     bool is_done = true;      // false: the account has a sweep, which cancels the rest
   };
 
-  MassCancels(Matcher& matcher, EngineState& state) : matcher_(matcher), state_(state) {}
+  MassCancels(Matcher& matcher, EngineState& state, const Reporter& reporter)
+      : matcher_(matcher), state_(state), reporter_(reporter) {}
 
   Result CancelAll(AccountSlot account, const CancelFilter& filter, EndReason reason);
-  // Cancels a marked order before its sweep reaches it.
-  void CancelEarly(OrderSlot slot);
+  // Cancels a marked order in response to no command.
+  [[gnu::cold, gnu::noinline]] void CancelEarly(OrderSlot slot);
 
   // ---- for an operator's action after which no order may remain; their work has no limit ----
 
@@ -62,6 +64,7 @@ class MassCancels {
 
   Matcher& matcher_;
   EngineState& state_;
+  Reporter reporter_;
 };
 
 }  // namespace lockstep

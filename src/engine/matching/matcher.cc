@@ -62,7 +62,7 @@ Matcher::Matcher(EngineState& state, CurrentCommand& current, EventWriter& event
       stops_(*this, state, reporter_),
       lists_(*this, state, current, reporter_),
       auctions_(*this, state, reporter_),
-      mass_cancels_(*this, state) {}
+      mass_cancels_(*this, state, reporter_) {}
 
 // ---- new orders ----
 
@@ -184,6 +184,10 @@ void Matcher::Match(Taker& taker) {
       return;
     }
     const OrderSlot maker = state_.orders.book().Level(best.slot).first;
+    if (state_.IsMarked(maker)) [[unlikely]] {
+      mass_cancels_.CancelEarly(maker);
+      continue;
+    }
     if (order.self_trade_prevention != 0 && IsSelfTrade(state_, maker, taker.account)) {
       if (PreventSelfTrade(taker, maker)) {
         return;

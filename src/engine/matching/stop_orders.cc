@@ -170,8 +170,7 @@ void StopOrders::RunTriggered(Symbol& symbol) {
       --budget_;
       const OrderSlot slot = symbol.triggered.first;
       const std::uint64_t last_report = symbol.record.last_execution_id;
-      if (state_.HasPendingWork() && state_.pending->IsMarked(state_.orders[slot])) {
-        // On a contract, the stop would become a new order, which its CancelAll does not name.
+      if (state_.IsMarked(slot)) {
         matcher_.mass_cancels().CancelEarly(slot);
       } else if (symbol.is_contract) {
         matcher_.perpetuals().ActivateStop(slot);

@@ -110,6 +110,9 @@ Executable MatchSimulator::DryRun(AccountSlot account, SymbolSlot symbol,
       return false;
     }
     ++engine_.probed_orders;
+    if (engine_.IsMarked(slot)) {
+      return true;
+    }
     if (request.self_trade_prevention != 0 && IsSelfTrade(engine_, slot, account)) {
       left -= request.self_trade_prevention == kDecrement ? lots : 0;
       return request.self_trade_prevention == kDecrement ||

@@ -75,7 +75,7 @@ bool PerpetualState::HasCollateral(AccountSlot account) const {
 
 bool PerpetualState::ExceedsShareOfPositions(AccountSlot account, SymbolSlot symbol) const {
   const PoolDemand demand{FairLimit::kPositions, engine_.Capacity(Pool::kAccountSymbols),
-                          risk.ContractAccountCount()};
+                          risk.contract_accounts_in_use};
   return demand.used < demand.size && risk.FindContractAccount(account, symbol) == 0 &&
          !HasShare(
              engine_, account, demand,

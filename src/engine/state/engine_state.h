@@ -13,6 +13,8 @@
 #include <string_view>
 
 #include "base/time_units.h"
+#include "engine/accounts/account_table.h"
+#include "engine/accounts/customer_table.h"
 #include "engine/book/records.h"
 #include "engine/book/slots.h"
 #include "engine/book/symbol.h"
@@ -24,10 +26,8 @@
 #include "engine/memory/arena.h"
 #include "engine/sessions/session_table.h"
 #include "engine/state/account_profiles.h"
-#include "engine/state/account_table.h"
 #include "engine/state/applied_numbers.h"
 #include "engine/state/asset_table.h"
-#include "engine/state/customer_table.h"
 #include "engine/state/deadline_heap.h"
 #include "engine/state/ledger.h"
 #include "engine/state/list_table.h"
@@ -155,6 +155,10 @@ class EngineState {
   SessionTable& OpenSessions();
   PendingWork& OpenPendingWork();
   [[nodiscard]] bool HasPendingWork() const { return pending != nullptr && !pending->IsEmpty(); }
+  // Whether a CancelAll has named the order, and has not reached it yet. Such an order never trades.
+  [[nodiscard]] bool IsMarked(OrderSlot slot) const {
+    return pending != nullptr && pending->IsMarked(orders[slot]);
+  }
 
   // ---- countdowns ----
 

@@ -32,7 +32,7 @@ struct OpenCounts {
 static_assert(sizeof(OpenCounts) == 32);
 
 // What one account holds on all symbols.
-struct AccountCounts {
+struct AccountTotals {
   std::uint32_t orders;
   std::uint32_t lists;
   std::uint32_t pairs;
@@ -44,13 +44,13 @@ class PairTable {
   static std::size_t ArenaBytes(std::size_t max_pairs, std::size_t max_accounts) {
     return SlotPool<AccountSymbol>::ArenaBytes(max_pairs) + HashIndex::ArenaBytes(max_pairs) +
            Arena::BytesFor<OpenCounts>(max_pairs + 1) +
-           Arena::BytesFor<AccountCounts>(max_accounts + 1);
+           Arena::BytesFor<AccountTotals>(max_accounts + 1);
   }
   PairTable(Arena& arena, std::size_t max_pairs, std::size_t max_accounts)
       : pairs_(arena, max_pairs),
         index_(arena, max_pairs),
         counts_(arena.ArrayInTurn<OpenCounts>(max_pairs + 1)),
-        totals_(arena.Array<AccountCounts>(max_accounts + 1)) {}
+        totals_(arena.Array<AccountTotals>(max_accounts + 1)) {}
   // Requires that the arena has been cleared.
   void Reset() {
     pairs_.Reset();
@@ -61,8 +61,8 @@ class PairTable {
   [[nodiscard]] const AccountSymbol& operator[](std::uint32_t pair) const { return pairs_[pair]; }
   [[nodiscard]] const OpenCounts& Counts(std::uint32_t pair) const { return counts_[pair]; }
   [[nodiscard]] OpenCounts& Counts(std::uint32_t pair) { return counts_[pair]; }
-  [[nodiscard]] const AccountCounts& Totals(AccountSlot account) const { return totals_[account]; }
-  [[nodiscard]] AccountCounts& Totals(AccountSlot account) { return totals_[account]; }
+  [[nodiscard]] const AccountTotals& Totals(AccountSlot account) const { return totals_[account]; }
+  [[nodiscard]] AccountTotals& Totals(AccountSlot account) { return totals_[account]; }
   [[nodiscard]] std::uint32_t count() const { return pairs_.in_use(); }
   [[nodiscard]] SlotRange<std::uint32_t> slots() const { return {count()}; }
 
@@ -128,7 +128,7 @@ class PairTable {
   SlotPool<AccountSymbol> pairs_;
   HashIndex index_;
   OpenCounts* counts_;
-  AccountCounts* totals_;
+  AccountTotals* totals_;
 };
 
 }  // namespace lockstep

@@ -97,8 +97,9 @@ class PendingWork {
         auctions(arena_, sizes.max_symbols, sizes.hash_seed) {}
 
   [[nodiscard]] bool IsEmpty() const { return sweeps.rows().empty() && auctions.rows().empty(); }
-  [[nodiscard]] bool IsMarked(const Order& order) const {
-    const CancelMarks* const found = marks.Find({order.account_symbol});
+  [[nodiscard, gnu::noinline]] bool IsMarked(const Order& order) const {
+    const CancelMarks* const found =
+        marks.rows().empty() ? nullptr : marks.Find({order.account_symbol});
     return found != nullptr && found->Has(order);
   }
 

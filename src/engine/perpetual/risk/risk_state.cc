@@ -103,7 +103,7 @@ void FuturesState::Reset() {
   contract_accounts_.Reset();
   index_.Reset();
   last_contract_ = 0;
-  fund_contract_accounts_ = 0;
+  contract_accounts_in_use = 0;
   positions_opened = 0;
   sums_ = {};
   digest_ = 0;
@@ -147,7 +147,7 @@ bool FuturesState::HasRoomFor(std::uint32_t account, std::uint32_t contract) con
   }
   const FuturesAccount& owner = Account(account);
   return (owner.contract_accounts + 1U) * (owner.is_hedged ? 2 : 1) <= kMaxPositions &&
-         ContractAccountCount() < max_contract_accounts_;
+         contract_accounts_in_use < max_contract_accounts_;
 }
 
 std::uint32_t FuturesState::AddContractAccount(std::uint32_t account, std::uint32_t contract) {
@@ -164,7 +164,7 @@ std::uint32_t FuturesState::AddContractAccount(std::uint32_t account, std::uint3
   }
   owner.first_contract_account = slot;
   ++owner.contract_accounts;
-  fund_contract_accounts_ += IsFund(account) ? 1U : 0U;
+  contract_accounts_in_use += IsFund(account) ? 0U : 1U;
   last_contract_ = std::max(last_contract_,
                             contract);  // every contract has its insurance fund's contract account
   index_.Insert(DenseHash(contract, account), slot);
@@ -184,7 +184,7 @@ void FuturesState::FreeContractAccount(std::uint32_t contract_account) {
     contract_accounts_[record.next].previous = record.previous;
   }
   --owner.contract_accounts;
-  fund_contract_accounts_ -= IsFund(record.account) ? 1U : 0U;
+  contract_accounts_in_use -= IsFund(record.account) ? 0U : 1U;
   index_.Erase(DenseHash(record.contract, record.account), contract_account);
   contract_accounts_.Free(contract_account);
 }

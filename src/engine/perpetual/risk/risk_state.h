@@ -116,10 +116,6 @@ class FuturesState {
   [[nodiscard]] bool HasRoomFor(std::uint32_t account, std::uint32_t contract) const;
   // Sets a limit below the capacity, so that replicas with different capacities agree.
   void LimitContractAccounts(std::size_t limit) { max_contract_accounts_ = limit; }
-  // The contract accounts in use, without those of the insurance funds.
-  [[nodiscard]] std::size_t ContractAccountCount() const {
-    return contract_accounts_.in_use() - fund_contract_accounts_;
-  }
   // Finds or creates the contract account. Requires HasRoomFor.
   std::uint32_t OpenContractAccount(std::uint32_t account, std::uint32_t contract) {
     const std::uint32_t known = FindContractAccount(account, contract);
@@ -166,7 +162,8 @@ class FuturesState {
   // By AverageHeap: positions, best entry price first. Insurance funds are not included.
   PriceHeaps averages;
   MarginGroupQueue check_queue;
-  std::uint64_t positions_opened = 0;  // the latest Position::number
+  std::size_t contract_accounts_in_use = 0;  // without those of the insurance funds
+  std::uint64_t positions_opened = 0;        // the latest Position::number
   std::uint32_t next_threshold_contract =
       0;                    // how far this second's scan of risk thresholds has got
   bool is_settled = false;  // this second's marks have become the settled marks
@@ -189,7 +186,6 @@ class FuturesState {
   SlotPool<ContractAccount> contract_accounts_;
   HashIndex index_;  // of contract accounts, by account and contract
   std::uint32_t last_contract_ = 0;
-  std::size_t fund_contract_accounts_ = 0;
   std::size_t max_contract_accounts_;
   FuturesSums sums_{};
   std::uint64_t digest_ = 0;

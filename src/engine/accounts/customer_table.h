@@ -7,11 +7,11 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "engine/accounts/account_table.h"
 #include "engine/book/slots.h"
 #include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
 #include "engine/memory/hash_index.h"
-#include "engine/state/account_table.h"
 
 namespace lockstep {
 
