@@ -54,4 +54,13 @@ std::optional<std::uint32_t> AttemptLimits::CountRegistration(std::string_view a
   return std::nullopt;
 }
 
+std::optional<std::uint32_t> AttemptLimits::CountChange(const std::string& name,
+                                                        std::int64_t wall_ns) {
+  const std::lock_guard lock(mutex_);
+  if (++changes_.At(name, wall_ns) > settings_.changes_per_hour) {
+    return changes_.SecondsLeft(wall_ns);
+  }
+  return std::nullopt;
+}
+
 }  // namespace lockstep

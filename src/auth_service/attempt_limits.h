@@ -23,6 +23,8 @@ struct AttemptSettings {
   std::uint64_t by_name_per_minute = 10;
   std::uint64_t by_name_per_hour = 60;
   std::uint64_t registrations_per_hour = 20;  // per address
+  // Per user. Each change stays in the audit log, and a revoked key stays in the store.
+  std::uint64_t changes_per_hour = 1'000;
 };
 
 class AttemptLimits {
@@ -40,6 +42,8 @@ class AttemptLimits {
   void RecordWrongCode(std::string_view name, std::int64_t wall_ns);
   [[nodiscard]] std::optional<std::uint32_t> CountRegistration(std::string_view address,
                                                                std::int64_t wall_ns);
+  [[nodiscard]] std::optional<std::uint32_t> CountChange(const std::string& name,
+                                                         std::int64_t wall_ns);
 
  private:
   using Counts = IntervalCounts<std::string>;
@@ -50,6 +54,7 @@ class AttemptLimits {
   Counts by_name_minute_{kNsPerMinute};
   Counts by_name_hour_{kNsPerHour};
   Counts registrations_{kNsPerHour};
+  Counts changes_{kNsPerHour};
 };
 
 }  // namespace lockstep

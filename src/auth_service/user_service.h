@@ -92,6 +92,11 @@ class UserService {
                                                    std::string_view password,
                                                    std::string_view code);
 
+  // Counts a request that may store something. Returns the seconds to wait if it is one too many.
+  [[nodiscard]] std::optional<std::uint32_t> CountChange(const LoggedIn& who) {
+    return limits_.CountChange(who.user.name, clock_.WallNs());
+  }
+
   // Adds a sub-account.
   [[nodiscard]] AuthResult<UserAccount> AddAccount(const Caller& caller, const std::string& user,
                                                    const std::string& label);

@@ -26,6 +26,7 @@ struct AuthRequest {
   std::string api_key = {};  // from the X-MBX-APIKEY header; empty: none
   // The keys that verify a signed request; null: the service's own keys.
   const KeyStore* keys = nullptr;
+  bool is_counted = true;  // towards the user's changes per hour
 };
 
 struct AuthEndpoint {

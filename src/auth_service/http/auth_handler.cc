@@ -8,14 +8,15 @@
 
 #include "auth/crypto/seal.h"
 #include "auth/feed/sealed_messages.h"
+#include "gateway/customer_address.h"
 
 namespace lockstep {
 namespace {
 
 // A hash takes about a tenth of a second. Reject a request immediately if it would queue for more
-// than a few seconds.
-constexpr std::size_t kMaxQueuedPasswords = 32;
-constexpr std::size_t kMaxQueuedOthers = 1'024;
+// than a few seconds. One address may fill half of a queue.
+constexpr std::size_t kMaxQueuedPasswords = 64;
+constexpr std::size_t kMaxQueuedOthers = 2'048;
 constexpr std::string_view kBearer = "Bearer ";
 
 AuthRequest Copy(const HttpRequest& request, const KeyStore* keys) {
@@ -108,29 +109,41 @@ void AuthHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
 void AuthHandler::Post(const AuthEndpoint& endpoint, const HttpRequest& request,
                        const std::shared_ptr<HttpResponder>& responder) {
   auto copy = std::make_shared<AuthRequest>(Copy(request, node_keys_));
+  // Passwords have their own limits, and a stolen token must not keep the user from changing one.
+  copy->is_counted = !endpoint.is_slow;
   // A request for a key may bring the password.
   const bool is_slow = endpoint.is_slow || request.body().contains("\"password\"");
-  const bool taken = (is_slow ? passwords_ : others_)
-                         .TryPost([this, &endpoint, copy, waiting = responder]() mutable {
-                           auto response = Dispatch(endpoint, service_, *copy);
-                           Wipe(copy->body);
-                           if (response && await_effect_ && endpoint.method != HttpMethod::kGet) {
-                             await_effect_();
-                           }
-                           HttpReply reply;
-                           if (response) {
-                             reply.body = std::move(*response);
-                           } else {
-                             reply = ReplyOf(response.error());
-                           }
-                           reply.headers.emplace_back("Cache-Control", "no-store");
-                           // The responder must be destroyed on the loop, so the loop holds the
-                           // last reference.
-                           loop_.Post([waiting = std::move(waiting), reply = std::move(reply)] {
-                             waiting->Send(reply);
-                           });
-                         });
+  const auto own = queued_->try_emplace({CustomerKey(request.peer_address()), is_slow}).first;
+  const bool has_room = own->second++ <= (is_slow ? kMaxQueuedPasswords : kMaxQueuedOthers) / 2;
+  const auto leave = [queued = queued_, own] {
+    if (--own->second == 0) {
+      queued->erase(own);
+    }
+  };
+  const bool taken =
+      has_room && (is_slow ? passwords_ : others_)
+                      .TryPost([this, &endpoint, copy, leave, waiting = responder]() mutable {
+                        auto response = Dispatch(endpoint, service_, *copy);
+                        Wipe(copy->body);
+                        if (response && await_effect_ && endpoint.method != HttpMethod::kGet) {
+                          await_effect_();
+                        }
+                        HttpReply reply;
+                        if (response) {
+                          reply.body = std::move(*response);
+                        } else {
+                          reply = ReplyOf(response.error());
+                        }
+                        reply.headers.emplace_back("Cache-Control", "no-store");
+                        // The responder must be destroyed on the loop, so the loop holds the
+                        // last reference.
+                        loop_.Post([waiting = std::move(waiting), reply = std::move(reply), leave] {
+                          leave();
+                          waiting->Send(reply);
+                        });
+                      });
   if (!taken) {
+    leave();
     AuthError error = MakeAuthError(AuthErrorKind::kBusy);
     error.retry_after_s = 1;
     responder->Send(ReplyOf(error));

@@ -7,10 +7,14 @@
 // Threads: Handle runs on the loop.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
+#include <string>
+#include <utility>
 
 #include "auth/crypto/master_key.h"
 #include "auth/key_store.h"
@@ -44,6 +48,9 @@ class AuthHandler final : public HttpHandler {
   const KeyStore* const node_keys_;
   const std::function<void()> await_effect_;
   std::optional<FeedWaiters> feed_;
+  // The requests of each address in each queue. Shared, because a response may outlive the handler.
+  using Queued = std::map<std::pair<std::string, bool>, std::size_t>;
+  const std::shared_ptr<Queued> queued_ = std::make_shared<Queued>();
   WorkQueue passwords_;
   WorkQueue others_;
 };

@@ -68,6 +68,9 @@ Response AsUser(AuthService& service, const AuthRequest& request, const Read& re
     if (!HasDefaultPermissions(who)) {
       return RefuseLimitedSession();
     }
+    if (const auto wait_s = request.is_counted ? service.users().CountChange(who) : std::nullopt) {
+      return std::unexpected(TooManyAttempts(*wait_s));
+    }
     JsonBody body(request.body);
     const auto fields = read(body);
     if (auto error = body.Finish()) {
