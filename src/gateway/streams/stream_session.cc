@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/ascii.h"
+#include "gateway/customer_address.h"
 #include "gateway/streams/stream_payload.h"
 #include "protocol/text/json_writer.h"
 
@@ -66,9 +67,22 @@ StreamSession::StreamSession(SubscriberId subscriber, const StreamPath& path,
   }
 }
 
+void StreamSession::Recount(std::size_t before, std::size_t after) {
+  if (before == after) {
+    return;
+  }
+  services_.total_streams += after - before;
+  const auto held =
+      services_.streams_by_address.try_emplace(CustomerKey(channel_.peer_address())).first;
+  held->second += after - before;
+  if (held->second == 0) {
+    services_.streams_by_address.erase(held);
+  }
+}
+
 void StreamSession::OnClosed() {
   services_.sessions.erase(subscriber_.value());
-  services_.total_streams -= names_.size();
+  Recount(names_.size(), 0);
   if (std::exchange(listen_keys_, nullptr) != nullptr) {
     services_.user_streams->Close(subscriber_);
   }
@@ -205,6 +219,14 @@ std::string StreamSession::SubscriptionError(const std::vector<std::string>& nam
   if (services_.total_streams + added.size() > services_.limits.max_total_streams) {
     return "Invalid request: too many streams on this server";
   }
+  // Beyond one connection's worth, an address leaves as many streams free as it holds.
+  const auto held = services_.streams_by_address.find(CustomerKey(channel_.peer_address()));
+  const std::size_t left =
+      services_.limits.max_total_streams - services_.total_streams - added.size();
+  if (held != services_.streams_by_address.end() && !added.empty() &&
+      held->second > std::max(left, services_.limits.max_streams_per_connection)) {
+    return "Invalid request: too many streams from this address";
+  }
   return {};
 }
 
@@ -216,7 +238,7 @@ void StreamSession::Subscribe(const std::vector<std::string>& names) {
       continue;  // a duplicate name would double the feed's work
     }
     if (names_.emplace(feed_name, Subscription{.name = name}).second) {
-      ++services_.total_streams;
+      Recount(0, 1);
     }
     if (services_.feed != nullptr) {
       services_.feed->SubscribeStream(subscriber_, *services_.sink, std::move(feed_name));
@@ -234,7 +256,7 @@ void StreamSession::Unsubscribe(const std::vector<std::string>& names) {
     if (names_.erase(feed_name) == 0) {
       continue;
     }
-    --services_.total_streams;
+    Recount(1, 0);
     if (services_.feed != nullptr) {
       services_.feed->UnsubscribeStream(subscriber_, *services_.sink, std::move(feed_name));
     }

@@ -60,7 +60,8 @@ struct StreamServices {
   StreamFeed* feed = nullptr;  // null: there is no market data
   StreamSink* sink = nullptr;
   std::size_t total_streams = 0;
-  std::unordered_map<std::uint64_t, class StreamSession*> sessions;  // by subscriber
+  std::unordered_map<std::string, std::size_t> streams_by_address = {};  // no entry is 0
+  std::unordered_map<std::uint64_t, class StreamSession*> sessions;      // by subscriber
   // The last message on kLeaderTopic; null: none yet.
   std::shared_ptr<const StreamMessage> leader = nullptr;
   const PartitionView* partition = nullptr;  // null: all symbols belong to this node
@@ -109,6 +110,8 @@ class StreamSession final : public WebSocketSession {
   void SendError(const StreamRequestError& error);
   // Returns the reason why `names` cannot all be added; empty if they can.
   [[nodiscard]] std::string SubscriptionError(const std::vector<std::string>& names) const;
+  // Updates the totals, after the number of streams has changed from `before` to `after`.
+  void Recount(std::size_t before, std::size_t after);
   void Subscribe(const std::vector<std::string>& names);
   void Unsubscribe(const std::vector<std::string>& names);
   [[nodiscard]] std::string NamesJson() const;

@@ -206,6 +206,17 @@ TEST_F(StreamSessionsTest, StreamsAreBounded) {
   EXPECT_THAT(Open("/ws/a@kline_1h@+08:00").channel.sent, IsEmpty());
 }
 
+TEST_F(StreamSessionsTest, OneAddressLeavesHalfOfTheStreams) {
+  sessions_ = std::make_unique<StreamSessions>(
+      loop_, &feed_, StreamLimits{.max_streams_per_connection = 2, .max_total_streams = 8});
+  Client& first = Open("/ws/a@trade/b@trade");
+  EXPECT_THAT(Open("/ws/a@trade/b@trade").channel.sent, IsEmpty());
+  EXPECT_THAT(Open("/ws/a@trade").channel.Take(), testing::HasSubstr("from this address"));
+  first.session->OnClosed();
+  first.session.reset();
+  EXPECT_THAT(Open("/ws/a@trade").channel.sent, IsEmpty());
+}
+
 TEST_F(StreamSessionsTest, UnknownStreamIsRejectedUnlessTheClientIsAnEdge) {
   constexpr std::string_view kSubscribe =
       R"({"method":"SUBSCRIBE","params":["a@trade","a@markPrice"],"id":1})";
