@@ -38,6 +38,7 @@
 #include "lockstep_sbe/SessionReject.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "net/address.h"
+#include "protocol/text/order_limit_text.h"
 
 namespace lockstep {
 namespace {
@@ -304,7 +305,10 @@ void ClusterClient::HandleSessionReject(std::size_t node, std::span<const std::b
   const bool may_have_executed = error == Error::STORAGE_FAILED || error == Error::OUTCOME_UNKNOWN;
   request->open_attempts -= may_have_executed ? 0 : 1;
   const bool is_newest = node == target_ && request->sent_ns != 0;
-  if (error == Error::BACK_PRESSURED || error == Error::TOO_MANY_REQUESTS) {
+  // An order beyond the limit is resent only if an earlier attempt may have placed it.
+  const bool is_final = error == Error::TOO_MANY_REQUESTS && request->open_attempts == 0 &&
+                        sbe::SessionReject(*reject).getTextAsStringView() == kOrderLimitText;
+  if (error == Error::BACK_PRESSURED || (error == Error::TOO_MANY_REQUESTS && !is_final)) {
     if (is_newest) {
       in_flight_.SendAgain(*request);
       hold_until_ns_ = clock_.MonotonicNs() + kBackPressureNs;

@@ -225,6 +225,9 @@ void EgressPublisher::Release(const EntryLatencies::Stamps& stamps, bool is_quer
     }
   }
   answered.Finish();
+  if (meter_) {
+    meter_->OnEntryEnd();
+  }
   held_.clear();
   held_bytes_.clear();
 }
@@ -243,6 +246,9 @@ void EgressPublisher::Route(PrivateEvent& event, std::uint64_t origin_session) {
   }
   if (origin != sessions_.end()) {
     event.own = true;
+    if (meter_) {
+      meter_->OnEvent(event);
+    }
     Deliver(origin->second, event);
   }
 }

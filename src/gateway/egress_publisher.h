@@ -18,6 +18,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <unordered_map>
 #include <vector>
@@ -26,6 +27,7 @@
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"
 #include "gateway/order_latencies.h"
+#include "gateway/outcome_meter.h"
 #include "gateway/private_event_store.h"
 #include "protocol/frame.h"
 
@@ -80,6 +82,13 @@ class EgressPublisher {
   // From now on, also routes SessionEvents. POSITION_CHANGED and CLOSED go to the whole account.
   void DeliverSessionEvents() { delivers_session_events_ = true; }
 
+  // From now on, settles each response with its customer's share. `shares` may be null.
+  void SetShares(CustomerShares* shares) {
+    if (shares != nullptr) {
+      meter_.emplace(*shares);
+    }
+  }
+
   // Handles up to `limit` ring events, then flushes each session that received any. Returns the
   // number of events handled.
   std::size_t Poll(std::size_t limit);
@@ -114,6 +123,7 @@ class EgressPublisher {
   const Clock& clock_;
   NodeId node_;
   EventObserver* observer_;
+  std::optional<OutcomeMeter> meter_;
   bool delivers_session_events_ = false;
   std::unordered_map<std::uint64_t, Registered> sessions_;
   std::unordered_map<std::uint64_t, std::vector<std::uint64_t>> sessions_of_account_;

@@ -54,7 +54,7 @@ struct GatewayLimits {
 
   // ---- counts ----
   // Messages per second per session; a burst may use a whole second's allowance. 0: no limit. The
-  // default is high because the sequencer's back pressure already protects the log.
+  // default is high because each customer also has a share (shares/customer_limits.h).
   std::uint32_t max_messages_per_second = 1'000'000;
   // Outstanding commands and queries per session; bounds the memory that tracks them.
   std::size_t max_in_flight = 65'536;

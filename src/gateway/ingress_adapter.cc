@@ -4,6 +4,7 @@
 
 #include "auth/key_store.h"
 #include "base/limits.h"
+#include "gateway/shares/customer_share.h"
 #include "lockstep_sbe/AccountStatus.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "lockstep_sbe/Query.h"
@@ -104,6 +105,10 @@ void IngressAdapter::WakeReaders() {
 
 bool IngressAdapter::SubmitCommand(std::span<std::byte> message, const Origin& origin,
                                    std::int64_t received_ns) {
+  if (shares_ != nullptr && !origin.is_operator &&
+      shares_->WouldTakeReserve(origin.account, message)) {
+    return false;
+  }
   StampHeader(message, origin, received_ns);
   return Write(commands_, message);
 }
@@ -111,7 +116,13 @@ bool IngressAdapter::SubmitCommand(std::span<std::byte> message, const Origin& o
 bool IngressAdapter::SubmitQuery(std::span<std::byte> message, const Origin& origin,
                                  std::int64_t received_ns) {
   StampHeader(message, origin, received_ns);
-  return Write(queries_, message);
+  if (!Write(queries_, message)) {
+    return false;
+  }
+  if (CustomerShare* const share = shares_ == nullptr ? nullptr : shares_->Find(origin.account)) {
+    share->ChargeRead(CustomerShare::kQueryDeposit);
+  }
+  return true;
 }
 
 bool IngressAdapter::SubmitDisconnectCancel(const Origin& origin, std::int64_t received_ns) {

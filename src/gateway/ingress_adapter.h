@@ -21,13 +21,15 @@
 
 namespace lockstep {
 
+class CustomerShares;
 class KeyStore;
 
 // The sender, as stamped into the message header.
 struct Origin {
   SessionId session;
   AccountId account;
-  std::uint16_t flags = 0;  // CommandHeader flags
+  std::uint16_t flags = 0;   // CommandHeader flags
+  bool is_operator = false;  // may use all of the command ring
 };
 
 class IngressAdapter {
@@ -52,6 +54,9 @@ class IngressAdapter {
     after_iteration_ = std::move(after_iteration);
     fast_path_ = std::move(fast_path);
   }
+
+  // Keeps the command ring's reserve, and charges queries. `shares` may be null.
+  void SetShares(CustomerShares* shares) { shares_ = shares; }
 
   // `message` must have passed the kCommandShapes check. Returns false if the ring is full.
   [[nodiscard]] bool SubmitCommand(std::span<std::byte> message, const Origin& origin,
@@ -93,6 +98,7 @@ class IngressAdapter {
   NodeId node_;
   AfterIteration after_iteration_;
   const KeyStore* keys_;
+  CustomerShares* shares_ = nullptr;
   // A cache, so that a command takes no lock.
   struct KnownOwner {
     AccountId account;

@@ -91,6 +91,11 @@ void StopAll(const std::vector<std::unique_ptr<IoThread>>& loops) {
   }
 }
 
+SbeServerConfig WithShares(SbeServerConfig sbe_config, CustomerShares& shares) {
+  sbe_config.shares = &shares;
+  return sbe_config;
+}
+
 }  // namespace
 
 ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<NodeKeys> keys,
@@ -140,8 +145,9 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
       audit_(std::move(audit)),
       streams_(log_clock_, router_reader_.waker()),
       router_(router_reader_, &streams_),
-      sbe_(udp_feed_.WithResends(WithFastPath(sbe_config)), log_clock_, keys_->store(), commands_,
-           queries_, sbe_readers_, &router_, audit_.get(), membership_.get(), partition_.view()),
+      sbe_(udp_feed_.WithResends(WithFastPath(WithShares(sbe_config, shares_))), log_clock_,
+           keys_->store(), commands_, queries_, sbe_readers_, &router_, audit_.get(),
+           membership_.get(), partition_.view()),
       sequencer_thread_({.kind = aeron_ != nullptr ? ThreadKind::kUrgent : ThreadKind::kLowLatency,
                          .core = config_.aeron.cores.consensus,
                          .idle_ns = aeron_ != nullptr ? config_.aeron.idle_ns : kIdleNs},

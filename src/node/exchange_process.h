@@ -38,6 +38,7 @@
 #include "gateway/cluster_membership.h"
 #include "gateway/sbe/sbe_server.h"
 #include "gateway/sbe/websocket_transport.h"
+#include "gateway/shares/customer_share.h"
 #include "gateway/streams/stream_sessions.h"
 #include "history/history_recorder.h"
 #include "market_data/events_router.h"
@@ -174,6 +175,7 @@ class ExchangeProcess {
   std::unique_ptr<Sequencer> sequencer_;
   Batcher batcher_;
   std::unique_ptr<NodeKeys> keys_;
+  CustomerShares shares_{config_.customers, keys_->store(), log_clock_, commands_, queries_};
   DevSetup dev_setup_{config_, *keys_, queries_, [this] { PublishVisitorKey(); }};
   std::unique_ptr<AuditLog> audit_;
   StreamPublisher streams_;

@@ -124,6 +124,7 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
   sbe_config.node = NodeId(NodeOf(config));
   sbe_config.tls = config.tls;
   sbe_config.cores = config.sbe_cores;
+  sbe_config.limits = config.binary_limits;
   sbe_config.limits.adjustments_need_admin_api = !config.second_operator.thresholds.empty();
   JournalOptions journal = config.journal;
   journal.directory = config.data_directory;
@@ -212,6 +213,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   MakeAdminGateway();
   MakeClusterNode();
   LOCKSTEP_RETURN_IF_ERROR(StartFenceKeeper());
+  AddCustomerMetrics(metrics_, shares_);
   AddBinanceMetrics(metrics_, binance_->counters());
   AddOrderMetrics(metrics_, "http", binance_->latencies());
   AddOrderMetrics(metrics_, "sbe", sbe_.latencies());
@@ -338,21 +340,24 @@ void ExchangeProcess::MakeBinanceGateway() {
     more_loops.push_back({.reader = *trading_readers_[i], .trading = *trading_loops_[i]});
   }
   binance_ = std::make_unique<BinanceGateway>(
-      config, BinanceGateway::Dependencies{
-                  .clock = log_clock_,
-                  .keys = keys_->store(),
-                  .commands = commands_,
-                  .queries = queries_,
-                  .reader = *trading_readers_.front(),
-                  .feed = streams_,
-                  .history = *history_,
-                  .trading = first_trading_loop(),
-                  .cluster = membership_.get(),
-                  .engine_position = [this] { return driver_.applied_position(); },
-                  .partition = partition_.view(),
-                  .more_loops = std::move(more_loops),
-                  .listen_keys = listen_keys_,
-              });
+      config,
+      BinanceGateway::Dependencies{
+          .clock = log_clock_,
+          .keys = keys_->store(),
+          .commands = commands_,
+          .queries = queries_,
+          .reader = *trading_readers_.front(),
+          .feed = streams_,
+          .history = *history_,
+          .trading = first_trading_loop(),
+          .cluster = membership_.get(),
+          .engine_position = [this] { return driver_.applied_position(); },
+          .partition = partition_.view(),
+          .more_loops = std::move(more_loops),
+          .listen_keys = listen_keys_,
+          .shares = &shares_,
+          .is_operator = [this](const HttpRequest& request) { return access_.IsOperator(request); },
+      });
 }
 
 void ExchangeProcess::StartFixGateway() {
@@ -367,7 +372,8 @@ void ExchangeProcess::StartFixGateway() {
                             .market_data = &router_,
                             .cluster = membership_.get(),
                             .partition = partition_.view(),
-                            .engine_position = [this] { return driver_.applied_position(); }},
+                            .engine_position = [this] { return driver_.applied_position(); },
+                            .shares = &shares_},
              WithFastPath({}).fast_path, metrics_);
 }
 
@@ -487,9 +493,10 @@ Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
     routes.push_back({.path = path, .http = traced_rest_.get(), .on_each_loop = true});
   }
   routes.push_back({.path = "/trace", .http = &traces_});
-  routes.push_back({.path = "/admin", .http = &admin_->handler()});
+  routes.push_back({.path = "/admin", .http = &admin_->handler(), .is_reserved = true});
   // Served during startup too.
-  routes.push_back({.path = "/node", .http = revocations_.get(), .always_serves = true});
+  routes.push_back(
+      {.path = "/node", .http = revocations_.get(), .always_serves = true, .is_reserved = true});
   if (HttpHandler* const auth = keys_->MakeHandler(first_trading_loop()); auth != nullptr) {
     routes.push_back({.path = "/auth", .http = auth});
     routes.push_back({.path = "/.well-known", .http = auth});

@@ -77,6 +77,7 @@ LAYERS = {
     "market_data/streams": "market .",
     "history": "api blocks|records store folds .",
     "client": ". rest",
+    "gateway": "shares .",
     "gateway/binance": "common spot|futures|wallet listen_keys .",
     "gateway/admin": "actions .",
     "auth_service": "credentials . http",

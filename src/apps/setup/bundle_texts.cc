@@ -63,6 +63,14 @@ internal_addresses = "{}"
 require_signed_routes = true
 finance_collects_alone = false
 
+[customers]
+orders_per_10_seconds = 5000
+orders_per_day = 5000000
+messages_per_second = 1000
+overhead_per_second = 500
+sessions = 64
+unread_mib = 96
+
 [tls]
 certificate = "/etc/lockstep/chain.pem"
 key = "/etc/lockstep/key.pem"

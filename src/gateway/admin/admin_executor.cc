@@ -194,8 +194,9 @@ bool AdminExecutor::SendSteps(ActionInFlight& action) {
   for (; action.sent < action.action.steps.size(); ++action.sent) {
     ActionStep& step = action.action.steps[action.sent];
     const auto written = parts_.in_flight.Send(action, [&] {
-      return parts_.ingress.SubmitCommand(step.command.bytes(), {session_, step.account},
-                                          action.received_ns);
+      return parts_.ingress.SubmitCommand(
+          step.command.bytes(), {.session = session_, .account = step.account, .is_operator = true},
+          action.received_ns);
     });
     if (written == CommandsInFlight::Written::kRingFull) {
       Count(parts_.counters.back_pressured);

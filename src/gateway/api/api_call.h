@@ -22,6 +22,7 @@ struct FundsFetch;
 struct OrderCounts {
   std::uint64_t in_10_seconds = 0;
   std::uint64_t in_day = 0;
+  std::uint64_t limit_factor = 1;  // a market maker's limits are this many times the published ones
 };
 
 // When a request's command was sequenced and matched.
@@ -103,6 +104,7 @@ struct ApiCall {
   bool may_transfer = false;
   std::shared_ptr<const FundsFetch> fetch = nullptr;
   std::shared_ptr<ApiReply> reply;
+  const void* websocket = nullptr;  // identifies the connection; null for REST
 
   void Reject(const ApiError& error) const { reply->Send(ErrorResponse(error)); }
   // Responds with the JSON value that `write(json)` produces.

@@ -1,12 +1,12 @@
 #include "gateway/binance/api_core.h"
 
 #include <memory>
-#include <string>
 #include <utility>
 
 #include "gateway/api/cluster_routing.h"  // IWYU pragma: keep
 #include "gateway/binance/cross_loop_reply.h"
 #include "gateway/binance/futures/documented_parameters.h"
+#include "gateway/shares/customer_share.h"
 #include "net/io_thread.h"
 
 namespace lockstep {
@@ -86,12 +86,20 @@ void ApiCore::Run(ApiCall& call, Parameters& parameters, const SignedText& text,
       call.identity.request_id.high ^= kFetchKey;
       call.identity.request_id.low ^= static_cast<std::uint64_t>(call.fetch->units);
     }
-    if (NeedsOwnerLoop(*call.endpoint)) {
-      const OwnerLoops::Owner& owner = parts_.owner_loops.Of(call.identity.account);
-      if (owner.core != this) {
-        Forward(call, parameters, owner);
-        return;
+    if (CustomerShares* const shares = parts_.state.limits.shares()) {
+      if (auto* const share = shares->OfKey(call.identity.account, call.identity.permissions)) {
+        return paced_.Run(*share, call, parameters);
       }
+    }
+  }
+  RunAdmitted(call, parameters);
+}
+
+void ApiCore::RunAdmitted(const ApiCall& call, Parameters& parameters) {
+  if (NeedsOwnerLoop(*call.endpoint)) {
+    const OwnerLoops::Owner& owner = parts_.owner_loops.Of(call.identity.account);
+    if (owner.core != this) {
+      return Forward(call, parameters, owner);
     }
   }
   RunAuthorized(call, parameters);
@@ -99,17 +107,8 @@ void ApiCore::Run(ApiCall& call, Parameters& parameters, const SignedText& text,
 
 void ApiCore::Forward(const ApiCall& call, const Parameters& parameters,
                       const OwnerLoops::Owner& owner) {
-  struct Forwarded {
-    ApiCall call;
-    Parameters parameters;
-    std::string peer;
-  };
   // Shared, because posted work must be copyable.
-  auto forwarded = std::make_shared<Forwarded>(
-      Forwarded{.call = call, .parameters = parameters.Copy(), .peer = std::string(call.peer)});
-  forwarded->call.peer = forwarded->peer;
-  forwarded->call.logon = nullptr;
-  forwarded->call.id = {};
+  auto forwarded = std::make_shared<KeptCall>(call, parameters);
   forwarded->call.reply = std::make_shared<CrossLoopReply>(call.reply, parts_.loop);
   owner.loop->Post([core = owner.core, forwarded = std::move(forwarded)] {
     core->RunAuthorized(forwarded->call, forwarded->parameters);

@@ -15,6 +15,7 @@
 #include "gateway/binance/common/order_submitter.h"
 #include "gateway/binance/endpoint_handlers.h"
 #include "gateway/binance/owner_loops.h"
+#include "gateway/binance/paced_calls.h"
 #include "gateway/rate_limit/address_guard.h"
 
 namespace lockstep {
@@ -32,7 +33,11 @@ class ApiCore {
     const OwnerLoops& owner_loops;
     IoThread& loop;
   };
-  explicit ApiCore(const Parts& parts) : parts_(parts) {}
+  explicit ApiCore(const Parts& parts)
+      : parts_(parts),
+        paced_(parts.loop, parts.state.clock, [this](const ApiCall& call, Parameters& parameters) {
+          RunAdmitted(call, parameters);
+        }) {}
 
   // Sets call.identity, or returns the error. A rejected key, signature or token counts against the
   // address's rate limit.
@@ -44,6 +49,7 @@ class ApiCore {
   void Run(ApiCall& call, Parameters& parameters, const SignedText& text,
            const CredentialHeaders& headers);
 
+  [[nodiscard]] bool HasPacedCalls() const { return !paced_.empty(); }
   [[nodiscard]] AddressGuard& guard() { return parts_.guard; }
   [[nodiscard]] LeaderRouter& leader_router() { return parts_.leader_router; }
   [[nodiscard]] const SymbolRouter& symbol_router() const { return parts_.symbol_router; }
@@ -51,6 +57,8 @@ class ApiCore {
   [[nodiscard]] const Authorization& authorization() const { return parts_.authorization; }
 
  private:
+  // Continues Run once the customer's share has admitted the request.
+  void RunAdmitted(const ApiCall& call, Parameters& parameters);
   // Continues Run after authorization. A command runs on the account's owner loop.
   void RunAuthorized(const ApiCall& call, Parameters& parameters);
   // Passes an authorized request to the account's owner loop.
@@ -60,6 +68,7 @@ class ApiCore {
   void Dispatch(const ApiCall& call, Parameters& parameters) const;
 
   Parts parts_;
+  PacedCalls paced_;
 };
 
 }  // namespace lockstep

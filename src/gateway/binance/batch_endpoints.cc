@@ -3,6 +3,7 @@
 #include <rapidjson/document.h>
 
 #include <algorithm>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,6 +11,8 @@
 #include <utility>
 
 #include "gateway/binance/futures/documented_parameters.h"
+#include "gateway/rate_limit/request_weight.h"
+#include "gateway/shares/customer_share.h"
 #include "protocol/text/json_reader.h"
 
 namespace lockstep {
@@ -122,6 +125,11 @@ bool AddFuturesMembers(const Json& order, Parameters& to) {
 
 void BatchEndpoints::Run(const ApiCall& call, std::vector<Parameters> orders,
                          const EndpointHandler& handler) {
+  if (CustomerShares* const shares = state_.limits.shares()) {
+    shares->Of(call.identity.account)
+        .ChargeCommands(LaneOfRequest(*call.endpoint, {}),
+                        static_cast<std::uint32_t>(orders.size() - 1));
+  }
   auto batch = std::make_shared<BatchResponses>();
   batch->call = call;
   batch->parts.resize(orders.size());

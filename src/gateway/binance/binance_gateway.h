@@ -76,6 +76,9 @@ class BinanceGateway {
     // The loops besides the first, which uses `reader` and `trading`.
     std::vector<Loop> more_loops = {};
     std::shared_ptr<ListenKeys> listen_keys = std::make_shared<ListenKeys>();
+    CustomerShares* shares = nullptr;  // null: customers have no limits
+    // Whether an operator has signed the request, which then passes its address's limits.
+    std::function<bool(const HttpRequest&)> is_operator = nullptr;
   };
 
   BinanceGateway(const BinanceGatewayConfig& config, const Dependencies& surroundings);

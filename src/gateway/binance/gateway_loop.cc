@@ -34,7 +34,7 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
                          GatewayShared& shared)
     : state_{.clock = around.clock,
              .reference = {},
-             .limits = RateLimits(config.rate_limits, shared.addresses),
+             .limits = RateLimits(config.rate_limits, shared.addresses, around.shares),
              .engine_position = around.engine_position,
              .partition = around.partition,
              .rejects_unfilled_fok = config.rejects_unfilled_fok},
@@ -59,10 +59,10 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
                  around.clock, shared.counters, in_flight_, leader_router_, symbol_router_),
       queries_(SessionId(sessions.first_fixed + 1), ingress_, egress_, shared.counters),
       streams_(SessionId(sessions.first_stream), sessions.stream_step, egress_, trading_,
-               shared.counters),
+               shared.counters, around.shares),
       listen_keys_(around.listen_keys),
       authorization_(around.keys, around.clock),
-      guard_(state_.limits, shared.counters.addresses_banned),
+      guard_(state_.limits, shared.counters.addresses_banned, around.is_operator),
       handlers_(
           {.state = state_, .submitter = submitter_, .history = history_, .queries = queries_},
           around.feed, *listen_keys_, trading_, around.keys, config.data_directory),
@@ -78,6 +78,8 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       rest_(core_),
       websocket_(core_, streams_, in_flight_),
       listeners_(state_, authorization_, *listen_keys_, guard_, streams_) {
+  ingress_.SetShares(around.shares);
+  egress_.SetShares(around.shares);
   shared.owner_loops.Add({.loop = &trading_, .core = &core_});
   trading_.Watch(reader_.waker(), [this] { PumpEvents(); }, [this] { return reader_.Empty(); });
   trading_.Every(kGatewayTick, [this] { OnTick(); });
@@ -210,7 +212,8 @@ void GatewayLoop::OnTick() {
   submitter_.OnTick();
   websocket_.OnTick();
   listeners_.OnTick();
-  if (drained_ != nullptr && submitter_.in_flight() == 0 && queries_.in_flight() == 0) {
+  if (drained_ != nullptr && submitter_.in_flight() == 0 && queries_.in_flight() == 0 &&
+      !core_.HasPacedCalls()) {
     std::exchange(drained_, nullptr)->set_value();
   }
 }

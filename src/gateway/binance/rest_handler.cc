@@ -13,7 +13,6 @@
 #include "gateway/api/signed_text.h"
 #include "gateway/binance/common/gateway_state.h"
 #include "gateway/rate_limit/address_guard.h"
-#include "gateway/rate_limit/request_weight.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -123,9 +122,8 @@ void RestHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
   call.peer = request.peer_address();
   Parameters parameters;
   std::optional<ApiError> error = parameters.AddUrlEncoded(request.query(), request.body());
-  const std::uint32_t weight =
-      match.endpoint == nullptr || error ? 1 : RequestWeight(*match.endpoint, parameters);
-  auto over_limit = core_.guard().ChargeWeight(request.peer_address(), weight, call.received_ns);
+  auto over_limit = core_.guard().ChargeRequest(
+      request.peer_address(), error ? nullptr : match.endpoint, parameters, call.received_ns);
   auto reply = std::make_shared<RestReply>(
       std::move(responder),
       core_.state().limits.UsedWeight(request.peer_address(), call.received_ns));

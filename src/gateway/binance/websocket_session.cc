@@ -6,7 +6,8 @@
 
 #include "gateway/api/cluster_routing.h"
 #include "gateway/binance/spot/user_events.h"
-#include "gateway/rate_limit/request_weight.h"
+#include "gateway/rate_limit/rate_limits.h"
+#include "gateway/shares/session_share.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -76,9 +77,8 @@ void WebSocketApiSession::OnText(std::string_view text, std::int64_t received_ns
   const bool is_request = ReadWebSocketRequest(text, request);
   const Endpoint* const endpoint =
       is_request ? FindEndpoint(request.method, options_.is_futures) : nullptr;
-  const std::uint32_t weight =
-      endpoint == nullptr ? 1 : RequestWeight(*endpoint, request.parameters);
-  auto over_limit = core.guard().ChargeWeight(channel_.peer_address(), weight, received_ns);
+  auto over_limit = core.guard().ChargeRequest(channel_.peer_address(), endpoint,
+                                               request.parameters, received_ns);
 
   ApiCall call;
   call.endpoint = endpoint;
@@ -93,6 +93,7 @@ void WebSocketApiSession::OnText(std::string_view text, std::int64_t received_ns
   }
   const std::string id = request.id;
   call.id = id;
+  call.websocket = link_.get();
   bool with_limits = options_.return_rate_limits;
   if (Parameter* const wanted = parameters.Find("returnRateLimits")) {
     wanted->was_read = true;
@@ -172,6 +173,10 @@ bool WebSocketApiSession::OpenStream(const ApiCall& call, const Identity& identi
       call.Reject(MakeError(ErrorKind::kSubscriptionActive));
       return false;
     }
+  }
+  if (!owner_.streams_.HasRoomFor(identity)) {
+    call.reply->Send(OverShareResponse(kTooManySessionsText));
+    return false;
   }
   const std::uint32_t id = next_subscription_++;
   // Clients treat the first message as the response, so it must precede any event.

@@ -8,6 +8,8 @@
 #include "base/strings.h"
 #include "base/time_units.h"
 #include "gateway/api/api_error.h"
+#include "gateway/rate_limit/request_weight.h"
+#include "gateway/shares/demand.h"
 
 namespace lockstep {
 namespace {
@@ -26,6 +28,13 @@ template <std::size_t kCount>
 bool IsOneOf(const std::array<std::string_view, kCount>& roots, std::string_view path) {
   return std::ranges::any_of(roots,
                              [path](std::string_view root) { return IsAtOrBelow(path, root); });
+}
+
+bool IsUrgentRequest(const HttpRequest& request) {
+  const Endpoint* const endpoint = FindEndpoint(request.method(), request.path()).endpoint;
+  Parameters parameters;
+  return endpoint != nullptr && !parameters.AddUrlEncoded(request.query(), request.body()) &&
+         LaneOfRequest(*endpoint, parameters) == Lane::kUrgent;
 }
 
 ApiResponse BannedResponse(const RateLimits::Rejection& ban) {
@@ -48,7 +57,12 @@ std::optional<HttpReply> AddressGuard::Refuse(const HttpRequest& request) {
     return std::nullopt;
   }
   if (IsOneOf(kSelfChargingPaths, path)) {
-    return RejectIfBanned(request);
+    auto rejected = RejectIfBanned(request);
+    return rejected && !IsUrgentRequest(request) ? std::move(rejected) : std::nullopt;
+  }
+  if (is_operator_ && (IsAtOrBelow(path, "/admin") || IsAtOrBelow(path, "/node")) &&
+      limits_.IsExhausted(request.peer_address(), request.received_ns()) && is_operator_(request)) {
+    return std::nullopt;
   }
   auto rejected = ChargeWeight(request.peer_address(), IsOneOf(kWeightlessPaths, path) ? 0 : 1,
                                request.received_ns());
@@ -67,6 +81,21 @@ HttpReply AddressGuard::ReplyTo(const HttpRequest& request, ApiResponse rejectio
   AddUsedWeight(reply, limits_.UsedWeight(request.peer_address(), request.received_ns()));
   reply.headers.emplace_back("Retry-After", std::to_string(rejection.retry_after_s));
   return reply;
+}
+
+std::optional<ApiResponse> AddressGuard::ChargeRequest(std::string_view address,
+                                                       const Endpoint* endpoint,
+                                                       Parameters& parameters,
+                                                       std::int64_t wall_ns) {
+  if (endpoint == nullptr) {
+    return ChargeWeight(address, 1, wall_ns);
+  }
+  // The customer's share still limits these requests.
+  if (LaneOfRequest(*endpoint, parameters) == Lane::kUrgent &&
+      limits_.IsExhausted(address, wall_ns)) {
+    return std::nullopt;
+  }
+  return ChargeWeight(address, RequestWeight(*endpoint, parameters), wall_ns);
 }
 
 std::optional<ApiResponse> AddressGuard::ChargeWeight(std::string_view address,

@@ -34,9 +34,10 @@ void WriteOrderLimits(JsonWriter& json, const RateLimitSettings& settings,
   const auto count = [&](std::uint64_t OrderCounts::* member) {
     return counts ? std::optional(*counts.*member) : std::nullopt;
   };
-  Write(json, {"ORDERS", "SECOND", 10, settings.orders_per_10_seconds},
+  const std::uint64_t factor = counts ? counts->limit_factor : 1;
+  Write(json, {"ORDERS", "SECOND", 10, settings.orders_per_10_seconds * factor},
         count(&OrderCounts::in_10_seconds));
-  Write(json, {"ORDERS", "DAY", 1, settings.orders_per_day}, count(&OrderCounts::in_day));
+  Write(json, {"ORDERS", "DAY", 1, settings.orders_per_day * factor}, count(&OrderCounts::in_day));
 }
 
 void WriteWeightLimit(JsonWriter& json, const RateLimitSettings& settings,

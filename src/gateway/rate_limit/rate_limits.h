@@ -4,6 +4,7 @@
 //
 // Shape: one table per interval, cleared when the next interval starts. Orders are counted on the
 // account's owner loop (owner_loops.h), and addresses across all loops (address_limits.h).
+// An order limit that CustomerShares has is counted there instead, for the whole customer.
 //
 // Threads: one trading loop.
 #pragma once
@@ -35,6 +36,11 @@ struct RateLimitSettings {
   std::uint64_t refusals_before_ban = 100;
 };
 
+class CustomerShares;
+
+// The 429 response for a request that is beyond its customer's share.
+[[nodiscard]] ApiResponse OverShareResponse(std::string_view text);
+
 class RateLimits {
  public:
   struct Rejection {
@@ -45,9 +51,10 @@ class RateLimits {
 
   explicit RateLimits(const RateLimitSettings& settings)
       : RateLimits(settings, std::make_shared<AddressLimits>(settings.refusals_before_ban)) {}
-  // `addresses` is shared with other loops.
-  RateLimits(const RateLimitSettings& settings, std::shared_ptr<AddressLimits> addresses)
-      : settings_(settings), addresses_(std::move(addresses)) {}
+  // `addresses` and `shares` are shared with other loops. `shares` may be null.
+  RateLimits(const RateLimitSettings& settings, std::shared_ptr<AddressLimits> addresses,
+             CustomerShares* shares = nullptr)
+      : settings_(settings), addresses_(std::move(addresses)), shares_(shares) {}
 
   // Counts a request, even one over the limit. Empty if the request is admitted.
   [[nodiscard]] std::optional<Rejection> ChargeWeight(std::string_view address,
@@ -57,13 +64,18 @@ class RateLimits {
                                                  std::int64_t wall_ns) const;
   [[nodiscard]] std::uint64_t UsedWeight(std::string_view address, std::int64_t wall_ns);
 
+  // Whether ChargeWeight would reject a request of weight 1.
+  [[nodiscard]] bool IsExhausted(std::string_view address, std::int64_t wall_ns);
+
   // Counts one order, or returns the 429 response if a limit has been reached.
-  [[nodiscard]] std::optional<ApiResponse> CountOrder(AccountId account, std::int64_t wall_ns);
+  [[nodiscard]] std::optional<ApiResponse> CountOrder(AccountId account, std::int64_t wall_ns,
+                                                      bool closes = false);
   // Reverses the count of an order that was not placed.
   void UncountOrder(AccountId account, std::int64_t counted_wall_ns, std::int64_t wall_ns);
   [[nodiscard]] OrderCounts Orders(AccountId account, std::int64_t wall_ns);
 
   [[nodiscard]] const RateLimitSettings& settings() const { return settings_; }
+  [[nodiscard]] CustomerShares* shares() const { return shares_; }
 
  private:
   static constexpr std::int64_t kTenSecondsNs = 10 * kNsPerSecond;
@@ -75,6 +87,7 @@ class RateLimits {
 
   RateLimitSettings settings_;
   std::shared_ptr<AddressLimits> addresses_;
+  CustomerShares* shares_;
   LocalAddressCounts weight_{addresses_->weight, kNsPerMinute};
   LocalAddressCounts requests_{addresses_->requests, kFiveMinutesNs};
   IntervalCounts<std::uint64_t> orders_10s_{kTenSecondsNs};

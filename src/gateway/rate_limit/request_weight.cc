@@ -112,6 +112,22 @@ std::uint32_t FuturesWeight(const Endpoint& endpoint, const Parameters& paramete
 
 }  // namespace
 
+Lane LaneOfRequest(const Endpoint& endpoint, const Parameters& parameters) {
+  if (!IsCommand(endpoint.security)) {
+    return Lane::kRead;
+  }
+  const auto is = [&](std::string_view name, std::string_view value) {
+    return EqualsIgnoringCase(FuturesValue(parameters, name), value);
+  };
+  const bool cancels =
+      endpoint.security == Security::kTrade && endpoint.method == HttpMethod::kDelete;
+  const bool closes =
+      endpoint.id == EndpointId::kFuturesPlace &&
+      (is("reduceOnly", "true") || is("positionSide", is("side", "SELL") ? "LONG" : "SHORT"));
+  return cancels || closes || endpoint.security == Security::kFeed ? Lane::kUrgent
+                                                                   : Lane::kOrdinary;
+}
+
 std::uint32_t RequestWeight(const Endpoint& endpoint, Parameters& parameters) {
   if (IsFutures(endpoint)) {
     return FuturesWeight(endpoint, parameters);

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "base/strong_id.h"
+#include "gateway/shares/demand.h"
 
 namespace lockstep {
 
@@ -18,5 +19,8 @@ namespace lockstep {
 
 // Returns the symbol of an order command, a Query or a Subscribe; 0: no symbol, or all symbols.
 [[nodiscard]] std::uint32_t SymbolOf(std::span<const std::byte> message, std::uint16_t template_id);
+
+// Requires only a message header.
+[[nodiscard]] Demand DemandOf(std::span<const std::byte> message);
 
 }  // namespace lockstep

@@ -39,7 +39,20 @@ void Connection::OnReadable() {
     session_.OnBytes(std::as_writable_bytes(buffer.first(read.bytes)));
     Flush();
   }
-  AwaitReadable();
+  ContinueInput();
+}
+
+void Connection::ContinueInput() {
+  if (!session_.input().IsWaiting()) {
+    return AwaitReadable();
+  }
+  table().thread().After(session_.input().RetryDelay(), [this, weak = weak_from_this()] {
+    if (const auto alive = weak.lock(); alive != nullptr && is_open()) {
+      session_.input().Resume();
+      Flush();
+      ContinueInput();
+    }
+  });
 }
 
 void Connection::OnWritable() {

@@ -51,6 +51,8 @@ class Connection final : public TcpConnection, public SessionTransport {
   void OnReadable() override;
   void OnWritable() override;
   void OnClose() override;
+  // Reads on, once the customer's share has admitted what has been read.
+  void ContinueInput();
   // Writes until the queue is empty or the socket is full. False: the connection is broken.
   [[nodiscard]] bool WriteQueued();
   void BeginClosing();

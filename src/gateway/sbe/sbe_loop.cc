@@ -1,5 +1,6 @@
 #include "gateway/sbe/sbe_loop.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/counter.h"
@@ -33,7 +34,8 @@ SbeLoop::SbeLoop(const SbeLoopServices& shared, EventRing::Reader& reader, Sessi
                  .cluster = shared.cluster,
                  .audited = audited_.get(),
                  .partition = shared.partition,
-                 .feed_packets = shared.config.feed_packets}),
+                 .feed_packets = shared.config.feed_packets,
+                 .shares = shared.config.shares}),
       table_(thread_, clock_,
              {.connections_open = shared.counters.connections_open,
               // Sessions count their own received bytes.
@@ -229,10 +231,30 @@ void SbeLoop::Serve(AcceptedSocket accepted) {
   });
 }
 
+void SbeLoop::MakeRoom() {
+  const std::size_t slots = services_.limits.max_connections;
+  if (services_.shares == nullptr ||
+      !services_.shares->IsCrowded(services_.counters.connections_open, slots)) {
+    return;
+  }
+  std::uint64_t oldest = UINT64_MAX;
+  std::size_t without_session = 0;
+  for (const auto& [id, connection] : connections_) {
+    if (connection->is_open() && connection->session().state() != Session::State::kActive) {
+      oldest = std::min(oldest, id);
+      ++without_session;
+    }
+  }
+  if (without_session * session_step_ > slots / 32) {
+    Find(oldest)->Close();
+  }
+}
+
 void SbeLoop::AddConnection(AcceptedSocket accepted) {
   if (drain_ != DrainPhase::kNotDraining) {
     return;
   }
+  MakeRoom();
   const SessionId id(next_session_);
   next_session_ += session_step_;
   const auto connection =

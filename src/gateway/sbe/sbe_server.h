@@ -49,6 +49,8 @@
 
 namespace lockstep {
 
+class CustomerShares;
+
 struct SbeServerConfig {
   std::string address = "127.0.0.1";  // IPv4 or IPv6, numeric
   std::uint16_t port = 0;             // 0: an ephemeral port, see port()
@@ -63,6 +65,7 @@ struct SbeServerConfig {
   std::function<bool(const std::function<void()>& poll)> fast_path = nullptr;
   // The packets that clients may request; must outlive the server. Null: there is no UDP feed.
   const PacketStore* feed_packets = nullptr;
+  CustomerShares* shares = nullptr;  // must outlive the server; null: customers have no limits
 };
 
 // Why the server rejects commands. The values match the schema's SessionError, so that this header

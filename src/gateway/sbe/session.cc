@@ -79,6 +79,7 @@ Session::Session(SessionId id, SessionServices& services, SessionTransport& tran
       feed_resend_throttle_(kFeedResendsPerSecond),
       event_feed_(services.events, services.clock, services.limits.resend_window_bytes),
       commands_(*this, services),
+      input_(*this, services),
       started_ns_(services.clock.MonotonicNs()),
       last_received_ns_(started_ns_),
       last_sent_ns_(started_ns_) {
@@ -103,8 +104,8 @@ void Session::OnBytes(std::span<std::byte> bytes) {
   }
   Count(services_.counters.bytes_received, bytes.size());
   received_wall_ns_ = services_.clock.WallNs();
-  const FrameError error =
-      parser_.Feed(bytes, [this](std::span<std::byte> message) { return OnMessage(message); });
+  const FrameError error = parser_.Feed(
+      bytes, [this](std::span<std::byte> message) { return input_.OnMessage(message); });
   if (error == FrameError::kTooLarge && state_ != State::kClosing) {
     Count(services_.counters.malformed);
     Close(Error::MESSAGE_TOO_LARGE, FrameErrorText(error));
@@ -113,8 +114,7 @@ void Session::OnBytes(std::span<std::byte> bytes) {
   }
 }
 
-bool Session::OnMessage(std::span<std::byte> message) {
-  const std::int64_t now_ns = services_.clock.MonotonicNs();
+bool Session::OnMessage(std::span<std::byte> message, std::int64_t now_ns) {
   last_received_ns_ = now_ns;
   const MessageHeaderView header = ReadMessageHeader(message);
   const std::uint16_t template_id = header.template_id;
@@ -223,14 +223,14 @@ void Session::OnLogon(std::span<const std::byte> message) {
   commands_.OnLogon(logon.countsRequests() != 0, logon.countsRequests() == kSequencedWithResume);
   resend_after_ = logon.lastPrivateSequence();
   state_ = State::kLoggingOn;
-  // The engine's response marks a definite point in its event stream: events up to the account's
-  // last sequence number arrive before the response, and all others after it.
-  if (!services_.ingress.SubmitSequenceQuery(origin(), received_wall_ns_)) {
-    Close(Error::BACK_PRESSURED, "too busy to log on, connect again");
-  }
+  input_.OnKey();
+  input_.ContinueLogon();
 }
 
 void Session::CompleteLogon(std::uint64_t last_private_sequence) {
+  if (!slot_.Acquire(input_.share(), SessionKind::kBinary, services_.limits.max_connections)) {
+    return Close(Error::TOO_MANY_CONNECTIONS, kTooManySessionsText);
+  }
   state_ = State::kActive;
   cancel_on_disconnect_ = cancel_requested_;
   services_.events.RecordLast(account_, last_private_sequence);
@@ -396,6 +396,11 @@ bool Session::OnTick() {
     }
     return false;
   }
+  if (!slot_.ReportUnread(outbound_.size())) {
+    Count(services_.counters.slow_consumers);
+    Close(Error::SLOW_CONSUMER, "too many bytes are queued for this customer");
+    return true;
+  }
   CheckKeyStillValid();
   EndMigratedSubscriptions();
   commands_.SendHeld();  // the ring may have room now
@@ -438,7 +443,9 @@ void Session::CheckKeyStillValid() {
   if (!MayRead() && (key->permissions & kPermissionRead) != 0) {
     event_feed_.Begin(account_, services_.events.Last(account_));  // new events only
   }
-  permissions_ = key->permissions;
+  if (std::exchange(permissions_, key->permissions) != key->permissions) {
+    input_.OnKey();
+  }
 }
 
 void Session::OnDrained() { PumpEvents(); }
@@ -476,6 +483,7 @@ void Session::EnterClosing() {
     services_.counters.sessions_open.fetch_sub(1, std::memory_order_relaxed);
   }
   state_ = State::kClosing;
+  slot_.Release();
 }
 
 void Session::CloseMalformed(std::string_view text) {

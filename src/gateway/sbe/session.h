@@ -40,8 +40,10 @@
 #include "gateway/sbe/frame_parser.h"
 #include "gateway/sbe/outbound_queue.h"
 #include "gateway/sbe/session_commands.h"
+#include "gateway/sbe/session_input.h"
 #include "gateway/sbe/session_messages.h"
 #include "gateway/sbe/session_services.h"
+#include "gateway/shares/session_share.h"
 #include "market_data/feed.h"
 #include "net/throttle.h"
 #include "routing/partition_view.h"
@@ -71,6 +73,7 @@ class Session final : public EgressSession {
 
   // Handles received bytes, modifying them in place. The caller flushes afterwards.
   void OnBytes(std::span<std::byte> bytes);
+  [[nodiscard]] SessionInput& input() { return input_; }
   void OnPrivateEvent(const PrivateEvent& event) override;
   void FlushEvents() override { transport_.Flush(); }
   void OnMarketData(std::shared_ptr<const std::vector<std::byte>> framed_messages);
@@ -100,7 +103,9 @@ class Session final : public EgressSession {
 
   [[nodiscard]] bool cancel_on_disconnect() const { return cancel_on_disconnect_; }
   [[nodiscard]] SessionId id() const { return id_; }
-  [[nodiscard]] Origin origin() const { return {id_, account_}; }
+  [[nodiscard]] Origin origin() const {
+    return {.session = id_, .account = account_, .is_operator = input_.share() == nullptr};
+  }
   [[nodiscard]] State state() const { return state_; }
   [[nodiscard]] OutboundQueue& outbound() { return outbound_; }
   [[nodiscard]] const OutboundQueue& outbound() const { return outbound_; }
@@ -108,11 +113,12 @@ class Session final : public EgressSession {
   [[nodiscard]] std::size_t InFlightCount() const { return commands_.InFlightCount(); }
 
  private:
-  // Reads the logon's account and permissions, and responds through this session.
+  // Both read the logon's account and permissions, and respond through this session.
   friend class SessionCommands;
+  friend class SessionInput;
 
   // Returns false to stop reading messages.
-  bool OnMessage(std::span<std::byte> message);
+  bool OnMessage(std::span<std::byte> message, std::int64_t now_ns);
   void OnLogon(std::span<const std::byte> message);
   void CompleteLogon(std::uint64_t last_private_sequence);
   void OnHeartbeat(std::span<const std::byte> message);
@@ -156,6 +162,8 @@ class Session final : public EgressSession {
   OutboundQueue outbound_;
   EventFeed event_feed_;
   SessionCommands commands_;
+  SessionInput input_;
+  SessionShare slot_;
 
   // Set when a Logon is accepted.
   AccountId account_;

@@ -4,9 +4,12 @@
 #include <string_view>
 #include <utility>
 
+#include "base/time_units.h"
 #include "gateway/event_headers.h"
 #include "gateway/sbe/client_message.h"
 #include "gateway/sbe/session.h"
+#include "gateway/shares/customer_share.h"
+#include "gateway/shares/demand.h"
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/CommandHeader.h"
@@ -17,6 +20,7 @@
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
+#include "protocol/text/order_limit_text.h"
 
 namespace lockstep {
 namespace {
@@ -138,11 +142,29 @@ void SessionCommands::OnCommand(std::span<std::byte> message) {
     RedirectToLeader(RequestIdOf(message, template_id), template_id);
   } else if (InFlightCount() >= services_.limits.max_in_flight) {
     session_.RejectMessage(message, Error::TOO_MANY_REQUESTS, "too many outstanding requests");
+  } else if (!CountOrders(message)) {
+    return;
   } else if (audited || !held_.empty() || !FitsItsSeries(message)) {
     Hold(message, audited);
   } else if (SendCommand(message, session_.received_wall_ns_, 0) == SendResult::kNoRoom) {
     Hold(message, false);
   }
+}
+
+bool SessionCommands::CountOrders(std::span<const std::byte> message) {
+  CustomerShare* const share = session_.input_.share();
+  if (share == nullptr || !share->orders().is_limited()) {
+    return true;
+  }
+  const bool closes =
+      ClaimsToClose(message) && services_.contracts.contains(SymbolNamedBy(message));
+  const auto excess =
+      share->orders().Take(NewOrdersIn(message), closes, session_.received_wall_ns_);
+  if (excess) {
+    session_.RejectMessage(message, Error::TOO_MANY_REQUESTS, kOrderLimitText,
+                           static_cast<std::uint32_t>(excess->wait_ns / kNsPerMs + 1));
+  }
+  return !excess;
 }
 
 void SessionCommands::Hold(std::span<const std::byte> message, bool announced) {

@@ -71,6 +71,7 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
   // Submits the account's cancel on disconnect. Returns false if it could not be written.
   [[nodiscard]] bool SubmitDisconnectCancel();
 
+  [[nodiscard]] std::size_t queries() const { return queries_; }
   // The number of outstanding commands and queries.
   [[nodiscard]] std::size_t InFlightCount() const {
     return commands_.size() + queries_ + held_.size();
@@ -82,6 +83,8 @@ class SessionCommands final : private CommandTable<SentCommand>::User, private H
   void SubmitQuery(std::span<std::byte> message, std::int64_t received_ns);
   // Redirects a message that this node cannot serve.
   void RedirectToLeader(const RequestId& request_id, std::uint16_t template_id);
+  // Counts the command's new orders. Returns false, after responding, if they exceed a limit.
+  [[nodiscard]] bool CountOrders(std::span<const std::byte> message);
   void Hold(std::span<const std::byte> message, bool announced);
   // Returns false if the message is a sequenced request that would evict an outstanding request of
   // its series from the engine's deduplication window.

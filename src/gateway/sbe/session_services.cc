@@ -2,9 +2,11 @@
 
 #include "gateway/sbe/session.h"
 #include "lockstep_sbe/BatchEnd.h"
+#include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/LeadershipTerm.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/RulesActivated.h"
+#include "protocol/contracts.h"
 #include "protocol/entry.h"
 
 namespace lockstep {
@@ -25,7 +27,11 @@ SessionServices::SessionServices(const Parts& parts)
       market_data_sink(parts.market_data_sink),
       audited(parts.audited),
       partition(parts.partition),
-      feed_packets(parts.feed_packets) {}
+      feed_packets(parts.feed_packets),
+      shares(parts.shares) {
+  ingress.SetShares(shares);
+  egress.SetShares(shares);
+}
 
 void SessionServices::OnRingEvent(std::uint16_t template_id, std::span<const std::byte> message) {
   if (audited != nullptr) {
@@ -40,6 +46,15 @@ void SessionServices::OnRingEvent(std::uint16_t template_id, std::span<const std
     rules = Decode<sbe::RulesActivated>(message).rules();
   } else if (template_id == sbe::MoveReport::sbeTemplateId() && partition != nullptr) {
     partition->OnMoveReport(message);
+  } else if (template_id == sbe::ContractDefinition::sbeTemplateId() && shares != nullptr) {
+    const auto contract = Decode<sbe::ContractDefinition>(message);
+    contracts.insert(contract.symbol());
+    // A price feed needs no money, and must not compete with the customers that have none.
+    for (const FeedRow& feed : RowsFrom<FeedRows>(contract.feeds())) {
+      if (feed.account != 0) {
+        shares->Of(AccountId(feed.account)).NoteFunds();
+      }
+    }
   }
 }
 

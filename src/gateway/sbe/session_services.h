@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 
@@ -28,6 +29,7 @@
 #include "gateway/private_event_store.h"
 #include "gateway/sbe/audited_commands.h"
 #include "gateway/sbe/held_queries.h"
+#include "gateway/shares/customer_share.h"
 #include "lockstep_sbe/SessionError.h"
 #include "market_data/feed.h"
 #include "market_data/packet_store.h"
@@ -61,6 +63,7 @@ struct SessionServices final : EventObserver {
     AuditedCommands* audited = nullptr;         // null: admin commands are not audited here
     PartitionView* partition = nullptr;         // null: all symbols belong to this node
     const PacketStore* feed_packets = nullptr;  // null: this node has no UDP feed
+    CustomerShares* shares = nullptr;           // null: customers have no limits
   };
   explicit SessionServices(const Parts& parts);
 
@@ -92,7 +95,9 @@ struct SessionServices final : EventObserver {
   AuditedCommands* const audited;
   PartitionView* const partition;
   const PacketStore* const feed_packets;
-  std::uint32_t rules = 0;                                // the active rules (protocol/rules.h)
+  CustomerShares* const shares;
+  std::set<std::uint32_t> contracts;  // the symbols on which an order can close a position
+  std::uint32_t rules = 0;            // the active rules (protocol/rules.h)
   std::int32_t announced_leader = Leadership::kNoLeader;  // last sent to the sessions
 };
 

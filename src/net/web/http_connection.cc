@@ -310,7 +310,7 @@ void HttpConnection::Dispatch(std::string_view rest) {
     return;
   }
   const bool serves = services_.is_serving() || (route != nullptr && route->always_serves);
-  if (!has_slot() || !serves) {
+  if ((!has_slot() && (route == nullptr || !route->is_reserved)) || !serves) {
     Respond(has_slot()
                 ? MakeErrorReply(503, kCodeUnavailable,
                                  "The exchange is not serving: it is starting or shutting down.")

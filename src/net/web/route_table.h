@@ -36,6 +36,8 @@ struct WebRoute {
   // If true, the handlers may be called on any trading loop. Otherwise they run on the first loop,
   // and the other loops forward their requests and WebSockets to it.
   bool on_each_loop = false;
+  // Also served on the reserved connections, beyond the port's limits.
+  bool is_reserved = false;
 };
 
 class RouteTable {

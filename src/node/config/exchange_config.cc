@@ -358,6 +358,61 @@ std::vector<Key> StandbyKeysOf(ExchangeConfig& config, ClusterMember& standby) {
   // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
 }
 
+std::function<std::string(const toml::node&)> AccountIds(std::vector<std::uint64_t>& ids) {
+  return [&ids](const toml::node& node) -> std::string {
+    const toml::array* list = node.as_array();
+    const bool is_valid =
+        list != nullptr && std::all_of(list->begin(), list->end(), [&ids](const toml::node& one) {
+          const auto id = one.value_exact<std::int64_t>().value_or(0);
+          ids.push_back(static_cast<std::uint64_t>(id));
+          return id > 0;
+        });
+    return is_valid ? "" : "a list of the ids of main accounts, such as [10001, 10007]";
+  };
+}
+
+std::vector<Key> ShareKeysOf(CustomerLimits& customers, GatewayLimits& binary) {
+  const auto count = []<class Value>(Value& to, std::int64_t low, std::int64_t high) {
+    return Number(low, high, [&to](std::int64_t value) { to = static_cast<Value>(value); });
+  };
+  constexpr std::int64_t kMaxRate = 1'000'000'000;
+  return {
+      {"customers", "orders_per_10_seconds", count(customers.orders_per_10_seconds, 0, kMaxRate)},
+      {"customers", "orders_per_day", count(customers.orders_per_day, 0, 1'000 * kMaxRate)},
+      {"customers", "messages_per_second", count(customers.messages_per_second, 0, kMaxRate)},
+      {"customers", "overhead_per_second", count(customers.overhead_per_second, 0, kMaxRate)},
+      {"customers", "ring_percent", count(customers.ring_percent, 0, 50)},
+      {"customers", "sessions", count(customers.sessions, 0, 1'000'000)},
+      {"customers", "unread_mib", count(customers.unread_mib, 0, 1'000'000)},
+      {"customers", "market_makers", AccountIds(customers.market_makers)},
+      {"customers", "market_maker_factor", count(customers.market_maker_factor, 1, 10'000)},
+      {"limits", "binary_connections", count(binary.max_connections, 16, 1'000'000)},
+      {"limits", "binary_connections_per_address",
+       count(binary.max_connections_per_address, 1, 1'000'000)},
+      {"limits", "binary_messages_per_second", count(binary.max_messages_per_second, 0, kMaxRate)},
+  };
+  // See the note in KeysOf.
+  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
+}
+
+// An order limit that the operator has changed in [limits] holds on all ports, unless [customers]
+// sets it to 0. If both sections choose one, the lower holds. exchangeInfo publishes the result.
+void JoinOrderLimits(const std::vector<const Key*>& taken, ExchangeConfig& config) {
+  const auto join = [&](std::string_view name, std::uint64_t RateLimitSettings::* field,
+                        std::uint64_t& shared) {
+    std::uint64_t& published = config.rate_limits.*field;
+    const bool is_set = std::ranges::any_of(
+        taken, [name](const Key* key) { return key->section == "customers" && key->name == name; });
+    if (published != 0 && published != RateLimitSettings().*field) {
+      shared = is_set ? std::min(shared, published) : published;
+    }
+    published = shared != 0 ? shared : published;
+  };
+  join("orders_per_10_seconds", &RateLimitSettings::orders_per_10_seconds,
+       config.customers.orders_per_10_seconds);
+  join("orders_per_day", &RateLimitSettings::orders_per_day, config.customers.orders_per_day);
+}
+
 std::vector<Key> KeysOf(ExchangeConfig& config) {
   const auto pool = [](std::uint32_t& size, std::int64_t high) {
     return Number(1, high,
@@ -575,6 +630,7 @@ Status ReadConfigFile(const std::string& path, ExchangeConfig& config) {
   }
   std::vector<Key> keys = KeysOf(config);
   std::ranges::move(ClusterKeysOf(config), std::back_inserter(keys));
+  std::ranges::move(ShareKeysOf(config.customers, config.binary_limits), std::back_inserter(keys));
   ClusterMember standby;
   std::ranges::move(StandbyKeysOf(config, standby), std::back_inserter(keys));
   const std::vector<std::string_view> sections = SectionsOf(keys);
@@ -608,6 +664,7 @@ Status ReadConfigFile(const std::string& path, ExchangeConfig& config) {
       return {StatusCode::kInvalidArgument, path + ": " + wrong};
     }
   }
+  JoinOrderLimits(taken, config);
   if (Status status = CheckAddresses(config); !status.ok()) {
     return {status.code(), path + ": " + status.message()};
   }

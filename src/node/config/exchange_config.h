@@ -17,7 +17,9 @@
 #include "base/status.h"
 #include "engine/matching_engine.h"
 #include "gateway/admin/actions/second_operator_rule.h"
+#include "gateway/gateway_limits.h"
 #include "gateway/rate_limit/rate_limits.h"
+#include "gateway/shares/customer_limits.h"
 #include "net/client/datagram_sender.h"
 #include "net/tls/server_certificate.h"
 #include "net/web/allowed_origins.h"
@@ -141,6 +143,8 @@ struct ExchangeConfig {
   EngineThreadOptions engine_thread;
   EngineLimits engine;
   RateLimitSettings rate_limits;
+  CustomerLimits customers;
+  GatewayLimits binary_limits;
   bool rejects_unfilled_fok = false;  // -5021 instead of an expired futures order
   // Applies to the HTTP port. Behind an untrusted proxy, all clients count as one address.
   std::size_t connections_per_address = WebLimits().max_connections_per_address;

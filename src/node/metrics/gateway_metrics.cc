@@ -1,9 +1,11 @@
 #include "node/metrics/gateway_metrics.h"
 
 #include <atomic>
+#include <cstddef>
 #include <cstdint>
 #include <utility>
 
+#include "gateway/shares/customer_share.h"
 #include "node/metrics/counter_metrics.h"
 
 namespace lockstep {
@@ -45,6 +47,14 @@ void AddClusterMetrics(Metrics& metrics, const ClusterMetricsSources& sources) {
                    [&cluster] { return static_cast<double>(cluster.term()); });
   AddDiverted(metrics, "http", sources.http);
   AddDiverted(metrics, "sbe", sources.sbe);
+}
+
+void AddCustomerMetrics(Metrics& metrics, CustomerShares& shares) {
+  const CounterMetrics add(metrics, "lockstep_customer_");
+  for (std::size_t i = 0; i < kShareLimitNames.size(); ++i) {
+    add.Counter("limited", "Messages and sessions that a customer's limit has delayed or refused",
+                shares.hits(static_cast<ShareLimit>(i)), {{"limit", kShareLimitNames[i]}});
+  }
 }
 
 void AddBinanceMetrics(Metrics& metrics, const GatewayCounters& counters) {

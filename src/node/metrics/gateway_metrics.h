@@ -13,6 +13,10 @@
 
 namespace lockstep {
 
+class CustomerShares;
+
+// lockstep_customer_…: how often each limit of [customers] has applied.
+void AddCustomerMetrics(Metrics& metrics, CustomerShares& shares);
 // lockstep_binance_…: the counterparts of the binary gateway's lockstep_gateway_… metrics.
 void AddBinanceMetrics(Metrics& metrics, const GatewayCounters& counters);
 // lockstep_order_…: order latency from gateway to engine and back. `gateway` is "http", "sbe" or "fix",

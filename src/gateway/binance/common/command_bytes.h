@@ -17,6 +17,7 @@ class CommandBytes {
  public:
   CommandBytes() = default;
   [[nodiscard]] std::span<std::byte> bytes() { return std::span(buffer_).first(size_); }
+  [[nodiscard]] std::span<const std::byte> bytes() const { return std::span(buffer_).first(size_); }
 
   static CommandBytes Place(const PlaceRequest& request, const RequestId& id);
   static CommandBytes Cancel(const CancelRequest& request, const RequestId& id);

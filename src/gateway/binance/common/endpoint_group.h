@@ -19,6 +19,7 @@
 #include "gateway/binance/common/history_access.h"
 #include "gateway/binance/common/order_quota_guard.h"
 #include "gateway/binance/common/order_submitter.h"
+#include "gateway/shares/demand.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -53,7 +54,7 @@ class EndpointGroup {
                                                            const CommandBytes& command,
                                                            std::size_t orders, Build&& build) {
     auto quota = std::make_shared<OrderQuotaGuard>(state_, call);
-    if (auto over_limit = quota->Count(orders)) {
+    if (auto over_limit = quota->Count(orders, ClaimsToClose(command.bytes()))) {
       return over_limit;
     }
     submitter_.Submit(call, symbol, command,

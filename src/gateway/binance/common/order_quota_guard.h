@@ -32,9 +32,9 @@ class OrderQuotaGuard {
   OrderQuotaGuard& operator=(const OrderQuotaGuard&) = delete;
 
   // Counts `orders` orders. Returns the 429 response if one of them exceeds the limit.
-  [[nodiscard]] std::optional<ApiResponse> Count(std::size_t orders) {
+  [[nodiscard]] std::optional<ApiResponse> Count(std::size_t orders, bool closes = false) {
     for (; orders_ < orders; ++orders_) {
-      if (auto over_limit = state_.limits.CountOrder(account_, counted_ns_)) {
+      if (auto over_limit = state_.limits.CountOrder(account_, counted_ns_, closes)) {
         return over_limit;
       }
     }

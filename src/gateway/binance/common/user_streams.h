@@ -17,6 +17,8 @@
 #include "gateway/api/api_call.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/gateway_counters.h"
+#include "gateway/shares/customer_share.h"
+#include "gateway/shares/session_share.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
 #include "protocol/text/json_writer.h"
@@ -58,6 +60,7 @@ class UserStream final : public EgressSession {
   UserStream& operator=(const UserStream&) = delete;
 
   [[nodiscard]] const Identity& identity() const { return identity_; }
+  [[nodiscard]] SessionShare& slot() { return slot_; }
   // Notifies the client, if it is still connected, that the stream has ended.
   void SendTerminated() { writer_->SendTerminated(*this); }
   // Stops all further messages.
@@ -88,6 +91,7 @@ class UserStream final : public EgressSession {
 
   SessionId session_;
   Identity identity_;
+  SessionShare slot_;
   WebSocketChannel* channel_;  // null once the stream has ended
   std::unique_ptr<UserEventWriter> writer_;
   EgressPublisher& egress_;
@@ -98,13 +102,17 @@ class UserStreams {
  public:
   // The streams use every `step`-th session id, starting at `first_session`.
   UserStreams(SessionId first_session, std::uint64_t step, EgressPublisher& egress,
-              IoThread& trading, GatewayCounters& counters)
+              IoThread& trading, GatewayCounters& counters, CustomerShares* shares = nullptr)
       : next_session_(first_session.value()),
         step_(step),
         egress_(egress),
         trading_(trading),
-        counters_(counters) {}
+        counters_(counters),
+        shares_(shares) {}
 
+  // Whether the customer may open another stream.
+  [[nodiscard]] bool HasRoomFor(const Identity& identity) const;
+  // Closes the channel if the customer has no room.
   [[nodiscard]] std::unique_ptr<UserStream> Open(const Identity& identity,
                                                  WebSocketChannel& channel,
                                                  std::unique_ptr<UserEventWriter> writer);
@@ -113,11 +121,14 @@ class UserStreams {
   void Close(std::unique_ptr<UserStream> stream);
 
  private:
+  [[nodiscard]] bool TakeSlot(const Identity& identity, SessionShare& slot) const;
+
   std::uint64_t next_session_;
   const std::uint64_t step_;
   EgressPublisher& egress_;
   IoThread& trading_;
   GatewayCounters& counters_;
+  CustomerShares* const shares_;  // null: customers have no limits
   std::vector<std::unique_ptr<UserStream>> closing_;
 };
 

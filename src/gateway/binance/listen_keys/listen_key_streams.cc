@@ -11,6 +11,8 @@
 #include "base/time_units.h"
 #include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/listen_keys/futures_user_events.h"
+#include "gateway/rate_limit/rate_limits.h"
+#include "gateway/shares/session_share.h"
 #include "gateway/streams/stream_path.h"
 #include "gateway/streams/stream_request.h"
 #include "protocol/text/json_writer.h"
@@ -184,8 +186,13 @@ std::optional<HttpReply> ListenKeyStreams::Refuse(const HttpRequest& request) {
     if (!std::ranges::all_of(wanted.events, IsFuturesEventName)) {
       return HandshakeRefusal(-1130, "Invalid request: 'events' has an unknown event name");
     }
-    if (!IdentityOf(wanted.key, request.peer_address(), request.received_ns())) {
+    const auto identity = IdentityOf(wanted.key, request.peer_address(), request.received_ns());
+    if (!identity) {
       return HandshakeRefusal(-1125, kNoSuchListenKey);
+    }
+    if (!streams_.HasRoomFor(*identity)) {
+      ApiResponse refusal = OverShareResponse(kTooManySessionsText);
+      return HttpReply{.status = refusal.status, .body = std::move(refusal.body)};
     }
   }
   return std::nullopt;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <random>
 #include <span>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -29,6 +30,8 @@
 #include "gateway/fix/plain/rejection.h"
 #include "gateway/fix/session/fix_services.h"
 #include "gateway/ingress_adapter.h"
+#include "gateway/shares/demand.h"
+#include "gateway/shares/order_allowance.h"
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/Reject.h"
@@ -47,6 +50,8 @@ struct PendingRequest : WrittenCommand {
   bool owes_cancel = false;     // an XCN whose cancel has no response yet
   bool allows_failure = false;  // an XCN whose new order does not depend on the cancel
   bool is_placed = false;       // the new order or list has been reported
+  // Set for an XCN of which only the cancel was submitted, because of the order limit.
+  std::optional<ApiError> order_error;
   RequestEcho echo;
 };
 
@@ -125,6 +130,7 @@ class OrderSession final : public PlainSession, private CommandTable<PendingRequ
   [[nodiscard]] Intake SubmitRestricted(const Message& message, CommandBytes& command);
   [[nodiscard]] Intake Submit(const Message& message, CommandBytes& command,
                               const ApiError* cancel_error = nullptr);
+  void RefuseMessage(const Message& message, const ApiError& error);
   void QueryStatus();
   void OnQueryResponse(const PrivateEvent& event);
   void Describe(const Message& message, PendingRequest& request) const;
@@ -172,10 +178,7 @@ Intake OrderSession::OnRequest(const Message& message) {
   if (const auto rejection = AsRejection(command.error())) {
     Reject(message, *rejection);
   } else {
-    Count(services().counters.messages_refused);
-    PendingRequest request;
-    Describe(message, request);
-    Refuse(request, command.error());
+    RefuseMessage(message, command.error());
   }
   return Intake::kTaken;
 }
@@ -192,10 +195,30 @@ Intake OrderSession::Submit(const Message& message, CommandBytes& command,
   Services& shared = services();
   const bool has_series = shared.reference.rules() >= kRulesOfSequencedRequests;
   const Origin origin{id_, logon().account, has_series ? kCommandIsSequenced : std::uint16_t{0}};
+  OrderAllowance* const allowance =
+      shared.shares == nullptr ? nullptr : &shared.shares->Of(logon().account).orders();
+  std::uint32_t orders = NewOrdersIn(command.bytes());
+  std::optional<ApiError> order_error;
+  if (const auto excess =
+          allowance == nullptr ? std::nullopt : allowance->Take(orders, false, shared.wall_ns)) {
+    constexpr std::int64_t kCancelOnly = 2;
+    order_error =
+        MakeError(ErrorKind::kTooManyOrders, std::to_string(excess->limit), excess->interval);
+    if (message.type() != MsgType::kCancelAndNewOrder || cancel_error != nullptr ||
+        message.Int(tag::kOrderRateLimitExceededMode) != kCancelOnly) {
+      RefuseMessage(message, *order_error);
+      return Intake::kTaken;
+    }
+    command = CommandBytes::Cancel(translator_.last().cancel, next_id_);
+    orders = 0;
+  }
   const auto request = pending_.Add();
   const auto written = shared.in_flight.Send(
       *request, [&] { return shared.Submit(command.bytes(), origin); }, epoch_);
   if (written == CommandsInFlight::Written::kRingFull) {
+    if (allowance != nullptr) {
+      allowance->Return(orders, shared.wall_ns);
+    }
     pending_.Remove(request);
     return Intake::kNotNow;
   }
@@ -204,6 +227,7 @@ Intake OrderSession::Submit(const Message& message, CommandBytes& command,
   if (message.type() == MsgType::kOrderMassCancelRequest) {
     request->result = WrittenCommand::Result::kPart;  // it may begin without an event
   }
+  request->order_error = std::move(order_error);
   if (written == CommandsInFlight::Written::kNotLeading) {
     Refuse(*request, MakeError(ErrorKind::kNoLeader));
     pending_.Remove(request);
@@ -211,6 +235,13 @@ Intake OrderSession::Submit(const Message& message, CommandBytes& command,
     RefuseCancel(*request, *cancel_error);
   }
   return Intake::kTaken;
+}
+
+void OrderSession::RefuseMessage(const Message& message, const ApiError& error) {
+  Count(services().counters.messages_refused);
+  PendingRequest request;
+  Describe(message, request);
+  Refuse(request, error);
 }
 
 Intake OrderSession::SubmitRestricted(const Message& message, CommandBytes& command) {
@@ -346,6 +377,10 @@ void OrderSession::OnOrderReport(std::span<const std::byte> event, PendingReques
     Send();
     Count(services().counters.private_events_sent);
   }
+  if (request != nullptr && request->order_error && !request->owes_cancel) {
+    Refuse(*request, *request->order_error);
+    request->order_error.reset();
+  }
 }
 
 void OrderSession::OnListReport(std::span<const std::byte> event, PendingRequest* request) {
@@ -399,7 +434,9 @@ void OrderSession::RefuseCancel(PendingRequest& request, const ApiError& error) 
   request.owes_cancel = false;
   request.echo.WriteCancelReject(writer(), error);
   Send();
-  if (!request.allows_failure) {
+  if (request.order_error) {
+    Refuse(request, *request.order_error);
+  } else if (!request.allows_failure) {
     Refuse(request, MakeError(ErrorKind::kCancelReplaceFailed));
   }
 }

@@ -116,7 +116,6 @@ ApiResult<CommandBytes> RequestTranslator::TranslateAmend(RestParameters& parame
   return UnlessFailed(parameters.reader(), [&] { return CommandBytes::Amend(amend_, id); });
 }
 
-// FIX has no order rate limit, so both values of OrderRateLimitExceededMode mean the same.
 ApiResult<CommandBytes> RequestTranslator::TranslateCancelAndNew(const Message& message,
                                                                  RestParameters& parameters,
                                                                  const RequestId& id) {

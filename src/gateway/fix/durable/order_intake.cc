@@ -19,6 +19,8 @@
 #include "gateway/fix/session/fix_services.h"
 #include "gateway/fix/session/fix_session.h"
 #include "gateway/fix/standard/order_requests.h"
+#include "gateway/shares/customer_share.h"
+#include "gateway/shares/demand.h"
 #include "history/api/history.h"
 #include "history/api/session_messages.h"
 #include "lockstep_sbe/SessionEvent.h"
@@ -56,13 +58,20 @@ bool OrderIntake::Admits(MsgType type) const {
 
 void OrderIntake::Take(const Message& request, std::uint64_t number, bool is_stale) {
   number_ = number;
-  TranslateRequest(request,
-                   {.reference = context_.services.reference,
-                    .partition = context_.services.partition,
-                    .is_drop_copy = context_.logon.is_drop_copy,
-                    .is_stale = is_stale},
-                   step_);
+  RequestContext translation{.reference = context_.services.reference,
+                             .partition = context_.services.partition,
+                             .is_drop_copy = context_.logon.is_drop_copy,
+                             .is_stale = is_stale};
+  TranslateRequest(request, translation, step_);
   const MsgType type = request.type();
+  if (CustomerShares* const shares = context_.services.shares;
+      shares != nullptr && type == MsgType::kNewOrderSingle && step_.kind() == StepKind::EXECUTE &&
+      shares->Of(context_.logon.account)
+          .orders()
+          .Take(1, ClaimsToClose(step_.payload()), context_.services.wall_ns)) {
+    translation.is_over_limit = true;
+    TranslateRequest(request, translation, step_);
+  }
   if (type == MsgType::kNewOrderSingle && request.Flag(tag::kPossResend)) {
     steps_.Submit({.kind = StepKind::BARRIER});
     AwaitEngine(request);

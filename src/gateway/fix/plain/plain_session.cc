@@ -23,6 +23,7 @@
 #include "gateway/fix/session/fix_session.h"
 #include "gateway/fix/session/heartbeat_timer.h"
 #include "gateway/fix/session/logon.h"
+#include "gateway/shares/customer_share.h"
 #include "protocol/decimal.h"
 
 namespace lockstep::fix {
@@ -34,6 +35,7 @@ constexpr int kReceiveWindowScale = 3;  // milliseconds with three decimals
 constexpr std::int64_t kMaxReceiveWindowUs = 60'000'000;
 constexpr int kUnsupportedMessageType = 3;  // BusinessRejectReason
 constexpr char kMessageLimit = '2';         // LimitType
+constexpr char kOrderLimit = '1';
 constexpr char kSubscriptionLimit = '3';
 constexpr std::string_view kLogoutAcknowledgment = "Logout acknowledgment.";
 
@@ -281,15 +283,35 @@ void PlainSession::OnSequenceReset(const Message& message) {
 void PlainSession::OnLimitQuery(const Message& message) {
   const std::uint32_t rate = services().limits.max_messages_per_second;
   const auto subscriptions = SubscriptionCount();
+  std::array<std::uint64_t, 2> max_orders{};  // in 10 seconds, and in a day
+  std::array<std::uint64_t, 2> orders{};
+  if (CustomerShares* const shares = services().shares;
+      shares != nullptr && logon().port == Port::kOrder) {
+    CustomerShare& share = shares->Of(logon().account);
+    max_orders = {shares->limits().orders_per_10_seconds * share.factor(),
+                  shares->limits().orders_per_day * share.factor()};
+    orders = share.orders().Counts(services().wall_ns);
+  }
   writer_.Begin(MsgType::kLimitResponse)
       .Text(tag::kReqId, message.Text(tag::kReqId))
-      .Int(tag::kNoLimitIndicators, (rate != 0 ? 1 : 0) + (subscriptions ? 1 : 0));
+      .Int(tag::kNoLimitIndicators, (rate != 0 ? 1 : 0) + (subscriptions ? 1 : 0) +
+                                        (max_orders[0] != 0 ? 1 : 0) +
+                                        (max_orders[1] != 0 ? 1 : 0));
   if (rate != 0) {
     writer_.Char(tag::kLimitType, kMessageLimit)
         .Int(tag::kLimitCount, next_in_ - first_of_second_)
         .Int(tag::kLimitMax, rate)
         .Int(tag::kLimitResetInterval, 1)
         .Char(tag::kLimitResetIntervalResolution, 's');
+  }
+  for (std::size_t i = 0; i < orders.size(); ++i) {
+    if (max_orders[i] != 0) {
+      writer_.Char(tag::kLimitType, kOrderLimit)
+          .Int(tag::kLimitCount, orders[i])
+          .Int(tag::kLimitMax, max_orders[i])
+          .Int(tag::kLimitResetInterval, i == 0 ? 10 : 1)
+          .Char(tag::kLimitResetIntervalResolution, i == 0 ? 's' : 'd');
+    }
   }
   if (subscriptions) {
     writer_.Char(tag::kLimitType, kSubscriptionLimit)

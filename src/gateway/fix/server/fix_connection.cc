@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <cstring>
 #include <span>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -13,9 +14,36 @@
 #include "gateway/fix/plain/rejection.h"
 #include "gateway/fix/server/fix_loop.h"
 #include "gateway/fix/session/fix_counters.h"
+#include "gateway/shares/customer_share.h"
+#include "gateway/shares/demand.h"
 #include "net/port_counters.h"
 
 namespace lockstep::fix {
+namespace {
+
+Demand DemandOfMessage(const Message& message) {
+  switch (message.type()) {
+    case MsgType::kOrderCancelRequest:
+    case MsgType::kOrderMassCancelRequest:
+      return {Lane::kUrgent};
+    case MsgType::kNewOrderSingle:
+      return {message.Text(tag::kPositionEffect) == "C" ? Lane::kUrgent : Lane::kOrdinary};
+    case MsgType::kLogon:
+      return kLogonDemand;
+    case MsgType::kOrderStatusRequest:
+      return {Lane::kRead};
+    case MsgType::kMarketDataRequest:
+      return kSubscriptionDemand;
+    case MsgType::kResendRequest:
+    case MsgType::kSecurityListRequest:
+    case MsgType::kOrderMassStatusRequest:
+      return kBulkReadDemand;
+    default:
+      return {};
+  }
+}
+
+}  // namespace
 
 Connection::Connection(AcceptedSocket accepted, Port port, SessionId id, Loop& loop)
     : TcpConnection(std::move(accepted), loop.table()),
@@ -49,7 +77,14 @@ void Connection::HandleInput() {
   services_.ReadClock();
   const Intake intake = DeliverMessages();
   Flush();
-  if (intake == Intake::kNotNow) {
+  if (intake == Intake::kNotNow && pacer_.is_waiting()) {
+    loop_.thread().After(pacer_.RetryDelay(services_.monotonic_ns),
+                         [this, weak = weak_from_this()] {
+                           if (const auto alive = weak.lock(); alive != nullptr && is_open()) {
+                             HandleInput();
+                           }
+                         });
+  } else if (intake == Intake::kNotNow) {
     loop_.RetryLater(*this);
   } else {
     AwaitReadable();
@@ -69,6 +104,9 @@ Intake Connection::DeliverMessages() {
       break;
     }
     if (framed.result == Framing::kGarbled || !message.Parse(input.substr(0, framed.size))) {
+      if (!pacer_.Admit({}, services_.monotonic_ns)) {
+        return Intake::kNotNow;
+      }
       OnUnreadable(Framing::kGarbled);
     } else if (Deliver(message) == Intake::kNotNow) {
       return Intake::kNotNow;
@@ -82,9 +120,18 @@ Intake Connection::DeliverMessages() {
 }
 
 Intake Connection::Deliver(const Message& message) {
-  if (state_ == State::kAwaitingLogon) {
+  if (!is_verified_) {
     OnLogon(message);
-    return Intake::kTaken;
+    if (!is_verified_) {
+      return Intake::kTaken;
+    }
+  }
+  is_admitted_ = is_admitted_ || pacer_.Admit(DemandOfMessage(message), services_.monotonic_ns);
+  if (!is_admitted_) {
+    return Intake::kNotNow;
+  }
+  if (state_ == State::kAwaitingLogon) {
+    return OpenSession();
   }
   is_charged_ = is_charged_ || throttle_.Take(services_.monotonic_ns);
   if (!is_charged_ || session_->OnMessage(message) == Intake::kNotNow) {
@@ -93,6 +140,7 @@ Intake Connection::Deliver(const Message& message) {
   if (message.type() == MsgType::kLogon) {
     UseUpSignature(message);  // a reset within the session
   }
+  is_admitted_ = false;
   is_charged_ = false;
   Count(services_.counters.messages_received);
   return Intake::kTaken;
@@ -108,11 +156,35 @@ void Connection::OnLogon(const Message& message) {
     return Refuse(
         {LogonFailure::kReplayed, "This signature was used before. Send a new SendingTime (52)."});
   }
+  is_verified_ = true;
+  if (services_.shares != nullptr) {
+    pacer_ = CustomerPacer(&services_.shares->Of(logon_.account));
+  }
+}
+
+Intake Connection::OpenSession() {
+  CustomerShare* const share = pacer_.share();
+  if (services_.monotonic_ns < slot_deadline_ns_ && !share->is_funded()) {
+    return Intake::kNotNow;
+  }
+  const auto kind = port() == Port::kOrder ? SessionKind::kFixOrders : SessionKind::kFixMarket;
+  if (!session_slot_.Acquire(share, kind, services_.limits.max_connections)) {
+    // The customer may have funds that this node has not seen since its start.
+    if (slot_deadline_ns_ == 0 && !share->is_funded() &&
+        services_.ingress.SubmitSequenceQuery({SessionId(), logon_.account}, services_.wall_ns)) {
+      slot_deadline_ns_ = services_.monotonic_ns + CustomerPacer::kOverdueNs;
+      return Intake::kNotNow;
+    }
+    Refuse({LogonFailure::kUnavailable, std::string(kTooManySessionsText)});
+    return Intake::kTaken;
+  }
+  is_admitted_ = false;
   if (logon_.dialect == Dialect::kBinance && !loop_.comp_ids().Claim(logon_)) {
-    return Refuse({.failure = LogonFailure::kAlreadyConnected,
-                   .text = "SenderCompId(49) is currently in use. Concurrent use of the same "
-                           "SenderCompId within one account is not allowed.",
-                   .binance_code = binance_code::kCompIdInUse});
+    Refuse({.failure = LogonFailure::kAlreadyConnected,
+            .text = "SenderCompId(49) is currently in use. Concurrent use of the same "
+                    "SenderCompId within one account is not allowed.",
+            .binance_code = binance_code::kCompIdInUse});
+    return Intake::kTaken;
   }
   if (logon_.is_tls && logon_.dialect == Dialect::kBinance) {
     output_.KeepRecords();
@@ -124,6 +196,7 @@ void Connection::OnLogon(const Message& message) {
       loop_.MakeSession({.id = id_, .services = services_, .transport = *this, .logon = logon_});
   services_.egress.Register(id_, *session_);
   session_->Start();
+  return Intake::kTaken;
 }
 
 bool Connection::UseUpSignature(const Message& logon) {
@@ -216,6 +289,10 @@ void Connection::OnTick() {
   }
   session_->OnTick();
   Flush();
+  if (!session_slot_.ReportUnread(output_.size())) {
+    Count(services_.counters.slow_consumers);
+    TcpConnection::Close();
+  }
 }
 
 void Connection::End(EndCause cause) {
@@ -249,6 +326,7 @@ void Connection::Close() {
     loop_.comp_ids().Release(logon_);  // before the client sees the end, and logs on again
   }
   state_ = State::kClosing;
+  session_slot_.Release();
   output_.Seal();
   SetDeadline(table().NowNs() + services_.limits.linger_ns);
   Defer(&Connection::ReportClosed);

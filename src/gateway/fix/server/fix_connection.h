@@ -20,6 +20,8 @@
 #include "gateway/fix/session/fix_session.h"
 #include "gateway/fix/session/logon.h"
 #include "gateway/fix/session/output_buffer.h"
+#include "gateway/shares/customer_pacer.h"
+#include "gateway/shares/session_share.h"
 #include "net/accepted_socket.h"
 #include "net/tcp_connection.h"
 #include "net/throttle.h"
@@ -41,6 +43,7 @@ class Connection final : public TcpConnection, private Transport {
   void DestroySession();
 
   [[nodiscard]] Port port() const { return logon_.port; }
+  [[nodiscard]] bool is_active() const { return state_ == State::kActive; }
   // Whether everything is sent and submitted. The socket may still linger.
   [[nodiscard]] bool IsFinished() const;
 
@@ -70,6 +73,8 @@ class Connection final : public TcpConnection, private Transport {
   [[nodiscard]] Intake DeliverMessages();
   [[nodiscard]] Intake Deliver(const Message& message);
   void OnLogon(const Message& message);
+  // Follows a verified Logon, once the customer's share admits it.
+  [[nodiscard]] Intake OpenSession();
   // Returns false if the Logon may be a replay.
   bool UseUpSignature(const Message& logon);
   void OnUnreadable(Framing framing);
@@ -88,8 +93,13 @@ class Connection final : public TcpConnection, private Transport {
   Logon logon_;
   std::uint64_t key_generation_ = 0;
   Throttle throttle_;
-  bool is_charged_ = false;  // the next message has passed the throttle
-  bool is_blocked_ = false;  // the socket's send buffer is full
+  CustomerPacer pacer_;
+  SessionShare session_slot_;
+  std::int64_t slot_deadline_ns_ = 0;  // 0: the Logon has not had to wait for a slot
+  bool is_verified_ = false;           // the Logon is valid
+  bool is_admitted_ = false;           // the next message has passed the pacer
+  bool is_charged_ = false;            // and the throttle
+  bool is_blocked_ = false;            // the socket's send buffer is full
   bool is_sending_shut_ = false;
   bool has_tenure_ended_ = false;
   OutputBuffer output_;

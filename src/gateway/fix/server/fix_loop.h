@@ -87,6 +87,8 @@ class Loop {
 
  private:
   void AddConnection(AcceptedSocket accepted, Port port);
+  // Drops the oldest connection without a session, if such connections are filling the port.
+  void MakeRoom(Port port);
   // Returns whether more events may be waiting.
   bool PumpEvents();
   void RetryPaused();

@@ -9,6 +9,7 @@
 #include "base/counter.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/LeadershipTerm.h"
+#include "lockstep_sbe/QueryEnd.h"
 #include "protocol/entry.h"
 
 namespace lockstep::fix {
@@ -29,6 +30,8 @@ Services::Services(const NodeParts& parts, EventRing::Reader& reader, Counters& 
       egress(reader, nullptr, clock, node, this),
       log_throttle(kLogLinesPerSecond) {
   egress.DeliverSessionEvents();
+  ingress.SetShares(shares);
+  egress.SetShares(shares);
   ReadClock();
 }
 
@@ -38,6 +41,12 @@ void Services::OnRingEvent(std::uint16_t template_id, std::span<const std::byte>
   } else if (template_id == sbe::LeadershipTerm::sbeTemplateId()) {
     auto term = Decode<sbe::LeadershipTerm>(message);
     in_flight.OnLeadershipTerm(term.term(), term.endedTenure());
+  } else if (template_id == sbe::QueryEnd::sbeTemplateId() && shares != nullptr) {
+    // A Logon that waits for a slot has no session yet that could take this response.
+    auto end = Decode<sbe::QueryEnd>(message);
+    if (end.reply().originSession() == 0 && end.reply().privateSequence() != 0) {
+      shares->Of(AccountId(end.header().account())).NoteFunds();
+    }
   } else {
     reference.Apply(message);
   }

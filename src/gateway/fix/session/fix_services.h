@@ -24,6 +24,7 @@
 #include "gateway/fix/session/fix_counters.h"
 #include "gateway/gateway_limits.h"
 #include "gateway/ingress_adapter.h"
+#include "gateway/shares/customer_share.h"
 #include "market_data/feed.h"
 #include "net/throttle.h"
 #include "protocol/reference_data.h"
@@ -52,6 +53,7 @@ struct NodeParts {
   PartitionView* partition = nullptr;    // null: all symbols belong to this cluster
   // The engine's log position, which may be ahead of the loop's. Null if it never is.
   std::function<std::int64_t()> engine_position = nullptr;
+  CustomerShares* shares = nullptr;  // null: customers have no limits
 };
 
 struct Services final : NodeParts, EventObserver {

@@ -64,6 +64,9 @@ class Translation {
     note_.price = EchoedAmount(request_, tag::kPrice);
     RefuseInDropCopy();
     RefuseIfStale();
+    if (context_.is_over_limit) {
+      reader_.Refuse(RefusalCode::kExceedsLimit, {"TOO_MANY_ORDERS: the rate limit is reached"});
+    }
     if (!reader_.ReadSymbol()) {
       return;
     }

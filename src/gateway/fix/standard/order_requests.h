@@ -28,6 +28,7 @@ struct RequestContext {
   const PartitionView* partition = nullptr;  // null: all symbols belong to this cluster
   bool is_drop_copy = false;                 // only status requests are served
   bool is_stale = false;                     // resent too late: an order or a replace is refused
+  bool is_over_limit = false;  // the customer's order limit is reached: a new order is refused
 };
 
 // The parts of a SessionStep. They always fit into one.

@@ -1,0 +1,57 @@
+#include "gateway/outcome_meter.h"
+
+#include "gateway/egress_publisher.h"
+#include "gateway/shares/customer_share.h"
+#include "lockstep_sbe/PricePosted.h"
+#include "lockstep_sbe/QueryEnd.h"
+#include "lockstep_sbe/SessionEvent.h"
+#include "lockstep_sbe/SessionEventKind.h"
+#include "protocol/entry.h"
+
+namespace lockstep {
+
+// Only a change of an order or of a balance has a private sequence number.
+void OutcomeMeter::OnEvent(const PrivateEvent& event) {
+  if (event.account != account_) {
+    Settle();
+    account_ = event.account;
+  }
+  if (event.private_sequence != 0 || event.template_id == sbe::PricePosted::sbeTemplateId()) {
+    useful_commands_ += last_useful_ == event.command_index ? 0U : 1U;
+    last_useful_ = event.command_index;
+  } else if (event.template_id == sbe::SessionEvent::sbeTemplateId()) {
+    const auto kind = Decode<sbe::SessionEvent>(event.message()).kindRaw();
+    status_reports_ += kind == sbe::SessionEventKind::STATUS ? 1U : 0U;
+  } else if (event.template_id == sbe::QueryEnd::sbeTemplateId()) {
+    if (CustomerShare* const share = shares_.Find(account_)) {
+      auto end = Decode<sbe::QueryEnd>(event.message());
+      share->OnQueryEnd(end.rows());
+      if (end.reply().privateSequence() != 0) {
+        share->NoteFunds();
+      }
+    }
+  }
+}
+
+void OutcomeMeter::OnEntryEnd() {
+  Settle();
+  last_useful_.reset();
+}
+
+void OutcomeMeter::Settle() {
+  // Every node stores a FIX status report, so it costs more than a query's row.
+  constexpr std::uint32_t kReportsPerOverhead = 8;
+  if (CustomerShare* const share =
+          (useful_commands_ | status_reports_) == 0 ? nullptr : shares_.Find(account_)) {
+    if (useful_commands_ != 0) {
+      share->OnUsefulCommands(useful_commands_);
+    }
+    if (status_reports_ != 0) {
+      share->ChargeRead(status_reports_ / kReportsPerOverhead);
+    }
+  }
+  useful_commands_ = 0;
+  status_reports_ = 0;
+}
+
+}  // namespace lockstep

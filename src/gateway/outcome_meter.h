@@ -1,0 +1,35 @@
+// Settles what messages have paid in advance (shares/customer_share.h), from their responses.
+//
+// Cost: consecutive commands of one account are settled together.
+// Threads: one gateway's loop.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "base/strong_id.h"
+
+namespace lockstep {
+
+class CustomerShares;
+struct PrivateEvent;
+
+class OutcomeMeter {
+ public:
+  explicit OutcomeMeter(CustomerShares& shares) : shares_(shares) {}
+
+  // Takes each event that one of the loop's sessions has caused, before that session does.
+  void OnEvent(const PrivateEvent& event);
+  void OnEntryEnd();
+
+ private:
+  void Settle();
+
+  CustomerShares& shares_;
+  AccountId account_;
+  std::uint32_t useful_commands_ = 0;
+  std::uint32_t status_reports_ = 0;
+  std::optional<std::uint16_t> last_useful_;  // the command's index in this entry
+};
+
+}  // namespace lockstep

@@ -1,0 +1,28 @@
+// The settings of [customers]. A customer is a main account with its sub-accounts, and each limit
+// counts all ports of a node together. 0: no limit.
+//
+// The limits that are on by default delay messages. Those that refuse are the operator's choice.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+namespace lockstep {
+
+struct CustomerLimits {
+  std::uint64_t orders_per_10_seconds = 0;
+  std::uint64_t orders_per_day = 0;
+  // These two apply to each Lane. Overhead is a message that changes no order and no balance.
+  std::uint64_t messages_per_second = 0;
+  std::uint64_t overhead_per_second = 2'000;
+  // Customers take turns while an ingress ring is fuller than this. The default leaves the
+  // sequencer about 5,000 orders to batch.
+  std::uint64_t ring_percent = 12;
+  std::uint64_t sessions = 0;    // of each SessionKind
+  std::uint64_t unread_mib = 0;  // output that waits for binary and FIX clients
+
+  std::vector<std::uint64_t> market_makers = {};  // main accounts
+  std::uint64_t market_maker_factor = 10;         // multiplies all limits but ring_percent
+};
+
+}  // namespace lockstep

@@ -1,0 +1,156 @@
+// What each customer may still use of a node's gateways.
+//
+// Every message pays overhead in advance, and a command that changes an order or a balance earns
+// back twice as much. So trading is never slowed by overhead, while a loop of refusals, heartbeats
+// or queries is. Nothing leaks if a response is lost, because time refills every budget.
+//
+// Customers that have never had funds pay from one common budget. A node learns of funds from a
+// customer's first response, and a small budget of each customer's own covers that request.
+//
+// Cost: about 700 bytes for each customer that has authenticated since the start.
+// Threads: any. Times are monotonic.
+#pragma once
+
+#include <array>
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <mutex>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "auth/key_store.h"
+#include "base/clock.h"
+#include "base/counter.h"
+#include "base/strong_id.h"
+#include "base/threads/ingress_ring.h"
+#include "gateway/shares/customer_limits.h"
+#include "gateway/shares/demand.h"
+#include "gateway/shares/order_allowance.h"
+#include "gateway/shares/shared_bucket.h"
+
+namespace lockstep {
+
+enum class ShareLimit : std::uint8_t { kOrders, kMessages, kOverhead, kRing, kSessions, kUnread };
+inline constexpr std::array kShareLimitNames = {"orders", "messages", "overhead",
+                                                "ring",   "sessions", "unread"};
+
+enum class SessionKind : std::uint8_t { kBinary, kFixOrders, kFixMarket, kUserStream };
+using SessionCounts = std::array<Counter, 4>;  // by SessionKind
+
+class CustomerShares;
+
+class CustomerShare {
+ public:
+  // A query pays this much until its response arrives, which keeps 32 queries in flight at most.
+  static constexpr std::uint32_t kQueryDeposit = 32;
+  static constexpr std::uint32_t kMaxQueriesInFlight = 32;
+  static constexpr std::uint32_t kRowsPerOverhead = 32;
+
+  CustomerShare(CustomerShares& all, std::uint64_t factor);
+
+  // Charges the message, or returns the limit for which it must wait. An overdue message may
+  // overdraw the budget, so that a busy connection does not starve the customer's other ones.
+  [[nodiscard]] std::optional<ShareLimit> Admit(Demand demand, bool is_overdue,
+                                                std::int64_t now_ns);
+  // Charges the further commands of a message that has been admitted.
+  void ChargeCommands(Lane lane, std::uint32_t commands);
+  void ChargeRead(std::uint32_t overhead);
+
+  void OnQueryEnd(std::uint32_t rows);
+  void OnUsefulCommands(std::uint32_t commands);
+  void NoteFunds() { is_funded_.store(true, std::memory_order_relaxed); }
+
+  [[nodiscard]] bool is_funded() const { return is_funded_.load(std::memory_order_relaxed); }
+  [[nodiscard]] std::uint64_t factor() const { return factor_; }
+  [[nodiscard]] OrderAllowance& orders() { return orders_; }
+  [[nodiscard]] CustomerShares& all() const { return all_; }
+
+ private:
+  friend class SessionShare;
+
+  struct Budget {
+    Budget(const CustomerLimits& limits, std::uint64_t factor, Lane lane);
+
+    SharedBucket messages;
+    SharedBucket overhead;
+    SharedBucket ring_turns;  // while the command ring is congested
+    SharedBucket overdraft;
+    SharedBucket minimum;  // whatever other customers do
+  };
+
+  [[nodiscard]] Budget& Own(Lane lane) { return budgets_[static_cast<std::size_t>(lane)]; }
+  // The customer's own budget, or the common one of those without funds.
+  [[nodiscard]] Budget& Paying(Lane lane);
+  [[nodiscard]] std::uint32_t MessageCost() const;
+
+  CustomerShares& all_;
+  const std::uint64_t factor_;
+  std::atomic<bool> is_funded_{false};
+  std::array<Budget, kLaneCount> budgets_;
+  OrderAllowance orders_;
+  SessionCounts sessions_{};
+  Counter unread_bytes_{0};
+};
+
+class CustomerShares {
+ public:
+  enum class RingLoad : std::uint8_t { kLight, kCongested, kHalfFull };
+
+  // The references must outlive this object.
+  CustomerShares(CustomerLimits limits, const KeyStore& keys, const Clock& clock,
+                 const IngressRing& commands, const IngressRing& queries);
+
+  // A share lives as long as this object. Only the first call for an account takes a lock.
+  [[nodiscard]] CustomerShare& Of(AccountId account);
+  // Null for an operator's key, which has no limits.
+  [[nodiscard]] CustomerShare* OfKey(AccountId account, std::uint32_t permissions);
+  // Null if the account has not authenticated.
+  [[nodiscard]] CustomerShare* Find(AccountId account) const;
+  // The common share of customers without funds, and of connections that have not logged on.
+  [[nodiscard]] CustomerShare& unfunded() { return unfunded_; }
+
+  [[nodiscard]] RingLoad LoadOf(Lane lane) const;
+  // Whether a customer's command would take room that is reserved for more urgent ones.
+  [[nodiscard]] bool WouldTakeReserve(AccountId sender, std::span<const std::byte> command) const;
+  // Whether a port should drop its oldest connection without a session, to stay open for others.
+  [[nodiscard]] bool IsCrowded(std::size_t connections, std::size_t max_connections) const {
+    return limits_.sessions != 0 && connections >= max_connections - max_connections / 16;
+  }
+
+  [[nodiscard]] const CustomerLimits& limits() const { return limits_; }
+  [[nodiscard]] const Clock& clock() const { return clock_; }
+  // How often the limit has delayed or refused something.
+  [[nodiscard]] Counter& hits(ShareLimit limit) { return hits_[static_cast<std::size_t>(limit)]; }
+
+ private:
+  friend class SessionShare;
+
+  struct Member {
+    AccountId account;
+    CustomerShare* share;
+    const Member* next;
+  };
+  static constexpr std::size_t kChains = 65'521;  // a prime, because ids may have a stride
+
+  // Requires the mutex.
+  void Link(AccountId account, CustomerShare& share);
+
+  const CustomerLimits limits_;
+  const KeyStore& keys_;
+  const Clock& clock_;
+  const IngressRing& commands_;
+  const IngressRing& queries_;
+  std::array<Counter, kShareLimitNames.size()> hits_{};
+  CustomerShare unfunded_;
+  SessionCounts sessions_{};  // of all customers
+  // Guards the deques, and makes the checks and the counting of a new session one step.
+  std::mutex mutex_;
+  std::deque<CustomerShare> shares_;
+  std::deque<Member> members_;
+  std::vector<std::atomic<const Member*>> chains_;  // a hash table that only grows
+};
+
+}  // namespace lockstep

@@ -1,0 +1,207 @@
+#include "gateway/shares/customer_share.h"
+
+#include <gtest/gtest.h>
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <memory>
+#include <string_view>
+#include <utility>
+
+#include "auth/key_store.h"
+#include "base/clock.h"
+#include "base/strong_id.h"
+#include "base/threads/ingress_ring.h"
+#include "base/time_units.h"
+#include "gateway/ingress_adapter.h"
+#include "gateway/shares/customer_limits.h"
+#include "gateway/shares/customer_pacer.h"
+#include "gateway/shares/demand.h"
+#include "gateway/shares/order_allowance.h"
+#include "gateway/shares/session_share.h"
+#include "protocol/commands.h"
+#include "protocol/entry.h"
+
+namespace lockstep {
+namespace {
+
+// Accounts 11 to 19 are sub-accounts of 10, and so on.
+class TenAccountsEach final : public KeyStore {
+ public:
+  [[nodiscard]] std::shared_ptr<const KeyRecord> Find(std::string_view /*api_key*/) const override {
+    return nullptr;
+  }
+  [[nodiscard]] std::uint64_t generation() const override { return 1; }
+  [[nodiscard]] AccountId MainAccountOf(AccountId account) const override {
+    return AccountId(account.value() / 10 * 10);
+  }
+};
+
+struct SharedNode {
+  explicit SharedNode(CustomerLimits limits)
+      : shares(std::move(limits), keys, clock, commands, queries) {
+    ingress.SetShares(&shares);
+  }
+
+  CustomerShare& Funded(std::uint64_t account) {
+    CustomerShare& share = shares.Of(AccountId(account));
+    share.NoteFunds();
+    return share;
+  }
+  // Returns how many messages pass before one must wait. `then` follows each.
+  int Flood(CustomerShare& share, Lane lane, const auto& then) const {
+    int passed = 0;
+    for (; passed < kEndless && !share.Admit({lane}, false, clock.MonotonicNs()); ++passed) {
+      then();
+    }
+    return passed;
+  }
+  int Flood(CustomerShare& share, Lane lane = Lane::kOrdinary) const {
+    return Flood(share, lane, [] {});
+  }
+  template <class Command>
+  bool Submit(std::uint64_t account, bool is_operator = false) {
+    std::array<std::byte, 120> command{};
+    static_cast<void>(Encode<Command>(command.data(), command.size()));
+    return ingress.SubmitCommand(command, {SessionId(1), AccountId(account), 0, is_operator}, 0);
+  }
+  template <class Command>
+  int Fill(std::uint64_t account, bool is_operator = false) {
+    int written = 0;
+    while (Submit<Command>(account, is_operator)) {
+      ++written;
+    }
+    return written;
+  }
+  // Returns how many sessions the customer gets on a port of 32 connections.
+  int OpenAll(CustomerShare& share) {
+    int opened = 0;
+    while (opened < kEndless && sessions.emplace_back().Acquire(&share, SessionKind::kBinary, 32)) {
+      ++opened;
+    }
+    return opened;
+  }
+
+  static constexpr int kEndless = 20'000;
+  IngressRing commands{std::size_t{1} << 20U};
+  IngressRing queries{std::size_t{1} << 20U};
+  TenAccountsEach keys;
+  SimulatedClock clock{0};
+  CustomerShares shares;
+  IngressAdapter ingress{commands, queries, NodeId(1)};
+  std::deque<SessionShare> sessions;
+};
+
+TEST(CustomerShareTest, OverheadIsPacedForEachCustomerAndLane) {
+  SharedNode node({.overhead_per_second = 100, .market_makers = {30}});
+  EXPECT_EQ(node.Flood(node.Funded(11)), 200);
+  EXPECT_EQ(node.Flood(node.Funded(12)), 0);
+  EXPECT_EQ(node.Flood(node.Funded(12), Lane::kUrgent), 200);
+  EXPECT_EQ(node.Flood(node.Funded(20), Lane::kUrgent), 200);
+  EXPECT_EQ(node.Flood(node.Funded(31)), 2'000);
+  node.clock.AdvanceNs(kNsPerSecond);
+  EXPECT_EQ(node.Flood(node.Funded(10)), 100);
+  EXPECT_EQ(node.shares.OfKey(AccountId(10), kPermissionRisk), nullptr);
+}
+
+TEST(CustomerShareTest, OnlyTheMessageRateSlowsTrading) {
+  for (const auto& [rate, passes] : {std::pair(0U, SharedNode::kEndless), std::pair(500U, 1'000)}) {
+    SharedNode node({.messages_per_second = rate, .overhead_per_second = 10});
+    CustomerShare& share = node.shares.Of(AccountId(10));
+    EXPECT_EQ(node.Flood(share, Lane::kOrdinary, [&] { share.OnUsefulCommands(1); }), passes);
+  }
+}
+
+TEST(CustomerShareTest, CustomersWithoutFundsShareOneBudget) {
+  SharedNode node({.overhead_per_second = 100});
+  EXPECT_EQ(node.Flood(node.shares.Of(AccountId(10))), 200 + 32);
+  EXPECT_EQ(node.Flood(node.shares.Of(AccountId(20))), 32);
+  EXPECT_EQ(node.Flood(node.Funded(20)), 200);
+}
+
+TEST(CustomerShareTest, FewQueriesAreInFlightAndRowsCost) {
+  SharedNode node({});
+  CustomerShare& share = node.Funded(10);
+  const auto query = [&] {
+    EXPECT_TRUE(node.ingress.SubmitSequenceQuery({SessionId(1), AccountId(10)}, 0));
+  };
+  EXPECT_EQ(node.Flood(share, Lane::kRead, query), 32);
+  share.OnQueryEnd(1'024);
+  share.OnQueryEnd(1'024);
+  EXPECT_EQ(node.Flood(share, Lane::kRead, query), 0);
+  share.OnQueryEnd(1);
+  share.OnQueryEnd(1);
+  EXPECT_EQ(node.Flood(share, Lane::kRead, query), 1);
+}
+
+TEST(CustomerShareTest, AFloodOfCancelsDoesNotStarveAnotherConnection) {
+  SharedNode node({});
+  CustomerShare& share = node.Funded(10);
+  CustomerPacer quiet(&share);
+  for (const bool passes : {false, true}) {
+    node.Flood(share, Lane::kUrgent);
+    EXPECT_EQ(quiet.Admit({Lane::kUrgent}, node.clock.MonotonicNs()), passes);
+    node.clock.AdvanceNs(CustomerPacer::kUrgentOverdueNs);
+  }
+}
+
+TEST(CustomerShareTest, OneCustomerTakesLittleOfAStalledRing) {
+  SharedNode node({.overhead_per_second = 0});
+  node.Flood(node.Funded(10), Lane::kOrdinary, [&] { node.Submit<sbe::NewOrder>(10); });
+  node.Flood(node.Funded(10), Lane::kUrgent, [&] { node.Submit<sbe::CancelAll>(10); });
+  EXPECT_LT(node.commands.UsedBytes(), node.commands.capacity() / 5);
+  EXPECT_GE(node.Flood(node.Funded(20)), 256);
+}
+
+TEST(CustomerShareTest, EachMoreUrgentCommandFindsRoom) {
+  SharedNode node({});
+  node.Funded(10);
+  ASSERT_FALSE(node.shares.Of(AccountId(20)).is_funded());
+  EXPECT_GT(node.Fill<sbe::NewOrder>(10), 6'000);
+  EXPECT_GT(node.Fill<sbe::CancelAll>(20), 400);
+  EXPECT_GT(node.Fill<sbe::CancelOrder>(10), 400);
+  EXPECT_GT(node.Fill<sbe::PostPrice>(10), 400);
+  EXPECT_GT(node.Fill<sbe::CancelAll>(10, true), 400);
+}
+
+TEST(CustomerShareTest, ClosingOrdersExceedTheOrderLimits) {
+  SharedNode node({.orders_per_10_seconds = 3, .orders_per_day = 7});
+  OrderAllowance& orders = node.Funded(10).orders();
+  const auto excess = [&](std::uint32_t count, bool closes, std::int64_t second) {
+    const auto found = orders.Take(count, closes, second * kNsPerSecond);
+    return found ? found->interval : "";
+  };
+  EXPECT_EQ(excess(2, false, 0), "");
+  EXPECT_EQ(excess(2, false, 1), "10 SECOND");
+  EXPECT_EQ(excess(4, true, 2), "");
+  EXPECT_EQ(excess(1, true, 3), "10 SECOND");
+  EXPECT_EQ(excess(2, false, 10), "1 DAY");
+  EXPECT_EQ(excess(6, true, 10), "");
+  EXPECT_EQ(excess(1, true, 9), "10 SECOND");
+}
+
+TEST(CustomerShareTest, SessionsLeaveRoomForFundedCustomersAndOperators) {
+  SharedNode node({.sessions = 6, .market_makers = {40}});
+  EXPECT_EQ(node.OpenAll(node.shares.Of(AccountId(11))), 6);
+  EXPECT_EQ(node.OpenAll(node.shares.Of(AccountId(12))), 0);
+  EXPECT_EQ(node.OpenAll(node.shares.Of(AccountId(20))), 2);
+  EXPECT_EQ(node.OpenAll(node.Funded(30)), 6);
+  EXPECT_EQ(node.OpenAll(node.Funded(40)), 14);
+  node.sessions.pop_front();
+  EXPECT_EQ(node.OpenAll(node.shares.Of(AccountId(20))), 1);
+}
+
+TEST(CustomerShareTest, UnreadOutputCountsAllSessions) {
+  SharedNode node({.sessions = 3, .unread_mib = 1});
+  ASSERT_EQ(node.OpenAll(node.Funded(10)), 3);
+  EXPECT_TRUE(node.sessions[0].ReportUnread(600'000));
+  EXPECT_FALSE(node.sessions[1].ReportUnread(600'000));
+  EXPECT_TRUE(node.sessions[2].ReportUnread(1'000));
+  node.sessions[1].Release();
+  EXPECT_TRUE(node.sessions[0].ReportUnread(900'000));
+}
+
+}  // namespace
+}  // namespace lockstep
