@@ -70,12 +70,12 @@ groups:
           runbook: "Stop other workloads on this machine. If this happens at every peak, the machine needs more cores; a larger `[rings] events_mib` absorbs short bursts."
           docs: docs/operations.md#cores
       - alert: LockstepBackPressure
-        expr: rate(lockstep_gateway_back_pressured_total[1m]) + rate(lockstep_binance_back_pressured_total[1m]) > 0
+        expr: rate(lockstep_gateway_back_pressured_total[1m]) + rate(lockstep_binance_back_pressured_total[1m]) > 0 or sum without (limit) (rate(lockstep_customer_limited_total{limit="ring"}[1m])) > 0
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} is rejecting {{ $value | humanize }} requests per second: its disk or engine cannot keep up."
-          runbook: "If the leader's disk is slow, make the leader step down. Otherwise migrate symbols to another cluster, or lower `[limits]`."
+          summary: "{{ $labels.instance }} is delaying or rejecting {{ $value | humanize }} requests per second: its disk or engine cannot keep up."
+          runbook: "If the leader's disk is slow, make the leader step down. Otherwise migrate symbols to another cluster, or lower the rates in `[customers]`."
           docs: docs/operations.md#when-something-fails
       - alert: LockstepOrdersSlow
         expr: histogram_quantile(0.99, sum by (cluster, instance, le) (rate(lockstep_order_seconds_bucket[5m]))) > 0.1

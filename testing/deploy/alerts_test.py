@@ -276,7 +276,7 @@ class ExchangeAlerts(Alerts):
         self.with_stopped_thread(["LockstepEngineBehind"], "engine")
 
     def test_a_log_that_stalls(self):
-        """The ingress ring soon fills up. The binary protocol then queues commands, while REST rejects them."""
+        """The ingress ring soon holds more than `ring_percent`, so customers must wait."""
         key = json.loads(self.tolerant.keys.read_text())["maker"]
         order = "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=0.001&price=50000"
         done = threading.Event()
