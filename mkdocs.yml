@@ -90,6 +90,7 @@ nav:
       - docs/fix-operations.md
       - docs/capacity.md
       - docs/overload.md
+      - docs/rate-limits.md
       - docs/security.md
       - docs/permissions.md
   - Reference:

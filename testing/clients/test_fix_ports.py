@@ -17,6 +17,7 @@ from fix_client import FixClient, frame, limit_order, timestamp, unique_name
 from fix_exchange import FixCluster, FixExchange, listens
 
 RESET = {141: "Y"}
+UNPACED = "[customers]\noverhead_per_second = 0\nring_percent = 0\n"
 SESSION_KINDS = [{"binance": binance, "market": market} for binance in (False, True) for market in (False, True)]
 
 
@@ -27,14 +28,14 @@ def settings_file(directory, text):
 
 @pytest.fixture(scope="module")
 def plain(tmp_path_factory):
-    settings = settings_file(tmp_path_factory.mktemp("fix"), "[exchange]\ngateway_loops = 2\n[rings]\ningress_mib = 1\n")
+    settings = settings_file(tmp_path_factory.mktemp("fix"), "[exchange]\ngateway_loops = 2\n[rings]\ningress_mib = 1\n" + UNPACED)
     with FixExchange("--auth", *settings) as started:
         yield started
 
 
 @pytest.fixture(scope="module")
 def secure(tmp_path_factory):
-    with FixExchange(*settings_file(tmp_path_factory.mktemp("fix"), "[fix]\npasswords = true\n"), tls=True) as started:
+    with FixExchange(*settings_file(tmp_path_factory.mktemp("fix"), "[fix]\npasswords = true\n" + UNPACED), tls=True) as started:
         yield started
 
 
