@@ -1,12 +1,14 @@
 #include "engine/queries.h"
 
 #include <algorithm>
+#include <span>
 
 #include "engine/checks/account_checks.h"
 #include "engine/checks/order_checks.h"
 #include "engine/commands/command_shape.h"
 #include "engine/custody_queries.h"
 #include "engine/events/session_reporter.h"
+#include "engine/memory/hash.h"
 #include "engine/risk_queries.h"
 #include "engine/snapshot/snapshot_saver.h"
 #include "engine/state/order_visits.h"
@@ -17,6 +19,41 @@ namespace {
 
 constexpr std::uint32_t kMaxRows = 1'000;
 constexpr MessageShape kQueryShape = ShapeOf<sbe::Query>(1);
+
+// Returns the pair's first open order with an id above `after`, or kNoOrder. The pair's list has
+// no index, because every order would pay for one.
+//
+// Cost: one step if `after` is an open order of the pair. Otherwise the search walks the list, and
+// at each step tries a random slot of the pool as a shortcut. That takes about as many steps as the
+// square root of the pool's used slots. `seed` chooses the slots, and does not affect the result.
+OrderSlot FirstOrderAfter(const OrderTable& orders, std::uint32_t pair, std::uint64_t after,
+                          std::uint64_t seed) {
+  const AccountSymbol& owner = orders.pairs[pair];
+  if (owner.newest == 0 || orders[owner.newest].id <= after) {
+    return kNoOrder;
+  }
+  const OrderSlot named = orders.Find(owner.symbol, after);
+  OrderSlot slot = named != 0 && orders[named].account_symbol == pair ? named : owner.oldest;
+  while (orders[slot].id <= after) {
+    const auto sample = static_cast<OrderSlot>(1 + Mix(seed, slot) % orders.book().orders.last());
+    const Order& other = orders[sample];
+    // A free slot keeps its old contents, but is not in the index.
+    const bool is_shortcut = other.account_symbol == pair && other.id > orders[slot].id &&
+                             other.id <= after && orders.Find(owner.symbol, other.id) == sample;
+    slot = is_shortcut ? other.newer : orders[slot].newer;
+  }
+  return slot;
+}
+
+// Whether this cluster still holds orders of a symbol that has migrated away.
+bool HasOrdersToDrop(const MigrationTable& migrations) {
+  for (std::uint32_t slot = 1; slot <= migrations.count(); ++slot) {
+    if (migrations[slot].role == sbe::SymbolRole::AWAY && migrations[slot].parts != 0) {
+      return true;
+    }
+  }
+  return false;
+}
 
 }  // namespace
 
@@ -137,16 +174,15 @@ QuerySummary Queries::QueryOpenOrders(std::uint64_t after, std::uint32_t max_row
   const OrderTable& orders = state_.orders;
   const bool all = current_.parties.symbol == 0;
   QuerySummary summary;
-  for (const SymbolSlot symbol : state_.symbols.by_id()) {
-    if (all ? state_.migrations.IsElsewhere(state_.symbols[symbol].record.id)
-            : symbol != current_.parties.symbol) {
+  const auto seed = static_cast<std::uint64_t>(state_.clock.now_ns);
+  const std::span<const SymbolSlot> named(&current_.parties.symbol, 1);
+  for (const SymbolSlot symbol : all ? state_.symbols.by_id() : named) {
+    const std::uint32_t pair = orders.pairs.Find(current_.parties.account, symbol);
+    OrderSlot slot = FirstOrderAfter(orders, pair, all ? 0 : after, seed);
+    if (slot == 0 || state_.migrations.IsElsewhere(state_.symbols[symbol].record.id)) {
       continue;
     }
-    const std::uint32_t pair = orders.pairs.Find(current_.parties.account, symbol);
-    for (OrderSlot slot = orders.pairs[pair].oldest; slot != 0; slot = orders[slot].newer) {
-      if (!all && orders[slot].id <= after) {
-        continue;
-      }
+    for (; slot != 0; slot = orders[slot].newer) {
       if (summary.rows == (all ? kMaxRows : max_rows)) {
         summary.more = true;
         return summary;
@@ -165,9 +201,12 @@ QuerySummary Queries::QueryBalances() {
   if (state_.profiles.IsUsed(account)) [[unlikely]] {
     reporter_.ReportProfile(account);
   }
+  const bool has_orders_to_drop = HasOrdersToDrop(state_.migrations);
   for (std::uint32_t asset = assets.NextById(0); asset != 0; asset = assets.NextById(asset)) {
     Balance balance = state_.ledger.Of(account, asset);
-    balance.locked -= migrations_.LockedForOthers(account, asset);
+    if (has_orders_to_drop && balance.locked != 0) {
+      balance.locked -= migrations_.LockedForOthers(account, asset);
+    }
     if ((balance.free | balance.locked) != 0) {
       events_.WriteBalanceRow(current_.context.account, assets[asset].id, balance);
       ++summary.rows;

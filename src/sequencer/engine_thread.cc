@@ -1,5 +1,6 @@
 #include "sequencer/engine_thread.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/threads/stop_thread.h"
@@ -62,8 +63,16 @@ void EngineThread::ApplyInline(EventRing& events, const std::function<void()>& p
 }
 
 std::size_t EngineThread::ServeQueries() {
+  // Queries differ a thousandfold in cost, so their number alone does not bound an order's wait.
+  constexpr std::int64_t kSliceNs = 200'000;
+  std::int64_t until_ns = INT64_MAX;
   return queries_.Read(
-      [this](std::span<const std::byte> query) {
+      [&](std::span<const std::byte> query) {
+        const std::int64_t now_ns = clock_.MonotonicNs();
+        if (now_ns >= until_ns) {
+          return false;
+        }
+        until_ns = std::min(until_ns, now_ns + kSliceNs);
         on_query_(query);
         return true;
       },

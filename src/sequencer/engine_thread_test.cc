@@ -1,4 +1,4 @@
-// Tests when the engine thread takes snapshots, one duty cycle at a time.
+// Tests when the engine thread serves queries and takes snapshots, one duty cycle at a time.
 #include "sequencer/engine_thread.h"
 
 #include <gtest/gtest.h>
@@ -59,6 +59,24 @@ TEST(EngineThreadTest, TakesASnapshotBeforeReplayTimeGrowsTooLong) {
     ++seconds;
   }
   EXPECT_EQ(seconds, 100);
+}
+
+TEST(EngineThreadTest, ReturnsToTheLogAfterOneSlowQuery) {
+  SimulatedClock clock(0);
+  MemorySequencer sequencer;
+  SlowStateMachine state(clock);
+  IngressRing queries(1 << 16);
+  std::int64_t cost_ns = kNsPerMs;
+  EngineThread thread(
+      EngineThreadOptions(), sequencer, state, queries,
+      [&](std::span<const std::byte> /*query*/) { clock.AdvanceNs(cost_ns); }, clock);
+  const std::array<std::byte, 8> query{};
+  for (int i = 0; i < 10; ++i) {
+    ASSERT_TRUE(queries.TryWrite(query));
+  }
+  EXPECT_EQ(thread.ServeQueries(), 1U);
+  cost_ns = 1'000;
+  EXPECT_EQ(thread.ServeQueries(), 9U);
 }
 
 }  // namespace

@@ -292,6 +292,9 @@ std::int64_t MigrationCommands::LockedForOthers(AccountSlot account, std::uint32
       continue;
     }
     const Symbol& symbol = state_.symbols[slot];
+    if (asset != symbol.record.base_asset && asset != symbol.record.quote_asset) {
+      continue;
+    }
     ForEachOfPair(orders, orders.pairs.Find(account, slot), [&](OrderSlot order) {
       if (symbol.LockedAsset(orders[order].side) == asset) {
         locked += AttributedLock(orders, symbol, order);

@@ -1,6 +1,7 @@
-// The assets, with slots from 1 in order of creation. There are few, so they have no index.
+// The assets, with slots from 1 in order of creation.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -15,9 +16,13 @@ namespace lockstep {
 class AssetTable {
  public:
   static std::size_t ArenaBytes(std::size_t max_assets) {
-    return Arena::BytesFor<Asset>(max_assets + 1);
+    return Arena::BytesFor<Asset>(max_assets + 1) + Arena::BytesFor<IdSlot>(max_assets) +
+           Arena::BytesFor<std::uint32_t>(max_assets + 1);
   }
-  AssetTable(Arena& arena, std::size_t max_assets) : assets_(arena.Array<Asset>(max_assets + 1)) {}
+  AssetTable(Arena& arena, std::size_t max_assets)
+      : assets_(arena.Array<Asset>(max_assets + 1)),
+        by_id_(arena.Array<IdSlot>(max_assets)),
+        next_(arena.Array<std::uint32_t>(max_assets + 1)) {}
   // Requires that the arena has been cleared.
   void Reset() {
     count_ = 0;
@@ -30,12 +35,8 @@ class AssetTable {
 
   // Returns the slot, or 0 if there is no such asset.
   [[nodiscard]] std::uint32_t Find(std::uint32_t id) const {
-    for (const std::uint32_t slot : slots()) {
-      if (assets_[slot].id == id) {
-        return slot;
-      }
-    }
-    return 0;
+    const std::uint32_t rank = CountBelow(id);
+    return rank != count_ && by_id_[rank].id == id ? by_id_[rank].slot : 0;
   }
   // Finds another cluster's asset, which must have the same scale and 16-byte name here.
   [[nodiscard]] std::uint32_t FindSame(std::uint32_t id, std::uint8_t scale,
@@ -46,18 +47,17 @@ class AssetTable {
                                                                                           : 0;
   }
   // The asset with the next higher id. Pass 0 for the first; returns 0 after the last.
-  [[nodiscard]] std::uint32_t NextById(std::uint32_t after) const {
-    std::uint32_t next = 0;
-    for (const std::uint32_t slot : slots()) {
-      const std::uint32_t id = assets_[slot].id;
-      next = id > assets_[after].id && (next == 0 || id < assets_[next].id) ? slot : next;
-    }
-    return next;
-  }
+  [[nodiscard]] std::uint32_t NextById(std::uint32_t after) const { return next_[after]; }
 
   // Requires a free slot, and returns it.
   std::uint32_t Add(const Asset& asset) {
+    const std::uint32_t rank = CountBelow(asset.id);
+    const std::uint32_t previous = rank == 0 ? 0 : by_id_[rank - 1].slot;
+    std::copy_backward(by_id_ + rank, by_id_ + count_, by_id_ + count_ + 1);
     assets_[++count_] = asset;
+    by_id_[rank] = {.id = asset.id, .slot = count_};
+    next_[count_] = next_[previous];
+    next_[previous] = count_;
     digest_ += DigestOf(asset);
     return count_;
   }
@@ -72,9 +72,20 @@ class AssetTable {
   }
 
  private:
+  struct IdSlot {
+    std::uint32_t id;
+    std::uint32_t slot;
+  };
+
+  [[nodiscard]] std::uint32_t CountBelow(std::uint32_t id) const {
+    return static_cast<std::uint32_t>(
+        std::ranges::lower_bound(by_id_, by_id_ + count_, id, {}, &IdSlot::id) - by_id_);
+  }
   static std::uint64_t DigestOf(const Asset& asset) { return MixWords<sizeof(Asset)>(1, &asset); }
 
   Asset* assets_;
+  IdSlot* by_id_;
+  std::uint32_t* next_;  // NextById of each slot
   std::uint32_t count_ = 0;
   std::uint64_t digest_ = 0;
 };
