@@ -64,6 +64,12 @@ void HistoryRecorder::Ask(std::int64_t log_position,
   writer_.Ask(log_position, std::move(query));
 }
 
+void HistoryRecorder::ReadOpen(std::int64_t log_position, const OpenQuery& query,
+                               std::function<void(OpenPiece)> on_piece) {
+  tail_.Hurry(log_position);
+  writer_.ReadOpen(log_position, query, std::move(on_piece));
+}
+
 void HistoryRecorder::ReadSessionWindow(std::int64_t log_position, const SessionWindowQuery& query,
                                         WindowHandler done) {
   tail_.Hurry(log_position);

@@ -72,6 +72,20 @@ void HistoryWriter::Ask(std::int64_t log_position, PendingQueries::Callback quer
   }
 }
 
+void HistoryWriter::ReadOpen(std::int64_t log_position, const OpenQuery& query,
+                             std::function<void(OpenPiece)> on_piece) {
+  Ask(log_position, [this, query, on_piece = std::move(on_piece)](const HistoryView& view) mutable {
+    if (!view.status().ok()) {
+      on_piece({.status = view.status()});
+      return;
+    }
+    RunningScans at_once;  // after Stop, this runs on the caller's thread
+    RunningScans& scans = stopping_.load() ? at_once : scans_;
+    scans.Start(OpenOrderScan(store_, row_writer_.open_orders(), query), std::move(on_piece));
+    at_once.Finish();
+  });
+}
+
 void HistoryWriter::QueryRows(std::int64_t log_position, SymbolId symbol, ExportCursor after,
                               std::function<void(Result<HistoryPage>)> done) {
   Ask(log_position,
@@ -175,8 +189,11 @@ bool HistoryWriter::DoWork() {
       status = row_writer_.WritePending();
       worked = true;
     }
-    if (status.ok()) {
-      status = SyncIfRequested();
+    if (status.ok() && MustSync()) {
+      status = store_.Sync();
+      if (status.ok()) {
+        durable_position_ = stored_position();
+      }
     }
     if (status.ok()) {
       OnWriteSuccess();
@@ -184,6 +201,7 @@ bool HistoryWriter::DoWork() {
       OnWriteFailure(status);
     }
   }
+  worked = scans_.Continue() || worked;
   return RunQueries() || worked;
 }
 
@@ -201,6 +219,7 @@ void HistoryWriter::Retry() {
 // The failed write may or may not have been stored, so its rows are written again.
 Status HistoryWriter::Reopen() {
   if (!store_.Problem().ok()) {
+    scans_.Finish();
     LOCKSTEP_RETURN_IF_ERROR(store_.Reopen());
     is_unchecked_ = true;
   }
@@ -278,17 +297,6 @@ bool HistoryWriter::IsWriteDue() const {
 bool HistoryWriter::MustSync() const {
   return wanted_durable_.load() > durable_position_.load() &&
          stored_position() > durable_position_.load();
-}
-
-Status HistoryWriter::SyncIfRequested() {
-  if (!MustSync()) {
-    return Status::Ok();
-  }
-  Status synced = store_.Sync();
-  if (synced.ok()) {
-    durable_position_ = stored_position();
-  }
-  return synced;
 }
 
 bool HistoryWriter::RunQueries() {
@@ -397,6 +405,7 @@ void HistoryWriter::Finish() {
   } else {
     OnWriteFailure(status);
   }
+  scans_.Finish();
   while (!queries_.CloseIfEmpty()) {
     while (const auto waiting = queries_.Take(INT64_MAX)) {
       RunQuery(*waiting);

@@ -39,6 +39,7 @@
 #include "history/history_trail.h"
 #include "history/pending_queries.h"
 #include "history/row_writer.h"
+#include "history/running_scans.h"
 #include "history/store/store.h"
 #include "history/symbol_export.h"
 
@@ -67,6 +68,9 @@ class HistoryWriter {
 
   // See History::Ask. After Stop, the query runs immediately on the caller's thread.
   void Ask(std::int64_t log_position, PendingQueries::Callback query);
+  // See History::ReadOpen.
+  void ReadOpen(std::int64_t log_position, const OpenQuery& query,
+                std::function<void(OpenPiece)> on_piece);
   // Reads a page of a migrating symbol's rows: see SymbolExport::Next. `done` runs on the history
   // thread, or on the caller's thread after Stop.
   void QueryRows(std::int64_t log_position, SymbolId symbol, ExportCursor after,
@@ -103,7 +107,6 @@ class HistoryWriter {
   bool ProcessEvents();
   [[nodiscard]] bool NextBlock();
   [[nodiscard]] bool IsWriteDue() const;
-  [[nodiscard]] Status SyncIfRequested();
   bool RunQueries();
   void RunQuery(const PendingQueries::Waiting& waiting);
   // `took_ns`: duration of the failed attempt.
@@ -145,6 +148,7 @@ class HistoryWriter {
   Status loss_;
 
   // Used only by the history thread:
+  RunningScans scans_;
   std::vector<std::byte> block_;
   std::size_t block_offset_ = 0;
   std::int64_t retry_ns_ = 0;  // time of the next attempt; 0: the last write succeeded

@@ -8,11 +8,13 @@
 // finds its order here.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/status.h"
@@ -294,6 +296,31 @@ struct HistoryRange {
   [[nodiscard]] bool HasLowerBound() const { return from_id || start_ns; }
 };
 
+// The open orders that one endpoint lists. kLists selects the spot orders that belong to a list.
+enum class OpenSelection : std::uint8_t { kSpot, kLists, kContract, kConditional };
+
+struct OpenQuery {
+  AccountId account;
+  OpenSelection selection = OpenSelection::kSpot;
+  std::optional<SymbolId> symbol = std::nullopt;  // empty: all symbols. kLists requires that
+
+  [[nodiscard]] bool Selects(const StoredOrder& order) const {
+    using enum OpenSelection;
+    if (order.attributes.in_contract != 0) {
+      return selection == (order.HasTrigger() ? kConditional : kContract);
+    }
+    return selection == kSpot || (selection == kLists && order.attributes.list_id != 0);
+  }
+};
+
+// A piece of the result of an OpenQuery: lists for kLists, otherwise orders. It may be empty.
+struct OpenPiece {
+  std::vector<StoredOrder> orders = {};     // by symbol and order id
+  std::vector<StoredOrderList> lists = {};  // by id
+  std::size_t max_remaining = 0;            // rows in later pieces; 0 only in the last piece
+  Status status = {};                       // as HistoryView::status; an error ends the result
+};
+
 class BooksView;
 
 class HistoryView {
@@ -360,6 +387,11 @@ class HistoryView {
 
   // ---- perpetual contracts ----
 
+  // Returns `contracts`, but may leave out those on which the account has no order and no closing.
+  [[nodiscard]] virtual std::vector<SymbolId> UsedContracts(AccountId /*account*/,
+                                                            std::vector<SymbolId> contracts) const {
+    return contracts;
+  }
   // Like Candles.
   [[nodiscard]] virtual std::vector<Candle> CandlesOf(PriceSeries series, SymbolId symbol,
                                                       CandleInterval interval,
@@ -403,6 +435,24 @@ class History {
  public:
   virtual ~History() = default;
   virtual void Ask(std::int64_t log_position, std::function<void(const HistoryView&)> query) = 0;
+
+  // Reads an account's open orders, of which there may be millions. Other queries run between the
+  // pieces, but all pieces show one state. This default returns a single piece.
+  virtual void ReadOpen(std::int64_t log_position, const OpenQuery& query,
+                        std::function<void(OpenPiece)> on_piece) {
+    Ask(log_position, [query, on_piece = std::move(on_piece)](const HistoryView& view) {
+      OpenPiece piece;
+      if (query.selection == OpenSelection::kLists) {
+        piece.lists = view.OpenOrderLists(query.account);
+      } else {
+        piece.orders = view.OpenOrders(query.account, query.symbol);
+        std::erase_if(piece.orders,
+                      [&](const StoredOrder& order) { return !query.Selects(order); });
+      }
+      piece.status = view.status();
+      on_piece(std::move(piece));
+    });
+  }
 };
 
 }  // namespace lockstep

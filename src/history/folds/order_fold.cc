@@ -148,8 +148,10 @@ void OrderFold::Finish(RowBatch& rows) {
     }
     const HistoryKey open_key = KeyOfOrder(HistoryTable::kOpenOrders, order);
     if (order.is_open) {
-      rows.Put(open_key, {});
-      open_.Add(order.account, order.symbol, order.order_id);
+      const OpenKind kind = OpenKindOf(order);
+      value_.assign(1, static_cast<char>(kind));
+      rows.Put(open_key, value_);
+      open_.Add(order.account, order.symbol, order.order_id, kind);
     } else {
       rows.Delete(open_key);
       open_.Remove(order.account, order.symbol, order.order_id);

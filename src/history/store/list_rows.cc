@@ -1,11 +1,11 @@
 #include "history/store/list_rows.h"
 
-#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <utility>
 
 #include "base/limits.h"
+#include "history/api/merge_range.h"
 #include "history/records/history_records.h"
 #include "history/store/keys.h"
 #include "history/store/row_range.h"
@@ -13,29 +13,17 @@
 namespace lockstep {
 namespace {
 
-constexpr std::size_t kSymbolAt = 1 + 8;
-constexpr std::size_t kListAt = kSymbolAt + 4;
+constexpr std::size_t kListAt = 1 + 8 + 4;
 
-// The symbols on which the account has had an order list.
-Result<std::vector<SymbolId>> SymbolsOf(const HistoryStore& store, AccountId account) {
-  std::vector<SymbolId> symbols;
-  HistoryCursor cursor(store, HistoryKey(HistoryTable::kOrderLists).Put64(account.value()));
-  for (bool more = cursor.SeekToFirst(); more;) {
-    const SymbolId symbol(KeyNumber32(cursor.key(), kSymbolAt));
-    symbols.push_back(symbol);
-    more = symbol.value() != UINT32_MAX &&
-           cursor.Seek(HistoryKey::Prefix(HistoryTable::kOrderLists, account,
-                                          SymbolId(symbol.value() + 1)));
-  }
-  LOCKSTEP_RETURN_IF_ERROR(cursor.status());
-  return symbols;
-}
+}  // namespace
 
-Result<std::optional<StoredOrderList>> Read(const HistoryStore& store, AccountId account,
-                                            SymbolId symbol, std::uint64_t list_id) {
+Result<std::optional<StoredOrderList>> ReadOrderList(const HistoryStore& store, AccountId account,
+                                                     SymbolId symbol, std::uint64_t list_id,
+                                                     rocksdb::ManagedSnapshot* snapshot) {
   std::string value;
-  const auto found = store.Get(
-      HistoryKey::Prefix(HistoryTable::kOrderLists, account, symbol).Put64(list_id), value);
+  const auto found =
+      store.Get(HistoryKey::Prefix(HistoryTable::kOrderLists, account, symbol).Put64(list_id),
+                value, snapshot);
   if (!found) {
     return std::unexpected(found.error());
   }
@@ -50,8 +38,6 @@ Result<std::optional<StoredOrderList>> Read(const HistoryStore& store, AccountId
   return list;
 }
 
-}  // namespace
-
 Result<bool> HasOrderLists(const HistoryStore& store, AccountId account, SymbolId symbol) {
   HistoryCursor cursor(store, HistoryKey::Prefix(HistoryTable::kOrderLists, account, symbol));
   const bool has_any = cursor.SeekToFirst();
@@ -61,12 +47,12 @@ Result<bool> HasOrderLists(const HistoryStore& store, AccountId account, SymbolI
 
 Result<std::optional<StoredOrderList>> FindOrderList(const HistoryStore& store, AccountId account,
                                                      std::uint64_t list_id) {
-  const auto symbols = SymbolsOf(store, account);
+  const auto symbols = SymbolsWithRows(store, HistoryTable::kOrderLists, account);
   if (!symbols) {
     return std::unexpected(symbols.error());
   }
   for (const SymbolId symbol : *symbols) {
-    if (auto list = Read(store, account, symbol, list_id); !list || *list) {
+    if (auto list = ReadOrderList(store, account, symbol, list_id); !list || *list) {
       return list;
     }
   }
@@ -80,7 +66,7 @@ Result<std::optional<StoredOrderList>> FindOrderListByClientId(const HistoryStor
   if (client_id.empty() || client_id.size() > limits::kMaxClientOrderIdBytes) {
     return newest;
   }
-  const auto symbols = SymbolsOf(store, account);
+  const auto symbols = SymbolsWithRows(store, HistoryTable::kOrderLists, account);
   if (!symbols) {
     return std::unexpected(symbols.error());
   }
@@ -95,7 +81,7 @@ Result<std::optional<StoredOrderList>> FindOrderListByClientId(const HistoryStor
     }
     StoredClientId id;
     LOCKSTEP_RETURN_IF_ERROR(DecodeClientId(value, id));
-    auto list = Read(store, account, symbol, id.order_id.value());
+    auto list = ReadOrderList(store, account, symbol, id.order_id.value());
     if (!list) {
       return list;
     }
@@ -108,12 +94,13 @@ Result<std::optional<StoredOrderList>> FindOrderListByClientId(const HistoryStor
 
 Result<std::vector<StoredOrderList>> ReadOrderLists(const HistoryStore& store, AccountId account,
                                                     const HistoryRange& range) {
-  const auto symbols = SymbolsOf(store, account);
+  const auto symbols = SymbolsWithRows(store, HistoryTable::kOrderLists, account);
   if (!symbols) {
     return std::unexpected(symbols.error());
   }
-  std::vector<StoredOrderList> lists;
-  for (const SymbolId symbol : *symbols) {
+  Status status;
+  const auto read = [&](std::size_t source, const HistoryRange& share) {
+    const SymbolId symbol = (*symbols)[source];
     const auto decode = [&](std::string_view key, std::string_view value, StoredOrderList& list) {
       list.account = account;
       list.symbol = symbol;
@@ -122,20 +109,15 @@ Result<std::vector<StoredOrderList>> ReadOrderLists(const HistoryStore& store, A
     };
     const auto time_of = [](const StoredOrderList& list) { return list.created_ns; };
     auto found = ReadRowRange<StoredOrderList>(
-        store, HistoryKey::Prefix(HistoryTable::kOrderLists, account, symbol), range, decode,
+        store, HistoryKey::Prefix(HistoryTable::kOrderLists, account, symbol), share, decode,
         time_of);
     if (!found) {
-      return found;
+      status = found.error();
     }
-    std::ranges::move(*found, std::back_inserter(lists));
-  }
-  std::ranges::sort(lists, {}, &StoredOrderList::list_id);
-  if (lists.size() > range.limit) {
-    const auto excess = static_cast<std::ptrdiff_t>(lists.size() - range.limit);
-    const bool from_oldest = range.from_id || range.start_ns;
-    lists.erase(from_oldest ? lists.end() - excess : lists.begin(),
-                from_oldest ? lists.end() : lists.begin() + excess);
-  }
+    return std::move(found).value_or(std::vector<StoredOrderList>());
+  };
+  auto lists = MergeSources(symbols->size(), range, &StoredOrderList::list_id, read);
+  LOCKSTEP_RETURN_IF_ERROR(status);
   return lists;
 }
 

@@ -363,7 +363,6 @@ Status HistoryStore::WriteFile(const RowBatch& rows) {
     rocksdb::IngestExternalFileOptions how;
     how.move_files = true;
     // No cursor outlives one duty cycle of the history thread.
-    how.snapshot_consistency = false;
     status = db_->IngestExternalFile({path}, how);
   }
   return FromRocksDb(status);
@@ -388,11 +387,19 @@ Status HistoryStore::CopyTo(const std::string& directory) const {
   return FromRocksDb(status);
 }
 
-Result<bool> HistoryStore::Get(const HistoryKey& key, std::string& value) const {
+std::unique_ptr<rocksdb::ManagedSnapshot> HistoryStore::TakeSnapshot() const {
+  return db_ == nullptr ? nullptr : std::make_unique<rocksdb::ManagedSnapshot>(db_.get());
+}
+
+// A row in a block never changes, so only single rows need the snapshot.
+Result<bool> HistoryStore::Get(const HistoryKey& key, std::string& value,
+                               rocksdb::ManagedSnapshot* snapshot) const {
   if (db_ == nullptr) {
     return std::unexpected(Closed());
   }
-  const rocksdb::Status status = db_->Get(rocksdb::ReadOptions(), SliceOf(key), &value);
+  rocksdb::ReadOptions options;
+  options.snapshot = snapshot == nullptr ? nullptr : snapshot->snapshot();
+  const rocksdb::Status status = db_->Get(options, SliceOf(key), &value);
   if (status.IsNotFound()) {
     return HasBlocks(key.table()) ? GetFromBlock(key.view(), value) : false;
   }
@@ -508,6 +515,21 @@ std::string_view HistoryCursor::key() const {
 
 std::string_view HistoryCursor::value() const {
   return is_at_single_ ? (*single_)->value().ToStringView() : packed_->row().value;
+}
+
+Result<std::vector<SymbolId>> SymbolsWithRows(const HistoryStore& store, HistoryTable table,
+                                              AccountId account) {
+  const HistoryKey prefix = HistoryKey(table).Put64(account.value());
+  std::vector<SymbolId> symbols;
+  HistoryCursor cursor(store, prefix);
+  for (bool more = cursor.SeekToFirst(); more;) {
+    const SymbolId symbol(KeyNumber32(cursor.key(), prefix.view().size()));
+    symbols.push_back(symbol);
+    more = symbol.value() != UINT32_MAX &&
+           cursor.Seek(HistoryKey::Prefix(table, account, SymbolId(symbol.value() + 1)));
+  }
+  LOCKSTEP_RETURN_IF_ERROR(cursor.status());
+  return symbols;
 }
 
 }  // namespace lockstep

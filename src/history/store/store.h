@@ -11,6 +11,7 @@
 #pragma once
 
 #include <rocksdb/db.h>
+#include <rocksdb/snapshot.h>
 
 #include <cstdint>
 #include <memory>
@@ -18,8 +19,10 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "base/status.h"
+#include "base/strong_id.h"
 #include "history/blocks/row_block.h"
 #include "history/store/kept_rows.h"
 #include "history/store/keys.h"
@@ -66,14 +69,18 @@ class HistoryStore {
   // Returns kCorruption if any read has found damaged rows, otherwise Ok.
   [[nodiscard]] Status DamageSeen() const;
   // Closes and reopens the database, which then holds everything written, as after a kill. No
-  // cursor may be open.
+  // cursor or snapshot may be open.
   // Errors: Problem() stays set. While the disk rejects writes, the database stays open and
   // readable. If reopening fails, all reads return kUnavailable until Reopen succeeds. Returns
   // kUnavailable while CopyTo is running.
   [[nodiscard]] Status Reopen();
 
-  // Returns false if there is no such row.
-  [[nodiscard]] Result<bool> Get(const HistoryKey& key, std::string& value) const;
+  // Returns false if there is no such row. With a snapshot, a row that existed at the snapshot has
+  // the value that it had then.
+  [[nodiscard]] Result<bool> Get(const HistoryKey& key, std::string& value,
+                                 rocksdb::ManagedSnapshot* snapshot = nullptr) const;
+  // Returns null if the store is closed.
+  [[nodiscard]] std::unique_ptr<rocksdb::ManagedSnapshot> TakeSnapshot() const;
 
  private:
   friend class HistoryCursor;
@@ -140,6 +147,10 @@ class HistoryCursor {
   bool is_at_packed_ = false;
   Status status_;  // the first error
 };
+
+// The symbols on which the account has a row, sorted. The table's keys must begin with both.
+[[nodiscard]] Result<std::vector<SymbolId>> SymbolsWithRows(const HistoryStore& store,
+                                                            HistoryTable table, AccountId account);
 
 [[nodiscard]] Status FromRocksDb(const rocksdb::Status& status);
 [[nodiscard]] inline rocksdb::Slice SliceOf(const HistoryKey& key) {

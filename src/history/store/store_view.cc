@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
 #include <string>
 
 #include "history/api/closings.h"
@@ -14,6 +15,7 @@
 #include "history/store/keys.h"
 #include "history/store/list_rows.h"
 #include "history/store/open_interest_rows.h"
+#include "history/store/open_order_scan.h"
 #include "history/store/row_range.h"
 
 namespace lockstep {
@@ -158,18 +160,13 @@ std::vector<StoredOrderList> StoreView::OrderLists(AccountId account,
 
 std::vector<StoredOrderList> StoreView::OpenOrderLists(AccountId account) const {
   std::vector<StoredOrderList> lists;
-  for (const StoredOrder& order : OpenOrders(account, std::nullopt)) {
-    const auto is_same = [&](const StoredOrderList& list) {
-      return list.list_id == order.attributes.list_id;
-    };
-    if (order.attributes.list_id == 0 || std::ranges::any_of(lists, is_same)) {
-      continue;
-    }
-    if (auto list = OrderList(account, order.attributes.list_id)) {
-      lists.push_back(std::move(*list));
-    }
+  OpenOrderScan scan(store_, open_, {.account = account, .selection = OpenSelection::kLists});
+  for (bool more = true; more;) {
+    OpenPiece piece = scan.Next();
+    Record(piece.status);
+    std::ranges::move(piece.lists, std::back_inserter(lists));
+    more = piece.max_remaining != 0;
   }
-  std::ranges::sort(lists, {}, &StoredOrderList::list_id);
   return lists;
 }
 
@@ -279,6 +276,18 @@ std::vector<StoredAggregateTrade> StoreView::AggregateTrades(SymbolId symbol,
 std::vector<Candle> StoreView::Candles(SymbolId symbol, CandleInterval interval,
                                        const HistoryRange& range, std::int64_t now_ns) const {
   return CandlesOf(PriceSeries::kTrades, symbol, interval, range, now_ns);
+}
+
+std::vector<SymbolId> StoreView::UsedContracts(AccountId account,
+                                               std::vector<SymbolId> contracts) const {
+  if (contracts.size() > 1) {
+    const auto ordered = ValueOr(SymbolsWithRows(store_, HistoryTable::kContractOrders, account));
+    const auto closed = ValueOr(SymbolsWithRows(store_, HistoryTable::kClosings, account));
+    std::erase_if(contracts, [&](SymbolId id) {
+      return !std::ranges::binary_search(ordered, id) && !std::ranges::binary_search(closed, id);
+    });
+  }
+  return contracts;
 }
 
 std::vector<Candle> StoreView::CandlesOf(PriceSeries series, SymbolId symbol,

@@ -68,6 +68,8 @@ class StoreView final : public HistoryView {
   [[nodiscard]] std::vector<Candle> Candles(SymbolId symbol, CandleInterval interval,
                                             const HistoryRange& range,
                                             std::int64_t now_ns) const override;
+  [[nodiscard]] std::vector<SymbolId> UsedContracts(AccountId account,
+                                                    std::vector<SymbolId> contracts) const override;
   [[nodiscard]] std::vector<Candle> CandlesOf(PriceSeries series, SymbolId symbol,
                                               CandleInterval interval, const HistoryRange& range,
                                               std::int64_t now_ns) const override;

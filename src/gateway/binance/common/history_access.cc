@@ -4,11 +4,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
+#include <memory>
 #include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "gateway/customer_address.h"
 #include "history/api/change_position.h"
 #include "protocol/commands.h"
 #include "protocol/due_work.h"
@@ -137,14 +139,109 @@ CommandOutcome OutcomeFrom(const HistoryView& view, AccountId account, SymbolId 
   return outcome;
 }
 
+// The response to an OpenQuery. Only the loop uses it.
+class OpenResponse {
+ public:
+  OpenResponse(const ApiCall& call, std::function<void(JsonWriter&, const OpenPiece&)> write)
+      : reply_(call.reply), write_(std::move(write)), json_(body_, call.microseconds) {
+    json_.BeginArray();
+  }
+
+  void Add(const OpenPiece& piece) {
+    // Growing would copy the whole text in one turn. Reserved pages cost nothing until they are used.
+    constexpr std::size_t kRowBytes = 1'024;
+    constexpr std::size_t kMaxReservedRows = 1U << 20U;
+    if (body_.size() == 1) {
+      const std::size_t rows = piece.orders.size() + piece.lists.size() + piece.max_remaining;
+      body_.reserve(kRowBytes * std::min(rows, kMaxReservedRows));
+    }
+    write_(json_, piece);
+    if (piece.max_remaining == 0) {
+      json_.EndArray();
+      // The history thread may be the last owner of this object, but must not destroy the reply.
+      std::exchange(reply_, nullptr)
+          ->Send(piece.status.ok() ? ApiResponse{.body = std::move(body_)}
+                                   : ErrorResponse(MakeError(ErrorKind::kDisconnected)));
+    }
+  }
+
+ private:
+  std::shared_ptr<ApiReply> reply_;
+  std::function<void(JsonWriter&, const OpenPiece&)> write_;
+  std::string body_;
+  JsonWriter json_;
+};
+
 }  // namespace
+
+std::string HistoryAccess::CustomerOf(AccountId account) const {
+  return std::to_string((keys_ == nullptr ? account : keys_->MainAccountOf(account)).value()) + "#";
+}
+
+std::string HistoryAccess::CustomerOf(const ApiCall& call) const {
+  return call.identity.account.IsNone() ? CustomerKey(call.peer)
+                                        : CustomerOf(call.identity.account);
+}
+
+bool HistoryAccess::AskInTurn(const std::string& customer, std::int64_t log_position,
+                              std::function<Completion(const HistoryView&)> read) {
+  auto query = [this, &trading = trading_, customer,
+                read = std::move(read)](const HistoryView& view) {
+    trading.Post([this, customer, complete = read(view)] {
+      turns_.End(customer);
+      complete();
+    });
+  };
+  return turns_.Begin(customer, [this, log_position, query = std::move(query)]() mutable {
+    history_.Ask(log_position, std::move(query));
+  });
+}
+
+void HistoryAccess::RespondWithOpen(const ApiCall& call, const OpenQuery& query,
+                                    std::function<void(JsonWriter&, const OpenPiece&)> write) {
+  const std::string customer = CustomerOf(call);
+  const auto response = std::make_shared<OpenResponse>(call, std::move(write));
+  const auto on_piece = [this, &trading = trading_, customer, response](OpenPiece piece) {
+    trading.Post([this, customer, response, piece = std::move(piece)] {
+      response->Add(piece);
+      if (piece.max_remaining == 0) {
+        turns_.End(customer);
+      }
+    });
+  };
+  if (!turns_.Begin(customer, [this, log_position = state_.PositionToRead(), query, on_piece] {
+        history_.ReadOpen(log_position, query, on_piece);
+      })) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+  }
+}
+
+void HistoryAccess::RespondWithOpenOrders(
+    const ApiCall& call, OpenSelection selection, const SymbolInfo* symbol,
+    std::function<void(JsonWriter&, const StoredOrder&)> write) {
+  const OpenQuery query{.account = call.identity.account,
+                        .selection = selection,
+                        .symbol = symbol == nullptr ? std::nullopt : std::optional(symbol->id)};
+  RespondWithOpen(call, query,
+                  [write = std::move(write)](JsonWriter& json, const OpenPiece& piece) {
+                    for (const StoredOrder& order : piece.orders) {
+                      write(json, order);
+                    }
+                  });
+}
 
 void HistoryAccess::Rebuild(AccountId account, SymbolId symbol, const ReplayedRequest& replayed,
                             std::function<void(CommandOutcome)> done) {
-  history_.Ask(state_.log_position, [&trading = trading_, account, symbol, replayed,
-                                     done = std::move(done)](const HistoryView& view) {
-    trading.Post([outcome = OutcomeFrom(view, account, symbol, replayed), done] { done(outcome); });
-  });
+  const auto read = [account, symbol, replayed, done](const HistoryView& view) -> Completion {
+    return [outcome = OutcomeFrom(view, account, symbol, replayed), done]() mutable {
+      done(std::move(outcome));
+    };
+  };
+  if (!AskInTurn(CustomerOf(account), state_.log_position, read)) {
+    CommandOutcome unknown;
+    unknown.replayed = replayed;
+    trading_.Post([unknown, done = std::move(done)] { done(unknown); });
+  }
 }
 
 }  // namespace lockstep

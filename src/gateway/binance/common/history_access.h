@@ -1,13 +1,18 @@
-// Runs lookups on the history thread, and returns their results to the trading loop.
+// Runs lookups on the history thread, and returns their results to the trading loop. Customers
+// take turns: a main account with its sub-accounts, or the address of a public request.
 #pragma once
 
+#include <cstdint>
 #include <functional>
+#include <string>
 #include <utility>
 
+#include "auth/key_store.h"
 #include "gateway/api/api_call.h"
 #include "gateway/api/api_error.h"
 #include "gateway/binance/common/gateway_state.h"
 #include "gateway/binance/common/order_submitter.h"
+#include "gateway/binance/common/read_turns.h"
 #include "history/api/history.h"
 #include "net/io_thread.h"
 
@@ -15,28 +20,40 @@ namespace lockstep {
 
 class HistoryAccess final : public OutcomeRebuilder {
  public:
-  HistoryAccess(const GatewayState& state, History& history, IoThread& trading)
-      : state_(state), history_(history), trading_(trading) {}
+  // Without `keys`, each account counts as a customer.
+  HistoryAccess(const GatewayState& state, History& history, IoThread& trading,
+                const KeyStore* keys = nullptr)
+      : state_(state), history_(history), trading_(trading), keys_(keys) {}
 
   // Calls `lookup(view)` on the history thread once the view includes everything the client may
   // have seen, and then `then(call, result)` on the loop. If history is incomplete, rejects `call`
   // instead, because a client would mistake a partial list for the whole.
   template <class Lookup, class Then>
   void Read(const ApiCall& original, Lookup lookup, Then then) {
-    history_.Ask(state_.PositionToRead(),
-                 [&trading = trading_, call = ApiCall(original), lookup = std::move(lookup),
-                  then = std::move(then)](const HistoryView& view) mutable {
-                   auto result = lookup(view);
-                   // The captures are moved, so that the loop destroys them.
-                   trading.Post([complete = view.status().ok(), result = std::move(result),
-                                 call = std::move(call), then = std::move(then)] {
-                     if (!complete) {
-                       return call.Reject(MakeError(ErrorKind::kDisconnected));
-                     }
-                     then(call, result);
-                   });
-                 });
+    auto read = [call = ApiCall(original), lookup = std::move(lookup),
+                 then = std::move(then)](const HistoryView& view) mutable -> Completion {
+      auto result = lookup(view);
+      // The captures are moved, so that the loop destroys them.
+      return [complete = view.status().ok(), result = std::move(result), call = std::move(call),
+              then = std::move(then)] {
+        if (!complete) {
+          return call.Reject(MakeError(ErrorKind::kDisconnected));
+        }
+        then(call, result);
+      };
+    };
+    if (!AskInTurn(CustomerOf(original), state_.PositionToRead(), std::move(read))) {
+      original.Reject(MakeError(ErrorKind::kBusy));
+    }
   }
+
+  // Responds with an array that the loop builds in pieces, between other requests.
+  // `write(json, piece)` writes the elements of one piece.
+  void RespondWithOpen(const ApiCall& call, const OpenQuery& query,
+                       std::function<void(JsonWriter&, const OpenPiece&)> write);
+  // The same for the caller's orders on `symbol`, or on all symbols if it is null.
+  void RespondWithOpenOrders(const ApiCall& call, OpenSelection selection, const SymbolInfo* symbol,
+                             std::function<void(JsonWriter&, const StoredOrder&)> write);
 
   // Responds with an array of the rows that `lookup` returns. `write(json, row)` writes one.
   template <class Lookup, class Write>
@@ -64,10 +81,23 @@ class HistoryAccess final : public OutcomeRebuilder {
   void Rebuild(AccountId account, SymbolId symbol, const ReplayedRequest& replayed,
                std::function<void(CommandOutcome)> done) override;
 
+  // The caller's key in ReadTurns. Call it before the handler returns.
+  [[nodiscard]] std::string CustomerOf(const ApiCall& call) const;
+
  private:
+  using Completion = std::function<void()>;
+
+  [[nodiscard]] std::string CustomerOf(AccountId account) const;
+  // Runs `read` on the history thread, and its result on the loop. Returns false if the customer
+  // has too many reads waiting.
+  [[nodiscard]] bool AskInTurn(const std::string& customer, std::int64_t log_position,
+                               std::function<Completion(const HistoryView&)> read);
+
   const GatewayState& state_;
   History& history_;
   IoThread& trading_;
+  const KeyStore* const keys_;
+  ReadTurns turns_;
 };
 
 }  // namespace lockstep

@@ -152,21 +152,12 @@ void AlgoEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) {
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  history_.RespondWithRows(
-      call,
-      [account = call.identity.account,
-       only_symbol = one == nullptr ? std::nullopt : std::optional(one->id),
-       only](const HistoryView& view) {
-        std::vector<StoredOrder> orders = view.OpenOrders(account, only_symbol);
-        std::erase_if(orders, [only](const StoredOrder& order) {
-          return order.attributes.in_contract == 0 || !order.HasTrigger() ||
-                 (only != 0 && AlgoIdOf(order) != only);
-        });
-        return orders;
-      },
-      [this](JsonWriter& json, const StoredOrder& order) {
-        WriteAlgoOrder(json, order, nullptr, SymbolById(order.symbol));
-      });
+  history_.RespondWithOpenOrders(call, OpenSelection::kConditional, one,
+                                 [this, only](JsonWriter& json, const StoredOrder& order) {
+                                   if (only == 0 || AlgoIdOf(order) == only) {
+                                     WriteAlgoOrder(json, order, nullptr, SymbolById(order.symbol));
+                                   }
+                                 });
 }
 
 void AlgoEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {

@@ -46,11 +46,11 @@ std::optional<IncomeKind> ParseIncomeType(std::string_view text) {
 }
 
 // The engine returns no rows for a contract that the account has not used, so this adds them.
+// The account's rows must be sorted by symbol.
 std::vector<AccountPosition> RowsOf(const SymbolInfo& symbol, const AccountPositions& account,
                                     std::int64_t mark) {
-  std::vector<AccountPosition> rows;
-  std::ranges::copy_if(account.rows, std::back_inserter(rows),
-                       [&](const AccountPosition& row) { return row.symbol == symbol.id; });
+  const auto own = std::ranges::equal_range(account.rows, symbol.id, {}, &AccountPosition::symbol);
+  std::vector<AccountPosition> rows(own.begin(), own.end());
   if (!rows.empty()) {
     return rows;
   }
@@ -74,9 +74,11 @@ void FuturesAccountEndpoints::RespondWithPositions(
       return call.Reject(MakeError(ErrorKind::kUnsupportedOperation));
     }
     QueryResponse padded = result;
+    AccountPositions sorted = result.futures;
+    std::ranges::stable_sort(sorted.rows, {}, &AccountPosition::symbol);
     padded.futures.rows.clear();
     for (const SymbolInfo* symbol : ListContracts(state_.reference, one)) {
-      std::ranges::copy(RowsOf(*symbol, result.futures, state_.MarkOf(symbol->id).mark),
+      std::ranges::copy(RowsOf(*symbol, sorted, state_.MarkOf(symbol->id).mark),
                         std::back_inserter(padded.futures.rows));
     }
     call.SendJson([&](JsonWriter& json) { write(json, padded); });

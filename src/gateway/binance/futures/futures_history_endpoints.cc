@@ -1,5 +1,6 @@
 #include "gateway/binance/futures/futures_history_endpoints.h"
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -60,12 +61,11 @@ void FuturesHistoryEndpoints::AllOrders(const ApiCall& call, ParameterReader& re
       call,
       [account = call.identity.account, ids = ListContractIds(state_.reference, one),
        range](const HistoryView& view) {
-        std::vector<StoredOrder> orders;
-        for (const SymbolId id : ids) {
-          MergeRange(orders, view.OrdersIn(ContractOrders::kPlain, account, id, range), range,
-                     &StoredOrder::created_ns);
-        }
-        return orders;
+        const std::vector<SymbolId> used = view.UsedContracts(account, ids);
+        const auto read = [&](std::size_t source, const HistoryRange& share) {
+          return view.OrdersIn(ContractOrders::kPlain, account, used[source], share);
+        };
+        return MergeSources(used.size(), range, &StoredOrder::created_ns, read);
       },
       ListedOrderWriter(state_.reference));
 }
@@ -82,7 +82,7 @@ void FuturesHistoryEndpoints::ForcedOrders(const ApiCall& call, ParameterReader&
       [account = call.identity.account, ids = ListContractIds(state_.reference, one), range,
        kind](const HistoryView& view) {
         std::vector<StoredOrder> orders;
-        for (const SymbolId id : ids) {
+        for (const SymbolId id : view.UsedContracts(account, ids)) {
           std::vector<StoredOrder> closed;
           for (const StoredClosing& closing : view.Closings(account, id, kind, range)) {
             closed.push_back(OrderOfClosing(account, closing));

@@ -1,6 +1,7 @@
 #include "gateway/binance/futures/futures_market_endpoints.h"
 
 #include <array>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -132,15 +133,14 @@ void FuturesMarketEndpoints::FundingRates(const ApiCall& call, ParameterReader& 
   history_.RespondWithRows(
       call,
       [ids = ListContractIds(state_.reference, one), range](const HistoryView& view) {
-        std::vector<Row> rows;
-        for (const SymbolId id : ids) {
-          std::vector<Row> more;
-          for (const StoredFunding& funding : view.Fundings(id, range)) {
-            more.push_back({.symbol = id, .time_ns = funding.time_ns, .funding = funding});
+        const auto read = [&](std::size_t source, const HistoryRange& share) {
+          std::vector<Row> rows;
+          for (const StoredFunding& funding : view.Fundings(ids[source], share)) {
+            rows.push_back({.symbol = ids[source], .time_ns = funding.time_ns, .funding = funding});
           }
-          MergeRange(rows, more, range, &Row::time_ns);
-        }
-        return rows;
+          return rows;
+        };
+        return MergeSources(ids.size(), range, &Row::time_ns, read);
       },
       [this](JsonWriter& json, const Row& row) {
         json.BeginObject();

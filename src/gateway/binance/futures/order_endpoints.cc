@@ -4,7 +4,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "base/int128.h"
 #include "base/limits.h"
@@ -223,17 +222,8 @@ void FuturesOrderEndpoints::OpenOrders(const ApiCall& call, ParameterReader& rea
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  const auto only_symbol = symbol == nullptr ? std::nullopt : std::optional(symbol->id);
-  history_.RespondWithRows(
-      call,
-      [account = call.identity.account, only_symbol](const HistoryView& view) {
-        std::vector<StoredOrder> orders = view.OpenOrders(account, only_symbol);
-        std::erase_if(orders, [](const StoredOrder& order) {
-          return order.attributes.in_contract == 0 || order.HasTrigger();
-        });
-        return orders;
-      },
-      FuturesOrderWriter(state_.reference));
+  history_.RespondWithOpenOrders(call, OpenSelection::kContract, symbol,
+                                 FuturesOrderWriter(state_.reference));
 }
 
 }  // namespace lockstep

@@ -108,16 +108,7 @@ void AccountEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) 
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  const auto only_symbol = symbol == nullptr ? std::nullopt : std::optional(symbol->id);
-  history_.RespondWithRows(
-      call,
-      [account = call.identity.account, only_symbol](const HistoryView& view) {
-        std::vector<StoredOrder> orders = view.OpenOrders(account, only_symbol);
-        std::erase_if(orders,
-                      [](const StoredOrder& order) { return order.attributes.in_contract != 0; });
-        return orders;
-      },
-      OrderWriter(state_.reference));
+  history_.RespondWithOpenOrders(call, OpenSelection::kSpot, symbol, OrderWriter(state_.reference));
 }
 
 void AccountEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {

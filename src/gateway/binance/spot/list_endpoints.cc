@@ -65,12 +65,13 @@ void ListEndpoints::Open(const ApiCall& call, ParameterReader& reader) {
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  history_.RespondWithRows(
-      call,
-      [account = call.identity.account](const HistoryView& view) {
-        return view.OpenOrderLists(account);
-      },
-      ListWriter(state_.reference));
+  history_.RespondWithOpen(call,
+                           {.account = call.identity.account, .selection = OpenSelection::kLists},
+                           [this](JsonWriter& json, const OpenPiece& piece) {
+                             for (const StoredOrderList& list : piece.lists) {
+                               WriteOrderList(json, list, state_.reference);
+                             }
+                           });
 }
 
 void ListEndpoints::All(const ApiCall& call, ParameterReader& reader) {

@@ -48,18 +48,27 @@ void StatementEndpoints::LiabilityProof(const ApiCall& call, ParameterReader& re
   if (!ValidateParameters(call, reader)) {
     return;
   }
+  const std::string customer = history_.CustomerOf(call);
+  if (!proof_turns_.Begin(customer, [this, call, customer] { ReadProof(call, customer); })) {
+    call.Reject(MakeError(ErrorKind::kBusy));
+  }
+}
+
+void StatementEndpoints::ReadProof(const ApiCall& call, const std::string& customer) {
   if (!proof_reader_) {
     proof_reader_.emplace("proofs", ThreadKind::kBackground, kMaxWaitingProofs);
   }
-  const bool is_sent =
-      proof_reader_->TryPost([this, account = call.identity.account, reply = call.reply]() mutable {
+  const bool is_sent = proof_reader_->TryPost(
+      [this, customer, account = call.identity.account, reply = call.reply]() mutable {
         // The reply is moved, so that the loop destroys it.
-        loop_.Post([reply = std::move(reply),
+        loop_.Post([this, customer, reply = std::move(reply),
                     response = ProofResponse(ReadProofJson(proof_path_, account))] {
+          proof_turns_.End(customer);
           reply->Send(response);
         });
       });
   if (!is_sent) {
+    loop_.Post([this, customer] { proof_turns_.End(customer); });
     call.Reject(MakeError(ErrorKind::kBusy));
   }
 }

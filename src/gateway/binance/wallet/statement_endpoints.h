@@ -6,6 +6,7 @@
 
 #include "base/threads/work_queue.h"
 #include "gateway/binance/common/endpoint_group.h"
+#include "gateway/binance/common/read_turns.h"
 #include "net/io_thread.h"
 
 namespace lockstep {
@@ -19,8 +20,11 @@ class StatementEndpoints : public EndpointGroup {
   void LiabilityProof(const ApiCall& call, ParameterReader& reader);
 
  private:
+  void ReadProof(const ApiCall& call, const std::string& customer);
+
   IoThread& loop_;
   const std::string proof_path_;
+  ReadTurns proof_turns_;
   std::optional<WorkQueue> proof_reader_;  // starts with the first request
 };
 

@@ -51,9 +51,10 @@ void WriteCoins(JsonWriter& json, const ReferenceData& reference,
     offered[AssetId(terms.asset)].push_back(reference.WithAssetLimits(terms));
   }
   json.List(reference.assets(), [&](const auto& coin) {
-    const auto balance = std::ranges::find(balances, coin.first, &AssetBalance::asset);
-    WriteCoin(json, coin.second, offered[coin.first],
-              balance == balances.end() ? AssetBalance() : *balance);
+    const auto balance = std::ranges::lower_bound(balances, coin.first, {}, &AssetBalance::asset);
+    WriteCoin(
+        json, coin.second, offered[coin.first],
+        balance == balances.end() || balance->asset != coin.first ? AssetBalance() : *balance);
   });
 }
 
