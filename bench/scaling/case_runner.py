@@ -1,0 +1,72 @@
+"""Sends the calls of the cases through the meter, and knows which routes and commands must have a case."""
+
+import functools
+import json
+from collections.abc import Callable
+from typing import Any
+from xml.etree import ElementTree
+
+from binary_client import BinaryClient
+from cpu_meter import CpuMeter, on_order_threads
+from documents import DOCUMENTS, ROOT, operations
+from sized_venue import SizedVenue, command, exchange_frames
+
+ROUTES = {f"{method.upper()} {path.replace('{act}', act)}": (operation, document) for name, document in DOCUMENTS.items() if name.startswith("openapi")
+          for method, path, operation in operations(document) for act in ("status", "filters", "fees")}
+SCHEMA_COMMANDS = {message.attrib["name"] for message in ElementTree.parse(ROOT / "schema/lockstep.xml").iterfind(".//field[@type='CommandHeader']/..")}
+# The commands that the binary port does not accept, and the case that sends each one.
+CARRIERS = {
+    "Tick": "an idle second", "SetPoolSizes": "a restart", "ActivateRules": "the first start", "SessionStep": "FIX NewOrderSingle",
+    "TransferOut": "POST /admin/v1/transfer", "TransferIn": "POST /admin/v1/transfers/in", "TransferDone": "POST /admin/v1/transfers/end, credited",
+    "TransferBack": "POST /admin/v1/transfers/end, refused", "MoveSymbol": "POST /admin/v1/moves/step, EXPORT_SYMBOL",
+    "ImportAhead": "POST /admin/v1/moves/import, ahead", "ImportChunk": "POST /admin/v1/moves/import", "SetCustodyTerms": "PUT /admin/v1/custody/terms",
+    "AddDepositAddress": "POST /admin/v1/custody/deposit-address", "AssignDepositAddress": "GET /sapi/v1/capital/deposit/address, new",
+    "ListWithdrawalAddress": "POST /sapi/v1/capital/withdraw/address", "CreditDeposit": "POST /admin/v1/custody/deposit",
+    "RequestWithdrawal": "POST /sapi/v1/capital/withdraw/apply", "AdvanceWithdrawal": "POST /admin/v1/custody/withdrawal/approve",
+    "InternalTransfer": "POST /sapi/v1/sub-account/universalTransfer", "CollectFunds": "POST /admin/v1/funds/collection",
+    "ClosePositions": "DELETE /admin/v1/account/positions"}
+UNSIGNED = ("listenKey", "/map", "/nodes", "exchangeInfo", "coordinator/v1/moves")
+PROBED_ABOVE_US = 10_000
+
+
+class CaseRunner:
+    """A case is named after its route or command. A comma and a variant may follow."""
+
+    def __init__(self, venue: SizedVenue, rounds: int) -> None:
+        self.venue, self.rounds = venue, rounds
+        self.meter = CpuMeter()
+
+    def watch(self) -> None:
+        self.meter.watch(process.running.pid for process in self.venue.processes.values())
+
+    def measure(self, case: str, call: Callable[[], bytes]) -> bytes:
+        self.venue.post_prices()
+        return self.meter.measure(case, call)
+
+    def sender(self, case: str, who: str | None, parameters: dict[str, Any]) -> Callable[[], bytes]:
+        route = case.partition(",")[0]
+        is_operators = " /admin" in route or " /coordinator" in route
+        is_signed = (is_operators or "security" in ROUTES[route][0]) and not route.endswith(UNSIGNED)
+        return functools.partial(self.venue.send, who or ("admin" if is_operators else "maker"), route, parameters, is_signed)
+
+    def call(self, case: str, who: str | None = None, /, **parameters: Any) -> Any:
+        """Measures one request, and returns its response."""
+        return json.loads(self.measure(case, self.sender(case, who, parameters)))
+
+    def read(self, case: str, who: str | None = None, /, **parameters: Any) -> None:
+        """Measures all rounds of a request that changes nothing, unless that has been done."""
+        send, cost = self.sender(case, who, parameters), self.meter.costs[case]
+        while len(cost.calls) < self.rounds:
+            self.measure(case, send)
+        if cost.probed_us is None and on_order_threads(cost.cpu_us) > PROBED_ABOVE_US:
+            self.meter.probe(case, send, lambda: self.venue.ask("taker", "POST /api/v3/order", symbol="BTCUSDT", side="BUY", type="LIMIT", timeInForce="IOC",
+                                                                quantity="0.001", price=50_000))
+
+    def binary(self, client: BinaryClient, case: str, /, *texts: str, **fields: int | bytes) -> None:
+        name = case.partition(",")[0]
+        frame, last = command(name, *texts, **fields), {"Query": "QueryEnd", "CancelAll": "CancelAllReport"}.get(name)
+        self.measure(case, lambda: b"".join(exchange_frames(client, [frame], last)))
+
+    def without_case(self) -> list[str]:
+        measured = {name for case in self.meter.costs for name in (case, case.partition(",")[0])}
+        return sorted(name for name in ROUTES.keys() | SCHEMA_COMMANDS if CARRIERS.get(name, name) not in measured)
