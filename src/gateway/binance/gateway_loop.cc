@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/time_units.h"
+#include "gateway/event_headers.h"
 #include "gateway/gateway_limits.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BatchEnd.h"
@@ -122,6 +123,17 @@ void GatewayLoop::Doze() {
   });
 }
 
+// Any client's REFERENCE query repeats all definitions, and must not outdate the cached responses.
+void GatewayLoop::ApplyIfChanged(std::uint16_t template_id, std::span<const std::byte> definition) {
+  const auto fields = definition.subspan(kMessageHeaderBytes + sbe::EventHeader::encodedLength() +
+                                         sbe::ReplyHeader::encodedLength());
+  std::vector<std::byte>& known = definitions_[{template_id, EventHeaderOf(definition).symbol()}];
+  if (!std::ranges::equal(known, fields)) {
+    known.assign(fields.begin(), fields.end());
+    state_.reference.Apply(definition);
+  }
+}
+
 void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::byte> message) {
   switch (template_id) {
     case sbe::BatchEnd::sbeTemplateId(): {
@@ -144,7 +156,7 @@ void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::by
       state_.reference.Apply(message);
       break;
     case sbe::ContractDefinition::sbeTemplateId(): {
-      state_.reference.Apply(message);
+      ApplyIfChanged(template_id, message);
       const auto contract = Decode<sbe::ContractDefinition>(message);
       state_.feeds[SymbolId(contract.symbol())] = RowsFrom<FeedRows>(contract.feeds());
       break;
@@ -153,7 +165,7 @@ void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::by
       state_.marks[SymbolId(Decode<sbe::MarkPrice>(message).header().symbol())] = MarkOf(message);
       break;
     case sbe::SymbolDefinition::sbeTemplateId():
-      state_.reference.Apply(message);
+      ApplyIfChanged(template_id, message);
       // No BatchEnd follows a loaded snapshot.
       state_.log_position =
           std::max(state_.log_position, Decode<sbe::SymbolDefinition>(message).header().position());

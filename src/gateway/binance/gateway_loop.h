@@ -9,8 +9,11 @@
 #include <cstdint>
 #include <functional>
 #include <future>
+#include <map>
 #include <memory>
 #include <span>
+#include <utility>
+#include <vector>
 
 #include "gateway/api/authorization.h"
 #include "gateway/api/engine_queries.h"
@@ -79,10 +82,13 @@ class GatewayLoop final : public EventObserver {
   void StayAwake();
   [[nodiscard]] bool MayDoze() const;
   void Doze();
+  void ApplyIfChanged(std::uint16_t template_id, std::span<const std::byte> definition);
   void OnLeadership();
   void OnTick();
 
   GatewayState state_;
+  // The fields of the latest definitions, by template and symbol.
+  std::map<std::pair<std::uint16_t, std::uint32_t>, std::vector<std::byte>> definitions_;
   PartitionView* const partition_;  // null: there are no other clusters
   EventRing::Reader& reader_;
   IoThread& trading_;
