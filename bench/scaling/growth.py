@@ -15,6 +15,10 @@ FACTOR = 10
 TOLERANCE, NOISE_US = 2.5, 300
 MAX_HOLD_US = 20_000
 NOT_REQUESTS = ("the first start", "a restart", "an idle second")  # these may grow with the state
+# These cases are known to scan. The output names them, and they fail only if they grow faster than the state.
+SCANS = {"DELETE /api/v3/openOrders, one side": "the account's orders in the symbol",
+         "GET /admin/v1/moves, newer REQUESTS": "the table of requests",
+         "GET /fapi/v1/fundingRate": "the contracts"}
 
 
 def measure_start(run: CaseRunner, case: str) -> None:
@@ -59,7 +63,7 @@ def measure_all(program: str, size: Size, rounds: int) -> dict[str, Cost]:
 
 def faults_of(case: str, usual: Cost, large: Cost) -> list[str]:
     is_request = case not in NOT_REQUESTS
-    allowed = max(1, large.response_bytes / max(1, usual.response_bytes)) if is_request else FACTOR
+    allowed = max(1, large.response_bytes / max(1, usual.response_bytes)) if is_request and case not in SCANS else FACTOR
     grows = large.cpu_us.total() > TOLERANCE * allowed * usual.cpu_us.total() + NOISE_US
     return ["GROWS"] * grows + ["HOLDS"] * (is_request and large.hold_us > MAX_HOLD_US)
 
@@ -72,6 +76,8 @@ def compare_sizes(program: str, rounds: int) -> bool:
         one, ten = usual[case], large[case]
         threads = ", ".join(f"{name} {spent}" for name, spent in ten.cpu_us.most_common(3))
         print(f"{case:58} {one.cpu_us.total():8} {ten.cpu_us.total():8} {one.response_bytes:9} {ten.response_bytes:9} {ten.hold_us:8}  {threads}", *faults[case])
+    for case, what in SCANS.items():
+        print(f"known exception: {case} scans {what}, and grows {large[case].cpu_us.total() / usual[case].cpu_us.total():.1f} times")
     longest = max(large.keys() - NOT_REQUESTS, key=lambda case: large[case].hold_us)
     print(f"{len(faults)} cases, {sum(map(bool, faults.values()))} with a fault. "
           f"Longest hold: {large[longest].hold_us / 1000:.1f} ms, by {longest} (target: {MAX_HOLD_US // 1000} ms)")

@@ -114,8 +114,11 @@ def binary_orders(run: CaseRunner) -> None:
         run.binary(client, "CancelOrderList", "list", "", orderListId=0)
         run.binary(client, "CancelAllAfter", countdownMs=0)
         run.binary(client, "ChangeHolding", symbol=CONTRACT, value=22)
-        for name, kind in (("OPEN_ORDERS", 2), ("BALANCES", 3), ("REFERENCE", 4), ("ACCOUNT", 5), ("TRANSFERS", 6), ("HOLDINGS", 10)):
+        for name, kind in (("OPEN_ORDERS", 2), ("BALANCES", 3), ("ACCOUNT", 5), ("TRANSFERS", 6), ("HOLDINGS", 10)):
             run.binary(client, f"Query, {name}", "", kind=kind, symbol=0)
+        venue.send("maker", "GET /api/v3/exchangeInfo", {}, is_signed=False)
+        run.binary(client, "Query, REFERENCE", "", kind=4)
+        run.call("GET /api/v3/exchangeInfo, after a REFERENCE query")
     with BinaryClient(venue.sbe, venue.keys["user"]) as client:
         run.binary(client, "NewOrder", "", quantity=100)
         run.binary(client, "CancelAll", symbol=0, side=0)
