@@ -117,11 +117,12 @@ TEST_F(PendingWorkTest, AMigrationTakesNoPendingWorkAlong) {
   EndLargeAuction();
   Bid(200, 2);
   market_.Send("cancel_all account=1 symbol=2");
-  market_.Send("move_symbol freeze symbol=2 number=1 cluster=B");
+  market_.Send("move_symbol export_symbol symbol=2 number=1 cluster=B");
   EXPECT_EQ(market_.state().orders.count(), 0U);
   EXPECT_EQ(Count(market_.Drain(), "canceled_all"), 1U);
   EndLargeAuction();
-  EXPECT_EQ(Count(market_.Send("move_symbol freeze symbol=1 number=2 cluster=B"), "trade"), 100U);
+  EXPECT_EQ(Count(market_.Send("move_symbol export_symbol symbol=1 number=2 cluster=B"), "trade"),
+            100U);
   EXPECT_FALSE(market_.HasWork());
 }
 

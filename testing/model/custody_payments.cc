@@ -303,6 +303,7 @@ Reason Custody::TransferInternally(Command command) {
   const auto codec = Decode<sbe::InternalTransfer>(command);
   const std::uint64_t from = engine_.context_.account;
   const std::uint64_t to = codec.targetAccount();
+  engine_.LearnOwner(from, codec.owner() <= UINT32_MAX ? codec.owner() : 0);
   for (const Reason reason : {CheckSender(false), CheckTarget(to)}) {
     if (reason != NONE) {
       return reason;

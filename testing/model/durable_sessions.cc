@@ -252,6 +252,9 @@ void DurableSessions::QueryOrders(DurableSession& session, std::uint64_t previou
       }
     }
   }
+  if (found.size() > engine_.MaxFills()) {
+    return reject(TOO_MANY_OPEN_ORDERS);
+  }
   const auto count = static_cast<std::uint32_t>(found.size());
   found.resize(std::max(count, 1U));
   found.back().is_last = 1;
