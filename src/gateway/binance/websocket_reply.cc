@@ -5,6 +5,7 @@
 
 #include "gateway/binance/common/long_responses.h"
 #include "gateway/rate_limit/rate_limit_json.h"
+#include "net/discard_body.h"
 #include "net/http_request.h"
 #include "protocol/text/json_writer.h"
 
@@ -29,11 +30,12 @@ std::string WithRetryAfter(std::string_view error, std::int64_t now_ns, std::uin
 }  // namespace
 
 void WebSocketReply::Send(ApiResponse response) {
+  if (response.body.size() > kMaxCopiedResponseBytes) {
+    DiscardBody(std::move(response.body));
+    response = WithoutResult("The request succeeded, but its result is too long for a WebSocket.");
+  }
   if (link_->channel == nullptr) {
     return;
-  }
-  if (response.body.size() > kMaxCopiedResponseBytes) {
-    response = WithoutResult("The request succeeded, but its result is too long for a WebSocket.");
   }
   if (!response.details.empty()) {
     response.body.back() = ',';

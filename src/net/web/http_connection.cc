@@ -9,6 +9,7 @@
 #include "base/counter.h"
 #include "base/status.h"
 #include "base/threads/turn_timer.h"
+#include "net/discard_body.h"
 #include "net/web/response_head.h"
 #include "net/web/websocket_connection.h"
 #include "net/web/websocket_handshake.h"
@@ -26,6 +27,13 @@ constexpr int kCodeUnauthorized = -1002;
 constexpr std::size_t kMaxDiscarded = std::size_t{1} << 20U;
 // The kernel copies this much in about one turn.
 constexpr std::size_t kResponsePieceBytes = std::size_t{256} << 10U;
+
+std::shared_ptr<const std::string> ShareLongBody(std::string body) {
+  return {new std::string(std::move(body)), [](std::string* unused) {
+            DiscardBody(std::move(*unused));
+            delete unused;
+          }};
+}
 
 class Responder final : public HttpResponder {
  public:
@@ -45,6 +53,8 @@ class Responder final : public HttpResponder {
       SendOnOwnerLoop(std::move(reply));
     } else if (const auto connection = std::exchange(connection_, {}).lock()) {
       connection->Respond(std::move(reply));
+    } else {
+      DiscardBody(std::move(reply.body));
     }
   }
   void SendWithTail(HttpReply reply, const std::shared_ptr<const std::string>& tail) override {
@@ -469,7 +479,7 @@ void HttpConnection::Respond(HttpReply reply, std::shared_ptr<const std::string>
   } else if (tail != nullptr) {
     WriteInTurns(head + reply.body, std::move(tail));
   } else if (reply.body.size() > kResponsePieceBytes) {
-    WriteInTurns(head, std::make_shared<const std::string>(std::move(reply.body)));
+    WriteInTurns(head, ShareLongBody(std::move(reply.body)));
   } else {
     WriteResponse(head, std::move(reply.body));
   }
