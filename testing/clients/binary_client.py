@@ -59,6 +59,13 @@ def error_of(frame):
     return ERRORS[reject.read(frame, "sessionError")] if template_of(frame) == reject.template else None
 
 
+def logon_frame(challenge, keys, cancel_on_disconnect=False, counts_requests=False):
+    now, key = struct.pack("<q", time.time_ns()), keys["apiKey"].encode()
+    body = (SAMPLES["Logon"].frame[4:14] + now + struct.pack("<8xBxB5x", cancel_on_disconnect, counts_requests) +
+            hmac.digest(keys["apiSecret"].encode(), challenge[30:62] + now, "sha256") + bytes([len(key)]) + key)
+    return struct.pack(">I", 4 + len(body)) + body
+
+
 class BinaryClient:
     """Connects and logs on. `logon_error` is None if the exchange has accepted the key."""
 
@@ -67,11 +74,7 @@ class BinaryClient:
         self.socket = socket.create_connection((host, int(port)), TIMEOUT_S)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.stream = self.socket.makefile("rb")
-        challenge, now = self.receive()[30:62], struct.pack("<q", time.time_ns())
-        key = keys["apiKey"].encode()
-        body = (SAMPLES["Logon"].frame[4:14] + now + struct.pack("<QB7x", 0, cancel_on_disconnect) +
-                hmac.digest(keys["apiSecret"].encode(), challenge + now, "sha256") + bytes([len(key)]) + key)
-        self.socket.sendall(struct.pack(">I", 4 + len(body)) + body)
+        self.socket.sendall(logon_frame(self.receive(), keys, cancel_on_disconnect))
         self.logon_error = error_of(self.receive())
 
     def __enter__(self):
