@@ -48,6 +48,13 @@ soak_fix() {
   LOCKSTEP_FIX_REAL_TIME=1 stage fix-scripts "${pytest[@]}" testing/clients/test_fix_scripts.py
 }
 
+soak_greedy() {
+  compile release lockstep lockstep_class_archive
+  provide_test_python
+  LOCKSTEP_GREEDY_ROUNDS=${LOCKSTEP_GREEDY_ROUNDS:-$(((rounds + 19) / 20))} LOCKSTEP_SEED=${LOCKSTEP_SEED:-$RANDOM} \
+    stage greedy build/clients/python/bin/python -m pytest -qsx testing/clients/test_greedy.py
+}
+
 soak_asan() {
   setup sanitize
   counted_stage asan build_and_test asan "${ASAN_IN_SOAK[@]}"
@@ -87,4 +94,4 @@ soak_conda() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "simulation solvency crashes clusters faults custody fix asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody fix greedy asan tsan fuzz tidy arm64 conda operators" "$@"
