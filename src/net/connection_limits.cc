@@ -1,5 +1,7 @@
 #include "net/connection_limits.h"
 
+#include <sys/socket.h>
+
 #include <algorithm>
 
 #include "net/address_list.h"
@@ -35,11 +37,17 @@ ConnectionLimits::Slot ConnectionLimits::Acquire(std::string_view peer) {
   // accept(2) never returns an unparsable address. All such peers share one count.
   const ClientKey key = ToClientKey(peer).value_or(ClientKey{});
   const std::lock_guard lock(mutex_);
-  if (total_ >= max_total_) {
+  // An evicted connection counts until its loop has closed it.
+  const bool is_full = total_ >= max_total_;
+  if (is_full && (evictable_.empty() || total_ / 2 >= max_total_)) {
     return Slot(Limit::kTotal);
   }
   if (!Charge(key)) {
     return Slot(Limit::kPerAddress);
+  }
+  if (is_full) {
+    shutdown(evictable_.begin()->second, SHUT_RDWR);
+    evictable_.erase(evictable_.begin());
   }
   ++total_;
   return {shared_from_this(), key};
@@ -52,6 +60,21 @@ ConnectionLimits::Slot ConnectionLimits::AcquireForProxy() {
   }
   ++total_;
   return {shared_from_this(), std::nullopt};
+}
+
+void ConnectionLimits::Slot::AllowEviction(int socket) {
+  if (limits_ != nullptr && limits_->evicts_ && ticket_ == 0) {
+    const std::lock_guard lock(limits_->mutex_);
+    ticket_ = ++limits_->last_ticket_;
+    limits_->evictable_.emplace(ticket_, socket);
+  }
+}
+
+void ConnectionLimits::Slot::ForbidEviction() {
+  if (limits_ != nullptr && ticket_ != 0) {
+    const std::lock_guard lock(limits_->mutex_);
+    limits_->evictable_.erase(std::exchange(ticket_, 0));
+  }
 }
 
 bool ConnectionLimits::Slot::ChargeTo(std::string_view client) {

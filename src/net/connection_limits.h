@@ -35,6 +35,7 @@ class ConnectionLimits : public std::enable_shared_from_this<ConnectionLimits> {
       limits_ = std::move(other.limits_);
       key_ = std::exchange(other.key_, std::nullopt);
       reached_ = other.reached_;
+      ticket_ = other.ticket_;
       return *this;
     }
     Slot(const Slot&) = delete;
@@ -43,7 +44,12 @@ class ConnectionLimits : public std::enable_shared_from_this<ConnectionLimits> {
     [[nodiscard]] bool granted() const { return limits_ != nullptr; }
     // The limit that prevented the slot from being granted.
     [[nodiscard]] Limit reached() const { return reached_; }
+    // Lets a full port that evicts shut this socket down, to admit a new connection. The slot must
+    // be released before the socket is closed.
+    void AllowEviction(int socket);
+    void ForbidEviction();
     void Release() {
+      ForbidEviction();
       if (const auto limits = std::exchange(limits_, nullptr)) {
         limits->Return(key_);
       }
@@ -61,10 +67,11 @@ class ConnectionLimits : public std::enable_shared_from_this<ConnectionLimits> {
     std::shared_ptr<ConnectionLimits> limits_;  // null: not granted, or released
     std::optional<ClientKey> key_;              // nullopt: a proxy's connection
     Limit reached_ = Limit::kNone;
+    std::uint64_t ticket_ = 0;  // the key in evictable_; 0: none
   };
 
-  ConnectionLimits(std::size_t max_total, std::size_t max_per_address)
-      : max_total_(max_total), max_per_address_(max_per_address) {}
+  ConnectionLimits(std::size_t max_total, std::size_t max_per_address, bool evicts = false)
+      : max_total_(max_total), max_per_address_(max_per_address), evicts_(evicts) {}
 
   // `peer` is a numeric address. The slot is not granted if either limit is reached.
   [[nodiscard]] Slot Acquire(std::string_view peer);
@@ -79,7 +86,10 @@ class ConnectionLimits : public std::enable_shared_from_this<ConnectionLimits> {
 
   const std::size_t max_total_;
   const std::size_t max_per_address_;
+  const bool evicts_;
   std::mutex mutex_;
+  std::uint64_t last_ticket_ = 0;                     // guarded by the mutex
+  std::map<std::uint64_t, int> evictable_;            // guarded by the mutex; sockets, oldest first
   std::size_t total_ = 0;                             // guarded by the mutex
   std::map<ClientKey, std::size_t> count_by_client_;  // guarded by the mutex; no entry is 0
 };

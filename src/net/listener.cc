@@ -107,8 +107,8 @@ Listener::Listener(ListenerOptions options, IoThread& loop, PortCounters& counte
       loop_(loop),
       counters_(counters),
       on_accept_(std::move(on_accept)),
-      limits_(std::make_shared<ConnectionLimits>(options_.max_connections,
-                                                 options_.max_connections_per_address)) {}
+      limits_(std::make_shared<ConnectionLimits>(
+          options_.max_connections, options_.max_connections_per_address, options_.evicts)) {}
 
 Listener::~Listener() {
   if (is_accepting_) {
@@ -223,12 +223,14 @@ void Listener::OnAccepted(FileDescriptor socket, std::string peer_address) {
       .slot = is_proxy ? limits_->AcquireForProxy() : limits_->Acquire(peer_address),
       .peer_address = std::move(peer_address),
       .tls = nullptr};
+  connection.slot.AllowEviction(connection.socket.get());
   handshaker_ == nullptr ? on_accept_(std::move(connection))
                          : handshaker_->Enqueue(std::move(connection));
 }
 
 void Listener::Admit(FileDescriptor socket, std::string peer_address) {
   ConnectionSlot slot = limits_->Acquire(peer_address);
+  slot.AllowEviction(socket.get());
   on_accept_({.socket = std::move(socket),
               .slot = std::move(slot),
               .peer_address = std::move(peer_address),

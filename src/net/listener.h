@@ -37,6 +37,8 @@ struct ListenerOptions {
   CertificateFiles certificate = {};
   TlsHandshakerOptions handshaker = {};
   bool starts_suspended = false;  // see Listener::Suspend
+  // A full port drops its oldest connection that has no session (TcpConnection::SetHasSession).
+  bool evicts = false;
 };
 
 class Listener final : private ReadyHandler {

@@ -47,8 +47,8 @@ void TcpConnection::Close() {
   if (tls_ != nullptr) {
     tls_->SendCloseNotify();
   }
-  socket_.Close();
   slot_.Release();
+  socket_.Close();
   Decrement(table_.traffic().connections_open);
   OnClose();
 }

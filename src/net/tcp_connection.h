@@ -71,6 +71,11 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   // See ConnectionLimits::Slot::ChargeTo.
   [[nodiscard]] bool ChargeTo(std::string_view client) { return slot_.ChargeTo(client); }
 
+  // See ListenerOptions::evicts.
+  void SetHasSession(bool has_session) {
+    has_session ? slot_.ForbidEviction() : slot_.AllowEviction(socket_.get());
+  }
+
   void SetDeadline(std::int64_t monotonic_ns);
   [[nodiscard]] int descriptor() const { return socket_.get(); }
   [[nodiscard]] ConnectionTable& table() const { return table_; }

@@ -4,6 +4,7 @@ import contextlib
 import json
 import re
 import socket
+import ssl
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -23,12 +24,12 @@ BID = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "GTC"
 PORTS = ("rest", "websocket", "binary", "fix", "binance_fix")
 
 
-def start(directory: Path, settings: str, *options: str) -> FixExchange:
+def start(directory: Path, settings: str, *options: str, tls: bool = False) -> FixExchange:
     """Waits out the end of a day, at which the order counts start again."""
     if (left_s := -time.time() % 86_400) < 60:
         time.sleep(left_s)
     (directory / "exchange.toml").write_text('[exchange]\ngateway_loops = 2\n[journal]\nsync = "none"\nsegment_mib = 4\n' + settings)
-    return FixExchange("--config", str(directory / "exchange.toml"), *options)
+    return FixExchange("--config", str(directory / "exchange.toml"), *options, tls=tls)
 
 
 def hits(exchange: FixExchange, limit: str) -> float:
@@ -173,7 +174,7 @@ def test_sessions_are_limited_and_silent_connections_keep_nobody_out(tmp_path: P
     with start(tmp_path, "[limits]\nbinary_connections = 64\n[customers]\nsessions = 1\n") as exchange, contextlib.ExitStack() as stack:
         host, port = exchange.binary_address.split(":")
         for _ in range(80):
-            stack.enter_context(socket.create_connection((host, int(port)))).recv(1)
+            stack.enter_context(socket.create_connection((host, int(port))))
         clients = [stack.enter_context(BinaryClient(exchange.binary_address, exchange.keys[name])) for name in ("maker", "maker", "taker", "admin", "admin")]
         assert [client.logon_error for client in clients] == [None, "TOO_MANY_CONNECTIONS", None, None, None]
         first, second = exchange.session(), exchange.connect(binance=True)
@@ -185,6 +186,14 @@ def test_sessions_are_limited_and_silent_connections_keep_nobody_out(tmp_path: P
             websocket = stack.enter_context(connect(f"ws://{exchange.address}/ws-api/v3"))
             websocket.send(websocket_request(exchange.rest(), "userDataStream.subscribe.signature"))
             assert json.loads(websocket.recv())["status"] == status
+
+
+def test_unfinished_tls_handshakes_keep_nobody_out(tmp_path: Path) -> None:
+    with start(tmp_path, "[limits]\nbinary_connections = 32\n[customers]\nsessions = 1\n", tls=True) as exchange, contextlib.ExitStack() as stack:
+        host, port = exchange.binary_address.split(":")
+        sockets = [stack.enter_context(socket.create_connection((host, int(port)), 60)) for _ in range(40)]
+        with ssl.create_default_context(cafile=exchange.ca).wrap_socket(sockets[-1], server_hostname=host) as newest:
+            assert error_of(newest.recv(1_000)) is None
 
 
 def test_an_operator_gets_through_a_full_http_port(tmp_path: Path) -> None:

@@ -64,6 +64,7 @@ void Connection::Flush() {
   if (!is_open()) {
     return;
   }
+  SetHasSession(session_.state() == Session::State::kActive);
   if (!is_blocked_ && !WriteQueued()) {
     Close();
     return;

@@ -1,6 +1,5 @@
 #include "gateway/sbe/sbe_loop.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "base/counter.h"
@@ -231,30 +230,10 @@ void SbeLoop::Serve(AcceptedSocket accepted) {
   });
 }
 
-void SbeLoop::MakeRoom() {
-  const std::size_t slots = services_.limits.max_connections;
-  if (services_.shares == nullptr ||
-      !services_.shares->IsCrowded(services_.counters.connections_open, slots)) {
-    return;
-  }
-  std::uint64_t oldest = UINT64_MAX;
-  std::size_t without_session = 0;
-  for (const auto& [id, connection] : connections_) {
-    if (connection->is_open() && connection->session().state() != Session::State::kActive) {
-      oldest = std::min(oldest, id);
-      ++without_session;
-    }
-  }
-  if (without_session * session_step_ > slots / 32) {
-    Find(oldest)->Close();
-  }
-}
-
 void SbeLoop::AddConnection(AcceptedSocket accepted) {
   if (drain_ != DrainPhase::kNotDraining) {
     return;
   }
-  MakeRoom();
   const SessionId id(next_session_);
   next_session_ += session_step_;
   const auto connection =

@@ -95,8 +95,6 @@ class SbeLoop final : public MarketDataSink, public ConnectionOwner {
   void OnSessionEnded(Connection& connection) override;
   void OnClosed(Connection& connection) override;
   void AddConnection(AcceptedSocket accepted);
-  // Drops the oldest connection without a session, if such connections are filling the port.
-  void MakeRoom();
   void PumpEvents();
   void Doze();
   void DeliverPending();

@@ -57,7 +57,8 @@ Status SbeServer::Impl::Listen() {
        .max_connections = limits.max_connections,
        .max_connections_per_address = limits.max_connections_per_address,
        .certificate = config_.tls,
-       .handshaker = {.thread_name = "sbe tls", .timeout_ns = limits.logon_timeout_ns}},
+       .handshaker = {.thread_name = "sbe tls", .timeout_ns = limits.logon_timeout_ns},
+       .evicts = config_.shares != nullptr && config_.shares->limits().sessions != 0},
       port_thread(), port_counters_,
       [this](AcceptedSocket accepted) { OnAccepted(std::move(accepted)); });
   if (!listener) {

@@ -190,6 +190,7 @@ Intake Connection::OpenSession() {
     output_.KeepRecords();
   }
   state_ = State::kActive;
+  SetHasSession(true);
   SetDeadline(INT64_MAX);
   Count(services_.counters.sessions_open);
   session_ =
@@ -327,6 +328,7 @@ void Connection::Close() {
   }
   state_ = State::kClosing;
   session_slot_.Release();
+  SetHasSession(false);
   output_.Seal();
   SetDeadline(table().NowNs() + services_.limits.linger_ns);
   Defer(&Connection::ReportClosed);

@@ -43,7 +43,6 @@ class Connection final : public TcpConnection, private Transport {
   void DestroySession();
 
   [[nodiscard]] Port port() const { return logon_.port; }
-  [[nodiscard]] bool is_active() const { return state_ == State::kActive; }
   // Whether everything is sent and submitted. The socket may still linger.
   [[nodiscard]] bool IsFinished() const;
 

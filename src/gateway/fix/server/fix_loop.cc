@@ -69,21 +69,6 @@ void Loop::Serve(AcceptedSocket accepted, Port port) {
   });
 }
 
-void Loop::MakeRoom(Port port) {
-  const std::size_t slots = services_.limits.max_connections;
-  if (services_.shares == nullptr ||
-      !services_.shares->IsCrowded(services_.counters.connections_open, slots)) {
-    return;
-  }
-  const auto lacks_session = [port](const std::shared_ptr<Connection>& connection) {
-    return connection->port() == port && connection->is_open() && !connection->is_active();
-  };
-  const auto count = static_cast<std::size_t>(std::ranges::count_if(connections_, lacks_session));
-  if (count * id_step_ > slots / 32) {
-    (*std::ranges::find_if(connections_, lacks_session))->TcpConnection::Close();
-  }
-}
-
 void Loop::AddConnection(AcceptedSocket accepted, Port port) {
   if (is_draining_) {
     return;
@@ -94,7 +79,6 @@ void Loop::AddConnection(AcceptedSocket accepted, Port port) {
     }
   }
   reader_.Doze(false);
-  MakeRoom(port);
   last_id_ += id_step_;
   const auto& connection = connections_.emplace_back(
       std::make_shared<Connection>(std::move(accepted), port, SessionId(last_id_), *this));

@@ -87,8 +87,6 @@ class Loop {
 
  private:
   void AddConnection(AcceptedSocket accepted, Port port);
-  // Drops the oldest connection without a session, if such connections are filling the port.
-  void MakeRoom(Port port);
   // Returns whether more events may be waiting.
   bool PumpEvents();
   void RetryPaused();

@@ -57,7 +57,8 @@ Result<std::uint16_t> Server::Listen(Port port, const std::string& host, std::ui
        .handshaker = {.thread_name = "fix tls",
                       .timeout_ns = limits.logon_timeout_ns,
                       .sends_session_ticket = false},
-       .starts_suspended = port == Port::kOrder},
+       .starts_suspended = port == Port::kOrder,
+       .evicts = shared_->parts.shares != nullptr && shared_->parts.shares->limits().sessions != 0},
       loops_.front()->thread(), port_counters_,
       [this, port](AcceptedSocket accepted) { OnAccepted(std::move(accepted), port); });
   if (!opened) {
