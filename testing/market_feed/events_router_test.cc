@@ -231,6 +231,7 @@ TEST_F(EventsRouterTest, SubscribersTakeTurnsAndLeaveNoRequestsBehind) {
 TEST_F(EventsRouterTest, UnknownSymbolIsRejected) {
   router_.Subscribe(kAnna, sink_, SymbolId(99), FeedKind::kDepth, {});
   router_.Unsubscribe(kAnna, sink_, SymbolId(99), FeedKind::kDepth, {});
+  Work();
   router_.Disconnected(kAnna);
   Work();
   EXPECT_EQ(Of(kAnna).rejects(), 1U);
