@@ -49,6 +49,8 @@ soak_fix() {
 }
 
 soak_greedy() {
+  compile release fairness_test
+  LOCKSTEP_GREEDY_SEEDS=$rounds stage greedy-engine build/release/fairness_test --gtest_filter=GreedyCustomer.FindsNothing
   compile release lockstep lockstep_class_archive
   provide_test_python
   LOCKSTEP_GREEDY_ROUNDS=${LOCKSTEP_GREEDY_ROUNDS:-$(((rounds + 19) / 20))} LOCKSTEP_SEED=${LOCKSTEP_SEED:-$RANDOM} \
