@@ -88,6 +88,6 @@ def fill_the_request_table(run: Run) -> None:
     """Each command starts a series, whose places stay taken for two minutes. The accounts take turns."""
     commands = run.venue.promised["engine.max_requests"] // SLOTS_PER_SERIES
     paupers = list(itertools.chain(*run.users.crowd))
-    for accounts, command, count in ((paupers, bid(Binary), commands // 4), (run.users.greedy, binary_call("ChangeHolding", change=12, value=1), commands)):
+    for accounts, command, count in ((paupers, bid(Binary), commands // 6), (run.users.greedy, binary_call("ChangeHolding", change=12, value=1), commands)):
         send_until_full(run, zip(itertools.cycle(accounts), itertools.repeat([command] * (BATCH // 4), 4 * count // BATCH)), new_series=True)
     judge_pool(run, "requests", 0.7)

@@ -28,7 +28,7 @@ def never_refused(what: str) -> Iterator[None]:
 
 
 class Others:
-    """They log on anew for each step, and place at most one order in it."""
+    """They log on again for each step, and place at most one order in it."""
 
     MAX_MESSAGES_PER_STEP = 8
 

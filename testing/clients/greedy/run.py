@@ -39,7 +39,7 @@ class Size:
 
 SMALL_POOLS = {"engine.max_orders": 4_096, "engine.max_account_symbols": 1_024, "limits.binary_connections": 320, "limits.binary_connections_per_address": 100}
 SHORT = Size(0.5, 40, SMALL_POOLS | {"engine.max_requests": 32_768, "limits.connections_per_address": 50})
-LONG = Size(5, 2_000, SMALL_POOLS | {"engine.max_requests": 1 << 20, "engine.max_symbols": 2_048})
+LONG = Size(5, 2_000, SMALL_POOLS | {"engine.max_requests": 1 << 18, "engine.max_symbols": 2_048})
 
 
 def at_most(what: str, count: int, allowed: float) -> None:

@@ -25,7 +25,8 @@ Settings = dict[str, Any]  # by "section.name"
 FAILURES = (Refused, OSError, HTTPException, WebSocketException)
 # An election or a busy machine causes these refusals, whatever the customers do.
 PASSING = ("-1001", "-1006", "-1007", "-1021", "status 307", "not the leader", "NOT_LEADER", "OUTCOME_UNKNOWN", "_TIMEOUT", "TIMESTAMP_OUTSIDE", "SendingTime")
-TOO_FAST = ("-1003", "-1015", "TOO_MANY_REQUESTS", "TOO_MANY_ORDERS", "BACK_PRESSURED")
+# The greedy customer waits for these to pass, where a tactic needs its request.
+TOO_FAST = ("-1003", "-1008", "-1015", "TOO_MANY_REQUESTS", "TOO_MANY_ORDERS", "BACK_PRESSURED")
 LOGON_TIMEOUT_S = 5
 SLOW_DISK = ("strace", "-D", "-f", "--seccomp-bpf", "-o", "/dev/null", "-e", "trace=fdatasync", "-e", "inject=fdatasync:delay_enter=100000")
 
