@@ -58,9 +58,13 @@ class CaseRunner:
         send, cost = self.sender(case, who, parameters), self.meter.costs[case]
         while len(cost.calls) < self.rounds:
             self.measure(case, send)
+        self.probe_if_long(case, send)
+
+    def probe_if_long(self, case: str, repeat: Callable[[], bytes]) -> None:
+        cost = self.meter.costs[case]
         if cost.probed_us is None and on_order_threads(cost.cpu_us) > PROBED_ABOVE_US:
-            self.meter.probe(case, send, lambda: self.venue.ask("taker", "POST /api/v3/order", symbol="BTCUSDT", side="BUY", type="LIMIT", timeInForce="IOC",
-                                                                quantity="0.001", price=50_000))
+            self.meter.probe(case, repeat, lambda: self.venue.ask("taker", "POST /api/v3/order", symbol="BTCUSDT", side="BUY", type="LIMIT", timeInForce="IOC",
+                                                                  quantity="0.001", price=50_000))
 
     def binary(self, client: BinaryClient, case: str, /, *texts: str, **fields: int | bytes) -> None:
         name = case.partition(",")[0]

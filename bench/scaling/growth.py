@@ -1,11 +1,12 @@
 """Runs every case at two sizes, and judges how its cost grows."""
 
+import re
 import time
 
 import operator_cases
 import service_cases
 import trader_cases
-from case_runner import CaseRunner
+from case_runner import ROUTES, CaseRunner
 from cpu_meter import Cost
 from sized_venue import Size, SizedVenue
 
@@ -13,12 +14,14 @@ USUAL = Size(symbols=200, contracts=10, assets=50, accounts=1000, open_orders=20
 FACTOR = 10
 # A linear cost grows tenfold. Colder caches and deeper trees may double any cost, and waking threads adds noise.
 TOLERANCE, NOISE_US = 2.5, 300
+SEARCH_US = 2000  # a binary search by time may unpack twenty blocks at one size, and meet only single rows at the other
 MAX_HOLD_US = 20_000
 NOT_REQUESTS = ("the first start", "a restart", "an idle second")  # these may grow with the state
 # These cases are known to scan. The output names them, and they fail only if they grow faster than the state.
 SCANS = {"DELETE /api/v3/openOrders, one side": "the account's orders in the symbol",
          "GET /admin/v1/moves, newer REQUESTS": "the table of requests",
          "GET /fapi/v1/fundingRate": "the contracts"}
+SCANS |= {route: "the map" for route in ROUTES if re.fullmatch("(POST|PUT|DELETE) /coordinator/v1/(cluster.*|move|placement|symbol)", route)}
 
 
 def measure_start(run: CaseRunner, case: str) -> None:
@@ -64,7 +67,7 @@ def measure_all(program: str, size: Size, rounds: int) -> dict[str, Cost]:
 def faults_of(case: str, usual: Cost, large: Cost) -> list[str]:
     is_request = case not in NOT_REQUESTS
     allowed = max(1, large.response_bytes / max(1, usual.response_bytes)) if is_request and case not in SCANS else FACTOR
-    grows = large.cpu_us.total() > TOLERANCE * allowed * usual.cpu_us.total() + NOISE_US
+    grows = large.cpu_us.total() > TOLERANCE * allowed * usual.cpu_us.total() + (SEARCH_US if case.endswith("by time") else NOISE_US)
     return ["GROWS"] * grows + ["HOLDS"] * (is_request and large.hold_us > MAX_HOLD_US)
 
 

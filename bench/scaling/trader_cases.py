@@ -42,6 +42,8 @@ def spot_orders(run: CaseRunner) -> None:
     run.call("DELETE /api/v3/openOrders", symbol="ETHUSDT")
     run.venue.ask("maker", "POST /api/v3/order", **ORDER)
     run.call("DELETE /api/v3/openOrders, one side", **BTC, side="SELL")
+    run.probe_if_long("DELETE /api/v3/openOrders, one side", lambda: run.venue.send("maker", "POST /api/v3/order", ORDER) +
+                      run.venue.send("maker", "DELETE /api/v3/openOrders", BTC | {"side": "SELL"}))
     for countdown_ms in (600_000, 0):
         run.call("POST /api/v3/countdownCancelAll", countdownTime=countdown_ms)
     for path, legs in LISTS.items():
