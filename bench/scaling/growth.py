@@ -19,7 +19,6 @@ MAX_HOLD_US = 20_000
 NOT_REQUESTS = ("the first start", "a restart", "an idle second")  # these may grow with the state
 # These cases are known to scan. The output names them, and they fail only if they grow faster than the state.
 SCANS = {"DELETE /api/v3/openOrders, one side": "the account's orders in the symbol",
-         "GET /admin/v1/moves, newer REQUESTS": "the table of requests",
          "GET /fapi/v1/fundingRate": "the contracts"}
 SCANS |= {route: "the map" for route in ROUTES if re.fullmatch("(POST|PUT|DELETE) /coordinator/v1/(cluster.*|move|placement|symbol)", route)}
 

@@ -228,12 +228,14 @@ QuerySummary Queries::QueryTransfers(std::string_view cluster, std::uint64_t aft
     }
   }
   const std::uint32_t last_row = summary.rows + max_rows;
+  const bool has_open =
+      account_id == 0 || state_.customers.Payments(state_.accounts.Find(account_id)).transfers != 0;
   for (std::uint32_t slot = 1; slot <= transfers.pair_count(); ++slot) {
     const Transfers::Pair& pair = transfers.PairAt(slot);
     if (!cluster.empty() && cluster != pair.Name()) {
       continue;
     }
-    for (const std::uint32_t oldest : {pair.open.oldest, pair.refused.oldest}) {
+    for (const std::uint32_t oldest : {has_open ? pair.open.oldest : 0, pair.refused.oldest}) {
       for (std::uint32_t at = oldest; at != 0; at = transfers[at].newer) {
         const Transfer& transfer = transfers[at];
         if (transfer.number <= after || (account_id != 0 && account_id != transfer.account)) {

@@ -120,6 +120,7 @@ RequestOutcome* Deduplicator::Remember(const CommandHeaderView& header, std::uin
   result.request_id_high = header.request_id_high;
   result.request_id_low = header.request_id_low;
   result.account = header.account;
+  table_.NotePosition(result, state_.clock.log_position);
   return &result.outcome;
 }
 
@@ -156,6 +157,9 @@ Deduplicator::Verdict Deduplicator::AdmitSlowly(const CommandContext& command, c
   }
   const auto [known, vacancy] = FindInTable(command, hash);
   if (known != nullptr) {
+    if (IsUndecided(known->outcome)) {
+      table_.NotePosition(*known, state_.clock.log_position);
+    }
     return Repeated(command, known->outcome);
   }
   if (has_number) {
@@ -238,6 +242,9 @@ RejectReason Deduplicator::Import(const CommandHeaderView& request, const Reques
   // If this cluster only turned the request away during the migration, the real outcome wins.
   if (stored != nullptr && (is_new || IsUndecided(*stored))) {
     *stored = outcome;
+    if (const RequestResult* const result = FindInTable(request, hash).result) {
+      table_.NotePosition(*result, outcome.log_position);
+    }
   }
   return RejectReason::NONE;
 }

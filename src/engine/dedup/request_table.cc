@@ -15,13 +15,14 @@ bool IsExpired(const RequestResult& result, std::int64_t now_ns) {
 std::size_t RequestTable::ArenaBytes(std::size_t max_requests) {
   const std::size_t blocks = BlocksFor(max_requests);
   return Arena::BytesFor<RequestResult>(blocks * kBlock) + Arena::BytesFor<std::uint32_t>(blocks) +
-         HashIndex::ArenaBytes(max_requests);
+         Arena::BytesFor<Positions>(blocks) + HashIndex::ArenaBytes(max_requests);
 }
 
 RequestTable::RequestTable(Arena& arena, std::size_t max_requests, std::uint64_t hash_seed,
                            RequestQuota& quota)
     : results_(arena.ArrayInTurn<RequestResult>(BlocksFor(max_requests) * kBlock)),
       next_block_(arena.Array<std::uint32_t>(BlocksFor(max_requests))),
+      positions_(arena.Array<Positions>(BlocksFor(max_requests))),
       index_(arena, max_requests),
       quota_(quota),
       max_requests_(max_requests),
@@ -69,12 +70,14 @@ void RequestTable::StartNextBlock() {
     ++fresh_block_;
   }
   next_block_[full] = block;
+  positions_[block] = {.lowest = INT64_MAX, .highest = 0};
   end_ = std::size_t{block} * kBlock;
 }
 
 void RequestTable::Restore(const RequestResult& result) {
   const std::uint32_t slot = TakeSlot();
   results_[slot] = result;
+  NotePosition(results_[slot], result.outcome.log_position);
   quota_.Take(result.holder, 1);
   results_[slot].hash = HashOf(RequestPrefix(hash_seed_, result.account, result.request_id_high),
                                result.request_id_low);

@@ -103,25 +103,60 @@ class RequestTable {
   [[nodiscard]] std::int64_t NextDeadlineNs() const;
 
   [[nodiscard]] std::size_t size() const { return size_; }
-  // Visits the results from oldest to newest, except for the first `skipped`. Stops when
-  // `visitor(result)` returns false.
+  // Visits the results from oldest to newest. Stops when `visitor(result)` returns false.
   template <class Visitor>
-  bool ForEach(Visitor&& visitor, std::size_t skipped = 0) const {
-    std::size_t slot = begin_;
-    std::size_t i = 0;
-    while (i + kBlock <= skipped && skipped <= size_) {  // whole blocks
-      i += kBlock - slot % kBlock;
-      slot = std::size_t{next_block_[slot / kBlock]} * kBlock;
-    }
-    for (; i < size_; ++i, slot = NextSlot(slot)) {
-      if (i >= skipped && !visitor(results_[slot])) {
+  bool ForEach(Visitor&& visitor) const {
+    for (std::size_t i = 0, slot = begin_; i < size_; ++i, slot = NextSlot(slot)) {
+      if (!visitor(results_[slot])) {
         return false;
       }
     }
     return true;
   }
 
+  // Records that the result's outcome gets this log position, for ForEachAfter.
+  void NotePosition(const RequestResult& result, std::int64_t position) {
+    Positions& known = positions_[static_cast<std::size_t>(&result - results_) / kBlock];
+    known = {std::min(known.lowest, position), std::max(known.highest, position)};
+  }
+  // Like ForEach, for the results above a log position, except for the first `skipped` of them.
+  // Returns how many it has skipped. Cost: one step for each block that it skips or needs nothing of.
+  template <class Visitor>
+  std::size_t ForEachAfter(std::int64_t position, std::size_t skipped, Visitor&& visitor) const {
+    std::size_t passed = 0;
+    for (std::size_t left = size_, slot = begin_; left != 0;
+         slot = std::size_t{next_block_[slot / kBlock]} * kBlock) {
+      const std::span block(results_ + slot, std::min(left, kBlock - slot % kBlock));
+      const Positions& known = positions_[slot / kBlock];
+      left -= block.size();
+      if (known.highest <= position) {
+        continue;
+      }
+      if (known.lowest > position && block.size() <= skipped - passed) {
+        passed += block.size();
+        continue;
+      }
+      for (const RequestResult& result : block) {
+        if (result.outcome.log_position <= position) {
+          continue;
+        }
+        if (passed < skipped) {
+          ++passed;
+        } else if (!visitor(result)) {
+          return passed;
+        }
+      }
+    }
+    return passed;
+  }
+
  private:
+  // Bounds on the log positions of a block's results. They are not replicated state.
+  struct Positions {
+    std::int64_t lowest;
+    std::int64_t highest;
+  };
+
   static constexpr std::size_t kBlock = 1'024;
 
   // Enough blocks for this many results, wherever the oldest lies in its block, plus the empty
@@ -153,7 +188,8 @@ class RequestTable {
   RequestResult* results_;
   // For a used block, the next newer block. For a free block, the next free block + 1.
   std::uint32_t* next_block_;
-  HashIndex index_;  // stores a result's slot + 1
+  Positions* positions_;  // by block
+  HashIndex index_;       // stores a result's slot + 1
   RequestQuota& quota_;
   std::size_t max_requests_;
   std::uint64_t hash_seed_;

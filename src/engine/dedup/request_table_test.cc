@@ -35,6 +35,7 @@ class RequestTableTest : public ::testing::Test {
     result.request_id_high = 0;
     result.request_id_low = id;
     result.outcome.log_position = static_cast<std::int64_t>(3 * id);
+    table_.NotePosition(result, result.outcome.log_position);
     return true;
   }
   std::int64_t PositionOf(std::uint64_t id, std::int64_t now_ns) {
@@ -64,6 +65,25 @@ class RequestTableTest : public ::testing::Test {
   RequestQuota quota_{arena_, 1};
   RequestTable table_{arena_, kSize, kSeed, quota_};
 };
+
+TEST_F(RequestTableTest, FindsTheResultsAfterAPositionInAnyBlock) {
+  for (std::uint64_t id = 1; id <= 5'000; ++id) {
+    ASSERT_TRUE(Remember(id, 0));
+  }
+  RequestResult& retried = *table_.Find(HashOf(1'500), 1, 0, 1'500, 0).result;
+  retried.outcome.log_position = 20'000;
+  table_.NotePosition(retried, 20'000);
+  std::vector<std::uint64_t> ids;
+  const auto first = [&](const RequestResult& result) {
+    ids.push_back(result.request_id_low);
+    return false;
+  };
+  EXPECT_EQ(table_.ForEachAfter(7'500, SIZE_MAX, first), 2'501U);
+  for (const std::size_t skipped : {0U, 1U, 2'000U}) {
+    table_.ForEachAfter(7'500, skipped, first);
+  }
+  EXPECT_EQ(ids, (std::vector<std::uint64_t>{1'500, 2'501, 4'500}));
+}
 
 TEST_F(RequestTableTest, RemembersEachResultUntilItExpiresUnderChangingLoad) {
   std::deque<std::uint64_t> held;

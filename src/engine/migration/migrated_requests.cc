@@ -2,11 +2,15 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <utility>
 
 #include "protocol/request_window.h"
 
 namespace lockstep {
 namespace {
+
+// A page ends after about this many series, even if they have nothing new.
+constexpr std::uint32_t kMaxSeriesOfPage = 8'192;
 
 MigratedRequest ToPart(const SequencedRequests::Request& id, const RequestOutcome& outcome,
                        bool is_sequenced) {
@@ -63,54 +67,44 @@ QuerySummary ExportRequests(const Deduplicator& deduplicator, std::uint32_t seco
     ++response.rows;
   };
   if (after < kOthers) {
+    bool has_place = false;
     for (auto series = static_cast<std::uint32_t>(after); series < sequenced.last(); ++series) {
-      if (response.rows >= max_rows) {
+      if (response.rows >= max_rows || has_place) {
         response.more = true;
         return response;
       }
       sequenced.ForEachResult(
           series + 1, second,
           [&](const SequencedRequests::Request& id, const RequestOutcome& outcome) {
-            if (outcome.log_position > since) {
+            // The next page begins at the last row, so a long page ends with a row that is known.
+            const bool ends_page =
+                series - after >= kMaxSeriesOfPage && !std::exchange(has_place, true);
+            if (outcome.log_position > since || ends_page) {
               write(series + 1, id, outcome, true);
             }
           });
     }
   }
-  const auto is_wanted = [&](const RequestResult& result) {
-    return result.outcome.log_position > since;
-  };
-  std::size_t newer = table.size();  // wanted results from the current one to the newest
-  if (since != 0) {
-    newer = 0;
-    table.ForEach([&](const RequestResult& result) {
-      newer += is_wanted(result) ? 1U : 0U;
-      return true;
-    });
-  }
+  const std::size_t newer =
+      table.ForEachAfter(since, SIZE_MAX, [](const RequestResult&) { return true; });
   const std::size_t read = std::min<std::size_t>(after < kOthers ? 0 : after - kOthers, newer);
   const std::size_t count = std::min<std::size_t>(newer - read, max_rows);
   response.more = read + count < newer;
-  const std::size_t skipped = since == 0 ? newer - read - count : 0;
-  newer -= skipped;
-  table.ForEach(
-      [&](const RequestResult& result) {
-        if (!is_wanted(result)) {
-          return true;
-        }
-        const std::size_t place = newer--;
-        if (place > read && place <= read + count) {
-          write(kOthers + read + count,
-                {.hash = 0,
-                 .second = 0,
-                 .account = result.account,
-                 .high = result.request_id_high,
-                 .low = result.request_id_low},
-                result.outcome, false);
-        }
-        return newer > read;
-      },
-      skipped);
+  // The pages go from the newest results to the oldest.
+  std::size_t left = count;
+  table.ForEachAfter(since, newer - read - count, [&](const RequestResult& result) {
+    if (left == 0) {
+      return false;
+    }
+    write(kOthers + read + count,
+          {.hash = 0,
+           .second = 0,
+           .account = result.account,
+           .high = result.request_id_high,
+           .low = result.request_id_low},
+          result.outcome, false);
+    return --left != 0;
+  });
   return response;
 }
 
