@@ -186,6 +186,13 @@ class GreedyRun {
   }
 
   void TakePayments() {
+    for (int i = 0; i < 20; ++i) {
+      Expect("add_deposit_address network=N address=d{}", i);
+    }
+    Everybody(0, 1, [&](std::uint64_t account, int /*turn*/) {
+      market_.Send("assign_deposit_address account={} network=N main={}", account, kGreedy);
+    });
+    Expect("assign_deposit_address account={} network=N", kHonest);
     Everybody(4, 24, [&](std::uint64_t account, int turn) {
       market_.Send("list_withdrawal_address account={0} target={0} network=N address=a{1} flags=24",
                    account, turn);

@@ -198,6 +198,7 @@ Reason Custody::AssignAddress(Command command) {
     return NO_UNUSED_ADDRESS;
   }
   EnsureRow(account);
+  engine_.LearnOwner(account, supplied->account == 0 ? engine_.context_.main_account : 0);
   supplied->account = account;
   engine_.events_.AddressReport(account, supplied->address, 0);
   return NONE;

@@ -63,7 +63,11 @@ class CustomerTable {
     if (account == kNoAccount) {
       return 0;
     }
-    const std::uint64_t id = OwnerOf(account) != 0 ? OwnerOf(account) : accounts_[account].id;
+    return SumOfCustomer(OwnerOf(account) != 0 ? OwnerOf(account) : accounts_[account].id, held);
+  }
+  // The same, by the id of the main account.
+  template <class Held>
+  [[nodiscard]] std::uint64_t SumOfCustomer(std::uint64_t id, const Held& held) const {
     const AccountSlot main = accounts_.Find(id);
     std::uint64_t sum = main == kNoAccount || OwnerOf(main) != 0 ? 0 : std::uint64_t{held(main)};
     for (AccountSlot sub = FirstOf(id); sub != kNoAccount; sub = members_[sub].next) {

@@ -22,6 +22,20 @@ bool HasShareOfPairs(const EngineState& state, AccountSlot account) {
                   [&](AccountSlot slot) { return pairs.Totals(slot).pairs; });
 }
 
+// The connector keeps only a few addresses in stock, so the usual share would be too large.
+bool HasShareOfAddresses(const EngineState& state, std::uint32_t owner, const NetworkName& network,
+                         std::uint64_t unused) {
+  constexpr std::uint64_t kAlwaysAllowed = 8;
+  const auto held = [&](AccountSlot slot) {
+    return state.custody->address_numbers.Find(NetworkKey(state.accounts[slot].id, network)) !=
+                   nullptr
+               ? 1U
+               : 0U;
+  };
+  return !state.Has(FairLimit::kDepositAddresses) || unused > kAlwaysAllowed ||
+         state.customers.SumOfCustomer(owner, held) < kAlwaysAllowed;
+}
+
 bool HasShareOfTransfers(const EngineState& state, AccountSlot account) {
   return HasShare(
       state, account,

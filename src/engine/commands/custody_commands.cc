@@ -109,7 +109,11 @@ RejectReason CustodyCommands::AssignDepositAddress(std::span<const std::byte> co
     if (state_.accounts.Find(account) == kNoAccount && !MayAddAccount(state_, false)) {
       return RejectReason::EXCHANGE_FULL;
     }
-    EnsureRow(account);
+    const std::uint32_t owner = current_.context.main_account;
+    if (!HasShareOfAddresses(state_, owner, network, pool->supplied - pool->assigned)) {
+      return RejectReason::NO_UNUSED_ADDRESS;
+    }
+    state_.customers.SetOwner(EnsureRow(account), state_.Has(FairLimit::kSubAccounts) ? owner : 0);
     custody.pools.Put(NetworkKey(0, network), {pool->supplied, number});
     custody.deposit_addresses.Put(NetworkKey(number, network), {address, account});
     custody.address_numbers.Put(NetworkKey(account, network), number);

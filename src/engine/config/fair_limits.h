@@ -20,6 +20,7 @@ enum class FairLimit : std::uint8_t {
   kPositions,
   kSessions,
   kAllowlists,
+  kDepositAddresses,
   kWithdrawals,
   kTransfers,
   // Rules for all pools.
