@@ -1,7 +1,6 @@
 // The Matcher's handling of replacements, amendments and cancels: §6 of docs/matching.md.
 
 #include <array>
-#include <cstddef>
 #include <cstdint>
 #include <string_view>
 #include <utility>
@@ -19,7 +18,6 @@
 #include "engine/state/order_locks.h"
 #include "engine/state/order_table.h"
 #include "lockstep_sbe/BookAction.h"
-#include "protocol/contracts.h"
 #include "protocol/rules.h"
 
 namespace lockstep {

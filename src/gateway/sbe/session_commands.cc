@@ -142,12 +142,11 @@ void SessionCommands::OnCommand(std::span<std::byte> message) {
     RedirectToLeader(RequestIdOf(message, template_id), template_id);
   } else if (InFlightCount() >= services_.limits.max_in_flight) {
     session_.RejectMessage(message, Error::TOO_MANY_REQUESTS, "too many outstanding requests");
-  } else if (!CountOrders(message)) {
-    return;
-  } else if (audited || !held_.empty() || !FitsItsSeries(message)) {
-    Hold(message, audited);
-  } else if (SendCommand(message, session_.received_wall_ns_, 0) == SendResult::kNoRoom) {
-    Hold(message, false);
+  } else if (CountOrders(message)) {
+    if (audited || !held_.empty() || !FitsItsSeries(message) ||
+        SendCommand(message, session_.received_wall_ns_, 0) == SendResult::kNoRoom) {
+      Hold(message, audited);
+    }
   }
 }
 
