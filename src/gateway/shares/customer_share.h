@@ -115,10 +115,6 @@ class CustomerShares {
   [[nodiscard]] RingLoad LoadOf(Lane lane) const;
   // Whether a customer's command would take room that is reserved for more urgent ones.
   [[nodiscard]] bool WouldTakeReserve(AccountId sender, std::span<const std::byte> command) const;
-  // Whether a port should drop its oldest connection without a session, to stay open for others.
-  [[nodiscard]] bool IsCrowded(std::size_t connections, std::size_t max_connections) const {
-    return limits_.sessions != 0 && connections >= max_connections - max_connections / 16;
-  }
 
   [[nodiscard]] const CustomerLimits& limits() const { return limits_; }
   [[nodiscard]] const Clock& clock() const { return clock_; }
