@@ -61,7 +61,8 @@ std::vector<Row> MergeSources(std::size_t sources, const HistoryRange& range, Ke
         chosen.emplace_back(source, &row);
       }
     }
-    std::ranges::stable_sort(chosen, {}, [key](const auto& one) { return one.second->*key; });
+    std::ranges::sort(chosen, {},
+                      [key](const auto& one) { return std::pair(one.second->*key, one); });
     const auto excess =
         static_cast<std::ptrdiff_t>(chosen.size() - std::min(chosen.size(), range.limit));
     const auto first = range.HasLowerBound() ? chosen.end() - excess : chosen.begin();

@@ -87,13 +87,12 @@ std::vector<OpenOrderIndex::OrderKey> OpenOrderIndex::OfKinds(
   std::vector<OrderKey> found;
   for (const OpenKind kind : kinds) {
     const std::set<OrderKey>& orders = own->second[std::to_underlying(kind)];
-    const auto merged = static_cast<std::ptrdiff_t>(found.size());
     for (auto order = orders.lower_bound({symbol.value_or(SymbolId()), OrderId()});
          order != orders.end() && (!symbol || order->first == *symbol); ++order) {
       found.push_back(*order);
     }
-    std::ranges::inplace_merge(found, found.begin() + merged);
   }
+  std::ranges::sort(found);
   return found;
 }
 

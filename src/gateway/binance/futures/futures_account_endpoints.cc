@@ -75,7 +75,8 @@ void FuturesAccountEndpoints::RespondWithPositions(
     }
     QueryResponse padded = result;
     AccountPositions sorted = result.futures;
-    std::ranges::stable_sort(sorted.rows, {}, &AccountPosition::symbol);
+    std::ranges::sort(sorted.rows, {},
+                      [](const AccountPosition& row) { return std::pair(row.symbol, row.side); });
     padded.futures.rows.clear();
     for (const SymbolInfo* symbol : ListContracts(state_.reference, one)) {
       std::ranges::copy(RowsOf(*symbol, sorted, state_.MarkOf(symbol->id).mark),
