@@ -6,6 +6,7 @@
 #include "engine/checks/share_checks.h"
 #include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/liquidation/margin_checks.h"
+#include "engine/perpetual/risk/margin.h"
 
 namespace lockstep {
 namespace {
