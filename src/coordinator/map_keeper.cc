@@ -34,11 +34,8 @@ MapKeeper::MapKeeper(RecordStore& store, IoThread& loop, std::function<void()> o
     : store_(store), loop_(loop), on_change_(std::move(on_change)) {}
 
 Status MapKeeper::Start() {
-  auto stored = Read();
-  if (!stored) {
-    return stored.error();
-  }
-  map_ = std::move(stored->map);
+  LOCKSTEP_RETURN_IF_ERROR(Read());
+  map_ = stored_.map;
   published_epoch_ = map_.epoch;
   on_change_();
   thread_ = std::thread([this] { Run(); });
@@ -77,12 +74,12 @@ void MapKeeper::Run() {
     for (PendingChange& one : pending) {
       Complete(std::move(one.done), Commit(one.change));
     }
-    const auto stored = Read();
-    if (stored) {
-      Publish(stored->map);
+    const Status read = Read();
+    if (read.ok()) {
+      Publish(stored_.map);
     }
     lock.lock();
-    problem_ = stored ? Status::Ok() : stored.error();
+    problem_ = read;
     // Immediately reject the changes that arrived meanwhile. Otherwise each would wait for its own
     // store failure.
     for (PendingChange& one :
@@ -92,37 +89,43 @@ void MapKeeper::Run() {
   }
 }
 
-Result<MapKeeper::Stored> MapKeeper::Read() {
+Status MapKeeper::Read() {
   const auto record = store_.Read(kRecord);
   if (!record) {
-    return std::unexpected(record.error());
+    return record.error();
   }
-  if (!*record) {
-    return Stored();
+  const auto& found = *record;
+  if (!found) {
+    stored_ = Stored();
+    return Status::Ok();
   }
-  const auto* const text = reinterpret_cast<const char*>((*record)->value.data());
-  auto map = ParsePartitionMap({text, (*record)->value.size()});
-  if (!map) {
-    return std::unexpected(map.error());
+  if (stored_.text.empty() || found->value != stored_.text) {
+    auto map = ParsePartitionMap(
+        {reinterpret_cast<const char*>(found->value.data()), found->value.size()});
+    if (!map) {
+      return map.error();
+    }
+    stored_.map = std::move(*map);
+    stored_.text = found->value;
   }
-  return Stored{.map = std::move(*map), .version = (*record)->version};
+  stored_.version = found->version;
+  return Status::Ok();
 }
 
 Result<std::uint64_t> MapKeeper::Commit(const Change& change) {
   for (;;) {
-    auto stored = Read();
-    if (!stored) {
-      return StoreUnavailable(stored.error());
+    if (const Status read = Read(); !read.ok()) {
+      return StoreUnavailable(read);
     }
-    PartitionMap changed = stored->map;
+    PartitionMap changed = stored_.map;
     LOCKSTEP_RETURN_IF_ERROR(change(changed));
-    if (changed == stored->map) {
+    if (changed == stored_.map) {
       return changed.epoch;
     }
     // If the store was restored from a backup, skip the epochs that readers have already seen.
     changed.epoch = std::max(changed.epoch, published_epoch_) + 1;
     const RecordWrite write{
-        .name = kRecord, .value = ToBytes(ToJson(changed)), .expected_version = stored->version};
+        .name = kRecord, .value = ToBytes(ToJson(changed)), .expected_version = stored_.version};
     const Status committed = store_.Commit(std::span(&write, 1));
     if (committed.ok()) {
       Publish(changed);

@@ -9,12 +9,14 @@
 #pragma once
 
 #include <condition_variable>
+#include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <functional>
 #include <mutex>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "base/status.h"
 #include "net/io_thread.h"
@@ -55,11 +57,13 @@ class MapKeeper {
   };
   struct Stored {
     PartitionMap map;
+    std::vector<std::byte> text;
     std::uint64_t version = 0;  // version of the record; 0: there is none
   };
 
   void Run();
-  [[nodiscard]] Result<Stored> Read();
+  // Updates stored_, and parses the record only if it has changed.
+  [[nodiscard]] Status Read();
   [[nodiscard]] Result<std::uint64_t> Commit(const Change& change);
   void Complete(Done done, Result<std::uint64_t> result);
   // Posts the map to the loop if it is newer than the last one posted.
@@ -70,6 +74,7 @@ class MapKeeper {
   const std::function<void()> on_change_;
   PartitionMap map_;                   // loop thread only
   std::uint64_t published_epoch_ = 0;  // keeper thread only
+  Stored stored_;                      // keeper thread only
 
   mutable std::mutex mutex_;  // guards the following members
   std::condition_variable wake_;
