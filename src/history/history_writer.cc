@@ -328,7 +328,8 @@ void HistoryWriter::RunQuery(const PendingQueries::Waiting& waiting) {
     status = {StatusCode::kUnavailable, "history has a gap on this node; ask another node"};
   }
   const StoredBooks books(store_, row_writer_.reference(), stored_position());
-  waiting.query(StoreView(store_, row_writer_.open_orders(), std::move(status), &books));
+  waiting.query(StoreView(store_, row_writer_.open_orders(), std::move(status), &books,
+                          &row_writer_.fundings()));
 }
 
 void HistoryWriter::OnWriteFailure(const Status& status, std::int64_t took_ns) {

@@ -86,6 +86,7 @@ RowWriter::RowWriter(HistoryStore& store, std::size_t rows_per_file, std::int64_
       exports_(store, open_) {}
 
 Status RowWriter::Load() {
+  LOCKSTEP_RETURN_IF_ERROR(contracts_.Load());
   const auto log_position = ReadLogPosition();
   if (!log_position) {
     return log_position.error();

@@ -19,6 +19,7 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "base/time_units.h"
+#include "history/api/funding_index.h"
 #include "history/api/history.h"
 #include "history/completeness.h"
 #include "history/folds/contract_fold.h"
@@ -87,6 +88,7 @@ class RowWriter {
   [[nodiscard]] bool batch_finished() const { return batch_finished_; }
   [[nodiscard]] bool is_open_ahead() const { return is_open_ahead_; }
   [[nodiscard]] const OpenOrderIndex& open_orders() const { return open_; }
+  [[nodiscard]] const FundingIndex& fundings() const { return contracts_.fundings(); }
   [[nodiscard]] const ReferenceData& reference() const { return ledger_.reference(); }
 
   [[nodiscard]] std::int64_t stored_position() const { return stored_position_.load(); }

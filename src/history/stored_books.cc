@@ -126,12 +126,15 @@ std::vector<TrialBalanceLine> StoredBooks::TrialBalance(std::int64_t start_ns,
 }
 
 std::vector<Payment> StoredBooks::Payments(const PaymentQuery& query) const {
-  auto payments = ReadPayments(store_, query);
-  if (!payments) {
-    Check(payments.error());
-    return {};
+  PaymentScan scan;
+  while (ScanPayments(query, scan)) {
   }
-  return std::move(*payments);
+  return std::move(scan.payments);
+}
+
+bool StoredBooks::ScanPayments(const PaymentQuery& query, PaymentScan& scan) const {
+  const auto has_more = ScanPaymentRows(store_, query, scan);
+  return has_more ? *has_more : Check(has_more.error());
 }
 
 Result<std::map<std::uint64_t, std::int64_t>> ReadFirstLedgerTimes(const std::string& directory) {

@@ -30,6 +30,7 @@ class StoredBooks final : public BooksView {
   [[nodiscard]] std::vector<TrialBalanceLine> TrialBalance(std::int64_t start_ns,
                                                            std::int64_t end_ns) const override;
   [[nodiscard]] std::vector<Payment> Payments(const PaymentQuery& query) const override;
+  [[nodiscard]] bool ScanPayments(const PaymentQuery& query, PaymentScan& scan) const override;
 
  private:
   // Keeps the first error. Returns status.ok().

@@ -250,6 +250,28 @@ TEST_F(BooksTest, APaymentHasItsLatestState) {
   EXPECT_THAT(Amounts(query), ElementsAre(3, 2));
 }
 
+TEST_F(BooksTest, APaymentFilterWorksInStepsThatNewPaymentsDoNotShift) {
+  Begin(Options());
+  const auto deposit = [&](std::uint32_t number) {
+    Report(PaymentKind::DEPOSIT, number, PaymentState::CONFIRMED);
+    market_.Apply({});
+  };
+  for (std::uint32_t number = 1; number <= kRowsPerStep + 2; ++number) {
+    deposit(number);
+  }
+  const PaymentQuery query{.account = AccountId(2),
+                           .kind = PaymentKind::DEPOSIT,
+                           .skip = 1,
+                           .matches = [](const Payment& payment) { return payment.id <= 4; }};
+  PaymentScan scan;
+  Read(*recorder_, [&](const BooksView& books) { EXPECT_TRUE(books.ScanPayments(query, scan)); });
+  EXPECT_EQ(scan.examined, kRowsPerStep);
+  deposit(kRowsPerStep + 3);
+  Read(*recorder_, [&](const BooksView& books) { EXPECT_FALSE(books.ScanPayments(query, scan)); });
+  EXPECT_EQ(scan.payments.size(), 3U);
+  EXPECT_THAT(Amounts(query), ElementsAre(3, 2, 1));
+}
+
 TEST_F(BooksTest, TransfersAreListedByOwnerAndDirection) {
   Begin(Options());
   Report(PaymentKind::INTERNAL, 6, PaymentState::CONFIRMED);

@@ -191,14 +191,23 @@ TEST_F(ContractListsTest, TheIncomeOfALargeSweepIsPagedToItsEndInBothDirections)
   Query([](const HistoryView& view) {
     const auto all = view.Incomes(kLong, std::nullopt, std::nullopt, kAll);
     ASSERT_EQ(all.size(), 2 + 2 * std::size_t{kOrders});
+    const auto read_in_steps = [&](const HistoryRange& whole) {
+      HistoryRange rest = whole;
+      while (view.SkipIncomes(kLong, std::nullopt, std::nullopt, rest)) {
+      }
+      EXPECT_LT(rest.skip, kRowsPerStep);
+      auto page = view.Incomes(kLong, std::nullopt, std::nullopt, rest);
+      EXPECT_TRUE(page == view.Incomes(kLong, std::nullopt, std::nullopt, whole));
+      return page;
+    };
     std::vector<StoredIncome> forward;
     std::vector<StoredIncome> backward;
-    for (std::size_t skip = 0; skip <= 3'000; skip += 1'000) {
+    for (std::size_t skip = 0; skip <= 5'000; skip += 1'000) {
       HistoryRange range{.from_id = {}, .start_ns = {}, .end_ns = {}, .limit = 1'000, .skip = skip};
-      const auto older = view.Incomes(kLong, std::nullopt, std::nullopt, range);
+      const auto older = read_in_steps(range);
       backward.insert(backward.begin(), older.begin(), older.end());
       range.start_ns = range.end_ns = all.back().time_ns;
-      const auto newer = view.Incomes(kLong, std::nullopt, std::nullopt, range);
+      const auto newer = read_in_steps(range);
       forward.insert(forward.end(), newer.begin(), newer.end());
     }
     EXPECT_TRUE(backward == all);

@@ -108,6 +108,8 @@ TEST_F(ContractHistoryTest, AnAccountsIncomeAddsUpToItsBalance) {
     EXPECT_EQ(seen.size(), 5U);
     const auto fundings = view.Fundings(SymbolId(kPerpetual), kEverything);
     ASSERT_EQ(fundings.size(), 1U);
+    const ContractFunding only{.symbol = SymbolId(kPerpetual), .funding = fundings.front()};
+    EXPECT_EQ(view.AllFundings(kEverything), std::vector{only});
     EXPECT_EQ(fundings.front().time_ns % (24 * 3'600 * kNsPerSecond), 0);
     EXPECT_EQ(view.CandlesOf(PriceSeries::kMark, SymbolId(kPerpetual), CandleInterval::k1h,
                              kEverything, market_.now_ns)

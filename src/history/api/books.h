@@ -95,6 +95,14 @@ struct PaymentQuery {
   std::function<bool(const Payment&)> matches = {};  // empty: all payments match
 };
 
+// The progress of a PaymentQuery that is spread over several history queries.
+struct PaymentScan {
+  std::vector<Payment> payments;  // the result so far
+  std::size_t examined = 0;
+  std::size_t matched = 0;
+  std::string next_key;  // empty: the scan has not begun
+};
+
 class BooksView {
  public:
   static constexpr std::size_t kMaxScannedPayments = 50'000;
@@ -117,6 +125,11 @@ class BooksView {
                                                                    std::int64_t end_ns) const = 0;
   // Newest first. Examines only the newest kMaxScannedPayments of the period.
   [[nodiscard]] virtual std::vector<Payment> Payments(const PaymentQuery& query) const = 0;
+  // Does one step of Payments, and returns true if more follow. This default takes a single step.
+  [[nodiscard]] virtual bool ScanPayments(const PaymentQuery& query, PaymentScan& scan) const {
+    scan.payments = Payments(query);
+    return false;
+  }
 };
 
 }  // namespace lockstep

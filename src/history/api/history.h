@@ -278,9 +278,22 @@ struct StoredFunding {
   friend bool operator==(const StoredFunding&, const StoredFunding&) = default;
 };
 
+struct ContractFunding {
+  SymbolId symbol;
+  StoredFunding funding;
+
+  friend bool operator==(const ContractFunding&, const ContractFunding&) = default;
+};
+
 // The prices from which candles are built. All series but kTrades belong to perpetual contracts,
 // are in 1e-8, and have neither volumes nor one-second candles.
 enum class PriceSeries : std::uint8_t { kTrades, kMark, kIndex, kPremium };
+
+// A row's id, and its number among the rows that share the id.
+using RowPlace = std::pair<std::uint64_t, std::uint32_t>;
+
+// The rows that one query steps over at most, while history's writes and other queries wait.
+inline constexpr std::size_t kRowsPerStep = 2'000;
 
 // The inclusive bounds of a query. With a lower bound the query returns the oldest `limit` rows
 // from there on, otherwise the newest `limit` rows. Results are always in ascending order.
@@ -292,6 +305,8 @@ struct HistoryRange {
   // Rows to pass over first, at the end where the query starts. Only for Incomes, and for OrdersIn
   // of conditional orders.
   std::size_t skip = 0;
+  // The row at which the query starts, once SkipIncomes or SkipConditionalOrders has moved it.
+  std::optional<RowPlace> resume_at = std::nullopt;
 
   [[nodiscard]] bool HasLowerBound() const { return from_id || start_ns; }
 };
@@ -424,11 +439,29 @@ class HistoryView {
       const HistoryRange& range) const = 0;
   [[nodiscard]] virtual std::vector<StoredFunding> Fundings(SymbolId symbol,
                                                             const HistoryRange& range) const = 0;
+  // The fundings of all contracts, sorted by time and symbol. A view without contracts has none.
+  [[nodiscard]] virtual std::vector<ContractFunding> AllFundings(
+      const HistoryRange& /*range*/) const {
+    return {};
+  }
   // One row for each period that has ended by `now_ns` and in which the contract had a mark price.
   // `period` is between 5 minutes and a day.
   [[nodiscard]] virtual std::vector<StoredOpenInterest> OpenInterests(
       SymbolId symbol, CandleInterval period, const HistoryRange& range,
       std::int64_t now_ns) const = 0;
+
+  // These two approach a deep page over several queries. Each call lowers `range.skip` by
+  // kRowsPerStep, and `range` still selects the same page. They return false, and change nothing,
+  // once the page is near enough to read.
+  [[nodiscard]] virtual bool SkipIncomes(AccountId /*account*/, std::optional<SymbolId> /*symbol*/,
+                                         std::optional<IncomeKind> /*kind*/,
+                                         HistoryRange& /*range*/) const {
+    return false;
+  }
+  [[nodiscard]] virtual bool SkipConditionalOrders(AccountId /*account*/, SymbolId /*symbol*/,
+                                                   HistoryRange& /*range*/) const {
+    return false;
+  }
 };
 
 class History {

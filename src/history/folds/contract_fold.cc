@@ -2,6 +2,7 @@
 
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "history/folds/report_fields.h"
 #include "history/records/history_records.h"
@@ -125,6 +126,19 @@ Result<ContractFold::Candles*> ContractFold::CandlesOf(SymbolId symbol) {
   return &candles_.emplace(symbol.value(), candles).first->second;
 }
 
+Status ContractFold::Load() {
+  std::vector<ContractFunding> rows;
+  HistoryCursor cursor(store_, HistoryKey(HistoryTable::kFundings));
+  for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
+    ContractFunding& row = rows.emplace_back();
+    row.symbol = SymbolId(KeyNumber32(cursor.key(), 1));
+    row.funding.time_ns = static_cast<std::int64_t>(KeyNumber64(cursor.key(), 1 + 4));
+    LOCKSTEP_RETURN_IF_ERROR(DecodeFunding(cursor.value(), row.funding));
+  }
+  fundings_ = FundingIndex(std::move(rows));
+  return cursor.status();
+}
+
 Status ContractFold::OnMarkPrice(std::span<const std::byte> event, RowBatch& rows) {
   auto mark = Decode<sbe::MarkPrice>(event);
   const SymbolId symbol(mark.header().symbol());
@@ -134,7 +148,10 @@ Status ContractFold::OnMarkPrice(std::span<const std::byte> event, RowBatch& row
     return candles.error();
   }
   if (mark.isFunded() != 0) {
-    EncodeFunding({.time_ns = time_ns, .rate = mark.fundingRate(), .mark = mark.mark()}, value_);
+    const StoredFunding funding{
+        .time_ns = time_ns, .rate = mark.fundingRate(), .mark = mark.mark()};
+    fundings_.Add({.symbol = symbol, .funding = funding});
+    EncodeFunding(funding, value_);
     rows.Put(HistoryKey::Prefix(HistoryTable::kFundings, symbol)
                  .Put64(static_cast<std::uint64_t>(time_ns)),
              value_);

@@ -14,6 +14,7 @@
 #include <unordered_map>
 
 #include "base/status.h"
+#include "history/api/funding_index.h"
 #include "history/api/history.h"
 #include "history/store/row_batch.h"
 #include "history/store/store.h"
@@ -23,6 +24,10 @@ namespace lockstep {
 class ContractFold {
  public:
   explicit ContractFold(const HistoryStore& store) : store_(store) {}
+
+  // Reads the stored fundings. Call it before the first event.
+  [[nodiscard]] Status Load();
+  [[nodiscard]] const FundingIndex& fundings() const { return fundings_; }
 
   // Accepts an ExecutionReport of any symbol. `is_new`: the result of OrderFold::Apply.
   void OnReport(std::span<const std::byte> event, bool is_new, RowBatch& rows);
@@ -42,6 +47,7 @@ class ContractFold {
 
   const HistoryStore& store_;
   std::unordered_map<std::uint32_t, Candles> candles_;
+  FundingIndex fundings_;
   // Income and closing rows are numbered within their log entry.
   std::int64_t log_position_ = 0;
   std::uint32_t incomes_ = 0;

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "history/api/history.h"
 #include "history/records/history_records.h"
 #include "history/store/keys.h"
 #include "lockstep_sbe/LedgerBook.h"
@@ -14,6 +15,7 @@
 #include "lockstep_sbe/PaymentKind.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/Posting.h"
+#include "protocol/custody.h"
 #include "protocol/entry.h"
 
 namespace lockstep {
@@ -62,29 +64,33 @@ void PutWalletTransfer(std::span<const std::byte> event, RowBatch& rows) {
                 header.commandIndex(), rows);
 }
 
-Result<std::vector<Payment>> ReadPayments(const HistoryStore& store, const PaymentQuery& query) {
+Result<bool> ScanPaymentRows(const HistoryStore& store, const PaymentQuery& query,
+                             PaymentScan& scan) {
   const HistoryKey prefix =
       PaymentsPrefix(query.account.value(), static_cast<std::uint8_t>(query.kind));
   HistoryCursor cursor(store, prefix);
-  std::vector<Payment> payments;
-  std::size_t matched = 0;
-  bool has =
-      query.end_ns >= 0 &&
-      cursor.SeekForPrev(HistoryKey(prefix).Put64(static_cast<std::uint64_t>(query.end_ns) + 1));
-  for (std::size_t scanned = 0;
-       has && scanned < BooksView::kMaxScannedPayments && payments.size() < query.limit;
-       ++scanned, has = cursor.Prev()) {
+  const HistoryKey from =
+      scan.next_key.empty() ? HistoryKey(prefix).Put64(static_cast<std::uint64_t>(query.end_ns) + 1)
+                            : HistoryKey::FromBytes(scan.next_key);
+  const std::size_t step_end = scan.examined + kRowsPerStep;
+  for (bool has = query.end_ns >= 0 && cursor.SeekForPrev(from);
+       has && scan.examined < BooksView::kMaxScannedPayments && scan.payments.size() < query.limit;
+       ++scan.examined, has = cursor.Prev()) {
+    if (scan.examined == step_end) {
+      scan.next_key = cursor.key();
+      return true;
+    }
     Payment payment;
     LOCKSTEP_RETURN_IF_ERROR(DecodeStoredPayment(cursor.value(), payment));
     if (payment.created_ns < query.start_ns) {
       break;
     }
-    if ((!query.matches || query.matches(payment)) && ++matched > query.skip) {
-      payments.push_back(payment);
+    if ((!query.matches || query.matches(payment)) && ++scan.matched > query.skip) {
+      scan.payments.push_back(payment);
     }
   }
   LOCKSTEP_RETURN_IF_ERROR(cursor.status());
-  return payments;
+  return false;
 }
 
 }  // namespace lockstep

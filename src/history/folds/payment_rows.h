@@ -5,13 +5,11 @@
 
 #include <cstddef>
 #include <span>
-#include <vector>
 
 #include "base/status.h"
 #include "history/api/books.h"
 #include "history/store/row_batch.h"
 #include "history/store/store.h"
-#include "protocol/custody.h"
 
 namespace lockstep {
 
@@ -20,8 +18,8 @@ void PutPaymentReport(std::span<const std::byte> event, RowBatch& rows);
 // Accepts any Posting, and adds a row if the posting is the futures side of a wallet transfer.
 void PutWalletTransfer(std::span<const std::byte> event, RowBatch& rows);
 
-// See BooksView::Payments.
-[[nodiscard]] Result<std::vector<Payment>> ReadPayments(const HistoryStore& store,
-                                                        const PaymentQuery& query);
+// See BooksView::ScanPayments.
+[[nodiscard]] Result<bool> ScanPaymentRows(const HistoryStore& store, const PaymentQuery& query,
+                                           PaymentScan& scan);
 
 }  // namespace lockstep

@@ -22,15 +22,13 @@ constexpr std::size_t kIncomePosition = kIncomeKind + 1;
 constexpr std::size_t kIncomeNumber = kIncomePosition + 8;
 
 // The log position, and the row's number in that entry.
-using IncomePlace = std::pair<std::uint64_t, std::uint32_t>;
-
-IncomePlace PlaceOfIncome(std::string_view key) {
+RowPlace PlaceOfIncome(std::string_view key) {
   return {KeyNumber64(key, kIncomePosition), KeyNumber32(key, kIncomeNumber)};
 }
 
 // A cursor on the next row of one contract and kind.
 struct IncomeRun {
-  IncomePlace place;
+  RowPlace place;
   std::unique_ptr<HistoryCursor> cursor;
 };
 
@@ -55,8 +53,19 @@ Result<std::vector<HistoryKey>> ListIncomeRuns(const HistoryStore& store, Accoun
 // Adds the run to `runs` if it has a row in the range, at the end where the query starts.
 Status OpenIncomeRun(const HistoryStore& store, const HistoryKey& prefix, const HistoryRange& range,
                      std::vector<IncomeRun>& runs) {
+  if (range.resume_at) {
+    const HistoryKey key =
+        HistoryKey(prefix).Put64(range.resume_at->first).Put32(range.resume_at->second);
+    auto resumed = std::make_unique<HistoryCursor>(store, prefix);
+    if (!(range.start_ns ? resumed->Seek(key) : resumed->SeekForPrev(key))) {
+      return resumed->status();
+    }
+    const RowPlace next = PlaceOfIncome(resumed->key());
+    runs.push_back({.place = next, .cursor = std::move(resumed)});
+    return Status::Ok();
+  }
   struct Row {
-    IncomePlace place;
+    RowPlace place;
     StoredIncome income;
   };
   const auto first = ReadRowRange<Row>(
@@ -70,7 +79,7 @@ Status OpenIncomeRun(const HistoryStore& store, const HistoryKey& prefix, const 
   if (!first || first->empty()) {
     return first ? Status::Ok() : first.error();
   }
-  const IncomePlace place = first->front().place;
+  const RowPlace place = first->front().place;
   auto cursor = std::make_unique<HistoryCursor>(store, prefix);
   if (!cursor->Seek(HistoryKey(prefix).Put64(place.first).Put32(place.second))) {
     return cursor->status();
@@ -82,7 +91,7 @@ Status OpenIncomeRun(const HistoryStore& store, const HistoryKey& prefix, const 
 // The log position and the number do not fit into 53 bits side by side. Multiples of 2^53 divided
 // by the golden ratio stay as far apart as possible: if entries have up to n income rows, no two
 // ids are equal within 2^51 / n bytes of log.
-std::uint64_t IncomeIdAt(const IncomePlace& place) {
+std::uint64_t IncomeIdAt(const RowPlace& place) {
   constexpr std::uint64_t kGoldenStep = 5'566'755'282'872'655;
   return (place.first + (std::uint64_t{place.second} + 1) * kGoldenStep) &
          limits::kMaxClientVisibleId;
@@ -91,7 +100,7 @@ std::uint64_t IncomeIdAt(const IncomePlace& place) {
 // The response to a transfer gives the log position as its id, so the account's first transfer in
 // an entry has that id here too.
 Status IdentifyIncome(const HistoryStore& store, std::string_view key, StoredIncome& income) {
-  const IncomePlace place = PlaceOfIncome(key);
+  const RowPlace place = PlaceOfIncome(key);
   income.symbol = SymbolId(KeyNumber32(key, kIncomeSymbol));
   income.kind = static_cast<IncomeKind>(key[kIncomeKind]);
   income.id = IncomeIdAt(place);
@@ -107,7 +116,7 @@ Status IdentifyIncome(const HistoryStore& store, std::string_view key, StoredInc
 
 Result<std::vector<StoredIncome>> MergeIncomeRuns(const HistoryStore& store,
                                                   std::vector<IncomeRun> runs,
-                                                  const HistoryRange& range) {
+                                                  const HistoryRange& range, RowPlace* last_read) {
   const bool is_forward = range.start_ns.has_value();
   const auto comes_later = [is_forward](const IncomeRun& a, const IncomeRun& b) {
     return is_forward ? a.place > b.place : a.place < b.place;
@@ -125,6 +134,9 @@ Result<std::vector<StoredIncome>> MergeIncomeRuns(const HistoryStore& store,
     if (passed >= range.skip) {
       LOCKSTEP_RETURN_IF_ERROR(IdentifyIncome(store, cursor.key(), income));
       rows.push_back(income);
+      if (last_read != nullptr) {
+        *last_read = runs.back().place;
+      }
     }
     if (is_forward ? cursor.Next() : cursor.Prev()) {
       runs.back().place = PlaceOfIncome(cursor.key());
@@ -145,7 +157,7 @@ Result<std::vector<StoredIncome>> MergeIncomeRuns(const HistoryStore& store,
 Result<std::vector<StoredIncome>> ReadIncomes(const HistoryStore& store, AccountId account,
                                               std::optional<SymbolId> symbol,
                                               std::optional<IncomeKind> kind,
-                                              const HistoryRange& range) {
+                                              const HistoryRange& range, RowPlace* last_read) {
   const auto prefixes = ListIncomeRuns(store, account, symbol, kind);
   if (!prefixes) {
     return std::unexpected(prefixes.error());
@@ -154,7 +166,7 @@ Result<std::vector<StoredIncome>> ReadIncomes(const HistoryStore& store, Account
   for (const HistoryKey& prefix : *prefixes) {
     LOCKSTEP_RETURN_IF_ERROR(OpenIncomeRun(store, prefix, range, runs));
   }
-  return MergeIncomeRuns(store, std::move(runs), range);
+  return MergeIncomeRuns(store, std::move(runs), range, last_read);
 }
 
 }  // namespace lockstep

@@ -17,11 +17,9 @@
 
 namespace lockstep {
 
-// See HistoryView::Incomes.
-[[nodiscard]] Result<std::vector<StoredIncome>> ReadIncomes(const HistoryStore& store,
-                                                            AccountId account,
-                                                            std::optional<SymbolId> symbol,
-                                                            std::optional<IncomeKind> kind,
-                                                            const HistoryRange& range);
+// See HistoryView::Incomes. `last_read` receives the place of the last row that the query reached.
+[[nodiscard]] Result<std::vector<StoredIncome>> ReadIncomes(
+    const HistoryStore& store, AccountId account, std::optional<SymbolId> symbol,
+    std::optional<IncomeKind> kind, const HistoryRange& range, RowPlace* last_read = nullptr);
 
 }  // namespace lockstep

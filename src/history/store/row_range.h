@@ -1,7 +1,8 @@
 // Reads pages of orders, fills or trades. Their ids are assigned in time order, so rows that are
 // sorted by id are also sorted by time.
 //
-// Cost: at most two binary searches (about twenty seeks each), then one step for each skipped or returned row.
+// Cost: a search by time, then one step for each skipped or returned row. The search starts at the
+// newest row, so its seeks grow with the logarithm of the newer rows, and older rows cost nothing.
 // Threads: the same as HistoryStore.
 #pragma once
 
@@ -62,6 +63,11 @@ class RowRange {
   // earlier or a row is unreadable.
   std::optional<std::uint64_t> FirstIdSince(std::int64_t time_ns) {
     Row row;
+    if (!cursor_.SeekToLast() || !DecodeRow(row) || time_of_(row) < time_ns) {
+      return std::nullopt;
+    }
+    std::uint64_t since = Id();
+    const std::uint64_t newest = since;
     if (!cursor_.SeekToFirst() || !DecodeRow(row)) {
       return std::nullopt;
     }
@@ -69,12 +75,11 @@ class RowRange {
     if (time_of_(row) >= time_ns) {
       return before;
     }
-    if (!cursor_.SeekToLast() || !DecodeRow(row) || time_of_(row) < time_ns) {
-      return std::nullopt;
-    }
-    std::uint64_t since = Id();
     while (since - before > 1) {
-      const std::uint64_t middle = before + (since - before) / 2;
+      // Goes back in growing strides until it has passed the time, and bisects from then on.
+      constexpr std::uint64_t kFirstStride = 1'024;
+      const std::uint64_t stride = std::max(kFirstStride, 3 * (newest - since));
+      const std::uint64_t middle = since - std::min(stride, (since - before) / 2);
       if (!cursor_.Seek(KeyOf(middle)) || !DecodeRow(row)) {
         return std::nullopt;
       }
@@ -89,7 +94,9 @@ class RowRange {
 
   void ReadOldest(const HistoryRange& range, std::vector<Row>& rows) {
     std::uint64_t first = range.from_id.value_or(0);
-    if (range.start_ns) {
+    if (range.resume_at) {
+      first = range.resume_at->first;
+    } else if (range.start_ns) {
       const auto since = FirstIdSince(*range.start_ns);
       if (!since) {
         return;
@@ -112,11 +119,14 @@ class RowRange {
   void ReadNewest(const HistoryRange& range, std::vector<Row>& rows) {
     bool more = false;
     const std::int64_t end_ns = range.end_ns.value_or(INT64_MAX);
-    const auto behind = end_ns == INT64_MAX ? std::nullopt : FirstIdSince(end_ns + 1);
+    const auto behind =
+        end_ns == INT64_MAX || range.resume_at ? std::nullopt : FirstIdSince(end_ns + 1);
     if (!status_.ok()) {
       return;
     }
-    if (behind) {
+    if (range.resume_at) {
+      more = cursor_.SeekForPrev(KeyOf(range.resume_at->first));
+    } else if (behind) {
       more = cursor_.Seek(KeyOf(*behind)) && cursor_.Prev();
     } else {
       more = cursor_.SeekToLast();

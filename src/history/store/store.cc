@@ -468,7 +468,13 @@ bool HistoryCursor::Seek(const HistoryKey& key) {
   if (!status_.ok()) {
     return false;
   }
-  (*single_)->Seek(SliceOf(key));
+  // A seek visits every file. A search among packed rows would reach the same single row each time.
+  const bool is_in_place = sought_ && sought_->view() <= key.view() &&
+                           (!(*single_)->Valid() || key.view() <= (*single_)->key().ToStringView());
+  if (!is_in_place) {
+    (*single_)->Seek(SliceOf(key));
+    sought_ = key;
+  }
   return Settle(true, packed_ != nullptr && packed_->Seek(key.view()));
 }
 
@@ -477,6 +483,7 @@ bool HistoryCursor::SeekForPrev(const HistoryKey& key) {
     return false;
   }
   (*single_)->SeekForPrev(SliceOf(key));
+  sought_.reset();
   return Settle(false, packed_ != nullptr && packed_->SeekForPrev(key.view()));
 }
 
@@ -485,6 +492,7 @@ bool HistoryCursor::SeekToLast() {
     return false;
   }
   (*single_)->SeekToLast();
+  sought_.reset();
   return Settle(false, packed_ != nullptr && packed_->SeekToLast());
 }
 
@@ -495,6 +503,7 @@ bool HistoryCursor::Next() {
   }
   if (is_at_single_) {
     (*single_)->Next();
+    sought_.reset();
   }
   return Settle(true, is_at_packed_ ? packed_->Next() : has_packed_);
 }
@@ -505,6 +514,7 @@ bool HistoryCursor::Prev() {
   }
   if (is_at_single_) {
     (*single_)->Prev();
+    sought_.reset();
   }
   return Settle(false, is_at_packed_ ? packed_->Prev() : has_packed_);
 }

@@ -15,6 +15,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <shared_mutex>
 #include <string>
 #include <string_view>
@@ -145,6 +146,8 @@ class HistoryCursor {
   // Which sources are at the current key. A source that is not waits at its next row.
   bool is_at_single_ = false;
   bool is_at_packed_ = false;
+  // single_ is at the first row from this key on. Empty after any move but a Seek.
+  std::optional<HistoryKey> sought_;
   Status status_;  // the first error
 };
 

@@ -31,6 +31,41 @@ HistoryRange ByTime(HistoryRange range) {
   return range;
 }
 
+struct ListedOrder {
+  OrderId id;
+  std::uint64_t created_ns = 0;
+};
+
+Result<std::vector<ListedOrder>> ReadListedOrders(const HistoryStore& store,
+                                                  const HistoryKey& prefix,
+                                                  const HistoryRange& range) {
+  const auto decode = [&](std::string_view key, std::string_view value, ListedOrder& row) {
+    row.id = OrderId(KeyNumber64(key, prefix.view().size()));
+    return DecodeNumber(value, row.created_ns);
+  };
+  return ReadRowRange<ListedOrder>(store, prefix, range, decode, [](const ListedOrder& row) {
+    return static_cast<std::int64_t>(row.created_ns);
+  });
+}
+
+// `find(step)` returns the place of the one row that the range `step` selects, if it exists.
+template <class Find>
+bool SkipOneStep(HistoryRange& range, const Find& find) {
+  if (range.skip < kRowsPerStep) {
+    return false;
+  }
+  HistoryRange step = range;
+  step.skip = kRowsPerStep;
+  step.limit = 1;
+  range.resume_at = find(step);
+  range.skip -= kRowsPerStep;
+  if (!range.resume_at) {  // the page is beyond the last row
+    range.skip = 0;
+    range.limit = 0;
+  }
+  return true;
+}
+
 }  // namespace
 
 void StoreView::Record(const Status& status) const {
@@ -314,20 +349,9 @@ std::vector<StoredOrder> StoreView::OrdersIn(ContractOrders list, AccountId acco
 
 std::vector<StoredOrder> StoreView::ListedOrders(ContractOrders list, AccountId account,
                                                  SymbolId symbol, const HistoryRange& range) const {
-  struct Listed {
-    OrderId id;
-    std::uint64_t created_ns = 0;
-  };
-  const HistoryKey prefix = HistoryKey::OfContractOrders(account, symbol, list);
-  const auto decode = [&](std::string_view key, std::string_view value, Listed& row) {
-    row.id = OrderId(KeyNumber64(key, prefix.view().size()));
-    return DecodeNumber(value, row.created_ns);
-  };
   std::vector<StoredOrder> orders;
-  for (const Listed& listed :
-       ValueOr(ReadRowRange<Listed>(store_, prefix, range, decode, [](const Listed& row) {
-         return static_cast<std::int64_t>(row.created_ns);
-       }))) {
+  for (const ListedOrder& listed : ValueOr(
+           ReadListedOrders(store_, HistoryKey::OfContractOrders(account, symbol, list), range))) {
     if (auto order = Order(account, symbol, listed.id)) {
       orders.push_back(std::move(*order));
     }
@@ -415,6 +439,25 @@ std::vector<StoredOpenInterest> StoreView::OpenInterests(SymbolId symbol, Candle
                                                          const HistoryRange& range,
                                                          std::int64_t now_ns) const {
   return ValueOr(ReadOpenInterests(store_, symbol, period, range, now_ns));
+}
+
+bool StoreView::SkipIncomes(AccountId account, std::optional<SymbolId> symbol,
+                            std::optional<IncomeKind> kind, HistoryRange& range) const {
+  return SkipOneStep(range, [&](const HistoryRange& step) {
+    RowPlace place;
+    const auto rows = ValueOr(ReadIncomes(store_, account, symbol, kind, step, &place));
+    return rows.empty() ? std::nullopt : std::optional(place);
+  });
+}
+
+bool StoreView::SkipConditionalOrders(AccountId account, SymbolId symbol,
+                                      HistoryRange& range) const {
+  const HistoryKey prefix =
+      HistoryKey::OfContractOrders(account, symbol, ContractOrders::kWithTrigger);
+  return SkipOneStep(range, [&](const HistoryRange& step) {
+    const auto rows = ValueOr(ReadListedOrders(store_, prefix, step));
+    return rows.empty() ? std::nullopt : std::optional(RowPlace(rows.front().id.value(), 0U));
+  });
 }
 
 }  // namespace lockstep

@@ -12,6 +12,7 @@
 #include "base/assert.h"
 #include "base/status.h"
 #include "history/api/books.h"
+#include "history/api/funding_index.h"
 #include "history/api/history.h"
 #include "history/store/open_order_index.h"
 #include "history/store/store.h"
@@ -20,10 +21,15 @@ namespace lockstep {
 
 class StoreView final : public HistoryView {
  public:
-  // `status` is the initial status, before any read. books() requires `books`.
+  // `status` is the initial status, before any read. books() requires `books`, and
+  // AllFundings requires `fundings`.
   StoreView(const HistoryStore& store, const OpenOrderIndex& open, Status status,
-            const BooksView* books = nullptr)
-      : store_(store), open_(open), books_(books), status_(std::move(status)) {}
+            const BooksView* books = nullptr, const FundingIndex* fundings = nullptr)
+      : store_(store),
+        open_(open),
+        books_(books),
+        fundings_(fundings),
+        status_(std::move(status)) {}
 
   [[nodiscard]] Status status() const override {
     return status_.ok() && books_ != nullptr ? books_->read_status() : status_;
@@ -97,6 +103,15 @@ class StoreView final : public HistoryView {
                                                               CandleInterval period,
                                                               const HistoryRange& range,
                                                               std::int64_t now_ns) const override;
+  [[nodiscard]] std::vector<ContractFunding> AllFundings(const HistoryRange& range) const override {
+    LOCKSTEP_ASSERT(fundings_ != nullptr);
+    return fundings_->Read(range);
+  }
+  [[nodiscard]] bool SkipIncomes(AccountId account, std::optional<SymbolId> symbol,
+                                 std::optional<IncomeKind> kind,
+                                 HistoryRange& range) const override;
+  [[nodiscard]] bool SkipConditionalOrders(AccountId account, SymbolId symbol,
+                                           HistoryRange& range) const override;
 
  private:
   template <class Value>
@@ -113,6 +128,7 @@ class StoreView final : public HistoryView {
   const HistoryStore& store_;
   const OpenOrderIndex& open_;
   const BooksView* const books_;
+  const FundingIndex* const fundings_;
   mutable Status status_;  // the first error
 };
 

@@ -42,6 +42,7 @@ void RebuildPlaced(const HistoryView& view, AccountId account, SymbolId symbol,
   }
   HistoryRange all;
   all.from_id = 0;
+  all.end_ns = order.created_ns;  // a resting order may have any number of later fills
   all.limit = kMaxFills;
   for (const StoredFill& fill : view.Fills(account, symbol, replayed.order_id, all)) {
     if (fill.position == replayed.first_position &&
@@ -184,17 +185,38 @@ std::string HistoryAccess::CustomerOf(const ApiCall& call) const {
 }
 
 bool HistoryAccess::AskInTurn(const std::string& customer, std::int64_t log_position,
-                              std::function<Completion(const HistoryView&)> read) {
-  auto query = [this, &trading = trading_, customer,
-                read = std::move(read)](const HistoryView& view) {
-    trading.Post([this, customer, complete = read(view)] {
-      turns_.End(customer);
-      complete();
-    });
-  };
-  return turns_.Begin(customer, [this, log_position, query = std::move(query)]() mutable {
-    history_.Ask(log_position, std::move(query));
+                              Reading read) {
+  return turns_.Begin(customer, [this, customer, log_position, read = std::move(read)]() mutable {
+    AskUntilComplete(customer, log_position, std::move(read));
   });
+}
+
+// The loop asks for the next step, so that queries for later log positions get their turn.
+void HistoryAccess::AskUntilComplete(const std::string& customer, std::int64_t log_position,
+                                     Reading read) {
+  history_.Ask(log_position, [this, &trading = trading_, customer, log_position,
+                              read = std::move(read)](const HistoryView& view) mutable {
+    if (Completion complete = read(view)) {
+      trading.Post([this, customer, complete = std::move(complete)] {
+        turns_.End(customer);
+        complete();
+      });
+    } else {
+      trading.Post([this, customer, log_position, again = std::move(read)]() mutable {
+        AskUntilComplete(customer, log_position, std::move(again));
+      });
+    }
+  });
+}
+
+void HistoryAccess::ReadPayments(
+    const ApiCall& call, const PaymentQuery& query,
+    std::function<void(const ApiCall&, const std::vector<Payment>&)> then) {
+  const auto scan = std::make_shared<PaymentScan>();
+  Read(
+      call, [scan](const HistoryView& /*view*/) { return std::move(scan->payments); },
+      std::move(then),
+      [query, scan](const HistoryView& view) { return view.books().ScanPayments(query, *scan); });
 }
 
 void HistoryAccess::RespondWithOpen(const ApiCall& call, const OpenQuery& query,

@@ -6,6 +6,7 @@
 #include <functional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "auth/key_store.h"
 #include "gateway/api/api_call.h"
@@ -13,13 +14,19 @@
 #include "gateway/binance/common/gateway_state.h"
 #include "gateway/binance/common/order_submitter.h"
 #include "gateway/binance/common/read_turns.h"
+#include "history/api/books.h"
 #include "history/api/history.h"
 #include "net/io_thread.h"
+#include "protocol/custody.h"
 
 namespace lockstep {
 
 class HistoryAccess final : public OutcomeRebuilder {
  public:
+  // Prepares a long lookup on the history thread, and is called again while it returns true.
+  // History writes, and serves other customers, between the calls.
+  using Step = std::function<bool(const HistoryView&)>;
+
   // Without `keys`, each account counts as a customer.
   HistoryAccess(const GatewayState& state, History& history, IoThread& trading,
                 const KeyStore* keys = nullptr)
@@ -29,9 +36,12 @@ class HistoryAccess final : public OutcomeRebuilder {
   // have seen, and then `then(call, result)` on the loop. If history is incomplete, rejects `call`
   // instead, because a client would mistake a partial list for the whole.
   template <class Lookup, class Then>
-  void Read(const ApiCall& original, Lookup lookup, Then then) {
-    auto read = [call = ApiCall(original), lookup = std::move(lookup),
-                 then = std::move(then)](const HistoryView& view) mutable -> Completion {
+  void Read(const ApiCall& original, Lookup lookup, Then then, Step step = {}) {
+    auto read = [call = ApiCall(original), lookup = std::move(lookup), then = std::move(then),
+                 step = std::move(step)](const HistoryView& view) mutable -> Completion {
+      if (step && step(view) && view.status().ok()) {
+        return nullptr;
+      }
       auto result = lookup(view);
       // The captures are moved, so that the loop destroys them.
       return [complete = view.status().ok(), result = std::move(result), call = std::move(call),
@@ -57,14 +67,20 @@ class HistoryAccess final : public OutcomeRebuilder {
 
   // Responds with an array of the rows that `lookup` returns. `write(json, row)` writes one.
   template <class Lookup, class Write>
-  void RespondWithRows(const ApiCall& original, Lookup lookup, Write write) {
-    Read(original, std::move(lookup),
-         [write = std::move(write)](const ApiCall& call, const auto& rows) {
-           call.SendJson([&](JsonWriter& json) {
-             json.List(rows, [&](const auto& row) { write(json, row); });
-           });
-         });
+  void RespondWithRows(const ApiCall& original, Lookup lookup, Write write, Step step = {}) {
+    Read(
+        original, std::move(lookup),
+        [write = std::move(write)](const ApiCall& call, const auto& rows) {
+          call.SendJson([&](JsonWriter& json) {
+            json.List(rows, [&](const auto& row) { write(json, row); });
+          });
+        },
+        std::move(step));
   }
+
+  // Like Read, for BooksView::Payments in steps.
+  void ReadPayments(const ApiCall& call, const PaymentQuery& query,
+                    std::function<void(const ApiCall&, const std::vector<Payment>&)> then);
 
   // The same for a lookup that returns an optional order or order list. Empty is kNoSuchOrder.
   template <class Lookup, class Write>
@@ -86,12 +102,15 @@ class HistoryAccess final : public OutcomeRebuilder {
 
  private:
   using Completion = std::function<void()>;
+  // Returns null if it must run again.
+  using Reading = std::function<Completion(const HistoryView&)>;
 
   [[nodiscard]] std::string CustomerOf(AccountId account) const;
   // Runs `read` on the history thread, and its result on the loop. Returns false if the customer
   // has too many reads waiting.
   [[nodiscard]] bool AskInTurn(const std::string& customer, std::int64_t log_position,
-                               std::function<Completion(const HistoryView&)> read);
+                               Reading read);
+  void AskUntilComplete(const std::string& customer, std::int64_t log_position, Reading read);
 
   const GatewayState& state_;
   History& history_;

@@ -13,7 +13,7 @@ namespace lockstep {
 // The default and the maximum number of rows in a response.
 inline constexpr std::uint32_t kDefaultRows = 500;
 inline constexpr std::uint32_t kMaxRows = 1'000;
-// History steps over the rows of all earlier pages, and other queries wait meanwhile.
+// History steps over the rows of all earlier pages, kRowsPerStep at a time.
 inline constexpr std::uint32_t kMaxSkippedRows = 250'000;
 // The maximum time between startTime and endTime in queries of futures orders and trades.
 inline constexpr int kMaxFuturesRangeHours = 7 * 24;

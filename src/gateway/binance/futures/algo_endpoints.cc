@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -172,17 +173,21 @@ void AlgoEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
     const std::uint64_t first = symbol->id.value() * kAlgoIdsPerContract;
     range.from_id = *range.from_id > first ? *range.from_id - first : 0;
   }
+  const AccountId account = call.identity.account;
+  const SymbolId id = symbol->id;
+  const auto page = std::make_shared<HistoryRange>(range);
   history_.RespondWithRows(
       call,
-      [account = call.identity.account, id = symbol->id, range](const HistoryView& view) {
+      [=](const HistoryView& view) {
         std::vector<AlgoPair> pairs;
         for (const StoredOrder& order :
-             view.OrdersIn(ContractOrders::kWithTrigger, account, id, range)) {
+             view.OrdersIn(ContractOrders::kWithTrigger, account, id, *page)) {
           pairs.push_back(WithPlaced(view, order));
         }
         return pairs;
       },
-      [symbol](JsonWriter& json, const AlgoPair& pair) { WriteAlgoPair(json, pair, *symbol); });
+      [symbol](JsonWriter& json, const AlgoPair& pair) { WriteAlgoPair(json, pair, *symbol); },
+      [=](const HistoryView& view) { return view.SkipConditionalOrders(account, id, *page); });
 }
 
 }  // namespace lockstep

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -235,10 +236,11 @@ void FuturesAccountEndpoints::Income(const ApiCall& call, ParameterReader& reade
     // Binance has more income types, such as rebates and bonuses, which no account here receives.
     return call.reply->Send({.body = "[]"});
   }
+  const AccountId account = call.identity.account;
+  const auto id = one == nullptr ? std::nullopt : std::optional(one->id);
+  const auto page = std::make_shared<HistoryRange>(range);
   history_.RespondWithRows(
-      call,
-      [account = call.identity.account, id = one == nullptr ? std::nullopt : std::optional(one->id),
-       kind, range](const HistoryView& view) { return view.Incomes(account, id, kind, range); },
+      call, [=](const HistoryView& view) { return view.Incomes(account, id, kind, *page); },
       [this](JsonWriter& json, const StoredIncome& row) {
         const AssetInfo* const margin_asset = state_.reference.FindMarginAsset();
         json.BeginObject();
@@ -253,7 +255,8 @@ void FuturesAccountEndpoints::Income(const ApiCall& call, ParameterReader& reade
         json.Field("tranId", row.id);
         json.Field("tradeId", is_trade ? std::to_string(row.trade_id.value()) : std::string());
         json.EndObject();
-      });
+      },
+      [=](const HistoryView& view) { return view.SkipIncomes(account, id, kind, *page); });
 }
 
 }  // namespace lockstep

@@ -119,11 +119,6 @@ void FuturesMarketEndpoints::PostPrice(const ApiCall& call, ParameterReader& rea
 }
 
 void FuturesMarketEndpoints::FundingRates(const ApiCall& call, ParameterReader& reader) {
-  struct Row {
-    SymbolId symbol;
-    std::int64_t time_ns;
-    StoredFunding funding;
-  };
   const SymbolInfo* const one = reader.OptionalSymbol();
   const bool has_times = reader.Has("startTime") || reader.Has("endTime");
   const HistoryRange range = ReadRange(reader, {.default_limit = has_times ? 100U : 200U});
@@ -132,21 +127,24 @@ void FuturesMarketEndpoints::FundingRates(const ApiCall& call, ParameterReader& 
   }
   history_.RespondWithRows(
       call,
-      [ids = ListContractIds(state_.reference, one), range](const HistoryView& view) {
-        const auto read = [&](std::size_t source, const HistoryRange& share) {
-          std::vector<Row> rows;
-          for (const StoredFunding& funding : view.Fundings(ids[source], share)) {
-            rows.push_back({.symbol = ids[source], .time_ns = funding.time_ns, .funding = funding});
-          }
-          return rows;
-        };
-        return MergeSources(ids.size(), range, &Row::time_ns, read);
+      [id = one == nullptr ? SymbolId() : one->id, range](const HistoryView& view) {
+        if (id.IsNone()) {
+          return view.AllFundings(range);
+        }
+        std::vector<ContractFunding> rows;
+        for (const StoredFunding& funding : view.Fundings(id, range)) {
+          rows.push_back({.symbol = id, .funding = funding});
+        }
+        return rows;
       },
-      [this](JsonWriter& json, const Row& row) {
+      [this](JsonWriter& json, const ContractFunding& row) {
+        if (state_.reference.FindSymbol(row.symbol) == nullptr) {
+          return;  // history is ahead of this loop
+        }
         json.BeginObject();
         json.Field("symbol", DisplayName(SymbolById(row.symbol).name));
         json.DecimalField("fundingRate", row.funding.rate, kContractScale);
-        json.TimeField("fundingTime", row.time_ns);
+        json.TimeField("fundingTime", row.funding.time_ns);
         json.DecimalField("markPrice", row.funding.mark, kContractScale);
         json.EndObject();
       });

@@ -70,9 +70,10 @@ std::set<std::uint64_t> ReadIdList(ParameterReader& reader) {
   return ids;
 }
 
-// Reads the parameters that both histories have, and returns the lookup.
-auto ReadPaymentLookup(ParameterReader& reader, const ReferenceData& reference, AccountId account,
-                       sbe::PaymentKind::Value kind, PaymentFilter filter) {
+// Reads the parameters that both histories have.
+PaymentQuery ReadFilteredQuery(ParameterReader& reader, const ReferenceData& reference,
+                               AccountId account, sbe::PaymentKind::Value kind,
+                               PaymentFilter filter) {
   filter.asset = reader.Has("coin") ? ReadCoin(reader, reference, "coin").id : AssetId();
   filter.status = reader.Integer("status");
   const std::int64_t offset = reader.Integer("offset").value_or(0);
@@ -82,9 +83,7 @@ auto ReadPaymentLookup(ParameterReader& reader, const ReferenceData& reference, 
   PaymentQuery query = ReadPaymentQuery(reader, account, kind);
   query.skip = static_cast<std::size_t>(offset);
   query.matches = std::move(filter);
-  // The analyzer loses track of the nested function objects.
-  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
-  return [query](const HistoryView& view) { return view.books().Payments(query); };
+  return query;
 }
 
 void WritePayment(JsonWriter& json, const ReferenceData& reference, const Payment& payment) {
@@ -116,28 +115,35 @@ void WritePayment(JsonWriter& json, const ReferenceData& reference, const Paymen
   json.EndObject();
 }
 
+void RespondWithPayments(HistoryAccess& history, const ReferenceData& reference,
+                         const ApiCall& original, const PaymentQuery& query) {
+  history.ReadPayments(
+      original, query, [&reference](const ApiCall& call, const std::vector<Payment>& payments) {
+        call.SendJson([&](JsonWriter& json) {
+          json.List(payments,
+                    [&](const Payment& payment) { WritePayment(json, reference, payment); });
+        });
+      });
+}
+
 }  // namespace
 
 void PaymentHistoryEndpoints::Deposits(const ApiCall& call, ParameterReader& reader) {
-  const auto lookup =
-      ReadPaymentLookup(reader, state_.reference, call.identity.account, sbe::PaymentKind::DEPOSIT,
+  const PaymentQuery query =
+      ReadFilteredQuery(reader, state_.reference, call.identity.account, sbe::PaymentKind::DEPOSIT,
                         {.external_id = std::string(reader.Optional("txId").value_or(""))});
   if (ValidateParameters(call, reader)) {
-    history_.RespondWithRows(call, lookup, [this](JsonWriter& json, const Payment& payment) {
-      WritePayment(json, state_.reference, payment);
-    });
+    RespondWithPayments(history_, state_.reference, call, query);
   }
 }
 
 void PaymentHistoryEndpoints::Withdrawals(const ApiCall& call, ParameterReader& reader) {
-  const auto lookup = ReadPaymentLookup(
+  const PaymentQuery query = ReadFilteredQuery(
       reader, state_.reference, call.identity.account, sbe::PaymentKind::WITHDRAWAL,
       {.client_id = std::string(reader.Optional("withdrawOrderId").value_or("")),
        .ids = ReadIdList(reader)});
   if (ValidateParameters(call, reader)) {
-    history_.RespondWithRows(call, lookup, [this](JsonWriter& json, const Payment& payment) {
-      WritePayment(json, state_.reference, payment);
-    });
+    RespondWithPayments(history_, state_.reference, call, query);
   }
 }
 
@@ -166,8 +172,7 @@ void PaymentHistoryEndpoints::WalletTransfers(const ApiCall& call, ParameterRead
       });
     });
   };
-  history_.Read(
-      call, [query](const HistoryView& view) { return view.books().Payments(query); }, respond);
+  history_.ReadPayments(call, query, respond);
 }
 
 }  // namespace lockstep

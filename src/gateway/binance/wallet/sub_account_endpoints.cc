@@ -117,8 +117,7 @@ void SubAccountEndpoints::Transfers(const ApiCall& call, ParameterReader& reader
       json.Field("totalCount", transfers.size());
     });
   };
-  history_.Read(
-      call, [query](const HistoryView& view) { return view.books().Payments(query); }, respond);
+  history_.ReadPayments(call, query, respond);
 }
 
 }  // namespace lockstep
