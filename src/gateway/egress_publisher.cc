@@ -3,6 +3,8 @@
 #include <cstring>
 
 #include "base/assert.h"
+#include "base/limits.h"
+#include "base/os/large_buffer.h"
 #include "base/os/prefetch.h"
 #include "gateway/event_headers.h"
 #include "lockstep_sbe/AccountDefinition.h"
@@ -103,6 +105,22 @@ std::size_t EgressPublisher::Poll(std::size_t limit) {
   }
   touched_.clear();
   return handled;
+}
+
+void EgressPublisher::Prefault() {
+  // Both sides of each fill, and the other commands of the entry.
+  constexpr std::size_t kEvents = std::size_t{2} * limits::kMaxFillsPerOrder + 1'000;
+  constexpr std::size_t kHeadersAndIdBytes = 56;
+  constexpr std::size_t kBytes =
+      kEvents * (sbe::ExecutionReport::sbeBlockLength() + kHeadersAndIdBytes);
+  held_.reserve(kEvents);
+  held_bytes_.reserve(kBytes);
+  if (!PrefaultMemory({held_bytes_.data(), kBytes}, prefaulted_event_bytes_)) {
+    PrefaultMemory(std::as_bytes(std::span(held_.data(), kEvents)), prefaulted_pending_bytes_);
+  }
+  if (store_ != nullptr) {
+    store_->GrowStock(kBytes);
+  }
 }
 
 void EgressPublisher::OnEvent(std::span<const std::byte> message) {

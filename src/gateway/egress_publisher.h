@@ -93,6 +93,10 @@ class EgressPublisher {
   // number of events handled.
   std::size_t Poll(std::size_t limit);
 
+  // Touches a little more of the memory that an order at the fill limit needs. Page faults would
+  // otherwise take most of that order's time. Call it on the loop's tick.
+  void Prefault();
+
   // Whether any session has joined an account, and so gets events that it has not caused.
   [[nodiscard]] bool HasJoinedSessions() const { return !sessions_of_account_.empty(); }
 
@@ -129,6 +133,8 @@ class EgressPublisher {
   std::unordered_map<std::uint64_t, std::vector<std::uint64_t>> sessions_of_account_;
   std::vector<std::byte> held_bytes_;
   std::vector<Pending> held_;
+  std::size_t prefaulted_event_bytes_ = 0;    // of held_bytes_
+  std::size_t prefaulted_pending_bytes_ = 0;  // of held_
   std::vector<Registered*> touched_;
   OrderLatencies latencies_;
 };

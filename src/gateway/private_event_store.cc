@@ -52,6 +52,10 @@ void PrivateEventStore::Add(AccountId account_id, std::uint64_t sequence,
   const std::size_t needed = sizeof(EventLength) + framed_event.size();
   if (account.chunks.empty() || account.chunks.back().bytes.size() + needed > kChunkBytes) {
     account.chunks.push_back({sequence, 0, {}});
+    if (spare_.capacity() != kChunkBytes && !stock_.empty()) {
+      spare_ = std::move(stock_.back());
+      stock_.pop_back();
+    }
     // The spare's pages have been touched already.
     if (spare_.capacity() == kChunkBytes && account.chunks.size() > 1) {
       account.chunks.back().bytes.swap(spare_);
@@ -88,6 +92,15 @@ void PrivateEventStore::PrefaultSpare() {
   if (bytes_ + kChunkBytes <= max_bytes_ && spare_.size() < kChunkBytes) {
     spare_.reserve(kChunkBytes);
     spare_.resize(std::min(spare_.size() + kPageBytes, kChunkBytes));
+  }
+}
+
+void PrivateEventStore::GrowStock(std::size_t bytes) {
+  constexpr std::size_t kChunksPerCall = 2;
+  const std::size_t wanted = std::min(bytes, max_bytes_ - bytes_) / kChunkBytes;
+  stock_.resize(std::min(wanted, stock_.size() + kChunksPerCall));
+  for (std::vector<std::byte>& chunk : stock_) {
+    chunk.resize(kChunkBytes);
   }
 }
 

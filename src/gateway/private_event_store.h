@@ -35,6 +35,10 @@ class PrivateEventStore {
   // this when the responses have been sent.
   void PrefaultSpare();
 
+  // Adds a little to a stock of touched memory, until it holds `bytes` or all that the store will
+  // ever need. A burst of events takes its chunks from there.
+  void GrowStock(std::size_t bytes);
+
   // Records that the account has reached `sequence`, even if the events were not seen here.
   void RecordLast(AccountId account, std::uint64_t sequence);
 
@@ -72,6 +76,7 @@ class PrivateEventStore {
   void Drop(AccountId id, Account& account);
 
   std::vector<std::byte> spare_;  // memory for the next chunk: the last dropped one, or new
+  std::vector<std::vector<std::byte>> stock_;
   std::size_t max_bytes_;
   std::size_t bytes_ = 0;
   std::unordered_map<std::uint64_t, Account> accounts_;

@@ -55,6 +55,9 @@ TEST(PrivateEventStore, EvictsFromTheLargestAccount) {
   Put(store, kQuiet, 1);
   for (std::uint64_t i = 1; i <= 50'000; ++i) {
     Put(store, kBusy, i, 100);
+    if (i % 1'000 == 0) {
+      store.GrowStock(SIZE_MAX);
+    }
     ASSERT_LE(store.bytes(), std::size_t{1} << 20U);
   }
   EXPECT_EQ(store.First(kQuiet), 1U);

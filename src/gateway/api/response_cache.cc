@@ -9,6 +9,7 @@
 
 #include "base/assert.h"
 #include "base/os/fork_memory.h"
+#include "base/os/large_buffer.h"
 
 namespace lockstep {
 
@@ -144,6 +145,12 @@ void ResponseCache::EvictExpired(std::int64_t now_ns) {
   while (size_ > 0 && At(oldest_).until_ns <= now_ns) {
     EvictOldest();
   }
+}
+
+void ResponseCache::Prefault() {
+  constexpr std::size_t kAheadBytes = std::size_t{2} << 20U;  // an order at the fill limit
+  prefaulted_ = std::max(prefaulted_, end_);
+  PrefaultMemory({bytes_.get(), std::min(capacity_, end_ + kAheadBytes)}, prefaulted_);
 }
 
 void ResponseCache::Insert(Slot slot) {

@@ -46,6 +46,8 @@ class ResponseCache {
 
   // Evicts the responses that expire at or before `now_ns`.
   void EvictExpired(std::int64_t now_ns);
+  // Touches a little more of the memory that the next long response will take.
+  void Prefault();
 
   [[nodiscard]] std::size_t size() const { return size_; }
 
@@ -72,6 +74,7 @@ class ResponseCache {
   std::size_t end_ = 0;     // offset of the end of the newest record
   std::size_t wrap_ = 0;    // if end_ <= oldest_ and size_ > 0: end of the records at the top
   std::size_t size_ = 0;
+  std::size_t prefaulted_ = 0;  // offset of the end of the touched memory
 };
 
 }  // namespace lockstep

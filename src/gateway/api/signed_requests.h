@@ -117,6 +117,7 @@ class SignedRequests {
 
   // Call a few times a second.
   void EvictExpiredResponses() { responses_.EvictExpired(clock_.MonotonicNs()); }
+  void PrefaultResponses() { responses_.Prefault(); }
 
   [[nodiscard]] std::size_t in_flight() const { return requests_.size(); }
 

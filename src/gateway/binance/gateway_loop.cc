@@ -220,6 +220,7 @@ void GatewayLoop::OnLeadership() {
 
 void GatewayLoop::OnTick() {
   in_flight_.OnTick();
+  egress_.Prefault();
   leader_router_.Review();
   submitter_.OnTick();
   websocket_.OnTick();

@@ -145,6 +145,7 @@ void SbeLoop::OnTick() {
   }
   Count(services_.counters.slow_consumers, table_.ShedBacklog(kMaxLoopBacklogBytes));
   services_.in_flight.OnTick();
+  services_.egress.Prefault();
   AdvanceDrain();
 }
 

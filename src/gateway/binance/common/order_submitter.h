@@ -100,6 +100,7 @@ class OrderSubmitter final : public EgressSession, private CommandTable<OrderInF
   // Call a few times a second.
   void OnTick() {
     orders_.EvictExpiredResponses();
+    orders_.PrefaultResponses();
     ReviewMigrating();
   }
   // Serves, redirects or rejects the requests that are held for a migration. Call it when a symbol

@@ -130,6 +130,7 @@ void Loop::RetryPaused() {
 void Loop::OnTick() {
   services_.ReadClock();
   services_.in_flight.OnTick();
+  services_.egress.Prefault();
   hub_.OnTick();
   Count(services_.counters.slow_consumers, table_.ShedBacklog(kMaxLoopBacklogBytes));
   for (const auto& connection : connections_) {
