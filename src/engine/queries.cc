@@ -20,26 +20,29 @@ namespace {
 constexpr std::uint32_t kMaxRows = 1'000;
 constexpr MessageShape kQueryShape = ShapeOf<sbe::Query>(1);
 
-// Returns the pair's first open order with an id above `after`, or kNoOrder. The pair's list has
-// no index, because every order would pay for one.
+// Returns the pair's first open order of this side with an id above `after`, or kNoOrder. The list
+// has no index, because every order would pay for one.
 //
-// Cost: one step if `after` is an open order of the pair. Otherwise the search walks the list, and
+// Cost: one step if `after` is an order of the list. Otherwise the search walks the list, and
 // at each step tries a random slot of the pool as a shortcut. That takes about as many steps as the
 // square root of the pool's used slots. `seed` chooses the slots, and does not affect the result.
-OrderSlot FirstOrderAfter(const OrderTable& orders, std::uint32_t pair, std::uint64_t after,
-                          std::uint64_t seed) {
+OrderSlot FirstOrderAfter(const OrderTable& orders, std::uint32_t pair, std::uint8_t side,
+                          std::uint64_t after, std::uint64_t seed) {
   const AccountSymbol& owner = orders.pairs[pair];
-  if (owner.newest == 0 || orders[owner.newest].id <= after) {
+  const auto is_listed = [&](const Order& order) {
+    return order.account_symbol == pair && order.side == side;
+  };
+  if (const OrderSlot newest = owner.newest[side & 1U]; newest == 0 || orders[newest].id <= after) {
     return kNoOrder;
   }
   const OrderSlot named = orders.Find(owner.symbol, after);
-  OrderSlot slot = named != 0 && orders[named].account_symbol == pair ? named : owner.oldest;
+  OrderSlot slot = named != 0 && is_listed(orders[named]) ? named : owner.oldest[side & 1U];
   while (orders[slot].id <= after) {
     const auto sample = static_cast<OrderSlot>(1 + Mix(seed, slot) % orders.book().orders.last());
     const Order& other = orders[sample];
     // A free slot keeps its old contents, but is not in the index.
-    const bool is_shortcut = other.account_symbol == pair && other.id > orders[slot].id &&
-                             other.id <= after && orders.Find(owner.symbol, other.id) == sample;
+    const bool is_shortcut = is_listed(other) && other.id > orders[slot].id && other.id <= after &&
+                             orders.Find(owner.symbol, other.id) == sample;
     slot = is_shortcut ? other.newer : orders[slot].newer;
   }
   return slot;
@@ -178,16 +181,18 @@ QuerySummary Queries::QueryOpenOrders(std::uint64_t after, std::uint32_t max_row
   const std::span<const SymbolSlot> named(&current_.parties.symbol, 1);
   for (const SymbolSlot symbol : all ? state_.symbols.by_id() : named) {
     const std::uint32_t pair = orders.pairs.Find(current_.parties.account, symbol);
-    OrderSlot slot = FirstOrderAfter(orders, pair, all ? 0 : after, seed);
-    if (slot == 0 || state_.migrations.IsElsewhere(state_.symbols[symbol].record.id)) {
+    if (orders.pairs[pair].open_count == 0 ||
+        state_.migrations.IsElsewhere(state_.symbols[symbol].record.id)) {
       continue;
     }
-    for (; slot != 0; slot = orders[slot].newer) {
+    PairCursor cursor{{FirstOrderAfter(orders, pair, kSell, all ? 0 : after, seed),
+                       FirstOrderAfter(orders, pair, kBuy, all ? 0 : after, seed)}};
+    while (!cursor.IsAtEnd()) {
       if (summary.rows == (all ? kMaxRows : max_rows)) {
         summary.more = true;
         return summary;
       }
-      ReportStatus(slot);
+      ReportStatus(cursor.Take(orders));
       ++summary.rows;
     }
   }
@@ -228,19 +233,16 @@ QuerySummary Queries::QueryTransfers(std::string_view cluster, std::uint64_t aft
     }
   }
   const std::uint32_t last_row = summary.rows + max_rows;
-  const bool has_open =
-      account_id == 0 || state_.customers.Payments(state_.accounts.Find(account_id)).transfers != 0;
   for (std::uint32_t slot = 1; slot <= transfers.pair_count(); ++slot) {
     const Transfers::Pair& pair = transfers.PairAt(slot);
     if (!cluster.empty() && cluster != pair.Name()) {
       continue;
     }
-    for (const std::uint32_t oldest : {has_open ? pair.open.oldest : 0, pair.refused.oldest}) {
-      for (std::uint32_t at = oldest; at != 0; at = transfers[at].newer) {
+    for (const bool refused : {false, true}) {
+      const Transfers::Selection selection{.pair = slot, .account = account_id, .refused = refused};
+      for (std::uint32_t at = transfers.FirstAfter(selection, after); at != 0;
+           at = transfers.Next(selection, at)) {
         const Transfer& transfer = transfers[at];
-        if (transfer.number <= after || (account_id != 0 && account_id != transfer.account)) {
-          continue;
-        }
         if (summary.rows == last_row) {
           summary.more = true;
           return summary;

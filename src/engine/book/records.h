@@ -71,7 +71,7 @@ struct Order {
   std::int64_t price_ticks;    // 0: MARKET, unless it comes from a list
   std::int64_t quantity_lots;  // total; 0: a MARKET order with a quote quantity
   std::int64_t leaves_lots;    // for a MARKET order with a quote quantity: minus the executed lots
-  OrderSlot older;             // neighbours by id among the orders of the same account and symbol
+  OrderSlot older;             // neighbours by id with the same account, symbol and side
   OrderSlot newer;
   std::uint8_t side;
   std::uint8_t type;
@@ -132,12 +132,13 @@ static_assert(sizeof(FarLevel) == 24);
 struct AccountSymbol {
   AccountSlot account;
   SymbolSlot symbol;
-  OrderSlot oldest;  // open orders, by ascending id
-  OrderSlot newest;
+  // The two lists of open orders, by ascending id: sell orders, buy orders.
+  OrderSlot oldest[2];
+  OrderSlot newest[2];
   std::uint32_t open_count;
   std::uint32_t reserved;
 };
-static_assert(sizeof(AccountSymbol) == 24);
+static_assert(sizeof(AccountSymbol) == 32);
 
 struct Account {
   std::uint64_t id;

@@ -102,6 +102,11 @@ RejectReason CheckListPlacement(const EngineState& state, const OrderParties& pa
   if (need > state.ledger.Of(parties.account, symbol.LockedAsset(list.orders[0].side)).free) {
     return RejectReason::INSUFFICIENT_BALANCE;
   }
+  const auto stops =
+      std::ranges::count_if(std::span(list.orders).first(list.count), &OrderRequest::HasTrigger);
+  if (!HasShareOfStops(state, parties, static_cast<std::uint64_t>(stops))) {
+    return RejectReason::TOO_MANY_TRIGGER_ORDERS;
+  }
   return HasShareOfLists(state, parties.account) ? CheckCapacity(state, parties, list.count)
                                                  : RejectReason::EXCHANGE_FULL;
 }

@@ -18,6 +18,9 @@ RejectReason CheckSpotPlacement(const EngineState& state, const OrderParties& pa
       RequiredFunds(state, parties.account, symbol, request, ProbeDepth::kAffordable)) {
     return RejectReason::INSUFFICIENT_BALANCE;
   }
+  if (request.HasTrigger() && !HasShareOfStops(state, parties, 1)) [[unlikely]] {
+    return RejectReason::TOO_MANY_TRIGGER_ORDERS;
+  }
   // Since rules 9, an order that cannot rest may use the spare slot of a full pool.
   return CheckCapacity(state, parties,
                        state.Has(FairLimit::kReserves) && !request.MayRest() ? 0 : 1);

@@ -1,5 +1,7 @@
 #include "engine/checks/share_checks.h"
 
+#include <algorithm>
+
 namespace lockstep {
 
 bool HasShareOfOrders(const EngineState& state, AccountSlot account, std::size_t wanted) {
@@ -22,18 +24,38 @@ bool HasShareOfPairs(const EngineState& state, AccountSlot account) {
                   [&](AccountSlot slot) { return pairs.Totals(slot).pairs; });
 }
 
+bool HasShareOfStops(const EngineState& state, const OrderParties& parties, std::uint64_t wanted) {
+  const PairTable& pairs = state.orders.pairs;
+  const std::uint64_t max = state.engine_limits().stops_of_customer;
+  const auto held = [&](AccountSlot slot) {
+    return pairs.Counts(pairs.Find(slot, parties.symbol)).trigger_orders;
+  };
+  return wanted == 0 || !state.Has(FairLimit::kStops) ||
+         state.orders.attributes.totals().extended + wanted <= max ||
+         state.customers.Sum(parties.account, held) + wanted <= max;
+}
+
 // The connector keeps only a few addresses in stock, so the usual share would be too large.
-bool HasShareOfAddresses(const EngineState& state, std::uint32_t owner, const NetworkName& network,
-                         std::uint64_t unused) {
-  constexpr std::uint64_t kAlwaysAllowed = 8;
+bool HasShareOfAddresses(const EngineState& state, AccountSlot account, std::uint32_t owner,
+                         const NetworkName& network, const AddressPool& pool) {
+  constexpr std::uint64_t kReserve = 8;
+  if (!state.Has(FairLimit::kDepositAddresses)) {
+    return true;
+  }
+  // A network's first customers have no money yet, so the reserve grows with the addresses in use.
+  const std::uint64_t unused = pool.supplied - pool.assigned;
+  const auto size = static_cast<std::uint32_t>(UnfundedPart(state.Capacity(Pool::kAccounts)));
+  if (!state.IsFunded(account) && (unused <= std::min(kReserve, pool.assigned / kMinShare) ||
+                                   !state.custody->deposit_addresses.HasRoom(size, 0))) {
+    return false;
+  }
   const auto held = [&](AccountSlot slot) {
     return state.custody->address_numbers.Find(NetworkKey(state.accounts[slot].id, network)) !=
                    nullptr
                ? 1U
                : 0U;
   };
-  return !state.Has(FairLimit::kDepositAddresses) || unused > kAlwaysAllowed ||
-         state.customers.SumOfCustomer(owner, held) < kAlwaysAllowed;
+  return unused > kReserve || state.customers.SumOfCustomer(owner, held) < kReserve;
 }
 
 bool HasShareOfTransfers(const EngineState& state, AccountSlot account) {

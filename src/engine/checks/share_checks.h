@@ -53,9 +53,15 @@ template <class Table>
                                                    std::size_t wanted);
 [[nodiscard]] bool HasShareOfLists(const EngineState& state, AccountSlot account);
 [[nodiscard, gnu::noinline]] bool HasShareOfPairs(const EngineState& state, AccountSlot account);
-// Whether a sub-account of this owner may take one of the network's unused deposit addresses.
-[[nodiscard]] bool HasShareOfAddresses(const EngineState& state, std::uint32_t owner,
-                                       const NetworkName& network, std::uint64_t unused);
+// Whether the customer may have `wanted` more conditional orders on the symbol.
+[[nodiscard, gnu::noinline]] bool HasShareOfStops(const EngineState& state,
+                                                  const OrderParties& parties,
+                                                  std::uint64_t wanted);
+// Whether the account may take one of the network's unused deposit addresses. `owner`: of a
+// sub-account.
+[[nodiscard]] bool HasShareOfAddresses(const EngineState& state, AccountSlot account,
+                                       std::uint32_t owner, const NetworkName& network,
+                                       const AddressPool& pool);
 [[nodiscard]] bool HasShareOfTransfers(const EngineState& state, AccountSlot account);
 // Requires the custody tables. Also keeps the last receipts for deposits.
 [[nodiscard]] bool HasShareOfWithdrawals(const EngineState& state, AccountSlot account);

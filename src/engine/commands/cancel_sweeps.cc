@@ -79,17 +79,25 @@ bool CancelSweeps::Sweep(AccountSlot account, CancelSweep& sweep,
     if (marks == nullptr) {
       continue;
     }
-    const OrderSlot next =
-        VisitToCancel(orders, resumed != kNoOrder ? resumed : orders.pairs[pair].oldest, budget,
-                      [&](OrderSlot slot) {
-                        if (marks->Has(orders[slot])) {
-                          Cancel(slot, requests);
-                        }
-                      });
-    if (next != kNoOrder && orders[next].id <= std::ranges::max(marks->last_ids)) {
-      sweep.symbol_id = id_of(*at);
-      sweep.next_order_id = orders[next].id;
-      return false;
+    const auto cancel = [&](OrderSlot slot) {
+      if (marks->Has(orders[slot])) {
+        Cancel(slot, requests);
+      }
+    };
+    const std::uint8_t resumed_side = resumed == kNoOrder ? 0 : orders[resumed].side;
+    for (const std::uint8_t side : {kBuy, kSell}) {
+      if (marks->LastId(side) == 0 || (side == kBuy && resumed_side == kSell)) {
+        continue;
+      }
+      PairCursor cursor = PairCursor::AtStart(orders.pairs[pair], side);
+      OrderSlot& next = cursor.next[side & 1U];
+      next = side == resumed_side ? resumed : next;
+      cursor = VisitToCancel(orders, cursor, budget, cancel);
+      if (next != kNoOrder && orders[next].id <= marks->LastId(side)) {
+        sweep.symbol_id = id_of(*at);
+        sweep.next_order_id = orders[next].id;
+        return false;
+      }
     }
     if (sweep.needs_pass == 0) {
       all_marks.Erase({pair});

@@ -110,7 +110,7 @@ RejectReason CustodyCommands::AssignDepositAddress(std::span<const std::byte> co
       return RejectReason::EXCHANGE_FULL;
     }
     const std::uint32_t owner = current_.context.main_account;
-    if (!HasShareOfAddresses(state_, owner, network, pool->supplied - pool->assigned)) {
+    if (!HasShareOfAddresses(state_, state_.accounts.Find(account), owner, network, *pool)) {
       return RejectReason::NO_UNUSED_ADDRESS;
     }
     state_.customers.SetOwner(EnsureRow(account), state_.Has(FairLimit::kSubAccounts) ? owner : 0);

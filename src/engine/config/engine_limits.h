@@ -38,6 +38,11 @@ struct EngineLimits {
   // The same for one order's fills, and for the cancels or auction trades of work that continues.
   std::uint32_t fills_per_order = limits::kMaxFillsPerOrder;
   std::uint32_t cancels_in_entry = limits::kMaxCancelsPerEntry;
+  // The same for the orders that one event can reach: see the FairLimit of each.
+  std::uint32_t stops_of_customer = 10'000;
+  std::uint32_t contract_orders_of_account = 10'000;
+  std::uint32_t reducing_orders_of_pair = 1'000;
+  std::uint32_t liquidation_reports_in_entry = 10'000;
   // A bit for each FairLimit that this engine leaves out. Only tests set it.
   std::uint32_t omitted_fair_limits = 0;
   // The safeguards of rules 8 that this engine leaves out. Only tests set it.

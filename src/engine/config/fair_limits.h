@@ -33,6 +33,10 @@ enum class FairLimit : std::uint8_t {
   kAuctionFills,
   kCancels,
   kStatusReports,
+  kStops,           // a customer's conditional orders on one symbol, which one trade may trigger
+  kContractOrders,  // an account's orders on contracts, which a liquidation cancels
+  kReducingOrders,  // an account's reducing orders on one contract, which its fills check
+  kLiquidations,
   kEarlyRefusal,  // a walk of the book ends where the account's funds end
 };
 

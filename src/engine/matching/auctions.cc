@@ -159,14 +159,6 @@ void Auctions::ContinueUncrossing() {
   }
 }
 
-void Auctions::FinishUncrossing(Symbol& symbol) {
-  while (const PendingUncross* const pending =
-             state_.HasPendingWork() ? state_.pending->auctions.Find({symbol.record.id})
-                                     : nullptr) {
-    UncrossPart(symbol, *pending);
-  }
-}
-
 void Auctions::AbandonUncrossing(const Symbol& symbol) {
   if (state_.HasPendingWork() && state_.pending->auctions.Find({symbol.record.id}) != nullptr) {
     state_.pending->auctions.Erase({symbol.record.id});

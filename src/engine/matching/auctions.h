@@ -29,8 +29,6 @@ class Auctions {
   // Since rules 9, an auction with too many trades for one entry makes them in the following
   // entries, while its symbol is CANCEL_ONLY. Requires pending work.
   void ContinueUncrossing();
-  // Makes all remaining trades of such an auction now, if the symbol has one.
-  void FinishUncrossing(Symbol& symbol);
   // Leaves the remaining trades to the next end of the auction, as a halt of the call phase does.
   void AbandonUncrossing(const Symbol& symbol);
   // Runs at the first entry of each second. `previous_second` is that of the previous entry.

@@ -11,11 +11,15 @@ namespace lockstep {
 
 MassCancels::Result MassCancels::CancelAll(AccountSlot account, const CancelFilter& filter,
                                            EndReason reason) {
+  std::uint64_t budget = Budget();
+  return CancelWithin(budget, account, filter, reason);
+}
+
+MassCancels::Result MassCancels::CancelWithin(std::uint64_t& budget, AccountSlot account,
+                                              const CancelFilter& filter, EndReason reason) {
   const PairTable& pairs = state_.orders.pairs;
   const std::uint32_t before = pairs.Totals(account).orders;
   const auto only = static_cast<SymbolSlot>(filter.symbol);
-  std::uint64_t budget =
-      state_.Has(FairLimit::kCancels) ? state_.engine_limits().cancels_in_entry : UINT64_MAX;
   std::uint32_t unseen = before;
   bool is_done = true;
   for (const SymbolSlot symbol : only != 0 ? std::span(&only, 1) : state_.symbols.by_id()) {
@@ -49,7 +53,8 @@ bool MassCancels::CancelInPair(std::uint32_t pair, const CancelFilter& filter, E
       matcher_.Cancel(slot, reason);
     }
   };
-  return VisitToCancel(orders, orders.pairs[pair].oldest, budget, cancel) == kNoOrder;
+  return VisitToCancel(orders, PairCursor::AtStart(orders.pairs[pair], filter.side), budget, cancel)
+      .IsAtEnd();
 }
 
 void MassCancels::Mark(std::uint32_t pair, const CancelFilter& filter) {
@@ -57,10 +62,10 @@ void MassCancels::Mark(std::uint32_t pair, const CancelFilter& filter) {
   const CancelMarks* const known = pending.marks.Find({pair});
   CancelMarks marks = known != nullptr ? *known : CancelMarks{};
   for (const std::uint8_t side : {kBuy, kSell}) {
+    const OrderSlot newest = state_.orders.pairs[pair].newest[side & 1U];
     for (const bool has_trigger : {false, true}) {
-      if (filter.Has(side, has_trigger)) {
-        marks.last_ids[CancelMarks::KindOf(side, has_trigger)] =
-            state_.orders[state_.orders.pairs[pair].newest].id;
+      if (newest != kNoOrder && filter.Has(side, has_trigger)) {
+        marks.last_ids[CancelMarks::KindOf(side, has_trigger)] = state_.orders[newest].id;
       }
     }
   }
@@ -73,25 +78,21 @@ void MassCancels::CancelEarly(OrderSlot slot) {
   reporter_.Unsolicited([&] { matcher_.Cancel(slot, reason); });
 }
 
-void MassCancels::CancelAtOnce(AccountSlot account, SymbolSlot symbol, EndReason reason) {
-  std::uint64_t budget = UINT64_MAX;
-  CancelInPair(state_.orders.pairs.Find(account, symbol), {}, reason, budget);
-}
-
-void MassCancels::CancelMarkedOrders(SymbolSlot symbol) {
-  if (!state_.HasPendingWork()) {
-    return;
-  }
+bool MassCancels::CancelMarkedOrders(SymbolSlot symbol, std::uint64_t& budget) {
   const OrderTable& orders = state_.orders;
-  for (const auto& sweep : state_.pending->sweeps.rows()) {
+  const auto cancel = [&](OrderSlot slot) {
+    if (state_.IsMarked(slot)) {
+      CancelEarly(slot);
+    } else {
+      ++budget;  // or an account with many other orders could keep this from ever succeeding
+    }
+  };
+  const auto finish = [&](const auto& sweep) {
     const std::uint32_t pair = orders.pairs.Find(state_.accounts.Find(sweep.key[0]), symbol);
-    std::uint64_t budget = UINT64_MAX;
-    VisitToCancel(orders, orders.pairs[pair].oldest, budget, [&](OrderSlot slot) {
-      if (state_.IsMarked(slot)) {
-        CancelEarly(slot);
-      }
-    });
-  }
+    return state_.pending->marks.Find({pair}) == nullptr ||
+           VisitToCancel(orders, PairCursor::AtStart(orders.pairs[pair]), budget, cancel).IsAtEnd();
+  };
+  return !state_.HasPendingWork() || std::ranges::all_of(state_.pending->sweeps.rows(), finish);
 }
 
 void MassCancels::CancelFrozenOrders(SymbolSlot symbol) {
@@ -103,6 +104,7 @@ void MassCancels::CancelFrozenOrders(SymbolSlot symbol) {
   // The engine does not allocate, so each pass collects only the lowest ids that remain.
   std::array<AccountSlot, 1'024> batch{};
   std::uint64_t last_id = 0;
+  std::uint64_t budget = Budget();
   for (std::size_t count = batch.size(); count == batch.size();) {
     count = 0;
     for (const AccountSlot account : state_.accounts.slots()) {
@@ -122,7 +124,7 @@ void MassCancels::CancelFrozenOrders(SymbolSlot symbol) {
     }
     std::ranges::sort_heap(std::span(batch).first(count), {}, id_of);
     for (const AccountSlot account : std::span(batch).first(count)) {
-      CancelAtOnce(account, symbol, EndReason::CANCEL_ALL);
+      CancelWithin(budget, account, {.symbol = symbol}, EndReason::CANCEL_ALL);
       last_id = id_of(account);
     }
   }

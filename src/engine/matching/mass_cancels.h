@@ -9,29 +9,32 @@
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
 #include "engine/state/order_table.h"
+#include "engine/state/order_visits.h"
 #include "engine/state/pending_work.h"
 
 namespace lockstep {
 
 class Matcher;
 
-// Calls `visitor(slot)` for a pair's orders from `slot` on, and takes one from `budget` for each.
-// The visitor may cancel the order and with it its list. Returns the first order that the budget
-// did not reach, or kNoOrder.
+// Calls `visitor(slot)` for a pair's orders from `cursor` on, and takes one from `budget` for each.
+// The visitor may cancel the order and with it its list. Returns where the budget has run out.
 template <class Visitor>
-OrderSlot VisitToCancel(const OrderTable& orders, OrderSlot slot, std::uint64_t& budget,
-                        const Visitor& visitor) {
-  for (; slot != kNoOrder && budget != 0; --budget) {
+PairCursor VisitToCancel(const OrderTable& orders, PairCursor cursor, std::uint64_t& budget,
+                         const Visitor& visitor) {
+  for (; !cursor.IsAtEnd() && budget != 0; --budget) {
+    const OrderSlot slot = cursor.Take(orders);
     // The orders of a list have neighbouring ids.
     const std::uint32_t list = orders.attributes.ListOf(slot);
-    OrderSlot after_list = orders[slot].newer;
-    while (list != 0 && after_list != 0 && orders.attributes.ListOf(after_list) == list) {
-      after_list = orders[after_list].newer;
+    PairCursor after_list = cursor;
+    for (OrderSlot& next : after_list.next) {
+      while (list != 0 && next != kNoOrder && orders.attributes.ListOf(next) == list) {
+        next = orders[next].newer;
+      }
     }
     visitor(slot);
-    slot = orders[slot].account == kNoAccount ? after_list : orders[slot].newer;
+    cursor = orders[slot].account == kNoAccount ? after_list : cursor;
   }
-  return slot;
+  return cursor;
 }
 
 class MassCancels {
@@ -48,10 +51,17 @@ class MassCancels {
   // Cancels a marked order in response to no command.
   [[gnu::cold, gnu::noinline]] void CancelEarly(OrderSlot slot);
 
-  // ---- for an operator's action after which no order may remain; their work has no limit ----
+  // ---- for operators' actions ----
 
-  void CancelAtOnce(AccountSlot account, SymbolSlot symbol, EndReason reason);
-  void CancelMarkedOrders(SymbolSlot symbol);
+  // How many orders one entry may visit.
+  [[nodiscard]] std::uint64_t Budget() const {
+    return state_.Has(FairLimit::kCancels) ? state_.engine_limits().cancels_in_entry : UINT64_MAX;
+  }
+  // Like CancelAll, for several accounts that share one budget.
+  Result CancelWithin(std::uint64_t& budget, AccountSlot account, const CancelFilter& filter,
+                      EndReason reason);
+  // Returns false if the budget has run out first.
+  bool CancelMarkedOrders(SymbolSlot symbol, std::uint64_t& budget);
   // Since rules 9, cancels the orders of disabled accounts in a market that reopens, because a
   // freeze skips closed markets. Cost: a pass over all accounts for each 1,024 such accounts.
   void CancelFrozenOrders(SymbolSlot symbol);

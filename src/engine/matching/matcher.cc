@@ -163,7 +163,7 @@ void Matcher::Match(Taker& taker) {
   const std::int64_t limit_ticks = order.price_ticks == 0 && symbol.is_contract
                                        ? perpetuals_->MarketLimit(order.symbol, order.side)
                                        : order.price_ticks;
-  std::uint64_t fills_left = state_.MaxFills();
+  std::uint64_t fills_left = symbol.is_contract ? perpetuals_->MaxFills() : state_.MaxFills();
   while (taker.is_budget ? !taker.done : order.leaves_lots > 0) {
     const LevelAt best = symbol.BestOpposite(order.side);
     if (best.slot == 0 || (limit_ticks != 0 && !symbol.Crosses(order.side, limit_ticks))) {
@@ -178,8 +178,7 @@ void Matcher::Match(Taker& taker) {
     if (wanted == 0) {
       break;
     }
-    // A wall of small orders must not keep a liquidation from the real ones behind it.
-    if (fills_left-- == 0 && !(symbol.is_contract && perpetuals_->IsTakerForced())) [[unlikely]] {
+    if (fills_left-- == 0) [[unlikely]] {
       ExpireTaker(taker, EndReason::FILL_LIMIT);
       return;
     }

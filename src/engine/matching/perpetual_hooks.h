@@ -20,8 +20,8 @@ class PerpetualHooks {
   [[nodiscard]] virtual std::int64_t MarketLimit(SymbolSlot symbol, std::uint8_t side) const = 0;
   // What a FOK taker would trade. Requires kRulesOfEquity.
   [[nodiscard]] virtual Executable Probe(OrderSlot taker) = 0;
-  // Whether the current taker is the order of a liquidation or of an insurance fund.
-  [[nodiscard]] virtual bool IsTakerForced() const = 0;
+  // How many resting orders the current taker may meet.
+  [[nodiscard]] virtual std::uint64_t MaxFills() const = 0;
   // Runs before each match. The Matcher expires the order of a bankrupt side.
   [[nodiscard]] virtual Bankrupt CheckMatch(const Taker& taker, OrderSlot maker,
                                             std::int64_t lots) const = 0;

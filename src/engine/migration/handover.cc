@@ -7,12 +7,18 @@
 namespace lockstep {
 namespace {
 
+void CountExportedLock(OrderTable& orders, const Symbol& symbol, OrderSlot slot, int sign) {
+  orders.pairs.Exported(orders[slot].account_symbol)[orders[slot].side & 1U] +=
+      sign * AttributedLock(orders, symbol, slot);
+}
+
 std::uint32_t DropParts(EngineState& state, EventWriter& events, Symbol& symbol,
                         std::uint32_t max_parts, bool are_locked) {
   std::uint32_t removed = 0;
   for (OrderSlot slot = FirstOpenOrder(state.orders, symbol); slot != 0 && removed < max_parts;
        slot = FirstOpenOrder(state.orders, symbol)) {
     if (are_locked) {
+      CountExportedLock(state.orders, symbol, slot, -1);
       HandOverLock(state, events, symbol, slot, -1);
     }
     removed += DropOrder(state.orders, events, symbol, slot);
@@ -47,6 +53,13 @@ void HandOverLock(EngineState& state, EventWriter& events, const Symbol& symbol,
                 .amount = locked,
                 .symbol_id = symbol.record.id,
                 .reference = order.id});
+}
+
+void SumExportedLocks(OrderTable& orders, const Symbol& symbol) {
+  ForEachOpenInterleaved(orders, symbol, [&](OrderSlot slot, std::uint64_t /*highest*/) {
+    CountExportedLock(orders, symbol, slot, 1);
+    return true;
+  });
 }
 
 std::uint32_t DropOrder(OrderTable& orders, EventWriter& events, Symbol& symbol, OrderSlot slot) {

@@ -26,6 +26,9 @@ void WriteDefinitionImage(const Reporter& reporter, const Symbol& symbol);
 void HandOverLock(EngineState& state, EventWriter& events, const Symbol& symbol, OrderSlot slot,
                   int sign);
 
+// Fills PairTable::Exported for a symbol that has migrated away. DropExportedParts keeps it current.
+void SumExportedLocks(OrderTable& orders, const Symbol& symbol);
+
 // Removes an order, and its list if no other order of the list is left. Changes no balance. Returns
 // the number of parts that it has removed.
 std::uint32_t DropOrder(OrderTable& orders, EventWriter& events, Symbol& symbol, OrderSlot slot);

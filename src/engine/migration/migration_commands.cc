@@ -1,10 +1,10 @@
 #include "engine/migration/migration_commands.h"
 
+#include <algorithm>
 #include <string_view>
 
 #include "engine/migration/handover.h"
 #include "engine/migration/migrated_requests.h"
-#include "engine/state/order_locks.h"
 #include "engine/state/order_visits.h"
 #include "lockstep_sbe/MoveStep.h"
 
@@ -89,6 +89,7 @@ RejectReason MigrationCommands::MoveSymbol(std::span<const std::byte> command) {
   } else if (step == Step::EXPORT_DONE && is_last && before == Role::FROZEN) {
     migration.role = Role::AWAY;
     migration.parts -= kPartsBeforeOrders;
+    SumExportedLocks(state_.orders, CurrentSymbol());
     WriteDefinitionImage(reporter_, CurrentSymbol());
   } else if (step == Step::EXPORT_DONE && is_last && before == Role::AWAY && migration.parts != 0) {
     migration.parts -= DropExportedParts(state_, events_, CurrentSymbol(), kMaxDroppedParts);
@@ -199,29 +200,37 @@ void MigrationCommands::ReportMigration(std::uint32_t slot, RejectReason reason)
 
 // ---- closing and opening ----
 
-void MigrationCommands::CancelOrdersOfSessions() {
-  if (state_.sessions == nullptr) {
-    return;
-  }
+bool MigrationCommands::EndPendingWork() {
   const SymbolSlot symbol = current_.parties.symbol;
-  reporter_.Unsolicited([&] {
+  MassCancels& cancels = matcher_.mass_cancels();
+  // Far more than traders can place between two attempts, so they cannot put the freeze off.
+  std::uint64_t budget = std::min<std::uint64_t>(state_.MaxFills(), UINT32_MAX);
+  if ((state_.HasPendingWork() &&
+       state_.pending->auctions.Find({CurrentSymbol().record.id}) != nullptr) ||
+      !cancels.CancelMarkedOrders(symbol, budget)) {
+    return false;
+  }
+  bool is_done = true;
+  if (state_.sessions != nullptr) {
     for (const auto& [key, session] : state_.sessions->sessions.rows()) {
       if ((session.options & (kSessionIsDropCopy | kSessionFollowsMigrations)) == 0) {
-        matcher_.mass_cancels().CancelAtOnce(state_.accounts.Find(key[0]), symbol,
-                                             EndReason::MIGRATION);
+        const AccountSlot account = state_.accounts.Find(key[0]);
+        is_done &=
+            cancels.CancelWithin(budget, account, {.symbol = symbol}, EndReason::MIGRATION).is_done;
       }
     }
-  });
+  }
+  return is_done;
 }
 
 void MigrationCommands::Freeze(SymbolMigration& migration) {
   Symbol& symbol = CurrentSymbol();
-  // Pending work does not migrate.
-  reporter_.Unsolicited([&] {
-    matcher_.mass_cancels().CancelMarkedOrders(current_.parties.symbol);
-    matcher_.auctions().FinishUncrossing(symbol);
-  });
-  CancelOrdersOfSessions();
+  bool is_ready = false;
+  reporter_.Unsolicited([&] { is_ready = EndPendingWork(); });
+  if (!is_ready) {
+    migration.role = Role::LEAVING;
+    return;
+  }
   migration.role = Role::FROZEN;
   migration.status = symbol.record.status;
   state_.symbols.SetStatus(symbol, sbe::TradingStatus::CLOSED);
@@ -281,7 +290,7 @@ QuerySummary MigrationCommands::QuerySymbolRequests(std::int64_t since, std::uin
 }
 
 std::int64_t MigrationCommands::LockedForOthers(AccountSlot account, std::uint32_t asset) const {
-  const OrderTable& orders = state_.orders;
+  PairTable& pairs = state_.orders.pairs;
   std::int64_t locked = 0;
   for (std::uint32_t at = 1; at <= state_.migrations.count(); ++at) {
     const SymbolMigration& migration = state_.migrations[at];
@@ -291,15 +300,11 @@ std::int64_t MigrationCommands::LockedForOthers(AccountSlot account, std::uint32
     if (slot == 0) {
       continue;
     }
-    const Symbol& symbol = state_.symbols[slot];
-    if (asset != symbol.record.base_asset && asset != symbol.record.quote_asset) {
-      continue;
-    }
-    ForEachOfPair(orders, orders.pairs.Find(account, slot), [&](OrderSlot order) {
-      if (symbol.LockedAsset(orders[order].side) == asset) {
-        locked += AttributedLock(orders, symbol, order);
+    for (const std::uint8_t side : {kBuy, kSell}) {
+      if (state_.symbols[slot].LockedAsset(side) == asset) {
+        locked += pairs.Exported(pairs.Find(account, slot))[side & 1U];
       }
-    });
+    }
   }
   return locked;
 }

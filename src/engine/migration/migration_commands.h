@@ -57,9 +57,11 @@ class MigrationCommands {
   [[nodiscard]] Symbol& CurrentSymbol() const { return state_.symbols[current_.parties.symbol]; }
   void ReportMigration(std::uint32_t slot, RejectReason reason) const;
 
+  // The symbol stays LEAVING while it has pending work, and the Coordinator repeats the step.
   void Freeze(SymbolMigration& migration);
-  // Cancels the orders whose fills a durable session would miss on another cluster.
-  void CancelOrdersOfSessions();
+  // Cancels the marked orders, and those whose fills a durable session would miss on another
+  // cluster. Returns false if later entries have work left for the symbol.
+  bool EndPendingWork();
   // Opens the symbol if its state equals the source's. Its orders lock their funds from then on.
   RejectReason OpenImported(SymbolMigration& migration, std::uint32_t parts, std::uint64_t hash);
   void Reopen(SymbolMigration& migration);

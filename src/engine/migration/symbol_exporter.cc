@@ -182,103 +182,127 @@ bool IsKnownFromHistory(const EngineState& state, OrderSlot slot, std::uint64_t 
          state.accounts[order.account].status != sbe::AccountStatus::DISABLED;
 }
 
-// ---- traversals: each calls `visitor(part)`, and stops as soon as that returns false ----
-
+// Calls `visitor(part)`. With `is_placed`, a resting order names the order ahead of it.
 template <class Visitor>
-bool VisitDefinition(const EngineState& state, const Symbol& symbol, std::uint8_t status,
-                     const Visitor& visitor) {
-  return visitor(DefinitionPart(state.assets, symbol, status)) && visitor(FiltersPart(symbol));
+void VisitPart(const EngineState& state, const Symbol& symbol, std::uint8_t status,
+               const PartName& name, bool is_placed, const Visitor& visitor) {
+  const OrderTable& orders = state.orders;
+  const OrderSlot slot = orders.Find(state.symbols.Find(symbol.record.id), name.order_id);
+  switch (name.kind) {
+    case SymbolPartKind::kSymbol:
+      return visitor(DefinitionPart(state.assets, symbol, status));
+    case SymbolPartKind::kFilters:
+      return visitor(FiltersPart(symbol));
+    case SymbolPartKind::kIceberg:
+      return visitor(IcebergPart(orders, slot));
+    case SymbolPartKind::kList:
+      return visitor(ListPart(state, orders.attributes.ListOf(slot)));
+    case SymbolPartKind::kAuction:
+      return visitor(AuctionPart(symbol));
+    default:
+      break;
+  }
+  MigratedOrder part = OrderPart(state, symbol, slot);
+  if (is_placed && orders[slot].stage == Stage::kBook) {
+    part.is_placed = 1;
+    part.before = IdBefore(orders, slot);
+  }
+  visitor(part);
 }
 
-template <class Visitor>
-bool VisitOrder(const OrderTable& orders, OrderSlot slot, const MigratedOrder& part,
-                const Visitor& visitor) {
-  return visitor(part) && (!HasIcebergPart(orders, slot) || visitor(IcebergPart(orders, slot)));
-}
-
-template <class Visitor>
-bool VisitListsAndAuction(const EngineState& state, const Symbol& symbol, const Visitor& visitor) {
-  return ForEachList(state.orders, symbol,
-                     [&](std::uint32_t list) { return visitor(ListPart(state, list)); }) &&
-         (symbol.auction == AuctionTimes{} || visitor(AuctionPart(symbol)));
-}
-
-template <class Visitor>
-bool VisitAllParts(const EngineState& state, const Symbol& symbol, std::uint8_t status,
-                   const Visitor& visitor) {
-  const auto visit_order = [&](OrderSlot slot) {
-    return VisitOrder(state.orders, slot, OrderPart(state, symbol, slot), visitor);
-  };
-  return VisitDefinition(state, symbol, status, visitor) &&
-         ForEachOpen(state.orders, symbol, visit_order) &&
-         VisitListsAndAuction(state, symbol, visitor);
-}
-
-// Like VisitAllParts, but skips the orders that the target knows from the history.
-template <class Visitor>
-bool VisitRemainingParts(const EngineState& state, const Symbol& symbol, std::uint8_t status,
-                         const Visitor& visitor) {
-  const auto visit_order = [&](OrderSlot slot, std::uint64_t highest) {
-    if (IsKnownFromHistory(state, slot, highest)) {
-      return true;
-    }
-    MigratedOrder part = OrderPart(state, symbol, slot);
-    if (state.orders[slot].stage == Stage::kBook) {
-      part.is_placed = 1;
-      part.before = IdBefore(state.orders, slot);
-    }
-    return VisitOrder(state.orders, slot, part, visitor);
-  };
-  return VisitDefinition(state, symbol, status, visitor) &&
-         ForEachOpenInterleaved(state.orders, symbol, visit_order) &&
-         VisitListsAndAuction(state, symbol, visitor);
-}
+constexpr std::array<PartName, kPartsBeforeOrders> kDefinitionParts = {
+    {{SymbolPartKind::kSymbol}, {SymbolPartKind::kFilters}}};
 
 }  // namespace
 
 PartTotals SymbolExporter::SumParts(const Symbol& symbol, std::uint8_t status) const {
+  const OrderTable& orders = state_.orders;
   PartTotals totals;
   const auto add = [&](const auto& part) {
     ++totals.count;
     totals.hash += HashPart(part);
-    return true;
   };
-  VisitDefinition(state_, symbol, status, add);
-  ForEachOpenInterleaved(state_.orders, symbol, [&](OrderSlot slot, std::uint64_t /*highest*/) {
+  add(DefinitionPart(state_.assets, symbol, status));
+  add(FiltersPart(symbol));
+  ForEachOpenInterleaved(orders, symbol, [&](OrderSlot slot, std::uint64_t /*highest*/) {
     MigratedOrder part = OrderPart(state_, symbol, slot);
     part.account_status = 0;
-    part.before = IdBefore(state_.orders, slot);
+    part.before = IdBefore(orders, slot);
     totals.locked[part.side & 1U] += part.locked;
-    return VisitOrder(state_.orders, slot, part, add);
+    add(part);
+    if (part.has_iceberg != 0) {
+      add(IcebergPart(orders, slot));
+    }
+    if (const std::uint32_t list = orders.attributes.ListOf(slot);
+        list != 0 && orders.lists[list].FirstOpen() == slot) {
+      add(ListPart(state_, list));
+    }
+    return true;
   });
-  VisitListsAndAuction(state_, symbol, add);
+  if (symbol.auction != AuctionTimes{}) {
+    add(AuctionPart(symbol));
+  }
   return totals;
+}
+
+std::span<const PartName> SymbolExporter::ListParts(QueryKind kind, const Symbol& symbol,
+                                                    const SymbolMigration& migration,
+                                                    bool is_first_page) const {
+  if (!list_) {
+    // An order has at most its own part, an iceberg's and a list's.
+    list_.emplace(3 * OrderTable::Slots(state_.engine_limits()));
+  }
+  PartList& list = *list_;
+  if (!is_first_page && list.kind == kind && list.hash == migration.hash) {
+    return {list.names, list.count};
+  }
+  const OrderTable& orders = state_.orders;
+  PartName* end = std::ranges::copy(kDefinitionParts, list.names).out;
+  const auto add_order = [&](OrderSlot slot) {
+    *end++ = {SymbolPartKind::kOrder, orders[slot].id};
+    if (HasIcebergPart(orders, slot)) {
+      *end++ = {SymbolPartKind::kIceberg, orders[slot].id};
+    }
+    return true;
+  };
+  if (kind == QueryKind::kSymbolParts) {
+    ForEachOpen(orders, symbol, add_order);
+  } else {
+    ForEachOpenInterleaved(orders, symbol, [&](OrderSlot slot, std::uint64_t highest) {
+      return IsKnownFromHistory(state_, slot, highest) || add_order(slot);
+    });
+  }
+  ForEachList(orders, symbol, [&](std::uint32_t slot) {
+    *end++ = {SymbolPartKind::kList, orders[orders.lists[slot].FirstOpen()].id};
+    return true;
+  });
+  if (symbol.auction != AuctionTimes{}) {
+    *end++ = {SymbolPartKind::kAuction};
+  }
+  list.count = static_cast<std::size_t>(end - list.names);
+  list.kind = kind;
+  list.hash = migration.hash;
+  return {list.names, list.count};
 }
 
 QuerySummary SymbolExporter::WriteParts(QueryKind kind, const Symbol& symbol,
                                         const SymbolMigration& migration, std::uint64_t after,
                                         std::uint32_t max_rows) const {
-  QuerySummary summary;
-  std::uint64_t place = 0;
-  const auto write = [&](const auto& part) {
-    if (++place <= after) {
-      return true;
-    }
-    summary.more = summary.rows >= max_rows;
-    if (!summary.more) {
-      events_.WriteSymbolPart(place, BytesOfPart(part));
-      ++summary.rows;
-    }
-    return !summary.more;
-  };
   const bool is_frozen = migration.role == Role::FROZEN;
-  if (kind == QueryKind::kSymbolParts && is_frozen) {
-    VisitAllParts(state_, symbol, migration.status, write);
-  } else if (kind == QueryKind::kSymbolRest && is_frozen) {
-    VisitRemainingParts(state_, symbol, migration.status, write);
-  } else if (kind == QueryKind::kSymbolRest && migration.IsOpen()) {
-    VisitDefinition(state_, symbol, symbol.record.status, write);
+  const bool is_rest = kind == QueryKind::kSymbolRest;
+  if (!is_frozen && !(is_rest && migration.IsOpen())) {
+    return {};
   }
+  const std::span<const PartName> names = is_frozen ? ListParts(kind, symbol, migration, after == 0)
+                                                    : std::span<const PartName>(kDefinitionParts);
+  QuerySummary summary;
+  std::uint64_t place = after;
+  for (; place < names.size() && summary.rows < max_rows; ++place, ++summary.rows) {
+    VisitPart(state_, symbol, is_frozen ? migration.status : symbol.record.status, names[place],
+              is_rest,
+              [&](const auto& part) { events_.WriteSymbolPart(place + 1, BytesOfPart(part)); });
+  }
+  summary.more = place < names.size();
   return summary;
 }
 

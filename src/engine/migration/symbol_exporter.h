@@ -2,13 +2,18 @@
 // Changes no state.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <span>
 
 #include "engine/book/symbol.h"
 #include "engine/events/event_writer.h"
+#include "engine/memory/arena.h"
 #include "engine/state/engine_state.h"
 #include "engine/state/migration_table.h"
 #include "protocol/query_kind.h"
+#include "protocol/symbol_parts.h"
 
 namespace lockstep {
 
@@ -22,6 +27,12 @@ struct PartTotals {
   Int128 locked[2] = {0, 0};  // by the sell orders, by the buy orders
 };
 
+// Names one part of a symbol. A list has the id of its first open order.
+struct PartName {
+  SymbolPartKind kind;
+  std::uint64_t order_id = 0;
+};
+
 class SymbolExporter {
  public:
   // The arguments must outlive the exporter.
@@ -32,13 +43,32 @@ class SymbolExporter {
 
   // Writes up to `max_rows` of the parts that follow the first `after`. kSymbolParts gives all parts
   // of a frozen symbol; kSymbolRest gives those that the target cannot derive from the history.
+  // Cost: the first page lists the parts, and a later page costs only its rows.
   [[nodiscard]] QuerySummary WriteParts(QueryKind kind, const Symbol& symbol,
                                         const SymbolMigration& migration, std::uint64_t after,
                                         std::uint32_t max_rows) const;
 
  private:
+  // The parts of the frozen symbol that a Coordinator is reading. This cache is not replicated.
+  struct PartList {
+    explicit PartList(std::size_t max_parts)
+        : arena(Arena::BytesFor<PartName>(max_parts), false),
+          names(arena.Array<PartName>(max_parts)) {}
+
+    Arena arena;
+    PartName* names;
+    std::size_t count = 0;
+    std::uint64_t hash = 0;  // of the frozen symbol
+    QueryKind kind{};
+  };
+
+  [[nodiscard]] std::span<const PartName> ListParts(QueryKind kind, const Symbol& symbol,
+                                                    const SymbolMigration& migration,
+                                                    bool is_first_page) const;
+
   const EngineState& state_;
   EventWriter& events_;
+  mutable std::optional<PartList> list_;
 };
 
 }  // namespace lockstep

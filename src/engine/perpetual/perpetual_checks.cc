@@ -9,6 +9,7 @@
 #include "engine/checks/filter_checks.h"
 #include "engine/checks/order_checks.h"
 #include "engine/checks/placement_checks.h"
+#include "engine/checks/share_checks.h"
 #include "engine/perpetual/liquidation/liquidation.h"
 
 namespace lockstep {
@@ -70,6 +71,21 @@ RejectReason PricePeggedOrder(const EngineState& engine, const Symbol& symbol,
   request.price_ticks =
       FindPegPrice(engine.orders.book(), symbol, request.side, request.attributes.peg);
   return request.price_ticks == 0 ? RejectReason::NOTHING_TO_PEG_TO : RejectReason::NONE;
+}
+
+// Limits the orders that one fill, one liquidation or one trigger has to visit.
+RejectReason CheckOrderCounts(const EngineState& engine, const PerpetualState& state,
+                              const OrderParties& parties, const OrderRequest& request) {
+  const EngineLimits& max = engine.engine_limits();
+  if ((engine.Has(FairLimit::kContractOrders) &&
+       state.OpenOrderCount(parties.account) >= max.contract_orders_of_account) ||
+      (engine.Has(FairLimit::kReducingOrders) && IsReducing(request) &&
+       state.ReducingCount(parties.pair) >= max.reducing_orders_of_pair)) {
+    return RejectReason::TOO_MANY_OPEN_ORDERS;
+  }
+  return request.HasTrigger() && !HasShareOfStops(engine, parties, 1)
+             ? RejectReason::TOO_MANY_TRIGGER_ORDERS
+             : RejectReason::NONE;
 }
 
 }  // namespace
@@ -233,6 +249,9 @@ RejectReason PerpetualChecks::CheckPlacement(const OrderParties& parties,
   // Since rules 8, an order that cannot rest may use the spare slot of a full pool.
   const bool needs_slot = request.MayRest() || !state_.risk.Has(Safeguard::kFreePlace);
   reason = CheckCapacity(engine_, parties, needs_slot ? 1 : 0);
+  if (reason == RejectReason::NONE && request.MayRest()) {
+    reason = CheckOrderCounts(engine_, state_, parties, request);
+  }
   const bool uses_reserve = reason != RejectReason::NONE && engine_.Has(FairLimit::kReserves) &&
                             engine_.HasRoomForOrder() &&
                             state_.ReducingCount(parties.pair) < kReservedClosingOrders &&

@@ -74,7 +74,9 @@ class PerpetualOrders final : public PerpetualHooks {
     return checks_.MarketLimit(symbol, side);
   }
   [[nodiscard]] Executable Probe(OrderSlot taker) override { return simulator_.Probe(taker); }
-  [[nodiscard]] bool IsTakerForced() const override { return forced_ != nullptr; }
+  [[nodiscard]] std::uint64_t MaxFills() const override {
+    return forced_ != nullptr ? state_.LiquidationBudget() : engine_.MaxFills();
+  }
   [[nodiscard]] Bankrupt CheckMatch(const Taker& taker, OrderSlot maker,
                                     std::int64_t lots) const override {
     return simulator_.CheckMatch(taker, maker, lots);

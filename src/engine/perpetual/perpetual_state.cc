@@ -23,17 +23,19 @@ std::size_t PerpetualState::ArenaBytes(const EngineLimits& engine_limits) {
   return FuturesState::ArenaBytes(SizesFor(engine_limits)) +
          Arena::BytesFor<ContractRecord>(engine_limits.max_symbols + 1) +
          Arena::BytesFor<ContractOrder>(OrderTable::Slots(engine_limits) + 1) +
-         Arena::BytesFor<std::uint32_t>(engine_limits.max_account_symbols + 1) +
+         ReducingOrders::ArenaBytes(engine_limits.max_account_symbols,
+                                    OrderTable::Slots(engine_limits)) +
          Arena::BytesFor<std::uint32_t>(engine_limits.max_accounts + 1) +
          DeadlineHeap::ArenaBytes(OrderTable::Slots(engine_limits));
 }
 
 PerpetualState::PerpetualState(Arena& arena, EngineState& engine)
     : risk(arena, SizesFor(engine.engine_limits())),
+      reducing(arena, engine.engine_limits().max_account_symbols,
+               OrderTable::Slots(engine.engine_limits())),
       engine_(engine),
       contracts_(arena.Array<ContractRecord>(engine.engine_limits().max_symbols + 1)),
       orders_(arena.Array<ContractOrder>(OrderTable::Slots(engine.engine_limits()) + 1)),
-      reducing_(arena.Array<std::uint32_t>(engine.engine_limits().max_account_symbols + 1)),
       open_orders_(arena.Array<std::uint32_t>(engine.engine_limits().max_accounts + 1)),
       expiries_(arena, OrderTable::Slots(engine.engine_limits())) {
   OnSizesChanged();
@@ -110,7 +112,10 @@ bool PerpetualState::HasOrders(AccountSlot account, SymbolSlot only) const {
 void PerpetualState::AddOrder(OrderSlot slot, const ContractOrder& fields) {
   const Order& order = engine_.orders[slot];
   orders_[slot] = fields;
-  reducing_[order.account_symbol] += fields.is_reducing ? 1U : 0U;
+  if (fields.is_reducing) {
+    reducing.Add(slot, order);
+    reducing.Need(order, NeededLots(slot));
+  }
   ++open_orders_[order.account];
   if (fields.expires_s != 0) {
     // Nanoseconds overflow in the year 2262, so all later dates count as that one.
@@ -123,7 +128,9 @@ void PerpetualState::AddOrder(OrderSlot slot, const ContractOrder& fields) {
 
 void PerpetualState::RemoveOrder(OrderSlot slot) {
   const Order& order = engine_.orders[slot];
-  reducing_[order.account_symbol] -= orders_[slot].is_reducing ? 1U : 0U;
+  if (orders_[slot].is_reducing) {
+    reducing.Remove(slot, order);
+  }
   --open_orders_[order.account];
   if (orders_[slot].expires_s != 0) {
     expiries_.Remove(slot);
@@ -132,7 +139,9 @@ void PerpetualState::RemoveOrder(OrderSlot slot) {
 
 void PerpetualState::AddRestingLots(OrderSlot slot, std::int64_t lots) {
   const Order& order = engine_.orders[slot];
-  if (!orders_[slot].is_reducing && !order.HasTrigger() && lots != 0) {
+  if (orders_[slot].is_reducing) {
+    reducing.Need(order, lots);
+  } else if (!order.HasTrigger() && lots != 0) {
     const ContractSpec& spec = risk.Contract(order.symbol).spec;
     ChangeOpenOrders(risk,
                      {.account = order.account,
@@ -151,22 +160,26 @@ std::int64_t PerpetualState::Reducible(OrderSlot slot) const {
   return ReducibleLots(risk, order.account, order.symbol, orders_[slot].side, order.side == kBuy);
 }
 
+std::int64_t PerpetualState::NeededLots(OrderSlot slot) const {
+  const Order& order = engine_.orders[slot];
+  return order.HasTrigger() ? std::int64_t{orders_[slot].ends_with_position} : order.leaves_lots;
+}
+
 std::int64_t PerpetualState::LotsAhead(std::uint32_t pair, const OrderRequest& request,
                                        OrderSlot without) const {
-  if (reducing_[pair] == 0 || !request.MayRest() || !risk.Has(Safeguard::kReduceSum)) {
+  if (!request.MayRest() || !risk.Has(Safeguard::kReduceSum)) {
     return 0;
   }
   Int128 lots = 0;
-  for (OrderSlot slot = engine_.orders.pairs[pair].oldest; slot != 0;
-       slot = engine_.orders[slot].newer) {
+  reducing.ForEach(pair, request.side, [&](OrderSlot slot) {
+    ++engine_.probed_orders;
     const Order& order = engine_.orders[slot];
     const bool is_ahead = request.side == kBuy ? order.price_ticks >= request.price_ticks
                                                : order.price_ticks <= request.price_ticks;
-    if (slot != without && orders_[slot].is_reducing && !order.HasTrigger() &&
-        order.side == request.side && is_ahead) {
+    if (slot != without && !order.HasTrigger() && is_ahead) {
       lots += order.leaves_lots;
     }
-  }
+  });
   return ToAmount(lots);
 }
 

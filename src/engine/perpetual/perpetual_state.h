@@ -16,6 +16,7 @@
 #include "engine/memory/arena.h"
 #include "engine/perpetual/pricing/contract_prices.h"
 #include "engine/perpetual/pricing/funding_rate.h"
+#include "engine/perpetual/reducing_orders.h"
 #include "engine/perpetual/risk/order_margin.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
@@ -120,9 +121,11 @@ class PerpetualState final : public PerpetualAttributeSource, public CollateralS
     return open_orders_[account];
   }
   // The pair's open orders that may only reduce a position.
-  [[nodiscard]] std::uint32_t ReducingCount(std::uint32_t pair) const { return reducing_[pair]; }
+  [[nodiscard]] std::uint32_t ReducingCount(std::uint32_t pair) const {
+    return reducing[pair].count;
+  }
   void PrefetchCount(AccountSlot account) const { __builtin_prefetch(&open_orders_[account], 1); }
-  void PrefetchReducingCount(std::uint32_t pair) const { __builtin_prefetch(&reducing_[pair], 1); }
+  void PrefetchReducingCount(std::uint32_t pair) const { __builtin_prefetch(&reducing[pair], 1); }
 
   // ---- orders ----
 
@@ -135,6 +138,8 @@ class PerpetualState final : public PerpetualAttributeSource, public CollateralS
   [[gnu::noinline, gnu::flatten]] void AddRestingLots(OrderSlot slot, std::int64_t lots);
   // The lots of its owner's position that the order could close.
   [[nodiscard]] std::int64_t Reducible(OrderSlot slot) const;
+  // The smallest position with which a reducing order stays open.
+  [[nodiscard]] std::int64_t NeededLots(OrderSlot slot) const;
   // The lots that the pair's reducing orders would close ahead of a new one that may rest: the
   // orders at its price or better, except for `without`. Always 0 before rules 8.
   [[nodiscard]] std::int64_t LotsAhead(std::uint32_t pair, const OrderRequest& request,
@@ -143,6 +148,12 @@ class PerpetualState final : public PerpetualAttributeSource, public CollateralS
   [[nodiscard]] OrderSlot FirstExpired() const {
     return expiries_.NextDeadlineNs() <= engine_.clock.now_ns ? OrderSlot{expiries_.First().slot}
                                                               : kNoOrder;
+  }
+  // How many execution reports an entry's liquidations cause before the next entry continues.
+  [[nodiscard]] std::uint64_t LiquidationBudget() const {
+    return engine_.Has(FairLimit::kLiquidations)
+               ? engine_.engine_limits().liquidation_reports_in_entry
+               : UINT64_MAX;
   }
   void AddAttributes(OrderSlot slot, OrderAttributes& attributes) const override;
 
@@ -159,6 +170,7 @@ class PerpetualState final : public PerpetualAttributeSource, public CollateralS
   [[nodiscard]] std::uint64_t Digest() const;
 
   FuturesState risk;
+  ReducingOrders reducing;
   bool has_work = false;      // the next entry must continue the RiskCycle
   bool awaits_funds = false;  // the insurance funds have not yet run in this second
 
@@ -166,7 +178,6 @@ class PerpetualState final : public PerpetualAttributeSource, public CollateralS
   EngineState& engine_;
   ContractRecord* contracts_;   // by symbol
   ContractOrder* orders_;       // by order slot
-  std::uint32_t* reducing_;     // by pair
   std::uint32_t* open_orders_;  // by account
   DeadlineHeap expiries_;       // by order slot
   std::uint32_t asset_ = 0;

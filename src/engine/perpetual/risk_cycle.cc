@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <utility>
 
 #include "base/power_of_ten.h"
 #include "engine/events/session_reporter.h"
@@ -49,6 +48,7 @@ void RiskCycle::Run(bool is_new_second) {
   if (!state_.has_work) {
     return;
   }
+  reports_ = 0;
   // Since rules 8 a delisted contract closes last. Otherwise the winners would be paid before a fund
   // has recovered its deficit from them.
   const bool closes_last = state_.risk.Has(Safeguard::kDeficitsFirst);
@@ -61,17 +61,12 @@ void RiskCycle::Run(bool is_new_second) {
       is_done = (closes_last || ContinueClosing(slot)) && is_done;
     }
   }
-  const bool has_checked = CheckMargins(state_.risk, *this,
-                                        {.max_steps = engine_.engine_limits().steps_in_entry,
-                                         .calls_margin = engine_.rules() >= kRulesOfMarginCalls});
-  if (has_checked && std::exchange(state_.awaits_funds, false)) {
-    for (const SymbolSlot slot : engine_.symbols.slots()) {
-      if (state_.IsContract(slot)) {
-        RunFund(state_.risk, *this, slot);
-        orders_.TriggerByMark(slot);
-      }
-    }
-    EndSecond(state_.risk);
+  bool has_checked = CheckMargins(state_.risk, *this,
+                                  {.max_steps = engine_.engine_limits().steps_in_entry,
+                                   .calls_margin = engine_.rules() >= kRulesOfMarginCalls});
+  if (has_checked && state_.awaits_funds) {
+    has_checked = RunFunds();
+    state_.awaits_funds = !has_checked;
   }
   if (has_checked && closes_last) {
     for (const SymbolSlot slot : engine_.symbols.slots()) {
@@ -79,6 +74,17 @@ void RiskCycle::Run(bool is_new_second) {
     }
   }
   state_.has_work = !is_done || !has_checked;
+}
+
+bool RiskCycle::RunFunds() {
+  for (const SymbolSlot slot : engine_.symbols.slots()) {
+    if (state_.IsContract(slot) && !IsBusy()) {
+      RunFund(state_.risk, *this, slot);
+      orders_.TriggerByMark(slot);
+    }
+  }
+  EndSecond(state_.risk);
+  return !IsBusy();
 }
 
 ContractBook RiskCycle::ReadBook(SymbolSlot slot) {
@@ -168,6 +174,7 @@ void RiskCycle::CancelOrders(const MarginGroup& group) {
     ForEachOfPair(engine_.orders, pair, [&](OrderSlot slot) {
       if (group.contract == 0 || state_.OrderAt(slot).side == group.side) {
         matcher_.Cancel(slot, EndReason::LIQUIDATION);
+        ++reports_;
       }
     });
   };
@@ -184,6 +191,19 @@ void RiskCycle::CancelOrders(const MarginGroup& group) {
       }
     }
   }
+}
+
+void RiskCycle::CancelExcessOrders(std::uint32_t account) {
+  const std::uint32_t before = engine_.orders.count();
+  orders_.surplus().CancelExcess(AccountSlot{account});
+  reports_ += before - engine_.orders.count();
+}
+
+void RiskCycle::Trade(const ForcedOrder& order, ForcedTrades& trades) {
+  const SymbolRecord& record = engine_.symbols[static_cast<SymbolSlot>(order.contract)].record;
+  const std::uint64_t before = record.last_execution_id;
+  orders_.PlaceForced(order, trades);
+  reports_ += record.last_execution_id - before;
 }
 
 void RiskCycle::Report(const PositionReport& report) {

@@ -39,12 +39,9 @@ class RiskCycle final : public FuturesHost {
   // ---- FuturesHost ----
 
   void CancelOrders(const MarginGroup& group) override;
-  void CancelExcessOrders(std::uint32_t account) override {
-    orders_.surplus().CancelExcess(AccountSlot{account});
-  }
-  void Trade(const ForcedOrder& order, ForcedTrades& trades) override {
-    orders_.PlaceForced(order, trades);
-  }
+  void CancelExcessOrders(std::uint32_t account) override;
+  void Trade(const ForcedOrder& order, ForcedTrades& trades) override;
+  [[nodiscard]] bool IsBusy() const override { return reports_ >= state_.LiquidationBudget(); }
   void CallMargin(const MarginGroup& group) override { positions_.ReportMarginCall(group); }
   void Report(const PositionReport& report) override;
 
@@ -52,6 +49,8 @@ class RiskCycle final : public FuturesHost {
   // Updates the contract's prices, and begins a funding if one is due.
   void OnSecond(SymbolSlot slot);
   [[nodiscard]] ContractBook ReadBook(SymbolSlot slot);
+  // Returns false if the next entry must continue.
+  bool RunFunds();
   // Returns true if the contract is not due to close, or has finished closing.
   bool ContinueClosing(SymbolSlot slot);
 
@@ -61,6 +60,7 @@ class RiskCycle final : public FuturesHost {
   PerpetualState& state_;
   PerpetualOrders& orders_;
   PerpetualReporter positions_;
+  std::uint64_t reports_ = 0;  // that this entry's liquidations have caused
 };
 
 }  // namespace lockstep

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <tuple>
+#include <utility>
 
 #include "engine/perpetual/risk/margin.h"
 #include "engine/state/order_visits.h"
@@ -21,18 +22,31 @@ void SurplusOrders::CancelLarger(std::uint32_t pair, OrderSlot taker) {
   if (state_.ReducingCount(pair) == 0) {
     return;
   }
+  const OrderTable& orders = engine_.orders;
   std::uint32_t count = 0;
-  for (OrderSlot slot = engine_.orders.pairs[pair].oldest; slot != 0;
-       slot = engine_.orders[slot].newer) {
-    const Order& order = engine_.orders[slot];
-    const ContractOrder& fields = state_.OrderAt(slot);
-    if (slot != taker && fields.is_reducing &&
-        (order.HasTrigger() ? fields.ends_with_position && state_.Reducible(slot) == 0
-                            : order.leaves_lots > state_.Reducible(slot))) {
-      engine_.orders.scratch()[count++] = slot;
+  for (const std::uint8_t side : {kBuy, kSell}) {
+    const OrderSlot first = state_.reducing[pair].first[side & 1U];
+    std::int64_t& needed = state_.reducing[pair].needed_lots[side & 1U];
+    const std::int64_t held = first == kNoOrder ? 0 : state_.Reducible(first);
+    if (needed <= held) {
+      continue;
     }
+    needed = 0;
+    state_.reducing.ForEach(pair, side, [&](OrderSlot slot) {
+      ++engine_.probed_orders;
+      const std::int64_t lots = slot == taker ? 0 : state_.NeededLots(slot);
+      if (lots > held) {
+        orders.scratch()[count++] = slot;
+      } else {
+        needed = std::max(needed, lots);
+      }
+    });
   }
-  Cancel({engine_.orders.scratch(), count}, EndReason::HOLDING_REDUCED);
+  if (count != 0) {
+    const std::span larger(orders.scratch(), count);
+    std::ranges::sort(larger, {}, [&](OrderSlot slot) { return orders[slot].id; });
+    Cancel(larger, EndReason::HOLDING_REDUCED);
+  }
 }
 
 void SurplusOrders::CancelUncovered(std::uint32_t pair) {
@@ -41,12 +55,18 @@ void SurplusOrders::CancelUncovered(std::uint32_t pair) {
   }
   const OrderTable& orders = engine_.orders;
   std::uint32_t count = 0;
-  for (OrderSlot slot = engine_.orders.pairs[pair].oldest; slot != 0; slot = orders[slot].newer) {
-    if (state_.OrderAt(slot).is_reducing && !orders[slot].HasTrigger()) {
-      engine_.orders.scratch()[count++] = slot;
-    }
+  for (const std::uint8_t side : {kBuy, kSell}) {
+    const std::uint32_t before = count;
+    Int128 sum = 0;
+    state_.reducing.ForEach(pair, side, [&](OrderSlot slot) {
+      ++engine_.probed_orders;
+      if (!orders[slot].HasTrigger()) {
+        orders.scratch()[count++] = slot;
+        sum += orders[slot].leaves_lots;
+      }
+    });
+    count = sum != 0 && sum > state_.Reducible(orders.scratch()[before]) ? count : before;
   }
-  // The reducing orders of one direction all close the same position.
   const std::span reducing(engine_.orders.scratch(), count);
   std::ranges::sort(reducing, {}, [&](OrderSlot slot) {
     const Order& order = orders[slot];
@@ -66,7 +86,8 @@ void SurplusOrders::CancelUncovered(std::uint32_t pair) {
 }
 
 void SurplusOrders::RecordMaker(std::uint32_t pair) {
-  if (state_.ReducingCount(pair) > 1 && state_.risk.Has(Safeguard::kReduceSum)) {
+  if (state_.ReducingCount(pair) > 1 && state_.risk.Has(Safeguard::kReduceSum) &&
+      !std::exchange(state_.reducing[pair].has_traded, true)) {
     maker_pairs_[maker_count_++] = pair;
   }
 }
@@ -74,6 +95,7 @@ void SurplusOrders::RecordMaker(std::uint32_t pair) {
 // This waits for the last match, because a dry run cannot foresee which orders each match leaves.
 void SurplusOrders::EndMatches(std::uint32_t pair) {
   for (const std::uint32_t maker_pair : std::span(maker_pairs_, maker_count_)) {
+    state_.reducing[maker_pair].has_traded = false;
     CancelUncovered(maker_pair);
   }
   maker_count_ = 0;

@@ -2,7 +2,7 @@
 // their position, and orders beyond the account's allowance. docs/futures-rules.md has the rules.
 //
 // These cancels are not responses to the current command. They use the OrderTable's scratch.
-// Cost: an account has few open orders on a symbol, and most accounts have no reducing order.
+// Cost: constant for most fills. A taker visits the reducing orders of each of its parties.
 #pragma once
 
 #include <cstddef>
@@ -27,7 +27,7 @@ class SurplusOrders {
   }
   // `arena`, `engine`, `matcher` and `state` must outlive this object.
   SurplusOrders(Arena& arena, const EngineState& engine, const Reporter& reporter, Matcher& matcher,
-                const PerpetualState& state)
+                PerpetualState& state)
       : engine_(engine),
         reporter_(reporter),
         matcher_(matcher),
@@ -53,7 +53,7 @@ class SurplusOrders {
   const EngineState& engine_;
   Reporter reporter_;
   Matcher& matcher_;
-  const PerpetualState& state_;
+  PerpetualState& state_;
   std::uint32_t* maker_pairs_;
   std::uint32_t maker_count_ = 0;
 };

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "base/power_of_ten.h"
+#include "engine/migration/handover.h"
 #include "engine/snapshot/saved_attributes.h"
 #include "engine/snapshot/saved_perpetuals.h"
 #include "engine/snapshot/snapshot_records.h"
@@ -341,6 +342,17 @@ Status CountPayments(const Loading& in) {
   return Status::Ok();
 }
 
+Status CountExportedLocks(const Loading& in) {
+  EngineState& state = in.state;
+  for (std::uint32_t slot = 1; slot <= state.migrations.count(); ++slot) {
+    if (state.migrations[slot].role == sbe::SymbolRole::AWAY && state.migrations[slot].parts != 0) {
+      SumExportedLocks(state.orders,
+                       state.symbols[state.symbols.Find(state.migrations[slot].symbol)]);
+    }
+  }
+  return Status::Ok();
+}
+
 // The digest covers every byte of the section.
 Status LoadPendingWork(const Loading& in) {
   if (in.header.has_pending_work == 0) {
@@ -359,16 +371,16 @@ Status VerifyDigest(const Loading& in) {
 }
 
 // In the order of the file.
-constexpr std::array kSteps = {LoadAssets,         LoadSymbols,    LoadAccounts,
-                               LoadPairs,          LoadSources,    LoadBalances,
-                               LoadRestingOrders,  LoadRequests,   LoadSequencedRequests,
-                               LoadTransfers,      LoadMigrations, LoadWaitingOrders,
-                               LoadExtendedOrders, LoadLists,      LoadAuctions,
-                               LoadCountdowns,     LoadFeeTiers,   LoadProfiles,
-                               LinkOwners,         LoadLimits,     LoadContracts,
-                               LoadSolvency,       LoadCustody,    LoadSessions,
-                               LoadOwners,         CountPayments,  LoadPendingWork,
-                               VerifyDigest};
+constexpr std::array kSteps = {LoadAssets,         LoadSymbols,       LoadAccounts,
+                               LoadPairs,          LoadSources,       LoadBalances,
+                               LoadRestingOrders,  LoadRequests,      LoadSequencedRequests,
+                               LoadTransfers,      LoadMigrations,    LoadWaitingOrders,
+                               LoadExtendedOrders, LoadLists,         LoadAuctions,
+                               LoadCountdowns,     LoadFeeTiers,      LoadProfiles,
+                               LinkOwners,         LoadLimits,        LoadContracts,
+                               LoadSolvency,       LoadCustody,       LoadSessions,
+                               LoadOwners,         CountPayments,     LoadPendingWork,
+                               VerifyDigest,       CountExportedLocks};
 
 }  // namespace
 

@@ -90,10 +90,7 @@ PoolSizes EngineState::Usage() const {
           sources.count()};
 }
 
-bool EngineState::IsFunded(AccountSlot account) const {
-  if (!Has(FairLimit::kUnfunded)) {
-    return true;
-  }
+bool EngineState::HoldsFunds(AccountSlot account) const {
   if (account == kNoAccount) {
     return false;
   }

@@ -118,7 +118,11 @@ class EngineState {
     return orders.lists.count() < ListTable::MaxFor(Capacity(Pool::kOrders));
   }
   // Whether the account has any balance or collateral. Cost: the number of assets, if it has none.
-  [[nodiscard]] bool IsFunded(AccountSlot account) const;
+  [[nodiscard]] bool HoldsFunds(AccountSlot account) const;
+  // Whether the account has the shares of an account with money.
+  [[nodiscard]] bool IsFunded(AccountSlot account) const {
+    return !Has(FairLimit::kUnfunded) || HoldsFunds(account);
+  }
   // Whether the sizes come from the log rather than from the settings.
   [[nodiscard]] bool has_logged_sizes() const { return has_logged_sizes_; }
   // The sizes that apply from the next entry on, if the current entry has set any.

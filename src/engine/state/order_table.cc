@@ -108,7 +108,7 @@ void OrderTable::AddBuyLots(OrderSlot slot, std::int64_t lots) {
 
 void OrderTable::CountAllBuyLots(const Symbol& symbol, int sign) {
   counts_buy_lots_ = true;
-  ForEachOpen(*this, symbol, [&](OrderSlot slot) {
+  ForEachOpenInterleaved(*this, symbol, [&](OrderSlot slot, std::uint64_t /*highest*/) {
     AddBuyLots(slot, sign * OpenLots(slot));
     return true;
   });

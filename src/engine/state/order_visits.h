@@ -136,12 +136,30 @@ bool ForEachList(const OrderTable& orders, const Symbol& symbol, Visitor&& visit
          });
 }
 
+// A place in a pair's two lists of open orders, which it reads as one list by ascending id.
+struct PairCursor {
+  std::array<OrderSlot, 2> next{};  // sell order, buy order
+
+  // `side`: 0 for both.
+  static PairCursor AtStart(const AccountSymbol& pair, std::uint8_t side = 0) {
+    return {{side == kBuy ? kNoOrder : pair.oldest[0], side == kSell ? kNoOrder : pair.oldest[1]}};
+  }
+  [[nodiscard]] bool IsAtEnd() const { return next[0] == kNoOrder && next[1] == kNoOrder; }
+  // Returns the next order, and moves past it. Requires that there is one.
+  OrderSlot Take(const OrderTable& orders) {
+    const bool is_buy =
+        next[0] == kNoOrder || (next[1] != kNoOrder && orders[next[1]].id < orders[next[0]].id);
+    OrderSlot& slot = next[is_buy ? 1 : 0];
+    return std::exchange(slot, orders[slot].newer);
+  }
+};
+
 // Visits the open orders of one pair by ascending id. The visitor may end the order that it visits.
 // Pair 0 has no orders.
 template <class Visitor>
 void ForEachOfPair(const OrderTable& orders, std::uint32_t pair, Visitor&& visitor) {
-  for (OrderSlot slot = orders.pairs[pair].oldest; slot != 0;) {
-    visitor(std::exchange(slot, orders[slot].newer));
+  for (auto cursor = PairCursor::AtStart(orders.pairs[pair]); !cursor.IsAtEnd();) {
+    visitor(cursor.Take(orders));
   }
 }
 

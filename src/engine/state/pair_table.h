@@ -1,9 +1,10 @@
-// The (account, symbol) pairs that have ever had an order, each with its list of open orders.
+// The (account, symbol) pairs that have ever had an order, each with a list of open orders per side.
 //
 // Shape: slots from 1 in order of creation; pairs are never removed. The lists and counts follow
 // from the open orders, so neither snapshots nor the digest contain them.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 
@@ -39,18 +40,23 @@ struct AccountTotals {
   std::uint32_t reserved;
 };
 
+// What a pair's orders still lock here after their symbol has migrated away: sell orders, buy orders.
+using ExportedLocks = std::array<std::int64_t, 2>;
+
 class PairTable {
  public:
   static std::size_t ArenaBytes(std::size_t max_pairs, std::size_t max_accounts) {
     return SlotPool<AccountSymbol>::ArenaBytes(max_pairs) + HashIndex::ArenaBytes(max_pairs) +
            Arena::BytesFor<OpenCounts>(max_pairs + 1) +
+           Arena::BytesFor<ExportedLocks>(max_pairs + 1) +
            Arena::BytesFor<AccountTotals>(max_accounts + 1);
   }
   PairTable(Arena& arena, std::size_t max_pairs, std::size_t max_accounts)
       : pairs_(arena, max_pairs),
         index_(arena, max_pairs),
         counts_(arena.ArrayInTurn<OpenCounts>(max_pairs + 1)),
-        totals_(arena.Array<AccountTotals>(max_accounts + 1)) {}
+        totals_(arena.Array<AccountTotals>(max_accounts + 1)),
+        exported_(arena.ArrayInTurn<ExportedLocks>(max_pairs + 1)) {}
   // Requires that the arena has been cleared.
   void Reset() {
     pairs_.Reset();
@@ -63,6 +69,7 @@ class PairTable {
   [[nodiscard]] OpenCounts& Counts(std::uint32_t pair) { return counts_[pair]; }
   [[nodiscard]] const AccountTotals& Totals(AccountSlot account) const { return totals_[account]; }
   [[nodiscard]] AccountTotals& Totals(AccountSlot account) { return totals_[account]; }
+  [[nodiscard]] ExportedLocks& Exported(std::uint32_t pair) { return exported_[pair]; }
   [[nodiscard]] std::uint32_t count() const { return pairs_.in_use(); }
   [[nodiscard]] SlotRange<std::uint32_t> slots() const { return {count()}; }
 
@@ -79,8 +86,8 @@ class PairTable {
     const std::uint32_t pair = pairs_.Take();
     pairs_[pair] = {.account = account,
                     .symbol = symbol,
-                    .oldest = kNoOrder,
-                    .newest = kNoOrder,
+                    .oldest = {},
+                    .newest = {},
                     .open_count = 0,
                     .reserved = 0};
     index_.Insert(DenseHash(symbol, account), pair);
@@ -93,10 +100,11 @@ class PairTable {
   void Link(OrderPool& orders, OrderSlot slot) {
     Order& order = orders[slot];
     AccountSymbol& pair = pairs_[order.account_symbol];
-    order.older = pair.newest;
+    const unsigned side = order.side & 1U;
+    order.older = pair.newest[side];
     order.newer = kNoOrder;
-    (pair.newest != 0 ? orders[pair.newest].newer : pair.oldest) = slot;
-    pair.newest = slot;
+    (pair.newest[side] != 0 ? orders[pair.newest[side]].newer : pair.oldest[side]) = slot;
+    pair.newest[side] = slot;
     ++pair.open_count;
     ++totals_[pair.account].orders;
   }
@@ -104,22 +112,24 @@ class PairTable {
   void LinkById(OrderPool& orders, OrderSlot slot) {
     Order& order = orders[slot];
     AccountSymbol& pair = pairs_[order.account_symbol];
-    order.older = pair.newest;
+    const unsigned side = order.side & 1U;
+    order.older = pair.newest[side];
     order.newer = kNoOrder;
     while (order.older != 0 && orders[order.older].id > order.id) {
       order.newer = order.older;
       order.older = orders[order.older].older;
     }
-    (order.older != 0 ? orders[order.older].newer : pair.oldest) = slot;
-    (order.newer != 0 ? orders[order.newer].older : pair.newest) = slot;
+    (order.older != 0 ? orders[order.older].newer : pair.oldest[side]) = slot;
+    (order.newer != 0 ? orders[order.newer].older : pair.newest[side]) = slot;
     ++pair.open_count;
     ++totals_[pair.account].orders;
   }
   void Unlink(OrderPool& orders, OrderSlot slot) {
     const Order& order = orders[slot];
     AccountSymbol& pair = pairs_[order.account_symbol];
-    (order.older != 0 ? orders[order.older].newer : pair.oldest) = order.newer;
-    (order.newer != 0 ? orders[order.newer].older : pair.newest) = order.older;
+    const unsigned side = order.side & 1U;
+    (order.older != 0 ? orders[order.older].newer : pair.oldest[side]) = order.newer;
+    (order.newer != 0 ? orders[order.newer].older : pair.newest[side]) = order.older;
     --pair.open_count;
     --totals_[pair.account].orders;
   }
@@ -129,6 +139,7 @@ class PairTable {
   HashIndex index_;
   OpenCounts* counts_;
   AccountTotals* totals_;
+  ExportedLocks* exported_;
 };
 
 }  // namespace lockstep

@@ -2,6 +2,7 @@
 // docs/matching.md. The tables have their own memory, which an engine reserves at their first use.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -44,12 +45,15 @@ struct CancelMarks {
   static std::size_t KindOf(std::uint8_t side, bool has_trigger) {
     return (side & 1U) + (has_trigger ? 2U : 0U);
   }
+  [[nodiscard]] std::uint64_t LastId(std::uint8_t side) const {
+    return std::max(last_ids[KindOf(side, false)], last_ids[KindOf(side, true)]);
+  }
   [[nodiscard]] bool Has(const Order& order) const {
     return order.id <= last_ids[KindOf(order.side, order.HasTrigger())];
   }
 };
 
-// A pass over one account's marked orders, by symbol id and then by order id.
+// A pass over one account's marked orders, by symbol id, buys before sells, and by order id.
 struct CancelSweep {
   std::uint64_t next_order_id = 0;
   std::uint32_t symbol_id = 0;  // 0: the pass has not begun

@@ -37,18 +37,22 @@ std::string_view Transfers::Pair::Name() const {
 
 std::size_t Transfers::ArenaBytes(const Sizes& sizes) {
   const std::size_t records = 2 * std::size_t{sizes.transfers};
-  return SlotPool<Transfer>::ArenaBytes(records) + HashIndex::ArenaBytes(records) +
+  return SlotPool<Transfer>::ArenaBytes(records) + 2 * HashIndex::ArenaBytes(records) +
+         Arena::BytesFor<RingLinks>(records + 1) +
          Arena::BytesFor<Pair>(sizes.pairs + std::size_t{1});
 }
 
 Transfers::Transfers(Arena& arena, const Sizes& sizes)
     : transfers_(arena, 2 * std::size_t{sizes.transfers}),
       index_(arena, 2 * std::size_t{sizes.transfers}),
+      by_account_(arena, 2 * std::size_t{sizes.transfers}),
+      rings_(arena.Array<RingLinks>(2 * std::size_t{sizes.transfers} + 1)),
       pairs_(arena.Array<Pair>(sizes.pairs + std::size_t{1})) {}
 
 void Transfers::Reset() {
   transfers_.Reset();
   index_.Reset();
+  by_account_.Reset();
   pair_count_ = 0;
   open_count_ = 0;
   digest_ = 0;
@@ -81,6 +85,37 @@ std::uint32_t Transfers::Find(std::uint32_t pair, std::uint64_t number, bool ref
     const Transfer& transfer = transfers_[slot];
     return transfer.number == number && transfer.pair == pair && (transfer.reason != 0) == refused;
   });
+}
+
+std::uint32_t Transfers::OldestOfAccount(const Selection& selection) const {
+  const auto is_selected = [&](std::uint32_t slot) {
+    const Transfer& transfer = transfers_[slot];
+    return transfer.account == selection.account && transfer.pair == selection.pair &&
+           (transfer.reason != 0) == selection.refused;
+  };
+  return by_account_.Find(HashOf(selection.pair, selection.account, selection.refused),
+                          is_selected);
+}
+
+std::uint32_t Transfers::FirstAfter(const Selection& selection, std::uint64_t after) const {
+  const List& list =
+      selection.refused ? pairs_[selection.pair].refused : pairs_[selection.pair].open;
+  const bool is_whole = selection.account == 0;
+  std::uint32_t slot = is_whole ? list.oldest : OldestOfAccount(selection);
+  if (slot == 0 || transfers_[is_whole ? list.newest : rings_[slot].older].number <= after) {
+    return 0;
+  }
+  const std::uint32_t named = Find(selection.pair, after, selection.refused);
+  slot = named != 0 && (is_whole || transfers_[named].account == selection.account) ? named : slot;
+  while (slot != 0 && transfers_[slot].number <= after) {
+    slot = Next(selection, slot);
+  }
+  return slot;
+}
+
+std::uint32_t Transfers::Next(const Selection& selection, std::uint32_t slot) const {
+  const std::uint32_t next = selection.account == 0 ? transfers_[slot].newer : rings_[slot].newer;
+  return next != 0 && transfers_[next].number > transfers_[slot].number ? next : 0;
 }
 
 std::uint64_t Transfers::DigestOf(const Transfer& transfer) {
@@ -116,6 +151,15 @@ void Transfers::Add(const Transfer& transfer) {
   ++list.count;
   open_count_ += refused ? 0 : 1;
   index_.Insert(HashOf(transfer.pair, transfer.number, refused), slot);
+  if (const std::uint32_t oldest = OldestOfAccount({transfer.pair, transfer.account, refused});
+      oldest != 0) {
+    rings_[slot] = {.older = rings_[oldest].older, .newer = oldest};
+    rings_[rings_[slot].older].newer = slot;
+    rings_[oldest].older = slot;
+  } else {
+    rings_[slot] = {.older = slot, .newer = slot};
+    by_account_.Insert(HashOf(transfer.pair, transfer.account, refused), slot);
+  }
   digest_ += DigestOf(transfer);
 }
 
@@ -129,6 +173,16 @@ void Transfers::Remove(std::uint32_t slot) {
   --list.count;
   open_count_ -= refused ? 0 : 1;
   index_.Erase(HashOf(transfer.pair, transfer.number, refused), slot);
+  const RingLinks links = rings_[slot];
+  rings_[links.older].newer = links.newer;
+  rings_[links.newer].older = links.older;
+  if (OldestOfAccount({transfer.pair, transfer.account, refused}) == slot) {
+    const std::uint32_t hash = HashOf(transfer.pair, transfer.account, refused);
+    by_account_.Erase(hash, slot);
+    if (links.newer != slot) {
+      by_account_.Insert(hash, links.newer);
+    }
+  }
   digest_ -= DigestOf(transfer);
   transfers_.Free(slot);
 }

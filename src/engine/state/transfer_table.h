@@ -6,7 +6,8 @@
 // is kept until its source settles it.
 //
 // Shape: one pool of records. Each pair has two lists, sorted by transfer number, and an index
-// finds a record by number. Pairs have slots from 1 in order of first use.
+// finds a record by number. One account's records in a list also form a ring, whose oldest member
+// is in a second index. Pairs have slots from 1 in order of first use.
 // Cost: O(1) per command, plus one step for each refused transfer that the command settles.
 #pragma once
 
@@ -94,6 +95,17 @@ class Transfers {
     return Find(pair, number, true);
   }
 
+  // One of a pair's lists, or one account's part of it.
+  struct Selection {
+    std::uint32_t pair;
+    std::uint64_t account;  // id; 0: all
+    bool refused;
+  };
+  // Both return a slot, or 0 at the end. Cost: constant, unless the selection has numbers on both
+  // sides of `after` but not `after` itself.
+  [[nodiscard]] std::uint32_t FirstAfter(const Selection& selection, std::uint64_t after) const;
+  [[nodiscard]] std::uint32_t Next(const Selection& selection, std::uint32_t slot) const;
+
   // Stores an outgoing transfer under its pair's next number, and returns that. Requires room.
   std::uint64_t Send(Transfer transfer);
   // Removes an open transfer.
@@ -114,6 +126,12 @@ class Transfers {
   [[nodiscard]] Status Read(SnapshotReader& reader, std::uint32_t pairs, std::uint32_t transfers);
 
  private:
+  struct RingLinks {
+    std::uint32_t older;
+    std::uint32_t newer;
+  };
+
+  [[nodiscard]] std::uint32_t OldestOfAccount(const Selection& selection) const;
   [[nodiscard]] std::uint32_t Find(std::uint32_t pair, std::uint64_t number, bool refused) const;
   static std::uint32_t HashOf(std::uint32_t pair, std::uint64_t number, bool refused);
   static std::uint64_t DigestOf(const Transfer& transfer);
@@ -125,6 +143,8 @@ class Transfers {
 
   SlotPool<Transfer> transfers_;
   HashIndex index_;
+  HashIndex by_account_;
+  RingLinks* rings_;
   Pair* pairs_;
   std::uint32_t pair_count_ = 0;
   std::uint32_t open_count_ = 0;

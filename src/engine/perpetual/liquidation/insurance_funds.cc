@@ -103,7 +103,7 @@ FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract)
   const std::int64_t left = std::abs(position.lots);
   const Int128 max_lots = static_cast<Int128>(kFundLeverage) * CushionOf(state, contract) *
                           market.spec.LotsPerUnit() / market.mark;
-  if (left > max_lots) {
+  if (left > max_lots && !host.IsBusy()) {
     const std::int64_t excess = left - static_cast<std::int64_t>(max_lots);
     step.deleveraged = Deleverage(state, host, contract, excess, DeficitOf(state, contract)).lots;
   }

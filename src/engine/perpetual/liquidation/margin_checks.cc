@@ -91,7 +91,11 @@ bool CheckMarginGroup(FuturesState& state, FuturesHost& host, const MarginGroup&
     return false;
   }
   LiquidateMarginGroup(state, host, group);
-  state.check_queue.Add(number);
+  if (host.IsBusy()) {
+    state.check_queue.MoveTo(MarginGroupQueue::List::kForced, number);
+  } else {
+    state.check_queue.Add(number);
+  }
   return true;
 }
 
@@ -204,7 +208,8 @@ class MarginCheckBatch {
 
  private:
   [[nodiscard]] bool HasBudget() const {
-    return checks_ < kChecksPerStep * rules_.max_steps && steps_ < rules_.max_steps;
+    return checks_ < kChecksPerStep * rules_.max_steps && steps_ < rules_.max_steps &&
+           !host_.IsBusy();
   }
   void Check(const MarginGroup& group) {
     ++checks_;

@@ -55,6 +55,9 @@ class FuturesHost {
   virtual void CancelExcessOrders(std::uint32_t account) = 0;
   // Matches the order against the book, best price first, and calls trades.Book for each match.
   virtual void Trade(const ForcedOrder& order, ForcedTrades& trades) = 0;
+  // Whether this entry's cancels and trades have used up its budget. The last forced order may then
+  // have stopped early, and the next entry repeats it: small orders must not shield the book.
+  [[nodiscard]] virtual bool IsBusy() const { return false; }
   // The margin group's equity has fallen to 5/4 of its maintenance margin.
   virtual void CallMargin(const MarginGroup& group) = 0;
   // Notifies the account's owner of a change. The host must remove reduce-only orders that now
