@@ -35,11 +35,13 @@ class GreedyRun {
   // Returns the first fault; empty if there is none.
   std::string Run() {
     OpenAccounts();
+    GetLiquidated();
     std::array tactics = {
-        &GreedyRun::TakeRequests, &GreedyRun::TakeOrders,         &GreedyRun::TakeLists,
-        &GreedyRun::TakePairs,    &GreedyRun::TakePositions,      &GreedyRun::TakeSessions,
-        &GreedyRun::TakePayments, &GreedyRun::SweepIcebergs,      &GreedyRun::ChainStops,
-        &GreedyRun::FillAuction,  &GreedyRun::AskAboutManyOrders, &GreedyRun::SendWithoutMoney};
+        &GreedyRun::TakeRequests,      &GreedyRun::TakeOrders,         &GreedyRun::TakeLists,
+        &GreedyRun::TakePairs,         &GreedyRun::TakePositions,      &GreedyRun::TakeSessions,
+        &GreedyRun::TakePayments,      &GreedyRun::SweepIcebergs,      &GreedyRun::ChainStops,
+        &GreedyRun::FillAuction,       &GreedyRun::AskAboutManyOrders, &GreedyRun::SendWithoutMoney,
+        &GreedyRun::SplitClosingOrders};
     std::ranges::shuffle(tactics, random_);
     for (const auto tactic : tactics) {
       (this->*tactic)();
@@ -186,11 +188,17 @@ class GreedyRun {
   }
 
   void TakePayments() {
-    for (int i = 0; i < 20; ++i) {
+    for (int i = 0; i < 200; ++i) {
       Expect("add_deposit_address network=N address=d{}", i);
     }
-    Everybody(0, 1, [&](std::uint64_t account, int /*turn*/) {
+    for (std::uint64_t account = kCrowd; account < kCrowd + 180; ++account) {
+      market_.Send("assign_deposit_address account={} network=N flags=8", account);
+    }
+    for (std::uint64_t account = kGreedy; account < kGreedy + kGreedyAccounts; ++account) {
       market_.Send("assign_deposit_address account={} network=N main={}", account, kGreedy);
+    }
+    Everybody(1, 0, [&](std::uint64_t account, int /*turn*/) {
+      market_.Send("assign_deposit_address account={} network=N flags=8", account);
     });
     Expect("assign_deposit_address account={} network=N", kHonest);
     Everybody(4, 24, [&](std::uint64_t account, int turn) {
@@ -227,11 +235,46 @@ class GreedyRun {
     market_.Send("new account={} symbol=2 sell limit price=100 qty=1 gtc", AnyGreedy());
     market_.Send("new account={} symbol=2 buy market qty=1 ioc", AnyGreedy());
     OfferIcebergs(101);
-    for (int i = 0; i < 40; ++i) {
+    for (int i = 0; i < 300; ++i) {
       market_.Send("new account={} symbol=2 buy stop_loss_limit trigger=101 price=101 qty=50 gtc",
                    AnyGreedy());
     }
     market_.Send("new account={} symbol=2 buy market qty=1 ioc", AnyGreedy());
+    if (market_.state().orders.attributes.totals().triggered > SmallMarket::kMaxStops) {
+      Note("one trade triggers too many stops");
+    }
+  }
+
+  // An account with many orders is liquidated into a wall of small bids.
+  void GetLiquidated() {
+    const std::uint64_t loser = kGreedy + 1;
+    Expect("new account={} symbol=28 sell limit price=100 qty=190_000 gtc", kMaker);
+    Expect("new account={} symbol=28 buy market qty=190_000 ioc", loser);
+    for (std::uint64_t i = 0; i < 300; ++i) {
+      market_.Send("new account={} symbol=28 buy limit price=1 qty=1 gtc", loser);
+      Expect("new account={} symbol=28 buy limit price=95 qty=1 gtc", loser + 1 + i % 5);
+    }
+    Expect("new account={} symbol=28 buy limit price=95 qty=190_000 gtc reduce_only=1", kMaker);
+    SmallMarket::Events events;
+    for (int second = 0; second < 60 && Count(events, "trade") == 0; ++second) {
+      market_.NextSecond(95'60000000);
+      events = market_.Drain();
+    }
+    if (Count(events, fmt::format("report account={} exec=trade", kMaker)) == 0) {
+      Note("small orders keep a liquidation from the bid behind them");
+    }
+  }
+
+  void SplitClosingOrders() {
+    for (int i = 0; i < 80; ++i) {
+      const std::uint64_t before = market_.state().probed_orders;
+      market_.Send("new account={} symbol=26 sell limit price=104 qty=1 gtc reduce_only=1",
+                   kGreedy);
+      if (market_.state().probed_orders - before > std::uint64_t{2} * SmallMarket::kMaxReducing) {
+        Note("a reducing order visits too many others");
+      }
+    }
+    Expect("cancel_all account={} symbol=26", kGreedy);
   }
 
   void FillAuction() {

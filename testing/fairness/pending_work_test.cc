@@ -113,17 +113,70 @@ TEST_F(PendingWorkTest, AnOrderThatIsDueToBeCancelledNeverTrades) {
   }
 }
 
-TEST_F(PendingWorkTest, AMigrationTakesNoPendingWorkAlong) {
+TEST_F(PendingWorkTest, ASymbolFreezesOnlyOnceItsPendingWorkIsDone) {
+  const auto expect_late_freeze = [&](int symbol) {
+    const auto role_after_step = [&] {
+      market_.Send("move_symbol export_symbol symbol={} number=1 cluster=B", symbol);
+      return market_.state().migrations[static_cast<std::uint32_t>(symbol)].role;
+    };
+    EXPECT_EQ(role_after_step(), sbe::SymbolRole::LEAVING);
+    market_.Drain();
+    EXPECT_EQ(role_after_step(), sbe::SymbolRole::FROZEN);
+    EXPECT_EQ(market_.state().orders.count(), 0U);
+  };
   EndLargeAuction();
+  expect_late_freeze(1);
   Bid(200, 2);
   market_.Send("cancel_all account=1 symbol=2");
-  market_.Send("move_symbol export_symbol symbol=2 number=1 cluster=B");
+  expect_late_freeze(2);
+  Bid(200, 3);
+  market_.Send("session_step open account=1 number=1 payload=FIRM");
+  expect_late_freeze(3);
+  EXPECT_LT(market_.max_events(), 200U);
+}
+
+TEST_F(PendingWorkTest, AReopenedSymbolCancelsAFrozenAccountsOrdersInParts) {
+  Bid(100);
+  market_.Send("set_symbol_status symbol=1 closed");
+  market_.Send("set_account_status target=1 disabled");
+  EXPECT_EQ(Count(market_.Send("set_symbol_status symbol=1 trading"), "report exec=canceled"),
+            SmallMarket::kMaxCancels);
+  EXPECT_EQ(Count(market_.Send("new account=2 symbol=1 sell market qty=1 ioc"), "trade"), 0U);
+  market_.Drain();
   EXPECT_EQ(market_.state().orders.count(), 0U);
-  EXPECT_EQ(Count(market_.Drain(), "canceled_all"), 1U);
-  EndLargeAuction();
-  EXPECT_EQ(Count(market_.Send("move_symbol export_symbol symbol=1 number=2 cluster=B"), "trade"),
-            100U);
-  EXPECT_FALSE(market_.HasWork());
+}
+
+TEST_F(PendingWorkTest, AOneSidedCancelAllDoesNotVisitTheOtherSide) {
+  Bid(100);
+  market_.Send("new account=1 symbol=1 sell limit price=101 qty=1 gtc");
+  Bid(100);
+  EXPECT_EQ(Count(market_.Send("cancel_all account=1 side=sell"), "canceled_all count=1"), 1U);
+}
+
+TEST_F(PendingWorkTest, FillsDoNotEachVisitTheReducingOrders) {
+  market_.Send("new account=2 symbol=25 sell limit price=100 qty=20 gtc");
+  market_.Send("new account=1 symbol=25 buy market qty=20 ioc");
+  for (int i = 0; i < 20; ++i) {
+    market_.Send("new account=1 symbol=25 sell limit price=104 qty=1 gtc reduce_only=1");
+  }
+  Bid(40, 25);
+  const std::uint64_t before = market_.state().probed_orders;
+  EXPECT_EQ(Count(market_.Send("new account=2 symbol=25 sell market qty=40 ioc"), "trade"), 40U);
+  EXPECT_EQ(market_.state().probed_orders - before, 20U);
+}
+
+TEST_F(PendingWorkTest, BalancesLeaveOutTheLocksThatHaveMigrated) {
+  Bid(10);
+  Bid(1, 2);
+  market_.Send("move_symbol export_symbol symbol=1 number=1 cluster=B");
+  for (const bool reloads : {true, false}) {
+    market_.Send("move_symbol export_done symbol=1 number=1 cluster=B");
+    EXPECT_EQ(Count(market_.Query("kind=3 account=1"), "balance_row locked=99_00000000"), 1U);
+    if (reloads) {
+      market_.Reload();
+      EXPECT_EQ(Count(market_.Query("kind=3 account=1"), "balance_row locked=99_00000000"), 1U);
+    }
+  }
 }
 
 TEST_F(PendingWorkTest, ALargeAuctionTradesAtOnePriceAndThenOpens) {

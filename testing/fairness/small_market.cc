@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "engine/queries.h"
 #include "engine/snapshot/auditor.h"
 #include "engine/snapshot/snapshot_loader.h"
 #include "engine/snapshot/snapshot_saver.h"
@@ -31,6 +32,10 @@ SmallMarket::SmallMarket(std::uint32_t omitted_fair_limits)
                .max_sources = 4,
                .fills_per_order = kMaxFills,
                .cancels_in_entry = kMaxCancels,
+               .stops_of_customer = kMaxStops,
+               .contract_orders_of_account = 120,
+               .reducing_orders_of_pair = kMaxReducing,
+               .liquidation_reports_in_entry = kMaxFills,
                .omitted_fair_limits = omitted_fair_limits,
                .writes_postings = false},
               sink_) {
@@ -66,6 +71,12 @@ SmallMarket::Events SmallMarket::Apply(const std::vector<std::string>& lines) {
   return events;
 }
 
+SmallMarket::Events SmallMarket::Query(const std::string& fields) {
+  Queries(engine_.parts(), engine_.migrations())
+      .Respond(CommandFromText("query " + fields).value());
+  return sink_.Take();
+}
+
 SmallMarket::Events SmallMarket::Drain() {
   Events all;
   for (int ticks = 0; HasWork(); ++ticks) {
@@ -76,14 +87,14 @@ SmallMarket::Events SmallMarket::Drain() {
   return all;
 }
 
-SmallMarket::Events SmallMarket::NextSecond() {
+SmallMarket::Events SmallMarket::NextSecond(std::int64_t last_index) {
   std::vector<std::string> prices;
   for (int symbol = kFirstContract; symbol < kFirstContract + kContracts; ++symbol) {
     for (const int feed : {91, 92, 93}) {
-      prices.push_back(
-          fmt::format("post_price account={0} symbol={1} number={2} request={2} feed_time={3} "
-                      "price=100_00000000",
-                      feed, symbol, Serial(), now_ns_));
+      prices.push_back(fmt::format(
+          "post_price account={0} symbol={1} number={2} request={2} feed_time={3} "
+          "price={4}",
+          feed, symbol, Serial(), now_ns_, symbol == kLastContract ? last_index : kIndex));
     }
   }
   Events events = Apply(prices);

@@ -25,8 +25,12 @@ class SmallMarket {
   static constexpr int kSpotSymbols = 24;
   static constexpr int kFirstContract = 25;
   static constexpr int kContracts = 4;
+  static constexpr int kLastContract = kFirstContract + kContracts - 1;
+  static constexpr std::int64_t kIndex = 100'00000000;
   static constexpr std::uint32_t kMaxFills = 40;
   static constexpr std::uint32_t kMaxCancels = 20;
+  static constexpr std::uint32_t kMaxStops = 60;
+  static constexpr std::uint32_t kMaxReducing = 20;
 
   explicit SmallMarket(std::uint32_t omitted_fair_limits = 0);
 
@@ -36,10 +40,11 @@ class SmallMarket {
   Events Send(fmt::format_string<Values...> line, Values&&... values) {
     return Apply({fmt::format(line, std::forward<Values>(values)...)});
   }
+  Events Query(const std::string& fields);
   // Logs ticks for as long as the engine has work left.
   Events Drain();
-  // Posts the index prices, and begins the next second.
-  Events NextSecond();
+  // Posts the index prices, and begins the next second. `last_index`: of the last contract.
+  Events NextSecond(std::int64_t last_index = kIndex);
   // Pays into the spot and futures wallets of a registered account. `owner`: 0 for a main account.
   Events Fund(std::uint64_t account, std::uint64_t owner = 0);
   // Audits the state, and replaces it with its snapshot.
