@@ -67,20 +67,9 @@ class ClusterAlerts(Alerts):
         self.fires(["LockstepDown"], self.followers[0].kill, self.followers[0].start)
 
     def test_a_node_that_stalls(self):
-        """After resuming, the node exits because it cannot know what it missed. The test restarts it, as systemd would."""
+        """The repair restarts the node. If it only resumed, it could pass /healthz and then exit on Aeron's driver timeout, during the next test."""
         node = self.followers[0]
-        address = self.cluster.http[self.cluster.nodes.index(node)]
-
-        def is_back():
-            if node.running.poll() is not None:
-                node.start()
-            return fetch(f"http://{address}/healthz")
-
-        def resume():
-            node.resume()
-            wait_until(is_back, node.tail)
-
-        self.fires(["LockstepDown"], node.pause, resume)
+        self.fires(["LockstepDown"], node.pause, lambda: (node.kill(), node.start()))
 
     def test_a_lost_majority(self):
         self.fires(["LockstepMarketStopped"], lambda: [node.kill() for node in self.followers], lambda: [node.start() for node in self.followers])
