@@ -7,6 +7,8 @@
 #include "engine/commands/command_shape.h"
 #include "engine/commands/fast_reprice.h"
 #include "engine/commands/request_priority.h"
+#include "engine/emergency_halt.h"
+#include "protocol/halting/halting_entry.h"
 
 namespace lockstep {
 namespace {
@@ -65,6 +67,10 @@ void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
     return;
   }
   parts_.events.BeginEntry(log_position, state.clock.now_ns);
+  if (IsHaltingEntry(entry) && state.rules() >= kRulesOfHaltingEntries) [[unlikely]] {
+    HaltAndSuspend(parts_);
+    return;
+  }
   parts_.matcher.stops().set_budget(state.engine_limits().starts_in_entry);
   sessions_.BeginEntry(entry);
   if (state.orders.attributes.totals().triggered != 0 || previous_second != state.clock.second ||
@@ -87,22 +93,35 @@ void Dispatcher::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
 
 std::int64_t Dispatcher::NextDeadlineNs() const {
   const EngineState& state = parts_.state;
-  if (parts_.matcher.stops().HasTriggered() || parts_.perpetuals.HasWork() ||
+  const std::int64_t next_second_ns = (std::int64_t{state.clock.second} + 1) * kNsPerSecond;
+  if (state.suspended == SuspendedWork::kAll) [[unlikely]] {
+    return next_second_ns;
+  }
+  if (parts_.matcher.stops().HasTriggered() ||
+      (parts_.perpetuals.HasWork() && state.suspended == SuspendedWork::kNone) ||
       state.HasPendingWork()) {
     return state.clock.now_ns;
   }
   const bool needs_every_second = state.symbols.has_auction() || parts_.perpetuals.is_open();
-  return std::min(
-      {parts_.requests.NextDeadlineNs(), state.countdowns.NextDeadlineNs(),
-       needs_every_second ? (std::int64_t{state.clock.second} + 1) * kNsPerSecond : INT64_MAX});
+  return std::min({parts_.requests.NextDeadlineNs(), state.countdowns.NextDeadlineNs(),
+                   needs_every_second ? next_second_ns : INT64_MAX});
 }
 
 void Dispatcher::RunDueWork(std::uint32_t previous_second) {
   EventWriter& events = parts_.events;
   const bool is_new_second = previous_second != parts_.state.clock.second;
+  if (is_new_second) {
+    ResumeTimedWork(parts_.state);  // for a market that was created or has migrated here
+  }
+  if (parts_.state.suspended == SuspendedWork::kAll) {
+    return;
+  }
+  const bool runs_risk = parts_.state.suspended == SuspendedWork::kNone;
   events.BeginCommand(UINT16_MAX, EventWriter::kNoCommand);
   sessions_.RunDueWork(previous_second);
-  parts_.perpetuals.BeginEntry(is_new_second);
+  if (runs_risk) {
+    parts_.perpetuals.BeginEntry(is_new_second);
+  }
   orders_.EndCountdowns();
   if (parts_.state.HasPendingWork()) {
     sweeps_.Continue();
@@ -113,7 +132,23 @@ void Dispatcher::RunDueWork(std::uint32_t previous_second) {
   }
   parts_.matcher.stops().RunAllTriggered();
   events.EndCommand();
-  parts_.perpetuals.PostFundResults();
+  if (runs_risk) {
+    parts_.perpetuals.PostFundResults();
+  }
+}
+
+RejectReason Dispatcher::SetSymbolStatus(std::span<const std::byte> command) {
+  EngineState& state = parts_.state;
+  if (state.suspended == SuspendedWork::kAll && parts_.current.parties.symbol != kNoSymbol &&
+      NeedsTimedWork(Decode<sbe::SetSymbolStatus>(command).statusRaw())) {
+    Reporter(state, parts_.current, parts_.events).Unsolicited([&] {
+      sessions_.RunDueWork(state.clock.second);
+      orders_.EndCountdowns();
+    });
+  }
+  const RejectReason reason = admin_.SetSymbolStatus(command);
+  ResumeTimedWork(state);
+  return reason;
 }
 
 void Dispatcher::ActivateSettings() {
@@ -342,7 +377,7 @@ RejectReason Dispatcher::CallHandler(std::span<const std::byte> command) {
     case sbe::CreateSymbol::sbeTemplateId():
       return admin_.CreateSymbol(command);
     case sbe::SetSymbolStatus::sbeTemplateId():
-      return admin_.SetSymbolStatus(command);
+      return SetSymbolStatus(command);
     case sbe::SetSymbolRules::sbeTemplateId():
       return admin_.SetSymbolRules(command);
     case sbe::CreateAccount::sbeTemplateId():

@@ -46,6 +46,8 @@ class Dispatcher {
   // Runs the work that time or an earlier entry has left: sessions, risk, countdowns, cancels,
   // auctions and stops.
   [[gnu::noinline]] void RunDueWork(std::uint32_t previous_second);
+  // A market that reopens after a halting entry first loses the orders that were due to end.
+  RejectReason SetSymbolStatus(std::span<const std::byte> command);
   // Activates the pool sizes and the rules that the entry has set.
   void ActivateSettings();
 

@@ -7,6 +7,7 @@
 #include "engine/snapshot/auditor.h"
 #include "engine/snapshot/snapshot_loader.h"
 #include "engine/snapshot/snapshot_saver.h"
+#include "protocol/halting/halting_entry.h"
 #include "protocol/text/text.h"
 #include "testing/support/commands.h"
 #include "testing/support/memory_snapshot.h"
@@ -65,7 +66,9 @@ SmallMarket::Events SmallMarket::Apply(const std::vector<std::string>& lines) {
     Require(command ? "" : line + ": " + command.error().message());
     commands.push_back(*std::move(command));
   }
-  engine_.Apply(++position_, now_ns_, Entry(commands));
+  auto entry = Entry(commands);
+  Encode<sbe::EntryHeader>(entry.data(), entry.size()).bootId(boot_id_);
+  engine_.Apply(++position_, now_ns_, entry);
   Events events = sink_.Take();
   max_events_ = std::max(max_events_, events.size());
   return events;
@@ -74,6 +77,11 @@ SmallMarket::Events SmallMarket::Apply(const std::vector<std::string>& lines) {
 SmallMarket::Events SmallMarket::Query(const std::string& fields) {
   Queries(engine_.parts(), engine_.migrations())
       .Respond(CommandFromText("query " + fields).value());
+  return sink_.Take();
+}
+
+SmallMarket::Events SmallMarket::ApplyHaltingEntry() {
+  engine_.Apply(++position_, now_ns_, HaltingEntry());
   return sink_.Take();
 }
 

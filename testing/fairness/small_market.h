@@ -41,6 +41,9 @@ class SmallMarket {
     return Apply({fmt::format(line, std::forward<Values>(values)...)});
   }
   Events Query(const std::string& fields);
+  Events ApplyHaltingEntry();
+  // The next entries come from another process.
+  void ChangeWriter() { ++boot_id_; }
   // Logs ticks for as long as the engine has work left.
   Events Drain();
   // Posts the index prices, and begins the next second. `last_index`: of the last contract.
@@ -63,6 +66,7 @@ class SmallMarket {
   std::int64_t position_ = 0;
   std::int64_t now_ns_ = 1'000'000'000;
   std::uint64_t serial_ = 0;
+  std::uint64_t boot_id_ = 0;
   std::size_t max_events_ = 0;
 };
 

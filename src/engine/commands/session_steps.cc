@@ -53,6 +53,11 @@ RejectReason SessionSteps::Step(std::span<const std::byte> command) {
   if (!IsWellFormedStep(step, account)) {
     return reporter_.Refuse(step, RejectReason::MALFORMED_COMMAND);
   }
+  // The dead connections must close first, and that work is suspended.
+  if (state_.suspended == SuspendedWork::kAll && HasDeadConnections()) {
+    return step.kind == StepKind::CLOSE_ALL ? RejectReason::NONE
+                                            : reporter_.Refuse(step, RejectReason::MARKET_CLOSED);
+  }
   if (step.kind == StepKind::OPEN) {
     return Open(step);
   }

@@ -355,6 +355,10 @@ Status CountExportedLocks(const Loading& in) {
 
 // The digest covers every byte of the section.
 Status LoadPendingWork(const Loading& in) {
+  if (in.header.suspended_work > static_cast<std::uint16_t>(SuspendedWork::kAll)) {
+    return Corrupt("the suspended work is unknown");
+  }
+  in.state.suspended = static_cast<SuspendedWork>(in.header.suspended_work);
   if (in.header.has_pending_work == 0) {
     return Status::Ok();
   }

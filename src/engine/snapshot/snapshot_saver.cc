@@ -275,6 +275,7 @@ SnapshotHeader SnapshotSaver::MakeHeader() const {
 
   header.sub_accounts = state_.customers.count();
   header.has_pending_work = state_.HasPendingWork() ? 1 : 0;
+  header.suspended_work = static_cast<std::uint16_t>(state_.suspended);
   header.version = ChooseVersion(header);
   return header;
 }
@@ -283,8 +284,8 @@ SnapshotHeader SnapshotSaver::MakeHeader() const {
 std::uint32_t SnapshotSaver::ChooseVersion(const SnapshotHeader& header) const {
   const AttributeTable::Totals& totals = state_.orders.attributes.totals();
   if ((header.fee_asset | header.account_profiles | header.symbol_limits | totals.pegged |
-       header.contracts | header.session_accounts | header.sub_accounts |
-       header.has_pending_work) != 0) {
+       header.contracts | header.session_accounts | header.sub_accounts | header.has_pending_work |
+       header.suspended_work) != 0) {
     return 9;
   }
   if ((totals.icebergs | header.auctions | header.countdowns) != 0) {

@@ -37,6 +37,7 @@ EngineState::EngineState(Arena& arena, const EngineLimits& engine_limits)
 
 void EngineState::Reset() {
   clock = {};
+  suspended = SuspendedWork::kNone;
   assets.Reset();
   accounts.Reset();
   symbols.Reset();
@@ -155,7 +156,8 @@ std::uint64_t EngineState::Digest() const {
          applied_numbers.digest() + transfers.digest() + migrations.digest() + countdowns.digest() +
          profiles.digest() + (custody == nullptr ? 0 : custody->Digest()) +
          (sessions == nullptr ? 0 : sessions->Digest()) + customers.digest() +
-         (HasPendingWork() ? pending->Digest() : 0);
+         (HasPendingWork() ? pending->Digest() : 0) +
+         (suspended == SuspendedWork::kNone ? 0 : Mix(std::to_underlying(suspended), 24));
 }
 
 std::string_view EngineState::FindStaleDigest() const {

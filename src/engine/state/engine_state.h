@@ -58,6 +58,9 @@ struct EngineClock {
   [[nodiscard]] std::uint32_t Today() const { return second / AccountProfileTable::kSecondsPerDay; }
 };
 
+// The timed work that waits since a halting entry: §24 of docs/matching.md.
+enum class SuspendedWork : std::uint8_t { kNone, kRiskCycle, kAll };
+
 // Tells the spot state about the money that the perpetual contracts hold.
 class CollateralSource {
  public:
@@ -186,6 +189,7 @@ class EngineState {
   [[nodiscard]] std::string_view FindStaleDigest() const;
 
   EngineClock clock;
+  SuspendedWork suspended = SuspendedWork::kNone;
   std::int64_t term = 0;  // of the current leader
   AssetTable assets;
   AccountTable accounts;

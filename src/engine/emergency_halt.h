@@ -1,0 +1,19 @@
+// The way out of timed work that crashes: §24 of docs/matching.md.
+#pragma once
+
+#include <cstdint>
+
+#include "engine/engine_parts.h"
+#include "engine/state/engine_state.h"
+
+namespace lockstep {
+
+// Halts every market that is not closed, and suspends all timed work. Changes no order or balance.
+[[gnu::cold]] void HaltAndSuspend(EngineParts& parts);
+
+// Whether a market with this TradingStatus accepts orders, and so needs its timed work.
+[[nodiscard]] bool NeedsTimedWork(std::uint8_t status);
+// Resumes the timed work that the open markets need. Cost: the number of symbols, while suspended.
+void ResumeTimedWork(EngineState& state);
+
+}  // namespace lockstep
