@@ -19,8 +19,9 @@ namespace {
 namespace fs = std::filesystem;
 
 // The parts of a node's state. A restore replaces all of them or none.
-constexpr std::array<std::string_view, 7> kParts = {
-    "archive", "cluster", "snapshots", "history", "log-base", "first-rules", "skipped-entries"};
+constexpr std::array<std::string_view, 8> kParts = {"archive",         "cluster",    "snapshots",
+                                                    "history",         "log-base",   "first-rules",
+                                                    "skipped-entries", "executed-to"};
 
 Status ToStatus(const fs::path& path, const std::error_code& error) {
   return error ? Status(StatusCode::kIoError, path.string() + ": " + error.message())

@@ -25,6 +25,7 @@
 #include "node/standby/standby_node.h"
 #include "node/standby/standby_sequencer.h"
 #include "protocol/rules.h"
+#include "sequencer/fatal_entry.h"
 #include "sequencer/journal/journal_options.h"
 
 namespace lockstep {
@@ -120,13 +121,13 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
       engine_(WithSeed(config.engine), events_),
       driver_(engine_, events_, clock_,
               {.node = NodeOf(config_),
-               .boot_id = boot_id_,
+               .boot_id = FatalEntry::BootId(boot_id_),
                .leadership = &leadership_,
                .replayed_up_to = IsInCluster() ? 0 : -1}),
       pools_(config.engine, driver_, clock_),
       sequencer_(MakeSequencer(journal)),
       batcher_({.origin_node = NodeOf(config_),
-                .boot_id = boot_id_,
+                .boot_id = FatalEntry::BootId(boot_id_),
                 .batch_limit_bytes =
                     IsInCluster() ? config_.aeron.mtu - kAeronHeaderBytes : limits::kMaxBatchBytes,
                 .tick_interval_ns = IsInCluster() ? config_.tick_interval_ns : 0,

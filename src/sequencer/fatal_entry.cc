@@ -4,21 +4,34 @@
 #include <signal.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <charconv>
+#include <expected>
 #include <fstream>
 #include <string_view>
 #include <utility>
 
+#include "base/os/build_id.h"
 #include "base/os/posix_file.h"
 #include "protocol/entry.h"
+#include "protocol/halting/halting_entry.h"
 #include "protocol/text/text.h"
 
 namespace lockstep {
 namespace {
 
+constexpr std::string_view kFirstWord = " first";
+constexpr const char* kExecutedFile = "/executed-to";
+
 thread_local std::int64_t applying_position = FatalEntry::kNone;
 thread_local const char* crash_record_path = nullptr;
+thread_local bool is_applying_first = false;
+
+std::uint32_t BuildThatWrote(std::span<const std::byte> entry) {
+  const EntryReader reader(entry);
+  return reader.IsEntry() ? static_cast<std::uint32_t>(reader.Header().bootId()) : 0;
+}
 
 // The process is ending, so write errors are ignored.
 void WriteInCrash(int file, std::string_view text) {
@@ -27,12 +40,15 @@ void WriteInCrash(int file, std::string_view text) {
 
 void OnCrash(int number) {
   if (applying_position != FatalEntry::kNone) {
-    std::array<char, 24> line{};
-    char* end = std::to_chars(line.data(), line.data() + line.size() - 1, applying_position).ptr;
-    *end = '\n';
+    constexpr std::size_t kMaxDigits = 20;
+    std::array<char, kMaxDigits + kFirstWord.size() + 1> line{};
+    char* end = std::to_chars(line.data(), line.data() + kMaxDigits, applying_position).ptr;
+    char* last = is_applying_first ? std::ranges::copy(kFirstWord, end).out : end;
+    *last = '\n';
     if (const int file = open(crash_record_path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
         file >= 0) {
-      WriteInCrash(file, {line.data(), end + 1});
+      WriteInCrash(file, {line.data(), last + 1});
+      fsync(file);
       close(file);
     }
     WriteInCrash(STDERR_FILENO, "the entry at position ");
@@ -56,8 +72,12 @@ void CatchCrash(int number) {
 
 }  // namespace
 
+std::uint64_t FatalEntry::BootId(std::uint64_t started_ns) {
+  return (started_ns << 32U) | ShortBuildId();
+}
+
 Status FatalEntry::Watch(const std::string& directory, std::int64_t skip_entry,
-                         WarningHandler report) {
+                         WarningHandler report, std::int64_t halt_at_entry) {
   auto skipped = SkippedEntries::Read(directory);
   if (!skipped) {
     return skipped.error();
@@ -66,11 +86,16 @@ Status FatalEntry::Watch(const std::string& directory, std::int64_t skip_entry,
   directory_ = directory;
   path_ = directory + "/aborted-at";
   report_ = std::move(report);
-  skip_entry_ = skip_entry;
+  skip_entry_ = std::max(skip_entry, halt_at_entry);
+  halts_ = skip_entry_ == halt_at_entry;
+  build_ = ShortBuildId();
+  std::ifstream(directory + kExecutedFile) >> executed_to_;
   std::ifstream lines(path_);
-  for (std::int64_t position = 0; lines >> position;) {
+  std::string rest;
+  for (std::int64_t position = 0; std::getline(lines >> position, rest);) {
     if (position >= crashed_at_) {
       has_crashed_twice_ = position == crashed_at_;
+      has_crashed_at_first_ = rest == kFirstWord || (has_crashed_twice_ && has_crashed_at_first_);
       crashed_at_ = position;
     }
   }
@@ -84,32 +109,67 @@ void FatalEntry::WatchFaults() {
   }
 }
 
+std::int64_t FatalEntry::NewSkip() const {
+  return skipped_.Contains(skip_entry_, SkippedEntries::kAnyTime) ? kNone : skip_entry_;
+}
+
+Status FatalEntry::Refuse(const std::string& why) const {
+  return {StatusCode::kInvalidArgument, (halts_ ? "halt_at_entry = " : "skip_entry = ") +
+                                            std::to_string(skip_entry_) + " is refused: " + why};
+}
+
 Status FatalEntry::CheckSetting() const {
-  if (skip_entry_ == kNone || skip_entry_ == crashed_at_ ||
-      skipped_.Contains(skip_entry_, SkippedEntries::kAnyTime)) {
+  if (NewSkip() == kNone) {
     return Status::Ok();
   }
-  return {
-      StatusCode::kInvalidArgument,
-      "skip_entry = " + std::to_string(skip_entry_) + " is refused: " +
-          (crashed_at_ == kNone ? "no entry is stopping this exchange"
-                                : "the exchange stops at position " + std::to_string(crashed_at_))};
+  if (skip_entry_ != crashed_at_) {
+    return Refuse(crashed_at_ == kNone
+                      ? "no entry is stopping this exchange"
+                      : "the exchange stops at position " + std::to_string(crashed_at_));
+  }
+  return has_crashed_at_first_
+             ? Status::Ok()
+             : Refuse(
+                   "the entry has crashed only on replay, so an earlier process may have "
+                   "acknowledged it: start a version that executes it");
+}
+
+Status FatalEntry::CheckUnacknowledged(std::span<const std::byte> entry) const {
+  if (has_crashed_at_first_ || entry.empty()) {
+    return Status::Ok();
+  }
+  if (skip_entry_ <= executed_to_) {
+    return Refuse("this node has executed the entry before: start a version that executes it");
+  }
+  if (BuildThatWrote(entry) != build_ || build_ == 0) {
+    return Refuse(
+        "another build wrote the entry, and may have acknowledged it: start the program "
+        "that the leader ran then");
+  }
+  return Status::Ok();
 }
 
 Result<bool> FatalEntry::Skips(std::int64_t position, std::int64_t timestamp_ns,
-                               std::span<const std::byte> entry) {
+                               std::span<const std::byte> entry, const StateMachine* state) {
+  // No process has got beyond an entry that has always crashed.
+  is_first_attempt_ = is_first_attempt_ || (position == crashed_at_ && has_crashed_at_first_);
   if (skipped_.Contains(position, timestamp_ns)) {
     Report(position, "is skipped, as before", entry);
     return true;
   }
-  if (position == skip_entry_ && (position == crashed_at_ || entry.empty())) {
-    skipped_.Add(position, timestamp_ns);
+  const bool is_fatal = position == crashed_at_ && (has_crashed_at_first_ || has_crashed_twice_);
+  if (position == skip_entry_ && (is_fatal || entry.empty())) {
+    LOCKSTEP_RETURN_IF_ERROR(CheckUnacknowledged(entry));
+    if (halts_ && (state == nullptr || state->Rules().number < kRulesOfHaltingEntries)) {
+      return std::unexpected(Refuse("it needs rules " + std::to_string(kRulesOfHaltingEntries)));
+    }
+    skipped_.Add(position, timestamp_ns, halts_);
     LOCKSTEP_RETURN_IF_ERROR(skipped_.Write(directory_));
     Report(position, "is skipped, as configured", entry);
     return true;
   }
   if (position == skip_entry_) {
-    Report(position, "has not stopped this process yet, so it is tried despite `skip_entry`",
+    Report(position, "has not stopped this process twice, so it is tried despite `skip_entry`",
            entry);
   } else if (position == crashed_at_ && has_crashed_twice_) {
     Report(position,
@@ -120,19 +180,56 @@ Result<bool> FatalEntry::Skips(std::int64_t position, std::int64_t timestamp_ns,
   return false;
 }
 
+bool FatalEntry::ApplyReplacement(StateMachine& state, std::int64_t position,
+                                  std::int64_t timestamp_ns) {
+  const auto replacement = skipped_.Replacement(position, timestamp_ns);
+  if (!replacement || replacement->empty()) {
+    return false;
+  }
+  Report(position, "halts all markets instead", {});
+  Apply(state, position, timestamp_ns, *replacement);
+  return true;
+}
+
 void FatalEntry::Apply(StateMachine& state, std::int64_t position, std::int64_t timestamp_ns,
                        std::span<const std::byte> entry) {
   crash_record_path = path_.c_str();
+  is_applying_first = is_first_attempt_;
   applying_position = position;
   state.Apply(position, timestamp_ns, entry);
   applying_position = kNone;
   if (crashed_at_ != kNone && position >= crashed_at_) [[unlikely]] {
     crashed_at_ = kNone;
+    RecordExecuted(position);
     Status removed = RemoveFile(path_);
     removed = removed.ok() ? SyncDirectory(directory_) : removed;
     if (!removed.ok()) {
       report_(removed.message());
     }
+  }
+}
+
+void FatalEntry::NoteWriter(std::int64_t position, std::span<const std::byte> entry) {
+  if (BuildThatWrote(entry) != build_) {
+    last_foreign_ = position;
+  } else if (last_foreign_ != kNone) [[unlikely]] {
+    RecordExecuted(std::exchange(last_foreign_, kNone));
+  }
+}
+
+// Overwrites the file in place, which is safe because the number only grows.
+void FatalEntry::RecordExecuted(std::int64_t position) {
+  if (position <= executed_to_) {
+    return;
+  }
+  executed_to_ = position;
+  const std::string path = directory_ + kExecutedFile;
+  const std::string line = std::to_string(position) + "\n";
+  const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_SYNC);
+  const Status written =
+      file ? WriteAt(file->get(), path, std::as_bytes(std::span(line)), 0) : file.error();
+  if (!written.ok()) {
+    report_(written.message());
   }
 }
 

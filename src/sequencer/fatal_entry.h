@@ -1,8 +1,14 @@
 // Names the log entry that crashes the process, and skips that entry if the operator asks for it.
 //
-// Shape: DATA/aborted-at gets one line with the position for each crash during Apply. The file is
-// removed once the state machine has passed those positions. Only the furthest entry in the file
-// can be skipped, or an unreadable one: any other entry may have been acknowledged.
+// Shape: DATA/aborted-at gets one line with the position for each crash during Apply, and the word
+// "first" if no process has tried the entry before. The file is removed once the state machine has
+// passed those positions. Only the furthest entry in the file can be skipped, or an unreadable one.
+//
+// A skipped entry must never have been acknowledged:
+// - A standalone exchange knows that, because the first attempt and all later ones have crashed.
+// - A node cannot know what its leader did. It skips only an entry that its own build wrote, and
+//   that has crashed it twice. DATA/executed-to has a position that the node is known to have
+//   passed, so that going back to the crashing build does not make an entry skippable again.
 // Cost: a few stores per entry, because a signal handler writes the file.
 // Threads: Watch runs on the thread that starts the exchange, the rest on the engine thread or on a
 // thread that stands in for it.
@@ -24,23 +30,42 @@ class FatalEntry {
  public:
   static constexpr std::int64_t kNone = -1;
 
+  // Makes the boot id of this process's entries, which names its build.
+  [[nodiscard]] static std::uint64_t BootId(std::uint64_t started_ns);
+
   // Starts recording aborts. `skip_entry` is the operator's setting, or kNone.
+  // `halt_at_entry` also replaces its entry with the halting entry. The later position counts.
   [[nodiscard]] Status Watch(const std::string& directory, std::int64_t skip_entry,
-                             WarningHandler report);
+                             WarningHandler report, std::int64_t halt_at_entry = kNone);
   // Also records faults such as SIGSEGV. Not for a process with a JVM, which turns them into aborts.
   static void WatchFaults();
 
-  // kInvalidArgument: the setting names an entry that has neither crashed nor been skipped here.
+  // For a standalone exchange. kInvalidArgument: the setting names an entry that has neither
+  // crashed at its first attempt nor been skipped here.
   [[nodiscard]] Status CheckSetting() const;
+  // The entry that the settings name, unless it has been skipped before; otherwise kNone.
+  [[nodiscard]] std::int64_t NewSkip() const;
+  // The error for a setting that cannot be obeyed.
+  [[nodiscard]] Status Refuse(const std::string& why) const;
+  // For a standalone exchange: no process has tried the entries that follow.
+  void OnReplayEnd() { is_first_attempt_ = true; }
+  // For a node: records when its own build takes over the log from another.
+  void NoteWriter(std::int64_t position, std::span<const std::byte> entry);
 
   // Whether to leave the entry out; `entry` is empty if it is unreadable. A new skip is durable on
-  // return. After an error, the caller must not apply this or any later entry.
+  // return. After an error, the caller must not apply this or any later entry. A halt needs
+  // `state`, for its rules number.
   [[nodiscard]] Result<bool> Skips(std::int64_t position, std::int64_t timestamp_ns,
-                                   std::span<const std::byte> entry);
+                                   std::span<const std::byte> entry,
+                                   const StateMachine* state = nullptr);
+  // For a skipped entry. Returns false if nothing replaces it.
+  bool ApplyReplacement(StateMachine& state, std::int64_t position, std::int64_t timestamp_ns);
   void Apply(StateMachine& state, std::int64_t position, std::int64_t timestamp_ns,
              std::span<const std::byte> entry);
 
  private:
+  [[nodiscard]] Status CheckUnacknowledged(std::span<const std::byte> entry) const;
+  void RecordExecuted(std::int64_t position);
   void Report(std::int64_t position, const char* what, std::span<const std::byte> entry) const;
 
   std::string directory_;
@@ -49,7 +74,13 @@ class FatalEntry {
   SkippedEntries skipped_;
   std::int64_t skip_entry_ = kNone;
   std::int64_t crashed_at_ = kNone;
+  std::int64_t executed_to_ = kNone;
+  std::int64_t last_foreign_ = kNone;  // the previous entry, if another build wrote it
+  std::uint32_t build_ = 0;
+  bool halts_ = false;
   bool has_crashed_twice_ = false;
+  bool has_crashed_at_first_ = false;
+  bool is_first_attempt_ = false;
 };
 
 }  // namespace lockstep

@@ -7,11 +7,15 @@
 #include <expected>
 #include <fstream>
 #include <span>
+#include <string_view>
 
 #include "base/os/posix_file.h"
+#include "protocol/halting/halting_entry.h"
 
 namespace lockstep {
 namespace {
+
+constexpr std::string_view kHaltWord = " halt";
 
 std::string SkippedPathOf(const std::string& directory) { return directory + "/skipped-entries"; }
 
@@ -29,7 +33,10 @@ Result<SkippedEntries> SkippedEntries::Read(const std::string& directory) {
   }
   do {
     Entry entry{};
-    if (!(lines >> entry.position >> entry.timestamp_ns) || lines.get() != '\n') {
+    std::string rest;
+    std::getline(lines >> entry.position >> entry.timestamp_ns, rest);
+    entry.halts = rest == kHaltWord;
+    if (!lines.good() || (!rest.empty() && !entry.halts)) {
       return Error(StatusCode::kCorruption,
                    path + ": each line must be a position and a timestamp");
     }
@@ -38,13 +45,26 @@ Result<SkippedEntries> SkippedEntries::Read(const std::string& directory) {
   return skipped;
 }
 
+std::optional<std::span<const std::byte>> SkippedEntries::Replacement(
+    std::int64_t position, std::int64_t timestamp_ns) const {
+  for (const Entry& entry : entries_) {
+    if (entry.position == position &&
+        (entry.timestamp_ns == timestamp_ns || entry.timestamp_ns == kAnyTime ||
+         timestamp_ns == kAnyTime)) {
+      return entry.halts ? HaltingEntry() : std::span<const std::byte>();
+    }
+  }
+  return std::nullopt;
+}
+
 Status SkippedEntries::Write(const std::string& directory) const {
   if (entries_.empty()) {
     return Status::Ok();
   }
   std::string text;
   for (const Entry& entry : entries_) {
-    text += std::to_string(entry.position) + " " + std::to_string(entry.timestamp_ns) + "\n";
+    text += std::to_string(entry.position) + " " + std::to_string(entry.timestamp_ns);
+    text.append(entry.halts ? kHaltWord : "").append("\n");
   }
   const std::string temporary = SkippedPathOf(directory) + ".tmp";
   const auto file = OpenFile(temporary, O_WRONLY | O_CREAT | O_TRUNC);

@@ -1,12 +1,16 @@
-// The log entries that an operator has skipped. Every reader of the log must leave them out.
+// The log entries that an operator has skipped. Every reader of the log must leave them out,
+// or apply the halting entry in their place.
 //
 // Shape: DATA/skipped-entries has one line per entry: its position and its timestamp. The timestamp
-// spares another entry at the same position, in a log that has lost its end.
+// spares another entry at the same position, in a log that has lost its end. The word "halt"
+// follows if the halting entry replaces the entry.
 // Threads: one at a time. The file is replaced atomically, so others may read it meanwhile.
 #pragma once
 
-#include <algorithm>
+#include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -24,21 +28,22 @@ class SkippedEntries {
   // Durable on return. An empty list writes nothing.
   [[nodiscard]] Status Write(const std::string& directory) const;
 
-  void Add(std::int64_t position, std::int64_t timestamp_ns) {
-    entries_.push_back({.position = position, .timestamp_ns = timestamp_ns});
+  void Add(std::int64_t position, std::int64_t timestamp_ns, bool halts = false) {
+    entries_.push_back({.position = position, .timestamp_ns = timestamp_ns, .halts = halts});
   }
   [[nodiscard]] bool Contains(std::int64_t position, std::int64_t timestamp_ns) const {
-    return std::ranges::any_of(entries_, [&](const Entry& entry) {
-      return entry.position == position &&
-             (entry.timestamp_ns == timestamp_ns || entry.timestamp_ns == kAnyTime ||
-              timestamp_ns == kAnyTime);
-    });
+    return Replacement(position, timestamp_ns).has_value();
   }
+  // What to apply instead of a skipped entry: the halting entry, or nothing if the span is empty.
+  // Has no value if the entry is not skipped.
+  [[nodiscard]] std::optional<std::span<const std::byte>> Replacement(
+      std::int64_t position, std::int64_t timestamp_ns) const;
 
  private:
   struct Entry {
     std::int64_t position;
     std::int64_t timestamp_ns;
+    bool halts;
   };
   std::vector<Entry> entries_;
 };

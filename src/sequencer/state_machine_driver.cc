@@ -24,6 +24,8 @@
 #ifdef LOCKSTEP_PLANTED_POISON
 #include <csignal>
 #include <string_view>
+
+#include "protocol/commands.h"
 #endif
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/LeadershipTerm.h"
@@ -64,7 +66,20 @@ constexpr bool IsMissingInLog() { return false; }
 #ifdef LOCKSTEP_PLANTED_POISON
 // A test builds with this flag to try the way out of an entry that crashes the engine. A client
 // order id triggers the crash, after the entry has changed the state.
-void CrashOnPoison(std::span<const std::byte> entry) {
+// With LOCKSTEP_PLANTED_TIMED in the environment, timed work crashes if it ends an order.
+void CrashOnPoison(std::span<const std::byte> entry, const StateMachine& state) {
+  constexpr std::size_t kOrderPool = 3;
+  static std::uint32_t orders_before = 0;
+  PoolFills pools{};
+  state.ReadPools(pools);
+  const std::uint32_t orders = pools[kOrderPool].used;
+  bool is_explained = std::exchange(orders_before, orders) <= orders;
+  EntryReader reader(entry);
+  for (auto command = reader.Next(); !command.empty(); command = reader.Next()) {
+    is_explained =
+        is_explained || FamilyOf(ReadMessageHeader(command).template_id) == CommandFamily::kOrder;
+  }
+  LOCKSTEP_ASSERT(is_explained || std::getenv("LOCKSTEP_PLANTED_TIMED") == nullptr);
   const std::string_view text(reinterpret_cast<const char*>(entry.data()), entry.size());
   LOCKSTEP_ASSERT(!text.contains("poison-abort"));
   if (text.contains("poison-fault")) {
@@ -72,7 +87,7 @@ void CrashOnPoison(std::span<const std::byte> entry) {
   }
 }
 #else
-constexpr void CrashOnPoison(std::span<const std::byte> /*entry*/) {}
+constexpr void CrashOnPoison(std::span<const std::byte> /*entry*/, const StateMachine& /*state*/) {}
 #endif
 
 // The exit code of a node that cannot continue: docs/operations.md.
@@ -196,7 +211,7 @@ void StateMachineDriver::Apply(std::int64_t position, std::int64_t timestamp_ns,
   if (!is_dropped) {
     const std::int64_t began_ns = clock_.MonotonicNs();
     inner_.Apply(position, timestamp_ns, entry);
-    CrashOnPoison(entry);
+    CrashOnPoison(entry, inner_);
     applying_ns_ += WorkWithin(clock_.MonotonicNs() - began_ns);
     if (const RulesInForce rules = inner_.Rules(); !rules.is_known) [[unlikely]] {
       ExitForNewerRules(position, rules.number);

@@ -1,5 +1,6 @@
-"""Follows "An entry that stops every node" in docs/operations.md, with a program that crashes on certain client order ids."""
+"""Follows "An entry that stops every node" in docs/operations.md, with a program that crashes on certain client order ids, or in timed work."""
 
+import contextlib
 import json
 import re
 import shutil
@@ -11,6 +12,7 @@ import pytest
 import requests
 from cluster import MEMBERS, TIMEOUT_S, Cluster
 from exchange import LOCKSTEP, wait_until
+from futures import Feeds, accepts_orders, open_contract
 from local_processes import Process, fetch, free_ports
 from rest import Rest
 from service_host import run
@@ -41,11 +43,11 @@ class Standalone:
         self.directory, self.data, self.port = directory, directory / "data", free_ports(2)
         self.processes: list[Process] = []
 
-    def start(self, program: str, skip: int | None = None) -> Process:
+    def start(self, program: str, skip: int | None = None, setting: str = "skip_entry") -> Process:
         """Returns once the exchange serves or has exited."""
         settings, address = self.directory / "exchange.toml", f"127.0.0.1:{self.port}"
-        settings.write_text("[journal]\nsegment_mib = 1\n" + (f"skip_entry = {skip}\n" if skip else ""))
-        process = Process(self.directory / f"{len(self.processes)}.log", program, "exchange", "--dev", "--config", settings, "--data", self.data,
+        settings.write_text("[journal]\nsegment_mib = 1\n" + (f"{setting} = {skip}\n" if skip else ""))
+        process = Process(self.directory / f"{len(self.processes)}.log", program, "exchange", "--dev", "--dev-feeds", "--config", settings, "--data", self.data,
                           "--listen", address, "--sbe", f"127.0.0.1:{self.port + 1}")
         self.processes.append(process)
         wait_until(lambda: process.running.poll() is not None or fetch(f"http://{address}/api/v3/depth?symbol=BTCUSDT"))
@@ -58,9 +60,9 @@ class Standalone:
         assert self.processes[-1].running.wait(TIMEOUT_S) == -number
         return fatal_position(self.processes[-1].tail())
 
-    def assert_refuses(self, skip: int) -> None:
+    def assert_refuses(self, skip: int, why: str = "") -> None:
         process = self.start(POISONED, skip)
-        assert process.running.poll() and f"skip_entry = {skip} is refused" in process.tail(), process.tail()
+        assert process.running.poll() and f"skip_entry = {skip} is refused: {why}" in process.tail(), process.tail()
 
 
 @pytest.fixture
@@ -108,13 +110,85 @@ def test_an_entry_that_another_version_has_acknowledged_cannot_be_skipped(site: 
     assert open_orders(site.trader) == ["poison-abort"]
 
 
-def restart(cluster: Cluster, program: str, skip: int | None = None) -> Rest:
+def test_an_acknowledged_entry_that_history_lacks_cannot_be_skipped(site: Standalone) -> None:
+    process = site.start(LOCKSTEP)
+    place(site.trader, "poison-abort")
+    process.kill()
+    shutil.rmtree(site.data / "history")
+    site.start(POISONED)
+    site.assert_refuses(fatal_position(site.start(POISONED).tail()), "the entry has crashed only on replay")
+
+
+def test_an_entry_that_was_executed_after_its_crash_cannot_be_skipped(site: Standalone) -> None:
+    site.start(POISONED)
+    position = site.crash("poison-abort", signal.SIGABRT)
+    record = (site.data / "aborted-at").read_text()
+    mended = site.start(LOCKSTEP)
+    place(site.trader, "later")
+    mended.kill()
+    shutil.rmtree(site.data / "history")
+    site.start(POISONED)
+    site.assert_refuses(position, "the entry has crashed only on replay")
+    (site.data / "aborted-at").write_text(record)  # as an earlier release leaves it
+    site.assert_refuses(position, "a later process has executed the entry")
+
+
+@contextlib.contextmanager
+def index_at(site: Standalone, price: int) -> Iterator[None]:
+    feeds = Feeds(site.trader.address, site.data, price)
+    try:
+        yield
+    finally:
+        feeds.stop()
+
+
+@pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")  # the crash disconnects the feeds
+def test_spot_trades_while_a_liquidation_that_crashes_waits(site: Standalone, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("LOCKSTEP_PLANTED_TIMED", "1")
+    process = site.start(POISONED)
+    address, keys = site.trader.address, site.data / "dev-keys.json"
+    maker, taker = site.trader, Rest(address, json.loads(keys.read_text())["taker"])
+
+    def holding() -> tuple[str, float]:
+        positions = taker.signed("GET", "/fapi/v2/positionRisk", symbol="BTCUSDT")
+        return taker.signed("GET", "/fapi/v3/balance")[0]["balance"], sum(float(position["positionAmt"]) for position in positions)
+
+    open_contract(address, site.data, 60_000)
+    for trader, amount in ((maker, 100_000), (taker, 125)):
+        trader.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount=amount, type=1)
+    taker.signed("POST", "/fapi/v1/leverage", symbol="BTCUSDT", leverage=50)
+    with index_at(site, 60_000):
+        wait_until(lambda: accepts_orders(maker))
+        for trader, side, price in ((maker, "SELL", 60_000), (taker, "BUY", 60_000), (maker, "BUY", 59_320)):
+            trader.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side=side, type="LIMIT", timeInForce="GTC", quantity=0.1, price=price)
+        taker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side="SELL", type="LIMIT", timeInForce="GTC", quantity=0.1, price=61_000, reduceOnly=True)
+    before = holding()
+    with index_at(site, 59_330):
+        assert process.running.wait(TIMEOUT_S) == -signal.SIGABRT
+
+    process = site.start(POISONED, fatal_position(process.tail()), "halt_at_entry")
+    with pytest.raises(AssertionError, match="Market is closed"):
+        place(maker, "early")
+    run(LOCKSTEP, "admin", "--http", address, "--keys", keys, "resume", "--symbol", "BTCUSDT")
+    place(maker, "later")
+    assert holding() == before
+    process.kill()
+    assert_inspection_skips(site.data)
+
+    site.start(LOCKSTEP)
+    assert holding() == before and open_orders(maker) == ["later"]
+    run(LOCKSTEP, "admin", "--http", address, "--keys", keys, "resume", "--all")
+    with index_at(site, 59_330):
+        wait_until(lambda: holding()[1] < before[1])
+
+
+def restart(cluster: Cluster, program: str, skip: int | None = None, setting: str = "skip_entry") -> Rest:
     """Restarts crashed nodes, as a service manager would. Returns a client of the leader."""
     for member in MEMBERS:
         cluster.kill(member)
         cluster.programs[member] = program
         settings = cluster.data / f"node{member}.toml"
-        settings.write_text(re.sub(r"\[cluster\]\n(skip_entry.*\n)?", "[cluster]\n" + (f"skip_entry = {skip}\n" if skip else ""), settings.read_text()))
+        settings.write_text(re.sub(r"\[cluster\]\n(\w+_entry.*\n)?", "[cluster]\n" + (f"{setting} = {skip}\n" if skip else ""), settings.read_text()))
 
     def all_serve() -> bool:
         for member in MEMBERS:
@@ -126,7 +200,8 @@ def restart(cluster: Cluster, program: str, skip: int | None = None) -> Rest:
     return Rest(f"127.0.0.1:{cluster.http[cluster.await_leader()]}", cluster.keys["maker"])
 
 
-def test_a_cluster_its_standby_and_its_backups_agree_on_a_skip() -> None:
+@pytest.mark.parametrize("setting", ["skip_entry", "halt_at_entry"])
+def test_a_cluster_its_standby_and_its_backups_agree_on_a_skip(setting: str) -> None:
     cluster = TwoSites()
     try:
         cluster.start_standby()
@@ -136,7 +211,12 @@ def test_a_cluster_its_standby_and_its_backups_agree_on_a_skip() -> None:
         cluster.kill((cluster.await_leader() + 1) % len(MEMBERS))  # this node meets the entry only with the setting
         with pytest.raises(requests.ConnectionError):
             place(trader, "poison-abort")
-        place(restart(cluster, POISONED, fatal_position(cluster.tail())), "later")
+        trader = restart(cluster, POISONED, fatal_position(cluster.tail()), setting)
+        if setting == "halt_at_entry":
+            with pytest.raises(AssertionError, match="Market is closed"):
+                place(trader, "poison-free")
+            Rest(trader.address, cluster.keys["admin"]).signed("PUT", "/admin/v1/symbol/status", symbol="BTCUSDT", status="TRADING")
+        place(trader, "later")
 
         assert open_orders(restart(cluster, LOCKSTEP)) == ["earlier", "later"]
         cluster.await_caught_up()

@@ -113,8 +113,9 @@ Result<std::int64_t> StoredLog::ReadJournal(std::int64_t from, const LogMoment& 
     }
     const LogMoment moment{.position = frame.EndPosition(), .time_ns = frame.header.timestamp_ns};
     is_beyond = is_beyond || !until.Includes(moment);
-    if (!is_beyond && !skipped_.Contains(moment.position, moment.time_ns)) {
-      visit(moment, frame.payload);
+    const auto replacement = skipped_.Replacement(moment.position, moment.time_ns);
+    if (!is_beyond && (!replacement || !replacement->empty())) {
+      visit(moment, replacement.value_or(frame.payload));
     }
   });
   if (is_beyond) {
@@ -167,7 +168,10 @@ Result<std::int64_t> StoredLog::ReadRecording(std::int64_t from, const LogMoment
     if (!until.Includes(moment)) {
       return INT64_MAX;
     }
-    if (skipped_.Contains(moment.position, moment.time_ns)) {
+    if (const auto replacement = skipped_.Replacement(moment.position, moment.time_ns)) {
+      if (!replacement->empty()) {
+        visit(moment, *replacement);
+      }
       continue;
     }
     const auto entry = unpacker->Unpack((*next)->logged);

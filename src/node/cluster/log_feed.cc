@@ -101,7 +101,11 @@ Result<LogChunk> LogFeed::ReadChunk(LogChunkHeader header) {
       break;
     }
     header.to = parts_.log_base + (*next)->position;
-    if (skipped->Contains(header.to, (*next)->timestamp_ns)) {
+    if (const auto replacement = skipped->Replacement(header.to, (*next)->timestamp_ns)) {
+      if (!replacement->empty()) {
+        writer.Add(
+            {.position = header.to, .time_ns = (*next)->timestamp_ns, .bytes = *replacement});
+      }
       continue;
     }
     const auto entry = unpacker_->Unpack((*next)->logged);

@@ -37,11 +37,15 @@ std::int64_t NewestSnapshotIn(const std::string& directory) {
 Status AdmitSkipSetting(const ExchangeConfig& config, std::int64_t history_position,
                         AuditLog& audit) {
   const bool is_node = !config.members.empty();
-  if (is_node && config.journal.skip_entry >= 0) {
+  if (is_node && std::max(config.journal.skip_entry, config.journal.halt_at_entry) >= 0) {
     return {StatusCode::kInvalidArgument,
-            "journal.skip_entry is for a standalone exchange: a node has cluster.skip_entry"};
+            fmt::format("journal.{0} is for a standalone exchange: a node has cluster.{0}",
+                        config.journal.skip_entry >= 0 ? "skip_entry" : "halt_at_entry")};
   }
-  const std::int64_t position = is_node ? config.aeron.skip_entry : config.journal.skip_entry;
+  const std::int64_t halt_at = is_node ? config.aeron.halt_at_entry : config.journal.halt_at_entry;
+  const std::int64_t position =
+      std::max(halt_at, is_node ? config.aeron.skip_entry : config.journal.skip_entry);
+  const bool halts = position == halt_at;
   // A standby receives only the entries that the cluster has executed.
   if (position < 0 || config.is_standby) {
     return Status::Ok();
@@ -59,15 +63,15 @@ Status AdmitSkipSetting(const ExchangeConfig& config, std::int64_t history_posit
                    std::max(history_position, NewestSnapshotIn(directory));
                position <= executed) {
       return {StatusCode::kInvalidArgument,
-              fmt::format("skip_entry = {} is refused: the log has been executed up to position "
+              fmt::format("{} = {} is refused: the log has been executed up to position "
                           "{}, and clients may have seen the results",
-                          position, executed)};
+                          halts ? "halt_at_entry" : "skip_entry", position, executed)};
     }
   }
-  audit.Append(
-      AuditLog::Kind::kNote,
-      fmt::format(R"("kind":"SETTING","act":"SKIP_ENTRY","checked":true,"position":{})", position),
-      nullptr);
+  audit.Append(AuditLog::Kind::kNote,
+               fmt::format(R"("kind":"SETTING","act":"SKIP_ENTRY","checked":true,"position":{}{})",
+                           position, halts ? R"(,"halts":true)" : ""),
+               nullptr);
   return Status::Ok();
 }
 

@@ -1,4 +1,5 @@
-// Checks the setting skip_entry before the log is replayed. sequencer/fatal_entry.h does the skip.
+// Checks the settings skip_entry and halt_at_entry before the log is replayed.
+// sequencer/fatal_entry.h does the skip.
 #pragma once
 
 #include <cstdint>

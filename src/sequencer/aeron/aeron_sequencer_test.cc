@@ -39,6 +39,7 @@
 #include "sequencer/aeron/recording/torn_write_for_test.h"
 #include "sequencer/batcher.h"
 #include "sequencer/engine_thread.h"
+#include "sequencer/fatal_entry.h"
 #include "sequencer/sequencer_for_test.h"
 #include "sequencer/sequencer_thread.h"
 #include "sequencer/state_machine_driver.h"
@@ -172,7 +173,7 @@ class Node {
   }
 
   SystemClock clock;
-  std::uint64_t boot = static_cast<std::uint64_t>(clock.WallNs());
+  std::uint64_t boot = FatalEntry::BootId(static_cast<std::uint64_t>(clock.WallNs()));
   Leadership leadership;
   EventRing events{1 << 20, 10'000'000'000, [] {}};
   EventRing::Reader& events_reader{events.Attach()};

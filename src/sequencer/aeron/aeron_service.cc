@@ -24,7 +24,8 @@ AeronService::AeronService(const AeronOptions& options, const Leadership& leader
       report_(std::move(report)) {}
 
 Status AeronService::WatchAborts() {
-  return fatal_entry_.Watch(options_.directory, options_.skip_entry, report_);
+  return fatal_entry_.Watch(options_.directory, options_.skip_entry, report_,
+                            options_.halt_at_entry);
 }
 
 bool AeronService::HasSnapshot(std::int64_t position) {
@@ -46,14 +47,17 @@ void AeronService::OnEntry(std::span<const std::byte> logged, std::int64_t posit
   threads_.traffic().OnApplied(options_.clock->MonotonicNs());
   const auto unpacked = unpacker_.Unpack(logged);
   const auto entry = unpacked.value_or(std::span<const std::byte>());
-  const auto is_skipped = fatal_entry_.Skips(position, timestamp_ns, entry);
+  const auto is_skipped = fatal_entry_.Skips(position, timestamp_ns, entry, state_);
   if (!is_skipped) {
     ExitOnUnreadableEntry(position, is_skipped.error());
   }
-  if (!*is_skipped) {
+  if (*is_skipped) {
+    fatal_entry_.ApplyReplacement(*state_, position, timestamp_ns);
+  } else {
     if (!unpacked) {
       ExitOnUnreadableEntry(position, unpacked.error());
     }
+    fatal_entry_.NoteWriter(position, entry);
     fatal_entry_.Apply(*state_, position, timestamp_ns, entry);
   }
   applying_ns_.store(state_->ApplyingNs(), std::memory_order_relaxed);

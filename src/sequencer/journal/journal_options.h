@@ -35,6 +35,8 @@ struct JournalOptions {
   std::uint32_t rules = 0;
   // The position of an entry to skip (fatal_entry.h); -1: none.
   std::int64_t skip_entry = -1;
+  // Like skip_entry, but all markets halt in place of the entry.
+  std::int64_t halt_at_entry = -1;
   // Must outlive the sequencer.
   const Clock* clock = nullptr;
   DurabilityGate snapshot_gate;

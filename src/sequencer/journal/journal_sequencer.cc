@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
+#include <set>
 #include <utility>
 #include <vector>
 
 #include "base/assert.h"
+#include "protocol/entry.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/journal/read_only_replay.h"
 #include "sequencer/journal/rules_activation.h"
@@ -39,6 +41,27 @@ Result<Segment> SegmentAt(const std::string& directory, std::int64_t position) {
                  directory + ": no segment has position " + std::to_string(position));
   }
   return std::move(*found);
+}
+
+// An earlier release leaves the record of a crash in place when it executes the entry. Its own
+// entries show that it has served since.
+Status CheckNoLaterRun(const FatalEntry& fatal, const std::vector<Segment>& segments,
+                       std::int64_t from) {
+  const std::int64_t skip = fatal.NewSkip();
+  if (skip == FatalEntry::kNone) {
+    return Status::Ok();
+  }
+  std::set<std::uint64_t> runs;
+  const auto end = ReadLog(segments, from, [&](const FrameView& frame) {
+    if (const EntryReader reader(frame.payload);
+        frame.header.kind == FrameKind::kEntry && frame.EndPosition() >= skip && reader.IsEntry()) {
+      runs.insert(reader.Header().bootId());
+    }
+  });
+  if (!end) {
+    return end.error();
+  }
+  return runs.size() > 1 ? fatal.Refuse("a later process has executed the entry") : Status::Ok();
 }
 
 }  // namespace
@@ -108,8 +131,8 @@ Status JournalSequencer::LoadSnapshot(StateMachine& state) {
 }
 
 Status JournalSequencer::ReplayLog(StateMachine& state) {
-  LOCKSTEP_RETURN_IF_ERROR(
-      fatal_entry_.Watch(options_.directory, options_.skip_entry, options_.warn));
+  LOCKSTEP_RETURN_IF_ERROR(fatal_entry_.Watch(options_.directory, options_.skip_entry,
+                                              options_.warn, options_.halt_at_entry));
   LOCKSTEP_RETURN_IF_ERROR(fatal_entry_.CheckSetting());
   FatalEntry::WatchFaults();
   auto segments = ListSegments(log_directory_);
@@ -130,6 +153,7 @@ Status JournalSequencer::ReplayLog(StateMachine& state) {
     }
     segments->push_back(std::move(*first));
   }
+  LOCKSTEP_RETURN_IF_ERROR(CheckNoLaterRun(fatal_entry_, *segments, recovery_.snapshot_position));
   Status status = Status::Ok();
   std::int64_t applied = recovery_.snapshot_position;
   auto end = ReadLog(*segments, recovery_.snapshot_position, [&](const FrameView& frame) {
@@ -137,17 +161,21 @@ Status JournalSequencer::ReplayLog(StateMachine& state) {
       return;
     }
     const auto is_skipped =
-        fatal_entry_.Skips(frame.EndPosition(), frame.header.timestamp_ns, frame.payload);
+        fatal_entry_.Skips(frame.EndPosition(), frame.header.timestamp_ns, frame.payload, &state);
     if (!is_skipped) {
       status = is_skipped.error();
     } else if (!*is_skipped) {
       applied = frame.EndPosition();
       fatal_entry_.Apply(state, applied, frame.header.timestamp_ns, frame.payload);
+    } else if (fatal_entry_.ApplyReplacement(state, frame.EndPosition(),
+                                             frame.header.timestamp_ns)) {
+      applied = frame.EndPosition();
     }
   });
   if (!end || !status.ok()) {
     return end ? status : end.error();
   }
+  fatal_entry_.OnReplayEnd();
   // The last entry may be a skipped one, whose position neither the state nor history reaches.
   end->entry_position = applied;
   recovery_.replayed_entries = end->entries;

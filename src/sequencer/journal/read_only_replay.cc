@@ -39,9 +39,10 @@ Result<ReadOnlyReplay> ReplayReadOnly(const std::string& directory, bool use_sna
   const SystemClock clock;
   const std::int64_t started_ns = clock.MonotonicNs();
   auto end = ReadLog(*segments, replay.snapshot.position, [&](const FrameView& frame) {
-    if (frame.header.kind == FrameKind::kEntry &&
-        !skipped->Contains(frame.EndPosition(), frame.header.timestamp_ns)) {
-      state.Apply(frame.EndPosition(), frame.header.timestamp_ns, frame.payload);
+    const auto replacement = skipped->Replacement(frame.EndPosition(), frame.header.timestamp_ns);
+    if (frame.header.kind == FrameKind::kEntry && (!replacement || !replacement->empty())) {
+      state.Apply(frame.EndPosition(), frame.header.timestamp_ns,
+                  replacement.value_or(frame.payload));
     }
   });
   if (!end) {

@@ -87,6 +87,8 @@ struct AeronOptions {
   // The position of an entry to skip; -1: none. An operator sets the same value on all nodes if an
   // entry crashes every node.
   std::int64_t skip_entry = -1;
+  // Like skip_entry, but all markets halt in place of the entry.
+  std::int64_t halt_at_entry = -1;
   // How long startup waits for the directory lock.
   std::int64_t lock_wait_ns = 3'000'000'000;
   AeronCores cores;

@@ -1,0 +1,88 @@
+// A node's decisions about a skip. testing/clients/test_fatal_entry.py has the real crashes.
+#include "sequencer/fatal_entry.h"
+
+#include <gtest/gtest.h>
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <fstream>
+#include <string>
+#include <string_view>
+
+#include "protocol/entry.h"
+#include "sequencer/sequencer_for_test.h"
+#include "testing/support/temporary_directory.h"
+
+namespace lockstep {
+namespace {
+
+class FatalEntryTest : public ::testing::Test {
+ protected:
+  using Bytes = std::array<std::byte, kEntryHeaderBytes>;
+  static constexpr std::int64_t kFatal = 640;
+
+  static Bytes EntryOf(std::uint64_t boot_id) {
+    Bytes bytes{};
+    EntryBuilder(bytes.data(), bytes.size()).Begin(1, boot_id, 1);
+    return bytes;
+  }
+  void RecordCrashes(int count) const {
+    std::ofstream file(directory_.Path("aborted-at"), std::ios::app);
+    for (int i = 0; i < count; ++i) {
+      file << kFatal << '\n';
+    }
+  }
+  [[nodiscard]] FatalEntry Start(std::int64_t halt_at = FatalEntry::kNone) const {
+    FatalEntry fatal;
+    EXPECT_TRUE(fatal.Watch(directory_.path(), kFatal, [](std::string_view) {}, halt_at).ok());
+    return fatal;
+  }
+  std::string Decision(const Bytes& entry, std::int64_t halt_at = FatalEntry::kNone) {
+    const auto skips = Start(halt_at).Skips(kFatal, 1, entry, &state_);
+    if (!skips) {
+      return skips.error().message();
+    }
+    return *skips ? "skipped" : "tried";
+  }
+
+  const TemporaryDirectory directory_;
+  const Bytes own_ = EntryOf(FatalEntry::BootId(1));
+  const Bytes foreign_ = EntryOf(FatalEntry::BootId(1) ^ 1U);
+  CommandRecorder state_;
+};
+
+TEST_F(FatalEntryTest, OneCrashMayHaveBeenChance) {
+  RecordCrashes(1);
+  EXPECT_EQ(Decision(own_), "tried");
+  RecordCrashes(1);
+  EXPECT_EQ(Decision(own_), "skipped");
+}
+
+TEST_F(FatalEntryTest, AnEntryOfALeaderWithAnotherBuildIsNotSkipped) {
+  RecordCrashes(2);
+  EXPECT_TRUE(Decision(foreign_).contains("another build wrote the entry"));
+}
+
+TEST_F(FatalEntryTest, AnEntryThatHasPassedOnceIsNotSkipped) {
+  RecordCrashes(1);
+  Start().Apply(state_, kFatal, 1, own_);
+  RecordCrashes(2);
+  EXPECT_TRUE(Decision(own_).contains("has executed the entry before"));
+}
+
+TEST_F(FatalEntryTest, AnEntryThatALaterBuildHasTakenOverIsNotSkipped) {
+  FatalEntry later = Start();
+  later.NoteWriter(kFatal, foreign_);
+  later.NoteWriter(kFatal + 64, own_);
+  RecordCrashes(2);
+  EXPECT_TRUE(Decision(own_).contains("has executed the entry before"));
+}
+
+TEST_F(FatalEntryTest, OlderRulesHaveNoHaltingEntry) {
+  RecordCrashes(2);
+  EXPECT_EQ(Decision(own_, kFatal), "halt_at_entry = 640 is refused: it needs rules 9");
+}
+
+}  // namespace
+}  // namespace lockstep
