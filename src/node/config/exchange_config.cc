@@ -1,342 +1,74 @@
 #include "node/config/exchange_config.h"
 
 #include <toml++/toml.h>
-#include <unistd.h>
 
-#include <array>
-#include <bit>
-#include <charconv>
-#include <climits>
-#include <functional>
 #include <iterator>
-#include <optional>
 #include <string_view>
 #include <utility>
 
-#include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "net/address.h"
 #include "node/config/settings_file.h"
+#include "node/config/value_readers.h"
 #include "sequencer/aeron/jvm/aeron_jars.h"
 
 namespace lockstep {
 namespace {
 
 constexpr std::int64_t kMebibyte = 1 << 20;
-constexpr std::int64_t kLastPort = UINT16_MAX - kAeronPortsPerMember;
 
 struct Key {
   std::string_view section;
   std::string_view name;
-  // Stores the value and returns an empty string, or describes the allowed values if it is invalid.
-  std::function<std::string(const toml::node&)> take;
+  setting::ValueReader take;
 };
-
-std::function<std::string(const toml::node&)> Number(std::int64_t low, std::int64_t high,
-                                                     std::function<void(std::int64_t)> set) {
-  return [low, high, set = std::move(set)](const toml::node& node) -> std::string {
-    const auto value = node.value_exact<std::int64_t>();
-    if (!value || *value < low || *value > high) {
-      return "a whole number from " + std::to_string(low) + " to " + std::to_string(high);
-    }
-    set(*value);
-    return {};
-  };
-}
-
-// The size of a ring must be a power of two.
-std::function<std::string(const toml::node&)> RingMebibytes(std::size_t& bytes) {
-  return [&bytes](const toml::node& node) -> std::string {
-    const auto value = node.value_exact<std::int64_t>();
-    if (!value || *value < 1 || *value > 4'096 ||
-        !std::has_single_bit(static_cast<std::uint64_t>(*value))) {
-      return "a power of two from 1 to 4096";
-    }
-    bytes = static_cast<std::size_t>(*value) << 20U;
-    return {};
-  };
-}
-
-std::function<std::string(const toml::node&)> Text(std::string& text) {
-  return [&text](const toml::node& node) -> std::string {
-    const auto value = node.value_exact<std::string>();
-    if (!value || value->empty()) {
-      return "a string";
-    }
-    text = *value;
-    return {};
-  };
-}
-
-std::function<std::string(const toml::node&)> Flag(bool& flag) {
-  return [&flag](const toml::node& node) -> std::string {
-    const auto value = node.value_exact<bool>();
-    flag = value.value_or(flag);
-    return value ? "" : "true or false";
-  };
-}
-
-std::function<std::string(const toml::node&)> Sync(SyncPolicy& policy) {
-  return [&policy](const toml::node& node) -> std::string {
-    const auto value = node.value_exact<std::string>().value_or("");
-    if (value == "always") {
-      policy = SyncPolicy::kAlways;
-    } else if (value == "interval") {
-      policy = SyncPolicy::kInterval;
-    } else if (value == "none") {
-      policy = SyncPolicy::kNone;
-    } else {
-      return "\"always\", \"interval\" or \"none\"";
-    }
-    return {};
-  };
-}
-
-std::function<std::string(const toml::node&)> Registration(bool& is_open) {
-  return [&is_open](const toml::node& node) -> std::string {
-    const auto value = node.value_exact<std::string>().value_or("");
-    is_open = value == "open";
-    return is_open || value == "closed" ? "" : "\"open\" or \"closed\"";
-  };
-}
-
-std::function<std::string(const toml::node&)> Proxies(TrustedProxies& proxies) {
-  return [&proxies](const toml::node& node) -> std::string {
-    auto parsed = TrustedProxies::Parse(node.value_exact<std::string>().value_or("a list"));
-    if (!parsed) {
-      return "addresses and networks separated by commas: " + parsed.error().message();
-    }
-    proxies = std::move(*parsed);
-    return {};
-  };
-}
-
-template <class Value>
-std::function<std::string(const toml::node&)> Parsed(Value& value,
-                                                     Result<Value> (*parse)(std::string_view),
-                                                     const char* allowed) {
-  return [&value, parse, allowed](const toml::node& node) -> std::string {
-    const auto text = node.value_exact<std::string>();
-    if (!text) {
-      return allowed;
-    }
-    auto parsed = parse(*text);
-    if (!parsed) {
-      return std::string(allowed) + ": " + parsed.error().message();
-    }
-    value = std::move(*parsed);
-    return {};
-  };
-}
-
-std::string ReadMember(const toml::table& table, ClusterMember& member) {
-  constexpr std::array<std::string_view, 6> kNames = {"id",   "host", "port",
-                                                      "rest", "sbe",  "peer_port"};
-  std::array<const toml::node*, kNames.size()> values{};
-  std::string all = "a list of tables with id (0 to 100), host, port (1 to " +
-                    std::to_string(kLastPort) + "), rest and sbe (address:port)";
-  for (const auto& [name, value] : table) {
-    const auto* const known = std::ranges::find_if(
-        kNames, [&name](std::string_view one) { return IsSameSetting(name.str(), one); });
-    if (known == kNames.end()) {
-      return all + "; '" + std::string(name.str()) + "' is unknown" +
-             NearestSetting(name.str(), kNames);
-    }
-    values[static_cast<std::size_t>(known - kNames.begin())] = &value;
-  }
-  const auto number = [&values](std::size_t at) {
-    return values[at] == nullptr ? std::nullopt : values[at]->value_exact<std::int64_t>();
-  };
-  const auto text = [&values](std::size_t at) {
-    return values[at] == nullptr ? std::string()
-                                 : values[at]->value_exact<std::string>().value_or("");
-  };
-  const auto id = number(0);
-  const auto port = number(2);
-  if (!id || *id < 0 || *id > 100 || !port || *port < 1 || *port > kLastPort || text(1).empty() ||
-      text(3).empty() || text(4).empty()) {
-    return all;
-  }
-  const auto host = ParseHost(text(1));
-  if (!host) {
-    return all + "; of member " + std::to_string(*id) + " host: " + host.error().message();
-  }
-  const std::int64_t peer_port = number(5).value_or(0);
-  if (values[5] != nullptr && (peer_port < 1 || peer_port > UINT16_MAX)) {
-    return all + "; peer_port is optional, from 1 to 65535";
-  }
-  member.peer_port = static_cast<std::uint16_t>(peer_port);
-  member.id = static_cast<std::int32_t>(*id);
-  member.host = *host;
-  member.port = static_cast<std::uint16_t>(*port);
-  member.rest = text(3);
-  member.sbe = text(4);
-  return {};
-}
-
-std::function<std::string(const toml::node&)> Members(std::vector<ClusterMember>& members) {
-  return [&members](const toml::node& node) -> std::string {
-    const toml::array* list = node.as_array();
-    if (list == nullptr) {
-      return "a list of tables";
-    }
-    for (const toml::node& one : *list) {
-      const toml::table* table = one.as_table();
-      std::string wrong =
-          table == nullptr ? "a list of tables" : ReadMember(*table, members.emplace_back());
-      if (!wrong.empty()) {
-        return wrong;
-      }
-    }
-    return {};
-  };
-}
-
-std::string TextOf(const std::vector<int>& cores) {
-  std::string text;
-  for (const int core : cores) {
-    text += (text.empty() ? "" : ", ") + std::to_string(core);
-  }
-  return text;
-}
-
-std::function<std::string(const toml::node&)> Cores(AeronCores& cores) {
-  return [&cores](const toml::node& node) -> std::string {
-    const std::vector<int> usable = UsableCores();
-    std::string allowed =
-        "three cores (media driver, consensus module, engine) out of those that this process "
-        "may use: " +
-        TextOf(usable);
-    const toml::array* list = node.as_array();
-    if (list == nullptr || list->size() != 3) {
-      return allowed;
-    }
-    for (std::size_t i = 0; i < 3; ++i) {
-      const auto core = (*list)[i].value_exact<std::int64_t>().value_or(kNoCore);
-      if (std::ranges::find(usable, core) == usable.end()) {
-        return allowed;
-      }
-      (i == 0 ? cores.driver : i == 1 ? cores.consensus : cores.engine) = static_cast<int>(core);
-    }
-    return {};
-  };
-}
-
-std::function<std::string(const toml::node&)> OneCore(int& core) {
-  return [&core](const toml::node& node) -> std::string {
-    const std::vector<int> usable = UsableCores();
-    const auto value = node.value_exact<std::int64_t>().value_or(kNoCore);
-    if (std::ranges::find(usable, value) == usable.end()) {
-      return "one of the cores that this process may use: " + TextOf(usable);
-    }
-    core = static_cast<int>(value);
-    return {};
-  };
-}
-
-std::function<std::string(const toml::node&)> CoreList(std::vector<int>& cores) {
-  return [&cores](const toml::node& node) -> std::string {
-    const toml::array* list = node.as_array();
-    const bool is_valid = list != nullptr && !list->empty() &&
-                          std::all_of(list->begin(), list->end(), [&cores](const toml::node& one) {
-                            return OneCore(cores.emplace_back())(one).empty();
-                          });
-    return is_valid ? "" : "a list of cores that this process may use: " + TextOf(UsableCores());
-  };
-}
-
-std::function<std::string(const toml::node&)> Threads(bool& dedicated) {
-  return [&dedicated](const toml::node& node) -> std::string {
-    const auto value = node.value_exact<std::string>().value_or("");
-    dedicated = value == "dedicated";
-    return dedicated || value == "shared" ? "" : "\"shared\" or \"dedicated\"";
-  };
-}
-
-// Replicated containers share one settings file. Compose and Kubernetes name them lockstep-0,
-// lockstep-1…
-std::function<std::string(const toml::node&)> OwnMember(ExchangeConfig& config) {
-  return [&config](const toml::node& node) -> std::string {
-    config.is_standby = node.value_exact<std::string>() == "standby";
-    if (config.is_standby) {
-      return {};
-    }
-    constexpr std::int64_t kMax = 100;
-    auto id = node.value_exact<std::int64_t>().value_or(-1);
-    if (node.value_exact<std::string>() == "hostname") {
-      std::array<char, HOST_NAME_MAX + 1> name{};
-      gethostname(name.data(), name.size() - 1);
-      const std::string_view text(name.data());
-      const std::string_view digits = text.substr(text.find_last_not_of("0123456789") + 1);
-      std::from_chars(digits.data(), digits.data() + digits.size(), id);
-    }
-    if (id < 0 || id > kMax) {
-      return "a whole number from 0 to " + std::to_string(kMax) +
-             ", or \"hostname\" on a machine whose name ends with that number, such as lockstep-2, "
-             "or \"standby\"";
-    }
-    config.member = static_cast<std::int32_t>(id);
-    return {};
-  };
-}
-
-std::function<std::string(const toml::node&)> HistoryTime(std::int64_t& seconds) {
-  return [&seconds](const toml::node& node) -> std::string {
-    // A repeated request is served from history for two minutes.
-    constexpr std::int64_t kMin = 300;
-    constexpr std::int64_t kMax = 10'000'000'000;
-    const auto value = node.value_exact<std::int64_t>();
-    if (!value || (*value != 0 && *value < kMin) || *value > kMax) {
-      return "0, or a whole number from " + std::to_string(kMin) + " to " + std::to_string(kMax);
-    }
-    seconds = *value;
-    return {};
-  };
-}
 
 std::vector<Key> ClusterKeysOf(ExchangeConfig& config) {
   const auto milliseconds = [](std::int64_t& to, std::int64_t low, std::int64_t high) {
-    return Number(low, high, [&to](std::int64_t value) { to = value * kNsPerMs; });
+    return setting::Number(low, high, [&to](std::int64_t value) { to = value * kNsPerMs; });
   };
   const auto mebibytes = [](std::size_t& to, std::int64_t high) {
-    return Number(1, high,
-                  [&to](std::int64_t value) { to = static_cast<std::size_t>(value) << 20U; });
+    return setting::Number(
+        1, high, [&to](std::int64_t value) { to = static_cast<std::size_t>(value) << 20U; });
   };
   AeronTimeouts& times = config.aeron.timeouts;
   return {
-      {"cluster", "member", OwnMember(config)},
-      {"cluster", "members", Members(config.members)},
-      {"cluster", "java_home", Text(config.aeron.java.java_home)},
+      {"cluster", "member", setting::OwnMember(config)},
+      {"cluster", "members", setting::Members(config.members)},
+      {"cluster", "java_home", setting::Text(config.aeron.java.java_home)},
       {"cluster", "java_heap_mib", mebibytes(config.aeron.java.heap_bytes, 65'536)},
-      {"cluster", "driver_directory", Text(config.aeron.driver_directory)},
+      {"cluster", "driver_directory", setting::Text(config.aeron.driver_directory)},
       {"cluster", "mtu",
-       Number(1'408, 8'192,
-              [&config](std::int64_t value) {
-                config.aeron.mtu = static_cast<std::size_t>(value);
-                config.has_mtu = true;
-              })},
-      {"cluster", "threads", Threads(config.dedicated_threads)},
-      {"cluster", "cores", Cores(config.aeron.cores)},
+       setting::Number(1'408, 8'192,
+                       [&config](std::int64_t value) {
+                         config.aeron.mtu = static_cast<std::size_t>(value);
+                         config.has_mtu = true;
+                       })},
+      {"cluster", "threads", setting::Threads(config.dedicated_threads)},
+      {"cluster", "cores", setting::Cores(config.aeron.cores)},
       {"cluster", "log_term_mib", mebibytes(config.aeron.log_term_bytes, 1'024)},
       {"cluster", "segment_mib", mebibytes(config.aeron.segment_bytes, 1'024)},
       {"cluster", "file_sync",
-       Number(0, 1,
-              [&config](std::int64_t value) {
-                config.aeron.file_sync_level = static_cast<int>(value);
-              })},
+       setting::Number(0, 1,
+                       [&config](std::int64_t value) {
+                         config.aeron.file_sync_level = static_cast<int>(value);
+                       })},
       {"cluster", "heartbeat_timeout_ms", milliseconds(times.heartbeat_timeout_ns, 20, 60'000)},
       {"cluster", "heartbeat_interval_ms", milliseconds(times.heartbeat_interval_ns, 1, 10'000)},
       {"cluster", "election_timeout_ms", milliseconds(times.election_timeout_ns, 5, 60'000)},
       {"cluster", "election_status_ms", milliseconds(times.election_status_ns, 1, 10'000)},
       {"cluster", "canvass_timeout_ms", milliseconds(times.canvass_timeout_ns, 40, 600'000)},
       {"cluster", "halt_at_entry",
-       Number(0, INT64_MAX, [&config](std::int64_t value) { config.aeron.halt_at_entry = value; })},
+       setting::Number(0, INT64_MAX,
+                       [&config](std::int64_t value) { config.aeron.halt_at_entry = value; })},
       {"cluster", "skip_entry",
-       Number(0, INT64_MAX, [&config](std::int64_t value) { config.aeron.skip_entry = value; })},
+       setting::Number(0, INT64_MAX,
+                       [&config](std::int64_t value) { config.aeron.skip_entry = value; })},
       {"cluster", "absence_limit_seconds",
-       Number(0, 100'000'000,
-              [&config](std::int64_t value) { config.absence_limit_ns = value * kNsPerSecond; })},
-      {"cluster", "heal", Flag(config.heals)},
+       setting::Number(
+           0, 100'000'000,
+           [&config](std::int64_t value) { config.absence_limit_ns = value * kNsPerSecond; })},
+      {"cluster", "heal", setting::Flag(config.heals)},
       {"cluster", "tick_interval_ms", milliseconds(config.tick_interval_ns, 1, 1'000)},
   };
   // See the note in KeysOf.
@@ -345,37 +77,27 @@ std::vector<Key> ClusterKeysOf(ExchangeConfig& config) {
 
 std::vector<Key> StandbyKeysOf(ExchangeConfig& config, ClusterMember& standby) {
   const auto port = [](std::uint16_t& to, std::int64_t last) {
-    return Number(1, last, [&to](std::int64_t value) { to = static_cast<std::uint16_t>(value); });
+    return setting::Number(1, last,
+                           [&to](std::int64_t value) { to = static_cast<std::uint16_t>(value); });
   };
   return {
-      {"standby", "host", Text(standby.host)},
-      {"standby", "port", port(standby.port, kLastPort)},
+      {"standby", "host", setting::Text(standby.host)},
+      {"standby", "port", port(standby.port, setting::kLastPort)},
       {"standby", "peer_port", port(standby.peer_port, UINT16_MAX)},
-      {"standby", "rest", Text(standby.rest)},
-      {"standby", "sbe", Text(standby.sbe)},
+      {"standby", "rest", setting::Text(standby.rest)},
+      {"standby", "sbe", setting::Text(standby.sbe)},
       {"standby", "lease_seconds",
-       Number(0, 3'600, [&config](std::int64_t value) { config.standby_lease_seconds = value; })},
+       setting::Number(0, 3'600,
+                       [&config](std::int64_t value) { config.standby_lease_seconds = value; })},
   };
   // See the note in KeysOf.
   // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
 }
 
-std::function<std::string(const toml::node&)> AccountIds(std::vector<std::uint64_t>& ids) {
-  return [&ids](const toml::node& node) -> std::string {
-    const toml::array* list = node.as_array();
-    const bool is_valid =
-        list != nullptr && std::all_of(list->begin(), list->end(), [&ids](const toml::node& one) {
-          const auto id = one.value_exact<std::int64_t>().value_or(0);
-          ids.push_back(static_cast<std::uint64_t>(id));
-          return id > 0;
-        });
-    return is_valid ? "" : "a list of the ids of main accounts, such as [10001, 10007]";
-  };
-}
-
 std::vector<Key> ShareKeysOf(CustomerLimits& customers, GatewayLimits& binary) {
   const auto count = []<class Value>(Value& to, std::int64_t low, std::int64_t high) {
-    return Number(low, high, [&to](std::int64_t value) { to = static_cast<Value>(value); });
+    return setting::Number(low, high,
+                           [&to](std::int64_t value) { to = static_cast<Value>(value); });
   };
   constexpr std::int64_t kMaxRate = 1'000'000'000;
   return {
@@ -386,7 +108,7 @@ std::vector<Key> ShareKeysOf(CustomerLimits& customers, GatewayLimits& binary) {
       {"customers", "ring_percent", count(customers.ring_percent, 0, 50)},
       {"customers", "sessions", count(customers.sessions, 0, 1'000'000)},
       {"customers", "unread_mib", count(customers.unread_mib, 0, 1'000'000)},
-      {"customers", "market_makers", AccountIds(customers.market_makers)},
+      {"customers", "market_makers", setting::AccountIds(customers.market_makers)},
       {"customers", "market_maker_factor", count(customers.market_maker_factor, 1, 10'000)},
       {"limits", "binary_connections", count(binary.max_connections, 16, 1'000'000)},
       {"limits", "binary_connections_per_address",
@@ -417,75 +139,78 @@ void JoinOrderLimits(const std::vector<const Key*>& taken, ExchangeConfig& confi
 
 std::vector<Key> KeysOf(ExchangeConfig& config) {
   const auto pool = [](std::uint32_t& size, std::int64_t high) {
-    return Number(1, high,
-                  [&size](std::int64_t value) { size = static_cast<std::uint32_t>(value); });
+    return setting::Number(
+        1, high, [&size](std::int64_t value) { size = static_cast<std::uint32_t>(value); });
   };
   const auto scaled = [](std::int64_t& to, std::int64_t unit, std::int64_t high) {
-    return Number(1, high, [&to, unit](std::int64_t value) { to = value * unit; });
+    return setting::Number(1, high, [&to, unit](std::int64_t value) { to = value * unit; });
   };
   const auto limit = [](std::uint64_t& to) {
-    return Number(0, INT64_MAX,
-                  [&to](std::int64_t value) { to = static_cast<std::uint64_t>(value); });
+    return setting::Number(0, INT64_MAX,
+                           [&to](std::int64_t value) { to = static_cast<std::uint64_t>(value); });
   };
   return {
-      {"exchange", "listen", Text(config.http_address)},
-      {"exchange", "sbe", Text(config.sbe_address)},
-      {"exchange", "data", Text(config.data_directory)},
-      {"exchange", "keys", Text(config.key_directory)},
-      {"exchange", "trusted_proxies", Proxies(config.trusted_proxies)},
+      {"exchange", "listen", setting::Text(config.http_address)},
+      {"exchange", "sbe", setting::Text(config.sbe_address)},
+      {"exchange", "data", setting::Text(config.data_directory)},
+      {"exchange", "keys", setting::Text(config.key_directory)},
+      {"exchange", "trusted_proxies", setting::Proxies(config.trusted_proxies)},
       {"exchange", "allowed_origins",
-       Parsed(config.allowed_origins, &AllowedOrigins::Parse,
-              "\"*\", or a string of origins separated by commas")},
-      {"exchange", "reject_unfilled_fok", Flag(config.rejects_unfilled_fok)},
+       setting::Parsed(config.allowed_origins, &AllowedOrigins::Parse,
+                       "\"*\", or a string of origins separated by commas")},
+      {"exchange", "reject_unfilled_fok", setting::Flag(config.rejects_unfilled_fok)},
       {"exchange", "gateway_loops",
-       Number(1, kMaxGatewayLoops,
-              [&config](std::int64_t value) {
-                config.gateway_loops = static_cast<std::size_t>(value);
-              })},
+       setting::Number(1, kMaxGatewayLoops,
+                       [&config](std::int64_t value) {
+                         config.gateway_loops = static_cast<std::size_t>(value);
+                       })},
       {"operators", "internal_addresses",
-       Parsed(config.internal_addresses, &InternalAddresses::Parse,
-              "\"*\", or addresses and networks separated by commas")},
-      {"operators", "require_signed_routes", Flag(config.requires_signed_routes)},
+       setting::Parsed(config.internal_addresses, &InternalAddresses::Parse,
+                       "\"*\", or addresses and networks separated by commas")},
+      {"operators", "require_signed_routes", setting::Flag(config.requires_signed_routes)},
       {"operators", "second_operator_above",
-       Parsed(config.second_operator.thresholds, &SecondOperatorRule::Parse,
-              "a string such as \"USDT=10000, BTC=0.1\"")},
-      {"operators", "finance_collects_alone", Flag(config.second_operator.finance_collects_alone)},
-      {"fix", "orders", Text(config.fix.order_address)},
-      {"fix", "market", Text(config.fix.market_address)},
-      {"fix", "passwords", Flag(config.fix.accepts_passwords)},
-      {"udp_feed", "address", Text(config.udp_feed.address)},
-      {"udp_feed", "interface", Text(config.udp_feed.interface)},
+       setting::Parsed(config.second_operator.thresholds, &SecondOperatorRule::Parse,
+                       "a string such as \"USDT=10000, BTC=0.1\"")},
+      {"operators", "finance_collects_alone",
+       setting::Flag(config.second_operator.finance_collects_alone)},
+      {"fix", "orders", setting::Text(config.fix.order_address)},
+      {"fix", "market", setting::Text(config.fix.market_address)},
+      {"fix", "passwords", setting::Flag(config.fix.accepts_passwords)},
+      {"udp_feed", "address", setting::Text(config.udp_feed.address)},
+      {"udp_feed", "interface", setting::Text(config.udp_feed.interface)},
       {"udp_feed", "ttl",
-       Number(0, 255,
-              [&config](std::int64_t value) { config.udp_feed.ttl = static_cast<int>(value); })},
-      {"tls", "certificate", Text(config.tls.chain)},
-      {"tls", "key", Text(config.tls.key)},
-      {"tls", "ca", Text(config.trusted_ca)},
-      {"auth", "service", Text(config.auth.service)},
-      {"auth", "secret", Text(config.auth.secret)},
-      {"auth", "registration", Registration(config.auth.registration_is_open)},
+       setting::Number(
+           0, 255,
+           [&config](std::int64_t value) { config.udp_feed.ttl = static_cast<int>(value); })},
+      {"tls", "certificate", setting::Text(config.tls.chain)},
+      {"tls", "key", setting::Text(config.tls.key)},
+      {"tls", "ca", setting::Text(config.trusted_ca)},
+      {"auth", "service", setting::Text(config.auth.service)},
+      {"auth", "secret", setting::Text(config.auth.secret)},
+      {"auth", "registration", setting::Registration(config.auth.registration_is_open)},
       {"auth", "max_age_seconds", scaled(config.auth.max_age_ns, kNsPerSecond, 1'000'000)},
-      {"coordinator", "service", Text(config.coordinator.service)},
-      {"coordinator", "cluster", Text(config.coordinator.cluster)},
-      {"journal", "sync", Sync(config.journal.sync)},
+      {"coordinator", "service", setting::Text(config.coordinator.service)},
+      {"coordinator", "cluster", setting::Text(config.coordinator.cluster)},
+      {"journal", "sync", setting::Sync(config.journal.sync)},
       {"journal", "sync_interval_ms", scaled(config.journal.sync_interval_ns, kNsPerMs, 10'000)},
       {"journal", "segment_mib", scaled(config.journal.segment_bytes, kMebibyte, 65'536)},
       {"journal", "halt_at_entry",
-       Number(0, INT64_MAX,
-              [&config](std::int64_t value) { config.journal.halt_at_entry = value; })},
+       setting::Number(0, INT64_MAX,
+                       [&config](std::int64_t value) { config.journal.halt_at_entry = value; })},
       {"journal", "skip_entry",
-       Number(0, INT64_MAX, [&config](std::int64_t value) { config.journal.skip_entry = value; })},
-      {"journal", "fast_path", Flag(config.fast_path)},
-      {"cores", "driver", OneCore(config.aeron.cores.driver)},
-      {"cores", "sequencer", OneCore(config.aeron.cores.consensus)},
-      {"cores", "engine", OneCore(config.aeron.cores.engine)},
-      {"cores", "sbe", CoreList(config.sbe_cores)},
-      {"cores", "fix", CoreList(config.fix.cores)},
-      {"cores", "http", CoreList(config.http_cores)},
+       setting::Number(0, INT64_MAX,
+                       [&config](std::int64_t value) { config.journal.skip_entry = value; })},
+      {"journal", "fast_path", setting::Flag(config.fast_path)},
+      {"cores", "driver", setting::OneCore(config.aeron.cores.driver)},
+      {"cores", "sequencer", setting::OneCore(config.aeron.cores.consensus)},
+      {"cores", "engine", setting::OneCore(config.aeron.cores.engine)},
+      {"cores", "sbe", setting::CoreList(config.sbe_cores)},
+      {"cores", "fix", setting::CoreList(config.fix.cores)},
+      {"cores", "http", setting::CoreList(config.http_cores)},
       {"snapshot", "log_mib", scaled(config.engine_thread.snapshot_log_bytes, kMebibyte, 1 << 20)},
       {"snapshot", "interval_seconds",
        scaled(config.engine_thread.snapshot_interval_ns, kNsPerSecond, 1'000'000)},
-      {"history", "keep_seconds", HistoryTime(config.history_keep_seconds)},
+      {"history", "keep_seconds", setting::HistoryTime(config.history_keep_seconds)},
       {"engine", "max_accounts", pool(config.engine.max_accounts, 1 << 24)},
       {"engine", "max_assets", pool(config.engine.max_assets, 4'096)},
       {"engine", "max_symbols", pool(config.engine.max_symbols, 4'096)},
@@ -499,13 +224,13 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"limits", "orders_per_day", limit(config.rate_limits.orders_per_day)},
       {"limits", "refusals_before_ban", limit(config.rate_limits.refusals_before_ban)},
       {"limits", "connections_per_address",
-       Number(1, 1'000'000,
-              [&config](std::int64_t value) {
-                config.connections_per_address = static_cast<std::size_t>(value);
-              })},
-      {"rings", "ingress_mib", RingMebibytes(config.ingress_ring_bytes)},
-      {"rings", "queries_mib", RingMebibytes(config.query_ring_bytes)},
-      {"rings", "events_mib", RingMebibytes(config.event_ring_bytes)},
+       setting::Number(1, 1'000'000,
+                       [&config](std::int64_t value) {
+                         config.connections_per_address = static_cast<std::size_t>(value);
+                       })},
+      {"rings", "ingress_mib", setting::RingMebibytes(config.ingress_ring_bytes)},
+      {"rings", "queries_mib", setting::RingMebibytes(config.query_ring_bytes)},
+      {"rings", "events_mib", setting::RingMebibytes(config.event_ring_bytes)},
       {"rings", "stall_limit_ms", scaled(config.event_stall_limit_ns, kNsPerMs, 600'000)},
   };
   // A false positive: the analyzer does not follow the functions in the list.
