@@ -53,6 +53,7 @@ struct KeyRecord {
   AccountId account;
   std::uint32_t permissions;
   bool enabled;
+  bool had_read = false;             // a stale key had READ when the Auth service last confirmed it
   std::int64_t expires_ns = kNever;  // wall clock
   std::int64_t opened_ms = 0;        // for a token: see TokenClaims
   // The HMAC key: the bytes of apiSecret as the user received it. An Ed25519 key has unknown random

@@ -18,6 +18,7 @@ std::shared_ptr<const KeyRecord> KnownKeys::Find(std::string_view api_key) const
   }
   auto stale = std::make_shared<KeyRecord>(whole->account, StalePermissionsOf(whole->permissions),
                                            whole->hmac.values());
+  stale->had_read = (whole->permissions & kPermissionRead) != 0;
   stale->expires_ns = whole->expires_ns;
   if (whole->ed25519 != nullptr) {
     stale->ed25519 = std::make_unique<const Ed25519PublicKey>(*whole->ed25519);

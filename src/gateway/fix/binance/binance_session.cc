@@ -171,6 +171,11 @@ Intake OrderSession::OnRequest(const Message& message) {
   }
   auto command = translator_.Translate(message, next_id_);
   if (command) {
+    if (logon().only_cancels && message.type() != MsgType::kOrderCancelRequest &&
+        message.type() != MsgType::kOrderMassCancelRequest) {
+      RefuseMessage(message, MakeError(ErrorKind::kRejectedApiKey));
+      return Intake::kTaken;
+    }
     const bool needs_status = message.Has(tag::kCancelRestrictions) &&
                               services().reference.rules() < kRulesOfCancelRestrictions;
     return needs_status ? SubmitRestricted(message, *command) : Submit(message, *command);

@@ -62,6 +62,9 @@ void OrderIntake::Take(const Message& request, std::uint64_t number, bool is_sta
                              .partition = context_.services.partition,
                              .is_drop_copy = context_.logon.is_drop_copy,
                              .is_stale = is_stale};
+  if (context_.logon.only_cancels) {
+    translation.why_only_cancels = "NOT_PERMITTED: only cancels while the Auth service is down";
+  }
   TranslateRequest(request, translation, step_);
   const MsgType type = request.type();
   if (CustomerShares* const shares = context_.services.shares;

@@ -284,9 +284,12 @@ void Connection::OnTick() {
     return;
   }
   const std::uint64_t generation = services_.keys.generation();
-  if (std::exchange(key_generation_, generation) != generation &&
-      !IsStillAuthorized(logon_, services_)) {
-    End(EndCause::kKeyRevoked);
+  if (std::exchange(key_generation_, generation) != generation) {
+    if (IsStillAuthorized(logon_, services_)) {
+      logon_.only_cancels = MayOnlyCancel(logon_, services_);
+    } else {
+      End(EndCause::kKeyRevoked);
+    }
   }
   session_->OnTick();
   Flush();

@@ -172,16 +172,22 @@ bool MayEnterOrders(const KeyRecord& key) {
                             sbe::CancelOrderList, sbe::SessionStep>(key.permissions);
 }
 
+// An order entry session outlasts an outage of the Auth service, so that its owner can cancel.
+bool IsStaleOrderEntry(const KeyRecord& key, const Logon& logon) {
+  return key.had_read && (key.permissions & kPermissionCancel) != 0 && !logon.is_drop_copy;
+}
+
 Verdict Authorize(const KeyRecord& key, const Services& services, Logon& logon) {
   logon.account = key.account;
   if (logon.port == Port::kMarket) {
     return std::nullopt;
   }
-  if ((key.permissions & kPermissionRead) == 0 || key.account.IsNone()) {
+  logon.only_cancels = IsStaleOrderEntry(key, logon);
+  if (((key.permissions & kPermissionRead) == 0 && !logon.only_cancels) || key.account.IsNone()) {
     return LogonRefusal{LogonFailure::kPermission,
                         "The order port needs an account's key with the READ permission."};
   }
-  logon.is_drop_copy = logon.is_drop_copy || !MayEnterOrders(key);
+  logon.is_drop_copy = logon.is_drop_copy || (!logon.only_cancels && !MayEnterOrders(key));
   if (logon.is_drop_copy && logon.cancels_on_disconnect) {
     return LogonRefusal{LogonFailure::kPermission,
                         "A drop copy cannot cancel on disconnect (8013)."};
@@ -243,9 +249,15 @@ bool IsStillAuthorized(const Logon& logon, const Services& services) {
   if (!IsUsableFrom(key.get(), logon, services)) {
     return false;
   }
+  const bool has_permissions =
+      (key->permissions & kPermissionRead) != 0 && (logon.is_drop_copy || MayEnterOrders(*key));
   return logon.port != Port::kOrder ||
-         (key->account == logon.account && (key->permissions & kPermissionRead) != 0 &&
-          (logon.is_drop_copy || MayEnterOrders(*key)));
+         (key->account == logon.account && (has_permissions || IsStaleOrderEntry(*key, logon)));
+}
+
+bool MayOnlyCancel(const Logon& logon, const Services& services) {
+  const auto key = services.keys.Find(logon.api_key);
+  return key != nullptr && IsStaleOrderEntry(*key, logon);
 }
 
 void RefuseLogon(const Logon& logon, const LogonRefusal& refusal, Services& services,

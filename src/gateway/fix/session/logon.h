@@ -40,6 +40,7 @@ struct Logon {
 
   // ---- from the key ----
   AccountId account = AccountId();
+  bool only_cancels = false;  // while the key is stale
 
   [[nodiscard]] bool IsDurable() const {
     return port == Port::kOrder && dialect == Dialect::kStandard;
@@ -60,8 +61,10 @@ struct LogonRefusal {
 [[nodiscard]] std::optional<LogonRefusal> VerifyLogon(const Message& message,
                                                       const Services& services, Logon& logon);
 
-// Whether the key still allows everything that the session may do.
+// Whether the key still allows the session.
 [[nodiscard]] bool IsStillAuthorized(const Logon& logon, const Services& services);
+// Returns the current value for Logon::only_cancels.
+[[nodiscard]] bool MayOnlyCancel(const Logon& logon, const Services& services);
 
 // Logs and counts the reason, and closes the connection. The client gets a Logout with the reason
 // only if it cannot mistake that for a message of a durable session.

@@ -64,6 +64,7 @@ class Translation {
     note_.price = EchoedAmount(request_, tag::kPrice);
     RefuseInDropCopy();
     RefuseIfStale();
+    RefuseIfOnlyCancels();
     if (context_.is_over_limit) {
       reader_.Refuse(RefusalCode::kExceedsLimit, {"TOO_MANY_ORDERS: the rate limit is reached"});
     }
@@ -99,6 +100,7 @@ class Translation {
   void Replace() {
     BeginChange(RequestType::kReplace);
     RefuseIfStale();
+    RefuseIfOnlyCancels();
     if (!reader_.ReadSymbol()) {
       return;
     }
@@ -125,6 +127,7 @@ class Translation {
     BeginNote(RequestType::kStatus, tag::kClOrdId);
     note_.other_id = EchoedId(request_, tag::kOrdStatusReqId);
     RefuseLongId(tag::kOrdStatusReqId);
+    RefuseIfOnlyCancels();
     if (!reader_.ReadSymbol()) {
       return;
     }
@@ -138,6 +141,7 @@ class Translation {
   void MassStatus() {
     BeginNote(RequestType::kMassStatus, tag::kMassStatusReqId);
     RefuseLongId(tag::kMassStatusReqId);
+    RefuseIfOnlyCancels();
     if (request_.Has(tag::kSide)) {
       reader_.RefuseAsUnsupported("a mass status request takes no Side (54)");
     }
@@ -257,6 +261,12 @@ class Translation {
   void RefuseInDropCopy() {
     if (context_.is_drop_copy) {
       reader_.Refuse(RefusalCode::kOther, {"NOT_PERMITTED: a drop copy session cannot trade"});
+    }
+  }
+
+  void RefuseIfOnlyCancels() {
+    if (!context_.why_only_cancels.empty()) {
+      reader_.Refuse(RefusalCode::kOther, {context_.why_only_cancels});
     }
   }
 

@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <string_view>
 
 #include "base/strong_id.h"
 #include "gateway/fix/codec/message.h"
@@ -29,6 +30,7 @@ struct RequestContext {
   bool is_drop_copy = false;                 // only status requests are served
   bool is_stale = false;                     // resent too late: an order or a replace is refused
   bool is_over_limit = false;  // the customer's order limit is reached: a new order is refused
+  std::string_view why_only_cancels = {};  // if set, other requests are refused with this text
 };
 
 // The parts of a SessionStep. They always fit into one.
