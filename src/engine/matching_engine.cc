@@ -143,6 +143,10 @@ bool MatchingEngine::HasAccount(AccountId account) const {
   return parts().state.accounts.Find(account.value()) != 0;
 }
 
+bool MatchingEngine::IsFunded(AccountId account) const {
+  return parts().state.HoldsFunds(parts().state.accounts.Find(account.value()));
+}
+
 std::vector<AccountId> MatchingEngine::Accounts() const {
   const AccountTable& table = parts().state.accounts;
   std::vector<AccountId> accounts;

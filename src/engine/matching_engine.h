@@ -61,6 +61,8 @@ class MatchingEngine final : public StateMachine {
   // no state. Does not check permissions: the gateway has authenticated the account in the header.
   void Query(std::span<const std::byte> query) const;
   [[nodiscard]] bool HasAccount(AccountId account) const;
+  // Whether the account has money by the newest rules, whichever rules are active.
+  [[nodiscard]] bool IsFunded(AccountId account) const;
   // The accounts that have a row, in order of creation.
   [[nodiscard]] std::vector<AccountId> Accounts() const;
 

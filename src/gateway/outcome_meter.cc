@@ -24,11 +24,7 @@ void OutcomeMeter::OnEvent(const PrivateEvent& event) {
     status_reports_ += kind == sbe::SessionEventKind::STATUS ? 1U : 0U;
   } else if (event.template_id == sbe::QueryEnd::sbeTemplateId()) {
     if (CustomerShare* const share = shares_.Find(account_)) {
-      auto end = Decode<sbe::QueryEnd>(event.message());
-      share->OnQueryEnd(end.rows());
-      if (end.reply().privateSequence() != 0) {
-        share->NoteFunds();
-      }
+      share->OnQueryEnd(Decode<sbe::QueryEnd>(event.message()).rows());
     }
   }
 }

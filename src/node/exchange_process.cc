@@ -253,6 +253,9 @@ PartitionCluster ExchangeProcess::OwnCluster() const {
 }
 
 void ExchangeProcess::HandleQuery(std::span<const std::byte> query) {
+  if (shares_.ServeFundsCheck(query, [this](AccountId id) { return engine_.IsFunded(id); })) {
+    return;
+  }
   if (query.size() == kAccountsQueryBytes) {
     keys_->ReserveExisting(engine_.Accounts());
     return;

@@ -36,9 +36,15 @@ bool SessionInput::IsWaiting() const {
 
 void SessionInput::ContinueLogon() {
   is_logon_waiting_ = !pacer_.Admit(kLogonDemand, session_.last_received_ns_);
+  if (is_logon_waiting_) {
+    return;
+  }
+  // The session's slot depends on the customer's funds.
+  CustomerShare* const share = pacer_.share();
+  const bool will_know_funds = share == nullptr || share->is_funded() || share->CheckFunds();
   // The engine's response marks a definite point in its event stream: events up to the account's
   // last sequence number arrive before the response, and all others after it.
-  if (!is_logon_waiting_ &&
+  if (!will_know_funds ||
       !services_.ingress.SubmitSequenceQuery(session_.origin(), session_.received_wall_ns_)) {
     session_.Close(sbe::SessionError::BACK_PRESSURED, "too busy to log on, connect again");
   }

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <bit>
+#include <cstring>
 #include <utility>
 
+#include "base/time_units.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 
@@ -17,6 +19,11 @@ constexpr std::uint64_t kMinimumPerSecond = 10;
 constexpr std::uint64_t kMinimumBurst = 32;
 // Each session gets a copy of its account's events, so this many sessions double a message's cost.
 constexpr std::uint64_t kSessionsPerMessage = 16;
+// A funds check is this word, with which no query starts, then the main account and its sub-accounts.
+constexpr std::uint64_t kFundsCheckMark = UINT64_MAX;
+// How long the result of a check is used. A deposit must count soon.
+constexpr std::int64_t kFundedForNs = 5 * kNsPerSecond;
+constexpr std::int64_t kUnfundedForNs = 250 * kNsPerMs;
 
 std::uint64_t OverdraftPerSecond(const CustomerLimits& limits) {
   const auto [low, high] = std::minmax(limits.messages_per_second, limits.overhead_per_second);
@@ -41,9 +48,10 @@ CustomerShare::Budget::Budget(const CustomerLimits& limits, std::uint64_t factor
       overdraft(OverdraftPerSecond(limits) * factor, OverdraftPerSecond(limits) * factor),
       minimum(kMinimumPerSecond * factor, kMinimumBurst * factor) {}
 
-CustomerShare::CustomerShare(CustomerShares& all, std::uint64_t factor)
+CustomerShare::CustomerShare(CustomerShares& all, std::uint64_t factor, AccountId main_account)
     : all_(all),
       factor_(factor),
+      main_account_(main_account),
       budgets_{Budget(all.limits(), factor, Lane::kOrdinary),
                Budget(all.limits(), factor, Lane::kUrgent),
                Budget(all.limits(), factor, Lane::kRead)},
@@ -63,9 +71,28 @@ std::uint32_t CustomerShare::MessageCost() const {
   return sessions < step ? 1 : 1 + static_cast<std::uint32_t>(sessions / step);
 }
 
+bool CustomerShare::CheckFunds() {
+  if (main_account_.IsNone() || funds_.load() == Funds::kGranted) {
+    return true;
+  }
+  std::vector<std::uint64_t> words = {kFundsCheckMark, main_account_.value()};
+  for (const AccountId account : all_.keys_.SubAccountsOf(main_account_)) {
+    words.push_back(account.value());
+  }
+  is_checking_funds_.store(true);
+  if (!all_.queries_.TryWrite(std::as_bytes(std::span(words)))) {
+    is_checking_funds_.store(false);
+    return false;
+  }
+  return true;
+}
+
 std::optional<ShareLimit> CustomerShare::Admit(Demand demand, bool is_overdue,
                                                std::int64_t now_ns) {
   using enum CustomerShares::RingLoad;
+  if (now_ns >= next_funds_check_ns_.load(std::memory_order_relaxed) && !is_checking_funds()) {
+    CheckFunds();
+  }
   Budget& own = Own(demand.lane);
   Budget& paying = Paying(demand.lane);
   const auto load = all_.LoadOf(demand.lane);
@@ -122,15 +149,17 @@ void CustomerShare::OnQueryEnd(std::uint32_t rows) {
 }
 
 void CustomerShare::OnUsefulCommands(std::uint32_t commands) {
+  if (!is_funded()) {
+    return;  // an order that finds nothing to buy needs no money
+  }
   // Both lanes earn, because an order that trades makes its cancel fail.
   for (const Lane lane : {Lane::kOrdinary, Lane::kUrgent}) {
-    Paying(lane).overhead.Refund(2 * commands);
+    Own(lane).overhead.Refund(2 * commands);
   }
-  NoteFunds();
 }
 
 CustomerShares::CustomerShares(CustomerLimits limits, const KeyStore& keys, const Clock& clock,
-                               const IngressRing& commands, const IngressRing& queries)
+                               const IngressRing& commands, IngressRing& queries)
     : limits_(std::move(limits)),
       keys_(keys),
       clock_(clock),
@@ -164,7 +193,7 @@ CustomerShare& CustomerShares::Of(AccountId account) {
   CustomerShare* share = Find(main_account);
   if (share == nullptr) {
     const bool is_maker = std::ranges::count(limits_.market_makers, main_account.value()) != 0;
-    share = &shares_.emplace_back(*this, is_maker ? limits_.market_maker_factor : 1);
+    share = &shares_.emplace_back(*this, is_maker ? limits_.market_maker_factor : 1, main_account);
     if (is_maker) {
       share->NoteFunds();
     }
@@ -176,6 +205,33 @@ CustomerShare& CustomerShares::Of(AccountId account) {
 
 CustomerShare* CustomerShares::OfKey(AccountId account, std::uint32_t permissions) {
   return (permissions & (kAllRoles | kPermissionHalt)) != 0 ? nullptr : &Of(account);
+}
+
+bool CustomerShares::ServeFundsCheck(std::span<const std::byte> query,
+                                     const std::function<bool(AccountId)>& has_funds) const {
+  using Funds = CustomerShare::Funds;
+  const std::size_t words = query.size() / sizeof(std::uint64_t);
+  const auto word = [query](std::size_t index) {
+    std::uint64_t value = 0;
+    std::memcpy(&value, &query[index * sizeof(value)], sizeof(value));
+    return value;
+  };
+  CustomerShare* const share =
+      words >= 2 && word(0) == kFundsCheckMark ? Find(AccountId(word(1))) : nullptr;
+  if (share == nullptr) {
+    return false;
+  }
+  bool is_funded = false;
+  for (std::size_t i = 1; i < words && !is_funded; ++i) {
+    is_funded = has_funds(AccountId(word(i)));
+  }
+  if (Funds before = share->funds_.load(); before != Funds::kGranted) {
+    share->funds_.compare_exchange_strong(before, is_funded ? Funds::kHeld : Funds::kNone);
+  }
+  share->next_funds_check_ns_.store(clock_.MonotonicNs() +
+                                    (is_funded ? kFundedForNs : kUnfundedForNs));
+  share->is_checking_funds_.store(false);
+  return true;
 }
 
 CustomerShares::RingLoad CustomerShares::LoadOf(Lane lane) const {
@@ -196,7 +252,7 @@ bool CustomerShares::WouldTakeReserve(AccountId sender, std::span<const std::byt
     return false;
   }
   if (const CustomerShare* const share = Find(sender);
-      share != nullptr && !share->is_funded() && percent >= kUnfundedPercent) {
+      share != nullptr && share->lacks_funds() && percent >= kUnfundedPercent) {
     return true;
   }
   if (ReadMessageHeader(command).template_id == sbe::PostPrice::sbeTemplateId()) {

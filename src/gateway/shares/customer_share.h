@@ -4,10 +4,11 @@
 // back twice as much. So trading is never slowed by overhead, while a loop of refusals, heartbeats
 // or queries is. Nothing leaks if a response is lost, because time refills every budget.
 //
-// Customers that have never had funds pay from one common budget. A node learns of funds from a
-// customer's first response, and a small budget of each customer's own covers that request.
+// Customers without funds pay from one common budget. Only the engine knows who has funds, so a
+// customer's messages prompt a funds check through the query ring. A small budget of each
+// customer's own covers the wait for the first result.
 //
-// Cost: about 700 bytes for each customer that has authenticated since the start.
+// Cost: about 800 bytes for each customer that has authenticated since the start.
 // Threads: any. Times are monotonic.
 #pragma once
 
@@ -16,6 +17,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <span>
@@ -49,7 +51,7 @@ class CustomerShare {
   static constexpr std::uint32_t kMaxQueriesInFlight = 32;
   static constexpr std::uint32_t kRowsPerOverhead = 32;
 
-  CustomerShare(CustomerShares& all, std::uint64_t factor);
+  CustomerShare(CustomerShares& all, std::uint64_t factor, AccountId main_account = AccountId());
 
   // Charges the message, or returns the limit for which it must wait. An overdue message may
   // overdraw the budget, so that a busy connection does not starve the customer's other ones.
@@ -61,15 +63,26 @@ class CustomerShare {
 
   void OnQueryEnd(std::uint32_t rows);
   void OnUsefulCommands(std::uint32_t commands);
-  void NoteFunds() { is_funded_.store(true, std::memory_order_relaxed); }
 
-  [[nodiscard]] bool is_funded() const { return is_funded_.load(std::memory_order_relaxed); }
+  // From now on the customer counts as funded, whatever it holds: a market maker or a price feed.
+  void NoteFunds() { funds_.store(Funds::kGranted); }
+  // Asks the engine whether any of the customer's accounts has funds. The result precedes the
+  // response to any later query. Returns false if the query ring is full.
+  bool CheckFunds();
+  [[nodiscard]] bool is_checking_funds() const { return is_checking_funds_.load(); }
+  // Both are false until the first check has ended.
+  [[nodiscard]] bool is_funded() const { return funds_.load() >= Funds::kHeld; }
+  [[nodiscard]] bool lacks_funds() const { return funds_.load() == Funds::kNone; }
+
   [[nodiscard]] std::uint64_t factor() const { return factor_; }
   [[nodiscard]] OrderAllowance& orders() { return orders_; }
   [[nodiscard]] CustomerShares& all() const { return all_; }
 
  private:
+  friend class CustomerShares;
   friend class SessionShare;
+
+  enum class Funds : std::uint8_t { kUnknown, kNone, kHeld, kGranted };
 
   struct Budget {
     Budget(const CustomerLimits& limits, std::uint64_t factor, Lane lane);
@@ -88,7 +101,10 @@ class CustomerShare {
 
   CustomerShares& all_;
   const std::uint64_t factor_;
-  std::atomic<bool> is_funded_{false};
+  const AccountId main_account_;  // none: the common share
+  std::atomic<Funds> funds_{Funds::kUnknown};
+  std::atomic<bool> is_checking_funds_{false};
+  std::atomic<std::int64_t> next_funds_check_ns_{0};
   std::array<Budget, kLaneCount> budgets_;
   OrderAllowance orders_;
   SessionCounts sessions_{};
@@ -101,7 +117,7 @@ class CustomerShares {
 
   // The references must outlive this object.
   CustomerShares(CustomerLimits limits, const KeyStore& keys, const Clock& clock,
-                 const IngressRing& commands, const IngressRing& queries);
+                 const IngressRing& commands, IngressRing& queries);
 
   // A share lives as long as this object. Only the first call for an account takes a lock.
   [[nodiscard]] CustomerShare& Of(AccountId account);
@@ -111,6 +127,11 @@ class CustomerShares {
   [[nodiscard]] CustomerShare* Find(AccountId account) const;
   // The common share of customers without funds, and of connections that have not logged on.
   [[nodiscard]] CustomerShare& unfunded() { return unfunded_; }
+
+  // Call on the engine thread with each message of the query ring. Returns false if the message is
+  // not a funds check.
+  [[nodiscard]] bool ServeFundsCheck(std::span<const std::byte> query,
+                                     const std::function<bool(AccountId)>& has_funds) const;
 
   [[nodiscard]] RingLoad LoadOf(Lane lane) const;
   // Whether a customer's command would take room that is reserved for more urgent ones.
@@ -122,6 +143,7 @@ class CustomerShares {
   [[nodiscard]] Counter& hits(ShareLimit limit) { return hits_[static_cast<std::size_t>(limit)]; }
 
  private:
+  friend class CustomerShare;
   friend class SessionShare;
 
   struct Member {
@@ -138,7 +160,7 @@ class CustomerShares {
   const KeyStore& keys_;
   const Clock& clock_;
   const IngressRing& commands_;
-  const IngressRing& queries_;
+  IngressRing& queries_;
   std::array<Counter, kShareLimitNames.size()> hits_{};
   CustomerShare unfunded_;
   SessionCounts sessions_{};  // of all customers

@@ -7,8 +7,10 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <span>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "auth/key_store.h"
 #include "base/clock.h"
@@ -37,6 +39,9 @@ class TenAccountsEach final : public KeyStore {
   [[nodiscard]] AccountId MainAccountOf(AccountId account) const override {
     return AccountId(account.value() / 10 * 10);
   }
+  [[nodiscard]] std::vector<AccountId> SubAccountsOf(AccountId account) const override {
+    return {AccountId(account.value() + 1), AccountId(account.value() + 2)};
+  }
 };
 
 struct SharedNode {
@@ -48,6 +53,20 @@ struct SharedNode {
   CustomerShare& Funded(std::uint64_t account) {
     CustomerShare& share = shares.Of(AccountId(account));
     share.NoteFunds();
+    return share;
+  }
+  // Does the engine's part, with money in one account at most.
+  void ServeFundsChecks(std::uint64_t funded = 0) {
+    static_cast<void>(queries.Read(
+        [&](std::span<const std::byte> query) {
+          return shares.ServeFundsCheck(query, [&](AccountId id) { return id.value() == funded; });
+        },
+        kEndless));
+  }
+  CustomerShare& Unfunded(std::uint64_t account) {
+    CustomerShare& share = shares.Of(AccountId(account));
+    share.CheckFunds();
+    ServeFundsChecks();
     return share;
   }
   // Returns how many messages pass before one must wait. `then` follows each.
@@ -109,7 +128,7 @@ TEST(CustomerShareTest, OverheadIsPacedForEachCustomerAndLane) {
 TEST(CustomerShareTest, OnlyTheMessageRateSlowsTrading) {
   for (const auto& [rate, passes] : {std::pair(0U, SharedNode::kEndless), std::pair(500U, 1'000)}) {
     SharedNode node({.messages_per_second = rate, .overhead_per_second = 10});
-    CustomerShare& share = node.shares.Of(AccountId(10));
+    CustomerShare& share = node.Funded(10);
     EXPECT_EQ(node.Flood(share, Lane::kOrdinary, [&] { share.OnUsefulCommands(1); }), passes);
   }
 }
@@ -119,6 +138,35 @@ TEST(CustomerShareTest, CustomersWithoutFundsShareOneBudget) {
   EXPECT_EQ(node.Flood(node.shares.Of(AccountId(10))), 200 + 32);
   EXPECT_EQ(node.Flood(node.shares.Of(AccountId(20))), 32);
   EXPECT_EQ(node.Flood(node.Funded(20)), 200);
+}
+
+TEST(CustomerShareTest, OrdersWithoutMoneyEarnNothing) {
+  SharedNode node({.overhead_per_second = 100});
+  CustomerShare& share = node.Unfunded(10);
+  EXPECT_EQ(node.Flood(share, Lane::kOrdinary, [&] { share.OnUsefulCommands(1); }), 200 + 32);
+}
+
+TEST(CustomerShareTest, TheStatusFollowsTheMoneyOfAllAccounts) {
+  SharedNode node({.overhead_per_second = 100});
+  node.Flood(node.Unfunded(20));
+  CustomerShare& share = node.shares.Of(AccountId(11));
+  EXPECT_EQ(node.Flood(share), 32);
+  node.ServeFundsChecks(12);
+  EXPECT_EQ(node.Flood(share), 200);
+  for (const std::uint64_t holder : {20U, 10U}) {
+    node.clock.AdvanceNs(5 * kNsPerSecond);
+    node.Flood(share);
+    node.ServeFundsChecks(holder);
+    EXPECT_EQ(share.is_funded(), holder == 10);
+  }
+}
+
+TEST(CustomerShareTest, TheFirstCancelAfterAStartPassesTheCrowd) {
+  SharedNode node({});
+  node.Unfunded(20);
+  node.Fill<sbe::CancelAll>(20);
+  EXPECT_FALSE(node.shares.Of(AccountId(10)).Admit({Lane::kUrgent}, false, 0));
+  EXPECT_TRUE(node.Submit<sbe::CancelAll>(10));
 }
 
 TEST(CustomerShareTest, FewQueriesAreInFlightAndRowsCost) {
@@ -158,7 +206,7 @@ TEST(CustomerShareTest, OneCustomerTakesLittleOfAStalledRing) {
 TEST(CustomerShareTest, EachMoreUrgentCommandFindsRoom) {
   SharedNode node({});
   node.Funded(10);
-  ASSERT_FALSE(node.shares.Of(AccountId(20)).is_funded());
+  node.Unfunded(20);
   EXPECT_GT(node.Fill<sbe::NewOrder>(10), 6'000);
   EXPECT_GT(node.Fill<sbe::CancelAll>(20), 400);
   EXPECT_GT(node.Fill<sbe::CancelOrder>(10), 400);

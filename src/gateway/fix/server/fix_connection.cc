@@ -164,15 +164,14 @@ void Connection::OnLogon(const Message& message) {
 
 Intake Connection::OpenSession() {
   CustomerShare* const share = pacer_.share();
-  if (services_.monotonic_ns < slot_deadline_ns_ && !share->is_funded()) {
+  if (has_checked_funds_ && share->is_checking_funds()) {
     return Intake::kNotNow;
   }
+  const bool was_funded = share != nullptr && share->is_funded();
   const auto kind = port() == Port::kOrder ? SessionKind::kFixOrders : SessionKind::kFixMarket;
   if (!session_slot_.Acquire(share, kind, services_.limits.max_connections)) {
-    // The customer may have funds that this node has not seen since its start.
-    if (slot_deadline_ns_ == 0 && !share->is_funded() &&
-        services_.ingress.SubmitSequenceQuery({SessionId(), logon_.account}, services_.wall_ns)) {
-      slot_deadline_ns_ = services_.monotonic_ns + CustomerPacer::kOverdueNs;
+    if (share != nullptr && !was_funded && !has_checked_funds_) {
+      has_checked_funds_ = share->CheckFunds();
       return Intake::kNotNow;
     }
     Refuse({LogonFailure::kUnavailable, std::string(kTooManySessionsText)});

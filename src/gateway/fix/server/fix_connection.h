@@ -94,11 +94,11 @@ class Connection final : public TcpConnection, private Transport {
   Throttle throttle_;
   CustomerPacer pacer_;
   SessionShare session_slot_;
-  std::int64_t slot_deadline_ns_ = 0;  // 0: the Logon has not had to wait for a slot
-  bool is_verified_ = false;           // the Logon is valid
-  bool is_admitted_ = false;           // the next message has passed the pacer
-  bool is_charged_ = false;            // and the throttle
-  bool is_blocked_ = false;            // the socket's send buffer is full
+  bool has_checked_funds_ = false;  // because the Logon found no slot
+  bool is_verified_ = false;        // the Logon is valid
+  bool is_admitted_ = false;        // the next message has passed the pacer
+  bool is_charged_ = false;         // and the throttle
+  bool is_blocked_ = false;         // the socket's send buffer is full
   bool is_sending_shut_ = false;
   bool has_tenure_ended_ = false;
   OutputBuffer output_;

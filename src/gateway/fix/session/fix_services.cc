@@ -9,7 +9,6 @@
 #include "base/counter.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/LeadershipTerm.h"
-#include "lockstep_sbe/QueryEnd.h"
 #include "protocol/entry.h"
 
 namespace lockstep::fix {
@@ -41,12 +40,6 @@ void Services::OnRingEvent(std::uint16_t template_id, std::span<const std::byte>
   } else if (template_id == sbe::LeadershipTerm::sbeTemplateId()) {
     auto term = Decode<sbe::LeadershipTerm>(message);
     in_flight.OnLeadershipTerm(term.term(), term.endedTenure());
-  } else if (template_id == sbe::QueryEnd::sbeTemplateId() && shares != nullptr) {
-    // A Logon that waits for a slot has no session yet that could take this response.
-    auto end = Decode<sbe::QueryEnd>(message);
-    if (end.reply().originSession() == 0 && end.reply().privateSequence() != 0) {
-      shares->Of(AccountId(end.header().account())).NoteFunds();
-    }
   } else {
     reference.Apply(message);
   }
