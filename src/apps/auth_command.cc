@@ -422,6 +422,11 @@ void AddAuthCommand(CLI::App& root, int& exit_code) {
   AddSignedRoutesOption(serve, arguments->server.requires_signed_routes);
   serve.add_option("--feed-secret", arguments->server.feed_secret,
                    "Secret file shared with the gateways; without it they receive no keys");
+  serve
+      .add_option("--disk-reserve-mib", arguments->server.users.disk_reserve_mib,
+                  "Disk space that registrations and new keys leave free; default: none")
+      ->envname("LOCKSTEP_DISK_RESERVE_MIB")
+      ->check(CLI::Range(0, 1'000'000'000));
   serve.add_flag("--closed", arguments->is_closed,
                  "Close registration; only operators can create users");
   AddUserCommands(auth, arguments, exit_code);

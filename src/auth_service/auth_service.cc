@@ -45,15 +45,16 @@ Result<std::optional<MasterKey>> KeyFromEnvironment(const char* variable) {
 
 }  // namespace
 
-AuthService::AuthService(std::unique_ptr<RecordStore> store, MasterKeys keys,
-                         const UserSettings& settings, const Clock& clock)
+AuthService::AuthService(const AuthPlace& place, std::unique_ptr<RecordStore> store,
+                         MasterKeys keys, const UserSettings& settings, const Clock& clock)
     : clock_(clock),
       store_(std::move(store)),
       vault_(*store_, std::move(keys.key), std::move(keys.next), clock),
       tokens_(vault_, clock),
       users_(vault_, tokens_, clock, settings),
       keys_(vault_, users_, clock),
-      feed_(vault_) {}
+      feed_(vault_),
+      store_share_(place.directory, place.etcd.members.empty() ? settings.disk_reserve_mib : 0) {}
 
 Result<AuthService::MasterKeys> AuthService::LoadMasterKeys(const std::string& directory,
                                                             RecordStore& store) {
@@ -102,7 +103,7 @@ Result<std::unique_ptr<AuthService>> AuthService::Open(const AuthPlace& place,
     return std::unexpected(keys.error());
   }
   std::unique_ptr<AuthService> service(
-      new AuthService(std::move(*store), std::move(*keys), settings, clock));
+      new AuthService(place, std::move(*store), std::move(*keys), settings, clock));
   // The first record shows whether this master key belongs to the store, even if several processes
   // create the store at the same time.
   const auto begun = service->vault_.Transact([](Vault::Transaction& transaction) {

@@ -14,6 +14,7 @@
 #include "auth/signed_routes.h"
 #include "auth_service/feed_service.h"
 #include "auth_service/key_service.h"
+#include "auth_service/store_share.h"
 #include "auth_service/token_service.h"
 #include "auth_service/user_service.h"
 #include "auth_service/vault.h"
@@ -54,6 +55,7 @@ class AuthService {
   [[nodiscard]] UserService& users() { return users_; }
   [[nodiscard]] KeyService& keys() { return keys_; }
   [[nodiscard]] FeedService& feed() { return feed_; }
+  [[nodiscard]] StoreShare& store_share() { return store_share_; }
   [[nodiscard]] SignedRoutes& signed_routes() { return signed_routes_; }
 
  private:
@@ -64,8 +66,8 @@ class AuthService {
   [[nodiscard]] static Result<MasterKeys> LoadMasterKeys(const std::string& directory,
                                                          RecordStore& store);
 
-  AuthService(std::unique_ptr<RecordStore> store, MasterKeys keys, const UserSettings& settings,
-              const Clock& clock);
+  AuthService(const AuthPlace& place, std::unique_ptr<RecordStore> store, MasterKeys keys,
+              const UserSettings& settings, const Clock& clock);
 
   const Clock& clock_;
   std::unique_ptr<RecordStore> store_;
@@ -74,6 +76,7 @@ class AuthService {
   UserService users_;
   KeyService keys_;
   FeedService feed_;
+  StoreShare store_share_;
   SignedRoutes signed_routes_;
 };
 

@@ -28,6 +28,7 @@ struct UserSettings {
   bool registration_is_open = true;  // false: only the command line can create users
   PasswordCost password_cost;
   AttemptSettings attempts;
+  std::uint64_t disk_reserve_mib = 0;  // see StoreShare
 };
 
 struct Tokens {

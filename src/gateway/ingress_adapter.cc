@@ -103,10 +103,17 @@ void IngressAdapter::WakeReaders() {
   }
 }
 
+bool IngressAdapter::WouldTakeReserve(std::span<const std::byte> command,
+                                      const Origin& origin) const {
+  return shares_ != nullptr && !origin.is_operator &&
+         shares_->WouldTakeReserve(origin.account, command);
+}
+
 bool IngressAdapter::SubmitCommand(std::span<std::byte> message, const Origin& origin,
                                    std::int64_t received_ns) {
-  if (shares_ != nullptr && !origin.is_operator &&
-      shares_->WouldTakeReserve(origin.account, message)) {
+  if (WouldTakeReserve(message, origin) ||
+      (shares_ != nullptr && !origin.is_operator && shares_->disk().is_low() &&
+       !shares_->Of(origin.account).AdmitToDisk(message))) {
     return false;
   }
   StampHeader(message, origin, received_ns);
@@ -130,7 +137,9 @@ bool IngressAdapter::SubmitDisconnectCancel(const Origin& origin, std::int64_t r
   auto cancel = Encode<sbe::CancelAll>(buffer.data(), buffer.size());
   cancel.symbol(0).reason(sbe::EndReason::DISCONNECT).side(sbe::Side::NONE).reserved16(0);
   const std::span message(buffer.data(), kMessageHeaderBytes + cancel.encodedLength());
-  return SubmitCommand(message, origin, received_ns);
+  // The share of the disk does not apply, because other customers' cancels wait behind this one.
+  StampHeader(message, origin, received_ns);
+  return !WouldTakeReserve(message, origin) && Write(commands_, message);
 }
 
 bool IngressAdapter::SubmitSequenceQuery(const Origin& origin, std::int64_t received_ns) {

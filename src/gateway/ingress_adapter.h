@@ -55,10 +55,11 @@ class IngressAdapter {
     fast_path_ = std::move(fast_path);
   }
 
-  // Keeps the command ring's reserve, and charges queries. `shares` may be null.
+  // Keeps the reserves of the command ring and the disk, and charges queries. `shares` may be null.
   void SetShares(CustomerShares* shares) { shares_ = shares; }
 
-  // `message` must have passed the kCommandShapes check. Returns false if the ring is full.
+  // `message` must have passed the kCommandShapes check. Returns false if the ring is full, or
+  // if the customer has used up its share of a low disk.
   [[nodiscard]] bool SubmitCommand(std::span<std::byte> message, const Origin& origin,
                                    std::int64_t received_ns);
 
@@ -90,6 +91,8 @@ class IngressAdapter {
   [[nodiscard]] std::uint32_t OwnerOf(AccountId account) const;
   [[nodiscard]] std::uint32_t OwnerOfSender(AccountId sender);
   [[nodiscard]] bool Write(IngressRing& ring, std::span<const std::byte> message);
+  [[nodiscard]] bool WouldTakeReserve(std::span<const std::byte> command,
+                                      const Origin& origin) const;
   void EndIteration();
   void WakeReaders();
 

@@ -1,7 +1,11 @@
 #include "gateway/outcome_meter.h"
 
 #include "gateway/egress_publisher.h"
+#include "gateway/event_headers.h"
 #include "gateway/shares/customer_share.h"
+#include "gateway/shares/demand.h"
+#include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/Liquidity.h"
 #include "lockstep_sbe/PricePosted.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "lockstep_sbe/SessionEvent.h"
@@ -48,6 +52,21 @@ void OutcomeMeter::Settle() {
   }
   useful_commands_ = 0;
   status_reports_ = 0;
+}
+
+void ChargeEventToDisk(CustomerShares& shares, std::uint16_t template_id,
+                       std::span<const std::byte> event) {
+  // The taker pays for both sides, or else it could use up a maker's share.
+  const bool is_fill = template_id == sbe::ExecutionReport::sbeTemplateId() &&
+                       Decode<sbe::ExecutionReport>(event).liquidityRaw() == sbe::Liquidity::TAKER;
+  const bool is_status =
+      template_id == sbe::SessionEvent::sbeTemplateId() &&
+      Decode<sbe::SessionEvent>(event).kindRaw() == sbe::SessionEventKind::STATUS;
+  if (is_fill || is_status) {
+    if (CustomerShare* const share = shares.Find(AccountId(EventHeaderOf(event).account()))) {
+      share->ChargeDisk(Lane::kOrdinary, is_fill ? 2 : 1);
+    }
+  }
 }
 
 }  // namespace lockstep

@@ -4,8 +4,10 @@
 // Threads: one gateway's loop.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 
 #include "base/strong_id.h"
 
@@ -31,5 +33,10 @@ class OutcomeMeter {
   std::uint32_t status_reports_ = 0;
   std::optional<std::uint16_t> last_useful_;  // the command's index in this entry
 };
+
+// Charges fills and FIX status reports to a low disk, because one command can cause thousands.
+// Exactly one loop of a node passes it every event of the ring.
+void ChargeEventToDisk(CustomerShares& shares, std::uint16_t template_id,
+                       std::span<const std::byte> event);
 
 }  // namespace lockstep

@@ -301,6 +301,7 @@ void ExchangeProcess::PrefaultMemory() {
 void ExchangeProcess::Watch() {
   PrefaultMemory();
   log_time_watch_.Watch();
+  shares_.disk().Measure(config_.data_directory);
   if (standby_ != nullptr) {
     standby_->Watch();
   }

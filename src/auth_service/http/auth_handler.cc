@@ -1,5 +1,6 @@
 #include "auth_service/http/auth_handler.h"
 
+#include <cstdint>
 #include <cstdio>
 #include <exception>
 #include <string>
@@ -32,11 +33,26 @@ AuthRequest Copy(const HttpRequest& request, const KeyStore* keys) {
           .keys = keys};
 }
 
+// Returns the seconds to wait if the disk has no room for the request.
+std::optional<std::uint32_t> WaitForDisk(const AuthEndpoint& endpoint, AuthService& service,
+                                         const AuthRequest& request) {
+  // A refresh only replaces a record.
+  if (endpoint.method == HttpMethod::kGet || endpoint.path == "/auth/v1/refresh") {
+    return std::nullopt;
+  }
+  const bool is_urgent = endpoint.method == HttpMethod::kDelete ||
+                         endpoint.path == "/auth/v1/login" || endpoint.path == "/auth/v1/password";
+  return service.store_share().CountWrite(request.caller.peer, is_urgent, service.clock().WallNs());
+}
+
 // Hashing a password may run out of memory. The exchange may run in the same process, so catch the
 // exception here.
 AuthResult<std::string> Dispatch(const AuthEndpoint& endpoint, AuthService& service,
                                  const AuthRequest& request) {
   try {
+    if (const auto wait_s = WaitForDisk(endpoint, service, request)) {
+      return std::unexpected(TooManyAttempts(*wait_s));
+    }
     return endpoint.handler(service, request);
   } catch (const std::exception& error) {
     std::fprintf(stderr, "auth: %s: %s\n", std::string(endpoint.path).c_str(), error.what());

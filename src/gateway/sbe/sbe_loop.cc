@@ -34,7 +34,8 @@ SbeLoop::SbeLoop(const SbeLoopServices& shared, EventRing::Reader& reader, Sessi
                  .audited = audited_.get(),
                  .partition = shared.partition,
                  .feed_packets = shared.config.feed_packets,
-                 .shares = shared.config.shares}),
+                 .shares = shared.config.shares,
+                 .meters_disk = ids.first % ids.step == 0}),
       table_(thread_, clock_,
              {.connections_open = shared.counters.connections_open,
               // Sessions count their own received bytes.

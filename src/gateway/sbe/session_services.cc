@@ -1,5 +1,6 @@
 #include "gateway/sbe/session_services.h"
 
+#include "gateway/outcome_meter.h"
 #include "gateway/sbe/session.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ContractDefinition.h"
@@ -28,7 +29,8 @@ SessionServices::SessionServices(const Parts& parts)
       audited(parts.audited),
       partition(parts.partition),
       feed_packets(parts.feed_packets),
-      shares(parts.shares) {
+      shares(parts.shares),
+      meters_disk(parts.meters_disk && shares != nullptr) {
   ingress.SetShares(shares);
   egress.SetShares(shares);
 }
@@ -36,6 +38,9 @@ SessionServices::SessionServices(const Parts& parts)
 void SessionServices::OnRingEvent(std::uint16_t template_id, std::span<const std::byte> message) {
   if (audited != nullptr) {
     audited->OnRingEvent(template_id, message);
+  }
+  if (meters_disk && shares->disk().is_low()) {
+    ChargeEventToDisk(*shares, template_id, message);
   }
   if (template_id == sbe::BatchEnd::sbeTemplateId()) {
     held_queries.Release();

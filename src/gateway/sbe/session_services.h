@@ -64,6 +64,7 @@ struct SessionServices final : EventObserver {
     PartitionView* partition = nullptr;         // null: all symbols belong to this node
     const PacketStore* feed_packets = nullptr;  // null: this node has no UDP feed
     CustomerShares* shares = nullptr;           // null: customers have no limits
+    bool meters_disk = false;                   // true on one loop of a node
   };
   explicit SessionServices(const Parts& parts);
 
@@ -96,6 +97,7 @@ struct SessionServices final : EventObserver {
   PartitionView* const partition;
   const PacketStore* const feed_packets;
   CustomerShares* const shares;
+  const bool meters_disk;
   std::set<std::uint32_t> contracts;  // the symbols on which an order can close a position
   std::uint32_t rules = 0;            // the active rules (protocol/rules.h)
   std::int32_t announced_leader = Leadership::kNoLeader;  // last sent to the sessions

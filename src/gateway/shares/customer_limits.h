@@ -22,7 +22,9 @@ struct CustomerLimits {
   std::uint64_t unread_mib = 0;  // output that waits for binary and FIX clients
 
   std::vector<std::uint64_t> market_makers = {};  // main accounts
-  std::uint64_t market_maker_factor = 10;         // multiplies all limits but ring_percent
+  std::uint64_t market_maker_factor = 10;  // multiplies the limits above, but not ring_percent
+
+  std::uint64_t disk_reserve_mib = 0;  // see DiskBudget
 };
 
 }  // namespace lockstep

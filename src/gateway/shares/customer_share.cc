@@ -55,6 +55,7 @@ CustomerShare::CustomerShare(CustomerShares& all, std::uint64_t factor, AccountI
       budgets_{Budget(all.limits(), factor, Lane::kOrdinary),
                Budget(all.limits(), factor, Lane::kUrgent),
                Budget(all.limits(), factor, Lane::kRead)},
+      beyond_disk_share_(1, kMinimumBurst),
       orders_(all.limits().orders_per_10_seconds * factor, all.limits().orders_per_day * factor,
               all.hits(ShareLimit::kOrders)) {}
 
@@ -156,6 +157,44 @@ void CustomerShare::OnUsefulCommands(std::uint32_t commands) {
   for (const Lane lane : {Lane::kOrdinary, Lane::kUrgent}) {
     Own(lane).overhead.Refund(2 * commands);
   }
+}
+
+CustomerShare& CustomerShare::DiskPayer() { return lacks_funds() ? all_.unfunded() : *this; }
+
+bool CustomerShare::HasDiskRoom(Lane lane) {
+  const DiskBudget& disk = all_.disk();
+  if (!disk.is_low() ||
+      DiskPayer().Own(lane).disk.Get(all_.clock().WallNs()) <
+          (lane == Lane::kUrgent ? disk.UrgentShare(factor_) : disk.OrdinaryShare(factor_))) {
+    return true;
+  }
+  Count(all_.hits(ShareLimit::kDisk));
+  return false;
+}
+
+void CustomerShare::ChargeDisk(Lane lane, std::uint64_t records) {
+  DiskPayer().Own(lane).disk.Add(records * DiskBudget::kRecordBytes, all_.clock().WallNs());
+}
+
+bool CustomerShare::AdmitToDisk(std::span<const std::byte> command) {
+  const std::uint16_t template_id = ReadMessageHeader(command).template_id;
+  if (template_id == sbe::PostPrice::sbeTemplateId() && funds_.load() == Funds::kGranted) {
+    return true;
+  }
+  const Lane lane = LaneOfCommand(command);
+  if (!HasDiskRoom(lane)) {
+    // A durable session cannot take a step back, and its cancels wait behind that step.
+    const bool must_pass =
+        lane == Lane::kUrgent || template_id == sbe::SessionStep::sbeTemplateId();
+    SharedBucket& beyond = DiskPayer().beyond_disk_share_;
+    const std::int64_t now_ns = all_.clock().MonotonicNs();
+    if (!must_pass || !beyond.HasTokens(now_ns)) {
+      return false;
+    }
+    beyond.Take(1, now_ns);
+  }
+  ChargeDisk(lane, std::max(NewOrdersIn(command), 1U));
+  return true;
 }
 
 CustomerShares::CustomerShares(CustomerLimits limits, const KeyStore& keys, const Clock& clock,

@@ -30,14 +30,23 @@
 #include "base/threads/ingress_ring.h"
 #include "gateway/shares/customer_limits.h"
 #include "gateway/shares/demand.h"
+#include "gateway/shares/disk_budget.h"
 #include "gateway/shares/order_allowance.h"
 #include "gateway/shares/shared_bucket.h"
 
 namespace lockstep {
 
-enum class ShareLimit : std::uint8_t { kOrders, kMessages, kOverhead, kRing, kSessions, kUnread };
-inline constexpr std::array kShareLimitNames = {"orders", "messages", "overhead",
-                                                "ring",   "sessions", "unread"};
+enum class ShareLimit : std::uint8_t {
+  kOrders,
+  kMessages,
+  kOverhead,
+  kRing,
+  kSessions,
+  kUnread,
+  kDisk
+};
+inline constexpr std::array kShareLimitNames = {"orders",   "messages", "overhead", "ring",
+                                                "sessions", "unread",   "disk"};
 
 enum class SessionKind : std::uint8_t { kBinary, kFixOrders, kFixMarket, kUserStream };
 using SessionCounts = std::array<Counter, 4>;  // by SessionKind
@@ -74,6 +83,12 @@ class CustomerShare {
   [[nodiscard]] bool is_funded() const { return funds_.load() >= Funds::kHeld; }
   [[nodiscard]] bool lacks_funds() const { return funds_.load() == Funds::kNone; }
 
+  // Whether the lane has some of today's share of the disk left. Counts a hit if not.
+  [[nodiscard]] bool HasDiskRoom(Lane lane);
+  void ChargeDisk(Lane lane, std::uint64_t records);
+  // Charges the command to a low disk, or returns false if there is no room for it.
+  [[nodiscard]] bool AdmitToDisk(std::span<const std::byte> command);
+
   [[nodiscard]] std::uint64_t factor() const { return factor_; }
   [[nodiscard]] OrderAllowance& orders() { return orders_; }
   [[nodiscard]] CustomerShares& all() const { return all_; }
@@ -92,11 +107,13 @@ class CustomerShare {
     SharedBucket ring_turns;  // while the command ring is congested
     SharedBucket overdraft;
     SharedBucket minimum;  // whatever other customers do
+    DailyBytes disk;
   };
 
   [[nodiscard]] Budget& Own(Lane lane) { return budgets_[static_cast<std::size_t>(lane)]; }
   // The customer's own budget, or the common one of those without funds.
   [[nodiscard]] Budget& Paying(Lane lane);
+  [[nodiscard]] CustomerShare& DiskPayer();
   [[nodiscard]] std::uint32_t MessageCost() const;
 
   CustomerShares& all_;
@@ -106,6 +123,7 @@ class CustomerShare {
   std::atomic<bool> is_checking_funds_{false};
   std::atomic<std::int64_t> next_funds_check_ns_{0};
   std::array<Budget, kLaneCount> budgets_;
+  SharedBucket beyond_disk_share_;  // so that a cancel-all always gets its turn
   OrderAllowance orders_;
   SessionCounts sessions_{};
   Counter unread_bytes_{0};
@@ -138,6 +156,7 @@ class CustomerShares {
   [[nodiscard]] bool WouldTakeReserve(AccountId sender, std::span<const std::byte> command) const;
 
   [[nodiscard]] const CustomerLimits& limits() const { return limits_; }
+  [[nodiscard]] DiskBudget& disk() { return disk_; }
   [[nodiscard]] const Clock& clock() const { return clock_; }
   // How often the limit has delayed or refused something.
   [[nodiscard]] Counter& hits(ShareLimit limit) { return hits_[static_cast<std::size_t>(limit)]; }
@@ -162,6 +181,7 @@ class CustomerShares {
   const IngressRing& commands_;
   IngressRing& queries_;
   std::array<Counter, kShareLimitNames.size()> hits_{};
+  DiskBudget disk_{limits_.disk_reserve_mib};
   CustomerShare unfunded_;
   SessionCounts sessions_{};  // of all customers
   // Guards the deques, and makes the checks and the counting of a new session one step.

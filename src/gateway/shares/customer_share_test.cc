@@ -214,6 +214,35 @@ TEST(CustomerShareTest, EachMoreUrgentCommandFindsRoom) {
   EXPECT_GT(node.Fill<sbe::CancelAll>(10, true), 400);
 }
 
+TEST(CustomerShareTest, ALowDiskIsSharedByTheDay) {
+  SharedNode node({.disk_reserve_mib = 1});
+  node.shares.disk().SetFreeBytes(2U << 20U);
+  node.Unfunded(30);
+  node.Unfunded(40);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(30), 128);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(40), 0);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(11), 128);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(12), 0);
+  node.clock.AdvanceNs(kNsPerDay);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(12), 128);
+  node.shares.disk().SetFreeBytes(8U << 20U);
+  EXPECT_GT(node.Fill<sbe::NewOrder>(12), 5'000);
+}
+
+TEST(CustomerShareTest, TheDiskReserveIsForUrgentCommands) {
+  SharedNode node({.disk_reserve_mib = 1});
+  node.shares.disk().SetFreeBytes(1U << 20U);
+  node.Funded(10);
+  EXPECT_EQ(node.Fill<sbe::NewOrder>(10), 0);
+  EXPECT_EQ(node.Fill<sbe::CancelOrder>(10), 32 + 32);
+  node.clock.AdvanceNs(kNsPerSecond);
+  EXPECT_EQ(node.Fill<sbe::CancelAll>(10), 1);
+  EXPECT_TRUE(node.ingress.SubmitDisconnectCancel({SessionId(1), AccountId(10)}, 0));
+  EXPECT_TRUE(node.Submit<sbe::PostPrice>(10));
+  EXPECT_TRUE(node.Submit<sbe::NewOrder>(10, true));
+  EXPECT_EQ(node.Fill<sbe::PostPrice>(20), 32 + 32);  // not a feed
+}
+
 TEST(CustomerShareTest, ClosingOrdersExceedTheOrderLimits) {
   SharedNode node({.orders_per_10_seconds = 3, .orders_per_day = 7});
   OrderAllowance& orders = node.Funded(10).orders();

@@ -108,6 +108,7 @@ std::vector<Key> ShareKeysOf(CustomerLimits& customers, GatewayLimits& binary) {
       {"customers", "ring_percent", count(customers.ring_percent, 0, 50)},
       {"customers", "sessions", count(customers.sessions, 0, 1'000'000)},
       {"customers", "unread_mib", count(customers.unread_mib, 0, 1'000'000)},
+      {"customers", "disk_reserve_mib", count(customers.disk_reserve_mib, 0, kMaxRate)},
       {"customers", "market_makers", setting::AccountIds(customers.market_makers)},
       {"customers", "market_maker_factor", count(customers.market_maker_factor, 1, 10'000)},
       {"limits", "binary_connections", count(binary.max_connections, 16, 1'000'000)},

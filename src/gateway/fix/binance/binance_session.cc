@@ -176,6 +176,10 @@ Intake OrderSession::OnRequest(const Message& message) {
       RefuseMessage(message, MakeError(ErrorKind::kRejectedApiKey));
       return Intake::kTaken;
     }
+    if (services().LacksDiskRoom(logon().account, command->bytes())) {
+      RefuseMessage(message, MakeError(ErrorKind::kBusy));
+      return Intake::kTaken;
+    }
     const bool needs_status = message.Has(tag::kCancelRestrictions) &&
                               services().reference.rules() < kRulesOfCancelRestrictions;
     return needs_status ? SubmitRestricted(message, *command) : Submit(message, *command);

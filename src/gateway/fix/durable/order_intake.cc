@@ -66,6 +66,11 @@ void OrderIntake::Take(const Message& request, std::uint64_t number, bool is_sta
     translation.why_only_cancels = "NOT_PERMITTED: only cancels while the Auth service is down";
   }
   TranslateRequest(request, translation, step_);
+  if (step_.kind() == StepKind::EXECUTE &&
+      context_.services.LacksDiskRoom(context_.logon.account, step_.payload())) {
+    translation.why_only_cancels = "EXCHANGE_FULL: today's share of the disk is used up";
+    TranslateRequest(request, translation, step_);
+  }
   const MsgType type = request.type();
   if (CustomerShares* const shares = context_.services.shares;
       shares != nullptr && type == MsgType::kNewOrderSingle && step_.kind() == StepKind::EXECUTE &&

@@ -167,6 +167,10 @@ Intake Connection::OpenSession() {
   if (has_checked_funds_ && share->is_checking_funds()) {
     return Intake::kNotNow;
   }
+  if (share != nullptr && logon_.IsDurable() && !share->HasDiskRoom(Lane::kUrgent)) {
+    Refuse({LogonFailure::kUnavailable, "Today's share of the disk is used up."});
+    return Intake::kTaken;
+  }
   const bool was_funded = share != nullptr && share->is_funded();
   const auto kind = port() == Port::kOrder ? SessionKind::kFixOrders : SessionKind::kFixMarket;
   if (!session_slot_.Acquire(share, kind, services_.limits.max_connections)) {

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/counter.h"
+#include "gateway/shares/demand.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/LeadershipTerm.h"
 #include "protocol/entry.h"
@@ -52,6 +53,12 @@ bool Services::Submit(std::span<std::byte> command, const Origin& origin) {
   const bool is_written = ingress.SubmitCommand(command, origin, wall_ns);
   Count(is_written ? counters.commands_accepted : counters.back_pressured);
   return is_written;
+}
+
+bool Services::LacksDiskRoom(AccountId account, std::span<const std::byte> command) const {
+  return shares != nullptr && shares->disk().is_low() &&
+         LaneOfCommand(command) == Lane::kOrdinary &&
+         !shares->Of(account).HasDiskRoom(Lane::kOrdinary);
 }
 
 std::int64_t Services::PositionToRead() const {

@@ -66,6 +66,8 @@ struct Services final : NodeParts, EventObserver {
 
   // Writes and counts a command. False: the ring is full, or the node accepts no commands.
   [[nodiscard]] bool Submit(std::span<std::byte> command, const Origin& origin);
+  // If true, refuse the command. It could wait for a day, with the session's cancels behind it.
+  [[nodiscard]] bool LacksDiskRoom(AccountId account, std::span<const std::byte> command) const;
 
   // The log position that history must reach before a read includes all that a client has seen.
   [[nodiscard]] std::int64_t PositionToRead() const;
