@@ -19,7 +19,7 @@ services:
 
   lockstep-auth:
     image: lockstep
-    command: auth --data /var/lib/lockstep/auth serve --listen :8070 --feed-secret /run/lockstep/feed.secret --require-signed-routes --internal-addresses 127.0.0.1
+    command: auth --data /var/lib/lockstep/auth serve --listen :8070 --feed-secret /run/lockstep/feed.secret --changes-per-hour 1000 --disk-reserve-mib 1024 --require-signed-routes --internal-addresses 127.0.0.1
     depends_on: {secret: {condition: service_completed_successfully}}
     restart: unless-stopped
     volumes: ["auth:/var/lib/lockstep", "secret:/run/lockstep:ro"]

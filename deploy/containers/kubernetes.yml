@@ -98,7 +98,7 @@ spec:
           image: lockstep
           imagePullPolicy: IfNotPresent
           args: [auth, --data, /var/lib/lockstep/auth, serve, --listen, ":8070", --feed-secret, /run/lockstep/feed.secret,
-                 --require-signed-routes, --internal-addresses, 127.0.0.1]
+                 --changes-per-hour, "1000", --disk-reserve-mib, "1024", --require-signed-routes, --internal-addresses, 127.0.0.1]
           # A pod without requests is the first to be evicted when memory is short.
           resources: {requests: {cpu: 250m, memory: 256Mi}}
           readinessProbe: {httpGet: {path: /healthz, port: 8070}, periodSeconds: 2}

@@ -427,6 +427,10 @@ void AddAuthCommand(CLI::App& root, int& exit_code) {
                   "Disk space that registrations and new keys leave free; default: none")
       ->envname("LOCKSTEP_DISK_RESERVE_MIB")
       ->check(CLI::Range(0, 1'000'000'000));
+  serve
+      .add_option("--changes-per-hour", arguments->server.users.attempts.changes_per_hour,
+                  "Maximum changes to one user's keys and accounts; default: no limit")
+      ->envname("LOCKSTEP_AUTH_CHANGES_PER_HOUR");
   serve.add_flag("--closed", arguments->is_closed,
                  "Close registration; only operators can create users");
   AddUserCommands(auth, arguments, exit_code);

@@ -24,6 +24,9 @@ void AddEdgeCommand(CLI::App& root, int& exit_code) {
   edge.add_option(
       "--map", config->map_path,
       "Cache file for the latest map, so that the edge can start without a Coordinator");
+  edge.add_flag("--share-market-streams", config->shares_market_streams,
+                "Let one address hold at most half of the market streams")
+      ->envname("LOCKSTEP_SHARE_MARKET_STREAMS");
   edge.add_option("--gateway-loops", config->gateway_loops,
                   "Number of threads each for requests and for market streams; default: half of "
                   "the cores")

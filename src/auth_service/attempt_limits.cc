@@ -57,7 +57,8 @@ std::optional<std::uint32_t> AttemptLimits::CountRegistration(std::string_view a
 std::optional<std::uint32_t> AttemptLimits::CountChange(const std::string& name,
                                                         std::int64_t wall_ns) {
   const std::lock_guard lock(mutex_);
-  if (++changes_.At(name, wall_ns) > settings_.changes_per_hour) {
+  if (settings_.changes_per_hour != 0 &&
+      ++changes_.At(name, wall_ns) > settings_.changes_per_hour) {
     return changes_.SecondsLeft(wall_ns);
   }
   return std::nullopt;

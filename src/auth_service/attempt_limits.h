@@ -24,7 +24,7 @@ struct AttemptSettings {
   std::uint64_t by_name_per_hour = 60;
   std::uint64_t registrations_per_hour = 20;  // per address
   // Per user. Each change stays in the audit log, and a revoked key stays in the store.
-  std::uint64_t changes_per_hour = 1'000;
+  std::uint64_t changes_per_hour = 0;  // 0: no limit
 };
 
 class AttemptLimits {

@@ -378,7 +378,7 @@ void ExchangeProcess::StartFixGateway() {
 }
 
 void ExchangeProcess::MakeStreamSessions() {
-  StreamLimits limits;
+  StreamLimits limits{.shares_streams = config_.customers.shares_market_streams};
   limits.max_total_streams /= stream_loops_.size();
   std::vector<WebSocketHandler*> handlers;
   for (const auto& loop : stream_loops_) {

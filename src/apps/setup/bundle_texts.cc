@@ -70,6 +70,8 @@ messages_per_second = 1000
 overhead_per_second = 500
 sessions = 64
 unread_mib = 96
+disk_reserve_mib = 1024
+share_market_streams = true
 
 [tls]
 certificate = "/etc/lockstep/chain.pem"
@@ -235,6 +237,7 @@ LoadCredential=
 ExecStart=
 ExecStart=/usr/bin/lockstep auth --data /var/lib/lockstep-auth serve --listen :{}{} \
   --feed-secret /etc/lockstep/auth-feed.secret --require-signed-routes --internal-addresses {} \
+  --changes-per-hour 1000 --disk-reserve-mib 1024 \
   --tls-cert /etc/lockstep/chain.pem --tls-key /etc/lockstep/auth-key.pem
 )",
                      kAuthPort, plan.options.is_closed ? " --closed" : "",

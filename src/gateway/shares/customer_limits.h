@@ -24,7 +24,9 @@ struct CustomerLimits {
   std::vector<std::uint64_t> market_makers = {};  // main accounts
   std::uint64_t market_maker_factor = 10;  // multiplies the limits above, but not ring_percent
 
-  std::uint64_t disk_reserve_mib = 0;  // see DiskBudget
+  std::uint64_t disk_reserve_mib = 0;       // see DiskBudget
+  std::uint64_t auth_changes_per_hour = 0;  // in an embedded Auth service
+  bool shares_market_streams = false;       // an address holds at most half of them
 };
 
 }  // namespace lockstep

@@ -223,7 +223,8 @@ std::string StreamSession::SubscriptionError(const std::vector<std::string>& nam
   const auto held = services_.streams_by_address.find(CustomerKey(channel_.peer_address()));
   const std::size_t left =
       services_.limits.max_total_streams - services_.total_streams - added.size();
-  if (held != services_.streams_by_address.end() && !added.empty() &&
+  if (services_.limits.shares_streams && held != services_.streams_by_address.end() &&
+      !added.empty() &&
       held->second > std::max(left, services_.limits.max_streams_per_connection)) {
     return "Invalid request: too many streams from this address";
   }

@@ -45,6 +45,8 @@ struct StreamLimits {
   std::size_t max_undelivered_bytes = std::size_t{128} << 20U;
   // While more requests wait for the feed, new connections are refused. Each takes about 200 bytes.
   std::size_t max_waiting_requests = 500'000;
+  // Whether an address must leave as many streams free as it holds.
+  bool shares_streams = false;
 };
 
 inline constexpr std::string_view kNoUserStreams =

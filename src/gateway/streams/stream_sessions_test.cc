@@ -206,9 +206,19 @@ TEST_F(StreamSessionsTest, StreamsAreBounded) {
   EXPECT_THAT(Open("/ws/a@kline_1h@+08:00").channel.sent, IsEmpty());
 }
 
-TEST_F(StreamSessionsTest, OneAddressLeavesHalfOfTheStreams) {
+TEST_F(StreamSessionsTest, OneAddressMayHoldAllStreamsByDefault) {
   sessions_ = std::make_unique<StreamSessions>(
       loop_, &feed_, StreamLimits{.max_streams_per_connection = 2, .max_total_streams = 8});
+  for (int i = 0; i < 4; ++i) {
+    EXPECT_THAT(Open("/ws/a@trade/b@trade").channel.sent, IsEmpty());
+  }
+}
+
+TEST_F(StreamSessionsTest, OneAddressLeavesHalfOfTheStreams) {
+  sessions_ = std::make_unique<StreamSessions>(
+      loop_, &feed_,
+      StreamLimits{
+          .max_streams_per_connection = 2, .max_total_streams = 8, .shares_streams = true});
   Client& first = Open("/ws/a@trade/b@trade");
   EXPECT_THAT(Open("/ws/a@trade/b@trade").channel.sent, IsEmpty());
   EXPECT_THAT(Open("/ws/a@trade").channel.Take(), testing::HasSubstr("from this address"));

@@ -109,6 +109,8 @@ std::vector<Key> ShareKeysOf(CustomerLimits& customers, GatewayLimits& binary) {
       {"customers", "sessions", count(customers.sessions, 0, 1'000'000)},
       {"customers", "unread_mib", count(customers.unread_mib, 0, 1'000'000)},
       {"customers", "disk_reserve_mib", count(customers.disk_reserve_mib, 0, kMaxRate)},
+      {"customers", "auth_changes_per_hour", count(customers.auth_changes_per_hour, 0, kMaxRate)},
+      {"customers", "share_market_streams", setting::Flag(customers.shares_market_streams)},
       {"customers", "market_makers", setting::AccountIds(customers.market_makers)},
       {"customers", "market_maker_factor", count(customers.market_maker_factor, 1, 10'000)},
       {"limits", "binary_connections", count(binary.max_connections, 16, 1'000'000)},

@@ -54,14 +54,14 @@ constinit NotServed without_auth_service(
 // A trading loop and a stream loop, with their handlers.
 struct EdgeServer::Loop {
   Loop(const Clock& clock, UpstreamFeed& feed, RequestTraces& traces,
-       std::shared_ptr<FundedCounts> funded_counts)
+       std::shared_ptr<FundedCounts> funded_counts, bool shares_streams)
       : calls(trading, client, clock, state, {}),
         funding(trading, clock, state, std::move(funded_counts)),
         rest(calls, state, &funding),
         traced_rest(traces.InFrontOf(rest)),
         api(trading, connector, clock, state, funding),
         contracts({.trading = trading, .upstream = connector, .clock = clock, .state = state}),
-        sessions(stream, &feed) {
+        sessions(stream, &feed, {.shares_streams = shares_streams}) {
     sessions.ServeUserStreams(contracts, trading, clock);
   }
 
@@ -87,7 +87,8 @@ EdgeServer::EdgeServer(const EdgeServerConfig& config)
     : config_(config), feed_(connector_, [this] { return view_.state(); }, clock_) {
   const auto funded_counts = std::make_shared<FundedCounts>();
   for (std::size_t i = 0; i < config.gateway_loops; ++i) {
-    loops_.push_back(std::make_unique<Loop>(clock_, feed_, traces_, funded_counts));
+    loops_.push_back(std::make_unique<Loop>(clock_, feed_, traces_, funded_counts,
+                                            config.shares_market_streams));
   }
 }
 

@@ -42,6 +42,7 @@ struct EdgeServerConfig {
   // The number of trading loops, and of stream loops.
   std::size_t gateway_loops =
       std::clamp<std::size_t>(std::thread::hardware_concurrency() / 2, 1, kMaxGatewayLoops);
+  bool shares_market_streams = false;  // an address holds at most half of them
 };
 
 class EdgeServer {

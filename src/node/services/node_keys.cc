@@ -136,6 +136,7 @@ Status NodeKeys::OpenService(const ExchangeConfig& config) {
   service_lock_ = std::move(*lock);
   UserSettings settings;
   settings.registration_is_open = config.auth.registration_is_open;
+  settings.attempts.changes_per_hour = config.customers.auth_changes_per_hour;
   settings.disk_reserve_mib = config.customers.disk_reserve_mib;
   auto service = AuthService::Open({.directory = directory, .begin_anew = config.begin_anew},
                                    settings, clock_);
