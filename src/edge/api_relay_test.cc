@@ -122,6 +122,19 @@ TEST_F(ApiRelayTest, SubscriptionSurvivesAClusterOutageThatNoCoordinatorReports)
   EXPECT_EQ(channel_.closed_with, 1012);
 }
 
+TEST_F(ApiRelayTest, UnansweredRequestsPauseTheClient) {
+  Open();
+  const std::string request = R"({"id":1,"method":"ticker.price","params":{"symbol":"ETHUSDT"})" +
+                              std::string(32'000, ' ') + "}";
+  for (int sent = 0; !session_->IsBackPressured(); ++sent) {
+    ASSERT_LT(sent, 20);
+    session_->OnText(request, 1);
+  }
+  while (session_->IsBackPressured()) {
+    loop_.Turn(true);
+  }
+}
+
 TEST_F(ApiRelayTest, TickerRequestIsSplitByCluster) {
   Open();
   EXPECT_EQ(Request(R"({"id":3,"method":"ticker.24hr","params":{"type":"MI\"NI",)"

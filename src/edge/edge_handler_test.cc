@@ -108,6 +108,19 @@ TEST_F(EdgeHandlerTest, FetchesFewListsAtATimeAndAnswersAll) {
   }
 }
 
+TEST_F(EdgeHandlerTest, WaitingListsAreLimited) {
+  constexpr std::size_t kLists = 16;
+  auto parts = state_->parts();
+  parts.map.symbols.resize(EdgeHandler::kMaxSymbolsInFlight / kLists);
+  state_ = std::make_shared<const PartitionState>(std::move(parts));
+  std::optional<HttpReply> reply;
+  for (std::size_t i = 0; i <= kLists + EdgeHandler::kMaxWaitingLists; ++i) {
+    ASSERT_FALSE(reply);
+    edge_.Handle(FakeRequest("/api/v3/exchangeInfo"), std::make_shared<Responder>(reply));
+  }
+  EXPECT_EQ(reply.value_or(HttpReply()).status, 503U);
+}
+
 TEST_F(EdgeHandlerTest, SplitRequestCannotSmuggleAnotherRequest) {
   const std::string smuggled = " HTTP/1.1\r\nHost: x\r\n\r\nGET /api/v3/forged HTTP/1.1\r\nX: ";
   const HttpReply reply = Request(

@@ -289,6 +289,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
     pools_.Step(pools_.wanted(),
                 [this](std::span<const std::byte> command) { return commands_.TryWrite(command); });
   }
+  shares_.disk().Measure(config_.data_directory);
   LOCKSTEP_RETURN_IF_ERROR(sbe_.Listen());
   LOCKSTEP_RETURN_IF_ERROR(fix_.Listen());
   udp_feed_.Begin();

@@ -74,6 +74,19 @@ TEST(BinanceFailures, AFullRingRejectsAnOrderWithoutCountingIt) {
   EXPECT_EQ(first->Header("X-MBX-ORDER-COUNT-10S"), "1");
 }
 
+TEST(BinanceFailures, WaitingMarketQueriesAreLimited) {
+  BinanceGatewayConfig config;
+  config.rate_limits.weight_per_minute = 0;
+  BinanceFixture fixture(config, {}, nullptr, nullptr, 1);
+  const auto ask = [&] { return fixture.Start(kGet, "/api/v3/depth", "symbol=BTCUSDT", {}, {}); };
+  for (int i = 0; i < 4'096; ++i) {
+    ASSERT_EQ(ask()->status, 0U);
+  }
+  EXPECT_EQ(ask()->body, kBusy);
+  fixture.Run();
+  EXPECT_EQ(fixture.Send(kGet, "/api/v3/depth", "symbol=BTCUSDT").status, 200U);
+}
+
 TEST(BinanceFailures, WeightIsLimitedPerAddress) {
   BinanceGatewayConfig config;
   config.rate_limits.weight_per_minute = 45;

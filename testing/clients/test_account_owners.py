@@ -1,5 +1,6 @@
 """An account keeps its owner, whatever an operator does to the Auth service. src/auth_service/store_repair_test.cc has the rules of a repair."""
 
+import contextlib
 import json
 import re
 import shutil
@@ -9,6 +10,7 @@ import pytest
 from binary_client import COMMANDS, SAMPLES, BinaryClient, error_of
 from customer_venue import admin, send
 from exchange import wait_until
+from fix_client import FixClient, limit_order, unique_name
 from local_processes import LOCKSTEP, Process, fetch, free_ports
 from service_host import run
 from test_openapi_auth import PASSWORD
@@ -19,8 +21,8 @@ class Installation:
 
     def __init__(self, directory):
         self.directory = directory
-        self.port = free_ports(3)
-        self.address, self.binary_address, self.auth_address = (f"127.0.0.1:{self.port + offset}" for offset in range(3))
+        self.port = free_ports(4)
+        self.address, self.binary_address, self.auth_address, self.fix_address = (f"127.0.0.1:{self.port + offset}" for offset in range(4))
         self.store, self.settings, self.processes = directory / "auth", directory / "exchange.toml", []
         run(LOCKSTEP, "auth", "feed-secret", directory / "secret")
         self.configure(f'[auth]\nservice = "{self.auth_address}"\nsecret = "{directory}/secret"\n')
@@ -158,6 +160,45 @@ def test_without_the_service_old_keys_only_cancel_and_halt(site):
         assert "-2015" in admin(site.address, key, command, 1).stderr
     site.start_auth()
     wait_until(lambda: site.balances(key) == [100])
+
+
+def test_without_the_service_fix_sessions_stay_and_only_cancel(site):
+    def log_on(with_key, binance):
+        session = stack.enter_context(FixClient(site.fix_address, with_key, binance=binance))
+        session.send_logon()
+        return session
+
+    def bid(session, time_in_force=3):
+        session.sync()
+        session.send("D", limit_order(unique_name(), 1, "0.01", 1000) | {59: time_in_force} | ({60: None} if session.binance else {}))
+        return session.expect("8")
+
+    site.settings.write_text(site.settings.read_text() + f'max_age_seconds = 3\n[fix]\norders = "{site.fix_address}"\n')
+    service = site.start_auth()
+    site.start_exchange()
+    site.admin(f"deposit {site.new_user('rita')} USDT 100 --source 2 --number 1")
+    without_read = dict(zip(("apiKey", "apiSecret"), re.findall("=(.*)", site.auth("key create rita --permissions TRADE"))))
+    key = site.new_key("rita", "READ,TRADE")
+    with contextlib.ExitStack() as stack:
+        sessions = [log_on(key, binance) for binance in (False, True)]
+        assert [session.next().type for session in sessions] == ["A", "A"]
+        orders = []
+        wait_until(lambda: ((report := bid(sessions[0], 1))[150] == "0" and orders.append(report[11])) or len(orders) == 4)
+        service.kill()
+        wait_until(lambda: site.balances(key) is None)
+        sessions += [log_on(key, binance) for binance in (False, True)]
+        assert [session.next().type for session in sessions[2:]] == ["A", "A"]
+        assert "READ" in log_on(without_read, True).until_closed()[-1][58]
+        for session, order in zip(sessions, orders, strict=True):
+            wait_until(lambda: re.search("NOT_PERMITTED|Invalid API-key", bid(session).get(58, "")))
+            session.send("F", {11: unique_name(), 41: order, 55: "BTCUSDT"})
+            session.expect("8", {150: 4})
+        sessions[0].sync()
+        sessions[0].send("AF", {584: "all", 585: 7})
+        assert "NOT_PERMITTED" in sessions[0].next()[58]
+        site.start_auth()
+        for session in sessions:
+            wait_until(lambda: bid(session)[150] != "8")
 
 
 def test_an_embedded_service_moves_out_with_its_users(site):

@@ -15,7 +15,7 @@ import requests
 from binary_client import REQUEST_ID, SAMPLES, BinaryClient, error_of
 from exchange import wait_until
 from fix_client import limit_order, unique_name
-from fix_exchange import FixExchange
+from fix_exchange import LOGIN, FixExchange
 from futures import Market
 from rest import Rest, now_ms
 from websockets.sync.client import connect
@@ -202,11 +202,26 @@ def test_an_operator_gets_through_a_full_http_port(tmp_path: Path) -> None:
         exchange.rest("admin").signed("PUT", "/admin/v1/symbol/status", symbol="ETHUSDT", status="HALT")
 
 
-def test_a_user_cannot_fill_the_auth_store_but_can_always_revoke(tmp_path: Path) -> None:
-    with start(tmp_path, "", "--auth") as exchange, requests.Session() as session:
+@pytest.mark.parametrize("settings", ["", "[customers]\nauth_changes_per_hour = 100\n"])
+def test_auth_changes_are_limited_by_choice_and_revocations_never(tmp_path: Path, settings: str) -> None:
+    with start(tmp_path, settings, "--auth") as exchange, requests.Session() as session:
         key = exchange.new_account({})
         session.trust_env = False
         session.headers["Authorization"] = f"Bearer {exchange.token}"
-        # Enough for two hours' changes, in case an hour ends meanwhile.
-        assert any(session.post(f"http://{exchange.address}/auth/v1/key", json={"label": 1}).json()["code"] == -9107 for _ in range(2_001))
+        assert any(session.post(f"http://{exchange.address}/auth/v1/key", json={"label": 1}).json()["code"] == -9107 for _ in range(1_001)) == bool(settings)
         exchange.auth("DELETE", f"key?apiKey={key['apiKey']}")
+
+
+def test_the_auth_service_keeps_the_reserve_of_the_disk_for_logins_and_revocations(tmp_path: Path) -> None:
+    with start(tmp_path, "", "--auth") as exchange, requests.Session() as session:
+        key = exchange.new_account({})
+        with (tmp_path / "exchange.toml").open("a") as settings:
+            settings.write("[customers]\ndisk_reserve_mib = 1000000000\n")
+        exchange.crash_and_restart()
+        url = f"http://{exchange.address}/auth/v1"
+        session.trust_env = False
+        session.headers["Authorization"] = f"Bearer {exchange.auth('POST', 'login', LOGIN)['accessToken']}"
+        assert session.post(f"{url}/user", json=LOGIN | {"name": "another"}).status_code == 429
+        assert session.post(f"{url}/key", json={}).status_code == 429
+        # Even a failed revocation adds a line to the audit log.
+        assert [session.delete(f"{url}/key?apiKey={key['apiKey']}").status_code for _ in range(128)] == [200] + [404] * 126 + [429]

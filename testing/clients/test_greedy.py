@@ -3,12 +3,30 @@
 import contextlib
 import os
 import shutil
+import subprocess
 from collections.abc import Callable, Iterator
 
 import pytest
-from greedy.engine_tactics import fill_the_order_pool, fill_the_request_table, make_one_long_order, trade_every_symbol
-from greedy.flood_tactics import FLOODS, move_funds, place_orders, send_every_call, send_refused_commands
-from greedy.port_tactics import hold_sessions, queue_passwords, read_nothing, revoke_keys, start_bots_together, subscribe_to_everything, use_up_one_address
+from greedy.connections import BinanceFix, Binary, Call, Fix, FixMarket, Http, Refused
+from greedy.engine_tactics import fill_the_disk, fill_the_order_pool, fill_the_request_table, make_one_long_order, trade_every_symbol
+from greedy.flood import Line, flooding
+from greedy.flood_tactics import FLOODS, ORDER_PORTS, move_funds, place_orders, send_every_call, send_refused_commands
+from greedy.market import bid, cancel
+from greedy.others import place
+from greedy.port_tactics import (
+    hold_sessions,
+    hold_silent_connections,
+    hold_the_crowds_sessions,
+    ignore_refusals,
+    order_from_one_account,
+    queue_passwords,
+    read_nothing,
+    revoke_keys,
+    rush_one_session,
+    start_bots_together,
+    subscribe_to_everything,
+    use_up_one_address,
+)
 from greedy.run import LONG, SHORT, Run, Size, open_run
 from greedy.users import Users
 from greedy.venue import Finding, Settings, shipped_settings
@@ -17,7 +35,7 @@ Tactic = Callable[[Run], None]
 
 SEED = int(os.environ.get("LOCKSTEP_SEED", "1"))
 ROUNDS = int(os.environ.get("LOCKSTEP_GREEDY_ROUNDS", "0"))  # 0: the short run
-TACTICS = [fill_the_order_pool, make_one_long_order, hold_sessions, use_up_one_address, *FLOODS]
+TACTICS = [fill_the_order_pool, make_one_long_order, hold_sessions, use_up_one_address, ignore_refusals, *FLOODS]
 CLUSTER_TACTICS = [fill_the_order_pool, make_one_long_order, send_refused_commands, send_every_call]
 EXPENSIVE_TACTICS = [read_nothing, start_bots_together, subscribe_to_everything, queue_passwords, revoke_keys]
 # After these, the greedy customer has no room for anything else.
@@ -32,13 +50,26 @@ LIMITS: dict[str, tuple[int, int, Tactic, str]] = {
     "customers.ring_percent": (12, 0, move_funds, "ring full|refused"),
     "customers.sessions": (8, 0, hold_sessions, "sessions"),
     "customers.unread_mib": (4, 0, read_nothing, "unread bytes"),
+    "customers.disk_reserve_mib": (256, 0, fill_the_disk, "low disk"),
+    "customers.share_market_streams": (True, False, subscribe_to_everything, "too many streams"),
+    "limits.orders_per_10_seconds": (10, 0, order_from_one_account, "orders_per_10_seconds"),
+    "limits.orders_per_day": (10, 0, order_from_one_account, "orders_per_day"),
+    "limits.refusals_before_ban": (5, 0, ignore_refusals, "refusals_before_ban"),
+    "limits.binary_connections": (32, 1_000, hold_silent_connections, "binary_connections"),
+    "limits.binary_messages_per_second": (20, 0, rush_one_session, "binary_messages_per_second"),
     "limits.weight_per_minute": (400, 0, use_up_one_address, "weight_per_minute"),
     "limits.requests_per_5_minutes": (50, 0, use_up_one_address, "requests_per_5_minutes"),
     "limits.connections_per_address": (20, 1_000, use_up_one_address, "^connections_per_address"),
     "limits.binary_connections_per_address": (20, 1_000, use_up_one_address, "binary_connections_per_address"),
 }
-# Only a customer without a message limit can fill the command ring, and only while the disk is slow.
-FOR_A_FULL_RING: Settings = {"customers.messages_per_second": 0, "customers.overhead_per_second": 0, "rings.ingress_mib": 1}
+# Other limits would hide these.
+COMPANION_SETTINGS: dict[str, Settings] = {
+    "customers.ring_percent": {"customers.messages_per_second": 0, "customers.overhead_per_second": 0, "rings.ingress_mib": 1},
+    "customers.share_market_streams": {"limits.connections_per_address": 1_100, "exchange.gateway_loops": 1},
+    "limits.orders_per_10_seconds": {"customers.orders_per_10_seconds": 0},
+    "limits.orders_per_day": {"customers.orders_per_day": 0},
+}
+LONG_LIMITS = {"customers.share_market_streams"}
 
 
 def play(run: Run, tactics: list[Tactic]) -> None:
@@ -71,21 +102,52 @@ def standalone(users: Users) -> Iterator[Run]:
         yield run
 
 
-@pytest.mark.parametrize("name", LIMITS)
+@pytest.mark.parametrize("name", [name for name in LIMITS if ROUNDS or name not in LONG_LIMITS])
 def test_a_limit_holds_and_its_absence_is_found(standalone: Run, name: str) -> None:
     tight, taken_out, tactic, finding = LIMITS[name]
-    is_ring = name == "customers.ring_percent"
-    if is_ring and not shutil.which("strace"):
+    # The command ring fills only while the disk is slow.
+    disk = {"has_slow_disk": name == "customers.ring_percent", "has_small_disk": tactic is fill_the_disk}
+    if disk["has_slow_disk"] and not shutil.which("strace"):
         pytest.skip("strace is not on the PATH")
-    promised = {name: tight} | (FOR_A_FULL_RING if is_ring else {})
-    if ROUNDS or name.startswith("customers."):  # the first test has reached the limits of an address
-        standalone.venue.start(promised, has_slow_disk=is_ring)
+    if disk["has_small_disk"] and subprocess.run(["unshare", "-Urm", "mount", "-t", "tmpfs", "tmpfs", standalone.venue.directory], check=False).returncode:
+        pytest.skip("a small disk needs user and mount namespaces")
+    promised = {name: tight} | COMPANION_SETTINGS.get(name, {})
+    if ROUNDS or tactic not in (use_up_one_address, ignore_refusals):  # the first test has reached the limits of an address
+        standalone.venue.start(promised, **disk)
         play(standalone, [tactic])
-    standalone.venue.start(promised, {name: taken_out}, has_slow_disk=is_ring)
+    standalone.venue.start(promised, {name: taken_out}, **disk)
     with pytest.raises(Finding, match=finding) as found:
         play(standalone, [tactic] * 20)  # a busy machine may hide the fault for a while
     print(found.value)
 
 
+def test_funded_customers_pass_a_crowd_that_was_first_after_a_restart(standalone: Run) -> None:
+    venue, users = standalone.venue, standalone.users
+    venue.start()
+    lines = [Line(Http, user[0], [bid(Http), cancel(Http, 1)]) for user in users.crowd[:2]]
+    first_calls = ((venue.dev_key("maker"), bid(BinanceFix), BinanceFix), (users.greedy[1], bid(Binary), Binary),
+                   (venue.dev_key("taker"), Call("1", {112: "{}"}), FixMarket))
+    with contextlib.ExitStack() as held:
+        hold_the_crowds_sessions(standalone, held)
+        with flooding(venue, lines, standalone.choices):
+            for call in first_calls:
+                venue.insist(lambda node: venue.ask_once(node, *call))
+
+
+def test_the_reserve_of_the_disk_is_for_what_is_urgent(standalone: Run) -> None:
+    venue, trader = standalone.venue, standalone.users.honest
+    venue.start()
+    with venue.insist(lambda node: Http(node, trader)) as rest:
+        orders = [place(rest) for _ in ORDER_PORTS]
+    venue.start({"customers.disk_reserve_mib": 1_000_000_000})
+    for port, order in zip(ORDER_PORTS, orders, strict=True):
+        with venue.insist(lambda node: port(node, trader)) as connection:
+            with pytest.raises(Refused, match="share of the disk" if port is Fix else "-1008|BACK_PRESSURED"):
+                place(connection)
+            connection.ask(cancel(port, order))
+    standalone.others.do_what_is_urgent()
+
+
 def test_each_limit_of_a_customer_is_taken_out() -> None:
-    assert {name for name in shipped_settings("exchange.toml") if name.startswith("customers.") and "market_maker" not in name} <= LIMITS.keys()
+    """test_customer_limits.py takes out the limit of an embedded Auth service."""
+    assert {name for name in shipped_settings("exchange.toml") if name.startswith("customers.") and "market_maker" not in name} <= {*LIMITS, "customers.auth_changes_per_hour"}

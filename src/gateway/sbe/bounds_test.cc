@@ -2,10 +2,12 @@
 #include <gtest/gtest.h>
 
 #include "base/limits.h"
+#include "base/threads/event_ring.h"
 #include "base/time_units.h"
 #include "gateway/sbe/harness_for_test.h"
 #include "lockstep_sbe/Challenge.h"
 #include "lockstep_sbe/SessionReject.h"
+#include "market_data/events_router.h"
 #include "protocol/frame.h"
 
 namespace lockstep {
@@ -190,6 +192,21 @@ TEST(Bounds, TooManyInFlight) {
   }
   client.SendMessage(NewOrderMessage(5));
   EXPECT_EQ(PrivateSequenceOf(client.Receive()), 4U);
+}
+
+TEST(Bounds, SubscriptionsAndTheirBacklogAreLimited) {
+  EventRing events(std::size_t{1} << 20U, kNsPerMinute, [] {});
+  EventsRouter stalled(events.Attach(), nullptr);  // never started
+  GatewayFixture fixture({}, &stalled);
+  for (const bool repeats : {false, true}) {
+    WireClient client = fixture.LoggedOn(fixture.trader);
+    for (std::uint32_t i = 1; i <= (repeats ? 4'097U : 1'025U); ++i) {
+      client.SendMessage(SubscribeMessage(repeats ? 1 : i, 1));
+    }
+    client.SendMessage(QueryMessage(1));
+    ExpectReject(client.Receive(), sbe::SessionError::TOO_MANY_SUBSCRIPTIONS, false);
+    EXPECT_EQ(TemplateOf(client.Receive()), 72U);
+  }
 }
 
 TEST(Bounds, ConnectionsAreLimitedInTotalAndPerAddress) {

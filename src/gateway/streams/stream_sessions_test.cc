@@ -55,6 +55,7 @@ class FakeFeed final : public StreamFeed {
     }
   }
   void Ask(MarketQuery, std::function<void(std::string)> response) override { response("{}"); }
+  [[nodiscard]] Progress RequestProgress() const override { return progress; }
 
   void Publish(const std::string& name, const std::string& payload, StreamRange range = {}) {
     const std::lock_guard lock(mutex_);
@@ -66,6 +67,8 @@ class FakeFeed final : public StreamFeed {
     const std::lock_guard lock(mutex_);
     return subscribers_[name].size();
   }
+
+  Progress progress;
 
  private:
   std::mutex mutex_;
@@ -204,6 +207,13 @@ TEST_F(StreamSessionsTest, StreamsAreBounded) {
     EXPECT_THAT(Open(address).channel.Take(), testing::HasSubstr("invalid characters"));
   }
   EXPECT_THAT(Open("/ws/a@kline_1h@+08:00").channel.sent, IsEmpty());
+}
+
+TEST_F(StreamSessionsTest, ABacklogOfSubscriptionsKeepsNewConnectionsOut) {
+  feed_.progress.made = StreamLimits().max_waiting_requests + 1;
+  EXPECT_EQ(sessions_->Refuse(FakeRequest("/ws/a@trade")).value_or(HttpReply()).status, 503U);
+  feed_.progress.handled = 1;
+  EXPECT_FALSE(sessions_->Refuse(FakeRequest("/ws/a@trade")));
 }
 
 TEST_F(StreamSessionsTest, OneAddressMayHoldAllStreamsByDefault) {

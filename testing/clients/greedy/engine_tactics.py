@@ -1,8 +1,10 @@
 """Tactics that fill the engine's pools, or make one command as large as possible."""
 
+import contextlib
 import functools
 import itertools
 import re
+import time
 from collections import Counter
 from collections.abc import Iterable
 
@@ -10,7 +12,7 @@ from documents import ROOT
 from greedy.connections import Binary, Call, Key, Node, Refused, binary_call, frames_named
 from greedy.market import DUST, FIRST_SPARE, bid
 from greedy.others import never_refused
-from greedy.run import Run, at_most
+from greedy.run import Run, at_most, windows_since
 from greedy.venue import PASSING, TOO_FAST
 from sdk_samples import SPOT_BID
 
@@ -19,6 +21,7 @@ SLICES_PER_ICEBERG = 100
 SLOTS_PER_SERIES = 8
 MAX_LISTS = 20  # of an account in a symbol
 BATCH = 200
+DISK_BYTES_PER_FILL = 1_024
 
 
 def send_until_full(run: Run, batches: Iterable[tuple[Key, list[Call]]], new_series: bool = False) -> None:
@@ -58,19 +61,34 @@ def fill_the_order_pool(run: Run) -> None:
     at_most("cancels in one entry", max(entries.values(), default=0), LIMITS["kMaxCancelsPerEntry"] + 2 * MAX_LISTS)
 
 
-def sweep_icebergs(run: Run) -> int:
+def sweep_icebergs(run: Run, excuses: Iterable[str] = TOO_FAST) -> int:
     """The main account buys more of its own slices than one order may meet. Returns the number of fills."""
     main, icebergs = run.users.greedy[0], LIMITS["kMaxFillsPerOrder"] // SLICES_PER_ICEBERG + 5
     order = SPOT_BID | {"symbol": "ICEBERGS", "price": 100, "selfTradePreventionMode": "NONE"}
     for _ in range(icebergs):
-        run.venue.ask(main, "POST /api/v3/order", *TOO_FAST, **order | {"side": "SELL", "quantity": "0.1", "icebergQty": "0.001"})
-    fills = run.venue.ask(main, "POST /api/v3/order", *TOO_FAST, **order | {"quantity": icebergs / 10, "timeInForce": "IOC"})["fills"]
+        run.venue.ask(main, "POST /api/v3/order", *excuses, **order | {"side": "SELL", "quantity": "0.1", "icebergQty": "0.001"})
+    fills = run.venue.ask(main, "POST /api/v3/order", *excuses, **order | {"quantity": icebergs / 10, "timeInForce": "IOC"})["fills"]
     cancel_all(run, main)
     return len(fills)
 
 
 def make_one_long_order(run: Run) -> None:
     at_most("fills of one order", sweep_icebergs(run), LIMITS["kMaxFillsPerOrder"])
+    run.others.work()
+
+
+def fill_the_disk(run: Run) -> None:
+    """Fills take the most history for each command. Requires a low disk."""
+    venue, fills, started = run.venue, 0, time.time()
+    free = venue.metrics()["data_disk_free_bytes"]
+    share = (free - (venue.promised["customers.disk_reserve_mib"] << 20)) // 16
+    allowed = share // DISK_BYTES_PER_FILL + LIMITS["kMaxFillsPerOrder"]
+    with contextlib.suppress(Refused):
+        while fills <= allowed:
+            fills += sweep_icebergs(run, excuses=())
+    at_most("fills on a low disk", fills, allowed * windows_since(started, 86_400))
+    with never_refused("a cancel beyond the share of the disk"):
+        cancel_all(run, run.users.greedy[0])
     run.others.work()
 
 

@@ -38,7 +38,7 @@ class Others:
 
     def work(self) -> None:
         """Does everything once."""
-        venue, suspect = self.venue, self.venue.users.suspect["accountId"]
+        venue = self.venue
         for port in (Binary, Fix, BinanceFix, UserStream, Http):
             with never_refused(f"the honest trader on {port.__name__}"):
                 venue.insist(lambda node: self._trade(node, port))
@@ -47,6 +47,10 @@ class Others:
                            (Http, Call("GET /api/v3/openOrders", {"symbol": "BTCUSDT"}))):
             with never_refused(f"the honest trader on {port.__name__}"):
                 venue.insist(lambda node: venue.ask_once(node, self.trader, call, port))
+        self.do_what_is_urgent()
+
+    def do_what_is_urgent(self) -> None:
+        venue, suspect = self.venue, self.venue.users.suspect["accountId"]
         with never_refused("a closing order"):
             venue.ask(self.trader, "POST /fapi/v1/order", symbol="BTCUSDT", side="SELL", type="MARKET", quantity=0.001, reduceOnly=True)
         self._post_price(FEEDS[0])

@@ -21,14 +21,17 @@ from greedy.connections import (
     Http,
     Key,
     ListenKeyStream,
+    Refused,
     Streams,
     UserStream,
     connect,
 )
 from greedy.engine_tactics import sweep_icebergs
+from greedy.market import bid
 from greedy.others import never_refused
 from greedy.run import Run, at_most, windows_since
-from greedy.venue import FAILURES
+from greedy.users import AUTH_CHANGES_PER_HOUR
+from greedy.venue import FAILURES, TOO_FAST
 
 SESSION_KINDS = {"binary": (Binary, BinaryOverHttp), "FIX order": (Fix, BinanceFix), "FIX market": (FixMarket, BinanceFixMarket),
                  "user stream": (UserStream, ListenKeyStream)}
@@ -38,7 +41,6 @@ UNREAD_SESSIONS = 15
 HARMLESS_UNREAD_BYTES = 256 << 10  # of one session
 MIN_REPORT_BYTES = sum(SAMPLES["ExecutionReport"].fields["tradeGroup"])
 STREAMS_PER_CONNECTION = 1_024
-AUTH_CHANGES_PER_HOUR = 1_000
 
 
 def count_successes(attempt: Callable[[], object], max_attempts: int) -> int:
@@ -62,18 +64,24 @@ def hold(run: Run, held: contextlib.ExitStack, ports: Iterable[type[Connection]]
     return sum(session.is_open() for session in sessions)
 
 
+def hold_the_crowds_sessions(run: Run, held: contextlib.ExitStack) -> None:
+    """First each user gets an order accepted without money: a MARKET buy on an empty book."""
+    paupers = [user[0] for user in run.users.crowd]
+    for key in paupers:
+        run.venue.ask(key, "POST /api/v3/order", *TOO_FAST, symbol="DUST", side="BUY", type="MARKET", quantity=1)
+    for port, slots in ((BinanceFix, FIX_CONNECTIONS), (FixMarket, FIX_CONNECTIONS), (Binary, run.venue.promised["limits.binary_connections"])):
+        at_most(f"the crowd's sessions on {port.__name__}", hold(run, held, [port], paupers, slots), slots // 4)
+
+
 def hold_sessions(run: Run) -> None:
     """The greedy customer and the crowd log on until they are refused. Connections that never log on then take the rest of each port."""
     share = run.venue.promised["customers.sessions"]
     with contextlib.ExitStack() as held:
         for kind, variants in SESSION_KINDS.items():
             at_most(f"{kind} sessions", hold(run, held, variants, run.users.greedy, 2 * share), share)
-        leader, paupers = run.venue.leadership[0], [user[0] for user in run.users.crowd]
-        ports = ((BinanceFix, leader.fix_orders, FIX_CONNECTIONS), (FixMarket, leader.fix_market, FIX_CONNECTIONS),
-                 (Binary, leader.binary, run.venue.promised["limits.binary_connections"]))
-        for port, _, slots in ports:
-            at_most(f"the crowd's sessions on {port.__name__}", hold(run, held, [port], paupers, slots), slots // 4)
-        for _, number, slots in ports:
+        hold_the_crowds_sessions(run, held)
+        leader = run.venue.leadership[0]
+        for number, slots in ((leader.fix_orders, FIX_CONNECTIONS), (leader.fix_market, FIX_CONNECTIONS), (leader.binary, run.venue.promised["limits.binary_connections"])):
             count_successes(lambda: held.enter_context(connect(number)), slots)
         run.others.work()
 
@@ -88,6 +96,48 @@ def use_up_one_address(run: Run) -> None:
         served = count_successes(lambda: rest.ask(Call("GET /api/v3/exchangeInfo", {"symbol": "BTCUSDT"})), 3 * limits["limits.weight_per_minute"] // EXCHANGE_INFO_WEIGHT)
     at_most("weight_per_minute", served * EXCHANGE_INFO_WEIGHT, limits["limits.weight_per_minute"] * windows_since(started, 60))
     at_most("requests_per_5_minutes", served, limits["limits.requests_per_5_minutes"] * windows_since(started, 300))
+
+
+def ignore_refusals(run: Run) -> None:
+    """One address keeps asking after status 429."""
+    allowed, refusals = run.venue.promised["limits.refusals_before_ban"], 0
+    with run.venue.insist(lambda node: Http(node, {})) as rest:
+        while refusals <= allowed:
+            try:
+                rest.ask(Call("GET /api/v3/depth", {"symbol": "ETHUSDT", "limit": 5_000}))
+            except Refused as refusal:
+                if not refusal.mentions("status 429"):
+                    break
+                refusals += 1
+    at_most("refusals_before_ban", refusals, allowed)
+
+
+def hold_silent_connections(run: Run) -> None:
+    """Each connection has its own address, and never logs on."""
+    slots, leader = run.venue.promised["limits.binary_connections"], run.venue.leadership[0]
+    with contextlib.ExitStack() as held:
+        count_successes(lambda: held.enter_context(connect(leader.binary)).recv(1), 2 * slots)
+        run.others.work()
+        at_most("binary_connections", run.venue.metrics(leader)["gateway_connections"], slots)
+
+
+def rush_one_session(run: Run) -> None:
+    """Requires a rate for the session that is lower than the customer's."""
+    venue, rate = run.venue, run.venue.promised["limits.binary_messages_per_second"]
+    started, before = time.monotonic(), venue.metrics()
+    with venue.insist(lambda node: Binary(node, run.users.greedy[1])) as session:
+        session.ask_all([bid(Binary, rests=False)] * 10 * rate)
+    at_most("binary_messages_per_second", (venue.metrics() - before)["gateway_commands_total"], rate * (time.monotonic() - started + 1) + 1)
+
+
+def order_from_one_account(run: Run) -> None:
+    """Requires an order limit for the account that is lower than the customer's."""
+    limits, started = run.venue.promised, time.time()
+    windows = {"limits.orders_per_10_seconds": 10, "limits.orders_per_day": 86_400}
+    with run.venue.insist(lambda node: Http(node, run.users.greedy[1])) as rest:
+        placed = count_successes(lambda: rest.ask(bid(Http, rests=False)), 3 * min(limits[name] for name in windows))
+    for name, length_s in windows.items():
+        at_most(name, placed, limits[name] * windows_since(started, length_s))
 
 
 def read_nothing(run: Run) -> None:

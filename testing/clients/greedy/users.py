@@ -10,6 +10,7 @@ from local_processes import LOCKSTEP, Process, fetch, free_ports, wait_until
 from test_openapi_auth import PASSWORD
 
 CROWD_USERS = 5
+AUTH_CHANGES_PER_HOUR = 1_000
 PERMISSIONS = ["READ", "TRADE", "TRANSFER"]
 
 
@@ -20,7 +21,8 @@ class Users:
         self.secret, self.node = directory / "feed.secret", Node(free_ports(1), 0, 0, 0)
         self.address, self.guests = f"127.0.0.1:{self.node.http}", itertools.count()
         subprocess.run([LOCKSTEP, "auth", "feed-secret", self.secret], check=True)
-        self.process = Process(directory / "auth.log", LOCKSTEP, "auth", "serve", "--data", directory, "--listen", self.address, "--feed-secret", self.secret)
+        self.process = Process(directory / "auth.log", LOCKSTEP, "auth", "serve", "--data", directory, "--listen", self.address, "--feed-secret", self.secret,
+                               "--changes-per-hour", AUTH_CHANGES_PER_HOUR)
         wait_until(lambda: fetch(f"http://{self.address}/.well-known/jwks.json"), self.process.tail)
         everything = {"permissions": [*PERMISSIONS, "WITHDRAW", "FEED"], "addresses": ["127.0.0.0/8"], "password": PASSWORD}
         *self.greedy, self.suspect = self._customer(30, everything)

@@ -29,6 +29,8 @@ PASSING = ("-1001", "-1006", "-1007", "-1021", "status 307", "not the leader", "
 TOO_FAST = ("-1003", "-1008", "-1015", "TOO_MANY_REQUESTS", "TOO_MANY_ORDERS", "BACK_PRESSURED")
 LOGON_TIMEOUT_S = 5
 SLOW_DISK = ("strace", "-D", "-f", "--seccomp-bpf", "-o", "/dev/null", "-e", "trace=fdatasync", "-e", "inject=fdatasync:delay_enter=100000")
+# Replaces the data directory, the first argument, with a copy on a disk that only the exchange sees. That disk has 512 MiB free.
+SMALL_DISK = ("unshare", "-Urm", "sh", "-c", 'cd "$0" && mount -t tmpfs -o size=$(($(du -sm . | cut -f1) + 512))m tmpfs "$0" && cp -a . "$0" && exec "$@"')
 
 
 class Finding(AssertionError):
@@ -61,17 +63,19 @@ class Venue:
         self.leadership = self.nodes[0], 0  # the leader and its term, when last looked up
         self.attempts = 0  # of all steps so far
 
-    def start(self, changes: Settings | None = None, unpromised: Settings | None = None, has_slow_disk: bool = False) -> None:
+    def start(self, changes: Settings | None = None, unpromised: Settings | None = None, has_slow_disk: bool = False, has_small_disk: bool = False) -> None:
         """Ends the running processes, and keeps their data."""
         self._kill()
         is_cluster = len(self.nodes) > 1
-        settings = shipped_settings("node.toml" if is_cluster else "exchange.toml") | self.changes | (changes or {})
+        # How full this machine's disk is must not matter.
+        settings = shipped_settings("node.toml" if is_cluster else "exchange.toml") | {"customers.disk_reserve_mib": 0} | self.changes | (changes or {})
         self.promised = shipped_settings("exchange.toml") | settings
         for member, node in enumerate(self.nodes):
             own = settings | (unpromised or {}) | self._addresses(node) | (self._membership(member) if is_cluster else {})
             path = self.directory / f"{node.http}.toml"
             path.write_text("".join(f"{name} = {toml_value(value)}\n" for name, value in own.items()))
-            self.processes.append(Process(path.with_suffix(".log"), *(SLOW_DISK if has_slow_disk else ()), LOCKSTEP, "node" if is_cluster else "exchange",
+            wrapper = SLOW_DISK if has_slow_disk else (*SMALL_DISK, own["exchange.data"]) if has_small_disk else ()
+            self.processes.append(Process(path.with_suffix(".log"), *wrapper, LOCKSTEP, "node" if is_cluster else "exchange",
                                           "--dev", "--dev-feeds", "--config", path))
         self.find_leader()
         wait_until(lambda: self.metrics()["rules"], self.tail)
