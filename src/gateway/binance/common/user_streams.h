@@ -2,12 +2,14 @@
 //
 // Shape: a stream is a session of the egress publisher that has joined its account. A
 // UserEventWriter, from spot/ or futures/, decides which events it sends and how they look.
+// A burst of events is converted in turns, so that other customers' requests run in between.
 //
 // Threads: the trading loop.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <string>
 #include <utility>
@@ -26,6 +28,13 @@
 namespace lockstep {
 
 class UserStream;
+class UserStreams;
+
+// An event that waits for its turn. The account's streams share one copy.
+struct WaitingUserEvent {
+  PrivateEvent event;
+  std::vector<std::byte> bytes;
+};
 
 // Converts the events of one stream to messages, and sends them with UserStream::Send.
 class UserEventWriter {
@@ -52,9 +61,10 @@ class UserEventWriter {
 class UserStream final : public EgressSession {
  public:
   // Registers with the publisher and joins the account, so events start immediately.
+  // Without an `owner`, no event waits.
   UserStream(SessionId session, Identity identity, WebSocketChannel& channel,
              std::unique_ptr<UserEventWriter> writer, EgressPublisher& egress,
-             GatewayCounters& counters);
+             GatewayCounters& counters, UserStreams* owner = nullptr);
   ~UserStream() override;
   UserStream(const UserStream&) = delete;
   UserStream& operator=(const UserStream&) = delete;
@@ -84,10 +94,13 @@ class UserStream final : public EgressSession {
   }
 
   void OnPrivateEvent(const PrivateEvent& event) override;
-  void FlushEvents() override { writer_->Flush(*this); }
+  void FlushEvents() override;
 
  private:
   static constexpr std::size_t kTypicalEventBytes = 768;
+
+  void WriteOldest();
+  void ScheduleTurn();
 
   SessionId session_;
   Identity identity_;
@@ -96,6 +109,10 @@ class UserStream final : public EgressSession {
   std::unique_ptr<UserEventWriter> writer_;
   EgressPublisher& egress_;
   GatewayCounters& counters_;
+  UserStreams* const owner_;
+  std::size_t events_since_flush_ = 0;
+  std::deque<std::shared_ptr<const WaitingUserEvent>> waiting_;
+  const std::shared_ptr<bool> alive_ = std::make_shared<bool>();
 };
 
 class UserStreams {
@@ -120,6 +137,10 @@ class UserStreams {
   // Detaches the stream now and destroys it later, because the publisher may be the caller.
   void Close(std::unique_ptr<UserStream> stream);
 
+  // For the streams. Consecutive calls with one event return the same copy.
+  [[nodiscard]] std::shared_ptr<const WaitingUserEvent> CopyOf(const PrivateEvent& event);
+  [[nodiscard]] IoThread& loop() const { return trading_; }
+
  private:
   [[nodiscard]] bool TakeSlot(const Identity& identity, SessionShare& slot) const;
 
@@ -130,6 +151,7 @@ class UserStreams {
   GatewayCounters& counters_;
   CustomerShares* const shares_;  // null: customers have no limits
   std::vector<std::unique_ptr<UserStream>> closing_;
+  std::shared_ptr<WaitingUserEvent> last_copy_;
 };
 
 }  // namespace lockstep
