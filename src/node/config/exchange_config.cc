@@ -196,7 +196,14 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"coordinator", "cluster", setting::Text(config.coordinator.cluster)},
       {"journal", "sync", setting::Sync(config.journal.sync)},
       {"journal", "sync_interval_ms", scaled(config.journal.sync_interval_ns, kNsPerMs, 10'000)},
-      {"journal", "segment_mib", scaled(config.journal.segment_bytes, kMebibyte, 65'536)},
+      {"journal", "segment_mib",
+       setting::Number(1, 65'536,
+                       [&config](std::int64_t value) {
+                         // A start loads a whole segment into memory, so larger values count as this one.
+                         constexpr std::int64_t kMaxSegmentMebibytes = 1'024;
+                         config.journal.segment_bytes =
+                             std::min(value, kMaxSegmentMebibytes) * kMebibyte;
+                       })},
       {"journal", "halt_at_entry",
        setting::Number(0, INT64_MAX,
                        [&config](std::int64_t value) { config.journal.halt_at_entry = value; })},
