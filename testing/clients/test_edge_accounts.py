@@ -4,6 +4,7 @@ were deposited on cluster A."""
 import itertools
 import json
 import subprocess
+import types
 from concurrent.futures import ThreadPoolExecutor
 from decimal import Decimal
 
@@ -14,6 +15,7 @@ from documents import OPENAPI, OPENAPI_FUTURES
 from exchange import LOCKSTEP, wait_until
 from local_processes import free_ports
 from rest import Rest, now_ms
+from test_long_commands import MANY, ORDERS, cancel_all, rest_orders
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 
@@ -233,3 +235,37 @@ def test_cancel_replace_fetches_only_what_the_cancel_does_not_free(poor_on_b):
         third = ask(socket, "order.cancelReplace", **replace | {"cancelOrderId": second["newOrderResponse"]["orderId"], "quantity": "3"})
     assert (third["result"]["cancelResult"], third["result"]["newOrderResult"]) == ("SUCCESS", "SUCCESS")
     assert ([Decimal(order["origQty"]) for order in poor_on_b.open_orders()], poor_on_b.free("B", "USDT")) == ([3], 0)
+
+
+def quote_on_a(clusters, count, **fields):
+    rest_orders(f"127.0.0.1:{clusters.http['A', 0] + 1}", clusters.keys["maker"], count, **fields)
+    return Rest(clusters.edge, clusters.keys["maker"])
+
+
+@pytest.mark.parametrize("count", [ORDERS, MANY])
+def test_a_long_cancel_all_has_one_response_through_the_edge(clusters, count):
+    maker, timestamp = quote_on_a(clusters, count), now_ms()
+    while (response := cancel_all(maker, timestamp)).status_code == 503:
+        pass
+    if response.status_code == 409 and count == MANY:  # on a busy machine, the edge has repeated the request
+        assert response.json()["msg"].startswith(f"All {count} orders")
+    else:
+        assert len({order["orderId"] for order in response.json()}) == count
+    assert maker.signed("GET", "/api/v3/openOrders", symbol="BTCUSDT") == []
+
+
+def test_a_long_cancel_all_on_the_edges_websocket(clusters):
+    maker = types.SimpleNamespace(rest=quote_on_a(clusters, 6 * ORDERS))
+    with connect(f"ws://{clusters.edge}/ws-api/v3", max_size=None, proxy=None) as socket:
+        assert len(ask(socket, "openOrders.cancelAll", **signed(maker, symbol="BTCUSDT"))["result"]) == 6 * ORDERS
+
+
+@pytest.mark.parametrize(("method", "path", "more"), [("DELETE", "orders", {}), ("PUT", "status", {"status": "DISABLED"})])
+def test_the_coordinator_counts_all_parts_of_a_cancel_or_freeze(clusters, method, path, more):
+    maker, operator = quote_on_a(clusters, ORDERS), Rest(clusters.coordinator, clusters.keys["admin"])
+    number = operator.signed(method, f"/coordinator/v1/account/{path}", accountId=1, **more)["number"]
+    operator.signed("PUT", "/coordinator/v1/account/status", accountId=1, status="ACTIVE")
+    wait_until(lambda: operator.signed("GET", "/coordinator/v1/actions")["actions"] == [])
+    action = next(one for one in operator.signed("GET", "/coordinator/v1/actions", all=True)["actions"] if one["number"] == number)
+    assert [(one["state"], one["response"]["cancelledOrders"]) for one in action["clusters"]] == [("DONE", ORDERS), ("DONE", 0)]
+    assert maker.signed("GET", "/api/v3/openOrders") == []

@@ -3,17 +3,21 @@
 import contextlib
 import json
 import re
+import time
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 import requests
 from binary_client import COMMANDS, SAMPLES, BinaryClient, error_of, template_of
 from cluster import Cluster
+from clusters import Clusters
 from exchange import ROOT, Exchange, wait_until
 from fix_client import limit_order
 from fix_exchange import FixExchange
-from futures import Market
+from futures import FEEDS, Market, open_contract
 from rest import Rest, now_ms
+from sleeping_machine import SleepingMachine
 from websockets.sync.client import connect
 
 SYMBOL = "BTCUSDT"
@@ -38,7 +42,7 @@ def rest_orders(address: str, keys: dict[str, str], count: int, side: int = BUY,
             orders = [COMMANDS["NewOrder"].encode(**{"side": side, "price": 100_000 * side, "quantity": 1_000} | fields)[:-10] + b"%d%09d" % (side, number)
                       for number in range(first, min(first + 500, count))]
             client.socket.sendall(b"".join(orders[:-1]))
-            assert {template_of(frame) for frame in client.ask(orders[-1])} <= {SAMPLES[name].template for name in ("ExecutionReport", "Heartbeat")}
+            assert {template_of(frame) for frame in client.ask(orders[-1])} <= {SAMPLES[name].template for name in ("ExecutionReport", "HoldingUpdate", "Heartbeat")}
 
 
 def quote(exchange: FixExchange, count: int, side: int = BUY) -> None:
@@ -81,6 +85,27 @@ def test_the_websocket_api_responds(exchange: FixExchange, count: int, expected:
     assert (response["status"], len(response.get("result", []))) == expected
 
 
+def test_user_streams_get_a_burst_whole_and_in_order(exchange: FixExchange) -> None:
+    quote(exchange, ORDERS)
+    trader = exchange.rest()
+    with contextlib.ExitStack() as stack:
+        sockets = [stack.enter_context(connect(f"ws://{exchange.address}/ws-api/v3", max_queue=None)) for _ in range(3)]
+        for socket in sockets:
+            parameters = {"apiKey": trader.key, "recvWindow": 60_000, "timestamp": now_ms()}
+            parameters["signature"] = trader.sign("&".join(f"{name}={value}" for name, value in parameters.items()))
+            socket.send(json.dumps({"id": 1, "method": "userDataStream.subscribe.signature", "params": parameters}))
+            assert json.loads(socket.recv(60))["status"] == 200
+        cancelled = [order["orderId"] for order in cancel_all(trader, now_ms()).json()]
+        sockets.pop().close()
+        for socket in sockets:
+            reported: list[int] = []
+            while len(reported) < ORDERS:
+                event = json.loads(socket.recv(60))["event"]
+                reported += [event["i"]] if event.get("x") == "CANCELED" else []
+            assert reported == cancelled
+            assert {float(balance["l"]) for balance in json.loads(socket.recv(60))["event"]["B"]} == {0}
+
+
 def test_parts_without_events_and_the_operators_cancel(exchange: FixExchange) -> None:
     quote(exchange, ORDERS)
     quote(exchange, 3, SELL)
@@ -121,7 +146,7 @@ def test_the_fill_limit_has_a_name(exchange: FixExchange) -> None:
     assert len(cancel_all(exchange.rest(), now_ms()).json()) == 100
 
 
-def test_futures_respond_after_the_last_part() -> None:
+def test_futures_respond_after_the_last_part_and_reach_deep_pages() -> None:
     with contextlib.ExitStack() as stack:
         market = Market(Exchange("--dev-feeds"))
         stack.callback(market.stop)
@@ -131,6 +156,40 @@ def test_futures_respond_after_the_last_part() -> None:
         for path, left in (("algoOpenOrders", ORDERS), ("allOpenOrders", 0)):
             assert market.maker.signed("DELETE", f"/fapi/v1/{path}", symbol=SYMBOL)["code"] == 200
             assert len(market.maker.signed("GET", "/fapi/v1/openOrders", symbol=SYMBOL)) == left
+        for who, side in (("maker", BUY), ("taker", SELL)):
+            rest_orders(market.exchange.binary_address, keys[who], ORDERS, side, symbol=contract["symbolId"], price=6_000_000, quantity=1)
+        for page, trades in ((3, range(2_001, ORDERS + 1)), (9, ())):
+            fees = market.maker.signed("GET", "/fapi/v1/income", incomeType="COMMISSION", startTime=now_ms() - 3_600_000, limit=1_000, page=page)
+            assert [int(fee["tradeId"]) for fee in fees] == list(trades)
+
+
+def test_a_delisting_through_the_coordinator_cancels_every_order(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> None:
+    machine, real_ns = SleepingMachine(tmp_path), time.time_ns
+    monkeypatch.setattr(time, "time_ns", lambda: real_ns() + machine.ahead_ms() * 10**6)
+    for name, value in machine.environment.items():
+        monkeypatch.setenv(name, value)
+    clusters = Clusters(nodes=1, names="A", sections="[limits]\nweight_per_minute = 0")
+    request.addfinalizer(clusters.stop)
+    open_contract(clusters.coordinator, clusters.data / "keys", 60_000, "--id", "3", "--cluster", "A")
+    files = [json.loads((clusters.data / f"keys/feed-{account}.json").read_text()) for account in FEEDS]
+    feeds = [Rest(clusters.address("A"), {"apiKey": key["apiKey"], "apiSecret": key["secretKey"]}) for key in files]
+    maker, operator = Rest(clusters.address("A"), clusters.keys["maker"]), Rest(clusters.coordinator, clusters.keys["admin"])
+
+    def pass_time(seconds: int) -> None:
+        for _ in range(seconds // 5):
+            machine.sleep(5)
+            for feed in feeds:
+                feed.signed("POST", "/fapi/v1/feedPrice", symbol=SYMBOL, price=60_000)
+
+    operator.signed("PUT", "/admin/v1/symbol/filters", symbol=f"{SYMBOL}.P", maxNumOrders=0)
+    wait_until(lambda: maker.call("GET", "/fapi/v1/depth", {"symbol": SYMBOL}).ok)
+    maker.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount=100_000, type=1)
+    pass_time(20)
+    rest_orders(f"127.0.0.1:{clusters.http['A', 0] + 1}", clusters.keys["maker"], ORDERS, symbol=3, price=590_000, quantity=2)
+    operator.signed("DELETE", "/admin/v1/contract", symbol=f"{SYMBOL}.P")
+    assert len(maker.signed("GET", "/fapi/v1/openOrders")) == ORDERS
+    pass_time(31 * 60)
+    wait_until(lambda: Rest(clusters.edge, clusters.keys["maker"]).call("GET", "/fapi/v1/openOrders", {"timestamp": now_ms()}, signed=True).json() == [], 60)
 
 
 def test_a_cancel_all_outlives_its_leader() -> None:
