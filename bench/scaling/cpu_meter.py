@@ -10,12 +10,16 @@ from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-ORDER_THREADS = ("trading", "sbe", "fix", "sequencer", "engine")  # every order needs some of these
+GATEWAY_LOOPS = ("trading", "sbe", "fix")
 SETTLE_S = 0.5
 
 
 def on_order_threads(cpu_us: collections.Counter[str]) -> int:
-    return sum(spent for name, spent in cpu_us.items() if name.startswith(ORDER_THREADS))
+    """An order passes the sequencer, the engine and one gateway's loop, so the busiest loop counts."""
+    def spent_by(prefix: str) -> int:
+        return sum(spent for name, spent in cpu_us.items() if name.startswith(prefix))
+
+    return spent_by("sequencer") + spent_by("engine") + max(map(spent_by, GATEWAY_LOOPS))
 
 
 @dataclasses.dataclass
@@ -77,16 +81,17 @@ class CpuMeter:
         self.costs[case].response_bytes = len(response)
         return response
 
-    def probe(self, case: str, call: Callable[[], bytes], order: Callable[[], object]) -> None:
+    def probe(self, case: str, call: Callable[[], bytes], order: Callable[[], object], prepare: Callable[[], None]) -> None:
         """Sends orders during a call that may work in pieces, and records the most CPU time that passes during one order."""
         def longest_wait() -> int:
+            prepare()
             with ThreadPoolExecutor(1) as pool:
-                marks = [on_order_threads(self.read())]
+                marks = [self.read()]
                 running = pool.submit(call)
                 while len(marks) == 1 or not running.done():
                     order()
-                    marks.append(on_order_threads(self.read()))
+                    marks.append(self.read())
                 running.result()
-            return max(after - before for before, after in zip(marks, marks[1:]))
+            return max(on_order_threads(after - before) for before, after in zip(marks, marks[1:]))
 
         self.costs[case].probed_us = min(longest_wait() for _ in range(3))

@@ -7,10 +7,14 @@ from pathlib import Path
 
 from sized_venue import SPOT, Settings, Size, SizedVenue
 
-# journal.segment_mib is left out: two segments of its maximum take 128 GiB of disk at once.
 SETTINGS = (*(f"engine.max_{pool}" for pool in ("accounts", "assets", "symbols", "orders", "account_symbols", "requests", "sources")),
-            "exchange.gateway_loops", "rings.events_mib", "limits.connections_per_address", "snapshot.log_mib")
-ONLY_TOGETHER = ("rings.ingress_mib", "rings.queries_mib")  # every start spends seconds on their memory
+            "exchange.gateway_loops", "rings.events_mib", "limits.connections_per_address", "snapshot.log_mib", "journal.segment_mib")
+# The rings cost every start seconds, and the others are mere counts.
+ONLY_TOGETHER = ("rings.ingress_mib", "rings.queries_mib",
+                 *(f"limits.binary_{name}" for name in ("connections", "connections_per_address", "messages_per_second")),
+                 *(f"customers.{name}" for name in ("orders_per_10_seconds", "orders_per_day", "messages_per_second", "overhead_per_second", "ring_percent",
+                                                    "sessions", "unread_mib", "market_maker_factor")))
+OF_A_NODE = tuple(f"cluster.{name}" for name in ("segment_mib", "log_term_mib", "java_heap_mib", "mtu"))
 SMALL = Size(symbols=4, contracts=0, assets=4, accounts=10, open_orders=100, trades=20)
 
 
@@ -56,8 +60,10 @@ def trade_and_restart(program: str, settings: Settings) -> str:
 
 def try_maxima(program: str) -> bool:
     maxima: Settings = {setting: maximum_of(program, setting) for setting in SETTINGS + ONLY_TOGETHER}
+    runs = {f"{setting} = {maxima[setting]}": {setting: maxima[setting]} for setting in SETTINGS}
+    runs |= {"all together": maxima, "a node, with all sizes of [cluster]": {setting: maximum_of(program, setting) for setting in OF_A_NODE}}
     is_sound = True
-    for name, settings in [*((f"{setting} = {value}", {setting: value}) for setting, value in maxima.items() if setting in SETTINGS), ("all together", maxima)]:
+    for name, settings in runs.items():
         try:
             print(f"{name:44} {trade_and_restart(program, settings)}", flush=True)
         except (RuntimeError, OSError) as failure:

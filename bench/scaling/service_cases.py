@@ -9,8 +9,10 @@ from typing import Any
 
 import requests
 from case_runner import ROUTES, CaseRunner
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from local_processes import TIMEOUT_S
 from operator_cases import NEW_IDS, PAIR, SYMBOL_CHANGES
+from session_cases import SESSION_KEY
 from sized_venue import FIRST_ACCOUNT, PASSWORD, SPOT
 
 
@@ -46,6 +48,8 @@ def new_user(run: CaseRunner) -> None:
     call("DELETE /auth/v1/key", apiKey=call("POST /auth/v1/key/rotation", apiKey=spare)["apiKey"])
     key = call("POST /auth/v1/key", permissions=["READ", "TRADE", "TRANSFER"], password=PASSWORD)
     venue.keys["user"] = {"apiKey": key["apiKey"], "apiSecret": key["secretKey"]}
+    public_key = SESSION_KEY.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo).decode()
+    venue.keys["session"] = call("POST /auth/v1/key", publicKey=public_key)
     codes = call("PUT /auth/v1/authenticator", code=one_time_code(call("POST /auth/v1/authenticator", password=PASSWORD)["secret"]))["recoveryCodes"]
     tokens = call("POST /auth/v1/login", **login, code=codes[1], permissions=["READ", "TRADE", "TRANSFER", "WITHDRAW"])
     session.headers["Authorization"] = f"Bearer {tokens['accessToken']}"

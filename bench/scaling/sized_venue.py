@@ -5,6 +5,7 @@ import dataclasses
 import itertools
 import json
 import re
+import socket
 import subprocess
 import tempfile
 import time
@@ -13,8 +14,9 @@ from pathlib import Path
 from typing import Any
 
 from binary_client import COMMANDS, REQUEST_ID, SAMPLES, BinaryClient, error_of, template_of
-from local_processes import Process, fetch, free_ports, wait_until
-from rest import Rest
+from local_processes import TIMEOUT_S, Process, fetch, free_ports, wait_until
+from rest import Rest, text_of
+from websockets.sync.client import ClientConnection, connect
 
 UNIT = 10**8
 BUY, SELL = 1, 2
@@ -66,6 +68,16 @@ def exchange_frames(client: BinaryClient, frames: list[bytes], last: str | None 
     raise RuntimeError("the exchange closed the binary connection")
 
 
+def call_method(connection: ClientConnection, method: str, parameters: object) -> bytes:
+    """Returns the result as JSON, and skips events. A refusal is an error."""
+    connection.send(json.dumps({"id": 1, "method": method, "params": parameters}))
+    while "id" not in (response := json.loads(connection.recv(TIMEOUT_S))):
+        pass
+    if "result" not in response:
+        raise RuntimeError(f"{method} {parameters}: {response}")
+    return json.dumps(response["result"], separators=(",", ":")).encode()
+
+
 class SizedVenue(contextlib.ExitStack):
     """`maker` and `taker` own the orders and the trades in equal parts. The other accounts have only a balance."""
 
@@ -74,9 +86,13 @@ class SizedVenue(contextlib.ExitStack):
         self.program = program
         self.folder = Path(self.enter_context(tempfile.TemporaryDirectory(prefix="lockstep-scaling-")))
         self.data, self.secret = self.folder / "data", self.folder / "secret"
-        first = free_ports(10)
-        self.http, self.sbe, self.fix, self.auth, self.coordinator, self.unused = (f"127.0.0.1:{first + index}" for index in range(6))
+        first = free_ports(20)
+        self.aeron_port = first + 10
+        self.http, self.sbe, self.fix, self.fix_market, self.auth, self.coordinator, self.unused = (f"127.0.0.1:{first + index}" for index in range(7))
+        feed = self.enter_context(socket.socket(type=socket.SOCK_DGRAM))
+        feed.bind(("127.0.0.1", 0))
         self.settings: Settings = {"exchange.listen": self.http, "exchange.sbe": self.sbe, "fix.orders": self.fix, "exchange.gateway_loops": 1,
+                                   "fix.market": self.fix_market, "udp_feed.address": f"127.0.0.1:{feed.getsockname()[1]}",
                                    "journal.sync": "none", "limits.weight_per_minute": 0, "limits.requests_per_5_minutes": 0, **settings}
         self.processes: dict[str, Process] = {}
         self.keys: dict[str, dict[str, str]] = {}
@@ -87,9 +103,9 @@ class SizedVenue(contextlib.ExitStack):
     def run(self, *arguments: object) -> str:
         return subprocess.run([self.program, *map(str, arguments)], input=PASSWORD + "\n", stdout=subprocess.PIPE, text=True, check=True).stdout
 
-    def launch(self, name: str, *arguments: object) -> None:
+    def launch(self, name: str, *arguments: object, subcommand: str = "") -> None:
         log = self.folder / f"{name}-{next(self.numbers)}.log"
-        process = self.processes[name] = Process(log, self.program, name, *arguments)
+        process = self.processes[name] = Process(log, self.program, subcommand or name, *arguments)
         self.callback(process.kill)
         wait_until(lambda: process.running.poll() is not None or re.search("^ready", log.read_text(), re.M), process.tail)
         if process.running.poll() is not None:
@@ -106,15 +122,21 @@ class SizedVenue(contextlib.ExitStack):
         self.settings |= {"auth.service": self.auth, "auth.secret": str(self.secret)}
 
     def start(self) -> None:
+        """With a setting of [cluster], the exchange is a cluster of one node."""
         config = self.folder / "exchange.toml"
-        config.write_text("".join(f"{name} = {json.dumps(value)}\n" for name, value in self.settings.items()))
-        self.launch("exchange", "--dev", "--dev-feeds", "--config", config, "--data", self.data)
+        text = "".join(f"{name} = {json.dumps(value)}\n" for name, value in self.settings.items())
+        if is_node := any(name.startswith("cluster.") for name in self.settings):
+            text += (f'cluster.member = 0\ncluster.driver_directory = "{self.folder}/driver"\n'
+                     f'cluster.members = [{{id = 0, host = "127.0.0.1", port = {self.aeron_port}, rest = "{self.http}", sbe = "{self.sbe}"}}]\n')
+        config.write_text(text)
+        self.launch("exchange", "--dev", "--dev-feeds", "--config", config, "--data", self.data, subcommand="node" if is_node else "exchange")
         wait_until(lambda: fetch(f"http://{self.http}/healthz"), self.processes["exchange"].tail)
         self.clients.clear()
         self.keys |= json.loads((self.data / "dev-keys.json").read_text())
         for feed in FEEDS:
             key = json.loads((self.data / f"feed-{feed}.json").read_text())
             self.keys[f"feed-{feed}"] = {"apiKey": key["apiKey"], "apiSecret": key["secretKey"]}
+        self.await_success("taker", "GET /api/v3/openOrders", symbol="BTCUSDT")
         self.ids = {who: self.ask(who, "GET /api/v3/account")["uid"] for who in ("maker", "taker")}
         self.usdt = next(asset["assetId"] for asset in self.ask("admin", "GET /admin/v1/assets") if asset["asset"] == "USDT")
 
@@ -129,6 +151,15 @@ class SizedVenue(contextlib.ExitStack):
         if not response.ok:
             raise RuntimeError(f"{route} {parameters}: {response.status_code} {response.text}")
         return response.content
+
+    def websocket(self, path: str) -> ClientConnection:
+        return connect(f"ws://{self.http}{path}", max_size=None, max_queue=None, proxy=None)
+
+    def signed(self, who: str, parameters: dict[str, Any]) -> dict[str, Any]:
+        """Returns the parameters of a signed request to the WebSocket API."""
+        stamped = parameters | {"apiKey": self.keys[who]["apiKey"], "timestamp": time.time_ns() // 1000, "recvWindow": 60_000}
+        text = "&".join(f"{name}={text_of(value)}" for name, value in sorted(stamped.items()))
+        return stamped | {"signature": Rest(self.http, self.keys[who]).sign(text)}
 
     def ask(self, who: str, route: str, /, **parameters: Any) -> Any:
         return json.loads(self.send(who, route, parameters))

@@ -8,7 +8,6 @@ from typing import Any
 from binary_client import BinaryClient
 from case_runner import ROUTES, CaseRunner
 from documents import resolve
-from fix_client import FixClient, limit_order, timestamp, unique_name
 from sized_venue import BUY, CONTRACT, PRICE, SELL, SPOT, UNIT
 
 BTC = {"symbol": "BTCUSDT"}
@@ -42,8 +41,6 @@ def spot_orders(run: CaseRunner) -> None:
     run.call("DELETE /api/v3/openOrders", symbol="ETHUSDT")
     run.venue.ask("maker", "POST /api/v3/order", **ORDER)
     run.call("DELETE /api/v3/openOrders, one side", **BTC, side="SELL")
-    run.probe_if_long("DELETE /api/v3/openOrders, one side", lambda: run.venue.send("maker", "POST /api/v3/order", ORDER) +
-                      run.venue.send("maker", "DELETE /api/v3/openOrders", BTC | {"side": "SELL"}))
     for countdown_ms in (600_000, 0):
         run.call("POST /api/v3/countdownCancelAll", countdownTime=countdown_ms)
     for path, legs in LISTS.items():
@@ -138,20 +135,6 @@ def last_page(run: CaseRunner) -> None:
     venue.ask("maker", "DELETE /api/v3/order", **BTC, orderId=order_id)
 
 
-def fix_orders(run: CaseRunner) -> None:
-    with FixClient(run.venue.fix, run.venue.keys["maker"], "scaling") as client:
-        def send(message_type: str, fields: dict[int, Any]) -> bytes:
-            client.send(message_type, fields)
-            return client.expect("8", {103: None}).raw
-
-        client.logon({141: "Y"})
-        name = unique_name()
-        run.measure("FIX NewOrderSingle", lambda: send("D", limit_order(name, SELL, "0.01", 70_000)))
-        run.measure("FIX OrderStatusRequest", lambda: send("H", {11: name, 55: "BTCUSDT", 54: SELL}))
-        run.measure("FIX OrderCancelRequest", lambda: send("F", {11: unique_name(), 41: name, 55: "BTCUSDT", 54: SELL, 60: timestamp()}))
-        client.logout()
-
-
 def other_reads(run: CaseRunner) -> None:
     """Sends each of the exchange's remaining GET routes with its required parameters, and again with a symbol if that is optional."""
     values = BTC | {"pair": "BTCUSDT", "interval": "1m", "period": "5m", "contractType": "PERPETUAL", "coin": "USDT", "type": "MAIN_UMFUTURE",
@@ -161,8 +144,9 @@ def other_reads(run: CaseRunner) -> None:
     run.read("GET /api/v3/depth, 5,000 levels", **BTC, limit=5000)
     for path in ("api/v3/allOrders", "api/v3/myTrades", "fapi/v1/userTrades", "fapi/v1/income"):
         run.read(f"GET /{path}, by time", **BTC, endTime=run.venue.ask("maker", f"GET /{path}", **BTC, limit=1000)[0]["time"], limit=10)
+    run.read("GET /fapi/v1/income, a deep page", page=220, limit=10)
     for route, (operation, document) in ROUTES.items():
-        if route.startswith("GET") and route not in run.meter.costs and not route.startswith(("GET /auth", "GET /coordinator")):
+        if route.startswith("GET") and run.named(route) not in run.meter.costs and not route.startswith(("GET /auth", "GET /coordinator")):
             listed = [resolve(one, document) for one in operation.get("parameters", []) if one.get("$ref", "#").startswith("#")]
             required = {one["name"]: values[one["name"]] for one in listed if one.get("required") and one["name"] in values}
             run.read(route, **required)
@@ -170,4 +154,4 @@ def other_reads(run: CaseRunner) -> None:
                 run.read(f"{route}, one symbol", **required, **BTC)
 
 
-ROUNDS = (spot_orders, futures_orders, small_account, binary_orders, last_page, fix_orders)
+ROUNDS = (spot_orders, futures_orders, small_account, binary_orders, last_page)
