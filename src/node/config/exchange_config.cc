@@ -2,6 +2,7 @@
 
 #include <toml++/toml.h>
 
+#include <algorithm>
 #include <iterator>
 #include <string_view>
 #include <utility>
