@@ -1,7 +1,5 @@
 #include "gateway/egress_publisher.h"
 
-#include <cstring>
-
 #include "base/assert.h"
 #include "base/limits.h"
 #include "base/os/large_buffer.h"
@@ -195,16 +193,17 @@ void EgressPublisher::Hold(std::uint16_t template_id, std::span<const std::byte>
   const bool is_kept = numbered && store_ != nullptr;
   const auto is_awaited = [&] {
     return sessions_.contains(origin_session) ||
-           (IsForAccount(template_id, reply.privateSequence(), message) &&
+           (HasJoinedSessions() && IsForAccount(template_id, reply.privateSequence(), message) &&
             sessions_of_account_.contains(header.account()));
   };
   if (!is_kept && !is_awaited()) {
     return;
   }
   const std::size_t offset = held_bytes_.size();
-  held_bytes_.resize(offset + kFrameHeaderBytes + message.size());
+  held_bytes_.resize(offset + kFrameHeaderBytes);
   WriteFrameHeader(&held_bytes_[offset], message.size());
-  std::memcpy(&held_bytes_[offset + kFrameHeaderBytes], message.data(), message.size());
+  held_bytes_.insert(held_bytes_.end(), message.begin(), message.end());
+  PrefetchAhead(held_bytes_.data() + held_bytes_.size(), message.size());
   held_.push_back({.event = {.template_id = template_id,
                              .command_index = header.commandIndex(),
                              .is_query_response = false,
@@ -252,7 +251,8 @@ void EgressPublisher::Release(const EntryLatencies::Stamps& stamps, bool is_quer
 
 void EgressPublisher::Route(PrivateEvent& event, std::uint64_t origin_session) {
   const auto origin = sessions_.find(origin_session);
-  if (IsForAccount(event.template_id, event.private_sequence, event.message())) {
+  if (HasJoinedSessions() &&
+      IsForAccount(event.template_id, event.private_sequence, event.message())) {
     const auto of_account = sessions_of_account_.find(event.account.value());
     if (of_account != sessions_of_account_.end()) {
       for (const std::uint64_t id : of_account->second) {

@@ -96,7 +96,7 @@ void PrivateEventStore::PrefaultSpare() {
 }
 
 void PrivateEventStore::GrowStock(std::size_t bytes) {
-  constexpr std::size_t kChunksPerCall = 2;
+  constexpr std::size_t kChunksPerCall = 4;
   const std::size_t wanted = std::min(bytes, max_bytes_ - bytes_) / kChunkBytes;
   stock_.resize(std::min(wanted, stock_.size() + kChunksPerCall));
   for (std::vector<std::byte>& chunk : stock_) {

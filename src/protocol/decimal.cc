@@ -1,8 +1,10 @@
 #include "protocol/decimal.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cstddef>
+#include <cstring>
 
 #include "base/ascii.h"
 #include "base/assert.h"
@@ -11,8 +13,6 @@
 namespace lockstep {
 namespace {
 
-constexpr std::array<std::uint64_t, kTextDecimals + 1> kPowersOfTen = {
-    1, 10, 100, 1'000, 10'000, 100'000, 1'000'000, 10'000'000, 100'000'000};
 constexpr std::size_t kMaxTextLength = 64;
 
 // Appends one digit to a magnitude. Returns false on overflow.
@@ -30,17 +30,17 @@ void AppendDecimal(std::string& out, std::int64_t units, int scale) {
     out.push_back('-');
     magnitude = ~magnitude + 1;
   }
-  const std::uint64_t unit = kPowersOfTen[static_cast<std::size_t>(scale)];
-  std::array<char, 32> text{};
-  const auto whole = std::to_chars(text.data(), text.data() + text.size(), magnitude / unit);
-  out.append(text.data(), whole.ptr);
-  out.push_back('.');
-  std::uint64_t fraction =
-      magnitude % unit * kPowersOfTen[static_cast<std::size_t>(kTextDecimals - scale)];
-  for (std::size_t i = kTextDecimals; i-- > 0; fraction /= 10) {
-    text[i] = static_cast<char>('0' + fraction % 10);
-  }
-  out.append(text.data(), kTextDecimals);
+  // The digits go between zeros, and then the point is inserted. That needs no slow division.
+  constexpr std::size_t kDecimals = kTextDecimals;
+  constexpr std::size_t kMaxDigits = 20;
+  std::array<char, 48> text{};
+  text.fill('0');
+  char* const digits = text.data() + kDecimals + 1;
+  char* const point = std::to_chars(digits, digits + kMaxDigits, magnitude).ptr - scale;
+  std::memmove(point + 1, point, kDecimals);
+  *point = '.';
+  const char* const first = std::min(digits, point - 1);
+  out.append(first, static_cast<std::size_t>(point - first) + 1 + kDecimals);
 }
 
 std::string DecimalText(std::int64_t units, int scale) {

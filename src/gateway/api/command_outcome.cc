@@ -3,6 +3,7 @@
 #include <algorithm>  // IWYU pragma: keep
 #include <utility>
 
+#include "base/limits.h"
 #include "gateway/event_headers.h"
 #include "history/folds/report_fields.h"
 #include "lockstep_sbe/AddressReport.h"
@@ -16,6 +17,7 @@
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/TransferReport.h"
 #include "protocol/entry.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 
@@ -33,6 +35,18 @@ StoredOrder ToStoredOrder(sbe::ExecutionReport& report) {
 }
 
 void CommandOutcome::AddReport(sbe::ExecutionReport& report) {
+  // A later fill of the placed order changes neither its ids nor a list.
+  if (report.execType() == sbe::ExecType::TRADE && !fills.empty() && !amended && placed &&
+      placed->order_id.value() == report.orderId() && placed->attributes.list_id == 0) {
+    constexpr std::size_t kManyFills = 512;
+    if (fills.size() == kManyFills) {
+      fills.reserve(limits::kMaxFillsPerOrder);
+    }
+    const OrderAttributes attributes = AttributesOf(report, 2);
+    ReadState(report, attributes, *placed);
+    fills.push_back(FillOf(report, attributes));
+    return;
+  }
   StoredOrder order = ToStoredOrder(report);
   if (order.attributes.list_id != 0) {
     const auto place = std::ranges::lower_bound(listed, order.order_id, {}, &StoredOrder::order_id);

@@ -8,6 +8,7 @@
 #include "gateway/api/command_outcome.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/generated_order_id.h"
+#include "protocol/decimal.h"
 
 namespace lockstep {
 namespace {
@@ -142,11 +143,28 @@ void WritePrevented(JsonWriter& json, const SymbolInfo& symbol, const StoredOrde
 
 void WriteFills(JsonWriter& json, const SymbolInfo& symbol, std::span<const StoredFill> fills,
                 const ReferenceData& reference) {
-  json.ObjectsField("fills", fills, [&](const StoredFill& fill) {
-    json.DecimalField("price", fill.price, symbol.price_scale);
-    json.DecimalField("qty", fill.quantity, symbol.quantity_scale);
-    WriteFee(json, fill, reference);
-    json.Field("tradeId", fill.trade_id.value());
+  // An order may have 10,000 fills, and whole runs of text cost less than single members.
+  std::string text;
+  std::string after_fee;
+  const AssetInfo* asset = nullptr;
+  json.ListField("fills", fills, [&](const StoredFill& fill) {
+    if (asset == nullptr || asset->id != fill.fee_asset) {
+      constexpr std::size_t kMaxFillBytes = 192;
+      text.reserve(kMaxFillBytes);
+      after_fee.reserve(kMaxFillBytes);
+      asset = reference.FindAsset(fill.fee_asset);
+      after_fee.assign(R"(","commissionAsset":)");
+      JsonWriter::AppendQuoted(after_fee, asset == nullptr ? std::string_view() : asset->name);
+      after_fee.append(R"(,"tradeId":)");
+    }
+    text.clear();
+    AppendDecimal(text.append(R"({"price":")"), fill.price, symbol.price_scale);
+    AppendDecimal(text.append(R"(","qty":")"), fill.quantity, symbol.quantity_scale);
+    AppendDecimal(text.append(R"(","commission":")"), fill.fee,
+                  asset == nullptr ? 0 : asset->scale);
+    JsonWriter(text.append(after_fee)).Value(fill.trade_id.value());
+    text.push_back('}');
+    json.Raw(text);
   });
 }
 

@@ -90,6 +90,10 @@ ApiResponse PlaceResponse(const ResponseStyle& style, const PlaceRequest& reques
     return FailureResponse(outcome, RejectedAction::kPlace);
   }
   ApiResponse response = PreallocatedResponse();
+  if (request.response_type == ResponseType::kFull && outcome.fills.size() > 1) {
+    constexpr std::size_t kFillBytes = 144;
+    response.body.reserve(kTypicalResponseBytes + kFillBytes * outcome.fills.size());
+  }
   JsonWriter json(response.body, style.microseconds);
   if (!outcome.replayed) {
     WritePlaced(json, *outcome.placed, outcome.fills, style.reference, request.response_type);

@@ -10,6 +10,7 @@ namespace lockstep::fix {
 namespace {
 
 constexpr std::size_t kMinOutputBytes = std::size_t{16} << 10U;
+constexpr std::size_t kBurstOutputBytes = std::size_t{128} << 10U;
 // An empty buffer above this size returns its memory.
 constexpr std::size_t kMaxIdleOutputBytes = std::size_t{4} << 20U;
 
@@ -39,7 +40,12 @@ void OutputBuffer::MakeRoom(std::size_t bytes) {
     first_record_ = 0;
   }
   if (bytes_.size() - end_ < bytes) {
-    bytes_.resize(std::max({kMinOutputBytes, end_ + bytes, 2 * bytes_.size()}));
+    // Reserved pages cost nothing, so a burst is neither copied often nor given more than it uses.
+    const std::size_t wanted = end_ + std::max(bytes, kMinOutputBytes);
+    if (wanted > kBurstOutputBytes) {
+      bytes_.reserve(kMaxIdleOutputBytes);
+    }
+    bytes_.resize(wanted);
   }
 }
 
