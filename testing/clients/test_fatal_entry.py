@@ -200,8 +200,7 @@ def restart(cluster: Cluster, program: str, skip: int | None = None, setting: st
     return Rest(f"127.0.0.1:{cluster.http[cluster.await_leader()]}", cluster.keys["maker"])
 
 
-@pytest.mark.parametrize("setting", ["skip_entry", "halt_at_entry"])
-def test_a_cluster_its_standby_and_its_backups_agree_on_a_skip(setting: str) -> None:
+def test_a_cluster_its_standby_and_its_backups_agree_on_a_skip_and_a_halt() -> None:
     cluster = TwoSites()
     try:
         cluster.start_standby()
@@ -211,11 +210,14 @@ def test_a_cluster_its_standby_and_its_backups_agree_on_a_skip(setting: str) -> 
         cluster.kill((cluster.await_leader() + 1) % len(MEMBERS))  # this node meets the entry only with the setting
         with pytest.raises(requests.ConnectionError):
             place(trader, "poison-abort")
-        trader = restart(cluster, POISONED, fatal_position(cluster.tail()), setting)
-        if setting == "halt_at_entry":
-            with pytest.raises(AssertionError, match="Market is closed"):
-                place(trader, "poison-free")
-            Rest(trader.address, cluster.keys["admin"]).signed("PUT", "/admin/v1/symbol/status", symbol="BTCUSDT", status="TRADING")
+        trader = restart(cluster, POISONED, fatal_position(cluster.tail()))
+        leader = cluster.await_leader()
+        with pytest.raises(requests.ConnectionError):
+            place(trader, "poison-abort-again")
+        trader = restart(cluster, POISONED, fatal_position((cluster.data / f"node{leader}.log").read_text()), "halt_at_entry")
+        with pytest.raises(AssertionError, match="Market is closed"):
+            place(trader, "halted")
+        Rest(trader.address, cluster.keys["admin"]).signed("PUT", "/admin/v1/symbol/status", symbol="BTCUSDT", status="TRADING")
         place(trader, "later")
 
         assert open_orders(restart(cluster, LOCKSTEP)) == ["earlier", "later"]
