@@ -27,7 +27,7 @@ from greedy.port_tactics import (
     subscribe_to_everything,
     use_up_one_address,
 )
-from greedy.run import LONG, SHORT, Run, Size, open_run
+from greedy.run import LONG, SHORT, Run, Size, judge_growth, open_run
 from greedy.users import Users
 from greedy.venue import Finding, Settings, shipped_settings
 
@@ -91,8 +91,11 @@ def test_the_greedy_customer_finds_nothing(users: Users, nodes: int) -> None:
         print(f"{sum(map(len, run.calls.values()))} calls on {len(run.calls)} kinds of connection")
         if not ROUNDS:
             play(run, TACTICS if nodes == 1 else CLUSTER_TACTICS)
+        memory = []
         for _ in range(ROUNDS):
             play(run, run.choices.sample(TACTICS + EXPENSIVE_TACTICS, len(TACTICS + EXPENSIVE_TACTICS)))
+            memory.append(run.venue.memory_mib())
+            judge_growth(memory)
         play(run, LAST_TACTICS)
 
 
@@ -146,6 +149,12 @@ def test_the_reserve_of_the_disk_is_for_what_is_urgent(standalone: Run) -> None:
                 place(connection)
             connection.ask(cancel(port, order))
     standalone.others.do_what_is_urgent()
+
+
+def test_memory_that_keeps_growing_is_found() -> None:
+    judge_growth([800, 1_000, 1_100, 1_120, 1_130, 1_130])
+    with pytest.raises(Finding, match="second half"):
+        judge_growth([800, 900, 1_000, 1_100, 1_200, 1_300])
 
 
 def test_each_limit_of_a_customer_is_taken_out() -> None:

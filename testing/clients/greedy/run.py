@@ -28,6 +28,8 @@ MINIMUM_PER_SECOND, MINIMUM_BURST = 3 * 10, 3 * 32  # for each customer without 
 MAX_QUEUED_S = 3  # for a request on the HTTP port
 MAX_LOG_BYTES_PER_COMMAND, MAX_IDLE_LOG_BYTES_PER_SECOND = 512, 20_000
 MAX_MEMORY_MIB = 1_536
+# By the middle of a long run, each buffer has had its peak. Only the caches of responses, UDP packets and history may still be filling.
+MIN_WARM_ROUNDS, MAX_LATE_GROWTH_MIB = 3, 256
 
 
 @dataclass(frozen=True)
@@ -46,6 +48,12 @@ def at_most(what: str, count: int, allowed: float) -> None:
     print(f"  {what}: {count} of {allowed:.0f}")
     if count > allowed:
         raise Finding(f"{what}: {count}, but the share is {allowed:.0f}")
+
+
+def judge_growth(mib_after_rounds: Sequence[int]) -> None:
+    print(f"memory in MiB after each round: {mib_after_rounds}")
+    if (half := len(mib_after_rounds) // 2) >= MIN_WARM_ROUNDS:
+        at_most("MiB gained in the second half", mib_after_rounds[-1] - max(mib_after_rounds[:half]), MAX_LATE_GROWTH_MIB)
 
 
 def windows_since(wall_s: float, length_s: int) -> int:
