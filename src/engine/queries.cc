@@ -8,7 +8,6 @@
 #include "engine/commands/command_shape.h"
 #include "engine/custody_queries.h"
 #include "engine/events/session_reporter.h"
-#include "engine/memory/hash.h"
 #include "engine/risk_queries.h"
 #include "engine/snapshot/snapshot_saver.h"
 #include "engine/state/order_visits.h"
@@ -19,34 +18,6 @@ namespace {
 
 constexpr std::uint32_t kMaxRows = 1'000;
 constexpr MessageShape kQueryShape = ShapeOf<sbe::Query>(1);
-
-// Returns the pair's first open order of this side with an id above `after`, or kNoOrder. The list
-// has no index, because every order would pay for one.
-//
-// Cost: one step if `after` is an order of the list. Otherwise the search walks the list, and
-// at each step tries a random slot of the pool as a shortcut. That takes about as many steps as the
-// square root of the pool's used slots. `seed` chooses the slots, and does not affect the result.
-OrderSlot FirstOrderAfter(const OrderTable& orders, std::uint32_t pair, std::uint8_t side,
-                          std::uint64_t after, std::uint64_t seed) {
-  const AccountSymbol& owner = orders.pairs[pair];
-  const auto is_listed = [&](const Order& order) {
-    return order.account_symbol == pair && order.side == side;
-  };
-  if (const OrderSlot newest = owner.newest[side & 1U]; newest == 0 || orders[newest].id <= after) {
-    return kNoOrder;
-  }
-  const OrderSlot named = orders.Find(owner.symbol, after);
-  OrderSlot slot = named != 0 && is_listed(orders[named]) ? named : owner.oldest[side & 1U];
-  while (orders[slot].id <= after) {
-    const auto sample = static_cast<OrderSlot>(1 + Mix(seed, slot) % orders.book().orders.last());
-    const Order& other = orders[sample];
-    // A free slot keeps its old contents, but is not in the index.
-    const bool is_shortcut = is_listed(other) && other.id > orders[slot].id && other.id <= after &&
-                             orders.Find(owner.symbol, other.id) == sample;
-    slot = is_shortcut ? other.newer : orders[slot].newer;
-  }
-  return slot;
-}
 
 // Whether this cluster still holds orders of a symbol that has migrated away.
 bool HasOrdersToDrop(const MigrationTable& migrations) {

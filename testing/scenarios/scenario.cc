@@ -109,6 +109,7 @@ class Player {
         {"account_symbols", &limits_.max_account_symbols},
         {"steps_in_entry", &limits_.steps_in_entry},
         {"fills_per_order", &limits_.fills_per_order},
+        {"cancels_in_entry", &limits_.cancels_in_entry},
         {"holdings_in_entry", &limits_.positions_in_entry},
     };
     for (std::size_t at = 0; at < argument.size();) {

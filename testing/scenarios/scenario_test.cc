@@ -401,7 +401,7 @@ TEST(ManyOrdersTest, ACommandWithoutAnIdDoesNotFindAnOrderThatHasJustEnded) {
 TEST(ManyOrdersTest, AMarketThatReopensLosesAllFrozenOrdersInTheOrderOfTheirAccounts) {
   constexpr int kAccounts = 2'111;
   std::string text =
-      "limits accounts=4096 orders=4096 account_symbols=4096\n"
+      "limits accounts=4096 orders=4096 account_symbols=4096 cancels_in_entry=4096\n"
       "> activate_rules rules=9 known_by_all=9\n< rules\n"
       "> create_asset asset=1 name=A scale=2\n< asset\n"
       "> create_asset asset=2 name=B scale=2\n< asset\n"

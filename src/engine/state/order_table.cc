@@ -325,7 +325,10 @@ void OrderTable::RestRestored(OrderSlot slot, bool by_id) {
 }
 
 void OrderTable::LinkRestored(OrderSlot slot) {
-  pairs.LinkById(book_.orders, slot);
+  const Order& order = book_.orders[slot];
+  pairs.LinkBefore(
+      book_.orders, slot,
+      FirstOrderAfter(*this, order.account_symbol, order.side, order.id - 1, hash_seed_));
   CountBuyLots(slot, OpenLots(slot));
 }
 

@@ -15,6 +15,7 @@
 #include "engine/book/symbol.h"
 #include "engine/book/trail_index.h"
 #include "engine/book/trigger_index.h"
+#include "engine/memory/hash.h"
 #include "engine/state/order_table.h"
 
 namespace lockstep {
@@ -134,6 +135,34 @@ bool ForEachList(const OrderTable& orders, const Symbol& symbol, Visitor&& visit
            const std::uint32_t list = orders.attributes.ListOf(slot);
            return list == 0 || orders.lists[list].FirstOpen() != slot || visitor(list);
          });
+}
+
+// Returns the pair's first open order of this side with an id above `after`, or kNoOrder. The list
+// has no index, because every order would pay for one.
+//
+// Cost: one step if `after` is an order of the list. Otherwise the search walks the list, and
+// at each step tries a random slot of the pool as a shortcut. That takes about as many steps as the
+// square root of the pool's used slots. `seed` chooses the slots, and does not affect the result.
+inline OrderSlot FirstOrderAfter(const OrderTable& orders, std::uint32_t pair, std::uint8_t side,
+                                 std::uint64_t after, std::uint64_t seed) {
+  const AccountSymbol& owner = orders.pairs[pair];
+  const auto is_listed = [&](const Order& order) {
+    return order.account_symbol == pair && order.side == side;
+  };
+  if (const OrderSlot newest = owner.newest[side & 1U]; newest == 0 || orders[newest].id <= after) {
+    return kNoOrder;
+  }
+  const OrderSlot named = orders.Find(owner.symbol, after);
+  OrderSlot slot = named != 0 && is_listed(orders[named]) ? named : owner.oldest[side & 1U];
+  while (orders[slot].id <= after) {
+    const auto sample = static_cast<OrderSlot>(1 + Mix(seed, slot) % orders.book().orders.last());
+    const Order& other = orders[sample];
+    // A free slot keeps its old contents, but is not in the index.
+    const bool is_shortcut = is_listed(other) && other.id > orders[slot].id && other.id <= after &&
+                             orders.Find(owner.symbol, other.id) == sample;
+    slot = is_shortcut ? other.newer : orders[slot].newer;
+  }
+  return slot;
 }
 
 // A place in a pair's two lists of open orders, which it reads as one list by ascending id.

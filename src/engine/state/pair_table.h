@@ -108,17 +108,13 @@ class PairTable {
     ++pair.open_count;
     ++totals_[pair.account].orders;
   }
-  // Inserts an order with any id.
-  void LinkById(OrderPool& orders, OrderSlot slot) {
+  // Inserts an order ahead of `newer`, or last if that is kNoOrder.
+  void LinkBefore(OrderPool& orders, OrderSlot slot, OrderSlot newer) {
     Order& order = orders[slot];
     AccountSymbol& pair = pairs_[order.account_symbol];
     const unsigned side = order.side & 1U;
-    order.older = pair.newest[side];
-    order.newer = kNoOrder;
-    while (order.older != 0 && orders[order.older].id > order.id) {
-      order.newer = order.older;
-      order.older = orders[order.older].older;
-    }
+    order.older = newer != kNoOrder ? orders[newer].older : pair.newest[side];
+    order.newer = newer;
     (order.older != 0 ? orders[order.older].newer : pair.oldest[side]) = slot;
     (order.newer != 0 ? orders[order.newer].older : pair.newest[side]) = slot;
     ++pair.open_count;
