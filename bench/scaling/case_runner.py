@@ -49,6 +49,7 @@ class CaseRunner:
     def __init__(self, venue: SizedVenue, rounds: int) -> None:
         self.venue, self.rounds = venue, rounds
         self.meter = CpuMeter()
+        self.short_reads: list[tuple[str, Callable[[], bytes]]] = []
         self.websockets: dict[str, ClientConnection] = {}  # by path. While they are open, they carry the routes that have a method
 
     def named(self, case: str) -> str:
@@ -82,6 +83,8 @@ class CaseRunner:
         while len(cost.calls) < self.rounds:
             self.measure(case, send)
         self.probe_if_long(self.named(case), send)
+        if cost.probed_us is None:
+            self.short_reads.append((case, send))
 
     def probe_if_long(self, case: str, repeat: Callable[[], bytes], prepare: Callable[[], None] = lambda: None) -> None:
         cost = self.meter.costs[case]

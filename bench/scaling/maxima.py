@@ -1,6 +1,7 @@
 """Starts, trades and restarts with each size setting at its maximum, and then with all of them."""
 
 import dataclasses
+import os
 import re
 import time
 from pathlib import Path
@@ -14,7 +15,7 @@ ONLY_TOGETHER = ("rings.ingress_mib", "rings.queries_mib",
                  *(f"limits.binary_{name}" for name in ("connections", "connections_per_address", "messages_per_second")),
                  *(f"customers.{name}" for name in ("orders_per_10_seconds", "orders_per_day", "messages_per_second", "overhead_per_second", "ring_percent",
                                                     "sessions", "unread_mib", "market_maker_factor")))
-OF_A_NODE = tuple(f"cluster.{name}" for name in ("segment_mib", "log_term_mib", "java_heap_mib", "mtu"))
+OF_A_NODE = tuple(f"cluster.{name}" for name in ("segment_mib", "log_term_mib", "mtu"))
 SMALL = Size(symbols=4, contracts=0, assets=4, accounts=10, open_orders=100, trades=20)
 
 
@@ -61,7 +62,10 @@ def trade_and_restart(program: str, settings: Settings) -> str:
 def try_maxima(program: str) -> bool:
     maxima: Settings = {setting: maximum_of(program, setting) for setting in SETTINGS + ONLY_TOGETHER}
     runs = {f"{setting} = {maxima[setting]}": {setting: maxima[setting]} for setting in SETTINGS}
-    runs |= {"all together": maxima, "a node, with all sizes of [cluster]": {setting: maximum_of(program, setting) for setting in OF_A_NODE}}
+    of_a_node: Settings = {setting: maximum_of(program, setting) for setting in OF_A_NODE}
+    memory_mib = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") >> 20
+    heap_mib = min(maximum_of(program, "cluster.java_heap_mib"), memory_mib // 4)  # the JVM commits its whole heap at the start
+    runs |= {"all together": maxima, f"a node's sizes, with a heap of {heap_mib} MiB": of_a_node | {"cluster.java_heap_mib": heap_mib}}
     is_sound = True
     for name, settings in runs.items():
         try:

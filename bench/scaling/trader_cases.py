@@ -139,12 +139,15 @@ def other_reads(run: CaseRunner) -> None:
     """Sends each of the exchange's remaining GET routes with its required parameters, and again with a symbol if that is optional."""
     values = BTC | {"pair": "BTCUSDT", "interval": "1m", "period": "5m", "contractType": "PERPETUAL", "coin": "USDT", "type": "MAIN_UMFUTURE",
                     "accountId": run.venue.ids["maker"], "symbolId": SPOT}
+    run.short_reads.clear()
     for path in ("ticker", "ticker/tradingDay"):
         run.read(f"GET /api/v3/{path}", **BTC)
     run.read("GET /api/v3/depth, 5,000 levels", **BTC, limit=5000)
     for path in ("api/v3/allOrders", "api/v3/myTrades", "fapi/v1/userTrades", "fapi/v1/income"):
         run.read(f"GET /{path}, by time", **BTC, endTime=run.venue.ask("maker", f"GET /{path}", **BTC, limit=1000)[0]["time"], limit=10)
     run.read("GET /fapi/v1/income, a deep page", page=220, limit=10)
+    if run.websockets:  # all of the account's orders would exceed a message's 8 MiB
+        run.read("GET /api/v3/openOrders", symbol=f"S{run.venue.symbols[0]}USDT")
     for route, (operation, document) in ROUTES.items():
         if route.startswith("GET") and run.named(route) not in run.meter.costs and not route.startswith(("GET /auth", "GET /coordinator")):
             listed = [resolve(one, document) for one in operation.get("parameters", []) if one.get("$ref", "#").startswith("#")]
@@ -152,6 +155,9 @@ def other_reads(run: CaseRunner) -> None:
             run.read(route, **required)
             if "symbol" not in required and any(one["name"] == "symbol" for one in listed):
                 run.read(f"{route}, one symbol", **required, **BTC)
+    for case, send in 2 * run.short_reads:  # one busy moment can spoil all consecutive calls of a case
+        for _ in range(2):
+            run.measure(case, send)
 
 
 ROUNDS = (spot_orders, futures_orders, small_account, binary_orders, last_page)
