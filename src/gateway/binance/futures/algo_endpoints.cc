@@ -94,7 +94,7 @@ void AlgoEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
   }
   history_.Read(
       call,
-      [account = call.identity.account, ids = ListContractIds(state_.reference, one),
+      [account = call.identity.account, ids = ListContractIds(state_, one),
        wanted](const HistoryView& view) {
         const auto found = FindAlgo(view, account, ids, wanted);
         return found ? std::optional(found->conditional) : std::nullopt;
@@ -139,7 +139,7 @@ void AlgoEndpoints::OrderStatus(const ApiCall& call, ParameterReader& reader) {
   }
   history_.RespondWithOrder(
       call,
-      [account = call.identity.account, ids = ListContractIds(state_.reference, one),
+      [account = call.identity.account, ids = ListContractIds(state_, one),
        wanted](const HistoryView& view) { return FindAlgo(view, account, ids, wanted); },
       [this](JsonWriter& json, const AlgoPair& pair) {
         WriteAlgoPair(json, pair, SymbolById(pair.conditional.symbol));

@@ -79,7 +79,7 @@ void FuturesAccountEndpoints::RespondWithPositions(
     std::ranges::sort(sorted.rows, {},
                       [](const AccountPosition& row) { return std::pair(row.symbol, row.side); });
     padded.futures.rows.clear();
-    for (const SymbolInfo* symbol : ListContracts(state_.reference, one)) {
+    for (const SymbolInfo* symbol : ListContracts(state_, one)) {
       std::ranges::copy(RowsOf(*symbol, sorted, state_.MarkOf(symbol->id).mark),
                         std::back_inserter(padded.futures.rows));
     }

@@ -59,7 +59,7 @@ void FuturesHistoryEndpoints::AllOrders(const ApiCall& call, ParameterReader& re
   }
   history_.RespondWithRows(
       call,
-      [account = call.identity.account, ids = ListContractIds(state_.reference, one),
+      [account = call.identity.account, ids = ListContractIds(state_, one),
        range](const HistoryView& view) {
         const std::vector<SymbolId> used = view.UsedContracts(account, ids);
         const auto read = [&](std::size_t source, const HistoryRange& share) {
@@ -79,7 +79,7 @@ void FuturesHistoryEndpoints::ForcedOrders(const ApiCall& call, ParameterReader&
   }
   history_.RespondWithRows(
       call,
-      [account = call.identity.account, ids = ListContractIds(state_.reference, one), range,
+      [account = call.identity.account, ids = ListContractIds(state_, one), range,
        kind](const HistoryView& view) {
         std::vector<StoredOrder> orders;
         for (const SymbolId id : view.UsedContracts(account, ids)) {

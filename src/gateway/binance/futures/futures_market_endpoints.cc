@@ -33,7 +33,7 @@ void FuturesMarketEndpoints::RespondWithList(const ApiCall& call, ApiResponse be
       std::string text;
       text.reserve(list.texts.ArrayBytes());
       JsonWriter json(text);
-      json.List(ListContracts(state_.reference),
+      json.List(ListContracts(state_),
                 [&](const SymbolInfo* symbol) { json.Raw(list.texts.Of(*symbol)); });
       text += list.suffix;
       list.joined = std::make_shared<const std::string>(std::move(text));
@@ -91,7 +91,7 @@ void FuturesMarketEndpoints::PremiumIndex(const ApiCall& call, ParameterReader& 
       json.TimeField("time", mark.time_ns);
       json.EndObject();
     };
-    one != nullptr ? write(one) : json.List(ListContracts(state_.reference), write);
+    one != nullptr ? write(one) : json.List(ListContracts(state_), write);
   });
 }
 
@@ -155,7 +155,7 @@ void FuturesMarketEndpoints::FundingInfo(const ApiCall& call, ParameterReader& r
     return;
   }
   call.SendJson([&](JsonWriter& json) {
-    json.Objects(ListContracts(state_.reference), [&](const SymbolInfo* symbol) {
+    json.Objects(ListContracts(state_), [&](const SymbolInfo* symbol) {
       json.Field("symbol", DisplayName(symbol->name));
       json.DecimalField("adjustedFundingRateCap", symbol->perpetual->funding_cap, kContractScale);
       json.DecimalField("adjustedFundingRateFloor", -symbol->perpetual->funding_cap,
@@ -242,7 +242,7 @@ void FuturesMarketEndpoints::InsuranceFunds(const ApiCall& call, ParameterReader
       });
       json.EndObject();
     };
-    one != nullptr ? write(one) : json.List(ListContracts(state_.reference), write);
+    one != nullptr ? write(one) : json.List(ListContracts(state_), write);
   });
 }
 
@@ -256,7 +256,7 @@ void FuturesMarketEndpoints::Brackets(const ApiCall& call, ParameterReader& read
     return;
   }
   call.SendJson([&](JsonWriter& json) {
-    json.List(ListContracts(state_.reference, one),
+    json.List(ListContracts(state_, one),
               [&](const SymbolInfo* symbol) { WriteBrackets(json, *symbol); });
   });
 }
