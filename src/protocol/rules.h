@@ -73,6 +73,8 @@ inline constexpr std::uint32_t kRulesOfCustody = 8;
 // Durable sessions, and replacements that give their order a new client order id.
 inline constexpr std::uint32_t kRulesOfSessions = 8;
 
+// A countdown that has run since before rules 8 is renewed by a command that names any contract.
+inline constexpr std::uint32_t kRulesOfLegacyCountdowns = 9;
 // A frozen customer's new sub-accounts are frozen, and a market that reopens drops frozen orders.
 inline constexpr std::uint32_t kRulesOfFrozenCustomers = 9;
 // The strictest withdrawal limits of an asset's networks apply to all of them.

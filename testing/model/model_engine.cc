@@ -142,6 +142,11 @@ std::vector<Message> ModelEngine::Apply(std::int64_t log_position, std::int64_t 
     events_.EndCommand();
   }
   limits_ = std::exchange(next_limits_, std::nullopt).value_or(limits_);
+  if (rules_ < 8 && next_rules_ >= 9) {
+    for (const auto& [key, ends_ns] : countdowns_) {
+      legacy_countdowns_.insert(key.first);
+    }
+  }
   rules_ = next_rules_;
   futures_.counts_realised = rules_ >= 7;
   if (rules_ >= 8 && !futures_.has_safeguards) {

@@ -393,7 +393,8 @@ class ModelEngine {
   std::map<std::uint64_t, std::vector<std::array<Wide, 4>>> applied_;
   // Cancel deadlines, by account and contract. Contract 0 stands for all symbols.
   std::map<std::pair<std::uint64_t, std::uint32_t>, std::int64_t> countdowns_;
-  std::vector<PeerCluster> clusters_;  // in the order of first use
+  std::set<std::uint64_t> legacy_countdowns_;  // accounts
+  std::vector<PeerCluster> clusters_;          // in the order of first use
   std::map<RequestKey, RememberedRequest> requests_;
   std::map<SeriesKey, Series> series_;
   // Every (account, symbol) pair that has ever had an order.

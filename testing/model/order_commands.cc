@@ -220,11 +220,16 @@ void ModelEngine::CancelAllAfter(std::span<const std::byte> command) {
     return Reject(UNKNOWN_ACCOUNT);
   }
   const auto codec = Decode<sbe::CancelAllAfter>(command);
-  const std::pair key(context_.account, rules_ >= 8 ? codec.symbol() : 0);
+  const std::uint32_t contract = rules_ >= 8 ? codec.symbol() : 0;
+  if (contract != 0 && !futures_.contracts.contains(contract)) {
+    return Reject(UNKNOWN_SYMBOL);
+  }
+  const std::pair key(context_.account,
+                      legacy_countdowns_.contains(context_.account) ? 0 : contract);
+  if (contract == 0 || codec.countdownMs() == 0) {
+    legacy_countdowns_.erase(context_.account);
+  }
   if (key.second != 0) {
-    if (!futures_.contracts.contains(key.second)) {
-      return Reject(UNKNOWN_SYMBOL);
-    }
     if (!account_symbols_.contains(key) && account_symbols_.size() >= limits_.max_account_symbols) {
       return Reject(EXCHANGE_FULL);
     }
@@ -247,6 +252,7 @@ void ModelEngine::EndCountdowns() {
     }
     const auto [account, contract] = first->first;
     countdowns_.erase(first);
+    legacy_countdowns_.erase(account);
     cancelled += 1 + CancelOnDisconnect(account, contract);
   }
 }

@@ -508,6 +508,8 @@ RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
       return reporter_.RejectOrder(RejectReason::EXCHANGE_FULL, {});
     }
   }
+  const std::int64_t ends_ns =
+      countdown_ms == 0 ? 0 : state_.clock.now_ns + countdown_ms * kNsPerMs;
   SymbolSlot symbol = kNoSymbol;
   std::uint32_t pair = 0;
   if (codec.symbol() != 0 && state_.rules() >= kRulesOfContractOrders) {
@@ -515,6 +517,11 @@ RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
     symbol = state_.symbols.Find(codec.symbol());
     if (symbol == kNoSymbol || !state_.symbols[symbol].is_contract) {
       return reporter_.RejectOrder(RejectReason::UNKNOWN_SYMBOL, {});
+    }
+    if (state_.HasLegacyCountdown(account)) {
+      state_.SetLegacyCountdown(account, ends_ns);
+      reporter_.events().WriteCancelAllReport(0, 0);
+      return RejectReason::NONE;
     }
     pair = state_.orders.pairs.Find(account, symbol);
     if (pair == 0 && !HasShareOfPairs(state_, account)) {
@@ -525,8 +532,7 @@ RejectReason OrderCommands::CancelAllAfter(std::span<const std::byte> command) {
   if (account != 0 || countdown_ms != 0) {
     state_.accounts.EnsureRow(current_.context.account, account);
     pair = pair != 0 || symbol == kNoSymbol ? pair : state_.orders.pairs.Add(account, symbol);
-    state_.SetCountdown(account, pair,
-                        countdown_ms == 0 ? 0 : state_.clock.now_ns + countdown_ms * kNsPerMs);
+    state_.SetCountdown(account, pair, ends_ns);
   }
   reporter_.events().WriteCancelAllReport(0, 0);
   return RejectReason::NONE;
@@ -540,10 +546,12 @@ void OrderCommands::EndCountdowns() {
            cancels < limits::kMaxCancelsPerEntry) {
       const DeadlineHeap::Deadline ended = countdowns.First();
       countdowns.Remove(ended.slot);
-      const SymbolSlot symbol =
-          ended.symbol_id == 0 ? kNoSymbol : state_.symbols.Find(ended.symbol_id);
-      const MassCancels::Result result = matcher_.mass_cancels().CancelAll(
-          state_.accounts.Find(ended.id), {.symbol = symbol}, EndReason::DISCONNECT);
+      const AccountSlot account = state_.accounts.Find(ended.id);
+      const SymbolSlot symbol = ended.slot == state_.CountdownSlot(account, 0)
+                                    ? kNoSymbol
+                                    : state_.symbols.Find(ended.symbol_id);
+      const MassCancels::Result result =
+          matcher_.mass_cancels().CancelAll(account, {.symbol = symbol}, EndReason::DISCONNECT);
       cancels += 1 + result.count;
     }
   });

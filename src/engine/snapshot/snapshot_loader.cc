@@ -218,13 +218,19 @@ Status LoadCountdowns(const Loading& in) {
   const auto load = [&](const SavedCountdown& saved) {
     const auto account = static_cast<AccountSlot>(saved.account);
     const PairTable& pairs = state.orders.pairs;
-    const bool has_pair = saved.pair == 0 || (pairs.slots().Contains(saved.pair) &&
-                                              pairs[saved.pair].account == account);
+    const bool is_legacy = saved.pair == SavedCountdown::kLegacy;
+    const std::uint32_t pair = is_legacy ? 0 : saved.pair;
+    const bool has_pair =
+        pair == 0 || (pairs.slots().Contains(pair) && pairs[pair].account == account);
     if (!state.accounts.slots().Contains(account) || !has_pair || saved.ends_ns <= 0 ||
-        state.countdowns.EndsNs(state.CountdownSlot(account, saved.pair)) != 0) {
+        state.countdowns.EndsNs(state.CountdownSlot(account, pair)) != 0) {
       return Corrupt("invalid countdown");
     }
-    state.SetCountdown(account, saved.pair, saved.ends_ns);
+    if (is_legacy) {
+      state.SetLegacyCountdown(account, saved.ends_ns);
+    } else {
+      state.SetCountdown(account, pair, saved.ends_ns);
+    }
     return Status::Ok();
   };
   return ReadEach<SavedCountdown>(in.reader, in.header.countdowns, load);

@@ -144,9 +144,11 @@ struct SavedAuction {
 static_assert(sizeof(SavedAuction) == 24);
 
 struct SavedCountdown {
+  static constexpr std::uint32_t kLegacy = UINT32_MAX;
+
   std::int64_t ends_ns;
   std::uint32_t account;  // slot
-  std::uint32_t pair;     // slot; 0: the countdown covers all symbols
+  std::uint32_t pair;     // slot; 0 or kLegacy: the countdown covers all symbols
 };
 static_assert(sizeof(SavedCountdown) == 16);
 

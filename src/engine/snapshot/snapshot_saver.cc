@@ -139,9 +139,11 @@ bool SaveAuctions(const EngineState& state, SnapshotWriter& writer) {
 bool SaveCountdowns(const EngineState& state, SnapshotWriter& writer) {
   const auto save = [&](AccountSlot account, std::uint32_t pair) {
     const std::int64_t ends_ns = state.countdowns.EndsNs(state.CountdownSlot(account, pair));
+    const bool is_legacy = pair == 0 && state.HasLegacyCountdown(account);
     return ends_ns == 0 ||
-           WriteRecord(writer,
-                       SavedCountdown{.ends_ns = ends_ns, .account = account, .pair = pair});
+           WriteRecord(writer, SavedCountdown{.ends_ns = ends_ns,
+                                              .account = account,
+                                              .pair = is_legacy ? SavedCountdown::kLegacy : pair});
   };
   const PairTable& pairs = state.orders.pairs;
   return state.countdowns.count() == 0 ||

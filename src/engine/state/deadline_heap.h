@@ -48,6 +48,10 @@ class DeadlineHeap {
   [[nodiscard]] std::int64_t EndsNs(std::uint32_t slot) const {
     return places_[slot] == 0 ? 0 : heap_[places_[slot]].ends_ns;
   }
+  // Returns 0 if the slot has no deadline.
+  [[nodiscard]] std::uint32_t SymbolIdOf(std::uint32_t slot) const {
+    return places_[slot] == 0 ? 0 : heap_[places_[slot]].symbol_id;
+  }
 
  private:
   static std::uint64_t DigestOf(const Deadline& deadline);

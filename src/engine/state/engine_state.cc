@@ -70,6 +70,11 @@ void EngineState::ActivateNextRules() {
       ledger.SetFeeFloor(asset, std::min<std::int64_t>(0, ledger.Totals(asset).fees));
     }
   }
+  if (rules_ < kRulesOfContractOrders && next_rules_ >= kRulesOfLegacyCountdowns) {
+    for (const AccountSlot account : accounts.slots()) {
+      SetLegacyCountdown(account, countdowns.EndsNs(CountdownSlot(account, 0)));
+    }
+  }
   rules_ = next_rules_;
 }
 

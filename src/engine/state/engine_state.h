@@ -180,6 +180,17 @@ class EngineState {
                     .symbol_id = pair == 0 ? 0 : symbols[orders.pairs[pair].symbol].record.id,
                     .slot = CountdownSlot(account, pair)});
   }
+  // A legacy countdown has run since before contracts had their own. It covers all symbols, and
+  // takes the account's slot, where a symbol id other than 0 marks it.
+  void SetLegacyCountdown(AccountSlot account, std::int64_t ends_ns) {
+    countdowns.Set({.ends_ns = ends_ns,
+                    .id = accounts[account].id,
+                    .symbol_id = UINT32_MAX,
+                    .slot = CountdownSlot(account, 0)});
+  }
+  [[nodiscard]] bool HasLegacyCountdown(AccountSlot account) const {
+    return countdowns.SymbolIdOf(CountdownSlot(account, 0)) != 0;
+  }
 
   // ---- the digest ----
 
