@@ -25,6 +25,23 @@ bool IsOpen(sbe::OrderStatus::Value status) {
   return status == sbe::OrderStatus::NEW || status == sbe::OrderStatus::PARTIALLY_FILLED;
 }
 
+// Restores the terms from before the order's first amendment or modification.
+void RestoreFirstTerms(const HistoryView& view, StoredOrder& order) {
+  HistoryRange first;
+  first.from_id = 0;
+  first.limit = 1;
+  for (const StoredAmendment& amendment :
+       view.Amendments(order.account, order.symbol, order.order_id, first)) {
+    order.client_order_id = amendment.old_client_order_id;
+    order.quantity = amendment.old_quantity;
+  }
+  for (const StoredModification& modification :
+       view.Modifications(order.account, order.symbol, order.order_id, first)) {
+    order.price = modification.old_price;
+    order.quantity = modification.old_quantity;
+  }
+}
+
 // Restores the order's state at the end of its command. A resting order may have changed since.
 void RebuildPlaced(const HistoryView& view, AccountId account, SymbolId symbol,
                    const ReplayedRequest& replayed, CommandOutcome& outcome) {
@@ -33,7 +50,9 @@ void RebuildPlaced(const HistoryView& view, AccountId account, SymbolId symbol,
     return;
   }
   StoredOrder& order = *outcome.placed;
+  RestoreFirstTerms(view, order);
   order.status = replayed.status;
+  order.updated_ns = order.created_ns;
   order.cumulative_quantity = replayed.cumulative_quantity;
   order.cumulative_quote = replayed.cumulative_quote;
   if (IsOpen(replayed.status) &&
