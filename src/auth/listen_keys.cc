@@ -4,9 +4,12 @@
 #include <utility>
 
 #include "auth/api_credentials.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
+
+constexpr const char* kOldRulesRow = "";
 
 bool HasExpired(const ListenKeys::Row& row, std::int64_t wall_ns) {
   return wall_ns - ListenKeys::kLifeNs >= row.version_ns;
@@ -27,9 +30,13 @@ std::optional<std::string> ListenKeys::Renew(const std::string& api_key, std::in
   const std::lock_guard lock(mutex_);
   const Row* const live = FindLive(api_key, wall_ns);
   if (live == nullptr) {
-    return std::nullopt;
+    const auto noted = entries_.find(kOldRulesRow);
+    if (noted == entries_.end() || HasExpired(noted->second.row, wall_ns) ||
+        entries_.contains(api_key)) {
+      return std::nullopt;
+    }
   }
-  std::string listen_key = live->listen_key;
+  std::string listen_key = live == nullptr ? api_key : live->listen_key;
   Write(api_key, listen_key, wall_ns);
   return listen_key;
 }
@@ -43,6 +50,22 @@ void ListenKeys::NoteDirectUse(const std::string& api_key, std::int64_t wall_ns)
   const std::lock_guard lock(mutex_);
   if (FindLive(api_key, wall_ns) == nullptr) {
     Write(api_key, api_key, wall_ns);
+  }
+}
+
+bool ListenKeys::PredatesTokens(std::uint32_t rules) {
+  return rules >= kRulesOfContracts && rules < kRulesOfContractOrders;
+}
+
+void ListenKeys::NoteRules(std::uint32_t rules, std::int64_t wall_ns) {
+  if (!PredatesTokens(rules)) {
+    return;
+  }
+  const std::lock_guard lock(mutex_);
+  // The row is dated ahead, so it changes only once a minute.
+  const auto noted = entries_.find(kOldRulesRow);
+  if (noted == entries_.end() || noted->second.row.version_ns < wall_ns) {
+    Write(kOldRulesRow, {}, wall_ns + kNsPerMinute);
   }
 }
 

@@ -3,6 +3,10 @@
 //
 // Shape: one row for each API key. Nodes exchange rows (feed/listen_key_sync.h), and the row with
 // the higher version wins. A version is the wall time of the change, and always exceeds the last.
+//
+// Release 0.2 issued the API key itself and stored nothing. A row with an empty API key records that
+// such listenKeys may be in use; it is shared, saved and forgotten like any other row.
+//
 // Cost: about 500 bytes for each API key that has used a listenKey in the last hour.
 // Threads: any.
 #pragma once
@@ -38,11 +42,16 @@ class ListenKeys {
 
   // Renews and returns the API key's listenKey, or creates one.
   [[nodiscard]] std::string Open(const std::string& api_key, std::int64_t wall_ns);
-  // Renews and returns the API key's listenKey; nullopt if it has none.
+  // Renews and returns the API key's listenKey; nullopt if it has none. For an hour after the rules
+  // of release 0.2 were noted, an API key without a row is its own listenKey.
   [[nodiscard]] std::optional<std::string> Renew(const std::string& api_key, std::int64_t wall_ns);
   void Close(const std::string& api_key, std::int64_t wall_ns);
   // Records that a client uses the API key itself as its listenKey, so that its Renew succeeds.
   void NoteDirectUse(const std::string& api_key, std::int64_t wall_ns);
+  // Whether a node of release 0.2, which accepts only API keys, can serve futures under `rules`.
+  [[nodiscard]] static bool PredatesTokens(std::uint32_t rules);
+  // Records that `rules` were in force at `wall_ns`.
+  void NoteRules(std::uint32_t rules, std::int64_t wall_ns);
   // Returns nullopt if the listenKey is unknown, closed or expired.
   [[nodiscard]] std::optional<std::string> ApiKeyOf(std::string_view listen_key,
                                                     std::int64_t wall_ns) const;

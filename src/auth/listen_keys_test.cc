@@ -62,5 +62,21 @@ TEST(ListenKeysTest, AnApiKeyInUseCanBeRenewedButIsNeverIssued) {
   EXPECT_EQ(keys.Renew("alice", 5), key);
 }
 
+TEST(ListenKeysTest, AnUnknownApiKeyCanBeRenewedForAnHourAfterRules7) {
+  ListenKeys before;
+  before.NoteRules(0, 1);
+  before.NoteRules(8, 1);
+  EXPECT_EQ(before.Renew("alice", 2), std::nullopt);
+  before.NoteRules(7, 3);
+  ListenKeys restarted;
+  restarted.Merge(before.ChangesAfter(0, 10).rows);
+  restarted.Close("bob", 4);
+  EXPECT_EQ(restarted.ApiKeyOf("", 5), std::nullopt);
+  EXPECT_EQ(restarted.Renew("bob", 5), std::nullopt);
+  EXPECT_EQ(restarted.Renew("alice", kListenLifeNs), "alice");
+  EXPECT_EQ(restarted.Renew("alice", 2 * kListenLifeNs - 1), "alice");
+  EXPECT_EQ(restarted.Renew("carol", 2 * kListenLifeNs - 1), std::nullopt);
+}
+
 }  // namespace
 }  // namespace lockstep

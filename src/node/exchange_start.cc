@@ -556,6 +556,9 @@ Status ExchangeProcess::Recover() {
   if (aeron_ == nullptr) {
     driver_.EndSilence();  // history may belong to a longer log
   }
+  if (journal_ != nullptr) {
+    listen_keys_->NoteRules(journal_->recovery().stored_rules, log_clock_.WallNs());
+  }
   if (sequencer_->applied_position() >= held) {
     history_->Recovered(sequencer_->applied_position());
   }

@@ -46,6 +46,12 @@ def test_a_listen_key_survives_a_restart_until_it_is_closed(own_exchange):
     assert listen_key(trader, "POST")["listenKey"] != key
 
 
+def test_a_keep_alive_that_names_the_api_key_needs_no_stream(own_exchange):
+    trader = Rest(own_exchange.address, own_exchange.keys["taker"])
+    assert trader.call("PUT", "/fapi/v1/listenKey", {"listenKey": "a" * 64}).json()["code"] == -1125
+    assert trader.call("PUT", "/fapi/v1/listenKey", {"listenKey": trader.key}).json() == {"listenKey": trader.key}
+
+
 def test_an_api_key_in_use_as_a_listen_key_keeps_working(own_exchange):
     trader = Rest(own_exchange.address, own_exchange.keys["taker"])
     with connect(f"ws://{own_exchange.address}/fstream/private/ws/{trader.key}"):

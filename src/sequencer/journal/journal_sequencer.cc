@@ -100,6 +100,7 @@ Status JournalSequencer::Recover(StateMachine& state) {
     allocator_.Start();
     keeper_.Start(recovery_.snapshot_position);
     state.OnLeadership(term(), leader_hint());
+    recovery_.stored_rules = state.Rules().number;
     const Status activated = ActivateRules(*this, state, options_.rules, *options_.clock);
     if (!activated.ok()) {
       options_.warn("the next start will retry activating rules " + std::to_string(options_.rules) +

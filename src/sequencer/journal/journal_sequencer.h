@@ -37,6 +37,7 @@ namespace lockstep {
 struct RecoveryReport {
   std::int64_t snapshot_position = 0;  // 0: no snapshot was loaded
   std::uint64_t replayed_entries = 0;
+  std::uint32_t stored_rules = 0;  // before this start activated newer rules
 };
 
 class JournalSequencer final : public Sequencer {

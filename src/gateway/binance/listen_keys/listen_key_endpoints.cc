@@ -32,7 +32,14 @@ void ListenKeyEndpoints::OpenOrRenew(const ApiCall& call, ParameterReader& reade
     return;
   }
   const std::string& api_key = call.identity.api_key;
-  const std::optional<std::string> listen_key = call.endpoint->method == HttpMethod::kPut
+  const bool renews = call.endpoint->method == HttpMethod::kPut;
+  // While an older node may be a member, only the API key works on every node.
+  const bool is_direct = ListenKeys::PredatesTokens(reader.rules()) ||
+                         (renews && reader.Optional("listenKey") == api_key);
+  if (is_direct) {
+    keys_.NoteDirectUse(api_key, clock_.WallNs());
+  }
+  const std::optional<std::string> listen_key = renews || is_direct
                                                     ? keys_.Renew(api_key, clock_.WallNs())
                                                     : keys_.Open(api_key, clock_.WallNs());
   if (!listen_key) {

@@ -107,6 +107,8 @@ class ListenKeyStreams::Listener final : public WebSocketSession {
           (key != identity.api_key && !owner_.keys_.ApiKeyOf(key, owner_.state_.clock.WallNs()))) {
         stream->SendTerminated();
         invalid.push_back(key);
+      } else if (key == identity.api_key) {
+        owner_.keys_.NoteDirectUse(key, owner_.state_.clock.WallNs());
       }
     }
     for (const std::string& key : invalid) {
@@ -218,6 +220,7 @@ void ListenKeyStreams::OnTick() {
   }
   checked_generation_ = generation;
   checked_second_ = second;
+  keys_.NoteRules(state_.reference.rules(), state_.clock.WallNs());
   // A listener may be destroyed during the loop.
   for (Listener* listener : std::vector(listeners_.begin(), listeners_.end())) {
     if (listeners_.contains(listener)) {
