@@ -14,12 +14,12 @@ TIERS = "0:50:0.01,1000000:20:0.02"
 FEEDS = (901, 902, 903)
 
 
-def open_contract(address, keys, price, *options, contract_options=(), environment=None):
+def open_contract(address, keys, price, *options, contract_options=(), environment=None, program=LOCKSTEP):
     """`keys` is the directory with dev-keys.json. `options` go to `symbol create`, and `contract_options` to `contract set`."""
     for command in (["symbol", "create", "BTCUSDT.P", "--base", "BTC", "--quote", "USDT", "--price-scale", "2", "--quantity-scale", "3",
                      "--maker-fee", "0.0002", "--taker-fee", "0.0005", *options],
                     ["contract", "set", "BTCUSDT.P", "--feeds", ",".join(map(str, FEEDS)), "--fund", "2000", "--mark", str(price), "--tiers", TIERS, *contract_options]):
-        done = subprocess.run([LOCKSTEP, "admin", "--http", address, "--keys", str(keys / "dev-keys.json"), *command],
+        done = subprocess.run([program, "admin", "--http", address, "--keys", str(keys / "dev-keys.json"), *command],
                               capture_output=True, text=True, timeout=30, env=environment)
         assert done.returncode == 0, done.stdout + done.stderr
 

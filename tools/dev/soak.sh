@@ -48,6 +48,14 @@ soak_fix() {
   LOCKSTEP_FIX_REAL_TIME=1 stage fix-scripts "${pytest[@]}" testing/clients/test_fix_scripts.py
 }
 
+soak_upgrades() {
+  compile release lockstep lockstep_class_archive
+  provide_test_python
+  provide_quickfix_clients
+  LOCKSTEP_UPGRADE_ROLLBACKS=$(((rounds + 39) / 40)) LOCKSTEP_SEED=${LOCKSTEP_SEED:-$RANDOM} \
+    stage upgrades build/clients/python/bin/python -m pytest -qsx -rs testing/clients/test_live_upgrade.py
+}
+
 soak_greedy() {
   compile release fairness_test
   LOCKSTEP_GREEDY_SEEDS=$rounds stage greedy-engine build/release/fairness_test --gtest_filter=GreedyCustomer.FindsNothing
@@ -96,4 +104,4 @@ soak_conda() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test-all
-run_chosen soak "simulation solvency crashes clusters faults custody fix greedy asan tsan fuzz tidy arm64 conda operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults custody fix upgrades greedy asan tsan fuzz tidy arm64 conda operators" "$@"
