@@ -8,7 +8,7 @@
 #include "engine/commands/fast_reprice.h"
 #include "engine/commands/request_priority.h"
 #include "engine/emergency_halt.h"
-#include "protocol/halting/halting_entry.h"
+#include "protocol/entry.h"
 
 namespace lockstep {
 namespace {

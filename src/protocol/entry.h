@@ -4,6 +4,7 @@
 // Header-only and allocation-free, because the engine reads entries with it.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -148,5 +149,24 @@ class EntryReader {
   std::span<const std::byte> entry_;
   std::size_t at_ = kEntryHeaderBytes;
 };
+
+// The halting entry has no commands, and a batch sequence that no sequencer reaches. The log never
+// stores it: readers substitute it for an entry whose timed work crashes (docs/matching.md §24).
+inline constexpr std::uint64_t kHaltingBatch = UINT64_MAX;
+
+[[nodiscard]] inline std::span<const std::byte> HaltingEntry() {
+  static const auto kBytes = [] {
+    std::array<std::byte, kEntryHeaderBytes> bytes{};
+    EntryBuilder(bytes.data(), bytes.size()).Begin(0, 0, kHaltingBatch);
+    return bytes;
+  }();
+  return kBytes;
+}
+
+// Requires EntryReader::IsEntry.
+[[nodiscard]] inline bool IsHaltingEntry(std::span<const std::byte> entry) {
+  return entry.size() == kEntryHeaderBytes &&
+         EntryReader(entry).Header().batchSequence() == kHaltingBatch;
+}
 
 }  // namespace lockstep

@@ -86,5 +86,10 @@ inline constexpr std::uint32_t kRulesOfShares = 9;
 // A command does bounded work in one entry: an order's fills have a limit, and a CancelAll
 // continues in later entries.
 inline constexpr std::uint32_t kRulesOfBoundedWork = 9;
+inline constexpr std::uint32_t kRulesOfHaltingEntries = 9;  // see HaltingEntry in entry.h
+// Liquidations try the book first, deleveraging is the last resort, and no filter refuses a stop.
+inline constexpr std::uint32_t kRulesOfFairFutures = 9;
+// An account can have futures fee rates, and its spot rates never raise a contract's.
+inline constexpr std::uint32_t kRulesOfFuturesFees = 9;
 
 }  // namespace lockstep

@@ -15,7 +15,7 @@
 #include "base/os/build_id.h"
 #include "base/os/posix_file.h"
 #include "protocol/entry.h"
-#include "protocol/halting/halting_entry.h"
+#include "protocol/rules.h"
 #include "protocol/text/text.h"
 
 namespace lockstep {

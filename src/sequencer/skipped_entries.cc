@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "base/os/posix_file.h"
-#include "protocol/halting/halting_entry.h"
+#include "protocol/entry.h"
 
 namespace lockstep {
 namespace {

@@ -7,7 +7,7 @@
 #include "engine/snapshot/auditor.h"
 #include "engine/snapshot/snapshot_loader.h"
 #include "engine/snapshot/snapshot_saver.h"
-#include "protocol/halting/halting_entry.h"
+#include "protocol/entry.h"
 #include "protocol/text/text.h"
 #include "testing/support/commands.h"
 #include "testing/support/memory_snapshot.h"

@@ -69,7 +69,7 @@ LIBRARIES = {
 LAYERS = {
     "base": ". os threads",
     "net": "tls . client",
-    "protocol": ". halting|text",
+    "protocol": ". text",
     "engine": "config memory book accounts|custody|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
               "migration snapshot .",
     "sequencer/aeron": "jvm election|recording .",
