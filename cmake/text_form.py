@@ -14,7 +14,7 @@ ROWS = {"Tiers192": "TierRow", "Feeds72": "FeedRow"}
 # The composites whose fields text_schema.cc lists itself, because many messages share them.
 SHARED = ("CommandHeader", "EventHeader", "ReplyHeader", "SymbolFilters")
 # Data fields that contain a record instead of text; text.cc writes their members.
-TRAILING_RECORDS = ("terms", "labels", "limits", "totals")
+TRAILING_RECORDS = ("terms", "labels", "limits", "totals", "futuresFees")
 
 
 class Schema:

@@ -391,6 +391,10 @@ paths:
         - name: takerFee
           in: query
           schema: {$ref: '#/components/schemas/Decimal'}
+        - name: futures
+          in: query
+          description: Set or remove the account's futures fees instead. Needs rules 9
+          schema: {type: boolean, default: false}
         - name: standard
           in: query
           schema: {type: boolean, default: false}
@@ -1749,6 +1753,7 @@ components:
         position: {type: integer, description: The position in the command log}
         audit: {type: integer, description: The line number in the audit log}
         accountId: {type: integer}
+        futures: {type: boolean}
         standard: {type: boolean}
         makerFee: {$ref: '#/components/schemas/Decimal'}
         takerFee: {$ref: '#/components/schemas/Decimal'}
@@ -1927,6 +1932,8 @@ components:
         volume: {type: integer, format: int64, description: The volume traded in the 30 days before today, in whole units}
         makerFee: {$ref: '#/components/schemas/Decimal'}
         takerFee: {$ref: '#/components/schemas/Decimal'}
+        futuresMakerFee: {$ref: '#/components/schemas/Decimal'}
+        futuresTakerFee: {$ref: '#/components/schemas/Decimal'}
         tradeGroupId: {type: integer, format: int64, description: '0: none'}
         balances: {type: array, items: {$ref: '#/components/schemas/Balance'}}
     Balance:
@@ -2110,6 +2117,8 @@ components:
         volume: {type: integer, format: int64}
         makerFee: {$ref: '#/components/schemas/Decimal'}
         takerFee: {$ref: '#/components/schemas/Decimal'}
+        futuresMakerFee: {$ref: '#/components/schemas/Decimal'}
+        futuresTakerFee: {$ref: '#/components/schemas/Decimal'}
         tradeGroupId: {type: integer, format: int64}
         balances: {type: array, items: {$ref: '#/components/schemas/Balance'}}
         orders: {type: array, items: {$ref: '#/components/schemas/OpenOrder'}}

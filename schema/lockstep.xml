@@ -177,11 +177,13 @@
       <validValue name="ACTIVE">1</validValue>
       <validValue name="DISABLED">2</validValue>
     </enum>
-    <enum name="AccountTerm" encodingType="uint8" description="The setting that SetAccountTerms changes. NO_FEES removes the account's custom fees">
+    <enum name="AccountTerm" encodingType="uint8" description="The setting that SetAccountTerms changes. NO_FEES removes the account's custom fees. FUTURES_FEES and NO_FUTURES_FEES need rules 9">
       <validValue name="NONE">0</validValue>
       <validValue name="FEES">1</validValue>
       <validValue name="NO_FEES">2</validValue>
       <validValue name="TRADE_GROUP">3</validValue>
+      <validValue name="FUTURES_FEES">4</validValue>
+      <validValue name="NO_FUTURES_FEES">5</validValue>
     </enum>
     <enum name="CancelReplaceMode" encodingType="uint8">
       <validValue name="STOP_ON_FAILURE">0</validValue>
@@ -900,6 +902,7 @@
     <field name="tier" id="8" type="uint8"/>
     <field name="hasOwnFees" id="9" type="uint8"/>
     <field name="reserved16" id="10" type="uint16"/>
+    <data name="futuresFees" id="11" type="varString" description="Since rules 9, three int64: the account's futures maker and taker rates in ppm, then 1. If the account has no futures rates, the field is omitted, including its length byte"/>
   </sbe:message>
 
   <!-- ============================== queries ============================== -->

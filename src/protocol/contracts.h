@@ -75,4 +75,18 @@ Rows RowsFrom(const char* table) {
   return rows;
 }
 
+// An account's futures fee rates, which follow the AccountTerms block as a TrailingRecord.
+struct FuturesFees {
+  std::int64_t maker_ppm = 0;
+  std::int64_t taker_ppm = 0;
+  std::int64_t is_set = 0;  // 0 or 1
+};
+
+// Appends the rates to an otherwise complete AccountTerms.
+template <class Codec>
+void PutFuturesFees(Codec& terms, std::int32_t maker_ppm, std::int32_t taker_ppm) {
+  const FuturesFees fees{.maker_ppm = maker_ppm, .taker_ppm = taker_ppm, .is_set = 1};
+  terms.putFuturesFees(reinterpret_cast<const char*>(&fees), sizeof(fees));
+}
+
 }  // namespace lockstep

@@ -84,6 +84,7 @@ def walk_accounts(call):
     call("PUT", "account/status", accountId=7, status="ACTIVE")
     call("PUT", "account/status", 400, accountId=7, status="ASLEEP")
     call("PUT", "account/fees", accountId=7, makerFee="-0.0001", takerFee="0.0003")
+    call("PUT", "account/fees", accountId=7, futures=True, makerFee="0", takerFee="0.0002")
     assert call("GET", "account", accountId=7)["makerFee"] == "-0.00010000"
     call("PUT", "account/fees", accountId=7, standard=True)
     call("PUT", "account/group", accountId=7, tradeGroupId=3)

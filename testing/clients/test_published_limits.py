@@ -178,10 +178,28 @@ def test_futures(venue):
     })
 
 
-def test_an_account_sees_its_own_futures_commission_rates(venue):
-    venue.admin_ok("account fees 2 --maker-fee 0.0001 --taker-fee 0.0003")
-    rates = venue.taker.signed("GET", "/fapi/v1/commissionRate", symbol="BTCUSDT")
-    assert (Decimal(rates["makerCommissionRate"]), Decimal(rates["takerCommissionRate"])) == (Decimal("0.0001"), Decimal("0.0003"))
+def test_an_account_pays_the_futures_rates_that_it_sees(venue):
+    def rates_after(command_line):
+        venue.admin_ok(command_line)
+        for resting, taking in ((venue.taker, venue.maker), (venue.maker, venue.taker)):
+            assert venue.futures(resting, "SELL", 60_000, "0.01").ok
+            assert venue.futures(taking, "BUY", 60_000, "0.01").json()["status"] == "FILLED"
+        fills = venue.taker.signed("GET", "/fapi/v1/userTrades", symbol="BTCUSDT")[-2:]
+        paid = [Decimal(fill["commission"]) / Decimal(fill["quoteQty"]) for fill in fills]
+        seen = venue.taker.signed("GET", "/fapi/v1/commissionRate", symbol="BTCUSDT")
+        assert paid == [Decimal(seen["makerCommissionRate"]), Decimal(seen["takerCommissionRate"])]
+        return [rate * 1_000_000 for rate in paid]
+
+    for trader in (venue.maker, venue.taker):
+        trader.signed("DELETE", "/fapi/v1/allOpenOrders", symbol="BTCUSDT")
+    assert rates_after("symbol fees BTCUSDT.P --maker-fee 0.0002 --taker-fee 0.0005") == [200, 500]
+    assert rates_after("account fees 2 --maker-fee 0.0008 --taker-fee 0.0003") == [200, 300]
+    assert rates_after("account futures-fees 2 --maker-fee -0.0001 --taker-fee 0.0007") == [-100, 700]
+    assert "futures fees: maker -0.0001" in venue.admin("account show 2").stdout
+    spot = venue.taker.signed("GET", "/api/v3/account/commission", symbol="SOLUSDT")
+    assert Decimal(spot["standardCommission"]["maker"]) == Decimal("0.0008")
+    assert rates_after("account futures-fees 2 --maker-fee 0 --taker-fee 0") == [0, 0]
+    assert rates_after("account standard-futures-fees 2") == [200, 300]
 
 
 @pytest.mark.parametrize("command_line, reason", [

@@ -379,7 +379,7 @@ Message ContractGenerator::AdminCommand() {
   }
   if (what < 960) {
     return Bytes(SetAccountTerms{.target = RandomAccount(),
-                                 .term = As<std::uint8_t>(random_.Between(1, 2)),
+                                 .term = random_.Pick<std::uint8_t>({1, 2, 4, 5}),
                                  .maker_fee_ppm = As<std::int32_t>(random_.Between(-700, 300)),
                                  .taker_fee_ppm = As<std::int32_t>(random_.Between(-100, 600))});
   }

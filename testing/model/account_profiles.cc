@@ -52,13 +52,17 @@ void ModelEngine::SetAccountProfile(std::span<const std::byte> command) {
     return Reject(sbe::RejectReason::UNKNOWN_ACCOUNT);
   }
   const Fees fees{codec.makerFeePpm(), codec.takerFeePpm()};
-  if (codec.termRaw() == sbe::AccountTerm::FEES && IsValidFee(fees.maker_ppm) &&
-      IsValidFee(fees.taker_ppm)) {
+  const bool are_valid = IsValidFee(fees.maker_ppm) && IsValidFee(fees.taker_ppm);
+  if (codec.termRaw() == sbe::AccountTerm::FEES && are_valid) {
     account->second.own_fees = fees;
   } else if (codec.termRaw() == sbe::AccountTerm::NO_FEES) {
     account->second.own_fees.reset();
   } else if (codec.termRaw() == sbe::AccountTerm::TRADE_GROUP) {
     account->second.trade_group = codec.tradeGroup();
+  } else if (rules_ >= 9 && codec.termRaw() == sbe::AccountTerm::FUTURES_FEES && are_valid) {
+    account->second.futures_fees = fees;
+  } else if (rules_ >= 9 && codec.termRaw() == sbe::AccountTerm::NO_FUTURES_FEES) {
+    account->second.futures_fees.reset();
   } else {
     return Reject(sbe::RejectReason::INVALID_DEFINITION);
   }
@@ -90,10 +94,12 @@ int ModelEngine::TierOf(const Account& account) const {
 
 Fees ModelEngine::FeesOf(const Account& account, const Symbol& symbol) const {
   const int tier = TierOf(account);
-  if (account.own_fees || tier == 0) {
-    return account.own_fees.value_or(Fees{symbol.maker_fee_ppm, symbol.taker_fee_ppm});
+  const auto& custom = symbol.is_contract && rules_ >= 9 ? account.futures_fees : account.own_fees;
+  if (custom) {
+    return *custom;
   }
-  const Fees& fees = fee_tiers_.at(tier).fees;
+  const Fees standard{symbol.maker_fee_ppm, symbol.taker_fee_ppm};
+  const Fees fees = account.own_fees.value_or(tier == 0 ? standard : fee_tiers_.at(tier).fees);
   return {std::min(symbol.maker_fee_ppm, fees.maker_ppm),
           std::min(symbol.taker_fee_ppm, fees.taker_ppm)};
 }

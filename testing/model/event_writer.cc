@@ -27,6 +27,7 @@
 #include "lockstep_sbe/TransferReport.h"
 #include "lockstep_sbe/TransferRow.h"
 #include "protocol/commands.h"
+#include "protocol/contracts.h"
 
 namespace lockstep::model {
 namespace {
@@ -315,6 +316,9 @@ void EventWriter::ProfileReport(const EventAddress& address, std::uint64_t id,
   event.targetAccount(id).volume(volume);
   event.makerFeePpm(fees.maker_ppm).takerFeePpm(fees.taker_ppm).tradeGroup(account.trade_group);
   event.tier(static_cast<std::uint8_t>(tier)).hasOwnFees(account.own_fees ? 1 : 0);
+  if (account.futures_fees) {
+    PutFuturesFees(event, account.futures_fees->maker_ppm, account.futures_fees->taker_ppm);
+  }
   Add(bytes, event);
 }
 

@@ -280,12 +280,13 @@ struct Account {
   std::uint64_t private_sequence = 0;
   std::map<std::uint32_t, Balance> balances;  // by asset
   std::optional<Fees> own_fees;
+  std::optional<Fees> futures_fees;
   std::uint32_t trade_group = 0;
   std::map<std::int64_t, Wide> traded;  // by day
   bool has_volume = false;              // a fill has ever counted toward its volume
 
   [[nodiscard]] bool HasProfile() const {
-    return own_fees.has_value() || trade_group != 0 || has_volume;
+    return own_fees.has_value() || futures_fees.has_value() || trade_group != 0 || has_volume;
   }
 };
 

@@ -19,6 +19,16 @@ void AddAccountProfileCommands(const AdminBuilder& build, CLI::App& account) {
   build.Argument(standard, "id", "accountId", "Account id");
   build.Fixed(standard, "standard", "true");
   build.Sends(standard, RestMethod::kPut, "/admin/v1/account/fees");
+  CLI::App& futures = *account.add_subcommand("futures-fees", "Set an account's futures fees");
+  build.Argument(futures, "id", "accountId", "Account id");
+  AddFeeOptions(build, futures);
+  build.Fixed(futures, "futures", "true");
+  build.Sends(futures, RestMethod::kPut, "/admin/v1/account/fees");
+  CLI::App& standard_futures =
+      *account.add_subcommand("standard-futures-fees", "Remove an account's futures fees");
+  build.Argument(standard_futures, "id", "accountId", "Account id");
+  build.Fixed(standard_futures, {{"futures", "true"}, {"standard", "true"}});
+  build.Sends(standard_futures, RestMethod::kPut, "/admin/v1/account/fees");
   CLI::App& group = *account.add_subcommand(
       "group", "Set the trade group, whose accounts count as one for self-trade prevention");
   build.Argument(group, "id", "accountId", "Account id");

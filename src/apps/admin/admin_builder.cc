@@ -85,8 +85,15 @@ void AdminBuilder::Option(CLI::App& command, const char* name, const char* param
 }
 
 void AdminBuilder::Fixed(CLI::App& command, const char* parameter, const char* value) const {
-  command.parse_complete_callback([arguments = arguments_, parameter, value] {
-    arguments->parameters.emplace_back(parameter, value);
+  Fixed(command, {std::pair(parameter, value)});
+}
+
+void AdminBuilder::Fixed(CLI::App& command,
+                         std::vector<std::pair<const char*, const char*>> parameters) const {
+  command.parse_complete_callback([arguments = arguments_, fixed = std::move(parameters)] {
+    for (const auto& [parameter, value] : fixed) {
+      arguments->parameters.emplace_back(parameter, value);
+    }
   });
 }
 

@@ -63,7 +63,9 @@ class AdminBuilder {
   void Argument(CLI::App& command, const char* name, const char* parameter, const char* help) const;
   void Option(CLI::App& command, const char* name, const char* parameter, const char* help,
               bool required = false) const;
+  // A command takes only one call of Fixed.
   void Fixed(CLI::App& command, const char* parameter, const char* value) const;
+  void Fixed(CLI::App& command, std::vector<std::pair<const char*, const char*>> parameters) const;
   // With --cluster or --all-clusters, Sends uses the Coordinator's path. A Coordinator that is
   // embedded in an exchange needs that, because /admin belongs to the exchange.
   void ClusterOption(CLI::App& command) const;

@@ -135,6 +135,11 @@ std::string AccountText(const Json& account) {
     text += fmt::format("custom fees: maker {}, taker {}\n", MemberText(account, "makerFee"),
                         MemberText(account, "takerFee"));
   }
+  if (FindJsonMember(account, "futuresMakerFee") != nullptr) {
+    text +=
+        fmt::format("futures fees: maker {}, taker {}\n", MemberText(account, "futuresMakerFee"),
+                    MemberText(account, "futuresTakerFee"));
+  }
   text += fmt::format("fee tier {}, volume {}, trade group {}\n", MemberText(account, "feeTier"),
                       MemberText(account, "volume"), MemberText(account, "tradeGroupId"));
   return text +

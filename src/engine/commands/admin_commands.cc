@@ -221,14 +221,19 @@ RejectReason AdminCommands::SetAccountTerms(std::span<const std::byte> command) 
   using Term = sbe::AccountTerm;
   const std::uint8_t term = codec.termRaw();
   const FeeRates rates{codec.makerFeePpm(), codec.takerFeePpm()};
-  if (term == Term::FEES ? !AreValid(rates) : term != Term::NO_FEES && term != Term::TRADE_GROUP) {
+  const bool has_rates = term == Term::FEES || term == Term::FUTURES_FEES;
+  const Term::Value last_term =
+      state_.rules() >= kRulesOfFuturesFees ? Term::NO_FUTURES_FEES : Term::TRADE_GROUP;
+  if (term == Term::NONE || term > last_term || (has_rates && !AreValid(rates))) {
     return RejectReason::INVALID_DEFINITION;
   }
   state_.accounts.EnsureRow(id, account);
   if (term == Term::TRADE_GROUP) {
     state_.profiles.SetTradeGroup(account, codec.tradeGroup());
+  } else if (term == Term::FEES || term == Term::NO_FEES) {
+    state_.profiles.SetFees(account, has_rates ? &rates : nullptr);
   } else {
-    state_.profiles.SetFees(account, term == Term::FEES ? &rates : nullptr);
+    state_.profiles.SetFuturesFees(account, has_rates ? &rates : nullptr);
   }
   reporter_.ReportProfile(account);
   return RejectReason::NONE;

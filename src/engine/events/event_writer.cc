@@ -28,6 +28,7 @@
 #include "lockstep_sbe/TransferPair.h"
 #include "lockstep_sbe/TransferReport.h"
 #include "lockstep_sbe/TransferRow.h"
+#include "protocol/contracts.h"
 
 namespace lockstep {
 namespace {
@@ -340,7 +341,8 @@ void EventWriter::WriteFeeTier(std::uint32_t number, const FeeTier& tier, std::u
 void EventWriter::WriteAccountProfile(std::uint64_t account, const AccountProfile& profile,
                                       std::int64_t volume, std::uint32_t tier,
                                       const FeeRates& rates) {
-  auto event = Begin<sbe::AccountTerms>(context_->account, 0, 0);
+  static_assert(sizeof(FuturesFees) <= limits::kMaxClientOrderIdBytes);
+  auto event = Begin<sbe::AccountTerms, 1>(context_->account, 0, 0);
   FillReply(event, 0, true);
   event.targetAccount(account)
       .volume(volume)
@@ -350,6 +352,9 @@ void EventWriter::WriteAccountProfile(std::uint64_t account, const AccountProfil
       .tier(static_cast<std::uint8_t>(tier))
       .hasOwnFees(static_cast<std::uint8_t>(profile.has_own_fees))
       .reserved16(0);
+  if (profile.has_futures_fees != 0) {
+    PutFuturesFees(event, profile.futures.maker_ppm, profile.futures.taker_ppm);
+  }
   Commit(event);
 }
 

@@ -19,10 +19,14 @@ FeeRates MatchSimulator::RatesFor(const Order& maker, AccountSlot taker) const {
   const ContractSpec& spec = state_.risk.Contract(maker.symbol).spec;
   FeeRates rates{.maker_ppm = spec.maker_ppm, .taker_ppm = spec.taker_ppm};
   if (engine_.profiles.HasFees() && state_.risk.Has(Safeguard::kOwnFees)) [[unlikely]] {
-    const FeeRates usual = rates;
-    rates = {.maker_ppm =
-                 engine_.profiles.RatesOf(maker.account, engine_.clock.Today(), usual).maker_ppm,
-             .taker_ppm = engine_.profiles.RatesOf(taker, engine_.clock.Today(), usual).taker_ppm};
+    const auto rates_of = [this, usual = rates](std::uint32_t account) {
+      const std::uint32_t today = engine_.clock.Today();
+      return engine_.rules() >= kRulesOfFuturesFees
+                 ? engine_.profiles.FuturesRatesOf(account, today, usual)
+                 : engine_.profiles.RatesOf(account, today, usual);
+    };
+    rates = {.maker_ppm = rates_of(maker.account).maker_ppm,
+             .taker_ppm = rates_of(taker).taker_ppm};
   }
   rates.taker_ppm = is_taker_forced_ ? 0 : rates.taker_ppm;
   return rates;

@@ -260,12 +260,15 @@ Status LoadFeeTiers(const Loading& in) {
 }
 
 Status LoadProfiles(const Loading& in) {
-  const auto load = [&](const SavedAccountProfile& saved) {
+  const auto load = [&](const SavedAccountProfile& saved) -> Status {
     const auto account = static_cast<AccountSlot>(saved.account);
-    const AccountProfile profile = ProfileFrom(saved);
+    SavedFuturesFees futures{};
+    LOCKSTEP_RETURN_IF_ERROR(ReadOptional(in.reader, saved.has_futures_fees != 0, futures));
+    const AccountProfile profile = ProfileFrom(saved, futures);
     if (!in.state.accounts.slots().Contains(account) || in.state.profiles.IsUsed(account) ||
         saved.traded < 0 || saved.series > in.header.fee_series || saved.has_own_fees > 1 ||
-        !AreValid(profile.own)) {
+        saved.has_futures_fees > (in.header.rules >= kRulesOfFuturesFees ? 1U : 0U) ||
+        !AreValid(profile.own) || !AreValid(profile.futures)) {
       return Corrupt("invalid account profile");
     }
     in.state.profiles.Load(account, profile);

@@ -101,20 +101,22 @@ SavedAccountProfile Saved(const AccountProfile& profile, AccountSlot account) {
                             .taker_ppm = profile.own.taker_ppm,
                             .trade_group = profile.trade_group,
                             .has_own_fees = profile.has_own_fees,
-                            .reserved = 0};
+                            .has_futures_fees = profile.has_futures_fees};
   std::ranges::copy(profile.days, saved.days);
   return saved;
 }
 
-AccountProfile ProfileFrom(const SavedAccountProfile& saved) {
+AccountProfile ProfileFrom(const SavedAccountProfile& saved, const SavedFuturesFees& futures) {
   AccountProfile profile{.traded = saved.traded,
                          .volume = 0,
                          .day = saved.day,
                          .series = saved.series,
                          .days = {},
                          .own = {saved.maker_ppm, saved.taker_ppm},
+                         .futures = {futures.maker_ppm, futures.taker_ppm},
                          .trade_group = saved.trade_group,
-                         .has_own_fees = saved.has_own_fees};
+                         .has_own_fees = static_cast<std::uint16_t>(saved.has_own_fees),
+                         .has_futures_fees = static_cast<std::uint16_t>(saved.has_futures_fees)};
   std::ranges::copy(saved.days, profile.days);
   return profile;
 }

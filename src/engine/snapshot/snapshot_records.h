@@ -170,9 +170,15 @@ struct SavedAccountProfile {
   std::int32_t taker_ppm;
   std::uint32_t trade_group;
   std::uint32_t has_own_fees;
-  std::uint32_t reserved;
+  std::uint32_t has_futures_fees;  // 1, since rules 9: a SavedFuturesFees follows
 };
 static_assert(sizeof(SavedAccountProfile) == 160);
+
+struct SavedFuturesFees {
+  std::int32_t maker_ppm;
+  std::int32_t taker_ppm;
+};
+static_assert(sizeof(SavedFuturesFees) == 8);
 
 // What each account may have open on a symbol. 0: no limit.
 struct SavedLimits {
@@ -214,7 +220,8 @@ static_assert(sizeof(SavedRequest) == 80);
 [[nodiscard]] SavedAccount Saved(const Account& account);
 
 [[nodiscard]] SavedAccountProfile Saved(const AccountProfile& profile, AccountSlot account);
-[[nodiscard]] AccountProfile ProfileFrom(const SavedAccountProfile& saved);
+[[nodiscard]] AccountProfile ProfileFrom(const SavedAccountProfile& saved,
+                                         const SavedFuturesFees& futures);
 
 // An order without its links in the book and in its owner's list.
 [[nodiscard]] SavedOrder Saved(const Order& order);

@@ -173,7 +173,10 @@ bool ForEachProfile(const EngineState& state, Visitor&& visitor) {
 
 bool SaveProfiles(const EngineState& state, SnapshotWriter& writer) {
   return ForEachProfile(state, [&](AccountSlot slot) {
-    return WriteRecord(writer, Saved(state.profiles.Of(slot), slot));
+    const AccountProfile& profile = state.profiles.Of(slot);
+    const SavedFuturesFees futures{profile.futures.maker_ppm, profile.futures.taker_ppm};
+    return WriteRecord(writer, Saved(profile, slot)) &&
+           (profile.has_futures_fees == 0 || WriteRecord(writer, futures));
   });
 }
 

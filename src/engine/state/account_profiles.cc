@@ -16,6 +16,11 @@ std::uint64_t Pack(const FeeRates& rates) {
          static_cast<std::uint32_t>(rates.taker_ppm);
 }
 
+FeeRates LowerRates(const FeeRates& a, const FeeRates& b) {
+  return {.maker_ppm = std::min(a.maker_ppm, b.maker_ppm),
+          .taker_ppm = std::min(a.taker_ppm, b.taker_ppm)};
+}
+
 std::int64_t Sum(const AccountProfile& row) {
   return std::accumulate(row.days, row.days + AccountProfile::kDays, std::int64_t{0});
 }
@@ -36,6 +41,15 @@ void AccountProfileTable::SetFees(std::uint32_t account, const FeeRates* own) {
   row.has_own_fees = own != nullptr ? 1 : 0;
   row.own = own != nullptr ? *own : FeeRates{};
   has_fees_ = has_fees_ || own != nullptr;
+  digest_ += RestDigest(account);
+}
+
+void AccountProfileTable::SetFuturesFees(std::uint32_t account, const FeeRates* futures) {
+  AccountProfile& row = rows_[account];
+  digest_ -= RestDigest(account);
+  row.has_futures_fees = futures != nullptr ? 1 : 0;
+  row.futures = futures != nullptr ? *futures : FeeRates{};
+  has_fees_ = has_fees_ || futures != nullptr;
   digest_ += RestDigest(account);
 }
 
@@ -134,12 +148,14 @@ FeeRates AccountProfileTable::RatesOf(std::uint32_t account, std::uint32_t day,
     return rows_[account].own;
   }
   const std::uint32_t tier = TierOf(account, day);
-  if (tier == 0) {
-    return symbol;
-  }
-  const FeeRates& reached = tiers_[tier - 1].rates;
-  return {.maker_ppm = std::min(symbol.maker_ppm, reached.maker_ppm),
-          .taker_ppm = std::min(symbol.taker_ppm, reached.taker_ppm)};
+  return tier == 0 ? symbol : LowerRates(symbol, tiers_[tier - 1].rates);
+}
+
+FeeRates AccountProfileTable::FuturesRatesOf(std::uint32_t account, std::uint32_t day,
+                                             const FeeRates& contract) const {
+  const AccountProfile& row = rows_[account];
+  return row.has_futures_fees != 0 ? row.futures
+                                   : LowerRates(contract, RatesOf(account, day, contract));
 }
 
 bool AccountProfileTable::IsUsed(std::uint32_t account) const {
@@ -151,7 +167,7 @@ void AccountProfileTable::Load(std::uint32_t account, const AccountProfile& row)
   rows_[account] = row;
   rows_[account].volume = Sum(row);
   groups_ += row.trade_group != 0 ? 1U : 0U;
-  has_fees_ = has_fees_ || row.has_own_fees != 0;
+  has_fees_ = has_fees_ || row.has_own_fees != 0 || row.has_futures_fees != 0;
   digest_ += RestDigest(account) + static_cast<std::uint64_t>(row.traded) * AmountKey(account);
 }
 
@@ -173,6 +189,9 @@ std::uint64_t AccountProfileTable::RestDigest(std::uint32_t account) const {
   }
   if (row.trade_group != 0) {
     digest += Mix(account, row.trade_group, kKind + 2);
+  }
+  if (row.has_futures_fees != 0) {
+    digest += Mix(account, Pack(row.futures), kKind + 3);
   }
   return digest;
 }

@@ -36,16 +36,18 @@ static_assert(sizeof(FeeTier) == 16);
 struct AccountProfile {
   static constexpr std::uint32_t kDays = 30;
 
-  std::int64_t traded;         // on `day`
-  std::int64_t volume;         // of the 30 days before `day`
-  std::uint32_t day;           // the day of the account's last trade
-  std::uint32_t series;        // the Currency::series of these volumes; 0: no trades yet
-  std::uint32_t days[kDays];   // the volumes of those 30 days, indexed by day modulo 30
-  FeeRates own;                // if has_own_fees
-  std::uint32_t trade_group;   // 0: none
-  std::uint32_t has_own_fees;  // 0 or 1
+  std::int64_t traded;             // on `day`
+  std::int64_t volume;             // of the 30 days before `day`
+  std::uint32_t day;               // the day of the account's last trade
+  std::uint32_t series;            // the Currency::series of these volumes; 0: no trades yet
+  std::uint32_t days[kDays];       // the volumes of those 30 days, indexed by day modulo 30
+  FeeRates own;                    // if has_own_fees
+  FeeRates futures;                // if has_futures_fees
+  std::uint32_t trade_group;       // 0: none
+  std::uint16_t has_own_fees;      // 0 or 1
+  std::uint16_t has_futures_fees;  // 0 or 1
 };
-static_assert(sizeof(AccountProfile) == 160);
+static_assert(sizeof(AccountProfile) == 168);
 
 class AccountProfileTable {
  public:
@@ -79,6 +81,7 @@ class AccountProfileTable {
   [[nodiscard]] const AccountProfile& Of(std::uint32_t account) const { return rows_[account]; }
   // Sets the account's own fee rates; null removes them.
   void SetFees(std::uint32_t account, const FeeRates* own);
+  void SetFuturesFees(std::uint32_t account, const FeeRates* futures);
   void SetTradeGroup(std::uint32_t account, std::uint32_t group);
 
   [[nodiscard]] const Currency& currency() const { return currency_; }
@@ -98,6 +101,10 @@ class AccountProfileTable {
   // The rates that the account pays on a symbol whose standard rates are `symbol`.
   [[nodiscard]] FeeRates RatesOf(std::uint32_t account, std::uint32_t day,
                                  const FeeRates& symbol) const;
+  // The same on a contract, since rules 9: the account's futures rates, or else the lower of the
+  // contract's rates and RatesOf.
+  [[nodiscard]] FeeRates FuturesRatesOf(std::uint32_t account, std::uint32_t day,
+                                        const FeeRates& contract) const;
 
   // For snapshots. IsUsed tells whether the row is non-zero; Load requires a valid row.
   [[nodiscard]] bool IsUsed(std::uint32_t account) const;

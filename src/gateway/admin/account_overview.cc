@@ -75,6 +75,10 @@ void WriteAccount(const AccountResponse& from, const ReferenceData& reference) {
     json.DecimalField("makerFee", profile.maker_fee_ppm, kPpmScale);
     json.DecimalField("takerFee", profile.taker_fee_ppm, kPpmScale);
   }
+  if (profile.futures_fees) {
+    json.DecimalField("futuresMakerFee", profile.futures_fees->maker_ppm, kPpmScale);
+    json.DecimalField("futuresTakerFee", profile.futures_fees->taker_ppm, kPpmScale);
+  }
   json.Field("tradeGroupId", profile.trade_group);
   json.BeginArray("balances");
   for (const AssetBalance& row : from.balances.balances) {

@@ -25,8 +25,11 @@
 #include "lockstep_sbe/SymbolPart.h"
 #include "lockstep_sbe/TransferPair.h"
 #include "lockstep_sbe/TransferRow.h"
+#include "protocol/contracts.h"
 #include "protocol/entry.h"
+#include "protocol/rules.h"
 #include "protocol/symbol_parts.h"
+#include "protocol/trailing_record.h"
 
 namespace lockstep {
 namespace {
@@ -91,6 +94,19 @@ SymbolFees AccountProfileInfo::FeesOn(const SymbolInfo& symbol) const {
   }
   return {std::min(symbol.maker_fee_ppm, maker_fee_ppm),
           std::min(symbol.taker_fee_ppm, taker_fee_ppm)};
+}
+
+SymbolFees AccountProfileInfo::FeesOnContract(const SymbolInfo& contract,
+                                              std::uint32_t rules) const {
+  if (rules < kRulesOfSolvency) {
+    return {contract.maker_fee_ppm, contract.taker_fee_ppm};
+  }
+  const SymbolFees spot = FeesOn(contract);
+  if (rules < kRulesOfFuturesFees) {
+    return spot;
+  }
+  return futures_fees.value_or(SymbolFees{std::min(contract.maker_fee_ppm, spot.maker_ppm),
+                                          std::min(contract.taker_fee_ppm, spot.taker_ppm)});
 }
 
 EngineQueries::EngineQueries(SessionId session, IngressAdapter& ingress, EgressPublisher& egress,
@@ -210,6 +226,10 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
                           .taker_fee_ppm = profile.takerFeePpm(),
                           .has_own_fees = profile.hasOwnFees() != 0,
                           .trade_group = profile.tradeGroup()};
+      if (const auto fees = TrailingRecord<FuturesFees>(event.message(), 0); fees.is_set != 0) {
+        response.profile.futures_fees = SymbolFees{static_cast<std::int32_t>(fees.maker_ppm),
+                                                   static_cast<std::int32_t>(fees.taker_ppm)};
+      }
       break;
     }
     case sbe::ExecutionReport::sbeTemplateId(): {

@@ -58,9 +58,11 @@ struct AccountProfileInfo {
   std::int32_t taker_fee_ppm = 0;
   bool has_own_fees = false;
   std::uint32_t trade_group = 0;  // 0: none
+  std::optional<SymbolFees> futures_fees = {};
 
-  // Returns the rates that the account pays on `symbol`.
+  // Returns the rates that the account pays on a spot symbol, or on a contract.
   [[nodiscard]] SymbolFees FeesOn(const SymbolInfo& symbol) const;
+  [[nodiscard]] SymbolFees FeesOnContract(const SymbolInfo& contract, std::uint32_t rules) const;
 };
 
 // A futures position, valued at the current mark price. Amounts and prices are in 1e-8 of the quote

@@ -8,10 +8,12 @@
 #include <utility>
 
 #include "base/strings.h"
+#include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/PlaceOrderList.h"
 #include "protocol/commands.h"
+#include "protocol/contracts.h"
 #include "protocol/operator_stamp.h"
 #include "protocol/order_attributes.h"
 #include "protocol/position_totals.h"
@@ -31,8 +33,8 @@ constexpr std::string_view kRawWord = "raw";
 constexpr std::string_view kExecutes = " > ";
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
-// A field of a trailing record: OrderAttributes, ListLabels, SymbolLimits, PositionTotals or
-// OperatorStamp.
+// A field of a trailing record: OrderAttributes, ListLabels, SymbolLimits, PositionTotals,
+// FuturesFees or OperatorStamp.
 struct TrailerField {
   std::string_view key;
   std::size_t offset;
@@ -77,6 +79,11 @@ constexpr std::array<TrailerField, 4> kLimits = {
 constexpr std::array<TrailerField, 1> kTotals = {
     {{.key = "realised", .offset = offsetof(PositionTotals, realised), .bytes = 8}}};
 
+constexpr std::array<TrailerField, 3> kFuturesFees = {
+    {{.key = "futures_fees", .offset = offsetof(FuturesFees, is_set), .bytes = 8},
+     {.key = "futures_maker_fee", .offset = offsetof(FuturesFees, maker_ppm), .bytes = 8},
+     {.key = "futures_taker_fee", .offset = offsetof(FuturesFees, taker_ppm), .bytes = 8}}};
+
 constexpr std::array<TrailerField, 3> kStamp = {
     {{.key = "operator", .offset = offsetof(OperatorStamp, main_account), .bytes = 8},
      {.key = "threshold", .offset = offsetof(OperatorStamp, threshold), .bytes = 8},
@@ -102,6 +109,9 @@ std::span<const TrailerField> TrailerFields(const MessageText& message) {
   if (message.shape.template_id == sbe::HoldingUpdate::sbeTemplateId()) {
     return kTotals;
   }
+  if (message.shape.template_id == sbe::AccountTerms::sbeTemplateId()) {
+    return kFuturesFees;
+  }
   if (IsOrderList(message)) {
     return kListLabels;
   }
@@ -120,6 +130,9 @@ std::int64_t ValueOf(const TrailerField& item, const Trailer& trailer) {
 std::size_t SizeOf(const Trailer& trailer, const MessageText& message) {
   if (MayHaveStamp(message)) {
     return sizeof(OperatorStamp);
+  }
+  if (message.shape.template_id == sbe::AccountTerms::sbeTemplateId()) {
+    return sizeof(FuturesFees);
   }
   if (!message.is_extended) {
     return IsOrderList(message) ? sizeof(ListLabels) : sizeof(SymbolLimits);

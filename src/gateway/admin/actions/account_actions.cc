@@ -4,8 +4,10 @@
 #include <string>
 #include <vector>
 
+#include "gateway/admin/actions/admin_error.h"
 #include "gateway/admin/actions/admin_requests.h"
 #include "lockstep_sbe/ClosePositions.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -63,7 +65,12 @@ AdminAction MakeFeeTier(const ActionRequest& request, ParameterReader& reader,
 AdminAction MakeAccountFees(const ActionRequest& request, ParameterReader& reader) {
   const AccountId account = ReadAccountId(reader);
   const bool is_standard = reader.Boolean("standard").value_or(false);
-  AccountFees fees;
+  AccountFees fees{.of_futures = reader.Boolean("futures").value_or(false)};
+  if (fees.of_futures && reader.rules() < kRulesOfFuturesFees) {
+    reader.Fail(MakeAdminError(AdminErrorKind::kUnderOlderRules));
+  }
+  const auto removal =
+      fees.of_futures ? sbe::AccountTerm::NO_FUTURES_FEES : sbe::AccountTerm::NO_FEES;
   if (is_standard) {
     reader.Forbid("makerFee");
     reader.Forbid("takerFee");
@@ -73,14 +80,17 @@ AdminAction MakeAccountFees(const ActionRequest& request, ParameterReader& reade
     static_cast<void>(SetFee(reader, "makerFee", fees.maker_ppm));
     static_cast<void>(SetFee(reader, "takerFee", fees.taker_ppm));
   }
-  AdminAction action = OneStep(
-      request,
-      is_standard ? AdminCommand::SetAccountTerm(account, sbe::AccountTerm::NO_FEES, request.id)
-                  : AdminCommand::SetAccountFees(account, fees, request.id),
-      NameOf(account));
+  AdminAction action =
+      OneStep(request,
+              is_standard ? AdminCommand::SetAccountTerm(account, removal, request.id)
+                          : AdminCommand::SetAccountFees(account, fees, request.id),
+              NameOf(account));
   action.write_response = [account, is_standard, fees](JsonWriter& json,
                                                        const std::vector<StepOutcome>&) {
     json.Field("accountId", account.value());
+    if (fees.of_futures) {
+      json.Field("futures", true);
+    }
     if (is_standard) {
       json.Field("standard", true);
     } else {

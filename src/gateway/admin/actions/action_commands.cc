@@ -121,7 +121,8 @@ AdminCommand AdminCommand::SetAccountFees(AccountId account, const AccountFees& 
                                           const RequestId& id) {
   AdminCommand command;
   auto codec = command.Begin<sbe::SetAccountTerms>(id);
-  codec.targetAccount(account.value()).term(sbe::AccountTerm::FEES);
+  codec.targetAccount(account.value());
+  codec.term(fees.of_futures ? sbe::AccountTerm::FUTURES_FEES : sbe::AccountTerm::FEES);
   codec.makerFeePpm(fees.maker_ppm).takerFeePpm(fees.taker_ppm);
   command.End(codec);
   return command;

@@ -43,6 +43,7 @@ struct NewSymbol {
 struct AccountFees {
   std::int32_t maker_ppm = 0;
   std::int32_t taker_ppm = 0;
+  bool of_futures = false;
 };
 
 struct BalanceAdjustment {

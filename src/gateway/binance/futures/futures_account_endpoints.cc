@@ -20,7 +20,6 @@
 #include "gateway/binance/futures/contract_list.h"
 #include "gateway/binance/futures/position_json.h"
 #include "protocol/contracts.h"
-#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -212,10 +211,9 @@ void FuturesAccountEndpoints::Commission(const ApiCall& call, ParameterReader& r
   if (!ValidateParameters(call, reader)) {
     return;
   }
-  const bool has_own_fees = reader.rules() >= kRulesOfSolvency;
   RespondWithProfile(
-      call, [symbol, has_own_fees](JsonWriter& json, const AccountProfileInfo& profile) {
-        const SymbolFees fees = (has_own_fees ? profile : AccountProfileInfo{}).FeesOn(*symbol);
+      call, [symbol, rules = reader.rules()](JsonWriter& json, const AccountProfileInfo& profile) {
+        const SymbolFees fees = profile.FeesOnContract(*symbol, rules);
         json.BeginObject();
         json.Field("symbol", DisplayName(symbol->name));
         json.DecimalField("makerCommissionRate", fees.maker_ppm, kPpmScale);
