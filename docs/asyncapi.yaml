@@ -10,7 +10,7 @@ info:
     There are two ways to receive a market stream. You can connect to its address as listed here (`/ws/a/b` opens several
     streams), or send SUBSCRIBE with its name, which is the address without `/ws/`. Names that start with `/topic/` work only with
     SUBSCRIBE. `/ws` sends raw messages, and `/stream` wraps them with the stream name; `/stream?streams=a/b` subscribes on
-    connect. A name that is not listed here is rejected: SUBSCRIBE gets error 2, and a URL gets status 400. With
+    connect. A name that is not listed here stays silent; a SUBSCRIBE with only such names gets error 2. With
     `timeUnit=MICROSECOND` in the URL, times are in microseconds.
 
     A message is sent only after the log entry that caused it is durable. Streams that have a current value (best prices, tickers,

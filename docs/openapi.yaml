@@ -2355,7 +2355,7 @@ components:
     strategyId:
       name: strategyId
       in: query
-      description: The client's own label, which responses and events return unless it is 0.
+      description: The client's own label, which responses and events return if it is a positive 64-bit integer. Any other value is ignored.
       schema: {type: integer}
     strategyType:
       name: strategyType

@@ -96,6 +96,14 @@ def test_a_gte_gtc_stop_ends_with_its_position(market):
     assert [now(market.taker, one)["algoStatus"] for one in (bound, lasting)] == ["EXPIRED", "NEW"]
 
 
+@pytest.mark.parametrize("time_in_force", ["FOK", "GTX", "GTD", "GTE_GTC", "NONSENSE"])
+def test_an_order_without_a_limit_ignores_a_time_in_force_that_cannot_apply(market, time_in_force):
+    stop = conditional(market.taker, "STOP_MARKET", "SELL", quantity=0.01, triggerPrice=59_000, timeInForce=time_in_force)
+    assert (stop["algoStatus"], stop["timeInForce"]) == ("NEW", "GTC")
+    market.quote("SELL", 60_000, 0.01)
+    assert limit(market.taker, "BUY", type="MARKET", timeInForce=time_in_force, workingType="LAST_PRICE")["status"] == "FILLED"
+
+
 def test_price_match_takes_the_price_from_the_book(market):
     assert code_of(market.taker, "POST", ORDER, side="BUY", type="LIMIT", timeInForce="GTC", quantity=0.01, priceMatch="QUEUE") == -5041
     for level in range(5):
@@ -150,8 +158,7 @@ def test_a_countdown_covers_only_its_contract(market):
 
 
 @pytest.mark.parametrize(("fields", "code"), [
-    ({"type": "MARKET", "timeInForce": "NONSENSE"}, -1115),
-    ({"type": "MARKET", "timeInForce": "FOK"}, -1106),
+    ({"timeInForce": "NONSENSE", "price": 59_000}, -1115),
     ({"type": "MARKET", "priceMatch": "QUEUE"}, -5038),
     ({"timeInForce": "GTE_GTC", "price": 59_000}, -1115),
     ({"priceMatch": "NONSENSE"}, -5037),
@@ -168,7 +175,7 @@ def test_order_and_order_test_refuse_the_same(market, fields, code):
 
 def test_refusals_of_conditional_orders(market):
     stop = {"algoType": "CONDITIONAL", "side": "SELL", "quantity": 0.01}
-    assert code_of(market.taker, "POST", ALGO, type="STOP_MARKET", triggerPrice=59_000, timeInForce="NONSENSE", **stop) == -1115
+    assert code_of(market.taker, "POST", ALGO, type="STOP", price=59_000, triggerPrice=59_000, timeInForce="NONSENSE", **stop) == -1115
     trailing = stop | {"type": "TRAILING_STOP_MARKET", "callbackRate": 1}
     for fields, code in (({"callbackRate": 10.1}, -2007), ({"activatePrice": 59_000}, -2021), ({"closePosition": True}, -4136)):
         assert code_of(market.taker, "POST", ALGO, **(trailing | fields)) == code

@@ -90,3 +90,11 @@ def test_orders_keep_their_strategy_labels(market):
     bought = trader.create_order(symbol=SYMBOL, side="BUY", type="MARKET", quoteOrderQty="6200", strategyId=8, strategyType=1_000_002)
     assert (bought["status"], labels(bought)) == ("FILLED", (8, 1_000_002))
     assert labels(trader.get_order(symbol=SYMBOL, orderId=bought["orderId"])) == (8, 1_000_002)
+
+
+@pytest.mark.parametrize("label", ["grid-1", "7a", -1, 2**64])
+def test_a_strategy_label_that_is_not_a_valid_integer_is_dropped(market, label):
+    _, trader = market
+    single = trader.create_order(symbol=SYMBOL, side="BUY", type="LIMIT", timeInForce="IOC", price="59000", quantity="0.01", strategyId=label, strategyType=label)
+    for order in (single, *oco(trader, aboveStrategyId=label, belowStrategyType=label)["orderReports"]):
+        assert not {"strategyId", "strategyType"} & order.keys()

@@ -1,5 +1,5 @@
 """Walks every stream name and path of Binance's spot and USD-M SDKs, on a node and through an edge.
-Each either delivers a message or is refused."""
+A name that is not served never costs a client its other streams."""
 
 import json
 import time
@@ -128,13 +128,19 @@ def test_every_served_name_delivers(venue, host, root, names, orders):
 
 
 @pytest.mark.parametrize(("root", "names"), [("", REFUSED_SPOT), ("/fstream", REFUSED_FUTURES)], ids=["spot", "futures"])
-def test_every_other_name_is_refused(host, root, names):
+def test_every_other_name_is_refused_alone(host, root, names):
     with connect(f"{host}{root}/ws") as socket:
         for name in names:
-            assert name in request(socket, "SUBSCRIBE", "btcusdt@trade", name)["error"]["msg"]
-            assert name in refusal_of(f"{host}{root}/ws/{name}")["msg"]
-            assert name in refusal_of(f"{host}{root}/stream?streams=btcusdt@trade/{name}")["msg"]
+            assert name in request(socket, "SUBSCRIBE", name)["error"]["msg"]
         assert request(socket, "LIST_SUBSCRIPTIONS")["result"] == []
+
+
+@pytest.mark.parametrize(("root", "names"), [("", REFUSED_SPOT), ("/fstream", REFUSED_FUTURES)], ids=["spot", "futures"])
+def test_unserved_names_do_not_cost_the_other_streams(host, root, names):
+    mixed = [*names, "btcusdt@ticker"]
+    with connect(f"{host}{root}/stream?streams={'/'.join(mixed)}") as by_url, connect(f"{host}{root}/ws/placeholder") as by_request:
+        assert request(by_request, "SUBSCRIBE", *mixed) == {"result": None, "id": 7}
+        assert receive(by_url)["data"]["e"] == receive(by_request)["e"] == "24hrTicker"
 
 
 def test_every_market_path_delivers_or_is_refused(host):
@@ -151,7 +157,7 @@ def test_every_market_path_delivers_or_is_refused(host):
 
 def test_a_private_url_selects_the_events_of_each_key(venue, host):
     maker, taker = venue.listen_key(venue.maker), venue.listen_key(venue.taker)
-    query = f"listenKey={taker}&events=TRADE_LITE&listenKey={maker}&events=ACCOUNT_UPDATE/MARGIN_CALL&listenKey={taker}&events=ACCOUNT_CONFIG_UPDATE"
+    query = f"listenKey={taker}&events=TRADE_LITE&listenKey={maker}&events=ACCOUNT_UPDATE/MARGIN_CALL/NONSENSE&listenKey={taker}&events=ACCOUNT_CONFIG_UPDATE"
     with connect(f"{host}/fstream/private/stream?{query}") as socket:
         assert sorted(request(socket, "LIST_SUBSCRIPTIONS")["result"]) == sorted([maker, taker])
         assert "not market streams" in request(socket, "SUBSCRIBE", "btcusdt@trade")["error"]["msg"]
@@ -160,8 +166,14 @@ def test_a_private_url_selects_the_events_of_each_key(venue, host):
         messages = receive_until(socket, lambda message: message["data"]["e"] == "ACCOUNT_CONFIG_UPDATE")
     assert {(one["stream"], one["data"]["e"]) for one in messages} == {(taker, "TRADE_LITE"), (maker, "ACCOUNT_UPDATE"), (taker, "ACCOUNT_CONFIG_UPDATE")}
     assert refusal_of(f"{host}/private/ws?listenKey={'a' * 64}")["code"] == -1125
-    assert "'events'" in refusal_of(f"{host}/private/ws?listenKey={taker}&events=NONSENSE")["msg"]
     assert "not market streams" in refusal_of(f"{host}/private/ws/btcusdt@trade")["msg"]
+
+
+def test_a_private_url_without_a_known_event_gets_the_default_events(venue, host):
+    with connect(f"{host}/private/ws/placeholder?listenKey={venue.listen_key(venue.taker)}&events=NONSENSE") as socket:
+        request(socket, "LIST_SUBSCRIPTIONS")
+        venue.trade()
+        assert receive(socket)["e"] == "ORDER_TRADE_UPDATE"
 
 
 def test_a_conditional_order_finishes_with_its_placed_order(venue):

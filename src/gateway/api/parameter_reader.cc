@@ -115,6 +115,17 @@ std::int64_t ParameterReader::MandatoryInteger(std::string_view name) {
   return Integer(name).value_or(0);
 }
 
+std::int64_t ParameterReader::IntegerOrZero(std::string_view name) {
+  const Parameter* const found = Consume(name);
+  if (found == nullptr) {
+    return 0;
+  }
+  const std::string_view text = found->value;
+  std::int64_t value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  return error == std::errc() && end == text.data() + text.size() && value > 0 ? value : 0;
+}
+
 std::uint32_t ParameterReader::Limit(std::string_view name, std::uint32_t default_value,
                                      std::uint32_t max) {
   const auto value = Integer(name);

@@ -52,6 +52,8 @@ class ParameterReader {
   std::optional<std::int64_t> Integer(std::string_view name);
   // Like Integer, but mandatory. Returns 0 after an error.
   std::int64_t MandatoryInteger(std::string_view name);
+  // Never fails: returns 0 for a value that is missing, or that Integer would reject.
+  std::int64_t IntegerOrZero(std::string_view name);
   // Like Integer, but capped at `max`. A value of 0 is kInvalidParameter.
   std::uint32_t Limit(std::string_view name, std::uint32_t default_value, std::uint32_t max);
   // Reads milliseconds, or microseconds if the number is large enough, and returns nanoseconds.

@@ -46,7 +46,7 @@ inline constexpr std::array kStreamRoots = {"/ws", "/stream", "/fstream", "/publ
 // Whether a name in a URL or in SUBSCRIBE has the form of a listenKey rather than of a market stream.
 [[nodiscard]] bool IsListenKey(std::string_view name);
 
-// Returns why a client cannot subscribe to the market stream `name`; empty if it can. The stream's
+// Returns why the feed does not serve the market stream `name`; empty if it does. The stream's
 // symbol need not exist yet.
 [[nodiscard]] std::string StreamNameError(std::string_view name, bool of_futures);
 

@@ -29,22 +29,30 @@ std::string OtherClusterText(const std::string& name, const PartitionCluster& ow
   return text;
 }
 
+// Empty if any name is served: one unserved name must not cost a client its other streams.
+std::string NothingServedError(const std::vector<std::string>& names, bool of_futures) {
+  const auto is_served = [of_futures](const std::string& name) {
+    return StreamNameError(name, of_futures).empty();
+  };
+  return names.empty() || std::ranges::any_of(names, is_served)
+             ? std::string()
+             : StreamNameError(names.front(), of_futures);
+}
+
 std::shared_ptr<const std::string> WrapperFor(std::string_view name) {
   return std::make_shared<const std::string>(R"({"stream":)" + JsonString(name) + R"(,"data":)");
 }
 
 }  // namespace
 
-std::string NameError(const std::string& name, const StreamPath& path, const StreamLimits& limits) {
+std::string NameError(const std::string& name, const StreamLimits& limits) {
   if (name.empty() || name.size() > limits.max_name_bytes) {
     return "Invalid request: invalid stream name length";
   }
   if (!HasNameCharacters(name)) {
     return "Invalid request: invalid characters in stream name";
   }
-  // An edge subscribes for many clients in one request, and may be of another version. One name
-  // that this node does not know must not cost all of them their streams.
-  return path.any_cluster ? std::string() : StreamNameError(name, path.of_futures);
+  return {};
 }
 
 StreamSession::StreamSession(SubscriberId subscriber, const StreamPath& path,
@@ -133,6 +141,10 @@ void StreamSession::ChangeSubscriptions(StreamRequest request) {
     std::string problem = !keys.empty() && services_.user_streams == nullptr
                               ? std::string(kNoUserStreams)
                               : SubscriptionError(request.names);
+    // An edge may be of another version, and know other names.
+    if (problem.empty() && keys.empty() && !any_cluster_) {
+      problem = NothingServedError(request.names, of_futures_);
+    }
     const std::size_t held_keys = listen_keys_ == nullptr ? 0 : listen_keys_->size();
     if (problem.empty() && held_keys + keys.size() > services_.limits.max_streams_per_connection) {
       problem = kTooManyStreams;
@@ -194,12 +206,9 @@ void StreamSession::SendError(const StreamRequestError& error) {
 }
 
 std::string StreamSession::SubscriptionError(const std::vector<std::string>& names) const {
-  StreamPath path;
-  path.any_cluster = any_cluster_;
-  path.of_futures = of_futures_;
   std::set<std::string> added;
   for (const std::string& name : names) {
-    if (std::string problem = NameError(name, path, services_.limits); !problem.empty()) {
+    if (std::string problem = NameError(name, services_.limits); !problem.empty()) {
       return problem;
     }
     std::string feed_name = ToFeedName(name, of_futures_);

@@ -52,9 +52,8 @@ struct StreamLimits {
 inline constexpr std::string_view kNoUserStreams =
     "Invalid request: a listenKey needs the path /private";
 
-// Returns why `name` is not a market stream's name for a client on `path`; empty if it is one.
-[[nodiscard]] std::string NameError(const std::string& name, const StreamPath& path,
-                                    const StreamLimits& limits);
+// Returns why `name` is malformed; empty if it is not. The stream need not be served.
+[[nodiscard]] std::string NameError(const std::string& name, const StreamLimits& limits);
 
 // The state that one handler's sessions share. Outlives the sessions.
 struct StreamServices {

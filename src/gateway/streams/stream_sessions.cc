@@ -28,7 +28,7 @@ std::optional<HttpReply> StreamSessions::Refuse(const HttpRequest& request) {
     return StreamRefusal(404, "Invalid request: a stream's path continues with /ws or /stream");
   }
   for (const std::string& name : path.names) {
-    if (const std::string problem = NameError(name, path, services_.limits); !problem.empty()) {
+    if (const std::string problem = NameError(name, services_.limits); !problem.empty()) {
       return StreamRefusal(400, problem);
     }
   }

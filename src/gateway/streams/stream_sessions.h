@@ -33,7 +33,7 @@ class StreamSessions final : public WebSocketHandler, public StreamSink {
   StreamSessions(const StreamSessions&) = delete;
   StreamSessions& operator=(const StreamSessions&) = delete;
 
-  // Returns 404 for an unknown path, and 400 for an unknown stream or listenKey in the URL.
+  // Returns 404 for an unknown path, and 400 for a malformed name or an unknown listenKey.
   // Redirects with 307 if one other cluster owns all streams in the URL.
   // Returns 503 while the feed is far behind with its requests.
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request) override;

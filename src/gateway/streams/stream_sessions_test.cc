@@ -237,15 +237,23 @@ TEST_F(StreamSessionsTest, OneAddressLeavesHalfOfTheStreams) {
   EXPECT_THAT(Open("/ws/a@trade").channel.sent, IsEmpty());
 }
 
-TEST_F(StreamSessionsTest, UnknownStreamIsRejectedUnlessTheClientIsAnEdge) {
+TEST_F(StreamSessionsTest, AnUnservedNameDoesNotCostTheOtherStreams) {
   constexpr std::string_view kSubscribe =
-      R"({"method":"SUBSCRIBE","params":["a@trade","a@markPrice"],"id":1})";
+      R"({"method":"SUBSCRIBE","params":["!contractInfo","a@trade"],"id":1})";
+  EXPECT_FALSE(sessions_->Refuse(FakeRequest("/ws/placeholder")));
+  EXPECT_EQ(Open("/ws").Request(kSubscribe), R"({"result":null,"id":1})");
+  EXPECT_THAT(Open("/ws/!contractInfo/a@trade").channel.sent, IsEmpty());
+  EXPECT_EQ(feed_.subscribers("a@trade"), 2U);
+}
+
+TEST_F(StreamSessionsTest, OnlyUnservedNamesAreRejectedUnlessTheClientIsAnEdge) {
+  constexpr std::string_view kSubscribe =
+      R"({"method":"SUBSCRIBE","params":["a@markPrice"],"id":1})";
   EXPECT_EQ(
       Open("/ws").Request(kSubscribe),
       R"({"error":{"code":2,"msg":"Invalid request: there is no spot stream a@markPrice"},"id":1})");
-  EXPECT_EQ(feed_.subscribers("a@trade"), 0U);
   EXPECT_EQ(Open("/stream?cluster=any").Request(kSubscribe), R"({"result":null,"id":1})");
-  EXPECT_THAT(sessions_->Refuse(FakeRequest("/ws/A@trade")).value_or(HttpReply()).body,
+  EXPECT_THAT(Open("/ws").Request(R"({"method":"SUBSCRIBE","params":["A@trade"],"id":1})"),
               testing::HasSubstr("lower case"));
   EXPECT_EQ(sessions_->Refuse(FakeRequest("/fstream/a@trade")).value_or(HttpReply()).status, 404U);
 }

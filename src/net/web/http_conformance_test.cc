@@ -82,6 +82,11 @@ TEST_F(HttpConformanceTest, MalformedTargetIsRejected) {
   }
 }
 
+TEST_F(HttpConformanceTest, QueryMayContainAHashSign) {
+  Serve();
+  EXPECT_THAT(Send("GET /api?label=bot#1"), EndsWith("GET x /api?label=bot#1 "));
+}
+
 TEST_F(HttpConformanceTest, UrlOfAnotherSchemeIsMisdirected) {
   Serve();
   EXPECT_THAT(Send("GET ftp://a/api"), HasStatus("421"));
@@ -94,13 +99,15 @@ TEST_F(HttpConformanceTest, TrustedProxyMayHaveTerminatedTls) {
   EXPECT_THAT(Send("GET https://a/api"), HasStatus("200"));
 }
 
-TEST_F(HttpConformanceTest, RequestNeedsExactlyOneValidHost) {
+TEST_F(HttpConformanceTest, HostIsOptionalButMustNotBeAmbiguous) {
   Serve();
-  for (const char* fields : {"", "Host: a\r\nhost: a\r\n", "Host: a b\r\n", "Host: a/b\r\n",
-                             "Host: u@a\r\n", "Host: a:b\r\n", "Host: [::1]80\r\n"}) {
-    for (const char* line : {"GET /api", "GET http://a/api"}) {
-      EXPECT_THAT(Send(line, fields), AllOf(HasStatus("400"), HasSubstr("Host header"))) << fields;
+  for (const char* line : {"GET /api", "GET http://a/api"}) {
+    for (const char* fields :
+         {"", "Host: a\r\nhost: a\r\n", "Host: http://a/\r\n", "Host: ::1:80\r\n"}) {
+      EXPECT_THAT(Send(line, fields), HasStatus("200")) << fields;
     }
+    EXPECT_THAT(Send(line, "Host: a\r\nHost: b\r\nHost: b\r\n"),
+                AllOf(HasStatus("400"), HasSubstr("Host header")));
   }
   for (const char* host : {"", "a_b.example.", "a:", "10.0.0.1:8080", "[fe80::1%25eth0]:80"}) {
     EXPECT_THAT(Send("GET /api", std::string("Host: ") + host + "\r\n"), HasStatus("200")) << host;

@@ -352,7 +352,7 @@ void HttpConnection::Handle(const WebRoute& route) {
 
 bool HttpConnection::RespondIfUnsupported(const ParsedRequest& request) {
   if (!request.has_valid_host()) {
-    Refuse(400, "The request needs exactly one Host header, of the form host:port.");
+    Refuse(400, "The request's Host headers differ.");
     return true;
   }
   const std::string scheme = LowerCase(request.scheme());

@@ -192,16 +192,20 @@ void RequestParser::Fail(unsigned status, std::string_view cause) {
   bad_cause_ = cause;
 }
 
+// No route depends on the host, so a request may omit it. If it names two hosts, a proxy and the
+// check of its origin could each believe another one.
 void RequestParser::CheckHost() {
-  std::size_t hosts = 0;
-  bool is_valid = true;
+  std::optional<std::string_view> host;
+  request_.has_valid_host_ = true;
   for (const ParsedRequest::Field& field : request_.fields_) {
     if (request_.IsNamed(field, "Host")) {
-      ++hosts;
-      is_valid = IsAuthority(request_.View(field.value));
+      const std::string_view value = request_.View(field.value);
+      if (host && !EqualsIgnoringCase(*host, value)) {
+        request_.has_valid_host_ = false;
+      }
+      host = value;
     }
   }
-  request_.has_valid_host_ = hosts == 0 ? !request_.is_http_1_1_ : hosts == 1 && is_valid;
 }
 
 void RequestParser::CheckTransferCoding(bool is_chunked) {

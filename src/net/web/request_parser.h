@@ -39,7 +39,7 @@ class ParsedRequest final : public HttpRequest {
   [[nodiscard]] bool is_http_1_1() const { return is_http_1_1_; }
   // Empty unless the target is a whole URL.
   [[nodiscard]] std::string_view scheme() const { return View(scheme_); }
-  // Whether the request has one valid Host header, or is HTTP/1.0 and has none.
+  // False if the request has Host headers that differ.
   [[nodiscard]] bool has_valid_host() const { return has_valid_host_; }
   [[nodiscard]] bool keep_alive() const { return keep_alive_; }
   [[nodiscard]] bool asks_for_upgrade() const { return upgrade_; }

@@ -13,14 +13,26 @@ bool IsMadeOf(std::string_view text, std::string_view marks) {
                              [marks](char c) { return IsAlphanumeric(c) || marks.contains(c); });
 }
 
+// Whether `text` is host[:port].
+bool IsAuthority(std::string_view text) {
+  const bool is_ipv6 = text.starts_with('[');
+  const std::size_t end = text.find(is_ipv6 ? ']' : ':');
+  if (is_ipv6 ? end == std::string_view::npos || !IsMadeOf(text.substr(1, end - 1), ":.%-_~")
+              : !IsMadeOf(text.substr(0, end), ".-_~%!$&'()*+,;=")) {
+    return false;
+  }
+  const std::string_view port = text.substr(is_ipv6 ? end + 1 : std::min(end, text.size()));
+  return port.empty() || (port.starts_with(':') && std::ranges::all_of(port.substr(1), IsDigit));
+}
+
 }  // namespace
 
 std::optional<RequestTarget> ParseRequestTarget(std::string_view text) {
-  if (text.contains('#')) {
-    return std::nullopt;
-  }
   const std::size_t mark = text.find('?');
   RequestTarget target{.path = text.substr(0, mark)};
+  if (target.path.contains('#')) {
+    return std::nullopt;
+  }
   if (mark != std::string_view::npos) {
     target.query = text.substr(mark + 1);
   }
@@ -41,17 +53,6 @@ std::optional<RequestTarget> ParseRequestTarget(std::string_view text) {
   return IsMadeOf(target.scheme, "+-.") && has_host && IsAuthority(target.authority)
              ? std::optional(target)
              : std::nullopt;
-}
-
-bool IsAuthority(std::string_view text) {
-  const bool is_ipv6 = text.starts_with('[');
-  const std::size_t end = text.find(is_ipv6 ? ']' : ':');
-  if (is_ipv6 ? end == std::string_view::npos || !IsMadeOf(text.substr(1, end - 1), ":.%-_~")
-              : !IsMadeOf(text.substr(0, end), ".-_~%!$&'()*+,;=")) {
-    return false;
-  }
-  const std::string_view port = text.substr(is_ipv6 ? end + 1 : std::min(end, text.size()));
-  return port.empty() || (port.starts_with(':') && std::ranges::all_of(port.substr(1), IsDigit));
 }
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// The syntax of a request's target (RFC 9112 §3.2) and of its Host header (RFC 9110 §7.2).
+// The syntax of a request's target (RFC 9112 §3.2).
 //
 // Threads: pure.
 #pragma once
@@ -17,10 +17,7 @@ struct RequestTarget {
 };
 
 // Parses "/path?query", "scheme://host:port/path?query" or "*". A URL without a path has the path
-// "/". Returns nullopt for anything else, and for a target with a fragment or a user name.
+// "/". Returns nullopt for anything else, and for a user name or a '#' before the query.
 [[nodiscard]] std::optional<RequestTarget> ParseRequestTarget(std::string_view text);
-
-// Whether `text` is host[:port]. The host may be empty.
-[[nodiscard]] bool IsAuthority(std::string_view text);
 
 }  // namespace lockstep

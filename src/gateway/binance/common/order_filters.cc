@@ -25,14 +25,13 @@ Int128 NotionalOf(const PlaceRequest& request) {
   return exponent >= 0 ? product * PowerOfTen(exponent) : product / PowerOfTen(-exponent);
 }
 
-// Returns whether a futures order can only reduce a position.
+}  // namespace
+
 bool IsReducing(const PlaceRequest& request) {
   const auto closed =
       request.side == sbe::Side::BUY ? sbe::HoldingSide::SHORT : sbe::HoldingSide::LONG;
   return request.attributes.reduce_only != 0 || request.attributes.holding_side == closed;
 }
-
-}  // namespace
 
 Reason::Value FindFilterFailure(const PlaceRequest& request) {
   const FilterInfo& filters = request.symbol->filters;

@@ -10,6 +10,9 @@
 
 namespace lockstep {
 
+// Returns whether a futures order can only reduce a position.
+[[nodiscard]] bool IsReducing(const PlaceRequest& request);
+
 // Returns the reason for which the engine would reject the order; NONE if it passes.
 [[nodiscard]] sbe::RejectReason::Value FindFilterFailure(const PlaceRequest& request);
 // The same, as a spot error.

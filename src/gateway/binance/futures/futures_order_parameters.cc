@@ -6,6 +6,7 @@
 #include "base/time_units.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/order_fields.h"
+#include "gateway/binance/common/order_filters.h"
 #include "gateway/binance/futures/algo_enum_names.h"
 #include "gateway/binance/futures/error_codes.h"
 #include "gateway/binance/futures/order_option_names.h"
@@ -42,7 +43,8 @@ std::int64_t ReadGoodTillDate(ParameterReader& reader, std::int64_t received_ns)
   return date_ms / 1'000;
 }
 
-// Requires the order's type. Clients send GTC with every order, even with a MARKET order.
+// Requires the order's type. Clients send one time in force with all their orders, so an order
+// without a limit price ignores a value that cannot apply to it.
 void ReadTimeInForce(ParameterReader& reader, std::int64_t received_ns, PlaceRequest& request) {
   const bool is_market = request.type == sbe::OrderType::MARKET;
   const bool is_conditional = !is_market && request.type != sbe::OrderType::LIMIT;
@@ -57,13 +59,14 @@ void ReadTimeInForce(ParameterReader& reader, std::int64_t received_ns, PlaceReq
     request.type = sbe::OrderType::LIMIT_MAKER;
   } else if (text == "GTX" && HasLimit(request)) {
     attributes.post_only = 1;
-  } else if (text == "GTD" && !is_market) {
+  } else if (text == "GTD" &&
+             (HasLimit(request) || (is_conditional && reader.Has("goodTillDate")))) {
     attributes.expires_s = ReadGoodTillDate(reader, received_ns);
   } else if (text == "GTE_GTC" && is_conditional) {
-    attributes.ends_with_position = 1;
-  } else if (text == "FOK" || text == "GTX" || text == "GTD") {
-    reader.Forbid("timeInForce");
-  } else if (text != "GTC" && text != "IOC") {
+    // A stop that may open a position has none to end with, and is GTC.
+    const bool reduces = IsReducing(request) || reader.Boolean("closePosition").value_or(false);
+    attributes.ends_with_position = reduces && reader.rules() >= kRulesOfContractOrders ? 1 : 0;
+  } else if (HasLimit(request)) {
     reader.Fail(ErrorKind::kInvalidTimeInForce);
   }
   if (attributes.expires_s == 0 && reader.Integer("goodTillDate").value_or(0) != 0) {
@@ -201,7 +204,7 @@ PlaceRequest ReadFuturesOrder(ParameterReader& reader, const ApiCall& call) {
   ReadPriceAndLifetime(reader, call, request);
   ForbidIfTrue(reader, "closePosition");
   // Clients send these two with every order. Without a trigger they mean nothing.
-  static_cast<void>(ReadIsOnMark(reader));
+  reader.Ignore("workingType");
   static_cast<void>(reader.Boolean("priceProtect"));
   CheckRules(reader, request.attributes);
   return request;

@@ -25,11 +25,13 @@ constexpr std::string_view kOnlyListenKeys =
     "Invalid request: /private serves listenKeys, not market streams";
 constexpr std::string_view kTooManyKeys = "Invalid request: too many listenKeys on this connection";
 
-// A key that occurs more than once gets the events of all its occurrences.
+// A key that occurs more than once gets the events of all its occurrences. Unknown event names are dropped.
 std::vector<ListenKeyRequest> MergeRepeatedKeys(std::vector<ListenKeyRequest> requests) {
   std::ranges::sort(requests, {}, &ListenKeyRequest::key);
   std::vector<ListenKeyRequest> merged;
   for (ListenKeyRequest& request : requests) {
+    std::erase_if(request.events,
+                  [](const std::string& name) { return !IsFuturesEventName(name); });
     if (merged.empty() || merged.back().key != request.key) {
       merged.push_back(std::move(request));
     } else if (auto& events = merged.back().events; events.empty() || request.events.empty()) {
@@ -177,7 +179,7 @@ std::optional<Identity> ListenKeyStreams::IdentityOf(std::string_view key, std::
 
 std::optional<HttpReply> ListenKeyStreams::Refuse(const HttpRequest& request) {
   const StreamPath path = ParseStreamPath(request.path(), request.query());
-  if (path.is_private && !path.names.empty()) {
+  if (path.is_private && !path.names.empty() && path.listen_keys.empty()) {
     return IsApiKeyFormat(path.names.front()) ? HandshakeRefusal(-1125, kNoSuchListenKey)
                                               : HandshakeRefusal(-1130, kOnlyListenKeys);
   }
@@ -185,9 +187,6 @@ std::optional<HttpReply> ListenKeyStreams::Refuse(const HttpRequest& request) {
     return HandshakeRefusal(-1130, kTooManyKeys);
   }
   for (const ListenKeyRequest& wanted : path.listen_keys) {
-    if (!std::ranges::all_of(wanted.events, IsFuturesEventName)) {
-      return HandshakeRefusal(-1130, "Invalid request: 'events' has an unknown event name");
-    }
     const auto identity = IdentityOf(wanted.key, request.peer_address(), request.received_ns());
     if (!identity) {
       return HandshakeRefusal(-1125, kNoSuchListenKey);

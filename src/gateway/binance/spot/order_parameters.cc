@@ -161,10 +161,10 @@ std::uint8_t ReadPeg(ParameterReader& reader, const ParameterNames& names,
   return peg.Byte();
 }
 
-// Under older rules the engine drops the labels.
+// A label that is not an integer is dropped. Under older rules the engine drops all labels.
 StrategyLabels ReadStrategy(ParameterReader& reader, const ParameterNames& names) {
-  return {.id = reader.Integer(names.strategy_id).value_or(0),
-          .type = reader.Integer(names.strategy_type).value_or(0)};
+  return {.id = reader.IntegerOrZero(names.strategy_id),
+          .type = reader.IntegerOrZero(names.strategy_type)};
 }
 
 // Reads the optional fields of a single order or a list order. Type and time in force must be set.
