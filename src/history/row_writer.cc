@@ -6,6 +6,7 @@
 #include "history/folds/report_fields.h"
 #include "history/records/history_records.h"
 #include "history/store/keys.h"
+#include "history/trailing_stop_repair.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ExecutionReport.h"
@@ -94,6 +95,7 @@ Status RowWriter::Load() {
   folded_position_ = *log_position;
   stored_position_ = *log_position;
   Status loaded = completeness_.Load(store_);
+  loaded = loaded.ok() ? RepairTrailingStops(store_, stored_position_) : loaded;
   loaded = loaded.ok() ? open_.Load(store_) : loaded;
   loaded = loaded.ok() ? ledger_.Load(store_) : loaded;
   loaded = loaded.ok() ? imports_.Load() : loaded;
@@ -282,6 +284,7 @@ void RowWriter::FinishBatch() {
   std::string value;
   EncodeNumber(static_cast<std::uint64_t>(folded_position_), value);
   rows_.Put(LogPositionKey(), value);
+  rows_.Put(RepairedPositionKey(), value);
   completeness_.Mark(rows_);
   rows_.Sort();
   if (exports_.ListChanges(folded_position_, rows_)) {

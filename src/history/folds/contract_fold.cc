@@ -51,7 +51,7 @@ void ContractFold::OnReport(std::span<const std::byte> event, bool is_new, RowBa
                                .Put64(report.orderId());
     is_new ? rows.Append(key, value_) : rows.Put(key, value_);
   };
-  add_to(attributes.stop_price != 0 ? ContractOrders::kWithTrigger : ContractOrders::kPlain);
+  add_to(attributes.HasTrigger() ? ContractOrders::kWithTrigger : ContractOrders::kPlain);
   if (attributes.is_forced != 0) {
     add_to(ContractOrders::kForced);
   }

@@ -368,6 +368,30 @@ Status HistoryStore::WriteFile(const RowBatch& rows) {
   return FromRocksDb(status);
 }
 
+Status HistoryStore::Erase(const HistoryKey& key) {
+  LOCKSTEP_RETURN_IF_ERROR(Problem());
+  last_block_.Clear();
+  rocksdb::WriteBatch batch;
+  LOCKSTEP_RETURN_IF_ERROR(FromRocksDb(batch.Delete(SliceOf(key))));
+  const std::string block_key = BlockKeyOf(key.view());
+  const BoundedIterator blocks(*db_, block_key, KeyAfterPrefix(BlockKeyOf(SeriesOf(key.view()))));
+  blocks->Seek(block_key);
+  LOCKSTEP_RETURN_IF_ERROR(TrackRead(blocks->status()));
+  if (blocks->Valid()) {
+    RowBlock block;
+    LOCKSTEP_RETURN_IF_ERROR(block.Unpack(blocks->value().ToStringView()));
+    BlockBuilder rest;
+    for (const RowBlock::Row& row : block.rows()) {
+      if (row.key != key.view()) {
+        rest.Add(row.key, row.value);
+      }
+    }
+    LOCKSTEP_RETURN_IF_ERROR(FromRocksDb(
+        rest.rows() == 0 ? batch.Delete(blocks->key()) : batch.Put(blocks->key(), rest.Finish())));
+  }
+  return TrackWrite(db_->Write(rocksdb::WriteOptions(), &batch));
+}
+
 Status HistoryStore::Sync() {
   Status problem = Problem();
   return problem.ok() ? TrackWrite(db_->FlushWAL(true)) : problem;

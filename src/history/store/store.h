@@ -53,6 +53,8 @@ class HistoryStore {
   // Like Write, but ingests the rows as a file. For a very large batch this is a quarter of the
   // work; for a small one it would only add a file to search.
   [[nodiscard]] Status WriteFile(const RowBatch& rows);
+  // Removes a row even from a block, which it rewrites. For repairs; no snapshot may be open.
+  [[nodiscard]] Status Erase(const HistoryKey& key);
   [[nodiscard]] Status Sync();
   // Sets the retention rules from now on. Requires a retention period.
   void Keep(KeptRows kept) { filter_->Publish(std::move(kept)); }
