@@ -1284,7 +1284,7 @@
     <field name="funding" id="14" type="int64" description="Funding booked with this change; negative if paid"/>
     <field name="closedQuantity" id="15" type="int64" description="The quantity closed by TAKEOVER, DELEVERAGING or DELISTING; negative for a short position"/>
     <field name="closedNotional" id="16" type="int64" description="The notional at which that quantity was closed"/>
-    <field name="tradeId" id="17" type="uint64" description="Set for TRADE"/>
+    <field name="tradeId" id="17" type="uint64" description="Set for TRADE. Since rules 9, also set with closedQuantity; no public Trade has that id"/>
     <field name="leverage" id="9" type="int32"/>
     <field name="change" id="10" type="HoldingChange"/>
     <field name="side" id="11" type="HoldingSide"/>

@@ -16,7 +16,7 @@ struct Trade {
   std::string symbol;
   std::uint64_t trade_id = 0;  // 1, 2, 3 … for each symbol
   Decimal price;
-  Decimal quantity;
+  Decimal quantity;  // 0: a placeholder for a position that was closed off the book
   Side taker_side = Side::kBuy;
   // Since 1970-01-01 UTC; in whole milliseconds if the trade was fetched later.
   std::int64_t time_ns = 0;

@@ -77,6 +77,8 @@ inline constexpr std::uint32_t kRulesOfSessions = 8;
 inline constexpr std::uint32_t kRulesOfLegacyCountdowns = 9;
 // A frozen customer's new sub-accounts are frozen, and a market that reopens drops frozen orders.
 inline constexpr std::uint32_t kRulesOfFrozenCustomers = 9;
+// A takeover, a deleveraging or a delisting takes the contract's next trade id for each position.
+inline constexpr std::uint32_t kRulesOfClosingTradeIds = 9;
 // The strictest withdrawal limits of an asset's networks apply to all of them.
 inline constexpr std::uint32_t kRulesOfAssetLimits = 9;
 // An OperatorStamp makes a credit, a debit or a collection wait for a second operator.

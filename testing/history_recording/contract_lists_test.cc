@@ -116,6 +116,8 @@ class ContractListsTest : public RecordingFixture {
     }
     EXPECT_EQ(profit, 0);
     EXPECT_TRUE(std::ranges::is_sorted(fills, {}, &StoredFill::time_ns));
+    EXPECT_TRUE(std::ranges::is_sorted(
+        fills, {}, [](const StoredFill& fill) { return fill.trade_id.value(); }));
     EXPECT_THAT(read_fills({.from_id = {}, .start_ns = {}, .end_ns = {}, .limit = 1}),
                 ElementsAre(fills.back()));
   }

@@ -48,7 +48,11 @@ void Contracts::Report(const PositionKey& key, const PositionChange& change) {
 
 void Contracts::ReportForced(const PositionKey& key, const PositionChange& change) {
   if (key.holder < kFirstFund) {
-    Report(key, change);
+    PositionChange numbered = change;
+    if (change.closed_lots != 0 && engine_.rules_ >= kRulesOfClosingTradeIds) {
+      numbered.trade_id = ++engine_.symbols_.at(key.contract).last_trade_id;
+    }
+    Report(key, numbered);
     CancelLarger(key.holder, engine_.symbols_.at(key.contract));
     CancelUncovered(key.holder, engine_.symbols_.at(key.contract));
   }

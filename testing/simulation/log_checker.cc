@@ -13,6 +13,7 @@
 #include "lockstep_sbe/BookUpdate.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/Reject.h"
@@ -25,6 +26,9 @@
 
 namespace lockstep::simulation {
 namespace {
+
+// Takes the place of the checksum for a trade id without a public trade.
+constexpr std::uint32_t kOffBookSum = 0;
 
 // The checksum of a private event, without the timestamps that gateways add.
 std::uint32_t SumWithoutStamps(std::span<const std::byte> event) {
@@ -149,6 +153,11 @@ void LogChecker::HandleEvent(std::span<const std::byte> event) {
   if (template_id == sbe::Trade::sbeTemplateId()) {
     ++trades_;
     HandleTrade(event);
+  } else if (template_id == sbe::HoldingUpdate::sbeTemplateId()) {
+    if (const auto update = Decode<sbe::HoldingUpdate>(event);
+        update.closedQuantity() != 0 && update.tradeId() != 0) {
+      trade_sums_[header.symbol()].push_back(kOffBookSum);
+    }
   } else if (template_id == sbe::RulesActivated::sbeTemplateId()) {
     rules_ = Decode<sbe::RulesActivated>(event).rules();
   } else if (template_id == sbe::MoveReport::sbeTemplateId()) {
@@ -204,6 +213,12 @@ bool LogChecker::HasTrade(std::span<const std::byte> trade) const {
   const auto sums = trade_sums_.find(EventHeaderOf(trade).symbol());
   return sums != trade_sums_.end() && id != 0 && id <= sums->second.size() &&
          sums->second[id - 1] == Crc32c(trade);
+}
+
+bool LogChecker::IsOffBook(std::uint32_t symbol, std::uint64_t trade_id) const {
+  const auto sums = trade_sums_.find(symbol);
+  return sums != trade_sums_.end() && trade_id != 0 && trade_id <= sums->second.size() &&
+         sums->second[trade_id - 1] == kOffBookSum;
 }
 
 void LogChecker::SetBalance(std::uint64_t account, std::uint32_t asset, std::int64_t amount) {

@@ -76,6 +76,8 @@ class LogChecker {
   }
   // Whether this trade is in the log, with the same content.
   [[nodiscard]] bool HasTrade(std::span<const std::byte> trade) const;
+  // Whether this trade id belongs to a position that was closed off the book.
+  [[nodiscard]] bool IsOffBook(std::uint32_t symbol, std::uint64_t trade_id) const;
 
   [[nodiscard]] std::size_t size() const { return entries_.size(); }
   [[nodiscard]] std::uint64_t commands() const { return commands_; }

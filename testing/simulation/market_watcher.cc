@@ -45,6 +45,9 @@ void MarketWatcher::OnTrade(std::span<const std::byte> message) {
   auto trade = Decode<sbe::Trade>(message);
   const std::uint32_t symbol = trade.header().symbol();
   std::uint64_t& next = next_trades_[symbol];
+  while (next < trade.tradeId() && log_checker_.IsOffBook(symbol, next)) {
+    ++next;
+  }
   if (next != 0 && trade.tradeId() != next) {
     verdict_.Fail("a subscriber of symbol " + std::to_string(symbol) + " received trade " +
                   std::to_string(trade.tradeId()) + " instead of " + std::to_string(next));

@@ -213,6 +213,7 @@ void RiskCycle::Report(const PositionReport& report) {
   const AccountSlot account{report.account};
   const auto symbol = static_cast<SymbolSlot>(report.contract);
   const bool is_closed = report.lots != 0;
+  const bool has_trade_id = is_closed && engine_.rules() >= kRulesOfClosingTradeIds;
   positions_.ReportPosition(
       account, symbol, report.side,
       {.what = ToSbe(report.change),
@@ -220,7 +221,8 @@ void RiskCycle::Report(const PositionReport& report) {
        .amount = report.change == PositionChangeReason::kLiquidationFee ? report.amount : 0,
        .funding = report.change == PositionChangeReason::kFunding ? report.amount : report.funding,
        .closed_lots = report.was_short ? -report.lots : report.lots,
-       .closed_notional = is_closed ? report.amount : 0});
+       .closed_notional = is_closed ? report.amount : 0,
+       .trade_id = has_trade_id ? engine_.symbols.NextTradeId(engine_.symbols[symbol]) : 0});
   if (is_closed) {
     SessionReporter(engine_, reporter_.events())
         .SendToAll(engine_.accounts[account].id,

@@ -79,10 +79,13 @@ class SymbolTable {
     digest_ += symbol.CounterKey(SymbolCounter::kExecutionId);
     return ++symbol.record.last_execution_id;
   }
+  std::uint64_t NextTradeId(Symbol& symbol) {
+    digest_ += symbol.CounterKey(SymbolCounter::kTradeId);
+    return ++symbol.record.last_trade_id;
+  }
   // Assigns the next trade id and sets the last price.
   void RecordTrade(Symbol& symbol, std::int64_t price_ticks, bool starts_aggregate) {
-    ++symbol.record.last_trade_id;
-    digest_ += symbol.CounterKey(SymbolCounter::kTradeId);
+    NextTradeId(symbol);
     if (starts_aggregate) {
       ++symbol.record.last_aggregate_trade_id;
       digest_ += symbol.CounterKey(SymbolCounter::kAggregateTradeId);

@@ -27,7 +27,11 @@ inline constexpr int kPpmScale = 6;
 enum class SymbolScope : std::uint8_t { kAll, kSpot, kFutures };
 
 [[nodiscard]] constexpr SymbolScope SymbolScopeOf(const Endpoint& endpoint) {
-  return IsFutures(endpoint) ? SymbolScope::kFutures : SymbolScope::kSpot;
+  if (IsFutures(endpoint)) {
+    return SymbolScope::kFutures;
+  }
+  // The SDK fetches the trades that it has missed from the spot route, even for a contract.
+  return endpoint.id == EndpointId::kHistoricalTrades ? SymbolScope::kAll : SymbolScope::kSpot;
 }
 
 class ParameterReader {

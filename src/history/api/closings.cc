@@ -70,7 +70,7 @@ StoredFill FillOfClosing(AccountId account, const StoredClosing& closing) {
   fill.account = account;
   fill.symbol = closing.symbol;
   fill.order_id = OrderId(closing.id);
-  fill.trade_id = TradeId(closing.id);
+  fill.trade_id = TradeId(closing.trade_id != 0 ? closing.trade_id : closing.id);
   fill.quantity = std::abs(closing.quantity);
   fill.quote = closing.notional;
   fill.is_buyer = closing.quantity < 0;

@@ -1,10 +1,10 @@
 // Presents a position that was closed without an order as Binance does: as a filled order with one
 // trade.
 //
-// The engine assigns no ids to a closing. Its order and its trade share an id that is derived from
-// the event alone, so every node and the user data stream agree on it. The id is even, lies between
-// 2^52 and 2^53, and contains the second of the closing. A client that pages on with id + 1 thereby
-// names the place to resume at, although the ids of later orders and trades are smaller.
+// The order's id is derived from the event alone, so every node and the user data stream agree on
+// it. The id is even, lies between 2^52 and 2^53, and contains the second of the closing. A client
+// that pages on with id + 1 thereby names the place to resume at, although later ids are smaller.
+// Since rules 9, the engine gives the trade an ordinary trade id. An older trade has the order's id.
 // Threads: pure.
 #pragma once
 

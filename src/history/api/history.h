@@ -232,6 +232,7 @@ struct StoredClosing {
   std::int64_t profit = 0;  // realised PnL, in 1e-8
   std::uint64_t id = 0;
   ClosingKind kind = ClosingKind::kTakeover;
+  std::uint64_t trade_id = 0;  // 0: from before rules 9, so the trade uses `id` too
 
   friend bool operator==(const StoredClosing&, const StoredClosing&) = default;
 };

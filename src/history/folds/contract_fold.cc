@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "history/api/closings.h"
 #include "history/folds/report_fields.h"
 #include "history/records/history_records.h"
 #include "history/store/candle_rows.h"
@@ -73,7 +74,12 @@ void ContractFold::OnPositionUpdate(std::span<const std::byte> event, RowBatch& 
                  .Put64(static_cast<std::uint64_t>(log_position_))
                  .Put32(closings_++),
              value_);
-    trade_id = TradeId(closing.id);
+    const StoredFill fill = FillOfClosing(AccountId(header.account()), closing);
+    trade_id = fill.trade_id;
+    if (closing.trade_id != 0) {
+      EncodeFill(fill, value_);
+      rows.Append(HistoryKey::OfFill(fill.account, fill.symbol, trade_id, fill.order_id), value_);
+    }
   }
   const auto add = [&](IncomeKind kind, std::int64_t amount) {
     if (amount == 0) {

@@ -123,7 +123,8 @@ StoredClosing ClosingOf(sbe::HoldingUpdate& update) {
           .id = ClosingIdOf(header.timestampNs(), header.position(), header.eventIndex()),
           .kind = update.change() == sbe::HoldingChange::TAKEOVER       ? ClosingKind::kTakeover
                   : update.change() == sbe::HoldingChange::DELEVERAGING ? ClosingKind::kDeleveraging
-                                                                        : ClosingKind::kDelisting};
+                                                                        : ClosingKind::kDelisting,
+          .trade_id = update.tradeId()};
 }
 
 }  // namespace lockstep

@@ -97,11 +97,15 @@ TEST(RecordsTest, AClosingRoundTripsAndItsShortFormIsReadable) {
                         .notional = 2,
                         .time_ns = 3,
                         .profit = -4,
-                        .id = 6};
+                        .id = 6,
+                        .trade_id = 7};
   std::string bytes;
   EncodeClosing(closing, bytes);
   StoredClosing back;
   ASSERT_TRUE(DecodeClosing(bytes, back).ok());
+  EXPECT_EQ(back, closing);
+  ASSERT_TRUE(DecodeClosing(bytes.substr(0, 48), back).ok());
+  closing.trade_id = 0;
   EXPECT_EQ(back, closing);
   EXPECT_FALSE(DecodeClosing(bytes.substr(0, 40), back).ok());
   ASSERT_TRUE(DecodeClosing(bytes.substr(0, 32), back).ok());

@@ -104,11 +104,20 @@ void EncodeClosing(const StoredClosing& closing, std::string& out) {
             out);
   const ClosingTradeRecord trade{.profit = closing.profit, .id = closing.id};
   out.append(reinterpret_cast<const char*>(&trade), sizeof(trade));
+  if (closing.trade_id != 0) {
+    out.append(reinterpret_cast<const char*>(&closing.trade_id), sizeof(closing.trade_id));
+  }
 }
 
 Status DecodeClosing(std::string_view bytes, StoredClosing& closing) {
   ClosingRecord record{};
   ClosingTradeRecord trade{};
+  closing.trade_id = 0;
+  if (bytes.size() == sizeof(record) + sizeof(trade) + sizeof(closing.trade_id)) {
+    std::memcpy(&closing.trade_id, &bytes[sizeof(record) + sizeof(trade)],
+                sizeof(closing.trade_id));
+    bytes.remove_suffix(sizeof(closing.trade_id));
+  }
   if (bytes.size() == sizeof(record) + sizeof(trade)) {
     std::memcpy(&trade, bytes.data() + sizeof(record), sizeof(trade));
     bytes.remove_suffix(sizeof(trade));

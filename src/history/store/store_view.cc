@@ -367,10 +367,11 @@ std::vector<StoredFill> StoreView::ContractFills(AccountId account, SymbolId sym
     if (!closing) {
       return Fills(account, symbol, order_id, range);
     }
-    const bool is_in_range = closing->id >= range.from_id.value_or(0) &&
+    const StoredFill fill = FillOfClosing(account, *closing);
+    const bool is_in_range = fill.trade_id.value() >= range.from_id.value_or(0) &&
                              closing->time_ns >= range.start_ns.value_or(0) &&
                              closing->time_ns <= range.end_ns.value_or(INT64_MAX);
-    return is_in_range ? std::vector{FillOfClosing(account, *closing)} : std::vector<StoredFill>();
+    return is_in_range ? std::vector{fill} : std::vector<StoredFill>();
   }
   // The extra row shows whether the page would end inside a self-trade.
   HistoryRange wider = range;
@@ -379,7 +380,9 @@ std::vector<StoredFill> StoreView::ContractFills(AccountId account, SymbolId sym
   std::vector<StoredFill> fills;
   fills.reserve(page.closings.size());
   for (const StoredClosing& closing : page.closings) {
-    fills.push_back(FillOfClosing(account, closing));
+    if (closing.trade_id == 0) {  // any other closing has a row among the fills
+      fills.push_back(FillOfClosing(account, closing));
+    }
   }
   MergeRange(fills, Fills(account, symbol, std::nullopt, page.others), wider, &StoredFill::time_ns);
   if (fills.size() > range.limit && fills.back().trade_id != fills[range.limit - 1].trade_id) {

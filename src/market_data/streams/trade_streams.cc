@@ -31,17 +31,32 @@ void AppendPriceAndQuantity(std::string& out, const SymbolText& text, std::int64
 
 void TradeStream::OnEntry(const MarketEntry& entry) {
   for (const TradeTick& trade : entry.trades) {
-    std::string& out = Begin();
-    out += R"({"e":"trade","E":)";
-    AppendMs(out, entry.timestamp_ns);
-    out += R"(,"s":)";
-    market_.text().AppendName(out);
-    out += R"(,"t":)";
-    AppendInteger(out, trade.trade_id);
-    AppendPriceAndQuantity(out, market_.text(), trade.price_ticks, trade.quantity_lots);
-    AppendTradeEnd(out, trade);
-    Send({.first = trade.trade_id, .last = trade.trade_id});
+    // Consecutive aggregate ids prove that no trade on the book is missing.
+    if (last_id_ != 0 && trade.aggregate_trade_id == last_aggregate_id_ + 1) {
+      TradeTick placeholder = trade;
+      placeholder.quantity_lots = 0;
+      for (std::uint64_t id = last_id_ + 1; id < trade.trade_id; ++id) {
+        placeholder.trade_id = id;
+        SendTrade(entry, placeholder);
+      }
+    }
+    SendTrade(entry, trade);
+    last_id_ = trade.trade_id;
+    last_aggregate_id_ = trade.aggregate_trade_id;
   }
+}
+
+void TradeStream::SendTrade(const MarketEntry& entry, const TradeTick& trade) {
+  std::string& out = Begin();
+  out += R"({"e":"trade","E":)";
+  AppendMs(out, entry.timestamp_ns);
+  out += R"(,"s":)";
+  market_.text().AppendName(out);
+  out += R"(,"t":)";
+  AppendInteger(out, trade.trade_id);
+  AppendPriceAndQuantity(out, market_.text(), trade.price_ticks, trade.quantity_lots);
+  AppendTradeEnd(out, trade);
+  Send({.first = trade.trade_id, .last = trade.trade_id});
 }
 
 void AggregateTradeStream::OnEntry(const MarketEntry& entry) {

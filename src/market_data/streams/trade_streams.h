@@ -1,8 +1,10 @@
 // Trades, sent after each entry.
-// - <s>@trade, /topic/market/trade/S: each fill
+// - <s>@trade, /topic/market/trade/S: each fill. A position that is closed off the book takes a
+//   trade id too. A placeholder of quantity 0 stands for it, so that the stream's ids have no gaps.
 // - <s>@aggTrade: one taker's fills at one price, aggregated
 #pragma once
 
+#include <cstdint>
 #include <span>
 
 #include "market_data/streams/stream.h"
@@ -17,7 +19,12 @@ class TradeStream final : public Stream {
   void OnEntry(const MarketEntry& entry) override;
 
  private:
+  void SendTrade(const MarketEntry& entry, const TradeTick& trade);
+
   const SymbolMarket& market_;
+  // The ids of the last trade sent; 0: none.
+  std::uint64_t last_id_ = 0;
+  std::uint64_t last_aggregate_id_ = 0;
 };
 
 // A taker's command never spans log entries, so each entry holds complete aggregates.

@@ -230,7 +230,8 @@ export class Feed {
   /** The stream and the REST response overlap, and either may be ahead. */
   private addTrade({ id, price, qty, time, isBuyerMaker }: TradeRow): void {
     const next = this.trades.findIndex((trade) => trade.id <= id);
-    if (this.trades[next]?.id !== id) {
+    // A quantity of 0 is a placeholder for a position that was closed off the book.
+    if (this.trades[next]?.id !== id && Number(qty) !== 0) {
       const trade = { id, price: parse(price), amount: parse(qty), time, up: !isBuyerMaker };
       this.trades.splice(next < 0 ? this.trades.length : next, 0, trade);
       this.trades.length = Math.min(this.trades.length, MAX_TRADES);

@@ -53,6 +53,27 @@ bool ReadIsMini(ParameterReader& reader) {
   return type == "MINI";
 }
 
+// A contract's trades with consecutive ids, as the SDK needs them: a placeholder of quantity 0 stands
+// for each position that was closed off the book. Expired trades get no placeholders.
+std::vector<StoredTrade> ReadConsecutiveTrades(const HistoryView& view, SymbolId contract,
+                                               const HistoryRange& range) {
+  const auto oldest =
+      view.Trades(contract, {.from_id = 0, .start_ns = {}, .end_ns = {}, .limit = 1});
+  std::vector<StoredTrade> rows;
+  if (oldest.empty()) {
+    return rows;
+  }
+  std::uint64_t id = std::max(range.from_id.value_or(0), oldest.front().trade_id.value());
+  for (const StoredTrade& trade : view.Trades(contract, range)) {
+    for (; id <= trade.trade_id.value() && rows.size() < range.limit; ++id) {
+      StoredTrade& row = rows.emplace_back(trade);
+      row.trade_id = TradeId(id);
+      row.quantity = row.trade_id == trade.trade_id ? trade.quantity : 0;
+    }
+  }
+  return rows;
+}
+
 }  // namespace
 
 void MarketEndpoints::Ping(const ApiCall& call, ParameterReader& reader) {
@@ -237,8 +258,12 @@ void MarketEndpoints::Trades(const ApiCall& call, ParameterReader& reader, bool 
   if (!ValidateParameters(call, reader)) {
     return;
   }
+  const bool fills_gaps = symbol->perpetual && range.from_id && !IsFutures(*call.endpoint);
   history_.RespondWithRows(
-      call, [id = symbol->id, range](const HistoryView& view) { return view.Trades(id, range); },
+      call,
+      [id = symbol->id, range, fills_gaps](const HistoryView& view) {
+        return fills_gaps ? ReadConsecutiveTrades(view, id, range) : view.Trades(id, range);
+      },
       MarketRowWriter(symbol));
 }
 

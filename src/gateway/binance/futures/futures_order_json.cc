@@ -281,11 +281,22 @@ void WriteOrderUpdate(JsonWriter& json, sbe::ExecutionReport& report, const Symb
   json.EndObject();
 }
 
+void WriteClosingOrder(JsonWriter& json, sbe::HoldingUpdate& update, const GatewayState& state) {
+  StoredOrder order = OrderOfClosing(AccountId(update.header().account()), ClosingOf(update));
+  order.status = sbe::OrderStatus::NEW;
+  order.cumulative_quantity = 0;
+  order.cumulative_quote = 0;
+  BeginFuturesEvent(json, "ORDER_TRADE_UPDATE", state.clock.WallNs(), order.created_ns);
+  WriteOrderMembers(json, order, "CALCULATED", StoredFill(), {},
+                    *state.reference.FindSymbol(order.symbol));
+  json.EndObject();
+}
+
 void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewayState& state) {
   const AccountId account(update.header().account());
   const StoredClosing closing = ClosingOf(update);
   BeginFuturesEvent(json, "ORDER_TRADE_UPDATE", state.clock.WallNs(), closing.time_ns);
-  WriteOrderMembers(json, OrderOfClosing(account, closing), "CALCULATED",
+  WriteOrderMembers(json, OrderOfClosing(account, closing), "TRADE",
                     FillOfClosing(account, closing), {},
                     *state.reference.FindSymbol(closing.symbol));
   json.EndObject();

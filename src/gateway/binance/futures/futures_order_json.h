@@ -31,7 +31,9 @@ void BeginFuturesEvent(JsonWriter& json, std::string_view name, std::int64_t now
 // ORDER_TRADE_UPDATE, or ALGO_UPDATE for a conditional order.
 void WriteOrderUpdate(JsonWriter& json, sbe::ExecutionReport& report, const SymbolInfo& symbol,
                       std::int64_t now_ns);
-// ORDER_TRADE_UPDATE for a position that was closed without an order.
+// The two ORDER_TRADE_UPDATE events of a position that was closed without an order: the new order,
+// with the execution type CALCULATED, and then its TRADE.
+void WriteClosingOrder(JsonWriter& json, sbe::HoldingUpdate& update, const GatewayState& state);
 void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewayState& state);
 
 }  // namespace lockstep

@@ -13,6 +13,7 @@
 #include "gateway/api/command_outcome.h"
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/futures/futures_order_json.h"
+#include "history/api/closings.h"
 #include "history/folds/report_fields.h"
 #include "lockstep_sbe/MarginCall.h"
 #include "protocol/contracts.h"
@@ -181,8 +182,8 @@ class FuturesEventWriter final : public UserEventWriter {
       }
     } else if (event.template_id == sbe::HoldingUpdate::sbeTemplateId()) {
       auto update = Decode<sbe::HoldingUpdate>(event.message());
-      if (update.closedQuantity() != 0 && Wants("ORDER_TRADE_UPDATE")) {
-        stream.Send([&](JsonWriter& json) { WriteClosing(json, update, state_); });
+      if (update.closedQuantity() != 0) {
+        OnClosing(update, stream);
       }
       // Binance has no event for a position mode change.
       if (update.change() != PositionChangeKind::POSITION_MODE &&
@@ -211,6 +212,21 @@ class FuturesEventWriter final : public UserEventWriter {
     return request_.events.empty()
                ? event != "TRADE_LITE"
                : std::ranges::find(request_.events, event) != request_.events.end();
+  }
+
+  void OnClosing(sbe::HoldingUpdate& update, UserStream& stream) const {
+    if (Wants("TRADE_LITE")) {
+      const AccountId account(update.header().account());
+      const StoredClosing closing = ClosingOf(update);
+      stream.Send([&](JsonWriter& json) {
+        WriteTradeLite(json, OrderOfClosing(account, closing), FillOfClosing(account, closing),
+                       *state_.reference.FindSymbol(closing.symbol), state_.clock.WallNs());
+      });
+    }
+    if (Wants("ORDER_TRADE_UPDATE")) {
+      stream.Send([&](JsonWriter& json) { WriteClosingOrder(json, update, state_); });
+      stream.Send([&](JsonWriter& json) { WriteClosing(json, update, state_); });
+    }
   }
 
   void OnReport(const PrivateEvent& event, const SymbolInfo& symbol, UserStream& stream) {
