@@ -25,6 +25,7 @@ export interface FuturesOrder {
   symbol: string;
   /** The request parameter that identifies the order. */
   id: { orderId: number } | { algoId: number };
+  clientId: string;
   side: Side;
   positionSide: string;
   /** The spot name of the type, or TRAILING_STOP_MARKET. */
@@ -84,6 +85,7 @@ export function toOrder(row: Row): FuturesOrder {
   return {
     symbol: String(row.symbol),
     id: row.algoId ? { algoId: Number(row.algoId) } : { orderId: Number(row.orderId) },
+    clientId: String(row.clientAlgoId ?? row.clientOrderId),
     side: row.side as Side,
     positionSide: String(row.positionSide),
     type: spotType ?? String(row.orderType ?? (row.timeInForce === "GTX" ? "LIMIT_MAKER" : row.type)),

@@ -1,6 +1,7 @@
 // A position's take profit and stop loss. Both close the whole position at the market, whatever its size is by then.
 // The engine cancels them when the position closes or flips, so they need no open page.
 import { type Decimal, formatExact } from "../common/decimal.ts";
+import { entryIdOf } from "./attached_exits.ts";
 import { futures } from "./futures.ts";
 import { cancelOrder, placeOrder } from "./futures_actions.ts";
 import {
@@ -10,6 +11,7 @@ import {
   type PositionRisk,
   type WorkingType,
 } from "./futures_rows.ts";
+import { abs } from "./margin.ts";
 import type { Rejection } from "./session.ts";
 
 export type ExitKind = "takeProfit" | "stopLoss";
@@ -29,9 +31,14 @@ export function reducingStops(position: PositionRisk): FuturesOrder[] {
   );
 }
 
+/** The exit of a filled order counts as the position's own while it covers the whole position. */
+const closesAll = (order: FuturesOrder, position: PositionRisk): boolean =>
+  order.amount === 0n ||
+  (!!entryIdOf(order) && order.endsWithPosition && order.amount >= abs(position.amount));
+
 /** Normally at most one order. An interrupted replacement, or another client, can leave more. */
 export const findExits = (position: PositionRisk, kind: ExitKind): FuturesOrder[] =>
-  reducingStops(position).filter(({ type, amount }) => type === TYPES[kind] && amount === 0n);
+  reducingStops(position).filter((order) => order.type === TYPES[kind] && closesAll(order, position));
 
 /**
  * Sets an exit, or removes it if `trigger` is null. The old order is cancelled only after the exchange has accepted
@@ -45,7 +52,11 @@ export async function setExit(
 ): Promise<Rejection | undefined> {
   const old = findExits(position, kind);
   const kept = old.find(
-    (order) => order.trigger === trigger && order.workingType === workingType && order.endsWithPosition,
+    (order) =>
+      order.amount === 0n &&
+      order.trigger === trigger &&
+      order.workingType === workingType &&
+      order.endsWithPosition,
   );
   if (trigger !== null && !kept) {
     const { rejection } = await placeOrder({

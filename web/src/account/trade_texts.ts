@@ -14,6 +14,10 @@ export const tTrade = defineTexts({
     "Auto-deleveraging rank: the more bars are lit, the sooner the position is reduced if the insurance fund runs out.",
     "自动减仓排名：亮起的格数越多，保险基金不足时越先被减仓。",
   ],
+  attachHelp: [
+    "A reduce-only stop for this order's amount. It watches the last price from now on, even with the page closed, and is used up if it triggers before the order fills.",
+    "数量与本委托相同的只减仓条件委托，下单后即按最新价格触发，关闭页面后仍然有效；若在本委托成交前触发，则不再保留。",
+  ],
   averagePrice: ["Avg. price", "成交均价"],
   beyondLiquidation: [
     "The position would be liquidated before this price.",
@@ -48,6 +52,7 @@ export const tTrade = defineTexts({
   noLong: ["No long position to reduce", "没有可减少的多仓"],
   noRealisedPnl: ["No realised PnL yet in this market.", "该市场暂无已实现盈亏。"],
   noShort: ["No short position to reduce", "没有可减少的空仓"],
+  opensNothing: ["TP/SL need an opening order", "止盈止损仅适用于开仓委托"],
   otherStops: ["Other stops for this position, under Open orders:", "该仓位的其他条件委托（见当前委托）："],
   partlyClosed: ["The order expired before it was filled. Closed:", "委托未全部成交即已过期。已平仓："],
   pnlAndRoe: ["Unrealised PnL (ROE)", "未实现盈亏 (收益率)"],

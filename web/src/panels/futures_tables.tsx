@@ -1,6 +1,7 @@
 // The futures tables other than positions: open orders in all contracts, and the selected contract's history.
 import { useState } from "preact/hooks";
 import { account } from "../account/account.ts";
+import { attachedExits } from "../account/attached_exits.ts";
 import { futures } from "../account/futures.ts";
 import { cancelOrder } from "../account/futures_actions.ts";
 import { HISTORY_ROWS, readIncome, readOrderHistory, readTrades } from "../account/futures_queries.ts";
@@ -47,12 +48,22 @@ function OrderCells({ order }: { order: FuturesOrder }) {
     order.trigger > 0n && `${awaitsRise ? "≥" : "≤"} ${price(order.trigger)}`,
     order.callbackRate > 0n && `${formatExact(order.callbackRate)} %`,
   ];
+  const exits = attachedExits(order.clientId);
+  const triggerOf = (type: string) => {
+    const exit = exits.find((item) => item.type === type);
+    return exit ? price(exit.trigger) : "–";
+  };
   return (
     <>
       <DateCell time={order.time} />
       <td class="soft">{name}</td>
       <td>
         <SideLabel side={order.side} type={order.type} />
+        {exits.length > 0 && (
+          <div class="remark attached">
+            {tTrade("tpSl")} {triggerOf("TAKE_PROFIT")} / {triggerOf("STOP_LOSS")}
+          </div>
+        )}
         {order.isReducing && (
           <div class="remark">{order.endsWithPosition ? tTrade("endsWithPosition") : t("reduceOnly")}</div>
         )}

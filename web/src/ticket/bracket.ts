@@ -1,8 +1,8 @@
-// A bracket attaches exits to a buy order: they sell the bought amount at a take-profit price or a stop-loss price,
+// A bracket attaches exits to an order: they close the filled amount at a take-profit price or a stop-loss price,
 // whichever the market reaches first.
 import { type Decimal, multiply, ONE, roundDown } from "../common/decimal.ts";
-import type { Bracket, MarketContext } from "./draft.ts";
-import { STOP_SLIPPAGE, tickError, trailError, type ValidationError } from "./validation.ts";
+import type { Bracket, MarketContext, OrderDraft } from "./draft.ts";
+import { directionError, STOP_SLIPPAGE, tickError, trailError, type ValidationError } from "./validation.ts";
 
 /** The expected fill of the buy order. */
 export interface Entry {
@@ -12,11 +12,36 @@ export interface Entry {
 }
 
 export interface BracketEstimate {
-  /** The PnL of each exit after all fees; null if not known yet. */
+  /** The PnL of each exit, after all fees on spot and before them in a contract; null if not known yet. */
   profit: Decimal | null;
   stop: Decimal | null;
   profitError: ValidationError | null;
   stopError: ValidationError | null;
+}
+
+/** A contract's exits are open before the order fills at `price`, so they must also lie beyond the last price. */
+export function estimateFuturesBracket(
+  { bracket, side, amount }: OrderDraft,
+  price: Decimal,
+  { instrument, last }: MarketContext,
+): BracketEstimate {
+  const { profit = null, stop = null } = bracket ?? {};
+  const isLong = side === "BUY";
+  const pnlAt = (exit: Decimal | null) =>
+    exit === null || !amount || price === 0n ? null : multiply(amount, isLong ? exit - price : price - exit);
+  const errorAt = (exit: Decimal | null, isAbove: boolean) => {
+    const bound = last === 0n || (price > 0n && price > last === isAbove) ? price : last;
+    return (
+      tickError(exit, instrument) ??
+      (exit === null || bound === 0n ? null : directionError(exit, isAbove, bound))
+    );
+  };
+  return {
+    profit: pnlAt(profit),
+    stop: pnlAt(stop),
+    profitError: errorAt(profit, isLong),
+    stopError: errorAt(stop, !isLong),
+  };
 }
 
 export function estimateBracket(bracket: Bracket, entry: Entry, context: MarketContext): BracketEstimate {

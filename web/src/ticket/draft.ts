@@ -19,7 +19,7 @@ export const KINDS = [
 export type Kind = (typeof KINDS)[number]["kind"];
 export type TimeInForce = "GTC" | "IOC" | "FOK";
 
-/** The take profit and stop loss attached to a buy order. At least one field is set. */
+/** The take profit and stop loss attached to an order. At least one field is set. */
 export interface Bracket {
   /** The take-profit price. */
   profit: Decimal | null;
@@ -42,7 +42,7 @@ export interface OrderDraft {
   activation: Decimal | null;
   /** A take-profit price that makes a stop order an OCO. */
   profit: Decimal | null;
-  /** The exits attached to a limit buy. */
+  /** The exits attached to a spot limit buy, or to an opening futures order. */
   bracket: Bracket | null;
   amount: Decimal | null;
   /** The visible amount of an iceberg order; null if the whole order is visible. */

@@ -3,7 +3,7 @@
 import { type Decimal, divide, min, multiply, ONE, roundDown } from "../common/decimal.ts";
 import type { TextKey } from "../common/i18n.ts";
 import { type Level, sweep } from "../market/book.ts";
-import { type BracketEstimate, estimateBracket } from "./bracket.ts";
+import { type BracketEstimate, estimateBracket, estimateFuturesBracket } from "./bracket.ts";
 import type { MarketContext, OrderDraft } from "./draft.ts";
 import {
   activationError,
@@ -87,7 +87,11 @@ export function estimateOrder(draft: OrderDraft, context: MarketContext): Estima
     amountError: typed > 0n ? amountError(draft, instrument, notional) : null,
     displayQtyError: displayQtyError(draft, instrument),
     insufficientBalance: available !== undefined && (isBuy && draft.inQuote ? typed : pays) > available,
-    exits: draft.bracket && estimateBracket(draft.bracket, { amount: received - fee, cost, price }, context),
+    exits:
+      draft.bracket &&
+      (instrument.isContract
+        ? estimateFuturesBracket(draft, limit === null ? divide(swept.cost, swept.amount) : price, context)
+        : estimateBracket(draft.bracket, { amount: received - fee, cost, price }, context)),
     warning: isReady && draft.kind !== "stop" ? priceWarning(draft, context, swept, typed) : null,
   };
 }

@@ -14,7 +14,8 @@ import type { Instrument } from "../market/instrument.ts";
 import type { Kind } from "./draft.ts";
 import { expectedPrice } from "./estimate.ts";
 import { ticket } from "./ticket.ts";
-import { TimeInForceSelect } from "./ticket_options.tsx";
+import { SmallField, TimeInForceSelect } from "./ticket_options.tsx";
+import { errorText } from "./validation.ts";
 
 const LEVERAGES = [1, 2, 3, 5, 10, 20, 50, 100];
 const FLAT_POSITION = { amount: 0n, entryPrice: 0n, margin: null, leverage: 20n };
@@ -80,7 +81,9 @@ export function WorkingTypeSelect({ id, value, onChange }: WorkingTypeProps) {
 }
 
 export function FuturesOptions({ instrument, kind }: { instrument: Instrument; kind: Kind }) {
+  useChanges("book", "trades");
   const { isStop } = ticket;
+  const exits = ticket.estimate()?.exits;
   return (
     <div class="futures-options" data-stop={isStop}>
       <label title={tTrade("reduceOnlyHelp")}>
@@ -102,6 +105,22 @@ export function FuturesOptions({ instrument, kind }: { instrument: Instrument; k
         />
       )}
       {kind === "limit" && <TimeInForceSelect types={instrument.orderTypes} />}
+      {ticket.fields().has("tpPrice") && (
+        <>
+          <SmallField
+            name="tpPrice"
+            title={t("tpPrice")}
+            help={tTrade("attachHelp")}
+            error={exits?.profitError}
+          />
+          <SmallField
+            name="slPrice"
+            title={t("slPrice")}
+            help={tTrade("attachHelp")}
+            error={exits?.stopError}
+          />
+        </>
+      )}
     </div>
   );
 }
@@ -138,7 +157,7 @@ function projectPosition(instrument: Instrument) {
 }
 
 export function FuturesPreview({ instrument }: { instrument: Instrument }) {
-  useChanges("book");
+  useChanges("book", "trades");
   const { base, quote, priceDecimals, amountDecimals } = instrument;
   const { position, initialMargin, realisedPnl, fee, liquidation } = projectPosition(instrument);
   const price = (value: Decimal) => (value > 0n ? formatFixed(value, priceDecimals) : "–");
@@ -160,6 +179,19 @@ export function FuturesPreview({ instrument }: { instrument: Instrument }) {
     ],
     ["liquidationEstimate", price(liquidation), quote, "total"],
   ];
+  const exits = ticket.estimate()?.exits;
+  for (const [textKey, pnl, error] of exits
+    ? ([
+        ["takeProfit", exits.profit, exits.profitError],
+        ["stopLoss", exits.stop, exits.stopError],
+      ] as const)
+    : []) {
+    if (error) {
+      rows.push([textKey, errorText(error), "", "invalid"]);
+    } else if (pnl !== null) {
+      rows.push([textKey, `${pnl > 0n ? "+" : ""}${formatFixed(pnl, 2)}`, quote, ""]);
+    }
+  }
   return (
     <dl id="preview">
       {rows.map(([textKey, value, unit, name]) => (

@@ -67,13 +67,13 @@ interface FuturesOptions {
   workingType: WorkingType;
 }
 
-/** Returns the parameters of a futures order. A reduce-only stop ends with its position. */
+/** Returns the parameters of a futures order, without its bracket. A reduce-only stop ends with its position. */
 export function buildFuturesRequest(
   draft: OrderDraft,
   context: Pick<MarketContext, "instrument" | "last">,
   { reduceOnly, positionSide, workingType }: FuturesOptions,
 ): Parameters {
-  const { stopPrice, trailingDelta: _, ...spot } = buildRequest(draft, context);
+  const { stopPrice, trailingDelta: _, ...spot } = buildRequest({ ...draft, bracket: null }, context);
   const order = {
     ...spot,
     symbol: context.instrument.symbol,

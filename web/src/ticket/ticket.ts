@@ -1,5 +1,6 @@
 // The state of the order ticket. Market updates never change the user's input; another market or user clears it.
 import { account } from "../account/account.ts";
+import { placeWithExits } from "../account/attached_exits.ts";
 import { futures } from "../account/futures.ts";
 import { placeOrder } from "../account/futures_actions.ts";
 import type { WorkingType } from "../account/futures_rows.ts";
@@ -7,7 +8,7 @@ import type { Side } from "../account/order.ts";
 import type { Rejection } from "../account/session.ts";
 import { markChanged } from "../common/changes.ts";
 import { type Decimal, formatFixed, parseInput, parsePriceOrPercent, roundDown } from "../common/decimal.ts";
-import { randomId } from "../common/sign.ts";
+import { type Parameters, randomId } from "../common/sign.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
 import { KINDS, type Kind, type OrderDraft, type TimeInForce } from "./draft.ts";
@@ -123,7 +124,7 @@ class Ticket {
 
   /** The price that a stop would watch; 0 if it is not known. */
   get watchedPrice(): Decimal {
-    const isMark = this.form.workingType === "MARK_PRICE";
+    const isMark = this.isStop && this.form.workingType === "MARK_PRICE";
     return (isMark ? market.mark?.price : (market.trades[0]?.price ?? market.ticker?.last)) ?? 0n;
   }
 
@@ -202,8 +203,9 @@ class Ticket {
     if (kind === "limit" && maxIcebergParts > 0n && rests) {
       names.push("displayQty");
     }
-    // The exits activate only after a complete fill. An IOC order may fill in part, which would leave it unprotected.
-    if (kind === "limit" && side === "BUY" && allowsOpo && (rests || timeInForce === "FOK")) {
+    // Spot exits activate only after a complete fill. An IOC order may fill in part, which would leave it unprotected.
+    const hasSpotExits = kind === "limit" && side === "BUY" && allowsOpo && (rests || timeInForce === "FOK");
+    if (market.instrument?.isContract ? !this.isStop && !this.isReduceOnly : hasSpotExits) {
       names.push("tpPrice", "slPrice");
     }
     return new Set(names);
@@ -264,9 +266,12 @@ class Ticket {
     const { ids, isReduceOnly: reduceOnly } = this;
     const { side, workingType } = this.form;
     const positionSide = futures.findPosition(context.instrument, side, reduceOnly)?.side ?? "BOTH";
+    const draft = this.draft();
+    const placeFutures = (order: Parameters) =>
+      draft.bracket ? placeWithExits(order, draft.bracket, ids) : placeOrder(order, ids);
     const outcome = await (context.instrument.isContract
-      ? placeOrder(buildFuturesRequest(this.draft(), context, { reduceOnly, positionSide, workingType }), ids)
-      : account.place(buildRequest(this.draft(), context), ids));
+      ? placeFutures(buildFuturesRequest(draft, context, { reduceOnly, positionSide, workingType }))
+      : account.place(buildRequest(draft, context), ids));
     if (this.ids !== ids) {
       return; // the form now belongs to another market or user
     }

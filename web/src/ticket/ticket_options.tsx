@@ -89,7 +89,7 @@ interface FieldProps {
 }
 
 /** The field has no space for an error message; the preview shows it. */
-function SmallField({ name, title, help, hint, error }: FieldProps) {
+export function SmallField({ name, title, help, hint, error }: FieldProps) {
   const text = ticket.form[name];
   const isInvalid = !!error || (text !== "" && !isNumber(name, text));
   return (

@@ -236,6 +236,14 @@ function buttonState(
   if (!draft.amount) {
     return blocked("enterAmount");
   }
+  if (
+    instrument.isContract &&
+    draft.bracket &&
+    futures.findPosition(instrument)?.side === "BOTH" &&
+    draft.amount <= futures.maxAmount(instrument, draft.side, true)
+  ) {
+    return { text: tTrade("opensNothing"), isReady: false };
+  }
   const decimals = draft.inQuote ? instrument.priceDecimals : instrument.amountDecimals;
   const unit = draft.inQuote ? instrument.quote : instrument.base;
   const summary = `${t(draft.side === "BUY" ? "buy" : "sell")} ${formatFixed(draft.amount, decimals)} ${unit}`;
