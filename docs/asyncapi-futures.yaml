@@ -15,6 +15,7 @@ channels:
   trade:
     address: '/fstream/ws/{symbol}@trade'
     title: Each trade
+    description: A quantity of 0 marks a placeholder for a position that was closed off the book.
     parameters:
       symbol: {$ref: '#/components/parameters/symbol'}
     messages:
@@ -376,7 +377,7 @@ components:
         sp: {const: '0'}
         x: {enum: [NEW, TRADE, AMENDMENT, CANCELED, EXPIRED, CALCULATED]}
         X: {enum: [NEW, PARTIALLY_FILLED, FILLED, CANCELED, EXPIRED, EXPIRED_IN_MATCH]}
-        i: {description: '0 if the position was closed without an order.', $ref: '#/components/schemas/Id'}
+        i: {description: 'Above 2^52 if the position was closed without an order.', $ref: '#/components/schemas/Id'}
         l: {$ref: '#/components/schemas/Decimal'}
         z: {$ref: '#/components/schemas/Decimal'}
         L: {$ref: '#/components/schemas/Decimal'}
