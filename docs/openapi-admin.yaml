@@ -476,6 +476,7 @@ paths:
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: liquidationFee
           in: query
+          description: By default a quarter of the first tier's maintenance rate, and at most 0.005.
           schema: {$ref: '#/components/schemas/Decimal'}
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/timestamp'

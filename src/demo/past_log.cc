@@ -130,7 +130,7 @@ class PastWriter {
         .interest = 10'000,
         .cap = 300'000,
         .hours = 8,
-        .liquidation_fee_ppm = 5'000,
+        .liquidation_fee_ppm = 1'000,
         .tiers = {{{0, 200, 4'000},
                    {DemoAmount(250e3), 50, 10'000},
                    {DemoAmount(5e6), 10, 50'000}}},

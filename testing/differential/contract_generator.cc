@@ -306,7 +306,7 @@ Message ContractGenerator::ChangeSettings(const model::ModelEngine& model) {
 SymbolRules ContractGenerator::RandomRules() {
   SymbolRules rules{.maker_fee_ppm = random_.Pick<std::int32_t>({-100, 0, 200}),
                     .taker_fee_ppm = random_.Pick<std::int32_t>({0, 500, 3'333}),
-                    .lot_multiple = random_.Chance(5) ? 2 : 0,
+                    .lot_multiple = random_.Chance(12) ? 2 : 0,
                     .min_notional = random_.Pick<std::int64_t>({0, 5 * kOneUsdt, 100 * kOneUsdt}),
                     .max_open_orders = random_.Chance(20) ? 3U : 0U};
   if (random_.Chance(20)) {
@@ -348,7 +348,8 @@ Message ContractGenerator::AdminCommand() {
     return Bytes(DelistContract{.symbol = market.id});
   }
   if (what < 18) {
-    return Bytes(ActivateRules{.rules = random_.Pick<std::uint32_t>({7, 8}), .known_by_all = 9});
+    return Bytes(
+        ActivateRules{.rules = random_.Pick<std::uint32_t>({7, 8, 8, 9}), .known_by_all = 9});
   }
   if (what < 27) {
     return Bytes(SetPoolSizes{.orders = As<std::uint32_t>(random_.Between(10, 100))});

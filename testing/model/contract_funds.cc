@@ -32,10 +32,15 @@ void Contracts::RunFund(std::uint32_t id) {
     return;
   }
   const auto equity = [&] { return std::max<Wide>(0, ledger_.HealthOf({fund.holder}).equity); };
-  SendForcedOrder(fund, std::abs(position.lots),
-                  futures_.has_safeguards
-                      ? LimitOf(fund, std::clamp<Wide>(ledger_.Profit(fund), 0, equity()))
-                      : BandLimit(id, position.lots < 0, 1));
+  const auto limit = [&] {
+    const Wide credit = ledger_.FindContractAccount(fund.holder, id)->fee_credit;
+    return futures_.has_safeguards
+               ? LimitOf(fund, std::min(std::max<Wide>(0, ledger_.Profit(fund)) + credit, equity()))
+               : BandLimit(id, position.lots < 0, 1);
+  };
+  while (SendForcedOrder(fund, std::abs(position.lots), limit()) != 0 && futures_.is_fair &&
+         position.lots != 0) {
+  }
   const bool is_in_debt = futures_.has_safeguards && DebtOf(id) != 0;
   const Wide kept =
       is_in_debt ? 0 : 5 * equity() * ledger_.UnitOf(id) / futures_.contracts.at(id).mark;
@@ -44,15 +49,19 @@ void Contracts::RunFund(std::uint32_t id) {
   }
 }
 
-std::vector<PositionKey> Contracts::RankedAgainst(std::uint32_t id, std::int64_t fund_lots) const {
-  std::multimap<Wide, PositionKey> by_average;
+std::vector<PositionKey> Contracts::RankedAgainst(std::uint32_t id, std::int64_t fund_lots) {
+  std::multimap<Wide, PositionKey> by_rank;
   for (const PositionKey& key : ledger_.PositionsIn(id)) {
     if (ledger_.Closable(key, fund_lots > 0) != 0) {
-      by_average.emplace(fund_lots > 0 ? -ledger_.AverageOf(key) : ledger_.AverageOf(key), key);
+      by_rank.emplace(futures_.is_fair ? -ledger_.ScoreOf(key)
+                      : fund_lots > 0  ? -ledger_.AverageOf(key)
+                                       : ledger_.AverageOf(key),
+                      key);
     }
   }
   std::vector<PositionKey> ranked;
-  std::ranges::copy(std::views::values(by_average), std::back_inserter(ranked));
+  std::ranges::copy(std::views::values(by_rank), std::back_inserter(ranked));
+  ranked_ += futures_.is_fair ? ranked.size() / 16 : 0;
   ranked.resize(std::min<std::size_t>(ranked.size(), 1'024));
   return ranked;
 }
@@ -111,7 +120,7 @@ bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
       CloseOffBook(others[i], sbe::HoldingChange::DELEVERAGING, given[i], price_of(given[i]));
     }
   }
-  if (!futures_.has_safeguards || deficit == 0) {
+  if (!futures_.has_safeguards || deficit == 0 || wanted == 0) {
     return false;
   }
 

@@ -14,6 +14,24 @@ namespace lockstep::model {
 
 using enum sbe::RejectReason::Value;
 
+namespace {
+
+std::int64_t WithinBand(const Filters& filters, Wide mark, const OrderRequest& request) {
+  const Wide tick = std::max<std::int64_t>(1, filters.tick_multiple);
+  const Wide lowest = RoundUp(RoundUp(mark * filters.ask_down_ppm, limits::kPpm), tick) * tick;
+  const Wide highest =
+      filters.bid_up_ppm == 0 ? kHuge : mark * filters.bid_up_ppm / limits::kPpm / tick * tick;
+  return Narrow(request.side == sbe::Side::BUY ? std::min<Wide>(request.price, highest)
+                                               : std::max<Wide>(request.price, lowest));
+}
+
+bool IsPlaceable(const Symbol& symbol, const Order& order) {
+  return order.quantity > 0 && (order.price > 0 || order.type == sbe::OrderType::MARKET) &&
+         symbol.notional.Floor(order.price, order.quantity) <= limits::kMaxAmount;
+}
+
+}  // namespace
+
 Order Contracts::OrderOf(const OrderRequest& request, std::uint64_t account) const {
   Order order;
   static_cast<OrderRequest&>(order) = request;
@@ -79,7 +97,14 @@ Reason Contracts::CheckCToD(const Symbol& symbol, OrderRequest request) const {
     return MARKET_CLOSED;
   }
   const Reason reason = engine_.CheckSteps5To21(symbol, request, true);
-  if (reason != NONE && !(reason == NOTIONAL_TOO_SMALL && request.IsReducing())) {
+  const bool is_whole =
+      futures_.is_fair && !request.HasTrigger() &&
+      (reason == QUANTITY_TOO_SMALL || reason == QUANTITY_TOO_LARGE ||
+       reason == QUANTITY_NOT_ON_LOT || reason == NOTIONAL_TOO_LARGE) &&
+      request.quantity == ledger_.Closable(KeyOf(OrderOf(request, engine_.context_.account)),
+                                           request.side == sbe::Side::BUY) &&
+      symbol.notional.Floor(request.price, request.quantity) <= limits::kMaxAmount;
+  if (reason != NONE && !((reason == NOTIONAL_TOO_SMALL || is_whole) && request.IsReducing())) {
     return reason;
   }
   if (futures_.has_safeguards && request.type == sbe::OrderType::MARKET &&
@@ -351,15 +376,20 @@ void Contracts::ActivateNext(Symbol& symbol) {
     request.price = 0;
     request.time_in_force = sbe::TimeInForce::IOC;
   }
+  if (futures_.is_fair && request.price != 0) {
+    request.price = WithinBand(symbol.filters, MarkTicks(symbol, true), request);
+  }
   if (triggered.IsReducing()) {
     const Wide capacity = ReducibleLots(symbol, OrderOf(request, triggered.account));
     request.quantity = Narrow(std::min<Wide>(triggered.leaves, capacity));
   }
   Order order = OrderOf(request, triggered.account);
   order.other_id = triggered.id;
-  const bool passes = engine_.accounts_.at(order.account).status == sbe::AccountStatus::ACTIVE &&
-                      !(triggered.post_only && symbol.Crosses(order.IsBuy(), order.price)) &&
-                      CheckCToD(symbol, order) == NONE && CheckFToL(symbol, order) == NONE;
+  const bool passes =
+      engine_.accounts_.at(order.account).status == sbe::AccountStatus::ACTIVE &&
+      !(triggered.post_only && symbol.Crosses(order.IsBuy(), order.price)) &&
+      (futures_.is_fair ? IsPlaceable(symbol, order) : CheckCToD(symbol, order) == NONE) &&
+      CheckFToL(symbol, order) == NONE;
   triggered.other_id = passes ? symbol.last_order_id + 1 : 0;
   engine_.RemoveFromBook(symbol, triggered);
   engine_.ReportEnd(symbol, triggered, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
@@ -431,7 +461,8 @@ Contracts::Bookings Contracts::BookingsOf(const Symbol& symbol, const Order& mak
                    .lots = is_buy ? lots : -lots,
                    .notional = notional,
                    .fee = futures_.has_safeguards ? std::max(own, -std::max<Wide>(0, other)) : own,
-                   .is_liquidation = order.is_forced};
+                   .is_liquidation = order.is_forced,
+                   .fee_credit = std::max<Wide>(0, std::min(own, own + other))};
   };
   return {booking(maker, maker.IsBuy(), maker_fee, taker_fee),
           booking(taker, !maker.IsBuy(), taker_fee, maker_fee)};

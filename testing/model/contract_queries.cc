@@ -95,6 +95,10 @@ Wide Contracts::LiquidationPrice(const PositionKey& key) const {
 }
 
 std::uint8_t Contracts::RankOf(const PositionKey& key) const {
+  if (futures_.is_fair) {
+    return static_cast<std::uint8_t>(
+        std::clamp<Wide>(5 * ledger_.ScoreOf(key) / PowerOfTen(9), 0, 4));
+  }
   const std::int64_t lots = ledger_.PositionOf(key).lots;
   const auto gain_of = [&](const PositionKey& one) {
     return (lots > 0 ? 1 : -1) *

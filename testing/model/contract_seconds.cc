@@ -163,7 +163,10 @@ void Contracts::CloseOffBook(const PositionKey& key, Change change, std::int64_t
   const std::int64_t held = ledger_.PositionOf(key).lots > 0 ? lots : -lots;
   const Booked booked = ledger_.Book({.key = key, .lots = -held, .notional = notional});
   if (change != sbe::HoldingChange::DELISTING) {
-    ledger_.Book({.key = {FundOf(key.contract), key.contract}, .lots = held, .notional = notional});
+    ledger_.Book({.key = {FundOf(key.contract), key.contract},
+                  .lots = held,
+                  .notional = notional,
+                  .fee_credit = booked.fee_credit});
   }
   ReportForced(key, {.what = change,
                      .profit = booked.profit,

@@ -133,8 +133,7 @@ class Contracts {
   [[nodiscard]] Wide DeficitOf(std::uint32_t id) const;
   [[nodiscard]] Wide DebtOf(std::uint32_t id) const;
   // The auto-deleveraging (ADL) ranking of §8; at most 1,024 positions.
-  [[nodiscard]] std::vector<PositionKey> RankedAgainst(std::uint32_t id,
-                                                       std::int64_t fund_lots) const;
+  [[nodiscard]] std::vector<PositionKey> RankedAgainst(std::uint32_t id, std::int64_t fund_lots);
   // Returns true if the second pass closed any lots.
   bool Deleverage(std::uint32_t id, std::int64_t wanted);
   // Returns false if more orders are due.
@@ -162,7 +161,10 @@ class Contracts {
   [[nodiscard]] bool IsFrozen(const PositionKey& key) const;
   [[nodiscard]] std::vector<Wide> SharesOf(const std::vector<PositionKey>& keys,
                                            const Health& health) const;
-  void RunLiquidationStep(const MarginGroup& group);
+  // Returns true if the step must be repeated.
+  bool RunLiquidationStep(const MarginGroup& group);
+  // Returns true if the liquidation order traded.
+  bool Liquidate(const PositionKey& key, const Health& health);
   [[nodiscard]] std::int64_t LotsOfStep(const PositionKey& key, const Health& health) const;
 
   [[nodiscard]] PositionView ViewOf(const PositionKey& key) const;

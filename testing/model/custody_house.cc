@@ -158,6 +158,7 @@ Reason Custody::ClosePositions() {
           order.quantity = std::min(order.quantity, symbol.filters.max_quantity);
         }
         order.quantity -= order.quantity % std::max<std::int64_t>(1, symbol.filters.lot_multiple);
+        order.quantity = engine_.rules_ >= 9 ? std::abs(lots) : order.quantity;
         order.position_side = ledger.SideOf(key);
         order.reduce_only = order.position_side == sbe::HoldingSide::BOTH;
         engine_.events_.SetUnsolicited(true);

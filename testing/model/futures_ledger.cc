@@ -168,6 +168,16 @@ Wide FuturesLedger::AverageOf(const PositionKey& key) const {
              : (2 * Absolute(PositionOf(key).cost) * UnitOf(key.contract) + lots) / (2 * lots);
 }
 
+Wide FuturesLedger::ScoreOf(const PositionKey& key) const {
+  const auto clamped = [](Wide number) {
+    return std::clamp<Wide>(number, -limits::kMaxAmount, limits::kMaxAmount);
+  };
+  const Wide profit = Profit(key) * PowerOfTen(9);
+  const Wide equity = std::max<Wide>(1, HealthOf(MarginGroupOf(key)).equity);
+  const Wide value = std::max<Wide>(1, Absolute(Value(key.contract, PositionOf(key).lots)));
+  return clamped(profit >= 0 ? profit / equity : clamped(profit / value) * equity / value);
+}
+
 OpenNotional FuturesLedger::OpenOf(const PositionKey& key) const {
   const Symbol& symbol = symbols_.at(key.contract);
   OpenNotional open;
@@ -354,6 +364,12 @@ Booked FuturesLedger::Book(const Booking& booking) {
   const Wide closed_for = RoundDown(booking.notional * closed, lots);
   const Wide closed_fee =
       futures_.has_safeguards && IsIsolated(key) ? booking.fee * closed / lots : 0;
+  if (futures_.is_fair) {
+    ContractAccount& account = OpenContractAccount(key.holder, key.contract);
+    const Wide all = Absolute(account.positions[0].lots) + Absolute(account.positions[1].lots);
+    booked.fee_credit = account.fee_credit * closed / std::max<Wide>(1, all);
+    account.fee_credit += booking.fee_credit * (lots - closed) / lots - booked.fee_credit;
+  }
   if (closed != 0) {
     const Wide cost = position.cost * closed / held;
     const Wide margin = RoundDown(position.isolated * closed, held);

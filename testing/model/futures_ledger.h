@@ -36,12 +36,14 @@ struct Booking {
   Wide notional = 0;
   Wide fee = 0;
   bool is_liquidation = false;
+  Wide fee_credit = 0;
 };
 
 struct Booked {
   Wide profit = 0;
   Wide funding = 0;        // paid
   bool overdraws = false;  // closing an isolated position debited the wallet
+  Wide fee_credit = 0;     // of the closed lots
 };
 
 class FuturesLedger {
@@ -89,6 +91,7 @@ class FuturesLedger {
   [[nodiscard]] Wide Gain(const PositionKey& key) const;
   [[nodiscard]] Wide Owed(const PositionKey& key) const;
   [[nodiscard]] Wide AverageOf(const PositionKey& key) const;
+  [[nodiscard]] Wide ScoreOf(const PositionKey& key) const;
   [[nodiscard]] OpenNotional OpenOf(const PositionKey& key) const;
   [[nodiscard]] Wide InitialMargin(const PositionKey& key, const OpenNotional& open,
                                    std::int32_t leverage) const;

@@ -51,6 +51,7 @@ struct ContractAccount {
   std::uint32_t contract = 0;
   std::int32_t leverage = 0;
   bool is_isolated = false;
+  Wide fee_credit = 0;
   std::array<Position, 2> positions;
 };
 
@@ -121,6 +122,7 @@ struct Futures {
   Wide paid_in = 0;
   bool counts_realised = false;       // rules 7
   bool has_safeguards = false;        // rules 8
+  bool is_fair = false;               // rules 9
   std::vector<std::uint64_t> makers;  // accounts that the incoming order has traded with
 
   // Margin groups with pending work (§6 and §7).

@@ -36,10 +36,12 @@ class FuturesTrial {
   bool CanAfford(const Booking& booking) {
     Wallet& wallet = WalletOf(booking.key.holder);
     const Wallet before = wallet;
+    const Exposure exposed = ExposureOf(booking.key);
     const bool overdraws = Book(booking).overdraws && copy_.has_safeguards;
     const bool opens = Wide{booking.lots} * ledger_.PositionOf(booking.key).lots > 0;
     const bool can_afford =
-        !overdraws && HasEnough(ledger_.MarginGroupOf(booking.key), opens) &&
+        !overdraws && (opens || !real_.is_fair || IsNoRiskier(exposed, ExposureOf(booking.key))) &&
+        HasEnough(ledger_.MarginGroupOf(booking.key), opens) &&
         (wallet.balance >= before.balance || HasEnough({booking.key.holder}, opens));
     if (!can_afford) {
       wallet = before;
@@ -48,6 +50,36 @@ class FuturesTrial {
   }
 
  private:
+  // Of a position's margin group, to the moves that frozen marks hide.
+  struct Exposure {
+    Wide cover = 0;
+    Wide margin = 0;
+    Wide net_lots = 0;
+  };
+
+  [[nodiscard]] Exposure ExposureOf(const PositionKey& traded) const {
+    const MarginGroup group = ledger_.MarginGroupOf(traded);
+    Exposure exposure{.cover = ledger_.HealthOf(group).equity};
+    for (const PositionKey& key : ledger_.PositionsOf(group)) {
+      const Wide lots = ledger_.PositionOf(key).lots;
+      if (!copy_.contracts.at(key.contract).prices.is_stale) {
+        exposure.cover -= ledger_.Maintenance(key.contract, lots);
+      } else if (key.contract == traded.contract) {
+        exposure.net_lots += lots;
+      } else {
+        exposure.margin += Absolute(ledger_.Value(key.contract, lots)) / 5;
+      }
+    }
+    exposure.margin += Absolute(ledger_.Value(traded.contract, exposure.net_lots)) / 5;
+    return exposure;
+  }
+  static bool IsNoRiskier(const Exposure& before, const Exposure& after) {
+    return after.cover >= after.margin ||
+           (after.net_lots * before.net_lots >= 0 &&
+            Absolute(after.net_lots) <= Absolute(before.net_lots) &&
+            (after.cover + 4) * before.margin >= before.cover * after.margin);
+  }
+
   Wallet& WalletOf(Holder holder) {
     if (const auto real = real_.wallets.find(holder); real != real_.wallets.end()) {
       copy_.wallets.insert(*real);

@@ -120,12 +120,14 @@ bool Contracts::CheckMarginGroup(const MarginGroup& group) {
         MarginStatus::kInLiquidation) {
       CancelOrdersOf(group);
     }
-    if (futures_.has_safeguards && !futures_.is_settled && AboveTakeover(health) > 0) {
+    if (futures_.has_safeguards && !futures_.is_settled &&
+        (futures_.is_fair ? health.equity : AboveTakeover(health)) > 0) {
       ledger_.UnscheduleCheck(group);
       futures_.queued.push_back(group);
       return false;
     }
-    RunLiquidationStep(group);
+    while (RunLiquidationStep(group)) {
+    }
     ledger_.ScheduleCheck(group);
     return true;
   }
@@ -278,7 +280,7 @@ std::vector<Wide> Contracts::SharesOf(const std::vector<PositionKey>& keys,
   return shares;
 }
 
-void Contracts::RunLiquidationStep(const MarginGroup& group) {
+bool Contracts::RunLiquidationStep(const MarginGroup& group) {
   const Health health = ledger_.HealthOf(group);
   const auto maintenance_of = [&](const PositionKey& key) {
     return ledger_.Maintenance(key.contract, ledger_.PositionOf(key).lots);
@@ -288,20 +290,33 @@ void Contracts::RunLiquidationStep(const MarginGroup& group) {
     return std::tuple(IsFrozen(key), -maintenance_of(key), ledger_.PositionOf(key).number);
   });
   if (AboveTakeover(health) <= 0) {
+    for (const PositionKey& key : keys) {
+      if (futures_.is_fair && health.equity > 0 && !IsFrozen(key) && Liquidate(key, health)) {
+        return AboveTakeover(ledger_.HealthOf(group)) <= 0;
+      }
+    }
     const std::vector<Wide> shares = SharesOf(keys, health);
     for (std::size_t i = 0; i < keys.size() && !IsFrozen(keys[i]); ++i) {
       CloseOffBook(keys[i], sbe::HoldingChange::TAKEOVER,
                    std::abs(ledger_.PositionOf(keys[i]).lots), WorthOf(keys[i], shares[i]));
     }
-    return;
+  } else {
+    Liquidate(keys.front(), health);
   }
-  const PositionKey key = keys.front();
-  const Wide share = health.equity * maintenance_of(key) / std::max<Wide>(1, health.maintenance);
+  return false;
+}
+
+bool Contracts::Liquidate(const PositionKey& key, const Health& health) {
+  const MarginGroup group = ledger_.MarginGroupOf(key);
+  const Wide share = health.equity *
+                     ledger_.Maintenance(key.contract, ledger_.PositionOf(key).lots) /
+                     std::max<Wide>(1, health.maintenance);
   const Wide balance_before = futures_.wallets[key.holder].balance;
   const Wide notional = SendForcedOrder(key, LotsOfStep(key, health), LimitOf(key, share));
+  const Health after = ledger_.HealthOf(group);
   const Wide left = group.contract != 0 && ledger_.PositionOf(key).lots == 0
                         ? futures_.wallets[key.holder].balance - balance_before
-                        : AboveTakeover(ledger_.HealthOf(group));
+                        : AboveTakeover(after) - (futures_.is_fair && after.positions != 0 ? 1 : 0);
   const Wide fee =
       std::min(notional * futures_.contracts.at(key.contract).liquidation_ppm / limits::kPpm, left);
   if (fee > 0) {
@@ -309,6 +324,7 @@ void Contracts::RunLiquidationStep(const MarginGroup& group) {
     ledger_.AddBalance(FundOf(key.contract), fee);
     ReportForced(key, {.what = sbe::HoldingChange::LIQUIDATION_FEE, .amount = -fee});
   }
+  return notional != 0;
 }
 
 Status Contracts::Audit() const {

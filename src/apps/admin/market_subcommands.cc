@@ -108,7 +108,8 @@ void AddContractCommands(const AdminBuilder& build) {
   build.Option(set, "--funding-interest", "fundingInterest",
                "Funding interest rate; default: 0.0001");
   build.Option(set, "--funding-cap", "fundingCap", "Maximum funding rate; default: 0.003");
-  build.Option(set, "--liquidation-fee", "liquidationFee", "Liquidation fee rate; default: 0.005");
+  build.Option(set, "--liquidation-fee", "liquidationFee",
+               "Liquidation fee rate; default: 1/4 of the first tier's rate, at most 0.005");
   build.Sends(set, RestMethod::kPut, "/admin/v1/contract");
   CLI::App& delist = *contract.add_subcommand(
       "delist", "Close a contract permanently, after 30 minutes of reduce-only trading");

@@ -133,15 +133,17 @@ bool HouseCommands::Close(AccountSlot account, SymbolSlot contract, PositionSide
   }
   const std::int64_t max_lots = record.filters.max_quantity_lots;
   const std::int64_t capped = std::min(std::abs(lots), max_lots == 0 ? INT64_MAX : max_lots);
-  OrderRequest order{
-      .price_ticks = 0,
-      .quantity_lots = capped - capped % std::max<std::int64_t>(1, record.filters.lot_multiple),
-      .quote_quantity = 0,
-      .side = lots > 0 ? kSell : kBuy,
-      .type = kMarket,
-      .time_in_force = kImmediateOrCancel,
-      .self_trade_prevention = kExpireMaker,
-      .client_id = {}};
+  OrderRequest order{.price_ticks = 0,
+                     .quantity_lots = risk.Has(Safeguard::kSureClosing)
+                                          ? std::abs(lots)
+                                          : capped - capped % std::max<std::int64_t>(
+                                                                  1, record.filters.lot_multiple),
+                     .quote_quantity = 0,
+                     .side = lots > 0 ? kSell : kBuy,
+                     .type = kMarket,
+                     .time_in_force = kImmediateOrCancel,
+                     .self_trade_prevention = kExpireMaker,
+                     .client_id = {}};
   order.attributes.holding_side = static_cast<std::uint8_t>(side);
   order.attributes.reduce_only = side == PositionSide::kBoth ? 1 : 0;
   current_.context.symbol_id = record.id;

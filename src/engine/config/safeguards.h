@@ -1,7 +1,7 @@
-// The safeguards that rules 8 add, so that no account withdraws funds that were never deposited.
-// docs/solvency.md explains each of them under the same name.
+// The safeguards of rules 8 and 9: no account withdraws funds that were never deposited, and no
+// honest trader pays for that. docs/solvency.md explains each of them under the same name.
 //
-// A log has all safeguards or none. The code tests each one by name, so that the adversary in
+// A log has all safeguards of its rules. The code tests each one by name, so that the adversary in
 // testing/solvency can disable a single safeguard and show that it is needed.
 #pragma once
 
@@ -39,6 +39,12 @@ enum class Safeguard : std::uint8_t {
   kRebateCap,
   kOwnFees,
   kNumbers,
+  // Since rules 9.
+  kBookFirst,
+  kFeeCredit,
+  kAdlScore,
+  kFrozenClosing,
+  kSureClosing,
 };
 
 // Indexed by Safeguard.
@@ -47,8 +53,9 @@ inline constexpr auto kSafeguardNames = std::to_array<std::string_view>(
      "reduce_sum",      "market_bound", "early_takeover",   "funding_cap",   "settled_shares",
      "fund_limit",      "fund_funding", "adl_price",        "adl_order",     "adl_second_pass",
      "deficits_first",  "halt_freezes", "live_liquidation", "frozen_margin", "free_place",
-     "order_allowance", "rebate_cap",   "own_fees",         "numbers"});
-static_assert(kSafeguardNames.size() == static_cast<std::size_t>(Safeguard::kNumbers) + 1);
+     "order_allowance", "rebate_cap",   "own_fees",         "numbers",       "book_first",
+     "fee_credit",      "adl_score",    "frozen_closing",   "sure_closing"});
+static_assert(kSafeguardNames.size() == static_cast<std::size_t>(Safeguard::kSureClosing) + 1);
 
 // A set of safeguards; empty by default.
 class Safeguards {
@@ -59,7 +66,9 @@ class Safeguards {
   // The safeguards that are active under this rules number.
   static constexpr Safeguards OfRules(std::uint32_t rules) {
     Safeguards all;
-    all.bits_ = rules >= kRulesOfSolvency ? (1U << kSafeguardNames.size()) - 1 : 0;
+    all.bits_ = rules >= kRulesOfFairFutures ? (1U << kSafeguardNames.size()) - 1
+                : rules >= kRulesOfSolvency  ? BitOf(Safeguard::kBookFirst) - 1
+                                             : 0;
     return all;
   }
 

@@ -73,6 +73,24 @@ RejectReason PricePeggedOrder(const EngineState& engine, const Symbol& symbol,
   return request.price_ticks == 0 ? RejectReason::NOTHING_TO_PEG_TO : RejectReason::NONE;
 }
 
+bool HasBookableNotional(const Symbol& symbol, const OrderRequest& request) {
+  return symbol.FloorNotional128(request.price_ticks, request.quantity_lots) <= limits::kMaxAmount;
+}
+
+// Whether a reducing order passes although a filter has given this reason. Since rules 9, no filter
+// of the size stops an order for the whole position.
+bool IsExempt(const FuturesState& risk, const Symbol& symbol, const OrderParties& parties,
+              const OrderRequest& request, RejectReason reason) {
+  const bool is_about_size =
+      reason == RejectReason::QUANTITY_TOO_SMALL || reason == RejectReason::QUANTITY_TOO_LARGE ||
+      reason == RejectReason::QUANTITY_NOT_ON_LOT || reason == RejectReason::NOTIONAL_TOO_LARGE;
+  return reason == RejectReason::NOTIONAL_TOO_SMALL ||
+         (is_about_size && risk.Has(Safeguard::kSureClosing) &&
+          HasBookableNotional(symbol, request) &&
+          request.quantity_lots == ReducibleLots(risk, parties.account, parties.symbol,
+                                                 PositionSideOf(request), request.side == kBuy));
+}
+
 // Limits the orders that one fill, one liquidation or one trigger has to visit.
 RejectReason CheckOrderCounts(const EngineState& engine, const PerpetualState& state,
                               const OrderParties& parties, const OrderRequest& request) {
@@ -151,7 +169,7 @@ RejectReason PerpetualChecks::CheckForm(const OrderParties& parties,
   const Symbol& symbol = engine_.symbols[parties.symbol];
   const RejectReason reason = CheckPlainOrder(engine_, parties.account, symbol, request);
   if (reason != RejectReason::NONE &&
-      !(IsReducing(request) && reason == RejectReason::NOTIONAL_TOO_SMALL)) {
+      !(IsReducing(request) && IsExempt(state_.risk, symbol, parties, request, reason))) {
     return reason;
   }
   // Before the first trade, check 19 has no price for a MARKET order.
@@ -174,6 +192,30 @@ RejectReason PerpetualChecks::CheckForm(const OrderParties& parties,
     }
   }
   return CheckMarkBand(parties.symbol, request.side, price);
+}
+
+// Since rules 9, the filters apply only when the stop is placed.
+bool PerpetualChecks::AdmitsTriggered(const OrderParties& parties,
+                                      const OrderRequest& request) const {
+  if (!state_.risk.Has(Safeguard::kSureClosing)) {
+    return CheckForm(parties, request) == RejectReason::NONE;
+  }
+  return request.quantity_lots > 0 && (request.type == kMarket || request.price_ticks > 0) &&
+         HasBookableNotional(engine_.symbols[parties.symbol], request);
+}
+
+std::int64_t PerpetualChecks::TriggeredLimit(SymbolSlot slot, std::uint8_t side,
+                                             std::int64_t price_ticks) const {
+  const Filters& filters = engine_.symbols[slot].record.filters;
+  const std::uint32_t ppm = side == kBuy ? filters.bid_up_ppm : filters.ask_down_ppm;
+  if (ppm == 0 || price_ticks == 0 || !state_.risk.Has(Safeguard::kSureClosing)) {
+    return price_ticks;
+  }
+  const Int128 tick = std::max<std::int64_t>(1, filters.tick_multiple);
+  const Int128 edge = Int128{MarkTicks(slot, true)} * ppm;
+  return side == kBuy
+             ? std::min(price_ticks, ToAmount(DivideDown(edge, tick * limits::kPpm) * tick))
+             : std::max(price_ticks, ToAmount(DivideUp(edge, tick * limits::kPpm) * tick));
 }
 
 RejectReason PerpetualChecks::CheckMarkBand(SymbolSlot slot, std::uint8_t side,

@@ -31,6 +31,12 @@ class PerpetualChecks {
                                        const OrderRequest& request) const;
   [[nodiscard]] RejectReason CheckMargin(AccountSlot account, SymbolSlot slot,
                                          const OrderRequest& request) const;
+  // Whether the order that a triggered stop places may go on to the margin check.
+  [[nodiscard]] bool AdmitsTriggered(const OrderParties& parties,
+                                     const OrderRequest& request) const;
+  // The limit of a triggered stop: since rules 9, no more aggressive than the price band allows.
+  [[nodiscard]] std::int64_t TriggeredLimit(SymbolSlot slot, std::uint8_t side,
+                                            std::int64_t price_ticks) const;
   // The price band around the mark price.
   [[nodiscard]] RejectReason CheckMarkBand(SymbolSlot slot, std::uint8_t side,
                                            std::int64_t price_ticks) const;

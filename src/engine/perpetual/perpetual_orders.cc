@@ -243,6 +243,7 @@ OrderRequest PerpetualOrders::RequestAfterTrigger(OrderSlot slot) const {
     request.price_ticks = FindPegPrice(engine_.orders.book(), engine_.symbols[order.symbol],
                                        order.side, request.attributes.peg);
   }
+  request.price_ticks = checks_.TriggeredLimit(order.symbol, order.side, request.price_ticks);
   if (fields.is_reducing) {
     const std::int64_t room =
         state_.Reducible(slot) - state_.LotsAhead(order.account_symbol, request, kNoOrder);
@@ -263,7 +264,7 @@ void PerpetualOrders::ActivateStop(OrderSlot slot) {
                           engine_.symbols[stop.symbol].Crosses(request.side, request.price_ticks);
   const bool is_accepted =
       engine_.accounts[stop.account].IsActive() && !would_take &&
-      checks_.CheckForm(parties, request) == RejectReason::NONE &&
+      checks_.AdmitsTriggered(parties, request) &&
       checks_.CheckMargin(stop.account, stop.symbol, request) == RejectReason::NONE;
   state_.OrderAt(slot).other_id =
       is_accepted ? engine_.symbols[stop.symbol].record.last_order_id + 1 : 0;

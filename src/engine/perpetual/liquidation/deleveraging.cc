@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <span>
 
+#include "engine/perpetual/liquidation/deleveraging_queue.h"
 #include "engine/perpetual/liquidation/takeover.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/trade_settlement.h"
@@ -15,6 +16,8 @@ namespace {
 
 // Before rules 8, this many positions are reduced together, in proportion to their capacity.
 constexpr std::size_t kBatchSize = 64;
+// For an entry's budget, this many scores count as one visited position.
+constexpr std::uint32_t kScoresPerVisit = 16;
 
 // The price of a deleveraging, for any number of lots.
 struct DeleveragingPrice {
@@ -43,7 +46,7 @@ class DeleveragingPass {
       : state_(state),
         contract_(state.Contract(contract)),
         price_(price),
-        walk_(state.averages, AverageHeap(contract, price.is_fund_long)) {}
+        queue_(state, contract, price.is_fund_long) {}
 
   // Allocates the lots to positions, as far as they have capacity.
   void PlanFirst(std::int64_t lots) {
@@ -60,19 +63,19 @@ class DeleveragingPass {
   void PlanSecond(std::int64_t lots) {
     is_second_ = true;
     while (lots > 0) {
-      const PriceHeaps::Entry* const next = walk_.Next();
-      if (next == nullptr) {
+      const std::uint32_t next = queue_.Next();
+      if (next == 0) {
         return;
       }
-      const std::int64_t wanted = std::min(lots, std::abs(state_.PositionAt(next->item).lots));
-      const std::int64_t allocated = StaysSolvent(next->item, wanted) ? wanted : 0;
-      shares_[count_++] = {.position = next->item, .capacity = allocated, .lots = allocated};
+      const std::int64_t wanted = std::min(lots, std::abs(state_.PositionAt(next).lots));
+      const std::int64_t allocated = StaysSolvent(next, wanted) ? wanted : 0;
+      shares_[count_++] = {.position = next, .capacity = allocated, .lots = allocated};
       lots -= allocated;
     }
   }
 
   void Book(FuturesHost& host, Deleveraged& done) {
-    done.visited += static_cast<std::uint32_t>(count_);
+    done.visited += static_cast<std::uint32_t>(count_) + queue_.valued() / kScoresPerVisit;
     for (const Share& share : std::span(shares_).first(count_)) {
       if (share.lots == 0) {
         continue;
@@ -101,11 +104,11 @@ class DeleveragingPass {
   std::span<Share> NextBatch(std::size_t size) {
     const std::size_t first = count_;
     while (count_ < first + size) {
-      const PriceHeaps::Entry* const next = walk_.Next();
-      if (next == nullptr) {
+      const std::uint32_t next = queue_.Next();
+      if (next == 0) {
         break;
       }
-      shares_[count_++] = {.position = next->item, .capacity = CapacityOf(next->item), .lots = 0};
+      shares_[count_++] = {.position = next, .capacity = CapacityOf(next), .lots = 0};
     }
     return std::span(shares_).subspan(first, count_ - first);
   }
@@ -175,8 +178,8 @@ class DeleveragingPass {
   FuturesState& state_;
   const FuturesContract& contract_;
   DeleveragingPrice price_;
-  PriceHeaps::Walk walk_;
-  std::array<Share, PriceHeaps::Walk::kMaxItems> shares_;
+  DeleveragingQueue queue_;
+  std::array<Share, DeleveragingQueue::kMaxPositions> shares_;
   std::size_t count_ = 0;
   bool is_second_ = false;
 };
@@ -206,6 +209,10 @@ std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t position)
   constexpr int kRanks = 5;
   const std::uint32_t contract = state.ContractAccountOf(position).contract;
   const std::int64_t lots = state.PositionAt(position).lots;
+  if (state.Has(Safeguard::kAdlScore)) {
+    return static_cast<std::uint8_t>(std::clamp<std::int64_t>(
+        DeleveragingScore(state, position) / (kWholeScore / kRanks), 0, kRanks - 1));
+  }
   const std::uint32_t heap = AverageHeap(contract, lots < 0);
   const PriceHeaps::Entry* const own = lots == 0 ? nullptr : state.averages.Find(heap, position);
   // The keys of short positions are negated.

@@ -1,10 +1,10 @@
 // Auto-deleveraging (ADL) closes an insurance fund's position against positions on the opposite
-// side, best entry price first and without a fee.
+// side, in the sequence of deleveraging_queue.h and without a fee.
 //
 // The first pass reduces a position only as far as its margin group stays healthy. If the price
 // recovers a deficit, a second pass takes the remainder from groups whose equity does not turn
 // negative. Those groups get another margin check in the same second.
-// Cost: each pass visits at most PriceHeaps::Walk::kMaxItems positions.
+// Cost: each pass builds a queue, and visits at most DeleveragingQueue::kMaxPositions.
 #pragma once
 
 #include <cstdint>
@@ -26,8 +26,8 @@ struct Deleveraged {
 Deleveraged Deleverage(FuturesState& state, FuturesHost& host, std::uint32_t contract,
                        std::int64_t lots, std::int64_t deficit);
 
-// For display, from 0 to 4: the fifth of the range from the mark to the side's best entry price in
-// which this position's entry price lies. Returns 0 for a position without a profit.
+// For display, from 0 to 4: the score in fifths. Before rules 9, the fifth of the range from the mark
+// to the side's best entry price. Returns 0 for a position without a profit.
 [[nodiscard]] std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t position);
 
 }  // namespace lockstep

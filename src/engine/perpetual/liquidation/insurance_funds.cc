@@ -36,7 +36,7 @@ std::int64_t CushionOf(const FuturesState& state, std::uint32_t contract) {
              : std::max<std::int64_t>(0, EquityOfFund(state, contract));
 }
 
-// An accomplice could collect any discount that came out of the fund's own balance.
+// An accomplice could collect any discount beyond the fund's profit and the fees of its lots.
 std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
   const Position& position = state.PositionAt(state.PositionOfFund(contract));
   const FuturesContract& market = state.Contract(contract);
@@ -44,7 +44,9 @@ std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
     return BandLimit(market, position.lots < 0, kForcedBandPpm);
   }
   const std::int64_t spare =
-      std::min(UnrealisedPnl(market, position), EquityOfFund(state, contract));
+      std::min(std::max<std::int64_t>(0, UnrealisedPnl(market, position)) +
+                   state.ContractAccountOf(state.PositionOfFund(contract)).fee_credit,
+               EquityOfFund(state, contract));
   return ForcedLimit(market, position.lots, std::max<std::int64_t>(0, spare));
 }
 
@@ -89,17 +91,23 @@ FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract)
   if (position.lots == 0 || market.is_stale) {
     return {.filled = 0, .notional = 0, .deleveraged = 0, .kept = std::abs(position.lots)};
   }
-  const ForcedOrder order{.account = FuturesState::FundOf(contract),
-                          .contract = contract,
-                          .side = PositionSide::kBoth,
-                          .is_buy = position.lots < 0,
-                          .lots = std::abs(position.lots),
-                          .limit_ticks = LimitOfFund(state, contract)};
-  ForcedTrades trades(state, order, false);
-  host.Trade(order, trades);
+  // A partial sale may leave enough equity for a worse price on the rest.
+  FundStep step{};
+  for (bool repeats = true; repeats;) {
+    const ForcedOrder order{.account = FuturesState::FundOf(contract),
+                            .contract = contract,
+                            .side = PositionSide::kBoth,
+                            .is_buy = position.lots < 0,
+                            .lots = std::abs(position.lots),
+                            .limit_ticks = LimitOfFund(state, contract)};
+    ForcedTrades trades(state, order, false);
+    host.Trade(order, trades);
+    step.filled += trades.lots();
+    step.notional += trades.notional();
+    repeats = state.Has(Safeguard::kFeeCredit) && trades.lots() != 0 && position.lots != 0 &&
+              !host.IsBusy();
+  }
 
-  FundStep step{
-      .filled = trades.lots(), .notional = trades.notional(), .deleveraged = 0, .kept = 0};
   const std::int64_t left = std::abs(position.lots);
   const Int128 max_lots = static_cast<Int128>(kFundLeverage) * CushionOf(state, contract) *
                           market.spec.LotsPerUnit() / market.mark;

@@ -1,6 +1,7 @@
 // How a contract's insurance fund unwinds, each second, the positions that it has taken over.
 //
-// The fund trades no worse than 1 % from the mark; since rules 8, it gives up at most its profit.
+// The fund trades no worse than 1 % from the mark. It gives up at most its profit and, since rules 9,
+// the fee credit of its lots; before rules 8, anything.
 // It may keep a position of 5 times its equity, and the excess is deleveraged (deleveraging.h).
 //
 // If the last move of the mark has exhausted the fund's equity, the fund has a deficit.

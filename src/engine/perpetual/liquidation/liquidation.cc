@@ -93,6 +93,62 @@ std::int64_t TakeFee(FuturesState& state, std::uint32_t position, std::int64_t n
   return fee;
 }
 
+// The most that a fee may take without causing a takeover.
+std::int64_t FeeRoomOf(const FuturesState& state, const MarginGroup& group) {
+  const MarginGroupHealth health = HealthOf(state, group);
+  return AboveTakeover(state, health) -
+         (state.Has(Safeguard::kBookFirst) && health.positions != 0 ? 1 : 0);
+}
+
+// Sends one forced order, and collects its fee.
+LiquidationStep ReduceInBook(FuturesState& state, FuturesHost& host, const MarginGroup& group,
+                             const MarginGroupHealth& health, const MarginGroupPosition& reduced) {
+  const std::uint32_t position = reduced.position;
+  const std::uint32_t contract = state.ContractAccountOf(position).contract;
+  const FuturesContract& market = state.Contract(contract);
+  const std::int64_t lots = state.PositionAt(position).lots;
+  const ForcedOrder order{
+      .account = group.account,
+      .contract = contract,
+      .side = state.SideOf(position),
+      .is_buy = lots < 0,
+      .lots = LotsToClose(market, health, std::abs(lots)).Find(),
+      .limit_ticks = ForcedLimit(market, lots, ShareOf(health, reduced.maintenance))};
+  const std::int64_t wallet_before = state.Account(group.account).wallet;
+  ForcedTrades trades(state, order, true);
+  host.Trade(order, trades);
+  // A closed isolated position has returned its remaining margin to the wallet.
+  const std::int64_t left = group.contract != 0 && state.PositionAt(position).lots == 0
+                                ? state.Account(group.account).wallet - wallet_before
+                                : FeeRoomOf(state, group);
+  const std::int64_t fee = TakeFee(state, position, trades.notional(), left);
+  if (fee != 0) {
+    host.Report({.change = PositionChangeReason::kLiquidationFee,
+                 .account = group.account,
+                 .contract = contract,
+                 .side = order.side,
+                 .lots = 0,
+                 .amount = -fee,
+                 .profit = 0});
+  }
+  return {.contract = contract,
+          .wanted = order.lots,
+          .limit_ticks = order.limit_ticks,
+          .filled = trades.lots(),
+          .notional = trades.notional(),
+          .fee = fee};
+}
+
+// Tries the positions in turn. Returns false if no book takes any lots.
+bool ReduceAnyInBook(FuturesState& state, FuturesHost& host, const MarginGroup& group,
+                     const MarginGroupHealth& health) {
+  const SortedPositions sorted(state, group);
+  return std::ranges::any_of(sorted.all(), [&](const MarginGroupPosition& position) {
+    return !position.stays &&
+           (ReduceInBook(state, host, group, health, position).filled != 0 || host.IsBusy());
+  });
+}
+
 }  // namespace
 
 std::int64_t BandLimit(const FuturesContract& contract, bool is_buy, std::int64_t band_ppm) {
@@ -110,48 +166,24 @@ std::int64_t ForcedLimit(const FuturesContract& contract, std::int64_t lots, std
                   : std::min(band, ToAmount(DivideDown(notional, tick)));
 }
 
+bool GoesToBook(const FuturesState& state, const MarginGroupHealth& health) {
+  return (state.Has(Safeguard::kBookFirst) ? health.equity : AboveTakeover(state, health)) > 0;
+}
+
 LiquidationStep LiquidateMarginGroup(FuturesState& state, FuturesHost& host,
                                      const MarginGroup& group) {
-  const MarginGroupHealth health = HealthOf(state, group);
-  if (AboveTakeover(state, health) <= 0) {
-    TakeOver(state, host, group, health);
-    return {};
+  MarginGroupHealth health = HealthOf(state, group);
+  if (AboveTakeover(state, health) > 0) {
+    return ReduceInBook(state, host, group, health, SortedPositions(state, group).all().front());
   }
-  const MarginGroupPosition first = SortedPositions(state, group).all().front();
-  const std::uint32_t position = first.position;
-  const std::uint32_t contract = state.ContractAccountOf(position).contract;
-  const FuturesContract& market = state.Contract(contract);
-  const std::int64_t lots = state.PositionAt(position).lots;
-  const ForcedOrder order{
-      .account = group.account,
-      .contract = contract,
-      .side = state.SideOf(position),
-      .is_buy = lots < 0,
-      .lots = LotsToClose(market, health, std::abs(lots)).Find(),
-      .limit_ticks = ForcedLimit(market, lots, ShareOf(health, first.maintenance))};
-  const std::int64_t wallet_before = state.Account(group.account).wallet;
-  ForcedTrades trades(state, order, true);
-  host.Trade(order, trades);
-  // A closed isolated position has returned its remaining margin to the wallet.
-  const std::int64_t left = group.contract != 0 && state.PositionAt(position).lots == 0
-                                ? state.Account(group.account).wallet - wallet_before
-                                : AboveTakeover(state, HealthOf(state, group));
-  const std::int64_t fee = TakeFee(state, position, trades.notional(), left);
-  if (fee != 0) {
-    host.Report({.change = PositionChangeReason::kLiquidationFee,
-                 .account = group.account,
-                 .contract = contract,
-                 .side = order.side,
-                 .lots = 0,
-                 .amount = -fee,
-                 .profit = 0});
+  while (GoesToBook(state, health) && ReduceAnyInBook(state, host, group, health)) {
+    health = HealthOf(state, group);
+    if (host.IsBusy() || AboveTakeover(state, health) > 0) {
+      return {};
+    }
   }
-  return {.contract = contract,
-          .wanted = order.lots,
-          .limit_ticks = order.limit_ticks,
-          .filled = trades.lots(),
-          .notional = trades.notional(),
-          .fee = fee};
+  TakeOver(state, host, group, health);
+  return {};
 }
 
 }  // namespace lockstep

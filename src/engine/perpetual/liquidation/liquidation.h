@@ -6,10 +6,12 @@
 // never so much that a takeover would follow.
 //
 // Otherwise the insurance funds take over the positions at their bankruptcy prices (takeover.h).
+// Since rules 9, a group with any equity first gets as many forced orders as the books fill.
 #pragma once
 
 #include <cstdint>
 
+#include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/risk_host.h"
 #include "engine/perpetual/risk/risk_state.h"
 
@@ -19,7 +21,7 @@ namespace lockstep {
 inline constexpr std::int64_t kForcedBandPpm = 10'000;
 
 struct LiquidationStep {
-  std::uint32_t contract;  // 0 after a takeover; the other fields are then 0 too
+  std::uint32_t contract;  // 0 at the takeover level; the other fields are then 0 too
   std::int64_t wanted;     // lots
   std::int64_t limit_ticks;
   std::int64_t filled;
@@ -27,6 +29,8 @@ struct LiquidationStep {
   std::int64_t fee;
 };
 
+// Whether the step of an unhealthy margin group begins with a forced order.
+[[nodiscard]] bool GoesToBook(const FuturesState& state, const MarginGroupHealth& health);
 // Requires an unhealthy margin group whose orders are cancelled. Since rules 8, frozen positions
 // stay, and the group must have a position that is not frozen.
 LiquidationStep LiquidateMarginGroup(FuturesState& state, FuturesHost& host,

@@ -8,7 +8,6 @@
 #include "engine/perpetual/liquidation/deleveraging.h"
 #include "engine/perpetual/liquidation/insurance_funds.h"
 #include "engine/perpetual/liquidation/liquidation.h"
-#include "engine/perpetual/liquidation/takeover.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/risk_prefetch.h"
 #include "engine/perpetual/risk/risk_thresholds.h"
@@ -85,8 +84,7 @@ bool CheckMarginGroup(FuturesState& state, FuturesHost& host, const MarginGroup&
     margin_status = MarginStatus::kLiquidated;
     host.CancelOrders(group);
   }
-  if (state.Has(Safeguard::kDeficitsFirst) && !state.is_settled &&
-      AboveTakeover(state, health) > 0) {
+  if (state.Has(Safeguard::kDeficitsFirst) && !state.is_settled && GoesToBook(state, health)) {
     state.check_queue.MoveTo(MarginGroupQueue::List::kForced, number);
     return false;
   }

@@ -2,13 +2,13 @@
 //
 // The engine calls BeginMarginChecks once per engine second, after index, mark and funding. It then
 // calls CheckMargins at each log entry until that returns true, then RunFund for each contract, and
-// finally EndSecond. A margin group gets at most one forced order per second, and its orders are
+// finally EndSecond. A margin group gets at most one liquidation step a second, and its orders are
 // cancelled before the first. Its new orders are rejected until a margin check finds it healthy.
 //
 // Groups whose risk thresholds were crossed are checked first, then groups that have changed since
 // the last second. A group waits while all its positions are frozen; before rules 8, while any is.
 //
-// Since rules 8, forced orders come last: the insurance funds first complete all takeovers and
+// Since rules 8, forced orders come last: the insurance funds first take over the bankrupt and
 // recover their deficits. Otherwise a winner could exit before deleveraging reaches it.
 //
 // A healthy group gets a margin call if its equity is at or below 5/4 of its maintenance margin,

@@ -90,6 +90,49 @@ bool FillTrial::IsEnough(const Sums& sums, bool opens) const {
   return sums.equity > sums.maintenance + frozen_margin;
 }
 
+// What one margin group has at stake behind frozen marks.
+struct FillTrial::FrozenRisk {
+  Int128 cover = 0;   // the equity that its live positions do not need
+  Int128 margin = 0;  // the FrozenMargin; a long and a short position in this contract cancel out
+  std::int64_t net_lots = 0;  // in this contract, if it is frozen
+};
+
+FillTrial::FrozenRisk FillTrial::FrozenRiskOf(const FuturesContract& contract,
+                                              PositionSide side) const {
+  FrozenRisk risk;
+  if (!is_isolated_) {
+    risk.cover = Int128{wallet_} + elsewhere_.equity - elsewhere_.maintenance +
+                 elsewhere_.frozen_maintenance;
+    risk.margin = elsewhere_.frozen_margin;
+  }
+  Sums here;
+  for (std::size_t i = 0; i < positions_.size(); ++i) {
+    if (!is_isolated_ || i == SideIndex(side)) {
+      Add(contract, positions_[i], here);
+      risk.net_lots += contract.is_stale ? positions_[i].lots : 0;
+    }
+  }
+  risk.cover = ToAmount(risk.cover + here.equity - (contract.is_stale ? 0 : here.maintenance));
+  risk.margin +=
+      FrozenMargin(safeguards_, contract, contract.spec.Value(risk.net_lots, contract.mark));
+  return risk;
+}
+
+bool FillTrial::ShiftsMargin(const FuturesContract& contract, const Fill& fill) const {
+  constexpr int kRoundingUnits = 4;
+  if (std::abs(fill.lots) > Reducible(fill.side, fill.lots > 0)) {
+    return false;
+  }
+  FillTrial booked = *this;
+  booked.Book(fill);
+  const FrozenRisk before = FrozenRiskOf(contract, fill.side);
+  const FrozenRisk after = booked.FrozenRiskOf(contract, fill.side);
+  const bool is_smaller = Int128{after.net_lots} * (before.net_lots - after.net_lots) >= 0;
+  return after.cover < after.margin &&
+         (!is_smaller ||
+          (after.cover + kRoundingUnits) * before.margin < before.cover * after.margin);
+}
+
 BookedAmounts FillTrial::Book(const Fill& fill) {
   Books books(*this, fill.side);
   return BookAmounts(books, {.lots = fill.lots,
@@ -100,6 +143,10 @@ BookedAmounts FillTrial::Book(const Fill& fill) {
 }
 
 bool FillTrial::BookAndCheck(const FuturesContract& contract, const Fill& fill) {
+  if ((contract.is_stale || elsewhere_.frozen != 0) && safeguards_.Has(Safeguard::kFrozenClosing) &&
+      ShiftsMargin(contract, fill)) {
+    return false;
+  }
   const std::int64_t wallet_before = wallet_;
   if (Book(fill).overdraws && safeguards_.Has(Safeguard::kIsolation)) {
     return false;

@@ -52,7 +52,13 @@ class FillTrial {
   };
 
   struct Sums;
+  struct FrozenRisk;
 
+  [[nodiscard]] FrozenRisk FrozenRiskOf(const FuturesContract& contract, PositionSide side) const;
+  // Whether the fill only closes lots, and yet brings its margin group nearer to a bankruptcy that a
+  // frozen mark would hide.
+  [[nodiscard, gnu::cold, gnu::noinline]] bool ShiftsMargin(const FuturesContract& contract,
+                                                            const Fill& fill) const;
   void Add(const FuturesContract& contract, const Copy& position, Sums& sums) const;
   // `opens` says whether the fill opened lots.
   [[nodiscard]] bool IsEnough(const Sums& sums, bool opens) const;

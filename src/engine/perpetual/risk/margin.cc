@@ -49,6 +49,7 @@ MarginGroupHealth SumHealth(const FuturesState& state, const MarginGroup& group,
                             std::uint32_t excluded) {
   Int128 maintenance = 0;
   Int128 frozen_margin = 0;
+  Int128 frozen_maintenance = 0;
   std::uint32_t positions = 0;
   std::uint32_t frozen = 0;
   ForEachPosition(state, group, [&](std::uint32_t position) {
@@ -60,15 +61,19 @@ MarginGroupHealth SumHealth(const FuturesState& state, const MarginGroup& group,
     const std::int64_t value = contract.spec.Value(record.lots, contract.mark);
     equity += Int128{value} - record.cost + record.isolated - FundingDue(contract, record);
     maintenance += contract.spec.Maintenance(value);
-    frozen_margin += FrozenMargin(state.safeguards(), contract, value);
     ++positions;
-    frozen += contract.is_stale ? 1U : 0U;
+    if (contract.is_stale) [[unlikely]] {
+      frozen_margin += FrozenMargin(state.safeguards(), contract, value);
+      frozen_maintenance += contract.spec.Maintenance(value);
+      ++frozen;
+    }
   });
   return {.equity = ToAmount(equity),
           .maintenance = ToAmount(maintenance),
           .positions = positions,
           .frozen = frozen,
-          .frozen_margin = ToAmount(frozen_margin)};
+          .frozen_margin = ToAmount(frozen_margin),
+          .frozen_maintenance = ToAmount(frozen_maintenance)};
 }
 
 // Solves equity = maintenance margin for one contract. In hedge mode two positions move with its

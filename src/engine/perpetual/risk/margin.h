@@ -20,6 +20,7 @@ struct MarginGroupHealth {
   std::uint32_t positions;
   std::uint32_t frozen = 0;        // positions in contracts with a stale index
   std::int64_t frozen_margin = 0;  // extra margin for them before the group may add risk
+  std::int64_t frozen_maintenance = 0;
 
   [[nodiscard]] bool IsHealthy() const { return positions == 0 || equity > maintenance; }
 };

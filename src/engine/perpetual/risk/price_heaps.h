@@ -43,6 +43,10 @@ class PriceHeaps {
     return indexes_[item] == 0 ? nullptr : &At(heap, indexes_[item] - 1);
   }
   [[nodiscard]] std::uint32_t Size(std::uint32_t heap) const { return sizes_[heap]; }
+  // For a visit of all items, whose sequence differs between replicas.
+  [[nodiscard]] std::uint32_t ItemAt(std::uint32_t heap, std::uint32_t index) const {
+    return At(heap, index).item;
+  }
 
   // Prefetching an item takes two steps. Call one of the other two once its index has arrived.
   [[gnu::always_inline]] void PrefetchIndex(std::uint32_t item) const {

@@ -63,7 +63,9 @@ struct ContractAccount {
   bool is_isolated;
   std::array<MarginStatus, 2> margin_statuses;  // by position, if they are isolated
   std::uint8_t reserved;
-  std::uint64_t reserved2;
+  // Since rules 9: the fees that the open lots have earned the exchange. An insurance fund may give
+  // up this much to sell the lots, and an accomplice who buys them still gains nothing.
+  std::int64_t fee_credit;
   std::array<Position, 2> positions;  // kBoth or kLong, and kShort
 };
 static_assert(sizeof(ContractAccount) == 192);

@@ -57,8 +57,9 @@ class FuturesReader {
       return status;
     }
     has_totals_ = futures.version >= kFuturesVersionWithTotals;
-    has_safeguards_ = futures.version == kFuturesVersionWithSafeguards;
-    if (futures.version < kFuturesVersion || futures.version > kFuturesVersionWithSafeguards) {
+    has_safeguards_ = futures.version >= kFuturesVersionWithSafeguards;
+    has_fee_credit_ = futures.version >= kFuturesVersionWithFeeCredit;
+    if (futures.version < kFuturesVersion || futures.version > kFuturesVersionWithFeeCredit) {
       return Corrupt("unknown futures state version");
     }
     if (has_totals_) {
@@ -219,7 +220,12 @@ class FuturesReader {
       const std::uint32_t position = 2 * slot + i;
       PlaceRiskThresholds(state_, position, {.low = saved.lows[i], .high = saved.highs[i]});
     }
-    return Status::Ok();
+    if (has_fee_credit_) {
+      LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader_, contract_account.fee_credit));
+    }
+    return contract_account.fee_credit >= 0 && IsAmount(contract_account.fee_credit)
+               ? Status::Ok()
+               : Corrupt("an impossible fee credit");
   }
 
   Status AddPosition(std::uint32_t contract, const SavedPosition& saved) {
@@ -287,6 +293,7 @@ class FuturesReader {
   std::uint32_t next_account_ = 0;  // accounts are saved in ascending order
   bool has_totals_ = false;
   bool has_safeguards_ = false;
+  bool has_fee_credit_ = false;
 };
 
 }  // namespace

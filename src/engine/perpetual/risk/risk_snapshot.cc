@@ -68,7 +68,8 @@ bool WriteContractAccount(const FuturesState& state, std::uint32_t slot, Snapsho
     saved.lows[i] = low == nullptr ? RiskThresholds::kNoLow : -low->key;
     saved.highs[i] = high == nullptr ? RiskThresholds::kNoHigh : high->key;
   }
-  return WriteRecord(writer, saved);
+  return WriteRecord(writer, saved) &&
+         (!state.Has(Safeguard::kFeeCredit) || WriteRecord(writer, contract_account.fee_credit));
 }
 
 bool WriteAccount(const FuturesState& state, std::uint32_t account, SnapshotWriter& writer) {
@@ -137,16 +138,17 @@ bool WriteMarginChecks(const FuturesState& state, SnapshotWriter& writer) {
 
 bool WriteFutures(const FuturesState& state, SnapshotWriter& writer) {
   const std::uint32_t contracts = static_cast<std::uint32_t>(state.sizes().contracts);
-  const std::uint32_t version = state.safeguards().HasAny() ? kFuturesVersionWithSafeguards
-                                : state.counts_realised()   ? kFuturesVersionWithTotals
-                                                            : kFuturesVersion;
+  const std::uint32_t version = state.Has(Safeguard::kFeeCredit) ? kFuturesVersionWithFeeCredit
+                                : state.safeguards().HasAny()    ? kFuturesVersionWithSafeguards
+                                : state.counts_realised()        ? kFuturesVersionWithTotals
+                                                                 : kFuturesVersion;
   bool is_written =
       WriteRecord(writer, SavedFutures{.version = version,
                                        .next_threshold_contract = state.next_threshold_contract,
                                        .opened = state.positions_opened,
                                        .fees = Halves(state.sums().fees),
                                        .paid_in = Halves(state.sums().paid_in)});
-  if (is_written && version == kFuturesVersionWithSafeguards) {
+  if (is_written && version >= kFuturesVersionWithSafeguards) {
     is_written = WriteRecord(writer, SavedSolvency{.is_settled = state.is_settled ? 1U : 0U,
                                                    .fee_floor = Halves(state.fee_floor)});
   }

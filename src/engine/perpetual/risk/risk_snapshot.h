@@ -3,11 +3,11 @@
 //
 // The records come in this order. Each sequence ends with a record whose first field is kSavedEnd.
 //
-//   SavedFutures         once, with no end record. In version 3, SavedSolvency follows
-//   SavedContract        by number. In version 3, each is followed by its SavedSettlement
+//   SavedFutures         once, with no end record. Since version 3, SavedSolvency follows
+//   SavedContract        by number. Since version 3, each is followed by its SavedSettlement
 //   SavedFuturesAccount  accounts with a balance, a contract account or a setting, by number; then
 //                        the insurance funds. Each is followed by its SavedContractAccounts,
-//                        oldest first
+//                        oldest first. Since version 4, each of those by its fee credit, an int64
 //   SavedPosition        for each SavedContract, its positions in opening order. Since version 2,
 //                        each is followed by its SavedTotals
 //   SavedMarginCheck     the queued margin groups, in the order of MarginGroupQueue::kLists
@@ -30,6 +30,7 @@ namespace lockstep {
 inline constexpr std::uint32_t kFuturesVersion = 1;
 inline constexpr std::uint32_t kFuturesVersionWithTotals = 2;  // FuturesState::counts_realised
 inline constexpr std::uint32_t kFuturesVersionWithSafeguards = 3;
+inline constexpr std::uint32_t kFuturesVersionWithFeeCredit = 4;
 inline constexpr std::uint32_t kSavedEnd = UINT32_MAX;
 
 // A 128-bit number, the lower half first.

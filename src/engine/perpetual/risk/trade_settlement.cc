@@ -1,6 +1,7 @@
 #include "engine/perpetual/risk/trade_settlement.h"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "engine/perpetual/risk/fill_booking.h"
 #include "engine/perpetual/risk/funding.h"
@@ -43,6 +44,7 @@ struct PartySide {
   std::int64_t lots;
   std::int64_t fee;
   bool keeps_margin;
+  std::int64_t fee_credit = 0;
 };
 
 FillResult BookParty(FuturesState& state, std::uint32_t contract, std::int64_t notional,
@@ -53,7 +55,26 @@ FillResult BookParty(FuturesState& state, std::uint32_t contract, std::int64_t n
                           .lots = side.lots,
                           .notional = notional,
                           .fee = side.fee,
-                          .keeps_margin = side.keeps_margin});
+                          .keeps_margin = side.keeps_margin,
+                          .fee_credit = side.fee_credit});
+}
+
+// What the exchange keeps of one side's fee after the other side's rebate.
+std::int64_t CreditOf(std::int64_t fee, std::int64_t other_fee) {
+  return std::max<std::int64_t>(0, fee + std::min<std::int64_t>(0, other_fee));
+}
+
+// Runs before the fill changes the position of `held` lots. Returns the credit of the closed lots.
+std::int64_t BookFeeCredit(ContractAccount& account, std::int64_t held, const PositionFill& fill) {
+  const std::int64_t lots = std::abs(fill.lots);
+  const std::int64_t closed = std::clamp<std::int64_t>(fill.lots > 0 ? -held : held, 0, lots);
+  const std::int64_t all =
+      std::abs(account.positions[0].lots) + std::abs(account.positions[1].lots);
+  const std::int64_t released = closed == 0 ? 0 : ShareOf(account.fee_credit, closed, all);
+  const std::int64_t added =
+      closed == 0 ? fill.fee_credit : ShareOf(fill.fee_credit, lots - closed, lots);
+  account.fee_credit = ToAmount(Int128{account.fee_credit} + added - released);
+  return released;
 }
 
 }  // namespace
@@ -67,6 +88,10 @@ FillResult BookFill(FuturesState& state, const PositionFill& fill) {
   PositionInState books(state, position);
   Position& record = state.PositionAt(position);
   const std::int64_t realised = record.lots == 0 ? 0 : record.realised;
+  const std::int64_t fee_credit =
+      state.Has(Safeguard::kFeeCredit)
+          ? BookFeeCredit(state.ContractAccountAt(contract_account_slot), record.lots, fill)
+          : 0;
   const FillAmounts amounts{.lots = fill.lots,
                             .notional = fill.notional,
                             .fee = fill.fee,
@@ -77,7 +102,7 @@ FillResult BookFill(FuturesState& state, const PositionFill& fill) {
   if (state.counts_realised()) {
     record.realised = ToAmount(Int128{realised} + profit);
   }
-  return {.profit = profit, .fee = fill.fee, .funding = funding};
+  return {.profit = profit, .fee = fill.fee, .funding = funding, .fee_credit = fee_credit};
 }
 
 void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t position,
@@ -88,7 +113,7 @@ void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t posi
   const FuturesParty fund{.account = FuturesState::FundOf(contract), .side = PositionSide::kBoth};
   const std::int64_t lots = state.PositionAt(position).lots > 0 ? handover.lots : -handover.lots;
   const FillResult closed = BookParty(state, contract, handover.notional, {owner, -lots, 0, false});
-  BookParty(state, contract, handover.notional, {fund, lots, 0, false});
+  BookParty(state, contract, handover.notional, {fund, lots, 0, false, closed.fee_credit});
   host.Report({.change = handover.change,
                .account = owner.account,
                .contract = contract,
@@ -117,9 +142,11 @@ TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {
   const TradeFees fees =
       FeesOfTrade(state, notional, trade.rates.value_or(FeeRates{spec.maker_ppm, spec.taker_ppm}));
   const FillResult maker =
-      BookParty(state, trade.contract, notional, {trade.maker, -taken, fees.maker, false});
+      BookParty(state, trade.contract, notional,
+                {trade.maker, -taken, fees.maker, false, CreditOf(fees.maker, fees.taker)});
   const FillResult taker =
-      BookParty(state, trade.contract, notional, {trade.taker, taken, fees.taker, false});
+      BookParty(state, trade.contract, notional,
+                {trade.taker, taken, fees.taker, false, CreditOf(fees.taker, fees.maker)});
   return {.maker = maker, .taker = taker};
 }
 
@@ -132,7 +159,8 @@ TradeResult ForcedTrades::Book(const FuturesParty& maker, std::int64_t lots,
   notional_ += notional;
   const TradeFees fees = FeesOfTrade(state_, notional, {maker_ppm.value_or(spec.maker_ppm), 0});
   const FillResult maker_result =
-      BookParty(state_, order_.contract, notional, {maker, -taken, fees.maker, false});
+      BookParty(state_, order_.contract, notional,
+                {maker, -taken, fees.maker, false, CreditOf(fees.maker, fees.taker)});
   const FillResult forced = BookParty(state_, order_.contract, notional,
                                       {{order_.account, order_.side}, taken, 0, keeps_margin_});
   return {.maker = maker_result, .taker = forced};

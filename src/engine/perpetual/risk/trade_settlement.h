@@ -29,12 +29,14 @@ struct PositionFill {
   std::int64_t notional;  // for all lots; may be below 0 in a takeover
   std::int64_t fee;
   bool keeps_margin;  // an isolated position keeps its margin and the profit until it is closed
+  std::int64_t fee_credit = 0;  // for all lots; the lots that open keep their part
 };
 
 struct FillResult {
   std::int64_t profit;  // realised
   std::int64_t fee;
-  std::int64_t funding;  // owed before the trade and paid now; below 0: received
+  std::int64_t funding;         // owed before the trade and paid now; below 0: received
+  std::int64_t fee_credit = 0;  // of the closed lots
 };
 
 // Requires FuturesState::HasRoomFor. In hedge mode, the fill must not close more lots than the

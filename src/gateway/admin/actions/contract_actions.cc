@@ -1,5 +1,6 @@
 #include "gateway/admin/actions/contract_actions.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -20,9 +21,9 @@ constexpr int kDecimals = 8;  // for amounts, mark prices and funding rates
 // The defaults match Binance's contract spec.
 constexpr std::string_view kDefaultTiers = "0:20:0.02";
 constexpr std::int64_t kDefaultHours = 8;
-constexpr std::int64_t kDefaultInterest = 10'000;       // 0.01 %
-constexpr std::int64_t kDefaultCap = 300'000;           // 0.3 %
-constexpr std::int32_t kDefaultLiquidationFee = 5'000;  // 0.5 %
+constexpr std::int64_t kDefaultInterest = 10'000;          // 0.01 %
+constexpr std::int64_t kDefaultCap = 300'000;              // 0.3 %
+constexpr std::int32_t kMaxDefaultLiquidationFee = 5'000;  // 0.5 %
 
 // Parses "0:125:0.004,50000:100:0.005": each tier's notional floor, max leverage and maintenance
 // margin rate.
@@ -103,7 +104,9 @@ AdminAction MakeContract(const ActionRequest& request, ParameterReader& reader) 
     CheckSafeTiers(reader, *tiers, symbol->maker_fee_ppm, symbol->taker_fee_ppm);
     contract.cap = SafeFundingCap(contract.cap, *tiers, reader.rules());
   }
-  contract.liquidation_fee_ppm = kDefaultLiquidationFee;
+  // A fee near the maintenance rate would take all that a liquidation leaves.
+  contract.liquidation_fee_ppm =
+      tiers ? std::min(tiers->front().maintenance_ppm / 4, kMaxDefaultLiquidationFee) : 0;
   static_cast<void>(SetFee(reader, "liquidationFee", contract.liquidation_fee_ppm));
   if (reader.failed()) {
     return {};
