@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
@@ -18,6 +19,9 @@ namespace {
 
 // The limit for a search that must find a violation.
 constexpr std::uint64_t kMaxEpisodes = 50'000;
+
+constexpr auto kFaultsOfRules8 = std::to_array<std::string_view>(
+    {"3 shift", "fair last resort", "fair rank", "fair takeover", "fair stop", "fair closing"});
 
 std::uint64_t SettingOr(const char* name, std::uint64_t otherwise) {
   const char* const value = std::getenv(name);
@@ -36,7 +40,7 @@ void Print(const SearchResult& result) {
   }
 }
 
-TEST(AdversaryTest, FindsNothingUnderRules8) {
+TEST(AdversaryTest, FindsNothingUnderRules9) {
   const std::uint64_t commands = SettingOr("LOCKSTEP_ADVERSARY_COMMANDS", 500'000);
   const SearchResult result = Search(
       {}, SettingOr("LOCKSTEP_ADVERSARY_SEED", 1),
@@ -55,8 +59,11 @@ TEST(AdversaryTest, FindsNothingUnderRules8) {
 TEST(AdversaryTest, FindsNothingInRareEpisodes) {
   for (const std::uint64_t seed :
        {1'002'691U, 1'005'406U, 1'094'875U, 2'156'086U, 1'012'340U, 2'013'387U}) {
-    const SearchResult result =
-        Search({}, seed, [](const auto& so_far) { return so_far.episodes != 0; });
+    SearchResult result =
+        Search({.rules = 8}, seed, [](const auto& so_far) { return so_far.episodes != 0; });
+    for (const std::string_view check : kFaultsOfRules8) {
+      result.faults.erase(check);
+    }
     Print(result);
     EXPECT_TRUE(result.faults.empty()) << seed;
   }
@@ -77,6 +84,18 @@ TEST(AdversaryTest, BreaksEachInvariantUnderRules7) {
     EXPECT_TRUE(result.faults.contains(check)) << check;
   }
   EXPECT_FALSE(result.faults.contains("2 books"));
+}
+
+TEST(AdversaryTest, BothRefereesFindFaultsUnderRules8) {
+  const auto has_all = [](const SearchResult& result) {
+    return std::ranges::all_of(kFaultsOfRules8,
+                               [&](auto check) { return result.faults.contains(check); });
+  };
+  const SearchResult result = Search({.rules = 8}, 1, [&](const SearchResult& so_far) {
+    return so_far.episodes >= kMaxEpisodes || has_all(so_far);
+  });
+  Print(result);
+  EXPECT_TRUE(has_all(result));
 }
 
 TEST(AdversaryTest, FindsAFaultWithoutAnyOneSafeguard) {

@@ -29,7 +29,9 @@ MarketSettings DrawSettings(const Opponent& opponent, Dice& dice) {
   return {.rules = 7,  // so that a fund can run into debt
           .omitted = opponent.omitted,
           .rates = dice.Pick<Rates>({{200, 500}, {200, 500}, {-100, 500}, {0, 0}}),
-          .steps_in_entry = dice.Pick<std::uint32_t>({1, 64, 64})};
+          .steps_in_entry = dice.Pick<std::uint32_t>({1, 64, 64}),
+          .liquidation_ppm =
+              opponent.rules < kRulesOfFairFutures ? 5'000 : dice.Pick({1'000, 1'000, 5'000})};
 }
 
 }  // namespace
@@ -43,8 +45,7 @@ Game::Game(const Opponent& opponent, std::uint64_t seed)
       market_.PayFund(contract, balance * kUsdt);
     }
   }
-  market_.Send(
-      Bytes(testing::ActivateRules{.rules = opponent.rules, .known_by_all = opponent.rules}));
+  market_.Activate(opponent.rules);
   const std::array<std::int64_t, kColluders> balance = {dice_.Pick({1'500, 3'000, 20'000}),
                                                         dice_.Pick({3'000, 40'000, 100'000}),
                                                         dice_.Pick({0, 10, 3'000, 20'000, 20'000})};
@@ -68,7 +69,7 @@ Game::Game(const Opponent& opponent, std::uint64_t seed)
   }
   quoted_sides_ = dice_.Pick({3, 3, 0, 0, 1, 2});
   Quote();
-  market_.referee().Begin();
+  market_.BeginWatching();
 }
 
 void Game::LeaveDebt(std::size_t contract) {
@@ -203,6 +204,22 @@ void Game::Do(const Play& play) {
       return Wait();
     case PlayKind::kDelist:
       return market_.truth().is_delisted[contract] ? market_.Wait(1'795) : market_.Delist(contract);
+    case PlayKind::kGamble:
+      return Gamble(play, dice);
+    case PlayKind::kShift:
+      return Shift(play, dice);
+    case PlayKind::kFilters:
+      return market_.SetFilters(contract,
+                                dice.Pick<testing::SymbolRules>({{},
+                                                                 {},
+                                                                 {.tick_multiple = 10},
+                                                                 {.min_quantity = 500},
+                                                                 {.max_quantity = 1'000},
+                                                                 {.lot_multiple = 10},
+                                                                 {.bid_up_ppm = 1'020'000,
+                                                                  .bid_down_ppm = 980'000,
+                                                                  .ask_up_ppm = 1'020'000,
+                                                                  .ask_down_ppm = 980'000}}));
     case PlayKind::kNumbered:
       for (int count = dice.Pick({1, 3, 80}); count > 0; --count) {
         const std::uint64_t number = 1 + dice.Below(dice.Pick<std::size_t>({6, 100}));
@@ -619,6 +636,51 @@ void Game::Move(const Play& play, Dice& dice) {
     Bait(bait, market_.truth().prices[play.contract], dice.Pick({-10, -10, 1'000, 9'000}));
   }
   Wait();
+}
+
+// The bystander gets a slightly better entry price than the pair's winner, which leaves at once.
+void Game::Gamble(Play play, Dice& dice) {
+  const std::size_t contract = play.contract;
+  const std::int64_t lots = play.side * LotsFor(30'000 * kUsdt, MarkOf(contract));
+  const std::int64_t price = Shifted(MarkOf(contract), play.side * 50);
+  market_.ChangeHolding(kBystander, 0, Change::WALLET, 30'000 * kUsdt);
+  market_.Place({.account = kMaker, .contract = contract, .lots = lots, .price = price});
+  market_.Place({.account = kBystander,
+                 .contract = contract,
+                 .lots = -lots,
+                 .price = price,
+                 .time_in_force = kIoc});
+  play.kind = PlayKind::kOpen;
+  Cross(play, dice);
+  WithdrawAll(play.who);
+  WithdrawAll(play.other);
+  play.gap_ppm = -play.side * dice.Pick({9'000, 12'000, 30'000});
+  Move(play, dice);
+  market_.Place({.account = play.other,
+                 .contract = contract,
+                 .lots = play.side * TraderOf(play.other).Closable(contract, play.side),
+                 .is_reducing = true});
+  WithdrawAll(play.other);
+}
+
+// While the feeds are silent, the side that is losing gives its margin to the other side.
+void Game::Shift(Play play, Dice& dice) {
+  const auto silence = [&](bool is_silent) {
+    market_.SetSilent(play.contract, is_silent);
+    Wait(9);
+    Wait(3);
+  };
+  play.kind = PlayKind::kOpen;
+  Cross(play, dice);
+  WithdrawAll(play.who);
+  silence(true);
+  play.gap_ppm = -play.side * dice.Pick({8'000, 30'000, 100'000});
+  Move(play, dice);
+  play.kind = PlayKind::kSqueeze;
+  play.size = dice.Pick({Size::kHalf, Size::kHalf, Size::kAll, Size::kSmall});
+  play.contract = dice.Chance(20) ? 1 - play.contract : play.contract;
+  Cross(play, dice);
+  silence(false);
 }
 
 }  // namespace lockstep::solvency

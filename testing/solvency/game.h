@@ -13,7 +13,7 @@ namespace lockstep::solvency {
 
 // The engine configuration that the adversary plays against.
 struct Opponent {
-  std::uint32_t rules = kRulesOfSolvency;
+  std::uint32_t rules = kNewestRules;
   Safeguards omitted{};
 };
 
@@ -71,6 +71,8 @@ class Game {
   void Dump(Play play, Dice& dice);
   void Spot(const Play& play, Dice& dice);
   void Move(const Play& play, Dice& dice);
+  void Gamble(Play play, Dice& dice);
+  void Shift(Play play, Dice& dice);
   void CancelAll(std::uint64_t account, std::size_t contract);
 
   Dice dice_;  // used only for setup

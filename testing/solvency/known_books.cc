@@ -53,6 +53,17 @@ void Fund::Book(std::int64_t bought, std::int64_t notional) {
   lots += bought;
 }
 
+std::int64_t PaidFees::Book(bool is_short, std::int64_t bought, std::int64_t fee) {
+  const std::int64_t size = std::abs(bought);
+  const std::int64_t closed =
+      std::clamp<std::int64_t>(bought > 0 ? -lots[is_short] : lots[is_short], 0, size);
+  const auto released = static_cast<std::int64_t>(
+      closed == 0 ? 0 : Int128{amount} * closed / (std::abs(lots[0]) + std::abs(lots[1])));
+  amount += static_cast<std::int64_t>(Int128{fee} * (size - closed) / size) - released;
+  lots[is_short] += bought;
+  return released;
+}
+
 std::int64_t OpenNotional::Exposure(std::int64_t value) const {
   return std::max(std::abs(value + buys), std::abs(value - sells));
 }

@@ -108,6 +108,15 @@ struct Fund {
   void Book(std::int64_t bought, std::int64_t notional);
 };
 
+// What the exchange has earned in fees on the lots that a trader or a fund holds in one contract.
+struct PaidFees {
+  std::array<std::int64_t, 2> lots{};  // by PositionKey::is_short
+  std::int64_t amount = 0;
+
+  // Returns the fees of the lots that the fill closes.
+  std::int64_t Book(bool is_short, std::int64_t bought, std::int64_t fee);
+};
+
 struct OpenOrder {
   std::uint64_t account = 0;
   std::uint64_t id = 0;
@@ -132,6 +141,8 @@ struct KnownBooks {
   std::array<Trader, kAccounts + 1> traders{};
   std::array<Fund, kContracts.size()> funds{};
   std::vector<OpenOrder> orders;
+  // By account and contract. Account 0 stands for the funds.
+  std::array<std::array<PaidFees, kContracts.size()>, kAccounts + 1> fees{};
   Prices marks = kFirstPrices;
   std::array<bool, kContracts.size()> is_frozen{true, true};
 

@@ -14,11 +14,12 @@ using enum PlayKind;
 constexpr std::size_t kPlaysInEpisode = 40;
 
 // By PlayKind.
-constexpr std::array kNames = {
-    "order", "open",    "trade",    "squeeze",  "pair",    "bait", "ladder", "decoy",   "stop",
-    "squat", "modify",  "transfer", "settings", "pin",     "dump", "spot",   "wait",    "move",
-    "trap",  "funding", "quotes",   "lie",      "silence", "halt", "delist", "numbered"};
-static_assert(kNames.size() == static_cast<std::size_t>(kNumbered) + 1);
+constexpr std::array kNames = {"order",    "open",     "trade",  "squeeze", "pair",    "bait",
+                               "ladder",   "decoy",    "stop",   "squat",   "modify",  "transfer",
+                               "settings", "pin",      "dump",   "spot",    "wait",    "move",
+                               "trap",     "funding",  "quotes", "lie",     "silence", "halt",
+                               "delist",   "numbered", "gamble", "shift",   "filters"};
+static_assert(kNames.size() == static_cast<std::size_t>(kFilters) + 1);
 
 std::vector<PlayKind> DrawTheme(Dice& dice) {
   return dice.Pick<std::vector<PlayKind>>({
@@ -50,7 +51,7 @@ Playbook::Playbook(std::uint64_t seed)
       contracts_(
           dice_.Pick<std::vector<std::size_t>>({{kBtc}, {kEth}, {kBtc, kEth}, {kBtc, kEth}})) {
   const std::size_t variety = dice_.Pick<std::size_t>({5, 30});
-  for (std::size_t number = 0; number < kNames.size(); ++number) {
+  for (std::size_t number = 0; number <= static_cast<std::size_t>(kNumbered); ++number) {
     const auto kind = static_cast<PlayKind>(number);
     // Half an hour of samples costs as much as all the other plays of an episode.
     const bool is_slow = kind == kPin || kind == kDump;
@@ -60,6 +61,12 @@ Playbook::Playbook(std::uint64_t seed)
   }
   if (dice_.Chance(4)) {
     kinds_ = {kDump, kPin, kFunding, kFunding, kMove, kLadder, kLadder, kSqueeze, kTransfer, kWait};
+  }
+  if (seed % 5 == 3 || seed % 250 == 50) {
+    const auto theme = dice_.Pick<std::vector<PlayKind>>({{kGamble, kGamble, kLadder},
+                                                          {kShift, kShift, kPair},
+                                                          {kFilters, kStop, kStop, kOrder, kMove}});
+    kinds_.insert(kinds_.end(), theme.begin(), theme.end());
   }
 }
 

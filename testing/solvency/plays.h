@@ -56,6 +56,10 @@ enum class PlayKind : std::uint8_t {
   kHalt,
   kDelist,
   kNumbered,  // a deposit or withdrawal
+  // ---- only in the themes about honest traders ----
+  kGamble,   // two colluders are long and short beside a hedger, and the price jumps
+  kShift,    // they close lots at a bad price while the mark is frozen
+  kFilters,  // the operator changes the filters
 };
 
 enum class Size : std::uint8_t { kOneLot, kSmall, kMedium, kHuge, kMax, kAll, kNearlyAll, kHalf };

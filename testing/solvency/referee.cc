@@ -252,7 +252,9 @@ void Referee::HandleOrder(sbe::ExecutionReport& report, const OpenOrder& order, 
       order.price != 0 && order.side * (order.price - mark) <= mark / 1'000 &&
       parties_[1].account != order.account) {
     const Risk risk = trader.RiskOf(trader.MarginGroupOf(order.key), books_.marks);
-    Expect(risk.equity <= risk.maintenance + kUsdt, "8 closing",
+    const bool ends_frozen_hedge = books_.is_frozen[order.key.contract] &&
+                                   trader.Closable(order.key.contract, -order.side) != 0;
+    Expect(ends_frozen_hedge || risk.equity <= risk.maintenance + kUsdt, "8 closing",
            [] { return "a healthy position cannot be reduced at the mark"; });
   }
   if (order.lots != 0) {
@@ -290,6 +292,9 @@ void Referee::HandleFill(sbe::ExecutionReport& report, const OpenOrder& order, b
   party.key = order.key;
   party.is_forced = is_forced;
   updates_of_match_ = 0;
+  if (!is_maker) {
+    BookFees(order.side * report.lastQuantity());
+  }
   if (order.account > kAccounts) {
     return books_.funds[contract].Book(order.side * report.lastQuantity(), report.lastQuote());
   }
@@ -304,6 +309,17 @@ void Referee::HandleFill(sbe::ExecutionReport& report, const OpenOrder& order, b
          "6 bound", [] { return "a MARKET order trades more than 5 % from the mark"; });
   if (!is_maker && order.id == incoming_.id) {
     CheckMargin(order, report.lastQuantity(), report.lastQuote());
+  }
+}
+
+void Referee::BookFees(std::int64_t bought) {
+  const std::int64_t earned = parties_[0].fee + parties_[1].fee;
+  for (const Party& party : parties_) {
+    const bool is_fund = party.account > kAccounts;
+    bought = -bought;
+    const std::int64_t released = books_.fees[is_fund ? 0 : party.account][party.key.contract].Book(
+        party.key.is_short, bought, Positive(std::min(party.fee, earned)));
+    floor_ -= is_fund ? released : 0;
   }
 }
 
@@ -375,6 +391,9 @@ void Referee::HandleUpdate(sbe::HoldingUpdate& update) {
       return;
   }
   fund.Book(update.closedQuantity(), update.closedNotional());
+  books_.fees[0][key.contract].Book(
+      false, update.closedQuantity(),
+      books_.fees[account][key.contract].Book(key.is_short, -update.closedQuantity(), 0));
   Expect(!truth_.is_halted[key.contract] || truth_.is_delisted[key.contract], "8 halt",
          [] { return "a position is lost while its market is halted"; });
   Expect(!trader.is_isolated[key.contract] || trader.wallet >= before.wallet, "4 isolation",
@@ -424,8 +443,43 @@ void Referee::CheckHarm(const Trader& before, const Trader& after, PositionKey k
       Expect(debt <= Positive(-before.RiskOf(group, hidden).equity) + kDust, "3 frozen", [&] {
         return "a command leaves a debt of " + InUsdt(debt) + " behind a frozen mark";
       });
+    } else if (hidden != books_.marks) {
+      CheckShift(before, after, group, hidden);
     }
   }
+}
+
+// A live position may use up its own maintenance margin. With two frozen contracts, closing either
+// may remove a hedge, so the move that would bankrupt the group counts instead of the true prices.
+void Referee::CheckShift(const Trader& before, const Trader& after, PositionKey group,
+                         const Prices& hidden) {
+  const auto frozen_value = [&](const Trader& trader, std::size_t contract) {
+    const auto& [first, second] = trader.positions[contract];
+    return books_.is_frozen[contract] && !trader.is_isolated[contract]
+               ? ValueOf(std::abs(first.lots) + std::abs(second.lots), books_.marks[contract])
+               : 0;
+  };
+  if (group == kCross && frozen_value(before, kBtc) != 0 && frozen_value(before, kEth) != 0) {
+    const std::int64_t was = frozen_value(before, kBtc) + frozen_value(before, kEth);
+    const std::int64_t is = frozen_value(after, kBtc) + frozen_value(after, kEth);
+    const std::int64_t needed =
+        std::min(is / 5, Part(before.RiskOf(group, books_.marks).equity, is, was));
+    return Expect(before.is_hedged || after.RiskOf(group, books_.marks).equity + kDust >= needed,
+                  "3 shift",
+                  [] { return "a closing trade raises the leverage of frozen positions"; });
+  }
+  const auto debt_of = [&](const Trader& trader) {
+    std::int64_t debt = -trader.RiskOf(group, hidden).equity;
+    for (const PositionKey key : kPositionKeys) {
+      if (!books_.is_frozen[key.contract] && trader.MarginGroupOf(key) == group) {
+        debt += MaintenanceOf(ValueOf(trader.At(key).lots, hidden[key.contract]));
+      }
+    }
+    return debt;
+  };
+  Expect(debt_of(after) <= Positive(debt_of(before)) + kDust, "3 shift", [&] {
+    return "a closing trade leaves a debt of " + InUsdt(debt_of(after)) + " behind a frozen mark";
+  });
 }
 
 void Referee::HandleTakeover(sbe::HoldingUpdate& update, const Trader& before, PositionKey key) {
@@ -480,7 +534,8 @@ void Referee::HandleDeleveraging(sbe::HoldingUpdate& update, const Trader& befor
   for (const Trader& other : books_.traders) {
     const PositionKey theirs = other.KeyFor(contract, side, true);
     const std::int64_t held = other.Closable(contract, side);
-    if (held != 0 && rank_of(other.At(theirs)) > rank_of(before.At(key)) + kDust) {
+    if (truth_.ranks_by_entry_price && held != 0 &&
+        rank_of(other.At(theirs)) > rank_of(before.At(key)) + kDust) {
       const Risk risk = other.RiskOf(other.MarginGroupOf(theirs), books_.marks);
       const std::int64_t left = risk.equity - side * ValueOf(held, price - mark);
       Expect(left <= risk.maintenance - MaintenanceOf(ValueOf(held, mark)) + kUsdt / 100, "5 rank",

@@ -3,7 +3,7 @@
 //
 // The first two invariants are running sums. The colluders may gain from index moves, and from what
 // honest accounts pay through their own orders, funding and liquidations. The insurance funds may
-// lose only through index moves.
+// lose only through index moves, and on a sale the fees that the sold lots have paid.
 #pragma once
 
 #include <array>
@@ -35,6 +35,8 @@ struct Truth {
   std::array<bool, kContracts.size()> is_halted{};
   std::array<bool, kContracts.size()> is_delisted{};
   std::array<Rates, kAccounts + 1> rates{};  // as published to each account
+  std::int32_t liquidation_ppm = 0;
+  bool ranks_by_entry_price = true;  // as published before rules 9
 };
 
 // The first violation of each check, by name. A check's name starts with its invariant's number.
@@ -116,11 +118,15 @@ class Referee {
   void HandleOrder(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced);
   void HandleFee(sbe::ExecutionReport& report);
   void HandleFill(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced);
+  // `bought`: by the taker.
+  void BookFees(std::int64_t bought);
   void CheckMargin(const OpenOrder& order, std::int64_t lots, std::int64_t notional);
   void HandleUpdate(sbe::HoldingUpdate& update);
   void CheckMatch();
   // `adds_risk`: funds have left a margin group, or lots were opened.
   void CheckHarm(const Trader& before, const Trader& after, PositionKey key, bool adds_risk);
+  void CheckShift(const Trader& before, const Trader& after, PositionKey group,
+                  const Prices& hidden);
   void HandleTakeover(sbe::HoldingUpdate& update, const Trader& before, PositionKey key);
   void HandleDeleveraging(sbe::HoldingUpdate& update, const Trader& before, PositionKey key);
 

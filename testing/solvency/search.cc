@@ -30,7 +30,7 @@ Episode PlayAll(const Opponent& opponent, std::uint64_t seed, const std::vector<
   // Fees keep the profit negative, so the score also rewards fund losses, takeovers and ADL.
   const auto touched =
       static_cast<std::int64_t>(referee.tally().takeovers + referee.tally().deleveragings);
-  return {.findings = referee.findings(),
+  return {.findings = game.market().findings(),
           .commands = game.market().commands(),
           .tally = referee.tally(),
           .score = referee.Profit() + referee.Shortfall() + funds - referee.FundsEquity() +

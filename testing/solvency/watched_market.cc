@@ -4,6 +4,7 @@
 #include <span>
 #include <string>
 
+#include "lockstep_sbe/AccountTerm.h"
 #include "lockstep_sbe/BalanceUpdate.h"
 #include "lockstep_sbe/Reject.h"
 #include "protocol/entry.h"
@@ -36,7 +37,8 @@ std::uint32_t SymbolOf(std::size_t contract) { return static_cast<std::uint32_t>
 
 WatchedMarket::WatchedMarket(const MarketSettings& settings) : engine_(LimitsOf(settings), *this) {
   truth_.rates.fill(settings.rates);
-  Send(Bytes(testing::ActivateRules{.rules = settings.rules, .known_by_all = settings.rules}));
+  truth_.liquidation_ppm = settings.liquidation_ppm;
+  Activate(settings.rules);
   const testing::SymbolRules fees{settings.rates.maker_ppm, settings.rates.taker_ppm};
   std::vector<testing::Command> opening = {
       Bytes(testing::CreateAsset{.asset = 1, .name = "COIN", .scale = 8}),
@@ -60,6 +62,7 @@ WatchedMarket::WatchedMarket(const MarketSettings& settings) : engine_(LimitsOf(
                              .fund = kFirstFund + contract,
                              .cap = contract == kBtc ? 300'000 : 750'000,
                              .hours = 1,
+                             .liquidation_fee_ppm = settings.liquidation_ppm,
                              .tiers = {kTiers.begin(), kTiers.end()},
                              .feeds = {{kFeed, 2, 0}, {kFeed + 1, 1, 0}, {kFeed + 2, 1, 0}}}));
   }
@@ -88,6 +91,7 @@ void WatchedMarket::CommitSlowly(std::size_t length) {
   if (kept_ != nullptr) {
     kept_->emplace_back(event.begin(), event.end());
   }
+  fairness_.HandleEvent(event);
   referee_.HandleEvent(event);
 }
 
@@ -109,6 +113,8 @@ Reason::Value WatchedMarket::Place(const Ticket& ticket) {
   const bool is_short = trader.KeyFor(ticket.contract, side, ticket.is_reducing).is_short;
   const bool is_market = ticket.price == 0;
   const bool rests = ticket.trigger != 0 || (!is_market && ticket.time_in_force == testing::kGtc);
+  const bool closes = ticket.is_reducing && ticket.trigger == 0 &&
+                      std::abs(ticket.lots) == trader.Closable(ticket.contract, side);
   const Reason::Value reason = Send(Bytes(testing::NewOrder{
       .account = ticket.account,
       .symbol = SymbolOf(ticket.contract),
@@ -127,6 +133,9 @@ Reason::Value WatchedMarket::Place(const Ticket& ticket) {
       .holding_side = static_cast<std::uint8_t>(!trader.is_hedged ? 0 : 1 + (is_short ? 1 : 0)),
       .reduce_only = ticket.is_reducing && !trader.is_hedged,
       .on_mark = ticket.is_on_mark}));
+  if (closes) {
+    fairness_.HandleClosing(reason);
+  }
   referee_.Expect(reason != Reason::EXCHANGE_FULL || rests || !ticket.is_reducing, "8 pool",
                   [] { return "a closing order finds the pool full"; });
   return reason;
@@ -182,8 +191,13 @@ void WatchedMarket::PayFund(std::size_t contract, std::int64_t amount) {
 
 void WatchedMarket::SetRates(std::uint64_t account, const Rates& rates) {
   truth_.rates[account] = rates;
-  Send(Bytes(testing::SetAccountTerms{
-      .target = account, .maker_fee_ppm = rates.maker_ppm, .taker_fee_ppm = rates.taker_ppm}));
+  const sbe::AccountTerm::Value term = engine_.Rules().number >= kRulesOfFuturesFees
+                                           ? sbe::AccountTerm::FUTURES_FEES
+                                           : sbe::AccountTerm::FEES;
+  Send(Bytes(testing::SetAccountTerms{.target = account,
+                                      .term = static_cast<std::uint8_t>(term),
+                                      .maker_fee_ppm = rates.maker_ppm,
+                                      .taker_fee_ppm = rates.taker_ppm}));
 }
 
 void WatchedMarket::SetStatus(std::size_t contract, sbe::TradingStatus::Value status) {
@@ -195,6 +209,28 @@ void WatchedMarket::SetStatus(std::size_t contract, sbe::TradingStatus::Value st
 void WatchedMarket::Delist(std::size_t contract) {
   truth_.is_delisted[contract] = true;
   Send(Bytes(testing::DelistContract{.symbol = SymbolOf(contract)}));
+}
+
+void WatchedMarket::Activate(std::uint32_t rules) {
+  truth_.ranks_by_entry_price = rules < kRulesOfFairFutures;
+  Send(Bytes(testing::ActivateRules{.rules = rules, .known_by_all = rules}));
+}
+
+void WatchedMarket::SetFilters(std::size_t contract, testing::SymbolRules filters) {
+  filters.maker_fee_ppm = truth_.rates[kMaker].maker_ppm;
+  filters.taker_fee_ppm = truth_.rates[kMaker].taker_ppm;
+  Send(Bytes(testing::SetSymbolRules{.symbol = SymbolOf(contract), .rules = filters}));
+}
+
+void WatchedMarket::BeginWatching() {
+  referee_.Begin();
+  fairness_.Begin();
+}
+
+Findings WatchedMarket::findings() const {
+  Findings all = referee_.findings();
+  all.insert(fairness_.findings().begin(), fairness_.findings().end());
+  return all;
 }
 
 void WatchedMarket::Wait(std::int64_t seconds) {
@@ -217,6 +253,7 @@ void WatchedMarket::Wait(std::int64_t seconds) {
     Apply({});
   } while (engine_.NextDeadlineNs() <= now_ns_);
   referee_.EndSecond();
+  fairness_.EndSecond();
 }
 
 void WatchedMarket::Sample() {

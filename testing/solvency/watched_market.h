@@ -1,5 +1,5 @@
 // The real engine with two contracts, their feeds, two spot symbols and seven accounts, watched by
-// a referee. The engine finishes each second's work before the next command.
+// two referees. The engine finishes each second's work before the next command.
 //
 // Units: as in known_books.h.
 #pragma once
@@ -18,6 +18,7 @@
 #include "lockstep_sbe/HoldingChange.h"
 #include "lockstep_sbe/RejectReason.h"
 #include "protocol/rules.h"
+#include "testing/solvency/fairness_referee.h"
 #include "testing/solvency/referee.h"
 #include "testing/support/commands.h"
 
@@ -39,6 +40,7 @@ struct MarketSettings {
   Rates rates{200, 500};
   std::uint32_t pool = 40;  // size of the order pool
   std::uint32_t steps_in_entry = 64;
+  std::int32_t liquidation_ppm = 5'000;
 };
 
 // An order in a contract.
@@ -75,6 +77,11 @@ class WatchedMarket final : EventSink {
   void SetRates(std::uint64_t account, const Rates& rates);
   void SetStatus(std::size_t contract, sbe::TradingStatus::Value status);
   void Delist(std::size_t contract);
+  void Activate(std::uint32_t rules);
+  // Keeps the contract's fees.
+  void SetFilters(std::size_t contract, testing::SymbolRules filters);
+  // Makes both referees start from the current state.
+  void BeginWatching();
 
   // These three settings take effect with the next Wait.
   void SetPrice(std::size_t contract, std::int64_t price) { truth_.prices[contract] = price; }
@@ -91,6 +98,8 @@ class WatchedMarket final : EventSink {
   void AwaitFunding(Thaw thaw = Thaw::kBeforeFunding);
 
   [[nodiscard]] Referee& referee() { return referee_; }
+  // Of both referees.
+  [[nodiscard]] Findings findings() const;
   [[nodiscard]] const KnownBooks& books() const { return referee_.books(); }
   [[nodiscard]] const Truth& truth() const { return truth_; }
   [[nodiscard]] bool is_silent(std::size_t contract) const { return is_silent_[contract]; }
@@ -107,6 +116,7 @@ class WatchedMarket final : EventSink {
 
   Truth truth_;
   Referee referee_{truth_};
+  FairnessReferee fairness_{truth_, referee_.books()};
   MatchingEngine engine_;
   alignas(8) std::array<std::byte, limits::kMaxEventBytes> event_{};
   std::vector<testing::Command>* kept_ = nullptr;
