@@ -76,6 +76,8 @@ test("exits must lie beyond both the order's price and the last price", async ()
   await fillExits("59955", "59955");
   await expectText(page, "#preview", /Must be above 59960.*Must be below 59950/s);
   await page.waitForSelector("#send[aria-disabled=true]");
+  await fillExits("", "5000");
+  await expectText(page, "#preview", /Stop loss\s+Beyond the liq. price/);
   await fillExits("59980", "59920");
   await expectText(page, "#preview", /6.00 USDT.*−6.00 USDT/s);
 });

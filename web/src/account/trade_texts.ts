@@ -40,6 +40,7 @@ export const tTrade = defineTexts({
   isolated: ["Isolated", "逐仓"],
   lastPrice: ["Last price", "最新价格"],
   liqPrice: ["Liq. price", "强平价格"],
+  liquidatedFirst: ["Beyond the liq. price", "超出强平价格"],
   maker: ["Maker", "挂单方"],
   marginRatio: ["Margin ratio", "保证金率"],
   marginRatioHelp: ["The position is liquidated at 100 %.", "达到 100 % 时仓位将被强平。"],

@@ -180,6 +180,9 @@ export function FuturesPreview({ instrument }: { instrument: Instrument }) {
     ["liquidationEstimate", price(liquidation), quote, "total"],
   ];
   const exits = ticket.estimate()?.exits;
+  const stop = ticket.draft().bracket?.stop;
+  const stopsTooLate =
+    !!stop && liquidation > 0n && (position.amount > 0n ? stop <= liquidation : stop >= liquidation);
   for (const [textKey, pnl, error] of exits
     ? ([
         ["takeProfit", exits.profit, exits.profitError],
@@ -188,6 +191,8 @@ export function FuturesPreview({ instrument }: { instrument: Instrument }) {
     : []) {
     if (error) {
       rows.push([textKey, errorText(error), "", "invalid"]);
+    } else if (textKey === "stopLoss" && stopsTooLate) {
+      rows.push([textKey, tTrade("liquidatedFirst"), "", "invalid"]);
     } else if (pnl !== null) {
       rows.push([textKey, `${pnl > 0n ? "+" : ""}${formatFixed(pnl, 2)}`, quote, ""]);
     }
