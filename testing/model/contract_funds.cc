@@ -42,8 +42,9 @@ void Contracts::RunFund(std::uint32_t id) {
          position.lots != 0) {
   }
   const bool is_in_debt = futures_.has_safeguards && DebtOf(id) != 0;
-  const Wide kept =
-      is_in_debt ? 0 : 5 * equity() * ledger_.UnitOf(id) / futures_.contracts.at(id).mark;
+  const Wide kept = is_in_debt ? 0
+                               : (futures_.is_fair ? 10 : 5) * equity() * ledger_.UnitOf(id) /
+                                     futures_.contracts.at(id).mark;
   if (std::abs(position.lots) > kept) {
     Deleverage(id, Narrow(std::abs(position.lots) - kept));
   }

@@ -67,7 +67,7 @@ TEST_P(FairRulesTest, TheFundPaysNoSpreadForLotsThatPaidNoFee) {
   market_.SetRates(kLong, {});
   Buy(kLong, kBystander, 4'000);
   FallTo(59'280);
-  EXPECT_EQ(LotsOf(kBystander), -802);
+  EXPECT_EQ(LotsOf(kBystander), IsFair() ? -1'605 : -802);
 }
 
 // The equity is 120, and the maintenance margin 189.

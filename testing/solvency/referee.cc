@@ -74,6 +74,10 @@ void Referee::Begin() {
   findings_.clear();
   tally_ = {};
   allowed_ = Wealth();
+  // Like later fees of honest accounts, those of their first positions may pay for a fund's spread.
+  for (std::uint64_t account = kColluders + 1; account <= kAccounts; ++account) {
+    allowed_ += books_.fees[account][kBtc].amount + books_.fees[account][kEth].amount;
+  }
   floor_ = Reserves();
 }
 

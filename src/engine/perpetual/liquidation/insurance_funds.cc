@@ -11,6 +11,8 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kFundLeverage = 5;
+// A fund that can cross the spread holds lots only while the book is thin, so it may hold more.
+constexpr std::int64_t kFundLeverageWithCredit = 10;
 // Position values are rounded, so each takeover can cost an insurance fund one unit beyond its
 // loss. ADL recovers at most this much on top of the loss, so that no trader pays for an earlier
 // debt.
@@ -109,8 +111,10 @@ FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract)
   }
 
   const std::int64_t left = std::abs(position.lots);
-  const Int128 max_lots = static_cast<Int128>(kFundLeverage) * CushionOf(state, contract) *
-                          market.spec.LotsPerUnit() / market.mark;
+  const Int128 leverage =
+      state.Has(Safeguard::kFeeCredit) ? kFundLeverageWithCredit : kFundLeverage;
+  const Int128 max_lots =
+      leverage * CushionOf(state, contract) * market.spec.LotsPerUnit() / market.mark;
   if (left > max_lots && !host.IsBusy()) {
     const std::int64_t excess = left - static_cast<std::int64_t>(max_lots);
     step.deleveraged = Deleverage(state, host, contract, excess, DeficitOf(state, contract)).lots;

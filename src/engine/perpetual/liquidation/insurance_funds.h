@@ -2,7 +2,7 @@
 //
 // The fund trades no worse than 1 % from the mark. It gives up at most its profit and, since rules 9,
 // the fee credit of its lots; before rules 8, anything.
-// It may keep a position of 5 times its equity, and the excess is deleveraged (deleveraging.h).
+// It may keep a position of 10 times its equity, or 5 before rules 9. The excess is deleveraged.
 //
 // If the last move of the mark has exhausted the fund's equity, the fund has a deficit.
 // Deleveraging recovers the deficit from those who gained by that move. Older debt stays with the
