@@ -65,6 +65,7 @@ def sweep_icebergs(run: Run, excuses: Iterable[str] = TOO_FAST) -> int:
     """The main account buys more of its own slices than one order may meet. Returns the number of fills."""
     main, icebergs = run.users.greedy[0], LIMITS["kMaxFillsPerOrder"] // SLICES_PER_ICEBERG + 5
     order = SPOT_BID | {"symbol": "ICEBERGS", "price": 100, "selfTradePreventionMode": "NONE"}
+    cancel_all(run, main)  # an earlier flood may have used up the share of the order pool
     for _ in range(icebergs):
         run.venue.ask(main, "POST /api/v3/order", *excuses, **order | {"side": "SELL", "quantity": "0.1", "icebergQty": "0.001"})
     fills = run.venue.ask(main, "POST /api/v3/order", *excuses, **order | {"quantity": icebergs / 10, "timeInForce": "IOC"})["fills"]
