@@ -29,7 +29,7 @@ from test_upgrade_to_solvency import RetryingFeeds
 from upgrade_bots import FUTURES, PRICE, SPOT, Bot, FixTrader, Heartbeat, KeepAlive, Listener, RetryingRest, Row, Trader
 
 RULES = {"7f5ade4": 7, "a78fe3f": 8}
-RULES_OF_FIX = RULES_OF_CONTRACT_COUNTDOWNS = 8
+RULES_OF_FIX = RULES_OF_STORED_MODIFICATIONS = RULES_OF_CONTRACT_COUNTDOWNS = 8
 ROLLBACKS = int(os.environ.get("LOCKSTEP_UPGRADE_ROLLBACKS", 0))
 SEED = int(os.environ.get("LOCKSTEP_SEED", 1))
 COUNTDOWN_S = 1_200
@@ -45,7 +45,7 @@ class Standalone:
         self.fix_addresses = [fix] if rules >= RULES_OF_FIX else []
         self.keys = directory / "data"
         self.options = ["--data", str(self.keys), "--listen", self.address, "--sbe", binary, *(["--fix-orders", fix] if self.fix_addresses else [])]
-        self.stack = stack
+        self.rules, self.stack = rules, stack
         self._start(program)
 
     def _start(self, program: str) -> None:
@@ -117,6 +117,8 @@ class Customers:
         for trader in self.traders:
             if isinstance(venue, ThreeNodes):  # a released program may take over, and rebuilds these fields wrongly
                 trader.ignored_fields = {"updateTime", "origQty"}
+            elif trader.market is FUTURES and venue.rules < RULES_OF_STORED_MODIFICATIONS:
+                trader.ignored_fields = {"origQty"}
             wait_until(trader.place_far, TIMEOUT_S)
         Heartbeat(self.rest("taker"), COUNTDOWN_S).step()
         self.heartbeat = Heartbeat(self.rest("maker"), COUNTDOWN_S)
