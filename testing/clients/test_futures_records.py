@@ -31,7 +31,7 @@ def bankrupt_the_taker(market: Market) -> None:
     before = len(get(market.maker, "forceOrders"))
     buy(market)
     market.feeds.price -= 1_500
-    wait_until(lambda: len(get(market.maker, "forceOrders")) > before and accepts_orders(market.maker))
+    wait_until(lambda: len(get(market.maker, "forceOrders")) > before and accepts_orders(market.taker))
 
 
 def trail(trader: Rest) -> Any:
@@ -91,7 +91,8 @@ async def test_a_new_takeover_is_a_trade_in_sequence_and_a_stored_one_keeps_its_
                 websockets.connect(f"{streams}/private/ws?listenKey={key}&events=TRADE_LITE") as lite):
         bankrupt_the_taker(market)
         buy(market)
-        updates = [json.loads(await private.recv())["o"] for _ in range(6)]
+        updates = [json.loads(await private.recv())["o"] for _ in range(8)]
+        del updates[4:6]  # the order of accepts_orders
         assert [json.loads(await lite.recv())["t"] for _ in range(3)] == [2, 3, 5]
         prints = [json.loads(await public.recv()) for _ in range(4)]
 
