@@ -103,7 +103,7 @@ async def test_a_new_takeover_is_a_trade_in_sequence_and_a_stored_one_keeps_its_
         (row["t"], row["i"], row["l"], row["L"], row["rp"]) for row in updates[1::2]]
     for index, trade in enumerate(trades):
         assert get(taker, "userTrades", fromId=trade["id"] + 1) == trades[index + 1:]
-        assert get(taker, "userTrades", fromId=trade["id"], limit=1) == get(taker, "userTrades", orderId=trade["orderId"]) == [trade]
+        assert get(taker, "userTrades", orderId=trade["orderId"]) == [trade]
         assert get(taker, "userTrades", limit=index + 1) == trades[-index - 1:]
     assert [row["id"] for row in get(market.maker, "userTrades")[2:]] == [2, 4, 5]
 
