@@ -1,7 +1,7 @@
 """Bots with countdowns, listenKeys, streams, FIX sessions and retries keep running while a release is upgraded under them.
 No order or fill may be lost or doubled.
 
-LOCKSTEP_UPGRADE_ROLLBACKS adds the cluster of each release, and rolls all its nodes back that many times before the final upgrade."""
+LOCKSTEP_UPGRADE_ROLLBACKS adds a cluster of a78fe3f, and rolls each cluster back that many times before the final upgrade."""
 
 import contextlib
 import json
@@ -237,7 +237,12 @@ def machine(tmp_path: pathlib.Path, monkeypatch: pytest.MonkeyPatch) -> Sleeping
     return clock
 
 
-@pytest.mark.parametrize(("release", "kind"), [("7f5ade4", Standalone), ("a78fe3f", Standalone), ("7f5ade4", ThreeNodes), *[("a78fe3f", ThreeNodes)] * (ROLLBACKS > 0)])
+CASES = [("7f5ade4", Standalone), ("a78fe3f", Standalone), ("7f5ade4", ThreeNodes)]
+if "LOCKSTEP_UPGRADE_ROLLBACKS" in os.environ:
+    CASES.append(("a78fe3f", ThreeNodes))
+
+
+@pytest.mark.parametrize(("release", "kind"), CASES)
 def test_bots_keep_running(release: str, kind: type[Standalone | ThreeNodes], machine: SleepingMachine, tmp_path: pathlib.Path) -> None:
     print(f"seed {SEED}")
     if RULES[release] >= RULES_OF_FIX:
