@@ -154,7 +154,8 @@ TEST_F(HttpConformanceTest, HeadIsAGetWithoutTheBody) {
   Serve();
   EXPECT_THAT(Send("GET /api"), EndsWith("\r\n\r\nGET x /api "));
   EXPECT_THAT(Send("HEAD /api"), AllOf(HasSubstr("Content-Length: 11\r\n"), EndsWith("\r\n\r\n")));
-  EXPECT_THAT(Send("HEAD /api", ""), AllOf(HasStatus("400"), EndsWith("\r\n\r\n")));
+  EXPECT_THAT(Send("HEAD /api", "Host: a\r\nHost: b\r\n"),
+              AllOf(HasStatus("400"), EndsWith("\r\n\r\n")));
   EXPECT_THAT(Send("HEAD /api", "Host: x\r\nContent-Length: 9999999\r\n"),
               AllOf(HasStatus("413"), EndsWith("\r\n\r\n")));
 }
