@@ -1,6 +1,7 @@
 // docs/futures-rules.md §9, and position reports.
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 
 #include "base/limits.h"
 #include "protocol/rules.h"
@@ -96,8 +97,18 @@ Wide Contracts::LiquidationPrice(const PositionKey& key) const {
 
 std::uint8_t Contracts::RankOf(const PositionKey& key) const {
   if (futures_.is_fair) {
-    return static_cast<std::uint8_t>(
-        std::clamp<Wide>(5 * ledger_.ScoreOf(key) / PowerOfTen(9), 0, 4));
+    const bool is_short = ledger_.PositionOf(key).lots < 0;
+    std::multimap<Wide, Wide> by_entry_price;
+    for (const PositionKey& one : ledger_.PositionsIn(key.contract)) {
+      if (one.holder < kFirstFund && ledger_.Closable(one, is_short) != 0) {
+        by_entry_price.emplace((is_short ? -1 : 1) * ledger_.AverageOf(one), ledger_.ScoreOf(one));
+      }
+    }
+    Wide highest = 1;
+    for (int count = 0; count < 16 && !by_entry_price.empty(); ++count) {
+      highest = std::max(highest, by_entry_price.extract(by_entry_price.begin()).mapped());
+    }
+    return static_cast<std::uint8_t>(std::clamp<Wide>(5 * ledger_.ScoreOf(key) / highest, 0, 4));
   }
   const std::int64_t lots = ledger_.PositionOf(key).lots;
   const auto gain_of = [&](const PositionKey& one) {

@@ -184,6 +184,17 @@ class DeleveragingPass {
   bool is_second_ = false;
 };
 
+// A query cannot value a whole side, so the positions with the best entry prices stand for it.
+std::int64_t HighScoreOf(const FuturesState& state, std::uint32_t heap) {
+  constexpr std::uint32_t kSample = 16;
+  PriceHeaps::Walk walk(state.averages, heap);
+  std::int64_t highest = 1;
+  for (std::uint32_t left = std::min(kSample, state.averages.Size(heap)); left != 0; --left) {
+    highest = std::max(highest, DeleveragingScore(state, walk.Next()->item));
+  }
+  return highest;
+}
+
 }  // namespace
 
 Deleveraged Deleverage(FuturesState& state, FuturesHost& host, std::uint32_t contract,
@@ -209,11 +220,12 @@ std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t position)
   constexpr int kRanks = 5;
   const std::uint32_t contract = state.ContractAccountOf(position).contract;
   const std::int64_t lots = state.PositionAt(position).lots;
-  if (state.Has(Safeguard::kAdlScore)) {
-    return static_cast<std::uint8_t>(std::clamp<std::int64_t>(
-        DeleveragingScore(state, position) / (kWholeScore / kRanks), 0, kRanks - 1));
-  }
   const std::uint32_t heap = AverageHeap(contract, lots < 0);
+  if (state.Has(Safeguard::kAdlScore)) {
+    const Int128 score = DeleveragingScore(state, position);
+    return static_cast<std::uint8_t>(
+        score <= 0 ? 0 : std::min<Int128>(kRanks * score / HighScoreOf(state, heap), kRanks - 1));
+  }
   const PriceHeaps::Entry* const own = lots == 0 ? nullptr : state.averages.Find(heap, position);
   // The keys of short positions are negated.
   const Int128 mark = lots < 0 ? -state.Contract(contract).mark : state.Contract(contract).mark;

@@ -26,8 +26,8 @@ struct Deleveraged {
 Deleveraged Deleverage(FuturesState& state, FuturesHost& host, std::uint32_t contract,
                        std::int64_t lots, std::int64_t deficit);
 
-// For display, from 0 to 4: the score in fifths. Before rules 9, the fifth of the range from the mark
-// to the side's best entry price. Returns 0 for a position without a profit.
+// For display, from 0 to 4: the score in fifths of a high score on its side. Before rules 9, the
+// distance from the mark to the entry price is the score. Returns 0 for a position without a profit.
 [[nodiscard]] std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t position);
 
 }  // namespace lockstep
