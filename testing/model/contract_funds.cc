@@ -135,9 +135,12 @@ bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
       settled -= ledger_.Gain(one);
     }
     ranked_ += lots != 0 ? 1 : 0;
-    if (lots != 0 && (equity >= loss_of(lots, contract.mark) ||
-                      settled >= loss_of(lots, contract.settled_mark))) {
-      CloseOffBook(key, sbe::HoldingChange::DELEVERAGING, lots, price_of(lots));
+    const Wide lacking =
+        std::max<Wide>(0, std::min(loss_of(lots, contract.mark) - equity,
+                                   loss_of(lots, contract.settled_mark) - settled));
+    if (lots != 0 && lacking <= (futures_.is_fair ? 200 : 0)) {
+      CloseOffBook(key, sbe::HoldingChange::DELEVERAGING, lots,
+                   price_of(lots) + (fund_lots > 0 ? -lacking : lacking));
       ledger_.UnscheduleCheck(group);
       futures_.waiting.push_back(group);
       wanted -= lots;

@@ -69,6 +69,12 @@ TEST(AdversaryTest, FindsNothingInRareEpisodes) {
   }
 }
 
+// The winner's equity at the settled marks is exactly 0, and the ADL price is rounded against it.
+TEST(AdversaryTest, RoundingDoesNotSpareAWinner) {
+  EXPECT_TRUE(
+      Search({}, 146'042, [](const auto& so_far) { return so_far.episodes != 0; }).faults.empty());
+}
+
 TEST(AdversaryTest, BreaksEachInvariantUnderRules7) {
   const std::vector<std::string_view> checks = {
       "1 profit", "2 fund pays", "2 fund below 0", "2 deficit", "3 healthy", "3 margin",

@@ -16,6 +16,9 @@ namespace {
 
 // Before rules 8, this many positions are reduced together, in proportion to their capacity.
 constexpr std::size_t kBatchSize = 64;
+// A takeover can leave a frozen position with no equity at all. Since rules 9, the fund gives up this
+// many units of rounding, or that position would escape the second pass with its whole gain.
+constexpr std::int64_t kMaxWaivedUnits = 200;
 // For an entry's budget, this many scores count as one visited position.
 constexpr std::uint32_t kScoresPerVisit = 16;
 
@@ -68,8 +71,11 @@ class DeleveragingPass {
         return;
       }
       const std::int64_t wanted = std::min(lots, std::abs(state_.PositionAt(next).lots));
-      const std::int64_t allocated = StaysSolvent(next, wanted) ? wanted : 0;
-      shares_[count_++] = {.position = next, .capacity = allocated, .lots = allocated};
+      const std::int64_t shortfall = ShortfallOf(next, wanted);
+      const std::int64_t allocated =
+          shortfall <= (state_.Has(Safeguard::kAdlScore) ? kMaxWaivedUnits : 0) ? wanted : 0;
+      shares_[count_++] = {
+          .position = next, .capacity = allocated, .lots = allocated, .waived = shortfall};
       lots -= allocated;
     }
   }
@@ -84,7 +90,8 @@ class DeleveragingPass {
       CloseAgainstFund(state_, host, share.position,
                        {.change = PositionChangeReason::kDeleveraging,
                         .lots = share.lots,
-                        .notional = price_.Of(share.lots)});
+                        .notional = price_.Of(share.lots) +
+                                    (price_.is_fund_long ? -share.waived : share.waived)});
       if (is_second_) {
         state_.check_queue.MoveTo(
             MarginGroupQueue::List::kNow,
@@ -99,6 +106,7 @@ class DeleveragingPass {
     std::uint32_t position;
     std::int64_t capacity;  // the max lots that can be closed
     std::int64_t lots;
+    std::int64_t waived;
   };
 
   std::span<Share> NextBatch(std::size_t size) {
@@ -108,7 +116,7 @@ class DeleveragingPass {
       if (next == 0) {
         break;
       }
-      shares_[count_++] = {.position = next, .capacity = CapacityOf(next), .lots = 0};
+      shares_[count_++] = {.position = next, .capacity = CapacityOf(next), .lots = 0, .waived = 0};
     }
     return std::span(shares_).subspan(first, count_ - first);
   }
@@ -160,10 +168,10 @@ class DeleveragingPass {
     return low;
   }
 
-  // Whether the margin group's equity stays at 0 or more without these lots, at the current or the
+  // What the margin group lacks for an equity of 0 without these lots, at the current or the
   // settled marks. ADL can then also recover what a takeover of the group costs another insurance
   // fund.
-  [[nodiscard]] bool StaysSolvent(std::uint32_t position, std::int64_t lots) const {
+  [[nodiscard]] std::int64_t ShortfallOf(std::uint32_t position, std::int64_t lots) const {
     const MarginGroup group = state_.MarginGroupOf(position);
     const Int128 equity = HealthOf(state_, group).equity;
     Int128 settled = equity;
@@ -171,8 +179,9 @@ class DeleveragingPass {
       settled -=
           GainOf(state_.Contract(state_.ContractAccountOf(slot).contract), state_.PositionAt(slot));
     });
-    return equity >= price_.LossOf(contract_.spec, lots, contract_.mark) ||
-           settled >= price_.LossOf(contract_.spec, lots, contract_.settled_mark);
+    return ToAmount(std::max<Int128>(
+        0, std::min(price_.LossOf(contract_.spec, lots, contract_.mark) - equity,
+                    price_.LossOf(contract_.spec, lots, contract_.settled_mark) - settled)));
   }
 
   FuturesState& state_;
