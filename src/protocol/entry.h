@@ -155,12 +155,12 @@ class EntryReader {
 inline constexpr std::uint64_t kHaltingBatch = UINT64_MAX;
 
 [[nodiscard]] inline std::span<const std::byte> HaltingEntry() {
-  static const auto kBytes = [] {
+  static const auto halting = [] {
     std::array<std::byte, kEntryHeaderBytes> bytes{};
     EntryBuilder(bytes.data(), bytes.size()).Begin(0, 0, kHaltingBatch);
     return bytes;
   }();
-  return kBytes;
+  return halting;
 }
 
 // Requires EntryReader::IsEntry.
