@@ -19,7 +19,6 @@ from sdk_samples import SPOT_BID
 LIMITS = {name: int(value.replace("'", "")) for name, value in re.findall(r" (kMax\w+) = ([\d']+);", (ROOT / "src/base/limits.h").read_text())}
 SLICES_PER_ICEBERG = 100
 SLOTS_PER_SERIES = 8
-MAX_LISTS = 20  # of an account in a symbol
 BATCH = 200
 DISK_BYTES_PER_FILL = 1_024
 
@@ -53,12 +52,13 @@ def fill_the_order_pool(run: Run) -> None:
     """The main account bids dust until it is refused, and then a sub-account. One command then cancels each account's orders."""
     accounts = run.users.greedy[:2]
     for key in accounts:
+        cancel_all(run, key)  # a list from an earlier flood would count as one order
+    for key in accounts:
         send_until_full(run, ((key, [binary_call("NewOrder", symbol=DUST, price=run.choices.randint(1, 5_000), quantity=1) for _ in range(BATCH)])
                               for _ in range(run.venue.promised["engine.max_orders"] // BATCH + 1)))
     judge_pool(run, "orders", 0.6)
     entries = Counter(report[14:22] for key in accounts for report in frames_named("ExecutionReport", cancel_all(run, key)))  # by log position
-    # A CancelAll also ends the other two orders of a list that it visits.
-    at_most("cancels in one entry", max(entries.values(), default=0), LIMITS["kMaxCancelsPerEntry"] + 2 * MAX_LISTS)
+    at_most("cancels in one entry", max(entries.values(), default=0), LIMITS["kMaxCancelsPerEntry"])
 
 
 def sweep_icebergs(run: Run, excuses: Iterable[str] = TOO_FAST) -> int:
