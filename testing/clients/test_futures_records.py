@@ -97,6 +97,7 @@ async def test_a_new_takeover_is_a_trade_in_sequence_and_a_stored_one_keeps_its_
         prints = [json.loads(await public.recv()) for _ in range(4)]
 
     assert [(row["x"], row["t"]) for row in updates] == [("NEW", 0), ("TRADE", 2), ("CALCULATED", 0), ("TRADE", 3), ("NEW", 0), ("TRADE", 5)]
+    assert [float(updates[2][name]) for name in "ql"] == [float(updates[3]["l"]), 0]
     trades = get(taker, "userTrades")
     assert trades[:2] == told["trades"] and trades[1]["id"] > 2**52
     assert [(row["id"], row["orderId"], row["qty"], row["price"], row["realizedPnl"]) for row in trades[2:]] == [

@@ -128,6 +128,16 @@ Reason Contracts::SetContract(std::span<const std::byte> command) {
   return NONE;
 }
 
+void Contracts::ReplaceLegacyFees() {
+  for (auto& [id, contract] : futures_.contracts) {
+    const std::int32_t maintenance_ppm = contract.tiers.front().maintenance_ppm;
+    if (contract.liquidation_ppm == 5'000 && maintenance_ppm <= 5'000) {
+      contract.liquidation_ppm = maintenance_ppm / 4;
+      engine_.events_.ContractDefinition(engine_.AddressOf(0, id), contract, false);
+    }
+  }
+}
+
 void Contracts::BeginReview(std::uint32_t id) {
   Contract& contract = futures_.contracts.at(id);
   contract.is_reviewed = true;

@@ -25,6 +25,7 @@ class Contracts {
   void BeginReview(std::uint32_t contract);
   // Called when rules 8 are activated.
   void BeginSafeguards();
+  void ReplaceLegacyFees();
   void AfterStatus(const Symbol& symbol);
 
   // ---- contract_orders.cc ----

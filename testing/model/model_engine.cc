@@ -149,7 +149,12 @@ std::vector<Message> ModelEngine::Apply(std::int64_t log_position, std::int64_t 
   }
   rules_ = next_rules_;
   futures_.counts_realised = rules_ >= 7;
-  futures_.is_fair = rules_ >= 9;
+  if (rules_ >= 9 && !std::exchange(futures_.is_fair, true)) {
+    BeginOwnWork();
+    Contracts(*this).ReplaceLegacyFees();
+    events_.SetUnsolicited(false);
+    events_.EndCommand();
+  }
   if (rules_ >= 8 && !futures_.has_safeguards) {
     Contracts(*this).BeginSafeguards();
   }

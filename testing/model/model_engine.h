@@ -223,6 +223,7 @@ class ModelEngine {
   // Called after a command that may have traded.
   void AfterTrades(Symbol& symbol);
   void BeginEntry(const EntryWriter& writer, std::int64_t before_ns);
+  void BeginOwnWork();
 
   // ---- auctions.cc: §16 ----
   [[nodiscard]] bool IsInRange(const Symbol& symbol, std::int64_t price) const;

@@ -430,12 +430,7 @@ void ModelEngine::ArmTrigger(Symbol& symbol, std::uint64_t order_id) {
 void ModelEngine::BeginEntry(const EntryWriter& writer, std::int64_t before_ns) {
   activations_left_ = kMaxPerEntry;
   activation_reports_ = 0;
-  context_ = {};
-  context_.log_position = log_position_;
-  context_.command_index = kNoCommand;
-  context_.now_ns = now_ns_;
-  events_.BeginCommand(context_);
-  events_.SetUnsolicited(true);
+  BeginOwnWork();
   DurableSessions(*this).BeginEntry(writer, before_ns);
   Contracts(*this).BeginEntry(before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000);
   EndCountdowns();
@@ -450,6 +445,16 @@ void ModelEngine::BeginEntry(const EntryWriter& writer, std::int64_t before_ns) 
     RunTriggered(symbol);
   }
   events_.EndCommand();
+}
+
+// The events that follow belong to no command.
+void ModelEngine::BeginOwnWork() {
+  context_ = {};
+  context_.log_position = log_position_;
+  context_.command_index = kNoCommand;
+  context_.now_ns = now_ns_;
+  events_.BeginCommand(context_);
+  events_.SetUnsolicited(true);
 }
 
 }  // namespace lockstep::model

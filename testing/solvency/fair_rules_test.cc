@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <cstdint>
+#include <utility>
 
 #include "testing/solvency/watched_market.h"
 
@@ -77,6 +78,21 @@ TEST_P(FairRulesTest, TheBookComesBeforeATakeover) {
   FallTo(58'950);
   EXPECT_EQ(LotsOf(kLong), IsFair() ? 308 : 0);
   EXPECT_EQ(EquityOf(kLong), IsFair() ? 88 : 0);
+}
+
+TEST(LiquidationFeeTest, Rules9ReplaceTheEarlierDefaultButNoOtherFee) {
+  for (const auto& [fee_ppm, lots_left] : {std::pair(5'000, 308), {6'000, 0}}) {
+    WatchedMarket market({.rules = 8, .liquidation_ppm = fee_ppm});
+    market.SetUpAccount(kMaker, 100'000'000 * kUsdt, 20);
+    market.SetUpAccount(1, 984 * kUsdt, 50);
+    market.Place({.account = kMaker, .lots = -800, .price = 60'000 * kUsdt});
+    market.Place({.account = 1, .lots = 800, .price = 60'000 * kUsdt});
+    market.Activate(9);
+    market.Place({.account = kMaker, .lots = 10'000, .price = 58'944 * kUsdt});
+    market.SetPrice(kBtc, 58'950 * kUsdt);
+    market.Wait();
+    EXPECT_EQ(market.books().traders[1].At({}).lots, lots_left);
+  }
 }
 
 TEST_P(FairRulesTest, WithoutABookATakeoverCostsAllEquity) {

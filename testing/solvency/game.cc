@@ -31,7 +31,7 @@ MarketSettings DrawSettings(const Opponent& opponent, Dice& dice) {
           .rates = dice.Pick<Rates>({{200, 500}, {200, 500}, {-100, 500}, {0, 0}}),
           .steps_in_entry = dice.Pick<std::uint32_t>({1, 64, 64}),
           .liquidation_ppm =
-              opponent.rules < kRulesOfFairFutures ? 5'000 : dice.Pick({1'000, 1'000, 5'000})};
+              opponent.rules < kRulesOfFairFutures ? 5'000 : dice.Pick({1'000, 5'000, 6'000})};
 }
 
 }  // namespace

@@ -37,8 +37,8 @@ std::uint32_t SymbolOf(std::size_t contract) { return static_cast<std::uint32_t>
 
 WatchedMarket::WatchedMarket(const MarketSettings& settings) : engine_(LimitsOf(settings), *this) {
   truth_.rates.fill(settings.rates);
-  truth_.liquidation_ppm = settings.liquidation_ppm;
   Activate(settings.rules);
+  truth_.liquidation_ppm = settings.liquidation_ppm;
   const testing::SymbolRules fees{settings.rates.maker_ppm, settings.rates.taker_ppm};
   std::vector<testing::Command> opening = {
       Bytes(testing::CreateAsset{.asset = 1, .name = "COIN", .scale = 8}),
@@ -214,6 +214,9 @@ void WatchedMarket::Delist(std::size_t contract) {
 void WatchedMarket::Activate(std::uint32_t rules) {
   truth_.ranks_by_entry_price = rules < kRulesOfFairFutures;
   Send(Bytes(testing::ActivateRules{.rules = rules, .known_by_all = rules}));
+  if (rules >= kRulesOfFairFutures && truth_.liquidation_ppm == 5'000) {
+    truth_.liquidation_ppm = kTiers.front().maintenance_ppm / 4;
+  }
 }
 
 void WatchedMarket::SetFilters(std::size_t contract, testing::SymbolRules filters) {

@@ -76,6 +76,27 @@ void PerpetualMarkets::OnRulesActivated(std::uint32_t previous_rules) {
   if (previous_rules < kRulesOfSolvency && engine_.rules() >= kRulesOfSolvency) {
     parts_->state.OnSafeguardsActivated();
   }
+  if (previous_rules < kRulesOfFairFutures && engine_.rules() >= kRulesOfFairFutures) {
+    ReplaceLegacyLiquidationFees();
+  }
+}
+
+// The default of earlier releases takes all that a liquidation leaves, unless the first tier's
+// maintenance rate is higher. Any other fee is the operator's choice.
+void PerpetualMarkets::ReplaceLegacyLiquidationFees() {
+  constexpr std::int32_t kLegacyDefaultPpm = 5'000;
+  events_.BeginCommand(UINT16_MAX, EventWriter::kNoCommand);
+  for (const SymbolSlot slot : engine_.symbols.by_id()) {
+    if (!engine_.symbols[slot].is_contract) {
+      continue;
+    }
+    ContractSpec& spec = parts_->state.risk.Contract(slot).spec;
+    if (spec.liquidation_ppm == kLegacyDefaultPpm && spec.tiers[0].rate_ppm <= kLegacyDefaultPpm) {
+      spec.liquidation_ppm = spec.tiers[0].rate_ppm / 4;
+      reporter().WriteDefinition(slot);
+    }
+  }
+  events_.EndCommand();
 }
 
 void PerpetualMarkets::OnStatusChanged(SymbolSlot symbol) {

@@ -93,6 +93,8 @@ class PerpetualMarkets {
     std::int64_t* funds_before;  // by symbol slot: the insurance fund at BeginEntry
   };
 
+  void ReplaceLegacyLiquidationFees();
+
   EngineState& engine_;
   CurrentCommand& current_;
   EventWriter& events_;
