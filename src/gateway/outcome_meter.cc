@@ -4,6 +4,7 @@
 #include "gateway/event_headers.h"
 #include "gateway/shares/customer_share.h"
 #include "gateway/shares/demand.h"
+#include "lockstep_sbe/ExecType.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/Liquidity.h"
 #include "lockstep_sbe/PricePosted.h"
@@ -62,10 +63,20 @@ void ChargeEventToDisk(CustomerShares& shares, std::uint16_t template_id,
   const bool is_status =
       template_id == sbe::SessionEvent::sbeTemplateId() &&
       Decode<sbe::SessionEvent>(event).kindRaw() == sbe::SessionEventKind::STATUS;
+  const bool is_cancel =
+      template_id == sbe::ExecutionReport::sbeTemplateId() &&
+      Decode<sbe::ExecutionReport>(event).execTypeRaw() == sbe::ExecType::CANCELED;
+  CustomerShare* const share = is_fill || is_status || is_cancel
+                                   ? shares.Find(AccountId(EventHeaderOf(event).account()))
+                                   : nullptr;
+  if (share == nullptr) {
+    return;
+  }
   if (is_fill || is_status) {
-    if (CustomerShare* const share = shares.Find(AccountId(EventHeaderOf(event).account()))) {
-      share->ChargeDisk(Lane::kOrdinary, is_fill ? 2 : 1);
-    }
+    share->ChargeDisk(Lane::kOrdinary, is_fill ? 2 : 1);
+  }
+  if (is_fill || is_cancel) {
+    share->RefundReserve();
   }
 }
 

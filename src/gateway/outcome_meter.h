@@ -35,6 +35,7 @@ class OutcomeMeter {
 };
 
 // Charges fills and FIX status reports to a low disk, because one command can cause thousands.
+// A fill or a cancelled order also shows that a command has not wasted the reserve.
 // Exactly one loop of a node passes it every event of the ring.
 void ChargeEventToDisk(CustomerShares& shares, std::uint16_t template_id,
                        std::span<const std::byte> event);

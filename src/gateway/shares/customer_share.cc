@@ -164,8 +164,9 @@ CustomerShare& CustomerShare::DiskPayer() { return lacks_funds() ? all_.unfunded
 bool CustomerShare::HasDiskRoom(Lane lane) {
   const DiskBudget& disk = all_.disk();
   if (!disk.is_low() ||
-      DiskPayer().Own(lane).disk.Get(all_.clock().WallNs()) <
-          (lane == Lane::kUrgent ? disk.UrgentShare(factor_) : disk.OrdinaryShare(factor_))) {
+      (!DiskPayer().reserve_use_.IsOverdrawn(disk) &&
+       DiskPayer().Own(lane).disk.Get(all_.clock().WallNs()) <
+           (lane == Lane::kUrgent ? disk.UrgentShare(factor_) : disk.OrdinaryShare(factor_)))) {
     return true;
   }
   Count(all_.hits(ShareLimit::kDisk));
@@ -181,17 +182,20 @@ bool CustomerShare::AdmitToDisk(std::span<const std::byte> command) {
   if (template_id == sbe::PostPrice::sbeTemplateId() && funds_.load() == Funds::kGranted) {
     return true;
   }
-  const Lane lane = LaneOfCommand(command);
+  const Lane lane = AddsMargin(command) ? Lane::kUrgent : LaneOfCommand(command);
+  const std::int64_t now_ns = all_.clock().MonotonicNs();
   if (!HasDiskRoom(lane)) {
     // A durable session cannot take a step back, and its cancels wait behind that step.
     const bool must_pass =
         lane == Lane::kUrgent || template_id == sbe::SessionStep::sbeTemplateId();
     SharedBucket& beyond = DiskPayer().beyond_disk_share_;
-    const std::int64_t now_ns = all_.clock().MonotonicNs();
     if (!must_pass || !beyond.HasTokens(now_ns)) {
       return false;
     }
     beyond.Take(1, now_ns);
+  }
+  if (!DiskPayer().reserve_use_.Take(all_.disk(), now_ns)) {
+    return false;
   }
   ChargeDisk(lane, std::max(NewOrdersIn(command), 1U));
   return true;

@@ -18,11 +18,15 @@
 #include "base/threads/ingress_ring.h"
 #include "base/time_units.h"
 #include "gateway/ingress_adapter.h"
+#include "gateway/outcome_meter.h"
 #include "gateway/shares/customer_limits.h"
 #include "gateway/shares/customer_pacer.h"
 #include "gateway/shares/demand.h"
 #include "gateway/shares/order_allowance.h"
 #include "gateway/shares/session_share.h"
+#include "lockstep_sbe/ExecType.h"
+#include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingChange.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 
@@ -241,6 +245,54 @@ TEST(CustomerShareTest, TheDiskReserveIsForUrgentCommands) {
   EXPECT_TRUE(node.Submit<sbe::PostPrice>(10));
   EXPECT_TRUE(node.Submit<sbe::NewOrder>(10, true));
   EXPECT_EQ(node.Fill<sbe::PostPrice>(20), 32 + 32);  // not a feed
+}
+
+TEST(CustomerShareTest, UselessCancelsDoNotDrainTheReserve) {
+  SharedNode node({.disk_reserve_mib = 1});
+  node.shares.disk().SetFreeBytes(1U << 20U);
+  int passed = 0;
+  for (int minute = 0; minute < 3 * 24 * 60; ++minute) {
+    node.clock.AdvanceNs(60 * kNsPerSecond);
+    passed += node.Fill<sbe::CancelOrder>(10);
+    static_cast<void>(node.commands.Read([](auto) { return true; }, kEndless));
+  }
+  EXPECT_GT(passed, 900);
+  EXPECT_LT(passed, 1'000);
+  EXPECT_EQ(node.Fill<sbe::CancelOrder>(20), 32 + 32);
+
+  node.shares.disk().SetFreeBytes(8U << 20U);
+  node.shares.disk().SetFreeBytes(1U << 20U);
+  node.clock.AdvanceNs(kNsPerDay);
+  EXPECT_EQ(node.Fill<sbe::CancelOrder>(10), 32 + 32);
+}
+
+TEST(CustomerShareTest, RealCancelsAlwaysHaveRoomInTheReserve) {
+  SharedNode node({.disk_reserve_mib = 1});
+  node.shares.disk().SetFreeBytes(1'000);
+  std::array<std::byte, 512> event{};
+  auto report = Encode<sbe::ExecutionReport>(event.data(), event.size());
+  report.execType(sbe::ExecType::CANCELED).header().account(10);
+  for (int order = 0; order < 1'000; ++order) {
+    node.clock.AdvanceNs(kNsPerSecond);
+    ASSERT_TRUE(node.Submit<sbe::CancelOrder>(10)) << order;
+    static_cast<void>(node.commands.Read([](auto) { return true; }, kEndless));
+    ChargeEventToDisk(node.shares, sbe::ExecutionReport::sbeTemplateId(), event);
+  }
+}
+
+TEST(CustomerShareTest, MarginCanBeAddedAtTheReserve) {
+  SharedNode node({.disk_reserve_mib = 1});
+  node.shares.disk().SetFreeBytes(1U << 20U);
+  const auto admits = [&](sbe::HoldingChange::Value change, std::int64_t value) {
+    std::array<std::byte, 120> command{};
+    Encode<sbe::ChangeHolding>(command.data(), command.size()).change(change).value(value);
+    return node.Funded(10).AdmitToDisk(command);
+  };
+  EXPECT_TRUE(admits(sbe::HoldingChange::MARGIN, 1));
+  EXPECT_TRUE(admits(sbe::HoldingChange::WALLET, 1));
+  EXPECT_FALSE(admits(sbe::HoldingChange::MARGIN, -1));
+  EXPECT_FALSE(admits(sbe::HoldingChange::LEVERAGE, 1));
+  EXPECT_EQ(node.Fill<sbe::CancelOrder>(10), 32 + 32 - 2);
 }
 
 TEST(CustomerShareTest, ClosingOrdersExceedTheOrderLimits) {

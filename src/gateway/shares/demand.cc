@@ -1,5 +1,6 @@
 #include "gateway/shares/demand.h"
 
+#include "lockstep_sbe/HoldingChange.h"
 #include "lockstep_sbe/HoldingSide.h"
 #include "lockstep_sbe/Side.h"
 #include "protocol/commands.h"
@@ -38,6 +39,15 @@ bool ClaimsToClose(std::span<const std::byte> command) {
   return attributes.holding_side == sbe::HoldingSide::BOTH
              ? attributes.reduce_only != 0
              : sells == (attributes.holding_side == sbe::HoldingSide::LONG);
+}
+
+bool AddsMargin(std::span<const std::byte> command) {
+  if (ReadMessageHeader(command).template_id != sbe::ChangeHolding::sbeTemplateId()) {
+    return false;
+  }
+  const auto holding = Decode<sbe::ChangeHolding>(command);
+  return holding.value() > 0 && (holding.changeRaw() == sbe::HoldingChange::MARGIN ||
+                                 holding.changeRaw() == sbe::HoldingChange::WALLET);
 }
 
 std::uint32_t NewOrdersIn(std::span<const std::byte> command) {

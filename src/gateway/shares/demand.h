@@ -25,10 +25,12 @@ inline constexpr Demand kSubscriptionDemand = {Lane::kRead, 2};
 // A short request with a long response: a resend, a whole book, or the list of all symbols.
 inline constexpr Demand kBulkReadDemand = {Lane::kRead, 32};
 
-// All three require a command that has passed the shape check.
+// These all require a command that has passed the shape check.
 [[nodiscard]] Lane LaneOfCommand(std::span<const std::byte> command);
 // Whether the order can only reduce a position, if its symbol is a contract.
 [[nodiscard]] bool ClaimsToClose(std::span<const std::byte> command);
+// Whether the command moves money into an isolated position or the futures wallet.
+[[nodiscard]] bool AddsMargin(std::span<const std::byte> command);
 [[nodiscard]] std::uint32_t NewOrdersIn(std::span<const std::byte> command);
 
 }  // namespace lockstep

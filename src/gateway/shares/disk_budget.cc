@@ -25,6 +25,20 @@ void DiskBudget::Measure(const std::string& directory) {
   }
 }
 
+void DiskBudget::SetFreeBytes(std::uint64_t bytes) {
+  free_bytes_.store(bytes);
+  if (!is_at_reserve()) {
+    ++shortage_;
+  }
+}
+
+std::uint64_t DiskBudget::WasteAllowance() const {
+  constexpr std::uint64_t kMinCommands = 256;
+  const std::uint64_t kept = reserve_bytes_ / 2;
+  const std::uint64_t spare = std::max(free_bytes_.load(), kept) - kept;
+  return std::max(spare / kUrgentOneIn / kRecordBytes, kMinCommands);
+}
+
 std::uint64_t DiskBudget::OrdinaryShare(std::uint64_t factor) const {
   const std::uint64_t spare = std::max(free_bytes_.load(), reserve_bytes_) - reserve_bytes_;
   return spare / kOrdinaryOneIn * std::min(factor, kMaxDiskFactor);

@@ -20,9 +20,14 @@ class DiskBudget {
 
   // Reads the free space of the directory's disk. An error keeps the last value.
   void Measure(const std::string& directory);
-  void SetFreeBytes(std::uint64_t bytes) { free_bytes_.store(bytes); }
+  void SetFreeBytes(std::uint64_t bytes);
 
   [[nodiscard]] bool is_low() const { return free_bytes_.load() < kLowReserves * reserve_bytes_; }
+  [[nodiscard]] bool is_at_reserve() const { return free_bytes_.load() <= reserve_bytes_; }
+  // A number that stays the same only while the disk stays at the reserve.
+  [[nodiscard]] std::uint64_t shortage() const { return shortage_.load(); }
+  // How many commands a customer may waste in one shortage: see ReserveUse.
+  [[nodiscard]] std::uint64_t WasteAllowance() const;
   // `factor` is a market maker's.
   [[nodiscard]] std::uint64_t OrdinaryShare(std::uint64_t factor = 1) const;
   // For cancels and closing orders, which may use the reserve.
@@ -33,6 +38,7 @@ class DiskBudget {
 
   const std::uint64_t reserve_bytes_;
   std::atomic<std::uint64_t> free_bytes_{UINT64_MAX};
+  std::atomic<std::uint64_t> shortage_{0};
 };
 
 // The bytes written in the current UTC day. A concurrent Add at midnight may be lost.

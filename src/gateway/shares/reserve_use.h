@@ -1,0 +1,32 @@
+// Bounds what one customer wastes of the disk's reserve.
+//
+// Only the engine knows whether a cancel finds its order. So every command counts as waste, and a
+// cancelled order or a fill takes one back. Time renews nothing. Beyond the allowance, each wasted
+// command adds a second to the pause between commands, which admits about 8,000 in a year.
+//
+// Threads: any. Times are monotonic.
+#pragma once
+
+#include <cstdint>
+#include <mutex>
+
+#include "gateway/shares/disk_budget.h"
+
+namespace lockstep {
+
+class ReserveUse {
+ public:
+  // Counts a command, or returns false if it must wait. Always true above the reserve.
+  [[nodiscard]] bool Take(const DiskBudget& disk, std::int64_t now_ns);
+  void Refund();
+  [[nodiscard]] bool IsOverdrawn(const DiskBudget& disk) const;
+
+ private:
+  mutable std::mutex mutex_;
+  std::uint64_t shortage_ = 0;  // the one that the counts belong to
+  std::uint64_t allowed_waste_ = 0;
+  std::int64_t excess_waste_ = 0;
+  std::int64_t paused_until_ns_ = 0;
+};
+
+}  // namespace lockstep
