@@ -100,7 +100,7 @@ endif()
 
 # Most tests use neither RocksDB nor curl, and loading them takes longer than the test.
 add_link_options(LINKER:--as-needed)
-# Each log entry names the build that wrote it (src/sequencer/fatal_entry.h).
+# Each log entry names the build that wrote it (src/sequencer/skip/fatal_entry.h).
 add_link_options(LINKER:--build-id)
 
 # mold and lld link a test in under a second; the default linker takes several.

@@ -166,7 +166,10 @@ JoinResponse ClusterNode::MayTakePart(std::int64_t recorded_position) {
       {.member = parts_.config.member, .recorded = recorded_position, .log_base = log_base_},
       others, parts_.config.members.size());
   if (response.may_join) {
-    response.why_not = recovery_.Admit(others);
+    response.why_not = skip_gate_.Admit(others);
+    if (response.why_not.empty()) {
+      response.why_not = recovery_.Admit(others);
+    }
     response.may_join = response.why_not.empty();
   }
   const std::scoped_lock lock(mutex_);
@@ -191,6 +194,7 @@ std::optional<std::string> ClusterNode::Trouble() const {
 
 Admission ClusterNode::AwaitAdmission(std::int64_t recorded_position) {
   recorded_at_start_ = recorded_position;
+  skip_gate_.Vote(recorded_position, recovery_.is_in_doubt());
   std::int64_t reported_ns = parts_.clock.MonotonicNs();
   while (!IsStopSignalPending()) {
     ExitIfForeign();
@@ -309,6 +313,7 @@ std::string ClusterNode::StatusJson() const {
   status.round_trip_ns = peers_.LongestRoundTripNs(kFreshNs);
   status.is_direct = IsReachedDirectly(parts_.config);
   status.links = links_;
+  status.skips = skip_gate_.votes();
   return ToJson(status);
 }
 

@@ -32,6 +32,7 @@
 #include "node/recovery/node_backup.h"
 #include "node/recovery/node_heal.h"
 #include "node/recovery/node_recovery.h"
+#include "node/recovery/skip_gate.h"
 #include "node/services/member_key.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/aeron/jvm/admission.h"
@@ -136,6 +137,7 @@ class ClusterNode final : public ClusterControl {
   NodeBackup backup_;
   ClusterRules rules_;
   NodeRecovery recovery_;
+  SkipGate skip_gate_{parts_.config};
   HistoryWatch history_watch_;
   StallRule stall_rule_;
   const MemberKeys member_keys_;

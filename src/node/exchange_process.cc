@@ -25,8 +25,8 @@
 #include "node/standby/standby_node.h"
 #include "node/standby/standby_sequencer.h"
 #include "protocol/rules.h"
-#include "sequencer/fatal_entry.h"
 #include "sequencer/journal/journal_options.h"
+#include "sequencer/skip/fatal_entry.h"
 
 namespace lockstep {
 namespace {

@@ -72,6 +72,7 @@ LAYERS = {
     "protocol": ". text",
     "engine": "config memory book accounts|custody|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "
               "migration snapshot .",
+    "sequencer": ". skip",
     "sequencer/aeron": "jvm election|recording .",
     "auth": "crypto .",
     "market_data/streams": "market .",

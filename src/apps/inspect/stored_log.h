@@ -10,7 +10,7 @@
 
 #include "apps/inspect/log_moment.h"
 #include "base/status.h"
-#include "sequencer/skipped_entries.h"
+#include "sequencer/skip/skipped_entries.h"
 
 namespace lockstep {
 

@@ -16,7 +16,7 @@
 #include "base/digest_trail.h"
 #include "sequencer/aeron/recording/log_guard.h"
 #include "sequencer/aeron/recording/recording_reader.h"
-#include "sequencer/skipped_entries.h"
+#include "sequencer/skip/skipped_entries.h"
 
 namespace lockstep {
 namespace {

@@ -62,6 +62,7 @@ std::vector<Key> ClusterKeysOf(ExchangeConfig& config) {
       {"cluster", "halt_at_entry",
        setting::Number(0, INT64_MAX,
                        [&config](std::int64_t value) { config.aeron.halt_at_entry = value; })},
+      {"cluster", "skip_without", setting::MemberIds(config.skip_without)},
       {"cluster", "skip_entry",
        setting::Number(0, INT64_MAX,
                        [&config](std::int64_t value) { config.aeron.skip_entry = value; })},

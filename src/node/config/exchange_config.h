@@ -106,6 +106,8 @@ struct ExchangeConfig {
   bool begin_anew = false;
   // Whether a majority of members with empty logs may bootstrap the cluster.
   bool founds = false;
+  // Members that may be absent or unsure in the vote on a skip.
+  std::vector<std::int32_t> skip_without{};
   bool has_mtu = false;  // aeron.mtu is configured; otherwise see network_path.h
   std::int64_t tick_interval_ns = 50'000'000;
   // How long the log is kept for an absent member; 0: the log is only purged on request.

@@ -261,6 +261,25 @@ ValueReader HistoryTime(std::int64_t& seconds) {
   };
 }
 
+ValueReader MemberIds(std::vector<std::int32_t>& ids) {
+  return [&ids](const toml::node& node) -> std::string {
+    constexpr char kAllowed[] = "a list of member ids, such as [2]";
+    const toml::array* const list = node.as_array();
+    if (list == nullptr) {
+      return kAllowed;
+    }
+    ids.clear();
+    for (const toml::node& element : *list) {
+      const std::int64_t id = element.value_exact<std::int64_t>().value_or(-1);
+      if (id < 0 || id > INT32_MAX) {
+        return kAllowed;
+      }
+      ids.push_back(static_cast<std::int32_t>(id));
+    }
+    return {};
+  };
+}
+
 ValueReader AccountIds(std::vector<std::uint64_t>& ids) {
   return [&ids](const toml::node& node) -> std::string {
     const toml::array* list = node.as_array();

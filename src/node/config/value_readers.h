@@ -39,6 +39,7 @@ using ValueReader = std::function<std::string(const toml::node&)>;
 [[nodiscard]] ValueReader Threads(bool& dedicated);
 [[nodiscard]] ValueReader OwnMember(ExchangeConfig& config);
 [[nodiscard]] ValueReader HistoryTime(std::int64_t& seconds);
+[[nodiscard]] ValueReader MemberIds(std::vector<std::int32_t>& ids);
 [[nodiscard]] ValueReader AccountIds(std::vector<std::uint64_t>& ids);
 
 template <class Value>

@@ -16,7 +16,7 @@
 #include "base/time_units.h"
 #include "node/cluster/initial_rules.h"
 #include "protocol/text/json_writer.h"
-#include "sequencer/skipped_entries.h"
+#include "sequencer/skip/skipped_entries.h"
 
 namespace lockstep {
 namespace {

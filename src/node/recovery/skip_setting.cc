@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sequencer/journal/read_only_replay.h"
-#include "sequencer/skipped_entries.h"
+#include "sequencer/skip/skipped_entries.h"
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {

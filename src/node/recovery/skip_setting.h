@@ -1,5 +1,5 @@
 // Checks the settings skip_entry and halt_at_entry before the log is replayed.
-// sequencer/fatal_entry.h does the skip.
+// sequencer/skip/fatal_entry.h does the skip.
 #pragma once
 
 #include <cstdint>

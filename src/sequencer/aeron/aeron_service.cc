@@ -24,8 +24,9 @@ AeronService::AeronService(const AeronOptions& options, const Leadership& leader
       report_(std::move(report)) {}
 
 Status AeronService::WatchAborts() {
-  return fatal_entry_.Watch(options_.directory, options_.skip_entry, report_,
-                            options_.halt_at_entry);
+  LOCKSTEP_RETURN_IF_ERROR(
+      fatal_entry_.Watch(options_.directory, options_.skip_entry, report_, options_.halt_at_entry));
+  return fatal_entry_.KeepMark();
 }
 
 bool AeronService::HasSnapshot(std::int64_t position) {
@@ -57,7 +58,6 @@ void AeronService::OnEntry(std::span<const std::byte> logged, std::int64_t posit
     if (!unpacked) {
       ExitOnUnreadableEntry(position, unpacked.error());
     }
-    fatal_entry_.NoteWriter(position, entry);
     fatal_entry_.Apply(*state_, position, timestamp_ns, entry);
   }
   applying_ns_.store(state_->ApplyingNs(), std::memory_order_relaxed);

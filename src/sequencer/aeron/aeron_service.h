@@ -19,7 +19,7 @@
 #include "sequencer/aeron/jvm/aeron_natives.h"
 #include "sequencer/aeron/jvm/aeron_options.h"
 #include "sequencer/aeron/recording/entry_packing.h"
-#include "sequencer/fatal_entry.h"
+#include "sequencer/skip/fatal_entry.h"
 
 namespace lockstep {
 

@@ -20,7 +20,6 @@
 #include "base/latency_histogram.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
-#include "sequencer/fatal_entry.h"
 #include "sequencer/journal/journal_options.h"
 #include "sequencer/journal/log_reader.h"
 #include "sequencer/journal/log_writer.h"
@@ -28,6 +27,7 @@
 #include "sequencer/journal/segment_allocator.h"
 #include "sequencer/journal/storage_health.h"
 #include "sequencer/sequencer.h"
+#include "sequencer/skip/fatal_entry.h"
 #include "sequencer/snapshot_keeper.h"
 #include "sequencer/snapshot_store.h"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "sequencer/skipped_entries.h"
+#include "sequencer/skip/skipped_entries.h"
 
 namespace lockstep {
 

@@ -60,6 +60,13 @@ void WriteRecovery(const NodeStatus& status, JsonWriter& json) {
   });
   json.Field("roundTripNs", status.round_trip_ns);
   json.Field("isDirect", status.is_direct);
+  if (!status.skips.empty()) {
+    json.ObjectsField("skips", status.skips, [&](const SkipVote& vote) {
+      json.Field("position", vote.position);
+      json.Field("halts", vote.halts);
+      json.Field("answer", vote.answer);
+    });
+  }
   if (status.links) {
     const std::string_view remote = status.links->use_wireguard ? "wireguard" : "other";
     json.Field("memberNetwork", status.links->are_local ? "local" : remote);
@@ -90,6 +97,12 @@ void ReadRecovery(const JsonReader& reader, NodeStatus& status) {
   });
   reader.Take("roundTripNs", status.round_trip_ns);
   reader.Take("isDirect", status.is_direct);
+  reader.TakeEach("skips", [&](const JsonReader& one) {
+    SkipVote& vote = status.skips.emplace_back();
+    one.Take("position", vote.position);
+    one.Take("halts", vote.halts);
+    one.Take("answer", vote.answer);
+  });
   std::string network;
   reader.Take("memberNetwork", network);
   if (!network.empty()) {

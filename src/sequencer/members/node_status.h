@@ -39,6 +39,13 @@ struct PoolSize {
   std::int64_t size = 0;
 };
 
+// What a node says about skipping one entry: see skip_vote.h.
+struct SkipVote {
+  std::int64_t position = 0;
+  bool halts = false;
+  std::string answer{};
+};
+
 struct NodeStatus {
   std::int32_t member = -1;
   std::string phase;  // "starting", "serving", "stopping"
@@ -82,6 +89,7 @@ struct NodeStatus {
   std::int64_t round_trip_ns = 0;        // to the farthest responding member; 0: none responds
   bool is_direct = false;  // no proxy can stand between its `rest` address and its HTTP port
   std::optional<MemberLinks> links{};  // empty: an earlier version
+  std::vector<SkipVote> skips{};
 };
 
 [[nodiscard]] std::string ToJson(const NodeStatus& status);

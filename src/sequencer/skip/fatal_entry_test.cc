@@ -1,5 +1,5 @@
 // A node's decisions about a skip. testing/clients/test_fatal_entry.py has the real crashes.
-#include "sequencer/fatal_entry.h"
+#include "sequencer/skip/fatal_entry.h"
 
 #include <gtest/gtest.h>
 
@@ -12,6 +12,7 @@
 
 #include "protocol/entry.h"
 #include "sequencer/sequencer_for_test.h"
+#include "sequencer/skip/executed_mark.h"
 #include "testing/support/temporary_directory.h"
 
 namespace lockstep {
@@ -36,6 +37,7 @@ class FatalEntryTest : public ::testing::Test {
   [[nodiscard]] FatalEntry Start(std::int64_t halt_at = FatalEntry::kNone) const {
     FatalEntry fatal;
     EXPECT_TRUE(fatal.Watch(directory_.path(), kFatal, [](std::string_view) {}, halt_at).ok());
+    EXPECT_TRUE(fatal.KeepMark().ok());
     return fatal;
   }
   std::string Decision(const Bytes& entry, std::int64_t halt_at = FatalEntry::kNone) {
@@ -52,11 +54,31 @@ class FatalEntryTest : public ::testing::Test {
   CommandRecorder state_;
 };
 
-TEST_F(FatalEntryTest, OneCrashMayHaveBeenChance) {
-  RecordCrashes(1);
-  EXPECT_EQ(Decision(own_), "tried");
+// If the entry passed here, this node would differ from those that rely on its vote.
+TEST_F(FatalEntryTest, AnAgreedEntryIsNotTriedAgain) {
   RecordCrashes(1);
   EXPECT_EQ(Decision(own_), "skipped");
+}
+
+TEST_F(FatalEntryTest, AnEntryThatCrashesOnlyOnReplayIsNotSkipped) {
+  Start().Apply(state_, kFatal, 1, own_);
+  Start().Apply(state_, kFatal - 64, 1, own_);
+  RecordCrashes(2);
+  EXPECT_TRUE(Decision(own_).contains("has executed the entry before"));
+}
+
+TEST_F(FatalEntryTest, AfterARebootAnyEntryOfTheLogMayHaveBeenExecuted) {
+  const auto begun_after_crash = [this](std::uint64_t mount, std::int64_t log_end) {
+    ExecutedMark mark;
+    EXPECT_TRUE(mark.Open(directory_.path()).ok());
+    mark.NoteMount(mount, log_end);
+    mark.Begin(kFatal);
+    mark.UndoBegin();
+    return mark.begun_to();
+  };
+  EXPECT_EQ(begun_after_crash(1, 64), 64);
+  EXPECT_EQ(begun_after_crash(1, kFatal), 64);
+  EXPECT_EQ(begun_after_crash(2, kFatal), kFatal);
 }
 
 TEST_F(FatalEntryTest, AnEntryOfALeaderWithAnotherBuildIsNotSkipped) {
@@ -73,8 +95,8 @@ TEST_F(FatalEntryTest, AnEntryThatHasPassedOnceIsNotSkipped) {
 
 TEST_F(FatalEntryTest, AnEntryThatALaterBuildHasTakenOverIsNotSkipped) {
   FatalEntry later = Start();
-  later.NoteWriter(kFatal, foreign_);
-  later.NoteWriter(kFatal + 64, own_);
+  later.Apply(state_, kFatal, 1, foreign_);
+  later.Apply(state_, kFatal + 64, 1, own_);
   RecordCrashes(2);
   EXPECT_TRUE(Decision(own_).contains("has executed the entry before"));
 }

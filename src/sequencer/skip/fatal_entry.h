@@ -2,13 +2,12 @@
 //
 // Shape: DATA/aborted-at gets one line with the position for each crash during Apply, and the word
 // "first" if no process has tried the entry before. The file is removed once the state machine has
-// passed those positions. Only the furthest entry in the file can be skipped, or an unreadable one.
+// passed those positions.
 //
 // A skipped entry must never have been acknowledged:
 // - A standalone exchange knows that, because the first attempt and all later ones have crashed.
-// - A node cannot know what its leader did. It skips only an entry that its own build wrote, and
-//   that has crashed it twice. DATA/executed-to has a position that the node is known to have
-//   passed, so that going back to the crashing build does not make an entry skippable again.
+// - A node gets no entry until the members have agreed on the skip (members/skip_vote.h). It skips
+//   only an entry that its own build wrote, because earlier releases keep no ExecutedMark.
 // Cost: a few stores per entry, because a signal handler writes the file.
 // Threads: Watch runs on the thread that starts the exchange, the rest on the engine thread or on a
 // thread that stands in for it.
@@ -21,7 +20,8 @@
 
 #include "base/state_machine.h"
 #include "base/status.h"
-#include "sequencer/skipped_entries.h"
+#include "sequencer/skip/executed_mark.h"
+#include "sequencer/skip/skipped_entries.h"
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {
@@ -49,8 +49,8 @@ class FatalEntry {
   [[nodiscard]] Status Refuse(const std::string& why) const;
   // For a standalone exchange: no process has tried the entries that follow.
   void OnReplayEnd() { is_first_attempt_ = true; }
-  // For a node: records when its own build takes over the log from another.
-  void NoteWriter(std::int64_t position, std::span<const std::byte> entry);
+  // For a node, after Watch: records how far it executes the log.
+  [[nodiscard]] Status KeepMark() { return mark_.Open(directory_); }
 
   // Whether to leave the entry out; `entry` is empty if it is unreadable. A new skip is durable on
   // return. After an error, the caller must not apply this or any later entry. A halt needs
@@ -65,7 +65,6 @@ class FatalEntry {
 
  private:
   [[nodiscard]] Status CheckUnacknowledged(std::span<const std::byte> entry) const;
-  void RecordExecuted(std::int64_t position);
   void Report(std::int64_t position, const char* what, std::span<const std::byte> entry) const;
 
   std::string directory_;
@@ -74,8 +73,7 @@ class FatalEntry {
   SkippedEntries skipped_;
   std::int64_t skip_entry_ = kNone;
   std::int64_t crashed_at_ = kNone;
-  std::int64_t executed_to_ = kNone;
-  std::int64_t last_foreign_ = kNone;  // the previous entry, if another build wrote it
+  ExecutedMark mark_;
   std::uint32_t build_ = 0;
   bool halts_ = false;
   bool has_crashed_twice_ = false;

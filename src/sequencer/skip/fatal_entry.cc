@@ -1,4 +1,4 @@
-#include "sequencer/fatal_entry.h"
+#include "sequencer/skip/fatal_entry.h"
 
 #include <fcntl.h>
 #include <signal.h>
@@ -22,10 +22,10 @@ namespace lockstep {
 namespace {
 
 constexpr std::string_view kFirstWord = " first";
-constexpr const char* kExecutedFile = "/executed-to";
 
 thread_local std::int64_t applying_position = FatalEntry::kNone;
 thread_local const char* crash_record_path = nullptr;
+thread_local ExecutedMark* applying_mark = nullptr;
 thread_local bool is_applying_first = false;
 
 std::uint32_t BuildThatWrote(std::span<const std::byte> entry) {
@@ -40,6 +40,7 @@ void WriteInCrash(int file, std::string_view text) {
 
 void OnCrash(int number) {
   if (applying_position != FatalEntry::kNone) {
+    applying_mark->UndoBegin();
     constexpr std::size_t kMaxDigits = 20;
     std::array<char, kMaxDigits + kFirstWord.size() + 1> line{};
     char* end = std::to_chars(line.data(), line.data() + kMaxDigits, applying_position).ptr;
@@ -89,7 +90,6 @@ Status FatalEntry::Watch(const std::string& directory, std::int64_t skip_entry,
   skip_entry_ = std::max(skip_entry, halt_at_entry);
   halts_ = skip_entry_ == halt_at_entry;
   build_ = ShortBuildId();
-  std::ifstream(directory + kExecutedFile) >> executed_to_;
   std::ifstream lines(path_);
   std::string rest;
   for (std::int64_t position = 0; std::getline(lines >> position, rest);) {
@@ -135,11 +135,11 @@ Status FatalEntry::CheckSetting() const {
 }
 
 Status FatalEntry::CheckUnacknowledged(std::span<const std::byte> entry) const {
+  if (skip_entry_ <= mark_.executed_to()) {
+    return Refuse("this node has executed the entry before: start a version that executes it");
+  }
   if (has_crashed_at_first_ || entry.empty()) {
     return Status::Ok();
-  }
-  if (skip_entry_ <= executed_to_) {
-    return Refuse("this node has executed the entry before: start a version that executes it");
   }
   if (BuildThatWrote(entry) != build_ || build_ == 0) {
     return Refuse(
@@ -157,8 +157,8 @@ Result<bool> FatalEntry::Skips(std::int64_t position, std::int64_t timestamp_ns,
     Report(position, "is skipped, as before", entry);
     return true;
   }
-  const bool is_fatal = position == crashed_at_ && (has_crashed_at_first_ || has_crashed_twice_);
-  if (position == skip_entry_ && (is_fatal || entry.empty())) {
+  const bool is_fatal = position == crashed_at_ && has_crashed_at_first_;
+  if (position == skip_entry_ && (is_fatal || position == NewSkip())) {
     LOCKSTEP_RETURN_IF_ERROR(CheckUnacknowledged(entry));
     if (halts_ && (state == nullptr || state->Rules().number < kRulesOfHaltingEntries)) {
       return std::unexpected(Refuse("it needs rules " + std::to_string(kRulesOfHaltingEntries)));
@@ -168,10 +168,7 @@ Result<bool> FatalEntry::Skips(std::int64_t position, std::int64_t timestamp_ns,
     Report(position, "is skipped, as configured", entry);
     return true;
   }
-  if (position == skip_entry_) {
-    Report(position, "has not stopped this process twice, so it is tried despite `skip_entry`",
-           entry);
-  } else if (position == crashed_at_ && has_crashed_twice_) {
+  if (position == crashed_at_ && has_crashed_twice_) {
     Report(position,
            "has stopped this process twice, and is tried again; if it stops every node, see "
            "`skip_entry` in docs/operations.md",
@@ -195,41 +192,19 @@ void FatalEntry::Apply(StateMachine& state, std::int64_t position, std::int64_t 
                        std::span<const std::byte> entry) {
   crash_record_path = path_.c_str();
   is_applying_first = is_first_attempt_;
+  applying_mark = &mark_;
+  mark_.Begin(position);
   applying_position = position;
   state.Apply(position, timestamp_ns, entry);
   applying_position = kNone;
+  mark_.End(position);
   if (crashed_at_ != kNone && position >= crashed_at_) [[unlikely]] {
     crashed_at_ = kNone;
-    RecordExecuted(position);
     Status removed = RemoveFile(path_);
     removed = removed.ok() ? SyncDirectory(directory_) : removed;
     if (!removed.ok()) {
       report_(removed.message());
     }
-  }
-}
-
-void FatalEntry::NoteWriter(std::int64_t position, std::span<const std::byte> entry) {
-  if (BuildThatWrote(entry) != build_) {
-    last_foreign_ = position;
-  } else if (last_foreign_ != kNone) [[unlikely]] {
-    RecordExecuted(std::exchange(last_foreign_, kNone));
-  }
-}
-
-// Overwrites the file in place, which is safe because the number only grows.
-void FatalEntry::RecordExecuted(std::int64_t position) {
-  if (position <= executed_to_) {
-    return;
-  }
-  executed_to_ = position;
-  const std::string path = directory_ + kExecutedFile;
-  const std::string line = std::to_string(position) + "\n";
-  const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_SYNC);
-  const Status written =
-      file ? WriteAt(file->get(), path, std::as_bytes(std::span(line)), 0) : file.error();
-  if (!written.ok()) {
-    report_(written.message());
   }
 }
 

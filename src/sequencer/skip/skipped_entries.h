@@ -20,6 +20,12 @@ namespace lockstep {
 
 class SkippedEntries {
  public:
+  struct Entry {
+    std::int64_t position;
+    std::int64_t timestamp_ns;
+    bool halts;
+  };
+
   // Matches every timestamp.
   static constexpr std::int64_t kAnyTime = 0;
 
@@ -38,13 +44,9 @@ class SkippedEntries {
   // Has no value if the entry is not skipped.
   [[nodiscard]] std::optional<std::span<const std::byte>> Replacement(
       std::int64_t position, std::int64_t timestamp_ns) const;
+  [[nodiscard]] const std::vector<Entry>& entries() const { return entries_; }
 
  private:
-  struct Entry {
-    std::int64_t position;
-    std::int64_t timestamp_ns;
-    bool halts;
-  };
   std::vector<Entry> entries_;
 };
 

@@ -1,4 +1,4 @@
-#include "sequencer/skipped_entries.h"
+#include "sequencer/skip/skipped_entries.h"
 
 #include <fcntl.h>
 #include <unistd.h>
