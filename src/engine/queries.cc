@@ -129,7 +129,7 @@ void Queries::ReportStatus(OrderSlot slot) {
                           .execution_id = 0,
                           .base = &state_.ledger.Of(pair.account, symbol.record.base_asset),
                           .quote = &state_.ledger.Of(pair.account, symbol.record.quote_asset)},
-                         {.type = ExecType::STATUS, .status = CurrentStatus(order)});
+                         {.type = ExecType::STATUS, .status = CurrentStatus(state_, order)});
 }
 
 QuerySummary Queries::QueryOrder(std::uint64_t order_id, std::string_view client_id) {

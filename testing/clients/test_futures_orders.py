@@ -87,13 +87,14 @@ def test_a_trailing_stop_on_the_mark_price_ignores_trades(market):
 def test_a_gte_gtc_stop_ends_with_its_position(market):
     fields = {"triggerPrice": 59_000, "closePosition": True}
     assert code_of(market.taker, "POST", ALGO, algoType="CONDITIONAL", type="STOP_MARKET", side="SELL", timeInForce="GTE_GTC", **fields) == -4509
+    early = conditional(market.taker, "STOP_MARKET", "SELL", timeInForce="GTE_GTC", triggerPrice=59_000, quantity=0.01, reduceOnly=True)
     trade(market, "BUY", 60_000, 0.02)
     bound = conditional(market.taker, "STOP_MARKET", "SELL", timeInForce="GTE_GTC", **fields)
     lasting = conditional(market.taker, "STOP_MARKET", "SELL", **fields)
     trade(market, "SELL", 60_000)
     assert (now(market.taker, bound)["algoStatus"], bound["timeInForce"]) == ("NEW", "GTE_GTC")
     trade(market, "SELL", 60_000, 0.02)  # reverses the position
-    assert [now(market.taker, one)["algoStatus"] for one in (bound, lasting)] == ["EXPIRED", "NEW"]
+    assert [now(market.taker, one)["algoStatus"] for one in (early, bound, lasting)] == ["EXPIRED", "EXPIRED", "NEW"]
 
 
 @pytest.mark.parametrize("time_in_force", ["FOK", "GTX", "GTD", "GTE_GTC", "NONSENSE"])

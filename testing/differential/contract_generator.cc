@@ -215,7 +215,36 @@ Message ContractGenerator::RandomOrder(const model::ModelEngine& model) {
     order.peg = RandomPeg();
     order.price = random_.Chance(95) ? 0 : order.price;
   }
-  return Bytes(order);
+  return random_.Chance(model.futures().is_fair ? 6 : 1) ? AttachExits(market, order)
+                                                         : Bytes(order);
+}
+
+Message ContractGenerator::AttachExits(const Market& market, NewOrder order) {
+  order.client_order_id = "a" + std::to_string(random_.Between(0, 9));
+  const auto exit_of = [&](bool is_stop) {
+    NewOrder exit{.account = order.account,
+                  .symbol = order.symbol,
+                  .side = order.side == kBuy ? kSell : kBuy,
+                  .type = is_stop ? kStopLoss : kTakeProfit,
+                  .client_order_id = (is_stop ? "tied-sl-" : "tied-tp-") + order.client_order_id,
+                  .origin = RandomOrigin()};
+    const std::int64_t ppm = random_.Between(0, 12'000);
+    exit.trigger =
+        Shifted(market.price, is_stop == (exit.side == kBuy) ? ppm : -ppm) / market.Tick();
+    exit.quantity =
+        random_.Pick<std::int64_t>({order.quantity, order.quantity / 2, kWholePosition});
+    exit.holding_side = order.holding_side;
+    exit.reduce_only = order.holding_side == 0;
+    exit.on_mark = random_.Chance(30);
+    exit.ends_with_position = true;
+    if (random_.Chance(10)) {
+      AddTrigger(market, exit);
+    }
+    return Bytes(exit);
+  };
+  planned_.push_back({StepKind::kCommand, now_ns_, exit_of(false)});
+  planned_.push_back({StepKind::kCommand, now_ns_, Bytes(order)});
+  return exit_of(true);
 }
 
 void ContractGenerator::AddTrigger(const Market& market, NewOrder& order) {

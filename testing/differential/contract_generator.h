@@ -45,6 +45,8 @@ class ContractGenerator {
   Message AnyCommand(const model::ModelEngine& model);
   Message RandomOrder(const model::ModelEngine& model);
   void AddTrigger(const Market& market, NewOrder& order);
+  // Returns a stop loss for the order, and plans a take profit and the order itself.
+  Message AttachExits(const Market& market, NewOrder order);
   std::uint8_t RandomPeg();
   Message ChangeOrder(const model::ModelEngine& model);
   Message ChangeSettings(const model::ModelEngine& model);

@@ -275,8 +275,8 @@ Reason Contracts::CheckConditional(const Symbol& symbol, const Order& order) con
       (order.position_side == sbe::HoldingSide::BOTH)) {
     return WRONG_HOLDING_SIDE;
   }
-  if (order.ends_with_position && ledger_.Closable(KeyOf(order), order.IsBuy()) == 0) {
-    return NO_HOLDING;
+  if (const Reason reason = CheckTie(symbol, order); reason != NONE) {
+    return reason;
   }
   if (!order.on_mark && symbol.last_trade_price == 0) {
     return NOT_IN_THIS_PHASE;
@@ -334,8 +334,10 @@ void Contracts::NewOrder(Symbol& symbol, const OrderRequest& request) {
       order.price = order.on_mark ? std::max<std::int64_t>(1, MarkTicks(symbol, order.IsBuy()))
                                   : symbol.last_trade_price;
     }
-    return engine_.PlaceConditional(symbol, order);
+    engine_.PlaceConditional(symbol, order);
+    return TieStop(symbol, symbol.orders.at(symbol.last_order_id));
   }
+  ClaimExits(symbol, order);
   engine_.AcceptAndMatch(symbol, order);
   AfterMatches(symbol, order.account);
   engine_.AfterTrades(symbol);
@@ -357,6 +359,11 @@ Reason Contracts::CheckReplacement(Symbol& symbol, const Order& before, const Or
 
 void Contracts::ActivateNext(Symbol& symbol) {
   Order triggered = symbol.orders.at(symbol.next.front());
+  if (triggered.stage == Stage::kReleased) {
+    symbol.next.pop_front();
+    symbol.orders.at(triggered.id).stage = Stage::kUntriggered;
+    return engine_.CheckTriggers(symbol, symbol.last_trade_price);
+  }
   const Wide mark = futures_.contracts.at(symbol.id).mark;
   const Wide last = symbol.last_trade_price * PowerOfTen(8 - symbol.price_scale);
   if (triggered.price_protect && last != 0 && Absolute(last - mark) * 20 > mark) {
@@ -383,6 +390,9 @@ void Contracts::ActivateNext(Symbol& symbol) {
     const Wide capacity = ReducibleLots(symbol, OrderOf(request, triggered.account));
     request.quantity = Narrow(std::min<Wide>(triggered.leaves, capacity));
   }
+  if (triggered.is_exit) {
+    request.quantity = std::min(request.quantity, triggered.exit_lots);
+  }
   Order order = OrderOf(request, triggered.account);
   order.other_id = triggered.id;
   const bool passes =
@@ -395,8 +405,13 @@ void Contracts::ActivateNext(Symbol& symbol) {
   engine_.ReportEnd(symbol, triggered, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
                     passes ? sbe::EndReason::TRIGGERED : sbe::EndReason::REJECTED);
   if (passes) {
+    if (symbol.orders.contains(triggered.opening_id)) {
+      CancelUnsolicited(symbol.orders.at(triggered.opening_id), sbe::EndReason::HOLDING_REDUCED);
+    }
+    const std::int64_t held = ledger_.Closable(KeyOf(order), order.IsBuy());
     engine_.AcceptAndMatch(symbol, order);
     AfterMatches(symbol, order.account);
+    AddExitLots(symbol, triggered.opening_id, ledger_.Closable(KeyOf(order), order.IsBuy()) - held);
     engine_.CheckTriggersOnTrades(symbol);
   }
 }
@@ -493,6 +508,8 @@ void Contracts::BookMatch(const Symbol& symbol, Order& maker, Order& taker, std:
     const Booked booked = ledger_.Book(booking);
     order->last_match = {.profit = booked.profit, .fee = booking.fee, .funding = booked.funding};
   }
+  AddExitLots(engine_.symbols_.at(symbol.id), maker.id, lots);
+  AddExitLots(engine_.symbols_.at(symbol.id), taker.id, lots);
 }
 
 void Contracts::AfterReports(Symbol& symbol, const Order& maker, const Order& taker) {
@@ -552,12 +569,17 @@ void Contracts::CancelExcess(std::uint64_t account) {
 
 void Contracts::CancelLarger(std::uint64_t account, Symbol& symbol) {
   std::vector<const Order*> larger;
-  for (const auto& [id, order] : symbol.orders) {
+  for (auto& [id, order] : symbol.orders) {
     if (order.account != account || !order.IsReducing()) {
       continue;
     }
     const std::int64_t closable = ledger_.Closable(KeyOf(order), order.IsBuy());
-    if (order.HasTrigger() ? order.ends_with_position && closable == 0 : order.leaves > closable) {
+    order.has_seen_position = order.has_seen_position || closable != 0;
+    if (order.is_exit) {
+      SetExitLots(symbol, order, closable == 0 ? 0 : order.exit_lots);
+    } else if (order.HasTrigger()
+                   ? order.ends_with_position && order.has_seen_position && closable == 0
+                   : order.leaves > closable) {
       larger.push_back(&order);
     }
   }

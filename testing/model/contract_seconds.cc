@@ -140,20 +140,28 @@ std::int64_t Contracts::MarkTicks(const Symbol& symbol, bool is_rising) const {
 }
 
 bool Contracts::ExpireOrders() {
-  std::set<std::tuple<std::int64_t, std::uint64_t, std::uint32_t>> due;
-  for (const auto& [contract, spec] : futures_.contracts) {
-    for (const auto& [id, order] : engine_.symbols_.at(contract).orders) {
-      if (order.expires_s != 0 && order.expires_s <= engine_.now_ns_ / 1'000'000'000) {
-        due.emplace(order.expires_s, id, contract);
+  for (std::uint32_t ended = 0;; ++ended) {
+    // The end of an opening order can make its exits due.
+    std::map<std::tuple<std::int64_t, std::uint64_t, std::uint32_t>, const Order*> due;
+    for (const auto& [contract, spec] : futures_.contracts) {
+      const Symbol& symbol = engine_.symbols_.at(contract);
+      for (const auto& [id, order] : symbol.orders) {
+        const std::int64_t expires_s = ExpiryOf(symbol, order);
+        if (expires_s != 0 && expires_s <= engine_.now_ns_ / 1'000'000'000) {
+          due[{expires_s, id, contract}] = &order;
+        }
       }
     }
+    if (due.empty() || ended == engine_.limits_.positions_in_entry) {
+      return due.empty();
+    }
+    if (const Order& order = *due.begin()->second; order.is_exit) {
+      CancelUnsolicited(order, sbe::EndReason::HOLDING_REDUCED);
+    } else {
+      engine_.EndResting(engine_.symbols_.at(order.symbol), order.id, sbe::ExecType::EXPIRED,
+                         sbe::OrderStatus::EXPIRED, sbe::EndReason::GOOD_TILL_DATE, {});
+    }
   }
-  for (std::uint32_t i = 0; i < engine_.limits_.positions_in_entry && !due.empty(); ++i) {
-    const auto [expires_s, id, contract] = due.extract(due.begin()).value();
-    engine_.EndResting(engine_.symbols_.at(contract), id, sbe::ExecType::EXPIRED,
-                       sbe::OrderStatus::EXPIRED, sbe::EndReason::GOOD_TILL_DATE, {});
-  }
-  return due.empty();
 }
 
 // ---- §8 ----
@@ -191,9 +199,8 @@ std::uint64_t Contracts::FirstToCancel(const Symbol& symbol) {
                       order.IsBuy() ? -order.extreme : order.extreme, order.delta, id);
     }
   }
-  return !waiting.empty()      ? std::get<5>(*waiting.begin())
-         : symbol.next.empty() ? 0
-                               : symbol.next.front();
+  const Queue& queue = symbol.next.empty() ? symbol.idle_exits : symbol.next;
+  return !waiting.empty() ? std::get<5>(*waiting.begin()) : queue.empty() ? 0 : queue.front();
 }
 
 bool Contracts::Close(std::uint32_t id) {

@@ -1,12 +1,14 @@
 // The model's perpetual contracts: an implementation of docs/futures-rules.md.
 //
-// Where to look: §2: contract_commands.cc. §3 and §4: contract_orders.cc. §6 and §8:
-// contract_seconds.cc and contract_funds.cc. §7: margin_checks.cc. §9: contract_queries.cc.
+// Where to look: §2: contract_commands.cc. §3 and §4: contract_orders.cc and contract_exits.cc.
+// §6 and §8: contract_seconds.cc and contract_funds.cc. §7: margin_checks.cc.
+// §9: contract_queries.cc.
 // Lifetime: the model creates a temporary instance for each call.
 #pragma once
 
 #include <cstdint>
 #include <span>
+#include <string>
 #include <vector>
 
 #include "lockstep_sbe/HoldingChange.h"
@@ -119,6 +121,17 @@ class Contracts {
   [[nodiscard]] Wide WorthOf(const PositionKey& key, Wide share) const;
   // The bankruptcy price or 1 % from the mark, whichever is closer to the mark.
   [[nodiscard]] Wide LimitOf(const PositionKey& key, Wide share) const;
+
+  // The client order id of an exit's opening order; empty for any other order.
+  [[nodiscard]] std::string OpeningNamedBy(const Order& order) const;
+  [[nodiscard]] Reason CheckTie(const Symbol& symbol, const Order& order) const;
+  void TieStop(Symbol& symbol, Order& stop);
+  // Called just before the order gets its id.
+  void ClaimExits(Symbol& symbol, const Order& opening);
+  void AddExitLots(Symbol& symbol, std::uint64_t opening_id, std::int64_t lots);
+  static void SetExitLots(Symbol& symbol, Order& exit, std::int64_t lots);
+  // The second at which the order ends; 0: never.
+  [[nodiscard]] static std::int64_t ExpiryOf(const Symbol& symbol, const Order& order);
 
   // Contract ids, in the order in which their symbols were created.
   [[nodiscard]] std::vector<std::uint32_t> InOrder() const;

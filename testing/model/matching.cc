@@ -566,6 +566,7 @@ void ModelEngine::RemoveFromBook(Symbol& symbol, const Order& order) {
   if (order.stage != Stage::kBook) {
     symbol.next.remove(order.id);
     symbol.deferred.remove(order.id);
+    symbol.idle_exits.remove(order.id);
     symbol.orders.erase(order.id);
     return;
   }

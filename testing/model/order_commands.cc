@@ -310,7 +310,7 @@ void ModelEngine::Shrink(Symbol& symbol, Order& order, std::int64_t new_quantity
   }
   const OrderList* list = ListOf(symbol, order);
   if (new_quantity >= order.quantity || new_quantity <= order.quantity - order.leaves ||
-      (order.stage == Stage::kPending && list->pays)) {
+      (order.stage == Stage::kPending && list != nullptr && list->pays)) {
     return Reject(AMEND_NOT_A_REDUCTION, order.id);
   }
   if (const Reason reason = CheckSmallerQuantity(symbol, order.price, new_quantity);

@@ -137,8 +137,12 @@ struct Order : OrderRequest {
   bool has_lock = true;          // false: its order list holds the lock
   // Contracts only.
   bool is_forced = false;
-  std::int64_t bound = 0;      // the worst price of a MARKET order; 0: none
-  std::uint64_t other_id = 0;  // links a conditional order and the order that it places
+  std::int64_t bound = 0;          // the worst price of a MARKET order; 0: none
+  std::uint64_t other_id = 0;      // links a conditional order and the order that it places
+  bool has_seen_position = false;  // a stop's position has been open since the stop was placed
+  bool is_exit = false;
+  std::uint64_t opening_id = 0;  // the order that has claimed this exit
+  std::int64_t exit_lots = 0;    // what this exit may close
   struct {
     Wide profit = 0;
     Wide fee = 0;
@@ -157,7 +161,7 @@ struct Order : OrderRequest {
     return !IsMarket() && time_in_force == sbe::TimeInForce::GTC;
   }
   [[nodiscard]] OrderStatus OpenStatus() const {
-    if (stage == Stage::kPending || stage == Stage::kReleased ||
+    if ((!is_exit && (stage == Stage::kPending || stage == Stage::kReleased)) ||
         (stage == Stage::kDeferred && !HasTrigger())) {
       return sbe::OrderStatus::PENDING_NEW;
     }
@@ -224,6 +228,7 @@ struct Symbol {
   std::map<std::uint64_t, OrderList> lists;  // open order lists
   // §16.
   Queue deferred;
+  Queue idle_exits;          // attached exits without lots
   std::int64_t ends_ns = 0;  // end of the call phase; 0: no auction to clear
   bool is_extended = false;
   std::int64_t reference = 0;

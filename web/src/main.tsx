@@ -1,6 +1,5 @@
 import { render } from "preact";
 import { account } from "./account/account.ts";
-import { startSettlingExits } from "./account/attached_exits.ts";
 import { futures } from "./account/futures.ts";
 import { App } from "./app.tsx";
 import { loadSettings } from "./common/settings.ts";
@@ -9,6 +8,5 @@ import { market } from "./market/market.ts";
 loadSettings();
 market.start(new URLSearchParams(location.search).get("symbol"));
 futures.start();
-startSettlingExits();
 void account.restoreLogin();
 render(<App />, document.body);

@@ -95,32 +95,32 @@ test("a refused exit keeps the order from being placed, and a refused order take
   assert.deepEqual(await perpetuals.triggers(), []);
 });
 
-test("a resting order shows only the exits that are open, and its cancel ends them", async () => {
+test("the exits of a resting order ignore the price, and its cancel ends them", async () => {
   await order(page, "buy", "59950", "0.2");
   await expectText(page, ".attached", /59,980.00 \/ 59,920.00/);
   assert.deepEqual(await axeViolations(page), []);
   await takeWebpScreenshot(page, "attached-exits");
   await setLastPrice("59990");
-  await expectText(page, ".attached", /– \/ 59,920.00/);
+  await expectStops("0.2 at 59920 GTE_GTC", "0.2 at 59980 GTE_GTC");
   await cancelEntry();
   await expectStops();
 });
 
-test("a partial fill keeps exits of its size after a cancel, and they end with the position", async () => {
+test("a partial fill keeps its exits after a cancel, and they end with the position", async () => {
   await fillExits("61000", "59920");
   await page.click("#send");
   await page.waitForSelector(".attached");
   await makerOrder("SELL", "59950", "0.05");
   await cancelEntry();
-  await expectStops("0.05 at 59920 GTE_GTC", "0.05 at 61000 GTE_GTC");
+  await expectStops("0.2 at 59920 GTE_GTC", "0.2 at 61000 GTE_GTC");
   await page.click("#positions [data-tab=positions]");
-  await expectText(page, ".set-exits", /^61,000.00\s+59,920.00$/);
+  await expectText(page, ".position", /\+2/);
   await setLastPrice("59910");
   await expectText(page, "#positions .scroll", /No positions/);
   await expectStops();
 });
 
-test("the stop loss works while the tab is closed, and the next tab cancels the take profit", async () => {
+test("the stop loss works while the tab is closed, and the take profit ends with the position", async () => {
   await setLastPrice("59960");
   await page.click("#positions [data-tab=open]");
   await page.click("#send");
@@ -130,9 +130,8 @@ test("the stop loss works while the tab is closed, and the next tab cancels the 
   assert.equal(await perpetuals.size(), 0.2);
   await setLastPrice("59910");
   await until(async () => (await perpetuals.size()) === 0);
-  await expectStops("0.2 at 61000 GTC");
-  await openTab();
   await expectStops();
+  await openTab();
 });
 
 test("a market sell in hedge mode gets its exits once, although a response is lost", async () => {

@@ -22,7 +22,7 @@ namespace {
 OrderLookup ApplyRestriction(const EngineState& state, OrderLookup named, std::uint32_t status) {
   const bool is_restricted = status == OrderStatus::NEW || status == OrderStatus::PARTIALLY_FILLED;
   if (is_restricted && named.slot != kNoOrder && state.rules() >= kRulesOfCancelRestrictions &&
-      CurrentStatus(state.orders[named.slot]) != status) [[unlikely]] {
+      CurrentStatus(state, state.orders[named.slot]) != status) [[unlikely]] {
     return {kNoOrder, RejectReason::CANCEL_RESTRICTED};
   }
   return named;

@@ -172,7 +172,7 @@ OrderSummary SessionOrders::Summarize(OrderSlot slot) const {
                           .cumulative_lots = order.CumulativeLots(),
                           .cumulative_quote = order.cumulative_quote,
                           .symbol = symbol.record.id,
-                          .status = static_cast<std::uint8_t>(CurrentStatus(order)),
+                          .status = static_cast<std::uint8_t>(CurrentStatus(state_, order)),
                           .side = order.side,
                           .type = order.type,
                           .time_in_force = order.time_in_force,

@@ -23,7 +23,11 @@ inline OrderStatus OpenStatus(const Order& order) {
 }
 
 // The status of any open order, including a leg that waits for its working order.
-inline OrderStatus CurrentStatus(const Order& order) {
+inline OrderStatus CurrentStatus(const EngineState& state, const Order& order) {
+  // An attached exit changes its stage without a report, so it stays NEW.
+  if (order.stage == Stage::kBook || state.symbols[order.symbol].is_contract) {
+    return OpenStatus(order);
+  }
   return order.stage == Stage::kPending || order.stage == Stage::kReleased ||
                  (order.stage == Stage::kDeferred && !order.HasTrigger())
              ? OrderStatus::PENDING_NEW

@@ -275,7 +275,7 @@ void ContingentOrders::ReportPreventedPartner(const Taker& taker, OrderSlot make
     if (other != 0 && other != maker) {
       reporter_.ReportOrder(*taker.symbol, orders[other],
                             {.type = ExecType::TRADE_PREVENTION,
-                             .status = CurrentStatus(orders[other]),
+                             .status = CurrentStatus(state_, orders[other]),
                              .end_reason = EndReason::SELF_TRADE,
                              .last_price_ticks = orders[maker].price_ticks,
                              .last_lots = lots,

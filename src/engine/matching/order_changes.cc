@@ -91,7 +91,7 @@ void Matcher::Amend(OrderSlot slot, std::int64_t reduction, std::string_view cli
     state_.LockFunds(symbol, order, -reduction);
     ReportAmended(slot, old_lots, reduction, client_id);
   }
-  current_.outcome.RecordOrder(order, CurrentStatus(order));
+  current_.outcome.RecordOrder(order, CurrentStatus(state_, order));
 }
 
 void Matcher::ReportAmended(OrderSlot slot, std::int64_t old_lots, std::int64_t reduction,
@@ -100,7 +100,7 @@ void Matcher::ReportAmended(OrderSlot slot, std::int64_t old_lots, std::int64_t 
   Symbol& symbol = state_.symbols[order.symbol];
   ReportChange(state_, reporter_, symbol, slot,
                {.type = ExecType::REPLACED,
-                .status = CurrentStatus(order),
+                .status = CurrentStatus(state_, order),
                 .end_reason = EndReason::AMEND,
                 .last_lots = state_.rules() >= kRulesOfReductions ? reduction : 0},
                client_id);

@@ -1,6 +1,7 @@
 #include "engine/perpetual/perpetual_checks.h"
 
 #include <algorithm>
+#include <string_view>
 
 #include "base/power_of_ten.h"
 #include "base/time_units.h"
@@ -10,6 +11,7 @@
 #include "engine/checks/order_checks.h"
 #include "engine/checks/placement_checks.h"
 #include "engine/checks/share_checks.h"
+#include "engine/perpetual/attached_exits.h"
 #include "engine/perpetual/liquidation/liquidation.h"
 
 namespace lockstep {
@@ -89,6 +91,32 @@ bool IsExempt(const FuturesState& risk, const Symbol& symbol, const OrderParties
           HasBookableNotional(symbol, request) &&
           request.quantity_lots == ReducibleLots(risk, parties.account, parties.symbol,
                                                  PositionSideOf(request), request.side == kBuy));
+}
+
+// Checks that a stop has the opening order or the position with which it wants to end.
+RejectReason CheckTie(const EngineState& engine, const FuturesState& risk,
+                      const OrderParties& parties, const OrderRequest& request) {
+  const OrderAttributes& attributes = request.attributes;
+  if (const std::string_view opening = OpeningClientId(engine.rules(), request); !opening.empty()) {
+    if (HasLimit(request.type) || attributes.trailing_delta != 0 || attributes.expires_s != 0) {
+      return RejectReason::INVALID_ORDER_TYPE;
+    }
+    // An order claims its exits on arrival, so a late exit would protect nothing.
+    return engine.orders.FindByClientId(parties.pair, opening) != kNoOrder
+               ? RejectReason::INVALID_CLIENT_ORDER_ID
+               : RejectReason::NONE;
+  }
+  if (attributes.ends_with_position == 0 ||
+      ReducibleLots(risk, parties.account, parties.symbol, PositionSideOf(request),
+                    request.side == kBuy) != 0) {
+    return RejectReason::NONE;
+  }
+  // A stop for the whole of a position that has just closed must not close the next one.
+  const bool may_wait =
+      request.quantity_lots != kWholePosition ||
+      engine.orders.pairs[parties.pair].newest[(request.side & 1U) ^ 1U] != kNoOrder;
+  return may_wait && engine.rules() >= kRulesOfFairFutures ? RejectReason::NONE
+                                                           : RejectReason::NO_HOLDING;
 }
 
 // Limits the orders that one fill, one liquidation or one trigger has to visit.
@@ -243,10 +271,9 @@ RejectReason PerpetualChecks::CheckStop(const OrderParties& parties,
       (PositionSideOf(request) != PositionSide::kBoth)) {
     return RejectReason::WRONG_HOLDING_SIDE;
   }
-  if (request.attributes.ends_with_position != 0 &&
-      ReducibleLots(state_.risk, parties.account, parties.symbol, PositionSideOf(request),
-                    request.side == kBuy) == 0) {
-    return RejectReason::NO_HOLDING;
+  if (const RejectReason tie = CheckTie(engine_, state_.risk, parties, request);
+      tie != RejectReason::NONE) {
+    return tie;
   }
   if (request.attributes.on_mark == 0 || request.attributes.stop_price == 0) {
     return CheckStopPrice(symbol, request);

@@ -19,7 +19,8 @@ PerpetualOrders::PerpetualOrders(Arena& arena, EngineState& engine, CurrentComma
       positions_(engine, events, state),
       simulator_(arena, engine, state),
       checks_(engine, state, simulator_),
-      surplus_(arena, engine, reporter_, matcher, state) {}
+      surplus_(arena, engine, reporter_, matcher, state),
+      exits_(engine, state) {}
 
 // ---- new orders ----
 
@@ -53,8 +54,15 @@ void PerpetualOrders::PlaceStop(OrderParties& parties, OrderRequest& request) {
   attributes.stop_price = request.attributes.stop_price;
   attributes.on_mark = request.attributes.on_mark;
   const OrderSlot slot = Create(parties, request, 0);
+  const bool is_exit = !OpeningClientId(engine_.rules(), request).empty();
+  if (is_exit) {
+    exits_.Add(slot);
+  } else if (request.attributes.ends_with_position != 0 && state_.Reducible(slot) == 0) {
+    state_.OrderAt(slot).tie = Tie::kAwaitsPosition;
+    state_.reducing.AwaitPosition(engine_.orders[slot]);
+  }
   engine_.orders.Accept(
-      slot, attributes, Stage::kWaiting, 0,
+      slot, attributes, is_exit ? Stage::kPending : Stage::kWaiting, 0,
       attributes.trailing_delta != 0 ? MarkOf(parties.symbol).FollowedBy(request.side) : 0);
   const Order& order = engine_.orders[slot];
   reporter_.ReportOrder(engine_.symbols[parties.symbol], order, OrderReport::New());
@@ -73,7 +81,8 @@ OrderSlot PerpetualOrders::Create(OrderParties& parties, const OrderRequest& req
                          .is_forced = forced_ != nullptr,
                          .is_post_only = request.attributes.post_only != 0,
                          .has_price_protection = request.attributes.price_protect != 0,
-                         .ends_with_position = request.attributes.ends_with_position != 0});
+                         .ends_with_position = request.attributes.ends_with_position != 0,
+                         .tie = Tie::kNone});
   return slot;
 }
 
@@ -82,8 +91,28 @@ Taker PerpetualOrders::Place(OrderParties& parties, const OrderRequest& request,
   const OrderSlot slot = Create(parties, request, other_id);
   engine_.orders.Attach(slot, {.working_ns = engine_.clock.now_ns, .peg = request.attributes.peg},
                         {});
+  if (state_.ReducingCount(parties.pair) != 0 && !IsReducing(request) && other_id == 0 &&
+      forced_ == nullptr) {
+    exits_.Claim(slot);
+  }
   const Taker taker = matcher_.Submit(engine_.symbols[parties.symbol], slot);
   surplus_.EndMatches(parties.pair);
+  return taker;
+}
+
+Taker PerpetualOrders::PlaceExit(OrderParties& parties, const OrderRequest& request,
+                                 std::uint64_t stop_id, const Bracket& bracket) {
+  if (const OrderSlot opening = engine_.orders.Find(parties.symbol, bracket.opening_id);
+      opening != kNoOrder) {
+    matcher_.Cancel(opening, EndReason::HOLDING_REDUCED);
+  }
+  const auto held = [&] {
+    return ReducibleLots(state_.risk, parties.account, parties.symbol, PositionSideOf(request),
+                         request.side == kBuy);
+  };
+  const std::int64_t before = held();
+  const Taker taker = Place(parties, request, stop_id);
+  exits_.OnClosed(parties.symbol, bracket, before - held());
   return taker;
 }
 
@@ -136,7 +165,11 @@ RejectReason PerpetualOrders::Replace(OrderSlot slot, Replacement replacement,
 
 bool PerpetualOrders::ExpireOrders(std::uint32_t max_orders) {
   for (std::uint32_t i = 0; i < max_orders && state_.FirstExpired() != kNoOrder; ++i) {
-    matcher_.End(state_.FirstExpired(), 0, OrderReport::Expired(EndReason::GOOD_TILL_DATE));
+    const OrderSlot slot = state_.FirstExpired();
+    matcher_.End(slot, 0,
+                 state_.OrderAt(slot).tie == Tie::kExit
+                     ? OrderReport::Canceled(EndReason::HOLDING_REDUCED, {})
+                     : OrderReport::Expired(EndReason::GOOD_TILL_DATE));
   }
   return state_.FirstExpired() == kNoOrder;
 }
@@ -249,11 +282,22 @@ OrderRequest PerpetualOrders::RequestAfterTrigger(OrderSlot slot) const {
         state_.Reducible(slot) - state_.LotsAhead(order.account_symbol, request, kNoOrder);
     request.quantity_lots = std::min(order.leaves_lots, room);
   }
+  if (fields.tie == Tie::kExit) {
+    request.quantity_lots = std::min(request.quantity_lots, state_.brackets[slot].lots);
+  }
   return request;
 }
 
 void PerpetualOrders::ActivateStop(OrderSlot slot) {
   const Order stop = engine_.orders[slot];  // a copy, because the new order may reuse the slot
+  if (stop.stage == Stage::kReleased) {     // an exit, which now starts to watch the price
+    Symbol& symbol = engine_.symbols[stop.symbol];
+    engine_.orders.attributes.SetStage(symbol, slot, Stage::kWaiting);
+    matcher_.stops().TriggerAt(symbol, symbol.record.last_price_ticks);
+    return;
+  }
+  const bool is_exit = state_.OrderAt(slot).tie == Tie::kExit;
+  const Bracket bracket = is_exit ? state_.brackets[slot] : Bracket{};
   OrderParties parties{.account = stop.account, .symbol = stop.symbol, .pair = stop.account_symbol};
   if (state_.OrderAt(slot).has_price_protection && checks_.IsLastFarFromMark(stop.symbol)) {
     matcher_.End(slot, 0, OrderReport::Expired(EndReason::PRICE_PROTECTION));
@@ -272,9 +316,8 @@ void PerpetualOrders::ActivateStop(OrderSlot slot) {
                OrderReport::Expired(is_accepted ? EndReason::TRIGGERED : EndReason::REJECTED));
   if (is_accepted) {
     request.client_id = stop.ClientId();
-    if (const Taker taker = Place(parties, request, stop.id); taker.last_fill_price_ticks != 0) {
-      matcher_.stops().TriggerByTrades(taker);
-    }
+    matcher_.stops().TriggerByTrades(is_exit ? PlaceExit(parties, request, stop.id, bracket)
+                                             : Place(parties, request, stop.id));
   }
 }
 
@@ -305,6 +348,11 @@ void PerpetualOrders::Settle(const Taker& taker, OrderSlot maker_slot, std::int6
   fees_ = {result.maker.fee, result.taker.fee};
   s.buyer_fee = taker_buys ? result.taker.fee : result.maker.fee;
   s.seller_fee = taker_buys ? result.maker.fee : result.taker.fee;
+  for (const OrderSlot slot : {maker_slot, taker.slot}) {
+    if (state_.OrderAt(slot).tie == Tie::kOpening) [[unlikely]] {
+      exits_.OnFill(slot, s.lots);
+    }
+  }
 }
 
 void PerpetualOrders::AfterFill(const Taker& taker, OrderSlot maker_slot) {

@@ -17,6 +17,7 @@
 #include "engine/matching/perpetual_hooks.h"
 #include "engine/matching/taker.h"
 #include "engine/memory/arena.h"
+#include "engine/perpetual/attached_exits.h"
 #include "engine/perpetual/match_simulator.h"
 #include "engine/perpetual/perpetual_checks.h"
 #include "engine/perpetual/perpetual_reporter.h"
@@ -88,7 +89,12 @@ class PerpetualOrders final : public PerpetualHooks {
     state_.AddRestingLots(order, lots);
   }
   [[gnu::noinline]] void ActivateStop(OrderSlot slot) override;
-  void Forget(OrderSlot order) override { state_.RemoveOrder(order); }
+  void Forget(OrderSlot order) override {
+    if (state_.OrderAt(order).tie == Tie::kOpening) [[unlikely]] {
+      exits_.OnEnd(order);
+    }
+    state_.RemoveOrder(order);
+  }
 
  private:
   // Creates a validated order as an unattached taker. `other_id`: see ContractOrder.
@@ -98,6 +104,10 @@ class PerpetualOrders final : public PerpetualHooks {
   // Creates and matches a validated order. The caller passes the result to StopOrders.
   [[gnu::flatten]] Taker Place(OrderParties& parties, const OrderRequest& request,
                                std::uint64_t other_id = 0);
+  // Like Place, for a triggered exit. First cancels the rest of the opening order, whose later fills
+  // would lack this exit.
+  Taker PlaceExit(OrderParties& parties, const OrderRequest& request, std::uint64_t stop_id,
+                  const Bracket& bracket);
   // Checks a new price and new leaves for a resting order. On success the order's margin is free
   // until it rests again; a rejection changes nothing and writes no event.
   RejectReason BeginReplacement(OrderSlot slot, std::int64_t price_ticks, std::int64_t lots);
@@ -114,6 +124,7 @@ class PerpetualOrders final : public PerpetualHooks {
   MatchSimulator simulator_;
   PerpetualChecks checks_;
   SurplusOrders surplus_;
+  AttachedExits exits_;
   ForcedTrades* forced_ = nullptr;      // set while a forced order trades
   std::array<std::int64_t, 2> fees_{};  // of the match being reported: maker, taker
 };

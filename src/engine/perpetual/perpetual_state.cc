@@ -23,6 +23,7 @@ std::size_t PerpetualState::ArenaBytes(const EngineLimits& engine_limits) {
   return FuturesState::ArenaBytes(SizesFor(engine_limits)) +
          Arena::BytesFor<ContractRecord>(engine_limits.max_symbols + 1) +
          Arena::BytesFor<ContractOrder>(OrderTable::Slots(engine_limits) + 1) +
+         Arena::BytesFor<Bracket>(OrderTable::Slots(engine_limits) + 1) +
          ReducingOrders::ArenaBytes(engine_limits.max_account_symbols,
                                     OrderTable::Slots(engine_limits)) +
          Arena::BytesFor<std::uint32_t>(engine_limits.max_accounts + 1) +
@@ -33,6 +34,7 @@ PerpetualState::PerpetualState(Arena& arena, EngineState& engine)
     : risk(arena, SizesFor(engine.engine_limits())),
       reducing(arena, engine.engine_limits().max_account_symbols,
                OrderTable::Slots(engine.engine_limits())),
+      brackets(arena.Array<Bracket>(OrderTable::Slots(engine.engine_limits()) + 1)),
       engine_(engine),
       contracts_(arena.Array<ContractRecord>(engine.engine_limits().max_symbols + 1)),
       orders_(arena.Array<ContractOrder>(OrderTable::Slots(engine.engine_limits()) + 1)),
@@ -115,15 +117,24 @@ void PerpetualState::AddOrder(OrderSlot slot, const ContractOrder& fields) {
   if (fields.is_reducing) {
     reducing.Add(slot, order);
     reducing.Need(order, NeededLots(slot));
+    if (fields.tie == Tie::kAwaitsPosition) {
+      reducing.AwaitPosition(order);
+    }
   }
   ++open_orders_[order.account];
   if (fields.expires_s != 0) {
-    // Nanoseconds overflow in the year 2262, so all later dates count as that one.
-    expiries_.Set({.ends_ns = std::min(fields.expires_s, INT64_MAX / kNsPerSecond) * kNsPerSecond,
-                   .id = order.id,
-                   .symbol_id = engine_.symbols[order.symbol].record.id,
-                   .slot = slot});
+    SetExpiry(slot, fields.expires_s);
   }
+}
+
+void PerpetualState::SetExpiry(OrderSlot slot, std::int64_t expires_s) {
+  const Order& order = engine_.orders[slot];
+  orders_[slot].expires_s = expires_s;
+  // Nanoseconds overflow in the year 2262, so all later dates count as that one.
+  expiries_.Set({.ends_ns = std::min(expires_s, INT64_MAX / kNsPerSecond) * kNsPerSecond,
+                 .id = order.id,
+                 .symbol_id = engine_.symbols[order.symbol].record.id,
+                 .slot = slot});
 }
 
 void PerpetualState::RemoveOrder(OrderSlot slot) {
@@ -162,6 +173,9 @@ std::int64_t PerpetualState::Reducible(OrderSlot slot) const {
 
 std::int64_t PerpetualState::NeededLots(OrderSlot slot) const {
   const Order& order = engine_.orders[slot];
+  if (orders_[slot].tie == Tie::kAwaitsPosition || order.stage == Stage::kPending) {
+    return 0;
+  }
   return order.HasTrigger() ? std::int64_t{orders_[slot].ends_with_position} : order.leaves_lots;
 }
 
@@ -192,7 +206,7 @@ void PerpetualState::AddAttributes(OrderSlot slot, OrderAttributes& attributes) 
   attributes.post_only = fields.is_post_only ? 1 : 0;
   attributes.price_protect = fields.has_price_protection ? 1 : 0;
   attributes.ends_with_position = fields.ends_with_position ? 1 : 0;
-  attributes.expires_s = fields.expires_s;
+  attributes.expires_s = fields.tie == Tie::kExit ? 0 : fields.expires_s;
   attributes.profit = fields.profit;
   attributes.other_order_id = fields.other_id;
   const Order& order = engine_.orders[slot];

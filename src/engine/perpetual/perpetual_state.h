@@ -5,6 +5,7 @@
 // Shape: one arena of its own, reserved when the first contract opens, so a spot market needs none.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <type_traits>
@@ -28,6 +29,22 @@
 
 namespace lockstep {
 
+// What an order waits for or belongs to. Snapshots contain these values.
+enum class Tie : std::uint8_t {
+  kNone,
+  kAwaitsPosition,  // a stop that ends with a position which has not opened yet
+  kExit,            // see attached_exits.h
+  kOpening,         // an order with exits
+};
+
+// An opening order and its exits each have a copy. Snapshots contain these bytes.
+struct Bracket {
+  std::uint64_t opening_id;               // 0: the opening order has not arrived
+  std::array<std::uint64_t, 2> exit_ids;  // ascending; 0: none
+  std::int64_t lots;                      // that this exit may close
+};
+static_assert(sizeof(Bracket) == 32);
+
 // The fields that only an order on a perpetual contract has.
 struct ContractOrder {
   // The PnL that the match being reported has realised, and the funding booked just before it.
@@ -42,7 +59,9 @@ struct ContractOrder {
   bool is_post_only;
   bool has_price_protection;
   bool ends_with_position;
+  Tie tie;
 
+  [[nodiscard]] bool HasBracket() const { return tie == Tie::kExit || tie == Tie::kOpening; }
   // The reduceOnly flag, which an order in hedge mode never has.
   [[nodiscard]] bool IsReduceOnly() const { return is_reducing && side == PositionSide::kBoth; }
 };
@@ -134,6 +153,8 @@ class PerpetualState final : public PerpetualAttributeSource, public CollateralS
   // Stores and counts the fields of an order that the OrderTable already has.
   void AddOrder(OrderSlot slot, const ContractOrder& fields);
   void RemoveOrder(OrderSlot slot);
+  // Replaces the order's expiry date; 0: never.
+  void SetExpiry(OrderSlot slot, std::int64_t expires_s);
   // This many more lots of the order rest in the book and need margin. Negative for fewer.
   [[gnu::noinline, gnu::flatten]] void AddRestingLots(OrderSlot slot, std::int64_t lots);
   // The lots of its owner's position that the order could close.
@@ -171,6 +192,7 @@ class PerpetualState final : public PerpetualAttributeSource, public CollateralS
 
   FuturesState risk;
   ReducingOrders reducing;
+  Bracket* brackets;          // by order slot; valid if ContractOrder::HasBracket
   bool has_work = false;      // the next entry must continue the RiskCycle
   bool awaits_funds = false;  // the insurance funds have not yet run in this second
 

@@ -23,7 +23,8 @@ class ReducingOrders {
     std::array<std::int64_t, 2> needed_lots;  // a position of this size covers any one order
     std::array<OrderSlot, 2> first;
     std::uint32_t count;
-    bool has_traded;  // as a maker, with the current taker
+    std::array<bool, 2> awaits_position;  // an order may have Tie::kAwaitsPosition
+    bool has_traded;                      // as a maker, with the current taker
   };
 
   static std::size_t ArenaBytes(std::size_t max_pairs, std::size_t order_slots) {
@@ -54,6 +55,9 @@ class ReducingOrders {
   void Need(const Order& order, std::int64_t lots) {
     std::int64_t& needed = pairs_[order.account_symbol].needed_lots[order.side & 1U];
     needed = std::max(needed, lots);
+  }
+  void AwaitPosition(const Order& order) {
+    pairs_[order.account_symbol].awaits_position[order.side & 1U] = true;
   }
 
   template <class Visitor>

@@ -28,12 +28,17 @@ void SurplusOrders::CancelLarger(std::uint32_t pair, OrderSlot taker) {
     const OrderSlot first = state_.reducing[pair].first[side & 1U];
     std::int64_t& needed = state_.reducing[pair].needed_lots[side & 1U];
     const std::int64_t held = first == kNoOrder ? 0 : state_.Reducible(first);
-    if (needed <= held) {
+    const bool has_opened =
+        held != 0 && std::exchange(state_.reducing[pair].awaits_position[side & 1U], false);
+    if (needed <= held && !has_opened) {
       continue;
     }
     needed = 0;
     state_.reducing.ForEach(pair, side, [&](OrderSlot slot) {
       ++engine_.probed_orders;
+      if (has_opened && state_.OrderAt(slot).tie == Tie::kAwaitsPosition) {
+        state_.OrderAt(slot).tie = Tie::kNone;
+      }
       const std::int64_t lots = slot == taker ? 0 : state_.NeededLots(slot);
       if (lots > held) {
         orders.scratch()[count++] = slot;
@@ -45,7 +50,13 @@ void SurplusOrders::CancelLarger(std::uint32_t pair, OrderSlot taker) {
   if (count != 0) {
     const std::span larger(orders.scratch(), count);
     std::ranges::sort(larger, {}, [&](OrderSlot slot) { return orders[slot].id; });
-    Cancel(larger, EndReason::HOLDING_REDUCED);
+    for (const OrderSlot slot : larger) {
+      if (state_.OrderAt(slot).tie == Tie::kExit) {
+        exits_.SetLots(slot, 0);  // its opening order may fill again
+      } else {
+        Cancel(std::span(&slot, 1), EndReason::HOLDING_REDUCED);
+      }
+    }
   }
 }
 

@@ -14,6 +14,7 @@
 #include "engine/events/reporter.h"
 #include "engine/matching/matcher.h"
 #include "engine/memory/arena.h"
+#include "engine/perpetual/attached_exits.h"
 #include "engine/perpetual/perpetual_state.h"
 #include "engine/state/current_command.h"
 #include "engine/state/engine_state.h"
@@ -26,16 +27,18 @@ class SurplusOrders {
     return Arena::BytesFor<std::uint32_t>(engine_limits.max_orders);
   }
   // `arena`, `engine`, `matcher` and `state` must outlive this object.
-  SurplusOrders(Arena& arena, const EngineState& engine, const Reporter& reporter, Matcher& matcher,
+  SurplusOrders(Arena& arena, EngineState& engine, const Reporter& reporter, Matcher& matcher,
                 PerpetualState& state)
       : engine_(engine),
         reporter_(reporter),
         matcher_(matcher),
         state_(state),
+        exits_(engine, state),
         maker_pairs_(arena.Array<std::uint32_t>(engine.engine_limits().max_orders)) {}
 
   // Cancels each reducing order of the pair, except for `taker`, that is larger than the position.
-  // If no position is left, also cancels the conditional orders that end with it.
+  // If no position is left, also cancels the conditional orders that end with it, and leaves the
+  // attached exits without lots.
   void CancelLarger(std::uint32_t pair, OrderSlot taker);
   // Cancels the pair's last reducing orders until the others together fit the position.
   void CancelUncovered(std::uint32_t pair);
@@ -54,6 +57,7 @@ class SurplusOrders {
   Reporter reporter_;
   Matcher& matcher_;
   PerpetualState& state_;
+  AttachedExits exits_;
   std::uint32_t* maker_pairs_;
   std::uint32_t maker_count_ = 0;
 };

@@ -24,7 +24,8 @@ struct SavedPerpetualOrder {
   std::uint8_t ends_with_position;
   std::uint8_t is_reducing;
   std::uint8_t expires;  // 1: the expiry date follows, in seconds, as an int64
-  std::uint16_t is_on_mark;
+  std::uint8_t is_on_mark;
+  Tie tie;  // kExit and kOpening: a Bracket follows, after the expiry date
 };
 static_assert(sizeof(SavedPerpetualOrder) == 24);
 
@@ -41,9 +42,11 @@ bool SaveOrders(const EngineState& state, const PerpetualState& perpetual, const
         .ends_with_position = static_cast<std::uint8_t>(fields.ends_with_position),
         .is_reducing = static_cast<std::uint8_t>(fields.is_reducing),
         .expires = static_cast<std::uint8_t>(fields.expires_s != 0),
-        .is_on_mark = state.orders.attributes.Of(slot).on_mark};
+        .is_on_mark = state.orders.attributes.Of(slot).on_mark,
+        .tie = fields.tie};
     return WriteRecord(writer, saved) &&
-           (saved.expires == 0 || WriteRecord(writer, fields.expires_s));
+           (saved.expires == 0 || WriteRecord(writer, fields.expires_s)) &&
+           (!fields.HasBracket() || WriteRecord(writer, perpetual.brackets[slot]));
   });
 }
 
@@ -68,11 +71,25 @@ Status LoadContract(const EngineState& state, PerpetualState& perpetual, Snapsho
 bool IsValid(const OrderTable& orders, OrderSlot slot, const SavedPerpetualOrder& saved) {
   const Order& order = orders[slot];
   const OrderAttributes attributes = orders.attributes.Of(slot);
-  return order.is_extended &&
+  const bool is_tied_stop = saved.tie == Tie::kAwaitsPosition || saved.tie == Tie::kExit;
+  return order.is_extended && saved.tie <= Tie::kOpening &&
+         (!is_tied_stop || (order.HasTrigger() && saved.is_reducing != 0)) &&
          attributes.on_mark == (attributes.trailing_delta != 0 ? saved.is_on_mark : 0) &&
          saved.side <= static_cast<std::uint8_t>(PositionSide::kShort) &&
          order.HasTrigger() != (order.stage == Stage::kBook) &&
          (saved.is_on_mark == 0 || order.HasTrigger());
+}
+
+Status LoadBracket(const OrderTable& orders, SymbolSlot contract, SnapshotReader& reader,
+                   Bracket& bracket) {
+  LOCKSTEP_RETURN_IF_ERROR(ReadRecord(reader, bracket));
+  const auto is_stop_or_gone = [&](std::uint64_t id) {
+    const OrderSlot slot = id == 0 ? kNoOrder : orders.Find(contract, id);
+    return slot == kNoOrder || orders[slot].HasTrigger();
+  };
+  const bool is_valid = bracket.lots >= 0 && bracket.lots <= limits::kMaxAmount &&
+                        std::ranges::all_of(bracket.exit_ids, is_stop_or_gone);
+  return is_valid ? Status::Ok() : Corrupt("invalid attached exits");
 }
 
 // Every fixed stop was loaded as one that watches trades. A traversal therefore visits the orders in
@@ -106,7 +123,12 @@ Status LoadOrders(EngineState& state, PerpetualState& perpetual, SymbolSlot cont
                               .is_forced = false,
                               .is_post_only = saved.is_post_only != 0,
                               .has_price_protection = saved.has_price_protection != 0,
-                              .ends_with_position = saved.ends_with_position != 0});
+                              .ends_with_position = saved.ends_with_position != 0,
+                              .tie = saved.tie});
+    if (perpetual.OrderAt(slot).HasBracket()) {
+      LOCKSTEP_RETURN_IF_ERROR(
+          LoadBracket(state.orders, contract, reader, perpetual.brackets[slot]));
+    }
     if (saved.is_on_mark != state.orders.attributes.Of(slot).on_mark) {
       state.orders.attributes.WatchMarkPrice(symbol, slot);
     }

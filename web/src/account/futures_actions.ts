@@ -69,17 +69,10 @@ function placedReceipt(row: Row): ReceiptFields {
 export function placeOrder(
   order: Parameters,
   ids = { order: randomId(), nonce: randomId() },
-  hasReceipt = true,
 ): Promise<Result> {
   const [path, idName] = order.algoType ? ["algoOrder", "clientAlgoId"] : ["order", "newClientOrderId"];
   const parameters = { ...order, [idName]: ids.order, nonce: ids.nonce };
-  return send(
-    String(order.symbol),
-    "POST",
-    `/fapi/v1/${path}`,
-    parameters,
-    hasReceipt ? placedReceipt : undefined,
-  );
+  return send(String(order.symbol), "POST", `/fapi/v1/${path}`, parameters, placedReceipt);
 }
 
 /** Reduces a position by `amount`, at the market if `price` is null. */
@@ -121,10 +114,6 @@ export function cancelOrder({
     }),
   );
 }
-
-/** Cancels a stop that has been replaced. A receipt would suggest that its protection has ended. */
-export const cancelReplacedStop = ({ symbol, id }: FuturesOrder): Promise<Result> =>
-  send(symbol, "DELETE", "/fapi/v1/algoOrder", { symbol, ...id });
 
 export const setLeverage = ({ symbol }: Instrument, leverage: string): Promise<Result> =>
   send(symbol, "POST", "/fapi/v1/leverage", { symbol, leverage });

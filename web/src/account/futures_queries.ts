@@ -4,7 +4,6 @@ import { account } from "./account.ts";
 import { type Row, toDecimal, toIncome, toOrder, toPosition, toTier, toTrade } from "./futures_rows.ts";
 
 export const HISTORY_ROWS = 100;
-const NO_SUCH_ORDER = -2013;
 
 async function get<T = Row[]>(path: string, parameters: Parameters = {}): Promise<T> {
   const { result, error } = await account.call("GET", `/fapi/${path}`, parameters);
@@ -30,15 +29,6 @@ export async function readOpenOrders(symbol?: string) {
   const parameters = symbol ? { symbol } : {};
   const lists = await Promise.all([get("v1/openOrders", parameters), get("v1/openAlgoOrders", parameters)]);
   return lists.flat().map(toOrder);
-}
-
-/** An open or ended regular order; null if the exchange does not know it. */
-export async function readOrder(symbol: string, origClientOrderId: string) {
-  const { result, error } = await account.call("GET", "/fapi/v1/order", { symbol, origClientOrderId });
-  if (error && error.code !== NO_SUCH_ORDER) {
-    throw new Error(error.msg);
-  }
-  return error ? null : toOrder(result as Row);
 }
 
 /** A contract's margin tiers, and the user's fee rates in it. */

@@ -31,10 +31,12 @@ export function reducingStops(position: PositionRisk): FuturesOrder[] {
   );
 }
 
-/** The exit of a filled order counts as the position's own while it covers the whole position. */
+/** The exit of a filled order counts as the position's own while it has the position's size. */
 const closesAll = (order: FuturesOrder, position: PositionRisk): boolean =>
-  order.amount === 0n ||
-  (!!entryIdOf(order) && order.endsWithPosition && order.amount >= abs(position.amount));
+  entryIdOf(order)
+    ? order.amount === abs(position.amount) &&
+      !futures.orders.some(({ clientId }) => clientId === entryIdOf(order))
+    : order.amount === 0n;
 
 /** Normally at most one order. An interrupted replacement, or another client, can leave more. */
 export const findExits = (position: PositionRisk, kind: ExitKind): FuturesOrder[] =>

@@ -1,0 +1,119 @@
+#include "engine/perpetual/attached_exits.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+
+#include "base/limits.h"
+#include "base/time_units.h"
+#include "protocol/rules.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::array<std::string_view, 2> kExitPrefixes = {"tied-sl-", "tied-tp-"};
+// Long enough for a client to resend the other exit and the opening order through a failover.
+constexpr std::int64_t kExitWaitsSeconds = 300;
+constexpr std::int64_t kOverdueSecond = 1;
+
+OrderSlot FindWithPrefix(const OrderTable& orders, const Order& opening, std::string_view prefix) {
+  std::array<char, limits::kMaxClientOrderIdBytes> id{};
+  const std::size_t size = prefix.size() + opening.ClientId().size();
+  if (opening.ClientId().empty() || size > id.size()) {
+    return kNoOrder;
+  }
+  std::ranges::copy(opening.ClientId(), std::ranges::copy(prefix, id.begin()).out);
+  return orders.FindByClientId(opening.account_symbol, {id.data(), size});
+}
+
+}  // namespace
+
+std::string_view OpeningClientId(std::uint32_t rules, const OrderRequest& request) {
+  if (rules < kRulesOfFairFutures || request.attributes.ends_with_position == 0) {
+    return {};
+  }
+  for (const std::string_view prefix : kExitPrefixes) {
+    if (request.client_id.starts_with(prefix)) {
+      return request.client_id.substr(prefix.size());
+    }
+  }
+  return {};
+}
+
+template <class Visitor>
+void AttachedExits::ForEachExit(SymbolSlot symbol, const Bracket& bracket,
+                                const Visitor& visitor) const {
+  for (const std::uint64_t id : bracket.exit_ids) {
+    if (const OrderSlot exit = id == 0 ? kNoOrder : engine_.orders.Find(symbol, id);
+        exit != kNoOrder) {
+      visitor(exit);
+    }
+  }
+}
+
+void AttachedExits::Add(OrderSlot exit) const {
+  state_.OrderAt(exit).tie = Tie::kExit;
+  state_.brackets[exit] = {};
+  state_.SetExpiry(exit, engine_.clock.now_ns / kNsPerSecond + kExitWaitsSeconds);
+}
+
+void AttachedExits::Claim(OrderSlot opening) const {
+  const OrderTable& orders = engine_.orders;
+  const Order& order = orders[opening];
+  Bracket bracket{.opening_id = order.id, .exit_ids = {}, .lots = 0};
+  for (std::size_t i = 0; i < kExitPrefixes.size(); ++i) {
+    const OrderSlot exit = FindWithPrefix(orders, order, kExitPrefixes[i]);
+    if (exit != kNoOrder && state_.OrderAt(exit).tie == Tie::kExit &&
+        state_.brackets[exit].opening_id == 0 && orders[exit].side != order.side &&
+        state_.OrderAt(exit).side == state_.OrderAt(opening).side) {
+      bracket.exit_ids[i] = orders[exit].id;
+    }
+  }
+  const auto [stop, profit] = bracket.exit_ids;
+  bracket.exit_ids = {std::min(stop, profit), std::max(stop, profit)};
+  ForEachExit(order.symbol, bracket, [&](OrderSlot exit) {
+    state_.OrderAt(opening).tie = Tie::kOpening;
+    state_.brackets[opening] = state_.brackets[exit] = bracket;
+    state_.SetExpiry(exit, 0);
+  });
+}
+
+// A fill that only reduces an opposite position leaves the exits nothing to close.
+void AttachedExits::OnFill(OrderSlot opening, std::int64_t lots) const {
+  ForEachExit(engine_.orders[opening].symbol, state_.brackets[opening], [&](OrderSlot exit) {
+    SetLots(exit, std::min(state_.brackets[exit].lots + lots, state_.Reducible(exit)));
+  });
+}
+
+void AttachedExits::OnEnd(OrderSlot opening) const {
+  ForEachExit(engine_.orders[opening].symbol, state_.brackets[opening], [&](OrderSlot exit) {
+    if (state_.brackets[exit].lots == 0) {
+      state_.SetExpiry(exit, kOverdueSecond);
+    }
+  });
+}
+
+void AttachedExits::OnClosed(SymbolSlot symbol, const Bracket& bracket, std::int64_t lots) const {
+  ForEachExit(symbol, bracket, [&](OrderSlot exit) {
+    SetLots(exit, std::max<std::int64_t>(0, state_.brackets[exit].lots - lots));
+  });
+}
+
+void AttachedExits::SetLots(OrderSlot exit, std::int64_t lots) const {
+  const Order& order = engine_.orders[exit];
+  Symbol& symbol = engine_.symbols[order.symbol];
+  Bracket& bracket = state_.brackets[exit];
+  bracket.lots = lots;
+  if (lots != 0 && order.stage == Stage::kPending) {
+    // The queue keeps the exit from seeing the prices at which the taker traded before this fill.
+    engine_.orders.attributes.SetStage(symbol, exit, Stage::kReleased);
+    state_.reducing.Need(order, 1);
+  } else if (lots == 0 && order.stage != Stage::kPending) {
+    engine_.orders.attributes.SetStage(symbol, exit, Stage::kPending);
+    if (engine_.orders.Find(order.symbol, bracket.opening_id) == kNoOrder) {
+      state_.SetExpiry(exit, kOverdueSecond);
+    }
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,47 @@
+// Ties a take profit and a stop loss, the *exits*, to an opening order: docs/futures-rules.md.
+//
+// The exits come first and name the opening order by its client order id, so its first fill is
+// already protected. An exit without lots to close is in Stage::kPending, where nothing triggers it.
+// Orders end while their lists are being traversed, so a useless exit only gets an expiry date.
+// Cost: each call changes at most two exits.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "engine/book/slots.h"
+#include "engine/perpetual/perpetual_state.h"
+#include "engine/state/engine_state.h"
+#include "engine/state/new_order.h"
+
+namespace lockstep {
+
+// The client order id of the opening order, if the request is for an exit; otherwise empty.
+[[nodiscard]] std::string_view OpeningClientId(std::uint32_t rules, const OrderRequest& request);
+
+class AttachedExits {
+ public:
+  // The arguments must outlive this object.
+  AttachedExits(EngineState& engine, PerpetualState& state) : engine_(engine), state_(state) {}
+
+  // Makes a new stop an exit that waits for its opening order.
+  void Add(OrderSlot exit) const;
+  // Ties a new opening order to the exits that name it, if any.
+  [[gnu::noinline]] void Claim(OrderSlot opening) const;
+  // These two require Tie::kOpening. OnFill runs after the match is booked.
+  [[gnu::noinline]] void OnFill(OrderSlot opening, std::int64_t lots) const;
+  [[gnu::noinline]] void OnEnd(OrderSlot opening) const;
+  // One exit has closed these lots, so the other one must not close them again.
+  void OnClosed(SymbolSlot symbol, const Bracket& bracket, std::int64_t lots) const;
+  // Sets how many lots the exit may close.
+  void SetLots(OrderSlot exit, std::int64_t lots) const;
+
+ private:
+  template <class Visitor>
+  void ForEachExit(SymbolSlot symbol, const Bracket& bracket, const Visitor& visitor) const;
+
+  EngineState& engine_;
+  PerpetualState& state_;
+};
+
+}  // namespace lockstep
