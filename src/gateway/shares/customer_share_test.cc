@@ -254,7 +254,7 @@ TEST(CustomerShareTest, UselessCancelsDoNotDrainTheReserve) {
   for (int minute = 0; minute < 3 * 24 * 60; ++minute) {
     node.clock.AdvanceNs(60 * kNsPerSecond);
     passed += node.Fill<sbe::CancelOrder>(10);
-    static_cast<void>(node.commands.Read([](auto) { return true; }, kEndless));
+    static_cast<void>(node.commands.Read([](auto) { return true; }, SharedNode::kEndless));
   }
   EXPECT_GT(passed, 900);
   EXPECT_LT(passed, 1'000);
@@ -275,7 +275,7 @@ TEST(CustomerShareTest, RealCancelsAlwaysHaveRoomInTheReserve) {
   for (int order = 0; order < 1'000; ++order) {
     node.clock.AdvanceNs(kNsPerSecond);
     ASSERT_TRUE(node.Submit<sbe::CancelOrder>(10)) << order;
-    static_cast<void>(node.commands.Read([](auto) { return true; }, kEndless));
+    static_cast<void>(node.commands.Read([](auto) { return true; }, SharedNode::kEndless));
     ChargeEventToDisk(node.shares, sbe::ExecutionReport::sbeTemplateId(), event);
   }
 }
