@@ -18,27 +18,20 @@ Status StartBenchCluster(const BenchClusterOptions& options, std::unique_ptr<Loc
   const std::string program = options.program.empty()
                                   ? BesideProgram("lockstep")
                                   : std::filesystem::absolute(options.program).string();
-  auto created = LocalCluster::Make({.executable = program,
-                                     .directory = options.directory,
-                                     .members = options.members,
-                                     .cluster_settings = options.cluster_settings,
-                                     .more_settings = options.more_settings,
-                                     .hosts = options.hosts});
-  if (!created) {
-    return created.error();
-  }
-  cluster = std::move(*created);
+  LOCKSTEP_ASSIGN_OR_RETURN(cluster,
+                            LocalCluster::Make({.executable = program,
+                                                .directory = options.directory,
+                                                .members = options.members,
+                                                .cluster_settings = options.cluster_settings,
+                                                .more_settings = options.more_settings,
+                                                .hosts = options.hosts}));
   for (int member = 0; options.uses_wireguard && member < options.members; ++member) {
     LOCKSTEP_RETURN_IF_ERROR(WireGuardMesh::UseIn(cluster->settings_path(member)));
   }
   if (Status started = cluster->StartAll(); !started.ok()) {
     return started;
   }
-  const auto read = ReadKeysFile(cluster->keys_path());
-  if (!read) {
-    return read.error();
-  }
-  keys = *read;
+  LOCKSTEP_ASSIGN_OR_RETURN(keys, ReadKeysFile(cluster->keys_path()));
   return Status::Ok();
 }
 

@@ -109,12 +109,9 @@ class ProbeSubscribers {
 
   Status Connect(std::uint16_t port) {
     for (int i = 0; i < kSubscribers; ++i) {
-      auto socket = BenchSocket::Subscribe(port, "btcusdt@trade");
-      if (!socket) {
-        return socket.error();
-      }
-      poll_fds_.push_back({.fd = socket->fd(), .events = POLLIN, .revents = 0});
-      sockets_.push_back(std::move(*socket));
+      LOCKSTEP_ASSIGN_OR_RETURN(auto socket, BenchSocket::Subscribe(port, "btcusdt@trade"));
+      poll_fds_.push_back({.fd = socket.fd(), .events = POLLIN, .revents = 0});
+      sockets_.push_back(std::move(socket));
     }
     thread_ = std::thread([this] { Read(); });
     return Status::Ok();
@@ -209,17 +206,10 @@ class CapacityProbe {
     const std::string settings = directory_ + "/exchange.toml";
     std::ofstream(settings) << "[limits]\nweight_per_minute = 0\nrequests_per_5_minutes = 0\n"
                                "orders_per_10_seconds = 0\norders_per_day = 0\n";
-    auto exchange = LocalExchange::Start(BesideProgram("lockstep"), directory_ + "/data",
-                                         {"--config", settings});
-    if (!exchange) {
-      return exchange.error();
-    }
-    exchange_ = std::move(*exchange);
-    const auto keys = ReadKeysFile(exchange_->keys_path());
-    if (!keys) {
-      return keys.error();
-    }
-    keys_ = *keys;
+    LOCKSTEP_ASSIGN_OR_RETURN(exchange_,
+                              LocalExchange::Start(BesideProgram("lockstep"), directory_ + "/data",
+                                                   {"--config", settings}));
+    LOCKSTEP_ASSIGN_OR_RETURN(keys_, ReadKeysFile(exchange_->keys_path()));
     figures_.process_memory = ResidentBytes(exchange_->pid());
     const std::string& address = exchange_->http_address();
     std::from_chars(address.data() + address.rfind(':') + 1, address.data() + address.size(),
@@ -228,32 +218,18 @@ class CapacityProbe {
   }
 
   Status MeasureSbe() {
-    const auto first = Trade(kProbeWarmUpOrders, kWindow);
-    if (!first) {
-      return first.error();
-    }
-    const auto orders = static_cast<std::uint64_t>(first->PerSecond() * kSbeSeconds);
-    const auto before = Read();
-    if (!before) {
-      return before.error();
-    }
-    const auto traded = Trade(std::max(orders, kProbeWarmUpOrders), kWindow);
-    if (!traded) {
-      return traded.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto first, Trade(kProbeWarmUpOrders, kWindow));
+    const auto orders = static_cast<std::uint64_t>(first.PerSecond() * kSbeSeconds);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto before, Read());
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto traded,
+                              Trade(std::max(orders, kProbeWarmUpOrders), kWindow));
     // The sustained order rate is the rate at which history can store orders.
-    const auto late_s = AwaitHistory();
-    if (!late_s) {
-      return late_s.error();
-    }
-    const auto used = Since(*before);
-    if (!used) {
-      return used.error();
-    }
-    const auto count = static_cast<double>(traded->accepted);
-    figures_.sbe = ToOrderFigures(*used, count, "sbe", "lockstep_gateway_");
-    figures_.sbe.max_per_second = static_cast<std::int64_t>(count / (traded->seconds + *late_s));
-    dense_ = *used;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto late_s, AwaitHistory());
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto used, Since(before));
+    const auto count = static_cast<double>(traded.accepted);
+    figures_.sbe = ToOrderFigures(used, count, "sbe", "lockstep_gateway_");
+    figures_.sbe.max_per_second = static_cast<std::int64_t>(count / (traded.seconds + late_s));
+    dense_ = used;
     return Status::Ok();
   }
 
@@ -273,25 +249,16 @@ class CapacityProbe {
       return first.error();
     }
     const auto run = load(kRestSeconds);
-    const auto before = Read();
-    if (!before) {
-      return before.error();
-    }
-    const auto answered = run();
-    if (!answered) {
-      return answered.error();
-    }
-    if (answered->rejected != 0) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto before, Read());
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto answered, run());
+    if (answered.rejected != 0) {
       return {StatusCode::kIoError,
-              std::to_string(answered->rejected) + " orders over REST were rejected"};
+              std::to_string(answered.rejected) + " orders over REST were rejected"};
     }
-    const auto used = Since(*before);
-    if (!used) {
-      return used.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto used, Since(before));
     figures_.rest =
-        ToOrderFigures(*used, static_cast<double>(answered->answered), "trading", "lockstep_web_");
-    figures_.rest.max_per_second = static_cast<std::int64_t>(answered->PerSecond());
+        ToOrderFigures(used, static_cast<double>(answered.answered), "trading", "lockstep_web_");
+    figures_.rest.max_per_second = static_cast<std::int64_t>(answered.PerSecond());
     return Status::Ok();
   }
 
@@ -301,34 +268,24 @@ class CapacityProbe {
     if (Status status = subscribers.Connect(port_); !status.ok()) {
       return status;
     }
-    const auto before = Read();
-    if (!before) {
-      return before.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto before, Read());
     if (const auto traded = Trade(kUnbatchedOrders, clients_.size()); !traded) {
       return traded.error();
     }
-    const auto used = Since(*before);
-    if (!used) {
-      return used.error();
-    }
-    const double messages = used->Metric("lockstep_web_messages_sent_total");
-    figures_.message_ns = used->NsPerItem("streams", messages);
-    figures_.message_bytes =
-        Usage::PerItem(used->Metric("lockstep_web_sent_bytes_total"), messages);
-    SolveLogBytes(*used);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto used, Since(before));
+    const double messages = used.Metric("lockstep_web_messages_sent_total");
+    figures_.message_ns = used.NsPerItem("streams", messages);
+    figures_.message_bytes = Usage::PerItem(used.Metric("lockstep_web_sent_bytes_total"), messages);
+    SolveLogBytes(used);
     return Status::Ok();
   }
 
   Result<MachineFigures> Finish() {
-    const auto all = Read();
-    if (!all) {
-      return std::unexpected(all.error());
-    }
-    const auto orders = all->metrics.find("lockstep_engine_commands_total");
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto all, Read());
+    const auto orders = all.metrics.find("lockstep_engine_commands_total");
     figures_.history_bytes_per_order =
         Usage::PerItem(static_cast<double>(DirectoryBytes(directory_ + "/data/history")),
-                       orders == all->metrics.end() ? 0 : orders->second);
+                       orders == all.metrics.end() ? 0 : orders->second);
     exchange_.reset();
     figures_.memory_per_open_order = MeasureOpenOrderMemory();
     figures_.cores = sysconf(_SC_NPROCESSORS_ONLN);
@@ -349,12 +306,9 @@ class CapacityProbe {
   }
 
   Result<Reading> Read() {
-    auto metrics = FetchMetrics(exchange_->http_address());
-    if (!metrics) {
-      return std::unexpected(metrics.error());
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(auto metrics, FetchMetrics(exchange_->http_address()));
     return Reading{.cpu_seconds = CpuSecondsByThread(exchange_->pid()),
-                   .metrics = std::move(*metrics)};
+                   .metrics = std::move(metrics)};
   }
 
   // Waits until history has stored everything committed so far. Returns the seconds that took.
@@ -362,13 +316,10 @@ class CapacityProbe {
     const auto started = std::chrono::steady_clock::now();
     double committed = 0;
     for (;;) {
-      auto now = Read();
-      if (!now) {
-        return std::unexpected(now.error());
-      }
-      committed = committed != 0 ? committed : now->metrics["lockstep_log_committed_position"];
+      LOCKSTEP_ASSIGN_OR_RETURN(auto now, Read());
+      committed = committed != 0 ? committed : now.metrics["lockstep_log_committed_position"];
       const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - started;
-      if (now->metrics["lockstep_history_stored_position"] >= committed ||
+      if (now.metrics["lockstep_history_stored_position"] >= committed ||
           passed > kHistoryTimeout) {
         return passed.count();
       }
@@ -377,12 +328,9 @@ class CapacityProbe {
   }
 
   Result<Usage> Since(const Reading& before) {
-    const auto now = Read();
-    if (!now) {
-      return std::unexpected(now.error());
-    }
-    return Usage{.cpu_seconds = UsedBetween(before.cpu_seconds, now->cpu_seconds),
-                 .metrics = UsedBetween(before.metrics, now->metrics)};
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto now, Read());
+    return Usage{.cpu_seconds = UsedBetween(before.cpu_seconds, now.cpu_seconds),
+                 .metrics = UsedBetween(before.metrics, now.metrics)};
   }
 
   static OrderFigures ToOrderFigures(const Usage& used, double count,

@@ -237,12 +237,9 @@ Status MeasureCluster(ClusterArguments& arguments) {
     text = MembersText(orders.members, members);
   }
   if (wants("orders")) {
-    const auto figures = MeasureClusterOrders(orders);
-    if (!figures) {
-      return figures.error();
-    }
-    text += arguments.json ? "\"orders\":" + OrdersJson(orders, *figures) + ","
-                           : OrdersText(orders, *figures);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto figures, MeasureClusterOrders(orders));
+    text += arguments.json ? "\"orders\":" + OrdersJson(orders, figures) + ","
+                           : OrdersText(orders, figures);
   }
   if (arguments.json) {
     text.back() = '}';

@@ -103,12 +103,9 @@ class ClusterFlood {
   }
 
   Status SendToLeader() {
-    const auto leader = cluster_.AwaitLeader();
-    if (!leader) {
-      return leader.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto leader, cluster_.AwaitLeader());
     std::vector<std::unique_ptr<SbeClient>> clients;
-    LOCKSTEP_RETURN_IF_ERROR(ConnectTraders(cluster_.sbe_address(*leader), keys_, clients));
+    LOCKSTEP_RETURN_IF_ERROR(ConnectTraders(cluster_.sbe_address(leader), keys_, clients));
     const std::array<SbeClient*, 2> both = {clients[0].get(), clients[1].get()};
     const std::uint64_t accepted_before = accepted_;
     const std::uint64_t rejected_before = figures_.rejected;
@@ -145,11 +142,8 @@ class ClusterFlood {
     // publish its position a moment after the response, so the committed position is the safe one.
     double end = 0;
     for (int member = 0; member < cluster_.size(); ++member) {
-      auto metrics = FetchMetrics(cluster_.http_address(member));
-      if (!metrics) {
-        return metrics.error();
-      }
-      end = std::max(end, (*metrics)["lockstep_log_committed_position"]);
+      LOCKSTEP_ASSIGN_OR_RETURN(auto metrics, FetchMetrics(cluster_.http_address(member)));
+      end = std::max(end, metrics["lockstep_log_committed_position"]);
     }
     LOCKSTEP_RETURN_IF_ERROR(AwaitPosition("lockstep_log_applied_position", end));
     figures_.applied_seconds = Seconds();

@@ -319,28 +319,23 @@ Result<MemberFigures> MeasureMembers(MemberKind kind, int members, const std::st
       command.emplace_back("--yields");
     }
   }
-  auto cluster =
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto cluster,
       LocalCluster::Make({.executable = std::filesystem::read_symlink("/proc/self/exe", error),
                           .directory = directory,
                           .members = members,
                           .cluster_settings = cluster_settings,
                           .more_settings = {},
-                          .command = command});
-  if (!cluster) {
-    return std::unexpected(cluster.error());
-  }
+                          .command = command}));
   for (int member = 0; member < members; ++member) {
-    if (Status started = (*cluster)->Start(member); !started.ok()) {
+    if (Status started = cluster->Start(member); !started.ok()) {
       return std::unexpected(started);
     }
   }
-  const auto figures = (*cluster)->AwaitLine("figures ", kTimeoutMs);
-  if (!figures) {
-    return std::unexpected(figures.error());
-  }
-  return MemberFigures{.p50_us = ParseFigure(*figures, "p50_ns") / 1'000,
-                       .p99_us = ParseFigure(*figures, "p99_ns") / 1'000,
-                       .orders_per_second = ParseFigure(*figures, "orders_per_second")};
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto figures, cluster->AwaitLine("figures ", kTimeoutMs));
+  return MemberFigures{.p50_us = ParseFigure(figures, "p50_ns") / 1'000,
+                       .p99_us = ParseFigure(figures, "p99_ns") / 1'000,
+                       .orders_per_second = ParseFigure(figures, "orders_per_second")};
 }
 
 void AddClusterMember(CLI::App& bench, int& exit_code) {

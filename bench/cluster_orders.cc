@@ -94,11 +94,8 @@ class ClusterOrders {
 
   Status Connect() {
     clients_.clear();
-    const auto leader = cluster_->AwaitLeader();
-    if (!leader) {
-      return leader.error();
-    }
-    return ConnectTraders(cluster_->sbe_address(*leader), keys_, clients_);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto leader, cluster_->AwaitLeader());
+    return ConnectTraders(cluster_->sbe_address(leader), keys_, clients_);
   }
 
   // The first leader creates the market shortly after its election, and rejects orders until then.
@@ -155,11 +152,8 @@ class ClusterOrders {
   }
 
   Status RoundTrips() {
-    auto figures = AtRate(options_.seconds);
-    if (!figures) {
-      return figures.error();
-    }
-    figures_.round_trip_ns = std::move(figures->round_trip_ns);
+    LOCKSTEP_ASSIGN_OR_RETURN(auto figures, AtRate(options_.seconds));
+    figures_.round_trip_ns = std::move(figures.round_trip_ns);
     return Status::Ok();
   }
 
@@ -168,14 +162,11 @@ class ClusterOrders {
       return Status::Ok();
     }
     const std::size_t first_line = cluster_->LineCount();
-    auto flood = FloodCluster(*cluster_, keys_, options_.flood);
-    if (!flood) {
-      return flood.error();
-    }
-    if (flood->leader_changes > 0) {
+    LOCKSTEP_ASSIGN_OR_RETURN(auto flood, FloodCluster(*cluster_, keys_, options_.flood));
+    if (flood.leader_changes > 0) {
       std::fputs(cluster_->Tail(cluster_->LineCount() - first_line).c_str(), stderr);
     }
-    figures_.flood = std::move(*flood);
+    figures_.flood = std::move(flood);
     return Status::Ok();
   }
 
@@ -217,14 +208,11 @@ class ClusterOrders {
       return Status::Ok();
     }
     AwaitQuiet();
-    const auto leader = cluster_->AwaitLeader();
-    if (!leader) {
-      return leader.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto leader, cluster_->AwaitLeader());
     std::int64_t position = Committed();
     Status status;
     if (cluster_->size() > 1) {
-      const int follower = (*leader + 1) % cluster_->size();
+      const int follower = (leader + 1) % cluster_->size();
       cluster_->Kill(follower);
       const std::int64_t start_ns = clock_.MonotonicNs();
       status = cluster_->Start(follower);

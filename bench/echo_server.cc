@@ -20,17 +20,15 @@ namespace lockstep {
 
 Result<std::unique_ptr<EchoServer>> EchoServer::Start(const std::string& directory, bool syncs) {
   const std::atomic<bool> never{false};
-  auto segment = CreateSegment(directory, 0, JournalOptions().segment_bytes, 0, never);
-  if (!segment) {
-    return std::unexpected(segment.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto segment,
+                            CreateSegment(directory, 0, JournalOptions().segment_bytes, 0, never));
   FileDescriptor listener(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
   const std::uint16_t port = BindToLoopback(listener.get());
   if (port == 0 || listen(listener.get(), 1) != 0) {
     return std::unexpected(IoError("echo server", "listen", errno));
   }
   return std::unique_ptr<EchoServer>(
-      new EchoServer(std::move(*segment), std::move(listener), port, syncs));
+      new EchoServer(std::move(segment), std::move(listener), port, syncs));
 }
 
 EchoServer::EchoServer(Segment segment, FileDescriptor listener, std::uint16_t port, bool syncs)

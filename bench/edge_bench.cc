@@ -65,11 +65,7 @@ struct EdgeSetup {
 
 Status LaunchInto(std::unique_ptr<LocalExchange>& process,
                   const std::vector<std::string>& subcommand) {
-  auto launched = LocalExchange::Launch(BesideProgram("lockstep"), subcommand);
-  if (!launched) {
-    return launched.error();
-  }
-  process = std::move(*launched);
+  LOCKSTEP_ASSIGN_OR_RETURN(process, LocalExchange::Launch(BesideProgram("lockstep"), subcommand));
   return Status::Ok();
 }
 
@@ -107,11 +103,8 @@ Status AwaitMarket(const std::string& edge) {
 Status StartEdgeSetup(const EdgeBenchArguments& arguments, const std::string& scratch,
                       EdgeSetup& setup) {
   constexpr std::array kClusters = {std::pair{"A", "BTCUSDT"}, std::pair{"B", "ETHUSDT"}};
-  const auto ports = ChooseLocalPorts(1);
-  if (!ports) {
-    return ports.error();
-  }
-  const std::string coordinator = fmt::format("127.0.0.1:{}", ports->front());
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto ports, ChooseLocalPorts(1));
+  const std::string coordinator = fmt::format("127.0.0.1:{}", ports.front());
   for (const auto& [name, symbol] : kClusters) {
     const std::string data = scratch + "/" + name;
     std::ofstream(data + ".toml") << fmt::format(
@@ -120,12 +113,10 @@ Status StartEdgeSetup(const EdgeBenchArguments& arguments, const std::string& sc
         "[limits]\nweight_per_minute = 0\nrequests_per_5_minutes = 0\n"
         "orders_per_10_seconds = 0\norders_per_day = 0\n",
         scratch, coordinator, name);
-    auto exchange = LocalExchange::Start(BesideProgram("lockstep"), data,
-                                         {"--dev-symbols", symbol, "--config", data + ".toml"});
-    if (!exchange) {
-      return exchange.error();
-    }
-    setup.exchanges.push_back(std::move(*exchange));
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        auto exchange, LocalExchange::Start(BesideProgram("lockstep"), data,
+                                            {"--dev-symbols", symbol, "--config", data + ".toml"}));
+    setup.exchanges.push_back(std::move(exchange));
   }
   LOCKSTEP_RETURN_IF_ERROR(
       LaunchInto(setup.coordinator, {"coordinator", "--data", scratch + "/coordinator", "--keys",
@@ -211,11 +202,8 @@ Status RunEdgeBench(const EdgeBenchArguments& arguments) {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(scratch.path()));
   EdgeSetup setup;
   LOCKSTEP_RETURN_IF_ERROR(StartEdgeSetup(arguments, scratch.path(), setup));
-  auto runs = MeasureEdge(arguments, setup);
-  if (!runs) {
-    return runs.error();
-  }
-  PrintEdgeRuns(std::move(*runs), arguments.json);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto runs, MeasureEdge(arguments, setup));
+  PrintEdgeRuns(std::move(runs), arguments.json);
   return Status::Ok();
 }
 

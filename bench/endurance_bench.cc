@@ -116,11 +116,8 @@ class EnduranceBench {
     CommandBuilder commands;
     for (const std::int64_t start_ns = clock_.MonotonicNs();
          clock_.MonotonicNs() - start_ns < kMarketTimeoutNs; SleepNs(10 * kNsPerMs)) {
-      const auto leader = cluster_->AwaitLeader();
-      if (!leader) {
-        return leader.error();
-      }
-      auto client = SbeClient::ConnectAs(cluster_->sbe_address(*leader), admin);
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto leader, cluster_->AwaitLeader());
+      auto client = SbeClient::ConnectAs(cluster_->sbe_address(leader), admin);
       if (!client ||
           !(*client)->Send(commands.Deposit(kMaker, asset, amount, kDepositSource, asset)).ok()) {
         continue;
@@ -134,13 +131,10 @@ class EnduranceBench {
   }
 
   Status KillLeader() {
-    const auto leader = cluster_->AwaitLeader();
-    if (!leader) {
-      return leader.error();
-    }
-    cluster_->Kill(*leader);
-    Status back = cluster_->Start(*leader);
-    back = back.ok() ? cluster_->AwaitReady(*leader) : back;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto leader, cluster_->AwaitLeader());
+    cluster_->Kill(leader);
+    Status back = cluster_->Start(leader);
+    back = back.ok() ? cluster_->AwaitReady(leader) : back;
     return back.ok() ? back
                      : Status(back.code(), "the killed node did not return: " + back.message());
   }

@@ -240,19 +240,16 @@ struct Figures {
 };
 
 Result<Figures> MeasureEngine(const EngineArguments& arguments) {
-  Result<StandardFlow> flow = ReadStandardFlow(arguments.flow);
-  if (!flow) {
-    return std::unexpected(flow.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(StandardFlow flow, ReadStandardFlow(arguments.flow));
   const EncodedEntries market =
       EncodeMarket(1'000, arguments.style.sessions ? kNewestRules : arguments.rules);
   const EncodedEntries prefill =
-      EncodeFlow(*flow, 0, flow->prefill, arguments.batch_bytes, arguments.style);
+      EncodeFlow(flow, 0, flow.prefill, arguments.batch_bytes, arguments.style);
   Figures figures;
-  figures.commands = std::min(arguments.commands, flow->records.size() - flow->prefill);
-  const std::size_t end = flow->prefill + figures.commands;
+  figures.commands = std::min(arguments.commands, flow.records.size() - flow.prefill);
+  const std::size_t end = flow.prefill + figures.commands;
   const EncodedEntries batched =
-      EncodeFlow(*flow, flow->prefill, end, arguments.batch_bytes, arguments.style);
+      EncodeFlow(flow, flow.prefill, end, arguments.batch_bytes, arguments.style);
   const double stamps_per_ns = StampsPerNs();
   {
     TestBed bed(market, prefill, true);
@@ -271,7 +268,7 @@ Result<Figures> MeasureEngine(const EngineArguments& arguments) {
     const double ns = static_cast<double>(TimeAll(bed, batched)) / stamps_per_ns;
     figures.millions_per_second.push_back(static_cast<double>(figures.commands) / ns * 1'000);
   }
-  const EncodedEntries single = EncodeFlow(*flow, flow->prefill, end, 0, arguments.style);
+  const EncodedEntries single = EncodeFlow(flow, flow.prefill, end, 0, arguments.style);
   const std::uint64_t stamp_cost = StampCost();
   for (int run = 0; run < arguments.latency_runs; ++run) {
     TestBed bed(market, prefill, false);

@@ -102,29 +102,26 @@ Result<WrkFigures> RunWrk(const WrkLoad& load, const std::string& directory) {
     command +=
         fmt::format(" -s {} {} -- {} {}", script, load.url, load.requests_path, load.request_bytes);
   }
-  const auto text = RunAndCapture(command + " 2>&1");
-  if (!text) {
-    return std::unexpected(text.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, RunAndCapture(command + " 2>&1"));
   WrkFigures figures;
-  figures.requests_per_second = Number(WordAfter(*text, "Requests/sec:"));
-  const std::size_t total = text->find(" requests in ");
+  figures.requests_per_second = Number(WordAfter(text, "Requests/sec:"));
+  const std::size_t total = text.find(" requests in ");
   if (total == std::string::npos || figures.requests_per_second <= 0) {
-    return Error(StatusCode::kIoError, command + ": " + *text);
+    return Error(StatusCode::kIoError, command + ": " + text);
   }
-  const std::size_t line = text->rfind('\n', total) + 1;
-  figures.requests = std::strtoull(text->c_str() + line, nullptr, 10);
+  const std::size_t line = text.rfind('\n', total) + 1;
+  figures.requests = std::strtoull(text.c_str() + line, nullptr, 10);
   figures.rejected =
-      static_cast<std::uint64_t>(Number(WordAfter(*text, "Non-2xx or 3xx responses:")));
+      static_cast<std::uint64_t>(Number(WordAfter(text, "Non-2xx or 3xx responses:")));
   for (const std::string_view kind : {"connect", "read", "write", "timeout"}) {
-    if (const std::size_t errors = text->find("Socket errors:"); errors != std::string::npos) {
+    if (const std::size_t errors = text.find("Socket errors:"); errors != std::string::npos) {
       figures.socket_errors +=
-          static_cast<std::uint64_t>(Number(WordAfter(text->substr(errors), kind)));
+          static_cast<std::uint64_t>(Number(WordAfter(text.substr(errors), kind)));
     }
   }
-  figures.p50_us = Microseconds(WordAfter(*text, " 50%"));
-  figures.p90_us = Microseconds(WordAfter(*text, " 90%"));
-  figures.p99_us = Microseconds(WordAfter(*text, " 99%"));
+  figures.p50_us = Microseconds(WordAfter(text, " 50%"));
+  figures.p90_us = Microseconds(WordAfter(text, " 90%"));
+  figures.p99_us = Microseconds(WordAfter(text, " 99%"));
   return figures;
 }
 
@@ -133,11 +130,8 @@ Result<std::unique_ptr<Nginx>> Nginx::Start(const std::string& directory) {
   if (access(program, X_OK) != 0 && !IsInstalled(program)) {
     return std::unexpected(Missing("nginx", "nginx-light"));
   }
-  const auto ports = ChooseLocalPorts(1);
-  if (!ports) {
-    return std::unexpected(ports.error());
-  }
-  const std::uint16_t port = ports->front();
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto ports, ChooseLocalPorts(1));
+  const std::uint16_t port = ports.front();
   const std::string path = directory + "/nginx.conf";
   std::ofstream(path) << fmt::format(
       "worker_processes 1;\ndaemon off;\nmaster_process off;\npid {0}/nginx.pid;\n"
@@ -148,12 +142,10 @@ Result<std::unique_ptr<Nginx>> Nginx::Start(const std::string& directory) {
       "  scgi_temp_path {0}/nginx-scgi;\n"
       "  server {{ listen 127.0.0.1:{1}; location / {{ return 204; }} }}\n}}\n",
       directory, port);
-  auto process = ChildProcess::Start({program, "-c", path, "-e", directory + "/nginx.log"},
-                                     [](int /*output*/) {});
-  if (!process) {
-    return std::unexpected(process.error());
-  }
-  std::unique_ptr<Nginx> nginx(new Nginx(std::move(*process), port));
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto process, ChildProcess::Start({program, "-c", path, "-e", directory + "/nginx.log"},
+                                        [](int /*output*/) {}));
+  std::unique_ptr<Nginx> nginx(new Nginx(std::move(process), port));
   constexpr int kAttempts = 5'000;
   const timespec pause = {0, 1'000'000};
   for (int i = 0; i < kAttempts; ++i) {

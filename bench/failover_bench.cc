@@ -67,15 +67,12 @@ class FailoverBench {
       return status;
     }
     for (int run = 0; run < arguments_.runs; ++run) {
-      auto done = KillLeaderOnce();
-      if (!done) {
-        return done.error();
-      }
+      LOCKSTEP_ASSIGN_OR_RETURN(auto done, KillLeaderOnce());
       if (!arguments_.json) {
-        std::fputs(RunLine(run, *done).c_str(), stdout);
+        std::fputs(RunLine(run, done).c_str(), stdout);
         std::fflush(stdout);
       }
-      runs_.push_back(*done);
+      runs_.push_back(done);
       if (Status same = CheckNoDivergence(); !same.ok()) {
         return same;
       }
@@ -144,11 +141,8 @@ class FailoverBench {
       return std::unexpected(leader.error());
     }
     const int observed = (*leader + 1 + static_cast<int>(runs_.size() % 2)) % kMembers;
-    auto depth = DepthListener::Start(cluster_->sbe_address(observed), keys_.taker);
-    if (!depth) {
-      return std::unexpected(depth.error());
-    }
-    depth_ = std::move(*depth);
+    LOCKSTEP_ASSIGN_OR_RETURN(depth_,
+                              DepthListener::Start(cluster_->sbe_address(observed), keys_.taker));
     const std::uint64_t before = load_->answered();
     if (!Await([&] {
           return load_->answered() > before + static_cast<std::uint64_t>(arguments_.rate / 2) &&

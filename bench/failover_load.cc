@@ -90,15 +90,12 @@ void FailoverLoad::HandleOutcome(const RequestId& id, Outcome outcome) {
 
 Result<std::unique_ptr<DepthListener>> DepthListener::Start(const std::string& sbe_address,
                                                             const Credentials& credentials) {
-  auto client = SbeClient::ConnectAs(sbe_address, credentials);
-  if (!client) {
-    return std::unexpected(client.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto client, SbeClient::ConnectAs(sbe_address, credentials));
   CommandBuilder commands;
-  if (Status sent = (*client)->Send(commands.Subscribe(kFailoverSymbol, kDepthKind)); !sent.ok()) {
+  if (Status sent = client->Send(commands.Subscribe(kFailoverSymbol, kDepthKind)); !sent.ok()) {
     return std::unexpected(sent);
   }
-  return std::unique_ptr<DepthListener>(new DepthListener(std::move(*client)));
+  return std::unique_ptr<DepthListener>(new DepthListener(std::move(client)));
 }
 
 DepthListener::DepthListener(std::unique_ptr<SbeClient> client)

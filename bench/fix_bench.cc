@@ -133,19 +133,14 @@ class FixBench {
     }
     for (int round = 0; round < arguments_.rounds; ++round) {
       for (const auto& [name, path] : peers) {
-        const auto peer = LocalExchange::Launch(
-            path,
-            {"cpu", arguments_.dictionary, SampleFixOrder(), std::to_string(arguments_.orders)});
-        if (!peer) {
-          return peer.error();
-        }
-        cpu.Add(name, LeadingNumber<double>(SplitAt((*peer)->ready_line(), '=').back()));
+        LOCKSTEP_ASSIGN_OR_RETURN(
+            const auto peer,
+            LocalExchange::Launch(path, {"cpu", arguments_.dictionary, SampleFixOrder(),
+                                         std::to_string(arguments_.orders)}));
+        cpu.Add(name, LeadingNumber<double>(SplitAt(peer->ready_line(), '=').back()));
       }
-      const auto ours = MeasureFixOrderCost(arguments_.orders);
-      if (!ours) {
-        return ours.error();
-      }
-      cpu.Add(FixComparison::kOurs, *ours);
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto ours, MeasureFixOrderCost(arguments_.orders));
+      cpu.Add(FixComparison::kOurs, ours);
     }
     cpu.Print();
     return Status::Ok();
@@ -157,11 +152,7 @@ class FixBench {
     if (!exchange) {
       return exchange.error();
     }
-    const auto keys = ReadKeysFile((*exchange)->keys_path());
-    if (!keys) {
-      return keys.error();
-    }
-    keys_ = *keys;
+    LOCKSTEP_ASSIGN_OR_RETURN(keys_, ReadKeysFile((*exchange)->keys_path()));
     SleepNs(static_cast<std::int64_t>(arguments_.warm_up_seconds * kNsPerSecond));
     LOCKSTEP_RETURN_IF_ERROR(AddServer(FixComparison::kOurs, std::move(exchange)));
     if (arguments_.quickfix.empty()) {
@@ -196,12 +187,9 @@ class FixBench {
       std::map<std::string, Histogram> trips_ns;
       for (std::uint64_t sent = 0; static_cast<double>(sent) < arguments_.seconds * kSteadyRate;
            sent += kTurnOrders) {
-        const auto client = ConnectBinary();
-        if (!client) {
-          return client.error();
-        }
+        LOCKSTEP_ASSIGN_OR_RETURN(const auto client, ConnectBinary());
         const auto binary =
-            RunOpenLoop(**client, kSymbolId, kSteadyRate, (kTurnOrders + 0.5) / kSteadyRate);
+            RunOpenLoop(*client, kSymbolId, kSteadyRate, (kTurnOrders + 0.5) / kSteadyRate);
         const auto ours = servers_.front().load->RunAtRate(kTurnOrders, kSteadyRate);
         if (!binary || !ours) {
           return binary ? ours.error() : binary.error();
@@ -230,11 +218,8 @@ class FixBench {
     };
     for (int round = 0; round < arguments_.rounds; ++round) {
       AwaitIdleExchange();
-      const auto client = ConnectBinary();
-      if (!client) {
-        return client.error();
-      }
-      const auto binary = RunWindow(std::array{client->get()}, kSymbolId, orders, kInFlight);
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto client, ConnectBinary());
+      const auto binary = RunWindow(std::array{client.get()}, kSymbolId, orders, kInFlight);
       LOCKSTEP_RETURN_IF_ERROR(binary ? CheckNoRejects(binary->rejected) : binary.error());
       rate.Add("SBE", binary->PerSecond());
       for (const Server& server : servers_) {

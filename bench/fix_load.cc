@@ -44,12 +44,8 @@ Status FixLoad::LogOn(std::string_view ready_line) {
   if (at == std::string_view::npos) {
     return {StatusCode::kNotFound, "the server has no FIX order port"};
   }
-  auto socket = BenchSocket::Connect(
-      LeadingNumber<std::uint16_t>(ready_line.substr(at + kBeforePort.size())));
-  if (!socket) {
-    return socket.error();
-  }
-  socket_ = std::move(*socket);
+  LOCKSTEP_ASSIGN_OR_RETURN(socket_, BenchSocket::Connect(LeadingNumber<std::uint16_t>(
+                                         ready_line.substr(at + kBeforePort.size()))));
   input_.clear();
   output_.clear();
   is_logged_on_ = false;

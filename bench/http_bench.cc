@@ -52,12 +52,9 @@ Status Load(std::uint16_t port, const HttpBenchArguments& arguments, HttpFigures
   std::vector<Client> clients;
   std::vector<pollfd> waits;
   for (int i = 0; i < arguments.connections; ++i) {
-    auto socket = BenchSocket::Connect(port);
-    if (!socket) {
-      return socket.error();
-    }
-    waits.push_back({.fd = socket->fd(), .events = POLLIN, .revents = 0});
-    clients.push_back({.socket = std::move(*socket), .sent_ns = clock.MonotonicNs()});
+    LOCKSTEP_ASSIGN_OR_RETURN(auto socket, BenchSocket::Connect(port));
+    waits.push_back({.fd = socket.fd(), .events = POLLIN, .revents = 0});
+    clients.push_back({.socket = std::move(socket), .sent_ns = clock.MonotonicNs()});
     clients.back().socket.Send(kRequest);
   }
   const std::int64_t started_ns = clock.MonotonicNs();
@@ -88,11 +85,8 @@ Status Load(std::uint16_t port, const HttpBenchArguments& arguments, HttpFigures
 }
 
 Status MeasureHttp(const HttpBenchArguments& arguments) {
-  auto server = WebBenchServer::Start();
-  if (!server) {
-    return server.error();
-  }
-  const std::uint16_t port = (*server)->port();
+  LOCKSTEP_ASSIGN_OR_RETURN(auto server, WebBenchServer::Start());
+  const std::uint16_t port = server->port();
   if (arguments.serve_seconds > 0) {
     std::printf("http://127.0.0.1:%u/api/v3/ping\n", unsigned{port});
     std::fflush(stdout);

@@ -84,35 +84,23 @@ Result<Figures> MeasureJournal(const JournalArguments& arguments) {
     at.rate_per_second = rate;
     // Measure the bare file before and after, which shows whether the disk's speed has changed.
     for (int half = 0; half < 2; ++half) {
-      const auto bare =
-          LoadBareFile(arguments.directory, std::min(rate, kBareRateLimit), seconds / 4);
-      if (!bare) {
-        return std::unexpected(bare.error());
-      }
-      at.bare_ns.Merge(*bare);
-      const auto journal = RunJournal(arguments, rate, seconds / 4);
-      if (!journal) {
-        return std::unexpected(journal.error());
-      }
+      LOCKSTEP_ASSIGN_OR_RETURN(
+          const auto bare,
+          LoadBareFile(arguments.directory, std::min(rate, kBareRateLimit), seconds / 4));
+      at.bare_ns.Merge(bare);
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto journal, RunJournal(arguments, rate, seconds / 4));
       Histogram merged = at.journal.latency_ns;
-      merged.Merge(journal->latency_ns);
-      at.journal = *journal;
+      merged.Merge(journal.latency_ns);
+      at.journal = journal;
       at.journal.latency_ns = merged;
     }
     figures.rates.push_back(std::move(at));
   }
-  const auto flood = RunJournal(arguments, 0, seconds);
-  if (!flood) {
-    return std::unexpected(flood.error());
-  }
-  figures.flood = *flood;
+  LOCKSTEP_ASSIGN_OR_RETURN(figures.flood, RunJournal(arguments, 0, seconds));
   if (arguments.resting_orders > 0) {
     const ScratchDirectory scratch(arguments.directory);
-    const auto snapshot = MeasureSnapshots(scratch.path(), arguments.resting_orders);
-    if (!snapshot) {
-      return std::unexpected(snapshot.error());
-    }
-    figures.snapshot = *snapshot;
+    LOCKSTEP_ASSIGN_OR_RETURN(figures.snapshot,
+                              MeasureSnapshots(scratch.path(), arguments.resting_orders));
   }
   return figures;
 }

@@ -143,14 +143,11 @@ Result<Histogram> LoadBareFile(const std::string& directory, double rate_per_sec
                                double seconds) {
   const SystemClock clock;
   const std::string path = directory + "/bare";
-  auto file = OpenFile(path, O_RDWR | O_CREAT | O_TRUNC);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto file, OpenFile(path, O_RDWR | O_CREAT | O_TRUNC));
   const std::vector<std::byte> zeros(std::size_t{16} << 20);
-  Status status = WriteAt(file->get(), path, zeros, 0);
+  Status status = WriteAt(file.get(), path, zeros, 0);
   if (status.ok()) {
-    status = SyncData(file->get(), path);
+    status = SyncData(file.get(), path);
   }
   const std::vector<std::byte> bytes(
       FrameBytes(kEntryHeaderBytes + kCommandPrefixBytes + kBenchCommandBytes), std::byte{0x5A});
@@ -159,9 +156,9 @@ Result<Histogram> LoadBareFile(const std::string& directory, double rate_per_sec
   std::int64_t offset = 0;
   for (std::uint64_t index = 0; status.ok() && pacer.Seconds() < seconds; ++index) {
     const std::int64_t intended_ns = pacer.Await(index);
-    status = WriteAt(file->get(), path, bytes, offset);
+    status = WriteAt(file.get(), path, bytes, offset);
     if (status.ok()) {
-      status = SyncData(file->get(), path);
+      status = SyncData(file.get(), path);
     }
     latency_ns.Record(clock.MonotonicNs() - intended_ns);
     offset += static_cast<std::int64_t>(bytes.size());

@@ -16,12 +16,9 @@ namespace lockstep {
 
 Result<std::map<std::string, double>> FetchMetrics(const std::string& http_address) {
   RestClient client(http_address);
-  const auto response = client.Send(MakePublicRequest("/metrics"));
-  if (!response) {
-    return std::unexpected(response.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, client.Send(MakePublicRequest("/metrics")));
   std::map<std::string, double> metrics;
-  for (std::string_view text = response->body; !text.empty();) {
+  for (std::string_view text = response.body; !text.empty();) {
     const std::string_view line = text.substr(0, text.find('\n'));
     text.remove_prefix(std::min(text.size(), line.size() + 1));
     const std::size_t value_at = line.rfind(' ');

@@ -52,20 +52,12 @@ Result<std::vector<Pair>> MeasureRest(const RestBenchArguments& arguments,
                         << (arguments.loops == 0
                                 ? std::string()
                                 : fmt::format("[exchange]\ngateway_loops = {}\n", arguments.loops));
-  auto exchange =
-      LocalExchange::Start(BesideProgram("lockstep"), scratch + "/data", {"--config", config});
-  if (!exchange) {
-    return std::unexpected(exchange.error());
-  }
-  const auto keys = ReadKeysFile((*exchange)->keys_path());
-  if (!keys) {
-    return std::unexpected(keys.error());
-  }
-  auto nginx = Nginx::Start(scratch);
-  if (!nginx) {
-    return std::unexpected(nginx.error());
-  }
-  SignedOrders orders((*exchange)->http_address(), *keys);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto exchange,
+      LocalExchange::Start(BesideProgram("lockstep"), scratch + "/data", {"--config", config}));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, ReadKeysFile(exchange->keys_path()));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto nginx, Nginx::Start(scratch));
+  SignedOrders orders(exchange->http_address(), keys);
   const std::string for_nginx = scratch + "/requests-for-nginx";
   const std::string for_exchange = scratch + "/requests";
   if (Status status =
@@ -82,33 +74,27 @@ Result<std::vector<Pair>> MeasureRest(const RestBenchArguments& arguments,
     load.seconds = arguments.seconds;
     load.requests_path = for_nginx;
     load.request_bytes = orders.request_bytes();
-    load.url = (*nginx)->url();
-    const auto reference = RunWrk(load, scratch);
-    if (!reference) {
-      return std::unexpected(reference.error());
-    }
+    load.url = nginx->url();
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto reference, RunWrk(load, scratch));
     // The exchange rejects orders signed more than a minute ago, so sign them now, and only as many
     // as nginx served.
-    if (Status status = orders.Write(for_exchange, reference->requests); !status.ok()) {
+    if (Status status = orders.Write(for_exchange, reference.requests); !status.ok()) {
       return std::unexpected(status);
     }
     load.requests_path = for_exchange;
-    load.url = "http://" + (*exchange)->http_address() + "/";
-    const auto before = CpuSecondsByThread((*exchange)->pid());
-    const auto measured = RunWrk(load, scratch);
-    if (!measured) {
-      return std::unexpected(measured.error());
-    }
-    if (measured->rejected != 0 || measured->socket_errors != 0) {
+    load.url = "http://" + exchange->http_address() + "/";
+    const auto before = CpuSecondsByThread(exchange->pid());
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto measured, RunWrk(load, scratch));
+    if (measured.rejected != 0 || measured.socket_errors != 0) {
       return Error(StatusCode::kIoError,
                    fmt::format("of {} orders, {} were rejected, and {} sockets failed",
-                               measured->requests, measured->rejected, measured->socket_errors));
+                               measured.requests, measured.rejected, measured.socket_errors));
     }
     if (run != 0) {
-      auto used = UsedBetween(before, CpuSecondsByThread((*exchange)->pid()));
-      const double us_per_order = 1e6 / static_cast<double>(measured->requests);
-      pairs.push_back({.nginx = *reference,
-                       .exchange = *measured,
+      auto used = UsedBetween(before, CpuSecondsByThread(exchange->pid()));
+      const double us_per_order = 1e6 / static_cast<double>(measured.requests);
+      pairs.push_back({.nginx = reference,
+                       .exchange = measured,
                        .trading_us = used["trading"] * us_per_order,
                        .all_us = SumOf(used) * us_per_order});
     }
@@ -168,14 +154,11 @@ Status Run(const RestBenchArguments& arguments) {
   if (Status status = MakeDirectories(scratch.path()); !status.ok()) {
     return status;
   }
-  const auto pairs = MeasureRest(arguments, scratch.path());
-  if (!pairs) {
-    return pairs.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto pairs, MeasureRest(arguments, scratch.path()));
   if (arguments.json) {
-    PrintJson(arguments, *pairs);
+    PrintJson(arguments, pairs);
   } else {
-    PrintTable(arguments, *pairs);
+    PrintTable(arguments, pairs);
   }
   return Status::Ok();
 }

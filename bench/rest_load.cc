@@ -36,12 +36,9 @@ class Clients {
 
   Result<RestLoadFigures> Run() {
     for (int i = 0; i < load_.connections; ++i) {
-      auto socket = BenchSocket::Connect(load_.port);
-      if (!socket) {
-        return std::unexpected(socket.error());
-      }
-      poll_fds_.push_back({.fd = socket->fd(), .events = POLLIN, .revents = 0});
-      clients_.push_back({.socket = std::move(*socket), .response = {}});
+      LOCKSTEP_ASSIGN_OR_RETURN(auto socket, BenchSocket::Connect(load_.port));
+      poll_fds_.push_back({.fd = socket.fd(), .events = POLLIN, .revents = 0});
+      clients_.push_back({.socket = std::move(socket), .response = {}});
     }
     const std::int64_t started_ns = clock_.MonotonicNs();
     const std::int64_t until_ns = started_ns + static_cast<std::int64_t>(load_.seconds * 1e9);

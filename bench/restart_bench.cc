@@ -35,15 +35,9 @@ struct RestartBenchArguments {
 };
 
 Status Load(const LocalExchange& exchange, double rate, double seconds) {
-  const auto keys = ReadKeysFile(exchange.keys_path());
-  if (!keys) {
-    return keys.error();
-  }
-  auto client = SbeClient::ConnectAs(exchange.sbe_address(), keys->maker);
-  if (!client) {
-    return client.error();
-  }
-  const auto figures = RunOpenLoop(**client, kRestartSymbol, rate, seconds);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, ReadKeysFile(exchange.keys_path()));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto client, SbeClient::ConnectAs(exchange.sbe_address(), keys.maker));
+  const auto figures = RunOpenLoop(*client, kRestartSymbol, rate, seconds);
   return figures ? Status::Ok() : figures.error();
 }
 

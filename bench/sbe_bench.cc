@@ -88,12 +88,9 @@ class Target {
     }
     const std::string path = directory_ + "/exchange.toml";
     std::ofstream(path) << "[journal]\nsync = \"" << sync_ << "\"\n" << settings;
-    auto exchange =
-        LocalExchange::Start(BesideProgram("lockstep"), directory_ + "/data", {"--config", path});
-    if (!exchange) {
-      return exchange.error();
-    }
-    exchange_ = std::move(*exchange);
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        exchange_,
+        LocalExchange::Start(BesideProgram("lockstep"), directory_ + "/data", {"--config", path}));
     sbe_address_ = exchange_->sbe_address();
     keys_path_ = exchange_->keys_path();
     return Status::Ok();
@@ -122,11 +119,8 @@ class Target {
 
   Result<std::unique_ptr<SbeClient>> Connect(
       Credentials KeysFile::* account = &KeysFile::maker) const {
-    const auto keys = ReadKeysFile(keys_path_);
-    if (!keys) {
-      return std::unexpected(keys.error());
-    }
-    return SbeClient::ConnectAs(sbe_address_, (*keys).*account);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, ReadKeysFile(keys_path_));
+    return SbeClient::ConnectAs(sbe_address_, keys.*account);
   }
 
  private:
@@ -228,31 +222,22 @@ Status MeasurePeakRate(const SbeBenchArguments& arguments) {
     return maker ? taker.error() : maker.error();
   }
   const std::array<SbeClient*, 2> both = {maker->get(), taker->get()};
-  const auto first = RunWindow(both, kSbeSymbol, kSbeWarmUpOrders, kWindow);
-  if (!first) {
-    return first.error();
-  }
-  const auto orders = static_cast<std::uint64_t>(first->PerSecond() * arguments.seconds);
-  const auto traded = RunWindow(both, kSbeSymbol, std::max(orders, kSbeWarmUpOrders), kWindow);
-  if (!traded) {
-    return traded.error();
-  }
-  fmt::print("{{\"orders_per_second\":{:.0f}}}\n", traded->PerSecond());
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto first,
+                            RunWindow(both, kSbeSymbol, kSbeWarmUpOrders, kWindow));
+  const auto orders = static_cast<std::uint64_t>(first.PerSecond() * arguments.seconds);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto traded, RunWindow(both, kSbeSymbol, std::max(orders, kSbeWarmUpOrders), kWindow));
+  fmt::print("{{\"orders_per_second\":{:.0f}}}\n", traded.PerSecond());
   return Status::Ok();
 }
 
 Result<Histogram> MeasureEcho(const SbeBenchArguments& arguments, const std::string& directory,
                               double rate) {
-  const auto server = EchoServer::Start(directory, arguments.sync == "always");
-  if (!server) {
-    return std::unexpected(server.error());
-  }
-  const auto socket = BenchSocket::Connect((*server)->port());
-  if (!socket) {
-    return std::unexpected(socket.error());
-  }
-  const auto warm_up = RunEchoLoop(*socket, rate, kEchoWarmUpSeconds);
-  return warm_up ? RunEchoLoop(*socket, rate, arguments.seconds) : warm_up;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto server,
+                            EchoServer::Start(directory, arguments.sync == "always"));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto socket, BenchSocket::Connect(server->port()));
+  const auto warm_up = RunEchoLoop(socket, rate, kEchoWarmUpSeconds);
+  return warm_up ? RunEchoLoop(socket, rate, arguments.seconds) : warm_up;
 }
 
 Result<RateFigures> MeasureOrders(const SbeBenchArguments& arguments, Target& target, double rate) {
@@ -262,28 +247,23 @@ Result<RateFigures> MeasureOrders(const SbeBenchArguments& arguments, Target& ta
   LOCKSTEP_RETURN_IF_ERROR(
       target.Start(fmt::format("[snapshot]\ninterval_seconds = {:.0f}\n",
                                std::ceil(warm_up_seconds + arguments.seconds / 2))));
-  const auto client = target.Connect();
-  if (!client) {
-    return std::unexpected(client.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto client, target.Connect());
   // An even number of commands leaves no order in the book.
   const double warm_up_commands = 2 * std::floor(rate * warm_up_seconds / 2);
-  if (const auto warm_up = RunOpenLoop(**client, kSbeSymbol, rate, (warm_up_commands + 0.5) / rate);
+  if (const auto warm_up = RunOpenLoop(*client, kSbeSymbol, rate, (warm_up_commands + 0.5) / rate);
       !warm_up) {
     return std::unexpected(warm_up.error());
   }
   auto before = target.ReadMetrics();
-  auto figures = RunOpenLoop(**client, kSbeSymbol, rate, arguments.seconds);
-  if (!figures) {
-    return std::unexpected(figures.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto figures,
+                            RunOpenLoop(*client, kSbeSymbol, rate, arguments.seconds));
   auto after = target.ReadMetrics();
   if (!before || !after) {
     return std::unexpected(before ? after.error() : before.error());
   }
   const auto increase = [&](const char* name) { return (*after)[name] - (*before)[name]; };
   return RateFigures{.rate = rate,
-                     .figures = std::move(*figures),
+                     .figures = std::move(figures),
                      .echo_ns = std::nullopt,
                      .snapshots = increase("lockstep_snapshots_total"),
                      .fast_path_commits = increase("lockstep_log_fast_path_total")};
@@ -308,11 +288,7 @@ Status MeasureSbe(const SbeBenchArguments& arguments) {
       return figures.error();
     }
     if (target.is_own()) {
-      auto echo_ns = MeasureEcho(arguments, target.directory(), rate);
-      if (!echo_ns) {
-        return echo_ns.error();
-      }
-      figures->echo_ns = std::move(*echo_ns);
+      LOCKSTEP_ASSIGN_OR_RETURN(figures->echo_ns, MeasureEcho(arguments, target.directory(), rate));
     }
     all.push_back(std::move(*figures));
   }

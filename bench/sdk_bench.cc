@@ -139,11 +139,8 @@ Result<double> MeasureSdk(int round_trips, Place place, Cancel cancel) {
 }
 
 Result<double> MeasureRaw(const LocalExchange& exchange, const Credentials& key, int round_trips) {
-  auto client = SbeClient::ConnectAs(exchange.sbe_address(), key);
-  if (!client) {
-    return std::unexpected(client.error());
-  }
-  BareSocket socket(std::move(*client));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto client, SbeClient::ConnectAs(exchange.sbe_address(), key));
+  BareSocket socket(std::move(client));
   CommandBuilder commands;
   return MeasureSdk(
       round_trips,
@@ -182,25 +179,18 @@ Result<double> MeasureSdk(const LocalExchange& exchange, const Credentials& key,
 
 Result<std::vector<Pair>> MeasurePairs(const SdkBenchArguments& arguments,
                                        const std::string& directory) {
-  const auto exchange = LocalExchange::Start(BesideProgram("lockstep"), directory + "/data");
-  if (!exchange) {
-    return std::unexpected(exchange.error());
-  }
-  const auto keys = ReadKeysFile((*exchange)->keys_path());
-  if (!keys) {
-    return std::unexpected(keys.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto exchange,
+                            LocalExchange::Start(BesideProgram("lockstep"), directory + "/data"));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, ReadKeysFile(exchange->keys_path()));
   std::vector<Pair> pairs;
   for (int i = 0; i < arguments.pairs; ++i) {
     Pair pair;
     // Alternate which goes first, so that drift in the machine's speed affects both equally.
     for (const bool raw : {i % 2 == 0, i % 2 != 0}) {
-      const auto median = raw ? MeasureRaw(**exchange, keys->maker, arguments.round_trips)
-                              : MeasureSdk(**exchange, keys->maker, arguments.round_trips);
-      if (!median) {
-        return std::unexpected(median.error());
-      }
-      (raw ? pair.raw_us : pair.sdk_us) = *median;
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto median,
+                                raw ? MeasureRaw(*exchange, keys.maker, arguments.round_trips)
+                                    : MeasureSdk(*exchange, keys.maker, arguments.round_trips));
+      (raw ? pair.raw_us : pair.sdk_us) = median;
     }
     pairs.push_back(pair);
   }

@@ -56,11 +56,8 @@ class EngineRun {
         "deposit target=1 asset=2 amount=1000000000000000000 source=1 number=2"};
     builder_.Begin(0, 1, ++batch_sequence_);
     for (const std::string_view line : kLines) {
-      const auto command = CommandFromText(line);
-      if (!command) {
-        return command.error();
-      }
-      LOCKSTEP_ASSERT(builder_.Add(*command));
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto command, CommandFromText(line));
+      LOCKSTEP_ASSERT(builder_.Add(command));
     }
     const auto logged = LogEntry();
     return logged ? Status::Ok() : logged.error();
@@ -133,12 +130,9 @@ Status TakeSnapshots(EngineRun& run, SnapshotFigures& figures) {
   std::vector<double> pauses_ms;
   for (int round = 0; round < kRounds; ++round) {
     for (int i = 0; i < 200; ++i) {
-      const auto applied_ns = run.AddOrders();
-      if (!applied_ns) {
-        return applied_ns.error();
-      }
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto applied_ns, run.AddOrders());
       figures.slowest_entry_ms_before =
-          std::max(figures.slowest_entry_ms_before, Milliseconds(*applied_ns));
+          std::max(figures.slowest_entry_ms_before, Milliseconds(applied_ns));
     }
     const std::int64_t position = run.journal().applied_position();
     std::int64_t cpu_ns = 0;
@@ -159,11 +153,8 @@ Status TakeSnapshots(EngineRun& run, SnapshotFigures& figures) {
     figures.pause_cpu_ms_max =
         std::max(figures.pause_cpu_ms_max, Milliseconds(ThreadCpuNs() - cpu_ns));
     while (run.journal().snapshot_position() < position) {
-      const auto applied_ns = run.AddOrders();
-      if (!applied_ns) {
-        return applied_ns.error();
-      }
-      figures.slowest_entry_ms = std::max(figures.slowest_entry_ms, Milliseconds(*applied_ns));
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto applied_ns, run.AddOrders());
+      figures.slowest_entry_ms = std::max(figures.slowest_entry_ms, Milliseconds(applied_ns));
       // Throttle to some tens of thousands of orders a second, so that the pools do not fill up.
       std::this_thread::sleep_for(std::chrono::milliseconds(2));
     }
@@ -181,21 +172,19 @@ Status Restart(const std::string& directory, bool use_snapshots, std::uint64_t d
   DiscardingSink sink;
   MatchingEngine engine(EngineLimits{}, sink);
   const std::int64_t started_ns = clock.MonotonicNs();
-  const auto replay = ReplayReadOnly(directory, use_snapshots, engine, [](std::string_view) {});
-  if (!replay) {
-    return replay.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto replay, ReplayReadOnly(directory, use_snapshots, engine, [](std::string_view) {}));
   if (engine.Digest() != digest) {
     return {StatusCode::kCorruption, directory + ": the digest after a restart differs"};
   }
   if (use_snapshots) {
-    figures.snapshot_bytes = replay->snapshot.payload_bytes;
-    figures.load_seconds = Seconds(clock.MonotonicNs() - started_ns - replay->replay_ns);
+    figures.snapshot_bytes = replay.snapshot.payload_bytes;
+    figures.load_seconds = Seconds(clock.MonotonicNs() - started_ns - replay.replay_ns);
   } else {
-    const double seconds = Seconds(replay->replay_ns);
-    figures.replay_entries_per_second = static_cast<double>(replay->end.entries) / seconds;
+    const double seconds = Seconds(replay.replay_ns);
+    figures.replay_entries_per_second = static_cast<double>(replay.end.entries) / seconds;
     figures.replay_commands_per_second =
-        static_cast<double>(replay->end.entries) * kOrdersPerEntry / seconds;
+        static_cast<double>(replay.end.entries) * kOrdersPerEntry / seconds;
   }
   return Status::Ok();
 }

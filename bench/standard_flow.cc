@@ -145,11 +145,7 @@ Result<StandardFlow> ReadStandardFlow(const std::string& path) {
   std::vector<char> bytes((std::istreambuf_iterator<char>(file)), std::istreambuf_iterator<char>());
   constexpr unsigned char kZstdMagic[4] = {0x28, 0xb5, 0x2f, 0xfd};
   if (bytes.size() >= 4 && std::memcmp(bytes.data(), kZstdMagic, 4) == 0) {
-    Result<std::vector<char>> plain = Decompress(bytes, path);
-    if (!plain) {
-      return std::unexpected(plain.error());
-    }
-    bytes = std::move(*plain);
+    LOCKSTEP_ASSIGN_OR_RETURN(bytes, Decompress(bytes, path));
   }
   FlowHeader header{};
   if (bytes.size() < sizeof(header)) {

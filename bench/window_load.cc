@@ -169,11 +169,8 @@ class WindowLoad {
 Status ConnectTraders(const std::string& sbe_address, const KeysFile& keys,
                       std::vector<std::unique_ptr<SbeClient>>& clients) {
   for (const Credentials* credentials : {&keys.maker, &keys.taker}) {
-    auto client = SbeClient::ConnectAs(sbe_address, *credentials);
-    if (!client) {
-      return client.error();
-    }
-    clients.push_back(std::move(*client));
+    LOCKSTEP_ASSIGN_OR_RETURN(auto client, SbeClient::ConnectAs(sbe_address, *credentials));
+    clients.push_back(std::move(client));
   }
   return Status::Ok();
 }

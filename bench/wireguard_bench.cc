@@ -57,10 +57,7 @@ Status MeasureWireGuard(const WireGuardArguments& arguments) {
     return {network.error().code(),
             "this benchmark needs root and `ip`: " + network.error().message()};
   }
-  const auto mesh = WireGuardMesh::Make(**network);
-  if (!mesh) {
-    return mesh.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto mesh, WireGuardMesh::Make(**network));
   orders.hosts = (*network)->members();
   orders.directory =
       fmt::format("{}/lockstep-wireguard-{}",
@@ -70,7 +67,7 @@ Status MeasureWireGuard(const WireGuardArguments& arguments) {
   fmt::print(
       "3 members in network namespaces, with {}\nround trips over SBE at {:.0f} orders/s; then {} "
       "orders at full speed, until every history has stored them\n",
-      (*mesh)->is_in_kernel() ? "the kernel's WireGuard" : "wireguard-go", orders.rate,
+      mesh->is_in_kernel() ? "the kernel's WireGuard" : "wireguard-go", orders.rate,
       orders.flood.orders);
   fmt::print("{:<24}{:>9}{:>9}{:>9}{:>12}{:>11}\n", "", "p50 us", "p90 us", "p99 us", "orders/s",
              "elections");
@@ -80,14 +77,11 @@ Status MeasureWireGuard(const WireGuardArguments& arguments) {
     // The order alternates, so that a machine that speeds up or slows down favours neither side.
     for (const bool uses_wireguard : {round % 2 == 0, round % 2 != 0}) {
       orders.uses_wireguard = uses_wireguard;
-      const auto run = MeasureClusterOrders(orders);
-      if (!run) {
-        return run.error();
-      }
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto run, MeasureClusterOrders(orders));
       TunnelFigures one;
-      one.Add(*run);
+      one.Add(run);
       one.Print(fmt::format("round {}, {}", round, uses_wireguard ? "WireGuard" : "plain"));
-      (uses_wireguard ? tunnelled : plain).Add(*run);
+      (uses_wireguard ? tunnelled : plain).Add(run);
     }
   }
   plain.Print("all rounds, plain");

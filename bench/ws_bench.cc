@@ -81,15 +81,12 @@ class Subscribers {
   Status Connect(std::uint16_t port, int count) {
     epoll_ = epoll_create1(EPOLL_CLOEXEC);
     for (int i = 0; i < count; ++i) {
-      auto socket = BenchSocket::Subscribe(port, "bench@trade");
-      if (!socket) {
-        return socket.error();
-      }
+      LOCKSTEP_ASSIGN_OR_RETURN(auto socket, BenchSocket::Subscribe(port, "bench@trade"));
       epoll_event event{};
       event.events = EPOLLIN;
       event.data.u64 = readers_.size();
-      epoll_ctl(epoll_, EPOLL_CTL_ADD, socket->fd(), &event);
-      readers_.push_back({.socket = std::move(*socket), .kept = {}});
+      epoll_ctl(epoll_, EPOLL_CTL_ADD, socket.fd(), &event);
+      readers_.push_back({.socket = std::move(socket), .kept = {}});
     }
     return Status::Ok();
   }
@@ -180,15 +177,12 @@ Result<WsFigures> MeasureWith(const Publish& publish, Subscribers& readers, cons
 }
 
 Result<WsFigures> RunServer(const WsLoad& load, int loops) {
-  auto server = WebBenchServer::Start(loops);
-  if (!server) {
-    return std::unexpected(server.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto server, WebBenchServer::Start(loops));
   Subscribers readers;
-  if (Status status = readers.Connect((*server)->port(), load.subscribers); !status.ok()) {
+  if (Status status = readers.Connect(server->port(), load.subscribers); !status.ok()) {
     return std::unexpected(status);
   }
-  BenchFeed& feed = (*server)->feed();
+  BenchFeed& feed = server->feed();
   while (feed.subscribers() < static_cast<std::size_t>(load.subscribers)) {
     usleep(1'000);
   }
@@ -197,17 +191,14 @@ Result<WsFigures> RunServer(const WsLoad& load, int loops) {
 }
 
 Result<WsFigures> RunBare(const WsLoad& load) {
-  auto bare = BareBroadcast::Start(load.subscribers);
-  if (!bare) {
-    return std::unexpected(bare.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto bare, BareBroadcast::Start(load.subscribers));
   Subscribers readers;
-  if (Status status = readers.Connect((*bare)->port(), load.subscribers); !status.ok()) {
+  if (Status status = readers.Connect(bare->port(), load.subscribers); !status.ok()) {
     return std::unexpected(status);
   }
-  (*bare)->AwaitSubscribers();
+  bare->AwaitSubscribers();
   auto figures =
-      MeasureWith([&](const std::string& payload) { (*bare)->Publish(payload); }, readers, load);
+      MeasureWith([&](const std::string& payload) { bare->Publish(payload); }, readers, load);
   if (figures) {
     figures->is_bare = true;
   }
@@ -269,18 +260,12 @@ void Print(std::vector<WsFigures> all, const std::vector<WsFigures>& busy, bool 
 }
 
 Status RunBoth(const WsLoad& load, double bare_seconds, int loops, std::vector<WsFigures>& into) {
-  auto server = RunServer(load, loops);
-  if (!server) {
-    return server.error();
-  }
-  auto bare = RunBare({.subscribers = load.subscribers,
-                       .events_per_second = load.events_per_second,
-                       .seconds = bare_seconds});
-  if (!bare) {
-    return bare.error();
-  }
-  into.push_back(std::move(*server));
-  into.push_back(std::move(*bare));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto server, RunServer(load, loops));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto bare, RunBare({.subscribers = load.subscribers,
+                                                .events_per_second = load.events_per_second,
+                                                .seconds = bare_seconds}));
+  into.push_back(std::move(server));
+  into.push_back(std::move(bare));
   return Status::Ok();
 }
 

@@ -71,11 +71,8 @@ Result<MachineFigures> ReadFigures(const CapacityArguments& arguments) {
   const std::string directory = arguments.directory.empty()
                                     ? std::filesystem::temp_directory_path().string()
                                     : arguments.directory;
-  const auto measured = RunTools({"measure", "--dir", directory});
-  if (!measured) {
-    return std::unexpected(measured.error());
-  }
-  return ParseMachineFigures(*measured);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto measured, RunTools({"measure", "--dir", directory}));
+  return ParseMachineFigures(measured);
 }
 
 void PrintMachine(const MachineFigures& figures, const TargetLoad& load) {
@@ -182,12 +179,11 @@ int ShowForecast(const ForecastArguments& arguments) {
   const auto run_query = [&](const std::string& query) -> Result<std::vector<PrometheusSample>> {
     RestParameters parameters;
     parameters.Add("query", query);
-    const auto response =
-        client.Send(MakePublicRequest(address.path + "/api/v1/query", parameters), kQueryTimeoutMs);
-    if (!response) {
-      return std::unexpected(response.error());
-    }
-    return ParsePrometheusResponse(response->body);
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        const auto response,
+        client.Send(MakePublicRequest(address.path + "/api/v1/query", parameters),
+                    kQueryTimeoutMs));
+    return ParsePrometheusResponse(response.body);
   };
   const auto rows = ForecastGrowth(run_query, arguments.days * kSecondsPerDay);
   if (!rows) {

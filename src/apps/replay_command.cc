@@ -71,17 +71,14 @@ struct Tape {
 };
 
 Result<Tape> OpenTape(const ReplayArguments& arguments) {
-  auto lines = LineReader::Open(arguments.tape_path);
-  if (!lines) {
-    return std::unexpected(lines.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto lines, LineReader::Open(arguments.tape_path));
   if (arguments.format == "lobster-flow") {
-    return Tape{std::make_unique<LobsterFlowReader>(std::move(*lines)),
+    return Tape{std::make_unique<LobsterFlowReader>(std::move(lines)),
                 [](const ReplayMarket& market) -> std::unique_ptr<Replay> {
                   return std::make_unique<LobsterReplay>(market);
                 }};
   }
-  return Tape{std::make_unique<BitstampReader>(std::move(*lines)),
+  return Tape{std::make_unique<BitstampReader>(std::move(lines)),
               [](const ReplayMarket& market) -> std::unique_ptr<Replay> {
                 return std::make_unique<BitstampReplay>(market);
               }};
@@ -94,11 +91,8 @@ Result<TapeSummary> Check(const ReplayArguments& arguments) {
   if (!std::filesystem::is_regular_file(arguments.tape_path, ignored)) {
     return TapeSummary();
   }
-  auto tape = OpenTape(arguments);
-  if (!tape) {
-    return std::unexpected(tape.error());
-  }
-  auto summary = ReadAhead(*tape->reader, arguments.options);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto tape, OpenTape(arguments));
+  auto summary = ReadAhead(*tape.reader, arguments.options);
   return summary && summary->rows == 0
              ? Error(StatusCode::kInvalidArgument,
                      arguments.tape_path + ": the file contains no orders")
@@ -108,12 +102,9 @@ Result<TapeSummary> Check(const ReplayArguments& arguments) {
 // Resets the market, so that every run starts from the same state.
 Result<TapeMarket> Prepare(const ReplayArguments& arguments, const KeysFile& keys,
                            const MarketSpec& spec) {
-  auto admin = SbeClient::ConnectAs(arguments.sbe_address, keys.admin);
-  if (!admin) {
-    return std::unexpected(admin.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto admin, SbeClient::ConnectAs(arguments.sbe_address, keys.admin));
   CommandBuilder commands;
-  auto market = EnsureMarket(**admin, commands, spec);
+  auto market = EnsureMarket(*admin, commands, spec);
   if (!market) {
     return market;
   }
@@ -121,11 +112,9 @@ Result<TapeMarket> Prepare(const ReplayArguments& arguments, const KeysFile& key
   const std::array<const Credentials*, 2> credentials = {&keys.maker, &keys.taker};
   for (std::size_t i = 0; i < traders.size(); ++i) {
     LogonResponse logon;
-    auto client = SbeClient::ConnectAs(arguments.sbe_address, *credentials[i], &logon);
-    if (!client) {
-      return std::unexpected(client.error());
-    }
-    traders[i].client = std::move(*client);
+    LOCKSTEP_ASSIGN_OR_RETURN(auto client,
+                              SbeClient::ConnectAs(arguments.sbe_address, *credentials[i], &logon));
+    traders[i].client = std::move(client);
     traders[i].account = logon.account;
   }
   Status status;
@@ -133,69 +122,44 @@ Result<TapeMarket> Prepare(const ReplayArguments& arguments, const KeysFile& key
     status = EmptyBook(traders, commands, *market, spec.symbol, arguments.is_shared);
   }
   if (status.ok()) {
-    status = FundTraders(**admin, traders, commands, *market);
+    status = FundTraders(*admin, traders, commands, *market);
   }
   return status.ok() ? market : std::unexpected(status);
 }
 
 Result<ReplayReport> ExecuteReplay(const ReplayArguments& arguments) {
-  const auto keys = ReadKeysFile(arguments.keys_path);
-  if (!keys) {
-    return std::unexpected(keys.error());
-  }
-  const auto summary = Check(arguments);
-  if (!summary) {
-    return std::unexpected(summary.error());
-  }
-  auto tape = OpenTape(arguments);
-  if (!tape) {
-    return std::unexpected(tape.error());
-  }
-  const MarketSpec spec = MarketSpecFor(arguments, *tape->reader);
-  const auto claim = ClaimMarket(keys->maker, spec.symbol);
-  if (!claim) {
-    return std::unexpected(claim.error());
-  }
-  const auto known = Prepare(arguments, *keys, spec);
-  if (!known) {
-    return std::unexpected(known.error());
-  }
-  auto maker = OrderSession::Open(arguments.sbe_address, keys->maker, kWindow);
-  if (!maker) {
-    return std::unexpected(maker.error());
-  }
-  auto taker = OrderSession::Open(arguments.sbe_address, keys->taker, kWindow);
-  if (!taker) {
-    return std::unexpected(taker.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, ReadKeysFile(arguments.keys_path));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto summary, Check(arguments));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto tape, OpenTape(arguments));
+  const MarketSpec spec = MarketSpecFor(arguments, *tape.reader);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto claim, ClaimMarket(keys.maker, spec.symbol));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto known, Prepare(arguments, keys, spec));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto maker,
+                            OrderSession::Open(arguments.sbe_address, keys.maker, kWindow));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto taker,
+                            OrderSession::Open(arguments.sbe_address, keys.taker, kWindow));
   const ReplayMarket market{
-      .maker = maker->get(),
-      .taker = taker->get(),
-      .symbol = known->symbol,
-      .price_factor = PowerOfTen(known->price_scale - tape->reader->price_scale()),
-      .quantity_factor = PowerOfTen(known->quantity_scale - tape->reader->quantity_scale())};
-  if (summary->highest_price_ticks > limits::kMaxAmount / market.price_factor ||
-      summary->highest_quantity_lots > limits::kMaxAmount / market.quantity_factor) {
+      .maker = maker.get(),
+      .taker = taker.get(),
+      .symbol = known.symbol,
+      .price_factor = PowerOfTen(known.price_scale - tape.reader->price_scale()),
+      .quantity_factor = PowerOfTen(known.quantity_scale - tape.reader->quantity_scale())};
+  if (summary.highest_price_ticks > limits::kMaxAmount / market.price_factor ||
+      summary.highest_quantity_lots > limits::kMaxAmount / market.quantity_factor) {
     return Error(StatusCode::kInvalidArgument,
                  "a price or quantity of the tape is too large for the decimals of " + spec.symbol);
   }
-  const auto replay = tape->make_replay(market);
-  auto report = RunReplay(*tape->reader, *replay, market, arguments.options);
+  const auto replay = tape.make_replay(market);
+  auto report = RunReplay(*tape.reader, *replay, market, arguments.options);
   if (!report) {
     return report;
   }
   // Reconnect, because the server may have closed a connection that was idle during the replay.
-  auto admin = SbeClient::ConnectAs(arguments.sbe_address, keys->admin);
-  if (!admin) {
-    return std::unexpected(admin.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto admin, SbeClient::ConnectAs(arguments.sbe_address, keys.admin));
   CommandBuilder commands;
-  const auto state = QueryReferenceData(**admin, commands);
-  if (!state) {
-    return std::unexpected(state.error());
-  }
-  report->position = state->position;
-  report->digest = state->digest;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto state, QueryReferenceData(*admin, commands));
+  report->position = state.position;
+  report->digest = state.digest;
   return report;
 }
 

@@ -88,12 +88,10 @@ void Print(const Trace& trace) {
 // Prints the traces that the process at `address` has kept. Returns false if it has none for `id`.
 Result<bool> ShowTracesAt(const std::string& address, const std::string& id) {
   RestClient client(address);
-  const auto response = client.Send(MakePublicRequest("/trace/v1", RestParameters().Add("id", id)));
-  if (!response) {
-    return std::unexpected(response.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, client.Send(MakePublicRequest(
+                                                     "/trace/v1", RestParameters().Add("id", id))));
   const auto traces = ReadJson<std::vector<Trace>>(
-      response->body, "the response", [](JsonReader& reader, std::vector<Trace>& all) {
+      response.body, "the response", [](JsonReader& reader, std::vector<Trace>& all) {
         if (const auto* const list = reader.Find("traces"); list != nullptr && list->IsArray()) {
           for (const rapidjson::Value& entry : list->GetArray()) {
             Trace& trace = all.emplace_back();

@@ -25,15 +25,13 @@ Result<std::string> ReadLines(int fd, const std::string& path, std::int64_t offs
   std::string pending;  // the bytes from `offset` on
   std::string buffer(kReadBytes, '\0');
   for (std::int64_t next = offset;;) {
-    const auto read = ReadAt(fd, path, std::as_writable_bytes(std::span(buffer)), next);
-    if (!read) {
-      return std::unexpected(read.error());
-    }
-    if (*read == 0) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto read,
+                              ReadAt(fd, path, std::as_writable_bytes(std::span(buffer)), next));
+    if (read == 0) {
       return pending;
     }
-    next += static_cast<std::int64_t>(*read);
-    pending.append(buffer, 0, *read);
+    next += static_cast<std::int64_t>(read);
+    pending.append(buffer, 0, read);
     std::size_t begin = 0;
     for (std::size_t end = pending.find('\n'); end != std::string::npos;
          end = pending.find('\n', begin)) {
@@ -77,11 +75,8 @@ Result<AuditScan> Scan(int fd, const std::string& path,
   if (!rest) {
     return std::unexpected(rest.error());
   }
-  const auto size = FileBytes(fd, path);
-  if (!size) {
-    return std::unexpected(size.error());
-  }
-  scan.torn_bytes = *size - scan.good_bytes;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto size, FileBytes(fd, path));
+  scan.torn_bytes = size - scan.good_bytes;
   // Lines are synced in batches, so more lines may follow a bad one. A crash damages only the last
   // write, so only the first MiB of the tail is examined.
   std::string tail(
@@ -104,21 +99,15 @@ Result<AuditScan> Scan(int fd, const std::string& path,
 
 Result<AuditScan> ScanAuditFile(
     const std::string& path, const std::function<void(std::string_view, std::int64_t)>& on_line) {
-  const auto fd = OpenFile(path, O_RDONLY);
-  if (!fd) {
-    return std::unexpected(fd.error());
-  }
-  return Scan(fd->get(), path, on_line);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto fd, OpenFile(path, O_RDONLY));
+  return Scan(fd.get(), path, on_line);
 }
 
 Result<AuditFile> AuditFile::Open(const std::string& path) {
-  auto fd = OpenFile(path, O_RDWR | O_CREAT);
-  if (!fd) {
-    return std::unexpected(fd.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto fd, OpenFile(path, O_RDWR | O_CREAT));
   const std::string directory = std::filesystem::path(path).parent_path().string();
   LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(directory.empty() ? "." : directory));
-  AuditFile file(path, std::move(*fd));
+  AuditFile file(path, std::move(fd));
   std::uint64_t number = 0;
   const auto scan = Scan(file.fd_.get(), path, [&](std::string_view, std::int64_t offset) {
     file.Index(++number, offset);
@@ -137,22 +126,17 @@ Result<AuditFile> AuditFile::Open(const std::string& path) {
 
 Status AuditFile::SetTailAside(const AuditScan& scan) {
   const std::string aside = path_ + ".torn-" + std::to_string(scan.good_bytes);
-  const auto fd = OpenFile(aside, O_WRONLY | O_CREAT | O_TRUNC);
-  if (!fd) {
-    return fd.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto fd, OpenFile(aside, O_WRONLY | O_CREAT | O_TRUNC));
   std::string buffer(kReadBytes, '\0');
   for (std::int64_t done = 0; done < scan.torn_bytes;) {
-    const auto read =
-        ReadAt(fd_.get(), path_, std::as_writable_bytes(std::span(buffer)), scan.good_bytes + done);
-    if (!read) {
-      return read.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto read,
+                              ReadAt(fd_.get(), path_, std::as_writable_bytes(std::span(buffer)),
+                                     scan.good_bytes + done));
     LOCKSTEP_RETURN_IF_ERROR(
-        WriteAt(fd->get(), aside, AsBytes(std::string_view(buffer).substr(0, *read)), done));
-    done += static_cast<std::int64_t>(*read);
+        WriteAt(fd.get(), aside, AsBytes(std::string_view(buffer).substr(0, read)), done));
+    done += static_cast<std::int64_t>(read);
   }
-  LOCKSTEP_RETURN_IF_ERROR(SyncData(fd->get(), aside));
+  LOCKSTEP_RETURN_IF_ERROR(SyncData(fd.get(), aside));
   if (ftruncate(fd_.get(), scan.good_bytes) != 0) {
     return IoError(path_, "ftruncate", errno);
   }

@@ -19,11 +19,8 @@ constexpr std::size_t kLineOverheadBytes = 256;
 }  // namespace
 
 Result<std::unique_ptr<AuditLog>> AuditLog::Open(const std::string& path, const Clock& clock) {
-  auto file = AuditFile::Open(path);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
-  return std::unique_ptr<AuditLog>(new AuditLog(std::move(*file), clock));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto file, AuditFile::Open(path));
+  return std::unique_ptr<AuditLog>(new AuditLog(std::move(file), clock));
 }
 
 AuditLog::AuditLog(AuditFile file, const Clock& clock)

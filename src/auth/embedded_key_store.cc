@@ -61,12 +61,10 @@ EmbeddedKeyStore::~EmbeddedKeyStore() = default;
 Result<std::unique_ptr<EmbeddedKeyStore>> EmbeddedKeyStore::Open(const std::string& directory) {
   const std::string path = directory + "/keys.sealed";
   // Do not create a master key if the sealed file exists: a new key cannot decrypt it.
-  auto key = access(path.c_str(), F_OK) == 0 ? MasterKey::Load(directory + "/master.key")
-                                             : MasterKey::LoadOrCreate(directory + "/master.key");
-  if (!key.has_value()) {
-    return std::unexpected(key.error());
-  }
-  std::unique_ptr<EmbeddedKeyStore> store(new EmbeddedKeyStore(path, std::move(*key)));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto key, access(path.c_str(), F_OK) == 0
+                                          ? MasterKey::Load(directory + "/master.key")
+                                          : MasterKey::LoadOrCreate(directory + "/master.key"));
+  std::unique_ptr<EmbeddedKeyStore> store(new EmbeddedKeyStore(path, std::move(key)));
   LOCKSTEP_RETURN_IF_ERROR(store->Load());
   return store;
 }

@@ -127,15 +127,13 @@ Status BackfillOwners(Vault& vault) {
     return mark ? Status::Ok() : mark.error();
   }
   for (std::uint64_t version = 0;;) {
-    const auto page = vault.ListChanged(kUserRecords, version, kUsersPerPage);
-    if (!page) {
-      return page.error();
-    }
-    LOCKSTEP_RETURN_IF_ERROR(BackfillPage(vault, page->records));
-    if (!page->more) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto page,
+                              vault.ListChanged(kUserRecords, version, kUsersPerPage));
+    LOCKSTEP_RETURN_IF_ERROR(BackfillPage(vault, page.records));
+    if (!page.more) {
       break;
     }
-    version = page->records.back().version;
+    version = page.records.back().version;
   }
   const auto marked = vault.Transact([](Vault::Transaction& transaction) {
     if (!transaction.Read(kOwnersComplete)) {

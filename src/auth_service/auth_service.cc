@@ -58,35 +58,24 @@ AuthService::AuthService(const AuthPlace& place, std::unique_ptr<RecordStore> st
 
 Result<AuthService::MasterKeys> AuthService::LoadMasterKeys(const std::string& directory,
                                                             RecordStore& store) {
-  auto from_environment = KeyFromEnvironment(kKeyVariable);
-  if (!from_environment) {
-    return std::unexpected(from_environment.error());
+  LOCKSTEP_ASSIGN_OR_RETURN(auto from_environment, KeyFromEnvironment(kKeyVariable));
+  if (from_environment) {
+    LOCKSTEP_ASSIGN_OR_RETURN(auto next, KeyFromEnvironment(kNextKeyVariable));
+    return MasterKeys{.key = std::move(*from_environment), .next = std::move(next)};
   }
-  if (*from_environment) {
-    auto next = KeyFromEnvironment(kNextKeyVariable);
-    if (!next) {
-      return std::unexpected(next.error());
-    }
-    return MasterKeys{.key = std::move(**from_environment), .next = std::move(*next)};
-  }
-  const auto last = store.Last();
-  if (!last) {
-    return std::unexpected(last.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto last, store.Last());
   // Only create a key for an empty store: a new key cannot decrypt existing records.
-  auto key = last->version == 0 ? MasterKey::LoadOrCreate(KeyPath(directory))
-                                : MasterKey::Load(KeyPath(directory));
-  if (!key) {
-    return std::unexpected(key.error());
-  }
-  if (last->version == 0) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto key, last.version == 0
+                                          ? MasterKey::LoadOrCreate(KeyPath(directory))
+                                          : MasterKey::Load(KeyPath(directory)));
+  if (last.version == 0) {
     LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(KeyPath(directory)));
   }
   auto next = MasterKey::Load(NextKeyPath(directory));
   if (!next && next.error().code() != StatusCode::kNotFound) {
     return std::unexpected(next.error());
   }
-  return MasterKeys{.key = std::move(*key),
+  return MasterKeys{.key = std::move(key),
                     .next = next ? std::optional(std::move(*next)) : std::nullopt};
 }
 
@@ -94,16 +83,10 @@ Result<std::unique_ptr<AuthService>> AuthService::Open(const AuthPlace& place,
                                                        const UserSettings& settings,
                                                        const Clock& clock) {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(place.directory));
-  auto store = OpenRecordStore(StorePlaceOf(place), clock);
-  if (!store) {
-    return std::unexpected(store.error());
-  }
-  auto keys = LoadMasterKeys(place.directory, **store);
-  if (!keys) {
-    return std::unexpected(keys.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto store, OpenRecordStore(StorePlaceOf(place), clock));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto keys, LoadMasterKeys(place.directory, *store));
   std::unique_ptr<AuthService> service(
-      new AuthService(place, std::move(*store), std::move(*keys), settings, clock));
+      new AuthService(place, std::move(store), std::move(keys), settings, clock));
   // The first record shows whether this master key belongs to the store, even if several processes
   // create the store at the same time.
   const auto begun = service->vault_.Transact([](Vault::Transaction& transaction) {
@@ -122,29 +105,20 @@ Result<std::unique_ptr<AuthService>> AuthService::Open(const AuthPlace& place,
 
 Result<std::size_t> AuthService::RotateMasterKey(const AuthPlace& place, const Clock& clock) {
   const std::string& directory = place.directory;
-  auto store = OpenRecordStore(StorePlaceOf(place), clock);
-  if (!store) {
-    return std::unexpected(store.error());
-  }
-  auto keys = LoadMasterKeys(directory, **store);
-  if (!keys) {
-    return std::unexpected(keys.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto store, OpenRecordStore(StorePlaceOf(place), clock));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto keys, LoadMasterKeys(directory, *store));
   const bool in_files = std::getenv(kKeyVariable) == nullptr;
-  if (!keys->next) {
+  if (!keys.next) {
     if (!in_files) {
       return Error(
           StatusCode::kInvalidArgument,
           std::string("put the new key into the environment variable ") + kNextKeyVariable);
     }
-    auto next = MasterKey::LoadOrCreate(NextKeyPath(directory));
-    if (!next) {
-      return std::unexpected(next.error());
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(auto next, MasterKey::LoadOrCreate(NextKeyPath(directory)));
     LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(NextKeyPath(directory)));
-    keys->next = std::move(*next);
+    keys.next = std::move(next);
   }
-  Vault vault(**store, std::move(keys->key), std::move(keys->next), clock);
+  Vault vault(*store, std::move(keys.key), std::move(keys.next), clock);
   auto sealed = vault.ResealWithNextKey();
   if (!sealed) {
     return sealed;

@@ -49,35 +49,26 @@ Result<std::uint64_t> FeedService::Version() {
 
 Result<FeedService::Response> FeedService::Read(const FeedPosition& known) {
   // Read this before the changes, so that no change can fall between the two.
-  const auto last = vault_.store().Last();
-  if (!last) {
-    return std::unexpected(last.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto last, vault_.store().Last());
   Response response;
   if (known.version != 0) {
-    const auto is_ours =
-        vault_.store().WasAt({.version = known.store_version, .commit = known.store_commit});
-    if (!is_ours) {
-      return std::unexpected(is_ours.error());
-    }
-    response.head.restart = !*is_ours;
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        const auto is_ours,
+        vault_.store().WasAt({.version = known.store_version, .commit = known.store_commit}));
+    response.head.restart = !is_ours;
   }
   if (response.head.restart) {
     AppendFeedHead(response.bytes, response.head);
     return response;
   }
-  auto changed = vault_.ListChanged(kKeyRecords, known.version, kPage);
-  if (!changed) {
-    return std::unexpected(changed.error());
-  }
-  response.head.more = changed->more;
-  response.head.count = static_cast<std::uint32_t>(changed->records.size());
-  response.head.position = {
-      .version = changed->more ? changed->records.back().version : last->version,
-      .store_version = last->version,
-      .store_commit = last->commit};
+  LOCKSTEP_ASSIGN_OR_RETURN(auto changed, vault_.ListChanged(kKeyRecords, known.version, kPage));
+  response.head.more = changed.more;
+  response.head.count = static_cast<std::uint32_t>(changed.records.size());
+  response.head.position = {.version = changed.more ? changed.records.back().version : last.version,
+                            .store_version = last.version,
+                            .store_commit = last.commit};
   AppendFeedHead(response.bytes, response.head);
-  for (Vault::OpenedRecord& record : changed->records) {
+  for (Vault::OpenedRecord& record : changed.records) {
     // A damaged record may have been a revocation, so report its key as not active.
     KeyChange change = record.text.empty()
                            ? KeyChange{.api_key = record.name.substr(sizeof(kKeyRecords) - 1)}
@@ -97,12 +88,9 @@ Result<std::vector<std::byte>> LocalKeySource::Fetch(const FeedPosition& known,
                                                      std::int64_t wait_ms) {
   const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(wait_ms);
   for (;;) {
-    auto response = feed_.Read(known);
-    if (!response) {
-      return std::unexpected(response.error());
-    }
-    if (response->HasChanges() || std::chrono::steady_clock::now() >= end) {
-      return std::move(response->bytes);
+    LOCKSTEP_ASSIGN_OR_RETURN(auto response, feed_.Read(known));
+    if (response.HasChanges() || std::chrono::steady_clock::now() >= end) {
+      return std::move(response.bytes);
     }
     std::this_thread::sleep_for(kPollInterval);
   }

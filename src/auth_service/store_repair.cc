@@ -311,23 +311,17 @@ Result<bool> HasGoneBack(RecordStore& store, const FeedPosition& known) {
 Result<ReportResponse> TakeReport(Vault& vault, const GatewayReport& report) {
   ReportResponse response;
   if (report.kind == GatewayReport::Kind::kRepair) {
-    const auto has_gone_back = HasGoneBack(vault.store(), report.known);
-    if (!has_gone_back) {
-      return std::unexpected(has_gone_back.error());
-    }
-    response.has_gone_back = *has_gone_back;
-    LOCKSTEP_RETURN_IF_ERROR(Repair(vault, report, *has_gone_back).Run());
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto has_gone_back, HasGoneBack(vault.store(), report.known));
+    response.has_gone_back = has_gone_back;
+    LOCKSTEP_RETURN_IF_ERROR(Repair(vault, report, has_gone_back).Run());
   } else if (report.kind == GatewayReport::Kind::kReserve) {
     LOCKSTEP_RETURN_IF_ERROR(ReserveAccounts(vault, report));
   } else {
     LOCKSTEP_RETURN_IF_ERROR(FindOwnerships(vault, report, response));
   }
-  const auto last = vault.store().Last();
-  if (!last) {
-    return std::unexpected(last.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto last, vault.store().Last());
   response.position = {
-      .version = last->version, .store_version = last->version, .store_commit = last->commit};
+      .version = last.version, .store_version = last.version, .store_commit = last.commit};
   return response;
 }
 

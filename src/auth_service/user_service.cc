@@ -26,20 +26,18 @@ Result<std::vector<std::string>> FindOrphanedKeys(Vault& vault, std::uint64_t ac
   constexpr std::size_t kKeysPerPage = 1'000;
   std::vector<std::string> found;
   for (std::uint64_t version = 0;;) {
-    const auto page = vault.ListChanged(kKeyRecords, version, kKeysPerPage);
-    if (!page) {
-      return std::unexpected(page.error());
-    }
-    for (const Vault::OpenedRecord& record : page->records) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto page,
+                              vault.ListChanged(kKeyRecords, version, kKeysPerPage));
+    for (const Vault::OpenedRecord& record : page.records) {
       const ApiKey key = record.text.empty() ? ApiKey() : ApiKeyFromJson(record.text);
       if (key.account == account && key.user.empty() && !key.is_revoked) {
         found.push_back(key.api_key);
       }
     }
-    if (!page->more) {
+    if (!page.more) {
       return found;
     }
-    version = page->records.back().version;
+    version = page.records.back().version;
   }
 }
 

@@ -149,12 +149,9 @@ Result<std::vector<Vault::OpenedRecord>> Vault::OpenAll(std::vector<StoredRecord
   std::vector<OpenedRecord> opened;
   opened.reserve(records.size());
   for (StoredRecord& record : records) {
-    auto text = Open(record);
-    if (!text) {
-      return std::unexpected(text.error());
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(auto text, Open(record));
     opened.push_back(
-        {.name = std::move(record.name), .text = std::move(*text), .version = record.version});
+        {.name = std::move(record.name), .text = std::move(text), .version = record.version});
   }
   return opened;
 }
@@ -167,13 +164,10 @@ Result<std::vector<Vault::OpenedRecord>> Vault::List(const std::string& prefix,
 
 Result<Vault::OpenedChanges> Vault::ListChanged(const std::string& prefix, std::uint64_t version,
                                                 std::size_t limit) {
-  auto changed = store_.ListChanged(prefix, version, limit);
-  if (!changed) {
-    return std::unexpected(changed.error());
-  }
-  OpenedChanges opened{.records = {}, .more = changed->more};
-  opened.records.reserve(changed->records.size());
-  for (StoredRecord& record : changed->records) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto changed, store_.ListChanged(prefix, version, limit));
+  OpenedChanges opened{.records = {}, .more = changed.more};
+  opened.records.reserve(changed.records.size());
+  for (StoredRecord& record : changed.records) {
     auto text = Open(record);
     if (!text) {
       LOCKSTEP_RETURN_IF_ERROR(CheckMasterKey());
@@ -187,14 +181,11 @@ Result<Vault::OpenedChanges> Vault::ListChanged(const std::string& prefix, std::
 }
 
 Status Vault::CheckMasterKey() const {
-  const auto first = store_.Read(kFirstRecord);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto first, store_.Read(kFirstRecord));
   if (!first) {
-    return first.error();
-  }
-  if (!*first) {
     return {StatusCode::kCorruption, "the store lacks its first record"};
   }
-  const auto text = Open(**first);
+  const auto text = Open(*first);
   return text ? Status::Ok() : text.error();
 }
 
@@ -218,27 +209,21 @@ Result<std::size_t> Vault::ResealWithNextKey() {
   std::size_t count = 0;
   std::string last;
   for (;;) {
-    const auto page = store_.List("", last, RecordStore::kMaxWrites);
-    if (!page) {
-      return std::unexpected(page.error());
-    }
-    if (page->empty()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto page, store_.List("", last, RecordStore::kMaxWrites));
+    if (page.empty()) {
       return count;
     }
     std::vector<RecordWrite> writes;
-    for (const StoredRecord& record : *page) {
+    for (const StoredRecord& record : page) {
       last = record.name;
       if (PlainReader(record.value).Take<std::uint64_t>() == next_->id()) {
         continue;
       }
-      auto text = Open(record);
-      if (!text) {
-        return std::unexpected(text.error());
-      }
+      LOCKSTEP_ASSIGN_OR_RETURN(auto text, Open(record));
       writes.push_back({.name = record.name,
-                        .value = SealRecord(*next_, record.name, *text),
+                        .value = SealRecord(*next_, record.name, text),
                         .expected_version = record.version});
-      Wipe(*text);
+      Wipe(text);
     }
     LOCKSTEP_RETURN_IF_ERROR(store_.Commit(writes));
     count += writes.size();
@@ -246,12 +231,9 @@ Result<std::size_t> Vault::ResealWithNextKey() {
 }
 
 Result<std::vector<std::string>> Vault::ReadLog(std::uint64_t number, std::size_t limit) {
-  auto records = List(kLog, LogName(number == 0 ? 0 : number - 1), limit);
-  if (!records) {
-    return std::unexpected(records.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto records, List(kLog, LogName(number == 0 ? 0 : number - 1), limit));
   std::vector<std::string> lines;
-  for (OpenedRecord& record : *records) {
+  for (OpenedRecord& record : records) {
     lines.push_back(std::move(record.text));
   }
   return lines;

@@ -81,11 +81,8 @@ Result<std::string> BackupClient::Request(RestMethod method, const std::string& 
 
 Result<BackupManifest> BackupClient::AwaitManifest() {
   for (;;) {
-    const auto response = Request(RestMethod::kGet, kBackupPath, {});
-    if (!response) {
-      return std::unexpected(response.error());
-    }
-    const rapidjson::Document document = ParseJson(*response);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto response, Request(RestMethod::kGet, kBackupPath, {}));
+    const rapidjson::Document document = ParseJson(response);
     const std::string state = JsonReader(document).Text("state");
     if (state == "READY") {
       return ParseBackupManifest(JsonReader(document).Text("manifest"));
@@ -102,24 +99,18 @@ Status BackupClient::FetchFile(const std::string& directory, const BackupFile& f
                                const std::function<void(std::int64_t)>& on_bytes) {
   const std::string path = directory + "/" + file.name;
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(std::filesystem::path(path).parent_path().string()));
-  const auto written = OpenFile(path, O_WRONLY | O_CREAT | O_EXCL);
-  if (!written) {
-    return written.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto written, OpenFile(path, O_WRONLY | O_CREAT | O_EXCL));
   std::uint32_t checksum = 0;
   for (std::int64_t offset = 0; offset < file.bytes;) {
     RestParameters parameters;
     parameters.Add("file", file.name);
     parameters.Add("offset", static_cast<std::uint64_t>(offset));
-    const auto bytes = Request(RestMethod::kGet, kDataPath, parameters);
-    if (!bytes) {
-      return bytes.error();
-    }
-    if (bytes->empty()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, Request(RestMethod::kGet, kDataPath, parameters));
+    if (bytes.empty()) {
       return {StatusCode::kCorruption, address_ + ": " + file.name + " ends early"};
     }
-    const auto part = std::as_bytes(std::span(*bytes));
-    LOCKSTEP_RETURN_IF_ERROR(WriteAt(written->get(), path, part, offset));
+    const auto part = std::as_bytes(std::span(bytes));
+    LOCKSTEP_RETURN_IF_ERROR(WriteAt(written.get(), path, part, offset));
     checksum = Crc32c(part, checksum);
     offset += static_cast<std::int64_t>(part.size());
     on_bytes(static_cast<std::int64_t>(part.size()));

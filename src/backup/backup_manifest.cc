@@ -34,29 +34,20 @@ bool StaysInside(const std::string& name) {
 
 // Syncs everything that was written to the file system of this directory.
 Status SyncFileSystem(const std::string& directory) {
-  const auto opened = OpenFile(directory, O_RDONLY | O_DIRECTORY);
-  if (!opened) {
-    return opened.error();
-  }
-  return syncfs(opened->get()) == 0 ? Status::Ok() : IoError(directory, "syncfs", errno);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto opened, OpenFile(directory, O_RDONLY | O_DIRECTORY));
+  return syncfs(opened.get()) == 0 ? Status::Ok() : IoError(directory, "syncfs", errno);
 }
 
 Result<BackupFile> Describe(const std::string& directory, std::string name) {
   const std::string path = directory + "/" + name;
-  const auto file = OpenFile(path, O_RDONLY);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
   BackupFile described{.name = std::move(name)};
   std::vector<std::byte> buffer(kReadBytes);
   for (;;) {
-    const auto got = ReadAt(file->get(), path, buffer, described.bytes);
-    if (!got) {
-      return std::unexpected(got.error());
-    }
-    described.crc32c = Crc32c(std::span(buffer).first(*got), described.crc32c);
-    described.bytes += static_cast<std::int64_t>(*got);
-    if (*got < buffer.size()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto got, ReadAt(file.get(), path, buffer, described.bytes));
+    described.crc32c = Crc32c(std::span(buffer).first(got), described.crc32c);
+    described.bytes += static_cast<std::int64_t>(got);
+    if (got < buffer.size()) {
       return described;
     }
   }
@@ -128,11 +119,8 @@ Result<std::vector<BackupFile>> ListBackupFiles(const std::string& directory) {
   std::erase(names, kBackupManifestName);
   std::vector<BackupFile> files;
   for (std::string& name : names) {
-    auto file = Describe(directory, std::move(name));
-    if (!file) {
-      return std::unexpected(file.error());
-    }
-    files.push_back(std::move(*file));
+    LOCKSTEP_ASSIGN_OR_RETURN(auto file, Describe(directory, std::move(name)));
+    files.push_back(std::move(file));
   }
   return files;
 }

@@ -205,13 +205,10 @@ Result<bool> FinishRestore(const std::string& data_directory) {
 
 Status RestoreFromCopy(const std::string& directory, const BackupManifest& manifest,
                        const std::string& data_directory, bool replace) {
-  const auto incoming = PrepareIncoming(data_directory, replace);
-  if (!incoming) {
-    return incoming.error();
-  }
-  Status status = CopyFiles(directory, manifest, *incoming);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(data_directory, replace));
+  Status status = CopyFiles(directory, manifest, incoming);
   if (status.ok()) {
-    status = CheckBackupFiles(*incoming, manifest);
+    status = CheckBackupFiles(incoming, manifest);
   }
   if (status.ok()) {
     status = InstallBackup(data_directory, manifest);

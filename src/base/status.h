@@ -68,3 +68,20 @@ struct PropagatedError {
       return ::lockstep::PropagatedError{std::move(evaluated_status)};                 \
     }                                                                                  \
   } while (false)
+
+// Evaluates a Result<T>. Returns its error as above, or moves its value into `target`:
+//   LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
+// It expands to several statements, and can stand only once on a line.
+#define LOCKSTEP_ASSIGN_OR_RETURN(target, ...) \
+  LOCKSTEP_ASSIGN_THROUGH(LOCKSTEP_NUMBERED(evaluated_result_, __LINE__), target, __VA_ARGS__)
+
+// NOLINTBEGIN(bugprone-macro-parentheses): `target` can be a declaration.
+#define LOCKSTEP_ASSIGN_THROUGH(result, target, ...)               \
+  auto result = (__VA_ARGS__);                                     \
+  if (!result) {                                                   \
+    return ::lockstep::PropagatedError{std::move(result).error()}; \
+  }                                                                \
+  target = *std::move(result)
+// NOLINTEND(bugprone-macro-parentheses)
+#define LOCKSTEP_NUMBERED(name, number) LOCKSTEP_JOINED(name, number)
+#define LOCKSTEP_JOINED(left, right) left##right

@@ -81,11 +81,8 @@ class SbeClient::Impl {
 };
 
 Status SbeClient::Impl::AwaitChallenge(std::int64_t timeout_ms) {
-  const auto message = Receive(timeout_ms);
-  if (!message) {
-    return message.error();
-  }
-  if (!As<sbe::Challenge>(*message)) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto message, Receive(timeout_ms));
+  if (!As<sbe::Challenge>(message)) {
     return {StatusCode::kInvalidArgument, "the server did not begin with a Challenge"};
   }
   return Status::Ok();
@@ -108,13 +105,10 @@ Status SbeClient::Impl::SendLogon(const Credentials& credentials, const LogonOpt
   codec.cancelOnDisconnect(options.cancel_on_disconnect ? 1 : 0).resend(options.resend ? 1 : 0);
   codec.countsRequests(options.begins_again ? kSequencedWithResume : 1).reserved8(0);
   codec.reserved32(0);
-  const auto proof = ProveLogon(credentials, challenge_, timestamp_ns);
-  if (!proof) {
-    return proof.error();
-  }
-  std::memcpy(codec.mac(), proof->mac.data(), proof->mac.size());
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto proof, ProveLogon(credentials, challenge_, timestamp_ns));
+  std::memcpy(codec.mac(), proof.mac.data(), proof.mac.size());
   codec.putApiKey(std::string_view(credentials.api_key).substr(0, 254));
-  codec.putSignature(proof->signature);
+  codec.putSignature(proof.signature);
   const std::span<const std::byte> logon(
       buffer.data(), kMessageHeaderBytes + static_cast<std::size_t>(codec.encodedLength()));
   return Queue(logon);
@@ -123,15 +117,12 @@ Status SbeClient::Impl::SendLogon(const Credentials& credentials, const LogonOpt
 Result<LogonResponse> SbeClient::Impl::Logon(const Credentials& credentials,
                                              const LogonOptions& options, std::int64_t timeout_ms) {
   LOCKSTEP_RETURN_IF_ERROR(SendLogon(credentials, options));
-  const auto message = Receive(timeout_ms);
-  if (!message) {
-    return std::unexpected(message.error());
-  }
-  if (auto reject = As<sbe::SessionReject>(*message)) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto message, Receive(timeout_ms));
+  if (auto reject = As<sbe::SessionReject>(message)) {
     return Error(StatusCode::kInvalidArgument,
                  std::string("logon refused: ") + sbe::SessionError::c_str(reject->sessionError()));
   }
-  const auto ack = As<sbe::LogonAck>(*message);
+  const auto ack = As<sbe::LogonAck>(message);
   if (!ack) {
     return Error(StatusCode::kInvalidArgument, "unexpected response to the Logon");
   }
@@ -266,18 +257,15 @@ void SbeClient::Impl::KeepAlive() {
 Result<std::span<const std::byte>> SbeClient::Impl::Receive(std::int64_t timeout_ms) {
   std::int64_t deadline_ns = 0;
   for (;;) {
-    const auto message = NextBuffered();
-    if (!message) {
-      return std::unexpected(message.error());
-    }
-    if (message->has_value()) {
-      if (HandleHeartbeat(**message)) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto message, NextBuffered());
+    if (message.has_value()) {
+      if (HandleHeartbeat(*message)) {
         continue;
       }
       if (!is_logged_on_) {
-        UpdateState(**message);
+        UpdateState(*message);
       }
-      return **message;
+      return *message;
     }
     if (last_sent_ns_ != 0) {
       KeepAlive();
@@ -287,11 +275,8 @@ Result<std::span<const std::byte>> SbeClient::Impl::Receive(std::int64_t timeout
         return std::unexpected(status);
       }
     }
-    const auto count = ReadSome();
-    if (!count) {
-      return std::unexpected(count.error());
-    }
-    if (*count > 0) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto count, ReadSome());
+    if (count > 0) {
       continue;
     }
     const std::int64_t now_ns = clock_.MonotonicNs();
@@ -312,11 +297,8 @@ SbeClient::~SbeClient() = default;
 Result<std::unique_ptr<SbeClient>> SbeClient::Connect(const std::string& address,
                                                       std::int64_t timeout_ms) {
   const ClientHost& host = ClientHost::ThisMachine();
-  auto stream = host.Connect(address);
-  if (!stream) {
-    return std::unexpected(stream.error());
-  }
-  auto impl = std::make_unique<Impl>(host, std::move(*stream), true);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto stream, host.Connect(address));
+  auto impl = std::make_unique<Impl>(host, std::move(stream), true);
   LOCKSTEP_RETURN_IF_ERROR(impl->AwaitChallenge(timeout_ms));
   return std::unique_ptr<SbeClient>(new SbeClient(std::move(impl)));
 }
@@ -328,24 +310,18 @@ Result<std::unique_ptr<SbeClient>> SbeClient::ConnectAs(const std::string& addre
   if (!client) {
     return client;
   }
-  const auto logon = (*client)->Logon(credentials);
-  if (!logon) {
-    return std::unexpected(logon.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto logon, (*client)->Logon(credentials));
   if (response != nullptr) {
-    *response = *logon;
+    *response = logon;
   }
   return client;
 }
 
 Result<std::unique_ptr<SbeClient>> SbeClient::Begin(const std::string& address,
                                                     const ClientHost& host) {
-  auto stream = host.Connect(address);
-  if (!stream) {
-    return std::unexpected(stream.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto stream, host.Connect(address));
   return std::unique_ptr<SbeClient>(
-      new SbeClient(std::make_unique<Impl>(host, std::move(*stream), false)));
+      new SbeClient(std::make_unique<Impl>(host, std::move(stream), false)));
 }
 
 Result<LogonResponse> SbeClient::Logon(const Credentials& credentials, const LogonOptions& options,

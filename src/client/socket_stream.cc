@@ -21,17 +21,11 @@ constexpr std::size_t kMessageBytes = std::size_t{32} << 10U;
 using Progress = ClientSocket::Progress;
 
 Result<std::unique_ptr<ByteStream>> SocketStream::Begin(const std::string& address) {
-  const auto server = ParseAddress(address);
-  if (!server) {
-    return std::unexpected(server.error());
-  }
-  auto socket = ClientSocket::Begin(*server);
-  if (!socket) {
-    return std::unexpected(socket.error());
-  }
-  const std::string authority = server->HostAndPort();
-  std::unique_ptr<SocketStream> stream(new SocketStream(std::move(*socket), authority));
-  if (server->scheme == "http" || server->scheme == "https") {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto server, ParseAddress(address));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto socket, ClientSocket::Begin(server));
+  const std::string authority = server.HostAndPort();
+  std::unique_ptr<SocketStream> stream(new SocketStream(std::move(socket), authority));
+  if (server.scheme == "http" || server.scheme == "https") {
     stream->websocket_.emplace(authority, kPath, WebSocketClient::Messages::kBinary);
   }
   return stream;

@@ -51,20 +51,18 @@ Result<std::optional<SymbolRedirect>> QuerySymbolRedirect(const std::string& res
                                                           const std::string& symbol,
                                                           std::int64_t timeout_ms) {
   RestClient client(rest_address);
-  const auto response =
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto response,
       client.Send(MakePublicRequest("/api/v3/ticker/price", RestParameters().Add("symbol", symbol)),
-                  timeout_ms);
-  if (!response) {
-    return std::unexpected(response.error());
+                  timeout_ms));
+  if (response.status >= kServerError) {
+    return Error(StatusCode::kUnavailable, response.body);
   }
-  if (response->status >= kServerError) {
-    return Error(StatusCode::kUnavailable, response->body);
-  }
-  if (response->status != kHttpTemporaryRedirect) {
+  if (response.status != kHttpTemporaryRedirect) {
     return std::nullopt;
   }
   auto migration = ReadJson<SymbolRedirect>(
-      response->body, "a redirect", [](JsonReader& reader, SymbolRedirect& read) {
+      response.body, "a redirect", [](JsonReader& reader, SymbolRedirect& read) {
         read.cluster = reader.Text("cluster");
         read.epoch = static_cast<std::uint64_t>(reader.Number("epoch"));
         reader.ForEach("nodes", [&](JsonReader& node) {

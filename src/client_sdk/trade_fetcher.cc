@@ -19,20 +19,18 @@ constexpr std::int64_t kTimeoutMs = 1'000;
 
 Result<std::vector<sdk::Trade>> Fetch(const TradeFetcher::Request& request) {
   RestClient client(request.rest_address);
-  const auto response =
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto response,
       client.Send(MakePublicRequest("/api/v3/historicalTrades",
                                     RestParameters()
                                         .Add("symbol", request.symbol)
                                         .Add("fromId", request.from_id)
                                         .Add("limit", std::uint64_t{TradeFetcher::kPage})),
-                  kTimeoutMs);
-  if (!response) {
-    return std::unexpected(response.error());
+                  kTimeoutMs));
+  if (response.status != 200) {
+    return Error(StatusCode::kUnavailable, response.body);
   }
-  if (response->status != 200) {
-    return Error(StatusCode::kUnavailable, response->body);
-  }
-  return ParseHistoricalTrades(request.symbol, response->body);
+  return ParseHistoricalTrades(request.symbol, response.body);
 }
 
 }  // namespace

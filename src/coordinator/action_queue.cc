@@ -72,16 +72,13 @@ Result<QueuedAction> ReadAction(RecordStore& store, std::uint64_t number) {
 }
 
 Result<QueueHead> ReadHead(RecordStore& store) {
-  const auto record = ReadOrEmpty(store, kHeadRecord);
-  if (!record) {
-    return std::unexpected(record.error());
-  }
-  if (record->version == 0) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto record, ReadOrEmpty(store, kHeadRecord));
+  if (record.version == 0) {
     return QueueHead();
   }
-  return ReadJson<QueueHead>(RecordText(*record), "the action queue",
+  return ReadJson<QueueHead>(RecordText(record), "the action queue",
                              [&](JsonReader& reader, QueueHead& head) {
-                               head.version = record->version;
+                               head.version = record.version;
                                reader.Take("epoch", head.epoch);
                                reader.Take("last", head.last);
                                reader.ForEach("clusters", [&](JsonReader& one) {
@@ -111,14 +108,11 @@ using RecordWrites = std::vector<RecordWrite>;
 Status ChangeQueue(RecordStore& store,
                    const std::function<Status(QueueHead&, RecordWrites&)>& change) {
   for (;;) {
-    const auto before = ReadHead(store);
-    if (!before) {
-      return before.error();
-    }
-    QueueHead head = *before;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto before, ReadHead(store));
+    QueueHead head = before;
     RecordWrites writes;
     LOCKSTEP_RETURN_IF_ERROR(change(head, writes));
-    if (head.last == 0 || (writes.empty() && head.places == before->places)) {
+    if (head.last == 0 || (writes.empty() && head.places == before.places)) {
       return Status::Ok();
     }
     writes.push_back(TextWrite(kHeadRecord, HeadJson(head), head.version));
@@ -153,11 +147,8 @@ Result<bool> Awaits(RecordStore& store, const QueuePlace& place, const QueuedAct
   if (!action.IsFreeze()) {
     return false;
   }
-  const auto latest = ReadOrEmpty(store, StatusRecordName(action));
-  if (!latest) {
-    return std::unexpected(latest.error());
-  }
-  return RecordText(*latest) == std::to_string(action.number);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadOrEmpty(store, StatusRecordName(action)));
+  return RecordText(latest) == std::to_string(action.number);
 }
 
 void SetOutcome(QueuedAction& action, const ClusterOutcome& outcome) {
@@ -174,11 +165,8 @@ Result<QueuedAction> ReadProgress(RecordStore& store, const QueueHead& head, std
   }
   QueuedAction progress = *action;
   for (const auto& [cluster, place] : head.places) {
-    const auto awaits = Awaits(store, place, *action);
-    if (!awaits) {
-      return std::unexpected(awaits.error());
-    }
-    if (*awaits) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto awaits, Awaits(store, place, *action));
+    if (awaits) {
       SetOutcome(progress, {.cluster = cluster});
     }
   }
@@ -191,11 +179,9 @@ Result<std::uint64_t> FindOriginal(RecordStore& store, std::uint64_t last,
   while (last > 0) {
     const std::uint64_t count = std::min(last, ActionQueue::kPage);
     last -= count;
-    const auto page = store.List(kActionRecords, ActionRecordName(last), count);
-    if (!page) {
-      return std::unexpected(page.error());
-    }
-    for (const StoredRecord& record : *page) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto page,
+                              store.List(kActionRecords, ActionRecordName(last), count));
+    for (const StoredRecord& record : page) {
       const auto earlier = ParseQueuedAction(RecordText(record));
       if (!earlier || earlier->time_ms < action.time_ms - kDuplicateWindowMs) {
         last = 0;  // all earlier pages are too old
@@ -211,24 +197,18 @@ Result<std::uint64_t> FindOriginal(RecordStore& store, std::uint64_t last,
 
 Result<std::uint64_t> ActionQueue::Append(const Members& members, QueuedAction action) {
   const Status status = ChangeQueue(store_, [&](QueueHead& head, RecordWrites& writes) -> Status {
-    const auto original = FindOriginal(store_, head.last, action);
-    if (!original) {
-      return original.error();
-    }
-    if (*original != 0) {
-      action.number = *original;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto original, FindOriginal(store_, head.last, action));
+    if (original != 0) {
+      action.number = original;
       return Status::Ok();
     }
     AdoptMembers(head, members);
     action.number = ++head.last;
     writes.push_back(TextWrite(ActionRecordName(action.number), ToJson(action), 0));
     if (action.endpoint->id == AdminEndpointId::kAccountStatus) {
-      const auto latest = ReadOrEmpty(store_, StatusRecordName(action));
-      if (!latest) {
-        return latest.error();
-      }
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto latest, ReadOrEmpty(store_, StatusRecordName(action)));
       writes.push_back(
-          TextWrite(StatusRecordName(action), std::to_string(action.number), latest->version));
+          TextWrite(StatusRecordName(action), std::to_string(action.number), latest.version));
     }
     return Status::Ok();
   });
@@ -243,12 +223,9 @@ Result<std::vector<ActionQueue::Due>> ActionQueue::Next(const Members& members) 
     for (auto& [cluster, place] : head.places) {
       for (; place.passed < head.last; ++place.passed) {
         const auto action = ReadAction(store_, place.passed + 1);
-        const auto awaits =
-            action ? Awaits(store_, place, *action) : std::unexpected(action.error());
-        if (!awaits) {
-          return awaits.error();
-        }
-        if (*awaits) {
+        LOCKSTEP_ASSIGN_OR_RETURN(const auto awaits, action ? Awaits(store_, place, *action)
+                                                            : std::unexpected(action.error()));
+        if (awaits) {
           due.push_back({.cluster = cluster, .action = *action});
           break;
         }
@@ -269,13 +246,11 @@ Status ActionQueue::Conclude(std::uint64_t number, const ClusterOutcome& outcome
       return Status::Ok();
     }
     const auto record = ReadOrEmpty(store_, ActionRecordName(number));
-    auto action = record ? ParseQueuedAction(RecordText(*record)) : std::unexpected(record.error());
-    if (!action) {
-      return action.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(auto action, record ? ParseQueuedAction(RecordText(*record))
+                                                  : std::unexpected(record.error()));
     place->second.passed = number;
-    SetOutcome(*action, outcome);
-    writes.push_back(TextWrite(ActionRecordName(number), ToJson(*action), record->version));
+    SetOutcome(action, outcome);
+    writes.push_back(TextWrite(ActionRecordName(number), ToJson(action), record->version));
     return Status::Ok();
   });
 }
@@ -286,23 +261,17 @@ Result<QueuedAction> ActionQueue::Find(std::uint64_t number) {
 }
 
 Result<std::vector<QueuedAction>> ActionQueue::List(bool only_pending) {
-  const auto head = ReadHead(store_);
-  if (!head) {
-    return std::unexpected(head.error());
-  }
-  std::uint64_t passed = head->last;
-  for (const auto& [cluster, place] : head->places) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto head, ReadHead(store_));
+  std::uint64_t passed = head.last;
+  for (const auto& [cluster, place] : head.places) {
     passed = std::min(passed, place.passed);
   }
   std::vector<QueuedAction> actions;
-  std::uint64_t number = only_pending ? passed : head->last - std::min(head->last, kPage);
-  while (number < head->last && actions.size() < kPage) {
-    auto action = ReadProgress(store_, *head, ++number);
-    if (!action) {
-      return std::unexpected(action.error());
-    }
-    if (!only_pending || action->HasOutcome(DeliveryState::kPending)) {
-      actions.push_back(std::move(*action));
+  std::uint64_t number = only_pending ? passed : head.last - std::min(head.last, kPage);
+  while (number < head.last && actions.size() < kPage) {
+    LOCKSTEP_ASSIGN_OR_RETURN(auto action, ReadProgress(store_, head, ++number));
+    if (!only_pending || action.HasOutcome(DeliveryState::kPending)) {
+      actions.push_back(std::move(action));
     }
   }
   return actions;

@@ -90,22 +90,16 @@ void MapKeeper::Run() {
 }
 
 Status MapKeeper::Read() {
-  const auto record = store_.Read(kRecord);
-  if (!record) {
-    return record.error();
-  }
-  const auto& found = *record;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto record, store_.Read(kRecord));
+  const auto& found = record;
   if (!found) {
     stored_ = Stored();
     return Status::Ok();
   }
   if (stored_.text.empty() || found->value != stored_.text) {
-    auto map = ParsePartitionMap(
-        {reinterpret_cast<const char*>(found->value.data()), found->value.size()});
-    if (!map) {
-      return map.error();
-    }
-    stored_.map = std::move(*map);
+    LOCKSTEP_ASSIGN_OR_RETURN(stored_.map,
+                              ParsePartitionMap({reinterpret_cast<const char*>(found->value.data()),
+                                                 found->value.size()}));
     stored_.text = found->value;
   }
   stored_.version = found->version;

@@ -34,22 +34,17 @@ class DemoBots {
 
   Status Prepare() {
     BotSession admin(options_.addresses, options_.keys.admin, {});
-    const auto markets = FindDemoMarkets(admin);
-    if (!markets) {
-      return markets.error();
-    }
-    if (markets->empty()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto markets, FindDemoMarkets(admin));
+    if (markets.empty()) {
       return {StatusCode::kNotFound, "the exchange lists none of the demo's markets"};
     }
-    LOCKSTEP_RETURN_IF_ERROR(FundBots(*markets, admin, maker_, taker_));
-    for (const ListedDemoMarket& listed : *markets) {
+    LOCKSTEP_RETURN_IF_ERROR(FundBots(markets, admin, maker_, taker_));
+    for (const ListedDemoMarket& listed : markets) {
       const DemoMarket& market = kDemoMarkets[listed.index];
       if (!market.is_contract()) {
-        const auto price = FetchLastPrice(options_.addresses, std::string(market.name));
-        if (!price) {
-          return price.error();
-        }
-        model_.SetPrice(listed.index, *price > 0 ? *price : market.price);
+        LOCKSTEP_ASSIGN_OR_RETURN(const auto price,
+                                  FetchLastPrice(options_.addresses, std::string(market.name)));
+        model_.SetPrice(listed.index, price > 0 ? price : market.price);
       }
       bots_.try_emplace(listed.index, market, listed.symbol, maker_, taker_, random_,
                         static_cast<std::uint64_t>(clock_.WallNs() / kNsPerUs));

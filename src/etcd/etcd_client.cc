@@ -106,15 +106,8 @@ Status EtcdClient::RenewLease() {
   if (lease_ != 0 && now_ns - lease_ns_ < kLeaseSeconds * kNsPerSecond / 2) {
     return Status::Ok();
   }
-  const auto response = Post("/v3/lease/grant", LeaseJson(kLeaseSeconds));
-  if (!response) {
-    return response.error();
-  }
-  const auto lease = ParseLease(*response);
-  if (!lease) {
-    return lease.error();
-  }
-  lease_ = *lease;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, Post("/v3/lease/grant", LeaseJson(kLeaseSeconds)));
+  LOCKSTEP_ASSIGN_OR_RETURN(lease_, ParseLease(response));
   lease_ns_ = now_ns;
   return Status::Ok();
 }
@@ -140,20 +133,17 @@ Result<EtcdCommit> EtcdClient::Commit(std::span<const EtcdCondition> conditions,
     if (!response) {
       return std::unexpected(response.error());
     }
-    const auto transaction = ParseTransaction(*response);
-    if (!transaction) {
-      return std::unexpected(transaction.error());
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto transaction, ParseTransaction(*response));
+    if (transaction.commit.done) {
+      mark_.modified = transaction.commit.revision;
+      return transaction.commit;
     }
-    if (transaction->commit.done) {
-      mark_.modified = transaction->commit.revision;
-      return transaction->commit;
-    }
-    const std::int64_t marked = transaction->mark ? transaction->mark->modified : 0;
+    const std::int64_t marked = transaction.mark ? transaction.mark->modified : 0;
     if (marked == mark_.modified) {
-      return transaction->commit;
+      return transaction.commit;
     }
     mark_.modified = marked;
-    if (transaction->mark && transaction->mark->value == number) {
+    if (transaction.mark && transaction.mark->value == number) {
       // An earlier attempt committed, but its response was lost.
       return EtcdCommit{.done = true, .revision = marked};
     }

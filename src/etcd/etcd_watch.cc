@@ -26,11 +26,8 @@ class EtcdWatch::Impl {
   explicit Impl(std::string member) : member_(std::move(member)) {}
 
   Status Open(const EtcdKeys& keys, std::int64_t from_revision, std::int64_t timeout_ms) {
-    const auto address = ParseAddress(member_);
-    if (!address) {
-      return address.error();
-    }
-    if (address->IsSecure()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto address, ParseAddress(member_));
+    if (address.IsSecure()) {
       return {StatusCode::kInvalidArgument,
               "etcd at " + member_ + ": TLS to etcd is not supported; write http:// or nothing"};
     }
@@ -40,13 +37,11 @@ class EtcdWatch::Impl {
       return WatchError(socket.error());
     }
     socket_ = std::move(*socket);
-    const auto request =
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        const auto request,
         HttpRequestText(HttpMethod::kPost, socket_->authority(), "/v3/watch",
-                        {{"Content-Type", "application/json"}}, WatchJson(keys, from_revision));
-    if (!request) {
-      return request.error();
-    }
-    if (Status written = socket_->Write(*request, deadline); !written.ok()) {
+                        {{"Content-Type", "application/json"}}, WatchJson(keys, from_revision)));
+    if (Status written = socket_->Write(request, deadline); !written.ok()) {
       return WatchError(written);
     }
     // The first line acknowledges the request; the next one says whether the watch is active.
@@ -103,18 +98,16 @@ class EtcdWatch::Impl {
     std::size_t begin = 0;
     for (std::size_t end = text.find('\n'); end != std::string::npos;
          end = text.find('\n', begin)) {
-      auto line = ParseWatchLine(std::string_view(text).substr(begin, end - begin));
-      if (!line) {
-        return line.error();
+      LOCKSTEP_ASSIGN_OR_RETURN(auto line,
+                                ParseWatchLine(std::string_view(text).substr(begin, end - begin)));
+      if (!line.end.empty()) {
+        return {StatusCode::kUnavailable, "etcd at " + member_ + " ends the watch: " + line.end};
       }
-      if (!line->end.empty()) {
-        return {StatusCode::kUnavailable, "etcd at " + member_ + " ends the watch: " + line->end};
-      }
-      if (line->is_behind) {
+      if (line.is_behind) {
         return {StatusCode::kNotFound, "etcd has compacted the revision to watch from"};
       }
-      created_ = created_ || line->created;
-      std::ranges::move(line->events, std::back_inserter(events_));
+      created_ = created_ || line.created;
+      std::ranges::move(line.events, std::back_inserter(events_));
       begin = end + 1;
     }
     text.erase(0, begin);

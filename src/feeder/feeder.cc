@@ -30,12 +30,9 @@ constexpr std::uint32_t kRecvWindowMs = 5'000;
 constexpr std::int64_t kMaxPriceAgeNs = 8 * kNsPerSecond;
 
 Result<Credentials> ReadFeedKey(const std::string& path) {
-  const auto text = ReadTextFile(path);
-  if (!text) {
-    return std::unexpected(text.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, ReadTextFile(path));
   rapidjson::Document document;
-  if (ParseJsonObject(*text, document).ok()) {
+  if (ParseJsonObject(text, document).ok()) {
     const JsonFields fields(document);
     const std::string_view key = fields.Find("apiKey");
     const std::string_view secret =
@@ -158,15 +155,10 @@ Result<std::uint64_t> RunFeeder(const FeederOptions& options, const std::atomic<
   const SystemClock clock;
   std::vector<Feed> feeds;
   for (const auto& [key_path, name] : options.feeds) {
-    auto key = ReadFeedKey(key_path);
-    if (!key) {
-      return std::unexpected(key.error());
-    }
-    auto source = OpenPriceSource(name, DisplayName(options.symbol), clock);
-    if (!source) {
-      return std::unexpected(source.error());
-    }
-    feeds.emplace_back(options, name, std::move(*key), std::move(*source), clock);
+    LOCKSTEP_ASSIGN_OR_RETURN(auto key, ReadFeedKey(key_path));
+    LOCKSTEP_ASSIGN_OR_RETURN(auto source,
+                              OpenPriceSource(name, DisplayName(options.symbol), clock));
+    feeds.emplace_back(options, name, std::move(key), std::move(source), clock);
   }
   std::vector<std::thread> threads;
   threads.reserve(feeds.size());

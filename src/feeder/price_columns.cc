@@ -216,12 +216,9 @@ Result<PriceTable> DescribeTable(std::span<const std::string> lines, std::size_t
     names.insert(names.begin(), std::string_view());
   }
   bad_line = has_names ? row - 1 : row;
-  const auto columns =
-      has_names ? FindNamedColumns(names, options) : FindUnnamedColumns(fields, options);
-  if (!columns) {
-    return std::unexpected(columns.error());
-  }
-  return PriceTable{.columns = *columns,
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto columns, has_names ? FindNamedColumns(names, options)
+                                                          : FindUnnamedColumns(fields, options));
+  return PriceTable{.columns = columns,
                     .separator = separator,
                     .first_row = row,
                     .header = has_names ? lines[row - 1] : std::string()};

@@ -60,15 +60,12 @@ class PriceCollector {
       names.push_back(JsonStringView(member.name));
       fields.push_back(member.value.IsString() ? JsonStringView(member.value) : std::string_view());
     }
-    const auto columns = FindNamedColumns(names, options_);
-    if (!columns) {
-      return columns.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto columns, FindNamedColumns(names, options_));
     // In JSON an exponent loses no digits, whatever the case of its letter.
-    std::string price(fields[columns->price]);
+    std::string price(fields[columns.price]);
     std::ranges::replace(price, 'E', 'e');
-    fields[columns->price] = price;
-    return Add(fields, *columns, ',');
+    fields[columns.price] = price;
+    return Add(fields, columns, ',');
   }
 
   // If no row had the wanted symbol: the file's only symbol, provided that it may stand in.
@@ -126,17 +123,14 @@ Result<bool> NextFilledLine(LineReader& lines, std::string_view& line) {
 
 Status CollectPrices(const std::string& path, const PriceFileOptions& options,
                      PriceCollector& collector) {
-  const auto lines = LineReader::Open(path);
-  if (!lines) {
-    return lines.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lines, LineReader::Open(path));
   std::vector<std::string> head;
   std::vector<std::uint64_t> numbers;
   std::string_view line;
-  auto more = NextFilledLine(**lines, line);
-  for (; more && *more && head.size() < kHeadLines; more = NextFilledLine(**lines, line)) {
+  auto more = NextFilledLine(*lines, line);
+  for (; more && *more && head.size() < kHeadLines; more = NextFilledLine(*lines, line)) {
     head.emplace_back(line);
-    numbers.push_back((*lines)->line_number());
+    numbers.push_back(lines->line_number());
   }
   if (!more || head.empty()) {
     return more ? Status::Ok() : more.error();
@@ -164,8 +158,8 @@ Status CollectPrices(const std::string& path, const PriceFileOptions& options,
   for (std::size_t i = table->first_row; i < head.size(); ++i) {
     LOCKSTEP_RETURN_IF_ERROR(add(numbers[i], head[i]));
   }
-  for (; more && *more; more = NextFilledLine(**lines, line)) {
-    LOCKSTEP_RETURN_IF_ERROR(add((*lines)->line_number(), line));
+  for (; more && *more; more = NextFilledLine(*lines, line)) {
+    LOCKSTEP_RETURN_IF_ERROR(add(lines->line_number(), line));
   }
   return more ? Status::Ok() : more.error();
 }
@@ -198,14 +192,11 @@ Result<std::vector<VenuePrice>> ReadUnzipped(const std::string& path, PriceFileO
 
 Result<std::vector<VenuePrice>> ReadPriceFile(const std::string& path,
                                               const PriceFileOptions& options) {
-  const auto zipped = OpenZippedFile(path);
-  if (!zipped) {
-    return std::unexpected(zipped.error());
-  }
-  if (!zipped->IsOpen()) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto zipped, OpenZippedFile(path));
+  if (!zipped.IsOpen()) {
     return ReadUnzipped(path, options);
   }
-  const std::string alias = fmt::format("/proc/self/fd/{}", zipped->get());
+  const std::string alias = fmt::format("/proc/self/fd/{}", zipped.get());
   auto prices = ReadUnzipped(alias, options);
   if (prices) {
     return prices;

@@ -123,11 +123,8 @@ Result<std::unique_ptr<PriceSource>> OpenFileSource(std::string_view text, std::
       (parts[i].starts_with("time=") ? options.time_column : options.price_column) = value;
     }
   }
-  auto rows = ReadPriceFile(std::string(parts.front()), options);
-  if (!rows) {
-    return std::unexpected(rows.error());
-  }
-  return std::make_unique<FileSource>(std::move(*rows), clock);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto rows, ReadPriceFile(std::string(parts.front()), options));
+  return std::make_unique<FileSource>(std::move(rows), clock);
 }
 
 Result<std::unique_ptr<PriceSource>> OpenVenueOrFile(std::string_view source,
@@ -135,11 +132,8 @@ Result<std::unique_ptr<PriceSource>> OpenVenueOrFile(std::string_view source,
   if (source.starts_with(kFileScheme)) {
     return OpenFileSource(source.substr(kFileScheme.size()), symbol, clock);
   }
-  auto subscription = ParseSubscription(source);
-  if (!subscription) {
-    return std::unexpected(subscription.error());
-  }
-  return std::make_unique<VenueSource>(std::move(*subscription), clock);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto subscription, ParseSubscription(source));
+  return std::make_unique<VenueSource>(std::move(subscription), clock);
 }
 
 }  // namespace

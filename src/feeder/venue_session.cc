@@ -24,15 +24,12 @@ VenueSession::VenueSession(const Subscription& subscription, const Clock& clock)
       ping_ns_(message_ns_) {}
 
 Status VenueSession::OnMessage(std::string_view text) {
-  const auto message = reader_.Read(text);
-  if (!message) {
-    return message.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto message, reader_.Read(text));
   message_ns_ = clock_.MonotonicNs();
   // A venue's clock that is ahead must not extend the life of a price.
   const std::int64_t now_ns = clock_.WallNs();
-  const std::int64_t time_ns = message->time_ns == 0 ? now_ns : std::min(message->time_ns, now_ns);
-  switch (message->kind) {
+  const std::int64_t time_ns = message.time_ns == 0 ? now_ns : std::min(message.time_ns, now_ns);
+  switch (message.kind) {
     case VenueMessage::Kind::kOther:
       break;
     case VenueMessage::Kind::kWelcome:
@@ -47,7 +44,7 @@ Status VenueSession::OnMessage(std::string_view text) {
     case VenueMessage::Kind::kPrice:
       price_ns_ = message_ns_;
       confirmed_ns_ = message_ns_;
-      if (const auto price = message->price) {
+      if (const auto price = message.price) {
         price_ = VenuePrice{.price = *price, .time_ns = time_ns};
       } else {
         price_ = Error(StatusCode::kUnavailable, "the venue's book is one-sided or crossed");

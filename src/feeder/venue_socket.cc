@@ -105,12 +105,10 @@ Status VenueSocket::OpenKucoin(const Subscription& subscription, Deadline deadli
 
 Status VenueSocket::OpenWebSocket(const Address& address, const std::string& path,
                                   Deadline deadline) {
-  auto socket = BlockingSocket::Connect(address.Url(), deadline, ServerKind::kThirdParty);
-  if (!socket) {
-    return socket.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto socket, BlockingSocket::Connect(address.Url(), deadline, ServerKind::kThirdParty));
   link_ = std::make_unique<Link>(
-      std::move(*socket),
+      std::move(socket),
       WebSocketClient(HostHeader(address), path, WebSocketClient::Messages::kText, VenueHeaders()));
   const WebSocketClient& websocket = link_->websocket;
   while (!websocket.is_open() && websocket.end().ok()) {
@@ -153,22 +151,17 @@ Result<std::optional<std::string_view>> VenueSocket::Receive(std::int64_t timeou
 
 Status VenueSocket::Flush(Deadline deadline) {
   while (!link_->websocket.unsent().empty()) {
-    const auto written = link_->socket.WriteSome(link_->websocket.unsent(), deadline);
-    if (!written) {
-      return written.error();
-    }
-    link_->websocket.Sent(*written);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto written,
+                              link_->socket.WriteSome(link_->websocket.unsent(), deadline));
+    link_->websocket.Sent(written);
   }
   return Status::Ok();
 }
 
 Status VenueSocket::ReadSome(Deadline deadline) {
   ReadBuffer bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
-  const auto read = link_->socket.Read(bytes, deadline);
-  if (!read) {
-    return read.error();
-  }
-  link_->websocket.Receive({bytes.data(), *read});
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto read, link_->socket.Read(bytes, deadline));
+  link_->websocket.Receive({bytes.data(), read});
   return Status::Ok();
 }
 

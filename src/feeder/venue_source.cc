@@ -75,11 +75,8 @@ Status VenueSource::Follow(VenueSocket& socket, const std::stop_token& stop) {
     while (const auto request = session.NextRequest()) {
       LOCKSTEP_RETURN_IF_ERROR(socket.Send(*request));
     }
-    const auto received = socket.Receive(kVenueTickMs);
-    if (!received) {
-      return received.error();
-    }
-    if (const auto message = *received) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto received, socket.Receive(kVenueTickMs));
+    if (const auto message = received) {
       LOCKSTEP_RETURN_IF_ERROR(session.OnMessage(*message));
     }
     LOCKSTEP_RETURN_IF_ERROR(session.CheckAlive());

@@ -125,14 +125,12 @@ Result<Subscription> ParseSubscription(std::string_view source) {
                              ",multiply= and ,divide= may follow a venue",
                              source));
   }
-  const auto address =
-      ParseAddress(at == std::string_view::npos ? row->address : rest.substr(at + 1));
-  if (!address) {
-    return std::unexpected(address.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto address,
+      ParseAddress(at == std::string_view::npos ? row->address : rest.substr(at + 1)));
   return Subscription{.venue = row->venue,
                       .symbol = symbol,
-                      .address = *address,
+                      .address = address,
                       .path = WithSymbol(row->path, symbol),
                       .request = WithSymbol(row->request, symbol),
                       .second_request = WithSymbol(row->second_request, symbol),

@@ -30,22 +30,20 @@ HistoryRecorder::HistoryRecorder(const HistoryOptions& options, std::unique_ptr<
 
 Result<std::unique_ptr<HistoryRecorder>> HistoryRecorder::Open(const HistoryOptions& options,
                                                                EventRing::Reader& reader) {
-  auto store = HistoryStore::Open(options.directory, options.keep_seconds);
-  if (!store) {
-    return std::unexpected(store.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto store,
+                            HistoryStore::Open(options.directory, options.keep_seconds));
   const std::string& spool_directory =
       options.spool_directory.empty() ? options.directory : options.spool_directory;
   auto backlog = std::make_unique<Backlog>(spool_directory + kSpoolName, options.backlog);
   LOCKSTEP_RETURN_IF_ERROR(backlog->Open());
   auto writer = std::make_unique<HistoryWriter>(
-      **store, *backlog, options.rows_per_file, options.keep_seconds, options.rules,
+      *store, *backlog, options.rows_per_file, options.keep_seconds, options.rules,
       options.warn ? options.warn : HistoryWriter::WarningHandler(WarnOnStderr));
   if (Status loaded = writer->Load(); !loaded.ok()) {
     return Error(loaded.code(), options.directory + ": " + loaded.message());
   }
   return std::unique_ptr<HistoryRecorder>(new HistoryRecorder(
-      options, std::move(*store), std::move(backlog), std::move(writer), reader));
+      options, std::move(store), std::move(backlog), std::move(writer), reader));
 }
 
 void HistoryRecorder::Start() {

@@ -223,11 +223,8 @@ Status HistoryWriter::Reopen() {
     LOCKSTEP_RETURN_IF_ERROR(store_.Reopen());
     is_unchecked_ = true;
   }
-  const auto log_position = row_writer_.ReadLogPosition();
-  if (!log_position) {
-    return log_position.error();
-  }
-  Status checked = *log_position < stored_position() ? RollBackTo(*log_position) : Status::Ok();
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto log_position, row_writer_.ReadLogPosition());
+  Status checked = log_position < stored_position() ? RollBackTo(log_position) : Status::Ok();
   is_unchecked_ = !checked.ok();
   return checked;
 }

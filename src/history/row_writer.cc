@@ -88,12 +88,9 @@ RowWriter::RowWriter(HistoryStore& store, std::size_t rows_per_file, std::int64_
 
 Status RowWriter::Load() {
   LOCKSTEP_RETURN_IF_ERROR(contracts_.Load());
-  const auto log_position = ReadLogPosition();
-  if (!log_position) {
-    return log_position.error();
-  }
-  folded_position_ = *log_position;
-  stored_position_ = *log_position;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto log_position, ReadLogPosition());
+  folded_position_ = log_position;
+  stored_position_ = log_position;
   Status loaded = completeness_.Load(store_);
   loaded = loaded.ok() ? RepairTrailingStops(store_, stored_position_) : loaded;
   loaded = loaded.ok() ? open_.Load(store_) : loaded;
@@ -104,12 +101,9 @@ Status RowWriter::Load() {
 
 Result<std::int64_t> RowWriter::ReadLogPosition() const {
   std::string value;
-  const auto found = store_.Get(LogPositionKey(), value);
-  if (!found) {
-    return std::unexpected(found.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto found, store_.Get(LogPositionKey(), value));
   std::uint64_t log_position = 0;
-  if (*found) {
+  if (found) {
     LOCKSTEP_RETURN_IF_ERROR(DecodeNumber(value, log_position));
   }
   return static_cast<std::int64_t>(log_position);

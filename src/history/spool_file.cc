@@ -18,11 +18,7 @@ SpoolFile::SpoolFile(std::string path, std::int64_t limit_bytes, std::int64_t re
     : path_(std::move(path)), limit_bytes_(limit_bytes), reserve_bytes_(reserve_bytes) {}
 
 Status SpoolFile::Create() {
-  auto file = OpenFile(path_, O_RDWR | O_CREAT | O_TRUNC);
-  if (!file) {
-    return file.error();
-  }
-  file_ = std::move(*file);
+  LOCKSTEP_ASSIGN_OR_RETURN(file_, OpenFile(path_, O_RDWR | O_CREAT | O_TRUNC));
   return Status::Ok();
 }
 

@@ -138,17 +138,14 @@ bool StoredBooks::ScanPayments(const PaymentQuery& query, PaymentScan& scan) con
 }
 
 Result<std::map<std::uint64_t, std::int64_t>> ReadFirstLedgerTimes(const std::string& directory) {
-  const auto store = HistoryStore::OpenReadOnly(directory);
-  if (!store) {
-    return std::unexpected(store.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto store, HistoryStore::OpenReadOnly(directory));
   std::map<std::uint64_t, std::int64_t> times;
   StatementQuery query{
       .limit = 1, .cursor = StatementCursor{.from = {.account = 1}, .last_position = INT64_MAX}};
   while (query.cursor) {
     StatementPage page;
     page.last_position = INT64_MAX;
-    LOCKSTEP_RETURN_IF_ERROR(FillStatement(**store, query, page));
+    LOCKSTEP_RETURN_IF_ERROR(FillStatement(*store, query, page));
     query.cursor = page.next;
     if (!page.rows.empty()) {
       const LedgerRowId& first = page.rows.front().id;

@@ -281,11 +281,8 @@ Status SymbolExport::ReadChanges(SymbolId symbol, std::int64_t stored, HistoryPa
   std::string value;
   for (; more && page.parts.size() < kPartsInPage; more = cursor.Next()) {
     const HistoryKey key = HistoryKey::FromBytes(cursor.value());
-    const auto found = store_.Get(key, value);
-    if (!found) {
-      return found.error();
-    }
-    if (*found) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto found, store_.Get(key, value));
+    if (found) {
       AddRow(key.view(), value, page);
     }
     if (static_cast<HistoryTable>(key.view().front()) == HistoryTable::kOrders) {

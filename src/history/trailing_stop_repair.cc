@@ -12,11 +12,8 @@ namespace {
 
 Status MoveListRow(HistoryStore& store, const HistoryKey& from, const HistoryKey& to) {
   std::string value;
-  const auto found = store.Get(from, value);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto found, store.Get(from, value));
   if (!found) {
-    return found.error();
-  }
-  if (!*found) {
     return Status::Ok();
   }
   RowBatch rows;
@@ -49,11 +46,8 @@ Status RepairTrailingStops(HistoryStore& store, std::int64_t log_position) {
   std::string current;
   EncodeNumber(static_cast<std::uint64_t>(log_position), current);
   std::string repaired;
-  const auto found = store.Get(RepairedPositionKey(), repaired);
-  if (!found) {
-    return found.error();
-  }
-  if (*found && repaired == current) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto found, store.Get(RepairedPositionKey(), repaired));
+  if (found && repaired == current) {
     return Status::Ok();
   }
   HistoryCursor lists(store, HistoryKey(HistoryTable::kContractOrders));

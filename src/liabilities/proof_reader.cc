@@ -138,15 +138,9 @@ class ProofReader {
 }  // namespace
 
 Result<std::string> ReadProofJson(const std::string& path, AccountId account) {
-  const auto file = OpenFile(path, O_RDONLY);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
-  const auto bytes = FileBytes(file->get(), path);
-  if (!bytes) {
-    return std::unexpected(bytes.error());
-  }
-  return ProofReader(file->get(), path).Json(account.value(), static_cast<std::uint64_t>(*bytes));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, FileBytes(file.get(), path));
+  return ProofReader(file.get(), path).Json(account.value(), static_cast<std::uint64_t>(bytes));
 }
 
 }  // namespace lockstep

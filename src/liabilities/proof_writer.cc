@@ -58,19 +58,16 @@ Result<ProofTree> AppendTree(const AssetLiabilities& owed, std::string& file) {
                  .scale = owed.scale};
   LOCKSTEP_ASSERT(owed.asset.size() <= tree.name.size());
   std::ranges::copy(owed.asset, tree.name.begin());
-  const auto places = ShuffledPlaces(tree.leaves);
-  if (!places) {
-    return std::unexpected(places.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto places, ShuffledPlaces(tree.leaves));
   std::vector<SumLeaf> leaves(tree.leaves);
   LOCKSTEP_RETURN_IF_ERROR(FillRandomly(leaves));  // the salts
   for (std::size_t i = 0; i < leaves.size(); ++i) {
-    SumLeaf& leaf = leaves[(*places)[i]];
+    SumLeaf& leaf = leaves[places[i]];
     leaf.account = owed.accounts[i].account;
     leaf.amount = owed.accounts[i].amount;
   }
   AppendRecords(file, leaves);
-  AppendRecords(file, *places);
+  AppendRecords(file, places);
   std::vector<SumNode> nodes = HashLeaves(leaves);
   for (unsigned level = 0; nodes.size() > 1; ++level) {
     if (level >= kFirstStoredLevel) {
@@ -84,22 +81,19 @@ Result<ProofTree> AppendTree(const AssetLiabilities& owed, std::string& file) {
 
 Status StageProof(const LiabilityProof& proof, const std::string& directory,
                   const std::string& path) {
-  const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_EXCL);
-  if (!file) {
-    return file.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_WRONLY | O_CREAT | O_EXCL));
   // The node must be able to read a file that root has published.
   struct stat owner{};
   if (geteuid() == 0 && (stat(directory.c_str(), &owner) != 0 ||
-                         fchown(file->get(), owner.st_uid, owner.st_gid) != 0)) {
+                         fchown(file.get(), owner.st_uid, owner.st_gid) != 0)) {
     return IoError(path, "fchown", errno);
   }
   // Small synced pieces keep the node's commits on the same disk from waiting long.
   constexpr std::size_t kPieceBytes = std::size_t{1} << 20U;
   for (std::size_t at = 0; at < proof.file.size(); at += kPieceBytes) {
     const auto piece = AsBytes(std::string_view(proof.file).substr(at, kPieceBytes));
-    LOCKSTEP_RETURN_IF_ERROR(WriteAt(file->get(), path, piece, static_cast<std::int64_t>(at)));
-    LOCKSTEP_RETURN_IF_ERROR(SyncData(file->get(), path));
+    LOCKSTEP_RETURN_IF_ERROR(WriteAt(file.get(), path, piece, static_cast<std::int64_t>(at)));
+    LOCKSTEP_RETURN_IF_ERROR(SyncData(file.get(), path));
   }
   return Status::Ok();
 }
@@ -111,12 +105,9 @@ Result<LiabilityProof> BuildProof(std::span<const AssetLiabilities> assets, std:
   proof.file.resize(sizeof(ProofHeader) + assets.size() * sizeof(ProofTree));
   std::vector<ProofTree> trees;
   for (const AssetLiabilities& owed : assets) {
-    const auto tree = AppendTree(owed, proof.file);
-    if (!tree) {
-      return std::unexpected(tree.error());
-    }
-    trees.push_back(*tree);
-    proof.roots.push_back(tree->Root(time_ms));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto tree, AppendTree(owed, proof.file));
+    trees.push_back(tree);
+    proof.roots.push_back(tree.Root(time_ms));
   }
   ProofHeader header{.time_ms = time_ms,
                      .file_bytes = proof.file.size(),

@@ -207,11 +207,8 @@ Result<std::vector<std::string>> ParseAddressList(std::string_view list) {
     return InvalidAddress(list, "it is empty");
   }
   for (std::string& entry : addresses) {
-    const auto address = ParseAddress(entry);
-    if (!address) {
-      return std::unexpected(address.error());
-    }
-    entry = address->Url();
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto address, ParseAddress(entry));
+    entry = address.Url();
   }
   return addresses;
 }

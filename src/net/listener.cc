@@ -71,11 +71,7 @@ Result<std::unique_ptr<Listener>> Listener::Open(ListenerOptions options, IoThre
                                                  PortCounters& counters, AcceptCallback on_accept) {
   std::unique_ptr<ServerCertificate> certificate;
   if (!options.certificate.empty()) {
-    auto loaded = ServerCertificate::Load(options.certificate);
-    if (!loaded) {
-      return std::unexpected(loaded.error());
-    }
-    certificate = std::move(*loaded);
+    LOCKSTEP_ASSIGN_OR_RETURN(certificate, ServerCertificate::Load(options.certificate));
   }
   std::unique_ptr<Listener> listener(
       new Listener(std::move(options), loop, counters, std::move(on_accept)));

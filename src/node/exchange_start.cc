@@ -84,14 +84,10 @@ void AddDiskMetrics(Metrics& metrics, const std::string& directory) {
 }  // namespace
 
 Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeConfig& config) {
-  const auto sbe_address = ParseHostPort(config.sbe_address, !config.tls.empty());
-  if (!sbe_address) {
-    return std::unexpected(sbe_address.error());
-  }
-  const auto http_address = ParseHostPort(config.http_address, !config.tls.empty());
-  if (!http_address) {
-    return std::unexpected(http_address.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto sbe_address,
+                            ParseHostPort(config.sbe_address, !config.tls.empty()));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto http_address,
+                            ParseHostPort(config.http_address, !config.tls.empty()));
   if (const auto members = ReadMemberAddresses(config.members); !members) {
     return std::unexpected(members.error());
   }
@@ -106,21 +102,17 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
   if (!config.members.empty()) {
     LOCKSTEP_RETURN_IF_ERROR(FinishReseed(config.data_directory));
   }
-  auto keys = NodeKeys::Open(config, config.dev && BeginsNewMarket(config));
-  if (!keys) {
-    return std::unexpected(keys.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto keys,
+                            NodeKeys::Open(config, config.dev && BeginsNewMarket(config)));
   static const SystemClock audit_clock;  // the process's own clock does not exist yet
-  auto audit = AuditLog::Open(config.data_directory + "/audit.log", audit_clock);
-  if (!audit) {
-    return std::unexpected(audit.error());
-  }
-  if (const std::string& torn = (*audit)->torn_tail(); !torn.empty()) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto audit,
+                            AuditLog::Open(config.data_directory + "/audit.log", audit_clock));
+  if (const std::string& torn = audit->torn_tail(); !torn.empty()) {
     std::fprintf(stderr, "audit: %s\n", torn.c_str());
   }
   SbeServerConfig sbe_config;
-  sbe_config.address = sbe_address->host;
-  sbe_config.port = sbe_address->port;
+  sbe_config.address = sbe_address.host;
+  sbe_config.port = sbe_address.port;
   sbe_config.node = NodeId(NodeOf(config));
   sbe_config.tls = config.tls;
   sbe_config.cores = config.sbe_cores;
@@ -129,15 +121,15 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
   JournalOptions journal = config.journal;
   journal.directory = config.data_directory;
   WebServerOptions web_options;
-  web_options.address = http_address->host;
-  web_options.port = http_address->port;
+  web_options.address = http_address.host;
+  web_options.port = http_address.port;
   web_options.tls = config.tls;
   web_options.trusted_proxies = config.trusted_proxies;
   web_options.allowed_origins = config.allowed_origins;
   web_options.internal_addresses = config.internal_addresses;
   web_options.limits.max_connections_per_address = config.connections_per_address;
   std::unique_ptr<ExchangeProcess> process(
-      new ExchangeProcess(config, std::move(*keys), std::move(*audit), sbe_config, journal));
+      new ExchangeProcess(config, std::move(keys), std::move(audit), sbe_config, journal));
   Status status = process->OpenHistory();
   if (status.ok()) {
     status = process->Run(web_options);
@@ -166,11 +158,8 @@ Status ExchangeProcess::OpenHistory() {
   history_ = std::move(*history);
   LOCKSTEP_RETURN_IF_ERROR(AdmitSkipSetting(config_, history_->stored_position(), *audit_));
   LOCKSTEP_RETURN_IF_ERROR(PrepareHistoryReplay(config_, history_->stored_position()));
-  auto seed = ReadMarketSeed(*history_);
-  if (!seed) {
-    return seed.error();
-  }
-  streams_.Seed(std::move(*seed));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto seed, ReadMarketSeed(*history_));
+  streams_.Seed(std::move(seed));
   history_->OnArrival([this](SymbolId symbol) {
     streams_.Continue(symbol, [this, symbol](std::int64_t position, auto done) {
       history_->QueryMarket(
@@ -204,11 +193,8 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   LOCKSTEP_RETURN_IF_ERROR(udp_feed_.Open(router_, metrics_));
   log_time_watch_.AddMetrics(metrics_);
   AddDiskMetrics(metrics_, config_.data_directory);
-  auto listen_key_sync = StartListenKeySync(config_, *listen_keys_, log_clock_);
-  if (!listen_key_sync) {
-    return listen_key_sync.error();
-  }
-  listen_key_sync_ = std::move(*listen_key_sync);
+  LOCKSTEP_ASSIGN_OR_RETURN(listen_key_sync_,
+                            StartListenKeySync(config_, *listen_keys_, log_clock_));
   MakeBinanceGateway();
   MakeAdminGateway();
   MakeClusterNode();
@@ -230,12 +216,9 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
                                  .http = binance_->cluster_counters(),
                                  .sbe = sbe_.cluster_counters()});
   }
-  auto routes = WebRoutes();
-  if (!routes) {
-    return routes.error();
-  }
-  LOCKSTEP_RETURN_IF_ERROR(peer_port_.Open(config_, log_clock_, first_trading_loop(), *routes));
-  access_.GuardStatus(*routes);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto routes, WebRoutes());
+  LOCKSTEP_RETURN_IF_ERROR(peer_port_.Open(config_, log_clock_, first_trading_loop(), routes));
+  access_.GuardStatus(routes);
   auto web = WebServer::Start(
       web_options,
       {.clock = log_clock_,
@@ -248,7 +231,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
        .is_operator = [this](const HttpRequest& request) { return access_.IsOperator(request); },
        .more_trading = AllButFirst(trading_loops_),
        .more_streams = AllButFirst(stream_loops_)},
-      std::move(*routes));
+      std::move(routes));
   if (!web) {
     return web.error();
   }
@@ -466,11 +449,7 @@ Status ExchangeProcess::StartFenceKeeper() {
   if (!IsInCluster()) {
     return Status::Ok();
   }
-  auto keeper = FenceKeeper::Start(config_, driver_, ingress_gate_);
-  if (!keeper) {
-    return keeper.error();
-  }
-  fence_ = std::move(*keeper);
+  LOCKSTEP_ASSIGN_OR_RETURN(fence_, FenceKeeper::Start(config_, driver_, ingress_gate_));
   fence_->AddMetrics(metrics_);
   return Status::Ok();
 }

@@ -145,19 +145,16 @@ std::vector<std::string> FindAccessFaults(const ExchangeConfig& config,
 Result<std::vector<MachineCheck>> CheckFileAccess(const ExchangeConfig& config,
                                                   const std::string& settings_path,
                                                   const std::string& user) {
-  const auto service = FindServiceUser(user, config.data_directory);
-  if (!service) {
-    return std::unexpected(service.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto service, FindServiceUser(user, config.data_directory));
   bool has_acted = false;
   std::vector<std::string> faults;
   std::thread([&] {
-    has_acted = ActAs(*service);
+    has_acted = ActAs(service);
     if (has_acted) {
-      faults = FindAccessFaults(config, settings_path, *service);
+      faults = FindAccessFaults(config, settings_path, service);
     }
   }).join();
-  if (user.empty() && (service->id == 0 || !has_acted)) {
+  if (user.empty() && (service.id == 0 || !has_acted)) {
     return std::vector<MachineCheck>{
         {.outcome = CheckOutcome::kAdvice,
          .subject = "files",
@@ -165,7 +162,7 @@ Result<std::vector<MachineCheck>> CheckFileAccess(const ExchangeConfig& config,
              "not checked, because root can open any file: name the service's user with --user"}};
   }
   if (!has_acted) {
-    return Error(StatusCode::kInvalidArgument, "only root can check for user " + service->name);
+    return Error(StatusCode::kInvalidArgument, "only root can check for user " + service.name);
   }
   std::vector<MachineCheck> checks;
   checks.reserve(faults.size());
@@ -174,10 +171,9 @@ Result<std::vector<MachineCheck>> CheckFileAccess(const ExchangeConfig& config,
         {.outcome = CheckOutcome::kFault, .subject = "files", .text = std::move(fault)});
   }
   if (checks.empty()) {
-    checks.push_back(
-        {.outcome = CheckOutcome::kGood,
-         .subject = "files",
-         .text = fmt::format("user {} can open the data and the keys", service->name)});
+    checks.push_back({.outcome = CheckOutcome::kGood,
+                      .subject = "files",
+                      .text = fmt::format("user {} can open the data and the keys", service.name)});
   }
   return checks;
 }

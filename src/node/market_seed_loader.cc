@@ -14,13 +14,10 @@ SymbolSeed SeedOf(StoredMarket market) {
 }
 
 Result<MarketSeed> ReadMarketSeed(const HistoryRecorder& history) {
-  auto markets = history.LoadMarkets();
-  if (!markets) {
-    return std::unexpected(markets.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto markets, history.LoadMarkets());
   MarketSeed seed;
   seed.position = history.stored_position();
-  for (StoredMarket& market : *markets) {
+  for (StoredMarket& market : markets) {
     const SymbolId symbol = market.symbol;
     seed.symbols[symbol] = SeedOf(std::move(market));
   }

@@ -21,11 +21,7 @@ Result<std::vector<WebRoute>> NodePartition::MakeCoordinator(const Host& host) {
   }
   const StoreLocation place{
       .directory = directory_, .file = "coordinator.db", .begin_anew = begin_anew_};
-  auto store = OpenRecordStore(place, clock_);
-  if (!store) {
-    return std::unexpected(store.error());
-  }
-  store_ = std::move(*store);
+  LOCKSTEP_ASSIGN_OR_RETURN(store_, OpenRecordStore(place, clock_));
   LOCKSTEP_RETURN_IF_ERROR(RegisterRecordStore(place, *store_));
   coordinator_ =
       std::make_unique<Coordinator>(Coordinator::Dependencies{.clock = clock_,
@@ -53,11 +49,7 @@ Status NodePartition::Follow(const std::string& own_http) {
           [](const std::string& line) { std::fprintf(stderr, "clusters: %s\n", line.c_str()); },
       .on_change =
           [this](std::shared_ptr<const PartitionState> state) { view_->Set(std::move(state)); }};
-  auto follower = PartitionFollower::Start(std::move(options), clock_);
-  if (!follower) {
-    return follower.error();
-  }
-  follower_ = std::move(*follower);
+  LOCKSTEP_ASSIGN_OR_RETURN(follower_, PartitionFollower::Start(std::move(options), clock_));
   return Status::Ok();
 }
 

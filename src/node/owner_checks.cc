@@ -105,13 +105,10 @@ Result<OwnerFindings> CompareOwners(const FirstUses& uses, KeySource& service) {
     for (; next != uses.end() && question.accounts.size() < GatewayReport::kMaxItems; ++next) {
       question.accounts.push_back(next->first);
     }
-    const auto response = service.Report(question);
-    if (!response) {
-      return std::unexpected(response.error());
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto response, service.Report(question));
     for (std::size_t i = 0; i < question.accounts.size(); ++i) {
       const std::uint64_t account = question.accounts[i];
-      const std::int64_t since_ms = response->owned_since_ms.at(i);
+      const std::int64_t since_ms = response.owned_since_ms.at(i);
       if (since_ms == 0) {
         findings.unowned.push_back(account);
       } else if (uses.at(account) < since_ms * kNsPerMs - kOwnerClockSlackNs) {
@@ -129,19 +126,14 @@ Result<OwnerFindings> FindOwners(const ExchangeConfig& config, bool is_embedded)
   }
   if (is_embedded) {
     const SystemClock clock;
-    const auto service =
-        AuthService::Open({.directory = config.data_directory + "/auth"}, {}, clock);
-    if (!service) {
-      return std::unexpected(service.error());
-    }
-    LocalKeySource source((*service)->feed());
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        const auto service,
+        AuthService::Open({.directory = config.data_directory + "/auth"}, {}, clock));
+    LocalKeySource source(service->feed());
     return CompareOwners(*uses, source);
   }
-  auto secret = MasterKey::Load(config.auth.secret);
-  if (!secret) {
-    return std::unexpected(secret.error());
-  }
-  RemoteKeySource source(config.auth.service, std::move(*secret));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto secret, MasterKey::Load(config.auth.secret));
+  RemoteKeySource source(config.auth.service, std::move(secret));
   return CompareOwners(*uses, source);
 }
 

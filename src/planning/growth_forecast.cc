@@ -84,19 +84,14 @@ Status AddRows(const WatchedLimit& limit, const PrometheusQuery& run_query, doub
   // Five minutes, as in the dashboard; less if the window is short.
   std::string full = Filled(limit.full, "{minutes}", std::min(300.0, window_s / 4));
   full = Filled(std::move(full), "{day}", std::min(kSecondsPerDay, window_s / 2));
-  const auto now = run_query(full);
-  if (!now) {
-    return now.error();
-  }
-  const auto growth =
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto now, run_query(full));
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto growth,
       run_query(Filled(Filled("deriv((" + full + ")[{window}:{step}])", "{window}", window_s),
-                       "{step}", window_s / kPoints));
-  if (!growth) {
-    return growth.error();
-  }
-  for (const PrometheusSample& sample : *now) {
-    const auto grows = std::ranges::find(*growth, sample.labels, &PrometheusSample::labels);
-    const double per_day = grows == growth->end() ? 0 : grows->value * kSecondsPerDay;
+                       "{step}", window_s / kPoints)));
+  for (const PrometheusSample& sample : now) {
+    const auto grows = std::ranges::find(growth, sample.labels, &PrometheusSample::labels);
+    const double per_day = grows == growth.end() ? 0 : grows->value * kSecondsPerDay;
     rows.push_back({.limit = LimitName(limit, sample.labels),
                     .where = LocationText(sample.labels),
                     .full = sample.value,

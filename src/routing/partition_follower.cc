@@ -27,15 +27,13 @@ constexpr std::chrono::milliseconds kStaleMapPause{1'000};
 
 Result<std::string> Get(RestClient& client, std::string_view path,
                         const RestParameters& parameters = {}) {
-  auto response = client.Send(MakePublicRequest(path, parameters), kTimeoutMs);
-  if (!response) {
-    return std::unexpected(response.error());
-  }
-  if (response->status != kHttpOk) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto response,
+                            client.Send(MakePublicRequest(path, parameters), kTimeoutMs));
+  if (response.status != kHttpOk) {
     return Error(StatusCode::kUnavailable,
-                 std::string(path) + " returned status " + std::to_string(response->status));
+                 std::string(path) + " returned status " + std::to_string(response.status));
   }
-  return std::move(response->body);
+  return std::move(response.body);
 }
 
 }  // namespace
@@ -138,38 +136,29 @@ void PartitionFollower::Run() {
 Status PartitionFollower::Poll(RestClient& client) {
   RestParameters parameters;
   parameters.Add("version", version_).Add("waitMs", std::uint64_t{kWaitMs});
-  const auto text = Get(client, "/coordinator/v1/nodes", parameters);
-  if (!text) {
-    return text.error();
-  }
-  auto reports = ParseNodeReports(*text);
-  if (!reports) {
-    return reports.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, Get(client, "/coordinator/v1/nodes", parameters));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto reports, ParseNodeReports(text));
   last_response_ns_.store(clock_.MonotonicNs());
-  may_be_stale_ = reports->map_may_be_old;
+  may_be_stale_ = reports.map_may_be_old;
   if (std::exchange(is_disconnected_, false) && options_.log_line) {
     options_.log_line("a Coordinator is reachable again");
   }
-  if (reports->version == version_) {
+  if (reports.version == version_) {
     return Status::Ok();
   }
   bool is_new = false;
   // Ignore a lower epoch: it comes from a Coordinator that has not read the newest map yet.
-  if (reports->epoch > known_.map.epoch) {
+  if (reports.epoch > known_.map.epoch) {
     LOCKSTEP_RETURN_IF_ERROR(FetchMap(client));
     is_new = true;
   }
-  if (reports->exchange_info_version != info_version_) {
-    const auto fetched = FetchInfo(client);
-    if (!fetched) {
-      return fetched.error();
-    }
-    info_version_ = reports->exchange_info_version;
-    is_new = is_new || *fetched;
+  if (reports.exchange_info_version != info_version_) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto fetched, FetchInfo(client));
+    info_version_ = reports.exchange_info_version;
+    is_new = is_new || fetched;
   }
-  known_.nodes = std::move(reports->nodes);
-  version_ = reports->version;
+  known_.nodes = std::move(reports.nodes);
+  version_ = reports.version;
   Publish();
   if (is_new) {
     WriteCopy();
@@ -178,44 +167,32 @@ Status PartitionFollower::Poll(RestClient& client) {
 }
 
 Status PartitionFollower::FetchMap(RestClient& client) {
-  const auto text = Get(client, "/coordinator/v1/map");
-  if (!text) {
-    return text.error();
-  }
-  auto map = ParsePartitionMap(*text);
-  if (!map) {
-    return map.error();
-  }
-  if (map->epoch > known_.map.epoch) {
-    known_.map = std::move(*map);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, Get(client, "/coordinator/v1/map"));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto map, ParsePartitionMap(text));
+  if (map.epoch > known_.map.epoch) {
+    known_.map = std::move(map);
   }
   return Status::Ok();
 }
 
 Result<bool> PartitionFollower::FetchInfo(RestClient& client) {
-  const auto text = Get(client, "/coordinator/v1/exchangeInfo");
-  if (!text) {
-    return std::unexpected(text.error());
-  }
-  auto info = SplitExchangeInfo(*text);
-  if (!info) {
-    return std::unexpected(info.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, Get(client, "/coordinator/v1/exchangeInfo"));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto info, SplitExchangeInfo(text));
   // A Coordinator that started while a cluster was down does not know that cluster's symbols yet.
   std::unordered_set<std::string_view> missing;
   for (const PlacedSymbol& placed : known_.map.symbols) {
     missing.insert(placed.symbol);
   }
-  for (const ListedSymbol& listed : info->symbols) {
+  for (const ListedSymbol& listed : info.symbols) {
     missing.erase(listed.symbol);
   }
   for (const ListedSymbol& known : known_.info.symbols) {
     if (missing.contains(known.symbol)) {
-      info->symbols.push_back(known);
+      info.symbols.push_back(known);
     }
   }
-  const bool is_new = *info != known_.info;
-  known_.info = std::move(*info);
+  const bool is_new = info != known_.info;
+  known_.info = std::move(info);
   return is_new;
 }
 

@@ -139,22 +139,17 @@ Status SnapshotFileReader::Corrupt(const char* what) const {
 }
 
 Result<SnapshotFileReader> SnapshotFileReader::Open(const std::string& path) {
-  auto file = OpenFile(path, O_RDONLY);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
-  SnapshotFileReader reader(std::move(*file), path);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto file, OpenFile(path, O_RDONLY));
+  SnapshotFileReader reader(std::move(file), path);
   LOCKSTEP_RETURN_IF_ERROR(reader.ReadHeader());
   return reader;
 }
 
 Status SnapshotFileReader::ReadHeader() {
   Header header{};
-  const auto got = ReadAt(file_.get(), path_, std::as_writable_bytes(std::span(&header, 1)), 0);
-  if (!got) {
-    return got.error();
-  }
-  if (*got != sizeof(header) || header.magic != kMagic || header.crc32c != HeaderCrc(header)) {
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto got, ReadAt(file_.get(), path_, std::as_writable_bytes(std::span(&header, 1)), 0));
+  if (got != sizeof(header) || header.magic != kMagic || header.crc32c != HeaderCrc(header)) {
     return Corrupt("invalid snapshot header");
   }
   if (header.version != kVersion || header.chunk_bytes != kSnapshotChunkBytes) {
@@ -245,11 +240,8 @@ Status SnapshotFileReader::Finish() {
   if (!ended_) {
     return Corrupt("the state machine left bytes unread");
   }
-  const auto bytes = FileBytes(file_.get(), path_);
-  if (!bytes) {
-    return bytes.error();
-  }
-  return *bytes == offset_ ? Status::Ok() : Corrupt("extra bytes after the trailer");
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, FileBytes(file_.get(), path_));
+  return bytes == offset_ ? Status::Ok() : Corrupt("extra bytes after the trailer");
 }
 
 Status SnapshotFileReader::SkipAll() {
@@ -261,12 +253,9 @@ Status SnapshotFileReader::SkipAll() {
 }
 
 Result<SnapshotMetadata> VerifySnapshotFile(const std::string& path) {
-  auto reader = SnapshotFileReader::Open(path);
-  if (!reader) {
-    return std::unexpected(reader.error());
-  }
-  LOCKSTEP_RETURN_IF_ERROR(reader->SkipAll());
-  return reader->metadata();
+  LOCKSTEP_ASSIGN_OR_RETURN(auto reader, SnapshotFileReader::Open(path));
+  LOCKSTEP_RETURN_IF_ERROR(reader.SkipAll());
+  return reader.metadata();
 }
 
 }  // namespace lockstep

@@ -69,11 +69,8 @@ Status SnapshotKeeper::Take(const StateMachine& state, std::int64_t position, st
 
 Status SnapshotKeeper::Await(const DurabilityGate& gate, std::int64_t position) {
   while (gate) {
-    const auto is_durable = gate(position);
-    if (!is_durable) {
-      return is_durable.error();
-    }
-    if (*is_durable) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto is_durable, gate(position));
+    if (is_durable) {
       break;
     }
     if (PauseOrStop()) {
@@ -115,11 +112,8 @@ Status SnapshotKeeper::Complete(pid_t child, std::int64_t position) {
     return status;
   }
   position_.store(position, std::memory_order_release);
-  const auto needed = store_.RemoveOld();
-  if (!needed) {
-    return needed.error();
-  }
-  return remove_log_ ? remove_log_(*needed) : Status::Ok();
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto needed, store_.RemoveOld());
+  return remove_log_ ? remove_log_(needed) : Status::Ok();
 }
 
 void SnapshotKeeper::Run() {

@@ -28,11 +28,8 @@ std::int64_t ParsePositionFileName(std::string_view name, std::string_view suffi
 }
 
 Status RemovePositionFiles(const std::string& directory, std::string_view suffix) {
-  const auto names = ListFiles(directory);
-  if (!names) {
-    return names.error();
-  }
-  for (const std::string& name : *names) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto names, ListFiles(directory));
+  for (const std::string& name : names) {
     if (ParsePositionFileName(name, suffix) >= 0) {
       LOCKSTEP_RETURN_IF_ERROR(RemoveFile(directory + "/" + name));
     }
@@ -57,12 +54,9 @@ Status SnapshotStore::Prepare() {
 }
 
 Result<std::vector<std::int64_t>> SnapshotStore::Positions() const {
-  const auto names = ListFiles(directory_);
-  if (!names) {
-    return std::unexpected(names.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto names, ListFiles(directory_));
   std::vector<std::int64_t> positions;
-  for (const std::string& name : *names) {
+  for (const std::string& name : names) {
     const std::int64_t position = ParsePositionFileName(name, kSuffix);
     if (position >= 0) {
       positions.push_back(position);
@@ -74,18 +68,15 @@ Result<std::vector<std::int64_t>> SnapshotStore::Positions() const {
 
 Status SnapshotStore::Load(const std::string& path, StateMachine& state,
                            SnapshotMetadata& metadata) const {
-  auto reader = SnapshotFileReader::Open(path);
-  if (!reader) {
-    return reader.error();
-  }
-  Status loaded = state.LoadSnapshot(*reader);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto reader, SnapshotFileReader::Open(path));
+  Status loaded = state.LoadSnapshot(reader);
   if (loaded.ok()) {
-    loaded = reader->Finish();
+    loaded = reader.Finish();
   }
   if (!loaded.ok()) {
     return {loaded.code(), path + ": " + loaded.message()};
   }
-  metadata = reader->metadata();
+  metadata = reader.metadata();
   if (state.Digest() != metadata.digest) {
     return {StatusCode::kCorruption,
             path + ": the digest of the loaded state differs from the snapshot's"};
@@ -95,13 +86,10 @@ Status SnapshotStore::Load(const std::string& path, StateMachine& state,
 
 Status SnapshotStore::VerifyOne(std::int64_t position) const {
   const std::string path = PathOf(position);
-  const auto verified = VerifySnapshotFile(path);
-  if (!verified) {
-    return verified.error();
-  }
-  if (verified->position != position) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto verified, VerifySnapshotFile(path));
+  if (verified.position != position) {
     return {StatusCode::kCorruption,
-            path + ": the file is for position " + std::to_string(verified->position)};
+            path + ": the file is for position " + std::to_string(verified.position)};
   }
   return Status::Ok();
 }
@@ -119,12 +107,9 @@ Result<SnapshotMetadata> SnapshotStore::LoadOne(std::int64_t position, StateMach
 }
 
 Result<SnapshotMetadata> SnapshotStore::LoadNewest(StateMachine& state) const {
-  const auto positions = Positions();
-  if (!positions) {
-    return std::unexpected(positions.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto positions, Positions());
   Status load_error;  // why a snapshot failed after `state` was changed
-  for (const std::int64_t position : *positions) {
+  for (const std::int64_t position : positions) {
     const std::string path = PathOf(position);
     SnapshotMetadata metadata;
     Status outcome = VerifyOne(position);
@@ -155,13 +140,10 @@ Status SnapshotStore::Accept(std::int64_t position) const {
 }
 
 Result<std::int64_t> SnapshotStore::RemoveOld() const {
-  const auto positions = Positions();
-  if (!positions) {
-    return std::unexpected(positions.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto positions, Positions());
   std::size_t good = 0;
   std::int64_t older = 0;
-  for (const std::int64_t position : *positions) {
+  for (const std::int64_t position : positions) {
     const std::string path = PathOf(position);
     if (good == 2) {
       LOCKSTEP_RETURN_IF_ERROR(RemoveFile(path));

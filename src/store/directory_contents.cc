@@ -32,17 +32,14 @@ Status AddToContents(const std::string& directory, const std::string& name) {
     return Status::Ok();
   }
   const std::string path = ContentsPath(directory);
-  const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_APPEND);
-  if (!file) {
-    return file.error();
-  }
-  LOCKSTEP_RETURN_IF_ERROR(ChownToDirectoryOwner(file->get(), path));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_WRONLY | O_CREAT | O_APPEND));
+  LOCKSTEP_RETURN_IF_ERROR(ChownToDirectoryOwner(file.get(), path));
   // Use a single write, so that lines from two processes cannot interleave.
   const std::string line = name + "\n";
-  if (!std::cmp_equal(write(file->get(), line.data(), line.size()), line.size())) {
+  if (!std::cmp_equal(write(file.get(), line.data(), line.size()), line.size())) {
     return IoError(path, "write", errno);
   }
-  Status synced = SyncData(file->get(), path);
+  Status synced = SyncData(file.get(), path);
   return synced.ok() ? SyncDirectory(directory) : synced;
 }
 

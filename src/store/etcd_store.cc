@@ -46,12 +46,8 @@ StoredRecord EtcdStore::ToStoredRecord(EtcdRecord& record) const {
 }
 
 Result<std::optional<StoredRecord>> EtcdStore::Read(const std::string& name) {
-  auto read = client_.Read({.keys = {.key = records_ + name}});
-  if (!read) {
-    return std::unexpected(read.error());
-  }
-  return read->records.empty() ? std::nullopt
-                               : std::optional(ToStoredRecord(read->records.front()));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto read, client_.Read({.keys = {.key = records_ + name}}));
+  return read.records.empty() ? std::nullopt : std::optional(ToStoredRecord(read.records.front()));
 }
 
 Result<std::vector<StoredRecord>> EtcdStore::List(const std::string& prefix,
@@ -59,12 +55,10 @@ Result<std::vector<StoredRecord>> EtcdStore::List(const std::string& prefix,
   EtcdKeys keys = KeysWithPrefix(records_ + prefix);
   // The first name after `after`.
   keys.key = std::max(keys.key, records_ + after + '\0');
-  auto read = client_.Read({.keys = keys, .limit = static_cast<std::int64_t>(limit)});
-  if (!read) {
-    return std::unexpected(read.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto read, client_.Read({.keys = keys, .limit = static_cast<std::int64_t>(limit)}));
   std::vector<StoredRecord> records;
-  for (EtcdRecord& record : read->records) {
+  for (EtcdRecord& record : read.records) {
     records.push_back(ToStoredRecord(record));
   }
   return records;
@@ -72,37 +66,29 @@ Result<std::vector<StoredRecord>> EtcdStore::List(const std::string& prefix,
 
 Result<ChangedRecords> EtcdStore::ListChanged(const std::string& prefix, std::uint64_t version,
                                               std::size_t limit) {
-  const auto last = Last();
-  if (!last) {
-    return std::unexpected(last.error());
-  }
-  if (last->version <= version) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto last, Last());
+  if (last.version <= version) {
     return ChangedRecords();
   }
-  if (version != 0 && last->version - version <= kMaxHistory) {
-    auto changed = ReadHistory(prefix, version, last->version);
-    if (!changed) {
-      return std::unexpected(changed.error());
-    }
-    if (*changed) {
-      return std::move(**changed);
+  if (version != 0 && last.version - version <= kMaxHistory) {
+    LOCKSTEP_ASSIGN_OR_RETURN(auto changed, ReadHistory(prefix, version, last.version));
+    if (changed) {
+      return std::move(*changed);
     }
   }
-  auto read = client_.Read({.keys = KeysWithPrefix(records_ + prefix),
-                            .limit = static_cast<std::int64_t>(limit),
-                            .modified_since = static_cast<std::int64_t>(version) + 1,
-                            .by_revision = true});
-  if (!read) {
-    return std::unexpected(read.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto read,
+                            client_.Read({.keys = KeysWithPrefix(records_ + prefix),
+                                          .limit = static_cast<std::int64_t>(limit),
+                                          .modified_since = static_cast<std::int64_t>(version) + 1,
+                                          .by_revision = true}));
   ChangedRecords changed;
-  changed.more = read->records.size() == limit;
+  changed.more = read.records.size() == limit;
   if (changed.more) {
     // All records of a commit share one version, so leave the whole last commit to the next page.
-    const std::int64_t cut = read->records.back().modified;
-    std::erase_if(read->records, [&](const EtcdRecord& record) { return record.modified == cut; });
+    const std::int64_t cut = read.records.back().modified;
+    std::erase_if(read.records, [&](const EtcdRecord& record) { return record.modified == cut; });
   }
-  for (EtcdRecord& record : read->records) {
+  for (EtcdRecord& record : read.records) {
     changed.records.push_back(ToStoredRecord(record));
   }
   return changed;
@@ -153,13 +139,11 @@ Result<std::optional<ChangedRecords>> EtcdStore::ReadHistory(const std::string& 
 }
 
 Result<StorePoint> EtcdStore::LastAt(std::int64_t revision) {
-  const auto read = client_.Read({.keys = {.key = last_}, .at = revision});
-  if (!read) {
-    return std::unexpected(read.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto read,
+                            client_.Read({.keys = {.key = last_}, .at = revision}));
   StorePoint point;
-  if (!read->records.empty()) {
-    const EtcdRecord& record = read->records.front();
+  if (!read.records.empty()) {
+    const EtcdRecord& record = read.records.front();
     point.version = static_cast<std::uint64_t>(record.modified);
     std::from_chars(record.value.data(), record.value.data() + record.value.size(), point.commit);
   }
@@ -202,11 +186,8 @@ Status EtcdStore::Commit(std::span<const RecordWrite> writes) {
     }
   }
   changes.push_back({last_, RandomName()});
-  const auto commit = client_.Commit(conditions, changes);
-  if (!commit) {
-    return commit.error();
-  }
-  return commit->done
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto commit, client_.Commit(conditions, changes));
+  return commit.done
              ? Status::Ok()
              : Status(StatusCode::kAlreadyExists, "another process has changed a record meanwhile");
 }

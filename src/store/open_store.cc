@@ -46,11 +46,8 @@ Status CheckEtcd(const StoreLocation& location, RecordStore& store) {
   if (!IsListedInContents(location.directory, location.file)) {
     return Status::Ok();
   }
-  const auto last = store.Last();
-  if (!last) {
-    return last.error();
-  }
-  return last->version != 0
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto last, store.Last());
+  return last.version != 0
              ? Status::Ok()
              : LostStoreError("etcd has no records under " + location.etcd.prefix,
                               location.directory + "/contents says that this service had some");

@@ -164,12 +164,9 @@ class SqliteStore::Impl {
     const std::string end = PrefixEnd(prefix);
     Statement statement(changed_);
     statement.Bind(version).Bind(prefix).Bind(end).Bind(std::uint64_t{limit});
-    auto records = ReadAll(statement);
-    if (!records) {
-      return std::unexpected(records.error());
-    }
-    const bool more = records->size() == limit;
-    return ChangedRecords{.records = std::move(*records), .more = more};
+    LOCKSTEP_ASSIGN_OR_RETURN(auto records, ReadAll(statement));
+    const bool more = records.size() == limit;
+    return ChangedRecords{.records = std::move(records), .more = more};
   }
 
   Result<StorePoint> Last() {
@@ -285,17 +282,11 @@ class SqliteStore::Impl {
   }
 
   Status WriteLocked(std::span<const RecordWrite> writes) {
-    const auto last = LastLocked();
-    if (!last) {
-      return last.error();
-    }
-    std::uint64_t version = last->version;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto last, LastLocked());
+    std::uint64_t version = last.version;
     for (const RecordWrite& write : writes) {
-      const auto known = ReadLocked(write.name);
-      if (!known) {
-        return known.error();
-      }
-      if ((*known ? (*known)->version : 0) != write.expected_version) {
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto known, ReadLocked(write.name));
+      if ((known ? known->version : 0) != write.expected_version) {
         return {StatusCode::kAlreadyExists,
                 write.name + " was changed meanwhile by another process"};
       }
@@ -309,7 +300,7 @@ class SqliteStore::Impl {
         return Failure();
       }
     }
-    if (version == last->version) {
+    if (version == last.version) {
       return Status::Ok();  // there was nothing to write
     }
     const std::uint64_t oldest = version - std::min(version, kKeptCommits);

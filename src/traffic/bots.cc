@@ -101,13 +101,10 @@ class Bots {
       if (!message) {
         return message.error().code() == StatusCode::kUnavailable ? Status::Ok() : message.error();
       }
-      const auto report = ParseReport(*message);
-      if (!report) {
-        return report.error();
-      }
-      if (*report) {
-        bids_.OnReport(**report);
-        asks_.OnReport(**report);
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto report, ParseReport(*message));
+      if (report) {
+        bids_.OnReport(*report);
+        asks_.OnReport(*report);
       }
     }
   }
@@ -173,15 +170,10 @@ class Bots {
 Result<BotsSummary> RunBots(const BotsOptions& options, const std::atomic<bool>& stop) {
   SpotApi maker(options.http_address, options.keys.maker);
   SpotApi taker(options.http_address, options.keys.taker);
-  const auto symbol = maker.Symbol(options.symbol);
-  if (!symbol) {
-    return std::unexpected(symbol.error());
-  }
-  const auto maker_reports = OpenUserDataStream(options.http_address, options.keys.maker);
-  if (!maker_reports) {
-    return std::unexpected(maker_reports.error());
-  }
-  return Bots(options, maker, taker, **maker_reports, *symbol).Run(stop);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto symbol, maker.Symbol(options.symbol));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto maker_reports,
+                            OpenUserDataStream(options.http_address, options.keys.maker));
+  return Bots(options, maker, taker, *maker_reports, symbol).Run(stop);
 }
 
 std::string BotsSummary::ToText(const std::string& symbol, int price_decimals) const {

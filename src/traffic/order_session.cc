@@ -46,11 +46,8 @@ Result<std::unique_ptr<OrderSession>> OrderSession::Open(const std::string& addr
                                                          const Credentials& credentials,
                                                          std::size_t window) {
   LogonResponse logon;
-  auto client = SbeClient::ConnectAs(address, credentials, &logon);
-  if (!client) {
-    return std::unexpected(client.error());
-  }
-  return std::unique_ptr<OrderSession>(new OrderSession(std::move(*client), logon, window));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto client, SbeClient::ConnectAs(address, credentials, &logon));
+  return std::unique_ptr<OrderSession>(new OrderSession(std::move(client), logon, window));
 }
 
 Status OrderSession::Send(std::span<const std::byte> command, Expected expected) {

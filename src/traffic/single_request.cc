@@ -31,14 +31,11 @@ Status SendAndWait(SbeClient& client, std::span<const std::byte> message,
                    std::int64_t timeout_ms) {
   LOCKSTEP_RETURN_IF_ERROR(client.Send(message));
   for (;;) {
-    const auto response = client.Receive(timeout_ms);
-    if (!response) {
-      return response.error();
-    }
-    if (on_message(*response)) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto response, client.Receive(timeout_ms));
+    if (on_message(response)) {
       return Status::Ok();
     }
-    LOCKSTEP_RETURN_IF_ERROR(RejectToStatus(*response));
+    LOCKSTEP_RETURN_IF_ERROR(RejectToStatus(response));
   }
 }
 

@@ -79,11 +79,8 @@ Result<Listings> QueryReferenceData(SbeClient& client, CommandBuilder& commands)
 
 Result<TapeMarket> EnsureMarket(SbeClient& client, CommandBuilder& commands,
                                 const MarketSpec& spec) {
-  auto data = QueryReferenceData(client, commands);
-  if (!data) {
-    return std::unexpected(data.error());
-  }
-  if (const auto found = data->symbols.find(spec.symbol); found != data->symbols.end()) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto data, QueryReferenceData(client, commands));
+  if (const auto found = data.symbols.find(spec.symbol); found != data.symbols.end()) {
     if (found->second.price_scale < spec.price_scale ||
         found->second.quantity_scale < spec.quantity_scale) {
       return Error(StatusCode::kInvalidArgument,
@@ -96,17 +93,17 @@ Result<TapeMarket> EnsureMarket(SbeClient& client, CommandBuilder& commands,
     }
     return found->second;
   }
-  LOCKSTEP_RETURN_IF_ERROR(EnsureAsset(client, commands, *data, spec.base, spec.quantity_scale));
-  LOCKSTEP_RETURN_IF_ERROR(EnsureAsset(client, commands, *data, spec.quote, kQuoteScale));
+  LOCKSTEP_RETURN_IF_ERROR(EnsureAsset(client, commands, data, spec.base, spec.quantity_scale));
+  LOCKSTEP_RETURN_IF_ERROR(EnsureAsset(client, commands, data, spec.quote, kQuoteScale));
   TapeMarket info;
-  for (const auto& [name, other] : data->symbols) {
+  for (const auto& [name, other] : data.symbols) {
     info.symbol = std::max(info.symbol, other.symbol);
   }
   ++info.symbol;
-  info.base_asset = data->assets[spec.base].asset;
-  info.quote_asset = data->assets[spec.quote].asset;
-  info.base_scale = data->assets[spec.base].scale;
-  info.quote_scale = data->assets[spec.quote].scale;
+  info.base_asset = data.assets[spec.base].asset;
+  info.quote_asset = data.assets[spec.quote].asset;
+  info.base_scale = data.assets[spec.base].scale;
+  info.quote_scale = data.assets[spec.quote].scale;
   info.price_scale = spec.price_scale;
   info.quantity_scale = spec.quantity_scale;
   info.is_new = true;

@@ -94,11 +94,8 @@ Result<RestResponse> AdminConnection::Send(RestMethod method, std::string_view p
     if (response->status != kHttpTemporaryRedirect || redirects == kMaxRedirects) {
       return response;
     }
-    const auto target = RedirectTarget(current_, response->location);
-    if (!target) {
-      return std::unexpected(target.error());
-    }
-    ConnectTo(*target);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto target, RedirectTarget(current_, response->location));
+    ConnectTo(target);
   }
 }
 

@@ -51,10 +51,7 @@ Result<std::string> NodesJson(const std::vector<std::string>& addresses) {
   for (const std::string& text : addresses) {
     const std::size_t scheme = text.find("://");
     const std::size_t slash = text.find('/', scheme == std::string::npos ? 0 : scheme + 3);
-    const auto http = ParseAddress(text.substr(0, slash));
-    if (!http) {
-      return std::unexpected(http.error());
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto http, ParseAddress(text.substr(0, slash)));
     const auto sbe = ParseAddress(slash == std::string::npos ? "" : text.substr(slash + 1));
     if (!sbe) {
       return Error(sbe.error().code(), "'" + text +
@@ -62,11 +59,11 @@ Result<std::string> NodesJson(const std::vector<std::string>& addresses) {
                                            "127.0.0.1:8080/127.0.0.1:9001: " +
                                            sbe.error().message());
     }
-    const std::string place = http->HostAndPort();
+    const std::string place = http.HostAndPort();
     nodes.push_back({.node = static_cast<std::int32_t>(nodes.size()),
-                     .rest = (http->IsSecure() ? "https://" : "http://") + place,
-                     .web_socket = (http->IsSecure() ? "wss://" : "ws://") + place,
-                     .sbe = (http->IsSecure() ? "tls://" : "") + sbe->HostAndPort()});
+                     .rest = (http.IsSecure() ? "https://" : "http://") + place,
+                     .web_socket = (http.IsSecure() ? "wss://" : "ws://") + place,
+                     .sbe = (http.IsSecure() ? "tls://" : "") + sbe->HostAndPort()});
   }
   return ToJson(nodes);
 }

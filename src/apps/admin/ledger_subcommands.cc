@@ -66,11 +66,9 @@ Status ExportPages(const VenueContext& context, std::string_view path, RestParam
       std::this_thread::sleep_for(kPauseBetweenPages);
       of_page.Add("after", cursor);
     }
-    auto page = context.connection.ReadPage(context.venue.Path(path), of_page);
-    if (!page) {
-      return page.error();
-    }
-    std::string& text = page->body;
+    LOCKSTEP_ASSIGN_OR_RETURN(auto page,
+                              context.connection.ReadPage(context.venue.Path(path), of_page));
+    std::string& text = page.body;
     if (!is_csv) {
       text.push_back('\n');
     } else if (cursor.empty() && std::exchange(has_header, true)) {
@@ -80,7 +78,7 @@ Status ExportPages(const VenueContext& context, std::string_view path, RestParam
         std::fflush(stdout) != 0) {
       return {StatusCode::kIoError, "standard output cannot be written"};
     }
-    cursor = page->next_page;
+    cursor = page.next_page;
   } while (!cursor.empty());
   return Status::Ok();
 }
@@ -117,11 +115,10 @@ void AddExport(const AdminBuilder& build, CLI::App& command, std::string_view pa
 
 Status PrintHouseFunds(const VenueContext& context, const std::string& cluster,
                        const RestParameters& parameters) {
-  const auto funds = context.connection.ReadPage(context.venue.Path("/admin/v1/funds"), parameters);
-  if (!funds) {
-    return funds.error();
-  }
-  std::fputs(ClusterText(cluster, funds->body, context.arguments.json).c_str(), stdout);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto funds,
+      context.connection.ReadPage(context.venue.Path("/admin/v1/funds"), parameters));
+  std::fputs(ClusterText(cluster, funds.body, context.arguments.json).c_str(), stdout);
   return Status::Ok();
 }
 

@@ -43,12 +43,10 @@ std::string ProgressText(const ListedMigration& migration) {
 Result<PartitionMap> FetchMap(RestClient& client, std::uint64_t epoch) {
   RestParameters parameters;
   parameters.Add("epoch", epoch).Add("waitMs", std::uint64_t{epoch == 0 ? 0 : kMapWaitMs});
-  const auto response =
-      client.Send(MakePublicRequest("/coordinator/v1/map", parameters), kTimeoutMs);
-  if (!response) {
-    return std::unexpected(response.error());
-  }
-  return response->status == kHttpNotModified ? PartitionMap() : ParsePartitionMap(response->body);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto response,
+      client.Send(MakePublicRequest("/coordinator/v1/map", parameters), kTimeoutMs));
+  return response.status == kHttpNotModified ? PartitionMap() : ParsePartitionMap(response.body);
 }
 
 // Returns what blocks the migration. Empty if nothing does, or if the Coordinator is too old to

@@ -74,10 +74,7 @@ const SurveyedNode* ChooseDonor(const std::vector<SurveyedNode>& all) {
 // Copies the best donor's data into `directory`, and prints which node that is.
 Result<BackupManifest> FetchFromDonor(const std::vector<SurveyedNode>& all, const std::string& keys,
                                       const std::string& directory) {
-  auto credentials = FindOperatorKey(keys);
-  if (!credentials) {
-    return std::unexpected(credentials.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto credentials, FindOperatorKey(keys));
   const SurveyedNode* const donor = ChooseDonor(all);
   if (donor == nullptr) {
     std::string text = all.empty() ? "the cluster has no other member: restore a backup instead"
@@ -91,7 +88,7 @@ Result<BackupManifest> FetchFromDonor(const std::vector<SurveyedNode>& all, cons
   fmt::print("copying member {} at {}\n", donor->status->member, donor->addresses.rest);
   std::fflush(stdout);
   ProgressBar bar;
-  return BackupClient(donor->addresses.HttpAddress(), std::move(*credentials))
+  return BackupClient(donor->addresses.HttpAddress(), std::move(credentials))
       .Fetch(directory, [&bar](std::int64_t done, std::int64_t total) {
         bar.Update(
             static_cast<double>(done) / static_cast<double>(std::max<std::int64_t>(total, 1)),

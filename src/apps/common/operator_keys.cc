@@ -6,11 +6,8 @@ namespace lockstep {
 
 Result<Credentials> FindOperatorKey(const std::string& keys_file) {
   if (!keys_file.empty()) {
-    auto keys = ReadKeysFile(keys_file);
-    if (!keys) {
-      return std::unexpected(keys.error());
-    }
-    return keys->admin;
+    LOCKSTEP_ASSIGN_OR_RETURN(auto keys, ReadKeysFile(keys_file));
+    return keys.admin;
   }
   const auto key = EnvironmentKey();
   if (!key) {

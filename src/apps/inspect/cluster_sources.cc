@@ -52,16 +52,10 @@ Status ClusterSources::Parse(std::span<const std::string> arguments) {
 
 Status ClusterSources::Open(const std::string& keys_file, const PastStateOptions& options) {
   for (ClusterSource& source : sources_) {
-    const auto directory = source.IsRemote() ? Download(source.location, keys_file)
-                                             : Result<std::string>(source.location);
-    if (!directory) {
-      return directory.error();
-    }
-    auto state = PastState::Open(*directory, options);
-    if (!state) {
-      return state.error();
-    }
-    source.state = std::move(*state);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto directory, source.IsRemote()
+                                                        ? Download(source.location, keys_file)
+                                                        : Result<std::string>(source.location));
+    LOCKSTEP_ASSIGN_OR_RETURN(source.state, PastState::Open(directory, options));
   }
   return Status::Ok();
 }
@@ -85,17 +79,14 @@ Status ClusterSources::CheckAgainstMaps() const {
 }
 
 Result<std::string> ClusterSources::Download(const std::string& url, const std::string& keys_file) {
-  auto credentials = FindOperatorKey(keys_file);
-  if (!credentials) {
-    return std::unexpected(credentials.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto credentials, FindOperatorKey(keys_file));
   std::error_code error;
   std::string directory = std::filesystem::temp_directory_path(error) / "lockstep-inspect-XXXXXX";
   if (error || mkdtemp(directory.data()) == nullptr) {
     return std::unexpected(IoError(directory, "mkdtemp", error ? error.value() : errno));
   }
   downloads_.push_back(directory);
-  BackupClient client(url, std::move(*credentials));
+  BackupClient client(url, std::move(credentials));
   const auto manifest = client.Fetch(directory, [](std::int64_t, std::int64_t) {}, "history/");
   if (!manifest) {
     return Error(

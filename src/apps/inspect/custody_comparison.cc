@@ -38,10 +38,7 @@ Status ReadCustodyBalance(const TableReader& table, int scale, std::int64_t& bal
 // Returns the balances in the order of `assets`.
 Result<CustodyBalances> ReadCustodyFile(std::span<const ConsolidatedAsset> assets,
                                         const std::string& path) {
-  const auto lines = LineReader::Open(path);
-  if (!lines) {
-    return std::unexpected(lines.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lines, LineReader::Open(path));
   std::vector<std::string> names;
   for (const ConsolidatedAsset& asset : assets) {
     std::string& name = names.emplace_back(asset.owed.asset);
@@ -50,24 +47,21 @@ Result<CustodyBalances> ReadCustodyFile(std::span<const ConsolidatedAsset> asset
   const std::vector<std::string_view> words(names.begin(), names.end());
   const std::array columns = {TableColumn{.name = "asset", .words = words},
                               TableColumn{.name = "amount"}};
-  TableReader table(**lines, "the custody's figures", columns);
+  TableReader table(*lines, "the custody's figures", columns);
   CustodyBalances balances(assets.size());
   for (bool is_first = true;; is_first = false) {
-    const auto more = table.Next();
-    if (!more) {
-      return std::unexpected(more.error());
-    }
-    if (!*more && is_first) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto more, table.Next());
+    if (!more && is_first) {
       return Error(StatusCode::kInvalidArgument, path + ": the file has no rows of asset,amount");
     }
-    if (!*more) {
+    if (!more) {
       return balances;
     }
     std::size_t index = 0;
     LOCKSTEP_RETURN_IF_ERROR(table.ReadWord(0, index));
     if (balances[index]) {
-      return std::unexpected((*lines)->LineError(
-          assets[index].owed.asset + " is listed twice; give one total for each asset"));
+      return std::unexpected(lines->LineError(assets[index].owed.asset +
+                                              " is listed twice; give one total for each asset"));
     }
     LOCKSTEP_RETURN_IF_ERROR(
         ReadCustodyBalance(table, assets[index].owed.scale, balances[index].emplace()));

@@ -75,16 +75,13 @@ Result<std::vector<ClusterSheet>> FindCut(std::span<const ClusterSource> sources
                                           LogMoment moment) {
   std::vector<ClusterSheet> cut;
   for (std::size_t attempt = 0;; ++attempt) {
-    const auto lag = SearchForward(sources, moment, cut);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto lag, SearchForward(sources, moment, cut));
     if (!lag) {
-      return std::unexpected(lag.error());
-    }
-    if (!*lag) {
       return cut;
     }
-    const ClusterSource& behind = sources[(*lag)->cluster];
+    const ClusterSource& behind = sources[lag->cluster];
     PrintInspectNote(behind.Label() + "at " + MomentText(behind.state->moment()) + ", " +
-                     (*lag)->reason);
+                     lag->reason);
     if (attempt == kCutSetbacksNs.size()) {
       break;
     }

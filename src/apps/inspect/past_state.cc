@@ -27,11 +27,8 @@ namespace lockstep {
 
 Result<std::unique_ptr<PastState>> PastState::Open(const std::string& directory,
                                                    const PastStateOptions& options) {
-  auto log = StoredLog::Open(directory, options.skip_entry);
-  if (!log) {
-    return std::unexpected(log.error());
-  }
-  std::unique_ptr<PastState> state(new PastState(directory, std::move(*log)));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto log, StoredLog::Open(directory, options.skip_entry));
+  std::unique_ptr<PastState> state(new PastState(directory, std::move(log)));
   std::error_code ignored;
   if (!options.ignore_snapshots &&
       std::filesystem::exists(SnapshotDirectoryOf(directory), ignored)) {
@@ -51,11 +48,8 @@ Result<std::unique_ptr<PastState>> PastState::Open(const std::string& directory,
 
 Status PastState::ListSnapshots() {
   const SnapshotStore store(SnapshotDirectoryOf(directory_), PrintInspectNote);
-  const auto positions = store.Positions();
-  if (!positions) {
-    return positions.error();
-  }
-  for (const std::int64_t position : *positions) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto positions, store.Positions());
+  for (const std::int64_t position : positions) {
     auto reader = SnapshotFileReader::Open(store.PathOf(position));
     SnapshotHeader header{};
     const Status read = reader ? ReadSnapshotHeader(*reader, UINT32_MAX, header) : reader.error();

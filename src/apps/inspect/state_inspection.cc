@@ -47,10 +47,7 @@ class Inspection {
 
   // Rebuilds one cluster, or a consistent cut. `needs_all`: a single cluster must be the only one.
   Status Load(bool needs_all = false) {
-    const auto moment = Open();
-    if (!moment) {
-      return moment.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto moment, Open());
     if (Status complete = sources_.CheckAgainstMaps(); needs_all && !complete.ok()) {
       if (arguments_.at.empty()) {
         return complete;
@@ -58,13 +55,9 @@ class Inspection {
       PrintInspectNote(complete.message() + ", unless it did not exist at that moment");
     }
     if (needs_all || sources().size() > 1) {
-      auto cut = FindCut(sources(), *moment);
-      if (!cut) {
-        return cut.error();
-      }
-      cut_ = std::move(*cut);
+      LOCKSTEP_ASSIGN_OR_RETURN(cut_, FindCut(sources(), moment));
     } else {
-      LOCKSTEP_RETURN_IF_ERROR(state().MoveTo(*moment));
+      LOCKSTEP_RETURN_IF_ERROR(state().MoveTo(moment));
     }
     for (const ClusterSource& source : sources()) {
       fmt::print(stderr, "{0}{1}\n{0}{2}\n", source.Label(), source.state->Reach(),
@@ -236,13 +229,10 @@ Status InspectAccount(const StateArguments& arguments) {
 Status InspectTotals(const StateArguments& arguments) {
   Inspection inspection(arguments);
   LOCKSTEP_RETURN_IF_ERROR(inspection.Load());
-  const auto assets = inspection.Assets();
-  if (!assets) {
-    return assets.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto assets, inspection.Assets());
   InspectTable table = {{"asset", "spot", "futures", "withdrawals", "in-transit", "liabilities",
                          "fees", "insurance", "net-deposits"}};
-  for (const ConsolidatedAsset& asset : *assets) {
+  for (const ConsolidatedAsset& asset : assets) {
     table.push_back({asset.owed.asset});
     for (const std::int64_t amount :
          {asset.spot, asset.futures, asset.withdrawals, asset.in_transit, asset.liabilities,
@@ -280,36 +270,27 @@ Status InspectAudit(const StateArguments& arguments) {
 }
 
 Status InspectLiabilities(const StateArguments& arguments) {
-  const auto directories = ProofDirectories(arguments);
-  if (!directories) {
-    return directories.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto directories, ProofDirectories(arguments));
   Inspection inspection(arguments);
   LOCKSTEP_RETURN_IF_ERROR(inspection.Load(/*needs_all=*/true));
-  auto assets = inspection.Assets();
-  if (!assets) {
-    return assets.error();
-  }
-  if (assets->empty()) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto assets, inspection.Assets());
+  if (assets.empty()) {
     return {StatusCode::kInvalidArgument, "there were no assets at that moment"};
   }
   std::vector<AssetLiabilities> owed;
-  for (ConsolidatedAsset& asset : *assets) {
+  for (ConsolidatedAsset& asset : assets) {
     owed.push_back(std::move(asset.owed));
   }
-  const auto proof = BuildProof(owed, inspection.TimeMs());
-  if (!proof) {
-    return proof.error();
-  }
-  LOCKSTEP_RETURN_IF_ERROR(PublishWithRoots(*proof, *directories, arguments.roots_file));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto proof, BuildProof(owed, inspection.TimeMs()));
+  LOCKSTEP_RETURN_IF_ERROR(PublishWithRoots(proof, directories, arguments.roots_file));
   inspection.PrintMoments();
-  for (const std::string& directory : *directories) {
+  for (const std::string& directory : directories) {
     fmt::print("published {}/{}\n", directory, kProofFileName);
   }
   InspectTable table = {{"asset", "accounts", "liabilities", "root"}};
   for (std::size_t i = 0; i < owed.size(); ++i) {
     table.push_back({owed[i].asset, std::to_string(owed[i].accounts.size()),
-                     DecimalText((*assets)[i].liabilities, owed[i].scale), proof->roots[i]});
+                     DecimalText(assets[i].liabilities, owed[i].scale), proof.roots[i]});
   }
   PrintInspectTable(table);
   return Status::Ok();

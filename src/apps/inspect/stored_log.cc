@@ -57,11 +57,7 @@ Result<StoredLog> StoredLog::Open(const std::string& directory, std::int64_t ski
   }
   StoredLog log;
   log.directory_ = directory;
-  const auto recorded = SkippedEntries::Read(directory);
-  if (!recorded) {
-    return std::unexpected(recorded.error());
-  }
-  log.skipped_ = *recorded;
+  LOCKSTEP_ASSIGN_OR_RETURN(log.skipped_, SkippedEntries::Read(directory));
   log.skipped_.Add(skipped, SkippedEntries::kAnyTime);
   log.is_journal_ = std::filesystem::exists(LogDirectoryOf(directory), error);
   if (log.is_journal_) {
@@ -72,12 +68,9 @@ Result<StoredLog> StoredLog::Open(const std::string& directory, std::int64_t ski
     log.start_ = segments->front().base;
     return log;
   }
-  const auto base = ReadLogBase(directory);
-  if (!base) {
-    return std::unexpected(base.error());
-  }
-  log.base_ = log.start_ = *base;
-  if (*base != 0 && !std::filesystem::exists(directory + "/archive", error)) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto base, ReadLogBase(directory));
+  log.base_ = log.start_ = base;
+  if (base != 0 && !std::filesystem::exists(directory + "/archive", error)) {
     return log;
   }
   const auto recording = RetryTornRead([&] { return FindLogRecording(directory); });
@@ -102,12 +95,9 @@ Result<std::int64_t> StoredLog::Read(std::int64_t from, const LogMoment& until,
 
 Result<std::int64_t> StoredLog::ReadJournal(std::int64_t from, const LogMoment& until,
                                             const Visitor& visit) const {
-  const auto segments = JournalSegments(directory_);
-  if (!segments) {
-    return std::unexpected(segments.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto segments, JournalSegments(directory_));
   bool is_beyond = false;
-  const auto end = ReadLog(*segments, from, [&](const FrameView& frame) {
+  const auto end = ReadLog(segments, from, [&](const FrameView& frame) {
     if (frame.header.kind != FrameKind::kEntry) {
       return;
     }
@@ -146,25 +136,16 @@ Result<std::int64_t> StoredLog::ReadRecording(std::int64_t from, const LogMoment
   if (recording_ < 0) {
     return from;
   }
-  const auto committed = CommittedPosition();
-  if (!committed) {
-    return std::unexpected(committed.error());
-  }
-  auto reader =
-      RecordingReader::Open(directory_ + "/archive", recording_, from - base_, *committed - base_);
-  if (!reader) {
-    return std::unexpected(reader.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto committed, CommittedPosition());
+  LOCKSTEP_ASSIGN_OR_RETURN(auto reader, RecordingReader::Open(directory_ + "/archive", recording_,
+                                                               from - base_, committed - base_));
   const auto unpacker = std::make_unique<EntryUnpacker>();
   for (;;) {
-    const auto next = reader->Next();
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto next, reader.Next());
     if (!next) {
-      return std::unexpected(next.error());
+      return std::max(from, committed);
     }
-    if (!*next) {
-      return std::max(from, *committed);
-    }
-    const LogMoment moment{.position = base_ + (*next)->position, .time_ns = (*next)->timestamp_ns};
+    const LogMoment moment{.position = base_ + next->position, .time_ns = next->timestamp_ns};
     if (!until.Includes(moment)) {
       return INT64_MAX;
     }
@@ -174,7 +155,7 @@ Result<std::int64_t> StoredLog::ReadRecording(std::int64_t from, const LogMoment
       }
       continue;
     }
-    const auto entry = unpacker->Unpack((*next)->logged);
+    const auto entry = unpacker->Unpack(next->logged);
     if (!entry) {
       return Error(entry.error().code(), fmt::format("{}: the entry at position {}: {}", directory_,
                                                      moment.position, entry.error().message()));

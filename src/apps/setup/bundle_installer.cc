@@ -155,31 +155,25 @@ Status RunDoctor() {
 }  // namespace
 
 Status InstallBundle(const InstallOptions& options) {
-  const auto bundle = ReadBundle(options.bundle);
-  if (!bundle) {
-    return bundle.error();
-  }
-  const auto record = CheckInstallation(options, *bundle);
-  if (!record) {
-    return record.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto bundle, ReadBundle(options.bundle));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto record, CheckInstallation(options, bundle));
   umask(022);  // the services must be able to read new directories and the class archive
-  LOCKSTEP_RETURN_IF_ERROR(InstallFiles(*bundle, *record));
+  LOCKSTEP_RETURN_IF_ERROR(InstallFiles(bundle, record));
   LOCKSTEP_RETURN_IF_ERROR(RunProgram({"systemctl", "daemon-reload"}));
   LOCKSTEP_RETURN_IF_ERROR(RunProgram({"/usr/sbin/nft", "-f", kInstalledFirewall}));
   LOCKSTEP_RETURN_IF_ERROR(StartUnit(kTunnelUnit));
   if (options.skips_start) {
-    fmt::print("This host is {}. Install without --no-start to start it.\n", bundle->role);
+    fmt::print("This host is {}. Install without --no-start to start it.\n", bundle.role);
     return Status::Ok();
   }
   // A running node holds the ports that doctor requires to be free.
   LOCKSTEP_RETURN_IF_ERROR(IsActive(kNodeUnit) ? Status::Ok() : RunDoctor());
-  if (bundle->RunsAuth()) {
-    LOCKSTEP_RETURN_IF_ERROR(PrepareAuthStore(*bundle));
+  if (bundle.RunsAuth()) {
+    LOCKSTEP_RETURN_IF_ERROR(PrepareAuthStore(bundle));
     LOCKSTEP_RETURN_IF_ERROR(StartUnit(kAuthUnit));
   }
   LOCKSTEP_RETURN_IF_ERROR(StartUnit(kNodeUnit));
-  fmt::print("This host is {}. A new cluster accepts orders once all members run.\n", bundle->role);
+  fmt::print("This host is {}. A new cluster accepts orders once all members run.\n", bundle.role);
   return Status::Ok();
 }
 

@@ -64,12 +64,9 @@ TunnelKeys CreateTunnelKeys() {
 Status CreateOperator(const std::string& store, const std::string& name,
                       const std::string& password, KeysFile& keys) {
   const SystemClock clock;
-  const auto service = AuthService::Open({.directory = store}, {}, clock);
-  if (!service) {
-    return service.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto service, AuthService::Open({.directory = store}, {}, clock));
   const Caller caller{.by = "CLI", .peer = {}, .client = {}, .is_trusted = true};
-  const auto user = (*service)->users().Create(caller, name, password, /*is_operator=*/true);
+  const auto user = service->users().Create(caller, name, password, /*is_operator=*/true);
   if (!user) {
     return {StatusCode::kInvalidArgument, "the first operator: " + user.error().message};
   }
@@ -78,14 +75,14 @@ Status CreateOperator(const std::string& store, const std::string& name,
                                            {"smoke test taker", &keys.taker}}) {
     KeyAttributes attributes{.label = label, .permissions = kPermissionRead | kPermissionAdmin};
     if (credentials != &keys.admin) {
-      const auto account = (*service)->users().AddAccount(caller, user->name, label);
+      const auto account = service->users().AddAccount(caller, user->name, label);
       if (!account) {
         return {StatusCode::kIoError, account.error().message};
       }
       attributes.account = account->id;
       attributes.permissions = kPermissionRead | kPermissionTrade;
     }
-    const auto created = (*service)->keys().Create(caller, user->name, attributes, "", "");
+    const auto created = service->keys().Create(caller, user->name, attributes, "", "");
     if (!created) {
       return {StatusCode::kIoError, created.error().message};
     }
@@ -113,11 +110,8 @@ Result<ClusterSecrets> CreateSecrets(const ClusterPlan& plan, const std::string&
   secrets.auth_store = {{"auth.db", *records}, {"auth-master.key", *master_key}};
   secrets.cluster_id = HexEncode(AsBytes(RandomString(8)));
   secrets.feed_secret = RandomString(MasterKey::kBytes);
-  const auto authority = CreateAuthority("Lockstep cluster " + secrets.cluster_id);
-  if (!authority) {
-    return std::unexpected(authority.error());
-  }
-  secrets.authority = *authority;
+  LOCKSTEP_ASSIGN_OR_RETURN(secrets.authority,
+                            CreateAuthority("Lockstep cluster " + secrets.cluster_id));
   for (const PlannedHost& host : plan.hosts) {
     secrets.tunnel_keys[host.member] = CreateTunnelKeys();
   }
@@ -130,18 +124,16 @@ Status WriteBundleOf(const PlannedHost& host, const ClusterPlan& plan,
   if (host.site_address != host.name) {
     names.push_back(host.site_address);
   }
-  const auto tls = IssueCertificate(secrets.authority, "Lockstep: " + host.Role(), names);
-  if (!tls) {
-    return tls.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto tls,
+                            IssueCertificate(secrets.authority, "Lockstep: " + host.Role(), names));
   HostBundle bundle{.cluster_id = secrets.cluster_id,
                     .role = host.Role(),
                     .site_address = host.site_address,
                     .tunnel_network = plan.tunnel.Text(),
                     .files = {{"node.toml", NodeSettingsText(plan, host)},
                               {"ca.pem", secrets.authority.certificate},
-                              {"chain.pem", tls->certificate},
-                              {"key.pem", tls->key},
+                              {"chain.pem", tls.certificate},
+                              {"key.pem", tls.key},
                               {"feed.secret", secrets.feed_secret},
                               {"wireguard.conf", WireGuardText(plan, host, secrets.tunnel_keys)},
                               {"firewall.nft", FirewallText(plan)},
@@ -157,16 +149,14 @@ Status WriteBundleOf(const PlannedHost& host, const ClusterPlan& plan,
 
 Status FillDirectory(const ClusterPlan& plan, const std::string& password,
                      const std::string& directory) {
-  const auto secrets = CreateSecrets(plan, password, directory + "/.auth");
-  if (!secrets) {
-    return secrets.error();
-  }
-  TextsByName files = {{"ca.pem", secrets->authority.certificate},
-                       {"ca.key", secrets->authority.key},
-                       {"keys.json", KeysFileText(secrets->operator_keys)},
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto secrets,
+                            CreateSecrets(plan, password, directory + "/.auth"));
+  TextsByName files = {{"ca.pem", secrets.authority.certificate},
+                       {"ca.key", secrets.authority.key},
+                       {"keys.json", KeysFileText(secrets.operator_keys)},
                        {"prometheus.yml", PrometheusText(plan)}};
   for (const PlannedHost& host : plan.hosts) {
-    LOCKSTEP_RETURN_IF_ERROR(WriteBundleOf(host, plan, *secrets, directory));
+    LOCKSTEP_RETURN_IF_ERROR(WriteBundleOf(host, plan, secrets, directory));
     if (!host.IsStandby()) {
       files["members.txt"] += host.Url("https", kRestPort) + "\n";
     }

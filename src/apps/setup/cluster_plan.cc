@@ -135,11 +135,8 @@ Result<ClusterPlan> PlanCluster(const InitOptions& options) {
   if (!IsLabel(options.name)) {
     return Error(StatusCode::kInvalidArgument, "--name takes up to 63 letters, digits and hyphens");
   }
-  const auto tunnel = TunnelNetwork::Parse(options.tunnel_network);
-  if (!tunnel) {
-    return std::unexpected(tunnel.error());
-  }
-  ClusterPlan plan{.options = options, .tunnel = *tunnel, .hosts = {}};
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto tunnel, TunnelNetwork::Parse(options.tunnel_network));
+  ClusterPlan plan{.options = options, .tunnel = tunnel, .hosts = {}};
   for (const std::string& host : options.hosts) {
     LOCKSTEP_RETURN_IF_ERROR(AddHost(host, static_cast<int>(plan.hosts.size()), plan));
   }

@@ -42,16 +42,14 @@ Result<std::string> FieldOf(const Result<std::string>& response, const char* nam
 // Deposits or withdraws one unit.
 Status MoveUnit(OperatorSession& session, const char* path, const Credentials& trader,
                 const std::string& asset) {
-  const auto account =
-      FieldOf(session.Send(trader, RestMethod::kGet, "/api/v3/account", {}), "uid");
-  if (!account) {
-    return account.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto account,
+      FieldOf(session.Send(trader, RestMethod::kGet, "/api/v3/account", {}), "uid"));
   // A source's numbers must increase, also from one run to the next.
   const auto number = static_cast<std::uint64_t>(SystemClock().WallNs() / kNsPerUs);
   return session.Administer(RestMethod::kPost, path,
                             RestParameters()
-                                .Add("accountId", *account)
+                                .Add("accountId", account)
                                 .Add("asset", asset)
                                 .Add("amount", "1")
                                 .Add("source", kSmokeTestSource)
@@ -61,21 +59,19 @@ Status MoveUnit(OperatorSession& session, const char* path, const Credentials& t
 Status PlaceUnitOrder(OperatorSession& session, const Credentials& trader,
                       const std::string& symbol, const char* side, const char* expected) {
   const std::string id = fmt::format("smoke-test-{}", SystemClock().WallNs() / kNsPerUs);
-  const auto status = FieldOf(session.Send(trader, RestMethod::kPost, "/api/v3/order",
-                                           RestParameters()
-                                               .Add("symbol", symbol)
-                                               .Add("side", side)
-                                               .Add("type", "LIMIT")
-                                               .Add("timeInForce", "GTC")
-                                               .Add("quantity", "1")
-                                               .Add("price", "1")
-                                               .Add("newClientOrderId", id)),
-                              "status");
-  if (!status) {
-    return status.error();
-  }
-  fmt::print("{:<4} 1 {} at 1: {:<6} clientOrderId={}\n", side, symbol, *status, id);
-  return *status == expected
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto status,
+                            FieldOf(session.Send(trader, RestMethod::kPost, "/api/v3/order",
+                                                 RestParameters()
+                                                     .Add("symbol", symbol)
+                                                     .Add("side", side)
+                                                     .Add("type", "LIMIT")
+                                                     .Add("timeInForce", "GTC")
+                                                     .Add("quantity", "1")
+                                                     .Add("price", "1")
+                                                     .Add("newClientOrderId", id)),
+                                    "status"));
+  fmt::print("{:<4} 1 {} at 1: {:<6} clientOrderId={}\n", side, symbol, status, id);
+  return status == expected
              ? Status::Ok()
              : Status(StatusCode::kUnavailable, fmt::format("the order should be {}", expected));
 }

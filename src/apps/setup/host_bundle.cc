@@ -106,11 +106,8 @@ TextsByName ParseFields(std::string_view text) {
 }
 
 Result<std::string> ReadExactly(const std::string& path) {
-  const auto bytes = ReadWholeFile(path, std::int64_t{16} << 20U);
-  if (!bytes) {
-    return std::unexpected(bytes.error());
-  }
-  return std::string(reinterpret_cast<const char*>(bytes->data()), bytes->size());
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, ReadWholeFile(path, std::int64_t{16} << 20U));
+  return std::string(reinterpret_cast<const char*>(bytes.data()), bytes.size());
 }
 
 std::string ChecksumOf(std::string_view bytes) {

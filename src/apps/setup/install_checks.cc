@@ -100,18 +100,15 @@ Status CheckOwnAddress(const HostBundle& bundle) {
 }
 
 Status CheckTunnelNetwork(const HostBundle& bundle) {
-  const auto tunnel = TunnelNetwork::Parse(bundle.tunnel_network);
-  if (!tunnel) {
-    return tunnel.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto tunnel, TunnelNetwork::Parse(bundle.tunnel_network));
   const char* const ssh = std::getenv("SSH_CONNECTION");
-  const std::string user = ssh != nullptr && tunnel->Contains(std::string(SplitAt(ssh, ' ')[0]))
+  const std::string user = ssh != nullptr && tunnel.Contains(std::string(SplitAt(ssh, ' ')[0]))
                                ? "your ssh connection"
-                               : OverlappingInterface(*tunnel);
+                               : OverlappingInterface(tunnel);
   if (!user.empty()) {
     return Refuse(fmt::format(
         "{} already uses addresses in {}: create the bundles with another --tunnel-network", user,
-        tunnel->Text()));
+        tunnel.Text()));
   }
   return Status::Ok();
 }

@@ -31,18 +31,12 @@ struct SetupArguments {
 
 Status InitCommand(const SetupArguments& arguments) {
   const std::string& directory = arguments.init.directory;
-  const auto plan = PlanCluster(arguments.init);
-  if (!plan) {
-    return plan.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto plan, PlanCluster(arguments.init));
   LOCKSTEP_RETURN_IF_ERROR(CheckUnused(directory));
-  const auto password = ReadNewPassword();
-  if (!password) {
-    return password.error();
-  }
-  LOCKSTEP_RETURN_IF_ERROR(WriteClusterDirectory(*plan, *password));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto password, ReadNewPassword());
+  LOCKSTEP_RETURN_IF_ERROR(WriteClusterDirectory(plan, password));
   fmt::print("Copy the package and each bundle to its host. As root, install the package, then:\n");
-  for (const PlannedHost& host : plan->hosts) {
+  for (const PlannedHost& host : plan.hosts) {
     fmt::print("\n  {0}/{1}: {2}{3}\n    lockstep cluster install {1}\n", directory, host.name,
                host.Role(), host.RunsAuth() ? " and the Auth service" : "");
   }
@@ -53,11 +47,8 @@ Status InitCommand(const SetupArguments& arguments) {
 Status InstallCommand(const SetupArguments& arguments) { return InstallBundle(arguments.install); }
 
 Status RenewCommand(const SetupArguments& arguments) {
-  const auto paths = RenewBundles(arguments.init.directory);
-  if (!paths) {
-    return paths.error();
-  }
-  for (const std::string& path : *paths) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto paths, RenewBundles(arguments.init.directory));
+  for (const std::string& path : paths) {
     fmt::print("{} is valid for {} days\n", path, kHostCertificateDays);
   }
   fmt::print("Copy each bundle to its host, and install it again. No restart is needed.\n");
@@ -66,27 +57,23 @@ Status RenewCommand(const SetupArguments& arguments) {
 
 Status OpenMarketCommand(const SetupArguments& arguments) {
   LOCKSTEP_RETURN_IF_ERROR(CheckTerms(arguments.market));
-  auto session = OperatorSession::Open(arguments.init.directory, arguments.wait_s);
-  if (!session) {
-    return session.error();
-  }
-  const Status opened = OpenMarket(*session, arguments.market);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto session,
+                            OperatorSession::Open(arguments.init.directory, arguments.wait_s));
+  const Status opened = OpenMarket(session, arguments.market);
   if (opened.code() == StatusCode::kAlreadyExists) {
     fmt::print("{} already exists, and keeps its terms.\n", arguments.market.Symbol());
     return Status::Ok();
   }
   LOCKSTEP_RETURN_IF_ERROR(opened);
-  fmt::print("{} is open at {}\n", arguments.market.Symbol(), session->leader());
+  fmt::print("{} is open at {}\n", arguments.market.Symbol(), session.leader());
   return Status::Ok();
 }
 
 Status SmokeTestCommand(const SetupArguments& arguments) {
-  auto session = OperatorSession::Open(arguments.init.directory, arguments.wait_s);
-  if (!session) {
-    return session.error();
-  }
-  LOCKSTEP_RETURN_IF_ERROR(RunSmokeTest(*session));
-  fmt::print("The trade settled at {}\n", session->leader());
+  LOCKSTEP_ASSIGN_OR_RETURN(auto session,
+                            OperatorSession::Open(arguments.init.directory, arguments.wait_s));
+  LOCKSTEP_RETURN_IF_ERROR(RunSmokeTest(session));
+  fmt::print("The trade settled at {}\n", session.leader());
   return Status::Ok();
 }
 

@@ -72,30 +72,23 @@ Result<MemberAddresses> BaseUploader::ChooseSource() const {
 
 Status BaseUploader::TakeBase() {
   LOCKSTEP_RETURN_IF_ERROR(CheckStoreCluster(store_, cluster_.id));
-  const auto source = ChooseSource();
-  if (!source) {
-    return source.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto source, ChooseSource());
   const std::string& directory = schedule_.directory;
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
-  BackupClient client(source->HttpAddress(), cluster_.credentials);
-  auto manifest = client.Fetch(directory, [](std::int64_t, std::int64_t) {}, "archive/");
-  if (!manifest) {
-    return manifest.error();
-  }
+  BackupClient client(source.HttpAddress(), cluster_.credentials);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto manifest,
+                            client.Fetch(directory, [](std::int64_t, std::int64_t) {}, "archive/"));
   // Only a round that starts after the copy shows that the copy is of the store's timeline.
   const std::int64_t proving_round = state_.rounds + 2;
-  std::erase_if(manifest->files, [](const BackupFile& file) {
+  std::erase_if(manifest.files, [](const BackupFile& file) {
     return !file.name.starts_with("history/") && !file.name.starts_with("snapshots/");
   });
-  StoredBase base{.position = manifest->position, .created_ns = manifest->created_ns};
+  StoredBase base{.position = manifest.position, .created_ns = manifest.created_ns};
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(SnapshotDirectoryOf(directory)));
-  const auto snapshots = SnapshotStore(SnapshotDirectoryOf(directory), {}).Positions();
-  if (!snapshots) {
-    return snapshots.error();
-  }
-  base.snapshot = snapshots->empty() ? 0 : snapshots->front();
-  LOCKSTEP_RETURN_IF_ERROR(UploadBaseParts(base, *manifest, directory,
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto snapshots,
+                            SnapshotStore(SnapshotDirectoryOf(directory), {}).Positions());
+  base.snapshot = snapshots.empty() ? 0 : snapshots.front();
+  LOCKSTEP_RETURN_IF_ERROR(UploadBaseParts(base, manifest, directory,
                                            std::bind_front(&BaseUploader::PutPatiently, this)));
   while (state_.rounds < proving_round || state_.log_end < base.position) {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
@@ -103,11 +96,11 @@ Status BaseUploader::TakeBase() {
   if (base.snapshot < state_.log_start) {
     return {StatusCode::kUnavailable, "the member's snapshot is older than the stored log"};
   }
-  LOCKSTEP_RETURN_IF_ERROR(PutPatiently(base.ManifestKey(), ToJson(*manifest)));
+  LOCKSTEP_RETURN_IF_ERROR(PutPatiently(base.ManifestKey(), ToJson(manifest)));
   state_.base_snapshot = base.snapshot;
   state_.base_due_ns = base.created_ns + schedule_.interval_ns;
   std::puts(fmt::format("base backup at position {}: {} files, {} bytes", base.position,
-                        manifest->files.size(), manifest->TotalBytes())
+                        manifest.files.size(), manifest.TotalBytes())
                 .c_str());
   std::fflush(stdout);
   return Status::Ok();

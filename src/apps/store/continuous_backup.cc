@@ -49,14 +49,10 @@ Result<BackedUpCluster> FindBackedUpCluster(const ClusterArguments& arguments,
       return Error(StatusCode::kInvalidArgument, config_path + " lists no members of a cluster");
     }
   }
-  const auto credentials = config_path.empty() || !arguments.keys.empty()
-                               ? FindOperatorKey(arguments.keys)
-                               : MemberCredentials(config);
-  if (!credentials) {
-    return std::unexpected(credentials.error());
-  }
-  BackedUpCluster cluster{
-      .id = {}, .members = MembersOf(config, true), .credentials = *credentials};
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto credentials, config_path.empty() || !arguments.keys.empty()
+                                                        ? FindOperatorKey(arguments.keys)
+                                                        : MemberCredentials(config));
+  BackedUpCluster cluster{.id = {}, .members = MembersOf(config, true), .credentials = credentials};
   if (config_path.empty()) {
     for (const SurveyedNode& seen : QueryAllNodes(arguments.node)) {
       cluster.members.push_back(seen.addresses);
@@ -93,19 +89,12 @@ struct BackupMonitor {
   Status Listen(const std::string& address) {
     HttpPortOptions port;
     port.address = address;
-    const auto options = ToWebOptions(port);
-    if (!options) {
-      return options.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto options, ToWebOptions(port));
     const WebServices services{
         .clock = clock, .trading = loop, .stream = loop, .metrics = metrics, .trouble = [] {
           return std::optional<std::string>();
         }};
-    auto started = WebServer::Start(*options, services, {});
-    if (!started) {
-      return started.error();
-    }
-    web = std::move(*started);
+    LOCKSTEP_ASSIGN_OR_RETURN(web, WebServer::Start(options, services, {}));
     web->SetServing(true);
     return Status::Ok();
   }
@@ -170,33 +159,24 @@ Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments
   if (!arguments.listen.empty()) {
     LOCKSTEP_RETURN_IF_ERROR(monitor.Listen(arguments.listen));
   }
-  const auto source = FindBackedUpCluster(cluster, arguments.config);
-  if (!source) {
-    return source.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto source, FindBackedUpCluster(cluster, arguments.config));
   const std::string name = fmt::format("backup-{:08x}", Crc32c(AsBytes(arguments.location)));
-  LogUploader log(**log_store, *source, name, state);
+  LogUploader log(**log_store, source, name, state);
   LOCKSTEP_RETURN_IF_ERROR(log.CheckAccess());
   const std::string work = arguments.work + "/" + name;
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(work));
-  const auto lock = LockDataDirectory(work, monitor.clock, kNsPerSecond);
-  if (!lock) {
-    return lock.error();
-  }
-  LOCKSTEP_RETURN_IF_ERROR(ClaimStore(**log_store, source->id));
-  auto catalog = ReadStoreCatalog(**log_store);
-  if (!catalog) {
-    return catalog.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(work, monitor.clock, kNsPerSecond));
+  LOCKSTEP_RETURN_IF_ERROR(ClaimStore(**log_store, source.id));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto catalog, ReadStoreCatalog(**log_store));
   const BaseSchedule schedule{.interval_ns = arguments.base_interval_ns,
                               .keep_ns = arguments.keep_ns,
                               .directory = work + "/base"};
-  BaseUploader bases(**base_store, *source, schedule, *catalog, state);
-  state.restorable_ns = catalog->progress.time_ns;
-  LOCKSTEP_RETURN_IF_ERROR(log.Resume(std::move(*catalog)));
+  BaseUploader bases(**base_store, source, schedule, catalog, state);
+  state.restorable_ns = catalog.progress.time_ns;
+  LOCKSTEP_RETURN_IF_ERROR(log.Resume(std::move(catalog)));
 
   const std::atomic<bool>& stop = WatchStopSignals();
-  fmt::print("backing up cluster {} to {}, whose log ends at position {}\n", source->id,
+  fmt::print("backing up cluster {} to {}, whose log ends at position {}\n", source.id,
              arguments.location, state.log_end.load());
   std::fflush(stdout);
   monitor.loop.Start();

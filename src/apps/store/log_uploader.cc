@@ -129,13 +129,10 @@ Status LogUploader::UploadSegment(std::int64_t from, std::int64_t wanted) {
   LastEntry last = last_;
   std::string bytes;
   while (segment.to < wanted && bytes.size() < kStorePartBytes) {
-    const auto chunk = ReadNext(follower_, segment.to);
-    if (!chunk) {
-      return chunk.error();
-    }
-    LOCKSTEP_RETURN_IF_ERROR(TrackEntries(*chunk, last, segment.time_ns));
-    bytes += chunk->bytes();
-    segment.to = chunk->header().to;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto chunk, ReadNext(follower_, segment.to));
+    LOCKSTEP_RETURN_IF_ERROR(TrackEntries(chunk, last, segment.time_ns));
+    bytes += chunk.bytes();
+    segment.to = chunk.header().to;
   }
   if (bytes.empty()) {
     return Status::Ok();
@@ -155,30 +152,27 @@ Status LogUploader::UploadSegment(std::int64_t from, std::int64_t wanted) {
 }
 
 Result<bool> LogUploader::Round() {
-  const auto leader = FindLeader();
-  if (!leader) {
-    return std::unexpected(leader.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto leader, FindLeader());
   // Also notices a store that was emptied or unmounted.
-  LOCKSTEP_RETURN_IF_ERROR(CheckStoreCluster(store_, leader->cluster_id));
-  if (leader->applied < state_.log_end) {
+  LOCKSTEP_RETURN_IF_ERROR(CheckStoreCluster(store_, leader.cluster_id));
+  if (leader.applied < state_.log_end) {
     return Error(
         StatusCode::kUnavailable,
         "the leader is behind the store; a cluster that was rolled back needs a new store");
   }
   LOCKSTEP_RETURN_IF_ERROR(CheckTimeline());
-  Status status = UploadSegment(std::max(state_.log_end.load(), leader->log_base), leader->applied);
-  for (const std::int64_t snapshot : {leader->older_snapshot, leader->snapshot}) {
+  Status status = UploadSegment(std::max(state_.log_end.load(), leader.log_base), leader.applied);
+  for (const std::int64_t snapshot : {leader.older_snapshot, leader.snapshot}) {
     if (status.code() == StatusCode::kNotFound && snapshot > state_.log_end) {
-      status = UploadSegment(snapshot, leader->applied);
+      status = UploadSegment(snapshot, leader.applied);
     }
   }
   LOCKSTEP_RETURN_IF_ERROR(status);
   ++state_.rounds;
-  const bool has_caught_up = state_.log_end >= leader->applied;
+  const bool has_caught_up = state_.log_end >= leader.applied;
   if (has_caught_up && state_.HasBaseForLog()) {
-    state_.restorable_ns = leader->wall_ns;
-    unsaved_ = {.position = state_.log_end, .time_ns = leader->wall_ns};
+    state_.restorable_ns = leader.wall_ns;
+    unsaved_ = {.position = state_.log_end, .time_ns = leader.wall_ns};
   }
   return has_caught_up;
 }

@@ -49,12 +49,9 @@ Status WithStoreCatalog(const StoreArguments& arguments,
   if (!arguments.config.empty()) {
     LOCKSTEP_RETURN_IF_ERROR(ReadConfigFile(arguments.config, config));
   }
-  const auto store = OpenBackupStore(arguments);
-  if (!store) {
-    return store.error();
-  }
-  const auto catalog = ReadStoreCatalog(**store);
-  return catalog ? run({.store = **store, .catalog = *catalog, .limits = config.engine}, arguments)
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto store, OpenBackupStore(arguments));
+  const auto catalog = ReadStoreCatalog(*store);
+  return catalog ? run({.store = *store, .catalog = *catalog, .limits = config.engine}, arguments)
                  : catalog.error();
 }
 

@@ -124,12 +124,10 @@ Result<ReplayedStore> ReplayStore(const StoreReplaySource& source, const StoredB
     replayed.digest = state.Digest();
     return replayed.last.position;
   };
-  auto manifest = SeedFromReplay(directory + "/history", source.limits, replay,
-                                 "the backup of cluster " + source.catalog.cluster_id, seed);
-  if (!manifest) {
-    return std::unexpected(manifest.error());
-  }
-  replayed.manifest = std::move(*manifest);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      replayed.manifest,
+      SeedFromReplay(directory + "/history", source.limits, replay,
+                     "the backup of cluster " + source.catalog.cluster_id, seed));
   return replayed;
 }
 

@@ -198,22 +198,17 @@ Status RestoreFromStore(const StoreReplaySource& source, const StoreArguments& a
     return moment.error();
   }
   return InScratchDirectory(seed.parent_path(), [&](const std::string& work) -> Status {
-    auto replayed = ReplayNewestBase(source, *moment, work);
-    if (!replayed) {
-      return replayed.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(auto replayed, ReplayNewestBase(source, *moment, work));
     const std::string staged = work + "/seed";
-    const auto summary = GuardSeed(staged, source.limits, replayed->manifest);
-    if (!summary) {
-      return summary.error();
-    }
-    LOCKSTEP_RETURN_IF_ERROR(WriteBackupManifest(staged, replayed->manifest));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto summary,
+                              GuardSeed(staged, source.limits, replayed.manifest));
+    LOCKSTEP_RETURN_IF_ERROR(WriteBackupManifest(staged, replayed.manifest));
     LOCKSTEP_RETURN_IF_ERROR(RenameFile(staged, seed));
     LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(seed.parent_path()));
     fmt::print(
         "{}Stop all nodes, copy the seed to each, and run there:\n"
         "  {} cluster restore {} --replace --config {}\n",
-        Describe(*summary), ProgramCommand(), ShellWord(seed.string()),
+        Describe(summary), ProgramCommand(), ShellWord(seed.string()),
         ShellWord(arguments.config.empty() ? "/etc/lockstep/node.toml" : arguments.config));
     return Status::Ok();
   });

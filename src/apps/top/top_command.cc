@@ -97,31 +97,21 @@ class Top {
 };
 
 Status Top::Open(const TopArguments& arguments) {
-  const auto keys = ReadKeysFile(arguments.keys_path);
-  if (!keys) {
-    return keys.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, ReadKeysFile(arguments.keys_path));
   // Every key may read public data; this one has the fewest permissions.
-  key_ = keys->taker;
+  key_ = keys.taker;
   return Connect(arguments.sbe_address, arguments.symbol);
 }
 
 Status Top::Connect(const std::string& address, const std::string& name) {
-  auto client = SbeClient::ConnectAs(address, key_);
-  if (!client) {
-    return client.error();
-  }
-  client_ = std::move(*client);
-  const auto reference = QueryReferenceData(*client_, commands_);
-  if (!reference) {
-    return reference.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(client_, SbeClient::ConnectAs(address, key_));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto reference, QueryReferenceData(*client_, commands_));
   const std::string wanted = !name.empty() ? name
-                             : reference->symbols.contains("BTCUSDT") || reference->symbols.empty()
+                             : reference.symbols.contains("BTCUSDT") || reference.symbols.empty()
                                  ? std::string("BTCUSDT")
-                                 : reference->symbols.begin()->first;
-  const auto symbol = reference->symbols.find(wanted);
-  if (symbol == reference->symbols.end()) {
+                                 : reference.symbols.begin()->first;
+  const auto symbol = reference.symbols.find(wanted);
+  if (symbol == reference.symbols.end()) {
     return {StatusCode::kInvalidArgument, "the exchange has no symbol " + wanted};
   }
   symbol_ = symbol->second.symbol;
@@ -217,10 +207,7 @@ Status Top::Watch() {
   const Terminal terminal;
   while (stop_requested == 0) {
     LOCKSTEP_RETURN_IF_ERROR(PingWhenDue());
-    const auto more = Receive();
-    if (!more) {
-      return more.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto more, Receive());
     if (clock_.MonotonicNs() >= next_frame_ns_) {
       terminal.Draw(DrawTop(model_, LevelsThatFit(), true));
       next_frame_ns_ = clock_.MonotonicNs() + kFrameNs;
@@ -228,7 +215,7 @@ Status Top::Watch() {
     if (const auto key = terminal.ReadKey(); key && (*key == 'q' || *key == 'Q')) {
       break;
     }
-    if (!*more) {
+    if (!more) {
       Sleep(true);
     }
   }
@@ -246,12 +233,9 @@ Status Top::ShowOnce() {
       return {StatusCode::kUnavailable, "no book arrived"};
     }
     LOCKSTEP_RETURN_IF_ERROR(PingWhenDue());
-    const auto more = Receive();
-    if (!more) {
-      return more.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto more, Receive());
     next_frame_ns_ = clock_.MonotonicNs() + kFrameNs;
-    if (!*more) {
+    if (!more) {
       Sleep(false);
     }
   }

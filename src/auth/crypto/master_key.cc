@@ -84,12 +84,9 @@ Result<MasterKey> MasterKey::LoadOrCreate(const std::string& path) {
 }
 
 Result<MasterKey> MasterKey::Load(const std::string& path) {
-  const auto file = OpenFile(path, O_RDONLY);
-  if (!file.has_value()) {
-    return std::unexpected(file.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
   struct stat about{};
-  if (fstat(file->get(), &about) != 0) {
+  if (fstat(file.get(), &about) != 0) {
     return std::unexpected(IoError(path, "fstat", errno));
   }
   // Kubernetes grants access to a secret through the file's group; root then owns the file.
@@ -101,11 +98,8 @@ Result<MasterKey> MasterKey::Load(const std::string& path) {
   }
   // Read directly into the locked page, so that no other copy of the key exists in memory.
   MasterKey key;
-  const auto got = ReadAt(file->get(), path, key.Writable(), 0);
-  if (!got.has_value()) {
-    return std::unexpected(got.error());
-  }
-  if (std::cmp_not_equal(about.st_size, kBytes) || *got != kBytes) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto got, ReadAt(file.get(), path, key.Writable(), 0));
+  if (std::cmp_not_equal(about.st_size, kBytes) || got != kBytes) {
     return Error(StatusCode::kInvalidArgument, path + " is not a key file of 32 bytes");
   }
   return key;

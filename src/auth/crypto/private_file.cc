@@ -37,23 +37,14 @@ Status WritePrivateFile(const std::string& path, std::span<const std::byte> byte
 }
 
 Result<std::vector<std::byte>> ReadWholeFile(const std::string& path, std::int64_t max_bytes) {
-  const auto file = OpenFile(path, O_RDONLY);
-  if (!file.has_value()) {
-    return std::unexpected(file.error());
-  }
-  const auto size = FileBytes(file->get(), path);
-  if (!size.has_value()) {
-    return std::unexpected(size.error());
-  }
-  if (*size > max_bytes) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto size, FileBytes(file.get(), path));
+  if (size > max_bytes) {
     return Error(StatusCode::kCorruption, path + " is too large to be a file of this kind");
   }
-  std::vector<std::byte> bytes(static_cast<std::size_t>(*size));
-  const auto got = ReadAt(file->get(), path, bytes, 0);
-  if (!got.has_value()) {
-    return std::unexpected(got.error());
-  }
-  bytes.resize(*got);
+  std::vector<std::byte> bytes(static_cast<std::size_t>(size));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto got, ReadAt(file.get(), path, bytes, 0));
+  bytes.resize(got);
   return bytes;
 }
 

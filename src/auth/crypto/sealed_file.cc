@@ -39,11 +39,8 @@ Status WriteSealedFile(const std::string& path, std::span<const std::byte> plain
 }
 
 Result<std::vector<std::byte>> ReadSealedFile(const std::string& path, const MasterKey& key) {
-  const auto sealed_bytes = ReadWholeFile(path, kMaxFileBytes);
-  if (!sealed_bytes.has_value()) {
-    return std::unexpected(sealed_bytes.error());
-  }
-  const std::vector<std::byte>& sealed = *sealed_bytes;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto sealed_bytes, ReadWholeFile(path, kMaxFileBytes));
+  const std::vector<std::byte>& sealed = sealed_bytes;
   if (sealed.size() < kSealedHeaderBytes + crypto_secretbox_MACBYTES) {
     return Error(StatusCode::kCorruption, path + " is not a sealed file: too short");
   }

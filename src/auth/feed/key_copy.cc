@@ -54,11 +54,8 @@ Result<KeyCopy> KeyCopy::Create(const std::string& path, const MasterKey& key) {
 
 Result<KeyCopy> KeyCopy::Open(const std::string& path, const MasterKey& key,
                               const OnFrame& on_frame) {
-  auto file = OpenFile(path, O_RDWR);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
-  KeyCopy copy(path, std::move(*file), key);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto file, OpenFile(path, O_RDWR));
+  KeyCopy copy(path, std::move(file), key);
   LOCKSTEP_RETURN_IF_ERROR(copy.ReadFrames(on_frame));
   return copy;
 }
@@ -86,42 +83,31 @@ void KeyCopy::AppendBox(std::vector<std::byte>& frame, std::span<const std::byte
 }
 
 Status KeyCopy::ReadFrames(const OnFrame& on_frame) {
-  const auto size = FileBytes(file_.get(), path_);
-  if (!size) {
-    return size.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto size, FileBytes(file_.get(), path_));
   std::array<char, kMagic.size()> magic{};
-  auto got = ReadAt(file_.get(), path_, std::as_writable_bytes(std::span(magic)), 0);
-  if (!got) {
-    return got.error();
-  }
-  if (std::string_view(magic.data(), *got) != kMagic) {
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto got, ReadAt(file_.get(), path_, std::as_writable_bytes(std::span(magic)), 0));
+  if (std::string_view(magic.data(), got) != kMagic) {
     return {StatusCode::kCorruption, path_ + " is not a copy of keys, or has another version"};
   }
   bytes_ = kMagic.size();
   // The length is sealed separately, so a length that decrypts is correct. If such a frame is
   // longer than the rest of the file, a crash truncated it; any other failure is damage.
-  while (*size - bytes_ >= static_cast<std::int64_t>(kLengthBoxBytes)) {
+  while (size - bytes_ >= static_cast<std::int64_t>(kLengthBoxBytes)) {
     const Link link_before = link_;
-    const auto length_box = ReadBox(bytes_, kLengthBoxBytes);
-    if (!length_box) {
-      return length_box.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto length_box, ReadBox(bytes_, kLengthBoxBytes));
     const std::int64_t begin = bytes_ + static_cast<std::int64_t>(kLengthBoxBytes);
-    const auto length = PlainReader(*length_box).Take<std::uint32_t>();
-    if (begin + length > *size) {
+    const auto length = PlainReader(length_box).Take<std::uint32_t>();
+    if (begin + length > size) {
       link_ = link_before;
       break;
     }
-    auto plain = ReadBox(begin, length);
-    if (!plain) {
-      return plain.error();
-    }
-    on_frame(*plain);
-    Wipe(*plain);
+    LOCKSTEP_ASSIGN_OR_RETURN(auto plain, ReadBox(begin, length));
+    on_frame(plain);
+    Wipe(plain);
     bytes_ = begin + length;
   }
-  if (bytes_ != *size && ftruncate(file_.get(), bytes_) != 0) {
+  if (bytes_ != size && ftruncate(file_.get(), bytes_) != 0) {
     return IoError(path_, "ftruncate", errno);
   }
   return Status::Ok();

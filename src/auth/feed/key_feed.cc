@@ -245,11 +245,8 @@ Result<FeedPosition> KeyFeed::RepairStore() {
   if (has_gone_back) {
     gone_back_ns_ = clock_.WallNs();
   }
-  const auto lost = FindLostChanges();
-  if (!lost) {
-    return std::unexpected(lost.error());
-  }
-  for (std::span rest(*lost); !rest.empty(); rest = rest.subspan(report.changes.size())) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lost, FindLostChanges());
+  for (std::span rest(lost); !rest.empty(); rest = rest.subspan(report.changes.size())) {
     const auto page = rest.first(std::min(rest.size(), GatewayReport::kMaxItems));
     report.changes.assign(page.begin(), page.end());
     randombytes_buf(&report.id, sizeof(report.id));
@@ -269,7 +266,7 @@ Result<FeedPosition> KeyFeed::RepairStore() {
   Log(has_gone_back
           ? "keys: THE AUTH SERVICE'S STORE HAS GONE BACK: it is restored, empty or "
             "another one. It has taken over " +
-                std::to_string(lost->size()) +
+                std::to_string(lost.size()) +
                 " changes from this node, but users and passwords may be lost (docs/auth.md)"
           : "keys: the Auth service no longer remembers this node's position: reading "
             "all keys again");
@@ -349,11 +346,8 @@ Status KeyFeed::CheckHistory(const Resync& resync) {
     return Status::Ok();
   }
   base.version = std::max<std::uint64_t>(resync.position.version, 1);
-  const auto response = source_->Fetch(base, 0);
-  if (!response) {
-    return response.error();
-  }
-  return IsRestart(*response) ? HistoryChanged() : Status::Ok();
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, source_->Fetch(base, 0));
+  return IsRestart(response) ? HistoryChanged() : Status::Ok();
 }
 
 void KeyFeed::FetchResyncPage() {

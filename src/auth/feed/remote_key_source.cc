@@ -30,15 +30,13 @@ Result<std::vector<std::byte>> RemoteKeySource::Fetch(const FeedPosition& known,
 
 Result<ReportResponse> RemoteKeySource::Report(const GatewayReport& report) {
   const FeedRequest request = MakeFeedRequest({}, 0);
-  const auto plain = Exchange({.method = RestMethod::kPost,
-                               .target = std::string(kFeedPath),
-                               .api_key = {},
-                               .body = SealReport(secret_, request, report)},
-                              request, kReportMs);
-  if (!plain) {
-    return std::unexpected(plain.error());
-  }
-  auto response = DecodeReportResponse(*plain);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto plain,
+                            Exchange({.method = RestMethod::kPost,
+                                      .target = std::string(kFeedPath),
+                                      .api_key = {},
+                                      .body = SealReport(secret_, request, report)},
+                                     request, kReportMs));
+  auto response = DecodeReportResponse(plain);
   if (!response) {
     return Error(StatusCode::kCorruption, address_ + ": the response to a report is malformed");
   }
@@ -48,15 +46,12 @@ Result<ReportResponse> RemoteKeySource::Report(const GatewayReport& report) {
 Result<std::vector<std::byte>> RemoteKeySource::Exchange(const RestRequest& sent,
                                                          const FeedRequest& request,
                                                          std::int64_t timeout_ms) {
-  const auto response = client_.Send(sent, timeout_ms);
-  if (!response) {
-    return std::unexpected(response.error());
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, client_.Send(sent, timeout_ms));
+  if (response.status != 200) {
+    return Error(StatusCode::kUnavailable, address_ + ": HTTP " + std::to_string(response.status) +
+                                               ": " + response.body.substr(0, 200));
   }
-  if (response->status != 200) {
-    return Error(StatusCode::kUnavailable, address_ + ": HTTP " + std::to_string(response->status) +
-                                               ": " + response->body.substr(0, 200));
-  }
-  auto plain = UnsealFeedResponse(secret_, request, std::as_bytes(std::span(response->body)));
+  auto plain = UnsealFeedResponse(secret_, request, std::as_bytes(std::span(response.body)));
   if (!plain) {
     return Error(StatusCode::kCorruption,
                  address_ + ": the server's feed secret differs from this node's");

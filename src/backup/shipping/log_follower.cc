@@ -77,23 +77,22 @@ Result<LogChunk> LogFollower::ReadFrom(std::size_t member, std::int64_t from, Lo
   RestParameters parameters;
   parameters.Add("from", std::to_string(from));
   parameters.Add("reader", reader_);
-  const auto response = clients_[member]->Send(
-      MakeSignedRequest(RestMethod::kGet, "/cluster/v1/log", parameters, credentials_,
-                        SystemClock().WallNs() / kNsPerUs, kSignatureWindowMs),
-      kReadTimeoutMs);
-  if (!response) {
-    return std::unexpected(response.error());
-  }
-  if (response->status != 200 || response->body.empty()) {
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto response,
+      clients_[member]->Send(
+          MakeSignedRequest(RestMethod::kGet, "/cluster/v1/log", parameters, credentials_,
+                            SystemClock().WallNs() / kNsPerUs, kSignatureWindowMs),
+          kReadTimeoutMs));
+  if (response.status != 200 || response.body.empty()) {
     return Error(StatusCode::kUnavailable,
-                 "status " + std::to_string(response->status) + " " + response->body);
+                 "status " + std::to_string(response.status) + " " + response.body);
   }
-  kind = static_cast<LogSource>(response->body.front());
+  kind = static_cast<LogSource>(response.body.front());
   if (kind == LogSource::kPurged) {
     return Error(StatusCode::kNotFound,
                  "the log after position " + std::to_string(from) + " has been purged");
   }
-  auto chunk = LogChunk::Parse(std::string_view(response->body).substr(1));
+  auto chunk = LogChunk::Parse(std::string_view(response.body).substr(1));
   if (chunk && chunk->header().from != from) {
     return Error(StatusCode::kCorruption, "the response has another part of the log");
   }

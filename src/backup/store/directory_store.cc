@@ -29,12 +29,9 @@ Status MakeDurableDirectory(const std::filesystem::path& path) {
 }
 
 Status WriteNewFile(const std::string& path, std::string_view bytes) {
-  const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_EXCL);
-  if (!file) {
-    return file.error();
-  }
-  LOCKSTEP_RETURN_IF_ERROR(WriteAt(file->get(), path, AsBytes(bytes), 0));
-  return SyncData(file->get(), path);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_WRONLY | O_CREAT | O_EXCL));
+  LOCKSTEP_RETURN_IF_ERROR(WriteAt(file.get(), path, AsBytes(bytes), 0));
+  return SyncData(file.get(), path);
 }
 
 Status LinkIfAbsent(const std::string& from, const std::string& to) {

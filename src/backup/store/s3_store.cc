@@ -244,14 +244,11 @@ class S3Store final : public ObjectStore {
 
 Result<std::unique_ptr<ObjectStore>> OpenS3Store(const std::string& url,
                                                  const std::string& settings_file) {
-  auto settings = ReadS3Settings(url, settings_file);
-  if (!settings) {
-    return std::unexpected(settings.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto settings, ReadS3Settings(url, settings_file));
   if (const CURLcode result = curl_global_init(CURL_GLOBAL_DEFAULT); result != CURLE_OK) {
     return Error(StatusCode::kIoError, std::string("libcurl: ") + curl_easy_strerror(result));
   }
-  return std::make_unique<S3Store>(url, settings_file, std::move(*settings));
+  return std::make_unique<S3Store>(url, settings_file, std::move(settings));
 }
 
 }  // namespace lockstep

@@ -136,24 +136,18 @@ std::vector<std::string> StoreCatalog::ExpiredKeys(std::int64_t cutoff_ns) const
 }
 
 Result<StoreCatalog> ReadStoreCatalog(ObjectStore& store) {
-  const auto cluster_id = ReadStoreCluster(store);
-  if (!cluster_id) {
-    return std::unexpected(cluster_id.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto cluster_id, ReadStoreCluster(store));
   // Read before the listing, which then has every segment that the progress counts.
   const auto progress = store.Get(kProgressKey);
   if (!progress && progress.error().code() != StatusCode::kNotFound) {
     return std::unexpected(progress.error());
   }
-  auto keys = store.List();
-  if (!keys) {
-    return std::unexpected(keys.error());
-  }
-  std::ranges::sort(*keys);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto keys, store.List());
+  std::ranges::sort(keys);
   StoreCatalog catalog;
-  catalog.cluster_id = *cluster_id;
+  catalog.cluster_id = cluster_id;
   catalog.progress = ParseStoreProgress(progress.value_or(""));
-  for (std::string& key : *keys) {
+  for (std::string& key : keys) {
     if (const auto segment = ParseNumberedKey<StoredSegment>(key, kSegmentFolder);
         segment && segment->Key() == key) {
       catalog.segments.push_back(*segment);

@@ -29,13 +29,10 @@ Result<std::string> ReadStoreCluster(ObjectStore& store) {
 }
 
 Status CheckStoreCluster(ObjectStore& store, const std::string& cluster_id) {
-  const auto owner = ReadStoreCluster(store);
-  if (!owner) {
-    return owner.error();
-  }
-  if (*owner != cluster_id) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto owner, ReadStoreCluster(store));
+  if (owner != cluster_id) {
     return {StatusCode::kInvalidArgument,
-            "the store belongs to cluster " + *owner + ", not to " + cluster_id +
+            "the store belongs to cluster " + owner + ", not to " + cluster_id +
                 "; a restored, promoted or recovered cluster needs a new store"};
   }
   return Status::Ok();
@@ -46,11 +43,8 @@ Status ClaimStore(ObjectStore& store, const std::string& cluster_id) {
       status.code() != StatusCode::kNotFound) {
     return status;
   }
-  const auto keys = store.List();
-  if (!keys) {
-    return keys.error();
-  }
-  for (const std::string& key : *keys) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, store.List());
+  for (const std::string& key : keys) {
     if (!key.starts_with(kStoreIdentityKey)) {
       return {StatusCode::kInvalidArgument,
               "the location is neither empty nor a backup store: it holds " + key};

@@ -35,18 +35,13 @@ std::string PartPrefix(const StoredBase& base, std::size_t file) {
 Status DownloadBaseFile(ObjectStore& store, const std::string& prefix, const BackupFile& file,
                         const std::string& path) {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(std::filesystem::path(path).parent_path()));
-  const auto output = OpenFile(path, O_WRONLY | O_CREAT | O_EXCL);
-  if (!output) {
-    return output.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto output, OpenFile(path, O_WRONLY | O_CREAT | O_EXCL));
   std::uint32_t checksum = 0;
   for (std::int64_t offset = 0; offset < file.bytes; offset += kPartStep) {
-    const auto part = GetRequiredObject(store, prefix + std::to_string(offset / kPartStep));
-    if (!part) {
-      return part.error();
-    }
-    checksum = Crc32c(AsBytes(*part), checksum);
-    LOCKSTEP_RETURN_IF_ERROR(WriteAt(output->get(), path, AsBytes(*part), offset));
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        const auto part, GetRequiredObject(store, prefix + std::to_string(offset / kPartStep)));
+    checksum = Crc32c(AsBytes(part), checksum);
+    LOCKSTEP_RETURN_IF_ERROR(WriteAt(output.get(), path, AsBytes(part), offset));
   }
   return checksum == file.crc32c ? Status::Ok()
                                  : DamagedObject(prefix + "*", file.name + " has a wrong checksum");
@@ -61,16 +56,13 @@ bool IsChunkOfCluster(const LogChunk& chunk, std::string_view cluster_id) {
 
 Result<std::vector<LogChunk>> ReadStoredSegment(ObjectStore& store, const StoredSegment& segment,
                                                 std::string_view cluster_id) {
-  const auto bytes = GetRequiredObject(store, segment.Key());
-  if (!bytes) {
-    return std::unexpected(bytes.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, GetRequiredObject(store, segment.Key()));
   const auto damaged = [&](const std::string& why) {
     return std::unexpected(DamagedObject(segment.Key(), why));
   };
   std::vector<LogChunk> chunks;
   std::int64_t position = segment.from;
-  for (std::string_view rest = *bytes; !rest.empty();) {
+  for (std::string_view rest = bytes; !rest.empty();) {
     auto chunk = LogChunk::Parse(rest);
     if (!chunk) {
       return damaged(chunk.error().message());
@@ -124,18 +116,13 @@ Status UploadBaseParts(const StoredBase& base, const BackupManifest& manifest,
   for (std::size_t index = 0; index < manifest.files.size(); ++index) {
     const BackupFile& file = manifest.files[index];
     const std::string path = directory + "/" + file.name;
-    const auto input = OpenFile(path, O_RDONLY);
-    if (!input) {
-      return input.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto input, OpenFile(path, O_RDONLY));
     std::uint32_t checksum = 0;
     for (std::int64_t offset = 0; offset < file.bytes; offset += kPartStep) {
-      const auto got =
-          ReadAt(input->get(), path, std::as_writable_bytes(std::span(buffer)), offset);
-      if (!got) {
-        return got.error();
-      }
-      const std::string_view part(buffer.data(), *got);
+      LOCKSTEP_ASSIGN_OR_RETURN(
+          const auto got,
+          ReadAt(input.get(), path, std::as_writable_bytes(std::span(buffer)), offset));
+      const std::string_view part(buffer.data(), got);
       checksum = Crc32c(AsBytes(part), checksum);
       LOCKSTEP_RETURN_IF_ERROR(
           put(PartPrefix(base, index) + std::to_string(offset / kPartStep), part));
@@ -151,11 +138,8 @@ Status DownloadBase(ObjectStore& store, const StoredBase& base, const std::strin
   if (base.IsEmptyState()) {
     return Status::Ok();
   }
-  const auto text = GetRequiredObject(store, base.ManifestKey());
-  if (!text) {
-    return text.error();
-  }
-  const auto manifest = ParseBackupManifest(*text);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, GetRequiredObject(store, base.ManifestKey()));
+  const auto manifest = ParseBackupManifest(text);
   if (!manifest) {
     return DamagedObject(base.ManifestKey(), manifest.error().message());
   }

@@ -79,11 +79,8 @@ Status SyncData(int fd, const std::string& path) {
 }
 
 Status SyncDirectory(const std::string& path) {
-  auto directory = OpenFile(path, O_RDONLY | O_DIRECTORY);
-  if (!directory) {
-    return directory.error();
-  }
-  if (fsync(directory->get()) != 0) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto directory, OpenFile(path, O_RDONLY | O_DIRECTORY));
+  if (fsync(directory.get()) != 0) {
     return IoError(path, "fsync", errno);
   }
   return Status::Ok();

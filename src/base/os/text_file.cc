@@ -13,13 +13,10 @@ namespace lockstep {
 
 Status ReplaceTextFile(const std::string& path, std::string_view text) {
   const std::string temporary = path + ".tmp";
-  const auto file = OpenFile(temporary, O_WRONLY | O_CREAT | O_TRUNC);
-  if (!file) {
-    return file.error();
-  }
-  Status status = WriteAt(file->get(), temporary, std::as_bytes(std::span(text)), 0);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(temporary, O_WRONLY | O_CREAT | O_TRUNC));
+  Status status = WriteAt(file.get(), temporary, std::as_bytes(std::span(text)), 0);
   if (status.ok()) {
-    status = SyncData(file->get(), temporary);
+    status = SyncData(file.get(), temporary);
   }
   if (status.ok()) {
     status = RenameFile(temporary, path);
@@ -28,20 +25,12 @@ Status ReplaceTextFile(const std::string& path, std::string_view text) {
 }
 
 Result<std::string> ReadWholeTextFile(const std::string& path) {
-  const auto file = OpenFile(path, O_RDONLY);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
-  const auto bytes = FileBytes(file->get(), path);
-  if (!bytes) {
-    return std::unexpected(bytes.error());
-  }
-  std::string text(static_cast<std::size_t>(*bytes), '\0');
-  const auto got = ReadAt(file->get(), path, std::as_writable_bytes(std::span(text)), 0);
-  if (!got) {
-    return std::unexpected(got.error());
-  }
-  text.resize(*got);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, FileBytes(file.get(), path));
+  std::string text(static_cast<std::size_t>(bytes), '\0');
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto got,
+                            ReadAt(file.get(), path, std::as_writable_bytes(std::span(text)), 0));
+  text.resize(got);
   return text;
 }
 

@@ -67,11 +67,7 @@ class RestClient::Impl {
   Result<RestResponse> Attempt(const RestRequest& request, std::int64_t timeout_ms) {
     const Deadline deadline = DeadlineAfter(timeout_ms);
     if (!socket_) {
-      auto socket = BlockingSocket::Connect(address_, deadline);
-      if (!socket) {
-        return std::unexpected(socket.error());
-      }
-      socket_ = std::move(*socket);
+      LOCKSTEP_ASSIGN_OR_RETURN(socket_, BlockingSocket::Connect(address_, deadline));
     }
     HttpResponseParser parser;
     const Status received = Exchange(request, deadline, parser);
@@ -83,12 +79,10 @@ class RestClient::Impl {
 
   // Sends the request and reads until the response is complete.
   Status Exchange(const RestRequest& request, Deadline deadline, HttpResponseParser& parser) {
-    const auto text = HttpRequestText(request.method, socket_->authority(), request.target,
-                                      HeadersOf(request), request.body);
-    if (!text) {
-      return text.error();
-    }
-    Status written = socket_->Write(*text, deadline);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto text,
+                              HttpRequestText(request.method, socket_->authority(), request.target,
+                                              HeadersOf(request), request.body));
+    Status written = socket_->Write(text, deadline);
     if (written.code() == StatusCode::kUnavailable) {
       return written;
     }

@@ -49,11 +49,8 @@ RestRequest SpotApi::Sign(RestMethod method, std::string_view path, RestParamete
 }
 
 Result<std::string> SpotApi::Call(const RestRequest& request) {
-  auto response = rest_.SendWithRetries(request, options_.retry_for_ms);
-  if (!response) {
-    return std::unexpected(response.error());
-  }
-  return std::move(response->body);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto response, rest_.SendWithRetries(request, options_.retry_for_ms));
+  return std::move(response.body);
 }
 
 Result<SpotOrder> SpotApi::PlaceOrder(const OrderFields& order) {
@@ -77,13 +74,11 @@ Result<SpotCancelReplace> SpotApi::ReplaceOrder(std::uint64_t cancel_order_id,
 Result<std::vector<SpotOrder>> SpotApi::CancelOpenOrders(std::string_view symbol) {
   RestParameters parameters;
   parameters.Add("symbol", symbol);
-  const auto body = Call(Sign(RestMethod::kDelete, kOpenOrdersPath, parameters));
-  if (!body) {
-    return std::unexpected(body.error());
-  }
-  const auto rejection = ParseRejection(*body);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto body,
+                            Call(Sign(RestMethod::kDelete, kOpenOrdersPath, parameters)));
+  const auto rejection = ParseRejection(body);
   return rejection && rejection->code == kNothingOpen ? std::vector<SpotOrder>()
-                                                      : ParseOrders(*body);
+                                                      : ParseOrders(body);
 }
 
 Result<std::vector<SpotOrder>> SpotApi::OpenOrders(std::string_view symbol) {

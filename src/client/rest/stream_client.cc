@@ -79,11 +79,9 @@ class StreamClient::Impl {
   // Writes all queued bytes.
   Status Write(Deadline deadline) {
     while (!websocket_.unsent().empty()) {
-      const auto written = socket_.WriteSome(websocket_.unsent(), deadline);
-      if (!written) {
-        return written.error();
-      }
-      websocket_.Sent(*written);
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto written,
+                                socket_.WriteSome(websocket_.unsent(), deadline));
+      websocket_.Sent(written);
     }
     return Status::Ok();
   }
@@ -91,11 +89,8 @@ class StreamClient::Impl {
   // Reads once, and feeds the bytes to the WebSocket.
   Status Read(Deadline deadline) {
     std::array<char, kFrameReadBytes> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
-    const auto read = socket_.Read(bytes, deadline);
-    if (!read) {
-      return read.error();
-    }
-    websocket_.Receive({bytes.data(), *read});
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto read, socket_.Read(bytes, deadline));
+    websocket_.Receive({bytes.data(), read});
     return Status::Ok();
   }
 
@@ -113,11 +108,8 @@ Result<std::unique_ptr<StreamClient>> StreamClient::Open(const std::string& addr
                                                          const std::string& path,
                                                          std::int64_t timeout_ms) {
   const Deadline deadline = DeadlineAfter(timeout_ms);
-  auto socket = BlockingSocket::Connect(address, deadline);
-  if (!socket) {
-    return std::unexpected(socket.error());
-  }
-  auto impl = std::make_unique<Impl>(std::move(*socket), path);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto socket, BlockingSocket::Connect(address, deadline));
+  auto impl = std::make_unique<Impl>(std::move(socket), path);
   if (Status status = impl->Handshake(deadline); !status.ok()) {
     return Error(status.code(), address + path + ": " + status.message());
   }
@@ -148,12 +140,9 @@ Result<std::unique_ptr<StreamClient>> OpenUserDataStream(const std::string& addr
       credentials.api_key + R"(","timestamp":)" + timestamp + R"(,"signature":")" +
       SignatureOf(signed_text, credentials.api_secret) + R"("}})";
   LOCKSTEP_RETURN_IF_ERROR((*stream)->Send(request, timeout_ms));
-  const auto response = (*stream)->Receive(timeout_ms);
-  if (!response) {
-    return std::unexpected(response.error());
-  }
-  if (!response->contains(R"("status":200)")) {
-    return Error(StatusCode::kInvalidArgument, "no user data stream: " + std::string(*response));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response, (*stream)->Receive(timeout_ms));
+  if (!response.contains(R"("status":200)")) {
+    return Error(StatusCode::kInvalidArgument, "no user data stream: " + std::string(response));
   }
   return stream;
 }

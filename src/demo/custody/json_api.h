@@ -24,12 +24,10 @@ class JsonApi {
   // Any response but 200 is an error, with the response as its message.
   [[nodiscard]] Status Call(RestMethod method, std::string_view path, RestParameters parameters,
                             rapidjson::Document* response = nullptr) {
-    const auto received = api_.rest().Send(api_.Sign(method, path, std::move(parameters)));
-    if (!received) {
-      return received.error();
-    }
-    if (received->status != 200 || (response != nullptr && !ParseJson(received->body, *response))) {
-      return {StatusCode::kUnavailable, std::string(path) + ": " + received->body};
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto received,
+                              api_.rest().Send(api_.Sign(method, path, std::move(parameters))));
+    if (received.status != 200 || (response != nullptr && !ParseJson(received.body, *response))) {
+      return {StatusCode::kUnavailable, std::string(path) + ": " + received.body};
     }
     return Status::Ok();
   }

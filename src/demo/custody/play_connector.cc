@@ -21,11 +21,8 @@ Status PlayConnector::RunRound() {
   std::erase_if(postponed_until_ns_,
                 [this](const auto& entry) { return entry.second <= clock_.MonotonicNs(); });
   LOCKSTEP_RETURN_IF_ERROR(SupplyAddresses());
-  const auto deposits = chain_.UnreportedDeposits();
-  if (!deposits) {
-    return deposits.error();
-  }
-  for (const PlayTransfer& deposit : *deposits) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto deposits, chain_.UnreportedDeposits());
+  for (const PlayTransfer& deposit : deposits) {
     Attempt("deposit " + deposit.id, [&] { return ReportDeposit(deposit); });
   }
   LOCKSTEP_RETURN_IF_ERROR(PayWithdrawals("CLAIMED"));
@@ -42,13 +39,10 @@ Status PlayConnector::SupplyAddresses() {
     }
   });
   for (; unused < kSpareAddresses; ++unused) {
-    const auto address = chain_.NewAddress();
-    if (!address) {
-      return address.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto address, chain_.NewAddress());
     LOCKSTEP_RETURN_IF_ERROR(
         api_.Call(RestMethod::kPost, CustodyPath("deposit-address"),
-                  RestParameters().Add("network", kPlayNetwork).Add("address", *address)));
+                  RestParameters().Add("network", kPlayNetwork).Add("address", address)));
   }
   return Status::Ok();
 }
@@ -107,11 +101,8 @@ Status PlayConnector::Pay(const PlayTransfer& withdrawal, bool is_claimed) {
     LOCKSTEP_RETURN_IF_ERROR(api_.Call(RestMethod::kPost, CustodyPath("withdrawal/claim"), claim));
   }
   // After a crash from here on, the withdrawal is CLAIMED, and the wallet repeats its result.
-  const auto transaction = chain_.PayOnce(withdrawal);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto transaction, chain_.PayOnce(withdrawal));
   if (!transaction) {
-    return transaction.error();
-  }
-  if (!*transaction) {
     LOCKSTEP_RETURN_IF_ERROR(
         api_.Call(RestMethod::kPost, CustodyPath("withdrawal/release"), claim));
     fmt::print("withdrawal {} released: the wallet cannot pay to {}\n", withdrawal.id,
@@ -119,7 +110,7 @@ Status PlayConnector::Pay(const PlayTransfer& withdrawal, bool is_claimed) {
     return Status::Ok();
   }
   LOCKSTEP_RETURN_IF_ERROR(api_.Call(RestMethod::kPost, CustodyPath("withdrawal/confirm"),
-                                     claim.Add("txId", **transaction)));
+                                     claim.Add("txId", *transaction)));
   fmt::print("withdrawal {} paid: {} {}\n", withdrawal.id, withdrawal.amount, withdrawal.asset);
   return Status::Ok();
 }

@@ -20,19 +20,14 @@ Status RunPlayCustody(const std::string& http_address, const std::string& direct
   constexpr std::chrono::milliseconds kTick{100};
   constexpr unsigned kTicksPerRound = 10;
   constexpr unsigned kTicksPerPayment = 100;
-  const auto keys = ReadKeysFile(directory + "/dev-keys.json");
-  if (!keys) {
-    return keys.error();
-  }
-  auto chain = PlayChain::Open(fmt::format("{}/{}", directory, kPlayChainFile),
-                               PlayChain::IfMissing::kCreate);
-  if (!chain) {
-    return chain.error();
-  }
-  JsonApi admin(http_address, keys->admin);
-  JsonApi customer(http_address, keys->taker);
-  PlayConnector connector(admin, *chain);
-  LOCKSTEP_RETURN_IF_ERROR(SetUpPlayNetwork(admin, customer, *chain));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto keys, ReadKeysFile(directory + "/dev-keys.json"));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto chain,
+                            PlayChain::Open(fmt::format("{}/{}", directory, kPlayChainFile),
+                                            PlayChain::IfMissing::kCreate));
+  JsonApi admin(http_address, keys.admin);
+  JsonApi customer(http_address, keys.taker);
+  PlayConnector connector(admin, chain);
+  LOCKSTEP_RETURN_IF_ERROR(SetUpPlayNetwork(admin, customer, chain));
   LOCKSTEP_RETURN_IF_ERROR(connector.RunRound());
   on_ready();
 
@@ -46,7 +41,7 @@ Status RunPlayCustody(const std::string& http_address, const std::string& direct
   std::uniform_real_distribution<double> amount(10, 100);
   for (unsigned tick = 0; !stop.load(); ++tick) {
     if (tick % kTicksPerPayment == 0) {
-      report(DepositAndWithdraw(customer, *chain, fmt::format("{:.2f}", amount(random))));
+      report(DepositAndWithdraw(customer, chain, fmt::format("{:.2f}", amount(random))));
     }
     if (tick % kTicksPerRound == 0) {
       report(connector.RunRound());

@@ -69,11 +69,8 @@ Status SetUpPlayNetwork(JsonApi& admin, JsonApi& customer, PlayChain& chain) {
                                           .Add("accountId", JsonMemberText(account, "uid"))
                                           .Add("network", kPlayNetwork)
                                           .Add("address", kCustomersAddress)));
-  const auto holds_funds = chain.HoldsFunds();
-  if (!holds_funds) {
-    return holds_funds.error();
-  }
-  return *holds_funds ? Status::Ok() : FundPlayReserve(admin, chain);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto holds_funds, chain.HoldsFunds());
+  return holds_funds ? Status::Ok() : FundPlayReserve(admin, chain);
 }
 
 Status DepositAndWithdraw(JsonApi& customer, PlayChain& chain, std::string_view amount) {

@@ -220,11 +220,8 @@ class ClusterDemo {
       return Status::Ok();
     }
     LOCKSTEP_RETURN_IF_ERROR(Restart(DemoClusters::NodeName(cluster, *killed)));
-    const auto next = AwaitSettledLeader(cluster);
-    if (!next) {
-      return next.error();
-    }
-    Announce("   node {} is back, and node {} leads", *killed, *next);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto next, AwaitSettledLeader(cluster));
+    Announce("   node {} is back, and node {} leads", *killed, next);
     return Status::Ok();
   }
 
@@ -252,16 +249,10 @@ Result<int> ChooseClusterPorts(const DemoOptions& options) {
 }  // namespace
 
 Status RunClusterDemo(const DemoOptions& options, const std::atomic<bool>& stop) {
-  const auto first_port = ChooseClusterPorts(options);
-  if (!first_port) {
-    return first_port.error();
-  }
-  const auto directory = DemoDirectory::Open(options.directory, false);
-  if (!directory) {
-    return directory.error();
-  }
-  LOCKSTEP_RETURN_IF_ERROR(directory->MarkAsDemoData());
-  return ClusterDemo(options, *first_port, stop).Run();
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto first_port, ChooseClusterPorts(options));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto directory, DemoDirectory::Open(options.directory, false));
+  LOCKSTEP_RETURN_IF_ERROR(directory.MarkAsDemoData());
+  return ClusterDemo(options, first_port, stop).Run();
 }
 
 }  // namespace lockstep

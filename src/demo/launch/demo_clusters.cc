@@ -99,15 +99,13 @@ Status DemoClusters::StartAuth() {
   LOCKSTEP_RETURN_IF_ERROR(processes_.Run(
       {"auth", "--data", data, "user", "create", "demo-operator", "--operator"},
       fmt::format("{:08x}{:08x}{:08x}{:08x}\n", random(), random(), random(), random())));
-  const auto key = processes_.Output(
-      {"auth", "--data", data, "key", "create", "demo-operator", "--permissions", "READ,ADMIN"});
-  if (!key) {
-    return key.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto key, processes_.Output({"auth", "--data", data, "key", "create", "demo-operator",
+                                         "--permissions", "READ,ADMIN"}));
   const std::string path = directory_ + "/operator-key.env";
   const FileDescriptor file(
       open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR));
-  return file.IsOpen() ? WriteAt(file.get(), path, std::as_bytes(std::span(*key)), 0)
+  return file.IsOpen() ? WriteAt(file.get(), path, std::as_bytes(std::span(key)), 0)
                        : IoError(path, "open", errno);
 }
 

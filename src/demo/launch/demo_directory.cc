@@ -21,11 +21,8 @@ Result<DemoDirectory> DemoDirectory::Open(const std::string& path, bool keeps_da
     return Error(StatusCode::kInvalidArgument,
                  made.message() + "; name another directory with --data");
   }
-  auto lock = OpenFile(path, O_RDONLY | O_DIRECTORY);
-  if (!lock) {
-    return std::unexpected(lock.error());
-  }
-  if (flock(lock->get(), LOCK_EX | LOCK_NB) != 0) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto lock, OpenFile(path, O_RDONLY | O_DIRECTORY));
+  if (flock(lock.get(), LOCK_EX | LOCK_NB) != 0) {
     return Error(StatusCode::kInvalidArgument,
                  "another demo runs in " + path + ": stop it, or name a directory with --data");
   }
@@ -45,7 +42,7 @@ Result<DemoDirectory> DemoDirectory::Open(const std::string& path, bool keeps_da
   if (error) {
     return Error(StatusCode::kIoError, path + ": " + error.message());
   }
-  return DemoDirectory(path, std::move(*lock), entries.empty() || !keeps_data);
+  return DemoDirectory(path, std::move(lock), entries.empty() || !keeps_data);
 }
 
 Status DemoDirectory::MarkAsDemoData() const {

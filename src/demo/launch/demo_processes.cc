@@ -80,11 +80,8 @@ Result<std::string> DemoProcesses::Output(const DemoCommand& command, std::strin
     return std::unexpected(IoError(program_, "memfd_create", errno));
   }
   LOCKSTEP_RETURN_IF_ERROR(WriteAt(in.get(), "input", std::as_bytes(std::span(input)), 0));
-  const auto pid = Spawn(command, in.get(), out.get());
-  if (!pid) {
-    return std::unexpected(pid.error());
-  }
-  DemoProcess process{.name = command.front(), .command = command, .pid = *pid};
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto pid, Spawn(command, in.get(), out.get()));
+  DemoProcess process{.name = command.front(), .command = command, .pid = pid};
   Reap(process, 0);
   auto output = ReadWholeTextFile(fmt::format("/proc/self/fd/{}", out.get()));
   if (output && process.exit_code != 0) {

@@ -23,16 +23,13 @@ constexpr std::int64_t kDrillQuantityE8 = 100'000;
 Result<std::vector<SpotOrder>> FetchOrdersFrom(SpotApi& api, std::uint64_t order_id) {
   std::vector<SpotOrder> orders;
   for (;;) {
-    const auto page = api.AllOrders(kDrillSymbol, order_id);
-    if (!page) {
-      return std::unexpected(page.error());
-    }
-    orders.insert(orders.end(), page->begin(), page->end());
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto page, api.AllOrders(kDrillSymbol, order_id));
+    orders.insert(orders.end(), page.begin(), page.end());
     // The bots keep adding orders, but far fewer than a page between two requests.
-    if (page->size() < 1'000) {
+    if (page.size() < 1'000) {
       return orders;
     }
-    order_id = page->back().order_id + 1;
+    order_id = page.back().order_id + 1;
   }
 }
 
@@ -78,11 +75,9 @@ Result<DrillResult> RunFailoverDrill(const std::string& http_address, const Cred
   wanted = count + kOrdersOnEachSide;
   trader.join();
   LOCKSTEP_RETURN_IF_ERROR(failure);
-  const auto recorded = FetchOrdersFrom(api, acknowledgements.front().order_id);
-  if (!recorded) {
-    return std::unexpected(recorded.error());
-  }
-  return JudgeDrill(acknowledgements, killed_ns, *recorded);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto recorded,
+                            FetchOrdersFrom(api, acknowledgements.front().order_id));
+  return JudgeDrill(acknowledgements, killed_ns, recorded);
 }
 
 DrillResult JudgeDrill(std::span<const DrillAcknowledgement> acknowledgements,

@@ -61,14 +61,12 @@ class StandaloneDemo {
       : options_(options), data_(options.directory), stop_(stop), processes_(data_, stop) {}
 
   Status Run() {
-    const auto directory = DemoDirectory::Open(data_, options_.keeps_data);
-    if (!directory) {
-      return directory.error();
-    }
-    if (directory->is_empty()) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto directory,
+                              DemoDirectory::Open(data_, options_.keeps_data));
+    if (directory.is_empty()) {
       // The history needs an empty directory. The next run may delete even an unfinished one.
       const auto history = processes_.Output({"demo", "history", "--data", data_});
-      LOCKSTEP_RETURN_IF_ERROR(directory->MarkAsDemoData());
+      LOCKSTEP_RETURN_IF_ERROR(directory.MarkAsDemoData());
       if (!history) {
         return history.error();
       }
@@ -108,12 +106,10 @@ class StandaloneDemo {
                                                 {"--fix-orders", options_.fix_order_port, 9101},
                                                 {"--fix-market", options_.fix_market_port, 9201}}};
     for (const Listener& listener : listeners) {
-      const auto port =
-          listener.chosen ? Result<int>(*listener.chosen) : FindFreePorts(listener.usual, 1);
-      if (!port) {
-        return port.error();
-      }
-      command.insert(command.end(), {listener.option, LoopbackAddress(*port)});
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto port, listener.chosen
+                                                     ? Result<int>(*listener.chosen)
+                                                     : FindFreePorts(listener.usual, 1));
+      command.insert(command.end(), {listener.option, LoopbackAddress(port)});
     }
     return processes_.StartAndAwait("exchange", command);
   }

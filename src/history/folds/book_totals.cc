@@ -59,11 +59,8 @@ Result<std::vector<TrialBalanceLine>> ReadTrialBalance(const HistoryStore& store
 }
 
 Status BookTotals::Load(const HistoryStore& store) {
-  const auto lines = ReadTrialBalance(store, 0, INT64_MAX);
-  if (!lines) {
-    return lines.error();
-  }
-  for (const TrialBalanceLine& line : *lines) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lines, ReadTrialBalance(store, 0, INT64_MAX));
+  for (const TrialBalanceLine& line : lines) {
     SumsOf(line.asset.value()).books[line.book] = {.debits = line.debits, .credits = line.credits};
   }
   return Status::Ok();

@@ -149,10 +149,7 @@ Status ContractFold::OnMarkPrice(std::span<const std::byte> event, RowBatch& row
   auto mark = Decode<sbe::MarkPrice>(event);
   const SymbolId symbol(mark.header().symbol());
   const std::int64_t time_ns = mark.header().timestampNs();
-  const auto candles = CandlesOf(symbol);
-  if (!candles) {
-    return candles.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto candles, CandlesOf(symbol));
   if (mark.isFunded() != 0) {
     const StoredFunding funding{
         .time_ns = time_ns, .rate = mark.fundingRate(), .mark = mark.mark()};
@@ -170,7 +167,7 @@ Status ContractFold::OnMarkPrice(std::span<const std::byte> event, RowBatch& row
   for (std::size_t series = 0; series < kSeries.size(); ++series) {
     const std::optional<std::int64_t> price = prices[series];
     for (std::size_t base = 0; price && base < kIntervals.size(); ++base) {
-      Candle& candle = (**candles)[series][base];
+      Candle& candle = (*candles)[series][base];
       const std::int64_t open_ns = CandleOpenNs(kIntervals[base], time_ns);
       if (candle.open_ns != open_ns) {
         candle = {.open_ns = open_ns};

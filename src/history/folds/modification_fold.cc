@@ -49,22 +49,18 @@ Status ModificationFold::PutModification(sbe::ExecutionReport& report, Orders& o
   const SymbolId symbol(report.header().symbol());
   const OrderId order_id(report.orderId());
   const auto known = orders.find(order_id.value());
-  const auto found = known != orders.end() ? Result<std::optional<Terms>>(known->second)
-                                           : ReadTerms(account, symbol, order_id);
-  if (!found) {
-    return found.error();
-  }
-  const std::optional<Terms>& old = *found;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto found, known != orders.end()
+                                                  ? Result<std::optional<Terms>>(known->second)
+                                                  : ReadTerms(account, symbol, order_id));
+  const std::optional<Terms>& old = found;
   if (!old) {
     return Status::Ok();
   }
   HistoryKey key = HistoryKey::OfOrder(HistoryTable::kModifications, account, symbol, order_id);
-  const auto earlier = old->modifications ? Result<std::uint32_t>(*old->modifications)
-                                          : CountStoredModifications(store_, key);
-  if (!earlier) {
-    return earlier.error();
-  }
-  EncodeModification({.count = *earlier + 1,
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto earlier, old->modifications
+                                                    ? Result<std::uint32_t>(*old->modifications)
+                                                    : CountStoredModifications(store_, key));
+  EncodeModification({.count = earlier + 1,
                       .old_price = old->price,
                       .new_price = report.price(),
                       .old_quantity = old->quantity,
@@ -72,7 +68,7 @@ Status ModificationFold::PutModification(sbe::ExecutionReport& report, Orders& o
                       .time_ns = report.header().timestampNs()},
                      value_);
   rows.Put(key.Put64(report.executionId()), value_);
-  orders[order_id.value()].modifications = *earlier + 1;
+  orders[order_id.value()].modifications = earlier + 1;
   return Status::Ok();
 }
 
@@ -80,12 +76,10 @@ Result<std::optional<ModificationFold::Terms>> ModificationFold::ReadTerms(Accou
                                                                            SymbolId symbol,
                                                                            OrderId order_id) const {
   std::string value;
-  const auto found =
-      store_.Get(HistoryKey::OfOrder(HistoryTable::kOrders, account, symbol, order_id), value);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto found,
+      store_.Get(HistoryKey::OfOrder(HistoryTable::kOrders, account, symbol, order_id), value));
   if (!found) {
-    return std::unexpected(found.error());
-  }
-  if (!*found) {
     return std::nullopt;
   }
   StoredOrder order;

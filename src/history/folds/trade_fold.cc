@@ -29,11 +29,8 @@ Result<TradeFold::Market*> TradeFold::Of(SymbolId symbol) {
 Status TradeFold::Apply(std::span<const std::byte> message, RowBatch& rows) {
   auto event = Decode<sbe::Trade>(message);
   const SymbolId symbol(event.header().symbol());
-  const auto found = Of(symbol);
-  if (!found) {
-    return found.error();
-  }
-  Market& market = **found;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto found, Of(symbol));
+  Market& market = *found;
   market.changed = true;
   const TradeId trade_id(event.tradeId());
   const StoredTrade trade{.trade_id = trade_id,
@@ -81,12 +78,9 @@ Status TradeFold::Apply(std::span<const std::byte> message, RowBatch& rows) {
 }
 
 Status TradeFold::Continue(SymbolId symbol, CandleInterval base, const Candle& candle) {
-  const auto found = Of(symbol);
-  if (!found) {
-    return found.error();
-  }
-  Candle& newest = (*found)->candles[static_cast<std::size_t>(
-      std::ranges::find(kBaseIntervals, base) - kBaseIntervals.begin())];
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto found, Of(symbol));
+  Candle& newest = found->candles[static_cast<std::size_t>(std::ranges::find(kBaseIntervals, base) -
+                                                           kBaseIntervals.begin())];
   newest = candle.open_ns >= newest.open_ns ? candle : newest;
   return Status::Ok();
 }

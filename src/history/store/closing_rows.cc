@@ -81,16 +81,13 @@ struct ClosingBound {
 // If no closing has the id, for example because it has expired, the page starts with its second.
 Result<ClosingBound> BoundAtClosing(const HistoryStore& store, AccountId account, SymbolId symbol,
                                     std::uint64_t from_id) {
-  const auto around = ReadClosingsAround(store, account, symbol, from_id);
-  if (!around) {
-    return std::unexpected(around.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto around, ReadClosingsAround(store, account, symbol, from_id));
   const std::size_t is_after = from_id % 2;
-  const auto named = std::ranges::find(*around, from_id - is_after, &StoredClosing::id);
-  if (named == around->end()) {
+  const auto named = std::ranges::find(around, from_id - is_after, &StoredClosing::id);
+  if (named == around.end()) {
     return ClosingBound{.start_ns = SecondOfClosingNs(from_id), .passed = 0};
   }
-  const auto first = std::ranges::find(*around, named->time_ns, &StoredClosing::time_ns);
+  const auto first = std::ranges::find(around, named->time_ns, &StoredClosing::time_ns);
   return ClosingBound{.start_ns = named->time_ns,
                       .passed = static_cast<std::size_t>(named - first) + is_after};
 }
@@ -108,11 +105,9 @@ Result<std::vector<StoredClosing>> ReadClosings(const HistoryStore& store, Accou
     if (kind.value_or(each) != each) {
       continue;
     }
-    const auto more = ReadClosingsOfKind(store, account, symbol, each, by_time);
-    if (!more) {
-      return std::unexpected(more.error());
-    }
-    rows.insert(rows.end(), more->begin(), more->end());
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto more,
+                              ReadClosingsOfKind(store, account, symbol, each, by_time));
+    rows.insert(rows.end(), more.begin(), more.end());
   }
   std::ranges::sort(rows, {}, &PlacedClosing::place);
   const std::size_t kept = std::min(rows.size(), range.limit);
@@ -130,12 +125,9 @@ Result<std::optional<StoredClosing>> FindClosing(const HistoryStore& store, Acco
   if (!IsClosingId(id)) {
     return std::nullopt;
   }
-  const auto around = ReadClosingsAround(store, account, symbol, id);
-  if (!around) {
-    return std::unexpected(around.error());
-  }
-  const auto found = std::ranges::find(*around, id, &StoredClosing::id);
-  return found == around->end() ? std::nullopt : std::optional(*found);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto around, ReadClosingsAround(store, account, symbol, id));
+  const auto found = std::ranges::find(around, id, &StoredClosing::id);
+  return found == around.end() ? std::nullopt : std::optional(*found);
 }
 
 Result<MixedPage> ReadMixedPage(const HistoryStore& store, AccountId account, SymbolId symbol,
@@ -144,30 +136,23 @@ Result<MixedPage> ReadMixedPage(const HistoryStore& store, AccountId account, Sy
   HistoryRange own = range;
   std::size_t passed = 0;
   if (range.from_id && IsClosingId(*range.from_id)) {
-    const auto bound = BoundAtClosing(store, account, symbol, *range.from_id);
-    if (!bound) {
-      return std::unexpected(bound.error());
-    }
-    if (bound->start_ns >= range.start_ns.value_or(0)) {
-      own.start_ns = others.start_ns = bound->start_ns;
-      passed = bound->passed;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto bound,
+                              BoundAtClosing(store, account, symbol, *range.from_id));
+    if (bound.start_ns >= range.start_ns.value_or(0)) {
+      own.start_ns = others.start_ns = bound.start_ns;
+      passed = bound.passed;
     }
     others.from_id.reset();
   } else if (range.from_id) {
-    const auto after_ns = TimeAfterRowsBelow(store, account, symbol, list, *range.from_id);
-    if (!after_ns) {
-      return std::unexpected(after_ns.error());
-    }
-    own.start_ns = std::max(*after_ns, range.start_ns.value_or(0));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto after_ns,
+                              TimeAfterRowsBelow(store, account, symbol, list, *range.from_id));
+    own.start_ns = std::max(after_ns, range.start_ns.value_or(0));
   }
   own.limit += passed;
-  auto closings = ReadClosings(store, account, symbol, std::nullopt, own);
-  if (!closings) {
-    return std::unexpected(closings.error());
-  }
-  const auto dropped = static_cast<std::ptrdiff_t>(std::min(passed, closings->size()));
-  closings->erase(closings->begin(), closings->begin() + dropped);
-  return MixedPage{.closings = std::move(*closings), .others = others};
+  LOCKSTEP_ASSIGN_OR_RETURN(auto closings, ReadClosings(store, account, symbol, std::nullopt, own));
+  const auto dropped = static_cast<std::ptrdiff_t>(std::min(passed, closings.size()));
+  closings.erase(closings.begin(), closings.begin() + dropped);
+  return MixedPage{.closings = std::move(closings), .others = others};
 }
 
 }  // namespace lockstep

@@ -158,12 +158,9 @@ Result<std::vector<StoredIncome>> ReadIncomes(const HistoryStore& store, Account
                                               std::optional<SymbolId> symbol,
                                               std::optional<IncomeKind> kind,
                                               const HistoryRange& range, RowPlace* last_read) {
-  const auto prefixes = ListIncomeRuns(store, account, symbol, kind);
-  if (!prefixes) {
-    return std::unexpected(prefixes.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto prefixes, ListIncomeRuns(store, account, symbol, kind));
   std::vector<IncomeRun> runs;
-  for (const HistoryKey& prefix : *prefixes) {
+  for (const HistoryKey& prefix : prefixes) {
     LOCKSTEP_RETURN_IF_ERROR(OpenIncomeRun(store, prefix, range, runs));
   }
   return MergeIncomeRuns(store, std::move(runs), range, last_read);

@@ -21,13 +21,11 @@ Result<std::optional<StoredOrderList>> ReadOrderList(const HistoryStore& store, 
                                                      SymbolId symbol, std::uint64_t list_id,
                                                      rocksdb::ManagedSnapshot* snapshot) {
   std::string value;
-  const auto found =
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto found,
       store.Get(HistoryKey::Prefix(HistoryTable::kOrderLists, account, symbol).Put64(list_id),
-                value, snapshot);
+                value, snapshot));
   if (!found) {
-    return std::unexpected(found.error());
-  }
-  if (!*found) {
     return std::nullopt;
   }
   StoredOrderList list;
@@ -47,11 +45,9 @@ Result<bool> HasOrderLists(const HistoryStore& store, AccountId account, SymbolI
 
 Result<std::optional<StoredOrderList>> FindOrderList(const HistoryStore& store, AccountId account,
                                                      std::uint64_t list_id) {
-  const auto symbols = SymbolsWithRows(store, HistoryTable::kOrderLists, account);
-  if (!symbols) {
-    return std::unexpected(symbols.error());
-  }
-  for (const SymbolId symbol : *symbols) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto symbols,
+                            SymbolsWithRows(store, HistoryTable::kOrderLists, account));
+  for (const SymbolId symbol : symbols) {
     if (auto list = ReadOrderList(store, account, symbol, list_id); !list || *list) {
       return list;
     }
@@ -66,17 +62,13 @@ Result<std::optional<StoredOrderList>> FindOrderListByClientId(const HistoryStor
   if (client_id.empty() || client_id.size() > limits::kMaxClientOrderIdBytes) {
     return newest;
   }
-  const auto symbols = SymbolsWithRows(store, HistoryTable::kOrderLists, account);
-  if (!symbols) {
-    return std::unexpected(symbols.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto symbols,
+                            SymbolsWithRows(store, HistoryTable::kOrderLists, account));
   std::string value;
-  for (const SymbolId symbol : *symbols) {
-    const auto found = store.Get(HistoryKey::OfListClientId(account, symbol, client_id), value);
+  for (const SymbolId symbol : symbols) {
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        const auto found, store.Get(HistoryKey::OfListClientId(account, symbol, client_id), value));
     if (!found) {
-      return std::unexpected(found.error());
-    }
-    if (!*found) {
       continue;
     }
     StoredClientId id;
@@ -94,13 +86,11 @@ Result<std::optional<StoredOrderList>> FindOrderListByClientId(const HistoryStor
 
 Result<std::vector<StoredOrderList>> ReadOrderLists(const HistoryStore& store, AccountId account,
                                                     const HistoryRange& range) {
-  const auto symbols = SymbolsWithRows(store, HistoryTable::kOrderLists, account);
-  if (!symbols) {
-    return std::unexpected(symbols.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto symbols,
+                            SymbolsWithRows(store, HistoryTable::kOrderLists, account));
   Status status;
   const auto read = [&](std::size_t source, const HistoryRange& share) {
-    const SymbolId symbol = (*symbols)[source];
+    const SymbolId symbol = symbols[source];
     const auto decode = [&](std::string_view key, std::string_view value, StoredOrderList& list) {
       list.account = account;
       list.symbol = symbol;
@@ -116,7 +106,7 @@ Result<std::vector<StoredOrderList>> ReadOrderLists(const HistoryStore& store, A
     }
     return std::move(found).value_or(std::vector<StoredOrderList>());
   };
-  auto lists = MergeSources(symbols->size(), range, &StoredOrderList::list_id, read);
+  auto lists = MergeSources(symbols.size(), range, &StoredOrderList::list_id, read);
   LOCKSTEP_RETURN_IF_ERROR(status);
   return lists;
 }

@@ -26,13 +26,11 @@ Status OpenOrderScan::ReadOrders(OpenPiece& piece) {
     order.account = query_.account;
     order.symbol = ids_[next_].first;
     order.order_id = ids_[next_].second;
-    const auto found = store_.Get(
-        HistoryKey::OfOrder(HistoryTable::kOrders, order.account, order.symbol, order.order_id),
-        value, snapshot_.get());
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto found,
+                              store_.Get(HistoryKey::OfOrder(HistoryTable::kOrders, order.account,
+                                                             order.symbol, order.order_id),
+                                         value, snapshot_.get()));
     if (!found) {
-      return found.error();
-    }
-    if (!*found) {
       continue;
     }
     LOCKSTEP_RETURN_IF_ERROR(DecodeOrder(value, order));
@@ -51,12 +49,9 @@ Status OpenOrderScan::ReadOrders(OpenPiece& piece) {
 Status OpenOrderScan::ReadLists(OpenPiece& piece) {
   for (std::size_t rows = 0; rows < kRowsPerPiece && !unread_lists_.empty(); ++rows) {
     const auto first = unread_lists_.extract(unread_lists_.begin());
-    auto found =
-        ReadOrderList(store_, query_.account, first.mapped(), first.key(), snapshot_.get());
-    if (!found) {
-      return found.error();
-    }
-    if (auto& list = *found) {
+    LOCKSTEP_ASSIGN_OR_RETURN(auto found, ReadOrderList(store_, query_.account, first.mapped(),
+                                                        first.key(), snapshot_.get()));
+    if (auto& list = found) {
       piece.lists.push_back(std::move(*list));
     }
   }

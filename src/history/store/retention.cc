@@ -25,13 +25,10 @@ Status Retention::Advance(std::int64_t now_ns, const OpenOrderIndex& open, bool 
 }
 
 Status Retention::Publish(std::int64_t now_ns, const OpenOrderIndex& open) {
-  auto trades = FindNewestTrades(store_);
-  if (!trades) {
-    return trades.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto trades, FindNewestTrades(store_));
   store_.Keep({.since_ns = now_ns - keep_ns_,
                .open_orders = open.All(),
-               .newest_trades = std::move(*trades)});
+               .newest_trades = std::move(trades)});
   next_ns_ = now_ns + std::min(keep_ns_ / kSteps, kMaxStepNs);
   return Status::Ok();
 }

@@ -246,29 +246,23 @@ Status HistoryStore::RewriteFilesEvery(std::int64_t seconds) {
 }
 
 Status HistoryStore::CheckDiskSpace() const {
-  const auto names = ListFiles(directory_);
-  if (!names) {
-    return names.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto names, ListFiles(directory_));
   // Opening the database writes the rows of the WAL to files.
   std::int64_t bytes = kSpareBytes;
-  for (const std::string& name : *names) {
+  for (const std::string& name : names) {
     std::error_code gone;
     const auto size = std::filesystem::file_size(directory_ + "/" + name, gone);
     bytes += name.ends_with(".log") && !gone ? static_cast<std::int64_t>(size) : 0;
   }
   const std::string path = directory_ + kSpaceProbeFile;
-  const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_TRUNC);
-  if (!file) {
-    return file.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_WRONLY | O_CREAT | O_TRUNC));
   unlink(path.c_str());  // closing the file frees its space
   constexpr std::array<std::byte, 4'096> kPage{};
-  Status status = WriteAt(file->get(), path, kPage, 0);
+  Status status = WriteAt(file.get(), path, kPage, 0);
   if (status.ok()) {
-    status = SyncData(file->get(), path);
+    status = SyncData(file.get(), path);
   }
-  if (status.ok() && fallocate(file->get(), 0, 0, bytes) != 0) {
+  if (status.ok() && fallocate(file.get(), 0, 0, bytes) != 0) {
     // Not every file system supports fallocate. A file size limit does not matter here, because the
     // next write goes to a new file.
     const int error = errno;

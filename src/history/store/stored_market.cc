@@ -78,12 +78,9 @@ Result<StoredMarket> LoadStoredMarket(const HistoryStore& store, SymbolId symbol
 }
 
 Result<std::vector<StoredMarket>> LoadStoredMarkets(const HistoryStore& store) {
-  const auto trades = FindNewestTrades(store);
-  if (!trades) {
-    return std::unexpected(trades.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto trades, FindNewestTrades(store));
   std::vector<StoredMarket> seeds;
-  for (const NewestTrade& newest : *trades) {
+  for (const NewestTrade& newest : trades) {
     StoredMarket& seed = seeds.emplace_back();
     seed.symbol = newest.symbol;
     seed.last_trade = newest.trade;

@@ -10,15 +10,9 @@ using Progress = ClientSocket::Progress;
 
 Result<BlockingSocket> BlockingSocket::Connect(const std::string& address, Deadline deadline,
                                                ServerKind kind) {
-  const auto server = ParseAddress(address);
-  if (!server) {
-    return std::unexpected(server.error());
-  }
-  auto started = ClientSocket::Begin(*server, kind);
-  if (!started) {
-    return std::unexpected(started.error());
-  }
-  BlockingSocket socket(std::move(*started), server->HostAndPort());
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto server, ParseAddress(address));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto started, ClientSocket::Begin(server, kind));
+  BlockingSocket socket(std::move(started), server.HostAndPort());
   LOCKSTEP_RETURN_IF_ERROR(socket.FinishConnecting(deadline));
   return socket;
 }
@@ -48,11 +42,8 @@ bool BlockingSocket::Wait(short events, Deadline deadline) const {
 
 Status BlockingSocket::Write(std::string_view bytes, Deadline deadline) {
   while (!bytes.empty()) {
-    const auto written = WriteSome(bytes, deadline);
-    if (!written) {
-      return written.error();
-    }
-    bytes.remove_prefix(*written);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto written, WriteSome(bytes, deadline));
+    bytes.remove_prefix(written);
   }
   return Status::Ok();
 }

@@ -23,11 +23,7 @@ Result<ClientSocket> ClientSocket::Begin(const Address& server,
                                          std::vector<SocketAddress> addresses, ServerKind kind) {
   std::shared_ptr<SSL_CTX> trust;
   if (server.IsSecure()) {
-    auto settings = ClientTlsSettings(kind);
-    if (!settings) {
-      return std::unexpected(settings.error());
-    }
-    trust = std::move(*settings);
+    LOCKSTEP_ASSIGN_OR_RETURN(trust, ClientTlsSettings(kind));
   }
   ClientSocket socket(server, std::move(addresses), std::move(trust));
   static_cast<void>(socket.TryNextAddress());  // Connect reports a failure

@@ -30,15 +30,13 @@ Result<sockaddr_in> ParseIpv4(const std::string& host, std::uint16_t port) {
 }
 
 Result<FileDescriptor> OpenBound(const DatagramRoute& route) {
-  const auto from = ParseIpv4(route.interface.empty() ? "0.0.0.0" : route.interface, 0);
-  if (!from) {
-    return std::unexpected(from.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto from,
+                            ParseIpv4(route.interface.empty() ? "0.0.0.0" : route.interface, 0));
   FileDescriptor udp(socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
-  if (!udp.IsOpen() || bind(udp.get(), AsGeneric(*from), sizeof(*from)) != 0) {
+  if (!udp.IsOpen() || bind(udp.get(), AsGeneric(from), sizeof(from)) != 0) {
     return std::unexpected(IoError(route.interface, "bind", errno));
   }
-  if (setsockopt(udp.get(), IPPROTO_IP, IP_MULTICAST_IF, &from->sin_addr, sizeof(in_addr)) != 0 ||
+  if (setsockopt(udp.get(), IPPROTO_IP, IP_MULTICAST_IF, &from.sin_addr, sizeof(in_addr)) != 0 ||
       setsockopt(udp.get(), IPPROTO_IP, IP_MULTICAST_TTL, &route.ttl, sizeof(int)) != 0 ||
       setsockopt(udp.get(), SOL_SOCKET, SO_SNDBUF, &kSendBufferBytes, sizeof(int)) != 0) {
     return std::unexpected(IoError(route.address, "setsockopt", errno));
@@ -49,28 +47,16 @@ Result<FileDescriptor> OpenBound(const DatagramRoute& route) {
 }  // namespace
 
 Result<DatagramSender> DatagramSender::Open(const DatagramRoute& route) {
-  const auto address = ParseAddress(route.address);
-  if (!address) {
-    return std::unexpected(address.error());
-  }
-  const auto to = ParseIpv4(address->host, address->port);
-  if (!to) {
-    return std::unexpected(to.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto address, ParseAddress(route.address));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto to, ParseIpv4(address.host, address.port));
   // Connecting finds the route. But a connected socket would drop a datagram whenever an earlier one
   // had no receiver, so only a probe is connected.
-  const auto probe = OpenBound(route);
-  if (!probe) {
-    return std::unexpected(probe.error());
-  }
-  if (connect(probe->get(), AsGeneric(*to), sizeof(*to)) != 0) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto probe, OpenBound(route));
+  if (connect(probe.get(), AsGeneric(to), sizeof(to)) != 0) {
     return std::unexpected(IoError(route.address, "connect", errno));
   }
-  auto udp = OpenBound(route);
-  if (!udp) {
-    return std::unexpected(udp.error());
-  }
-  return DatagramSender(std::move(*udp), *to);
+  LOCKSTEP_ASSIGN_OR_RETURN(auto udp, OpenBound(route));
+  return DatagramSender(std::move(udp), to);
 }
 
 int DatagramSender::Send(std::span<const std::byte> datagram) const {

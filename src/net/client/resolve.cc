@@ -70,13 +70,10 @@ Result<Address> ResolveForListening(const Address& address) {
     numeric.host = "0.0.0.0";
     return numeric;
   }
-  const auto found = Resolve(address);
-  if (!found) {
-    return std::unexpected(found.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto found, Resolve(address));
   std::array<char, NI_MAXHOST> host{};
-  const int code = getnameinfo(found->data(), found->length, host.data(), host.size(), nullptr, 0,
-                               NI_NUMERICHOST);
+  const int code =
+      getnameinfo(found.data(), found.length, host.data(), host.size(), nullptr, 0, NI_NUMERICHOST);
   if (code != 0) {
     return Error(StatusCode::kIoError, address.HostAndPort() + ": " + gai_strerror(code));
   }

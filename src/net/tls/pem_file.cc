@@ -27,11 +27,8 @@ MemoryBio OpenMemoryBio(const std::string& text) {
 }  // namespace
 
 Result<std::vector<Certificate>> ReadCertificates(const std::string& path) {
-  const auto text = ReadTextFile(path);
-  if (!text) {
-    return std::unexpected(text.error());
-  }
-  const MemoryBio bio = OpenMemoryBio(*text);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, ReadTextFile(path));
+  const MemoryBio bio = OpenMemoryBio(text);
   std::vector<Certificate> certificates;
   while (Certificate certificate{PEM_read_bio_X509_AUX(bio.get(), nullptr, NoPassword, nullptr)}) {
     certificates.push_back(std::move(certificate));
@@ -49,11 +46,8 @@ Result<std::vector<Certificate>> ReadCertificates(const std::string& path) {
 }
 
 Result<PrivateKey> ReadPrivateKey(const std::string& path) {
-  const auto text = ReadTextFile(path);
-  if (!text) {
-    return std::unexpected(text.error());
-  }
-  const MemoryBio bio = OpenMemoryBio(*text);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, ReadTextFile(path));
+  const MemoryBio bio = OpenMemoryBio(text);
   PrivateKey key(PEM_read_bio_PrivateKey(bio.get(), nullptr, NoPassword, nullptr));
   ERR_clear_error();
   return key != nullptr ? Result<PrivateKey>(std::move(key))

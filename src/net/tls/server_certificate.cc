@@ -80,29 +80,23 @@ Status ServerCertificate::LoadFiles() {
       return InvalidFile(*path, why);
     }
   }
-  const auto chain = ReadCertificates(files_.chain);
-  if (!chain) {
-    return chain.error();
-  }
-  const auto key = ReadPrivateKey(files_.key);
-  if (!key) {
-    return key.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto chain, ReadCertificates(files_.chain));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto key, ReadPrivateKey(files_.key));
   Settings settings(SSL_CTX_new(TLS_server_method()));
   if (settings == nullptr) {
     return {StatusCode::kIoError, "cannot initialize OpenSSL"};
   }
   SSL_CTX* const ssl = settings.get();
-  bool loaded = SSL_CTX_use_certificate(ssl, chain->front().get()) == 1;
-  for (std::size_t i = 1; i < chain->size(); ++i) {
-    loaded = SSL_CTX_add1_chain_cert(ssl, (*chain)[i].get()) == 1 && loaded;
+  bool loaded = SSL_CTX_use_certificate(ssl, chain.front().get()) == 1;
+  for (std::size_t i = 1; i < chain.size(); ++i) {
+    loaded = SSL_CTX_add1_chain_cert(ssl, chain[i].get()) == 1 && loaded;
   }
   if (!loaded) {
     ERR_clear_error();
     return InvalidFile(files_.chain,
                        "OpenSSL rejects a certificate in it; its key may be too weak");
   }
-  if (SSL_CTX_use_PrivateKey(ssl, key->get()) != 1) {
+  if (SSL_CTX_use_PrivateKey(ssl, key.get()) != 1) {
     ERR_clear_error();
     return InvalidFile(files_.key, "is not the key of " + files_.chain);
   }

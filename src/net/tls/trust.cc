@@ -53,11 +53,8 @@ Result<std::shared_ptr<SSL_CTX>> MakeSettings(ServerKind kind, const char* file)
     SSL_CTX_load_verify_file(settings.get(), bundle.c_str());
   }
   if (file != nullptr) {
-    const auto trusted = ReadCertificates(file);
-    if (!trusted) {
-      return std::unexpected(trusted.error());
-    }
-    for (const Certificate& certificate : *trusted) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto trusted, ReadCertificates(file));
+    for (const Certificate& certificate : trusted) {
       X509_STORE_add_cert(SSL_CTX_get_cert_store(settings.get()), certificate.get());
     }
   }

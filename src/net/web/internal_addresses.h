@@ -21,11 +21,7 @@ class InternalAddresses {
   [[nodiscard]] static Result<InternalAddresses> Parse(std::string_view list) {
     InternalAddresses addresses;
     if (list != "*") {
-      auto listed = TrustedProxies::Parse(list);
-      if (!listed) {
-        return std::unexpected(listed.error());
-      }
-      addresses.listed_ = std::move(*listed);
+      LOCKSTEP_ASSIGN_OR_RETURN(addresses.listed_, TrustedProxies::Parse(list));
     }
     return addresses;
   }

@@ -40,11 +40,9 @@ Result<TrustedProxies> TrustedProxies::Parse(std::string_view list) {
   }
   for (const std::string_view part : parts) {
     const bool has_brackets = part.starts_with('[') && part.ends_with(']');
-    auto range = ParseAddressRange(has_brackets ? part.substr(1, part.size() - 2) : part);
-    if (!range) {
-      return std::unexpected(range.error());
-    }
-    ranges.push_back(*range);
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        auto range, ParseAddressRange(has_brackets ? part.substr(1, part.size() - 2) : part));
+    ranges.push_back(range);
   }
   TrustedProxies proxies;
   if (!ranges.empty()) {

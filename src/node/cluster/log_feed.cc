@@ -59,60 +59,42 @@ Result<std::string> LogFeed::Respond(std::int64_t from, const std::string& reade
   }
   LogChunkHeader header{.from = from, .to = from};
   std::from_chars(id.data(), id.data() + id.size(), header.cluster_id, 16);
-  const auto chunk = ReadChunk(header);
-  if (!chunk) {
-    return std::unexpected(chunk.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto chunk, ReadChunk(header));
   HoldFor(reader, from);
   const LogSource source =
       parts_.is_serving_follower() ? LogSource::kFollower : LogSource::kLastResort;
-  return static_cast<char>(source) + chunk->bytes();
+  return static_cast<char>(source) + chunk.bytes();
 }
 
 Result<LogChunk> LogFeed::ReadChunk(LogChunkHeader header) {
   const std::string& directory = parts_.config.data_directory;
   if (recording_ < 0) {
-    const auto recording = FindLogRecording(directory);
-    if (!recording) {
-      return std::unexpected(recording.error());
-    }
-    recording_ = recording->id;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto recording, FindLogRecording(directory));
+    recording_ = recording.id;
   }
   // What this node has applied is both committed and in its own files.
   const StateMachineDriver::Applied applied = parts_.driver.applied();
   header.committed = applied.position;
-  auto recorded =
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto recorded,
       RecordingReader::Open(directory + "/archive", recording_, header.from - parts_.log_base,
-                            applied.position - parts_.log_base);
-  if (!recorded) {
-    return std::unexpected(recorded.error());
-  }
-  const auto skipped = SkippedEntries::Read(directory);
-  if (!skipped) {
-    return std::unexpected(skipped.error());
-  }
+                            applied.position - parts_.log_base));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto skipped, SkippedEntries::Read(directory));
   LogChunkWriter writer;
   while (!writer.IsFull()) {
-    const auto next = recorded->Next();
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto next, recorded.Next());
     if (!next) {
-      return std::unexpected(next.error());
-    }
-    if (!*next) {
       break;
     }
-    header.to = parts_.log_base + (*next)->position;
-    if (const auto replacement = skipped->Replacement(header.to, (*next)->timestamp_ns)) {
+    header.to = parts_.log_base + next->position;
+    if (const auto replacement = skipped.Replacement(header.to, next->timestamp_ns)) {
       if (!replacement->empty()) {
-        writer.Add(
-            {.position = header.to, .time_ns = (*next)->timestamp_ns, .bytes = *replacement});
+        writer.Add({.position = header.to, .time_ns = next->timestamp_ns, .bytes = *replacement});
       }
       continue;
     }
-    const auto entry = unpacker_->Unpack((*next)->logged);
-    if (!entry) {
-      return std::unexpected(entry.error());
-    }
-    writer.Add({.position = header.to, .time_ns = (*next)->timestamp_ns, .bytes = *entry});
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto entry, unpacker_->Unpack(next->logged));
+    writer.Add({.position = header.to, .time_ns = next->timestamp_ns, .bytes = entry});
   }
   AddNewestDigest({{.position = applied.position, .digest = applied.digest}}, header);
   if (writer.IsFull()) {

@@ -366,10 +366,7 @@ Status CheckAddresses(const ExchangeConfig& config) {
 }  // namespace
 
 Status ReadConfigFile(const std::string& path, ExchangeConfig& config) {
-  const auto document = ReadSettings(path);
-  if (!document) {
-    return document.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto document, ReadSettings(path));
   std::vector<Key> keys = KeysOf(config);
   std::ranges::move(ClusterKeysOf(config), std::back_inserter(keys));
   std::ranges::move(ShareKeysOf(config.customers, config.binary_limits), std::back_inserter(keys));
@@ -377,7 +374,7 @@ Status ReadConfigFile(const std::string& path, ExchangeConfig& config) {
   std::ranges::move(StandbyKeysOf(config, standby), std::back_inserter(keys));
   const std::vector<std::string_view> sections = SectionsOf(keys);
   std::vector<const Key*> taken;
-  for (const auto& [written, node] : *document) {
+  for (const auto& [written, node] : document) {
     const std::string name(written.str());
     const toml::table* table = node.as_table();
     if (table == nullptr) {

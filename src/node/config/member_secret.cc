@@ -12,12 +12,11 @@ namespace lockstep {
 namespace {
 
 Result<std::string> DeriveMemberSecret(const ExchangeConfig& config, std::string_view purpose) {
-  const auto key = MasterKey::Load(
-      config.auth.secret.empty() ? config.KeyDirectory() + "/master.key" : config.auth.secret);
-  if (!key) {
-    return std::unexpected(key.error());
-  }
-  return HexEncode(HmacSha256Key(key->bytes()).Sign({AsBytes(purpose)}));
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto key,
+      MasterKey::Load(config.auth.secret.empty() ? config.KeyDirectory() + "/master.key"
+                                                 : config.auth.secret));
+  return HexEncode(HmacSha256Key(key.bytes()).Sign({AsBytes(purpose)}));
 }
 
 }  // namespace

@@ -102,20 +102,17 @@ std::string WithPlainQuotes(std::string_view toml) {
 }
 
 Result<toml::table> ReadSettings(const std::string& path) {
-  const auto text = ReadTextFile(path);
-  if (!text) {
-    return std::unexpected(text.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto text, ReadTextFile(path));
   const auto error = [&path](std::size_t line, const std::string& what) {
     return Error(StatusCode::kInvalidArgument, path + ":" + std::to_string(line) + ": " + what);
   };
-  if (const std::size_t bad = FindInvalidUtf8(*text); bad != std::string::npos) {
-    const auto line = std::ranges::count(std::string_view(*text).substr(0, bad), '\n') + 1;
+  if (const std::size_t bad = FindInvalidUtf8(text); bad != std::string::npos) {
+    const auto line = std::ranges::count(std::string_view(text).substr(0, bad), '\n') + 1;
     return error(static_cast<std::size_t>(line),
                  "the file contains a character in an old encoding: save the file as UTF-8");
   }
   try {
-    return toml::parse(WithPlainQuotes(*text), path);
+    return toml::parse(WithPlainQuotes(text), path);
   } catch (const toml::parse_error& wrong) {
     return error(wrong.source().begin.line, std::string(wrong.description()));
   }

@@ -148,12 +148,9 @@ FenceChannel::FenceChannel(MasterKey key) : key_(std::move(key)) {}
 
 Result<FenceChannel> FenceChannel::Open(const ExchangeConfig& config) {
   const auto credentials = MemberCredentials(config);
-  auto key = credentials ? MasterKey::FromHex(credentials->api_secret)
-                         : std::unexpected(credentials.error());
-  if (!key) {
-    return std::unexpected(key.error());
-  }
-  return FenceChannel(std::move(*key));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto key, credentials ? MasterKey::FromHex(credentials->api_secret)
+                                                  : std::unexpected(credentials.error()));
+  return FenceChannel(std::move(key));
 }
 
 std::optional<FenceMessage> FenceChannel::UnsealRequest(std::string_view body) const {

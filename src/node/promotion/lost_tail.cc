@@ -34,30 +34,24 @@ class SeedState {
       : path_(SnapshotStore(SnapshotDirectoryOf(directory), {}).PathOf(position)) {}
 
   Status Load(EngineLimits limits) {
-    auto reader = SnapshotFileReader::Open(path_);
-    if (!reader) {
-      return reader.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(auto reader, SnapshotFileReader::Open(path_));
     SnapshotHeader header{};
-    LOCKSTEP_RETURN_IF_ERROR(ReadSnapshotHeader(*reader, limits.newest_rules, header));
+    LOCKSTEP_RETURN_IF_ERROR(ReadSnapshotHeader(reader, limits.newest_rules, header));
     limits.SetSizes(LargerOf(limits.Sizes(), header.NeededSizes()));
     limits.prefault = false;
     parts_ = std::make_unique<EngineParts>(limits, sink_);
     parts_->Reset();
     LOCKSTEP_RETURN_IF_ERROR(
-        SnapshotLoader(parts_->state, parts_->requests, parts_->perpetuals).Load(header, *reader));
-    LOCKSTEP_RETURN_IF_ERROR(reader->Finish());
-    metadata_ = reader->metadata();
+        SnapshotLoader(parts_->state, parts_->requests, parts_->perpetuals).Load(header, reader));
+    LOCKSTEP_RETURN_IF_ERROR(reader.Finish());
+    metadata_ = reader.metadata();
     return Status::Ok();
   }
 
   Status Save() const {
-    const auto file = OpenFile(path_, O_WRONLY | O_TRUNC);
-    if (!file) {
-      return file.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path_, O_WRONLY | O_TRUNC));
     const auto writer = std::make_unique<SnapshotFileWriter>();
-    writer->Begin(file->get(), metadata_.position, metadata_.written_ns);
+    writer->Begin(file.get(), metadata_.position, metadata_.written_ns);
     const bool is_written =
         SnapshotSaver(parts_->state, parts_->requests, parts_->perpetuals).Save(*writer) &&
         writer->Finish(EngineDigest(parts_->state, parts_->requests, parts_->perpetuals));
@@ -148,11 +142,7 @@ Result<SeedSummary> GuardSeed(const std::string& seed_directory, const EngineLim
     GuardSessions(*seed.sessions());
   }
   LOCKSTEP_RETURN_IF_ERROR(seed.Save());
-  auto files = ListBackupFiles(seed_directory);
-  if (!files) {
-    return std::unexpected(files.error());
-  }
-  manifest.files = std::move(*files);
+  LOCKSTEP_ASSIGN_OR_RETURN(manifest.files, ListBackupFiles(seed_directory));
   return summary;
 }
 

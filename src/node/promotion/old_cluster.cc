@@ -98,15 +98,12 @@ Status OldCluster::FetchFrom(const std::string& address) {
   LogFollower follower({address}, credentials_, "standby");
   // Only up to the first end that the member reports, because it may still be trading.
   for (std::int64_t end = INT64_MAX; log_.end() < end;) {
-    const auto chunk = follower.Read(log_.end());
-    if (!chunk) {
-      return chunk.error();
-    }
-    if (const auto appended = log_.Append(*chunk); !appended) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto chunk, follower.Read(log_.end()));
+    if (const auto appended = log_.Append(chunk); !appended) {
       return appended.error();
     }
-    LOCKSTEP_RETURN_IF_ERROR(ApplyChunk(*chunk, state_, progress_));
-    const auto& header = chunk->header();
+    LOCKSTEP_RETURN_IF_ERROR(ApplyChunk(chunk, state_, progress_));
+    const auto& header = chunk.header();
     end = std::min(end, header.to == header.from ? header.to : header.committed);
   }
   return Status::Ok();

@@ -122,26 +122,21 @@ Status Promotion::PrepareSeedDirectory() const {
 }
 
 Status Promotion::ReplaceStandby() {
-  const auto incoming = PrepareIncoming(data_, true);
-  if (!incoming) {
-    return incoming.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(data_, true));
   auto manifest = SeedFromReplay(
       data_ + "/history", config_.engine,
       [this](StateMachine& state) { return TakeOverLog(state); },
-      "the promoted standby at " + config_.standby->rest, *incoming);
+      "the promoted standby at " + config_.standby->rest, incoming);
   if (!manifest) {
     return manifest.error();
   }
-  const auto summary = is_complete_ ? SummarizeSeed(*incoming, config_.engine, *manifest)
-                                    : GuardSeed(*incoming, config_.engine, *manifest);
-  if (!summary) {
-    return summary.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto summary,
+                            is_complete_ ? SummarizeSeed(incoming, config_.engine, *manifest)
+                                         : GuardSeed(incoming, config_.engine, *manifest));
   LOCKSTEP_RETURN_IF_ERROR(AwaitLease());
-  WriteReport(*summary);
+  WriteReport(summary);
   LOCKSTEP_RETURN_IF_ERROR(WritePromotionRecord(data_, record_));
-  LOCKSTEP_RETURN_IF_ERROR(ExportSeed(*incoming, *manifest));
+  LOCKSTEP_RETURN_IF_ERROR(ExportSeed(incoming, *manifest));
   return InstallBackup(data_, *manifest);
 }
 
@@ -153,11 +148,8 @@ Result<std::int64_t> Promotion::TakeOverLog(StateMachine& state) {
     return std::unexpected(channel ? credentials.error() : channel.error());
   }
   ReportPromotion("replaying the standby's log");
-  const auto replayed = ReplayStandby(data_, state);
-  if (!replayed) {
-    return std::unexpected(replayed.error());
-  }
-  OldCluster old(config_, *channel, *credentials, state, *replayed);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto replayed, ReplayStandby(data_, state));
+  OldCluster old(config_, *channel, *credentials, state, replayed);
   const auto check_state = [&]() -> Status {
     if (old.progress().position == 0 || !state.Rules().is_known) {
       return {StatusCode::kUnavailable, "the standby's log is empty, or needs a newer program"};
@@ -168,12 +160,9 @@ Result<std::int64_t> Promotion::TakeOverLog(StateMachine& state) {
   };
   LOCKSTEP_RETURN_IF_ERROR(UnlessForced(old.CatchUp()));
   LOCKSTEP_RETURN_IF_ERROR(check_state());
-  const auto fence = Begin(old.progress());
-  if (!fence) {
-    return std::unexpected(fence.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto fence, Begin(old.progress()));
   ReportPromotion("fencing the old cluster");
-  LOCKSTEP_RETURN_IF_ERROR(UnlessForced(old.FenceAndDrain(*fence)));
+  LOCKSTEP_RETURN_IF_ERROR(UnlessForced(old.FenceAndDrain(fence)));
   LOCKSTEP_RETURN_IF_ERROR(check_state());
   fenced_members_ = old.fenced_members();
   is_complete_ = old.is_drained();

@@ -47,11 +47,8 @@ Result<std::int64_t> ReplayToEnd(const std::string& history_directory, const See
   HistoryOptions history_options;
   history_options.directory = history_directory;
   history_options.stop_limit_ns = kNoLimitNs;
-  auto history = HistoryRecorder::Open(history_options, exchange.reader);
-  if (!history) {
-    return std::unexpected(history.error());
-  }
-  exchange.history = std::move(*history);
+  LOCKSTEP_ASSIGN_OR_RETURN(exchange.history,
+                            HistoryRecorder::Open(history_options, exchange.reader));
   exchange.history->Start();
   auto position = replay(exchange.driver);
   if (!position) {
@@ -75,12 +72,9 @@ Status WriteState(const OfflineExchange& exchange, std::int64_t position,
   const std::string snapshots = SnapshotDirectoryOf(directory);
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(snapshots));
   const std::string path = SnapshotStore(snapshots, {}).PathOf(position);
-  const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_EXCL);
-  if (!file) {
-    return file.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_WRONLY | O_CREAT | O_EXCL));
   const auto writer = std::make_unique<SnapshotFileWriter>();
-  writer->Begin(file->get(), position, exchange.clock.WallNs());
+  writer->Begin(file.get(), position, exchange.clock.WallNs());
   if (!exchange.driver.WriteSnapshot(*writer) || !writer->Finish(exchange.driver.Digest())) {
     return IoError(path, "write", writer->error_number());
   }
@@ -114,11 +108,8 @@ Result<BackupManifest> SeedFromReplay(const std::string& history_directory,
                                       const EngineLimits& limits, const SeedReplay& replay,
                                       std::string origin, const std::string& directory) {
   const auto exchange = std::make_unique<OfflineExchange>(limits);
-  const auto end = ReplayToEnd(history_directory, replay, *exchange);
-  if (!end) {
-    return std::unexpected(end.error());
-  }
-  const std::int64_t position = *end;
+  LOCKSTEP_ASSIGN_OR_RETURN(const std::int64_t position,
+                            ReplayToEnd(history_directory, replay, *exchange));
   Status status = WriteState(*exchange, position, directory);
   if (status.ok()) {
     status = exchange->history->CopyTo(directory + "/history");
@@ -132,14 +123,11 @@ Result<BackupManifest> SeedFromReplay(const std::string& history_directory,
   if (!status.ok()) {
     return std::unexpected(status);
   }
-  auto files = ListBackupFiles(directory);
-  if (!files) {
-    return std::unexpected(files.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto files, ListBackupFiles(directory));
   return BackupManifest{.position = position,
                         .created_ns = exchange->clock.WallNs(),
                         .origin = std::move(origin),
-                        .files = std::move(*files)};
+                        .files = std::move(files)};
 }
 
 }  // namespace lockstep

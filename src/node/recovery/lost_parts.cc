@@ -105,10 +105,7 @@ SnapshotMetadata NewestSnapshot(const std::string& data) {
 // Creates a new log that starts where the newest snapshot ends.
 Status StartNewLog(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
-  const auto lock = LockDataDirectory(data, SystemClock(), kLockWaitNs);
-  if (!lock) {
-    return lock.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(data, SystemClock(), kLockWaitNs));
   const std::int64_t begin = NewestSnapshot(data).position;
   if (HasHistory(data)) {
     // Later rows have order and trade ids that the market will reuse.
@@ -157,10 +154,7 @@ Status CheckWithoutLog(const ExchangeConfig& config) {
 // the beginning, or from the oldest snapshot that the log still covers. Moves the other snapshots
 // to DATA/snapshots.old.
 Status SetSnapshotsAside(const std::string& data, std::int64_t log_begin) {
-  const auto lock = LockDataDirectory(data, SystemClock(), kLockWaitNs);
-  if (!lock) {
-    return lock.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(data, SystemClock(), kLockWaitNs));
   const SnapshotStore snapshots(SnapshotDirectoryOf(data), nullptr);
   auto positions = snapshots.Positions().value_or(std::vector<std::int64_t>());
   if (log_begin != 0) {

@@ -105,27 +105,21 @@ Result<BackupManifest> NodeBackup::TryToMake() const {
   if (!status.ok()) {
     return std::unexpected(status);
   }
-  const auto position = parts_.sequencer.CopyTo(
-      directory_, {.complete_up_to = held, .upper_bound = parts_.history.stored_position()});
-  if (!position) {
-    return std::unexpected(position.error());
-  }
-  const auto skipped = SkippedEntries::Read(parts_.data_directory);
-  if (!skipped) {
-    return std::unexpected(skipped.error());
-  }
-  LOCKSTEP_RETURN_IF_ERROR(skipped->Write(directory_));
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto position,
+      parts_.sequencer.CopyTo(
+          directory_, {.complete_up_to = held, .upper_bound = parts_.history.stored_position()}));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto skipped, SkippedEntries::Read(parts_.data_directory));
+  LOCKSTEP_RETURN_IF_ERROR(skipped.Write(directory_));
   if (const std::uint32_t rules = ReadFirstRules(parts_.data_directory); rules != 0) {
     status = WriteFirstRules(directory_, rules);
   }
-  auto files = status.ok() ? ListBackupFiles(directory_) : std::unexpected(status);
-  if (!files) {
-    return std::unexpected(files.error());
-  }
-  return BackupManifest{.position = *position,
+  LOCKSTEP_ASSIGN_OR_RETURN(auto files,
+                            status.ok() ? ListBackupFiles(directory_) : std::unexpected(status));
+  return BackupManifest{.position = position,
                         .created_ns = parts_.clock.WallNs(),
                         .origin = parts_.origin,
-                        .files = std::move(*files)};
+                        .files = std::move(files)};
 }
 
 std::string NodeBackup::Json() const {
@@ -159,16 +153,11 @@ Result<std::string> NodeBackup::ReadNow(const std::string& name, std::int64_t of
     last_request_ns_ = parts_.clock.MonotonicNs();
   }
   const std::string path = directory_ + "/" + name;
-  const auto file = OpenFile(path, O_RDONLY);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
   std::string bytes(kReadBytes, '\0');
-  const auto got = ReadAt(file->get(), path, std::as_writable_bytes(std::span(bytes)), offset);
-  if (!got) {
-    return std::unexpected(got.error());
-  }
-  bytes.resize(*got);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto got, ReadAt(file.get(), path, std::as_writable_bytes(std::span(bytes)), offset));
+  bytes.resize(got);
   return bytes;
 }
 

@@ -92,15 +92,9 @@ class Healer {
   [[nodiscard]] Status CopyFrom(std::int32_t donor) {
     const auto all = MembersOf(config_, false);
     const auto& address = std::ranges::find(all, donor, &MemberAddresses::id)->HttpAddress();
-    auto credentials = MemberCredentials(config_);
-    if (!credentials) {
-      return credentials.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(auto credentials, MemberCredentials(config_));
     const std::string& data = config_.data_directory;
-    const auto incoming = PrepareIncoming(data, true);
-    if (!incoming) {
-      return incoming.error();
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(data, true));
     // The heal is already done: an earlier copy was complete, and only its last step failed.
     if (const auto record = ReadHealRecord(data); record && record->due.empty()) {
       DropIncoming(data);
@@ -109,8 +103,8 @@ class Healer {
     const std::string action = "copying member " + std::to_string(donor) + " at " + address;
     page_.SetStatusText(action);
     ReportHeal(action);
-    auto manifest = BackupClient(address, std::move(*credentials))
-                        .Fetch(*incoming, [this](std::int64_t done, std::int64_t total) {
+    auto manifest = BackupClient(address, std::move(credentials))
+                        .Fetch(incoming, [this](std::int64_t done, std::int64_t total) {
                           page_.SetProgress(done, total);
                           ExitOnStopSignal();
                         });
@@ -180,14 +174,11 @@ Status HealIfDue(const ExchangeConfig& config) {
     record->due.clear();
     return WriteHealRecord(data, *record);
   }
-  const auto end = RecordedEnd(data);
-  if (!end) {
-    return end.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto end, RecordedEnd(data));
   ReportHeal("this node is replacing its data with another node's, because " + record->due);
   return Healer(
              config,
-             {.member = config.member, .recorded = *end, .log_base = ReadLogBase(data).value_or(0)},
+             {.member = config.member, .recorded = end, .log_base = ReadLogBase(data).value_or(0)},
              !record->seen.empty())
       .Run();
 }
@@ -202,10 +193,8 @@ bool IsStopSignalPending() {
 }
 
 Status FinishReseed(const std::string& data_directory) {
-  const auto lock = LockDataDirectory(data_directory, SystemClock(), kHealLockWaitNs);
-  if (!lock) {
-    return lock.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lock,
+                            LockDataDirectory(data_directory, SystemClock(), kHealLockWaitNs));
   const auto finished = FinishRestore(data_directory);
   if (finished && *finished) {
     std::fprintf(stderr, "cluster: finished an interrupted restore or reseed\n");
@@ -222,10 +211,8 @@ Status PrepareNode(const ExchangeConfig& config) {
   if (!status.ok()) {
     return status;
   }
-  const auto lock = LockDataDirectory(config.data_directory, SystemClock(), kHealLockWaitNs);
-  if (!lock) {
-    return lock.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto lock, LockDataDirectory(config.data_directory, SystemClock(), kHealLockWaitNs));
   const Status parts = CheckNodeParts(config);
   return parts.ok() ? HealIfDue(config) : parts;
 }

@@ -51,14 +51,11 @@ Status AdmitSkipSetting(const ExchangeConfig& config, std::int64_t history_posit
     return Status::Ok();
   }
   const std::string& directory = config.data_directory;
-  auto skipped = SkippedEntries::Read(directory);
-  if (!skipped) {
-    return skipped.error();
-  }
-  if (!skipped->Contains(position, SkippedEntries::kAnyTime)) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto skipped, SkippedEntries::Read(directory));
+  if (!skipped.Contains(position, SkippedEntries::kAnyTime)) {
     if (is_node && WasSkippedUnchecked(directory, position)) {
-      skipped->Add(position, SkippedEntries::kAnyTime);
-      LOCKSTEP_RETURN_IF_ERROR(skipped->Write(directory));
+      skipped.Add(position, SkippedEntries::kAnyTime);
+      LOCKSTEP_RETURN_IF_ERROR(skipped.Write(directory));
     } else if (const std::int64_t executed =
                    std::max(history_position, NewestSnapshotIn(directory));
                position <= executed) {

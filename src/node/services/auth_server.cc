@@ -11,37 +11,23 @@ namespace lockstep {
 
 Result<std::unique_ptr<AuthServer>> AuthServer::Start(const AuthServerConfig& config) {
   ForbidCoreFiles();
-  auto lock = ClaimDirectory(config.place.directory);
-  if (!lock) {
-    return std::unexpected(lock.error());
-  }
-  std::unique_ptr<AuthServer> server(new AuthServer(config, std::move(*lock)));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto lock, ClaimDirectory(config.place.directory));
+  std::unique_ptr<AuthServer> server(new AuthServer(config, std::move(lock)));
   LOCKSTEP_RETURN_IF_ERROR(server->Run());
   return server;
 }
 
 Status AuthServer::Run() {
-  const auto options = ToWebOptions(config_.http);
-  if (!options) {
-    return options.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto options, ToWebOptions(config_.http));
   std::optional<MasterKey> secret;
   if (!config_.feed_secret.empty()) {
-    auto loaded = MasterKey::Load(config_.feed_secret);
-    if (!loaded) {
-      return loaded.error();
-    }
-    secret = std::move(*loaded);
+    LOCKSTEP_ASSIGN_OR_RETURN(secret, MasterKey::Load(config_.feed_secret));
   }
-  auto service = AuthService::Open(config_.place, config_.users, clock_);
-  if (!service) {
-    return service.error();
-  }
-  service_ = std::move(*service);
+  LOCKSTEP_ASSIGN_OR_RETURN(service_, AuthService::Open(config_.place, config_.users, clock_));
   service_->signed_routes().SetRequired(config_.requires_signed_routes);
   handler_ = std::make_unique<AuthHandler>(*service_, loop_, std::move(secret));
   auto web = WebServer::Start(
-      *options,
+      options,
       {.clock = web_clock_,
        .trading = loop_,
        .stream = loop_,

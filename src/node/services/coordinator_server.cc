@@ -13,30 +13,20 @@ namespace lockstep {
 Result<std::unique_ptr<CoordinatorServer>> CoordinatorServer::Start(
     const CoordinatorServerConfig& config) {
   ForbidCoreFiles();
-  auto lock = ClaimDirectory(config.data_directory);
-  if (!lock) {
-    return std::unexpected(lock.error());
-  }
-  std::unique_ptr<CoordinatorServer> server(new CoordinatorServer(config, std::move(*lock)));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto lock, ClaimDirectory(config.data_directory));
+  std::unique_ptr<CoordinatorServer> server(new CoordinatorServer(config, std::move(lock)));
   LOCKSTEP_RETURN_IF_ERROR(server->Run());
   return server;
 }
 
 Status CoordinatorServer::Run() {
-  const auto options = ToWebOptions(config_.http);
-  if (!options) {
-    return options.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto options, ToWebOptions(config_.http));
   ExchangeConfig for_keys;
   for_keys.data_directory = config_.data_directory;
   for_keys.key_directory = config_.key_directory;
   for_keys.auth = config_.auth;
   for_keys.requires_signed_routes = config_.requires_signed_routes;
-  auto keys = NodeKeys::Open(for_keys);
-  if (!keys) {
-    return keys.error();
-  }
-  keys_ = std::move(*keys);
+  LOCKSTEP_ASSIGN_OR_RETURN(keys_, NodeKeys::Open(for_keys));
   access_.emplace(config_.http.internal_addresses, keys_->store(), clock_);
   // All versions create the audit log after the store.
   const StoreLocation place{.directory = config_.data_directory,
@@ -44,17 +34,9 @@ Status CoordinatorServer::Run() {
                             .etcd = config_.etcd,
                             .later_file = "audit.log",
                             .begin_anew = config_.begin_anew};
-  auto store = OpenRecordStore(place, clock_);
-  if (!store) {
-    return store.error();
-  }
-  store_ = std::move(*store);
+  LOCKSTEP_ASSIGN_OR_RETURN(store_, OpenRecordStore(place, clock_));
   LOCKSTEP_RETURN_IF_ERROR(RegisterRecordStore(place, *store_));
-  auto audit = AuditLog::Open(config_.data_directory + "/audit.log", clock_);
-  if (!audit) {
-    return audit.error();
-  }
-  audit_ = std::move(*audit);
+  LOCKSTEP_ASSIGN_OR_RETURN(audit_, AuditLog::Open(config_.data_directory + "/audit.log", clock_));
   coordinator_ = std::make_unique<Coordinator>(
       Coordinator::Dependencies{.clock = clock_,
                                 .keys = keys_->store(),
@@ -69,7 +51,7 @@ Status CoordinatorServer::Run() {
   std::ranges::move(RoutesOf(*page_), std::back_inserter(routes));
   routes.push_back({.path = "/admin", .http = &coordinator_->admin()});
   auto web = WebServer::Start(
-      *options,
+      options,
       {.clock = clock_,
        .trading = loop_,
        .stream = loop_,

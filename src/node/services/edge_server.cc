@@ -100,18 +100,12 @@ Result<std::unique_ptr<EdgeServer>> EdgeServer::Start(const EdgeServerConfig& co
 }
 
 Status EdgeServer::Run() {
-  const auto options = ToWebOptions(config_.http);
-  if (!options) {
-    return options.error();
-  }
-  auto coordinators = ParseAddressList(config_.coordinators);
-  if (!coordinators) {
-    return coordinators.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto options, ToWebOptions(config_.http));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto coordinators, ParseAddressList(config_.coordinators));
   std::vector<WebRoute> routes = RoutesOf(page_);
   LOCKSTEP_RETURN_IF_ERROR(AddAuthRoutes(routes));
   auto follower = PartitionFollower::Start(
-      {.coordinators = std::move(*coordinators),
+      {.coordinators = std::move(coordinators),
        .copy_path = config_.map_path,
        .log_line =
            [](const std::string& line) { std::fprintf(stderr, "edge: %s\n", line.c_str()); },
@@ -133,11 +127,7 @@ Status EdgeServer::Run() {
     services.more_trading.push_back(&loops_[i]->trading);
     services.more_streams.push_back(&loops_[i]->stream);
   }
-  auto web = WebServer::Start(*options, services, std::move(routes));
-  if (!web) {
-    return web.error();
-  }
-  web_ = std::move(*web);
+  LOCKSTEP_ASSIGN_OR_RETURN(web_, WebServer::Start(options, services, std::move(routes)));
   upstream_.Start();
   for (const auto& loop : loops_) {
     loop->trading.Start();

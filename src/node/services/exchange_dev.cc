@@ -92,12 +92,9 @@ Status EnsureKey(EmbeddedKeyStore& store, const std::string& path, std::uint64_t
       return Status::Ok();
     }
   }
-  const auto created = store.Create(AccountId(account), permissions);
-  if (!created) {
-    return created.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto created, store.Create(AccountId(account), permissions));
   std::string text(kKeyBegin);
-  text.append(created->api_key).append(kKeyEnd).append(created->api_secret).append("\"}");
+  text.append(created.api_key).append(kKeyEnd).append(created.api_secret).append("\"}");
   return WritePrivateFile(path, std::as_bytes(std::span(text)));
 }
 
@@ -118,11 +115,9 @@ Status EnsureKeysFile(EmbeddedKeyStore& store, const std::string& path) {
                                    {kTakerAccount, kTrader, {}},
                                    {kAdminAccount, kPermissionRead | kPermissionAdmin, {}}}};
   for (Wanted& one : wanted) {
-    const auto created = store.Create(AccountId(one.account), one.permissions);
-    if (!created) {
-      return created.error();
-    }
-    one.credentials = {created->api_key, created->api_secret};
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto created,
+                              store.Create(AccountId(one.account), one.permissions));
+    one.credentials = {created.api_key, created.api_secret};
   }
   const std::string text =
       KeysFileText({wanted[0].credentials, wanted[1].credentials, wanted[2].credentials});

@@ -17,12 +17,9 @@ std::string NameOf(std::int32_t member) { return "lockstepMember" + std::to_stri
 }  // namespace
 
 Result<Credentials> MemberCredentials(const ExchangeConfig& config) {
-  auto secret = MemberSecret(config);
-  if (!secret) {
-    return std::unexpected(secret.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto secret, MemberSecret(config));
   return Credentials{.api_key = config.is_standby ? kStandbyKeyName : NameOf(config.member),
-                     .api_secret = std::move(*secret)};
+                     .api_secret = std::move(secret)};
 }
 
 Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(const ExchangeConfig& config,
@@ -34,17 +31,15 @@ Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(const ExchangeConfig& 
     without_secret.auth.secret.clear();
     digits = MemberSecret(without_secret);
   }
-  auto secret = digits ? MasterKey::FromHex(*digits) : std::unexpected(digits.error());
-  if (!secret) {
-    return std::unexpected(secret.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto secret,
+                            digits ? MasterKey::FromHex(*digits) : std::unexpected(digits.error()));
   std::vector<std::string> peers;
   for (const ClusterMember& member : config.members) {
     if (member.id != config.member) {
       peers.push_back(PeerAddressOf(member));
     }
   }
-  return std::make_unique<ListenKeySync>(keys, clock, std::move(*secret),
+  return std::make_unique<ListenKeySync>(keys, clock, std::move(secret),
                                          config.data_directory + "/listen-keys.sealed", peers);
 }
 

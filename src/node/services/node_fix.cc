@@ -76,15 +76,10 @@ Status NodeFix::Listen() {
     if (text.empty()) {
       continue;
     }
-    const auto address = ParseHostPort(text);
-    if (!address) {
-      return address.error();
-    }
-    const auto number = server_->Listen(setting.port, address->host, address->port);
-    if (!number) {
-      return number.error();
-    }
-    ready_text_ = std::string(" ") + setting.name + "=" + WithPort(text, *number) + ready_text_;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto address, ParseHostPort(text));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto number,
+                              server_->Listen(setting.port, address.host, address.port));
+    ready_text_ = std::string(" ") + setting.name + "=" + WithPort(text, number) + ready_text_;
   }
   return Status::Ok();
 }

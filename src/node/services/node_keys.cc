@@ -44,10 +44,7 @@ Result<FileDescriptor> LockKeyDirectory(const std::string& directory) {
 
 Result<std::unique_ptr<EmbeddedKeyStore>> OpenLocalKeys(const std::string& directory) {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
-  const auto lock = LockKeyDirectory(directory);
-  if (!lock) {
-    return std::unexpected(lock.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockKeyDirectory(directory));
   return EmbeddedKeyStore::Open(directory);
 }
 
@@ -58,25 +55,15 @@ std::string NodeKeys::VisitorKeyPath(const ExchangeConfig& config) {
 }
 
 Status NodeKeys::EnsureDevAccounts(const AccountNumbers& absent) {
-  const auto lock = LockKeyDirectory(directory_);
-  if (!lock) {
-    return lock.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockKeyDirectory(directory_));
   LOCKSTEP_RETURN_IF_ERROR(local_->Load());
-  auto accounts = EnsureDevKeys(*local_, directory_, dev_feeds_, absent);
-  if (!accounts) {
-    return accounts.error();
-  }
-  dev_accounts_ = std::move(*accounts);
+  LOCKSTEP_ASSIGN_OR_RETURN(dev_accounts_, EnsureDevKeys(*local_, directory_, dev_feeds_, absent));
   return Status::Ok();
 }
 
 Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, bool is_new_market) {
-  auto local = OpenLocalKeys(config.KeyDirectory());
-  if (!local) {
-    return std::unexpected(local.error());
-  }
-  std::unique_ptr<NodeKeys> keys(new NodeKeys(config, std::move(*local)));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto local, OpenLocalKeys(config.KeyDirectory()));
+  std::unique_ptr<NodeKeys> keys(new NodeKeys(config, std::move(local)));
   if (config.dev) {
     const AccountNumbers wanted = DevAccounts(config.dev_feeds);
     // Keys from an earlier run show that an empty node is joining an existing cluster, even if no
@@ -94,29 +81,20 @@ Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, b
                  "--auth users create their own (docs/auth.md)\n",
                  config.KeyDirectory().c_str());
   }
-  auto key = MasterKey::Load(config.KeyDirectory() + "/master.key");
-  if (!key) {
-    return std::unexpected(key.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto key, MasterKey::Load(config.KeyDirectory() + "/master.key"));
   const KeyStore* const all = keys->layers_ != nullptr
                                   ? static_cast<const KeyStore*>(keys->layers_.get())
                                   : keys->local_.get();
-  auto revoked = RevokedKeys::Open(config.data_directory + "/keys.revoked", std::move(*key), *all);
-  if (!revoked) {
-    return std::unexpected(revoked.error());
-  }
-  keys->revoked_ = std::move(*revoked);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      keys->revoked_,
+      RevokedKeys::Open(config.data_directory + "/keys.revoked", std::move(key), *all));
   keys->store().signed_routes().SetRequired(config.requires_signed_routes);
   return keys;
 }
 
 Status NodeKeys::OpenService(const ExchangeConfig& config) {
   if (!config.auth.secret.empty()) {
-    auto secret = MasterKey::Load(config.auth.secret);
-    if (!secret) {
-      return secret.error();
-    }
-    feed_secret_ = std::move(*secret);
+    LOCKSTEP_ASSIGN_OR_RETURN(feed_secret_, MasterKey::Load(config.auth.secret));
   }
   if (config.auth.service != AuthConfig::kEmbedded) {
     if (!feed_secret_) {
@@ -129,21 +107,14 @@ Status NodeKeys::OpenService(const ExchangeConfig& config) {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
   // Take the same lock as a standalone service, so that a master key rotation detects the running
   // service.
-  auto lock = LockDataDirectory(directory, clock_, kKeysLockWaitNs);
-  if (!lock) {
-    return lock.error();
-  }
-  service_lock_ = std::move(*lock);
+  LOCKSTEP_ASSIGN_OR_RETURN(service_lock_, LockDataDirectory(directory, clock_, kKeysLockWaitNs));
   UserSettings settings;
   settings.registration_is_open = config.auth.registration_is_open;
   settings.attempts.changes_per_hour = config.customers.auth_changes_per_hour;
   settings.disk_reserve_mib = config.customers.disk_reserve_mib;
-  auto service = AuthService::Open({.directory = directory, .begin_anew = config.begin_anew},
-                                   settings, clock_);
-  if (!service) {
-    return service.error();
-  }
-  service_ = std::move(*service);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      service_, AuthService::Open({.directory = directory, .begin_anew = config.begin_anew},
+                                  settings, clock_));
   return Status::Ok();
 }
 
@@ -156,10 +127,7 @@ std::unique_ptr<KeySource> NodeKeys::MakeSource(const ExchangeConfig& config) co
 
 Status NodeKeys::Connect(const ExchangeConfig& config) {
   LOCKSTEP_RETURN_IF_ERROR(OpenService(config));
-  auto key = MasterKey::Load(config.KeyDirectory() + "/master.key");
-  if (!key) {
-    return key.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto key, MasterKey::Load(config.KeyDirectory() + "/master.key"));
   KeyFeed::Options options;
   options.copy_path = config.data_directory + "/keys.copy";
   options.max_age_ns = config.auth.max_age_ns;
@@ -174,7 +142,7 @@ Status NodeKeys::Connect(const ExchangeConfig& config) {
   };
   reservations_ = std::make_unique<AccountReservations>(MakeSource(config));
   options.request_reservation = [this](AccountId account) { reservations_->Request(account); };
-  feed_ = std::make_unique<KeyFeed>(std::move(options), std::move(*key), MakeSource(config),
+  feed_ = std::make_unique<KeyFeed>(std::move(options), std::move(key), MakeSource(config),
                                     feed_clock_);
   feed_->AwaitContact(kFirstContactMs);
   layers_ = std::make_unique<LayeredKeyStore>(feed_->keys(), *local_);

@@ -48,11 +48,7 @@ Status NodeUdpFeed::Open(EventsRouter& router, Metrics& metrics) {
   if (!feed_) {
     return Status::Ok();
   }
-  auto sender = OpenSender(route_);
-  if (!sender) {
-    return sender.error();
-  }
-  sender_ = std::move(*sender);
+  LOCKSTEP_ASSIGN_OR_RETURN(sender_, OpenSender(route_));
   router.SetPacketFeed(*feed_);
   metrics.AddCounter("lockstep_udp_feed_packets_total", "Packets of the UDP feed", {},
                      [this] { return static_cast<double>(packets_.load()); });

@@ -26,13 +26,10 @@ void ForbidCoreFiles() {
 }
 
 Result<WebServerOptions> ToWebOptions(const HttpPortOptions& place) {
-  const auto parsed = ParseHostPort(place.address, !place.tls.empty());
-  if (!parsed) {
-    return std::unexpected(parsed.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto parsed, ParseHostPort(place.address, !place.tls.empty()));
   WebServerOptions options;
-  options.address = parsed->host;
-  options.port = parsed->port;
+  options.address = parsed.host;
+  options.port = parsed.port;
   options.limits.max_connections_per_address = place.connections_per_address;
   options.tls = place.tls;
   options.trusted_proxies = place.trusted_proxies;

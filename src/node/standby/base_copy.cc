@@ -68,11 +68,8 @@ Result<std::int64_t> ConvertBackup(const std::string& directory, const std::stri
   LOCKSTEP_RETURN_IF_ERROR(ClusterIdentity(directory).Set(cluster_id));
   SnapshotStore snapshots(SnapshotDirectoryOf(directory), ReportStandby);
   LOCKSTEP_RETURN_IF_ERROR(snapshots.Prepare());
-  const auto positions = snapshots.Positions();
-  if (!positions) {
-    return std::unexpected(positions.error());
-  }
-  return positions->empty() ? 0 : positions->front();
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto positions, snapshots.Positions());
+  return positions.empty() ? 0 : positions.front();
 }
 
 Status FetchBaseLog(LogFollower& follower, StandbyLogWriter& log, const BackupManifest& manifest,
@@ -123,23 +120,16 @@ Result<BackupManifest> FetchBaseCopy(const ExchangeConfig& config, const NodeSta
   };
   auto manifest =
       BackupClient(member->HttpAddress(), *credentials).Fetch(directory, on_progress, "archive/");
-  const auto start =
-      manifest ? ConvertBackup(directory, donor.cluster_id) : std::unexpected(manifest.error());
-  if (!start) {
-    return std::unexpected(start.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto start, manifest ? ConvertBackup(directory, donor.cluster_id)
+                                                       : std::unexpected(manifest.error()));
   // The manifest's position counts Aeron's own messages, which may not be followed by an entry.
   if (const auto now = QueryNode(*member).status; now && now->phase == "serving") {
     manifest->position = std::min(manifest->position, now->applied);
   }
   manifest->position = std::max(manifest->position, min_position);
-  StandbyLogWriter log(directory, std::strtoull(donor.cluster_id.c_str(), nullptr, 16), *start);
+  StandbyLogWriter log(directory, std::strtoull(donor.cluster_id.c_str(), nullptr, 16), start);
   LOCKSTEP_RETURN_IF_ERROR(FetchBaseLog(**follower, log, *manifest, progress));
-  auto files = ListBackupFiles(directory);
-  if (!files) {
-    return std::unexpected(files.error());
-  }
-  manifest->files = std::move(*files);
+  LOCKSTEP_ASSIGN_OR_RETURN(manifest->files, ListBackupFiles(directory));
   manifest->position = log.end();
   return manifest;
 }
@@ -183,13 +173,10 @@ Status InstallFirstCopy(const ExchangeConfig& config) {
 }  // namespace
 
 Result<std::unique_ptr<LogFollower>> MakeStandbyFollower(const ExchangeConfig& config) {
-  auto credentials = MemberCredentials(config);
-  if (!credentials) {
-    return std::unexpected(credentials.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto credentials, MemberCredentials(config));
   std::vector<std::string> addresses(config.members.size());
   std::ranges::transform(config.members, addresses.begin(), PeerAddressOf);
-  return std::make_unique<LogFollower>(std::move(addresses), std::move(*credentials), "standby");
+  return std::make_unique<LogFollower>(std::move(addresses), std::move(credentials), "standby");
 }
 
 std::optional<NodeStatus> ChooseBaseDonor(std::vector<NodeStatus> members, std::size_t attempt) {
@@ -208,11 +195,8 @@ std::optional<NodeStatus> ChooseBaseDonor(std::vector<NodeStatus> members, std::
 Result<BackupManifest> StageBaseCopy(const ExchangeConfig& config, const NodeStatus& donor,
                                      std::int64_t min_position,
                                      const BackupClient::Progress& progress) {
-  const auto incoming = PrepareIncoming(config.data_directory, true);
-  if (!incoming) {
-    return std::unexpected(incoming.error());
-  }
-  auto manifest = FetchBaseCopy(config, donor, min_position, *incoming, progress);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(config.data_directory, true));
+  auto manifest = FetchBaseCopy(config, donor, min_position, incoming, progress);
   if (manifest) {
     ReportStandby(fmt::format("took a base copy of member {} up to position {}", donor.member,
                               manifest->position));
@@ -236,10 +220,7 @@ Status PrepareStandby(const ExchangeConfig& config) {
   }
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(data));
   LOCKSTEP_RETURN_IF_ERROR(FinishReseed(data));
-  const auto lock = LockDataDirectory(data, SystemClock(), kNsPerSecond);
-  if (!lock) {
-    return lock.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(data, SystemClock(), kNsPerSecond));
   for (const char* const part : {"archive", "journal", kLogBaseName}) {
     if (HasDataPart(config, part)) {
       return {StatusCode::kInvalidArgument,

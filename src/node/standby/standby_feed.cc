@@ -53,11 +53,7 @@ StandbyFeed::~StandbyFeed() {
 }
 
 Status StandbyFeed::Start() {
-  auto follower = MakeStandbyFollower(config_);
-  if (!follower) {
-    return follower.error();
-  }
-  follower_ = std::move(*follower);
+  LOCKSTEP_ASSIGN_OR_RETURN(follower_, MakeStandbyFollower(config_));
   members_.Start();
   thread_ = std::thread([this] {
     // A restart inherits this thread's priority, so it must not be a background thread.

@@ -36,12 +36,9 @@ struct ChunkFile {
 
 Result<std::vector<ChunkFile>> ListChunkFiles(const std::string& data_directory) {
   const std::string directory = StandbyLogDirectory(data_directory);
-  const auto names = ListFiles(directory);
-  if (!names) {
-    return std::unexpected(names.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto names, ListFiles(directory));
   std::vector<ChunkFile> files;
-  for (const std::string& name : *names) {
+  for (const std::string& name : names) {
     if (const std::int64_t start = ParsePositionFileName(name, kChunksSuffix); start >= 0) {
       if (!files.empty()) {
         files.back().end = start;
@@ -55,12 +52,10 @@ Result<std::vector<ChunkFile>> ListChunkFiles(const std::string& data_directory)
 // A killed writer may have left its last chunk only in the page cache.
 Result<std::string> SyncAndRead(const std::string& path) {
   const auto file = OpenFile(path, O_RDONLY);
-  const auto size = file ? FileBytes(file->get(), path) : std::unexpected(file.error());
-  if (!size) {
-    return std::unexpected(size.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto size,
+                            file ? FileBytes(file->get(), path) : std::unexpected(file.error()));
   LOCKSTEP_RETURN_IF_ERROR(SyncData(file->get(), path));
-  std::string bytes(static_cast<std::size_t>(*size), '\0');
+  std::string bytes(static_cast<std::size_t>(size), '\0');
   if (const auto got = ReadAt(file->get(), path, std::as_writable_bytes(std::span(bytes)), 0);
       !got) {
     return std::unexpected(got.error());
@@ -85,20 +80,14 @@ void ReportStandby(std::string_view text) {
 
 Status ReadStandbyLog(const std::string& data_directory, std::int64_t from,
                       const std::function<Status(const LogChunk&)>& visit) {
-  const auto files = ListChunkFiles(data_directory);
-  if (!files) {
-    return files.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto files, ListChunkFiles(data_directory));
   std::int64_t end = from;
-  for (const ChunkFile& file : *files) {
+  for (const ChunkFile& file : files) {
     if (file.end < from) {
       continue;
     }
-    const auto bytes = SyncAndRead(file.path);
-    if (!bytes) {
-      return bytes.error();
-    }
-    for (std::string_view rest = *bytes; !rest.empty();) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, SyncAndRead(file.path));
+    for (std::string_view rest = bytes; !rest.empty();) {
       const auto chunk = LogChunk::Parse(rest);
       if (!chunk && chunk.error().code() != StatusCode::kCorruption) {
         return chunk.error();
@@ -124,11 +113,8 @@ Status ReadStandbyLog(const std::string& data_directory, std::int64_t from,
 }
 
 Status TrimStandbyLog(const std::string& data_directory, std::int64_t position) {
-  const auto files = ListChunkFiles(data_directory);
-  if (!files) {
-    return files.error();
-  }
-  for (const ChunkFile& file : *files) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto files, ListChunkFiles(data_directory));
+  for (const ChunkFile& file : files) {
     if (file.end < position) {
       LOCKSTEP_RETURN_IF_ERROR(RemoveFile(file.path));
     }
@@ -168,11 +154,7 @@ Status StandbyLogWriter::Write(const std::string& bytes) {
   if (!file_.IsOpen()) {
     // An existing file of this name holds only a torn tail.
     path_ = directory_ + "/" + PositionFileName(end_, kChunksSuffix);
-    auto file = OpenFile(path_, O_WRONLY | O_CREAT | O_TRUNC);
-    if (!file) {
-      return file.error();
-    }
-    file_ = std::move(*file);
+    LOCKSTEP_ASSIGN_OR_RETURN(file_, OpenFile(path_, O_WRONLY | O_CREAT | O_TRUNC));
     file_bytes_ = 0;
     LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(directory_));
   }

@@ -76,20 +76,18 @@ Result<StandbyProgress> ReplayStandby(const std::string& data_directory, StateMa
   if (!IsStandbyDirectory(data_directory)) {
     return Error(StatusCode::kNotFound, data_directory + " does not hold a standby's data");
   }
-  const auto snapshot =
-      SnapshotStore(SnapshotDirectoryOf(data_directory), ReportStandby).LoadNewest(state);
-  if (!snapshot) {
-    return std::unexpected(snapshot.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto snapshot,
+      SnapshotStore(SnapshotDirectoryOf(data_directory), ReportStandby).LoadNewest(state));
   StandbyProgress progress = {
       .cluster_id = std::strtoull(ClusterIdentity(data_directory).id().c_str(), nullptr, 16),
-      .position = snapshot->position,
+      .position = snapshot.position,
       .digest = state.Digest(),
-      .log_end = snapshot->position,
-      .committed = snapshot->position,
-      .loaded_snapshot = snapshot->position};
+      .log_end = snapshot.position,
+      .committed = snapshot.position,
+      .loaded_snapshot = snapshot.position};
   LOCKSTEP_RETURN_IF_ERROR(
-      ReadStandbyLog(data_directory, snapshot->position, [&](const LogChunk& chunk) {
+      ReadStandbyLog(data_directory, snapshot.position, [&](const LogChunk& chunk) {
         if (progress.cluster_id != 0 && progress.cluster_id != chunk.header().cluster_id) {
           return Status(StatusCode::kCorruption,
                         StandbyLogDirectory(data_directory) + " has the log of another cluster");
@@ -98,7 +96,7 @@ Result<StandbyProgress> ReplayStandby(const std::string& data_directory, StateMa
         return ApplyChunk(chunk, state, progress);
       }));
   if (progress.time_ns == 0) {
-    progress.time_ns = snapshot->written_ns;
+    progress.time_ns = snapshot.written_ns;
   }
   return progress;
 }

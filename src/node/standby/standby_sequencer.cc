@@ -49,11 +49,7 @@ StandbySequencer::StandbySequencer(std::string data_directory, const Leadership&
           ReportStandby) {}
 
 Status StandbySequencer::Recover(StateMachine& state) {
-  auto lock = LockDataDirectory(directory_, clock_, kNsPerSecond);
-  if (!lock) {
-    return lock.error();
-  }
-  lock_ = std::move(*lock);
+  LOCKSTEP_ASSIGN_OR_RETURN(lock_, LockDataDirectory(directory_, clock_, kNsPerSecond));
   LOCKSTEP_RETURN_IF_ERROR(snapshots_.Prepare());
   const auto replayed = ReplayStandby(directory_, state);
   if (!replayed && replayed.error().code() == StatusCode::kCorruption) {
@@ -76,14 +72,11 @@ Status StandbySequencer::Store(const LogChunk& chunk) {
       std::exchange(rolled_for_, newest) != newest) {
     writer_->Roll();
   }
-  const auto last_entry = writer_->Append(chunk);
-  if (!last_entry) {
-    return last_entry.error();
-  }
-  if (*last_entry != 0) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto last_entry, writer_->Append(chunk));
+  if (last_entry != 0) {
     const std::scoped_lock lock(mutex_);
-    unapplied_.push_back({.chunk = chunk, .last_entry = *last_entry});
-    stored_.store(*last_entry);
+    unapplied_.push_back({.chunk = chunk, .last_entry = last_entry});
+    stored_.store(last_entry);
   }
   engine_waker_->Notify();
   return Status::Ok();

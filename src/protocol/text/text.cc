@@ -512,21 +512,18 @@ Result<std::vector<std::byte>> ParseMessage(std::string_view text_line) {
     const auto bytes = std::as_bytes(std::span(raw));
     return std::vector<std::byte>(bytes.begin(), bytes.end());
   }
-  auto line = ParseLine(text_line);
-  if (!line) {
-    return std::unexpected(std::move(line.error()));
-  }
-  const MessageText& message = *line->message;
+  LOCKSTEP_ASSIGN_OR_RETURN(auto line, ParseLine(text_line));
+  const MessageText& message = *line.message;
   const MessageHeaderView header{message.shape.block_length, message.shape.template_id,
                                  sbe::EntryHeader::sbeSchemaId(),
                                  sbe::EntryHeader::sbeSchemaVersion()};
   std::vector<std::byte> bytes(kMessageHeaderBytes + message.shape.block_length);
   std::memcpy(bytes.data(), &header, sizeof(header));
-  for (const auto& [field, value] : line->fields) {
+  for (const auto& [field, value] : line.fields) {
     Store(field.kind, value, bytes.data() + kMessageHeaderBytes + field.offset);
   }
   std::vector<std::string> data(message.data_keys.size());
-  for (auto& [index, raw] : line->data) {
+  for (auto& [index, raw] : line.data) {
     data[index] = std::move(raw);
   }
   if (data.size() > message.shape.data_fields && data.back().empty()) {
@@ -537,9 +534,9 @@ Result<std::vector<std::byte>> ParseMessage(std::string_view text_line) {
     const auto characters = std::as_bytes(std::span(raw));
     bytes.insert(bytes.end(), characters.begin(), characters.end());
   }
-  if (!line->trailer.empty()) {
+  if (!line.trailer.empty()) {
     Trailer trailer{};
-    for (const auto& [item, value] : line->trailer) {
+    for (const auto& [item, value] : line.trailer) {
       std::memcpy(trailer.data() + item.offset, &value, item.bytes);
     }
     const auto given = std::span(trailer).first(SizeOf(trailer, message));
@@ -576,15 +573,12 @@ Result<std::vector<std::byte>> CommandFromText(std::string_view text_line) {
 
 Result<std::string> DifferenceFromText(std::string_view text_line,
                                        std::span<const std::byte> bytes) {
-  auto line = ParseLine(text_line);
-  if (!line) {
-    return std::unexpected(std::move(line.error()));
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto line, ParseLine(text_line));
   const MessageText* message = Recognize(bytes);
-  if (message != line->message) {
-    return "expected a " + std::string(line->message->word);
+  if (message != line.message) {
+    return "expected a " + std::string(line.message->word);
   }
-  for (const auto& [field, expected] : line->fields) {
+  for (const auto& [field, expected] : line.fields) {
     const Value value = Load(field.kind, bytes.data() + kMessageHeaderBytes + field.offset);
     if (value != expected) {
       return std::string(field.key) + " should be " + Print(field, expected) + ", is " +
@@ -592,14 +586,14 @@ Result<std::string> DifferenceFromText(std::string_view text_line,
     }
   }
   const std::vector<std::string> data = LoadData(*message, bytes);
-  for (const auto& [index, expected] : line->data) {
+  for (const auto& [index, expected] : line.data) {
     if (data[index] != expected) {
       return std::string(message->data_keys[index]) + " should be '" + Escape(expected) +
              "', is '" + Escape(data[index]) + "'";
     }
   }
   const auto trailer = TrailingRecord<Trailer>(bytes, message->shape.data_fields);
-  for (const auto& [item, expected] : line->trailer) {
+  for (const auto& [item, expected] : line.trailer) {
     if (const std::int64_t value = ValueOf(item, trailer); value != expected) {
       return std::string(item.key) + " should be " + std::to_string(expected) + ", is " +
              std::to_string(value);

@@ -59,11 +59,8 @@ Status CheckOptions(const AeronOptions& options) {
 }
 
 Status LockDirectory(const AeronOptions& options, FileDescriptor& lock) {
-  auto locked = LockDataDirectory(options.directory, *options.clock, options.lock_wait_ns);
-  if (!locked) {
-    return locked.error();
-  }
-  lock = std::move(*locked);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      lock, LockDataDirectory(options.directory, *options.clock, options.lock_wait_ns));
   return Status::Ok();
 }
 
@@ -99,12 +96,9 @@ Status AeronSequencer::Recover(StateMachine& state) {
   LOCKSTEP_RETURN_IF_ERROR(snapshots_.Prepare());
   LOCKSTEP_RETURN_IF_ERROR(OpenLog());
   LOCKSTEP_RETURN_IF_ERROR(JavaMachine::Create(options_.java));
-  const auto log_base = ReadLogBase(options_.directory);
-  if (!log_base) {
-    return log_base.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto log_base, ReadLogBase(options_.directory));
   LOCKSTEP_RETURN_IF_ERROR(AeronNode::Bind(
-      {.threads = &threads_, .service = &service_, .consensus = &consensus_}, *log_base));
+      {.threads = &threads_, .service = &service_, .consensus = &consensus_}, log_base));
   LOCKSTEP_RETURN_IF_ERROR(BindLogTime(*options_.clock));
 
   started_ = true;

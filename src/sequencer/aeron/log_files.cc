@@ -24,11 +24,8 @@ Status AeronSequencer::PurgeLog(std::int64_t position) {
   if (!lock.owns_lock()) {
     return {StatusCode::kUnavailable, "the log is being copied"};
   }
-  const auto start = AeronNode::Purge(position);
-  if (!start) {
-    return start.error();
-  }
-  log_start_.store(*start);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto start, AeronNode::Purge(position));
+  log_start_.store(start);
   return Status::Ok();
 }
 
@@ -49,13 +46,11 @@ Result<std::int64_t> AeronSequencer::CopyTo(const std::string& directory,
   // The engine may be ahead of the committed position that the sequencer thread knows.
   const std::int64_t until =
       std::max({history.upper_bound, committed_position(), applied_position()});
-  const auto snapshot = AeronNode::CopyLog(directory, until, history.complete_up_to);
-  if (!snapshot) {
-    return std::unexpected(snapshot.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto snapshot,
+                            AeronNode::CopyLog(directory, until, history.complete_up_to));
   Status status = MakeDirectories(directory + "/snapshots");
-  if (status.ok() && *snapshot != 0) {
-    const std::string from = snapshots_.store().PathOf(*snapshot);
+  if (status.ok() && snapshot != 0) {
+    const std::string from = snapshots_.store().PathOf(snapshot);
     std::error_code error;
     // The file never changes, so a hard link is sufficient.
     std::filesystem::create_hard_link(

@@ -30,13 +30,10 @@ JournalOptions WithDefaults(JournalOptions options) {
 }
 
 Result<Segment> SegmentAt(const std::string& directory, std::int64_t position) {
-  auto segments = ListSegments(directory);
-  if (!segments) {
-    return std::unexpected(segments.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto segments, ListSegments(directory));
   const auto found = std::ranges::find_if(
-      *segments, [position](const Segment& one) { return one.End() > position; });
-  if (found == segments->end()) {
+      segments, [position](const Segment& one) { return one.End() > position; });
+  if (found == segments.end()) {
     return Error(StatusCode::kCorruption,
                  directory + ": no segment has position " + std::to_string(position));
   }
@@ -112,22 +109,16 @@ Status JournalSequencer::Recover(StateMachine& state) {
 
 Status JournalSequencer::LockDirectory() {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(log_directory_));
-  auto lock = LockDataDirectory(options_.directory, *options_.clock, options_.lock_wait_ns);
-  if (!lock) {
-    return lock.error();
-  }
-  lock_ = std::move(*lock);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      lock_, LockDataDirectory(options_.directory, *options_.clock, options_.lock_wait_ns));
   // Segments that were never completed.
   return RemovePositionFiles(log_directory_, kSegmentTemporaryEnding);
 }
 
 Status JournalSequencer::LoadSnapshot(StateMachine& state) {
   LOCKSTEP_RETURN_IF_ERROR(snapshots_.Prepare());
-  const auto loaded = snapshots_.LoadNewest(state);
-  if (!loaded) {
-    return loaded.error();
-  }
-  recovery_.snapshot_position = loaded->position;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto loaded, snapshots_.LoadNewest(state));
+  recovery_.snapshot_position = loaded.position;
   return Status::Ok();
 }
 
@@ -136,28 +127,22 @@ Status JournalSequencer::ReplayLog(StateMachine& state) {
                                               options_.warn, options_.halt_at_entry));
   LOCKSTEP_RETURN_IF_ERROR(fatal_entry_.CheckSetting());
   FatalEntry::WatchFaults();
-  auto segments = ListSegments(log_directory_);
-  if (!segments) {
-    return segments.error();
-  }
-  if (segments->empty()) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto segments, ListSegments(log_directory_));
+  if (segments.empty()) {
     if (recovery_.snapshot_position != 0) {
       return {StatusCode::kCorruption, log_directory_ + ": there is a snapshot at position " +
                                            std::to_string(recovery_.snapshot_position) +
                                            ", but no log"};
     }
     const std::atomic<bool> never{false};
-    auto first =
-        CreateSegment(log_directory_, 0, options_.segment_bytes, options_.clock->WallNs(), never);
-    if (!first) {
-      return first.error();
-    }
-    segments->push_back(std::move(*first));
+    LOCKSTEP_ASSIGN_OR_RETURN(auto first, CreateSegment(log_directory_, 0, options_.segment_bytes,
+                                                        options_.clock->WallNs(), never));
+    segments.push_back(std::move(first));
   }
-  LOCKSTEP_RETURN_IF_ERROR(CheckNoLaterRun(fatal_entry_, *segments, recovery_.snapshot_position));
+  LOCKSTEP_RETURN_IF_ERROR(CheckNoLaterRun(fatal_entry_, segments, recovery_.snapshot_position));
   Status status = Status::Ok();
   std::int64_t applied = recovery_.snapshot_position;
-  auto end = ReadLog(*segments, recovery_.snapshot_position, [&](const FrameView& frame) {
+  auto end = ReadLog(segments, recovery_.snapshot_position, [&](const FrameView& frame) {
     if (frame.header.kind != FrameKind::kEntry || !status.ok()) {
       return;
     }
@@ -180,7 +165,7 @@ Status JournalSequencer::ReplayLog(StateMachine& state) {
   // The last entry may be a skipped one, whose position neither the state nor history reaches.
   end->entry_position = applied;
   recovery_.replayed_entries = end->entries;
-  return OpenLog(*segments, *end);
+  return OpenLog(segments, *end);
 }
 
 Status JournalSequencer::OpenLog(std::vector<Segment>& segments, const LogEnd& end) {
@@ -192,18 +177,10 @@ Status JournalSequencer::OpenLog(std::vector<Segment>& segments, const LogEnd& e
                   " bytes, never acknowledged, is cut off");
   }
   LOCKSTEP_RETURN_IF_ERROR(CutTail(segments, end));
-  auto file = OpenFile(last.path, O_RDWR);
-  if (!file) {
-    return file.error();
-  }
-  last.file = std::move(*file);
+  LOCKSTEP_ASSIGN_OR_RETURN(last.file, OpenFile(last.path, O_RDWR));
   if (end.segment + 1 < end.keep_segments) {
     Segment& spare = segments[end.segment + 1];
-    auto spare_file = OpenFile(spare.path, O_RDWR);
-    if (!spare_file) {
-      return spare_file.error();
-    }
-    spare.file = std::move(*spare_file);
+    LOCKSTEP_ASSIGN_OR_RETURN(spare.file, OpenFile(spare.path, O_RDWR));
     allocator_.Offer(std::move(spare));
   } else {
     allocator_.Request(last.End());
@@ -268,15 +245,9 @@ Result<bool> JournalSequencer::MakeDurable(std::int64_t position) {
   if (writer_.durable() >= position) {
     return true;
   }
-  const auto segment = SegmentAt(log_directory_, position);
-  if (!segment) {
-    return std::unexpected(segment.error());
-  }
-  const auto file = OpenFile(segment->path, O_WRONLY);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
-  if (const Status synced = SyncData(file->get(), segment->path); !synced.ok()) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto segment, SegmentAt(log_directory_, position));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(segment.path, O_WRONLY));
+  if (const Status synced = SyncData(file.get(), segment.path); !synced.ok()) {
     health_.Fail(synced);
   }
   // The kernel may have reported an error only to the writer.

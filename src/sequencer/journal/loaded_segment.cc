@@ -23,32 +23,23 @@ bool IsZero(std::span<const std::byte> bytes) {
 }  // namespace
 
 Status LoadedSegment::Load(const Segment& segment) {
-  auto file = OpenFile(segment.path, O_RDONLY);
-  if (!file) {
-    return file.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto file, OpenFile(segment.path, O_RDONLY));
   base_ = segment.base;
   Clear(static_cast<std::size_t>(segment.bytes));
   std::vector<std::byte> buffer(kReadBytes);
   for (std::size_t offset = 0; offset < bytes_.size(); offset += kReadBytes) {
     const auto part = std::span(buffer).first(std::min(kReadBytes, bytes_.size() - offset));
-    const auto got = ReadAt(file->get(), segment.path, part, static_cast<std::int64_t>(offset));
-    if (!got) {
-      return got.error();
-    }
-    if (!IsZero(part.first(*got))) {
-      std::memcpy(&bytes_[offset], part.data(), *got);
-      data_bytes_ = offset + *got;
+    LOCKSTEP_ASSIGN_OR_RETURN(
+        const auto got, ReadAt(file.get(), segment.path, part, static_cast<std::int64_t>(offset)));
+    if (!IsZero(part.first(got))) {
+      std::memcpy(&bytes_[offset], part.data(), got);
+      data_bytes_ = offset + got;
     }
   }
   while (data_bytes_ > 0 && bytes_[data_bytes_ - 1] == std::byte{0}) {
     --data_bytes_;
   }
-  const auto size = FileBytes(file->get(), segment.path);
-  if (!size) {
-    return size.error();
-  }
-  file_bytes_ = *size;
+  LOCKSTEP_ASSIGN_OR_RETURN(file_bytes_, FileBytes(file.get(), segment.path));
   return Status::Ok();
 }
 

@@ -166,14 +166,11 @@ Result<LogEnd> Reader::Run() {
 }
 
 Status ZeroRange(const Segment& segment, std::int64_t from, std::int64_t to) {
-  auto file = OpenFile(segment.path, O_RDWR);
-  if (!file) {
-    return file.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto file, OpenFile(segment.path, O_RDWR));
   // Write front to back: if this is interrupted, the rest is still a torn tail.
   const std::vector<std::byte> zeros(static_cast<std::size_t>(to - from));
-  Status written = WriteAt(file->get(), segment.path, zeros, from - segment.base);
-  return written.ok() ? SyncData(file->get(), segment.path) : written;
+  Status written = WriteAt(file.get(), segment.path, zeros, from - segment.base);
+  return written.ok() ? SyncData(file.get(), segment.path) : written;
 }
 
 }  // namespace

@@ -19,27 +19,17 @@ Result<ReadOnlyReplay> ReplayReadOnly(const std::string& directory, bool use_sna
   std::error_code ignored;
   if (use_snapshots && std::filesystem::exists(SnapshotDirectoryOf(directory), ignored)) {
     const SnapshotStore store(SnapshotDirectoryOf(directory), warn);
-    auto loaded = store.LoadNewest(state);
-    if (!loaded) {
-      return std::unexpected(loaded.error());
-    }
-    replay.snapshot = *loaded;
+    LOCKSTEP_ASSIGN_OR_RETURN(replay.snapshot, store.LoadNewest(state));
   }
-  const auto segments = ListSegments(LogDirectoryOf(directory));
-  if (!segments) {
-    return std::unexpected(segments.error());
-  }
-  if (segments->empty()) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto segments, ListSegments(LogDirectoryOf(directory)));
+  if (segments.empty()) {
     return Error(StatusCode::kNotFound, LogDirectoryOf(directory) + ": no log here");
   }
-  const auto skipped = SkippedEntries::Read(directory);
-  if (!skipped) {
-    return std::unexpected(skipped.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto skipped, SkippedEntries::Read(directory));
   const SystemClock clock;
   const std::int64_t started_ns = clock.MonotonicNs();
-  auto end = ReadLog(*segments, replay.snapshot.position, [&](const FrameView& frame) {
-    const auto replacement = skipped->Replacement(frame.EndPosition(), frame.header.timestamp_ns);
+  auto end = ReadLog(segments, replay.snapshot.position, [&](const FrameView& frame) {
+    const auto replacement = skipped.Replacement(frame.EndPosition(), frame.header.timestamp_ns);
     if (frame.header.kind == FrameKind::kEntry && (!replacement || !replacement->empty())) {
       state.Apply(frame.EndPosition(), frame.header.timestamp_ns,
                   replacement.value_or(frame.payload));

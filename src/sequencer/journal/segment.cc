@@ -58,16 +58,11 @@ Status WriteSegment(int fd, const std::string& path, const SegmentHeader& header
 
 Result<Segment> ReadSegmentHeader(const std::string& directory, const std::string& name) {
   const std::string path = directory + "/" + name;
-  auto file = OpenFile(path, O_RDONLY);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto file, OpenFile(path, O_RDONLY));
   SegmentHeader header{};
-  const auto got = ReadAt(file->get(), path, std::as_writable_bytes(std::span(&header, 1)), 0);
-  if (!got) {
-    return std::unexpected(got.error());
-  }
-  if (*got != sizeof(header) || header.magic != kMagic || header.crc32c != HeaderCrc(header)) {
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto got, ReadAt(file.get(), path, std::as_writable_bytes(std::span(&header, 1)), 0));
+  if (got != sizeof(header) || header.magic != kMagic || header.crc32c != HeaderCrc(header)) {
     return Error(StatusCode::kCorruption, path + ": offset 0: invalid log segment header");
   }
   if (header.version < kFirstVersion || header.version > kNewestVersion) {
@@ -86,10 +81,7 @@ Result<Segment> ReadSegmentHeader(const std::string& directory, const std::strin
 Result<Segment> CreateSegment(const std::string& directory, std::int64_t base, std::int64_t bytes,
                               std::int64_t created_ns, const std::atomic<bool>& stop) {
   const std::string temporary = directory + "/" + PositionFileName(base, kSegmentTemporaryEnding);
-  auto file = OpenFile(temporary, O_RDWR | O_CREAT | O_TRUNC);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(auto file, OpenFile(temporary, O_RDWR | O_CREAT | O_TRUNC));
   SegmentHeader header{};
   header.magic = kMagic;
   header.version = kFirstVersion;
@@ -100,7 +92,7 @@ Result<Segment> CreateSegment(const std::string& directory, std::int64_t base, s
   Segment segment{.base = base,
                   .bytes = bytes,
                   .path = directory + "/" + PositionFileName(base, kSegmentEnding),
-                  .file = std::move(*file)};
+                  .file = std::move(file)};
   Status created = WriteSegment(segment.file.get(), temporary, header, stop);
   if (created.ok()) {
     created = RenameFile(temporary, segment.path);
@@ -118,56 +110,44 @@ Result<Segment> CreateSegment(const std::string& directory, std::int64_t base, s
 }
 
 Status CloseToOlderPrograms(const Segment& segment) {
-  const auto file = OpenFile(segment.path, O_RDWR);
-  if (!file) {
-    return file.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(segment.path, O_RDWR));
   SegmentHeader header{};
   const auto got =
-      ReadAt(file->get(), segment.path, std::as_writable_bytes(std::span(&header, 1)), 0);
+      ReadAt(file.get(), segment.path, std::as_writable_bytes(std::span(&header, 1)), 0);
   if (!got) {
     return got.error();
   }
   header.version = kNewestVersion;
   header.crc32c = HeaderCrc(header);
   // Disks write the first 64 bytes of a file atomically, because they are in one sector.
-  Status written = WriteAt(file->get(), segment.path, std::as_bytes(std::span(&header, 1)), 0);
-  return written.ok() ? SyncData(file->get(), segment.path) : written;
+  Status written = WriteAt(file.get(), segment.path, std::as_bytes(std::span(&header, 1)), 0);
+  return written.ok() ? SyncData(file.get(), segment.path) : written;
 }
 
 Result<std::vector<Segment>> ListSegments(const std::string& directory) {
-  const auto names = ListFiles(directory);
-  if (!names) {
-    return std::unexpected(names.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto names, ListFiles(directory));
   std::vector<Segment> segments;
-  for (const std::string& name : *names) {
+  for (const std::string& name : names) {
     if (ParsePositionFileName(name, kSegmentEnding) < 0) {
       continue;
     }
-    auto segment = ReadSegmentHeader(directory, name);
-    if (!segment) {
-      return std::unexpected(segment.error());
-    }
-    if (!segments.empty() && segments.back().End() != segment->base) {
+    LOCKSTEP_ASSIGN_OR_RETURN(auto segment, ReadSegmentHeader(directory, name));
+    if (!segments.empty() && segments.back().End() != segment.base) {
       return Error(
           StatusCode::kCorruption,
           directory + "/" + PositionFileName(segments.back().End(), kSegmentEnding) +
               ": offset 0: this segment of the log is missing; the next existing segment is " +
               name);
     }
-    segments.push_back(std::move(*segment));
+    segments.push_back(std::move(segment));
   }
   return segments;
 }
 
 Status RemoveSegmentsBefore(const std::string& directory, std::int64_t position) {
-  const auto names = ListFiles(directory);
-  if (!names) {
-    return names.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto names, ListFiles(directory));
   std::vector<std::int64_t> bases;
-  for (const std::string& name : *names) {
+  for (const std::string& name : names) {
     const std::int64_t base = ParsePositionFileName(name, kSegmentEnding);
     if (base >= 0) {
       bases.push_back(base);

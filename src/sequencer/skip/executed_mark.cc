@@ -14,17 +14,14 @@ namespace lockstep {
 
 Status ExecutedMark::Open(const std::string& directory) {
   const std::string path = directory + "/executed-to";
-  const auto file = OpenFile(path, O_RDWR | O_CREAT);
-  if (!file) {
-    return file.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDWR | O_CREAT));
   // Zeros instead of a hole, because a store into a hole crashes on a full disk.
-  if (std::cmp_less(FileBytes(file->get(), path).value_or(0), sizeof(Words))) {
+  if (std::cmp_less(FileBytes(file.get(), path).value_or(0), sizeof(Words))) {
     const std::array<std::byte, sizeof(Words)> zeros{};
-    LOCKSTEP_RETURN_IF_ERROR(WriteAt(file->get(), path, zeros, 0));
+    LOCKSTEP_RETURN_IF_ERROR(WriteAt(file.get(), path, zeros, 0));
   }
   void* const page =
-      mmap(nullptr, sizeof(Words), PROT_READ | PROT_WRITE, MAP_SHARED, file->get(), 0);
+      mmap(nullptr, sizeof(Words), PROT_READ | PROT_WRITE, MAP_SHARED, file.get(), 0);
   if (page == MAP_FAILED) {
     return IoError(path, "mmap", errno);
   }

@@ -79,11 +79,7 @@ std::uint64_t FatalEntry::BootId(std::uint64_t started_ns) {
 
 Status FatalEntry::Watch(const std::string& directory, std::int64_t skip_entry,
                          WarningHandler report, std::int64_t halt_at_entry) {
-  auto skipped = SkippedEntries::Read(directory);
-  if (!skipped) {
-    return skipped.error();
-  }
-  skipped_ = std::move(*skipped);
+  LOCKSTEP_ASSIGN_OR_RETURN(skipped_, SkippedEntries::Read(directory));
   directory_ = directory;
   path_ = directory + "/aborted-at";
   report_ = std::move(report);

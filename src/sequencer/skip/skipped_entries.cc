@@ -67,12 +67,9 @@ Status SkippedEntries::Write(const std::string& directory) const {
     text.append(entry.halts ? kHaltWord : "").append("\n");
   }
   const std::string temporary = SkippedPathOf(directory) + ".tmp";
-  const auto file = OpenFile(temporary, O_WRONLY | O_CREAT | O_TRUNC);
-  if (!file) {
-    return file.error();
-  }
-  LOCKSTEP_RETURN_IF_ERROR(WriteAt(file->get(), temporary, std::as_bytes(std::span(text)), 0));
-  LOCKSTEP_RETURN_IF_ERROR(SyncData(file->get(), temporary));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(temporary, O_WRONLY | O_CREAT | O_TRUNC));
+  LOCKSTEP_RETURN_IF_ERROR(WriteAt(file.get(), temporary, std::as_bytes(std::span(text)), 0));
+  LOCKSTEP_RETURN_IF_ERROR(SyncData(file.get(), temporary));
   LOCKSTEP_RETURN_IF_ERROR(RenameFile(temporary, SkippedPathOf(directory)));
   return SyncDirectory(directory);
 }

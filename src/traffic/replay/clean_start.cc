@@ -150,27 +150,21 @@ Status EmptyBook(std::array<ReplayTrader, 2>& traders, CommandBuilder& commands,
   if (may_be_shared) {
     return Status::Ok();
   }
-  const auto is_empty = IsBookEmpty(*traders.front().client, commands, market.symbol, position);
-  if (!is_empty) {
-    return is_empty.error();
-  }
-  return *is_empty
-             ? Status::Ok()
-             : Status(StatusCode::kAlreadyExists,
-                      "other accounts have open orders in " + symbol +
-                          ", and the result would depend on them: choose another --symbol, or "
-                          "accept that with --shared");
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto is_empty, IsBookEmpty(*traders.front().client, commands, market.symbol, position));
+  return is_empty ? Status::Ok()
+                  : Status(StatusCode::kAlreadyExists,
+                           "other accounts have open orders in " + symbol +
+                               ", and the result would depend on them: choose another --symbol, or "
+                               "accept that with --shared");
 }
 
 Status FundTraders(SbeClient& admin, std::array<ReplayTrader, 2>& traders, CommandBuilder& commands,
                    const TapeMarket& market) {
   std::array<Funds, 2> funds;
   for (std::size_t i = 0; i < traders.size(); ++i) {
-    auto known = QueryFunds(*traders[i].client, commands);
-    if (!known) {
-      return known.error();
-    }
-    funds[i] = std::move(*known);
+    LOCKSTEP_ASSIGN_OR_RETURN(auto known, QueryFunds(*traders[i].client, commands));
+    funds[i] = std::move(known);
   }
   for (const auto& [asset, scale] : {std::pair(market.base_asset, market.base_scale),
                                      std::pair(market.quote_asset, market.quote_scale)}) {

@@ -80,12 +80,9 @@ Status LineReader::Fill() {
     std::string first(kTextStartBytes, '\0');
     std::size_t size = 0;
     for (bool more = true; more && size < first.size();) {
-      const auto count = Read(first.data() + size, first.size() - size);
-      if (!count) {
-        return count.error();
-      }
-      size += *count;
-      more = *count != 0;
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto count, Read(first.data() + size, first.size() - size));
+      size += count;
+      more = count != 0;
     }
     first.resize(size);
     const TextStart start = DetectEncoding(first);
@@ -102,22 +99,16 @@ Status LineReader::Fill() {
     }
   }
   if (encoding_ == TextEncoding::kUtf8) {
-    const auto count = Read(buffer_.data() + end_, buffer_.size() - end_);
-    if (!count) {
-      return count.error();
-    }
-    end_ += *count;
-    at_end_ = *count == 0;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto count, Read(buffer_.data() + end_, buffer_.size() - end_));
+    end_ += count;
+    at_end_ = count == 0;
   } else {
     // Two bytes of UTF-16 become at most three bytes of UTF-8.
     const std::size_t kept = utf16_.size();
     const std::size_t capacity = std::max<std::size_t>((buffer_.size() - end_) / 2, 4) - kept;
     utf16_.resize(kept + capacity);
-    const auto count = Read(utf16_.data() + kept, capacity);
-    if (!count) {
-      return count.error();
-    }
-    utf16_.resize(kept + *count);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto count, Read(utf16_.data() + kept, capacity));
+    utf16_.resize(kept + count);
     std::string text;
     utf16_.erase(0, AppendUtf16(utf16_, encoding_, text));
     if (end_ + text.size() > buffer_.size()) {
@@ -125,7 +116,7 @@ Status LineReader::Fill() {
     }
     std::ranges::copy(text, buffer_.data() + end_);
     end_ += text.size();
-    at_end_ = *count == 0;
+    at_end_ = count == 0;
   }
   if (!has_started_) {
     has_started_ = true;

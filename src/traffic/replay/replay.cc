@@ -37,11 +37,8 @@ Result<TapeSummary> ReadAhead(TapeReader& tape, const ReplayOptions& options) {
   TapeSummary summary;
   TapeEvent event;
   while (options.max_rows == 0 || summary.rows < options.max_rows) {
-    const auto more = tape.Next(event);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto more, tape.Next(event));
     if (!more) {
-      return std::unexpected(more.error());
-    }
-    if (!*more) {
       break;
     }
     summary.highest_price_ticks = std::max(summary.highest_price_ticks, event.price_ticks);
@@ -61,11 +58,8 @@ Result<ReplayReport> RunReplay(TapeReader& tape, Replay& replay, const ReplayMar
   TapeEvent event;
   std::int64_t first_timestamp_ns = 0;
   while (options.max_rows == 0 || report.rows < options.max_rows) {
-    const auto more = tape.Next(event);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto more, tape.Next(event));
     if (!more) {
-      return std::unexpected(more.error());
-    }
-    if (!*more) {
       break;
     }
     if (report.rows++ == 0) {

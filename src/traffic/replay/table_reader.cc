@@ -103,22 +103,16 @@ Status TableReader::Begin() {
   Status first;        // error of the first line that is neither header nor row
   Status suspect_row;  // error of the first such line that looks like a corrupt row, not a title
   for (std::size_t titles = 0; titles < kMaxTitleRows;) {
-    const auto more = lines_.Next(line);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto more, lines_.Next(line));
     if (!more) {
-      return more.error();
-    }
-    if (!*more) {
       return first;
     }
     std::string problem;
     std::size_t widest = 0;
     for (const char separator : kSeparators) {
       const std::size_t count = Split(line, separator);
-      const auto is_header = ParseHeader(count);
-      if (!is_header) {
-        return is_header.error();
-      }
-      if (*is_header) {
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto is_header, ParseHeader(count));
+      if (is_header) {
         separator_ = separator;
         return SkipRowNumbers(count);
       }

@@ -27,12 +27,9 @@ struct JavaLibrary {
 };
 
 Result<JavaLibrary> OpenLibrary(const std::string& java_home) {
-  const auto homes = JavaHomes(java_home);
-  if (!homes) {
-    return std::unexpected(homes.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto homes, JavaHomes(java_home));
   std::string errors;
-  for (const std::string& home : *homes) {
+  for (const std::string& home : homes) {
     const std::string path = home + kLibrary;
     if (void* library = dlopen(path.c_str(), RTLD_NOW | RTLD_GLOBAL); library != nullptr) {
       return JavaLibrary{.handle = library, .home = home};
@@ -144,20 +141,17 @@ Status JavaMachine::Create(const JavaMachineOptions& options) {
       return {StatusCode::kNotFound, jar + " is missing"};
     }
   }
-  const auto library = OpenLibrary(options.java_home);
-  if (!library) {
-    return library.error();
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto library, OpenLibrary(options.java_home));
   using CreateFunction = jint (*)(JavaVM**, void**, void*);
   // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): dlsym returns void*
-  const auto create = reinterpret_cast<CreateFunction>(dlsym(library->handle, "JNI_CreateJavaVM"));
+  const auto create = reinterpret_cast<CreateFunction>(dlsym(library.handle, "JNI_CreateJavaVM"));
   if (create == nullptr) {
     return {StatusCode::kIoError, "libjvm does not have JNI_CreateJavaVM"};
   }
-  if (const Status tested = CheckJavaIsTested(library->home); !tested.ok()) {
+  if (const Status tested = CheckJavaIsTested(library.home); !tested.ok()) {
     std::fprintf(stderr, "cluster: %s\n", tested.message().c_str());
   }
-  std::vector<std::string> texts = MachineOptions(options, library->home);
+  std::vector<std::string> texts = MachineOptions(options, library.home);
   std::vector<JavaVMOption> entries;
   entries.reserve(texts.size());
   for (std::string& text : texts) {

@@ -28,15 +28,9 @@ Status ReserveMappedFiles(const std::string& directory) {
        {"/archive/archive-mark.dat", "/archive/archive.catalog", "/cluster/cluster-mark.dat",
         "/cluster/cluster-mark-service-0.dat", "/cluster/node-state.dat"}) {
     const std::string path = directory + name;
-    const auto file = OpenFile(path, O_RDWR);
-    if (!file) {
-      return file.error();
-    }
-    const auto bytes = FileBytes(file->get(), path);
-    if (!bytes) {
-      return bytes.error();
-    }
-    if (const int error = posix_fallocate(file->get(), 0, *bytes); error != 0) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDWR));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, FileBytes(file.get(), path));
+    if (const int error = posix_fallocate(file.get(), 0, bytes); error != 0) {
       return IoError(path, "posix_fallocate", error);
     }
   }

@@ -20,12 +20,10 @@ Result<std::int64_t> ReadLogBase(const std::string& directory) {
                                                         : std::unexpected(file.error());
   }
   std::array<char, 32> text{};
-  const auto got = ReadAt(file->get(), path, std::as_writable_bytes(std::span(text)), 0);
-  if (!got) {
-    return std::unexpected(got.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto got,
+                            ReadAt(file->get(), path, std::as_writable_bytes(std::span(text)), 0));
   std::int64_t position = -1;
-  const char* const end = text.data() + *got;
+  const char* const end = text.data() + got;
   const auto [stop, error] = std::from_chars(text.data(), end, position);
   if (error != std::errc() || position < 0 || stop + 1 != end || *stop != '\n') {
     return Error(StatusCode::kCorruption, path + ": expected a position followed by a newline");
@@ -36,12 +34,9 @@ Result<std::int64_t> ReadLogBase(const std::string& directory) {
 Status WriteLogBase(const std::string& directory, std::int64_t position) {
   const std::string path = directory + "/" + kLogBaseName;
   const std::string text = std::to_string(position) + "\n";
-  const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_TRUNC);
-  if (!file) {
-    return file.error();
-  }
-  Status status = WriteAt(file->get(), path, std::as_bytes(std::span(text)), 0);
-  return status.ok() ? SyncData(file->get(), path) : status;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_WRONLY | O_CREAT | O_TRUNC));
+  Status status = WriteAt(file.get(), path, std::as_bytes(std::span(text)), 0);
+  return status.ok() ? SyncData(file.get(), path) : status;
 }
 
 }  // namespace lockstep

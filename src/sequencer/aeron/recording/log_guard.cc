@@ -35,44 +35,31 @@ LogGuard::LogGuard(std::string data_directory, bool syncs, WarningHandler warn)
     : directory_(std::move(data_directory)), syncs_(syncs), warn_(std::move(warn)) {}
 
 Result<LogState> LogGuard::Open(std::int64_t wall_ns) {
-  const auto log_base = ReadLogBase(directory_);
-  if (!log_base) {
-    return std::unexpected(log_base.error());
-  }
-  log_base_ = *log_base;
+  LOCKSTEP_ASSIGN_OR_RETURN(log_base_, ReadLogBase(directory_));
   LOCKSTEP_RETURN_IF_ERROR(ReadMarker());
-  auto terms = RecordingLog::Read(directory_);
-  if (!terms) {
-    return std::unexpected(terms.error());
-  }
-  if (terms->last_term() < marker_.term) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto terms, RecordingLog::Read(directory_));
+  if (terms.last_term() < marker_.term) {
     return Error(StatusCode::kCorruption,
                  fmt::format("{}/cluster/recording.log lacks term {}", directory_, marker_.term));
   }
-  const auto end = FindEnd(*terms, wall_ns);
-  if (!end) {
-    return std::unexpected(end.error());
-  }
-  const auto vote = NewestVote(terms->last_term());
-  if (!vote) {
-    return std::unexpected(vote.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto end, FindEnd(terms, wall_ns));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto vote, NewestVote(terms.last_term()));
   // The previous run may not have synced data that this run declares durable.
   Status status = Sync();
   marker_.is_synced = syncs_;
-  marker_.has_log = end->term >= 0;
-  marker_.term = end->term;
-  marker_.committed = std::min(marker_.committed, end->position);
+  marker_.has_log = end.term >= 0;
+  marker_.term = end.term;
+  marker_.committed = std::min(marker_.committed, end.position);
   marker_.mount = MountIdOf(directory_);
   status = status.ok() ? WriteLogMarker(directory_, marker_, MarkerSync::kYes) : status;
   status = status.ok() ? SyncTerms() : status;
-  status = status.ok() ? Repair(*terms, *end) : status;
+  status = status.ok() ? Repair(terms, end) : status;
   status = status.ok() ? ChecksumSnapshots() : status;
   if (!status.ok()) {
     return std::unexpected(status);
   }
   doubt_.store(marker_.doubt);
-  return LogState{.end = *end, .newest_term = std::max(*vote, terms->last_term())};
+  return LogState{.end = end, .newest_term = std::max(vote, terms.last_term())};
 }
 
 void LogGuard::Doubt(LogDoubt doubt) {
@@ -134,11 +121,8 @@ Result<LastEntry> LogGuard::FindEnd(const RecordingLog& terms, std::int64_t wall
   const auto snapshots = SnapshotsIn(directory_).Positions().value_or(std::vector<std::int64_t>());
   GapSearch gaps{.from = snapshots.empty() ? 0 : snapshots.front() - log_base_};
   const Status closed = CloseRecordings(directory_ + "/archive", wall_ns, warn_, &gaps);
-  auto recordings = closed.ok() ? ListRecordings(directory_ + "/archive") : std::unexpected(closed);
-  if (!recordings) {
-    return std::unexpected(recordings.error());
-  }
-  recordings_ = std::move(*recordings);
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      recordings_, closed.ok() ? ListRecordings(directory_ + "/archive") : std::unexpected(closed));
   if (terms.log_recording() < 0) {
     Doubt(LogDoubt::kNewData);
     return LastEntry{.position = log_base_};
@@ -213,11 +197,8 @@ Status LogGuard::SyncTerms() const {
 }
 
 Status LogGuard::Sync() const {
-  const auto names = ListFiles(directory_ + "/archive");
-  if (!names) {
-    return names.error();
-  }
-  for (const std::string& name : *names) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto names, ListFiles(directory_ + "/archive"));
+  for (const std::string& name : names) {
     LOCKSTEP_RETURN_IF_ERROR(name.ends_with(".rec") ? SyncFile(directory_ + "/archive/" + name)
                                                     : Status::Ok());
   }
@@ -239,16 +220,10 @@ Status LogGuard::Close() {
 }
 
 Result<RecordingExtent> FindLogRecording(const std::string& data_directory) {
-  const auto terms = RecordingLog::Read(data_directory);
-  if (!terms) {
-    return std::unexpected(terms.error());
-  }
-  const auto recordings = ListRecordings(data_directory + "/archive");
-  if (!recordings) {
-    return std::unexpected(recordings.error());
-  }
-  const auto log = std::ranges::find(*recordings, terms->log_recording(), &RecordingExtent::id);
-  if (log == recordings->end()) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto terms, RecordingLog::Read(data_directory));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto recordings, ListRecordings(data_directory + "/archive"));
+  const auto log = std::ranges::find(recordings, terms.log_recording(), &RecordingExtent::id);
+  if (log == recordings.end()) {
     return Error(StatusCode::kNotFound, data_directory + " has no log");
   }
   return *log;

@@ -52,16 +52,11 @@ const char* Describe(LogDoubt doubt) {
 
 Result<LogMarker> ReadLogMarker(const std::string& data_directory) {
   const std::string path = MarkerPath(data_directory);
-  const auto file = OpenFile(path, O_RDONLY);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
   StoredMarker stored{};
-  const auto got = ReadAt(file->get(), path, std::as_writable_bytes(std::span(&stored, 1)), 0);
-  if (!got) {
-    return std::unexpected(got.error());
-  }
-  if (*got != sizeof(stored) || stored.checksum != MarkerChecksumOf(stored) ||
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const auto got, ReadAt(file.get(), path, std::as_writable_bytes(std::span(&stored, 1)), 0));
+  if (got != sizeof(stored) || stored.checksum != MarkerChecksumOf(stored) ||
       stored.version != kMarkerVersion) {
     return Error(StatusCode::kCorruption, path + " is damaged");
   }
@@ -84,12 +79,9 @@ Status WriteLogMarker(const std::string& data_directory, const LogMarker& marker
                       .mount = marker.mount};
   stored.checksum = MarkerChecksumOf(stored);
   const std::string path = MarkerPath(data_directory);
-  const auto file = OpenFile(path, O_WRONLY | O_CREAT);
-  if (!file) {
-    return file.error();
-  }
-  Status status = WriteAt(file->get(), path, std::as_bytes(std::span(&stored, 1)), 0);
-  return status.ok() && sync == MarkerSync::kYes ? SyncData(file->get(), path) : status;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_WRONLY | O_CREAT));
+  Status status = WriteAt(file.get(), path, std::as_bytes(std::span(&stored, 1)), 0);
+  return status.ok() && sync == MarkerSync::kYes ? SyncData(file.get(), path) : status;
 }
 
 }  // namespace lockstep

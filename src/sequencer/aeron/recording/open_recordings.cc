@@ -87,15 +87,9 @@ class Segment {
   static Result<Segment> Open(const std::string& directory, const Descriptor& recording,
                               std::int64_t base) {
     std::string path = fmt::format("{}/{}-{}.rec", directory, recording.recording, base);
-    auto file = OpenFile(path, O_RDWR);
-    if (!file) {
-      return std::unexpected(file.error());
-    }
-    const auto bytes = FileBytes(file->get(), path);
-    if (!bytes) {
-      return std::unexpected(bytes.error());
-    }
-    return Segment(std::move(path), std::move(*file), *bytes, recording, base);
+    LOCKSTEP_ASSIGN_OR_RETURN(auto file, OpenFile(path, O_RDWR));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, FileBytes(file.get(), path));
+    return Segment(std::move(path), std::move(file), bytes, recording, base);
   }
 
   [[nodiscard]] const std::string& path() const { return path_; }
@@ -141,11 +135,8 @@ class Segment {
       if (header.length == 0) {
         // The gap may begin within the previous frame.
         const std::int64_t last_at = at - AlignedUp(last.length, AeronFrame::kAlignment);
-        const auto is_complete = IsComplete(last, last_at);
-        if (!is_complete) {
-          return std::unexpected(is_complete.error());
-        }
-        return base_ + (*is_complete ? at : last_at);
+        LOCKSTEP_ASSIGN_OR_RETURN(const auto is_complete, IsComplete(last, last_at));
+        return base_ + (is_complete ? at : last_at);
       }
       if (!IsInPlace(header, at)) {
         return Damaged(at);
@@ -205,11 +196,8 @@ class Segment {
 
   // Returns zeros for bytes after the end of the file: a copy may end with its last frame.
   Status Read(std::span<std::byte> bytes, std::int64_t offset) const {
-    const auto got = ReadAt(file_.get(), path_, bytes, offset);
-    if (!got) {
-      return got.error();
-    }
-    std::ranges::fill(bytes.subspan(*got), std::byte{0});
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto got, ReadAt(file_.get(), path_, bytes, offset));
+    std::ranges::fill(bytes.subspan(got), std::byte{0});
     return Status::Ok();
   }
 
@@ -365,11 +353,8 @@ class Recording {
   [[nodiscard]] Result<std::int64_t> FindEnd(const WarningHandler& warn) const {
     std::int64_t end = descriptor_.start_position;
     for (auto base = bases_.rbegin(); base != bases_.rend(); ++base) {
-      auto segment = Segment::Open(directory_, descriptor_, *base);
-      if (!segment) {
-        return std::unexpected(segment.error());
-      }
-      const auto found = segment->FindEnd(warn);
+      LOCKSTEP_ASSIGN_OR_RETURN(auto segment, Segment::Open(directory_, descriptor_, *base));
+      const auto found = segment.FindEnd(warn);
       if (!found) {
         return found;
       }
@@ -423,11 +408,8 @@ class Recording {
       if (base + descriptor_.segment_bytes <= end) {
         continue;
       }
-      const auto segment = Segment::Open(directory_, descriptor_, base);
-      if (!segment) {
-        return segment.error();
-      }
-      LOCKSTEP_RETURN_IF_ERROR(base > end ? RemoveFile(segment->path()) : segment->CutAt(end));
+      LOCKSTEP_ASSIGN_OR_RETURN(const auto segment, Segment::Open(directory_, descriptor_, base));
+      LOCKSTEP_RETURN_IF_ERROR(base > end ? RemoveFile(segment.path()) : segment.CutAt(end));
     }
     return Status::Ok();
   }
@@ -446,11 +428,9 @@ Result<std::int64_t> EndAtGap(const Recording& recording, const Descriptor& desc
     return gap;
   }
   const bool is_open = descriptor.stop_position == kNullPosition;
-  const auto has_lost = *gap == end && is_open ? recording.HasFrameAfter(end) : *gap < end;
-  if (!has_lost) {
-    return std::unexpected(has_lost.error());
-  }
-  if (*has_lost) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto has_lost,
+                            *gap == end && is_open ? recording.HasFrameAfter(end) : *gap < end);
+  if (has_lost) {
     gaps.found.push_back(descriptor.recording);
   }
   return gap;
@@ -474,11 +454,8 @@ Result<std::int64_t> Close(const std::string& directory, const std::vector<std::
 // ---- the catalog ----
 
 Result<std::vector<std::byte>> ReadWhole(const FileDescriptor& file, const std::string& path) {
-  const auto size = FileBytes(file.get(), path);
-  if (!size) {
-    return std::unexpected(size.error());
-  }
-  std::vector<std::byte> bytes(static_cast<std::size_t>(*size));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto size, FileBytes(file.get(), path));
+  std::vector<std::byte> bytes(static_cast<std::size_t>(size));
   const auto got = ReadAt(file.get(), path, bytes, 0);
   return got ? Result<std::vector<std::byte>>(std::move(bytes)) : std::unexpected(got.error());
 }
@@ -506,26 +483,24 @@ Result<std::vector<CatalogEntry>> ReadCatalog(const std::string& path) {
   if (!file && file.error().code() == StatusCode::kNotFound) {
     return entries;
   }
-  const auto catalog = file ? ReadWhole(*file, path) : std::unexpected(file.error());
-  if (!catalog) {
-    return std::unexpected(catalog.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto catalog,
+                            file ? ReadWhole(*file, path) : std::unexpected(file.error()));
   CatalogHeader header{};
-  std::ranges::copy_n(catalog->begin(), std::min(std::ssize(*catalog), std::ptrdiff_t{32}),
+  std::ranges::copy_n(catalog.begin(), std::min(std::ssize(catalog), std::ptrdiff_t{32}),
                       std::as_writable_bytes(std::span(&header, 1)).begin());
   if (header.version >> 16 != kCatalogMajorVersion || header.alignment <= 0) {
     return Error(StatusCode::kCorruption, path + " is damaged");
   }
   Descriptor recording{};
   for (std::int64_t at = sizeof(header);
-       at + std::int64_t{sizeof(recording)} <= std::ssize(*catalog);
+       at + std::int64_t{sizeof(recording)} <= std::ssize(catalog);
        at += AlignedUp(recording.length + kDescriptorHeaderBytes, header.alignment)) {
-    std::memcpy(&recording, &(*catalog)[static_cast<std::size_t>(at)], sizeof(recording));
+    std::memcpy(&recording, &catalog[static_cast<std::size_t>(at)], sizeof(recording));
     if (recording.length == 0) {
       break;
     }
     const bool is_valid = recording.state == kValidRecording;
-    if (recording.length < 0 || at + recording.length > std::ssize(*catalog) ||
+    if (recording.length < 0 || at + recording.length > std::ssize(catalog) ||
         (is_valid && !IsPlausible(recording))) {
       return Error(StatusCode::kCorruption,
                    fmt::format("{}: recording {} is damaged", path, recording.recording));
@@ -540,12 +515,10 @@ Result<std::vector<CatalogEntry>> ReadCatalog(const std::string& path) {
 }  // namespace
 
 Result<std::vector<RecordingExtent>> ListRecordings(const std::string& directory) {
-  const auto catalog = ReadCatalog(fmt::format("{}/{}", directory, kCatalogName));
-  if (!catalog) {
-    return std::unexpected(catalog.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto catalog,
+                            ReadCatalog(fmt::format("{}/{}", directory, kCatalogName)));
   std::vector<RecordingExtent> recordings;
-  for (const CatalogEntry& entry : *catalog) {
+  for (const CatalogEntry& entry : catalog) {
     recordings.push_back({.id = entry.recording.recording,
                           .start = entry.recording.start_position,
                           .end = entry.recording.stop_position,
@@ -567,12 +540,9 @@ Status CloseRecordings(const std::string& directory, std::int64_t wall_ns,
     return !file ? file.error() : files.error();
   }
   for (auto& [offset, recording] : *catalog) {
-    const auto end = Close(directory, *files, recording, warn, gaps);
-    if (!end) {
-      return end.error();
-    }
-    if (recording.stop_position != *end) {
-      recording.stop_position = *end;
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto end, Close(directory, *files, recording, warn, gaps));
+    if (recording.stop_position != end) {
+      recording.stop_position = end;
       recording.stop_ms = wall_ns / 1'000'000;
       LOCKSTEP_RETURN_IF_ERROR(
           WriteAt(file->get(), path, std::as_bytes(std::span(&recording, 1)), offset));

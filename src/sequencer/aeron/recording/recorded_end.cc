@@ -35,20 +35,14 @@ std::int64_t PositionOf(const std::filesystem::path& file) {
 
 // The file holds consecutive frames, each starting with its length, and then zeros.
 Result<std::int64_t> BytesOfFrames(const std::string& path) {
-  const auto file = OpenFile(path, O_RDONLY);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
   for (std::int64_t end = 0;;) {
     std::array<std::byte, 8> bytes{};  // length, version, flags, type
-    const auto got = ReadAt(file->get(), path, bytes, end);
-    if (!got) {
-      return std::unexpected(got.error());
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto got, ReadAt(file.get(), path, bytes, end));
     std::int32_t length = 0;
     std::memcpy(&length, bytes.data(), sizeof(length));
     const bool is_padding = bytes[6] == std::byte{0};
-    if (*got < bytes.size() || length <= 0 || (length > kMaxFrameBytes && !is_padding)) {
+    if (got < bytes.size() || length <= 0 || (length > kMaxFrameBytes && !is_padding)) {
       return end;
     }
     end += (length + kFrameAlignment - 1) / kFrameAlignment * kFrameAlignment;

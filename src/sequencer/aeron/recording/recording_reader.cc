@@ -42,16 +42,13 @@ bool IsFrameAt(const AeronFrame& frame, std::int64_t position) {
 
 Result<RecordingReader> RecordingReader::Open(const std::string& archive, std::int64_t recording,
                                               std::int64_t from, std::int64_t until) {
-  const auto names = ListFiles(archive);
-  if (!names) {
-    return std::unexpected(names.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto names, ListFiles(archive));
   RecordingReader reader;
   reader.path_ = archive;
   reader.position_ = from;
   reader.until_ = until;
   const std::string prefix = std::to_string(recording) + "-";
-  for (const std::string& name : *names) {
+  for (const std::string& name : names) {
     if (name.starts_with(prefix) && name.ends_with(".rec")) {
       reader.files_[LeadingNumber<std::int64_t>(name.substr(prefix.size()))] = archive + "/" + name;
     }
@@ -72,12 +69,9 @@ Result<std::span<const std::byte>> RecordingReader::Peek(std::size_t bytes) {
     }
     const auto& [base, path] = *std::prev(after);
     path_ = path;
-    const auto file = OpenFile(path, O_RDONLY);
-    if (!file) {
-      return std::unexpected(file.error());
-    }
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
     window_.resize(std::min(kWindowBytes, static_cast<std::size_t>(until_ - position_)));
-    const auto got = ReadAt(file->get(), path, window_, position_ - base);
+    const auto got = ReadAt(file.get(), path, window_, position_ - base);
     window_.resize(got.value_or(0));
     window_position_ = position_;
     if (window_.size() < bytes) {  // a frame never spans two files

@@ -49,11 +49,8 @@ Result<RecordingLog> RecordingLog::Read(const std::string& data_directory) {
     return file.error().code() == StatusCode::kNotFound ? Result<RecordingLog>(log)
                                                         : std::unexpected(file.error());
   }
-  const auto bytes = FileBytes(file->get(), log.path_);
-  if (!bytes) {
-    return std::unexpected(bytes.error());
-  }
-  const auto size = static_cast<std::size_t>(*bytes);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto bytes, FileBytes(file->get(), log.path_));
+  const auto size = static_cast<std::size_t>(bytes);
   log.entries_.resize(size / sizeof(Entry));
   const auto got =
       ReadAt(file->get(), log.path_, std::as_writable_bytes(std::span(log.entries_)), 0);
@@ -144,28 +141,19 @@ Status RecordingLog::FitTo(std::int64_t end, std::span<const RecordingExtent> re
     return Status::Ok();
   }
   entries_ = std::move(fitted);
-  const auto file = OpenFile(path_, O_WRONLY);
-  if (!file) {
-    return file.error();
-  }
-  Status status = WriteAt(file->get(), path_, std::as_bytes(std::span(entries_)), 0);
-  return status.ok() ? SyncData(file->get(), path_) : status;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path_, O_WRONLY));
+  Status status = WriteAt(file.get(), path_, std::as_bytes(std::span(entries_)), 0);
+  return status.ok() ? SyncData(file.get(), path_) : status;
 }
 
 Result<std::int64_t> ReadNewestVote(const std::string& data_directory, std::int64_t last_term) {
   const std::string path = data_directory + "/cluster/node-state.dat";
-  const auto file = OpenFile(path, O_RDONLY);
-  if (!file) {
-    return std::unexpected(file.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
   std::array<std::byte, 64> bytes{};
-  const auto got = ReadAt(file->get(), path, bytes, 0);
-  if (!got) {
-    return std::unexpected(got.error());
-  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto got, ReadAt(file.get(), path, bytes, 0));
   NodeState state{};
   std::memcpy(&state, bytes.data(), sizeof(state));
-  if (*got != bytes.size() || !HasValidLayout(state) || state.term < -1 ||
+  if (got != bytes.size() || !HasValidLayout(state) || state.term < -1 ||
       state.term > last_term + kMaxFailedElections) {
     return Error(StatusCode::kCorruption, path + " is damaged");
   }
