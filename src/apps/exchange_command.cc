@@ -11,6 +11,7 @@
 #include "apps/common/http_options.h"
 #include "apps/common/stop_signals.h"
 #include "apps/common/subcommands.h"
+#include "base/logging.h"
 #include "base/os/shell_command.h"
 #include "net/tls/server_certificate.h"
 #include "net/tls/trust.h"
@@ -95,7 +96,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   ExchangeConfig config;
   if (!arguments.config_path.empty()) {
     if (Status status = ReadConfigFile(arguments.config_path, config); !status.ok()) {
-      std::fprintf(stderr, "%s: %s\n", name, status.message().c_str());
+      LogError(name, "{}", status.message());
       return 2;
     }
   }
@@ -103,7 +104,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
     config.data_directory = arguments.data_directory;
   }
   if (Status status = ApplyPromotion(config); !status.ok()) {
-    std::fprintf(stderr, "%s: %s\n", name, status.message().c_str());
+    LogError(name, "{}", status.message());
     return 2;
   }
   config.dev = arguments.dev && !config.is_standby;  // a standby creates no keys or markets
@@ -147,7 +148,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
     config.fix.market_address = arguments.fix_market;
   }
   if (Status status = CheckKind(config, kind); !status.ok()) {
-    std::fprintf(stderr, "%s: %s\n", name, status.message().c_str());
+    LogError(name, "{}", status.message());
     return 2;
   }
   if (kind == Kind::kExchange) {
@@ -155,12 +156,12 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   }
   if (!config.trusted_ca.empty()) {
     if (Status trusted = TrustOnly(config.trusted_ca); !trusted.ok()) {
-      std::fprintf(stderr, "%s: %s\n", name, trusted.message().c_str());
+      LogError(name, "{}", trusted.message());
       return 2;
     }
   }
   if (Status prepared = PrepareData(config, kind); !prepared.ok()) {
-    std::fprintf(stderr, "%s: %s\n", name, prepared.message().c_str());
+    LogError(name, "{}", prepared.message());
     return IsStopSignalPending() ? 0 : 1;
   }
   if (kind == Kind::kNode && !config.is_standby) {
@@ -168,7 +169,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   }
   auto process = ExchangeProcess::Start(config);
   if (!process) {
-    std::fprintf(stderr, "%s: %s\n", name, process.error().message().c_str());
+    LogError(name, "{}", process.error().message());
     if (IsStopSignalPending()) {
       return 0;  // startup was interrupted by a stop signal
     }
@@ -185,10 +186,11 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   const timespec interval = {0, kWatchNs};
   while (sigtimedwait(&stop_signals, nullptr, &interval) < 0 && !(*process)->WantsRestart()) {
     (*process)->Watch();
+    ReportSuppressedRepeats();
   }
   const bool again = (*process)->WantsRestart();
   if (!(*process)->Stop()) {
-    std::fprintf(stderr, "%s: stopped before all requests in flight were answered\n", name);
+    LogError(name, "stopped before all requests in flight were answered");
     return 1;
   }
   if (again) {

@@ -7,6 +7,7 @@
 #include "apps/common/exit_codes.h"
 #include "apps/common/stop_request.h"
 #include "apps/common/subcommands.h"
+#include "base/logging.h"
 #include "feeder/feeder.h"
 #include "net/address.h"
 
@@ -16,14 +17,14 @@ namespace {
 int RunFeederCommand(FeederOptions options, const std::string& addresses) {
   const auto parsed = ParseAddressList(addresses);
   if (!parsed) {
-    std::fprintf(stderr, "feeder: %s\n", parsed.error().message().c_str());
+    LogError("feeder", "{}", parsed.error().message());
     return kExitBadInput;
   }
   options.addresses = *parsed;
-  options.on_status = [](const std::string& line) { std::fprintf(stderr, "%s\n", line.c_str()); };
+  options.on_status = [](const std::string& line) { LogWarning("feeder", "{}", line); };
   const auto accepted = RunFeeder(options, WatchStopSignals());
   if (!accepted) {
-    std::fprintf(stderr, "feeder: %s\n", accepted.error().message().c_str());
+    LogError("feeder", "{}", accepted.error().message());
     return kExitBadInput;
   }
   std::printf("%" PRIu64 " prices were accepted\n", *accepted);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <cstdio>
 #include <optional>
 #include <string>
 #include <utility>
@@ -19,6 +18,7 @@
 #include "auth_service/user_roles.h"
 #include "base/assert.h"
 #include "base/hex.h"
+#include "base/logging.h"
 #include "base/time_units.h"
 #include "net/address_list.h"
 
@@ -65,10 +65,9 @@ class Repair {
         InvalidateAllSessions(transaction);
         LogRepair(transaction, "STORE_WENT_BACK", "",
                   {{"lastAccount", std::to_string(report_.last_account)}});
-        std::fputs(
-            "auth: THE STORE HAS GONE BACK: a gateway knows more. Its accounts, keys and "
-            "revocations are taken over, and all sessions end (docs/auth.md)\n",
-            stderr);
+        LogError("auth",
+                 "THE STORE HAS GONE BACK: a gateway knows more. Its accounts, keys and "
+                 "revocations are taken over, and all sessions end (docs/auth.md)");
       }
     }));
     if (is_repeat || report_.changes.empty()) {

@@ -6,6 +6,7 @@
 #include "audit/audit_chain.h"
 #include "auth/crypto/plain_bytes.h"
 #include "auth/crypto/seal.h"
+#include "base/logging.h"
 #include "base/strings.h"
 
 namespace lockstep {
@@ -135,7 +136,7 @@ Vault::CommitResult Vault::Commit(Transaction& transaction) {
 void Vault::RecordProblem(const Status& status) {
   const std::lock_guard lock(mutex_);
   if (!status.ok() && problem_.ok()) {
-    std::fprintf(stderr, "auth: the store has failed: %s\n", status.message().c_str());
+    LogError("auth", "the store has failed: {}", status.message());
   }
   problem_ = status;
 }
@@ -192,8 +193,7 @@ Status Vault::CheckMasterKey() const {
 void Vault::RecordDamaged(const std::string& name, const Status& why) {
   const std::lock_guard lock(mutex_);
   if (damaged_.insert(name).second) {
-    std::fprintf(stderr, "auth: DAMAGED RECORD: %s: this key is disabled on all gateways\n",
-                 why.message().c_str());
+    LogError("auth", "DAMAGED RECORD: {}: this key is disabled on all gateways", why.message());
   }
 }
 

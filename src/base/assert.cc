@@ -1,13 +1,19 @@
 #include "base/assert.h"
 
-#include <cstdio>
+#include <array>
+#include <charconv>
 #include <cstdlib>
+#include <string_view>
+
+#include "base/logger/logger.h"
 
 namespace lockstep {
 
 void AssertionFailed(const char* expression, const char* file, int line) {
-  std::fprintf(stderr, "%s:%d: assertion failed: %s\n", file, line, expression);
-  std::fflush(stderr);
+  std::array<char, 12> digits{};
+  char* const end = std::to_chars(digits.data(), digits.data() + digits.size(), line).ptr;
+  LogCrash("bug",
+           {file, ":", std::string_view(digits.data(), end), ": assertion failed: ", expression});
   std::abort();
 }
 

@@ -1,8 +1,7 @@
 #include "history/history_recorder.h"
 
-#include <cstdio>
-
 #include "base/limits.h"
+#include "base/logging.h"
 #include "history/store/keys.h"
 
 namespace lockstep {
@@ -10,9 +9,7 @@ namespace {
 
 constexpr const char* kSpoolName = "/events.spool";
 
-void WarnOnStderr(std::string_view warning) {
-  std::fprintf(stderr, "history: %.*s\n", static_cast<int>(warning.size()), warning.data());
-}
+void WarnOnStderr(std::string_view warning) { LogWarning("history", "{}", warning); }
 
 }  // namespace
 

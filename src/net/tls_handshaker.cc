@@ -5,10 +5,10 @@
 #include <sys/socket.h>
 
 #include <chrono>
-#include <cstdio>
 #include <utility>
 
 #include "base/counter.h"
+#include "base/logger/logger.h"
 #include "base/threads/thread_kind.h"
 #include "net/tcp_connection.h"
 #include "net/tls/tls_session.h"
@@ -144,10 +144,11 @@ void TlsHandshaker::CheckFiles() {
   const auto reloaded = certificate_->ReloadIfChanged();
   if (!reloaded) {
     Count(counters_.tls_certificates_refused);
-    std::fprintf(stderr, "%s: the changed certificate is refused, the old one stays in use: %s\n",
-                 options_.thread_name, reloaded.error().message().c_str());
+    WriteLog(LogLevel::kWarning, options_.thread_name,
+             "the changed certificate is refused, the old one stays in use: " +
+                 reloaded.error().message());
   } else if (*reloaded) {
-    std::fprintf(stderr, "%s: new connections get the changed certificate\n", options_.thread_name);
+    WriteLog(LogLevel::kInfo, options_.thread_name, "new connections get the changed certificate");
     counters_.tls_certificate_expires_s.store(
         static_cast<std::uint64_t>(certificate_->expires_s()));
   }

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <cmath>
 #include <csignal>
-#include <cstdio>
 #include <cstdlib>
 #include <ctime>
 #include <string_view>
 
 #include "backup/heal_record.h"
+#include "base/logging.h"
 #include "base/os/shell_command.h"
 #include "base/program_version.h"
 #include "base/smooth_clock.h"
@@ -43,10 +43,10 @@ constexpr int kReseedExit = 6;
 [[noreturn]] void ExitForReseed() {
   const std::string command = ProgramCommand() + " cluster reseed --replace" +
                               SameOption("--config") + SameOption("--data");
-  std::fprintf(stderr,
-               "cluster: run `%s` with an operator's key in LOCKSTEP_API_KEY and "
-               "LOCKSTEP_API_SECRET, then start this node\n",
-               command.c_str());
+  LogError("cluster",
+           "run `{}` with an operator's key in LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET, then "
+           "start this node",
+           command);
   std::_Exit(kReseedExit);
 }
 
@@ -100,7 +100,7 @@ ClusterNode::ClusterNode(const Parts& parts)
 
 void ClusterNode::Start() {
   if (const Status enough = CheckSocketBuffers(); !enough.ok()) {
-    std::fprintf(stderr, "cluster: %s\n", enough.message().c_str());
+    LogWarning("cluster", "{}", enough.message());
   }
   peers_.Start([this](std::int32_t member) { parts_.sequencer.ReportExit(member); });
   backup_.Start();
@@ -207,7 +207,7 @@ Admission ClusterNode::AwaitAdmission(std::int64_t recorded_position) {
       HealOrExit(response.why_not, Peers());
     }
     if (parts_.clock.MonotonicNs() - reported_ns > kReportIntervalNs) {
-      std::fprintf(stderr, "cluster: waiting to join: %s\n", response.why_not.c_str());
+      LogInfo("cluster", "waiting to join: {}", response.why_not);
       reported_ns = parts_.clock.MonotonicNs();
     }
     const timespec pause = {0, 20 * kNsPerMs};
@@ -240,7 +240,7 @@ void ClusterNode::AwaitCatchUp(std::int64_t give_up_ns) {
 }
 
 void ClusterNode::HealOrExit(const std::string& why, std::span<const NodeStatus> others) const {
-  std::fprintf(stderr, "cluster: this node needs a reseed: %s\n", why.c_str());
+  LogError("cluster", "this node needs a reseed: {}", why);
   // If this log has a different base from the other nodes' logs, it is not merely stale: one side
   // is wrong, and an operator must decide which.
   const auto has_same_base = [this](const NodeStatus& node) { return node.log_base == log_base_; };
@@ -258,7 +258,7 @@ std::vector<NodeStatus> ClusterNode::Peers() const {
 // A node from another cluster does not heal, because it may hold the only copy of some orders.
 void ClusterNode::ExitIfForeign() const {
   if (const std::string why = recovery_.WhyForeign(peers_.Fresh(kFreshNs)); !why.empty()) {
-    std::fprintf(stderr, "cluster: this node needs a reseed: %s\n", why.c_str());
+    LogError("cluster", "this node needs a reseed: {}", why);
     ExitForReseed();
   }
 }
@@ -344,10 +344,10 @@ void ClusterNode::RestartIfStalled(std::span<const NodeStatus> others) {
                                 .log_end = parts_.sequencer.log_state().value_or(LogState()).end,
                                 .applied = parts_.driver.applied_position()};
   if (stall_rule_.HasStalled(own, others, parts_.clock.MonotonicNs())) {
-    fmt::print(stderr,
-               "cluster: the election has made no progress here for 30 s, so this node is "
-               "restarting (Aeron's election state: {})\n",
-               parts_.sequencer.election_state());
+    LogError("cluster",
+             "the election has made no progress here for 30 s, so this node is restarting (Aeron's "
+             "election state: {})",
+             parts_.sequencer.election_state());
     RestartProcess();
   }
 }
@@ -367,8 +367,7 @@ void ClusterNode::CheckDigests() {
                     finding.position, finding.own, finding.other,
                     finding.verdict == Verdict::kMinority ? "a majority" : "another node",
                     Describe(finding.log));
-    std::fprintf(stderr, "ALARM: %s; this node %s\n", alarm.c_str(),
-                 must_stop ? "stops" : "continues");
+    LogError("cluster", "ALARM: {}; this node {}", alarm, must_stop ? "stops" : "continues");
     if (finding.verdict == Verdict::kMinority) {
       HealByRestart(parts_.config, alarm, ClusterViewJson());
     }
@@ -391,11 +390,10 @@ void ClusterNode::CheckClock() {
   }
   const bool leads = RequireLeader().ok();
   if (leads || !std::exchange(is_clock_reported_, true)) {
-    std::fprintf(stderr,
-                 "cluster: this node's clock is %.3f s %s the majority's: %s. Correct it (NTP)\n",
-                 std::abs(static_cast<double>(offset_ns)) / static_cast<double>(kNsPerSecond),
-                 offset_ns > 0 ? "ahead of" : "behind",
-                 leads ? "it is stepping down" : "it may not be the leader");
+    LogWarning("cluster", "this node's clock is {:.3f} s {} the majority's: {}. Correct it (NTP)",
+               std::abs(static_cast<double>(offset_ns)) / static_cast<double>(kNsPerSecond),
+               offset_ns > 0 ? "ahead of" : "behind",
+               leads ? "it is stepping down" : "it may not be the leader");
   }
   if (leads) {
     wants_restart_.store(true);
@@ -456,10 +454,9 @@ bool ClusterNode::Purge(std::int64_t position) {
     if (purged.code() == StatusCode::kUnavailable) {
       return false;
     }
-    std::fprintf(stderr, "cluster: %s\n", purged.message().c_str());
+    LogWarning("cluster", "{}", purged.message());
   } else if (parts_.sequencer.log_start() != before) {
-    std::fprintf(stderr, "cluster: the log before position %lld was removed\n",
-                 static_cast<long long>(parts_.sequencer.log_start()));
+    LogInfo("cluster", "the log before position {} was removed", parts_.sequencer.log_start());
   }
   return true;
 }

@@ -1,16 +1,14 @@
 #include "node/dev_setup.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 #include <cstdint>
-#include <cstdio>
 #include <filesystem>
 #include <string>
 #include <system_error>
 #include <utility>
 
+#include "base/logging.h"
 #include "node/cluster/cluster_survey.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/journal/read_only_replay.h"
@@ -90,7 +88,7 @@ void DevSetup::ReportForeignAccounts(const Census& census) const {
     if (keys_.dev_accounts().contains(account)) {
       continue;
     }
-    fmt::print(stderr, "dev: account {} {}\n", account,
+    LogWarning("dev", "account {} {}", account,
                census.absent.contains(account)
                    ? "is not created: maker, taker and admin are only created together"
                    : "already exists, so --dev gives it no key and no funds");

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
 
 #include "base/limits.h"
+#include "base/logging.h"
 #include "base/os/machine_memory.h"
 #include "lockstep_sbe/SetPoolSizes.h"
 #include "protocol/entry.h"
@@ -82,7 +82,7 @@ ExchangePools::ExchangePools(const EngineLimits& settings, const StateMachineDri
         std::string note;
         const PoolSizes sizes = SizesThatFit(settings, UsableMemoryBytes(), note);
         if (!note.empty()) {
-          std::fprintf(stderr, "memory: %s\n", note.c_str());
+          LogWarning("memory", "{}", note);
         }
         return sizes;
       }()),
@@ -144,7 +144,7 @@ void ExchangePools::Step(const std::optional<PoolSizes>& sizes, const Submit& su
   if (submit(message)) {
     submitted_ns_ = now_ns;
     if (!changes.empty()) {
-      std::fprintf(stderr, "pools: from now on %s\n", changes.c_str());
+      LogInfo("pools", "from now on {}", changes);
     }
   }
 }

@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include <cstddef>
-#include <cstdio>
 #include <cstdlib>
 #include <ctime>
 #include <functional>
@@ -14,6 +13,7 @@
 
 #include "base/clock.h"
 #include "base/limits.h"
+#include "base/logging.h"
 #include "base/os/plain_text.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
@@ -47,7 +47,7 @@ constexpr std::uint64_t kCommandsPerStep = 1'024;
 
 // A stuck reader will not recover. Restarting is better than publishing wrong data.
 void StopOnStall() {
-  std::fputs("a reader of the event ring is blocked: stopping\n", stderr);
+  LogError("sequencer", "a reader of the event ring is blocked: stopping");
   std::_Exit(3);
 }
 
@@ -222,7 +222,7 @@ SbeServerConfig ExchangeProcess::WithFastPath(SbeServerConfig sbe_config) {
 // commands. They are the same each time.
 void ExchangeProcess::SetUpMarketOnce() {
   if (const Status status = dev_setup_.Step(); !status.ok()) {
-    std::fprintf(stderr, "dev: no keys are created: %s\n", status.message().c_str());
+    LogWarning("dev", "no keys are created: {}", status.message());
   }
   const auto epoch = leadership_.ingress_epoch();
   if (!config_.dev || epoch == Leadership::kNoIngressEpoch || epoch == market_epoch_ ||
@@ -332,12 +332,12 @@ void ExchangeProcess::Watch() {
   fix_.SetStorageFailed(failed);
   if (failed) {
     const std::string why = sequencer_->StorageError();
-    std::fprintf(stderr, "storage: commands are no longer accepted: %s\n", why.c_str());
+    LogError("storage", "commands are no longer accepted: {}", why);
     sbe_.SetRefusal(GatewayRefusal::kStorageFailed, why);
     binance_->SetRefusal(TradingRefusal::kStorageFailed);
     admin_->SetRefusal(TradingRefusal::kStorageFailed);
   } else {
-    std::fputs("storage: commands are accepted again\n", stderr);
+    LogInfo("storage", "commands are accepted again");
     sbe_.SetRefusal(GatewayRefusal::kNone, "");
     binance_->SetRefusal(TradingRefusal::kNone);
     admin_->SetRefusal(TradingRefusal::kNone);

@@ -5,7 +5,6 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <cstdio>
 #include <ctime>
 #include <expected>
 #include <filesystem>
@@ -18,6 +17,7 @@
 #include <vector>
 
 #include "auth/feed/listen_key_sync.h"
+#include "base/logging.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "gateway/fix/session/fix_services.h"
@@ -108,7 +108,7 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
   LOCKSTEP_ASSIGN_OR_RETURN(auto audit,
                             AuditLog::Open(config.data_directory + "/audit.log", audit_clock));
   if (const std::string& torn = audit->torn_tail(); !torn.empty()) {
-    std::fprintf(stderr, "audit: %s\n", torn.c_str());
+    LogWarning("audit", "{}", torn);
   }
   SbeServerConfig sbe_config;
   sbe_config.address = sbe_address.host;
@@ -147,7 +147,7 @@ Status ExchangeProcess::OpenHistory() {
   options.rules = [this] { return driver_.rules(); };
   auto history = HistoryRecorder::Open(options, history_reader_);
   if (!history && MayDiscardHistory(config_, history.error())) {
-    std::fprintf(stderr, "history: %s\n", history.error().message().c_str());
+    LogWarning("history", "{}", history.error().message());
     const Status discarded = DiscardHistory(config_.data_directory);
     history = discarded.ok() ? HistoryRecorder::Open(options, history_reader_)
                              : std::unexpected(discarded);
@@ -265,7 +265,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
     keys_->AwaitReservations();
   }
   LOCKSTEP_RETURN_IF_ERROR(pools_.Check());
-  std::fprintf(stderr, "pools: %s\n", pools_.Describe().c_str());
+  LogInfo("pools", "{}", pools_.Describe());
   if (!IsInCluster()) {
     // Log the pool sizes before the first client command. Until the log has them, a replay takes
     // them from the settings, which may have changed by then.

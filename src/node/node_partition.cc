@@ -1,8 +1,8 @@
 #include "node/node_partition.h"
 
-#include <cstdio>
 #include <utility>
 
+#include "base/logging.h"
 #include "net/address.h"
 #include "store/open_store.h"
 
@@ -45,8 +45,7 @@ Status NodePartition::Follow(const std::string& own_http) {
   PartitionFollower::Options options{
       .coordinators = std::move(*coordinators),
       .copy_path = directory_ + "/partition-map",
-      .log_line =
-          [](const std::string& line) { std::fprintf(stderr, "clusters: %s\n", line.c_str()); },
+      .log_line = [](const std::string& line) { LogInfo("clusters", "{}", line); },
       .on_change =
           [this](std::shared_ptr<const PartitionState> state) { view_->Set(std::move(state)); }};
   LOCKSTEP_ASSIGN_OR_RETURN(follower_, PartitionFollower::Start(std::move(options), clock_));

@@ -3,9 +3,7 @@
 #include <time.h>
 
 #include <algorithm>
-#include <cinttypes>
 #include <cstddef>
-#include <cstdio>
 #include <cstdlib>
 #include <ctime>
 #include <optional>
@@ -27,6 +25,7 @@
 
 #include "protocol/commands.h"
 #endif
+#include "base/logging.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/LeadershipTerm.h"
 #include "lockstep_sbe/NewOrder.h"
@@ -94,10 +93,10 @@ constexpr void CrashOnPoison(std::span<const std::byte> /*entry*/, const StateMa
 constexpr int kFatalExit = 4;
 
 [[noreturn]] void ExitForNewerRules(std::int64_t position, std::uint32_t rules) {
-  std::fprintf(stderr,
-               "the entry at position %" PRId64 " activates rules %" PRIu32
-               ", which this program does not know: use a newer program\n",
-               position, rules);
+  LogError("sequencer",
+           "the entry at position {} activates rules {}, which this program does not know: use a "
+           "newer program",
+           position, rules);
   std::_Exit(kFatalExit);
 }
 

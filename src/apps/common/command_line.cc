@@ -2,11 +2,14 @@
 
 #include <CLI/CLI.hpp>
 #include <cstdio>
+#include <cstdlib>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "apps/common/exit_codes.h"
 #include "apps/common/program_commit.h"
+#include "base/logger/logger.h"
 #include "base/program_version.h"
 #include "net/tls/trust.h"
 
@@ -19,10 +22,22 @@ std::string VersionLine() {
          (commit.empty() ? ", built without git" : ", commit " + commit);
 }
 
+// An environment variable, because a server's child processes must use the same format.
+bool ChooseLogFormat() {
+  const char* const variable = std::getenv("LOCKSTEP_LOG_FORMAT");
+  const std::string_view format = variable == nullptr ? "" : variable;
+  SetLogFormat(format == "json" ? LogFormat::kJson : LogFormat::kText);
+  return format.empty() || format == "text" || format == "json";
+}
+
 }  // namespace
 
 int RunCommandLine(int argc, char** argv,
                    const std::function<void(CLI::App& root, int& exit_code)>& add_subcommands) {
+  if (!ChooseLogFormat()) {
+    std::fputs("lockstep: LOCKSTEP_LOG_FORMAT must be text or json\n", stderr);
+    return kExitBadInput;
+  }
   int exit_code = 0;
   CLI::App root("Lockstep: an exchange that matches in lockstep", "lockstep");
   root.require_subcommand(1);

@@ -3,8 +3,10 @@
 
 #include <csignal>
 #include <cstdio>
+#include <ctime>
 
 #include "apps/common/stop_signals.h"
+#include "base/logging.h"
 #include "base/status.h"
 
 namespace lockstep {
@@ -16,13 +18,15 @@ int ServeUntilStopped(const char* name, const Config& config) {
   const sigset_t stop_signals = BlockStopSignals();
   const auto server = Server::Start(config);
   if (!server) {
-    std::fprintf(stderr, "%s: %s\n", name, server.error().message().c_str());
+    LogError(name, "{}", server.error().message());
     return server.error().code() == StatusCode::kInvalidArgument ? 2 : 1;
   }
   std::printf("%s\n", (*server)->ReadyLine().c_str());
   std::fflush(stdout);
-  int signal = 0;
-  sigwait(&stop_signals, &signal);
+  const timespec second = {1, 0};
+  while (sigtimedwait(&stop_signals, nullptr, &second) < 0) {
+    ReportSuppressedRepeats();
+  }
   return 0;
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdio>
 #include <optional>
 #include <span>
 #include <string_view>
@@ -12,6 +11,7 @@
 #include "auth/crypto/plain_bytes.h"
 #include "auth/crypto/seal.h"
 #include "auth/crypto/sealed_file.h"
+#include "base/logging.h"
 #include "base/status.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
@@ -109,7 +109,7 @@ void ListenKeySync::Load() {
   if (const auto rows = plain ? DecodeListenKeys(*plain) : std::nullopt) {
     keys_.Merge(*rows);
   } else if (plain || plain.error().code() != StatusCode::kNotFound) {
-    std::fprintf(stderr, "keys: %s is unreadable, so its listenKeys are lost\n", file_.c_str());
+    LogWarning("keys", "{} is unreadable, so its listenKeys are lost", file_);
   }
 }
 
@@ -124,7 +124,7 @@ void ListenKeySync::KeepSaving(std::uint64_t saved) {
     const ListenKeys::Changes all = keys_.ChangesAfter(0, SIZE_MAX);
     const Status status = WriteSealedFile(file_, EncodeListenKeys(all.rows), secret_);
     if (!std::exchange(has_failed, !status.ok()) && has_failed) {
-      std::fprintf(stderr, "keys: listenKeys are not saved: %s\n", status.message().c_str());
+      LogError("keys", "listenKeys are not saved: {}", status.message());
     }
     saved = has_failed ? saved : all.last;
     Wait(UINT64_MAX,

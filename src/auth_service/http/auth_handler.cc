@@ -1,7 +1,6 @@
 #include "auth_service/http/auth_handler.h"
 
 #include <cstdint>
-#include <cstdio>
 #include <exception>
 #include <string>
 #include <string_view>
@@ -9,6 +8,7 @@
 
 #include "auth/crypto/seal.h"
 #include "auth/feed/sealed_messages.h"
+#include "base/logging.h"
 #include "gateway/customer_address.h"
 
 namespace lockstep {
@@ -55,7 +55,7 @@ AuthResult<std::string> Dispatch(const AuthEndpoint& endpoint, AuthService& serv
     }
     return endpoint.handler(service, request);
   } catch (const std::exception& error) {
-    std::fprintf(stderr, "auth: %s: %s\n", std::string(endpoint.path).c_str(), error.what());
+    LogError("auth", "{}: {}", endpoint.path, error.what());
     return Refuse(AuthErrorKind::kBusy);
   }
 }

@@ -1,7 +1,6 @@
 #include "net/client/http_client.h"
 
 #include <atomic>
-#include <cstdio>
 #include <map>
 #include <optional>
 #include <set>
@@ -9,6 +8,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "base/logger/logger.h"
 #include "base/time_units.h"
 #include "net/address.h"
 #include "net/client/client_connection.h"
@@ -197,8 +197,8 @@ class HttpClient::Impl {
   // Logs each change in whether a server is trusted. `why` is the reason for refusing it, or empty.
   void LogTrustChange(const std::string& address, const std::string& why) {
     if (why.empty() ? refused_.erase(address) != 0 : refused_.insert(address).second) {
-      std::fprintf(stderr, "tls: %s is %s%s\n", address.c_str(),
-                   why.empty() ? "no longer refused" : "refused: ", why.c_str());
+      WriteLog(why.empty() ? LogLevel::kInfo : LogLevel::kWarning, "tls",
+               address + (why.empty() ? " is no longer refused" : " is refused: " + why));
     }
   }
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
 
 #include "backup/release_mark.h"
+#include "base/logging.h"
 #include "lockstep_sbe/ActivateRules.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
@@ -37,7 +37,7 @@ void ClusterRules::LockOutOldBuilds() {
   }
   // Without the marker, an older build still exits, a little later, when it reads the log.
   if (const Status marked = WriteReleaseMark(parts_.data_directory); !marked.ok()) {
-    std::fprintf(stderr, "cluster: %s\n", marked.message().c_str());
+    LogError("cluster", "{}", marked.message());
   }
 }
 
@@ -51,7 +51,7 @@ void ClusterRules::LearnFirstRules(std::span<const NodeStatus> peers) {
   first_rules_.store(oldest->first_rules);
   if (const Status written = WriteFirstRules(parts_.data_directory, oldest->first_rules);
       !written.ok()) {
-    std::fprintf(stderr, "cluster: %s\n", written.message().c_str());
+    LogError("cluster", "{}", written.message());
   }
 }
 

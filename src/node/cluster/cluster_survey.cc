@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <utility>
 
 #include "base/clock.h"
+#include "base/logging.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
@@ -98,9 +98,7 @@ bool IsReachedDirectly(const ExchangeConfig& config) {
   return rest->host == (listens_everywhere ? own->host : listen->host);
 }
 
-void PrintClusterError(const std::string& text) {
-  std::fprintf(stderr, "cluster: %s\n", text.c_str());
-}
+void PrintClusterError(const std::string& text) { LogWarning("cluster", "{}", text); }
 
 void SetStatusKey(const Credentials& key) { StatusKey() = key; }
 

@@ -1,9 +1,9 @@
 #include "node/cluster/initial_rules.h"
 
-#include <cstdio>
 #include <filesystem>
 #include <system_error>
 
+#include "base/logging.h"
 #include "base/os/text_file.h"
 #include "base/strings.h"
 #include "protocol/rules.h"
@@ -34,7 +34,7 @@ std::uint32_t FirstRulesAtStart(const std::string& data_directory) {
   if (!HasLog(data_directory)) {
     // Without the file, an operator must activate the rules.
     if (const Status written = WriteFirstRules(data_directory, kNewestRules); !written.ok()) {
-      std::fprintf(stderr, "cluster: %s\n", written.message().c_str());
+      LogError("cluster", "{}", written.message());
     }
   }
   return ReadFirstRules(data_directory);

@@ -1,9 +1,9 @@
 #include "node/cluster/log_time_watch.h"
 
 #include <cmath>
-#include <cstdio>
 #include <utility>
 
+#include "base/logging.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 #include "base/time_units.h"
@@ -46,11 +46,11 @@ void LogTimeWatch::Watch() {
   }
   reported_ = off;
   if (off == 0) {
-    std::fputs("clock: the log's time agrees with the machine's clock again\n", stderr);
+    LogInfo("clock", "the log's time agrees with the machine's clock again");
     return;
   }
-  std::fprintf(
-      stderr, "clock: the log's time is %.1f s %s the machine's clock, which was set: it %s\n",
+  LogWarning(
+      "clock", "the log's time is {:.1f} s {} the machine's clock, which was set: it {}",
       std::abs(static_cast<double>(ahead_ns)) / kNsPerSecond, ahead_ns > 0 ? "ahead of" : "behind",
       ahead_ns > 0 ? "runs at half speed until the two agree" : "catches up within 77 minutes");
 }

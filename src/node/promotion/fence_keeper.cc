@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <expected>
 #include <utility>
 
+#include "base/logging.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 #include "base/time_units.h"
@@ -144,8 +144,7 @@ void FenceKeeper::OnResponse(Contact& contact, std::int64_t sent_ns,
                              const Result<FenceMessage>& response) {
   const bool is_foreign = !response && response.error().code() == StatusCode::kInvalidArgument;
   if (is_foreign && !std::exchange(contact.is_reported, true)) {
-    std::fprintf(stderr, "fence: %s: %s\n", contact.address.c_str(),
-                 response.error().message().c_str());
+    LogWarning("fence", "{}: {}", contact.address, response.error().message());
   }
   contact.asked_ns = std::max(contact.asked_ns, sent_ns);
   contact.responds = response.has_value() || is_foreign;
@@ -246,7 +245,7 @@ bool FenceKeeper::IsMeant(const Fence& fence, bool is_own_standby) const {
 void FenceKeeper::Obey(const Fence& fence) {
   gate_.Fence();
   fence_ = fence;
-  std::fprintf(stderr, "ALARM: %s\n", DescribeFence(fence).c_str());
+  LogError("fence", "ALARM: {}", DescribeFence(fence));
   StartSending();
 }
 
@@ -272,7 +271,7 @@ void FenceKeeper::SetWaived(bool is_waived) {
     Check(RemoveFile(path));
     Check(SyncDirectory(config_.data_directory));
   }
-  std::fprintf(stderr, "fence: the standby's lease is %s\n", is_waived_ ? "waived" : "required");
+  LogInfo("fence", "the standby's lease is {}", is_waived_ ? "waived" : "required");
 }
 
 bool FenceKeeper::NeedsLease() const {
@@ -304,7 +303,7 @@ void FenceKeeper::UpdateGate() {
 
 bool FenceKeeper::Check(const Status& status) {
   if (!status.ok() && std::exchange(last_error_, status.message()) != status.message()) {
-    std::fprintf(stderr, "fence: %s\n", status.message().c_str());
+    LogWarning("fence", "{}", status.message());
   }
   return status.ok();
 }

@@ -6,7 +6,6 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <cstdio>
 #include <expected>
 #include <filesystem>
 #include <system_error>
@@ -16,6 +15,7 @@
 #include "backup/backup_manifest.h"
 #include "backup/restore.h"
 #include "base/clock.h"
+#include "base/logging.h"
 #include "base/os/data_owner.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
@@ -39,9 +39,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void ReportPromotion(const std::string& text) {
-  std::fprintf(stderr, "promote: %s\n", text.c_str());
-}
+void ReportPromotion(const std::string& text) { LogInfo("promote", "{}", text); }
 
 // An absolute path without links and without a slash at its end.
 std::string PlainPath(const std::string& path) {

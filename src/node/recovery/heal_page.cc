@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "base/logging.h"
 #include "net/web/response_head.h"
 #include "node/services/service_setup.h"
 
@@ -44,8 +44,7 @@ HealPage::HealPage(const ExchangeConfig& config) {
     web_ = web ? std::move(*web) : nullptr;
   }
   if (!status.ok()) {
-    std::fprintf(stderr, "heal: /metrics is not available meanwhile: %s\n",
-                 status.message().c_str());
+    LogWarning("heal", "/metrics is not available meanwhile: {}", status.message());
   }
   loop_.Start();
 }

@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <filesystem>
 #include <system_error>
 #include <vector>
 
+#include "base/logging.h"
 #include "base/os/posix_file.h"
 #include "history/store/store.h"
 #include "sequencer/aeron/recording/log_base.h"
@@ -31,8 +31,7 @@ Status SetHistoryAside(const std::string& data_directory) {
     moved = SyncDirectory(data_directory);
   }
   if (moved.ok()) {
-    std::fprintf(stderr, "history: the earlier orders and trades are in %s and no longer shown\n",
-                 to.c_str());
+    LogWarning("history", "the earlier orders and trades are in {} and no longer shown", to);
   }
   return moved;
 }
@@ -82,9 +81,7 @@ Status PrepareHistoryReplay(const ExchangeConfig& config, std::int64_t stored) {
   if (!log_start || (*log_start != 0 && std::ranges::none_of(positions, is_usable))) {
     return Status::Ok();
   }
-  std::fprintf(stderr,
-               "history: it ends at position %lld, and the rest will be rebuilt from the log\n",
-               static_cast<long long>(stored));
+  LogInfo("history", "it ends at position {}, and the rest will be rebuilt from the log", stored);
   const SnapshotStore aside(snapshots.directory() + ".old", nullptr);
   Status status = MakeDirectories(aside.directory());
   for (const std::int64_t position : positions) {

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdio>
 #include <iterator>
 #include <vector>
 
+#include "base/logging.h"
 #include "node/recovery/node_heal.h"
 #include "sequencer/members/divergence.h"
 #include "sequencer/members/heal_rule.h"
@@ -65,7 +65,7 @@ void HistoryWatch::Step(const Newcomer& own, std::span<const NodeStatus> others)
     }
   } else if (!cannot_heal() &&
              MayLeaveToHeal(own.member, now_ns - since_ns, others, config_.members.size())) {
-    std::fprintf(stderr, "cluster: %s\n", fault.c_str());
+    LogError("cluster", "{}", fault);
     HealByRestart(config_, fault, {});
     cannot_heal_.store(true);
   }

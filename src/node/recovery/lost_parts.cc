@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <atomic>
 #include <cstdint>
-#include <cstdio>
 #include <expected>
 #include <filesystem>
 #include <iterator>
@@ -18,6 +17,7 @@
 #include "backup/heal_record.h"
 #include "backup/restore.h"
 #include "base/clock.h"
+#include "base/logging.h"
 #include "base/os/posix_file.h"
 #include "base/threads/event_ring.h"
 #include "history/history_recorder.h"
@@ -122,8 +122,7 @@ Status StartNewLog(const ExchangeConfig& config) {
   if (!first) {
     return first.error();
   }
-  std::fprintf(stderr, "journal: a new log begins at position %lld\n",
-               static_cast<long long>(begin));
+  LogInfo("journal", "a new log begins at position {}", begin);
   return Status::Ok();
 }
 
@@ -195,8 +194,8 @@ Status CheckHistory(const ExchangeConfig& config) {
                             "have history as far back as the log reaches, start once with ") +
                     kBeginAnewOption);
   }
-  std::fprintf(stderr, "history: %s/history is missing, and will be rebuilt from the log, %s\n",
-               data.c_str(), is_whole ? "which is complete" : "as far back as that reaches");
+  LogWarning("history", "{}/history is missing, and will be rebuilt from the log, {}", data,
+             is_whole ? "which is complete" : "as far back as that reaches");
   return SetSnapshotsAside(data, log->front().base);
 }
 
@@ -242,7 +241,7 @@ Status CheckNodeParts(const ExchangeConfig& config) {
   if (const auto record = ReadHealRecord(data); record && !record->due.empty()) {
     return Status::Ok();
   }
-  std::fprintf(stderr, "heal: %s is missing. %s\n", lost.c_str(), advice.c_str());
+  LogError("heal", "{} is missing. {}", lost, advice);
   return RecordHealDue(data, lost + " is missing", {}, SystemClock().WallNs());
 }
 
@@ -250,8 +249,7 @@ void RecordParts(const ExchangeConfig& config) {
   for (const char* const part :
        {config.members.empty() ? kJournal : kArchive, kHistory, kAuditLog}) {
     if (const Status noted = AddToContents(config.data_directory, part); !noted.ok()) {
-      std::fprintf(stderr, "a loss of %s would not be noticed: %s\n", part,
-                   noted.message().c_str());
+      LogWarning("storage", "a loss of {} would not be noticed: {}", part, noted.message());
     }
   }
 }

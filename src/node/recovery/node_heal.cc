@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <csignal>
 #include <cstdint>
-#include <cstdio>
 #include <cstdlib>
 #include <ctime>
 #include <filesystem>
@@ -15,6 +14,7 @@
 #include "backup/backup_client.h"
 #include "backup/heal_record.h"
 #include "backup/restore.h"
+#include "base/logging.h"
 #include "base/os/posix_file.h"
 #include "base/time_units.h"
 #include "node/cluster/cluster_survey.h"
@@ -41,7 +41,7 @@ constexpr std::int64_t kPollIntervalNs = 250 * kNsPerMs;
 constexpr std::int64_t kRetryPauseNs = 2 * kNsPerSecond;
 constexpr double kBytesPerMib = 1 << 20;
 
-void ReportHeal(const std::string& text) { std::fprintf(stderr, "heal: %s\n", text.c_str()); }
+void ReportHeal(const std::string& text) { LogWarning("heal", "{}", text); }
 
 // Replaces the data of one node.
 // Threads: the main thread.
@@ -197,7 +197,7 @@ Status FinishReseed(const std::string& data_directory) {
                             LockDataDirectory(data_directory, SystemClock(), kHealLockWaitNs));
   const auto finished = FinishRestore(data_directory);
   if (finished && *finished) {
-    std::fprintf(stderr, "cluster: finished an interrupted restore or reseed\n");
+    LogInfo("cluster", "finished an interrupted restore or reseed");
   }
   return finished ? Status::Ok() : finished.error();
 }

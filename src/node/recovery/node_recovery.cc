@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <cstdlib>
 #include <utility>
 
+#include "base/logging.h"
 #include "node/cluster/cluster_survey.h"
 #include "node/recovery/history_repair.h"
 #include "node/recovery/restart.h"
@@ -30,7 +30,7 @@ std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
   }
   const char* const doubt = Describe(sequencer_.log_doubt());
   if (log->end.term >= 0 && !std::exchange(is_doubt_reported_, true)) {
-    std::fprintf(stderr, "cluster: this node's log may be incomplete: %s\n", doubt);
+    LogWarning("cluster", "this node's log may be incomplete: {}", doubt);
   }
   if (ClusterIdsOf(others).size() > 1) {
     return "the other members belong to different clusters";
@@ -47,10 +47,10 @@ std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
   const std::int64_t stored = history_.stored_position();
   const std::int64_t end = std::max(response.floor->end.position, log->end.position);
   if (stored > end && std::ranges::all_of(others, &NodeStatus::knows_recovery)) {
-    std::fprintf(stderr,
-                 "ALARM: entries are lost: the most complete log ends at position %lld, but this "
-                 "node had executed up to %lld\n",
-                 static_cast<long long>(end), static_cast<long long>(stored));
+    LogError("cluster",
+             "ALARM: entries are lost: the most complete log ends at position {}, but this node "
+             "had executed up to {}",
+             end, stored);
     if (const Status discarded = DiscardHistory(config_.data_directory); !discarded.ok()) {
       return discarded.message();
     }
@@ -97,7 +97,7 @@ void NodeRecovery::Step(std::span<const NodeStatus> others, bool leads) {
 
 void NodeRecovery::ReportError(const Status& status) {
   if (!status.ok() && std::exchange(last_error_, status.message()) != status.message()) {
-    std::fprintf(stderr, "cluster: %s\n", status.message().c_str());
+    LogWarning("cluster", "{}", status.message());
   }
 }
 

@@ -5,6 +5,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include <cerrno>
 #include <charconv>
 #include <cstdio>
 #include <filesystem>
@@ -12,6 +13,8 @@
 #include <string>
 #include <system_error>
 #include <vector>
+
+#include "base/logging.h"
 
 namespace lockstep {
 namespace {
@@ -61,7 +64,7 @@ void RestartProcess() {
   CloseDescriptorsOnExec();
   std::fflush(nullptr);
   execv("/proc/self/exe", arguments.data());
-  std::perror("node: restart failed");
+  LogError("node", "restart failed: {}", std::generic_category().message(errno));
 }
 
 }  // namespace lockstep

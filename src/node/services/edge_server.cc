@@ -1,12 +1,12 @@
 #include "node/services/edge_server.h"
 
 #include <cstdint>
-#include <cstdio>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "auth/feed/sealed_messages.h"
+#include "base/logging.h"
 #include "edge/api_relay.h"
 #include "edge/contract_relay.h"
 #include "edge/demo_funds_relay.h"
@@ -107,8 +107,7 @@ Status EdgeServer::Run() {
   auto follower = PartitionFollower::Start(
       {.coordinators = std::move(coordinators),
        .copy_path = config_.map_path,
-       .log_line =
-           [](const std::string& line) { std::fprintf(stderr, "edge: %s\n", line.c_str()); },
+       .log_line = [](const std::string& line) { LogInfo("edge", "{}", line); },
        .on_change =
            [this](const std::shared_ptr<const PartitionState>& state) { SetState(state); }},
       clock_);

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cerrno>
 #include <chrono>
-#include <cstdio>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -14,6 +13,7 @@
 #include "auth/feed/remote_key_source.h"
 #include "auth_service/feed_service.h"
 #include "auth_service/user_records.h"
+#include "base/logging.h"
 #include "base/time_units.h"
 #include "client/command_builder.h"
 #include "lockstep_sbe/CommandHeader.h"
@@ -76,10 +76,10 @@ Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, b
   if (!config.auth.service.empty()) {
     LOCKSTEP_RETURN_IF_ERROR(keys->Connect(config));
   } else if (keys->local_->size() == 0 && !config.dev) {
-    std::fprintf(stderr,
-                 "keys: %s/keys.sealed has none, so no user or operator can log on; with "
-                 "--auth users create their own (docs/auth.md)\n",
-                 config.KeyDirectory().c_str());
+    LogWarning("keys",
+               "{}/keys.sealed has none, so no user or operator can log on; with --auth users "
+               "create their own (docs/auth.md)",
+               config.KeyDirectory());
   }
   LOCKSTEP_ASSIGN_OR_RETURN(auto key, MasterKey::Load(config.KeyDirectory() + "/master.key"));
   const KeyStore* const all = keys->layers_ != nullptr
@@ -131,7 +131,7 @@ Status NodeKeys::Connect(const ExchangeConfig& config) {
   KeyFeed::Options options;
   options.copy_path = config.data_directory + "/keys.copy";
   options.max_age_ns = config.auth.max_age_ns;
-  options.log_line = [](const std::string& line) { std::fprintf(stderr, "%s\n", line.c_str()); };
+  options.log_line = [](const std::string& line) { LogInfo("keys", "{}", line); };
   options.on_late_account = [this](AccountId account) {
     if (!account.IsNone()) {
       new_accounts_.Add(account);

@@ -1,10 +1,8 @@
 #include "node/services/node_udp_feed.h"
 
-#include <fmt/format.h>
-
-#include <cstdio>
 #include <utility>
 
+#include "base/logging.h"
 #include "base/os/posix_file.h"
 
 namespace lockstep {
@@ -68,7 +66,7 @@ void NodeUdpFeed::Send(std::span<const std::byte> packet) {
   packets_.fetch_add(1, std::memory_order_relaxed);
   const int error = sender_ ? sender_->Send(packet) : 0;
   if (error != 0 && failures_.fetch_add(1, std::memory_order_relaxed) == 0) {
-    fmt::print(stderr, "udp feed: {} (further failures are only counted)\n",
+    LogWarning("udp feed", "{} (further failures are only counted)",
                IoError(route_.address, "sendto", error).message());
   }
 }

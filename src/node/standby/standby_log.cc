@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <cstdio>
 #include <expected>
 #include <filesystem>
 #include <functional>
@@ -18,6 +17,7 @@
 #include <vector>
 
 #include "backup/shipping/log_chunk.h"
+#include "base/logging.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
 #include "sequencer/snapshot_store.h"
@@ -74,9 +74,7 @@ bool IsStandbyDirectory(const std::string& data_directory) {
   return std::filesystem::exists(StandbyLogDirectory(data_directory), ignored);
 }
 
-void ReportStandby(std::string_view text) {
-  std::fprintf(stderr, "standby: %.*s\n", static_cast<int>(text.size()), text.data());
-}
+void ReportStandby(std::string_view text) { LogWarning("standby", "{}", text); }
 
 Status ReadStandbyLog(const std::string& data_directory, std::int64_t from,
                       const std::function<Status(const LogChunk&)>& visit) {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <cstdio>
 #include <cstdlib>
 #include <mutex>
 #include <string>
@@ -11,6 +10,7 @@
 
 #include "backup/shipping/log_chunk.h"
 #include "base/leadership.h"
+#include "base/logging.h"
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "base/time_units.h"
@@ -28,8 +28,8 @@ constexpr std::size_t kMaxUnappliedChunks = 4;
 
 // A restart would not help. docs/operations.md lists the exit codes.
 [[noreturn]] void ExitForBadData(const Status& reason, const std::string& directory) {
-  std::fprintf(stderr, "ALARM: %s. For a new base copy, rename %s/cluster and start the standby\n",
-               reason.message().c_str(), directory.c_str());
+  LogError("standby", "ALARM: {}. For a new base copy, rename {}/cluster and start the standby",
+           reason.message(), directory);
   std::_Exit(5);
 }
 

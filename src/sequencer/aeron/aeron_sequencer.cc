@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <utility>
 
 #include "base/assert.h"
 #include "base/limits.h"
+#include "base/logging.h"
 #include "base/time_units.h"
 #include "sequencer/aeron/jvm/aeron_settings.h"
 #include "sequencer/aeron/jvm/driver_space.h"
@@ -27,9 +27,7 @@ constexpr std::int64_t kLingerNs = 500 * kNsPerMs;
 AeronOptions WithDefaults(AeronOptions options) {
   LOCKSTEP_ASSERT(options.clock != nullptr);
   if (!options.warn) {
-    options.warn = [](std::string_view warning) {
-      std::fprintf(stderr, "aeron: %.*s\n", static_cast<int>(warning.size()), warning.data());
-    };
+    options.warn = [](std::string_view warning) { LogWarning("aeron", "{}", warning); };
   }
   return options;
 }

@@ -4,12 +4,12 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <cstdio>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "base/assert.h"
+#include "base/logging.h"
 #include "protocol/entry.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/journal/read_only_replay.h"
@@ -22,9 +22,7 @@ JournalOptions WithDefaults(JournalOptions options) {
   LOCKSTEP_ASSERT(options.clock != nullptr && options.segment_bytes >= kMinSegmentBytes &&
                   options.segment_bytes % 4096 == 0 && options.ring_bytes >= kMinRingBytes);
   if (!options.warn) {
-    options.warn = [](std::string_view warning) {
-      std::fprintf(stderr, "journal: %.*s\n", static_cast<int>(warning.size()), warning.data());
-    };
+    options.warn = [](std::string_view warning) { LogWarning("journal", "{}", warning); };
   }
   return options;
 }

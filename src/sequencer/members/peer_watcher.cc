@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdio>
 #include <memory>
 #include <utility>
 
+#include "base/logging.h"
 #include "base/smooth_clock.h"
 #include "base/threads/thread_kind.h"
 #include "client/rest/rest_client.h"
@@ -94,8 +94,7 @@ void PeerWatcher::Watch(Peer& peer) {
     // Often a typo in the settings. But the name may resolve later, so the node continues.
     const bool is_unknown = !response && response.error().code() == StatusCode::kInvalidArgument;
     if (is_unknown && !std::exchange(is_reported, true)) {
-      std::fprintf(stderr, "cluster: member %d: %s\n", peer.addresses.id,
-                   response.error().message().c_str());
+      LogWarning("cluster", "member {}: {}", peer.addresses.id, response.error().message());
     }
     if (!response || response->status != 200) {
       continue;
@@ -103,8 +102,8 @@ void PeerWatcher::Watch(Peer& peer) {
     auto status = ParseNodeStatus(response->body);
     if (status && status->is_public_part) {
       if (!std::exchange(is_reported, true)) {
-        std::fprintf(stderr, "cluster: member %d has another secret, and %s\n", peer.addresses.id,
-                     kOnlyPublicStatus);
+        LogWarning("cluster", "member {} has another secret, and {}", peer.addresses.id,
+                   kOnlyPublicStatus);
       }
     } else if (status && status->member == peer.addresses.id) {
       const std::lock_guard lock(mutex_);

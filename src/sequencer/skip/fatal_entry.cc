@@ -12,6 +12,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/logger/logger.h"
 #include "base/os/build_id.h"
 #include "base/os/posix_file.h"
 #include "protocol/entry.h"
@@ -33,11 +34,6 @@ std::uint32_t BuildThatWrote(std::span<const std::byte> entry) {
   return reader.IsEntry() ? static_cast<std::uint32_t>(reader.Header().bootId()) : 0;
 }
 
-// The process is ending, so write errors are ignored.
-void WriteInCrash(int file, std::string_view text) {
-  [[maybe_unused]] const ssize_t ignored = write(file, text.data(), text.size());
-}
-
 void OnCrash(int number) {
   if (applying_position != FatalEntry::kNone) {
     applying_mark->UndoBegin();
@@ -48,14 +44,14 @@ void OnCrash(int number) {
     *last = '\n';
     if (const int file = open(crash_record_path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
         file >= 0) {
-      WriteInCrash(file, {line.data(), last + 1});
+      // The process is ending, so errors are ignored.
+      [[maybe_unused]] const ssize_t written =
+          write(file, line.data(), static_cast<std::size_t>(last + 1 - line.data()));
       fsync(file);
       close(file);
     }
-    WriteInCrash(STDERR_FILENO, "the entry at position ");
-    WriteInCrash(STDERR_FILENO, {line.data(), end});
-    WriteInCrash(STDERR_FILENO,
-                 " has stopped this process: see `skip_entry` in docs/operations.md\n");
+    LogCrash("sequencer", {"the entry at position ", std::string_view(line.data(), end),
+                           " has stopped this process: see `skip_entry` in docs/operations.md"});
   }
   raise(number);  // the default action is back in place
 }

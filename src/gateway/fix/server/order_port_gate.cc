@@ -3,10 +3,10 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <cstdio>
 #include <utility>
 
 #include "base/limits.h"
+#include "base/logging.h"
 #include "base/status.h"
 #include "base/strong_id.h"
 #include "gateway/gateway_limits.h"
@@ -89,7 +89,7 @@ void OrderPortGate::StartListening() {
   is_listening_ = status.ok();
   services_.counters.order_port_listening.store(is_listening_ ? 1 : 0);
   if (!std::exchange(has_logged_error_, !is_listening_) && !is_listening_) {
-    std::fprintf(stderr, "fix: %s; trying again\n", status.message().c_str());
+    LogWarning("fix", "{}; trying again", status.message());
   }
 }
 

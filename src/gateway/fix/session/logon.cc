@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <cstdio>
 #include <optional>
 #include <span>
 #include <string>
@@ -15,6 +14,7 @@
 #include "auth/key_store.h"
 #include "base/ascii.h"
 #include "base/counter.h"
+#include "base/logging.h"
 #include "base/time_units.h"
 #include "gateway/fix/codec/message.h"
 #include "gateway/fix/codec/message_writer.h"
@@ -265,9 +265,8 @@ void RefuseLogon(const Logon& logon, const LogonRefusal& refusal, Services& serv
   Count(services.counters.logons_refused.at(static_cast<std::size_t>(refusal.failure)));
   if (services.log_throttle.Take(services.monotonic_ns)) {
     const bool is_printable = IsCompId(logon.client_comp_id, Dialect::kStandard);
-    std::fprintf(stderr, "fix: refused the Logon of %s from %s: %s\n",
-                 is_printable ? logon.client_comp_id.c_str() : "?", logon.peer.c_str(),
-                 refusal.text.c_str());
+    LogWarning("fix", "refused the Logon of {} from {}: {}",
+               is_printable ? logon.client_comp_id : "?", logon.peer, refusal.text);
   }
   // QuickFIX counts any Logout as the message that it has expected, and would skip a report.
   const bool is_reset = logon.resets_numbers || logon.dialect == Dialect::kBinance;

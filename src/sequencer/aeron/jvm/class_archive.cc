@@ -10,6 +10,7 @@
 #include <initializer_list>
 #include <system_error>
 
+#include "base/logging.h"
 #include "base/os/posix_file.h"
 #include "sequencer/aeron/jvm/aeron_natives.h"
 #include "sequencer/aeron/jvm/aeron_options.h"
@@ -32,7 +33,7 @@ bool InChild(const std::function<Status()>& work) {
     dup2(nowhere.get(), STDOUT_FILENO);
     const Status done = work();
     if (!done.ok()) {
-      std::fprintf(stderr, "%s\n", done.message().c_str());
+      LogWarning("aeron", "{}", done.message());
     }
     _exit(done.ok() ? 0 : 1);
   }

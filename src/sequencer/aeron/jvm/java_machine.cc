@@ -3,11 +3,11 @@
 #include <dlfcn.h>
 #include <sys/resource.h>
 
-#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 
 #include "base/assert.h"
+#include "base/logging.h"
 #include "base/threads/thread_kind.h"
 #include "sequencer/aeron/jvm/java_home.h"
 
@@ -149,7 +149,7 @@ Status JavaMachine::Create(const JavaMachineOptions& options) {
     return {StatusCode::kIoError, "libjvm does not have JNI_CreateJavaVM"};
   }
   if (const Status tested = CheckJavaIsTested(library.home); !tested.ok()) {
-    std::fprintf(stderr, "cluster: %s\n", tested.message().c_str());
+    LogWarning("cluster", "{}", tested.message());
   }
   std::vector<std::string> texts = MachineOptions(options, library.home);
   std::vector<JavaVMOption> entries;

@@ -1,0 +1,43 @@
+// How a server reports to its operator: LogWarning("history", "{} is missing", path).
+//
+// Arguments may contain users' text. Messages with the same format count as repeats, except that
+// the format "{}" compares the text. docs/logging.md says what each level means.
+// The SDK does not link fmt, so its folders call WriteLog. The engine logs nothing.
+// Threads: any.
+#pragma once
+
+#include <fmt/core.h>
+
+#include <string>
+#include <string_view>
+
+#include "base/logger/logger.h"
+
+namespace lockstep {
+
+inline void LogFormatted(LogLevel level, std::string_view component, fmt::string_view format,
+                         fmt::format_args arguments) {
+  const std::string message = fmt::vformat(format, arguments);
+  const std::string_view kind(format.data(), format.size());
+  WriteLog(level, component, message, kind == "{}" ? std::string_view() : kind);
+}
+
+template <class... Args>
+void LogInfo(std::string_view component, fmt::format_string<const Args&...> format,
+             const Args&... arguments) {
+  LogFormatted(LogLevel::kInfo, component, format, fmt::make_format_args(arguments...));
+}
+
+template <class... Args>
+void LogWarning(std::string_view component, fmt::format_string<const Args&...> format,
+                const Args&... arguments) {
+  LogFormatted(LogLevel::kWarning, component, format, fmt::make_format_args(arguments...));
+}
+
+template <class... Args>
+void LogError(std::string_view component, fmt::format_string<const Args&...> format,
+              const Args&... arguments) {
+  LogFormatted(LogLevel::kError, component, format, fmt::make_format_args(arguments...));
+}
+
+}  // namespace lockstep
