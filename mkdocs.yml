@@ -99,6 +99,7 @@ nav:
       - docs/binance-differences.md
       - docs/solvency.md
       - Binary protocol: docs/protocol.md
+      - docs/protocol-messages.md
       - docs/benchmarks.md
       - Specifications:
           - Spot REST (YAML): docs/openapi.yaml

@@ -1,4 +1,4 @@
-"""A small blocking client of the binary protocol. Its messages are the samples of docs/protocol.md, with changed fields."""
+"""A small blocking client of the binary protocol. Its messages are the samples of docs/protocol-messages.md, with changed fields."""
 
 import contextlib
 import dataclasses
@@ -14,6 +14,7 @@ from documents import ROOT
 from local_processes import TIMEOUT_S
 
 MANUAL = (ROOT / "docs/protocol.md").read_text()
+LAYOUTS = (ROOT / "docs/protocol-messages.md").read_text()
 REQUEST_ID = slice(30, 46)
 
 
@@ -44,8 +45,8 @@ def samples_in(text):
             for name, template, section in re.findall(r"^### (\w+) \((\d+)\)\n(.*?)(?=^##|\Z)", text, re.M | re.S)}
 
 
-SAMPLES = samples_in(MANUAL)
-COMMANDS = samples_in(MANUAL.partition("<!-- begin commands -->")[2].partition("<!-- end commands -->")[0])
+SAMPLES = samples_in(LAYOUTS)
+COMMANDS = samples_in(LAYOUTS.partition("<!-- begin commands -->")[2].partition("<!-- end commands -->")[0])
 ERRORS = {int(value): name for value, name in re.findall(r"^\| (\d+) \| ([A-Z_]+) \| (?:yes|no|before)", MANUAL, re.M)}
 
 

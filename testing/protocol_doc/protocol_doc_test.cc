@@ -1,4 +1,4 @@
-// docs/protocol.md must show what the codecs write. Each generated part is enclosed in
+// docs/protocol-messages.md must show what the codecs write. Each generated part is enclosed in
 // "<!-- begin NAME -->" and "<!-- end NAME -->".
 #include <gtest/gtest.h>
 
@@ -23,6 +23,7 @@ namespace lockstep {
 namespace {
 
 const std::string kDocument = testing_support::SourceDirectory() + "/docs/protocol.md";
+const std::string kLayouts = testing_support::SourceDirectory() + "/docs/protocol-messages.md";
 const std::string kSchema = testing_support::SourceDirectory() + "/schema/lockstep.xml";
 // Messages that only occur in the log or in a ring, so clients never receive them.
 const std::set<std::string> kNotOnTheWire = {
@@ -93,19 +94,19 @@ TEST(ProtocolDoc, ShowsTheBytesThatTheCodecsWrite) {
   });
   EXPECT_EQ(shown, expected);
 
-  const std::string document = ReadFile(kDocument);
-  ASSERT_FALSE(document.empty()) << kDocument << " cannot be read";
+  const std::string document = ReadFile(kLayouts);
+  ASSERT_FALSE(document.empty()) << kLayouts << " cannot be read";
   std::string fresh = document;
   for (const auto& [name, text] : parts) {
     fresh = ReplacePart(fresh, name, text);
-    ASSERT_FALSE(fresh.empty()) << "docs/protocol.md has no part \"" << name << "\"";
+    ASSERT_FALSE(fresh.empty()) << kLayouts << " has no part \"" << name << "\"";
   }
   if (std::getenv("LOCKSTEP_WRITE_DOCS") != nullptr) {
-    std::ofstream(kDocument, std::ios::binary | std::ios::trunc) << fresh;
+    std::ofstream(kLayouts, std::ios::binary | std::ios::trunc) << fresh;
     return;
   }
   EXPECT_TRUE(fresh == document)
-      << "docs/protocol.md differs from the codecs: run this test with LOCKSTEP_WRITE_DOCS=1";
+      << kLayouts << " differs from the codecs: run this test with LOCKSTEP_WRITE_DOCS=1";
 }
 
 TEST(ProtocolDoc, LogonExampleMatchesTheSampleMac) {

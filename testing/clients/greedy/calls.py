@@ -12,7 +12,7 @@ from typing import Any
 
 import sdk_samples
 import test_stream_names
-from binary_client import COMMANDS, MANUAL, SAMPLES, samples_in
+from binary_client import COMMANDS, LAYOUTS, SAMPLES, samples_in
 from documents import ASYNCAPI, ASYNCAPI_FUTURES, OPENAPI_AUTH, ROOT, Endpoint, operations
 from fix_client import timestamp
 from greedy.connections import (
@@ -74,7 +74,7 @@ class Walk:
             patterns = [re.sub(r"\\\{\w+\\}", ".*", re.escape(one["address"].rpartition("/ws/")[2])) for one in document["channels"].values()
                         if re.search("[@!]|/topic", one["address"])]
             assert_all_used("streams", patterns, [pattern for pattern in patterns if any(re.fullmatch(pattern, name) for name in STREAMS[port])])
-        session_messages = samples_in(MANUAL.partition("## Session messages")[2].partition("\n## ")[0]).keys() - BINARY_RESPONSES
+        session_messages = samples_in(LAYOUTS.partition("## Session messages")[2].partition("\n## ")[0]).keys() - BINARY_RESPONSES
         commands = {name for name in COMMANDS if name == "ChangeHolding" or needs("Binary protocol", name) & set(PERMISSIONS)}
         for port in (Binary, BinaryOverHttp):
             self._on(port, self._binary)
