@@ -21,7 +21,6 @@ int RunFeederCommand(FeederOptions options, const std::string& addresses) {
     return kExitBadInput;
   }
   options.addresses = *parsed;
-  options.on_status = [](const std::string& line) { LogWarning("feeder", "{}", line); };
   const auto accepted = RunFeeder(options, WatchStopSignals());
   if (!accepted) {
     LogError("feeder", "{}", accepted.error().message());

@@ -29,15 +29,15 @@ class StoreRepairTest : public ServiceTest {
   const KeyStore& Connect() {
     gateway_.reset();
     clock_.AdvanceNs(kNsPerSecond);
-    gateway_ =
-        std::make_unique<KeyFeed>(KeyFeed::Options{.copy_path = elsewhere_.Path("keys.copy"),
-                                                   .wait_ms = 1,
-                                                   .log_line = [](const std::string& /*line*/) {},
-                                                   .on_change = nullptr,
-                                                   .on_late_account = nullptr,
-                                                   .request_reservation = nullptr},
-                                  MasterKey::FromHex(std::string(64, 'a')).value(),
-                                  std::make_unique<LocalKeySource>(service_->feed()), clock_);
+    gateway_ = std::make_unique<KeyFeed>(
+        KeyFeed::Options{.copy_path = elsewhere_.Path("keys.copy"),
+                         .wait_ms = 1,
+                         .log_line = [](LogLevel /*level*/, const std::string& /*line*/) {},
+                         .on_change = nullptr,
+                         .on_late_account = nullptr,
+                         .request_reservation = nullptr},
+        MasterKey::FromHex(std::string(64, 'a')).value(),
+        std::make_unique<LocalKeySource>(service_->feed()), clock_);
     EXPECT_TRUE(gateway_->AwaitContact(60'000));
     gateway_->Stop();
     clock_.AdvanceNs(kNsPerSecond);

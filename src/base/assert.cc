@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "base/logger/logger.h"
+#include "base/logging.h"
 
 namespace lockstep {
 

@@ -3,17 +3,31 @@
 // Arguments may contain users' text. Messages with the same format count as repeats, except that
 // the format "{}" compares the text. docs/logging.md says what each level means.
 // The SDK does not link fmt, so its folders call WriteLog. The engine logs nothing.
-// Threads: any.
+// Threads: any. A call blocks while stderr does.
 #pragma once
 
 #include <fmt/core.h>
 
+#include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <string_view>
 
-#include "base/logger/logger.h"
-
 namespace lockstep {
+
+enum class LogLevel : std::uint8_t { kInfo, kWarning, kError };
+enum class LogFormat : std::uint8_t { kText, kJson };
+
+void SetLogFormat(LogFormat format);
+
+// Messages of one `kind` count as repeats; without a kind, equal messages do.
+void WriteLog(LogLevel level, std::string_view component, std::string_view message,
+              std::string_view kind = {});
+// Reports suppressed repeats whose period is over. A server's main thread calls it regularly.
+void ReportSuppressedRepeats();
+
+// Logs the error with which the process ends. Safe in a signal handler and in a forked child.
+void LogCrash(std::string_view component, std::initializer_list<std::string_view> message);
 
 inline void LogFormatted(LogLevel level, std::string_view component, fmt::string_view format,
                          fmt::format_args arguments) {

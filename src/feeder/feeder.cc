@@ -11,6 +11,7 @@
 #include <thread>
 
 #include "base/clock.h"
+#include "base/logging.h"
 #include "base/os/plain_text.h"
 #include "base/time_units.h"
 #include "client/credentials.h"
@@ -24,6 +25,7 @@
 namespace lockstep {
 namespace {
 
+constexpr const char* kPostsPrices = "posts prices";
 constexpr std::int64_t kResponseWaitMs = 1'000;
 constexpr std::uint32_t kRecvWindowMs = 5'000;
 // The exchange drops a price 10 s after its timestamp, so an older one would hardly count.
@@ -113,7 +115,7 @@ class Feed {
       if (response && response->status == 200) {
         ++accepted_;
         last_accepted_ = {amount, time_ns};
-        return "posts prices";
+        return kPostsPrices;
       }
       if (response && response->status / 100 == 4 && response->body.starts_with(R"({"code":)")) {
         // Ignoring a rate limit would get this address banned.
@@ -131,7 +133,8 @@ class Feed {
 
   void ReportStatus(const std::string& state) {
     if (std::exchange(last_status_, state) != state) {
-      options_.on_status(name_ + ": " + state);
+      WriteLog(state == kPostsPrices ? LogLevel::kInfo : LogLevel::kWarning, "feeder",
+               name_ + ": " + state);
     }
   }
 

@@ -7,7 +7,6 @@
 
 #include <atomic>
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,8 +21,6 @@ struct FeederOptions {
   // Per feed: the file with apiKey and secretKey, and the source (see price_source.h).
   std::vector<std::pair<std::string, std::string>> feeds;
   std::int64_t interval_ms = 500;
-  // Receives a line when a feed starts posting, or has a new reason not to. Called from any thread.
-  std::function<void(const std::string&)> on_status;
 };
 
 // Runs until `stop` is set or all sources are exhausted. Returns the number of accepted prices.

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "base/counter.h"
-#include "base/logger/logger.h"
+#include "base/logging.h"
 #include "base/threads/thread_kind.h"
 #include "net/tcp_connection.h"
 #include "net/tls/tls_session.h"

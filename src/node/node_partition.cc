@@ -45,7 +45,8 @@ Status NodePartition::Follow(const std::string& own_http) {
   PartitionFollower::Options options{
       .coordinators = std::move(*coordinators),
       .copy_path = directory_ + "/partition-map",
-      .log_line = [](const std::string& line) { LogInfo("clusters", "{}", line); },
+      .log_line = [](LogLevel level,
+                     const std::string& line) { WriteLog(level, "clusters", line); },
       .on_change =
           [this](std::shared_ptr<const PartitionState> state) { view_->Set(std::move(state)); }};
   LOCKSTEP_ASSIGN_OR_RETURN(follower_, PartitionFollower::Start(std::move(options), clock_));

@@ -96,7 +96,8 @@ void PartitionFollower::WriteCopy() {
     written = RenameFile(temp_path, options_.copy_path);
   }
   if (!written.ok() && options_.log_line) {
-    options_.log_line("the partition map could not be saved to disk: " + written.message());
+    options_.log_line(LogLevel::kWarning,
+                      "the partition map could not be saved to disk: " + written.message());
   }
 }
 
@@ -141,7 +142,7 @@ Status PartitionFollower::Poll(RestClient& client) {
   last_response_ns_.store(clock_.MonotonicNs());
   may_be_stale_ = reports.map_may_be_old;
   if (std::exchange(is_disconnected_, false) && options_.log_line) {
-    options_.log_line("a Coordinator is reachable again");
+    options_.log_line(LogLevel::kInfo, "a Coordinator is reachable again");
   }
   if (reports.version == version_) {
     return Status::Ok();
@@ -202,8 +203,9 @@ void PartitionFollower::OnFailure(const Status& error) {
     known_.nodes.clear();
     Publish();
     if (options_.log_line) {
-      options_.log_line("no Coordinator is reachable; the last map remains valid: " +
-                        error.message());
+      options_.log_line(
+          LogLevel::kWarning,
+          "no Coordinator is reachable; the last map remains valid: " + error.message());
     }
   }
 }

@@ -21,6 +21,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "base/logging.h"
 #include "base/status.h"
 #include "client/rest/rest_client.h"
 #include "routing/partition_state.h"
@@ -35,7 +36,7 @@ class PartitionFollower {
     std::vector<std::string> coordinators;  // host:port
     std::string copy_path;                  // empty: no copy is kept
     // Receives log lines for the operator. May be null.
-    std::function<void(const std::string&)> log_line;
+    std::function<void(LogLevel, const std::string&)> log_line;
     std::function<void(std::shared_ptr<const PartitionState>)> on_change;
   };
 

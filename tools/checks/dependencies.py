@@ -67,7 +67,7 @@ LIBRARIES = {
 # The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
 # each other. Tests may include every layer of their library.
 LAYERS = {
-    "base": ". os threads",
+    "base": ". os logger threads",
     "net": "tls . client",
     "protocol": ". text",
     "engine": "config memory book accounts|custody|sessions state events dedup checks matching perpetual/pricing perpetual/risk perpetual/liquidation perpetual commands "

@@ -9,7 +9,7 @@
 
 #include "apps/common/exit_codes.h"
 #include "apps/common/program_commit.h"
-#include "base/logger/logger.h"
+#include "base/logging.h"
 #include "base/program_version.h"
 #include "net/tls/trust.h"
 

@@ -66,9 +66,9 @@ KeyFeed::~KeyFeed() { Stop(); }
 
 void KeyFeed::Stop() { StopThread(thread_, mutex_, stop_, changed_); }
 
-void KeyFeed::Log(const std::string& text) const {
+void KeyFeed::Log(LogLevel level, const std::string& text) const {
   if (options_.log_line) {
-    options_.log_line(text);
+    options_.log_line(level, text);
   }
 }
 
@@ -117,7 +117,7 @@ void KeyFeed::LoadCopy() {
     known_.Clear();
     position_ = {};
     if (copy.error().code() != StatusCode::kNotFound) {
-      Log("keys: the copy on disk cannot be used: " + copy.error().message());
+      Log(LogLevel::kWarning, "the copy on disk cannot be used: " + copy.error().message());
     }
     return;
   }
@@ -128,8 +128,8 @@ void KeyFeed::LoadCopy() {
   const std::int64_t age_ns = std::max<std::int64_t>(clock_.WallNs() - contact_wall_ns, 0);
   fresh_ns_ = clock_.MonotonicNs() - age_ns;
   known_.Expire(clock_.WallNs());
-  Log("keys: loaded " + std::to_string(known_.key_count()) + " from the copy on disk, which is " +
-      Seconds(age_ns) + " old");
+  Log(LogLevel::kInfo, "loaded " + std::to_string(known_.key_count()) +
+                           " from the copy on disk, which is " + Seconds(age_ns) + " old");
   CheckAge("no request yet");
   if (options_.on_late_account) {
     for (const auto& [requested_wall_ns, account] : late) {
@@ -263,12 +263,13 @@ Result<FeedPosition> KeyFeed::RepairStore() {
   if (!check || IsRestart(*check)) {
     return std::unexpected(check ? HistoryChanged() : check.error());
   }
-  Log(has_gone_back
-          ? "keys: THE AUTH SERVICE'S STORE HAS GONE BACK: it is restored, empty or "
+  Log(has_gone_back ? LogLevel::kError : LogLevel::kInfo,
+      has_gone_back
+          ? "THE AUTH SERVICE'S STORE HAS GONE BACK: it is restored, empty or "
             "another one. It has taken over " +
                 std::to_string(lost.size()) +
                 " changes from this node, but users and passwords may be lost (docs/auth.md)"
-          : "keys: the Auth service no longer remembers this node's position: reading "
+          : "the Auth service no longer remembers this node's position: reading "
             "all keys again");
   return response->position;
 }
@@ -282,7 +283,7 @@ void KeyFeed::AdvancePosition(const FeedHead& head, std::int64_t requested_ns) {
   fresh_ns_ = requested_ns;
   known_.SetStale(false);
   if (std::exchange(alarmed_, false)) {
-    Log("keys: the Auth service is responding again");
+    Log(LogLevel::kInfo, "the Auth service is responding again");
   }
   RecordContact(Contact::kMade);
 }
@@ -298,12 +299,13 @@ void KeyFeed::CheckAge(const std::string& reason) {
   if (age_ns > options_.max_age_ns && position_.version != 0 && !known_.is_stale()) {
     known_.SetStale(true);
     alarmed_ = true;
-    Log("keys: the known keys are " + Seconds(age_ns) +
-        " old: they can only cancel orders and halt markets until the Auth service responds (" +
-        reason + ")");
+    Log(LogLevel::kError,
+        "the known keys are " + Seconds(age_ns) +
+            " old: they can only cancel orders and halt markets until the Auth service responds (" +
+            reason + ")");
   } else if (age_ns > options_.alarm_age_ns && !alarmed_) {
-    Log("keys: the Auth service has not responded for " + Seconds(age_ns) +
-        ": the known keys stay valid (" + reason + ")");
+    Log(LogLevel::kWarning, "the Auth service has not responded for " + Seconds(age_ns) +
+                                ": the known keys stay valid (" + reason + ")");
     alarmed_ = true;
   }
 }
@@ -316,7 +318,7 @@ void KeyFeed::Persist(std::span<const std::byte> response, std::int64_t requeste
   const Status written = WriteFrame(*copy_, requested_wall_ns, response, durable);
   written_ns_ = clock_.MonotonicNs();
   if (!written.ok()) {
-    Log("keys: the copy cannot be written and is removed: " + written.message());
+    Log(LogLevel::kWarning, "the copy cannot be written and is removed: " + written.message());
     copy_->Remove();
     copy_.reset();
   } else if (resync_ == nullptr && copy_->bytes() > 2 * initial_bytes_ + kGrowthBytes) {
@@ -328,7 +330,7 @@ void KeyFeed::StartResync(std::optional<FeedPosition> repaired) {
   auto copy = KeyCopy::Create(options_.copy_path, key_);
   written_ns_ = clock_.MonotonicNs();
   if (!copy) {
-    Log("keys: there is no copy on disk: " + copy.error().message());
+    Log(LogLevel::kWarning, "there is no copy on disk: " + copy.error().message());
     if (position_.version != 0 && !repaired) {
       return;  // the keys in memory are still complete
     }
@@ -379,7 +381,7 @@ void KeyFeed::FetchResyncPage() {
   if (resync.copy) {
     if (Status written = WriteFrame(*resync.copy, requested_wall_ns, *response, false);
         !written.ok()) {
-      Log("keys: there is no copy on disk: " + written.message());
+      Log(LogLevel::kWarning, "there is no copy on disk: " + written.message());
       resync.copy->Remove();
       resync.copy.reset();
     }

@@ -35,6 +35,7 @@
 #include "auth/feed/key_source.h"
 #include "auth/feed/known_keys.h"
 #include "base/clock.h"
+#include "base/logging.h"
 
 namespace lockstep {
 
@@ -47,7 +48,7 @@ class KeyFeed {
     // The long-poll timeout. A shorter one lets the thread stop sooner.
     std::int64_t wait_ms = 500;
     // Receives log lines for the operator.
-    std::function<void(const std::string&)> log_line;
+    std::function<void(LogLevel, const std::string&)> log_line;
     // Receives each change from the service, but not the changes read from the copy. May be null.
     std::function<void(const KeyChange&)> on_change;
     // The constructor calls this for each account in the copy whose change arrived shortly before
@@ -106,7 +107,7 @@ class KeyFeed {
   void Persist(std::span<const std::byte> response, std::int64_t requested_wall_ns, bool durable);
   void RecordContact(Contact contact);
   void Pause();
-  void Log(const std::string& text) const;
+  void Log(LogLevel level, const std::string& text) const;
 
   const Options options_;
   const MasterKey key_;

@@ -151,7 +151,7 @@ class KeyFeedTest : public testing::Test {
   [[nodiscard]] std::unique_ptr<KeyFeed> Start() {
     KeyFeed::Options options;
     options.copy_path = directory_.Path("keys.copy");
-    options.log_line = [this](const std::string& line) {
+    options.log_line = [this](LogLevel /*level*/, const std::string& line) {
       const std::lock_guard lock(mutex_);
       log_ += line + "\n";
       changed_.notify_all();

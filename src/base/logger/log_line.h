@@ -11,10 +11,9 @@
 #include <initializer_list>
 #include <string_view>
 
-namespace lockstep {
+#include "base/logging.h"
 
-enum class LogLevel : std::uint8_t { kInfo, kWarning, kError };
-enum class LogFormat : std::uint8_t { kText, kJson };
+namespace lockstep {
 
 class LogLine {
  public:

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "base/logger/logger.h"
+#include "base/logging.h"
 #include "base/time_units.h"
 #include "net/address.h"
 #include "net/client/client_connection.h"

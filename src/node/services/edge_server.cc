@@ -107,7 +107,7 @@ Status EdgeServer::Run() {
   auto follower = PartitionFollower::Start(
       {.coordinators = std::move(coordinators),
        .copy_path = config_.map_path,
-       .log_line = [](const std::string& line) { LogInfo("edge", "{}", line); },
+       .log_line = [](LogLevel level, const std::string& line) { WriteLog(level, "edge", line); },
        .on_change =
            [this](const std::shared_ptr<const PartitionState>& state) { SetState(state); }},
       clock_);

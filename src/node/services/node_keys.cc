@@ -131,7 +131,7 @@ Status NodeKeys::Connect(const ExchangeConfig& config) {
   KeyFeed::Options options;
   options.copy_path = config.data_directory + "/keys.copy";
   options.max_age_ns = config.auth.max_age_ns;
-  options.log_line = [](const std::string& line) { LogInfo("keys", "{}", line); };
+  options.log_line = [](LogLevel level, const std::string& line) { WriteLog(level, "keys", line); };
   options.on_late_account = [this](AccountId account) {
     if (!account.IsNone()) {
       new_accounts_.Add(account);

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <utility>
 
-#include "base/logger/logger.h"
+#include "base/logging.h"
 #include "base/os/build_id.h"
 #include "base/os/posix_file.h"
 #include "protocol/entry.h"

@@ -13,11 +13,6 @@
 #include "protocol/entry.h"
 
 namespace lockstep::fix {
-namespace {
-
-constexpr std::uint32_t kLogLinesPerSecond = 5;
-
-}  // namespace
 
 Services::Services(const NodeParts& parts, EventRing::Reader& reader, Counters& fix_counters,
                    ClusterCounters& cluster_counters, Post post_to_loop)
@@ -27,8 +22,7 @@ Services::Services(const NodeParts& parts, EventRing::Reader& reader, Counters& 
       authenticator(keys, limits.timestamp_window_ns),
       in_flight(cluster, clock, cluster_counters),
       ingress(commands, queries, node, nullptr, &keys),
-      egress(reader, nullptr, clock, node, this),
-      log_throttle(kLogLinesPerSecond) {
+      egress(reader, nullptr, clock, node, this) {
   egress.DeliverSessionEvents();
   ingress.SetShares(shares);
   egress.SetShares(shares);

@@ -26,7 +26,6 @@
 #include "gateway/ingress_adapter.h"
 #include "gateway/shares/customer_share.h"
 #include "market_data/feed.h"
-#include "net/throttle.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep {
@@ -102,7 +101,6 @@ struct Services final : NodeParts, EventObserver {
   std::int64_t wall_ns = 0;     // log time, which follows a step of the system clock only slowly
   std::int64_t machine_ns = 0;  // for SendingTime, which clients compare with their own clocks
   std::int64_t monotonic_ns = 0;
-  Throttle log_throttle;  // keeps refused Logons from flooding the node's log
 };
 
 }  // namespace lockstep::fix

@@ -263,11 +263,12 @@ bool MayOnlyCancel(const Logon& logon, const Services& services) {
 void RefuseLogon(const Logon& logon, const LogonRefusal& refusal, Services& services,
                  Transport& transport) {
   Count(services.counters.logons_refused.at(static_cast<std::size_t>(refusal.failure)));
-  if (services.log_throttle.Take(services.monotonic_ns)) {
-    const bool is_printable = IsCompId(logon.client_comp_id, Dialect::kStandard);
-    LogWarning("fix", "refused the Logon of {} from {}: {}",
-               is_printable ? logon.client_comp_id : "?", logon.peer, refusal.text);
-  }
+  // Each failure is its own kind of message, so that a flood of one does not hide the others.
+  const bool is_printable = IsCompId(logon.client_comp_id, Dialect::kStandard);
+  WriteLog(LogLevel::kWarning, "fix",
+           fmt::format("refused the Logon of {} from {}: {}",
+                       is_printable ? logon.client_comp_id : "?", logon.peer, refusal.text),
+           fmt::format("Logon failure {}", static_cast<int>(refusal.failure)));
   // QuickFIX counts any Logout as the message that it has expected, and would skip a report.
   const bool is_reset = logon.resets_numbers || logon.dialect == Dialect::kBinance;
   if (is_reset && !logon.client_comp_id.empty() && !logon.server_comp_id.empty()) {

@@ -1,3 +1,5 @@
+#include "base/logging.h"
+
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <rapidjson/document.h>
@@ -10,7 +12,6 @@
 #include <string_view>
 
 #include "base/logger/repeat_limit.h"
-#include "base/logging.h"
 
 namespace lockstep {
 namespace {

@@ -1,4 +1,4 @@
-#include "base/logger/logger.h"
+#include "base/logging.h"
 
 #include <unistd.h>
 
