@@ -3,7 +3,6 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
-#include <utility>
 
 #include "gateway/shares/customer_share.h"
 #include "node/metrics/counter_metrics.h"
@@ -13,15 +12,14 @@ namespace {
 
 void AddDiverted(Metrics& metrics, const char* gateway, const ClusterCounters& counters) {
   const CounterMetrics add(metrics, "lockstep_cluster_");
-  const Metrics::Labels labels = {{"gateway", gateway}};
-  add.Counter("held", "Requests that waited for a leader", counters.held, labels);
+  add.Counter("held", "Requests that waited for a leader", counters.held, {{"gateway", gateway}});
   add.Gauge("held", "Requests currently waiting for a leader, or for commands in flight",
-            counters.held_now, labels);
+            counters.held_now, {{"gateway", gateway}});
   add.Counter("served_late", "Requests that waited and were then served here", counters.served_late,
-              labels);
+              {{"gateway", gateway}});
   add.Counter("never_happened",
               "Commands in flight at a loss of leadership that were certainly not executed",
-              counters.never_happened, labels);
+              counters.never_happened, {{"gateway", gateway}});
   const auto responses = [&](const char* outcome, const std::atomic<std::uint64_t>& value) {
     add.Counter("answers", "Responses of a node that may not serve, by outcome", value,
                 {{"gateway", gateway}, {"outcome", outcome}});
@@ -71,26 +69,22 @@ void AddBinanceMetrics(Metrics& metrics, const GatewayCounters& counters) {
 
 void AddOrderMetrics(Metrics& metrics, const char* gateway,
                      const std::vector<const OrderLatencies*>& latencies) {
-  const auto add = [&](const char* name, const char* help, const char* stage,
-                       LatencyHistogram OrderLatencies::* part) {
+  const auto of_all_loops = [&](LatencyHistogram OrderLatencies::* part) {
     std::vector<const LatencyHistogram*> histograms;
     histograms.reserve(latencies.size());
     for (const OrderLatencies* const of_loop : latencies) {
       histograms.push_back(&(of_loop->*part));
     }
-    Metrics::Labels labels = {{"gateway", gateway}};
-    if (stage != nullptr) {
-      labels.emplace("stage", stage);
-    }
-    metrics.AddHistogram(name, help, std::move(labels), std::move(histograms));
+    return histograms;
   };
-  add("lockstep_order_seconds",
-      "Orders, cancels and amends, from the gateway's socket to the response", nullptr,
-      &OrderLatencies::total);
+  metrics.AddHistogram("lockstep_order_seconds",
+                       "Orders, cancels and amends, from the gateway's socket to the response",
+                       {{"gateway", gateway}}, of_all_loops(&OrderLatencies::total));
   const auto stage = [&](const char* name, LatencyHistogram OrderLatencies::* part) {
-    add("lockstep_order_stage_seconds",
+    metrics.AddHistogram(
+        "lockstep_order_stage_seconds",
         "Order latency by stage: until sequenced, then until durable and matched, then until sent",
-        name, part);
+        {{"gateway", gateway}, {"stage", name}}, of_all_loops(part));
   };
   stage("sequenced", &OrderLatencies::to_sequenced);
   stage("matched", &OrderLatencies::to_matched);

@@ -1,5 +1,7 @@
 #include "node/metrics/web_metrics.h"
 
+#include <utility>
+
 #include "node/metrics/counter_metrics.h"
 
 namespace lockstep {
@@ -14,11 +16,12 @@ void AddWebMetrics(Metrics& metrics, const WebCounters& web) {
               web.connections_over_bound);
   add.Counter("accept_pauses", "Times the process ran out of file descriptors", web.accept_pauses);
   add.Counter("requests", "HTTP requests", web.requests);
-  const char* const responses = "HTTP responses by status class";
-  add.Counter("answers", responses, web.responses_2xx, {{"class", "2xx"}});
-  add.Counter("answers", responses, web.responses_3xx, {{"class", "3xx"}});
-  add.Counter("answers", responses, web.responses_4xx, {{"class", "4xx"}});
-  add.Counter("answers", responses, web.responses_5xx, {{"class", "5xx"}});
+  for (const auto& [name, count] : {std::pair("2xx", &web.responses_2xx),
+                                    {"3xx", &web.responses_3xx},
+                                    {"4xx", &web.responses_4xx},
+                                    {"5xx", &web.responses_5xx}}) {
+    add.Counter("answers", "HTTP responses by status class", *count, {{"class", name}});
+  }
   add.Counter("malformed", "Inputs that were not valid HTTP or WebSocket frames", web.malformed);
   add.Counter("timeouts", "Connections closed because they were slow or idle", web.timeouts);
   add.Counter("held_over_bound",
