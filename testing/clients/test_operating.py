@@ -5,8 +5,10 @@ import os
 import re
 import shlex
 import subprocess
+import sys
 
 import pytest
+import requests
 from documents import ROOT
 from exchange import LOCKSTEP, Exchange
 from test_readme import ELLIPSIS, without_values
@@ -45,6 +47,22 @@ def test_the_commands_print_the_documented_output(document):
             pattern = ".*".join(re.escape(without_values(part.strip())) for part in expected.split(ELLIPSIS))
             assert re.fullmatch(pattern, without_values(line)), f"{line}\ndoes not match\n{expected}"
     assert exchange.stop() == 0
+
+
+def test_the_settings_page_has_the_options_of_the_program():
+    subprocess.run([sys.executable, "-B", ROOT / "tools/checks/reference.py", ROOT, "--program", LOCKSTEP], check=True, timeout=60)
+
+
+def test_the_metrics_page_has_what_an_exchange_serves():
+    exchange = Exchange("--auth", "--fix-orders", "127.0.0.1:0")
+    served = requests.get(f"http://{exchange.address}/metrics", timeout=10).text
+    assert exchange.stop() == 0
+    families = re.findall(r"# HELP (\w+) (.*)\n# TYPE \w+ (\w+)\n(.*)", served)
+    assert len(families) == served.count("# TYPE") > 100
+    rows = (ROOT / "docs/metrics.md").read_text().replace("`", "").splitlines()
+    for name, meaning, kind, sample in families:
+        labels = sorted(set(re.findall(r'(\w+)="', sample)) - {"le"})
+        assert f"| {name} | {kind} | {', '.join(labels)} | {meaning} |" in rows
 
 
 def test_a_fresh_server_is_set_up_with_a_market(tmp_path):
