@@ -14,7 +14,7 @@ groups:
         annotations:
           summary: "No node in cluster {{ $labels.cluster }} is accepting orders."
           runbook: "Start the nodes that are down: trading resumes as soon as a majority is up. If all nodes are up, `lockstep cluster --node NODE status` and stderr show what they are waiting for."
-          docs: docs/operations.md#when-something-fails
+          docs: docs/failures.md#trading-has-stopped
       - alert: LockstepDown
         expr: up{job=~"lockstep.*"} == 0
         for: 10s
@@ -22,7 +22,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not responding on /metrics."
           runbook: "Check its unit and the end of its stderr for the cause. Restart it: the node catches up from the others."
-          docs: docs/operations.md#when-something-fails
+          docs: docs/failures.md#one-node-fails
       - alert: LockstepRestarts
         expr: changes(lockstep_start_time_seconds[15m]) >= 3
         labels: {severity: page}
@@ -36,7 +36,7 @@ groups:
         annotations:
           summary: "Cluster {{ $labels.cluster }} has changed leader {{ $value }} times in 15 minutes; each election delays orders by a few hundred milliseconds."
           runbook: "Check for stalled threads on the leader (other load on the machine, or no permission to raise priorities), packet loss, or a slow disk."
-          docs: docs/operations.md#when-something-fails
+          docs: docs/failures.md#load-network-and-clocks
       - alert: LockstepCutOff
         expr: lockstep_cluster_leader{job!="lockstep-standby"} == -1 and on (cluster) max by (cluster) (lockstep_cluster_takes_commands) == 1
         for: 30s
@@ -76,7 +76,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is delaying or rejecting {{ $value | humanize }} requests per second: its disk or engine cannot keep up."
           runbook: "If the leader's disk is slow, make the leader step down. Otherwise migrate symbols to another cluster, or lower the rates in `[customers]`."
-          docs: docs/operations.md#when-something-fails
+          docs: docs/failures.md#load-network-and-clocks
       - alert: LockstepOrdersSlow
         expr: histogram_quantile(0.99, sum by (cluster, instance, le) (rate(lockstep_order_seconds_bucket[5m]))) > 0.1
         for: 5m
@@ -115,7 +115,7 @@ groups:
         annotations:
           summary: "The log on {{ $labels.instance }} has stopped accepting commands; no acknowledged order is lost."
           runbook: "/healthz shows the failed call and the file. If the disk is full, free up space, and the log accepts commands again. If the disk is damaged, repair it and restart."
-          docs: docs/operations.md#when-something-fails
+          docs: docs/failures.md#disks
       - alert: LockstepDiskFull
         expr: node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.05 and node_filesystem_readonly == 0
         for: 10s
@@ -123,7 +123,7 @@ groups:
         annotations:
           summary: "{{ $labels.mountpoint }} on {{ $labels.instance }} has only {{ $value | humanizePercentage }} of its space left. A node exits when its disk is full."
           runbook: "Free up space: remove `DATA/evidence` and old backups. `lockstep cluster --node NODE --keys FILE purge` removes log segments that no node needs."
-          docs: docs/operations.md#the-log-on-disk
+          docs: docs/failures.md#disks
       - alert: LockstepDiskFills
         expr: predict_linear(node_filesystem_avail_bytes[30m], 4 * 3600) < 0 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.5 and node_filesystem_readonly == 0
         for: 5m
@@ -131,7 +131,7 @@ groups:
         annotations:
           summary: "{{ $labels.mountpoint }} on {{ $labels.instance }} will be full within four hours at the growth rate of the last half hour."
           runbook: "If a cluster member is down, the others retain the log for it: bring it back. Otherwise free up space or enlarge the disk."
-          docs: docs/operations.md#the-log-on-disk
+          docs: docs/failures.md#disks
       - alert: LockstepDiskSlow
         expr: rate(lockstep_log_sync_seconds_sum[5m]) / rate(lockstep_log_sync_seconds_count[5m]) > 0.02 or rate(node_disk_write_time_seconds_total[5m]) / rate(node_disk_writes_completed_total[5m]) > 0.05
         for: 5m
@@ -139,7 +139,7 @@ groups:
         annotations:
           summary: "Writes to disk {{ $labels.device }} on {{ $labels.instance }} take {{ $value | humanizeDuration }} on average."
           runbook: "If this node is the leader, make it step down: a slow follower does not delay the cluster. Then check for other load on the disk, and replace the disk if there is none."
-          docs: docs/operations.md#when-something-fails
+          docs: docs/failures.md#disks
       - alert: LockstepAuditProblem
         expr: lockstep_audit_problem == 1
         labels: {severity: page}
@@ -154,7 +154,7 @@ groups:
         annotations:
           summary: "History is not being stored on {{ $labels.instance }}: order and trade queries are rejected, and the log is not trimmed."
           runbook: "Repair the disk, and recording resumes automatically. If stderr says 'recording stops', also restart the node, which then recovers the missing history from the log."
-          docs: docs/operations.md#when-something-fails
+          docs: docs/failures.md#disks
       - alert: LockstepHistoryIncomplete
         expr: lockstep_history_incomplete == 1
         for: 10m
@@ -203,7 +203,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} accepts no orders, because a promotion of its standby has fenced it."
           runbook: "Send clients to the promoted cluster, and stop the nodes of the old one."
-          docs: docs/promotion.md
+          docs: docs/promotion.md#the-fence
       - alert: LockstepStandbyLeaseMissing
         expr: lockstep_standby_lease_missing == 1
         for: 5s
@@ -211,14 +211,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no lease from the standby, so it cannot accept orders."
           runbook: "Restore the standby or the link to it. Waive the lease only if you are sure that nobody promotes the standby."
-          docs: docs/promotion.md
+          docs: docs/promotion.md#the-lease
       - alert: LockstepStandbyLeaseWaived
         expr: lockstep_standby_lease_waived == 1
         labels: {severity: ticket}
         annotations:
           summary: "An operator has waived the standby's lease on {{ $labels.instance }}."
           runbook: "Restore the standby. Until then, a promotion cannot rely on the lease to stop this cluster."
-          docs: docs/promotion.md
+          docs: docs/promotion.md#the-lease
       - alert: LockstepBackupStale
         expr: lockstep_backup_age_seconds > 300
         for: 5m
@@ -265,7 +265,7 @@ groups:
         annotations:
           summary: "The kernel on {{ $labels.instance }} limits socket buffers to {{ $value }} bytes instead of 2 MiB: datagrams will be dropped under load."
           runbook: "Install deploy/sysctl-lockstep.conf, which ships in the Debian package, and restart the node."
-          docs: docs/operations.md#when-something-fails
+          docs: docs/failures.md#load-network-and-clocks
 
   - name: lockstep-clocks
     rules:
@@ -276,7 +276,7 @@ groups:
         annotations:
           summary: "The clock on {{ $labels.instance }} differs from the majority by {{ $value | humanizeDuration }}. A node that is more than 1 s off cannot lead."
           runbook: "Check its NTP client: `chronyc tracking`."
-          docs: docs/operations.md#when-something-fails
+          docs: docs/failures.md#load-network-and-clocks
       - alert: LockstepLogTimeOff
         expr: abs(lockstep_log_ahead_seconds) > 1
         for: 10s
@@ -284,7 +284,7 @@ groups:
         annotations:
           summary: "Log time differs from the clock on {{ $labels.instance }} by {{ $value | humanizeDuration }}."
           runbook: "Correct the clock if it is wrong. Otherwise the clock was stepped or the node is lagging, and the difference will shrink on its own."
-          docs: docs/operations.md#when-something-fails
+          docs: docs/failures.md#load-network-and-clocks
 
   - name: lockstep-keys
     rules:

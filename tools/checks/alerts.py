@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Checks that every alert in deploy/alerts.yml has a runbook, links to an existing section, and fires in testing/deploy/alert_rules.yml.
-promtool runs those tests and validates the rules and the Prometheus configuration."""
+docs/failures.md must name each alert that pages. promtool runs those tests and validates the rules and the Prometheus configuration."""
 
 import re
 import subprocess
@@ -11,6 +11,7 @@ from common import finish, read
 from pages import broken_link
 
 RULES, TESTS, SETTINGS = "deploy/alerts.yml", "testing/deploy/alert_rules.yml", "deploy/prometheus.yml"
+FAILURES = "docs/failures.md"
 REQUIRED = (r"severity: (?:page|ticket)", r"summary: \"", r"runbook: \"", r"docs: docs/")
 
 
@@ -30,6 +31,8 @@ def check(root):
     tested = set(re.findall(r'alertname="(\w+)"', read(root, TESTS)))
     findings = [f"{RULES}: {name} lacks {required}" for name, rule in rules.items() for required in REQUIRED if not re.search(required, rule)]
     findings += [f"{RULES}: {name} fires in no test of {TESTS}" for name in rules if name not in tested]
+    explained = set(re.findall(r"\w+", read(root, FAILURES)))
+    findings += [f"{FAILURES} does not name {name}" for name, rule in rules.items() if "severity: page" in rule and name not in explained]
     links = [(name, link) for name, rule in rules.items() for link in re.findall(r"docs: (\S+)$", rule, re.MULTILINE)]
     findings += [f"{RULES}: {name}: {problem}" for name, link in links if (problem := broken_link(root, "README.md", link))]
     findings += promtool(root, "check", "rules", RULES) + promtool(root, "check", "config", SETTINGS)

@@ -155,10 +155,30 @@ class Sources(Gate):
             good = file.read()
         for there, planted, expected in (("runbook: ", "advice: ", "lacks runbook"), ("docs/operations.md#monitoring", "docs/operations.md#wach", "has no heading #wach"),
                                      ("- alert: LockstepHealed", "- alert: LockstepCured", "LockstepCured fires in no test"),
+                                     ("- alert: LockstepFenced", "- alert: LockstepWalled", "does not name LockstepWalled"),
                                      ("== 0", "== (0", "promtool check rules"), ("> 0.25", "> 0.5", "promtool test rules")):
             with self.subTest(planted=planted):
                 self.write("deploy/alerts.yml", good.replace(there, planted))
                 self.fires(expected, check, self.root)
+
+    def test_reference(self):
+        check = self.check("reference.py")
+        table, settings, source = "src/node/config/exchange_config.cc", "deploy/exchange.toml", "src/a.cc"
+        good = {table: '{"log", "size", Read()},', settings: "[log]\nsize = 1 # bytes\n", "deploy/node.toml": "",
+                source: 'metrics.AddGauge("lockstep_log_size", "Bytes", {}, read);',
+                "docs/settings.md": "<!-- generated: settings -->\n<!-- end -->", "docs/metrics.md": "<!-- generated: metrics log -->\n<!-- end -->"}
+        for path, text in good.items():
+            self.write(path, text)
+        self.passes(check, self.root, "--write")
+        self.passes(check, self.root)
+        for path, there, planted, expected in ((table, "size", "age", "describes log.age"), (settings, "size", "age", "no setting log.age"),
+                                               (settings, " # bytes", "", "describes log.size"), (settings, "1", "2", "settings.md is stale"),
+                                               (source, "{}", '{{"disk", name}}', "metrics.md is stale"), (source, '"Bytes"', "help", "not a literal"),
+                                               (source, "log", "ring", "no section has a prefix of lockstep_ring_size")):
+            with self.subTest(expected=expected):
+                self.write(path, good[path].replace(there, planted))
+                self.fires(expected, check, self.root)
+                self.write(path, good[path])
 
     def test_purity_of_sources(self):
         clean = ("// double time() and rand() may stand in a comment\n#include <cstdint>\n"
