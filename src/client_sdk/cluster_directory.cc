@@ -1,6 +1,7 @@
 #include "client_sdk/cluster_directory.h"
 
 #include <chrono>
+#include <tuple>
 
 #include "client_sdk/cluster_session.h"
 #include "net/address.h"
@@ -279,7 +280,7 @@ void ClusterDirectory::Find(const std::string& symbol, std::function<void(const 
     if (!MayBeElsewhere(listing)) {
       return then(listing);
     }
-    tasks_.Run([this, symbol, then, listing] {
+    std::ignore = tasks_.TryPost([this, symbol, then, listing] {
       const bool is_found = FindElsewhere(symbol);
       ClusterSession& session = clusters().front()->session();
       session.Do([&] {

@@ -17,10 +17,10 @@
 #include <utility>
 #include <vector>
 
+#include "base/threads/work_queue.h"
 #include "client/client_host.h"
 #include "client_sdk/cluster_view.h"
 #include "client_sdk/migration_notice.h"
-#include "client_sdk/task_queue.h"
 #include "lockstep/client.h"
 #include "lockstep/orders.h"
 #include "protocol/reference_data.h"
@@ -102,7 +102,9 @@ class ClusterDirectory {
   std::map<std::string, ClusterView*, std::less<>> by_name_;
   std::map<std::string, ClusterView*> by_node_;  // by each of the node's addresses
   std::map<std::string, Owner, std::less<>> owners_;
-  TaskQueue tasks_;  // These two are last because their threads use the other members.
+  // These two are last because their threads use the other members.
+  WorkQueue tasks_{"symbol-search", ThreadKind::kNormal, WorkQueue::kUnbounded,
+                   WorkQueue::Start::kOnFirstTask};
   std::unique_ptr<PartitionFollower> follower_;
 };
 

@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <expected>
+#include <tuple>
 #include <utility>
 
 #include "base/time_units.h"
@@ -60,8 +61,11 @@ Result<std::vector<sdk::Trade>> ParseHistoricalTrades(std::string_view symbol,
 }
 
 void TradeFetcher::Enqueue(Request request) {
-  const std::chrono::milliseconds pause(request.pause_ms);
-  tasks_.Run([request = std::move(request)] { request.then(Fetch(request)); }, pause);
+  std::ignore = tasks_.TryPost([this, request = std::move(request)] {
+    if (tasks_.Pause(std::chrono::milliseconds(request.pause_ms))) {
+      request.then(Fetch(request));
+    }
+  });
 }
 
 }  // namespace lockstep

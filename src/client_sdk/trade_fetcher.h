@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "base/status.h"
-#include "client_sdk/task_queue.h"
+#include "base/threads/work_queue.h"
 #include "lockstep/market_data.h"
 
 namespace lockstep {
@@ -35,7 +35,8 @@ class TradeFetcher {
   void Stop() { tasks_.Stop(); }
 
  private:
-  TaskQueue tasks_;
+  WorkQueue tasks_{"trade-fetcher", ThreadKind::kNormal, WorkQueue::kUnbounded,
+                   WorkQueue::Start::kOnFirstTask};
 };
 
 // Parses a historicalTrades response. kCorruption: the body is malformed.

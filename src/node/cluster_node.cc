@@ -104,7 +104,6 @@ void ClusterNode::Start() {
   }
   peers_.Start([this](std::int32_t member) { parts_.sequencer.ReportExit(member); });
   backup_.Start();
-  log_feed_.Start();
 }
 
 void ClusterNode::BeginStop() {

@@ -6,41 +6,74 @@
 
 namespace lockstep {
 
-WorkQueue::WorkQueue(const char* name, ThreadKind kind, std::size_t max_waiting)
-    : max_waiting_(max_waiting), thread_([this, name, kind] { Run(name, kind); }) {}
-
-WorkQueue::~WorkQueue() { Stop(); }
-
-std::deque<std::function<void()>> WorkQueue::Stop() {
-  StopThread(thread_, mutex_, stop_, wake_);
-  return std::exchange(waiting_, {});
+WorkQueue::WorkQueue(const char* name, ThreadKind kind, std::size_t max_waiting, Start start)
+    : name_(name), kind_(kind), max_waiting_(max_waiting) {
+  if (start == Start::kNow) {
+    StartThread();
+  }
 }
 
 bool WorkQueue::TryPost(std::function<void()> work) {
-  {
-    const std::lock_guard lock(mutex_);
-    if (stop_ || waiting_.size() >= max_waiting_) {
-      return false;
-    }
-    waiting_.push_back(std::move(work));
+  std::unique_lock lock(mutex_);
+  if (is_stopping_ || waiting_.size() >= max_waiting_) {
+    return false;
   }
-  wake_.notify_one();
+  Push(lock, std::move(work));
   return true;
 }
 
-void WorkQueue::Run(const char* name, ThreadKind kind) {
-  ConfigureThread(name, kind);
+void WorkQueue::PostOrRun(std::function<void()> work) {
   std::unique_lock lock(mutex_);
+  if (is_stopping_ && !is_running_) {
+    lock.unlock();
+    return work();
+  }
+  Push(lock, std::move(work));
+}
+
+bool WorkQueue::Pause(std::chrono::milliseconds time) {
+  std::unique_lock lock(mutex_);
+  return !wake_.wait_for(lock, time, [this] { return is_stopping_; });
+}
+
+std::deque<std::function<void()>> WorkQueue::Stop() {
+  std::unique_lock lock(mutex_);
+  is_stopping_ = true;
+  auto dropped = std::exchange(waiting_, {});
+  lock.unlock();
+  Drain();
+  return dropped;
+}
+
+void WorkQueue::Drain() { StopThread(thread_, mutex_, is_stopping_, wake_); }
+
+void WorkQueue::StartThread() {
+  is_running_ = true;
+  thread_ = std::thread([this] { Run(); });
+}
+
+void WorkQueue::Push(std::unique_lock<std::mutex>& lock, std::function<void()> work) {
+  waiting_.push_back(std::move(work));
+  if (!is_running_) {
+    StartThread();
+  }
+  lock.unlock();
+  wake_.notify_one();
+}
+
+void WorkQueue::Run() {
+  ConfigureThread(name_, kind_);
   for (;;) {
-    wake_.wait(lock, [this] { return stop_ || !waiting_.empty(); });
-    if (stop_) {
+    std::unique_lock lock(mutex_);
+    wake_.wait(lock, [this] { return is_stopping_ || !waiting_.empty(); });
+    if (waiting_.empty()) {
+      is_running_ = false;
       return;
     }
     const std::function<void()> work = std::move(waiting_.front());
     waiting_.pop_front();
     lock.unlock();
     work();
-    lock.lock();
   }
 }
 

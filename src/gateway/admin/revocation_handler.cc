@@ -17,7 +17,6 @@ namespace {
 constexpr std::string_view kPath = "/node/v1/revocation";
 // Part of the request id; unique to this handler.
 constexpr std::uint64_t kRevocationEndpoint = 3'000;
-constexpr std::size_t kMaxQueued = 1'000;
 
 }  // namespace
 
@@ -47,11 +46,8 @@ void RevocationHandler::Handle(const HttpRequest& request,
 }
 
 void RevocationHandler::Revoke(const std::string& key, const AuditedActions::Finish& finish) {
-  if (!disk_) {
-    disk_.emplace("revocations", ThreadKind::kLowLatency, kMaxQueued);
-  }
   // `finish` is moved back to the loop, because only the loop may destroy it.
-  const bool queued = disk_->TryPost([this, key, callback = finish]() mutable {
+  const bool queued = disk_.TryPost([this, key, callback = finish]() mutable {
     loop_.Post([callback = std::move(callback), done = revoked_.Revoke(key)] {
       callback(done.ok() ? Result<std::string>() : std::unexpected(done));
     });

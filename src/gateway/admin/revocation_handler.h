@@ -8,8 +8,8 @@
 // Threads: the loop thread; the first revocation starts a separate thread for disk writes.
 #pragma once
 
+#include <cstddef>
 #include <memory>
-#include <optional>
 
 #include "audit/audit_log.h"
 #include "auth/key_store.h"
@@ -36,12 +36,15 @@ class RevocationHandler final : public HttpHandler {
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 
  private:
+  static constexpr std::size_t kMaxQueued = 1'000;
+
   void Revoke(const std::string& key, const AuditedActions::Finish& finish);
 
   IoThread& loop_;
   RevokedKeys& revoked_;
   AuditedActions actions_;
-  std::optional<WorkQueue> disk_;
+  WorkQueue disk_{"revocations", ThreadKind::kLowLatency, kMaxQueued,
+                  WorkQueue::Start::kOnFirstTask};
 };
 
 }  // namespace lockstep

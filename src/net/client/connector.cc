@@ -9,8 +9,6 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kCacheTtlNs = 60'000'000'000;
-// Counts host names, not connections: connections to one host share a lookup.
-constexpr std::size_t kMaxLookups = 1'000;
 
 }  // namespace
 
@@ -33,10 +31,7 @@ void Connector::Begin(const Address& server, Callback callback) {
 }
 
 void Connector::LookUp(const std::string& name, const Address& server) {
-  if (!resolver_) {
-    resolver_.emplace("names", ThreadKind::kBackground, kMaxLookups);
-  }
-  const bool is_posted = resolver_->TryPost([this, name, server] {
+  const bool is_posted = resolver_.TryPost([this, name, server] {
     loop_.Post([this, name, found = ResolveAll(server)] { OnResolved(name, found); });
   });
   if (!is_posted) {

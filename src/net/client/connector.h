@@ -6,10 +6,10 @@
 // Threads: loop thread only.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -38,6 +38,9 @@ class Connector {
   [[nodiscard]] IoThread& loop() const { return loop_; }
 
  private:
+  // Counts host names, not connections: connections to one host share a lookup.
+  static constexpr std::size_t kMaxLookups = 1'000;
+
   using Addresses = std::vector<SocketAddress>;
   struct CacheEntry {
     Addresses addresses;
@@ -55,7 +58,8 @@ class Connector {
   const SystemClock clock_;
   std::map<std::string, CacheEntry> cache_;                     // keyed by host and port
   std::map<std::string, std::vector<PendingConnect>> waiting_;  // lookups in progress
-  std::optional<WorkQueue> resolver_;
+  WorkQueue resolver_{"names", ThreadKind::kBackground, kMaxLookups,
+                      WorkQueue::Start::kOnFirstTask};
 };
 
 }  // namespace lockstep

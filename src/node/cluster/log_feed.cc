@@ -39,7 +39,7 @@ LogFeed::LogFeed(Parts parts) : parts_(std::move(parts)) {}
 
 void LogFeed::Read(std::int64_t from, std::string reader,
                    std::function<void(Result<std::string>)> done) {
-  thread_.Post([this, from, reader = std::move(reader), done = std::move(done)] {
+  worker_.PostOrRun([this, from, reader = std::move(reader), done = std::move(done)] {
     done(Respond(from, reader));
   });
 }

@@ -15,9 +15,9 @@
 #include "backup/shipping/log_chunk.h"
 #include "base/clock.h"
 #include "base/status.h"
+#include "base/threads/work_queue.h"
 #include "base/time_units.h"
 #include "gateway/admin/cluster_control.h"
-#include "node/cluster/job_thread.h"
 #include "node/config/exchange_config.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/aeron/recording/entry_packing.h"
@@ -38,8 +38,7 @@ class LogFeed final : public LogService {
   };
   explicit LogFeed(Parts parts);
 
-  void Start() { thread_.Start("log-feed"); }
-  void Stop() { thread_.Stop(); }
+  void Stop() { worker_.Drain(); }
 
   void Read(std::int64_t from, std::string reader,
             std::function<void(Result<std::string>)> done) override;
@@ -65,7 +64,7 @@ class LogFeed final : public LogService {
   std::int64_t recording_ = -1;
   std::mutex mutex_;  // guards holds_
   std::map<std::string, Hold> holds_;
-  JobThread thread_;
+  WorkQueue worker_{"log-feed", ThreadKind::kBackground, WorkQueue::kUnbounded};
 };
 
 }  // namespace lockstep

@@ -37,11 +37,10 @@ NodeBackup::NodeBackup(const Parts& parts)
     : parts_(parts), directory_(parts.data_directory + "/outgoing") {}
 
 void NodeBackup::Start() {
-  thread_.Start("backup");
-  thread_.Post([this] { [[maybe_unused]] const Status ignored = Clear(); });
+  worker_.PostOrRun([this] { [[maybe_unused]] const Status ignored = Clear(); });
 }
 
-void NodeBackup::Stop() { thread_.Stop(); }
+void NodeBackup::Stop() { worker_.Drain(); }
 
 bool NodeBackup::WasUsedWithin(std::int64_t time_ns) const {
   const std::scoped_lock lock(mutex_);
@@ -62,7 +61,7 @@ Status NodeBackup::Begin() {
     state_ = State::kMaking;
     last_request_ns_ = now_ns;
   }
-  thread_.Post([this] { Make(); });
+  worker_.PostOrRun([this] { Make(); });
   return Status::Ok();
 }
 
@@ -76,7 +75,7 @@ void NodeBackup::Make() {
   Result<BackupManifest> made = Error(StatusCode::kUnavailable, "the node is stopping");
   for (int tries = 0; tries < kTries && !made && made.error().code() == StatusCode::kUnavailable;
        ++tries) {
-    if (!thread_.Pause(tries > 0 ? kPause : std::chrono::milliseconds(0))) {
+    if (!worker_.Pause(tries > 0 ? kPause : std::chrono::milliseconds(0))) {
       break;
     }
     made = TryToMake();
@@ -136,7 +135,7 @@ std::string NodeBackup::Json() const {
 
 void NodeBackup::Read(std::string file, std::int64_t offset,
                       std::function<void(Result<std::string>)> done) {
-  thread_.Post([this, file = std::move(file), offset, done = std::move(done)] {
+  worker_.PostOrRun([this, file = std::move(file), offset, done = std::move(done)] {
     done(ReadNow(file, offset));
   });
 }
@@ -170,7 +169,7 @@ void NodeBackup::End() {
     state_ = State::kNone;
     manifest_ = {};
   }
-  thread_.Post([this] { [[maybe_unused]] const Status ignored = Clear(); });
+  worker_.PostOrRun([this] { [[maybe_unused]] const Status ignored = Clear(); });
 }
 
 void NodeBackup::RemoveIfAbandoned() {

@@ -16,8 +16,8 @@
 #include "backup/backup_manifest.h"
 #include "base/clock.h"
 #include "base/status.h"
+#include "base/threads/work_queue.h"
 #include "history/history_recorder.h"
-#include "node/cluster/job_thread.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 
 namespace lockstep {
@@ -64,7 +64,7 @@ class NodeBackup {
   std::string reason_;  // why the last attempt failed
   BackupManifest manifest_;
   std::int64_t last_request_ns_ = 0;  // time of the last request for the copy
-  JobThread thread_;
+  WorkQueue worker_{"backup", ThreadKind::kBackground, WorkQueue::kUnbounded};
 };
 
 }  // namespace lockstep

@@ -10,8 +10,6 @@
 namespace lockstep {
 namespace {
 
-constexpr std::size_t kMaxWaitingProofs = 256;
-
 ApiResponse ProofResponse(Result<std::string> proof) {
   if (proof) {
     return {.body = std::move(*proof)};
@@ -55,10 +53,7 @@ void StatementEndpoints::LiabilityProof(const ApiCall& call, ParameterReader& re
 }
 
 void StatementEndpoints::ReadProof(const ApiCall& call, const std::string& customer) {
-  if (!proof_reader_) {
-    proof_reader_.emplace("proofs", ThreadKind::kBackground, kMaxWaitingProofs);
-  }
-  const bool is_sent = proof_reader_->TryPost(
+  const bool is_sent = proof_reader_.TryPost(
       [this, customer, account = call.identity.account, reply = call.reply]() mutable {
         // The reply is moved, so that the loop destroys it.
         loop_.Post([this, customer, reply = std::move(reply),

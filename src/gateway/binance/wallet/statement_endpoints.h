@@ -1,7 +1,7 @@
 // What a customer needs to check the books: a statement, and a path in the proof of liabilities.
 #pragma once
 
-#include <optional>
+#include <cstddef>
 #include <string>
 
 #include "base/threads/work_queue.h"
@@ -20,12 +20,15 @@ class StatementEndpoints : public EndpointGroup {
   void LiabilityProof(const ApiCall& call, ParameterReader& reader);
 
  private:
+  static constexpr std::size_t kMaxWaitingProofs = 256;
+
   void ReadProof(const ApiCall& call, const std::string& customer);
 
   IoThread& loop_;
   const std::string proof_path_;
   ReadTurns proof_turns_;
-  std::optional<WorkQueue> proof_reader_;  // starts with the first request
+  WorkQueue proof_reader_{"proofs", ThreadKind::kBackground, kMaxWaitingProofs,
+                          WorkQueue::Start::kOnFirstTask};
 };
 
 }  // namespace lockstep
