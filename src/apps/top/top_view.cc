@@ -2,9 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <cstdint>
 #include <string_view>
 
 #include "base/time_units.h"
+#include "lockstep/decimal.h"
 
 namespace lockstep {
 namespace {
@@ -48,9 +50,10 @@ std::vector<BookRow> BestRows(const TopModel& model, BookSide side, std::size_t 
 std::string BookLine(const TopModel& model, const BookRow& row, BookSide side, bool colour) {
   return fmt::format(
       "{:>6} {:>14} {}", row.level.order_count,
-      DecimalText(row.level.quantity_lots, model.quantity_scale),
+      sdk::Decimal(row.level.quantity_lots, model.quantity_scale).ToString(),
       Coloured(side == BookSide::kBuy ? kGreen : kRed,
-               fmt::format("{:>13}", DecimalText(row.price_ticks, model.price_scale)), colour));
+               fmt::format("{:>13}", sdk::Decimal(row.price_ticks, model.price_scale).ToString()),
+               colour));
 }
 
 constexpr std::size_t kBookColumns = 6 + 1 + 14 + 1 + 13;
@@ -68,7 +71,8 @@ std::vector<std::string> BookLines(const TopModel& model, std::size_t levels, bo
   std::string between = "no spread";
   if (!asks.empty() && !bids.empty()) {
     between = "spread " +
-              DecimalText(asks.front().price_ticks - bids.front().price_ticks, model.price_scale);
+              sdk::Decimal(asks.front().price_ticks - bids.front().price_ticks, model.price_scale)
+                  .ToString();
   }
   lines.push_back(fmt::format("{:->{}}", " " + between + " --", kBookColumns));
   for (const BookRow& row : bids) {
@@ -79,12 +83,13 @@ std::vector<std::string> BookLines(const TopModel& model, std::size_t levels, bo
 }
 
 std::string TapeLine(const TopModel& model, const TapeRow& row, bool colour) {
-  return fmt::format("{} {} {:>13}", TimeText(row.timestamp_ns),
-                     Coloured(row.taker_buys ? kGreen : kRed,
-                              fmt::format("{}{:>12}", row.taker_buys ? '+' : '-',
-                                          DecimalText(row.price_ticks, model.price_scale)),
-                              colour),
-                     DecimalText(row.quantity_lots, model.quantity_scale));
+  return fmt::format(
+      "{} {} {:>13}", TimeText(row.timestamp_ns),
+      Coloured(row.taker_buys ? kGreen : kRed,
+               fmt::format("{}{:>12}", row.taker_buys ? '+' : '-',
+                           sdk::Decimal(row.price_ticks, model.price_scale).ToString()),
+               colour),
+      sdk::Decimal(row.quantity_lots, model.quantity_scale).ToString());
 }
 
 std::string LatencyLine(std::string_view name, const DurationWindow& window) {
@@ -98,19 +103,6 @@ std::string LatencyLine(std::string_view name, const DurationWindow& window) {
 }
 
 }  // namespace
-
-std::string DecimalText(std::int64_t value, std::uint8_t scale) {
-  const bool negative = value < 0;
-  std::string digits = std::to_string(negative ? -static_cast<std::uint64_t>(value)
-                                               : static_cast<std::uint64_t>(value));
-  if (digits.size() <= scale) {
-    digits.insert(0, scale + 1 - digits.size(), '0');
-  }
-  if (scale > 0) {
-    digits.insert(digits.size() - scale, 1, '.');
-  }
-  return negative ? "-" + digits : digits;
-}
 
 std::vector<std::string> DrawTop(const TopModel& model, std::size_t levels, bool colour) {
   std::vector<std::string> lines;

@@ -5,7 +5,6 @@
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -19,8 +18,5 @@ inline constexpr std::size_t kTopOtherLines = 8;
 // `levels` is per side. Returns 2 · levels + kTopOtherLines lines.
 [[nodiscard]] std::vector<std::string> DrawTop(const TopModel& model, std::size_t levels,
                                                bool colour);
-
-// 12345 with scale 2 gives "123.45". Accepts any value and a scale from 0 to 18.
-[[nodiscard]] std::string DecimalText(std::int64_t value, std::uint8_t scale);
 
 }  // namespace lockstep
