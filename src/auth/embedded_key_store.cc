@@ -10,6 +10,7 @@
 
 #include "auth/crypto/plain_bytes.h"
 #include "auth/crypto/seal.h"
+#include "base/os/data_directory.h"
 
 namespace lockstep {
 
@@ -59,11 +60,12 @@ EmbeddedKeyStore::EmbeddedKeyStore(std::string path, MasterKey key)
 EmbeddedKeyStore::~EmbeddedKeyStore() = default;
 
 Result<std::unique_ptr<EmbeddedKeyStore>> EmbeddedKeyStore::Open(const std::string& directory) {
-  const std::string path = directory + "/keys.sealed";
+  const std::string path = data_part::kSealedKeys.In(directory);
   // Do not create a master key if the sealed file exists: a new key cannot decrypt it.
-  LOCKSTEP_ASSIGN_OR_RETURN(auto key, access(path.c_str(), F_OK) == 0
-                                          ? MasterKey::Load(directory + "/master.key")
-                                          : MasterKey::LoadOrCreate(directory + "/master.key"));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto key,
+                            access(path.c_str(), F_OK) == 0
+                                ? MasterKey::Load(data_part::kMasterKey.In(directory))
+                                : MasterKey::LoadOrCreate(data_part::kMasterKey.In(directory)));
   std::unique_ptr<EmbeddedKeyStore> store(new EmbeddedKeyStore(path, std::move(key)));
   LOCKSTEP_RETURN_IF_ERROR(store->Load());
   return store;

@@ -15,6 +15,7 @@
 #include "backup/heal_record.h"
 #include "backup/release_mark.h"
 #include "backup/restore.h"
+#include "base/os/data_directory.h"
 #include "base/status.h"
 #include "testing/support/temporary_directory.h"
 
@@ -197,7 +198,7 @@ TEST_F(BackupDirectoryTest, InterruptedReplacementIsFinished) {
 TEST_F(BackupDirectoryTest, ReplacedDataIsKeptAsEvidence) {
   BackupManifest manifest = MakeBackup();
   const std::string incoming = data() + "/incoming";
-  const std::string evidence = data() + "/" + kEvidenceName;
+  const std::string evidence = data_part::kEvidence.In(data());
   for (int steps = 0; steps <= 4; ++steps) {
     SCOPED_TRACE(steps);
     FillData();

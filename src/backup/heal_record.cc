@@ -6,22 +6,16 @@
 #include <expected>
 #include <utility>
 
+#include "base/os/data_directory.h"
 #include "base/os/text_file.h"
 #include "base/time_units.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
-namespace {
-
-std::string PathIn(const std::string& data_directory) {
-  return data_directory + "/" + kHealRecordName;
-}
-
-}  // namespace
 
 Result<HealRecord> ReadHealRecord(const std::string& data_directory) {
-  const std::string path = PathIn(data_directory);
+  const std::string path = data_part::kHealRecord.In(data_directory);
   const auto text = ReadWholeTextFile(path);
   if (!text) {
     return text.error().code() == StatusCode::kNotFound ? Result<HealRecord>(HealRecord())
@@ -50,7 +44,7 @@ Status WriteHealRecord(const std::string& data_directory, const HealRecord& reco
   json.ListField("begunNs", record.begun_ns);
   json.Field("seen", record.seen);
   json.EndObject();
-  return ReplaceTextFile(PathIn(data_directory), text);
+  return ReplaceTextFile(data_part::kHealRecord.In(data_directory), text);
 }
 
 Status RecordHealDue(const std::string& data_directory, std::string why, std::string seen,

@@ -15,8 +15,6 @@
 
 namespace lockstep {
 
-inline constexpr const char* kHealRecordName = "heal.json";
-
 // The max number of heals that a node may start per hour. Beyond that, an operator must step in.
 inline constexpr std::size_t kMaxHealsPerHour = 2;
 

@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "backup/backup_manifest.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 
@@ -14,12 +15,8 @@ constexpr const char* kSentence =
     "/ (no file: this cluster has activated rules that this program does not know; start the newer "
     "program again)";
 
-std::string MarkDirectory(const std::string& data_directory) {
-  return data_directory + "/incoming";
-}
-
 std::string MarkPath(const std::string& data_directory) {
-  return MarkDirectory(data_directory) + "/" + kBackupManifestName;
+  return data_part::kIncoming.In(data_directory) + "/" + kBackupManifestName;
 }
 
 std::string Mark() { return ToJson({.origin = "a newer release", .files = {{.name = kSentence}}}); }
@@ -31,7 +28,7 @@ Status WriteReleaseMark(const std::string& data_directory) {
   if (std::filesystem::exists(MarkPath(data_directory), error)) {
     return Status::Ok();
   }
-  const Status created = MakeDirectories(MarkDirectory(data_directory));
+  const Status created = MakeDirectories(data_part::kIncoming.In(data_directory));
   return created.ok() ? ReplaceTextFile(MarkPath(data_directory), Mark()) : created;
 }
 

@@ -1,7 +1,6 @@
 #include "backup/restore.h"
 
 #include <algorithm>
-#include <array>
 #include <expected>
 #include <filesystem>
 #include <string_view>
@@ -9,6 +8,7 @@
 
 #include "backup/heal_record.h"
 #include "backup/release_mark.h"
+#include "base/os/data_directory.h"
 #include "base/os/data_owner.h"
 #include "base/os/posix_file.h"
 #include "base/strings.h"
@@ -18,18 +18,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// The parts of a node's state. A restore replaces all of them or none.
-constexpr std::array<std::string_view, 8> kParts = {"archive",         "cluster",    "snapshots",
-                                                    "history",         "log-base",   "first-rules",
-                                                    "skipped-entries", "executed-to"};
-
 Status ToStatus(const fs::path& path, const std::error_code& error) {
   return error ? Status(StatusCode::kIoError, path.string() + ": " + error.message())
                : Status::Ok();
-}
-
-std::string IncomingDirectory(const std::string& data_directory) {
-  return data_directory + "/incoming";
 }
 
 bool Has(const BackupManifest& manifest, std::string_view part) {
@@ -39,7 +30,7 @@ bool Has(const BackupManifest& manifest, std::string_view part) {
 
 Status ReplacePart(const std::string& data_directory, const BackupManifest& manifest,
                    std::string_view part) {
-  const fs::path from = fs::path(IncomingDirectory(data_directory)) / part;
+  const fs::path from = fs::path(data_part::kIncoming.In(data_directory)) / part;
   const fs::path to = fs::path(data_directory) / part;
   std::error_code error;
   const bool is_staged = fs::exists(from, error);
@@ -48,7 +39,7 @@ Status ReplacePart(const std::string& data_directory, const BackupManifest& mani
   }
   // If old data should be kept but is missing, the interrupted attempt already moved it.
   if (!error && manifest.keeps_old && fs::exists(to, error) && !error) {
-    fs::rename(to, fs::path(data_directory) / kEvidenceName / part, error);
+    fs::rename(to, fs::path(data_directory) / data_part::kEvidence.name / part, error);
   } else if (!error) {
     fs::remove_all(to, error);
   }
@@ -60,8 +51,8 @@ Status ReplacePart(const std::string& data_directory, const BackupManifest& mani
 
 // Creates an empty folder for the data that will be replaced, and copies the heal record into it.
 Status BeginEvidence(const std::string& data_directory) {
-  const fs::path evidence = fs::path(data_directory) / kEvidenceName;
-  const fs::path record = fs::path(data_directory) / kHealRecordName;
+  const fs::path evidence = data_part::kEvidence.In(data_directory);
+  const fs::path record = data_part::kHealRecord.In(data_directory);
   std::error_code error;
   fs::remove_all(evidence, error);
   if (!error) {
@@ -92,7 +83,7 @@ Status CopyFiles(const fs::path& from, const BackupManifest& manifest, const fs:
 
 Result<std::string> PrepareIncoming(const std::string& data_directory, bool replace) {
   std::error_code error;
-  if (fs::exists(data_directory + "/journal", error)) {
+  if (fs::exists(data_part::kJournal.In(data_directory), error)) {
     return Error(
         StatusCode::kInvalidArgument,
         data_directory + " is the data directory of an exchange that runs without a cluster");
@@ -101,16 +92,16 @@ Result<std::string> PrepareIncoming(const std::string& data_directory, bool repl
   if (const auto finished = FinishRestore(data_directory); !finished) {
     return std::unexpected(finished.error());
   }
-  const auto is_present = [&](std::string_view part) {
-    return fs::exists(fs::path(data_directory) / part, error);
+  const auto is_present = [&](data_part::Part part) {
+    return fs::exists(part.In(data_directory), error);
   };
-  if (!replace && std::ranges::any_of(kParts, is_present)) {
+  if (!replace && std::ranges::any_of(data_part::kReplacedByRestore, is_present)) {
     return Error(StatusCode::kAlreadyExists,
                  data_directory +
                      " already holds a node's log, snapshots or history; use --replace to " +
                      "put the backup in their place");
   }
-  std::string incoming = IncomingDirectory(data_directory);
+  std::string incoming = data_part::kIncoming.In(data_directory);
   fs::remove_all(incoming, error);
   if (!error) {
     fs::create_directories(incoming, error);
@@ -124,7 +115,7 @@ Result<std::string> PrepareIncoming(const std::string& data_directory, bool repl
 
 void DropIncoming(const std::string& data_directory) {
   std::error_code error;
-  const fs::path incoming = IncomingDirectory(data_directory);
+  const fs::path incoming = data_part::kIncoming.In(data_directory);
   if (!fs::exists(incoming / kBackupManifestName, error) && !error) {
     fs::remove_all(incoming, error);
   }
@@ -133,9 +124,9 @@ void DropIncoming(const std::string& data_directory) {
 Status SetAside(const std::string& data_directory) {
   Status status = BeginEvidence(data_directory);
   const BackupManifest no_files = {.keeps_old = true};
-  for (const std::string_view part : kParts) {
+  for (const data_part::Part part : data_part::kReplacedByRestore) {
     if (status.ok()) {
-      status = ReplacePart(data_directory, no_files, part);
+      status = ReplacePart(data_directory, no_files, part.name);
     }
   }
   if (status.ok()) {
@@ -157,7 +148,7 @@ Status InstallBackup(const std::string& data_directory, BackupManifest manifest,
     status = ChownTreeToOwner(data_directory);
   }
   if (status.ok()) {
-    status = WriteBackupManifest(IncomingDirectory(data_directory), manifest);
+    status = WriteBackupManifest(data_part::kIncoming.In(data_directory), manifest);
   }
   if (!status.ok()) {
     return status;
@@ -170,22 +161,22 @@ Result<bool> FinishRestore(const std::string& data_directory) {
   if (HasReleaseMark(data_directory)) {
     return false;
   }
-  const std::string incoming = IncomingDirectory(data_directory);
+  const std::string incoming = data_part::kIncoming.In(data_directory);
   const auto manifest = ReadBackupManifest(incoming);
   if (!manifest) {
     return manifest.error().code() == StatusCode::kNotFound ? Result<bool>(false)
                                                             : std::unexpected(manifest.error());
   }
   LOCKSTEP_RETURN_IF_ERROR(ChownToParentOwner(incoming));
-  for (const std::string_view part : kParts) {
-    LOCKSTEP_RETURN_IF_ERROR(ReplacePart(data_directory, *manifest, part));
+  for (const data_part::Part part : data_part::kReplacedByRestore) {
+    LOCKSTEP_RETURN_IF_ERROR(ReplacePart(data_directory, *manifest, part.name));
   }
   Status status = SyncDirectory(data_directory);
   if (status.ok()) {
     status = RecordHealed(data_directory);
   }
   if (status.ok()) {
-    status = ChownToParentOwner(data_directory + "/" + kHealRecordName);
+    status = ChownToParentOwner(data_part::kHealRecord.In(data_directory));
   }
   if (status.ok()) {
     status = RemoveFile(incoming + "/" + kBackupManifestName);

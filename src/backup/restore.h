@@ -25,10 +25,6 @@ namespace lockstep {
 // Removes the staged files unless they are complete, in which case FinishRestore must use them.
 void DropIncoming(const std::string& data_directory);
 
-// The subdirectory that keeps a diverged node's old data, along with alarm.json: the status of the
-// node and its peers at the time. Only the latest evidence is kept.
-inline constexpr const char* kEvidenceName = "evidence";
-
 // Moves the node's replicated state to DATA/evidence, so that the node next starts as if its disk
 // were empty. Clears any heal that is due. Errors: kIoError.
 [[nodiscard]] Status SetAside(const std::string& data_directory);

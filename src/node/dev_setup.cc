@@ -9,16 +9,17 @@
 #include <utility>
 
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "node/cluster/cluster_survey.h"
 #include "sequencer/aeron/recording/log_base.h"
-#include "sequencer/journal/read_only_replay.h"
 
 namespace lockstep {
 
 bool BeginsNewMarket(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
-  const std::array parts = {LogDirectoryOf(data), SnapshotDirectoryOf(data), data + "/archive",
-                            data + "/history", data + "/" + kLogBaseName};
+  const std::array parts = {data_part::kJournal.In(data), data_part::kSnapshots.In(data),
+                            data_part::kArchive.In(data), data_part::kHistory.In(data),
+                            data_part::kLogBase.In(data)};
   const auto holds_nothing = [](const std::string& path) {
     std::error_code error;
     return std::filesystem::status(path, error).type() == std::filesystem::file_type::not_found ||

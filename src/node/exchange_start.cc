@@ -18,6 +18,7 @@
 
 #include "auth/feed/listen_key_sync.h"
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "gateway/fix/session/fix_services.h"
@@ -43,7 +44,6 @@
 #include "node/services/service_setup.h"
 #include "node/standby/standby_node.h"
 #include "sequencer/journal/journal_options.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 
@@ -105,8 +105,8 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
   LOCKSTEP_ASSIGN_OR_RETURN(auto keys,
                             NodeKeys::Open(config, config.dev && BeginsNewMarket(config)));
   static const SystemClock audit_clock;  // the process's own clock does not exist yet
-  LOCKSTEP_ASSIGN_OR_RETURN(auto audit,
-                            AuditLog::Open(config.data_directory + "/audit.log", audit_clock));
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      auto audit, AuditLog::Open(data_part::kAuditLog.In(config.data_directory), audit_clock));
   if (const std::string& torn = audit->torn_tail(); !torn.empty()) {
     LogWarning("audit", "{}", torn);
   }
@@ -142,7 +142,7 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
 
 Status ExchangeProcess::OpenHistory() {
   HistoryOptions options;
-  options.directory = config_.data_directory + "/history";
+  options.directory = data_part::kHistory.In(config_.data_directory);
   options.keep_seconds = config_.history_keep_seconds;
   options.rules = [this] { return driver_.rules(); };
   auto history = HistoryRecorder::Open(options, history_reader_);
@@ -527,7 +527,7 @@ Status ExchangeProcess::Recover() {
   driver_.SetSilentUpTo(stored - (IsInCluster() ? kRepublishInClusterBytes : kRepublishBytes));
   LOCKSTEP_RETURN_IF_ERROR(sequencer_->Recover(driver_));
   // The log after the snapshot may be empty.
-  const SnapshotStore snapshots(SnapshotDirectoryOf(config_.data_directory), nullptr);
+  const SnapshotStore snapshots(data_part::kSnapshots.In(config_.data_directory), nullptr);
   if (const auto newest =
           SnapshotFileReader::Open(snapshots.PathOf(sequencer_->snapshot_position()))) {
     log_clock_.Observe(newest->metadata().written_ns);

@@ -18,6 +18,7 @@
 #include <utility>
 
 #include "auth/crypto/master_key.h"
+#include "base/os/data_directory.h"
 #include "base/os/shell_command.h"
 
 namespace lockstep {
@@ -118,9 +119,13 @@ std::vector<std::string> FindAccessFaults(const ExchangeConfig& config,
                                           const std::string& settings_path,
                                           const ServiceUser& user) {
   const fs::path keys = config.key_directory.empty() ? config.data_directory : config.key_directory;
-  const std::vector<fs::path> read_only = {
-      settings_path,      config.tls.chain,    config.tls.key,      config.trusted_ca,
-      config.auth.secret, keys / "master.key", keys / "keys.sealed"};
+  const std::vector<fs::path> read_only = {settings_path,
+                                           config.tls.chain,
+                                           config.tls.key,
+                                           config.trusted_ca,
+                                           config.auth.secret,
+                                           keys / data_part::kMasterKey.name,
+                                           keys / data_part::kSealedKeys.name};
   std::vector<std::string> faults;
   if (const fs::path denied = FirstDenied(config.data_directory, read_only); !denied.empty()) {
     faults.push_back(AccessFault(user, denied, config.data_directory));
@@ -130,7 +135,7 @@ std::vector<std::string> FindAccessFaults(const ExchangeConfig& config,
       faults.push_back(AccessFault(user, file, file));
     }
   }
-  for (const fs::path& file : {keys / "master.key", fs::path(config.auth.secret)}) {
+  for (const fs::path& file : {keys / data_part::kMasterKey.name, fs::path(config.auth.secret)}) {
     // Root's view of a key that the service reads through its group would be a false alarm.
     if (const auto key = MasterKey::Load(file);
         user.id != 0 && !key && key.error().code() == StatusCode::kInvalidArgument) {

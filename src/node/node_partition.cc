@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "net/address.h"
 #include "store/open_store.h"
 
@@ -19,8 +20,9 @@ Result<std::vector<WebRoute>> NodePartition::MakeCoordinator(const Host& host) {
   if (config_.service != CoordinatorConfig::kEmbedded) {
     return std::vector<WebRoute>();
   }
-  const StoreLocation place{
-      .directory = directory_, .file = "coordinator.db", .begin_anew = begin_anew_};
+  const StoreLocation place{.directory = directory_,
+                            .file = data_part::kCoordinatorStore.name,
+                            .begin_anew = begin_anew_};
   LOCKSTEP_ASSIGN_OR_RETURN(store_, OpenRecordStore(place, clock_));
   LOCKSTEP_RETURN_IF_ERROR(RegisterRecordStore(place, *store_));
   coordinator_ =
@@ -44,7 +46,7 @@ Status NodePartition::Follow(const std::string& own_http) {
   }
   PartitionFollower::Options options{
       .coordinators = std::move(*coordinators),
-      .copy_path = directory_ + "/partition-map",
+      .copy_path = data_part::kPartitionMap.In(directory_),
       .log_line = [](LogLevel level,
                      const std::string& line) { WriteLog(level, "clusters", line); },
       .on_change =

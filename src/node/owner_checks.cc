@@ -24,6 +24,7 @@
 #include "auth_service/auth_service.h"
 #include "auth_service/feed_service.h"
 #include "base/clock.h"
+#include "base/os/data_directory.h"
 #include "base/status.h"
 #include "base/strings.h"
 #include "base/time_units.h"
@@ -83,11 +84,11 @@ Status AddCreatedAccounts(const std::string& audit_path, FirstUses& uses) {
 
 Result<FirstUses> ReadFirstUses(const std::string& data) {
   std::error_code unreadable;
-  auto uses = std::filesystem::exists(data + "/history/CURRENT", unreadable)
-                  ? ReadFirstLedgerTimes(data + "/history")
+  auto uses = std::filesystem::exists(data_part::kHistory.In(data) + "/CURRENT", unreadable)
+                  ? ReadFirstLedgerTimes(data_part::kHistory.In(data))
                   : FirstUses();
   if (uses) {
-    LOCKSTEP_RETURN_IF_ERROR(AddCreatedAccounts(data + "/audit.log", *uses));
+    LOCKSTEP_RETURN_IF_ERROR(AddCreatedAccounts(data_part::kAuditLog.In(data), *uses));
     std::erase_if(*uses, [](const auto& use) { return use.first < kFirstRegisteredAccount; });
   }
   return uses;
@@ -128,7 +129,7 @@ Result<OwnerFindings> FindOwners(const ExchangeConfig& config, bool is_embedded)
     const SystemClock clock;
     LOCKSTEP_ASSIGN_OR_RETURN(
         const auto service,
-        AuthService::Open({.directory = config.data_directory + "/auth"}, {}, clock));
+        AuthService::Open({.directory = data_part::kAuth.In(config.data_directory)}, {}, clock));
     LocalKeySource source(service->feed());
     return CompareOwners(*uses, source);
   }
@@ -157,7 +158,8 @@ std::vector<MachineCheck> CheckAccountOwners(const ExchangeConfig& config) {
   const bool is_remote =
       !config.auth.service.empty() && config.auth.service != AuthConfig::kEmbedded;
   std::error_code unreadable;
-  if (!is_remote && !std::filesystem::exists(config.data_directory + "/auth/auth.db", unreadable)) {
+  if (!is_remote && !std::filesystem::exists(
+                        data_part::kAuth.In(config.data_directory) + "/auth.db", unreadable)) {
     return {};
   }
   const auto findings = FindOwners(config, !is_remote);

@@ -7,6 +7,7 @@
 #include <chrono>
 #include <thread>
 
+#include "base/os/data_directory.h"
 #include "base/os/data_owner.h"
 
 namespace lockstep {
@@ -18,7 +19,7 @@ constexpr auto kRetryInterval = std::chrono::milliseconds(5);
 
 Result<FileDescriptor> LockDataDirectory(const std::string& directory, const Clock& clock,
                                          std::int64_t wait_ns) {
-  const std::string path = directory + "/lock";
+  const std::string path = data_part::kLock.In(directory);
   auto file = OpenFile(path, O_RDWR | O_CREAT);
   if (!file) {
     return file;

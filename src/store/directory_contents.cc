@@ -7,18 +7,14 @@
 #include <fstream>
 #include <utility>
 
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "store/file_owner.h"
 
 namespace lockstep {
-namespace {
-
-std::string ContentsPath(const std::string& directory) { return directory + "/contents"; }
-
-}  // namespace
 
 bool IsListedInContents(const std::string& directory, std::string_view name) {
-  std::ifstream contents(ContentsPath(directory));
+  std::ifstream contents(data_part::kContents.In(directory));
   for (std::string line; std::getline(contents, line);) {
     if (line == name) {
       return true;
@@ -31,7 +27,7 @@ Status AddToContents(const std::string& directory, const std::string& name) {
   if (IsListedInContents(directory, name)) {
     return Status::Ok();
   }
-  const std::string path = ContentsPath(directory);
+  const std::string path = data_part::kContents.In(directory);
   LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_WRONLY | O_CREAT | O_APPEND));
   LOCKSTEP_RETURN_IF_ERROR(ChownToDirectoryOwner(file.get(), path));
   // Use a single write, so that lines from two processes cannot interleave.

@@ -23,6 +23,7 @@
 #include "backup/backup_manifest.h"
 #include "backup/restore.h"
 #include "base/clock.h"
+#include "base/os/data_directory.h"
 #include "base/os/data_owner.h"
 #include "base/os/posix_file.h"
 #include "base/os/shell_command.h"
@@ -148,7 +149,7 @@ Status ReturnFilesToExchange(const std::string& data_directory, const std::strin
   if (geteuid() != 0 || stat(data_directory.c_str(), &about) != 0 || about.st_uid == 0) {
     return Status::Ok();
   }
-  const std::string history = seed + "/history/";
+  const std::string history = data_part::kHistory.In(seed) + "/";
   for (const std::string& name : ListFiles(history).value_or(std::vector<std::string>())) {
     const std::string path = history + name;
     if (stat(path.c_str(), &about) == 0 && about.st_uid == 0 && about.st_nlink > 1) {
@@ -220,7 +221,7 @@ int PrintRestored(const ExchangeConfig& config, const BackupManifest& manifest) 
   const std::string keys =
       config.key_directory.empty() ? config.data_directory : config.key_directory;
   std::error_code error;
-  if (!fs::exists(keys + "/keys.sealed", error)) {
+  if (!fs::exists(data_part::kSealedKeys.In(keys), error)) {
     fmt::print(
         "there are no API keys in {}: copy keys.sealed and master.key there from another node; "
         "otherwise this node knows no keys\n",

@@ -16,6 +16,7 @@
 #include "apps/common/operator_keys.h"
 #include "backup/backup_client.h"
 #include "backup/backup_manifest.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 #include "protocol/transfers.h"
@@ -62,7 +63,8 @@ Status ClusterSources::Open(const std::string& keys_file, const PastStateOptions
 
 Status ClusterSources::CheckAgainstMaps() const {
   for (const ClusterSource& source : sources_) {
-    const std::string text = ReadWholeTextFile(source.location + "/partition-map").value_or("");
+    const std::string text =
+        ReadWholeTextFile(data_part::kPartitionMap.In(source.location)).value_or("");
     const auto map = ParsePartitionMap(text.substr(0, text.find('\n')));
     if (!map || map->clusters.size() == 1) {
       continue;

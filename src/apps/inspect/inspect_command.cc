@@ -12,10 +12,12 @@
 #include "apps/common/subcommands.h"
 #include "apps/inspect/inspect_output.h"
 #include "apps/inspect/state_inspection.h"
+#include "base/os/data_directory.h"
 #include "base/status.h"
 #include "protocol/entry.h"
 #include "protocol/text/text.h"
-#include "sequencer/journal/read_only_replay.h"
+#include "sequencer/journal/log_reader.h"
+#include "sequencer/journal/segment.h"
 
 namespace lockstep {
 namespace {
@@ -63,7 +65,7 @@ Result<std::vector<Segment>> SegmentsAt(const std::string& path, std::int64_t& e
   std::error_code ignored;
   end = INT64_MAX;
   if (fs::is_directory(path, ignored)) {
-    const std::string log = LogDirectoryOf(path);
+    const std::string log = data_part::kJournal.In(path);
     return ListSegments(fs::is_directory(log, ignored) ? log : path);
   }
   fs::path parent = fs::path(path).parent_path();

@@ -16,10 +16,10 @@
 
 #include "apps/inspect/inspect_output.h"
 #include "base/clock.h"
+#include "base/os/data_directory.h"
 #include "engine/snapshot/snapshot_header.h"
 #include "lockstep_sbe/Query.h"
 #include "protocol/entry.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 
@@ -31,7 +31,7 @@ Result<std::unique_ptr<PastState>> PastState::Open(const std::string& directory,
   std::unique_ptr<PastState> state(new PastState(directory, std::move(log)));
   std::error_code ignored;
   if (!options.ignore_snapshots &&
-      std::filesystem::exists(SnapshotDirectoryOf(directory), ignored)) {
+      std::filesystem::exists(data_part::kSnapshots.In(directory), ignored)) {
     LOCKSTEP_RETURN_IF_ERROR(state->ListSnapshots());
   }
   if (state->log_.start() == 0) {
@@ -47,7 +47,7 @@ Result<std::unique_ptr<PastState>> PastState::Open(const std::string& directory,
 }
 
 Status PastState::ListSnapshots() {
-  const SnapshotStore store(SnapshotDirectoryOf(directory_), PrintInspectNote);
+  const SnapshotStore store(data_part::kSnapshots.In(directory_), PrintInspectNote);
   LOCKSTEP_ASSIGN_OR_RETURN(const auto positions, store.Positions());
   for (const std::int64_t position : positions) {
     auto reader = SnapshotFileReader::Open(store.PathOf(position));
@@ -63,7 +63,7 @@ Status PastState::ListSnapshots() {
 }
 
 Status PastState::StartBefore(const LogMoment& moment) {
-  const SnapshotStore store(SnapshotDirectoryOf(directory_), PrintInspectNote);
+  const SnapshotStore store(data_part::kSnapshots.In(directory_), PrintInspectNote);
   EngineLimits engine_limits;
   engine_limits.writes_postings = false;
   Status failure(StatusCode::kInvalidArgument,

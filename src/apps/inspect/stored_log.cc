@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "backup/backup_manifest.h"
+#include "base/os/data_directory.h"
 #include "sequencer/aeron/recording/entry_packing.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/aeron/recording/log_guard.h"
@@ -22,7 +23,6 @@
 #include "sequencer/aeron/recording/recording_reader.h"
 #include "sequencer/journal/log_frame.h"
 #include "sequencer/journal/log_reader.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/journal/segment.h"
 
 namespace lockstep {
@@ -40,9 +40,9 @@ auto RetryTornRead(const Attempt& attempt) {
 }
 
 Result<std::vector<Segment>> JournalSegments(const std::string& directory) {
-  auto segments = ListSegments(LogDirectoryOf(directory));
+  auto segments = ListSegments(data_part::kJournal.In(directory));
   if (segments && segments->empty()) {
-    return Error(StatusCode::kNotFound, LogDirectoryOf(directory) + ": no log here");
+    return Error(StatusCode::kNotFound, data_part::kJournal.In(directory) + ": no log here");
   }
   return segments;
 }
@@ -59,7 +59,7 @@ Result<StoredLog> StoredLog::Open(const std::string& directory, std::int64_t ski
   log.directory_ = directory;
   LOCKSTEP_ASSIGN_OR_RETURN(log.skipped_, SkippedEntries::Read(directory));
   log.skipped_.Add(skipped, SkippedEntries::kAnyTime);
-  log.is_journal_ = std::filesystem::exists(LogDirectoryOf(directory), error);
+  log.is_journal_ = std::filesystem::exists(data_part::kJournal.In(directory), error);
   if (log.is_journal_) {
     const auto segments = RetryTornRead([&] { return JournalSegments(directory); });
     if (!segments) {
@@ -70,7 +70,7 @@ Result<StoredLog> StoredLog::Open(const std::string& directory, std::int64_t ski
   }
   LOCKSTEP_ASSIGN_OR_RETURN(const auto base, ReadLogBase(directory));
   log.base_ = log.start_ = base;
-  if (base != 0 && !std::filesystem::exists(directory + "/archive", error)) {
+  if (base != 0 && !std::filesystem::exists(data_part::kArchive.In(directory), error)) {
     return log;
   }
   const auto recording = RetryTornRead([&] { return FindLogRecording(directory); });
@@ -137,8 +137,9 @@ Result<std::int64_t> StoredLog::ReadRecording(std::int64_t from, const LogMoment
     return from;
   }
   LOCKSTEP_ASSIGN_OR_RETURN(const auto committed, CommittedPosition());
-  LOCKSTEP_ASSIGN_OR_RETURN(auto reader, RecordingReader::Open(directory_ + "/archive", recording_,
-                                                               from - base_, committed - base_));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto reader,
+                            RecordingReader::Open(data_part::kArchive.In(directory_), recording_,
+                                                  from - base_, committed - base_));
   const auto unpacker = std::make_unique<EntryUnpacker>();
   for (;;) {
     LOCKSTEP_ASSIGN_OR_RETURN(const auto next, reader.Next());

@@ -18,9 +18,9 @@
 #include "backup/store/store_identity.h"
 #include "backup/store/store_transfer.h"
 #include "base/clock.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "node/cluster/cluster_survey.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {
@@ -84,9 +84,9 @@ Status BaseUploader::TakeBase() {
     return !file.name.starts_with("history/") && !file.name.starts_with("snapshots/");
   });
   StoredBase base{.position = manifest.position, .created_ns = manifest.created_ns};
-  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(SnapshotDirectoryOf(directory)));
+  LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(data_part::kSnapshots.In(directory)));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto snapshots,
-                            SnapshotStore(SnapshotDirectoryOf(directory), {}).Positions());
+                            SnapshotStore(data_part::kSnapshots.In(directory), {}).Positions());
   base.snapshot = snapshots.empty() ? 0 : snapshots.front();
   LOCKSTEP_RETURN_IF_ERROR(UploadBaseParts(base, manifest, directory,
                                            std::bind_front(&BaseUploader::PutPatiently, this)));

@@ -10,11 +10,11 @@
 
 #include "backup/shipping/log_chunk.h"
 #include "backup/store/store_transfer.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/state_machine.h"
 #include "engine/snapshot/snapshot_header.h"
 #include "node/recovery/journal_seed.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 
@@ -23,7 +23,7 @@ namespace {
 
 Status LoadBaseSnapshot(const std::string& directory, std::int64_t position, StateMachine& state,
                         ReplayedStore& replayed) {
-  const SnapshotStore snapshots(SnapshotDirectoryOf(directory), {});
+  const SnapshotStore snapshots(data_part::kSnapshots.In(directory), {});
   auto reader = SnapshotFileReader::Open(snapshots.PathOf(position));
   SnapshotHeader header{};
   LOCKSTEP_RETURN_IF_ERROR(reader ? ReadSnapshotHeader(*reader, UINT32_MAX, header)
@@ -126,7 +126,7 @@ Result<ReplayedStore> ReplayStore(const StoreReplaySource& source, const StoredB
   };
   LOCKSTEP_ASSIGN_OR_RETURN(
       replayed.manifest,
-      SeedFromReplay(directory + "/history", source.limits, replay,
+      SeedFromReplay(data_part::kHistory.In(directory), source.limits, replay,
                      "the backup of cluster " + source.catalog.cluster_id, seed));
   return replayed;
 }

@@ -8,6 +8,7 @@
 #include <span>
 
 #include "base/crc32c.h"
+#include "base/os/data_directory.h"
 #include "base/os/text_file.h"
 
 namespace lockstep {
@@ -33,7 +34,7 @@ bool IsClusterId(std::string_view text) {
 }
 
 ClusterIdentity::ClusterIdentity(const std::string& data_directory)
-    : path_(data_directory + "/cluster/cluster-id") {
+    : path_(data_part::kCluster.In(data_directory) + "/cluster-id") {
   const std::string text = ReadWholeTextFile(path_).value_or("");
   if (const std::string id = text.substr(0, kClusterIdDigits); text == LineOfId(id)) {
     id_ = id;

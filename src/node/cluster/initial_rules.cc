@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "base/os/text_file.h"
 #include "base/strings.h"
 #include "protocol/rules.h"
@@ -12,22 +13,21 @@
 namespace lockstep {
 namespace {
 
-std::string PathOf(const std::string& data_directory) { return data_directory + "/first-rules"; }
-
 bool HasLog(const std::string& data_directory) {
   std::error_code error;
-  return std::filesystem::exists(data_directory + "/archive", error) ||
-         std::filesystem::exists(data_directory + "/" + kLogBaseName, error);
+  return std::filesystem::exists(data_part::kArchive.In(data_directory), error) ||
+         std::filesystem::exists(data_part::kLogBase.In(data_directory), error);
 }
 
 }  // namespace
 
 std::uint32_t ReadFirstRules(const std::string& data_directory) {
-  return LeadingNumber<std::uint32_t>(ReadWholeTextFile(PathOf(data_directory)).value_or(""));
+  return LeadingNumber<std::uint32_t>(
+      ReadWholeTextFile(data_part::kFirstRules.In(data_directory)).value_or(""));
 }
 
 Status WriteFirstRules(const std::string& data_directory, std::uint32_t rules) {
-  return ReplaceTextFile(PathOf(data_directory), std::to_string(rules) + "\n");
+  return ReplaceTextFile(data_part::kFirstRules.In(data_directory), std::to_string(rules) + "\n");
 }
 
 std::uint32_t FirstRulesAtStart(const std::string& data_directory) {

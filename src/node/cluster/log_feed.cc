@@ -14,6 +14,7 @@
 
 #include "backup/shipping/log_follower.h"
 #include "base/digest_trail.h"
+#include "base/os/data_directory.h"
 #include "sequencer/aeron/recording/log_guard.h"
 #include "sequencer/aeron/recording/recording_reader.h"
 #include "sequencer/skip/skipped_entries.h"
@@ -77,8 +78,8 @@ Result<LogChunk> LogFeed::ReadChunk(LogChunkHeader header) {
   header.committed = applied.position;
   LOCKSTEP_ASSIGN_OR_RETURN(
       auto recorded,
-      RecordingReader::Open(directory + "/archive", recording_, header.from - parts_.log_base,
-                            applied.position - parts_.log_base));
+      RecordingReader::Open(data_part::kArchive.In(directory), recording_,
+                            header.from - parts_.log_base, applied.position - parts_.log_base));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto skipped, SkippedEntries::Read(directory));
   LogChunkWriter writer;
   while (!writer.IsFull()) {

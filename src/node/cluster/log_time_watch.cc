@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 #include "base/time_units.h"
@@ -19,7 +20,7 @@ void LogTimeWatch::AddMetrics(Metrics& metrics) const {
 }
 
 std::string LogTimeWatch::ReadCourse(const std::string& data_directory) {
-  return ReadWholeTextFile(CoursePath(data_directory)).value_or(std::string());
+  return ReadWholeTextFile(data_part::kClock.In(data_directory)).value_or(std::string());
 }
 
 // A failed write affects only the next run, whose clock then jumps at startup.

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <string>
 
+#include "base/os/data_directory.h"
 #include "base/smooth_clock.h"
 #include "net/web/metrics.h"
 #include "sequencer/log_clock.h"
@@ -21,7 +22,7 @@ class LogTimeWatch {
 
   // The clocks must outlive this object and the last scrape of the metrics.
   LogTimeWatch(const LogClock& clock, const SmoothClock& own, const std::string& data_directory)
-      : clock_(clock), own_(own), course_path_(CoursePath(data_directory)) {}
+      : clock_(clock), own_(own), course_path_(data_part::kClock.In(data_directory)) {}
 
   // The saved state for SmoothClock's constructor. Empty if there is no such file.
   [[nodiscard]] static std::string ReadCourse(const std::string& data_directory);
@@ -31,9 +32,6 @@ class LogTimeWatch {
   void Watch();
 
  private:
-  [[nodiscard]] static std::string CoursePath(const std::string& data_directory) {
-    return data_directory + "/clock";
-  }
   void SaveCourse();
 
   const LogClock& clock_;

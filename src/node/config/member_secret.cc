@@ -6,6 +6,7 @@
 #include "auth/crypto/hmac.h"
 #include "auth/crypto/master_key.h"
 #include "base/hex.h"
+#include "base/os/data_directory.h"
 #include "base/strings.h"
 
 namespace lockstep {
@@ -14,7 +15,7 @@ namespace {
 Result<std::string> DeriveMemberSecret(const ExchangeConfig& config, std::string_view purpose) {
   LOCKSTEP_ASSIGN_OR_RETURN(
       const auto key,
-      MasterKey::Load(config.auth.secret.empty() ? config.KeyDirectory() + "/master.key"
+      MasterKey::Load(config.auth.secret.empty() ? data_part::kMasterKey.In(config.KeyDirectory())
                                                  : config.auth.secret));
   return HexEncode(HmacSha256Key(key.bytes()).Sign({AsBytes(purpose)}));
 }

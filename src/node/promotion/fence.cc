@@ -7,6 +7,7 @@
 
 #include "auth/crypto/base64.h"
 #include "auth/crypto/seal.h"
+#include "base/os/data_directory.h"
 #include "base/os/text_file.h"
 #include "net/client/http_client.h"
 #include "net/http_request.h"
@@ -21,7 +22,6 @@ namespace {
 
 constexpr std::string_view kFenceRequestContext = "lockstep fence request 1";
 constexpr std::string_view kFenceResponseContext = "lockstep fence response 1";
-constexpr const char* kGrantedLeaseFile = "/granted-lease";
 
 std::optional<Fence> FenceFromJson(const rapidjson::Value* value) {
   if (value == nullptr) {
@@ -125,7 +125,7 @@ Result<std::optional<Fence>> ReadFenceFile(const std::string& path) {
 }
 
 Result<std::int64_t> ReadGrantedLease(const std::string& data_directory) {
-  const std::string path = data_directory + kGrantedLeaseFile;
+  const std::string path = data_part::kGrantedLease.In(data_directory);
   const auto text = ReadWholeTextFile(path);
   if (!text) {
     return text.error().code() == StatusCode::kNotFound ? Result<std::int64_t>(0)
@@ -138,7 +138,7 @@ Result<std::int64_t> ReadGrantedLease(const std::string& data_directory) {
 }
 
 Status WriteGrantedLease(const std::string& data_directory, std::int64_t seconds) {
-  return ReplaceTextFile(data_directory + kGrantedLeaseFile,
+  return ReplaceTextFile(data_part::kGrantedLease.In(data_directory),
                          JsonObject([&](JsonWriter& json) { json.Field("seconds", seconds); }));
 }
 

@@ -25,10 +25,6 @@ inline constexpr std::chrono::milliseconds kFenceTimeout{1'500};
 // Without a lease, a member accepts commands for this long after it last tried to ask the standby.
 inline constexpr std::int64_t kFenceCheckValidNs = 5 * kNsPerSecond;
 
-// Files in the data directory. A restore or a heal leaves them alone.
-inline constexpr const char* kOwnFenceFile = "/fence";
-inline constexpr const char* kPredecessorFenceFile = "/predecessor-fence";
-
 struct Fence {
   std::string cluster_id{};  // of the old cluster
   // The old cluster's log began before this position. No successor's log does.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 #include "base/time_units.h"
@@ -23,7 +24,6 @@ namespace {
 // connection, so TCP's back-off does not delay the first contact after a cut.
 constexpr std::chrono::milliseconds kFenceTick{100};
 constexpr std::int64_t kLeaseRenewalNs = 250 * kNsPerMs;
-constexpr const char* kLeaseWaivedFile = "/lease-waived";
 
 std::string DescribeFence(const Fence& fence) {
   return "fenced: the standby at " + fence.standby + " has replaced this cluster";
@@ -53,8 +53,8 @@ Result<std::unique_ptr<FenceKeeper>> FenceKeeper::Start(const ExchangeConfig& co
 
 Status FenceKeeper::Load() {
   const std::string& data = config_.data_directory;
-  const auto own = ReadFenceFile(data + kOwnFenceFile);
-  const auto predecessor = ReadFenceFile(data + kPredecessorFenceFile);
+  const auto own = ReadFenceFile(data_part::kFence.In(data));
+  const auto predecessor = ReadFenceFile(data_part::kPredecessorFence.In(data));
   if (!own || !predecessor) {
     return own ? predecessor.error() : own.error();
   }
@@ -69,7 +69,7 @@ Status FenceKeeper::Load() {
   if (config_.standby) {
     contacts_.push_back({.kind = Kind::kStandby, .address = PeerAddressOf(*config_.standby)});
     is_waived_ = config_.standby_lease_seconds != 0 &&
-                 ReadWholeTextFile(data + kLeaseWaivedFile).has_value();
+                 ReadWholeTextFile(data_part::kLeaseWaived.In(data)).has_value();
     UpdateGate();
     StartSending();
   }
@@ -187,7 +187,7 @@ FenceMessage FenceKeeper::Respond(const FenceMessage& request) {
   // The members of a promoted cluster share the duty of delivering its fence.
   if (request.predecessor && !predecessor_ && request.log_base == log_base_ &&
       request.predecessor->position <= log_base_ &&
-      Check(ReplaceTextFile(config_.data_directory + kPredecessorFenceFile,
+      Check(ReplaceTextFile(data_part::kPredecessorFence.In(config_.data_directory),
                             ToJson(*request.predecessor)))) {
     Deliver(*request.predecessor);
   }
@@ -232,7 +232,7 @@ void FenceKeeper::Learn(const FenceMessage& message) {
   }
   if (fence_ && !is_fence_stored_) {
     is_fence_stored_ =
-        Check(ReplaceTextFile(config_.data_directory + kOwnFenceFile, ToJson(*fence_)));
+        Check(ReplaceTextFile(data_part::kFence.In(config_.data_directory), ToJson(*fence_)));
   }
 }
 
@@ -263,7 +263,7 @@ void FenceKeeper::SetWaived(bool is_waived) {
   if (is_waived == is_waived_) {
     return;
   }
-  const std::string path = config_.data_directory + kLeaseWaivedFile;
+  const std::string path = data_part::kLeaseWaived.In(config_.data_directory);
   if (is_waived) {
     is_waived_ = Check(ReplaceTextFile(path, "until the standby grants a lease\n"));
   } else {

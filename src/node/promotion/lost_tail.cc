@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/event_sink.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/time_units.h"
 #include "engine/balance_sheet.h"
@@ -21,7 +22,6 @@
 #include "engine/state/debt.h"
 #include "lockstep_sbe/PaymentState.h"
 #include "lockstep_sbe/SymbolRole.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 
@@ -31,7 +31,7 @@ namespace {
 class SeedState {
  public:
   SeedState(const std::string& directory, std::int64_t position)
-      : path_(SnapshotStore(SnapshotDirectoryOf(directory), {}).PathOf(position)) {}
+      : path_(SnapshotStore(data_part::kSnapshots.In(directory), {}).PathOf(position)) {}
 
   Status Load(EngineLimits limits) {
     LOCKSTEP_ASSIGN_OR_RETURN(auto reader, SnapshotFileReader::Open(path_));

@@ -16,6 +16,7 @@
 #include "backup/restore.h"
 #include "base/clock.h"
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "base/os/data_owner.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
@@ -109,9 +110,9 @@ Status Promotion::PrepareSeedDirectory() const {
   }
   std::error_code error;
   if (record_.position != 0) {
-    for (const char* part :
-         {kBackupManifestName, "history", "snapshots", "log-base", "first-rules"}) {
-      fs::remove_all(fs::path(seed) / part, error);  // of the interrupted attempt
+    fs::remove(fs::path(seed) / kBackupManifestName, error);  // of the interrupted attempt
+    for (const data_part::Part part : data_part::kReplacedByRestore) {
+      fs::remove_all(part.In(seed), error);
     }
   } else if (fs::exists(seed, error) && !fs::is_empty(seed, error)) {
     return {StatusCode::kInvalidArgument, seed + " exists and is not empty"};
@@ -122,7 +123,7 @@ Status Promotion::PrepareSeedDirectory() const {
 Status Promotion::ReplaceStandby() {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(data_, true));
   auto manifest = SeedFromReplay(
-      data_ + "/history", config_.engine,
+      data_part::kHistory.In(data_), config_.engine,
       [this](StateMachine& state) { return TakeOverLog(state); },
       "the promoted standby at " + config_.standby->rest, incoming);
   if (!manifest) {
@@ -174,7 +175,7 @@ Result<Fence> Promotion::Begin(const StandbyProgress& progress) {
               .members = PeerAddressesOf(config_)};
   record_.seed = options_.seed;
   LOCKSTEP_RETURN_IF_ERROR(WritePromotionRecord(data_, record_));
-  LOCKSTEP_RETURN_IF_ERROR(ReplaceTextFile(data_ + kPredecessorFenceFile, ToJson(fence)));
+  LOCKSTEP_RETURN_IF_ERROR(ReplaceTextFile(data_part::kPredecessorFence.In(data_), ToJson(fence)));
   return fence;
 }
 

@@ -2,21 +2,17 @@
 
 #include <expected>
 
+#include "base/os/data_directory.h"
 #include "base/os/text_file.h"
 #include "node/config/exchange_config.h"
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
-namespace {
-
-constexpr const char* kPromotionFile = "/promotion.json";
-
-}  // namespace
 
 Result<std::optional<PromotionRecord>> ReadPromotionRecord(const std::string& data_directory) {
   using Found = std::optional<PromotionRecord>;
-  const std::string path = data_directory + kPromotionFile;
+  const std::string path = data_part::kPromotion.In(data_directory);
   const auto text = ReadWholeTextFile(path);
   if (!text) {
     return text.error().code() == StatusCode::kNotFound ? Result<Found>(Found())
@@ -40,7 +36,7 @@ Status WritePromotionRecord(const std::string& data_directory, const PromotionRe
     json.Field("report", record.report);
     json.Field("reportJson", record.report_json);
   });
-  return ReplaceTextFile(data_directory + kPromotionFile, text);
+  return ReplaceTextFile(data_part::kPromotion.In(data_directory), text);
 }
 
 Status ApplyPromotion(ExchangeConfig& config) {

@@ -8,11 +8,11 @@
 #include <vector>
 
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "history/store/store.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/aeron/recording/log_guard.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/journal/segment.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
@@ -20,11 +20,11 @@
 namespace lockstep {
 
 Status SetHistoryAside(const std::string& data_directory) {
-  const std::string from = data_directory + "/history";
-  std::string to = from + ".old";
+  const std::string from = data_part::kHistory.In(data_directory);
+  std::string to = data_part::kOldHistory.In(data_directory);
   std::error_code error;
   for (int number = 2; std::filesystem::exists(to, error); ++number) {
-    to = fmt::format("{}.old-{}", from, number);
+    to = fmt::format("{}-{}", data_part::kOldHistory.In(data_directory), number);
   }
   Status moved = RenameFile(from, to);
   if (moved.ok()) {
@@ -39,20 +39,20 @@ Status SetHistoryAside(const std::string& data_directory) {
 Status DiscardHistory(const std::string& data_directory) {
   LOCKSTEP_RETURN_IF_ERROR(SetHistoryAside(data_directory));
   // RocksDB lets a process lock a path only once, and this process may have the old history open.
-  const std::string fresh = data_directory + "/history.new";
+  const std::string fresh = data_part::kNewHistory.In(data_directory);
   std::error_code ignored;
   std::filesystem::remove_all(fresh, ignored);
   if (const auto empty = HistoryStore::Open(fresh); !empty) {
     return empty.error();
   }
-  const Status moved = RenameFile(fresh, data_directory + "/history");
+  const Status moved = RenameFile(fresh, data_part::kHistory.In(data_directory));
   return moved.ok() ? SyncDirectory(data_directory) : moved;
 }
 
 std::optional<std::int64_t> LogStartOf(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   if (config.members.empty()) {
-    const auto log = ListSegments(LogDirectoryOf(data));
+    const auto log = ListSegments(data_part::kJournal.In(data));
     return log && !log->empty() ? std::optional(log->front().base) : std::nullopt;
   }
   const auto log = FindLogRecording(data);
@@ -68,7 +68,7 @@ bool MayDiscardHistory(const ExchangeConfig& config, const Status& reason) {
 }
 
 Status PrepareHistoryReplay(const ExchangeConfig& config, std::int64_t stored) {
-  const SnapshotStore snapshots(SnapshotDirectoryOf(config.data_directory), nullptr);
+  const SnapshotStore snapshots(data_part::kSnapshots.In(config.data_directory), nullptr);
   const auto positions = snapshots.Positions().value_or(std::vector<std::int64_t>());
   if (positions.empty() || positions.front() <= stored) {
     return Status::Ok();

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "base/clock.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/threads/event_ring.h"
 #include "history/history_recorder.h"
@@ -19,7 +20,6 @@
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/journal/journal_options.h"
 #include "sequencer/journal/journal_sequencer.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 #include "sequencer/state_machine_driver.h"
@@ -69,7 +69,7 @@ Result<std::int64_t> ReplayToEnd(const std::string& history_directory, const See
 
 Status WriteState(const OfflineExchange& exchange, std::int64_t position,
                   const std::string& directory) {
-  const std::string snapshots = SnapshotDirectoryOf(directory);
+  const std::string snapshots = data_part::kSnapshots.In(directory);
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(snapshots));
   const std::string path = SnapshotStore(snapshots, {}).PathOf(position);
   LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_WRONLY | O_CREAT | O_EXCL));
@@ -87,7 +87,7 @@ Status WriteState(const OfflineExchange& exchange, std::int64_t position,
 Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
                                        const EngineLimits& limits, const std::string& directory) {
   std::error_code ignored;
-  if (!std::filesystem::exists(LogDirectoryOf(data_directory), ignored)) {
+  if (!std::filesystem::exists(data_part::kJournal.In(data_directory), ignored)) {
     return Error(StatusCode::kNotFound, data_directory + ": there is no log of an exchange");
   }
   const SystemClock clock;
@@ -100,7 +100,7 @@ Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
     return recovered.ok() ? Result<std::int64_t>(log->applied_position())
                           : std::unexpected(recovered);
   };
-  return SeedFromReplay(data_directory + "/history", limits, replay,
+  return SeedFromReplay(data_part::kHistory.In(data_directory), limits, replay,
                         "the exchange in " + data_directory, directory);
 }
 
@@ -112,7 +112,7 @@ Result<BackupManifest> SeedFromReplay(const std::string& history_directory,
                             ReplayToEnd(history_directory, replay, *exchange));
   Status status = WriteState(*exchange, position, directory);
   if (status.ok()) {
-    status = exchange->history->CopyTo(directory + "/history");
+    status = exchange->history->CopyTo(data_part::kHistory.In(directory));
   }
   if (status.ok()) {
     status = WriteLogBase(directory, position);

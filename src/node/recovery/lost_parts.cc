@@ -18,13 +18,13 @@
 #include "backup/restore.h"
 #include "base/clock.h"
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/threads/event_ring.h"
 #include "history/history_recorder.h"
 #include "node/recovery/history_repair.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/directory_lock.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/journal/segment.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
@@ -58,11 +58,14 @@ bool ContainsFile(const std::string& directory, std::string_view ending) {
   });
 }
 
-bool HasHistory(const std::string& data) { return Exists(data + "/history/CURRENT"); }
+bool HasHistory(const std::string& data) {
+  return Exists(data_part::kHistory.In(data) + "/CURRENT");
+}
 
 // RocksDB keeps rows in its tables, and the newest ones in its log.
 bool HistoryHasRows(const std::string& data) {
-  return ContainsFile(data + "/history", ".sst") || ContainsFile(data + "/history", ".log");
+  return ContainsFile(data_part::kHistory.In(data), ".sst") ||
+         ContainsFile(data_part::kHistory.In(data), ".log");
 }
 
 Status Lost(const std::string& part, const std::string& advice) {
@@ -85,7 +88,7 @@ Result<std::int64_t> EndOfHistory(const std::string& data) {
   constexpr std::size_t kRingBytes = 65'536;
   EventRing events(kRingBytes, INT64_MAX / 2, [] {});
   HistoryOptions options;
-  options.directory = data + "/history";
+  options.directory = data_part::kHistory.In(data);
   const auto history = HistoryRecorder::Open(options, events.Attach());
   return history ? Result<std::int64_t>((*history)->stored_position())
                  : std::unexpected(history.error());
@@ -93,7 +96,7 @@ Result<std::int64_t> EndOfHistory(const std::string& data) {
 
 // The newest intact snapshot. Its position is 0 if there is none.
 SnapshotMetadata NewestSnapshot(const std::string& data) {
-  const SnapshotStore snapshots(SnapshotDirectoryOf(data), nullptr);
+  const SnapshotStore snapshots(data_part::kSnapshots.In(data), nullptr);
   for (const std::int64_t position : snapshots.Positions().value_or(std::vector<std::int64_t>())) {
     if (const auto facts = VerifySnapshotFile(snapshots.PathOf(position))) {
       return *facts;
@@ -114,7 +117,7 @@ Status StartNewLog(const ExchangeConfig& config) {
                              : *end > begin ? SetHistoryAside(data)
                                             : Status::Ok());
   }
-  const std::string directory = LogDirectoryOf(data);
+  const std::string directory = data_part::kJournal.In(data);
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
   const std::atomic<bool> never{false};
   const auto first =
@@ -129,8 +132,8 @@ Status StartNewLog(const ExchangeConfig& config) {
 // Handles a missing log: either the data directory is new, or the log is lost.
 Status CheckWithoutLog(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
-  const std::string directory = LogDirectoryOf(data);
-  const bool has_snapshot = ContainsFile(SnapshotDirectoryOf(data), ".snapshot");
+  const std::string directory = data_part::kJournal.In(data);
+  const bool has_snapshot = ContainsFile(data_part::kSnapshots.In(data), ".snapshot");
   if (!IsListedInContents(data, kJournal) && !has_snapshot && !HistoryHasRows(data)) {
     return Status::Ok();
   }
@@ -154,7 +157,7 @@ Status CheckWithoutLog(const ExchangeConfig& config) {
 // to DATA/snapshots.old.
 Status SetSnapshotsAside(const std::string& data, std::int64_t log_begin) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(data, SystemClock(), kLockWaitNs));
-  const SnapshotStore snapshots(SnapshotDirectoryOf(data), nullptr);
+  const SnapshotStore snapshots(data_part::kSnapshots.In(data), nullptr);
   auto positions = snapshots.Positions().value_or(std::vector<std::int64_t>());
   if (log_begin != 0) {
     const auto oldest =
@@ -182,13 +185,13 @@ Status CheckHistory(const ExchangeConfig& config) {
   if (HasHistory(data) || !IsListedInContents(data, kHistory)) {
     return Status::Ok();
   }
-  const auto log = ListSegments(LogDirectoryOf(data));
+  const auto log = ListSegments(data_part::kJournal.In(data));
   if (!log || log->empty()) {
     return Status::Ok();  // the sequencer reports the problem
   }
   const bool is_whole = log->front().base == 0;
   if (!is_whole && !config.begin_anew) {
-    return Lost(data + "/history",
+    return Lost(data_part::kHistory.In(data),
                 std::string("The log no longer reaches back to the beginning, so older orders and "
                             "trades are only in a backup: restore the directory from one; or, to "
                             "have history as far back as the log reaches, start once with ") +
@@ -204,9 +207,10 @@ Status CheckHistory(const ExchangeConfig& config) {
 // The path of a missing part that the node needs, or "" if nothing is missing.
 std::string LostPartOf(const std::string& data) {
   // A cluster that was seeded from another log starts without an archive.
-  const bool is_seeded = Exists(data + "/" + kLogBaseName) && !Exists(data + "/cluster");
-  if (IsListedInContents(data, kArchive) && !Exists(data + "/archive/archive.catalog") &&
-      !is_seeded) {
+  const bool is_seeded =
+      Exists(data_part::kLogBase.In(data)) && !Exists(data_part::kCluster.In(data));
+  if (IsListedInContents(data, kArchive) &&
+      !Exists(data_part::kArchive.In(data) + "/archive.catalog") && !is_seeded) {
     return data + "/" + kArchive;
   }
   return IsListedInContents(data, kHistory) && !HasHistory(data) ? data + "/" + kHistory
@@ -217,7 +221,7 @@ std::string LostPartOf(const std::string& data) {
 
 Status CheckExchangeParts(const ExchangeConfig& config) {
   LOCKSTEP_RETURN_IF_ERROR(CheckAuditLog(config));
-  return ContainsFile(LogDirectoryOf(config.data_directory), kSegmentEnding)
+  return ContainsFile(data_part::kJournal.In(config.data_directory), kSegmentEnding)
              ? CheckHistory(config)
              : CheckWithoutLog(config);
 }

@@ -12,6 +12,7 @@
 #include <system_error>
 #include <utility>
 
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/time_units.h"
 #include "node/cluster/initial_rules.h"
@@ -34,7 +35,7 @@ constexpr std::array kStateNames = {"NONE", "MAKING", "READY", "FAILED"};
 }  // namespace
 
 NodeBackup::NodeBackup(const Parts& parts)
-    : parts_(parts), directory_(parts.data_directory + "/outgoing") {}
+    : parts_(parts), directory_(data_part::kOutgoing.In(parts.data_directory)) {}
 
 void NodeBackup::Start() {
   worker_.PostOrRun([this] { [[maybe_unused]] const Status ignored = Clear(); });
@@ -99,7 +100,7 @@ Result<BackupManifest> NodeBackup::TryToMake() const {
   }
   const std::int64_t held = parts_.history.stored_position();
   if (status.ok()) {
-    status = parts_.history.CopyTo(directory_ + "/history");
+    status = parts_.history.CopyTo(data_part::kHistory.In(directory_));
   }
   if (!status.ok()) {
     return std::unexpected(status);

@@ -15,6 +15,7 @@
 #include "backup/heal_record.h"
 #include "backup/restore.h"
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/time_units.h"
 #include "node/cluster/cluster_survey.h"
@@ -130,7 +131,7 @@ class Healer {
 
   [[nodiscard]] Status Replace(const BackupManifest& manifest) const {
     const std::string& data = config_.data_directory;
-    const std::string evidence = data + "/" + kEvidenceName;
+    const std::string evidence = data_part::kEvidence.In(data);
     std::error_code error;
     const auto free = std::filesystem::space(data, error).available;
     // Keeping the old data without this much space would soon fill the disk and stop the node.

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sequencer/journal/read_only_replay.h"
+#include "base/os/data_directory.h"
 #include "sequencer/skip/skipped_entries.h"
 #include "sequencer/snapshot_store.h"
 
@@ -17,7 +17,7 @@ namespace {
 // Earlier releases obeyed the setting unchecked, and recorded that only in the audit log.
 bool WasSkippedUnchecked(const std::string& directory, std::int64_t position) {
   const std::string note = fmt::format(R"("act":"SKIP_ENTRY","position":{},)", position);
-  std::ifstream lines(directory + "/audit.log");
+  std::ifstream lines(data_part::kAuditLog.In(directory));
   for (std::string line; std::getline(lines, line);) {
     if (line.contains(note)) {
       return true;
@@ -27,7 +27,7 @@ bool WasSkippedUnchecked(const std::string& directory, std::int64_t position) {
 }
 
 std::int64_t NewestSnapshotIn(const std::string& directory) {
-  const SnapshotStore snapshots(SnapshotDirectoryOf(directory), nullptr);
+  const SnapshotStore snapshots(data_part::kSnapshots.In(directory), nullptr);
   const auto positions = snapshots.Positions().value_or(std::vector<std::int64_t>());
   return positions.empty() ? 0 : positions.front();
 }

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "base/os/data_directory.h"
 #include "node/config/host_port.h"
 #include "node/metrics/web_metrics.h"
 #include "store/open_store.h"
@@ -30,13 +31,14 @@ Status CoordinatorServer::Run() {
   access_.emplace(config_.http.internal_addresses, keys_->store(), clock_);
   // All versions create the audit log after the store.
   const StoreLocation place{.directory = config_.data_directory,
-                            .file = "coordinator.db",
+                            .file = data_part::kCoordinatorStore.name,
                             .etcd = config_.etcd,
                             .later_file = "audit.log",
                             .begin_anew = config_.begin_anew};
   LOCKSTEP_ASSIGN_OR_RETURN(store_, OpenRecordStore(place, clock_));
   LOCKSTEP_RETURN_IF_ERROR(RegisterRecordStore(place, *store_));
-  LOCKSTEP_ASSIGN_OR_RETURN(audit_, AuditLog::Open(config_.data_directory + "/audit.log", clock_));
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      audit_, AuditLog::Open(data_part::kAuditLog.In(config_.data_directory), clock_));
   coordinator_ = std::make_unique<Coordinator>(
       Coordinator::Dependencies{.clock = clock_,
                                 .keys = keys_->store(),

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "auth/crypto/master_key.h"
+#include "base/os/data_directory.h"
 #include "base/strong_id.h"
 #include "node/config/member_addresses.h"
 #include "node/config/member_secret.h"
@@ -40,7 +41,7 @@ Result<std::unique_ptr<ListenKeySync>> StartListenKeySync(const ExchangeConfig& 
     }
   }
   return std::make_unique<ListenKeySync>(keys, clock, std::move(secret),
-                                         config.data_directory + "/listen-keys.sealed", peers);
+                                         data_part::kListenKeys.In(config.data_directory), peers);
 }
 
 MemberKeys::MemberKeys(const ExchangeConfig& config) {

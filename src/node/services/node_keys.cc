@@ -14,6 +14,7 @@
 #include "auth_service/feed_service.h"
 #include "auth_service/user_records.h"
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "base/time_units.h"
 #include "client/command_builder.h"
 #include "lockstep_sbe/CommandHeader.h"
@@ -34,7 +35,7 @@ constexpr std::chrono::milliseconds kPollInterval{5};
 // Nodes on one machine may share the directory: the first one creates the keys, and the others read
 // them.
 Result<FileDescriptor> LockKeyDirectory(const std::string& directory) {
-  const std::string path = directory + "/keys.lock";
+  const std::string path = data_part::kKeysLock.In(directory);
   auto lock = OpenFile(path, O_RDWR | O_CREAT);
   if (lock && flock(lock->get(), LOCK_EX) != 0) {
     return std::unexpected(IoError(path, "flock", errno));
@@ -81,13 +82,14 @@ Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, b
                "create their own (docs/auth.md)",
                config.KeyDirectory());
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(auto key, MasterKey::Load(config.KeyDirectory() + "/master.key"));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto key,
+                            MasterKey::Load(data_part::kMasterKey.In(config.KeyDirectory())));
   const KeyStore* const all = keys->layers_ != nullptr
                                   ? static_cast<const KeyStore*>(keys->layers_.get())
                                   : keys->local_.get();
   LOCKSTEP_ASSIGN_OR_RETURN(
       keys->revoked_,
-      RevokedKeys::Open(config.data_directory + "/keys.revoked", std::move(key), *all));
+      RevokedKeys::Open(data_part::kRevokedKeys.In(config.data_directory), std::move(key), *all));
   keys->store().signed_routes().SetRequired(config.requires_signed_routes);
   return keys;
 }
@@ -103,7 +105,7 @@ Status NodeKeys::OpenService(const ExchangeConfig& config) {
     }
     return Status::Ok();
   }
-  const std::string directory = config.data_directory + "/auth";
+  const std::string directory = data_part::kAuth.In(config.data_directory);
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(directory));
   // Take the same lock as a standalone service, so that a master key rotation detects the running
   // service.
@@ -127,9 +129,10 @@ std::unique_ptr<KeySource> NodeKeys::MakeSource(const ExchangeConfig& config) co
 
 Status NodeKeys::Connect(const ExchangeConfig& config) {
   LOCKSTEP_RETURN_IF_ERROR(OpenService(config));
-  LOCKSTEP_ASSIGN_OR_RETURN(auto key, MasterKey::Load(config.KeyDirectory() + "/master.key"));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto key,
+                            MasterKey::Load(data_part::kMasterKey.In(config.KeyDirectory())));
   KeyFeed::Options options;
-  options.copy_path = config.data_directory + "/keys.copy";
+  options.copy_path = data_part::kKeysCopy.In(config.data_directory);
   options.max_age_ns = config.auth.max_age_ns;
   options.log_line = [](LogLevel level, const std::string& line) { WriteLog(level, "keys", line); };
   options.on_late_account = [this](AccountId account) {

@@ -23,6 +23,7 @@
 #include "backup/restore.h"
 #include "backup/shipping/log_follower.h"
 #include "base/clock.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
 #include "base/time_units.h"
@@ -37,7 +38,6 @@
 #include "node/standby/standby_log.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/directory_lock.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/members/node_status.h"
 #include "sequencer/members/peer_watcher.h"
 #include "sequencer/snapshot_store.h"
@@ -57,7 +57,7 @@ bool HasDataPart(const ExchangeConfig& config, const char* part) {
 
 // Turns a member's backup into a standby's directory. Returns the position of its snapshot, or 0.
 Result<std::int64_t> ConvertBackup(const std::string& directory, const std::string& cluster_id) {
-  for (const char* const part : {"cluster", kLogBaseName}) {
+  for (const char* const part : {data_part::kCluster.name, data_part::kLogBase.name}) {
     std::error_code error;
     std::filesystem::remove_all(directory + "/" + part, error);
     if (error) {
@@ -66,7 +66,7 @@ Result<std::int64_t> ConvertBackup(const std::string& directory, const std::stri
   }
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(StandbyLogDirectory(directory)));
   LOCKSTEP_RETURN_IF_ERROR(ClusterIdentity(directory).Set(cluster_id));
-  SnapshotStore snapshots(SnapshotDirectoryOf(directory), ReportStandby);
+  SnapshotStore snapshots(data_part::kSnapshots.In(directory), ReportStandby);
   LOCKSTEP_RETURN_IF_ERROR(snapshots.Prepare());
   LOCKSTEP_ASSIGN_OR_RETURN(const auto positions, snapshots.Positions());
   return positions.empty() ? 0 : positions.front();
@@ -221,7 +221,8 @@ Status PrepareStandby(const ExchangeConfig& config) {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(data));
   LOCKSTEP_RETURN_IF_ERROR(FinishReseed(data));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(data, SystemClock(), kNsPerSecond));
-  for (const char* const part : {"archive", "journal", kLogBaseName}) {
+  for (const char* const part :
+       {data_part::kArchive.name, data_part::kJournal.name, data_part::kLogBase.name}) {
     if (HasDataPart(config, part)) {
       return {StatusCode::kInvalidArgument,
               data + " holds the data of a member or an exchange, which a standby never replaces"};

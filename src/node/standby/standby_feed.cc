@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "backup/backup_manifest.h"
+#include "base/os/data_directory.h"
 #include "base/status.h"
 #include "base/threads/thread_kind.h"
 #include "base/time_units.h"
@@ -130,7 +131,8 @@ void StandbyFeed::ReplaceData(std::vector<NodeStatus> donors, const std::string&
     return;
   }
   // The next start installs the copy if the manifest exists, and otherwise discards the copy.
-  if (const Status written = WriteBackupManifest(config_.data_directory + "/incoming", *manifest);
+  if (const Status written =
+          WriteBackupManifest(data_part::kIncoming.In(config_.data_directory), *manifest);
       !written.ok()) {
     ReportStandby(written.message());
   }

@@ -18,6 +18,7 @@
 
 #include "backup/shipping/log_chunk.h"
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
 #include "sequencer/snapshot_store.h"
@@ -66,7 +67,7 @@ Result<std::string> SyncAndRead(const std::string& path) {
 }  // namespace
 
 std::string StandbyLogDirectory(const std::string& data_directory) {
-  return data_directory + "/cluster/standby";
+  return data_part::kCluster.In(data_directory) + "/standby";
 }
 
 bool IsStandbyDirectory(const std::string& data_directory) {

@@ -9,12 +9,12 @@
 #include <string>
 
 #include "backup/shipping/log_chunk.h"
+#include "base/os/data_directory.h"
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "node/cluster/cluster_identity.h"
 #include "node/standby/standby_log.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {
@@ -78,7 +78,7 @@ Result<StandbyProgress> ReplayStandby(const std::string& data_directory, StateMa
   }
   LOCKSTEP_ASSIGN_OR_RETURN(
       const auto snapshot,
-      SnapshotStore(SnapshotDirectoryOf(data_directory), ReportStandby).LoadNewest(state));
+      SnapshotStore(data_part::kSnapshots.In(data_directory), ReportStandby).LoadNewest(state));
   StandbyProgress progress = {
       .cluster_id = std::strtoull(ClusterIdentity(data_directory).id().c_str(), nullptr, 16),
       .position = snapshot.position,

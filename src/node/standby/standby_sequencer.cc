@@ -11,13 +11,13 @@
 #include "backup/shipping/log_chunk.h"
 #include "base/leadership.h"
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "node/standby/standby_log.h"
 #include "node/standby/standby_replay.h"
 #include "sequencer/directory_lock.h"
-#include "sequencer/journal/read_only_replay.h"
 #include "sequencer/snapshot_gate.h"
 
 namespace lockstep {
@@ -39,7 +39,7 @@ StandbySequencer::StandbySequencer(std::string data_directory, const Leadership&
                                    DurabilityGate snapshot_gate)
     : directory_(std::move(data_directory)),
       leadership_(leadership),
-      snapshots_(SnapshotDirectoryOf(directory_), ReportStandby),
+      snapshots_(data_part::kSnapshots.In(directory_), ReportStandby),
       // A snapshot waits for a later entry, whose replay tells the gateways the age of their data.
       keeper_(
           snapshots_,

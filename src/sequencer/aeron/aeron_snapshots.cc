@@ -2,12 +2,14 @@
 
 #include <expected>
 
+#include "base/os/data_directory.h"
+
 namespace lockstep {
 
 AeronSnapshots::AeronSnapshots(const AeronOptions& options, const LogGuard& guard)
     : options_(options),
       guard_(guard),
-      store_(options_.directory + "/snapshots", options_.warn),
+      store_(data_part::kSnapshots.In(options_.directory), options_.warn),
       keeper_(
           store_,
           {.log = [this](std::int64_t) { return MakeLogDurable(); },

@@ -7,6 +7,7 @@
 #include <string>
 #include <system_error>
 
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
 #include "sequencer/aeron/aeron_sequencer.h"
@@ -48,13 +49,15 @@ Result<std::int64_t> AeronSequencer::CopyTo(const std::string& directory,
       std::max({history.upper_bound, committed_position(), applied_position()});
   LOCKSTEP_ASSIGN_OR_RETURN(const auto snapshot,
                             AeronNode::CopyLog(directory, until, history.complete_up_to));
-  Status status = MakeDirectories(directory + "/snapshots");
+  Status status = MakeDirectories(data_part::kSnapshots.In(directory));
   if (status.ok() && snapshot != 0) {
     const std::string from = snapshots_.store().PathOf(snapshot);
     std::error_code error;
     // The file never changes, so a hard link is sufficient.
     std::filesystem::create_hard_link(
-        from, directory + "/snapshots/" + std::filesystem::path(from).filename().string(), error);
+        from,
+        data_part::kSnapshots.In(directory) + "/" + std::filesystem::path(from).filename().string(),
+        error);
     if (error) {
       status = {StatusCode::kUnavailable, from + ": " + error.message()};
     }

@@ -10,10 +10,12 @@
 
 #include "base/assert.h"
 #include "base/logging.h"
+#include "base/os/data_directory.h"
 #include "protocol/entry.h"
 #include "sequencer/directory_lock.h"
-#include "sequencer/journal/read_only_replay.h"
+#include "sequencer/journal/log_reader.h"
 #include "sequencer/journal/rules_activation.h"
+#include "sequencer/journal/segment.h"
 
 namespace lockstep {
 namespace {
@@ -63,8 +65,8 @@ Status CheckNoLaterRun(const FatalEntry& fatal, const std::vector<Segment>& segm
 
 JournalSequencer::JournalSequencer(JournalOptions options)
     : options_(WithDefaults(std::move(options))),
-      log_directory_(LogDirectoryOf(options_.directory)),
-      snapshots_(SnapshotDirectoryOf(options_.directory), options_.warn),
+      log_directory_(data_part::kJournal.In(options_.directory)),
+      snapshots_(data_part::kSnapshots.In(options_.directory), options_.warn),
       allocator_(log_directory_, options_.segment_bytes, *options_.clock, health_),
       writer_(options_, ring_, health_, allocator_),
       keeper_(

@@ -5,25 +5,25 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "base/os/data_directory.h"
+#include "sequencer/journal/log_reader.h"
+#include "sequencer/journal/segment.h"
 #include "sequencer/skip/skipped_entries.h"
+#include "sequencer/snapshot_store.h"
 
 namespace lockstep {
-
-std::string LogDirectoryOf(const std::string& directory) { return directory + "/journal"; }
-
-std::string SnapshotDirectoryOf(const std::string& directory) { return directory + "/snapshots"; }
 
 Result<ReadOnlyReplay> ReplayReadOnly(const std::string& directory, bool use_snapshots,
                                       StateMachine& state, const WarningHandler& warn) {
   ReadOnlyReplay replay;
   std::error_code ignored;
-  if (use_snapshots && std::filesystem::exists(SnapshotDirectoryOf(directory), ignored)) {
-    const SnapshotStore store(SnapshotDirectoryOf(directory), warn);
+  if (use_snapshots && std::filesystem::exists(data_part::kSnapshots.In(directory), ignored)) {
+    const SnapshotStore store(data_part::kSnapshots.In(directory), warn);
     LOCKSTEP_ASSIGN_OR_RETURN(replay.snapshot, store.LoadNewest(state));
   }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto segments, ListSegments(LogDirectoryOf(directory)));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto segments, ListSegments(data_part::kJournal.In(directory)));
   if (segments.empty()) {
-    return Error(StatusCode::kNotFound, LogDirectoryOf(directory) + ": no log here");
+    return Error(StatusCode::kNotFound, data_part::kJournal.In(directory) + ": no log here");
   }
   LOCKSTEP_ASSIGN_OR_RETURN(const auto skipped, SkippedEntries::Read(directory));
   const SystemClock clock;
@@ -40,7 +40,7 @@ Result<ReadOnlyReplay> ReplayReadOnly(const std::string& directory, bool use_sna
   }
   if (const RulesInForce rules = state.Rules(); !rules.is_known) {
     return Error(StatusCode::kUnimplemented,
-                 LogDirectoryOf(directory) + ": the log activates rules " +
+                 data_part::kJournal.In(directory) + ": the log activates rules " +
                      std::to_string(rules.number) +
                      ", which this program does not know: use a newer program");
   }

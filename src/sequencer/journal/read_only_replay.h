@@ -15,10 +15,6 @@
 
 namespace lockstep {
 
-// The parts of a data directory: DIR/journal and DIR/snapshots.
-[[nodiscard]] std::string LogDirectoryOf(const std::string& directory);
-[[nodiscard]] std::string SnapshotDirectoryOf(const std::string& directory);
-
 struct ReadOnlyReplay {
   SnapshotMetadata snapshot;  // position 0: no snapshot was used
   LogEnd end;

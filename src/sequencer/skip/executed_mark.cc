@@ -8,12 +8,13 @@
 #include <cstddef>
 #include <utility>
 
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 
 namespace lockstep {
 
 Status ExecutedMark::Open(const std::string& directory) {
-  const std::string path = directory + "/executed-to";
+  const std::string path = data_part::kExecutedTo.In(directory);
   LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDWR | O_CREAT));
   // Zeros instead of a hole, because a store into a hole crashes on a full disk.
   if (std::cmp_less(FileBytes(file.get(), path).value_or(0), sizeof(Words))) {

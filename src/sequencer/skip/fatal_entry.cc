@@ -14,6 +14,7 @@
 
 #include "base/logging.h"
 #include "base/os/build_id.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
@@ -77,7 +78,7 @@ Status FatalEntry::Watch(const std::string& directory, std::int64_t skip_entry,
                          WarningHandler report, std::int64_t halt_at_entry) {
   LOCKSTEP_ASSIGN_OR_RETURN(skipped_, SkippedEntries::Read(directory));
   directory_ = directory;
-  path_ = directory + "/aborted-at";
+  path_ = data_part::kAbortedAt.In(directory);
   report_ = std::move(report);
   skip_entry_ = std::max(skip_entry, halt_at_entry);
   halts_ = skip_entry_ == halt_at_entry;

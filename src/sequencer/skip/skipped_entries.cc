@@ -9,6 +9,7 @@
 #include <span>
 #include <string_view>
 
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "protocol/entry.h"
 
@@ -17,12 +18,10 @@ namespace {
 
 constexpr std::string_view kHaltWord = " halt";
 
-std::string SkippedPathOf(const std::string& directory) { return directory + "/skipped-entries"; }
-
 }  // namespace
 
 Result<SkippedEntries> SkippedEntries::Read(const std::string& directory) {
-  const std::string path = SkippedPathOf(directory);
+  const std::string path = data_part::kSkippedEntries.In(directory);
   SkippedEntries skipped;
   if (access(path.c_str(), F_OK) != 0 && errno == ENOENT) {
     return skipped;
@@ -66,11 +65,11 @@ Status SkippedEntries::Write(const std::string& directory) const {
     text += std::to_string(entry.position) + " " + std::to_string(entry.timestamp_ns);
     text.append(entry.halts ? kHaltWord : "").append("\n");
   }
-  const std::string temporary = SkippedPathOf(directory) + ".tmp";
+  const std::string temporary = data_part::kSkippedEntries.In(directory) + ".tmp";
   LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(temporary, O_WRONLY | O_CREAT | O_TRUNC));
   LOCKSTEP_RETURN_IF_ERROR(WriteAt(file.get(), temporary, std::as_bytes(std::span(text)), 0));
   LOCKSTEP_RETURN_IF_ERROR(SyncData(file.get(), temporary));
-  LOCKSTEP_RETURN_IF_ERROR(RenameFile(temporary, SkippedPathOf(directory)));
+  LOCKSTEP_RETURN_IF_ERROR(RenameFile(temporary, data_part::kSkippedEntries.In(directory)));
   return SyncDirectory(directory);
 }
 

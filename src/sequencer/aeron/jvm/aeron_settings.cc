@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/os/data_directory.h"
 #include "sequencer/aeron/jvm/driver_space.h"
 #include "sequencer/aeron/jvm/socket_buffers.h"
 
@@ -54,8 +55,8 @@ std::string AeronSettingsText(const AeronOptions& options) {
   add("host", own->host);
   add("archive.endpoint", fmt::format("{}:{}", own->host, own->base_port));
   add("aeron.dir", DriverDirectoryOf(options));
-  add("archive.dir", options.directory + "/archive");
-  add("cluster.dir", options.directory + "/cluster");
+  add("archive.dir", data_part::kArchive.In(options.directory));
+  add("cluster.dir", data_part::kCluster.In(options.directory));
   add("mtu", options.mtu);
   add("ipc.term.bytes", options.ipc_term_bytes);
   add("log.term.bytes", options.log_term_bytes);

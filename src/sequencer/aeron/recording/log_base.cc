@@ -8,12 +8,13 @@
 #include <span>
 #include <system_error>
 
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 
 namespace lockstep {
 
 Result<std::int64_t> ReadLogBase(const std::string& directory) {
-  const std::string path = directory + "/" + kLogBaseName;
+  const std::string path = data_part::kLogBase.In(directory);
   const auto file = OpenFile(path, O_RDONLY);
   if (!file) {
     return file.error().code() == StatusCode::kNotFound ? Result<std::int64_t>(0)
@@ -32,7 +33,7 @@ Result<std::int64_t> ReadLogBase(const std::string& directory) {
 }
 
 Status WriteLogBase(const std::string& directory, std::int64_t position) {
-  const std::string path = directory + "/" + kLogBaseName;
+  const std::string path = data_part::kLogBase.In(directory);
   const std::string text = std::to_string(position) + "\n";
   LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_WRONLY | O_CREAT | O_TRUNC));
   Status status = WriteAt(file.get(), path, std::as_bytes(std::span(text)), 0);

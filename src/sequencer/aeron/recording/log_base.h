@@ -15,8 +15,6 @@
 
 namespace lockstep {
 
-inline constexpr const char* kLogBaseName = "log-base";
-
 // kCorruption: the file does not contain a number.
 [[nodiscard]] Result<std::int64_t> ReadLogBase(const std::string& directory);
 [[nodiscard]] Status WriteLogBase(const std::string& directory, std::int64_t position);

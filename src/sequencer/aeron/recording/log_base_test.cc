@@ -4,6 +4,7 @@
 
 #include <fstream>
 
+#include "base/os/data_directory.h"
 #include "base/status.h"
 #include "testing/support/temporary_directory.h"
 
@@ -23,7 +24,7 @@ TEST_F(LogBaseTest, IsZeroWithoutAFileAndRoundTrips) {
 
 TEST_F(LogBaseTest, RejectsMalformedContents) {
   for (const char* text : {"", "\n", "12", "-12\n", "12 \n", "12\n3\n", "99999999999999999999\n"}) {
-    std::ofstream(directory_.Path("") + kLogBaseName) << text;
+    std::ofstream(directory_.Path("") + data_part::kLogBase.name) << text;
     const auto read = ReadLogBase(directory_.path());
     ASSERT_FALSE(read) << "'" << text << "'";
     EXPECT_EQ(read.error().code(), StatusCode::kCorruption);

@@ -9,6 +9,7 @@
 #include <system_error>
 #include <utility>
 
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/aeron/recording/snapshot_checksums.h"
@@ -26,7 +27,7 @@ Status SyncFile(const std::string& path) {
 }
 
 SnapshotStore SnapshotsIn(const std::string& data_directory) {
-  return {data_directory + "/snapshots", nullptr};
+  return {data_part::kSnapshots.In(data_directory), nullptr};
 }
 
 }  // namespace
@@ -99,7 +100,7 @@ Status LogGuard::RemoveUnfinishedFiles() const {
       return {StatusCode::kIoError, directory_ + name + ": " + error.message()};
     }
   }
-  return MakeDirectories(directory_ + "/archive");
+  return MakeDirectories(data_part::kArchive.In(directory_));
 }
 
 Result<std::int64_t> LogGuard::NewestVote(std::int64_t last_term) {
@@ -113,23 +114,25 @@ Result<std::int64_t> LogGuard::NewestVote(std::int64_t last_term) {
   }
   warn_(vote.error().message());
   Doubt(LogDoubt::kDamage);
-  const Status removed = RemoveFile(directory_ + "/cluster/node-state.dat");
+  const Status removed = RemoveFile(data_part::kCluster.In(directory_) + "/node-state.dat");
   return removed.ok() ? Result<std::int64_t>(-1) : std::unexpected(removed);
 }
 
 Result<LastEntry> LogGuard::FindEnd(const RecordingLog& terms, std::int64_t wall_ns) {
   const auto snapshots = SnapshotsIn(directory_).Positions().value_or(std::vector<std::int64_t>());
   GapSearch gaps{.from = snapshots.empty() ? 0 : snapshots.front() - log_base_};
-  const Status closed = CloseRecordings(directory_ + "/archive", wall_ns, warn_, &gaps);
-  LOCKSTEP_ASSIGN_OR_RETURN(
-      recordings_, closed.ok() ? ListRecordings(directory_ + "/archive") : std::unexpected(closed));
+  const Status closed = CloseRecordings(data_part::kArchive.In(directory_), wall_ns, warn_, &gaps);
+  LOCKSTEP_ASSIGN_OR_RETURN(recordings_, closed.ok()
+                                             ? ListRecordings(data_part::kArchive.In(directory_))
+                                             : std::unexpected(closed));
   if (terms.log_recording() < 0) {
     Doubt(LogDoubt::kNewData);
     return LastEntry{.position = log_base_};
   }
   const auto log = std::ranges::find(recordings_, terms.log_recording(), &RecordingExtent::id);
   if (log == recordings_.end()) {
-    return Error(StatusCode::kCorruption, directory_ + "/archive/archive.catalog lacks the log");
+    return Error(StatusCode::kCorruption,
+                 data_part::kArchive.In(directory_) + "/archive.catalog lacks the log");
   }
   const LastEntry end{.term = terms.LastTermUpTo(log->end), .position = log_base_ + log->end};
   if (std::ranges::count(gaps.found, log->id) != 0 || end.position < marker_.committed) {
@@ -137,8 +140,8 @@ Result<LastEntry> LogGuard::FindEnd(const RecordingLog& terms, std::int64_t wall
     Doubt(LogDoubt::kDamage);
   }
   if (end.term < terms.last_term() && marker_.doubt == LogDoubt::kNone) {
-    return Error(StatusCode::kCorruption,
-                 directory_ + "/cluster/recording.log has a term after the end of the log");
+    return Error(StatusCode::kCorruption, data_part::kCluster.In(directory_) +
+                                              "/recording.log has a term after the end of the log");
   }
   std::vector<std::int64_t> unusable = std::move(gaps.found);
   for (const std::int64_t id : FindDamagedSnapshots(directory_, terms.SnapshotRecordings())) {
@@ -197,10 +200,11 @@ Status LogGuard::SyncTerms() const {
 }
 
 Status LogGuard::Sync() const {
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto names, ListFiles(directory_ + "/archive"));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto names, ListFiles(data_part::kArchive.In(directory_)));
   for (const std::string& name : names) {
-    LOCKSTEP_RETURN_IF_ERROR(name.ends_with(".rec") ? SyncFile(directory_ + "/archive/" + name)
-                                                    : Status::Ok());
+    LOCKSTEP_RETURN_IF_ERROR(name.ends_with(".rec")
+                                 ? SyncFile(data_part::kArchive.In(directory_) + "/" + name)
+                                 : Status::Ok());
   }
   return SyncTerms();
 }
@@ -221,7 +225,8 @@ Status LogGuard::Close() {
 
 Result<RecordingExtent> FindLogRecording(const std::string& data_directory) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto terms, RecordingLog::Read(data_directory));
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto recordings, ListRecordings(data_directory + "/archive"));
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto recordings,
+                            ListRecordings(data_part::kArchive.In(data_directory)));
   const auto log = std::ranges::find(recordings, terms.log_recording(), &RecordingExtent::id);
   if (log == recordings.end()) {
     return Error(StatusCode::kNotFound, data_directory + " has no log");

@@ -7,6 +7,7 @@
 #include <type_traits>
 
 #include "base/crc32c.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 
 namespace lockstep {
@@ -31,7 +32,7 @@ std::uint32_t MarkerChecksumOf(const StoredMarker& stored) {
 }
 
 std::string MarkerPath(const std::string& data_directory) {
-  return data_directory + "/cluster/log-marker";
+  return data_part::kCluster.In(data_directory) + "/log-marker";
 }
 
 }  // namespace

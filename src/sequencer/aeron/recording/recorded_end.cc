@@ -12,6 +12,7 @@
 #include <span>
 #include <system_error>
 
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "sequencer/aeron/recording/log_base.h"
 
@@ -56,7 +57,7 @@ Result<std::int64_t> RecordedEnd(const std::string& data_directory) {
   if (!base) {
     return base;
   }
-  const std::string archive = data_directory + "/archive";
+  const std::string archive = data_part::kArchive.In(data_directory);
   std::error_code error;
   std::int64_t end = 0;
   for (std::filesystem::directory_iterator file(archive, error), none; !error && file != none;

@@ -10,6 +10,7 @@
 #include <sstream>
 
 #include "base/crc32c.h"
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/os/text_file.h"
 
@@ -24,7 +25,7 @@ constexpr std::size_t kMaxRecordings = 16;
 using Checksums = std::map<SnapshotRecording, std::uint32_t>;
 
 std::string PathIn(const std::string& data_directory) {
-  return data_directory + "/cluster/snapshot-checksums";
+  return data_part::kCluster.In(data_directory) + "/snapshot-checksums";
 }
 
 // Lines that cannot be read are ignored, so their recordings are trusted.
@@ -41,7 +42,7 @@ Checksums ReadChecksums(const std::string& data_directory) {
 // Bytes after the end of the file count as zeros, because a copy ends with its last frame.
 std::optional<std::uint32_t> RecordingChecksumOf(const std::string& data_directory,
                                                  std::int64_t id) {
-  const std::string path = fmt::format("{}/archive/{}-0.rec", data_directory, id);
+  const std::string path = fmt::format("{}/{}-0.rec", data_part::kArchive.In(data_directory), id);
   const auto file = OpenFile(path, O_RDONLY);
   std::vector<std::byte> bytes(kCheckedBytes);
   return file && ReadAt(file->get(), path, bytes, 0) ? std::optional(Crc32c(bytes)) : std::nullopt;

@@ -7,6 +7,7 @@
 #include <cstring>
 #include <expected>
 
+#include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 
 namespace lockstep {
@@ -43,7 +44,7 @@ constexpr std::int64_t kMaxFailedElections = 100'000;
 
 Result<RecordingLog> RecordingLog::Read(const std::string& data_directory) {
   RecordingLog log;
-  log.path_ = data_directory + "/cluster/recording.log";
+  log.path_ = data_part::kCluster.In(data_directory) + "/recording.log";
   const auto file = OpenFile(log.path_, O_RDONLY);
   if (!file) {
     return file.error().code() == StatusCode::kNotFound ? Result<RecordingLog>(log)
@@ -147,7 +148,7 @@ Status RecordingLog::FitTo(std::int64_t end, std::span<const RecordingExtent> re
 }
 
 Result<std::int64_t> ReadNewestVote(const std::string& data_directory, std::int64_t last_term) {
-  const std::string path = data_directory + "/cluster/node-state.dat";
+  const std::string path = data_part::kCluster.In(data_directory) + "/node-state.dat";
   LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
   std::array<std::byte, 64> bytes{};
   LOCKSTEP_ASSIGN_OR_RETURN(const auto got, ReadAt(file.get(), path, bytes, 0));
