@@ -17,10 +17,10 @@
 #include "net/tls/trust.h"
 #include "node/cluster/cluster_survey.h"
 #include "node/config/exchange_config.h"
-#include "node/file_checks.h"
-#include "node/link_checks.h"
-#include "node/machine_checks.h"
-#include "node/owner_checks.h"
+#include "node/doctor/file_checks.h"
+#include "node/doctor/link_checks.h"
+#include "node/doctor/machine_checks.h"
+#include "node/doctor/owner_checks.h"
 
 namespace lockstep {
 namespace {

@@ -19,9 +19,9 @@
 #include "base/time_units.h"
 #include "node/config/host_port.h"
 #include "node/config/member_addresses.h"
+#include "node/dev/exchange_dev.h"
 #include "node/promotion/fence_keeper.h"
 #include "node/recovery/node_heal.h"
-#include "node/services/exchange_dev.h"
 #include "node/standby/standby_node.h"
 #include "node/standby/standby_sequencer.h"
 #include "protocol/rules.h"
@@ -236,9 +236,11 @@ void ExchangeProcess::SetUpMarketOnce() {
   }
 }
 
-void ExchangeProcess::PublishVisitorKey() {
+Status ExchangeProcess::MakeDevKeys(const AccountNumbers& absent) {
+  LOCKSTEP_RETURN_IF_ERROR(keys_->EnsureDevAccounts(absent));
   const std::string key = ReadTextFile(NodeKeys::VisitorKeyPath(config_)).value_or("");
   first_trading_loop().Post([this, key] { page_->SetVisitorKey(key); });
+  return Status::Ok();
 }
 
 PartitionCluster ExchangeProcess::OwnCluster() const {

@@ -50,17 +50,17 @@
 #include "node/cluster/log_time_watch.h"
 #include "node/cluster/peer_port.h"
 #include "node/cluster/standalone_status.h"
-#include "node/cluster_node.h"
 #include "node/config/exchange_config.h"
 #include "node/config/member_secret.h"
-#include "node/dev_setup.h"
+#include "node/dev/dev_setup.h"
+#include "node/dev/visitor_routes.h"
 #include "node/exchange_pools.h"
+#include "node/member/cluster_node.h"
 #include "node/node_partition.h"
 #include "node/services/internal_access.h"
 #include "node/services/node_fix.h"
 #include "node/services/node_keys.h"
 #include "node/services/node_udp_feed.h"
-#include "node/services/visitor_routes.h"
 #include "node/services/web_page.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/aeron/ingress_gate.h"
@@ -117,7 +117,7 @@ class ExchangeProcess {
   [[nodiscard]] static std::uint16_t NodeOf(const ExchangeConfig& config);
   [[nodiscard]] Status Recover();
   void SetUpMarketOnce();
-  void PublishVisitorKey();
+  [[nodiscard]] Status MakeDevKeys(const AccountNumbers& absent);
   void HandOver();
   [[nodiscard]] Status OpenHistory();
   [[nodiscard]] Status Run(const WebServerOptions& web_options);
@@ -176,7 +176,8 @@ class ExchangeProcess {
   Batcher batcher_;
   std::unique_ptr<NodeKeys> keys_;
   CustomerShares shares_{config_.customers, keys_->store(), log_clock_, commands_, queries_};
-  DevSetup dev_setup_{config_, *keys_, queries_, [this] { PublishVisitorKey(); }};
+  DevSetup dev_setup_{config_, keys_->dev_accounts(), queries_,
+                      [this](const AccountNumbers& absent) { return MakeDevKeys(absent); }};
   std::unique_ptr<AuditLog> audit_;
   StreamPublisher streams_;
   NodeUdpFeed udp_feed_{config_, boot_id_, clock_};

@@ -85,7 +85,7 @@ LAYERS = {
     "traffic": ". replay",
     "backup": ". shipping store",
     "demo": ". custody|launch",
-    "node": "config|metrics cluster|services recovery standby promotion .",
+    "node": "config|metrics cluster dev services recovery standby promotion member roles . doctor",
     "apps": "common . admin|inspect|top setup|store cluster",
 }
 # The generated codecs belong to protocol, and the public SDK headers to client.

@@ -30,7 +30,7 @@
 #include "net/io_thread.h"
 #include "net/web/metrics.h"
 #include "node/config/exchange_config.h"
-#include "node/services/exchange_dev.h"
+#include "node/dev/exchange_dev.h"
 
 namespace lockstep {
 

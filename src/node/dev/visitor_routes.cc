@@ -1,4 +1,4 @@
-#include "node/services/visitor_routes.h"
+#include "node/dev/visitor_routes.h"
 
 #include <string>
 

@@ -1,4 +1,4 @@
-#include "node/machine_checks.h"
+#include "node/doctor/machine_checks.h"
 
 #include <fmt/format.h>
 #include <netdb.h>

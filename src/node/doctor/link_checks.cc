@@ -1,4 +1,4 @@
-#include "node/link_checks.h"
+#include "node/doctor/link_checks.h"
 
 #include <string>
 

@@ -1,4 +1,4 @@
-#include "node/cluster_node.h"
+#include "node/member/cluster_node.h"
 
 #include <fmt/format.h>
 

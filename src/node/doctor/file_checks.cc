@@ -1,4 +1,4 @@
-#include "node/file_checks.h"
+#include "node/doctor/file_checks.h"
 
 #include <fmt/format.h>
 #include <grp.h>

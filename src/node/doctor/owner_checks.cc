@@ -1,4 +1,4 @@
-#include "node/owner_checks.h"
+#include "node/doctor/owner_checks.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,4 +1,4 @@
-#include "node/services/exchange_dev.h"
+#include "node/dev/exchange_dev.h"
 
 #include <sys/stat.h>
 

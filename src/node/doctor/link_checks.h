@@ -7,7 +7,7 @@
 
 #include "node/cluster/cluster_survey.h"
 #include "node/config/exchange_config.h"
-#include "node/machine_checks.h"
+#include "node/doctor/machine_checks.h"
 
 namespace lockstep {
 

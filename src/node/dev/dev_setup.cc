@@ -1,4 +1,4 @@
-#include "node/dev_setup.h"
+#include "node/dev/dev_setup.h"
 
 #include <algorithm>
 #include <array>
@@ -33,13 +33,13 @@ bool BeginsNewMarket(const ExchangeConfig& config) {
          std::ranges::none_of(MembersOf(config, /*with_own=*/false), has_log);
 }
 
-DevSetup::DevSetup(const ExchangeConfig& config, NodeKeys& keys, IngressRing& queries,
-                   std::function<void()> on_keys)
+DevSetup::DevSetup(const ExchangeConfig& config, const AccountNumbers& accounts,
+                   IngressRing& queries, EnsureKeys ensure_keys)
     : wanted_(DevAccounts(config.dev_feeds)),
-      keys_(keys),
+      accounts_(accounts),
       queries_(queries),
-      on_keys_(std::move(on_keys)),
-      is_settled_(!config.dev || keys.dev_accounts() == wanted_) {}
+      ensure_keys_(std::move(ensure_keys)),
+      is_settled_(!config.dev || accounts == wanted_) {}
 
 void DevSetup::Respond(const MatchingEngine& engine, bool holds_lease) {
   Census census{.absent = wanted_, .holds_lease = holds_lease};
@@ -70,14 +70,12 @@ Status DevSetup::Step() {
   last_census_ = census;
   // This reloads the key store after the census: a node that creates a `--dev` account stores its
   // key first.
-  if (Status made =
-          keys_.EnsureDevAccounts(census->holds_lease ? census->absent : AccountNumbers());
+  if (Status made = ensure_keys_(census->holds_lease ? census->absent : AccountNumbers());
       !made.ok()) {
     is_settled_ = true;
     return made;
   }
-  on_keys_();
-  is_settled_ = census->holds_lease || std::ranges::includes(keys_.dev_accounts(), census->absent);
+  is_settled_ = census->holds_lease || std::ranges::includes(accounts_, census->absent);
   if (is_settled_) {
     ReportForeignAccounts(*census);
   }
@@ -86,7 +84,7 @@ Status DevSetup::Step() {
 
 void DevSetup::ReportForeignAccounts(const Census& census) const {
   for (const std::uint64_t account : wanted_) {
-    if (keys_.dev_accounts().contains(account)) {
+    if (accounts_.contains(account)) {
       continue;
     }
     LogWarning("dev", "account {} {}", account,

@@ -19,8 +19,7 @@
 #include "base/threads/ingress_ring.h"
 #include "engine/matching_engine.h"
 #include "node/config/exchange_config.h"
-#include "node/services/exchange_dev.h"
-#include "node/services/node_keys.h"
+#include "node/dev/exchange_dev.h"
 
 namespace lockstep {
 
@@ -31,13 +30,16 @@ namespace lockstep {
 
 class DevSetup {
  public:
-  // Step calls `on_keys` when the key files may have changed.
-  DevSetup(const ExchangeConfig& config, NodeKeys& keys, IngressRing& queries,
-           std::function<void()> on_keys);
+  // Creates keys for the accounts that do not exist yet, like EnsureDevKeys.
+  using EnsureKeys = std::function<Status(const AccountNumbers& absent)>;
 
-  // Whether NodeKeys::dev_accounts is final.
+  // `accounts` are the accounts that belong to `--dev`; `ensure_keys` updates them.
+  DevSetup(const ExchangeConfig& config, const AccountNumbers& accounts, IngressRing& queries,
+           EnsureKeys ensure_keys);
+
+  // Whether the accounts are final.
   [[nodiscard]] bool is_settled() const { return is_settled_; }
-  // Call until is_settled; it does not block on the engine. If NodeKeys::EnsureDevAccounts fails,
+  // Call until is_settled; it does not block on the engine. If `ensure_keys` fails,
   // returns that error and settles with the accounts known so far.
   [[nodiscard]] Status Step();
 
@@ -61,9 +63,9 @@ class DevSetup {
   void ReportForeignAccounts(const Census& census) const;
 
   const AccountNumbers wanted_;
-  NodeKeys& keys_;
+  const AccountNumbers& accounts_;
   IngressRing& queries_;
-  const std::function<void()> on_keys_;
+  const EnsureKeys ensure_keys_;
   bool is_settled_;
   bool is_query_pending_ = false;
   std::optional<Census> last_census_;

@@ -8,7 +8,7 @@
 
 #include "base/status.h"
 #include "node/config/exchange_config.h"
-#include "node/machine_checks.h"
+#include "node/doctor/machine_checks.h"
 
 namespace lockstep {
 
