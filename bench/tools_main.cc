@@ -7,7 +7,7 @@
 #include <string>
 
 #include "apps/common/command_line.h"
-#include "apps/common/exit_codes.h"
+#include "base/exit_codes.h"
 #include "bench/bench_command.h"
 #include "bench/capacity_probe.h"
 #include "planning/machine_figures.h"

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "apps/common/etcd_options.h"
-#include "apps/common/exit_codes.h"
 #include "apps/common/http_options.h"
 #include "apps/common/password_prompt.h"
 #include "apps/common/serve_until_stopped.h"
@@ -19,6 +18,7 @@
 #include "auth/permission_names.h"
 #include "auth_service/auth_service.h"
 #include "base/clock.h"
+#include "base/exit_codes.h"
 #include "base/os/plain_text.h"
 #include "base/strings.h"
 #include "base/time_units.h"
@@ -56,7 +56,7 @@ void PrintAuthError(const std::string& text) { std::fprintf(stderr, "auth: %s\n"
 
 int Fail(const Status& status) {
   PrintAuthError(status.message());
-  return status.code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
+  return ExitCodeOf(status);
 }
 int Fail(const AuthError& error) {
   PrintAuthError(error.message);

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "apps/common/exit_codes.h"
 #include "apps/common/subcommands.h"
 #include "apps/tools_program.h"
+#include "base/exit_codes.h"
 
 namespace lockstep {
 

@@ -5,6 +5,7 @@
 
 #include "apps/common/stop_request.h"
 #include "apps/common/subcommands.h"
+#include "base/exit_codes.h"
 #include "protocol/contracts.h"
 #include "traffic/bots.h"
 #include "traffic/contract_bots.h"
@@ -16,14 +17,14 @@ int RunBotsCommand(BotsOptions options, const std::string& keys_path) {
   auto keys = ReadKeysFile(keys_path);
   if (!keys) {
     std::fprintf(stderr, "bots: %s\n", keys.error().message().c_str());
-    return 2;
+    return kExitBadInput;
   }
   options.keys = *keys;
   const auto summary =
       (IsContractName(options.symbol) ? RunContractBots : RunBots)(options, WatchStopSignals());
   if (!summary) {
     std::fprintf(stderr, "bots: %s\n", summary.error().message().c_str());
-    return 1;
+    return kExitFailed;
   }
   std::fputs(summary->ToText(options.symbol).c_str(), stdout);
   return 0;

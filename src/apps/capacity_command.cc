@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "apps/common/exit_codes.h"
 #include "apps/common/subcommands.h"
 #include "apps/tools_program.h"
+#include "base/exit_codes.h"
 #include "client/rest/rest_client.h"
 #include "planning/capacity_model.h"
 #include "planning/growth_forecast.h"

@@ -7,10 +7,10 @@
 #include <memory>
 #include <string>
 
-#include "apps/common/exit_codes.h"
 #include "apps/common/stop_request.h"
 #include "apps/common/subcommands.h"
 #include "base/clock.h"
+#include "base/exit_codes.h"
 #include "base/status.h"
 #include "client/credentials.h"
 #include "demo/custody/play_chain.h"
@@ -45,7 +45,6 @@ std::string CheckDemoPath(const std::string& path) {
 }
 
 int RunWholeDemo(const DemoOptions& options) {
-  constexpr int kExitInterrupted = 130;
   const std::atomic<bool>& stop = WatchStopSignals();
   const Status status = (options.is_cluster ? RunClusterDemo : RunStandaloneDemo)(options, stop);
   if (status.ok()) {

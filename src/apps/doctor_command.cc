@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "apps/common/exit_codes.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/subcommands.h"
+#include "base/exit_codes.h"
 #include "base/os/shell_command.h"
 #include "net/tls/trust.h"
 #include "node/cluster/cluster_survey.h"

@@ -11,6 +11,7 @@
 #include "apps/common/http_options.h"
 #include "apps/common/stop_signals.h"
 #include "apps/common/subcommands.h"
+#include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/os/shell_command.h"
 #include "net/tls/server_certificate.h"
@@ -97,7 +98,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   if (!arguments.config_path.empty()) {
     if (Status status = ReadConfigFile(arguments.config_path, config); !status.ok()) {
       LogError(name, "{}", status.message());
-      return 2;
+      return kExitBadInput;
     }
   }
   if (!arguments.data_directory.empty()) {
@@ -105,7 +106,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   }
   if (Status status = ApplyPromotion(config); !status.ok()) {
     LogError(name, "{}", status.message());
-    return 2;
+    return kExitBadInput;
   }
   config.dev = arguments.dev && !config.is_standby;  // a standby creates no keys or markets
   config.dev_feeds = arguments.dev_feeds;
@@ -149,7 +150,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   }
   if (Status status = CheckKind(config, kind); !status.ok()) {
     LogError(name, "{}", status.message());
-    return 2;
+    return kExitBadInput;
   }
   if (kind == Kind::kExchange) {
     config.journal.rules = kNewestRules;  // in a cluster, an operator activates new rules
@@ -157,12 +158,12 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   if (!config.trusted_ca.empty()) {
     if (Status trusted = TrustOnly(config.trusted_ca); !trusted.ok()) {
       LogError(name, "{}", trusted.message());
-      return 2;
+      return kExitBadInput;
     }
   }
   if (Status prepared = PrepareData(config, kind); !prepared.ok()) {
     LogError(name, "{}", prepared.message());
-    return IsStopSignalPending() ? 0 : 1;
+    return IsStopSignalPending() ? 0 : kExitFailed;
   }
   if (kind == Kind::kNode && !config.is_standby) {
     config.aeron.mtu = ChooseMtu(config);
@@ -173,7 +174,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
     if (IsStopSignalPending()) {
       return 0;  // startup was interrupted by a stop signal
     }
-    return process.error().code() == StatusCode::kInvalidArgument ? 2 : 1;
+    return ExitCodeOf(process.error());
   }
   if (!config.is_standby) {
     RecordParts(config);
@@ -191,7 +192,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   const bool again = (*process)->WantsRestart();
   if (!(*process)->Stop()) {
     LogError(name, "stopped before all requests in flight were answered");
-    return 1;
+    return kExitFailed;
   }
   if (again) {
     (*process).reset();

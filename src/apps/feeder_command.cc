@@ -4,9 +4,9 @@
 #include <memory>
 #include <string>
 
-#include "apps/common/exit_codes.h"
 #include "apps/common/stop_request.h"
 #include "apps/common/subcommands.h"
+#include "base/exit_codes.h"
 #include "base/logging.h"
 #include "feeder/feeder.h"
 #include "net/address.h"

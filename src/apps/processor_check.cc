@@ -5,6 +5,8 @@
 
 #include <string_view>
 
+#include "base/exit_codes.h"
+
 #if defined(__x86_64__)
 #if defined(__AVX2__)
 #define LOCKSTEP_INSTRUCTIONS "AVX2"
@@ -18,8 +20,6 @@
 namespace lockstep {
 namespace {
 
-constexpr int kCannotRun = 1;
-
 // Runs before all other static constructors, and is itself compiled for baseline x86-64.
 __attribute__((constructor(101), target("arch=x86-64"))) void CheckProcessor() {
   __builtin_cpu_init();
@@ -31,7 +31,7 @@ __attribute__((constructor(101), target("arch=x86-64"))) void CheckProcessor() {
       ", which this program needs. In a virtual machine, let the hypervisor pass the CPU features "
       "through.\n";
   static_cast<void>(!write(STDERR_FILENO, kMessage.data(), kMessage.size()));
-  _exit(kCannotRun);
+  _exit(kExitFailed);
 }
 
 }  // namespace

@@ -15,6 +15,7 @@
 
 #include "apps/common/progress_bar.h"
 #include "apps/common/subcommands.h"
+#include "base/exit_codes.h"
 #include "base/limits.h"
 #include "base/power_of_ten.h"
 #include "traffic/replay/bitstamp_reader.h"
@@ -174,7 +175,7 @@ int RunReplayCommand(ReplayArguments arguments) {
   }
   if (!report) {
     std::fprintf(stderr, "replay: %s\n", report.error().message().c_str());
-    return report.error().code() == StatusCode::kInvalidArgument ? 2 : 1;
+    return ExitCodeOf(report.error());
   }
   std::fputs(report->ToText().c_str(), stdout);
   if (!arguments.report_path.empty()) {
@@ -183,10 +184,10 @@ int RunReplayCommand(ReplayArguments arguments) {
     file.close();
     if (!file) {
       std::fprintf(stderr, "replay: cannot write %s\n", arguments.report_path.c_str());
-      return 1;
+      return kExitFailed;
     }
   }
-  return report->unexpected_rejects == 0 ? 0 : 1;
+  return report->unexpected_rejects == 0 ? 0 : kExitFailed;
 }
 
 }  // namespace

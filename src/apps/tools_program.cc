@@ -11,7 +11,7 @@
 #include <cstring>
 #include <utility>
 
-#include "apps/common/exit_codes.h"
+#include "base/exit_codes.h"
 #include "base/os/posix_file.h"
 #include "base/os/program_folder.h"
 

@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "apps/common/exit_codes.h"
 #include "apps/common/subcommands.h"
+#include "base/exit_codes.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
 #include "node/cluster/cluster_survey.h"

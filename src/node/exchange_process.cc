@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "base/clock.h"
+#include "base/exit_codes.h"
 #include "base/limits.h"
 #include "base/logging.h"
 #include "base/os/plain_text.h"
@@ -48,7 +49,7 @@ constexpr std::uint64_t kCommandsPerStep = 1'024;
 // A stuck reader will not recover. Restarting is better than publishing wrong data.
 void StopOnStall() {
   LogError("sequencer", "a reader of the event ring is blocked: stopping");
-  std::_Exit(3);
+  std::_Exit(kExitStalled);
 }
 
 EngineLimits WithSeed(EngineLimits limits) {

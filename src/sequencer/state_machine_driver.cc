@@ -25,6 +25,7 @@
 
 #include "protocol/commands.h"
 #endif
+#include "base/exit_codes.h"
 #include "base/logging.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/LeadershipTerm.h"
@@ -89,15 +90,12 @@ void CrashOnPoison(std::span<const std::byte> entry, const StateMachine& state) 
 constexpr void CrashOnPoison(std::span<const std::byte> /*entry*/, const StateMachine& /*state*/) {}
 #endif
 
-// The exit code of a node that cannot continue: docs/operations.md.
-constexpr int kFatalExit = 4;
-
 [[noreturn]] void ExitForNewerRules(std::int64_t position, std::uint32_t rules) {
   LogError("sequencer",
            "the entry at position {} activates rules {}, which this program does not know: use a "
            "newer program",
            position, rules);
-  std::_Exit(kFatalExit);
+  std::_Exit(kExitLogFailed);
 }
 
 // The part of `elapsed_ns` that this thread can have spent working. Its CPU time takes a system

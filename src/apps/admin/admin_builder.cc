@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "apps/common/exit_codes.h"
+#include "base/exit_codes.h"
 #include "net/http_request.h"
 
 namespace lockstep {

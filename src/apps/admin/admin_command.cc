@@ -11,9 +11,9 @@
 #include "apps/admin/admin_builder.h"
 #include "apps/admin/admin_connection.h"
 #include "apps/admin/admin_text.h"
-#include "apps/common/exit_codes.h"
 #include "apps/common/subcommands.h"
 #include "audit/audit_file.h"
+#include "base/exit_codes.h"
 #include "base/status.h"
 #include "client/rest/rest_request.h"
 

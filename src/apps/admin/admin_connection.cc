@@ -12,9 +12,9 @@
 #include <utility>
 
 #include "apps/admin/admin_text.h"
-#include "apps/common/exit_codes.h"
 #include "apps/common/operator_keys.h"
 #include "base/clock.h"
+#include "base/exit_codes.h"
 #include "base/time_units.h"
 #include "net/address.h"
 #include "net/http_request.h"
@@ -153,7 +153,7 @@ void PrintAdminError(const std::string& text) { std::fprintf(stderr, "admin: %s\
 
 int AdminFailure(const Status& status) {
   PrintAdminError(status.message());
-  return status.code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
+  return ExitCodeOf(status);
 }
 
 }  // namespace lockstep

@@ -12,7 +12,7 @@
 #include "apps/admin/admin_builder.h"
 #include "apps/admin/admin_connection.h"
 #include "apps/admin/admin_text.h"
-#include "apps/common/exit_codes.h"
+#include "base/exit_codes.h"
 #include "base/status.h"
 #include "base/strings.h"
 #include "client/rest/rest_client.h"

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <utility>
 
-#include "apps/common/exit_codes.h"
 #include "base/clock.h"
+#include "base/exit_codes.h"
 #include "base/status.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"

@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "apps/admin/admin_text.h"
-#include "apps/common/exit_codes.h"
 #include "apps/common/operator_keys.h"
 #include "base/clock.h"
+#include "base/exit_codes.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
 

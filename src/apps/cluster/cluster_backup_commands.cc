@@ -16,13 +16,13 @@
 #include <utility>
 #include <vector>
 
-#include "apps/common/exit_codes.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/progress_bar.h"
 #include "backup/backup_client.h"
 #include "backup/backup_manifest.h"
 #include "backup/restore.h"
 #include "base/clock.h"
+#include "base/exit_codes.h"
 #include "base/os/data_directory.h"
 #include "base/os/data_owner.h"
 #include "base/os/posix_file.h"
@@ -51,7 +51,7 @@ struct BackupArguments {
 
 int FailBackup(const Status& status) {
   PrintClusterError(status.message());
-  return status.code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
+  return ExitCodeOf(status);
 }
 
 std::string Describe(const BackupManifest& manifest) {

@@ -5,7 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <string>
 
-#include "apps/common/exit_codes.h"
+#include "base/exit_codes.h"
 #include "base/status.h"
 #include "net/tls/trust.h"
 #include "node/config/exchange_config.h"
@@ -23,7 +23,7 @@ struct PromoteArguments {
 
 int FailPromotion(const Status& status) {
   PrintClusterError(status.message());
-  return status.code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
+  return ExitCodeOf(status);
 }
 
 // Both commands call the members as the node with these settings would.

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "apps/cluster/cluster_action.h"
-#include "apps/common/exit_codes.h"
+#include "base/exit_codes.h"
 #include "base/log_state.h"
 #include "client/rest/rest_request.h"
 #include "node/cluster/cluster_identity.h"

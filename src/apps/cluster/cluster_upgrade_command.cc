@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "apps/cluster/cluster_action.h"
-#include "apps/common/exit_codes.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/printed_command.h"
+#include "base/exit_codes.h"
 #include "base/program_version.h"
 #include "client/rest/rest_request.h"
 #include "protocol/rules.h"

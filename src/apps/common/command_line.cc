@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "apps/common/exit_codes.h"
 #include "apps/common/program_commit.h"
+#include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/program_version.h"
 #include "net/tls/trust.h"

@@ -6,6 +6,7 @@
 #include <ctime>
 
 #include "apps/common/stop_signals.h"
+#include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/status.h"
 
@@ -19,7 +20,7 @@ int ServeUntilStopped(const char* name, const Config& config) {
   const auto server = Server::Start(config);
   if (!server) {
     LogError(name, "{}", server.error().message());
-    return server.error().code() == StatusCode::kInvalidArgument ? 2 : 1;
+    return ExitCodeOf(server.error());
   }
   std::printf("%s\n", (*server)->ReadyLine().c_str());
   std::fflush(stdout);

@@ -12,6 +12,7 @@
 #include "apps/common/subcommands.h"
 #include "apps/inspect/inspect_output.h"
 #include "apps/inspect/state_inspection.h"
+#include "base/exit_codes.h"
 #include "base/os/data_directory.h"
 #include "base/status.h"
 #include "protocol/entry.h"
@@ -35,8 +36,8 @@ int Report(const Status& status) {
   }
   PrintInspectNote(status.message());
   return status.code() == StatusCode::kNotFound || status.code() == StatusCode::kInvalidArgument
-             ? 2
-             : 1;
+             ? kExitBadInput
+             : kExitFailed;
 }
 
 void PrintFrame(const FrameView& frame) {

@@ -7,7 +7,6 @@
 #include <memory>
 #include <string>
 
-#include "apps/common/exit_codes.h"
 #include "apps/common/password_prompt.h"
 #include "apps/setup/bundle_installer.h"
 #include "apps/setup/bundle_writer.h"
@@ -15,6 +14,7 @@
 #include "apps/setup/cluster_plan.h"
 #include "apps/setup/first_market.h"
 #include "apps/setup/operator_session.h"
+#include "base/exit_codes.h"
 #include "base/status.h"
 #include "net/web/trusted_proxies.h"
 #include "node/cluster/cluster_survey.h"
@@ -152,7 +152,7 @@ void AddSetupCommands(CLI::App& cluster, int& exit_code) {
           if (!status.ok()) {
             std::fflush(stdout);
             PrintClusterError(status.message());
-            exit_code = status.code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
+            exit_code = ExitCodeOf(status);
           }
         });
   };

@@ -2,9 +2,9 @@
 
 #include <cstdio>
 
-#include "apps/common/exit_codes.h"
 #include "backup/store/directory_store.h"
 #include "backup/store/s3_store.h"
+#include "base/exit_codes.h"
 #include "node/cluster/cluster_survey.h"
 
 namespace lockstep {
@@ -28,7 +28,7 @@ int ReportStoreOutcome(const Status& status) {
     return 0;
   }
   PrintClusterError(status.message());
-  return status.code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
+  return ExitCodeOf(status);
 }
 
 }  // namespace lockstep

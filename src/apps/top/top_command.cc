@@ -18,6 +18,7 @@
 #include "apps/top/top_model.h"
 #include "apps/top/top_view.h"
 #include "base/clock.h"
+#include "base/exit_codes.h"
 #include "base/time_units.h"
 #include "client/command_builder.h"
 #include "client/credentials.h"
@@ -248,7 +249,7 @@ Status Top::ShowOnce() {
 int RunTop(const TopArguments& arguments) {
   if (!arguments.once && !Terminal::IsInteractive()) {
     std::fputs("top: this is not a terminal; --once prints a single frame\n", stderr);
-    return 2;
+    return kExitBadInput;
   }
   StopOnSignals();
   Top top;
@@ -258,7 +259,7 @@ int RunTop(const TopArguments& arguments) {
   }
   if (!status.ok()) {
     std::fprintf(stderr, "top: %s\n", status.message().c_str());
-    return status.code() == StatusCode::kInvalidArgument ? 2 : 1;
+    return ExitCodeOf(status);
   }
   return 0;
 }

@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/exit_codes.h"
 #include "base/os/posix_file.h"
 #include "base/os/program_folder.h"
 #include "base/os/text_file.h"
@@ -28,7 +29,6 @@ constexpr std::chrono::milliseconds kProcessPoll{20};
 constexpr std::chrono::minutes kStartLimit{2};
 constexpr std::chrono::seconds kStopLimit{30};
 constexpr std::size_t kShownOutputBytes = 2'000;
-constexpr int kCannotExecute = 127;
 
 // Returns whether the process has gone. `options`: WNOHANG, or 0 to wait for that.
 bool Reap(DemoProcess& process, int options) {
@@ -65,7 +65,7 @@ Result<pid_t> DemoProcesses::Spawn(DemoCommand command, int input, int output) c
     if (getppid() == parent) {
       execv(arguments[0], arguments.data());
     }
-    _exit(kCannotExecute);
+    _exit(kExitCannotExecute);
   }
   if (child < 0) {
     return std::unexpected(IoError(program_, "fork", errno));

@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "backup/heal_record.h"
+#include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/os/shell_command.h"
 #include "base/program_version.h"
@@ -37,8 +38,6 @@ constexpr std::int64_t kWatchIntervalNs = 100 * kNsPerMs;
 // Longer than an election takes, even if its first round fails.
 constexpr std::int64_t kLeaderlessNs = 5 * kNsPerSecond;
 constexpr std::int64_t kHoldAfterCopyNs = 60 * kNsPerSecond;
-constexpr int kDivergedExit = 5;
-constexpr int kReseedExit = 6;
 
 [[noreturn]] void ExitForReseed() {
   const std::string command = ProgramCommand() + " cluster reseed --replace" +
@@ -47,7 +46,7 @@ constexpr int kReseedExit = 6;
            "run `{}` with an operator's key in LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET, then "
            "start this node",
            command);
-  std::_Exit(kReseedExit);
+  std::_Exit(kExitNeedsReseed);
 }
 
 const char* Name(Role role) {
@@ -373,7 +372,7 @@ void ClusterNode::CheckDigests() {
   }
   last_verdict_ = finding.verdict;
   if (must_stop) {
-    std::_Exit(kDivergedExit);
+    std::_Exit(kExitDiverged);
   }
 }
 

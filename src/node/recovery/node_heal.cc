@@ -14,6 +14,7 @@
 #include "backup/backup_client.h"
 #include "backup/heal_record.h"
 #include "backup/restore.h"
+#include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
@@ -125,7 +126,7 @@ class Healer {
   static void ExitOnStopSignal() {
     if (IsStopSignalPending()) {
       ReportHeal("stopped before this node had healed; the next start continues");
-      std::_Exit(EXIT_FAILURE);
+      std::_Exit(kExitFailed);
     }
   }
 

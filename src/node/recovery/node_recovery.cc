@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "base/exit_codes.h"
 #include "base/logging.h"
 #include "node/cluster/cluster_survey.h"
 #include "node/recovery/history_repair.h"
@@ -55,7 +56,7 @@ std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
       return discarded.message();
     }
     RestartProcess();
-    std::_Exit(EXIT_FAILURE);
+    std::_Exit(kExitFailed);
   }
   sequencer_.SetVoteFloor(*response.floor);
   return {};

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "backup/backup_manifest.h"
+#include "base/exit_codes.h"
 #include "base/os/data_directory.h"
 #include "base/status.h"
 #include "base/threads/thread_kind.h"
@@ -138,7 +139,7 @@ void StandbyFeed::ReplaceData(std::vector<NodeStatus> donors, const std::string&
   }
   if (!stopping_.load()) {
     RestartProcess();
-    std::_Exit(EXIT_FAILURE);
+    std::_Exit(kExitFailed);
   }
 }
 

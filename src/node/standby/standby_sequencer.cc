@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "backup/shipping/log_chunk.h"
+#include "base/exit_codes.h"
 #include "base/leadership.h"
 #include "base/logging.h"
 #include "base/os/data_directory.h"
@@ -30,7 +31,7 @@ constexpr std::size_t kMaxUnappliedChunks = 4;
 [[noreturn]] void ExitForBadData(const Status& reason, const std::string& directory) {
   LogError("standby", "ALARM: {}. For a new base copy, rename {}/cluster and start the standby",
            reason.message(), directory);
-  std::_Exit(5);
+  std::_Exit(kExitDiverged);
 }
 
 }  // namespace

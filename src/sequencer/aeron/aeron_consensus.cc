@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "base/exit_codes.h"
 #include "base/time_units.h"
 #include "sequencer/aeron/ingress_gate.h"
 
@@ -266,7 +267,7 @@ void AeronConsensus::Report(std::string_view text, bool is_fatal) {
     is_fatal = true;
   }
   if (is_fatal) {
-    std::_Exit(kAeronFatalExit);
+    std::_Exit(kExitLogFailed);
   }
 }
 

@@ -5,6 +5,8 @@
 #include <cstdlib>
 #include <utility>
 
+#include "base/exit_codes.h"
+
 namespace lockstep {
 
 void ReportDamage(const AeronOptions& options, const std::string& why) {
@@ -72,7 +74,7 @@ void AeronService::ExitOnUnreadableEntry(std::int64_t position, const Status& re
   if (reason.code() == StatusCode::kCorruption) {
     ReportDamage(options_, why);
   }
-  std::_Exit(kAeronFatalExit);
+  std::_Exit(kExitLogFailed);
 }
 
 void AeronService::OnTerm(std::int64_t term, std::int64_t /*position*/, std::int32_t leader) {

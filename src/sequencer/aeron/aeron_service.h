@@ -23,9 +23,6 @@
 
 namespace lockstep {
 
-// The exit code of a process that cannot continue as a member.
-inline constexpr int kAeronFatalExit = 4;
-
 // Gives the node a chance to heal. Returns only if healing is not allowed.
 void ReportDamage(const AeronOptions& options, const std::string& why);
 

@@ -10,6 +10,7 @@
 #include <initializer_list>
 #include <system_error>
 
+#include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/os/posix_file.h"
 #include "sequencer/aeron/jvm/aeron_natives.h"
@@ -35,7 +36,7 @@ bool InChild(const std::function<Status()>& work) {
     if (!done.ok()) {
       LogWarning("aeron", "{}", done.message());
     }
-    _exit(done.ok() ? 0 : 1);
+    _exit(done.ok() ? 0 : kExitFailed);
   }
   int outcome = 0;
   return child > 0 && waitpid(child, &outcome, 0) == child && outcome == 0;
