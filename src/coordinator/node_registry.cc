@@ -19,11 +19,11 @@ constexpr auto kSymbolsTimeout = std::chrono::milliseconds(2'000);
 // down.
 constexpr std::int64_t kBusyGraceNs = 1'500'000'000;
 
-NodeRole RoleOf(const NodeStatus& status) {
+ReportedRole RoleOf(const NodeStatus& status) {
   if (status.takes_commands) {
-    return NodeRole::kLeader;
+    return ReportedRole::kLeader;
   }
-  return status.role == "follower" ? NodeRole::kFollower : NodeRole::kCandidate;
+  return status.role == MemberRole::kFollower ? ReportedRole::kFollower : ReportedRole::kCandidate;
 }
 
 }  // namespace
@@ -135,7 +135,7 @@ void NodeRegistry::OnStatus(const Key& key, const Result<HttpResult>& response) 
     return;
   }
   NodeReport report = node.report;
-  report.role = NodeRole::kUnreachable;
+  report.role = ReportedRole::kUnreachable;
   const auto status = response && response->status == kHttpOk
                           ? ParseNodeStatus(response->body)
                           : Result<NodeStatus>(Error(StatusCode::kUnavailable, ""));
@@ -157,9 +157,9 @@ void NodeRegistry::PollSymbols() {
   for (const PartitionCluster& cluster : map_.clusters) {
     // Query the leader if one is known, otherwise a follower, otherwise any reachable node.
     const PartitionNode* best = nullptr;
-    NodeRole best_role = NodeRole::kUnreachable;
+    ReportedRole best_role = ReportedRole::kUnreachable;
     for (const PartitionNode& node : cluster.nodes) {
-      if (const NodeRole role = nodes_.at({cluster.name, node.rest}).report.role;
+      if (const ReportedRole role = nodes_.at({cluster.name, node.rest}).report.role;
           role > best_role) {
         best = &node;
         best_role = role;

@@ -235,7 +235,7 @@ void EdgeHandler::FetchWaitingLists() {
 std::string EdgeHandler::AnyCluster() const {
   const auto state = state_();
   for (const NodeReport& report : state->parts().nodes) {
-    if (report.role == NodeRole::kLeader && !calls_.IsSilent(report.cluster)) {
+    if (report.role == ReportedRole::kLeader && !calls_.IsSilent(report.cluster)) {
       return report.cluster;
     }
   }

@@ -215,7 +215,7 @@ class UpstreamFeed::Impl {
     for (const PartitionNode& node : cluster->nodes) {
       if (std::ranges::any_of(state->parts().nodes, [&](const NodeReport& report) {
             return report.cluster == name && report.node == node.node &&
-                   report.role != NodeRole::kUnreachable;
+                   report.role != ReportedRole::kUnreachable;
           })) {
         alive.push_back(node.web_socket);
       }

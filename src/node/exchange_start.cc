@@ -254,7 +254,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   engine_thread_.Start();
   sequencer_thread_.Start();
   if (cluster_ != nullptr) {
-    cluster_->SetPhase("serving");
+    cluster_->SetPhase(NodePhase::kServing);
   }
   if (config_.dev && !IsInCluster()) {
     LOCKSTEP_RETURN_IF_ERROR(ApplyDevSetup());

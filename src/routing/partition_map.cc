@@ -310,8 +310,8 @@ Result<NodeReports> ParseNodeReports(std::string_view json) {
           reports.nodes.push_back({.cluster = one.Text("cluster"),
                                    .node = static_cast<std::int32_t>(one.Number("node")),
                                    .role = role == kRoles.end()
-                                               ? NodeRole::kUnreachable
-                                               : static_cast<NodeRole>(role - kRoles.begin()),
+                                               ? ReportedRole::kUnreachable
+                                               : static_cast<ReportedRole>(role - kRoles.begin()),
                                    .term = one.Number("term"),
                                    .applied_position = one.Number("appliedPosition"),
                                    .age_ms = one.Number("ageMs")});

@@ -97,13 +97,13 @@ struct PartitionMap {
 [[nodiscard]] Result<PartitionMap> ParsePartitionMap(std::string_view json);
 [[nodiscard]] Result<std::vector<PartitionNode>> ParsePartitionNodes(std::string_view json);
 
-enum class NodeRole : std::uint8_t { kUnreachable, kCandidate, kFollower, kLeader };
+enum class ReportedRole : std::uint8_t { kUnreachable, kCandidate, kFollower, kLeader };
 
 // What a node last reported.
 struct NodeReport {
   std::string cluster;
   std::int32_t node = 0;
-  NodeRole role = NodeRole::kUnreachable;
+  ReportedRole role = ReportedRole::kUnreachable;
   // The log's leadership term; 0: the node is standalone, or has not responded.
   std::int64_t term = 0;
   std::int64_t applied_position = 0;  // position in the log

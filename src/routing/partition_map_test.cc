@@ -82,7 +82,7 @@ TEST(NodeReports, RoundTripThroughJson) {
                             .exchange_info_version = 3,
                             .nodes = {{.cluster = "A",
                                        .node = 2,
-                                       .role = NodeRole::kLeader,
+                                       .role = ReportedRole::kLeader,
                                        .term = 4,
                                        .applied_position = 128,
                                        .age_ms = 20}}};

@@ -26,7 +26,7 @@ const PlacedSymbol* PartitionState::FindSymbol(std::uint32_t id) const {
 bool PartitionState::IsDown(std::string_view cluster) const {
   const PartitionCluster* const found = parts_.map.FindCluster(cluster);
   const auto unreachable = std::ranges::count_if(parts_.nodes, [cluster](const NodeReport& report) {
-    return report.cluster == cluster && report.role == NodeRole::kUnreachable;
+    return report.cluster == cluster && report.role == ReportedRole::kUnreachable;
   });
   return found != nullptr && !found->nodes.empty() &&
          std::cmp_equal(unreachable, found->nodes.size());
@@ -42,12 +42,12 @@ const PartitionNode* PartitionState::BestNode(std::string_view cluster,
     const auto report = std::ranges::find_if(parts_.nodes, [&](const NodeReport& one) {
       return one.node == node.node && one.cluster == cluster;
     });
-    return report == parts_.nodes.end() ? NodeRole::kUnreachable : report->role;
+    return report == parts_.nodes.end() ? ReportedRole::kUnreachable : report->role;
   };
-  NodeRole best = NodeRole::kUnreachable;
+  ReportedRole best = ReportedRole::kUnreachable;
   std::vector<const PartitionNode*> candidates;
   for (const PartitionNode& node : found->nodes) {
-    const NodeRole role = role_of(node);
+    const ReportedRole role = role_of(node);
     if (role > best) {
       candidates.clear();
       best = role;

@@ -79,7 +79,7 @@ TEST_F(OtherClusters, ASymbolListMustBelongToOneCluster) {
 TEST_F(OtherClusters, AnUnreachableClusterGives503) {
   PartitionState::Parts parts = testing_support::TwoClusters()->parts();
   for (NodeReport& node : parts.nodes) {
-    node.role = NodeRole::kUnreachable;
+    node.role = ReportedRole::kUnreachable;
   }
   view_.Set(std::make_shared<const PartitionState>(std::move(parts)));
   const TestResponse response =

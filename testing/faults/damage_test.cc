@@ -150,7 +150,7 @@ TEST_F(PurgedDamageTest, MemberThatMayNotHealDoesNotHoldUpTheNext) {
   AwaitLine("heal: this node now has the data of member");
   EXPECT_TRUE(Await([&] {
     const auto status = StatusOf(followers_[1]);
-    return status && status->phase == "serving" && status->history_fault.empty();
+    return status && status->phase == NodePhase::kServing && status->history_fault.empty();
   }));
   EXPECT_TRUE(Await([&] { return StatusOf(followers_[0]).value_or(NodeStatus()).cannot_heal; }));
   AwaitTrading();

@@ -81,7 +81,8 @@ class ClusterUpgradeTest : public ClusterSdkTest {
     EXPECT_TRUE(Await([&] {
       for (int member = 0; member < kNodes && next < 0; ++member) {
         const auto status = StatusOf(member);
-        const bool is_old = status && status->newest_rules == 0 && status->phase == "serving";
+        const bool is_old =
+            status && status->newest_rules == 0 && status->phase == NodePhase::kServing;
         next = is_old && !status->takes_commands && cluster().Leader() ? member : -1;
       }
       return next >= 0;

@@ -63,7 +63,7 @@ std::string Describe(const BackupManifest& manifest) {
 // the leader.
 const SurveyedNode* ChooseDonor(const std::vector<SurveyedNode>& all) {
   const auto score = [](const SurveyedNode& seen) -> std::int64_t {
-    if (!seen.status || seen.status->phase != "serving") {
+    if (!seen.status || seen.status->phase != NodePhase::kServing) {
       return -1;
     }
     return seen.status->takes_commands ? 0 : 1 + seen.status->applied;
@@ -82,7 +82,7 @@ Result<BackupManifest> FetchFromDonor(const std::vector<SurveyedNode>& all, cons
                                    : "no node is serving now";
     for (const SurveyedNode& seen : all) {
       text += fmt::format("\n  member {} at {}: {}", seen.addresses.id, seen.addresses.rest,
-                          seen.status ? seen.status->phase : seen.trouble);
+                          seen.status ? PhaseName(seen.status->phase) : seen.trouble);
     }
     return Error(StatusCode::kUnavailable, text);
   }
@@ -134,7 +134,7 @@ int BackUp(const ClusterArguments& cluster, const BackupArguments& arguments) {
   }
   std::vector<SurveyedNode> all = QueryAllNodes(cluster.node);
   // Through a forwarded port, only the operator's own address may lead to a node.
-  if (ChooseDonor(all) == nullptr && named.status->phase == "serving") {
+  if (ChooseDonor(all) == nullptr && named.status->phase == NodePhase::kServing) {
     all = {named};
   }
   return CreateBackup(arguments.directory, [&](const std::string& directory) {

@@ -54,8 +54,9 @@ void PrintRow(const SurveyedNode& seen, std::int64_t highest) {
   }
   const NodeStatus& status = *seen.status;
   fmt::print("{:>6}  {:<21}  {:<9}  {:>5}  {:>13}  {:>9}  {:>13}  {:016x}  {:>+8.1f}\n",
-             status.member, seen.addresses.rest, status.takes_commands ? "LEADER" : status.role,
-             status.term, status.applied, highest - status.applied, status.snapshot, status.digest,
+             status.member, seen.addresses.rest,
+             status.takes_commands ? "LEADER" : RoleName(status.role), status.term, status.applied,
+             highest - status.applied, status.snapshot, status.digest,
              static_cast<double>(seen.clock_offset_ns) / kNsPerMs);
 }
 

@@ -62,9 +62,10 @@ std::string MemberTable(const std::vector<SurveyedNode>& all) {
     const NodeStatus& status = *seen.status;
     const std::string known =
         status.newest_rules == 0 ? "0" : fmt::format("0 to {}", status.newest_rules);
-    text += fmt::format("{:>6}  {:<21}  {:<9}  {:<7}  {:>11}  {:>8}\n", seen.addresses.id,
-                        seen.addresses.rest, status.takes_commands ? "LEADER" : status.role,
-                        status.version.empty() ? "older" : status.version, known, status.rules);
+    text +=
+        fmt::format("{:>6}  {:<21}  {:<9}  {:<7}  {:>11}  {:>8}\n", seen.addresses.id,
+                    seen.addresses.rest, status.takes_commands ? "LEADER" : RoleName(status.role),
+                    status.version.empty() ? "older" : status.version, known, status.rules);
   }
   return text;
 }

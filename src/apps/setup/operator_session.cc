@@ -73,7 +73,8 @@ std::string OperatorSession::FindLeader() {
     if (!seen.status) {
       trouble += seen.trouble;
     } else if (!seen.status->takes_commands) {
-      trouble += seen.status->waits_for.empty() ? seen.status->role : seen.status->waits_for;
+      trouble +=
+          seen.status->waits_for.empty() ? RoleName(seen.status->role) : seen.status->waits_for;
     } else if (seen.status->rules < kRulesOfSolvency) {
       // A symbol that is created under earlier rules lacks the default limits.
       trouble += "leads, but has not activated the newest rules";

@@ -57,7 +57,7 @@ Result<MemberAddresses> BaseUploader::ChooseSource() const {
   std::tuple<bool, bool, std::int64_t> best_rank;
   for (const MemberAddresses& member : cluster_.members) {
     const auto status = QueryNode(member).status;
-    if (!status || status->phase != "serving" || status->cluster_id != cluster_.id ||
+    if (!status || status->phase != NodePhase::kServing || status->cluster_id != cluster_.id ||
         std::max(status->snapshot, status->log_base) < state_.log_start) {
       continue;
     }

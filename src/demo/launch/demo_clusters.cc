@@ -206,9 +206,10 @@ std::optional<int> DemoClusters::SettledLeader(std::string_view cluster) const {
   for (int member = 0; member < nodes_; ++member) {
     const auto status =
         ParseNodeStatus(FetchBody(HttpAddress(cluster, member), "/cluster/v1/status"));
-    if (!status || status->phase != "serving" || status->is_held || status->leader < 0 ||
+    if (!status || status->phase != NodePhase::kServing || status->is_held || status->leader < 0 ||
         status->leader != leader.value_or(status->leader) ||
-        (status->leader == member ? !status->takes_commands : status->role != "follower")) {
+        (status->leader == member ? !status->takes_commands
+                                  : status->role != MemberRole::kFollower)) {
       return std::nullopt;
     }
     leader = status->leader;

@@ -23,8 +23,8 @@ class StandaloneStatus final : public HttpHandler {
     }
     NodeStatus status;
     status.member = 0;
-    status.phase = "serving";
-    status.role = "leader";
+    status.phase = NodePhase::kServing;
+    status.role = MemberRole::kLeader;
     status.term = 0;
     status.leader = 0;
     status.takes_commands = true;

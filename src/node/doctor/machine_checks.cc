@@ -281,10 +281,10 @@ void CheckOneNode(const SurveyedNode& seen, std::int64_t middle_offset_ns, Check
                fmt::format("the clock of {} is {:+.3f} s off the others': check its NTP client",
                            name, static_cast<double>(offset_ns) / kNsPerSecond));
   }
-  if (seen.status->phase != "serving") {
-    checks.Add(
-        CheckOutcome::kAdvice, "members",
-        fmt::format("{} is {}; its /healthz says what it waits for", name, seen.status->phase));
+  if (seen.status->phase != NodePhase::kServing) {
+    checks.Add(CheckOutcome::kAdvice, "members",
+               fmt::format("{} is {}; its /healthz says what it waits for", name,
+                           PhaseName(seen.status->phase)));
   }
 }
 

@@ -7,7 +7,6 @@
 #include <csignal>
 #include <cstdlib>
 #include <ctime>
-#include <string_view>
 
 #include "backup/heal_record.h"
 #include "base/exit_codes.h"
@@ -49,16 +48,16 @@ constexpr std::int64_t kHoldAfterCopyNs = 60 * kNsPerSecond;
   std::_Exit(kExitNeedsReseed);
 }
 
-const char* Name(Role role) {
+MemberRole MemberRoleOf(Role role) {
   switch (role) {
     case Role::kLeader:
-      return "leader";
+      return MemberRole::kLeader;
     case Role::kFollower:
-      return "follower";
+      return MemberRole::kFollower;
     case Role::kCandidate:
       break;
   }
-  return "candidate";
+  return MemberRole::kCandidate;
 }
 
 }  // namespace
@@ -93,7 +92,7 @@ ClusterNode::ClusterNode(const Parts& parts)
                  .cluster_id = [this] { return recovery_.cluster_id(); },
                  .is_serving_follower =
                      [this] {
-                       return std::string_view(phase_.load()) == "serving" &&
+                       return phase_.load() == NodePhase::kServing &&
                               parts_.sequencer.role() == Role::kFollower;
                      }}) {}
 
@@ -106,7 +105,7 @@ void ClusterNode::Start() {
 }
 
 void ClusterNode::BeginStop() {
-  SetPhase("stopping");
+  SetPhase(NodePhase::kStopping);
   backup_.Stop();
   log_feed_.Stop();
   peers_.PollFaster();
@@ -121,7 +120,7 @@ void ClusterNode::Stop() {
 std::optional<NodeStatus> ClusterNode::OtherLeader() const {
   for (NodeStatus& peer : Peers()) {
     // A fenced leader takes no commands.
-    if (peer.takes_commands || (peer.role == "leader" && peer.leader == peer.member)) {
+    if (peer.takes_commands || (peer.role == MemberRole::kLeader && peer.leader == peer.member)) {
       return std::move(peer);
     }
   }
@@ -276,8 +275,8 @@ std::string ClusterNode::StatusJson() const {
   NodeStatus status;
   status.member = parts_.config.member;
   status.phase = phase_.load();
-  const bool starting = std::string_view(status.phase) == "starting";
-  status.role = starting ? "candidate" : Name(parts_.sequencer.role());
+  const bool starting = status.phase == NodePhase::kStarting;
+  status.role = starting ? MemberRole::kCandidate : MemberRoleOf(parts_.sequencer.role());
   status.term = parts_.sequencer.term();
   status.leader = parts_.leadership.leader();
   status.takes_commands = parts_.leadership.ingress_epoch() != Leadership::kNoIngressEpoch;
@@ -524,7 +523,7 @@ const KeyStore& ClusterNode::TrustedKeys(const KeyStore& operators) {
 }
 
 Status ClusterNode::BeginBackup() {
-  if (std::string_view(phase_.load()) != "serving") {
+  if (phase_.load() != NodePhase::kServing) {
     return {StatusCode::kUnavailable, "this node is not serving yet"};
   }
   return backup_.Begin();

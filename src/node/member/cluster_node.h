@@ -65,8 +65,7 @@ class ClusterNode final : public ClusterControl {
   void BeginStop();
   void Stop();
   void AddMetrics(Metrics& metrics) const;
-  // "starting", "serving", "stopping"; must be a string literal.
-  void SetPhase(const char* phase) { phase_.store(phase); }
+  void SetPhase(NodePhase phase) { phase_.store(phase); }
 
   // Blocks until this node may join the cluster. Returns kNever if SIGTERM or SIGINT is pending.
   [[nodiscard]] Admission AwaitAdmission(std::int64_t recorded_position);
@@ -143,7 +142,7 @@ class ClusterNode final : public ClusterControl {
   const MemberKeys member_keys_;
   std::unique_ptr<const LayeredKeyStore> keys_;
   const std::int64_t healed_;  // how often the node healed before this run
-  std::atomic<const char*> phase_{"starting"};
+  std::atomic<NodePhase> phase_{NodePhase::kStarting};
   mutable std::mutex mutex_;  // guards waits_for_
   std::string waits_for_;
   std::atomic<std::int64_t> led_ns_;  // when this node last knew a leader

@@ -53,7 +53,8 @@ void HistoryWatch::Step(const Newcomer& own, std::span<const NodeStatus> others)
   faulty_since_ns_ = since_ns;
   // An earlier version does not report its gaps, and a starting node may not have found them yet.
   const auto is_better = [](const NodeStatus& other) {
-    return other.knows_recovery && other.phase == "serving" && other.history_fault.empty();
+    return other.knows_recovery && other.phase == NodePhase::kServing &&
+           other.history_fault.empty();
   };
   const auto is_no_better = [](const NodeStatus& other) {
     return !other.knows_recovery || !other.history_fault.empty();

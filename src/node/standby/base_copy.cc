@@ -123,7 +123,7 @@ Result<BackupManifest> FetchBaseCopy(const ExchangeConfig& config, const NodeSta
   LOCKSTEP_ASSIGN_OR_RETURN(const auto start, manifest ? ConvertBackup(directory, donor.cluster_id)
                                                        : std::unexpected(manifest.error()));
   // The manifest's position counts Aeron's own messages, which may not be followed by an entry.
-  if (const auto now = QueryNode(*member).status; now && now->phase == "serving") {
+  if (const auto now = QueryNode(*member).status; now && now->phase == NodePhase::kServing) {
     manifest->position = std::min(manifest->position, now->applied);
   }
   manifest->position = std::max(manifest->position, min_position);
@@ -181,7 +181,7 @@ Result<std::unique_ptr<LogFollower>> MakeStandbyFollower(const ExchangeConfig& c
 
 std::optional<NodeStatus> ChooseBaseDonor(std::vector<NodeStatus> members, std::size_t attempt) {
   std::erase_if(members, [](const NodeStatus& member) {
-    return member.phase != "serving" || !IsClusterId(member.cluster_id);
+    return member.phase != NodePhase::kServing || !IsClusterId(member.cluster_id);
   });
   if (members.empty()) {
     return std::nullopt;

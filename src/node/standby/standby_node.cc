@@ -73,8 +73,8 @@ void StandbyNode::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
 std::string StandbyNode::StatusJson() const {
   const StandbyProgress progress = parts_.sequencer.progress();
   NodeStatus status;
-  status.phase = "serving";
-  status.role = "standby";
+  status.phase = NodePhase::kServing;
+  status.role = MemberRole::kStandby;
   status.term = parts_.leadership.term();
   status.leader = parts_.leadership.leader();
   status.committed = std::max(progress.committed, progress.position);

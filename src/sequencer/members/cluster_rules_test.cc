@@ -178,11 +178,11 @@ TEST(DigestTrail, KeepsTheSamePositionsRegardlessOfWhereItStarted) {
   EXPECT_GE(common, 20U);
 }
 
-NodeStatus Other(std::int32_t member, std::string role, std::int64_t term, std::int32_t leader,
+NodeStatus Other(std::int32_t member, MemberRole role, std::int64_t term, std::int32_t leader,
                  std::int64_t committed) {
   NodeStatus status;
   status.member = member;
-  status.role = std::move(role);
+  status.role = role;
   status.term = term;
   status.leader = leader;
   status.committed = committed;
@@ -198,76 +198,80 @@ bool Joins(const std::vector<NodeStatus>& others, std::size_t cluster_size) {
 }
 
 TEST(JoinGate, WaitsUntilAMajorityFollowsTheNewLeader) {
-  const NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
-  EXPECT_FALSE(Joins({leader, Other(2, "candidate", 4, -1, 9'000)}, 3));
-  EXPECT_FALSE(Joins({leader, Other(2, "follower", 4, 1, 9'000)}, 3));
+  const NodeStatus leader = Other(1, MemberRole::kLeader, 5, 1, 10'000);
+  EXPECT_FALSE(Joins({leader, Other(2, MemberRole::kCandidate, 4, -1, 9'000)}, 3));
+  EXPECT_FALSE(Joins({leader, Other(2, MemberRole::kFollower, 4, 1, 9'000)}, 3));
   EXPECT_FALSE(Joins({leader}, 3));
-  EXPECT_TRUE(Joins({leader, Other(2, "follower", 5, 1, 9'500)}, 3));
+  EXPECT_TRUE(Joins({leader, Other(2, MemberRole::kFollower, 5, 1, 9'500)}, 3));
 }
 
 TEST(JoinGate, WaitsUntilTheLeaderHasCommittedPastItsOwnTail) {
-  const NodeStatus follower = Other(2, "follower", 5, 1, 8'000);
-  EXPECT_FALSE(Joins({Other(1, "leader", 5, 1, 8'999), follower}, 3));
-  EXPECT_TRUE(Joins({Other(1, "leader", 5, 1, 9'000), follower}, 3));
+  const NodeStatus follower = Other(2, MemberRole::kFollower, 5, 1, 8'000);
+  EXPECT_FALSE(Joins({Other(1, MemberRole::kLeader, 5, 1, 8'999), follower}, 3));
+  EXPECT_TRUE(Joins({Other(1, MemberRole::kLeader, 5, 1, 9'000), follower}, 3));
 }
 
 TEST(JoinGate, WaitsUntilTheOthersNoLongerSeeItAsLeader) {
-  EXPECT_FALSE(Joins({Other(1, "follower", 5, 0, 9'000), Other(2, "follower", 5, 0, 9'000)}, 3));
+  EXPECT_FALSE(Joins(
+      {Other(1, MemberRole::kFollower, 5, 0, 9'000), Other(2, MemberRole::kFollower, 5, 0, 9'000)},
+      3));
 }
 
 TEST(JoinGate, ReportsWhetherThereIsALeaderToFollow) {
-  const std::vector<NodeStatus> led = {Other(1, "leader", 5, 1, 9'000),
-                                       Other(2, "follower", 5, 1, 9'000)};
+  const std::vector<NodeStatus> led = {Other(1, MemberRole::kLeader, 5, 1, 9'000),
+                                       Other(2, MemberRole::kFollower, 5, 1, 9'000)};
   EXPECT_TRUE(MayJoin(kNewcomer, led, 3).is_led);
-  EXPECT_FALSE(MayJoin(kNewcomer, std::vector{Other(2, "candidate", 4, -1, 9'000)}, 3).is_led);
+  EXPECT_FALSE(
+      MayJoin(kNewcomer, std::vector{Other(2, MemberRole::kCandidate, 4, -1, 9'000)}, 3).is_led);
 }
 
 TEST(JoinGate, WithoutALeaderAMajorityMustRespond) {
   EXPECT_FALSE(Joins({}, 3));
   EXPECT_TRUE(Joins({}, 1));
-  EXPECT_TRUE(Joins({Other(2, "candidate", 4, -1, 9'000)}, 3));
-  EXPECT_FALSE(Joins({Other(2, "candidate", 4, -1, 9'000)}, 5));
+  EXPECT_TRUE(Joins({Other(2, MemberRole::kCandidate, 4, -1, 9'000)}, 3));
+  EXPECT_FALSE(Joins({Other(2, MemberRole::kCandidate, 4, -1, 9'000)}, 5));
 }
 
 TEST(JoinGate, ALogThatEndsBeforeTheLeadersStartsNeedsAReseed) {
-  NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
+  NodeStatus leader = Other(1, MemberRole::kLeader, 5, 1, 10'000);
   leader.log_start = 9'000;
   EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
   leader.log_start = 9'001;
   EXPECT_NE(ReseedReason(kNewcomer, std::vector{leader}), "");
-  leader.role = "follower";  // this node may itself have come back late
+  leader.role = MemberRole::kFollower;  // this node may itself have come back late
   EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
   EXPECT_EQ(ReseedReason(kNewcomer, {}), "");
 }
 
 TEST(JoinGate, ALogWithADifferentBaseNeedsAReseed) {
-  NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
+  NodeStatus leader = Other(1, MemberRole::kLeader, 5, 1, 10'000);
   leader.log_base = 100;
   EXPECT_TRUE(MayJoin(kNewcomer, std::vector{leader}, 3).needs_reseed);
   EXPECT_NE(ReseedReason(kNewcomer, std::vector{leader}), "");
   // A node that joins a running cluster does not make any member leave.
-  leader.role = "candidate";
+  leader.role = MemberRole::kCandidate;
   EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
 }
 
 TEST(JoinGate, WhenAllNodesStartTheUnseededOneMustReseed) {
-  NodeStatus seeded = Other(1, "candidate", 0, -1, 0);
+  NodeStatus seeded = Other(1, MemberRole::kCandidate, 0, -1, 0);
   seeded.log_base = 100;
   const JoinResponse lacking = MayJoin(kNewcomer, std::vector{seeded}, 3);
   EXPECT_FALSE(lacking.may_join);
   EXPECT_TRUE(lacking.needs_reseed);
-  const JoinResponse waiting = MayJoin({.member = 0, .recorded = 100, .log_base = 100},
-                                       std::vector{seeded, Other(2, "candidate", 0, -1, 0)}, 3);
+  const JoinResponse waiting =
+      MayJoin({.member = 0, .recorded = 100, .log_base = 100},
+              std::vector{seeded, Other(2, MemberRole::kCandidate, 0, -1, 0)}, 3);
   EXPECT_FALSE(waiting.may_join);
   EXPECT_FALSE(waiting.needs_reseed);
 }
 
 // Two of three nodes, which are serving and have the same digests.
 std::vector<NodeStatus> Majority() {
-  std::vector<NodeStatus> nodes = {Other(1, "leader", 5, 1, 10'000),
-                                   Other(2, "follower", 5, 1, 9'900)};
+  std::vector<NodeStatus> nodes = {Other(1, MemberRole::kLeader, 5, 1, 10'000),
+                                   Other(2, MemberRole::kFollower, 5, 1, 9'900)};
   for (NodeStatus& node : nodes) {
-    node.phase = "serving";
+    node.phase = NodePhase::kServing;
     node.applied = node.committed;
     node.digests = {{4'100, 1}, {8'200, 2}};
   }
@@ -287,7 +291,7 @@ TEST(HealRule, PrefersFollowersAsDonors) {
   nodes.back().member = 3;
   nodes.back().applied += 1;
   EXPECT_EQ(DonorsAmong(nodes, 5), (std::vector{3, 2, 1}));
-  nodes.front().phase = "starting";
+  nodes.front().phase = NodePhase::kStarting;
   EXPECT_EQ(DonorsAmong(nodes, 5), (std::vector{3, 2}));
 }
 
@@ -321,7 +325,7 @@ TEST(HealRule, ALeaderMayLeaveAndSoMayAFollowerThatIsAheadOfTheLatestStatus) {
   nodes.front().committed = 0;
   EXPECT_TRUE(MayLeaveToHeal(0, kHealNoticeNs, nodes, 3));
   for (NodeStatus& node : nodes) {
-    node.role = "follower";
+    node.role = MemberRole::kFollower;
     node.leader = 0;
   }
   EXPECT_TRUE(MayLeaveToHeal(0, kHealNoticeNs, nodes, 3));
@@ -333,7 +337,7 @@ TEST(HealRule, ANodeStaysIfTheOthersCannotTradeWithoutIt) {
     change(nodes.back());
     return MayLeaveToHeal(0, kHealNoticeNs, nodes, 3);
   };
-  EXPECT_FALSE(may_leave_if([](NodeStatus& node) { node.phase = "stopping"; }));
+  EXPECT_FALSE(may_leave_if([](NodeStatus& node) { node.phase = NodePhase::kStopping; }));
   EXPECT_FALSE(may_leave_if([](NodeStatus& node) { node.log_doubt = "the disk is new"; }));
   EXPECT_FALSE(may_leave_if([](NodeStatus& node) { node.leader = -1; }));
   EXPECT_FALSE(may_leave_if([](NodeStatus& node) { --node.term; }));
@@ -375,8 +379,8 @@ TEST(PurgeRule, AnAbsentMemberBlocksPurgingUntilTheAbsenceLimit) {
 }
 
 TEST(NodeStatusJson, RoundTrips) {
-  NodeStatus status = Other(2, "follower", 7, 1, 123'456'789'012);
-  status.phase = "serving";
+  NodeStatus status = Other(2, MemberRole::kFollower, 7, 1, 123'456'789'012);
+  status.phase = NodePhase::kServing;
   status.takes_commands = true;
   status.applied = 5;
   status.snapshot = 4;
@@ -399,7 +403,7 @@ TEST(NodeStatusJson, RoundTrips) {
 }
 
 TEST(NodeStatusJson, AnOlderReleaseSendsNoLogHashesEntryFormatOrRules) {
-  NodeStatus status = Other(2, "follower", 7, 1, 5);
+  NodeStatus status = Other(2, MemberRole::kFollower, 7, 1, 5);
   status.digests = {{100, 7, 8}};
   status.entry_form = 3;
   status.version = "0.1.0";
@@ -424,6 +428,22 @@ TEST(NodeStatusJson, RejectsAnInvalidStatus) {
   const auto missing = ParseNodeStatus(R"({"member":1})");
   ASSERT_FALSE(missing.has_value());
   EXPECT_NE(missing.error().message().find("phase"), std::string::npos);
+}
+
+TEST(NodeStatusWords, AreStableAndMayGrow) {
+  NodeStatus status;
+  status.phase = NodePhase::kStopping;
+  status.role = MemberRole::kStandby;
+  std::string json = ToJson(status);
+  const std::string words = R"("phase":"stopping","role":"standby")";
+  ASSERT_TRUE(json.contains(words)) << json;
+  EXPECT_EQ(ToJson(ParseNodeStatus(json).value()), json);
+
+  json.replace(json.find(words), words.size(), R"("phase":"draining","role":"witness")");
+  const auto newer = ParseNodeStatus(json);
+  ASSERT_TRUE(newer.has_value());
+  EXPECT_EQ(newer->phase, NodePhase::kUnknown);
+  EXPECT_EQ(newer->role, MemberRole::kUnknown);
 }
 
 }  // namespace

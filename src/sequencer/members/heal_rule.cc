@@ -28,9 +28,9 @@ bool HasSameDigests(const NodeStatus& one, const NodeStatus& other) {
 HealResponse FindHealDonors(const Newcomer& own, std::span<const NodeStatus> others,
                             std::size_t cluster_size) {
   const auto leader = std::ranges::max_element(others, {}, [](const NodeStatus& node) {
-    return node.role == "leader" ? node.term : INT64_MIN;
+    return node.role == MemberRole::kLeader ? node.term : INT64_MIN;
   });
-  if (leader == others.end() || leader->role != "leader") {
+  if (leader == others.end() || leader->role != MemberRole::kLeader) {
     return Deny("no other node is the leader");
   }
   const std::string leader_text = "member " + std::to_string(leader->member) + ", which leads";
@@ -53,7 +53,8 @@ HealResponse FindHealDonors(const Newcomer& own, std::span<const NodeStatus> oth
                 leader_text + ", has committed up to " + std::to_string(leader->committed) +
                 " only");
   }
-  std::erase_if(majority, [](const NodeStatus* node) { return node->phase != "serving"; });
+  std::erase_if(majority,
+                [](const NodeStatus* node) { return node->phase != NodePhase::kServing; });
   // Prefer a complete history. Then put the leader last, because it runs the market.
   std::ranges::sort(majority, std::ranges::greater(), [&](const NodeStatus* node) {
     return std::pair(node->history_fault.empty(),
@@ -77,7 +78,7 @@ bool MayLeaveToHeal(std::int32_t member, std::int64_t reported_for_ns,
   }
   return std::ranges::any_of(others, [&](const NodeStatus& one) {
     const auto agrees = [&](const NodeStatus& node) {
-      return node.phase == "serving" && node.log_doubt.empty() && node.leader >= 0 &&
+      return node.phase == NodePhase::kServing && node.log_doubt.empty() && node.leader >= 0 &&
              node.term == one.term && HasSameDigests(node, one);
     };
     return std::cmp_greater(std::ranges::count_if(others, agrees), cluster_size / 2);

@@ -3,8 +3,11 @@
 #include <fmt/format.h>
 #include <rapidjson/document.h>
 
+#include <algorithm>
+#include <array>
 #include <charconv>
 #include <cstddef>
+#include <span>
 
 #include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
@@ -13,6 +16,17 @@ namespace lockstep {
 namespace {
 
 using Json = rapidjson::Value;
+
+constexpr std::array<std::string_view, 4> kPhaseWords = {"unknown", "starting", "serving",
+                                                         "stopping"};
+constexpr std::array<std::string_view, 5> kRoleWords = {"unknown", "candidate", "follower",
+                                                        "leader", "standby"};
+
+template <class Enum>
+Enum FromWord(std::span<const std::string_view> words, std::string_view word) {
+  const auto found = std::ranges::find(words, word);
+  return found == words.end() ? Enum::kUnknown : static_cast<Enum>(found - words.begin());
+}
 
 std::string Hex(std::uint64_t digest) { return fmt::format("{:016x}", digest); }
 
@@ -114,8 +128,8 @@ void ReadRecovery(const JsonReader& reader, NodeStatus& status) {
 
 void WritePublicPart(const NodeStatus& status, JsonWriter& json) {
   json.Field("member", status.member);
-  json.Field("phase", status.phase);
-  json.Field("role", status.role);
+  json.Field("phase", PhaseName(status.phase));
+  json.Field("role", RoleName(status.role));
   json.Field("term", status.term);
   json.Field("leader", status.leader);
   json.Field("takesCommands", status.takes_commands);
@@ -129,6 +143,10 @@ void WritePublicPart(const NodeStatus& status, JsonWriter& json) {
 }
 
 }  // namespace
+
+std::string_view PhaseName(NodePhase phase) { return kPhaseWords[static_cast<std::size_t>(phase)]; }
+
+std::string_view RoleName(MemberRole role) { return kRoleWords[static_cast<std::size_t>(role)]; }
 
 std::string ToPublicJson(const NodeStatus& status) {
   return JsonObject([&](JsonWriter& json) {
@@ -174,8 +192,8 @@ std::string ToJson(const NodeStatus& status) {
 Result<NodeStatus> ParseNodeStatus(std::string_view json) {
   return ReadJson<NodeStatus>(json, "a node's status", [](JsonReader& reader, NodeStatus& status) {
     status.member = static_cast<std::int32_t>(reader.Number("member"));
-    status.phase = reader.Text("phase");
-    status.role = reader.Text("role");
+    status.phase = FromWord<NodePhase>(kPhaseWords, reader.Text("phase"));
+    status.role = FromWord<MemberRole>(kRoleWords, reader.Text("role"));
     status.term = reader.Number("term");
     status.leader = static_cast<std::int32_t>(reader.Number("leader"));
     status.takes_commands = reader.Flag("takesCommands");

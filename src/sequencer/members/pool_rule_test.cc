@@ -9,8 +9,8 @@ namespace {
 
 NodeStatus StatusWithPools(std::int64_t accounts, std::int64_t orders) {
   NodeStatus status;
-  status.role = "follower";
-  status.phase = "serving";
+  status.role = MemberRole::kFollower;
+  status.phase = NodePhase::kServing;
   status.pools = {{"accounts", accounts}, {"orders", orders}};
   return status;
 }

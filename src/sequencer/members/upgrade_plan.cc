@@ -31,7 +31,7 @@ UpgradePlan PlanUpgrade(std::span<const UpgradingMember> members, const NewProgr
     return plan;
   };
   for (const UpgradingMember& member : members) {
-    if (member.status == nullptr || member.status->phase != "serving" ||
+    if (member.status == nullptr || member.status->phase != NodePhase::kServing ||
         committed - member.status->applied > kCaughtUpBytes) {
       return with(UpgradeStep::kAwaitMember, member.id);
     }

@@ -16,7 +16,7 @@ class UpgradePlanTest : public ::testing::Test {
   UpgradePlanTest() {
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
       nodes_[i].member = static_cast<std::int32_t>(i);
-      nodes_[i].phase = "serving";
+      nodes_[i].phase = NodePhase::kServing;
     }
     nodes_[0].takes_commands = true;
   }
@@ -62,9 +62,9 @@ TEST_F(UpgradePlanTest, EachStepWaitsForAllMembers) {
   Replace(1);
   EXPECT_EQ(Plan(1).step, UpgradeStep::kAwaitMember);
   EXPECT_EQ(Plan(1).member, 1);
-  nodes_[1].phase = "starting";
+  nodes_[1].phase = NodePhase::kStarting;
   Expect(UpgradeStep::kAwaitMember, 1, 1);
-  nodes_[1].phase = "serving";
+  nodes_[1].phase = NodePhase::kServing;
   nodes_[0].committed = 10 << 20;
   nodes_[0].applied = nodes_[0].committed;
   nodes_[2].applied = nodes_[0].committed;
