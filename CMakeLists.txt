@@ -96,8 +96,9 @@ lockstep_library(coordinator COLD DEPENDS lockstep_store lockstep_client lockste
 lockstep_library(backup COLD DEPENDS lockstep_client PkgConfig::ZSTD)
 target_link_libraries(lockstep_backup PRIVATE CURL::libcurl EXPAT::EXPAT)
 lockstep_library(planning COLD DEPENDS lockstep_engine lockstep_client lockstep_net_web)
-lockstep_library(traffic COLD DEPENDS lockstep_client_sdk lockstep_auth ZLIB::ZLIB)
-lockstep_library(feeder COLD DEPENDS lockstep_traffic)
+lockstep_library(tables COLD DEPENDS lockstep_base ZLIB::ZLIB)
+lockstep_library(traffic COLD DEPENDS lockstep_client_sdk lockstep_auth lockstep_tables)
+lockstep_library(feeder COLD DEPENDS lockstep_client lockstep_tables)
 lockstep_library(demo COLD DEPENDS lockstep_traffic lockstep_engine lockstep_sequencer_journal lockstep_gateway_admin lockstep_sequencer_members
   PkgConfig::SQLITE)
 lockstep_library(node COLD

@@ -3,7 +3,7 @@
 #include "base/os/text_encoding.h"
 #include "feeder/utc_time.h"
 #include "protocol/text/json_reader.h"
-#include "traffic/replay/numbers.h"
+#include "tables/numbers.h"
 
 namespace lockstep {
 

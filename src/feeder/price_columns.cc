@@ -202,7 +202,7 @@ Result<PriceTable> DescribeTable(std::span<const std::string> lines, std::size_t
                                  char separator, const PriceFileOptions& options,
                                  std::size_t& bad_line) {
   const auto split = [&](std::size_t line) {
-    return WithoutEmptyEnd(SplitRow(lines[line], separator));
+    return WithoutEmptyEnd(SplitAlignedRow(lines[line], separator));
   };
   if (row + 1 < lines.size() && IsNumberedHeader(split(row)) &&
       std::ranges::any_of(split(row + 1), IsCalendarTime)) {
@@ -255,7 +255,7 @@ Result<PriceTable> FindPriceTable(std::span<const std::string> lines,
                                   const PriceFileOptions& options, std::size_t& bad_line) {
   for (std::size_t line = 0; line < lines.size(); ++line) {
     for (const char separator : kRowSeparators) {
-      if (IsDataRow(SplitRow(lines[line], separator), separator)) {
+      if (IsDataRow(SplitAlignedRow(lines[line], separator), separator)) {
         return DescribeTable(lines, line, separator, options, bad_line);
       }
     }

@@ -16,6 +16,7 @@
 #include "base/status.h"
 #include "feeder/price_fields.h"
 #include "feeder/price_file.h"
+#include "tables/row_fields.h"
 
 namespace lockstep {
 

@@ -9,7 +9,8 @@
 #include "base/os/text_encoding.h"
 #include "base/strings.h"
 #include "feeder/utc_time.h"
-#include "traffic/replay/numbers.h"
+#include "tables/numbers.h"
+#include "tables/row_fields.h"
 
 namespace lockstep {
 namespace {
@@ -67,27 +68,6 @@ bool HasThousands(std::string_view whole, char mark) {
 }
 
 }  // namespace
-
-RowFields SplitRow(std::string_view line, char separator) {
-  RowFields fields;
-  line = separator == ' ' ? Trimmed(line) : line;
-  for (bool more = true; more;) {
-    std::size_t end = 0;
-    for (bool is_quoted = false; end < line.size() && (is_quoted || line[end] != separator);
-         ++end) {
-      is_quoted ^= line[end] == '"';
-    }
-    std::string_view field = Trimmed(line.substr(0, end));
-    if (field.size() > 1 && field.front() == '"' && field.back() == '"') {
-      field = Trimmed(field.substr(1, field.size() - 2));
-    }
-    fields.push_back(field);
-    more = end < line.size();
-    line.remove_prefix(std::min(end + 1, line.size()));
-    line = separator == ' ' ? Trimmed(line) : line;
-  }
-  return fields;
-}
 
 std::string NameKey(std::string_view name) {
   std::string key;

@@ -1,4 +1,4 @@
-// Splits the lines of a price file, and reads times and prices as people and their tools write them.
+// Reads the names, times and prices of a price file as people and their tools write them.
 //
 // Errors: kCorruption quotes the field and says what to change.
 // Threads: any.
@@ -7,18 +7,11 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "base/status.h"
 #include "feeder/wide_decimal.h"
 
 namespace lockstep {
-
-using RowFields = std::vector<std::string_view>;
-
-// Drops the quotes and spaces around each field, and keeps empty fields. A run of spaces is one
-// separator.
-[[nodiscard]] RowFields SplitRow(std::string_view line, char separator);
 
 // Reduces a column name or a symbol to what tells it from others: "Close Time (UTC)" and
 // "close_time" become "closetime".

@@ -17,7 +17,8 @@
 #include "feeder/price_fields.h"
 #include "feeder/zip_archive.h"
 #include "protocol/text/json_reader.h"
-#include "traffic/replay/line_reader.h"
+#include "tables/line_reader.h"
+#include "tables/row_fields.h"
 
 namespace lockstep {
 namespace {
@@ -37,7 +38,7 @@ class PriceCollector {
       return Status::Ok();
     }
     const PriceColumns& columns = table.columns;
-    RowFields fields = SplitRow(line, table.separator);
+    RowFields fields = SplitAlignedRow(line, table.separator);
     while (fields.size() > columns.count && fields.back().empty()) {
       fields.pop_back();
     }

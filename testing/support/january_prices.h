@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "tables/line_reader.h"
 #include "testing/support/shared_file.h"
-#include "traffic/replay/line_reader.h"
 
 namespace lockstep::testing {
 

@@ -17,10 +17,10 @@
 #include "lockstep_sbe/AuctionReport.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
+#include "tables/line_reader.h"
 #include "testing/support/commands.h"
 #include "testing/support/recording_sink.h"
 #include "testing/support/shared_file.h"
-#include "traffic/replay/line_reader.h"
 
 namespace lockstep {
 namespace {

@@ -55,14 +55,15 @@ LIBRARIES = {
     "coordinator": "net net/web protocol auth audit client sequencer/members store routing gateway/api gateway/admin relay",
     "backup": "net protocol client",
     "planning": "net/web protocol engine",
-    "traffic": "protocol auth client",
-    "feeder": "net protocol client traffic",
+    "tables": "",
+    "traffic": "protocol auth client tables",
+    "feeder": "net protocol client tables",
     "demo": "protocol engine sequencer/journal client sequencer/members routing gateway/admin traffic",
     "node": "net net/web pages protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
             "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup liabilities",
     "apps": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
-            "auth_service backup planning traffic feeder demo liabilities liabilities/cut node",
+            "auth_service backup planning tables traffic feeder demo liabilities liabilities/cut node",
 }
 # The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
 # each other. Tests may include every layer of their library.

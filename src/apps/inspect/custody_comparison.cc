@@ -15,8 +15,8 @@
 #include "base/ascii.h"
 #include "base/strings.h"
 #include "protocol/decimal.h"
-#include "traffic/replay/line_reader.h"
-#include "traffic/replay/table_reader.h"
+#include "tables/line_reader.h"
+#include "tables/table_reader.h"
 
 namespace lockstep {
 namespace {

@@ -16,8 +16,8 @@
 #include <string>
 #include <string_view>
 
-#include "traffic/replay/line_reader.h"
-#include "traffic/replay/table_reader.h"
+#include "tables/line_reader.h"
+#include "tables/table_reader.h"
 #include "traffic/replay/tape.h"
 
 namespace lockstep {

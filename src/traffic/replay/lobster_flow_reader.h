@@ -12,8 +12,8 @@
 #include <memory>
 #include <unordered_map>
 
-#include "traffic/replay/line_reader.h"
-#include "traffic/replay/table_reader.h"
+#include "tables/line_reader.h"
+#include "tables/table_reader.h"
 #include "traffic/replay/tape.h"
 
 namespace lockstep {

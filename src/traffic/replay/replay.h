@@ -6,8 +6,8 @@
 #include <string>
 
 #include "base/status.h"
+#include "tables/numbers.h"
 #include "traffic/order_session.h"
-#include "traffic/replay/numbers.h"
 #include "traffic/replay/tape.h"
 #include "traffic/tape_market.h"
 

@@ -1,68 +1,29 @@
 #include "traffic/replay/replay.h"
 
 #include <gtest/gtest.h>
-#include <unistd.h>
-#include <zlib.h>
 
 #include <array>
 #include <cstdint>
-#include <cstdio>
 #include <memory>
 #include <random>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "tables/line_reader.h"
+#include "tables/table_file_for_test.h"
 #include "traffic/replay/bitstamp_reader.h"
-#include "traffic/replay/line_reader.h"
 #include "traffic/replay/lobster_flow_reader.h"
-#include "traffic/replay/numbers.h"
 
 namespace lockstep {
 namespace {
 
 using namespace std::string_literals;
 
-// A temporary file, gzip or plain, that the destructor removes.
-class TapeFile {
- public:
-  explicit TapeFile(std::string_view text, bool is_plain = false)
-      : path_(testing::TempDir() + "tape-" + std::to_string(getpid()) + "-" +
-              std::to_string(++files_created)) {
-    gzFile file = gzopen(path_.c_str(), is_plain ? "wbT" : "wb1");
-    gzwrite(file, text.data(), static_cast<unsigned>(text.size()));
-    gzclose(file);
-  }
-  ~TapeFile() { std::remove(path_.c_str()); }
-  TapeFile(const TapeFile&) = delete;
-  TapeFile& operator=(const TapeFile&) = delete;
-
-  [[nodiscard]] const std::string& path() const { return path_; }
-
- private:
-  static inline int files_created = 0;
-  std::string path_;
-};
-
-std::string Utf16(std::string_view ascii, bool with_mark = true) {
-  std::string bytes = with_mark ? "\xFF\xFE" : "";
-  for (const char c : ascii) {
-    bytes += {c, '\0'};
-  }
-  return bytes;
-}
-
-std::string Replaced(std::string text, std::string_view from, std::string_view to) {
-  for (std::size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size()) {
-    text.replace(at, from.size(), to);
-  }
-  return text;
-}
-
 // Parses `text` as a tape. Returns one line per event, followed by the error, if any.
 template <class Reader>
 std::string Read(std::string_view text) {
-  const TapeFile file(text);
+  const TableFile file(text);
   auto lines = LineReader::Open(file.path());
   if (!lines) {
     return lines.error().message();
@@ -99,136 +60,6 @@ void ExpectMessages(const std::vector<ErrorCase>& cases) {
     const std::string read = Read<Reader>(one.text);
     EXPECT_NE(read.find(one.expected_text), std::string::npos) << one.text << read;
   }
-}
-
-void ExpectFourLines(LineReader& reader) {
-  std::string_view line;
-  for (const char* expected : {"one", "two", "", "four"}) {
-    ASSERT_TRUE(reader.Next(line).value());
-    EXPECT_EQ(line, expected);
-  }
-}
-
-TEST(LineReaderTest, ReadsGzipLinesAndTracksProgress) {
-  const TapeFile file("one\r\ntwo\n\nfour");
-  auto reader = LineReader::Open(file.path());
-  ASSERT_TRUE(reader);
-  std::string_view line;
-  ASSERT_NO_FATAL_FAILURE(ExpectFourLines(**reader));
-  EXPECT_FALSE((*reader)->Next(line).value());
-  EXPECT_EQ((*reader)->line_number(), 4U);
-  EXPECT_DOUBLE_EQ((*reader)->Progress(), 1.0);
-  EXPECT_EQ(LineReader::Open("/nonexistent/tape").error().code(), StatusCode::kIoError);
-}
-
-TEST(LineReaderTest, HandlesEveryLineEnding) {
-  for (const char* end : {"\n", "\r\n", "\r", "\r\r\n"}) {
-    for (const bool is_utf16 : {false, true}) {
-      const std::string text = Replaced("one\ntwo\n\nfour\n", "\n", end);
-      const TapeFile file(is_utf16 ? Utf16(text) : "\xEF\xBB\xBF" + text, true);
-      auto reader = LineReader::Open(file.path());
-      ASSERT_TRUE(reader);
-      std::string_view line;
-      ASSERT_NO_FATAL_FAILURE(ExpectFourLines(**reader));
-      (*reader)->Repeat();
-      ASSERT_TRUE((*reader)->Next(line).value());
-      EXPECT_EQ(line, "four");
-      EXPECT_EQ((*reader)->line_number(), 4U);
-      EXPECT_FALSE((*reader)->Next(line).value());
-    }
-  }
-}
-
-TEST(LineReaderTest, ReadsLinesThatSpanABufferRefill) {
-  std::string text;
-  std::vector<std::string> expected;
-  std::mt19937 random(7);
-  while (text.size() < 3 * LineReader::kMaxLineBytes) {
-    expected.emplace_back(random() % 100'000, static_cast<char>('a' + random() % 26));
-    text += expected.back() + "\n";
-  }
-  for (const std::string& bytes : {text, Utf16(text)}) {
-    const TapeFile file(bytes);
-    auto reader = LineReader::Open(file.path());
-    ASSERT_TRUE(reader);
-    std::string_view line;
-    for (const std::string& one : expected) {
-      ASSERT_TRUE((*reader)->Next(line).value());
-      ASSERT_EQ(line, one);
-    }
-    EXPECT_FALSE((*reader)->Next(line).value());
-  }
-}
-
-TEST(LineReaderTest, RejectsBinaryFilesAndEndlessLines) {
-  std::string_view line;
-  const TapeFile workbook("PK\x03\x04 and so on", true);
-  EXPECT_NE(
-      (*LineReader::Open(workbook.path()))->Next(line).error().message().find("save it as CSV"),
-      std::string::npos);
-  const auto endless = (*LineReader::Open("/dev/zero"))->Next(line);
-  ASSERT_FALSE(endless);
-  EXPECT_NE(endless.error().message().find("longer than 1 MiB"), std::string::npos);
-  EXPECT_NE(LineReader::Open(testing::TempDir()).error().message().find("is a folder"),
-            std::string::npos);
-}
-
-TEST(NumbersTest, ParsesExactlyOrRejects) {
-  struct Case {
-    const char* text;
-    int scale;
-    std::int64_t value;  // -1: rejected
-  };
-  for (const Case& one : std::to_array<Case>({
-           {"236.47", 2, 23'647},
-           {"2.5000", 2, 250},
-           {"7", 8, 700'000'000},
-           {"0", 2, 0},
-           {"0.00000000", 8, 0},
-           {"236,47", 2, 23'647},
-           {"2.3647E+02", 2, 23'647},
-           {"1e+05", 0, 100'000},
-           {"1E-08", 8, 1},
-           {"12.0", 0, 12},
-           {"3.4200015105074E+13", 0, 34'200'015'105'074},
-           {"", 2, -1},
-           {".5", 2, -1},
-           {"1.234", 2, -1},
-           {"-1", 2, -1},
-           {"1.2.3", 2, -1},
-           {"123456789012345678", 2, -1},
-           {"1e400", 2, -1},
-           {"1e", 2, -1},
-           {"NaN", 2, -1},
-           {"$5", 2, -1},
-           {"1,234", 2, -1},        // 1.234 or 1234
-           {"200,000,000", 0, -1},  // thousands
-           {"2.00000000", 0, -1},   // bitcoin where satoshi are expected
-           {"1.43044E+12", 0, -1},  // as a spreadsheet shows 1430438404518
-       })) {
-    std::int64_t value = -1;
-    const std::string_view problem = ParseNumber(one.text, one.scale, DecimalSign::kPoint, value);
-    EXPECT_EQ(problem.empty(), one.value >= 0) << one.text << " " << problem;
-    if (problem.empty()) {
-      EXPECT_EQ(value, one.value) << one.text;
-    }
-  }
-  std::int64_t value = 0;
-  EXPECT_EQ(ParseNumber("200.000", 2, DecimalSign::kPoint, value), "");
-  EXPECT_EQ(value, 20'000);
-  EXPECT_NE(ParseNumber("200.000", 2, DecimalSign::kEither, value), "");
-}
-
-TEST(NumbersTest, InfersTheTimeUnitFromTheMagnitude) {
-  for (const char* text : {"1430438404.518", "1430438404518", "1430438404518000",
-                           "1430438404518000000", "1.430438404518E+12"}) {
-    std::int64_t timestamp_ns = 0;
-    EXPECT_EQ(ParseTime(text, DecimalSign::kPoint, timestamp_ns), "");
-    EXPECT_EQ(timestamp_ns, 1'430'438'404'518'000'000) << text;
-  }
-  std::int64_t timestamp_ns = 0;
-  EXPECT_EQ(ParseTime("250", DecimalSign::kPoint, timestamp_ns), "");
-  EXPECT_EQ(timestamp_ns, 250'000'000);
 }
 
 constexpr const char* kFlow =
@@ -421,14 +252,14 @@ TEST(TableReaderTest, ReadsTablesFromRAndPandas) {
 }
 
 TEST(ReadAheadTest, SummarisesATape) {
-  const TapeFile file(kOrders);
+  const TableFile file(kOrders);
   BitstampReader reader(*LineReader::Open(file.path()));
   const auto summary = ReadAhead(reader, {});
   ASSERT_TRUE(summary);
   EXPECT_EQ(summary->rows, 3U);
   EXPECT_EQ(summary->highest_price_ticks, 23'650);
   EXPECT_EQ(summary->highest_quantity_lots, 200'000'000);
-  const TapeFile empty("");
+  const TableFile empty("");
   BitstampReader nothing(*LineReader::Open(empty.path()));
   EXPECT_EQ(ReadAhead(nothing, {}).value().rows, 0U);
 }

@@ -1,4 +1,4 @@
-#include "traffic/replay/line_reader.h"
+#include "tables/line_reader.h"
 
 #include <sys/stat.h>
 #include <zlib.h>

@@ -1,7 +1,7 @@
-#include "traffic/replay/table_reader.h"
+#include "tables/table_reader.h"
 
 #include <algorithm>
-#include <cstring>
+#include <array>
 #include <utility>
 
 #include "base/ascii.h"
@@ -37,37 +37,11 @@ TableReader::TableReader(LineReader& lines, std::string_view format,
     : lines_(lines), format_(format), columns_(columns), field_indexes_(columns.size()) {}
 
 std::size_t TableReader::Split(std::string_view line, char separator) {
-  std::size_t count = 0;
-  std::size_t last = 0;  // one past the last non-empty field
-  const bool has_quotes = std::memchr(line.data(), '"', line.size()) != nullptr;
-  for (bool more = !line.empty(); more && count < kMaxFields; ++count) {
-    std::size_t end = 0;
-    bool is_in_quotes = false;
-    if (has_quotes) {
-      for (; end < line.size() && (is_in_quotes || line[end] != separator); ++end) {
-        is_in_quotes ^= line[end] == '"';
-      }
-    } else {
-      const void* const found = std::memchr(line.data(), separator, line.size());
-      end = found == nullptr
-                ? line.size()
-                : static_cast<std::size_t>(static_cast<const char*>(found) - line.data());
-    }
-    std::string_view field = Trimmed(line.substr(0, end));
-    if (field.size() > 1 && field.front() == '"' && field.back() == '"') {
-      field = Trimmed(field.substr(1, field.size() - 2));
-    }
-    fields_[count] = field;
-    last = field.empty() ? last : count + 1;
-    more = end < line.size();
-    line.remove_prefix(std::min(end + 1, line.size()));
+  SplitRow(line, separator, fields_);
+  while (fields_.size() > kMaxFields || (!fields_.empty() && fields_.back().empty())) {
+    fields_.pop_back();
   }
-  // Clear the fields that only the previous line had.
-  std::fill(fields_.begin() + static_cast<std::ptrdiff_t>(count),
-            fields_.begin() + static_cast<std::ptrdiff_t>(std::max(count, used_)),
-            std::string_view());
-  used_ = count;
-  return last;
+  return fields_.size();
 }
 
 Result<bool> TableReader::Next() {
@@ -150,7 +124,7 @@ Result<bool> TableReader::ParseHeader(std::size_t count) {
   std::string_view missing;
   for (std::size_t column = 0; column < columns_.size(); ++column) {
     std::size_t field = 0;
-    while (field < count && !IsSameName(fields_[field], columns_[column].name)) {
+    while (field < count && !IsSameName(FieldAt(field), columns_[column].name)) {
       ++field;
     }
     // A missing column refers to the field after the last one, which is always empty.
@@ -171,12 +145,12 @@ Result<bool> TableReader::ParseHeader(std::size_t count) {
 }
 
 bool TableReader::ParseNumberedHeader(std::size_t count) {
-  const std::size_t before = fields_[0].empty() ? 1 : 0;  // the column of row numbers
+  const std::size_t before = FieldAt(0).empty() ? 1 : 0;  // the column of row numbers
   if (count != columns_.size() + before) {
     return false;
   }
   for (std::size_t column = 0; column < columns_.size(); ++column) {
-    const std::string_view name = fields_[column + before];
+    const std::string_view name = FieldAt(column + before);
     if (name != std::to_string(column) && name != "V" + std::to_string(column + 1)) {
       return false;
     }
@@ -209,13 +183,13 @@ std::string TableReader::ParseFirstRow(std::size_t count) {
   std::string problem;
   // The rows may begin with row numbers.
   for (const std::size_t before : {std::size_t{0}, std::size_t{1}}) {
-    const bool has_number = before == 0 || (!fields_[0].empty() && IsDigit(fields_[0].front()));
+    const bool has_number = before == 0 || (!FieldAt(0).empty() && IsDigit(FieldAt(0).front()));
     std::string why = count > columns_.size() + before || !has_number
                           ? "the row has " + std::to_string(count) + " columns"
                           : std::string();
     for (std::size_t column = 0; column < columns_.size() && why.empty(); ++column) {
       field_indexes_[column] = column + before;
-      why = CheckField(fields_[column + before], column);
+      why = CheckField(FieldAt(column + before), column);
     }
     if (why.empty()) {
       max_fields_ = columns_.size() + before;

@@ -1,4 +1,4 @@
-#include "traffic/replay/numbers.h"
+#include "tables/numbers.h"
 
 #include <algorithm>
 #include <cstddef>

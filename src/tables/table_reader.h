@@ -8,7 +8,6 @@
 // Errors: kCorruption. The message gives the line, the column, its content and what was expected.
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -17,8 +16,9 @@
 #include <vector>
 
 #include "base/status.h"
-#include "traffic/replay/line_reader.h"
-#include "traffic/replay/numbers.h"
+#include "tables/line_reader.h"
+#include "tables/numbers.h"
+#include "tables/row_fields.h"
 
 namespace lockstep {
 
@@ -39,7 +39,7 @@ class TableReader {
   [[nodiscard]] Result<bool> Next();
   // The current row's field in `column`; empty if the row ends before it.
   [[nodiscard]] std::string_view Field(std::size_t column) const {
-    return fields_[field_indexes_[column]];
+    return FieldAt(field_indexes_[column]);
   }
 
   // These parse a field as a number or a time. For `scale`, see ParseNumber.
@@ -49,11 +49,14 @@ class TableReader {
   [[nodiscard]] Status ReadWord(std::size_t column, std::size_t& word) const;
 
  private:
-  static constexpr std::size_t kMaxFields = 64;
+  static constexpr std::size_t kMaxFields = 64;  // further fields are ignored
 
   // A comma that separates columns cannot be a decimal separator, unless the field is quoted.
   [[nodiscard]] DecimalSign sign() const {
     return separator_ == ',' ? DecimalSign::kPoint : DecimalSign::kEither;
+  }
+  [[nodiscard]] std::string_view FieldAt(std::size_t index) const {
+    return index < fields_.size() ? fields_[index] : std::string_view();
   }
   // Splits a line into fields_. Returns the number of fields, not counting trailing empty ones.
   std::size_t Split(std::string_view line, char separator);
@@ -74,10 +77,9 @@ class TableReader {
   LineReader& lines_;
   const std::string_view format_;
   const std::span<const TableColumn> columns_;
-  std::vector<std::size_t> field_indexes_;                    // each column's index in fields_
-  std::array<std::string_view, kMaxFields + 1> fields_ = {};  // the last one is always empty
-  std::size_t used_ = 0;                                      // fields from this index on are empty
-  std::size_t max_fields_ = 0;                                // per row
+  std::vector<std::size_t> field_indexes_;  // each column's index in fields_
+  RowFields fields_;
+  std::size_t max_fields_ = 0;  // per row
   char separator_ = ',';
   bool has_started_ = false;
 };
