@@ -18,9 +18,9 @@ constexpr double kSecondsPerDay = 86'400;
 // snapshots and the minutes after a failure.
 constexpr double kPlannedShare = 0.7;
 
-// ---- figures from docs/benchmarks.md that a one-minute run on one machine cannot measure ----
+// ---- figures from `lockstep bench` that a one-minute run on one machine cannot measure ----
 
-// Per member. From "three members without gateways": 0.6 million orders a second on two cores.
+// Per member. From `bench cluster --parts engine`: 0.6 million orders a second on two cores.
 constexpr double kConsensusNs = 1'100;
 // That cost is spread over three threads: media driver, consensus, engine.
 constexpr double kConsensusThreads = 3;
