@@ -47,60 +47,70 @@ validation:
   unrecognized_links: warn
 
 nav:
-  - Overview:
+  - Learn:
       - Introduction: README.md
+      - docs/contents.md
+      - docs/concepts.md
       - docs/first-steps.md
       - docs/demo.md
-      - docs/concepts.md
       - docs/glossary.md
-      - CHANGELOG.md
   - Trade:
       - Web UI: docs/web.md
       - Futures in the web UI: docs/web-futures.md
       - The wallet page: docs/web-wallet.md
-      - The operations page: docs/web-ops.md
       - API: docs/api.md
+      - docs/binance-differences.md
+      - docs/futures.md
       - docs/fix.md
       - docs/fix-market-data.md
       - docs/fix-binance.md
-      - docs/udp-feed.md
-      - docs/futures.md
-      - docs/feeder.md
-      - docs/auth.md
+      - Binary protocol: docs/protocol.md
       - C++ client: examples/README.md
+      - docs/udp-feed.md
+      - docs/auth.md
   - Operate:
-      - docs/exchange.md
-      - docs/production.md
-      - Deployment: deploy/README.md
-      - Administration: docs/admin.md
-      - docs/custody.md
-      - docs/ledger.md
-      - docs/inspect.md
-      - docs/liabilities.md
-      - docs/operations.md
-      - docs/backup.md
-      - docs/continuous-backup.md
-      - docs/standby.md
-      - docs/promotion.md
-      - docs/healing.md
-      - docs/recovery.md
-      - docs/clusters.md
-      - Network: docs/network.md
-      - docs/wireguard.md
-      - docs/fix-operations.md
-      - docs/capacity.md
-      - docs/overload.md
-      - docs/rate-limits.md
-      - docs/security.md
-      - docs/permissions.md
+      - docs/failures.md
+      - Set up:
+          - docs/exchange.md
+          - docs/production.md
+          - docs/clusters.md
+          - Deployment: deploy/README.md
+          - docs/capacity.md
+      - Connect:
+          - Network: docs/network.md
+          - docs/wireguard.md
+          - docs/fix-operations.md
+          - docs/feeder.md
+          - docs/security.md
+      - Run:
+          - docs/operations.md
+          - Administration: docs/admin.md
+          - The operations page: docs/web-ops.md
+          - docs/logging.md
+          - docs/rate-limits.md
+          - docs/overload.md
+      - Account for money:
+          - docs/custody.md
+          - docs/ledger.md
+          - docs/inspect.md
+          - docs/liabilities.md
+      - Back up and recover:
+          - docs/backup.md
+          - docs/continuous-backup.md
+          - docs/healing.md
+          - docs/recovery.md
+          - docs/standby.md
+          - docs/promotion.md
   - Reference:
+      - docs/settings.md
+      - docs/metrics.md
+      - docs/permissions.md
       - Matching rules: docs/matching.md
       - Futures rules: docs/futures-rules.md
-      - docs/binance-differences.md
       - docs/solvency.md
-      - Binary protocol: docs/protocol.md
       - docs/protocol-messages.md
       - docs/benchmarks.md
+      - CHANGELOG.md
       - Specifications:
           - Spot REST (YAML): docs/openapi.yaml
           - Spot streams (YAML): docs/asyncapi.yaml

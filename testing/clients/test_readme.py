@@ -23,7 +23,7 @@ def blocks(name):
     """Returns (language, code, lines that it prints)."""
     page = (ROOT / name).read_text()
     found = re.findall(r"```(sh|python)\n(.*?)```\n\n((?:    [^\n]*\n)+)", page, re.DOTALL)
-    assert len(found) == page.count("```") / 2 > 0
+    assert len(found) == page.count("```") / 2 - page.count("```mermaid") > 0
     return [(language, code, [line.strip() for line in output.splitlines()]) for language, code, output in found]
 
 
