@@ -16,10 +16,11 @@
 #include "base/limits.h"
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/NewOrder.h"
+#include "log_replay/replayer.h"
+#include "log_replay/stored_log.h"
 #include "protocol/entry.h"
 #include "protocol/text/text.h"
 #include "sequencer/journal/journal_sequencer.h"
-#include "sequencer/journal/read_only_replay.h"
 
 namespace lockstep {
 namespace {
@@ -172,19 +173,23 @@ Status Restart(const std::string& directory, bool use_snapshots, std::uint64_t d
   DiscardingSink sink;
   MatchingEngine engine(EngineLimits{}, sink);
   const std::int64_t started_ns = clock.MonotonicNs();
-  LOCKSTEP_ASSIGN_OR_RETURN(
-      const auto replay, ReplayReadOnly(directory, use_snapshots, engine, [](std::string_view) {}));
+  Replayer replayer(engine);
+  if (use_snapshots) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto snapshot,
+                              replayer.LoadNewestSnapshot(directory, [](std::string_view) {}));
+    figures.snapshot_bytes = snapshot.payload_bytes;
+    figures.load_seconds = Seconds(clock.MonotonicNs() - started_ns);
+  }
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto log, StoredLog::Open(directory));
+  LOCKSTEP_RETURN_IF_ERROR(replayer.Replay(log));
   if (engine.Digest() != digest) {
     return {StatusCode::kCorruption, directory + ": the digest after a restart differs"};
   }
-  if (use_snapshots) {
-    figures.snapshot_bytes = replay.snapshot.payload_bytes;
-    figures.load_seconds = Seconds(clock.MonotonicNs() - started_ns - replay.replay_ns);
-  } else {
-    const double seconds = Seconds(replay.replay_ns);
-    figures.replay_entries_per_second = static_cast<double>(replay.end.entries) / seconds;
+  if (!use_snapshots) {
+    const double seconds = Seconds(clock.MonotonicNs() - started_ns);
+    figures.replay_entries_per_second = static_cast<double>(replayer.entries()) / seconds;
     figures.replay_commands_per_second =
-        static_cast<double>(replay.end.entries) * kOrdersPerEntry / seconds;
+        static_cast<double>(replayer.entries()) * kOrdersPerEntry / seconds;
   }
   return Status::Ok();
 }

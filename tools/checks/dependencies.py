@@ -54,6 +54,7 @@ LIBRARIES = {
     "edge": "net protocol market_data client routing gateway/streams gateway/api gateway/rate_limit relay",
     "coordinator": "net net/web protocol auth audit client sequencer/members store routing gateway/api gateway/admin relay",
     "backup": "net protocol client",
+    "log_replay": "protocol engine sequencer sequencer/journal sequencer/aeron history backup",
     "planning": "net/web protocol engine",
     "tables": "",
     "traffic": "protocol auth client tables",
@@ -61,9 +62,9 @@ LIBRARIES = {
     "demo": "protocol engine sequencer/journal client sequencer/members routing gateway/admin traffic",
     "node": "net net/web pages protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data market_data/streams history client "
             "sequencer/members auth/feed store routing gateway gateway/sbe gateway/streams gateway/api gateway/rate_limit gateway/binance gateway/admin "
-            "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup liabilities",
+            "gateway/fix/session gateway/fix/server auth_service relay edge coordinator backup log_replay liabilities",
     "apps": "net net/web protocol engine sequencer sequencer/journal sequencer/aeron auth audit market_data client sequencer/members store routing "
-            "auth_service backup planning tables traffic feeder demo liabilities liabilities/cut node",
+            "auth_service backup log_replay planning tables traffic feeder demo liabilities liabilities/cut node",
 }
 # The subfolders of a library, lowest layer first; "." is the library's own folder. A folder may include only lower layers, so `a|b` cannot include
 # each other. Tests may include every layer of their library.

@@ -28,9 +28,9 @@
 #include "base/os/posix_file.h"
 #include "base/os/shell_command.h"
 #include "base/status.h"
+#include "log_replay/seed_builder.h"
 #include "net/tls/trust.h"
 #include "node/config/exchange_config.h"
-#include "node/recovery/journal_seed.h"
 #include "sequencer/directory_lock.h"
 
 namespace lockstep {

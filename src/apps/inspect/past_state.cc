@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -17,10 +16,8 @@
 #include "apps/inspect/inspect_output.h"
 #include "base/clock.h"
 #include "base/os/data_directory.h"
-#include "engine/snapshot/snapshot_header.h"
 #include "lockstep_sbe/Query.h"
 #include "protocol/entry.h"
-#include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {
@@ -35,7 +32,7 @@ Result<std::unique_ptr<PastState>> PastState::Open(const std::string& directory,
     LOCKSTEP_RETURN_IF_ERROR(state->ListSnapshots());
   }
   if (state->log_.start() == 0) {
-    state->starts_.push_back({.position = 0, .time_ns = 0});
+    state->starts_.push_back(kStartOfLog);
   }
   if (state->starts_.empty()) {
     return Error(
@@ -50,20 +47,16 @@ Status PastState::ListSnapshots() {
   const SnapshotStore store(data_part::kSnapshots.In(directory_), PrintInspectNote);
   LOCKSTEP_ASSIGN_OR_RETURN(const auto positions, store.Positions());
   for (const std::int64_t position : positions) {
-    auto reader = SnapshotFileReader::Open(store.PathOf(position));
-    SnapshotHeader header{};
-    const Status read = reader ? ReadSnapshotHeader(*reader, UINT32_MAX, header) : reader.error();
-    if (!read.ok()) {
-      PrintInspectNote("snapshot skipped: " + read.message());
+    if (const auto start = MomentOfSnapshot(directory_, position); !start) {
+      PrintInspectNote("snapshot skipped: " + start.error().message());
     } else if (position >= log_.start()) {
-      starts_.push_back({.position = position, .time_ns = header.now_ns});
+      starts_.push_back(*start);
     }
   }
   return Status::Ok();
 }
 
 Status PastState::StartBefore(const LogMoment& moment) {
-  const SnapshotStore store(data_part::kSnapshots.In(directory_), PrintInspectNote);
   EngineLimits engine_limits;
   engine_limits.writes_postings = false;
   Status failure(StatusCode::kInvalidArgument,
@@ -73,16 +66,15 @@ Status PastState::StartBefore(const LogMoment& moment) {
       continue;
     }
     engine_ = std::make_unique<MatchingEngine>(engine_limits, static_cast<EventSink&>(*this));
+    replayer_ = std::make_unique<Replayer>(*engine_);
     if (start.position != 0) {
-      if (const auto loaded = store.LoadOne(start.position, *engine_); !loaded) {
-        PrintInspectNote("snapshot skipped: " + loaded.error().message());
-        failure = {loaded.error().code(), directory_ + ": no snapshot could be loaded"};
+      if (const Status loaded = replayer_->LoadSnapshot(directory_, start.position); !loaded.ok()) {
+        PrintInspectNote("snapshot skipped: " + loaded.message());
+        failure = {loaded.code(), directory_ + ": no snapshot could be loaded"};
         continue;
       }
     }
-    moment_ = start;
     snapshot_position_ = start.position;
-    entries_ = 0;
     replay_ns_ = 0;
     return Status::Ok();
   }
@@ -90,34 +82,23 @@ Status PastState::StartBefore(const LogMoment& moment) {
 }
 
 Status PastState::MoveTo(const LogMoment& moment) {
-  if (engine_ == nullptr || !moment.Includes(moment_)) {
+  if (engine_ == nullptr || !moment.Includes(replayer_->moment())) {
     LOCKSTEP_RETURN_IF_ERROR(StartBefore(moment));
   }
   const SystemClock clock;
   const std::int64_t started_ns = clock.MonotonicNs();
-  const auto end = log_.Read(
-      moment_.position, moment, [this](const LogMoment& at, std::span<const std::byte> entry) {
-        engine_->Apply(at.position, at.time_ns, entry);
-        moment_ = {.position = at.position, .time_ns = std::max(at.time_ns, moment_.time_ns)};
-        ++entries_;
-      });
+  if (const Status replayed = replayer_->Replay(log_, moment); !replayed.ok()) {
+    // With several clusters, the operator must learn whose log this is.
+    return replayed.message().contains(directory_)
+               ? replayed
+               : Status(replayed.code(), directory_ + ": " + replayed.message());
+  }
   replay_ns_ += clock.MonotonicNs() - started_ns;
-  if (!end) {
-    return end.error();
-  }
-  if (const auto rules = engine_->Rules(); !rules.is_known) {
-    return {
-        StatusCode::kUnimplemented,
-        fmt::format(
-            "{}: the log activates rules {}, which this program does not know: use a newer program",
-            directory_, rules.number)};
-  }
-  if (moment.position != INT64_MAX && moment.position > *end) {
+  if (moment.position != INT64_MAX && moment.position > replayer_->source_end()) {
     return {StatusCode::kInvalidArgument,
             fmt::format("{}: position {} is beyond the log, whose last entry is at {}", directory_,
-                        moment.position, MomentText(moment_))};
+                        moment.position, MomentText(replayer_->moment()))};
   }
-  is_at_end_ = *end != INT64_MAX;
   return Status::Ok();
 }
 
@@ -128,7 +109,7 @@ std::string PastState::Reach() const {
 
 std::string PastState::Origin() const {
   return fmt::format("snapshot at position {}, then {} entries in {:.3f} s", snapshot_position_,
-                     entries_, static_cast<double>(replay_ns_) * 1e-9);
+                     replayer_->entries(), static_cast<double>(replay_ns_) * 1e-9);
 }
 
 void PastState::CommitSlowly(std::size_t length) {

@@ -14,13 +14,13 @@
 #include <utility>
 #include <vector>
 
-#include "apps/inspect/log_moment.h"
-#include "apps/inspect/stored_log.h"
 #include "base/event_sink.h"
 #include "base/limits.h"
 #include "base/status.h"
 #include "engine/matching_engine.h"
 #include "liabilities/cut/cluster_cut.h"
+#include "log_replay/replayer.h"
+#include "log_replay/stored_log.h"
 #include "protocol/query_kind.h"
 #include "protocol/reference_data.h"
 
@@ -51,8 +51,8 @@ class PastState final : private EventSink {
   // ---- after MoveTo ----
 
   // The last entry that the state includes.
-  [[nodiscard]] const LogMoment& moment() const { return moment_; }
-  [[nodiscard]] bool is_at_end() const { return is_at_end_; }
+  [[nodiscard]] const LogMoment& moment() const { return replayer_->moment(); }
+  [[nodiscard]] bool is_at_end() const { return replayer_->source_end() != INT64_MAX; }
   [[nodiscard]] const MatchingEngine& engine() const { return *engine_; }
   // Says which snapshot and how many entries the state was built from.
   [[nodiscard]] std::string Origin() const;
@@ -77,10 +77,8 @@ class PastState final : private EventSink {
   // Where a replay can start, newest first: snapshots, and position 0 if the log is complete.
   std::vector<LogMoment> starts_;
   std::unique_ptr<MatchingEngine> engine_;
-  LogMoment moment_;
-  bool is_at_end_ = false;
+  std::unique_ptr<Replayer> replayer_;
   std::int64_t snapshot_position_ = 0;
-  std::uint64_t entries_ = 0;
   std::int64_t replay_ns_ = 0;
   const EventVisitor* visitor_ = nullptr;
   alignas(8) std::array<std::byte, limits::kMaxEventBytes> event_{};

@@ -19,7 +19,7 @@
 #include "apps/inspect/custody_comparison.h"
 #include "apps/inspect/cut_search.h"
 #include "apps/inspect/inspect_output.h"
-#include "apps/inspect/log_moment.h"
+#include "apps/inspect/moment_option.h"
 #include "apps/inspect/state_views.h"
 #include "backup/backup_manifest.h"
 #include "base/clock.h"

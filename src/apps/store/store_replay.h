@@ -4,12 +4,13 @@
 #include <cstdint>
 #include <string>
 
-#include "apps/inspect/log_moment.h"
-#include "backup/backup_manifest.h"
 #include "backup/store/object_store.h"
 #include "backup/store/store_catalog.h"
 #include "base/status.h"
 #include "engine/config/engine_limits.h"
+#include "log_replay/log_source.h"
+#include "log_replay/replayer.h"
+#include "log_replay/seed_builder.h"
 
 namespace lockstep {
 
@@ -20,12 +21,10 @@ struct StoreReplaySource {
 };
 
 struct ReplayedStore {
-  LogMoment last{.position = 0, .time_ns = 0};  // the last entry in the state
-  std::uint64_t digest = 0;
+  LogMoment last;  // the last entry in the state
   std::int64_t entries = 0;
-  std::int64_t compared = 0;  // digests that the cluster had, including the snapshot's
-  std::int64_t last_compared_position = 0;
-  BackupManifest manifest;  // not written yet
+  Replayer::EqualDigests equal_digests;
+  BuiltSeed seed{};
 };
 
 // Returns `moment` with the position at which a replay must stop. kInvalidArgument: the moment is

@@ -14,7 +14,7 @@
 #include <string>
 #include <system_error>
 
-#include "apps/inspect/log_moment.h"
+#include "apps/inspect/moment_option.h"
 #include "backup/backup_manifest.h"
 #include "backup/store/store_catalog.h"
 #include "backup/store/store_transfer.h"
@@ -22,9 +22,8 @@
 #include "base/os/posix_file.h"
 #include "base/os/shell_command.h"
 #include "base/time_units.h"
+#include "log_replay/seed_summary.h"
 #include "node/cluster/cluster_survey.h"
-#include "node/promotion/lost_tail.h"
-#include "node/promotion/seed_summary.h"
 
 namespace lockstep {
 namespace {
@@ -48,12 +47,12 @@ std::string StoredBaseText(const StoredBase& base) {
 
 void PrintReplayedStore(const StoredBase& base, const ReplayedStore& replayed) {
   fmt::print("{}: digest {:016x}\n  from {} and {} entries; ", MomentText(replayed.last),
-             replayed.digest, StoredBaseText(base), replayed.entries);
-  if (replayed.compared == 0) {
+             replayed.seed.summary.digest, StoredBaseText(base), replayed.entries);
+  if (replayed.equal_digests.count == 0) {
     fmt::print("the store has no digest of the cluster for them\n");
   } else {
-    fmt::print("{} digests equal the cluster's, the last at position {}\n", replayed.compared,
-               replayed.last_compared_position);
+    fmt::print("{} digests equal the cluster's, the last at position {}\n",
+               replayed.equal_digests.count, replayed.equal_digests.last_position);
   }
   std::fflush(stdout);
 }
@@ -128,7 +127,7 @@ Status VerifyStoreIn(const StoreReplaySource& source, std::size_t first, const s
     const auto replayed = ReplayStore(source, base, {.position = until}, work);
     if (replayed) {
       PrintReplayedStore(base, *replayed);
-      compared += replayed->compared;
+      compared += replayed->equal_digests.count;
       continue;
     }
     if (replayed.error().code() != StatusCode::kCorruption) {
@@ -198,17 +197,15 @@ Status RestoreFromStore(const StoreReplaySource& source, const StoreArguments& a
     return moment.error();
   }
   return InScratchDirectory(seed.parent_path(), [&](const std::string& work) -> Status {
-    LOCKSTEP_ASSIGN_OR_RETURN(auto replayed, ReplayNewestBase(source, *moment, work));
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto replayed, ReplayNewestBase(source, *moment, work));
     const std::string staged = work + "/seed";
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto summary,
-                              GuardSeed(staged, source.limits, replayed.manifest));
-    LOCKSTEP_RETURN_IF_ERROR(WriteBackupManifest(staged, replayed.manifest));
+    LOCKSTEP_RETURN_IF_ERROR(WriteBackupManifest(staged, replayed.seed.manifest));
     LOCKSTEP_RETURN_IF_ERROR(RenameFile(staged, seed));
     LOCKSTEP_RETURN_IF_ERROR(SyncDirectory(seed.parent_path()));
     fmt::print(
         "{}Stop all nodes, copy the seed to each, and run there:\n"
         "  {} cluster restore {} --replace --config {}\n",
-        Describe(summary), ProgramCommand(), ShellWord(seed.string()),
+        Describe(replayed.seed.summary), ProgramCommand(), ShellWord(seed.string()),
         ShellWord(arguments.config.empty() ? "/etc/lockstep/node.toml" : arguments.config));
     return Status::Ok();
   });

@@ -23,12 +23,10 @@
 #include "base/state_machine.h"
 #include "base/strings.h"
 #include "base/time_units.h"
+#include "log_replay/seed_builder.h"
 #include "node/config/exchange_config.h"
 #include "node/promotion/fence.h"
-#include "node/promotion/lost_tail.h"
 #include "node/promotion/old_cluster.h"
-#include "node/promotion/seed_summary.h"
-#include "node/recovery/journal_seed.h"
 #include "node/services/member_key.h"
 #include "node/standby/standby_log.h"
 #include "node/standby/standby_replay.h"
@@ -122,21 +120,18 @@ Status Promotion::PrepareSeedDirectory() const {
 
 Status Promotion::ReplaceStandby() {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(data_, true));
-  auto manifest = SeedFromReplay(
-      data_part::kHistory.In(data_), config_.engine,
-      [this](StateMachine& state) { return TakeOverLog(state); },
-      "the promoted standby at " + config_.standby->rest, incoming);
-  if (!manifest) {
-    return manifest.error();
-  }
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto summary,
-                            is_complete_ ? SummarizeSeed(incoming, config_.engine, *manifest)
-                                         : GuardSeed(incoming, config_.engine, *manifest));
+  SeedBuilder builder(config_.engine);
+  LOCKSTEP_RETURN_IF_ERROR(builder.Open(data_part::kHistory.In(data_)));
+  LOCKSTEP_ASSIGN_OR_RETURN(const std::int64_t position, TakeOverLog(builder.state()));
+  LOCKSTEP_ASSIGN_OR_RETURN(
+      const BuiltSeed seed,
+      builder.Finish(position, is_complete_ ? LogTail::kComplete : LogTail::kMayBeLost,
+                     "the promoted standby at " + config_.standby->rest, incoming));
   LOCKSTEP_RETURN_IF_ERROR(AwaitLease());
-  WriteReport(summary);
+  WriteReport(seed.summary);
   LOCKSTEP_RETURN_IF_ERROR(WritePromotionRecord(data_, record_));
-  LOCKSTEP_RETURN_IF_ERROR(ExportSeed(incoming, *manifest));
-  return InstallBackup(data_, *manifest);
+  LOCKSTEP_RETURN_IF_ERROR(ExportSeed(incoming, seed.manifest));
+  return InstallBackup(data_, seed.manifest);
 }
 
 // The replay comes first, so that a broken standby never stops a working cluster.

@@ -15,7 +15,7 @@
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/time_units.h"
-#include "node/cluster/initial_rules.h"
+#include "log_replay/initial_rules.h"
 #include "protocol/text/json_writer.h"
 #include "sequencer/skip/skipped_entries.h"
 

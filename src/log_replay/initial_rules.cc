@@ -1,4 +1,4 @@
-#include "node/cluster/initial_rules.h"
+#include "log_replay/initial_rules.h"
 
 #include <filesystem>
 #include <system_error>

@@ -1,4 +1,4 @@
-#include "node/promotion/lost_tail.h"
+#include "log_replay/lost_tail.h"
 
 #include <fcntl.h>
 
@@ -31,10 +31,10 @@ namespace {
 class SeedState {
  public:
   SeedState(const std::string& directory, std::int64_t position)
-      : path_(SnapshotStore(data_part::kSnapshots.In(directory), {}).PathOf(position)) {}
+      : snapshots_(data_part::kSnapshots.In(directory), {}), position_(position) {}
 
   Status Load(EngineLimits limits) {
-    LOCKSTEP_ASSIGN_OR_RETURN(auto reader, SnapshotFileReader::Open(path_));
+    LOCKSTEP_ASSIGN_OR_RETURN(auto reader, SnapshotFileReader::Open(snapshots_.PathOf(position_)));
     SnapshotHeader header{};
     LOCKSTEP_RETURN_IF_ERROR(ReadSnapshotHeader(reader, limits.newest_rules, header));
     limits.SetSizes(LargerOf(limits.Sizes(), header.NeededSizes()));
@@ -49,13 +49,19 @@ class SeedState {
   }
 
   Status Save() const {
-    LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path_, O_WRONLY | O_TRUNC));
+    const std::string path = snapshots_.TemporaryPathOf(position_);
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_WRONLY | O_CREAT | O_TRUNC));
     const auto writer = std::make_unique<SnapshotFileWriter>();
     writer->Begin(file.get(), metadata_.position, metadata_.written_ns);
     const bool is_written =
         SnapshotSaver(parts_->state, parts_->requests, parts_->perpetuals).Save(*writer) &&
         writer->Finish(EngineDigest(parts_->state, parts_->requests, parts_->perpetuals));
-    return is_written ? Status::Ok() : IoError(path_, "write", writer->error_number());
+    if (!is_written) {
+      return IoError(path, "write", writer->error_number());
+    }
+    LOCKSTEP_RETURN_IF_ERROR(SyncData(file.get(), path));
+    LOCKSTEP_RETURN_IF_ERROR(snapshots_.Verify(position_));
+    return snapshots_.Accept(position_);
   }
 
   [[nodiscard]] SeedSummary Summary() const {
@@ -77,7 +83,8 @@ class SeedState {
   [[nodiscard]] SessionTable* sessions() { return parts_->state.sessions.get(); }
 
  private:
-  const std::string path_;
+  const SnapshotStore snapshots_;
+  const std::int64_t position_;
   DiscardingSink sink_;
   std::unique_ptr<EngineParts> parts_;
   SnapshotMetadata metadata_;
@@ -119,30 +126,23 @@ void GuardSessions(SessionTable& table) {
 
 }  // namespace
 
-Result<SeedSummary> SummarizeSeed(const std::string& seed_directory, const EngineLimits& limits,
-                                  const BackupManifest& manifest) {
-  SeedState seed(seed_directory, manifest.position);
-  LOCKSTEP_RETURN_IF_ERROR(seed.Load(limits));
-  return seed.Summary();
-}
-
-Result<SeedSummary> GuardSeed(const std::string& seed_directory, const EngineLimits& limits,
-                              BackupManifest& manifest) {
-  SeedState seed(seed_directory, manifest.position);
+Result<SeedSummary> EndLogAtSnapshot(const std::string& directory, std::int64_t position,
+                                     LogTail tail, const EngineLimits& limits) {
+  SeedState seed(directory, position);
   LOCKSTEP_RETURN_IF_ERROR(seed.Load(limits));
   SeedSummary summary = seed.Summary();
-  summary.is_guarded = seed.custody() != nullptr && !seed.custody()->terms.rows().empty();
-  if (!summary.is_guarded && seed.sessions() == nullptr) {
+  if (tail == LogTail::kComplete) {
     return summary;
   }
-  if (summary.is_guarded) {
+  if (seed.custody() != nullptr && !seed.custody()->terms.rows().empty()) {
     GuardCustody(*seed.custody(), summary.time_ns);
+    summary.guards_custody = true;
   }
-  if (seed.sessions() != nullptr) {
+  if (seed.sessions() != nullptr && !seed.sessions()->sessions.rows().empty()) {
     GuardSessions(*seed.sessions());
+    summary.guards_sessions = true;
   }
-  LOCKSTEP_RETURN_IF_ERROR(seed.Save());
-  LOCKSTEP_ASSIGN_OR_RETURN(manifest.files, ListBackupFiles(seed_directory));
+  LOCKSTEP_RETURN_IF_ERROR(summary.is_guarded() ? seed.Save() : Status::Ok());
   return summary;
 }
 

@@ -1,4 +1,4 @@
-#include "node/promotion/seed_summary.h"
+#include "log_replay/seed_summary.h"
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -9,7 +9,7 @@
 #include "engine/state/debt.h"
 #include "engine/state/engine_state.h"
 #include "lockstep_sbe/PaymentState.h"
-#include "node/promotion/lost_tail.h"
+#include "log_replay/lost_tail.h"
 #include "protocol/decimal.h"
 #include "protocol/text/json_writer.h"
 
@@ -100,7 +100,7 @@ std::string Describe(const SeedSummary& summary) {
   text += fmt::format("last payment id {}, withdrawals under way {}\n", summary.last_payment_id,
                       summary.withdrawals.size());
   text += DescribeOpenItems("withdrawal", summary.withdrawals);
-  if (summary.is_guarded) {
+  if (summary.guards_custody) {
     text += fmt::format(
         "Withdrawals are suspended, and unused deposit addresses are retired. HELD and APPROVED "
         "withdrawals may have\nbeen paid, so claimant {} holds them. Reconcile with the custody "
@@ -128,7 +128,7 @@ void WriteSeedSummary(const SeedSummary& summary, JsonWriter& json) {
   });
   json.Field("lastPaymentId", summary.last_payment_id);
   WriteOpenItems("withdrawals", summary.withdrawals, json);
-  json.Field("withdrawalsSuspended", summary.is_guarded);
+  json.Field("withdrawalsSuspended", summary.guards_custody);
 }
 
 }  // namespace lockstep

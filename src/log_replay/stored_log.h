@@ -2,34 +2,28 @@
 // Takes no lock and writes nothing, so the log may grow meanwhile.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
-#include <functional>
-#include <span>
 #include <string>
 
-#include "apps/inspect/log_moment.h"
 #include "base/status.h"
+#include "log_replay/log_source.h"
 #include "sequencer/skip/skipped_entries.h"
 
 namespace lockstep {
 
-class StoredLog {
+class StoredLog final : public LogSource {
  public:
-  using Visitor = std::function<void(const LogMoment&, std::span<const std::byte> entry)>;
-
   // Leaves out the directory's skipped entries, and the one at `skipped` unless that is 0.
   // kNotFound: there is no log.
-  [[nodiscard]] static Result<StoredLog> Open(const std::string& directory, std::int64_t skipped);
+  [[nodiscard]] static Result<StoredLog> Open(const std::string& directory,
+                                              std::int64_t skipped = 0);
 
   // The log before this position is gone.
   [[nodiscard]] std::int64_t start() const { return start_; }
   [[nodiscard]] bool is_replicated() const { return !is_journal_; }
 
-  // Visits the entries after position `from` that `until` includes. Returns the position where the
-  // log ends, or INT64_MAX if it has an entry beyond `until`. kCorruption, kIoError.
   [[nodiscard]] Result<std::int64_t> Read(std::int64_t from, const LogMoment& until,
-                                          const Visitor& visit) const;
+                                          const Visitor& visit) const override;
 
  private:
   StoredLog() = default;

@@ -1,15 +1,10 @@
-#include "apps/inspect/log_moment.h"
-
-#include <fmt/chrono.h>
-#include <fmt/format.h>
+#include "apps/inspect/moment_option.h"
 
 #include <cstdint>
-#include <ctime>
 #include <string>
 
 #include "base/clock.h"
 #include "base/strings.h"
-#include "base/time_units.h"
 #include "feeder/utc_time.h"
 
 namespace lockstep {
@@ -33,15 +28,6 @@ Result<LogMoment> ParseLogMoment(const std::string& text) {
   return Error(
       StatusCode::kInvalidArgument,
       "--at '" + text + "' is neither a log position nor a time such as 2026-05-01T12:00:00Z");
-}
-
-std::string MomentText(const LogMoment& moment) {
-  if (moment.time_ns == 0) {
-    return fmt::format("position {} (before the first entry)", moment.position);
-  }
-  const std::time_t seconds = moment.time_ns / kNsPerSecond;
-  return fmt::format("position {} ({:%Y-%m-%dT%H:%M:%S}.{:09}Z)", moment.position,
-                     fmt::gmtime(seconds), moment.time_ns % kNsPerSecond);
 }
 
 }  // namespace lockstep

@@ -39,8 +39,11 @@ struct SeedSummary {
   std::vector<PeerEnd> peers{};
   std::uint64_t last_payment_id = 0;
   std::vector<OpenItem> withdrawals{};
-  // GuardSeed has changed the custody. The other fields describe the state before that.
-  bool is_guarded = false;
+  // What lost_tail.h has changed. The other fields describe the state before that.
+  bool guards_custody = false;
+  bool guards_sessions = false;
+
+  [[nodiscard]] bool is_guarded() const { return guards_custody || guards_sessions; }
 };
 
 // Leaves the position and the digest to the caller.

@@ -1,4 +1,4 @@
-#include "apps/inspect/stored_log.h"
+#include "log_replay/stored_log.h"
 
 #include <fmt/format.h>
 

@@ -1,0 +1,59 @@
+// Turns a replay into a seed: a backup without a log, from which the nodes of a new cluster start.
+// Equal replays give equal states, on any machine and at any time.
+//
+// Shape: Open, replay into state(), Finish.
+// Threads: one per object.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+
+#include "backup/backup_manifest.h"
+#include "base/state_machine.h"
+#include "base/status.h"
+#include "engine/config/engine_limits.h"
+#include "log_replay/lost_tail.h"
+#include "log_replay/seed_summary.h"
+
+namespace lockstep {
+
+struct BuiltSeed {
+  BackupManifest manifest;  // not written yet
+  SeedSummary summary;
+};
+
+class SeedBuilder {
+ public:
+  explicit SeedBuilder(const EngineLimits& limits);
+  ~SeedBuilder();
+
+  // The replay completes this history, which must end between the snapshot and the last entry.
+  // Errors: see HistoryRecorder::Open.
+  [[nodiscard]] Status Open(const std::string& history_directory);
+
+  // Valid until Finish.
+  [[nodiscard]] StateMachine& state();
+
+  // Writes the seed into `directory`, which must exist. `position` belongs to the last entry in the
+  // state. After an error, discard the directory. kCorruption: history ends elsewhere. kIoError.
+  [[nodiscard]] Result<BuiltSeed> Finish(std::int64_t position, LogTail tail, std::string origin,
+                                         const std::string& directory);
+
+ private:
+  struct OfflineExchange;
+
+  [[nodiscard]] Status WriteHistory(std::int64_t position, const std::string& directory) const;
+  [[nodiscard]] Status WriteState(std::int64_t position, const std::string& directory) const;
+
+  const EngineLimits limits_;
+  std::unique_ptr<OfflineExchange> exchange_;
+};
+
+// Continues a stopped standalone exchange. Recovers its log as a start does, so nothing is lost even
+// after a kill. kNotFound: there is no log. kAlreadyExists: the exchange is running.
+[[nodiscard]] Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
+                                                     const EngineLimits& limits,
+                                                     const std::string& directory);
+
+}  // namespace lockstep
