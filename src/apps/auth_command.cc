@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "apps/common/command_error.h"
 #include "apps/common/etcd_options.h"
 #include "apps/common/http_options.h"
 #include "apps/common/password_prompt.h"
@@ -52,16 +53,8 @@ struct AuthArguments {
 };
 using Shared = std::shared_ptr<AuthArguments>;
 
-void PrintAuthError(const std::string& text) { std::fprintf(stderr, "auth: %s\n", text.c_str()); }
-
-int Fail(const Status& status) {
-  PrintAuthError(status.message());
-  return ExitCodeOf(status);
-}
-int Fail(const AuthError& error) {
-  PrintAuthError(error.message);
-  return kExitFailed;
-}
+int Fail(const Status& status) { return FailCommand("auth", status); }
+int Fail(const AuthError& error) { return FailCommand("auth", error.message); }
 
 // The caller is trusted: file permissions control who can open the store.
 Caller CommandLine() { return {.by = "CLI", .peer = {}, .client = {}, .is_trusted = true}; }
@@ -75,8 +68,8 @@ int Serve(AuthArguments& arguments) {
 template <class Action>
 int WithService(const AuthArguments& arguments, const Action& action) {
   if (!std::filesystem::exists(arguments.server.place.directory)) {
-    PrintAuthError(arguments.server.place.directory + ": no such directory");
-    return kExitBadInput;
+    return FailCommand("auth", arguments.server.place.directory + ": no such directory",
+                       kExitBadInput);
   }
   static const SystemClock clock;
   const auto service = AuthService::Open(arguments.server.place, arguments.server.users, clock);
@@ -221,8 +214,9 @@ int CreateKey(const AuthArguments& arguments) {
   if (!arguments.public_key_file.empty()) {
     auto text = ReadTextFile(arguments.public_key_file);
     if (!text || text->empty()) {
-      PrintAuthError(text ? arguments.public_key_file + " is empty" : text.error().message());
-      return kExitBadInput;
+      return FailCommand("auth",
+                         text ? arguments.public_key_file + " is empty" : text.error().message(),
+                         kExitBadInput);
     }
     public_key = std::move(*text);
   }
@@ -309,8 +303,7 @@ int RotateTokenKey(const AuthArguments& arguments) {
 
 int CreateFeedSecret(const AuthArguments& arguments) {
   if (std::filesystem::exists(arguments.file)) {
-    PrintAuthError(arguments.file + " already exists");
-    return kExitBadInput;
+    return FailCommand("auth", arguments.file + " already exists", kExitBadInput);
   }
   const auto secret = MasterKey::LoadOrCreate(arguments.file);
   return secret ? 0 : Fail(secret.error());

@@ -1,10 +1,10 @@
 // lockstep bench: forwards the whole command line to lockstep-tools, which contains the benchmarks.
 #include <CLI/CLI.hpp>
 #include <cstddef>
-#include <cstdio>
 #include <string>
 #include <vector>
 
+#include "apps/common/command_error.h"
 #include "apps/common/subcommands.h"
 #include "apps/tools_program.h"
 #include "base/exit_codes.h"
@@ -14,7 +14,7 @@ namespace lockstep {
 void AddBenchForwarding(CLI::App& root, const std::vector<std::string>& arguments) {
   root.add_subcommand("bench", "Benchmark one component of Lockstep on this machine")
       ->preparse_callback([arguments](std::size_t) {
-        std::fprintf(stderr, "bench: %s\n", ExecTools(arguments).message().c_str());
+        PrintError("bench", ExecTools(arguments).message());
         throw CLI::RuntimeError(kExitFailed);
       });
 }

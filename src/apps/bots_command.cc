@@ -3,6 +3,7 @@
 #include <memory>
 #include <string>
 
+#include "apps/common/command_error.h"
 #include "apps/common/stop_request.h"
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
@@ -16,15 +17,13 @@ namespace {
 int RunBotsCommand(BotsOptions options, const std::string& keys_path) {
   auto keys = ReadKeysFile(keys_path);
   if (!keys) {
-    std::fprintf(stderr, "bots: %s\n", keys.error().message().c_str());
-    return kExitBadInput;
+    return FailCommand("bots", keys.error().message(), kExitBadInput);
   }
   options.keys = *keys;
   const auto summary =
       (IsContractName(options.symbol) ? RunContractBots : RunBots)(options, WatchStopSignals());
   if (!summary) {
-    std::fprintf(stderr, "bots: %s\n", summary.error().message().c_str());
-    return kExitFailed;
+    return FailCommand("bots", summary.error().message());
   }
   std::fputs(summary->ToText(options.symbol).c_str(), stdout);
   return 0;

@@ -4,7 +4,6 @@
 
 #include <CLI/CLI.hpp>
 #include <cmath>
-#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -12,9 +11,9 @@
 #include <string>
 #include <vector>
 
+#include "apps/common/command_error.h"
 #include "apps/common/subcommands.h"
 #include "apps/tools_program.h"
-#include "base/exit_codes.h"
 #include "client/rest/rest_client.h"
 #include "planning/capacity_model.h"
 #include "planning/growth_forecast.h"
@@ -41,11 +40,6 @@ struct ForecastArguments {
   std::string prometheus;
   double days = 7;
 };
-
-int ReportCapacityError(const std::string& text) {
-  std::fprintf(stderr, "capacity: %s\n", text.c_str());
-  return kExitFailed;
-}
 
 // Formats with only the digits that matter: 0.2, 15 or 1200.
 std::string Amount(double value) {
@@ -127,7 +121,7 @@ void PrintPlan(const CapacityPlan& plan) {
 int ShowPlan(const CapacityArguments& arguments) {
   const auto figures = ReadFigures(arguments);
   if (!figures) {
-    return ReportCapacityError(figures.error().message());
+    return FailCommand("capacity", figures.error().message());
   }
   if (figures->other_work_percent > kMaxOtherWorkPercent) {
     const std::string busy = fmt::format(
@@ -135,13 +129,13 @@ int ShowPlan(const CapacityArguments& arguments) {
         "the machine",
         figures->other_work_percent);
     if (!arguments.allows_busy) {
-      return ReportCapacityError(busy + ". Measure an idle machine, or add --allow-busy");
+      return FailCommand("capacity", busy + ". Measure an idle machine, or add --allow-busy");
     }
     fmt::print("Warning: {}.\n\n", busy);
   }
   if (!arguments.save_path.empty() &&
       !(std::ofstream(arguments.save_path) << ToJson(*figures) << '\n').flush()) {
-    return ReportCapacityError(arguments.save_path + " cannot be written");
+    return FailCommand("capacity", arguments.save_path + " cannot be written");
   }
   PrintMachine(*figures, arguments.load);
   PrintPlan(MakeCapacityPlan(*figures, arguments.load));
@@ -187,12 +181,12 @@ int ShowForecast(const ForecastArguments& arguments) {
   };
   const auto rows = ForecastGrowth(run_query, arguments.days * kSecondsPerDay);
   if (!rows) {
-    return ReportCapacityError(arguments.prometheus + ": " + rows.error().message());
+    return FailCommand("capacity", arguments.prometheus + ": " + rows.error().message());
   }
   if (rows->empty()) {
-    return ReportCapacityError(
-        arguments.prometheus +
-        " has no metrics from Lockstep or its machines (deploy/prometheus.yml)");
+    return FailCommand("capacity",
+                       arguments.prometheus +
+                           " has no metrics from Lockstep or its machines (deploy/prometheus.yml)");
   }
   fmt::print("{:<34}{:<28}{:>7}{:>15}  {}\n", "limit", "where", "full", "daily growth", "reached");
   for (const ForecastRow& row : *rows) {

@@ -7,6 +7,7 @@
 #include <memory>
 #include <string>
 
+#include "apps/common/command_error.h"
 #include "apps/common/stop_request.h"
 #include "apps/common/subcommands.h"
 #include "base/clock.h"
@@ -25,16 +26,6 @@
 namespace lockstep {
 namespace {
 
-int FailDemo(const Status& status, int exit_code) {
-  std::fprintf(stderr, "demo: %s\n", status.message().c_str());
-  return exit_code;
-}
-
-int FailDemo(const Status& status) {
-  const bool is_bad_input = status.code() == StatusCode::kInvalidArgument;
-  return FailDemo(status, is_bad_input ? kExitBadInput : kExitFailed);
-}
-
 void PrintDemoReady() {
   std::puts("ready");
   std::fflush(stdout);
@@ -51,18 +42,18 @@ int RunWholeDemo(const DemoOptions& options) {
     return 0;
   }
   return stop.load() && status.code() == StatusCode::kUnavailable ? kExitInterrupted
-                                                                  : FailDemo(status);
+                                                                  : FailCommand("demo", status);
 }
 
 int RunDemoSend(const std::string& directory, const PlayTransfer& transfer) {
   auto chain =
       PlayChain::Open(fmt::format("{}/{}", directory, kPlayChainFile), PlayChain::IfMissing::kFail);
   if (!chain) {
-    return FailDemo(chain.error(), kExitBadInput);
+    return FailCommand("demo", chain.error().message(), kExitBadInput);
   }
   const auto transaction = chain->Send(transfer.address, transfer.asset, transfer.amount);
   if (!transaction) {
-    return FailDemo(transaction.error());
+    return FailCommand("demo", transaction.error());
   }
   std::puts(transaction->c_str());
   return 0;
@@ -72,7 +63,7 @@ int RunDemoHistory(const PastLogOptions& options) {
   const auto trades = WritePastLog(options, SystemClock().WallNs());
   if (!trades) {
     const bool is_in_use = trades.error().code() == StatusCode::kAlreadyExists;
-    return FailDemo(trades.error(), is_in_use ? kExitBadInput : kExitFailed);
+    return FailCommand("demo", trades.error().message(), is_in_use ? kExitBadInput : kExitFailed);
   }
   std::printf("generated %" PRIu64 " trades over %d d\n", *trades, options.days);
   return 0;
@@ -83,14 +74,14 @@ int RunDemoTrade(DemoBotsOptions options, const std::string& addresses,
   const auto parsed = ParseAddressList(addresses);
   const auto keys = ReadKeysFile(keys_path);
   if (!parsed || !keys) {
-    return FailDemo(parsed ? keys.error() : parsed.error(), kExitBadInput);
+    return FailCommand("demo", (parsed ? keys.error() : parsed.error()).message(), kExitBadInput);
   }
   options.addresses = *parsed;
   options.keys = *keys;
   options.on_ready = PrintDemoReady;
   const auto summary = RunDemoBots(options, WatchStopSignals());
   if (!summary) {
-    return FailDemo(summary.error(), kExitFailed);
+    return FailCommand("demo", summary.error().message());
   }
   std::fputs(summary->c_str(), stdout);
   return 0;
@@ -137,7 +128,7 @@ void AddDemoCustody(CLI::App& demo, int& exit_code) {
       ->check(CheckDemoPath);
   custody.callback([address, directory, &exit_code] {
     const Status status = RunPlayCustody(*address, *directory, PrintDemoReady, WatchStopSignals());
-    exit_code = status.ok() ? 0 : FailDemo(status);
+    exit_code = status.ok() ? 0 : FailCommand("demo", status);
   });
 }
 

@@ -13,6 +13,7 @@
 #include <system_error>
 #include <utility>
 
+#include "apps/common/command_error.h"
 #include "apps/common/progress_bar.h"
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
@@ -174,8 +175,7 @@ int RunReplayCommand(ReplayArguments arguments) {
     report = ExecuteReplay(arguments);
   }
   if (!report) {
-    std::fprintf(stderr, "replay: %s\n", report.error().message().c_str());
-    return ExitCodeOf(report.error());
+    return FailCommand("replay", report.error());
   }
   std::fputs(report->ToText().c_str(), stdout);
   if (!arguments.report_path.empty()) {
@@ -183,8 +183,7 @@ int RunReplayCommand(ReplayArguments arguments) {
     file << report->ToJson();
     file.close();
     if (!file) {
-      std::fprintf(stderr, "replay: cannot write %s\n", arguments.report_path.c_str());
-      return kExitFailed;
+      return FailCommand("replay", "cannot write " + arguments.report_path);
     }
   }
   return report->unexpected_rejects == 0 ? 0 : kExitFailed;

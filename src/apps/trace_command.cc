@@ -6,11 +6,11 @@
 
 #include <CLI/CLI.hpp>
 #include <cstdint>
-#include <cstdio>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "apps/common/command_error.h"
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
 #include "base/time_units.h"
@@ -118,9 +118,7 @@ Result<bool> ShowTracesAt(const std::string& address, const std::string& id) {
 int ShowTrace(const TraceArguments& arguments) {
   const auto known = ShowTracesAt(arguments.http, arguments.id);
   if (!known) {
-    std::fprintf(stderr, "trace: %s: %s\n", arguments.http.c_str(),
-                 known.error().message().c_str());
-    return kExitFailed;
+    return FailCommand("trace", arguments.http + ": " + known.error().message());
   }
   bool found = *known;
   if (!found) {  // another node of the cluster may have served the request
@@ -132,8 +130,8 @@ int ShowTrace(const TraceArguments& arguments) {
     }
   }
   if (!found) {
-    std::fprintf(stderr, "trace: no request with the header X-Request-Id: %s is known here\n",
-                 arguments.id.c_str());
+    PrintError("trace",
+               "no request with the header X-Request-Id: " + arguments.id + " is known here");
   }
   return found ? 0 : kExitFailed;
 }

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <utility>
 
+#include "apps/common/command_error.h"
+#include "apps/common/operator_keys.h"
 #include "base/exit_codes.h"
 #include "net/http_request.h"
 
@@ -40,7 +42,7 @@ RestParameters AdminArguments::ToRequest() const {
 int PrintAdminResponse(const AdminArguments& arguments, const Result<RestResponse>& response,
                        AdminView view) {
   if (!response) {
-    return AdminFailure(response.error());
+    return FailCommand("admin", response.error());
   }
   const bool done = response->status == kHttpOk;
   if (arguments.json) {
@@ -48,21 +50,21 @@ int PrintAdminResponse(const AdminArguments& arguments, const Result<RestRespons
   } else if (done) {
     std::fputs(AdminText(view, response->body).c_str(), stdout);
   } else {
-    PrintAdminError(AdminErrorText(static_cast<int>(response->status), response->body));
+    PrintError("admin", AdminErrorText(static_cast<int>(response->status), response->body));
   }
   const std::string remainder =
       done && view == AdminView::kAction ? UnfinishedText(response->body) : "";
   if (!remainder.empty()) {
     std::fflush(stdout);
-    PrintAdminError(remainder);
+    PrintError("admin", remainder);
   }
   return done && remainder.empty() ? 0 : kExitFailed;
 }
 
 int SendAdminRequest(const AdminArguments& arguments, const std::string& node, RestMethod method,
                      std::string_view path, AdminView view) {
-  AdminConnection connection(node, arguments.keys);
-  return PrintAdminResponse(arguments, connection.Send(method, path, arguments.ToRequest()), view);
+  OperatorClient client(node, FindOperatorKey(arguments.keys));
+  return PrintAdminResponse(arguments, client.Send(method, path, arguments.ToRequest()), view);
 }
 
 CLI::App& AdminBuilder::Command(const char* name, const char* help) const {
@@ -124,7 +126,7 @@ void AdminBuilder::SendsToVenue(CLI::App& command, RestMethod method, std::strin
                                 AdminView view) const {
   CallsVenue(command, [method, path, view](const VenueContext& context) {
     const auto response =
-        context.connection.Send(method, context.venue.Path(path), context.arguments.ToRequest());
+        context.client.Send(method, context.venue.Path(path), context.arguments.ToRequest());
     return PrintAdminResponse(context.arguments, response, view);
   });
 }
@@ -132,10 +134,10 @@ void AdminBuilder::SendsToVenue(CLI::App& command, RestMethod method, std::strin
 void AdminBuilder::CallsVenue(CLI::App& command,
                               std::function<int(const VenueContext&)> run) const {
   Calls(command, [given = arguments_, run = std::move(run)] {
-    AdminConnection connection(given->http, given->keys);
-    const auto venue = connection.FindVenue();
-    return venue ? run({.arguments = *given, .connection = connection, .venue = *venue})
-                 : AdminFailure(venue.error());
+    OperatorClient client(given->http, FindOperatorKey(given->keys));
+    const auto venue = FindAdminVenue(client);
+    return venue ? run({.arguments = *given, .client = client, .venue = *venue})
+                 : FailCommand("admin", venue.error());
   });
 }
 

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "apps/admin/admin_connection.h"
+#include "apps/admin/admin_reads.h"
 #include "apps/admin/admin_text.h"
 #include "base/status.h"
 #include "client/rest/rest_client.h"
@@ -46,7 +46,7 @@ using SharedAdminArguments = std::shared_ptr<AdminArguments>;
 // What a command that may span clusters works with.
 struct VenueContext {
   const AdminArguments& arguments;
-  AdminConnection& connection;
+  OperatorClient& client;
   const AdminVenue& venue;
 };
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "apps/admin/admin_builder.h"
-#include "apps/admin/admin_connection.h"
 #include "apps/admin/admin_text.h"
+#include "apps/common/command_error.h"
 #include "apps/common/subcommands.h"
 #include "audit/audit_file.h"
 #include "base/exit_codes.h"
@@ -23,7 +23,7 @@ namespace {
 int VerifyAuditFile(const std::string& path) {
   const auto scan = ScanAuditFile(path, [](std::string_view, std::int64_t) {});
   if (!scan) {
-    PrintAdminError(scan.error().message());
+    PrintError("admin", scan.error().message());
     return scan.error().code() == StatusCode::kNotFound ? kExitBadInput : kExitFailed;
   }
   std::printf("%llu lines, each follows from the one before; last hash %s\n",

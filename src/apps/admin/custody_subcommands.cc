@@ -2,7 +2,7 @@
 #include <CLI/CLI.hpp>
 
 #include "apps/admin/admin_builder.h"
-#include "apps/admin/admin_connection.h"
+#include "apps/admin/admin_reads.h"
 #include "apps/admin/admin_text.h"
 #include "client/rest/rest_request.h"
 #include "protocol/text/json_reader.h"
@@ -71,8 +71,8 @@ void AddAllowlistCommand(const AdminBuilder& build, CLI::App& command, RestMetho
 int ListWithdrawals(const VenueContext& context) {
   RestParameters parameters = context.arguments.ToRequest();
   for (;;) {
-    const auto page = context.connection.ReadPage(
-        context.venue.Path("/admin/v1/custody/withdrawals"), parameters);
+    const auto page = ReadAdminPage(
+        context.client, context.venue.Path("/admin/v1/custody/withdrawals"), parameters);
     if (const int code = PrintAdminResponse(context.arguments, page, AdminView::kWithdrawals);
         code != 0) {
       return code;

@@ -10,8 +10,10 @@
 #include <vector>
 
 #include "apps/admin/admin_builder.h"
-#include "apps/admin/admin_connection.h"
+#include "apps/admin/admin_reads.h"
 #include "apps/admin/admin_text.h"
+#include "apps/common/command_error.h"
+#include "apps/common/operator_keys.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
 #include "base/strings.h"
@@ -49,7 +51,8 @@ Result<FoundCustomer> LookUpCustomer(const AdminArguments& arguments,
                                      const CustomerChoice& choice) {
   std::uint64_t number = 0;
   const bool is_number = !choice.is_name && ParseExact(choice.customer, number);
-  AdminConnection auth(choice.auth.empty() ? arguments.http : choice.auth, arguments.keys);
+  OperatorClient auth(choice.auth.empty() ? arguments.http : choice.auth,
+                      FindOperatorKey(arguments.keys));
   const auto response =
       auth.Send(RestMethod::kGet, "/auth/v1/customer",
                 RestParameters().Add(is_number ? "accountId" : "name", choice.customer));
@@ -77,8 +80,8 @@ Result<FoundCustomer> LookUpCustomer(const AdminArguments& arguments,
   if (is_unknown) {
     return FoundCustomer{.accounts = {number}};  // no user owns this account
   }
-  PrintAdminError("this covers only account " + choice.customer +
-                  ", not its owner's keys or other accounts: " + reason);
+  PrintError("admin", "this covers only account " + choice.customer +
+                          ", not its owner's keys or other accounts: " + reason);
   return FoundCustomer{.accounts = {number}, .lookup_failed = !has_no_service};
 }
 
@@ -96,15 +99,15 @@ int PrintCustomer(const VenueContext& context, const FoundCustomer& customer) {
       if (!cluster.empty()) {
         parameters.Add("cluster", cluster);
       }
-      const auto response = context.connection.Send(
+      const auto response = context.client.Send(
           RestMethod::kGet, context.venue.Path("/admin/v1/account/overview"), parameters);
       if (HasErrorCode(response, kNoSuchAccountCode)) {
         continue;
       }
       const auto overview = RequireOk(response);
       if (!overview) {
-        PrintAdminError((cluster.empty() ? "" : "cluster " + cluster + " is missing: ") +
-                        overview.error().message());
+        PrintError("admin", (cluster.empty() ? "" : "cluster " + cluster + " is missing: ") +
+                                overview.error().message());
         exit_code = kExitFailed;
         break;
       }
@@ -113,8 +116,7 @@ int PrintCustomer(const VenueContext& context, const FoundCustomer& customer) {
       is_known = true;
     }
   }
-  return is_known || exit_code != 0 ? exit_code
-                                    : AdminFailure({StatusCode::kNotFound, "no such account"});
+  return is_known || exit_code != 0 ? exit_code : FailCommand("admin", "no such account");
 }
 
 using CustomerCommand = std::function<int(const VenueContext&, const FoundCustomer&)>;
@@ -125,11 +127,11 @@ CustomerCommand ForEachAccount(RestMethod method, std::string_view path) {
     int worst = 0;
     for (const std::uint64_t account : customer.accounts) {
       const auto response =
-          context.connection.Send(method, context.venue.Path(path),
-                                  context.arguments.ToRequest().Add("accountId", account));
+          context.client.Send(method, context.venue.Path(path),
+                              context.arguments.ToRequest().Add("accountId", account));
       worst = std::max(worst, PrintAdminResponse(context.arguments, response, AdminView::kAction));
       if (!RequireOk(response)) {
-        PrintAdminError("the action failed for account " + std::to_string(account));
+        PrintError("admin", "the action failed for account " + std::to_string(account));
       }
     }
     return worst;
@@ -150,11 +152,11 @@ CLI::App& AddCustomerCommand(const AdminBuilder& build, CLI::App& group, const c
   build.CallsVenue(command, [choice, run](const VenueContext& context) {
     const auto customer = LookUpCustomer(context.arguments, *choice);
     if (!customer) {
-      return AdminFailure(customer.error());
+      return FailCommand("admin", customer.error());
     }
     if (!context.venue.is_coordinator) {
-      PrintAdminError(context.arguments.http +
-                      " is not a Coordinator, so this covers only its own cluster");
+      PrintError("admin", context.arguments.http +
+                              " is not a Coordinator, so this covers only its own cluster");
     }
     return std::max(run(context, *customer), customer->lookup_failed ? kExitFailed : 0);
   });

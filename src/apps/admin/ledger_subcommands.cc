@@ -12,8 +12,9 @@
 #include <vector>
 
 #include "apps/admin/admin_builder.h"
-#include "apps/admin/admin_connection.h"
+#include "apps/admin/admin_reads.h"
 #include "apps/admin/admin_text.h"
+#include "apps/common/command_error.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
 #include "base/strings.h"
@@ -45,8 +46,9 @@ void ReadsClusters(const AdminBuilder& build, CLI::App& command, const ReadClust
         parameters.Add("cluster", cluster);
       }
       if (const Status status = read(context, cluster, parameters); !status.ok()) {
-        PrintAdminError("the output is incomplete: " +
-                        (cluster.empty() ? "" : "cluster " + cluster + ": ") + status.message());
+        PrintError("admin", "the output is incomplete: " +
+                                (cluster.empty() ? "" : "cluster " + cluster + ": ") +
+                                status.message());
         exit_code = kExitFailed;
       }
     }
@@ -67,7 +69,7 @@ Status ExportPages(const VenueContext& context, std::string_view path, RestParam
       of_page.Add("after", cursor);
     }
     LOCKSTEP_ASSIGN_OR_RETURN(auto page,
-                              context.connection.ReadPage(context.venue.Path(path), of_page));
+                              ReadAdminPage(context.client, context.venue.Path(path), of_page));
     std::string& text = page.body;
     if (!is_csv) {
       text.push_back('\n');
@@ -117,7 +119,7 @@ Status PrintHouseFunds(const VenueContext& context, const std::string& cluster,
                        const RestParameters& parameters) {
   LOCKSTEP_ASSIGN_OR_RETURN(
       const auto funds,
-      context.connection.ReadPage(context.venue.Path("/admin/v1/funds"), parameters));
+      ReadAdminPage(context.client, context.venue.Path("/admin/v1/funds"), parameters));
   std::fputs(ClusterText(cluster, funds.body, context.arguments.json).c_str(), stdout);
   return Status::Ok();
 }

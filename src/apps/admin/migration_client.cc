@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "apps/common/command_error.h"
 #include "base/clock.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
@@ -84,9 +85,8 @@ int MigrateSymbol(const MigrationContext& context, const std::string& symbol,
   for (;;) {
     const auto map = FetchMap(client, epoch);
     if (!map) {
-      std::fprintf(stderr, "admin: %s: %s. The migration continues in the background.\n",
-                   context.coordinator.c_str(), map.error().message().c_str());
-      return kExitFailed;
+      return FailCommand("admin", context.coordinator + ": " + map.error().message() +
+                                      ". The migration continues in the background.");
     }
     const ListedMigration* const migration = map->FindMigration(symbol);
     std::string progress =
@@ -113,13 +113,10 @@ int DrainCluster(const MigrationContext& context, const std::string& cluster,
   RestClient client(context.coordinator);
   const auto map = FetchMap(client, 0);
   if (!map) {
-    std::fprintf(stderr, "admin: %s: %s\n", context.coordinator.c_str(),
-                 map.error().message().c_str());
-    return kExitFailed;
+    return FailCommand("admin", context.coordinator + ": " + map.error().message());
   }
   if (map->FindCluster(cluster) == nullptr) {
-    std::fprintf(stderr, "admin: there is no cluster %s\n", cluster.c_str());
-    return kExitFailed;
+    return FailCommand("admin", "there is no cluster " + cluster);
   }
   int migrated = 0;
   for (const PlacedSymbol& symbol : map->symbols) {

@@ -12,6 +12,6 @@ namespace lockstep {
 // Returns the exit code: 1 if the node rejected the command or did not respond, 2 if there is no
 // key. Reports both errors on stderr.
 [[nodiscard]] int SendNodeAction(const ClusterArguments& arguments, const std::string& address,
-                                 std::string_view path, RestParameters parameters);
+                                 std::string_view path, const RestParameters& parameters);
 
 }  // namespace lockstep

@@ -5,7 +5,6 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdint>
-#include <cstdio>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -19,6 +18,7 @@
 #include "apps/cluster/cluster_promote_command.h"
 #include "apps/cluster/cluster_recover_command.h"
 #include "apps/cluster/cluster_upgrade_command.h"
+#include "apps/common/command_error.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/subcommands.h"
 #include "apps/setup/setup_commands.h"
@@ -156,8 +156,7 @@ int SendLeaderAction(const Arguments& arguments, std::string_view path) {
   }
   const SurveyedNode* const leader = LeaderOf(all);
   if (leader == nullptr) {
-    PrintClusterError("no node accepts commands now");
-    return kExitFailed;
+    return FailCommand("cluster", "no node accepts commands now");
   }
   return SendNodeAction(arguments, leader->addresses.rest, path, {});
 }
@@ -168,9 +167,9 @@ int Purge(const Arguments& arguments) {
   std::vector<LogNeed> needs;
   for (const SurveyedNode& seen : all) {
     if (!seen.status) {
-      PrintClusterError(fmt::format("member {}: {}; it is unknown which part of the log it needs",
-                                    seen.addresses.id, seen.trouble));
-      return kExitFailed;
+      return FailCommand("cluster",
+                         fmt::format("member {}: {}; it is unknown which part of the log it needs",
+                                     seen.addresses.id, seen.trouble));
     }
     needs.push_back({.older_snapshot = seen.status->older_snapshot});
   }
@@ -179,8 +178,7 @@ int Purge(const Arguments& arguments) {
   }
   const std::int64_t position = PurgeablePosition(needs, INT64_MAX);
   if (position == 0) {
-    PrintClusterError("a node has fewer than two snapshots: it needs the whole log");
-    return kExitFailed;
+    return FailCommand("cluster", "a node has fewer than two snapshots: it needs the whole log");
   }
   int outcome = 0;
   for (const SurveyedNode& seen : all) {
@@ -198,8 +196,7 @@ int CreateClassArchive() {
   java.jars = AeronJars();
   const std::string path = AeronClassArchive();
   if (const Status written = WriteClassArchive(java, path); !written.ok()) {
-    PrintClusterError(written.message());
-    return kExitFailed;
+    return FailCommand("cluster", written.message());
   }
   fmt::print("{}\n", path);
   return 0;

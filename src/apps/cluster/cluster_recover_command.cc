@@ -82,7 +82,7 @@ int RecoverCluster(const ClusterArguments& arguments, bool accepts_loss) {
     parameters.Add("without", fmt::format("{}", fmt::join(survey.missing, ",")));
     parameters.Add("clusterId", id);
     outcome = std::max(outcome, SendNodeAction(arguments, seen->addresses.rest,
-                                               "/cluster/v1/recover", std::move(parameters)));
+                                               "/cluster/v1/recover", parameters));
   }
   return outcome;
 }

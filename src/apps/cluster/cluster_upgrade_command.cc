@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "apps/cluster/cluster_action.h"
+#include "apps/common/command_error.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/printed_command.h"
 #include "base/exit_codes.h"
@@ -143,20 +144,19 @@ std::string PlanJson(const UpgradePlan& plan, const std::vector<SurveyedNode>& a
 // Asks the leader to activate the rules, and waits until they are in force on all members.
 int Activate(const ClusterArguments& arguments, const SurveyedNode* leader) {
   if (leader == nullptr) {
-    PrintClusterError("no node accepts commands now");
-    return kExitFailed;
+    return FailCommand("cluster", "no node accepts commands now");
   }
   if (!HasProgram(*leader->status, kThisProgram)) {
-    PrintClusterError(
+    return FailCommand(
+        "cluster",
         fmt::format("the rules cannot be activated yet: member {} at {} is the leader and runs a "
                     "different version",
                     leader->addresses.id, leader->addresses.rest));
-    return kExitFailed;
   }
   RestParameters parameters;
   parameters.Add("rules", static_cast<std::uint64_t>(kNewestRules));
   const int exit_code =
-      SendNodeAction(arguments, leader->addresses.rest, "/cluster/v1/rules", std::move(parameters));
+      SendNodeAction(arguments, leader->addresses.rest, "/cluster/v1/rules", parameters);
   for (int polls = 0; exit_code == 0 && polls < kPollsAfterActivation; ++polls) {
     if (std::ranges::all_of(QueryAllNodes(leader->addresses.rest), FollowsNewestRules)) {
       return 0;
@@ -164,7 +164,7 @@ int Activate(const ClusterArguments& arguments, const SurveyedNode* leader) {
     std::this_thread::sleep_for(kPollInterval);
   }
   if (exit_code == 0) {
-    PrintClusterError("not all members have reported the new rules yet: check again");
+    PrintError("cluster", "not all members have reported the new rules yet: check again");
   }
   return exit_code == 0 ? kExitFailed : exit_code;
 }

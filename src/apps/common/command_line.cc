@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "apps/common/command_error.h"
 #include "apps/common/program_commit.h"
 #include "base/exit_codes.h"
 #include "base/logging.h"
@@ -35,8 +36,7 @@ bool ChooseLogFormat() {
 int RunCommandLine(int argc, char** argv,
                    const std::function<void(CLI::App& root, int& exit_code)>& add_subcommands) {
   if (!ChooseLogFormat()) {
-    std::fputs("lockstep: LOCKSTEP_LOG_FORMAT must be text or json\n", stderr);
-    return kExitBadInput;
+    return FailCommand("lockstep", "LOCKSTEP_LOG_FORMAT must be text or json", kExitBadInput);
   }
   int exit_code = 0;
   CLI::App root("Lockstep: an exchange that matches in lockstep", "lockstep");

@@ -1,7 +1,6 @@
 #include "apps/setup/operator_session.h"
 
 #include <chrono>
-#include <cstddef>
 #include <cstdint>
 #include <cstdio>
 #include <string>
@@ -9,12 +8,12 @@
 #include <thread>
 
 #include "apps/admin/admin_text.h"
+#include "apps/common/operator_client.h"
 #include "base/clock.h"
 #include "base/os/plain_text.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "client/credentials.h"
-#include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
 #include "net/address.h"
 #include "net/http_request.h"
@@ -24,12 +23,6 @@
 #include "sequencer/members/node_status.h"
 
 namespace lockstep::setup {
-namespace {
-
-constexpr std::uint32_t kRequestLifeMs = 60'000;
-constexpr std::int64_t kResendNs = 45 * kNsPerSecond;
-
-}  // namespace
 
 Result<OperatorSession> OperatorSession::Open(const std::string& directory, int wait_s) {
   const auto keys = ReadKeysFile(directory + "/keys.json");
@@ -65,11 +58,11 @@ Result<OperatorSession> OperatorSession::Open(const std::string& directory, int 
 std::string OperatorSession::FindLeader() {
   SetStatusKey(keys_.admin);
   std::string trouble;
-  for (std::size_t at = 0; at < members_.size(); ++at) {
+  for (const std::string& member : members_) {
     MemberAddresses addresses;
-    addresses.rest = members_[at];
+    addresses.rest = member;
     const SurveyedNode seen = QueryNode(addresses);
-    trouble += "\n  " + members_[at] + ": ";
+    trouble += "\n  " + member + ": ";
     if (!seen.status) {
       trouble += seen.trouble;
     } else if (!seen.status->takes_commands) {
@@ -79,7 +72,7 @@ std::string OperatorSession::FindLeader() {
       // A symbol that is created under earlier rules lacks the default limits.
       trouble += "leads, but has not activated the newest rules";
     } else {
-      leader_ = at;
+      leader_ = member;
       const Status known = Administer(RestMethod::kGet, "/admin/v1/operator", {});
       if (known.ok()) {
         return {};
@@ -92,25 +85,16 @@ std::string OperatorSession::FindLeader() {
 
 Result<std::string> OperatorSession::Send(const Credentials& key, RestMethod method,
                                           std::string_view path, const RestParameters& parameters) {
-  const SystemClock clock;
-  const RestRequest request =
-      MakeSignedRequest(method, path, parameters, key, clock.WallNs() / kNsPerUs, kRequestLifeMs);
-  const std::int64_t end_ns = clock.MonotonicNs() + kResendNs;
-  while (clock.MonotonicNs() < end_ns) {
-    const auto response = RestClient(leader()).Send(request);
-    if (response && response->status == kHttpOk) {
-      return response->body;
-    }
-    if (response && response->IsDefinite() && response->status != kHttpTemporaryRedirect) {
-      return Error(response->body.contains("\"code\":-9003") ? StatusCode::kAlreadyExists
-                                                             : StatusCode::kUnavailable,
-                   AdminErrorText(static_cast<int>(response->status), response->body));
-    }
-    leader_ = (leader_ + 1) % members_.size();
-    std::this_thread::sleep_for(std::chrono::milliseconds(100));
+  OperatorClient client(leader_, key);
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto response,
+                            client.SendToLeader(members_, method, path, parameters));
+  leader_ = client.address();
+  if (response.status != kHttpOk) {
+    return Error(response.body.contains("\"code\":-9003") ? StatusCode::kAlreadyExists
+                                                          : StatusCode::kUnavailable,
+                 AdminErrorText(static_cast<int>(response.status), response.body));
   }
-  return Error(StatusCode::kUnavailable,
-               "no leader responded to " + std::string(path) + ": repeat this command");
+  return response.body;
 }
 
 Status OperatorSession::Administer(RestMethod method, std::string_view path,

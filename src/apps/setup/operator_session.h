@@ -2,7 +2,6 @@
 // Threads: the main thread, before any other starts.
 #pragma once
 
-#include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,7 +27,7 @@ class OperatorSession {
                                   const RestParameters& parameters);
 
   [[nodiscard]] const KeysFile& keys() const { return keys_; }
-  [[nodiscard]] const std::string& leader() const { return members_[leader_]; }
+  [[nodiscard]] const std::string& leader() const { return leader_; }
 
  private:
   // Returns why the cluster is not ready; empty: it is.
@@ -36,7 +35,7 @@ class OperatorSession {
 
   KeysFile keys_;
   std::vector<std::string> members_;
-  std::size_t leader_ = 0;
+  std::string leader_;
 };
 
 }  // namespace lockstep::setup

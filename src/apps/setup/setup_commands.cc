@@ -7,6 +7,7 @@
 #include <memory>
 #include <string>
 
+#include "apps/common/command_error.h"
 #include "apps/common/password_prompt.h"
 #include "apps/setup/bundle_installer.h"
 #include "apps/setup/bundle_writer.h"
@@ -14,7 +15,6 @@
 #include "apps/setup/cluster_plan.h"
 #include "apps/setup/first_market.h"
 #include "apps/setup/operator_session.h"
-#include "base/exit_codes.h"
 #include "base/status.h"
 #include "net/web/trusted_proxies.h"
 #include "node/cluster/cluster_survey.h"
@@ -151,8 +151,7 @@ void AddSetupCommands(CLI::App& cluster, int& exit_code) {
                                              "directory, and takes neither --node nor --keys");
           if (!status.ok()) {
             std::fflush(stdout);
-            PrintClusterError(status.message());
-            exit_code = ExitCodeOf(status);
+            exit_code = FailCommand("cluster", status);
           }
         });
   };

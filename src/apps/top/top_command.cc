@@ -13,6 +13,7 @@
 #include <thread>
 #include <vector>
 
+#include "apps/common/command_error.h"
 #include "apps/common/subcommands.h"
 #include "apps/top/terminal.h"
 #include "apps/top/top_model.h"
@@ -248,8 +249,8 @@ Status Top::ShowOnce() {
 
 int RunTop(const TopArguments& arguments) {
   if (!arguments.once && !Terminal::IsInteractive()) {
-    std::fputs("top: this is not a terminal; --once prints a single frame\n", stderr);
-    return kExitBadInput;
+    return FailCommand("top", "this is not a terminal; --once prints a single frame",
+                       kExitBadInput);
   }
   StopOnSignals();
   Top top;
@@ -258,8 +259,7 @@ int RunTop(const TopArguments& arguments) {
     status = arguments.once ? top.ShowOnce() : top.Watch();
   }
   if (!status.ok()) {
-    std::fprintf(stderr, "top: %s\n", status.message().c_str());
-    return ExitCodeOf(status);
+    return FailCommand("top", status);
   }
   return 0;
 }
