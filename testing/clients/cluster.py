@@ -11,6 +11,7 @@ import tempfile
 import pytest
 import requests
 from exchange import LOCKSTEP, ROOT, wait_until
+from local_node import addresses, launch, remove_drivers, write_settings
 from local_processes import free_ports
 
 MEMBERS = range(3)
@@ -34,8 +35,7 @@ def start_haproxy(shipped, changes, directory):
     path.write_text(settings)
     checked = subprocess.run([HAPROXY, "-c", "-f", str(path)], capture_output=True, text=True)
     assert checked.returncode == 0 and "WARNING" not in checked.stderr, checked.stderr
-    with open(directory / "haproxy.log", "ab") as output:
-        return subprocess.Popen([HAPROXY, "-db", "-f", str(path)], stdout=output, stderr=output)
+    return launch(directory / "haproxy.log", HAPROXY, "-db", "-f", path)
 
 
 def await_rules(urls, ca=None):
@@ -81,29 +81,17 @@ class Cluster:
             raise
         self.keys = json.loads((self.data / "keys/dev-keys.json").read_text())
 
-    def _write_settings(self):
-        members = "".join(
-            f'\n[[cluster.members]]\nid = {member}\nhost = "127.0.0.1"\nport = {port + 2}\n'
-            f'rest = "127.0.0.1:{port}"\nsbe = "127.0.0.1:{port + 1}"\n'
-            for member, port in enumerate(self.http))
+    def _write_settings(self, **more):
         for member, port in enumerate(self.http):
-            (self.data / f"node{member}.toml").write_text(
-                f'[exchange]\nlisten = "127.0.0.1:{port}"\nsbe = "127.0.0.1:{port + 1}"\ndata = "{self.data}/node{member}"\n'
-                f'keys = "{self.data}/keys"\n\n[cluster]\nmember = {member}\n'
-                f'driver_directory = "{self._driver_directory(port)}"\n{self.settings}{members}')
-
-    @staticmethod
-    def _driver_directory(port):
-        return f"/dev/shm/lockstep-clients-{port}"
+            write_settings(self.data / f"node{member}.toml", port, self.data / f"node{member}", self.data / "keys",
+                           member=member, members=[*map(addresses, self.http)], consensus=self.settings, **more)
 
     def node_options(self, member):
         return self.options
 
     def start(self, member):
-        with open(self.data / f"node{member}.log", "ab") as output:
-            self.nodes[member] = subprocess.Popen(
-                [self.programs[member], "node", "--dev", *self.node_options(member), "--config", str(self.data / f"node{member}.toml")],
-                stdout=output, stderr=output)
+        self.nodes[member] = launch(self.data / f"node{member}.log", self.programs[member], "node", "--dev", *self.node_options(member),
+                                    "--config", self.data / f"node{member}.toml")
 
     def _start_proxy(self, http, binary):
         changes = {"bind :8000": f"bind 127.0.0.1:{http}", "bind :9000": f"bind 127.0.0.1:{binary}"}
@@ -165,6 +153,5 @@ class Cluster:
             if process is not None and process.poll() is None:
                 process.send_signal(signal.SIGKILL)
                 process.wait()
-        for port in self.http:
-            shutil.rmtree(self._driver_directory(port), ignore_errors=True)
+        remove_drivers(*self.http)
         self.directory.cleanup()

@@ -2,7 +2,6 @@
 
 import json
 import pathlib
-import shutil
 import signal
 import subprocess
 import tempfile
@@ -10,6 +9,7 @@ import tempfile
 import requests
 from cluster import await_rules
 from exchange import LOCKSTEP, wait_until
+from local_node import addresses, launch, remove_drivers, write_settings
 from local_processes import free_ports
 
 SYMBOLS = {"A": ("BTCUSDT", 1), "B": ("ETHUSDT", 2)}
@@ -73,28 +73,21 @@ class Clusters:
     def address(self, cluster, member=0):
         return f"127.0.0.1:{self.http[cluster, member]}"
 
-    def _write_settings(self, node):
-        name, member = node
-        port = self.http[node]
-        text = (f'[exchange]\nlisten = "127.0.0.1:{port}"\nsbe = "127.0.0.1:{port + 1}"\ndata = "{self.data}/{name}{member}"\n'
-                f'keys = "{self.data}/keys"\n[coordinator]\nservice = "{self.coordinator}"\ncluster = "{name}"\n{self.sections}\n')
+    def _sections_of(self, name):
+        text = f'[coordinator]\nservice = "{self.coordinator}"\ncluster = "{name}"\n{self.sections}\n'
         if self.certificate:
             text += f'[tls]\ncertificate = "{self.certificate}/chain.pem"\nkey = "{self.certificate}/key.pem"\nca = "{self.certificate}/chain.pem"\n'
-        if self.nodes > 1:
-            text += f'[cluster]\nmember = {member}\ndriver_directory = "{self._driver_directory(node)}"\n{self.consensus}\n'
-            for other in range(self.nodes):
-                at = self.http[name, other]
-                text += (f'[[cluster.members]]\nid = {other}\nhost = "127.0.0.1"\nport = {at + 2}\n'
-                         f'rest = "{self.scheme}://127.0.0.1:{at}"\nsbe = "127.0.0.1:{at + 1}"\n')
-        (self.data / f"{name}{member}.toml").write_text(text)
+        return text
 
-    def _driver_directory(self, node):
-        return f"/dev/shm/lockstep-clients-{self.http[node]}"
+    def _write_settings(self, node):
+        name, member = node
+        members = [addresses(self.http[name, other], rest=f"{self.scheme}://{self.address(name, other)}") for other in range(self.nodes)]
+        write_settings(self.data / f"{name}{member}.toml", self.http[node], self.data / f"{name}{member}", self.data / "keys", self._sections_of(name),
+                       member, members if self.nodes > 1 else (), self.consensus)
 
     def _run(self, label, *arguments):
         ca_options = ["--ca", self.ca] if self.ca else []
-        with open(self.data / f"{label}.log", "ab") as output:
-            self.processes[label] = subprocess.Popen([LOCKSTEP, *ca_options, *arguments], stdout=output, stderr=output)
+        self.processes[label] = launch(self.data / f"{label}.log", LOCKSTEP, *ca_options, *arguments)
 
     def node_options(self, node):
         return self.options
@@ -164,6 +157,5 @@ class Clusters:
             if process.poll() is None:
                 process.send_signal(signal.SIGKILL)
                 process.wait()
-        for node in self.http:
-            shutil.rmtree(self._driver_directory(node), ignore_errors=True)
+        remove_drivers(*self.http.values())
         self.directory.cleanup()

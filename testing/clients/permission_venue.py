@@ -1,8 +1,6 @@
 """An exchange with the settings of a new installation, every kind of credential, and a customer who has something to lose."""
 
 import json
-import pathlib
-import shutil
 import time
 
 import requests
@@ -13,6 +11,7 @@ from exchange import wait_until
 from fix_client import FixClient
 from fix_exchange import FixPorts
 from futures import Feeds, accepts_orders
+from local_node import addresses, remove_drivers, write_settings
 from local_processes import TIMEOUT_S, fetch, free_ports
 from permission_ports import PERMISSIONS, Credential
 from rest import Rest, now_ms
@@ -48,7 +47,7 @@ class PermissionVenue(FixPorts, Venue):
     `member` is the address of a replicated node beside the two clusters, because only such a node serves /cluster."""
 
     def __init__(self, auth, auth_data):
-        self.options, self.feeds, self.driver = [], None, None
+        self.options, self.feeds, self.member_port = [], None, free_ports(10)
         super().__init__(auth, auth_data, SETTINGS)
         self.node = self.address("A")
 
@@ -86,19 +85,15 @@ class PermissionVenue(FixPorts, Venue):
         if self.feeds:
             self.feeds.stop()
         super().stop()
-        if self.driver:
-            shutil.rmtree(self.driver, ignore_errors=True)
+        remove_drivers(self.member_port)
 
     def _run(self, label, *arguments):
         super()._run(label, *arguments, *(["--require-signed-routes", "--internal-addresses", "127.0.0.1"] if label == "coordinator" else []))
 
     def _start_member(self):
-        port = free_ports(10)
-        self.member, self.driver = f"127.0.0.1:{port}", pathlib.Path(f"/dev/shm/lockstep-clients-{port}")
-        sbe = f'sbe = "127.0.0.1:{port + 1}"'
-        (self.data / "member.toml").write_text(
-            f'[exchange]\nlisten = "{self.member}"\n{sbe}\ndata = "{self.data}/member"\n{self.sections}[cluster]\nmember = 0\ndriver_directory = "{self.driver}"\n'
-            f'[[cluster.members]]\nid = 0\nhost = "127.0.0.1"\nport = {port + 2}\nrest = "{self.member}"\n{sbe}\n')
+        port = self.member_port
+        self.member = f"127.0.0.1:{port}"
+        write_settings(self.data / "member.toml", port, self.data / "member", sections=self.sections, members=[addresses(port)])
         self._run("member", "node", "--config", self.data / "member.toml")
         wait_until(lambda: fetch(f"http://{self.member}/leaderz"))
 

@@ -7,6 +7,7 @@ import subprocess
 import tempfile
 
 import pytest
+from local_node import addresses, remove_drivers, write_settings
 from local_processes import LOCKSTEP, TIMEOUT_S, Process, fetch, free_ports, wait_until
 
 IS_ROOT = os.geteuid() == 0
@@ -36,15 +37,12 @@ class ServiceHost:
         self.settings = self.directory / "node.toml"
         self.port = free_ports(10)
         self.address = f"127.0.0.1:{self.port}"
-        self.driver = f"/dev/shm/{self.directory.name}"
+        remove_drivers(self.port)  # the user could not replace what an aborted test of root's has left
         self.processes = []
         self.configure(self.address)
 
     def configure(self, rest):
-        sbe = f'sbe = "127.0.0.1:{self.port + 1}"'
-        self.settings.write_text(f'[exchange]\nlisten = "{self.address}"\n{sbe}\ndata = "{self.data}"\n'
-                                 f'[cluster]\nmember = 0\ndriver_directory = "{self.driver}"\n'
-                                 f'[[cluster.members]]\nid = 0\nhost = "127.0.0.1"\nport = {self.port + 2}\nrest = "{rest}"\n{sbe}\n')
+        write_settings(self.settings, self.port, self.data, members=[addresses(self.port, rest=rest)])
         self.settings.chmod(0o644)
 
     def lockstep(self, *arguments, **options):
@@ -70,5 +68,5 @@ class ServiceHost:
     def __exit__(self, *_):
         for process in self.processes:
             process.kill()
-        shutil.rmtree(self.driver, ignore_errors=True)
+        remove_drivers(self.port)
         shutil.rmtree(self.directory)

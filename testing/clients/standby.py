@@ -5,13 +5,13 @@ import re
 import shutil
 import socket
 import socketserver
-import subprocess
 import threading
 import time
 
 import requests
 from cluster import TIMEOUT_S, Cluster
 from exchange import LOCKSTEP, wait_until
+from local_node import addresses, launch, remove_drivers, write_settings
 
 
 class SiteLink:
@@ -83,25 +83,18 @@ class TwoSites(Cluster):
         shutil.copytree(self.data / "keys", self.data / "standby-keys")
 
     def _write_settings(self):
-        super()._write_settings()
         self.link = SiteLink(self.http)
         port = self.http[0] + 32
         self.standby_address = f"127.0.0.1:{port}"
         self.standby_data, self.standby_config = self.data / "standby", self.data / "standby.toml"
-        section = f'\n[standby]\nhost = "127.0.0.1"\nport = {port + 2}\nrest = "{self.standby_address}"\nsbe = "127.0.0.1:{port + 1}"\n'
-        members = ""
-        for member, (own, relayed) in enumerate(zip(self.http, self.link.ports, strict=True)):
-            with open(self.data / f"node{member}.toml", "a") as file:
-                file.write(section)
-            members += (f'\n[[cluster.members]]\nid = {member}\nhost = "127.0.0.1"\nport = {own + 2}\npeer_port = {relayed}\n'
-                        f'rest = "127.0.0.1:{own}"\nsbe = "127.0.0.1:{own + 1}"\n')
-        self.standby_config.write_text(
-            f'[exchange]\nlisten = "{self.standby_address}"\nsbe = "127.0.0.1:{port + 1}"\ndata = "{self.standby_data}"\nkeys = "{self.data}/standby-keys"\n\n'
-            f'[cluster]\nmember = "standby"\ndriver_directory = "{self._driver_directory(port)}"\n{self.settings}{members}{section}{self.standby_settings}')
+        super()._write_settings(standby=addresses(port))
+        members = [addresses(own, peer_port=relayed) for own, relayed in zip(self.http, self.link.ports, strict=True)]
+        write_settings(self.standby_config, port, self.standby_data, self.data / "standby-keys",
+                       member="standby", members=members, consensus=self.settings, standby=addresses(port))
+        self.standby_config.write_text(self.standby_config.read_text() + self.standby_settings)
 
     def start_standby(self):
-        with open(self.data / "standby.log", "ab") as output:
-            self.standby = subprocess.Popen([LOCKSTEP, "node", "--config", self.standby_config], stdout=output, stderr=output)
+        self.standby = launch(self.data / "standby.log", LOCKSTEP, "node", "--config", self.standby_config)
         return self.standby
 
     def kill_standby(self):
@@ -145,5 +138,5 @@ class TwoSites(Cluster):
     def stop(self):
         self.kill_standby()
         self.link.close()
-        shutil.rmtree(self._driver_directory(self.http[0] + 32), ignore_errors=True)
+        remove_drivers(self.http[0] + 32)
         super().stop()

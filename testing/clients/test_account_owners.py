@@ -11,6 +11,7 @@ from binary_client import COMMANDS, SAMPLES, BinaryClient, error_of
 from customer_venue import admin, send
 from exchange import wait_until
 from fix_client import FixClient, limit_order, unique_name
+from local_node import addresses, member_tables
 from local_processes import LOCKSTEP, Process, fetch, free_ports
 from service_host import run
 from test_openapi_auth import PASSWORD
@@ -218,8 +219,8 @@ def test_an_embedded_service_moves_out_with_its_users(site):
 
 
 def test_several_members_cannot_embed_the_auth_service(site):
-    members = "".join(f'[[cluster.members]]\nid = {member}\nhost = "127.0.0.1"\nport = {20_000 + 10 * member}\nrest = "127.0.0.1:{member + 1}"\nsbe = "127.0.0.1:{member + 4}"\n'
-                      for member in range(3))
+    first = free_ports(30)
+    members = member_tables(addresses(port) for port in range(first, first + 30, 10))
     site.configure(f'[auth]\nservice = "embedded"\n[cluster]\nmember = 0\n{members}')
     for command in (["node"], ["cluster", "seed", "--from-journal", site.directory / "data", site.directory / "seed"], ["doctor"]):
         assert "cannot embed the Auth service" in run(LOCKSTEP, *command, "--config", site.settings, code=None)

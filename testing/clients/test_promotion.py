@@ -17,6 +17,7 @@ from custody import NO_RATE_LIMITS
 from exchange import LOCKSTEP, wait_until
 from fix_client import FixClient, limit_order
 from fix_exchange import MARKET_PORT_OFFSET, ORDER_PORT_OFFSET, listens
+from local_node import addresses, member_tables, write_settings
 from rest import Rest, now_ms
 from signed_api import SignedApi
 from standby import SiteLink, TwoSites
@@ -307,10 +308,7 @@ def check_a_fence_needs_the_key(sites):
 
 def start_three_from_seed(sites, seed):
     """The standby's machine becomes member 0. Two machines of the old cluster become the others."""
-    old = (sites.data / "node0.toml").read_text()
-    members = old[old.index("[[cluster.members]]"):old.index("[standby]")]
-    for offset in range(3):
-        members = re.sub(rf"\b{sites.http[0] + offset}\b", str(int(sites.standby_address.split(":")[1]) + offset), members)
+    members = member_tables(map(addresses, [int(sites.standby_address.split(":")[1]), *sites.http[1:]]))
     configs = [sites.standby_config, sites.data / "node1.toml", sites.data / "node2.toml"]
     for member, config in enumerate(configs):
         sites.kill(member)
@@ -390,12 +388,9 @@ class ClustersWithStandby(Clusters):
             return super().start(node)
         own, spare = self.http[node], self.http[node] + 10
         self.standby, self.standby_sbe = f"127.0.0.1:{spare}", f"127.0.0.1:{spare + 1}"
-        member, standby = (f'host = "127.0.0.1"\nport = {port + 2}\nrest = "127.0.0.1:{port}"\nsbe = "127.0.0.1:{port + 1}"\n' for port in (own, spare))
-        shared = f'driver_directory = "{self._driver_directory(node)}"\n[[cluster.members]]\nid = 0\n{member}[standby]\n{standby}'
-        head = (self.data / "A0.toml").read_text()
-        (self.data / "A0.toml").write_text(f"{head}[cluster]\nmember = 0\n{shared}")
-        head = head.replace(f":{own}", f":{spare}").replace(f":{own + 1}", f":{spare + 1}").replace("/A0", "/standby")
-        (self.data / "standby.toml").write_text(f'{head}[cluster]\nmember = "standby"\n{shared}')
+        for label, port, member in (("A0", own, 0), ("standby", spare, "standby")):
+            write_settings(self.data / f"{label}.toml", port, self.data / label, self.data / "keys", self._sections_of("A"),
+                           member, [addresses(own)], standby=addresses(spare))
         self._run("A0", "node", "--dev", "--dev-symbols", "BTCUSDT", "--config", self.data / "A0.toml")
 
     def start_standby(self):

@@ -3,11 +3,11 @@
 import hashlib
 import hmac
 import json
-import shutil
 import subprocess
 import time
 import urllib.request
 
+from local_node import addresses, remove_drivers, write_settings
 from local_processes import LOCKSTEP, Process, fetch, free_ports, wait_until
 
 MEMBERS = range(3)
@@ -54,19 +54,15 @@ class Cluster:
         self.directory, self.environment = directory, environment or {}
         directory.mkdir(exist_ok=True)
         first = free_ports(30)
-        self.http = [f"127.0.0.1:{first + 10 * member}" for member in MEMBERS]
-        self.binary = [f"127.0.0.1:{first + 10 * member + 1}" for member in MEMBERS]
-        self.drivers = [f"/dev/shm/lockstep-operators-{first + 10 * member}" for member in MEMBERS]
+        self.ports = [first + 10 * member for member in MEMBERS]
+        members = [addresses(port) for port in self.ports]
+        self.http, self.binary = [member["rest"] for member in members], [member["sbe"] for member in members]
         self.keys = directory / "keys/dev-keys.json"
         # Long timeouts keep a busy machine from causing spurious elections.
         timing = "heartbeat_timeout_ms = 1000\nheartbeat_interval_ms = 100\nelection_timeout_ms = 200\n"
-        members = "".join(f'\n[[cluster.members]]\nid = {member}\nhost = "127.0.0.1"\nport = {first + 10 * member + 2}\nrest = "{self.http[member]}"\n'
-                          f'sbe = "127.0.0.1:{first + 10 * member + 1}"\n' for member in MEMBERS)
-        keys = f'\n[auth]\nservice = "{auth}"\nsecret = "{secret}"\n' if auth else ""
-        for member in MEMBERS:
-            (directory / f"node{member}.toml").write_text(
-                f'[exchange]\nlisten = "{self.http[member]}"\nsbe = "127.0.0.1:{first + 10 * member + 1}"\ndata = "{directory}/node{member}"\n'
-                f'keys = "{directory}/keys"\n{keys}\n[cluster]\nmember = {member}\ndriver_directory = "{self.drivers[member]}"\n{timing}{members}')
+        sections = f'[auth]\nservice = "{auth}"\nsecret = "{secret}"\n' if auth else ""
+        for member, port in enumerate(self.ports):
+            write_settings(directory / f"node{member}.toml", port, directory / f"node{member}", directory / "keys", sections, member, members, timing)
         self.nodes = [Process(directory / f"node{member}.log", LOCKSTEP, "node", "--dev", "--config", directory / f"node{member}.toml",
                               env=self.environment.get(member)) for member in MEMBERS]
 
@@ -85,8 +81,7 @@ class Cluster:
     def stop(self):
         for node in self.nodes:
             node.kill()
-        for driver in self.drivers:
-            shutil.rmtree(driver, ignore_errors=True)
+        remove_drivers(*self.ports)
 
     def tail(self):
         return "\n".join(node.tail() for node in self.nodes)

@@ -4,7 +4,6 @@ import json
 import re
 import resource
 import secrets
-import shutil
 import socket
 import time
 import tomllib
@@ -16,6 +15,7 @@ from typing import Any, TypeVar
 
 from greedy.connections import Call, Connection, Http, Key, Node, Refused
 from greedy.users import Users
+from local_node import addresses, driver_directory, remove_drivers, toml_lines
 from local_processes import LOCKSTEP, ROOT, TIMEOUT_S, Process, fetch, fetch_json, free_ports, wait_until
 from websocket import WebSocketException, WebSocketTimeoutException
 
@@ -40,12 +40,6 @@ class Finding(AssertionError):
 def shipped_settings(name: str) -> Settings:
     sections = tomllib.loads((ROOT / "deploy" / name).read_text())
     return {f"{section}.{setting}": value for section, values in sections.items() for setting, value in values.items()}
-
-
-def toml_value(value: Any) -> str:
-    if isinstance(value, dict):
-        return "{" + ", ".join(f"{name} = {toml_value(one)}" for name, one in value.items()) + "}"
-    return "[" + ", ".join(map(toml_value, value)) + "]" if isinstance(value, list) else json.dumps(value)
 
 
 class Venue:
@@ -73,7 +67,7 @@ class Venue:
         for member, node in enumerate(self.nodes):
             own = settings | (unpromised or {}) | self._addresses(node) | (self._membership(member) if is_cluster else {})
             path = self.directory / f"{node.http}.toml"
-            path.write_text("".join(f"{name} = {toml_value(value)}\n" for name, value in own.items()))
+            path.write_text(toml_lines(own))
             wrapper = SLOW_DISK if has_slow_disk else (*SMALL_DISK, own["exchange.data"]) if has_small_disk else ()
             self.processes.append(Process(path.with_suffix(".log"), *wrapper, LOCKSTEP, "node" if is_cluster else "exchange",
                                           "--dev", "--dev-feeds", "--config", path))
@@ -89,13 +83,8 @@ class Venue:
             "auth.service": self.users.address, "auth.secret": str(self.users.secret)}
 
     def _membership(self, member: int) -> Settings:
-        members = [{"id": number, "host": "127.0.0.1", "port": node.http + 2, "rest": f"127.0.0.1:{node.http}", "sbe": f"127.0.0.1:{node.binary}"}
-                   for number, node in enumerate(self.nodes)]
-        return {"cluster.member": member, "cluster.members": members, "cluster.driver_directory": self._driver_directory(self.nodes[member])}
-
-    @staticmethod
-    def _driver_directory(node: Node) -> str:
-        return f"/dev/shm/lockstep-clients-{node.http}"
+        members = [{"id": number} | addresses(node.http) for number, node in enumerate(self.nodes)]
+        return {"cluster.member": member, "cluster.members": members, "cluster.driver_directory": driver_directory(self.nodes[member].http)}
 
     def close(self) -> None:
         self._kill()
@@ -104,7 +93,7 @@ class Venue:
     def _kill(self) -> None:
         for process, node in zip(self.processes, self.nodes):
             process.kill()
-            shutil.rmtree(self._driver_directory(node), ignore_errors=True)
+            remove_drivers(node.http)
         self.processes = []
 
     def tail(self) -> str:
