@@ -124,7 +124,7 @@ class ClusterUpgradeTest : public ClusterSdkTest {
 
   void ExpectNoAlarm() const {
     for (const NodeLine& line : cluster().Lines()) {
-      EXPECT_FALSE(line.text.starts_with("ALARM")) << "node " << line.member << ": " << line.text;
+      EXPECT_FALSE(line.text.contains("ALARM")) << "node " << line.member << ": " << line.text;
     }
   }
 

@@ -177,12 +177,13 @@ TEST_F(HttpClientTest, SendsNothingToAnUntrustedServer) {
   ASSERT_TRUE(PostEcho("https://127.0.0.1").has_value());
   // The client logs one line when the problem starts and one when it clears.
   const std::string port_text = std::to_string(port());
-  EXPECT_EQ(testing::internal::GetCapturedStderr(),
-            "tls: https://127.0.0.1:" + port_text +
-                " is refused: certificate verify failed: self-signed certificate\n"
-                "tls: https://127.1:" +
-                port_text + " is refused: certificate verify failed: hostname mismatch\n" +
-                "tls: https://127.0.0.1:" + port_text + " is no longer refused\n");
+  EXPECT_THAT(testing::internal::GetCapturedStderr(),
+              testing::MatchesRegex(
+                  "[^ ]+ WARN tls: https://127.0.0.1:" + port_text +
+                  " is refused: certificate verify failed: self-signed certificate\n"
+                  "[^ ]+ WARN tls: https://127.1:" +
+                  port_text + " is refused: certificate verify failed: hostname mismatch\n" +
+                  "[^ ]+ INFO tls: https://127.0.0.1:" + port_text + " is no longer refused\n"));
 }
 
 }  // namespace

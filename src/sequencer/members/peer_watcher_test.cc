@@ -29,7 +29,7 @@ TEST(PeerWatcherTest, ReportsAMemberWhoseHostNameDoesNotResolve) {
   watcher.Start();
   watcher.Stop();  // each peer is polled at least once
   EXPECT_THAT(testing::internal::GetCapturedStderr(),
-              testing::StartsWith("cluster: member 2: nobody.invalid:8080: the name "));
+              testing::HasSubstr(" WARN cluster: member 2: nobody.invalid:8080: the name "));
 }
 
 // The status port of member 2. Destroying it closes its sockets, as a process's exit does.
