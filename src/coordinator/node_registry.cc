@@ -23,7 +23,7 @@ ReportedRole RoleOf(const NodeStatus& status) {
   if (status.takes_commands) {
     return ReportedRole::kLeader;
   }
-  return status.role == MemberRole::kFollower ? ReportedRole::kFollower : ReportedRole::kCandidate;
+  return status.role == ClusterRole::kFollower ? ReportedRole::kFollower : ReportedRole::kCandidate;
 }
 
 }  // namespace

@@ -209,7 +209,7 @@ std::optional<int> DemoClusters::SettledLeader(std::string_view cluster) const {
     if (!status || status->phase != NodePhase::kServing || status->is_held || status->leader < 0 ||
         status->leader != leader.value_or(status->leader) ||
         (status->leader == member ? !status->takes_commands
-                                  : status->role != MemberRole::kFollower)) {
+                                  : status->role != ClusterRole::kFollower)) {
       return std::nullopt;
     }
     leader = status->leader;

@@ -24,7 +24,7 @@ class StandaloneStatus final : public HttpHandler {
     NodeStatus status;
     status.member = 0;
     status.phase = NodePhase::kServing;
-    status.role = MemberRole::kLeader;
+    status.role = ClusterRole::kLeader;
     status.term = 0;
     status.leader = 0;
     status.takes_commands = true;

@@ -31,7 +31,7 @@
 #include "node/config/host_port.h"
 #include "node/config/member_addresses.h"
 #include "node/config/network_path.h"
-#include "node/exchange_pools.h"
+#include "node/services/exchange_pools.h"
 #include "protocol/rules.h"
 #include "sequencer/aeron/jvm/driver_space.h"
 #include "sequencer/aeron/jvm/java_home.h"

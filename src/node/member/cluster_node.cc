@@ -48,16 +48,16 @@ constexpr std::int64_t kHoldAfterCopyNs = 60 * kNsPerSecond;
   std::_Exit(kExitNeedsReseed);
 }
 
-MemberRole MemberRoleOf(Role role) {
+ClusterRole ClusterRoleOf(Role role) {
   switch (role) {
     case Role::kLeader:
-      return MemberRole::kLeader;
+      return ClusterRole::kLeader;
     case Role::kFollower:
-      return MemberRole::kFollower;
+      return ClusterRole::kFollower;
     case Role::kCandidate:
       break;
   }
-  return MemberRole::kCandidate;
+  return ClusterRole::kCandidate;
 }
 
 }  // namespace
@@ -120,7 +120,7 @@ void ClusterNode::Stop() {
 std::optional<NodeStatus> ClusterNode::OtherLeader() const {
   for (NodeStatus& peer : Peers()) {
     // A fenced leader takes no commands.
-    if (peer.takes_commands || (peer.role == MemberRole::kLeader && peer.leader == peer.member)) {
+    if (peer.takes_commands || (peer.role == ClusterRole::kLeader && peer.leader == peer.member)) {
       return std::move(peer);
     }
   }
@@ -276,7 +276,7 @@ std::string ClusterNode::StatusJson() const {
   status.member = parts_.config.member;
   status.phase = phase_.load();
   const bool starting = status.phase == NodePhase::kStarting;
-  status.role = starting ? MemberRole::kCandidate : MemberRoleOf(parts_.sequencer.role());
+  status.role = starting ? ClusterRole::kCandidate : ClusterRoleOf(parts_.sequencer.role());
   status.term = parts_.sequencer.term();
   status.leader = parts_.leadership.leader();
   status.takes_commands = parts_.leadership.ingress_epoch() != Leadership::kNoIngressEpoch;

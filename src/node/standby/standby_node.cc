@@ -74,7 +74,7 @@ std::string StandbyNode::StatusJson() const {
   const StandbyProgress progress = parts_.sequencer.progress();
   NodeStatus status;
   status.phase = NodePhase::kServing;
-  status.role = MemberRole::kStandby;
+  status.role = ClusterRole::kStandby;
   status.term = parts_.leadership.term();
   status.leader = parts_.leadership.leader();
   status.committed = std::max(progress.committed, progress.position);

@@ -178,7 +178,7 @@ TEST(DigestTrail, KeepsTheSamePositionsRegardlessOfWhereItStarted) {
   EXPECT_GE(common, 20U);
 }
 
-NodeStatus Other(std::int32_t member, MemberRole role, std::int64_t term, std::int32_t leader,
+NodeStatus Other(std::int32_t member, ClusterRole role, std::int64_t term, std::int32_t leader,
                  std::int64_t committed) {
   NodeStatus status;
   status.member = member;
@@ -198,78 +198,78 @@ bool Joins(const std::vector<NodeStatus>& others, std::size_t cluster_size) {
 }
 
 TEST(JoinGate, WaitsUntilAMajorityFollowsTheNewLeader) {
-  const NodeStatus leader = Other(1, MemberRole::kLeader, 5, 1, 10'000);
-  EXPECT_FALSE(Joins({leader, Other(2, MemberRole::kCandidate, 4, -1, 9'000)}, 3));
-  EXPECT_FALSE(Joins({leader, Other(2, MemberRole::kFollower, 4, 1, 9'000)}, 3));
+  const NodeStatus leader = Other(1, ClusterRole::kLeader, 5, 1, 10'000);
+  EXPECT_FALSE(Joins({leader, Other(2, ClusterRole::kCandidate, 4, -1, 9'000)}, 3));
+  EXPECT_FALSE(Joins({leader, Other(2, ClusterRole::kFollower, 4, 1, 9'000)}, 3));
   EXPECT_FALSE(Joins({leader}, 3));
-  EXPECT_TRUE(Joins({leader, Other(2, MemberRole::kFollower, 5, 1, 9'500)}, 3));
+  EXPECT_TRUE(Joins({leader, Other(2, ClusterRole::kFollower, 5, 1, 9'500)}, 3));
 }
 
 TEST(JoinGate, WaitsUntilTheLeaderHasCommittedPastItsOwnTail) {
-  const NodeStatus follower = Other(2, MemberRole::kFollower, 5, 1, 8'000);
-  EXPECT_FALSE(Joins({Other(1, MemberRole::kLeader, 5, 1, 8'999), follower}, 3));
-  EXPECT_TRUE(Joins({Other(1, MemberRole::kLeader, 5, 1, 9'000), follower}, 3));
+  const NodeStatus follower = Other(2, ClusterRole::kFollower, 5, 1, 8'000);
+  EXPECT_FALSE(Joins({Other(1, ClusterRole::kLeader, 5, 1, 8'999), follower}, 3));
+  EXPECT_TRUE(Joins({Other(1, ClusterRole::kLeader, 5, 1, 9'000), follower}, 3));
 }
 
 TEST(JoinGate, WaitsUntilTheOthersNoLongerSeeItAsLeader) {
-  EXPECT_FALSE(Joins(
-      {Other(1, MemberRole::kFollower, 5, 0, 9'000), Other(2, MemberRole::kFollower, 5, 0, 9'000)},
-      3));
+  EXPECT_FALSE(Joins({Other(1, ClusterRole::kFollower, 5, 0, 9'000),
+                      Other(2, ClusterRole::kFollower, 5, 0, 9'000)},
+                     3));
 }
 
 TEST(JoinGate, ReportsWhetherThereIsALeaderToFollow) {
-  const std::vector<NodeStatus> led = {Other(1, MemberRole::kLeader, 5, 1, 9'000),
-                                       Other(2, MemberRole::kFollower, 5, 1, 9'000)};
+  const std::vector<NodeStatus> led = {Other(1, ClusterRole::kLeader, 5, 1, 9'000),
+                                       Other(2, ClusterRole::kFollower, 5, 1, 9'000)};
   EXPECT_TRUE(MayJoin(kNewcomer, led, 3).is_led);
   EXPECT_FALSE(
-      MayJoin(kNewcomer, std::vector{Other(2, MemberRole::kCandidate, 4, -1, 9'000)}, 3).is_led);
+      MayJoin(kNewcomer, std::vector{Other(2, ClusterRole::kCandidate, 4, -1, 9'000)}, 3).is_led);
 }
 
 TEST(JoinGate, WithoutALeaderAMajorityMustRespond) {
   EXPECT_FALSE(Joins({}, 3));
   EXPECT_TRUE(Joins({}, 1));
-  EXPECT_TRUE(Joins({Other(2, MemberRole::kCandidate, 4, -1, 9'000)}, 3));
-  EXPECT_FALSE(Joins({Other(2, MemberRole::kCandidate, 4, -1, 9'000)}, 5));
+  EXPECT_TRUE(Joins({Other(2, ClusterRole::kCandidate, 4, -1, 9'000)}, 3));
+  EXPECT_FALSE(Joins({Other(2, ClusterRole::kCandidate, 4, -1, 9'000)}, 5));
 }
 
 TEST(JoinGate, ALogThatEndsBeforeTheLeadersStartsNeedsAReseed) {
-  NodeStatus leader = Other(1, MemberRole::kLeader, 5, 1, 10'000);
+  NodeStatus leader = Other(1, ClusterRole::kLeader, 5, 1, 10'000);
   leader.log_start = 9'000;
   EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
   leader.log_start = 9'001;
   EXPECT_NE(ReseedReason(kNewcomer, std::vector{leader}), "");
-  leader.role = MemberRole::kFollower;  // this node may itself have come back late
+  leader.role = ClusterRole::kFollower;  // this node may itself have come back late
   EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
   EXPECT_EQ(ReseedReason(kNewcomer, {}), "");
 }
 
 TEST(JoinGate, ALogWithADifferentBaseNeedsAReseed) {
-  NodeStatus leader = Other(1, MemberRole::kLeader, 5, 1, 10'000);
+  NodeStatus leader = Other(1, ClusterRole::kLeader, 5, 1, 10'000);
   leader.log_base = 100;
   EXPECT_TRUE(MayJoin(kNewcomer, std::vector{leader}, 3).needs_reseed);
   EXPECT_NE(ReseedReason(kNewcomer, std::vector{leader}), "");
   // A node that joins a running cluster does not make any member leave.
-  leader.role = MemberRole::kCandidate;
+  leader.role = ClusterRole::kCandidate;
   EXPECT_EQ(ReseedReason(kNewcomer, std::vector{leader}), "");
 }
 
 TEST(JoinGate, WhenAllNodesStartTheUnseededOneMustReseed) {
-  NodeStatus seeded = Other(1, MemberRole::kCandidate, 0, -1, 0);
+  NodeStatus seeded = Other(1, ClusterRole::kCandidate, 0, -1, 0);
   seeded.log_base = 100;
   const JoinResponse lacking = MayJoin(kNewcomer, std::vector{seeded}, 3);
   EXPECT_FALSE(lacking.may_join);
   EXPECT_TRUE(lacking.needs_reseed);
   const JoinResponse waiting =
       MayJoin({.member = 0, .recorded = 100, .log_base = 100},
-              std::vector{seeded, Other(2, MemberRole::kCandidate, 0, -1, 0)}, 3);
+              std::vector{seeded, Other(2, ClusterRole::kCandidate, 0, -1, 0)}, 3);
   EXPECT_FALSE(waiting.may_join);
   EXPECT_FALSE(waiting.needs_reseed);
 }
 
 // Two of three nodes, which are serving and have the same digests.
 std::vector<NodeStatus> Majority() {
-  std::vector<NodeStatus> nodes = {Other(1, MemberRole::kLeader, 5, 1, 10'000),
-                                   Other(2, MemberRole::kFollower, 5, 1, 9'900)};
+  std::vector<NodeStatus> nodes = {Other(1, ClusterRole::kLeader, 5, 1, 10'000),
+                                   Other(2, ClusterRole::kFollower, 5, 1, 9'900)};
   for (NodeStatus& node : nodes) {
     node.phase = NodePhase::kServing;
     node.applied = node.committed;
@@ -325,7 +325,7 @@ TEST(HealRule, ALeaderMayLeaveAndSoMayAFollowerThatIsAheadOfTheLatestStatus) {
   nodes.front().committed = 0;
   EXPECT_TRUE(MayLeaveToHeal(0, kHealNoticeNs, nodes, 3));
   for (NodeStatus& node : nodes) {
-    node.role = MemberRole::kFollower;
+    node.role = ClusterRole::kFollower;
     node.leader = 0;
   }
   EXPECT_TRUE(MayLeaveToHeal(0, kHealNoticeNs, nodes, 3));
@@ -379,7 +379,7 @@ TEST(PurgeRule, AnAbsentMemberBlocksPurgingUntilTheAbsenceLimit) {
 }
 
 TEST(NodeStatusJson, RoundTrips) {
-  NodeStatus status = Other(2, MemberRole::kFollower, 7, 1, 123'456'789'012);
+  NodeStatus status = Other(2, ClusterRole::kFollower, 7, 1, 123'456'789'012);
   status.phase = NodePhase::kServing;
   status.takes_commands = true;
   status.applied = 5;
@@ -403,7 +403,7 @@ TEST(NodeStatusJson, RoundTrips) {
 }
 
 TEST(NodeStatusJson, AnOlderReleaseSendsNoLogHashesEntryFormatOrRules) {
-  NodeStatus status = Other(2, MemberRole::kFollower, 7, 1, 5);
+  NodeStatus status = Other(2, ClusterRole::kFollower, 7, 1, 5);
   status.digests = {{100, 7, 8}};
   status.entry_form = 3;
   status.version = "0.1.0";
@@ -433,7 +433,7 @@ TEST(NodeStatusJson, RejectsAnInvalidStatus) {
 TEST(NodeStatusWords, AreStableAndMayGrow) {
   NodeStatus status;
   status.phase = NodePhase::kStopping;
-  status.role = MemberRole::kStandby;
+  status.role = ClusterRole::kStandby;
   std::string json = ToJson(status);
   const std::string words = R"("phase":"stopping","role":"standby")";
   ASSERT_TRUE(json.contains(words)) << json;
@@ -443,7 +443,7 @@ TEST(NodeStatusWords, AreStableAndMayGrow) {
   const auto newer = ParseNodeStatus(json);
   ASSERT_TRUE(newer.has_value());
   EXPECT_EQ(newer->phase, NodePhase::kUnknown);
-  EXPECT_EQ(newer->role, MemberRole::kUnknown);
+  EXPECT_EQ(newer->role, ClusterRole::kUnknown);
 }
 
 }  // namespace

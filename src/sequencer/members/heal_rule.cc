@@ -28,9 +28,9 @@ bool HasSameDigests(const NodeStatus& one, const NodeStatus& other) {
 HealResponse FindHealDonors(const Newcomer& own, std::span<const NodeStatus> others,
                             std::size_t cluster_size) {
   const auto leader = std::ranges::max_element(others, {}, [](const NodeStatus& node) {
-    return node.role == MemberRole::kLeader ? node.term : INT64_MIN;
+    return node.role == ClusterRole::kLeader ? node.term : INT64_MIN;
   });
-  if (leader == others.end() || leader->role != MemberRole::kLeader) {
+  if (leader == others.end() || leader->role != ClusterRole::kLeader) {
     return Deny("no other node is the leader");
   }
   const std::string leader_text = "member " + std::to_string(leader->member) + ", which leads";

@@ -46,9 +46,9 @@ JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> other
     return Deny("another node still considers this node the leader");
   }
   const auto leader = std::ranges::max_element(others, {}, [](const NodeStatus& node) {
-    return node.role == MemberRole::kLeader ? node.term : INT64_MIN;
+    return node.role == ClusterRole::kLeader ? node.term : INT64_MIN;
   });
-  if (leader == others.end() || leader->role != MemberRole::kLeader) {
+  if (leader == others.end() || leader->role != ClusterRole::kLeader) {
     return JoinWithoutLeader(newcomer, others);
   }
   const std::string leader_text = "member " + std::to_string(leader->member) +
@@ -68,7 +68,7 @@ JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> other
 }
 
 std::string ReseedReason(const Newcomer& newcomer, std::span<const NodeStatus> others) {
-  const auto leader = std::ranges::find(others, MemberRole::kLeader, &NodeStatus::role);
+  const auto leader = std::ranges::find(others, ClusterRole::kLeader, &NodeStatus::role);
   if (leader == others.end()) {
     return {};
   }

@@ -146,7 +146,7 @@ void WritePublicPart(const NodeStatus& status, JsonWriter& json) {
 
 std::string_view PhaseName(NodePhase phase) { return kPhaseWords[static_cast<std::size_t>(phase)]; }
 
-std::string_view RoleName(MemberRole role) { return kRoleWords[static_cast<std::size_t>(role)]; }
+std::string_view RoleName(ClusterRole role) { return kRoleWords[static_cast<std::size_t>(role)]; }
 
 std::string ToPublicJson(const NodeStatus& status) {
   return JsonObject([&](JsonWriter& json) {
@@ -193,7 +193,7 @@ Result<NodeStatus> ParseNodeStatus(std::string_view json) {
   return ReadJson<NodeStatus>(json, "a node's status", [](JsonReader& reader, NodeStatus& status) {
     status.member = static_cast<std::int32_t>(reader.Number("member"));
     status.phase = FromWord<NodePhase>(kPhaseWords, reader.Text("phase"));
-    status.role = FromWord<MemberRole>(kRoleWords, reader.Text("role"));
+    status.role = FromWord<ClusterRole>(kRoleWords, reader.Text("role"));
     status.term = reader.Number("term");
     status.leader = static_cast<std::int32_t>(reader.Number("leader"));
     status.takes_commands = reader.Flag("takesCommands");

@@ -48,16 +48,16 @@ struct SkipVote {
 
 // kUnknown stands for a word that only another version knows.
 enum class NodePhase : std::uint8_t { kUnknown, kStarting, kServing, kStopping };
-enum class MemberRole : std::uint8_t { kUnknown, kCandidate, kFollower, kLeader, kStandby };
+enum class ClusterRole : std::uint8_t { kUnknown, kCandidate, kFollower, kLeader, kStandby };
 
 // The word in the JSON, such as "serving" or "leader".
 [[nodiscard]] std::string_view PhaseName(NodePhase phase);
-[[nodiscard]] std::string_view RoleName(MemberRole role);
+[[nodiscard]] std::string_view RoleName(ClusterRole role);
 
 struct NodeStatus {
   std::int32_t member = -1;
   NodePhase phase = NodePhase::kUnknown;
-  MemberRole role = MemberRole::kUnknown;
+  ClusterRole role = ClusterRole::kUnknown;
   std::int64_t term = -1;
   std::int32_t leader = -1;  // member id; -1: unknown
   bool takes_commands = false;

@@ -9,7 +9,7 @@ namespace {
 
 NodeStatus StatusWithPools(std::int64_t accounts, std::int64_t orders) {
   NodeStatus status;
-  status.role = MemberRole::kFollower;
+  status.role = ClusterRole::kFollower;
   status.phase = NodePhase::kServing;
   status.pools = {{"accounts", accounts}, {"orders", orders}};
   return status;

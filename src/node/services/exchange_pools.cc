@@ -1,4 +1,4 @@
-#include "node/exchange_pools.h"
+#include "node/services/exchange_pools.h"
 
 #include <fmt/format.h>
 
