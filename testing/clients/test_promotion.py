@@ -17,7 +17,7 @@ from custody import NO_RATE_LIMITS
 from exchange import LOCKSTEP, wait_until
 from fix_client import FixClient, limit_order
 from fix_exchange import MARKET_PORT_OFFSET, ORDER_PORT_OFFSET, listens
-from local_node import addresses, member_tables, write_settings
+from local_node import addresses, member_tables, remove_drivers, write_settings
 from rest import Rest, now_ms
 from signed_api import SignedApi
 from standby import SiteLink, TwoSites
@@ -395,6 +395,10 @@ class ClustersWithStandby(Clusters):
 
     def start_standby(self):
         self._run("standby", "node", "--config", self.data / "standby.toml")
+
+    def stop(self):
+        super().stop()
+        remove_drivers(self.http["A", 0] + 10)
 
 
 @pytest.fixture
