@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "apps/common/all_nodes.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"

@@ -16,6 +16,8 @@
 #include <utility>
 #include <vector>
 
+#include "apps/common/all_nodes.h"
+#include "apps/common/command_error.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/progress_bar.h"
 #include "backup/backup_client.h"
@@ -48,11 +50,6 @@ struct BackupArguments {
   std::string journal;
   bool replace = false;
 };
-
-int FailBackup(const Status& status) {
-  PrintClusterError(status.message());
-  return ExitCodeOf(status);
-}
 
 std::string Describe(const BackupManifest& manifest) {
   return fmt::format("position {}, {} files, {:.1f} MiB", manifest.position, manifest.files.size(),
@@ -104,17 +101,16 @@ int CreateBackup(const std::string& directory,
                  const std::function<Result<BackupManifest>(const std::string&)>& fill) {
   std::error_code error;
   if (fs::exists(directory, error) && !fs::is_empty(directory, error)) {
-    PrintClusterError(directory + " exists and is not empty");
-    return kExitBadInput;
+    return FailCommand("cluster", directory + " exists and is not empty", kExitBadInput);
   }
   if (Status created = MakeDirectories(directory); !created.ok()) {
-    return FailBackup(created);
+    return FailCommand("cluster", created);
   }
   const auto manifest = fill(directory);
   Status status = manifest ? WriteBackupManifest(directory, *manifest) : manifest.error();
   if (!status.ok()) {
     fs::remove_all(directory, error);
-    return FailBackup(status);
+    return FailCommand("cluster", status);
   }
   fmt::print("{}: {}\n", directory, Describe(*manifest));
   return 0;
@@ -123,14 +119,14 @@ int CreateBackup(const std::string& directory,
 int BackUp(const ClusterArguments& cluster, const BackupArguments& arguments) {
   const SurveyedNode named = QueryNode({.id = -1, .rest = cluster.node, .sbe = {}});
   if (!named.status) {
-    return FailBackup({StatusCode::kUnavailable, cluster.node + ": " + named.trouble});
+    return FailCommand("cluster", cluster.node + ": " + named.trouble);
   }
   if (named.status->members.empty()) {
-    return FailBackup({StatusCode::kUnavailable,
+    return FailCommand("cluster",
                        cluster.node +
                            " is a standalone exchange, which serves no backups: snapshot its file "
                            "system, or stop it and copy its data directory. For online backups, "
-                           "convert it to a cluster with one member (docs/backup.md)"});
+                           "convert it to a cluster with one member (docs/backup.md)");
   }
   std::vector<SurveyedNode> all = QueryAllNodes(cluster.node);
   // Through a forwarded port, only the operator's own address may lead to a node.
@@ -166,11 +162,11 @@ int Seed(const BackupArguments& arguments) {
   ExchangeConfig config;
   if (!arguments.config.empty()) {
     if (Status status = ReadConfigFile(arguments.config, config); !status.ok()) {
-      return FailBackup(status);
+      return FailCommand("cluster", status);
     }
   }
   if (Status status = CheckAuthPlacement(config); !status.ok()) {
-    return FailBackup(status);
+    return FailCommand("cluster", status);
   }
   return CreateBackup(arguments.directory, [&](const std::string& directory) {
     auto seed = SeedFromJournal(arguments.journal, config.engine, directory);
@@ -239,31 +235,31 @@ int PrintRestored(const ExchangeConfig& config, const BackupManifest& manifest) 
 int Restore(const BackupArguments& arguments) {
   const auto manifest = ReadBackupManifest(arguments.directory);
   if (!manifest) {
-    return FailBackup(manifest.error());
+    return FailCommand("cluster", manifest.error());
   }
   const auto node = LockStoppedNode(arguments);
   if (!node) {
-    return FailBackup(node.error());
+    return FailCommand("cluster", node.error());
   }
   const Status restored = RestoreFromCopy(arguments.directory, *manifest,
                                           node->config.data_directory, arguments.replace);
-  return restored.ok() ? PrintRestored(node->config, *manifest) : FailBackup(restored);
+  return restored.ok() ? PrintRestored(node->config, *manifest) : FailCommand("cluster", restored);
 }
 
 int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
   const auto node = LockStoppedNode(arguments);
   if (!node) {
-    return FailBackup(node.error());
+    return FailCommand("cluster", node.error());
   }
   if (const std::string& ca = node->config.trusted_ca; !ca.empty() && SameOption("--ca").empty()) {
     if (const Status trusted = TrustOnly(ca); !trusted.ok()) {
-      return FailBackup(trusted);
+      return FailCommand("cluster", trusted);
     }
   }
   const std::string& data = node->config.data_directory;
   const auto incoming = PrepareIncoming(data, arguments.replace);
   if (!incoming) {
-    return FailBackup(incoming.error());
+    return FailCommand("cluster", incoming.error());
   }
   std::vector<SurveyedNode> others;
   for (const MemberAddresses& member : MembersOf(node->config, false)) {
@@ -274,7 +270,7 @@ int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
   if (!restored.ok()) {
     DropIncoming(data);
   }
-  return restored.ok() ? PrintRestored(node->config, *manifest) : FailBackup(restored);
+  return restored.ok() ? PrintRestored(node->config, *manifest) : FailCommand("cluster", restored);
 }
 
 }  // namespace

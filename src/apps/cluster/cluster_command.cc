@@ -18,6 +18,7 @@
 #include "apps/cluster/cluster_promote_command.h"
 #include "apps/cluster/cluster_recover_command.h"
 #include "apps/cluster/cluster_upgrade_command.h"
+#include "apps/common/all_nodes.h"
 #include "apps/common/command_error.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/subcommands.h"
@@ -184,8 +185,8 @@ int Purge(const Arguments& arguments) {
   for (const SurveyedNode& seen : all) {
     RestParameters parameters;
     parameters.Add("position", static_cast<std::uint64_t>(position));
-    outcome = std::max(outcome, SendNodeAction(arguments, seen.addresses.rest, "/cluster/v1/purge",
-                                               std::move(parameters)));
+    outcome = std::max(
+        outcome, SendNodeAction(arguments, seen.addresses.rest, "/cluster/v1/purge", parameters));
   }
   return outcome;
 }

@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 #include <string>
 
+#include "apps/common/command_error.h"
 #include "base/exit_codes.h"
 #include "base/status.h"
 #include "net/tls/trust.h"
@@ -21,11 +22,6 @@ struct PromoteArguments {
   PromotionOptions options;
 };
 
-int FailPromotion(const Status& status) {
-  PrintClusterError(status.message());
-  return ExitCodeOf(status);
-}
-
 // Both commands call the members as the node with these settings would.
 Status AdoptNodeSettings(const std::string& path, ExchangeConfig& config) {
   LOCKSTEP_RETURN_IF_ERROR(ReadConfigFile(path, config));
@@ -35,11 +31,11 @@ Status AdoptNodeSettings(const std::string& path, ExchangeConfig& config) {
 int RunPromote(const PromoteArguments& arguments, bool as_json) {
   ExchangeConfig config;
   if (const Status status = AdoptNodeSettings(arguments.config, config); !status.ok()) {
-    return FailPromotion(status);
+    return FailCommand("cluster", status);
   }
   const auto record = Promote(config, arguments.options);
   if (!record) {
-    return FailPromotion(record.error());
+    return FailCommand("cluster", record.error());
   }
   if (as_json) {
     fmt::print("{}\n", record->report_json);
@@ -75,21 +71,21 @@ Result<const char*> WaiveLeaseAt(const FenceChannel& channel, const std::string&
 int RunWaiveLease(const std::string& config_path) {
   ExchangeConfig config;
   if (const Status status = AdoptNodeSettings(config_path, config); !status.ok()) {
-    return FailPromotion(status);
+    return FailCommand("cluster", status);
   }
   if (!config.standby) {
-    return FailPromotion({StatusCode::kInvalidArgument, config_path + " has no [standby]"});
+    return FailCommand("cluster", config_path + " has no [standby]", kExitBadInput);
   }
   const auto channel = FenceChannel::Open(config);
   if (!channel) {
-    return FailPromotion(channel.error());
+    return FailCommand("cluster", channel.error());
   }
   int exit_code = 0;
   for (const ClusterMember& member : config.members) {
     if (const auto outcome = WaiveLeaseAt(*channel, PeerAddressOf(member))) {
       fmt::print("member {} {}\n", member.id, *outcome);
     } else {
-      PrintClusterError(fmt::format("member {}: {}", member.id, outcome.error().message()));
+      PrintError("cluster", fmt::format("member {}: {}", member.id, outcome.error().message()));
       exit_code = kExitFailed;
     }
   }

@@ -11,6 +11,8 @@
 #include <vector>
 
 #include "apps/cluster/cluster_action.h"
+#include "apps/common/all_nodes.h"
+#include "apps/common/command_error.h"
 #include "base/exit_codes.h"
 #include "base/log_state.h"
 #include "client/rest/rest_request.h"
@@ -54,9 +56,9 @@ int RecoverCluster(const ClusterArguments& arguments, bool accepts_loss) {
   }
   const RecoverySurvey survey = PrintLogs(all);
   if (survey.present.size() <= all.size() / 2) {
-    PrintClusterError(
+    return FailCommand(
+        "cluster",
         "a majority of nodes must run: start the lost ones, with empty disks if necessary");
-    return kExitFailed;
   }
   if (LeaderOf(all) != nullptr || survey.missing.empty() || !survey.has_doubt) {
     fmt::print("\nNo member needs to be given up.\n");

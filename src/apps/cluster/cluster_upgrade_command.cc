@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "apps/cluster/cluster_action.h"
+#include "apps/common/all_nodes.h"
 #include "apps/common/command_error.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/printed_command.h"

@@ -10,9 +10,11 @@
 #include <string_view>
 #include <vector>
 
+#include "apps/common/command_error.h"
+
 namespace lockstep {
 
-inline void PrintInspectNote(std::string_view note) { fmt::print(stderr, "inspect: {}\n", note); }
+inline void PrintInspectNote(std::string_view note) { PrintError("inspect", note); }
 
 // The first row is the header.
 using InspectTable = std::vector<std::vector<std::string>>;

@@ -18,6 +18,7 @@
 #include "backup/store/store_identity.h"
 #include "backup/store/store_transfer.h"
 #include "base/clock.h"
+#include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "node/cluster/cluster_survey.h"
@@ -114,7 +115,7 @@ Status BaseUploader::PutPatiently(const std::string& key, std::string_view bytes
       return status;
     }
     ++state_.errors;
-    PrintClusterError("base backup: " + status.message());
+    LogWarning("cluster", "base backup: {}", status.message());
   }
 }
 

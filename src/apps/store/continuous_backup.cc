@@ -16,6 +16,7 @@
 #include <thread>
 #include <utility>
 
+#include "apps/common/all_nodes.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/stop_request.h"
 #include "apps/store/backup_state.h"
@@ -25,6 +26,8 @@
 #include "backup/store/store_identity.h"
 #include "base/clock.h"
 #include "base/crc32c.h"
+#include "base/exit_codes.h"
+#include "base/logging.h"
 #include "base/os/posix_file.h"
 #include "base/strings.h"
 #include "base/time_units.h"
@@ -112,7 +115,7 @@ struct BackupMonitor {
     const Status status = bases.Step();
     if (!status.ok()) {
       ++state.errors;
-      PrintClusterError("base backup: " + status.message());
+      LogWarning("cluster", "base backup: {}", status.message());
     }
     pause_ns = status.ok() ? kMinPauseNs : std::min(2 * pause_ns, kMaxPauseNs);
     std::this_thread::sleep_for(std::chrono::nanoseconds(pause_ns));
@@ -137,7 +140,8 @@ Status UploadLogUntil(const std::atomic<bool>& stop, LogUploader& log, std::int6
     }
     state.errors += status.ok() ? 0 : 1;
     if (std::exchange(last_error, status.message()) != status.message()) {
-      PrintClusterError("log backup: " + (status.ok() ? "working again" : status.message()));
+      WriteLog(status.ok() ? LogLevel::kInfo : LogLevel::kWarning, "cluster",
+               "log backup: " + (status.ok() ? "working again" : status.message()));
     }
     while (has_caught_up.value_or(true) && !stop && clock.MonotonicNs() < next_ns) {
       std::this_thread::sleep_for(std::chrono::milliseconds(20));
@@ -181,7 +185,11 @@ Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments
   std::fflush(stdout);
   monitor.loop.Start();
   std::thread([&] { UploadBasesForever(bases, state); }).detach();
-  std::_Exit(ReportStoreOutcome(UploadLogUntil(stop, log, arguments.log_interval_ns, state)));
+  const Status ended = UploadLogUntil(stop, log, arguments.log_interval_ns, state);
+  if (!ended.ok()) {
+    LogError("cluster", "{}", ended.message());
+  }
+  std::_Exit(ended.ok() ? 0 : ExitCodeOf(ended));
 }
 
 }  // namespace lockstep

@@ -12,6 +12,7 @@
 #include "backup/store/store_identity.h"
 #include "backup/store/store_transfer.h"
 #include "base/digest_trail.h"
+#include "base/logging.h"
 #include "node/cluster/cluster_survey.h"
 
 namespace lockstep {
@@ -57,7 +58,7 @@ Status LogUploader::Resume(StoreCatalog catalog) {
         LOCKSTEP_RETURN_IF_ERROR(TrackEntries(chunk, last_, newest->time_ns));
       }
     } else if (chunks.error().code() == StatusCode::kCorruption) {
-      PrintClusterError(chunks.error().message());
+      LogWarning("cluster", "{}", chunks.error().message());
     } else {
       return chunks.error();
     }
@@ -144,7 +145,7 @@ Status LogUploader::UploadSegment(std::int64_t from, std::int64_t wanted) {
     state_.log_start = from;
   } else if (from != state_.log_end) {
     state_.log_start = from;
-    PrintClusterError(StoreGap{state_.log_end, from}.Text() + ": the cluster has purged it");
+    LogError("cluster", "{}: the cluster has purged it", StoreGap{state_.log_end, from}.Text());
   }
   state_.log_end = segment.to;
   last_ = last;

@@ -2,10 +2,9 @@
 
 #include <cstdio>
 
+#include "apps/common/command_error.h"
 #include "backup/store/directory_store.h"
 #include "backup/store/s3_store.h"
-#include "base/exit_codes.h"
-#include "node/cluster/cluster_survey.h"
 
 namespace lockstep {
 
@@ -24,11 +23,7 @@ Result<std::unique_ptr<ObjectStore>> OpenBackupStore(const StoreArguments& argum
 
 int ReportStoreOutcome(const Status& status) {
   std::fflush(stdout);
-  if (status.ok()) {
-    return 0;
-  }
-  PrintClusterError(status.message());
-  return ExitCodeOf(status);
+  return status.ok() ? 0 : FailCommand("cluster", status);
 }
 
 }  // namespace lockstep

@@ -14,6 +14,7 @@
 #include <string>
 #include <system_error>
 
+#include "apps/common/command_error.h"
 #include "apps/inspect/moment_option.h"
 #include "backup/backup_manifest.h"
 #include "backup/store/store_catalog.h"
@@ -23,7 +24,6 @@
 #include "base/os/shell_command.h"
 #include "base/time_units.h"
 #include "log_replay/seed_summary.h"
-#include "node/cluster/cluster_survey.h"
 
 namespace lockstep {
 namespace {
@@ -91,7 +91,7 @@ Result<ReplayedStore> ReplayNewestBase(const StoreReplaySource& source, const Lo
     if (replayed || replayed.error().code() != StatusCode::kCorruption) {
       return replayed;
     }
-    PrintClusterError("from " + StoredBaseText(*base) + ": " + replayed.error().message());
+    PrintError("cluster", "from " + StoredBaseText(*base) + ": " + replayed.error().message());
     code = StatusCode::kCorruption;
   }
   if (code == StatusCode::kCorruption) {

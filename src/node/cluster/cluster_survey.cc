@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "base/clock.h"
-#include "base/logging.h"
 #include "base/time_units.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"
@@ -98,8 +97,6 @@ bool IsReachedDirectly(const ExchangeConfig& config) {
   return rest->host == (listens_everywhere ? own->host : listen->host);
 }
 
-void PrintClusterError(const std::string& text) { LogWarning("cluster", "{}", text); }
-
 void SetStatusKey(const Credentials& key) { StatusKey() = key; }
 
 SurveyedNode QueryNode(const MemberAddresses& addresses) {
@@ -114,22 +111,6 @@ SurveyedNode QueryNode(const MemberAddresses& addresses) {
                             MakeSignedRequest(RestMethod::kGet, kPath, {}, *credentials,
                                               SystemClock().WallNs() / kNsPerUs, kRecvWindowMs))
              : seen;
-}
-
-std::vector<SurveyedNode> QueryAllNodes(const std::string& address) {
-  const SurveyedNode first = QueryNode({.id = -1, .rest = address, .sbe = {}});
-  if (!first.status) {
-    PrintClusterError(address + ": " + first.trouble);
-    return {};
-  }
-  if (first.status->members.empty()) {
-    PrintClusterError(address + " is a standalone exchange, not a node of a cluster");
-  }
-  std::vector<SurveyedNode> all;
-  for (const MemberAddresses& member : first.status->members) {
-    all.push_back(QueryNode(member));
-  }
-  return all;
 }
 
 const SurveyedNode* LeaderOf(const std::vector<SurveyedNode>& all) {

@@ -33,16 +33,11 @@ struct SurveyedNode {
 // Whether this node's `rest` address is certain to be its own HTTP port.
 [[nodiscard]] bool IsReachedDirectly(const ExchangeConfig& config);
 
-void PrintClusterError(const std::string& text);
-
 // Sends the members' token if `addresses` has it. If that gets only the public part, asks again with
 // the key of SetStatusKey, or else with the key in LOCKSTEP_API_KEY.
 [[nodiscard]] SurveyedNode QueryNode(const MemberAddresses& addresses);
 // Call this before any thread queries a node.
 void SetStatusKey(const Credentials& key);
-// Queries all members that the node at `address` lists. If that node does not respond, prints the
-// error to stderr and returns nothing.
-[[nodiscard]] std::vector<SurveyedNode> QueryAllNodes(const std::string& address);
 // Returns null if no node accepts commands.
 [[nodiscard]] const SurveyedNode* LeaderOf(const std::vector<SurveyedNode>& all);
 
