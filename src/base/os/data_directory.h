@@ -41,6 +41,7 @@ inline constexpr Part kIncoming{"incoming"};  // a backup that is being installe
 inline constexpr Part kOutgoing{"outgoing"};  // a backup that is being fetched
 inline constexpr Part kHealRecord{"heal.json"};
 inline constexpr Part kEvidence{"evidence"};  // a diverged node's old data
+inline constexpr Part kOldSnapshots{"snapshots.old"};
 inline constexpr Part kOldHistory{"history.old"};
 inline constexpr Part kNewHistory{"history.new"};
 inline constexpr Part kFence{"fence"};

@@ -38,8 +38,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void ReportPromotion(const std::string& text) { LogInfo("promote", "{}", text); }
-
 // An absolute path without links and without a slash at its end.
 std::string PlainPath(const std::string& path) {
   std::error_code ignored;
@@ -141,7 +139,7 @@ Result<std::int64_t> Promotion::TakeOverLog(StateMachine& state) {
   if (!credentials || !channel) {
     return std::unexpected(channel ? credentials.error() : channel.error());
   }
-  ReportPromotion("replaying the standby's log");
+  LogInfo("promote", "replaying the standby's log");
   LOCKSTEP_ASSIGN_OR_RETURN(const auto replayed, ReplayStandby(data_, state));
   OldCluster old(config_, *channel, *credentials, state, replayed);
   const auto check_state = [&]() -> Status {
@@ -155,7 +153,7 @@ Result<std::int64_t> Promotion::TakeOverLog(StateMachine& state) {
   LOCKSTEP_RETURN_IF_ERROR(UnlessForced(old.CatchUp()));
   LOCKSTEP_RETURN_IF_ERROR(check_state());
   LOCKSTEP_ASSIGN_OR_RETURN(const auto fence, Begin(old.progress()));
-  ReportPromotion("fencing the old cluster");
+  LogInfo("promote", "fencing the old cluster");
   LOCKSTEP_RETURN_IF_ERROR(UnlessForced(old.FenceAndDrain(fence)));
   LOCKSTEP_RETURN_IF_ERROR(check_state());
   fenced_members_ = old.fenced_members();
@@ -179,7 +177,7 @@ Status Promotion::UnlessForced(const Status& status) const {
     return status;
   }
   if (options_.force) {
-    ReportPromotion("going on, although " + status.message());
+    LogWarning("promote", "going on, although {}", status.message());
     return Status::Ok();
   }
   return {status.code(), status.message() + ". Remove the cause and repeat, or add --force"};
@@ -195,8 +193,8 @@ Status Promotion::AwaitLease() const {
       {granted.value_or(0), config_.standby_lease_seconds, kFenceCheckValidNs / kNsPerSecond});
   // NTP may slew one clock by a twelfth.
   const std::chrono::milliseconds wait(seconds * 1'100);
-  ReportPromotion(fmt::format("waiting up to {:.1f} s for the members that are not fenced",
-                              std::chrono::duration<double>(wait).count()));
+  LogInfo("promote", "waiting up to {:.1f} s for the members that are not fenced",
+          std::chrono::duration<double>(wait).count());
   std::this_thread::sleep_until(locked_at_ + wait);
   return Status::Ok();
 }

@@ -82,7 +82,7 @@ Status PrepareHistoryReplay(const ExchangeConfig& config, std::int64_t stored) {
     return Status::Ok();
   }
   LogInfo("history", "it ends at position {}, and the rest will be rebuilt from the log", stored);
-  const SnapshotStore aside(snapshots.directory() + ".old", nullptr);
+  const SnapshotStore aside(data_part::kOldSnapshots.In(config.data_directory), nullptr);
   Status status = MakeDirectories(aside.directory());
   for (const std::int64_t position : positions) {
     if (status.ok() && position > stored) {

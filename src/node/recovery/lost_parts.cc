@@ -36,12 +36,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// The names of the parts, also in DATA/contents.
-constexpr const char* kJournal = "journal";
-constexpr const char* kArchive = "archive";
-constexpr const char* kHistory = "history";
-constexpr const char* kAuditLog = "audit.log";
-
 constexpr std::int64_t kLockWaitNs = 3'000'000'000;
 
 bool Exists(const std::string& path) {
@@ -73,8 +67,9 @@ Status Lost(const std::string& part, const std::string& advice) {
 }
 
 Status CheckAuditLog(const ExchangeConfig& config) {
-  const std::string path = config.data_directory + "/" + kAuditLog;
-  if (config.begin_anew || Exists(path) || !IsListedInContents(config.data_directory, kAuditLog)) {
+  const std::string path = data_part::kAuditLog.In(config.data_directory);
+  if (config.begin_anew || Exists(path) ||
+      !IsListedInContents(config.data_directory, data_part::kAuditLog.name)) {
     return Status::Ok();
   }
   return Lost(path, std::string("Put it back, or restore it from a backup; or, to begin a new "
@@ -134,7 +129,8 @@ Status CheckWithoutLog(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   const std::string directory = data_part::kJournal.In(data);
   const bool has_snapshot = ContainsFile(data_part::kSnapshots.In(data), ".snapshot");
-  if (!IsListedInContents(data, kJournal) && !has_snapshot && !HistoryHasRows(data)) {
+  if (!IsListedInContents(data, data_part::kJournal.name) && !has_snapshot &&
+      !HistoryHasRows(data)) {
     return Status::Ok();
   }
   if (config.begin_anew) {
@@ -170,7 +166,7 @@ Status SetSnapshotsAside(const std::string& data, std::int64_t log_begin) {
     }
     positions.erase(std::next(oldest).base());
   }
-  const SnapshotStore aside(snapshots.directory() + ".old", nullptr);
+  const SnapshotStore aside(data_part::kOldSnapshots.In(data), nullptr);
   Status status = positions.empty() ? Status::Ok() : MakeDirectories(aside.directory());
   for (const std::int64_t position : positions) {
     if (status.ok()) {
@@ -182,7 +178,7 @@ Status SetSnapshotsAside(const std::string& data, std::int64_t log_begin) {
 
 Status CheckHistory(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
-  if (HasHistory(data) || !IsListedInContents(data, kHistory)) {
+  if (HasHistory(data) || !IsListedInContents(data, data_part::kHistory.name)) {
     return Status::Ok();
   }
   const auto log = ListSegments(data_part::kJournal.In(data));
@@ -209,12 +205,13 @@ std::string LostPartOf(const std::string& data) {
   // A cluster that was seeded from another log starts without an archive.
   const bool is_seeded =
       Exists(data_part::kLogBase.In(data)) && !Exists(data_part::kCluster.In(data));
-  if (IsListedInContents(data, kArchive) &&
+  if (IsListedInContents(data, data_part::kArchive.name) &&
       !Exists(data_part::kArchive.In(data) + "/archive.catalog") && !is_seeded) {
-    return data + "/" + kArchive;
+    return data_part::kArchive.In(data);
   }
-  return IsListedInContents(data, kHistory) && !HasHistory(data) ? data + "/" + kHistory
-                                                                 : std::string();
+  return IsListedInContents(data, data_part::kHistory.name) && !HasHistory(data)
+             ? data_part::kHistory.In(data)
+             : std::string();
 }
 
 }  // namespace
@@ -235,7 +232,7 @@ Status CheckNodeParts(const ExchangeConfig& config) {
   }
   if (config.begin_anew) {
     // If only history is lost, the node continues with a gap.
-    return lost.ends_with(kArchive) ? SetAside(data) : Status::Ok();
+    return lost.ends_with(data_part::kArchive.name) ? SetAside(data) : Status::Ok();
   }
   const std::string advice =
       std::string("To begin without the data of this node, start it once with ") + kBeginAnewOption;
@@ -251,7 +248,8 @@ Status CheckNodeParts(const ExchangeConfig& config) {
 
 void RecordParts(const ExchangeConfig& config) {
   for (const char* const part :
-       {config.members.empty() ? kJournal : kArchive, kHistory, kAuditLog}) {
+       {config.members.empty() ? data_part::kJournal.name : data_part::kArchive.name,
+        data_part::kHistory.name, data_part::kAuditLog.name}) {
     if (const Status noted = AddToContents(config.data_directory, part); !noted.ok()) {
       LogWarning("storage", "a loss of {} would not be noticed: {}", part, noted.message());
     }

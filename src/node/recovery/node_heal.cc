@@ -43,8 +43,6 @@ constexpr std::int64_t kPollIntervalNs = 250 * kNsPerMs;
 constexpr std::int64_t kRetryPauseNs = 2 * kNsPerSecond;
 constexpr double kBytesPerMib = 1 << 20;
 
-void ReportHeal(const std::string& text) { LogWarning("heal", "{}", text); }
-
 // Replaces the data of one node.
 // Threads: the main thread.
 class Healer {
@@ -84,7 +82,7 @@ class Healer {
   void Wait(const std::string& why, std::int64_t pause_ns) {
     page_.SetStatusText(why);
     if (clock_.MonotonicNs() - reported_ns_ > kHealReportIntervalNs) {
-      ReportHeal(why);
+      LogWarning("heal", "{}", why);
       reported_ns_ = clock_.MonotonicNs();
     }
     const timespec pause = {pause_ns / kNsPerSecond, pause_ns % kNsPerSecond};
@@ -104,7 +102,7 @@ class Healer {
     }
     const std::string action = "copying member " + std::to_string(donor) + " at " + address;
     page_.SetStatusText(action);
-    ReportHeal(action);
+    LogInfo("heal", "{}", action);
     auto manifest = BackupClient(address, std::move(credentials))
                         .Fetch(incoming, [this](std::int64_t done, std::int64_t total) {
                           page_.SetProgress(done, total);
@@ -116,16 +114,15 @@ class Healer {
       page_.SetProgress(0, 0);
       return taken;
     }
-    ReportHeal(fmt::format("this node now has the data of member {}: position {}, {:.1f} MiB",
-                           donor, manifest->position,
-                           static_cast<double>(manifest->TotalBytes()) / kBytesPerMib));
+    LogInfo("heal", "this node now has the data of member {}: position {}, {:.1f} MiB", donor,
+            manifest->position, static_cast<double>(manifest->TotalBytes()) / kBytesPerMib);
     return taken;
   }
 
   // A copy may take minutes and is worthless if incomplete, so exit immediately.
   static void ExitOnStopSignal() {
     if (IsStopSignalPending()) {
-      ReportHeal("stopped before this node had healed; the next start continues");
+      LogWarning("heal", "stopped before this node had healed; the next start continues");
       std::_Exit(kExitFailed);
     }
   }
@@ -143,10 +140,10 @@ class Healer {
     const Status taken =
         InstallBackup(data, manifest, keeps ? OldData::kKeepAsEvidence : OldData::kRemove);
     if (taken.ok() && keeps) {
-      ReportHeal("its old data is kept in " + evidence + "; remove it after inspection");
+      LogWarning("heal", "its old data is kept in {}; remove it after inspection", evidence);
     } else if (taken.ok()) {
-      ReportHeal(fmt::format("its old data was removed; the disk has {:.1f} MiB free",
-                             static_cast<double>(free) / kBytesPerMib));
+      LogInfo("heal", "its old data was removed; the disk has {:.1f} MiB free",
+              static_cast<double>(free) / kBytesPerMib);
     }
     return taken;
   }
@@ -165,7 +162,7 @@ Status HealIfDue(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   auto record = ReadHealRecord(data);
   if (!record) {
-    ReportHeal(record.error().message() + "; this record is ignored");
+    LogWarning("heal", "{}; this record is ignored", record.error().message());
     return Status::Ok();
   }
   if (record->due.empty()) {
@@ -177,7 +174,8 @@ Status HealIfDue(const ExchangeConfig& config) {
     return WriteHealRecord(data, *record);
   }
   LOCKSTEP_ASSIGN_OR_RETURN(const auto end, RecordedEnd(data));
-  ReportHeal("this node is replacing its data with another node's, because " + record->due);
+  LogWarning("heal", "this node is replacing its data with another node's, because {}",
+             record->due);
   return Healer(
              config,
              {.member = config.member, .recorded = end, .log_base = ReadLogBase(data).value_or(0)},
@@ -225,10 +223,11 @@ void HealByRestart(const ExchangeConfig& config, const std::string& why, const s
   }
   const Status noted = RecordHealDue(config.data_directory, why, seen, SystemClock().WallNs());
   if (!noted.ok()) {
-    ReportHeal("this node cannot heal automatically: " + noted.message() + ". See docs/healing.md");
+    LogError("heal", "this node cannot heal automatically: {}. See docs/healing.md",
+             noted.message());
     return;
   }
-  ReportHeal("this node is restarting to heal");
+  LogWarning("heal", "this node is restarting to heal");
   RestartProcess();
 }
 

@@ -23,6 +23,7 @@
 #include "backup/restore.h"
 #include "backup/shipping/log_follower.h"
 #include "base/clock.h"
+#include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
@@ -50,23 +51,23 @@ constexpr auto kBaseCopyPause = std::chrono::milliseconds(100);
 constexpr std::int64_t kBaseLogStallNs = 30 * kNsPerSecond;
 constexpr std::int64_t kKeepLogIntervalNs = 10 * kNsPerSecond;
 
-bool HasDataPart(const ExchangeConfig& config, const char* part) {
+bool HasDataPart(const ExchangeConfig& config, data_part::Part part) {
   std::error_code ignored;
-  return std::filesystem::exists(config.data_directory + "/" + part, ignored);
+  return std::filesystem::exists(part.In(config.data_directory), ignored);
 }
 
 // Turns a member's backup into a standby's directory. Returns the position of its snapshot, or 0.
 Result<std::int64_t> ConvertBackup(const std::string& directory, const std::string& cluster_id) {
-  for (const char* const part : {data_part::kCluster.name, data_part::kLogBase.name}) {
+  for (const data_part::Part part : {data_part::kCluster, data_part::kLogBase}) {
     std::error_code error;
-    std::filesystem::remove_all(directory + "/" + part, error);
+    std::filesystem::remove_all(part.In(directory), error);
     if (error) {
       return Error(StatusCode::kIoError, directory + ": " + error.message());
     }
   }
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(StandbyLogDirectory(directory)));
   LOCKSTEP_RETURN_IF_ERROR(ClusterIdentity(directory).Set(cluster_id));
-  SnapshotStore snapshots(data_part::kSnapshots.In(directory), ReportStandby);
+  SnapshotStore snapshots(data_part::kSnapshots.In(directory), {});
   LOCKSTEP_RETURN_IF_ERROR(snapshots.Prepare());
   LOCKSTEP_ASSIGN_OR_RETURN(const auto positions, snapshots.Positions());
   return positions.empty() ? 0 : positions.front();
@@ -139,17 +140,14 @@ Status InstallFirstCopy(const ExchangeConfig& config) {
   HealPage page(config);
   PeerWatcher members(MembersOf(config, true), clock);
   members.Start();
-  const auto report = [&](const std::string& text) {
-    page.SetStatusText(text);
-    ReportStandby(text);
-  };
   const auto on_progress = [&](std::int64_t done, std::int64_t total) {
     page.SetProgress(done, total);
     if (IsStopSignalPending()) {
       std::_Exit(EXIT_SUCCESS);  // the next start discards the incomplete copy
     }
   };
-  report("waiting for a base copy from a serving member");
+  page.SetStatusText("waiting for a base copy from a serving member");
+  LogInfo("standby", "waiting for a base copy from a serving member");
   std::int64_t retry_ns = 0;
   for (std::size_t attempt = 0; !IsStopSignalPending();) {
     std::this_thread::sleep_for(kBaseCopyPause);
@@ -161,9 +159,10 @@ Status InstallFirstCopy(const ExchangeConfig& config) {
     if (manifest) {
       return InstallBackup(
           config.data_directory, *manifest,
-          HasDataPart(config, "history") ? OldData::kKeepAsEvidence : OldData::kRemove);
+          HasDataPart(config, data_part::kHistory) ? OldData::kKeepAsEvidence : OldData::kRemove);
     }
-    report("no base copy: " + manifest.error().message());
+    page.SetStatusText("no base copy: " + manifest.error().message());
+    LogWarning("standby", "no base copy: {}", manifest.error().message());
     ++attempt;
     retry_ns = clock.MonotonicNs() + kBaseCopyRetryNs;
   }
@@ -198,8 +197,8 @@ Result<BackupManifest> StageBaseCopy(const ExchangeConfig& config, const NodeSta
   LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(config.data_directory, true));
   auto manifest = FetchBaseCopy(config, donor, min_position, incoming, progress);
   if (manifest) {
-    ReportStandby(fmt::format("took a base copy of member {} up to position {}", donor.member,
-                              manifest->position));
+    LogInfo("standby", "took a base copy of member {} up to position {}", donor.member,
+            manifest->position);
   } else {
     DropIncoming(config.data_directory);
   }
@@ -221,8 +220,8 @@ Status PrepareStandby(const ExchangeConfig& config) {
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(data));
   LOCKSTEP_RETURN_IF_ERROR(FinishReseed(data));
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(data, SystemClock(), kNsPerSecond));
-  for (const char* const part :
-       {data_part::kArchive.name, data_part::kJournal.name, data_part::kLogBase.name}) {
+  for (const data_part::Part part :
+       {data_part::kArchive, data_part::kJournal, data_part::kLogBase}) {
     if (HasDataPart(config, part)) {
       return {StatusCode::kInvalidArgument,
               data + " holds the data of a member or an exchange, which a standby never replaces"};

@@ -13,6 +13,7 @@
 
 #include "backup/backup_manifest.h"
 #include "base/exit_codes.h"
+#include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/status.h"
 #include "base/threads/thread_kind.h"
@@ -86,7 +87,7 @@ std::int64_t StandbyFeed::Step() {
     return kFailedReadPauseNs;
   }
   if (std::exchange(next_report_ns_, 0) != 0) {
-    ReportStandby("following " + follower_->source());
+    LogInfo("standby", "following {}", follower_->source());
   }
   const std::scoped_lock lock(mutex_);
   state_ = {.source = follower_->source(), .trouble = {}};
@@ -135,7 +136,7 @@ void StandbyFeed::ReplaceData(std::vector<NodeStatus> donors, const std::string&
   if (const Status written =
           WriteBackupManifest(data_part::kIncoming.In(config_.data_directory), *manifest);
       !written.ok()) {
-    ReportStandby(written.message());
+    LogError("standby", "{}", written.message());
   }
   if (!stopping_.load()) {
     RestartProcess();
@@ -152,7 +153,7 @@ std::vector<NodeStatus> StandbyFeed::Members() const {
 
 void StandbyFeed::SetTrouble(const std::string& trouble) {
   if (clock_.MonotonicNs() >= next_report_ns_) {
-    ReportStandby(trouble);
+    LogWarning("standby", "{}", trouble);
     next_report_ns_ = clock_.MonotonicNs() + kTroubleReportNs;
   }
   const std::scoped_lock lock(mutex_);

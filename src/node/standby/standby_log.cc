@@ -75,8 +75,6 @@ bool IsStandbyDirectory(const std::string& data_directory) {
   return std::filesystem::exists(StandbyLogDirectory(data_directory), ignored);
 }
 
-void ReportStandby(std::string_view text) { LogWarning("standby", "{}", text); }
-
 Status ReadStandbyLog(const std::string& data_directory, std::int64_t from,
                       const std::function<Status(const LogChunk&)>& visit) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto files, ListChunkFiles(data_directory));
@@ -92,7 +90,7 @@ Status ReadStandbyLog(const std::string& data_directory, std::int64_t from,
         return chunk.error();
       }
       if (!chunk) {
-        ReportStandby(fmt::format("{}: ignoring a torn tail of {} bytes", file.path, rest.size()));
+        LogWarning("standby", "{}: ignoring a torn tail of {} bytes", file.path, rest.size());
         break;
       }
       const LogChunkHeader& header = chunk->header();

@@ -9,7 +9,6 @@
 #include <cstdint>
 #include <functional>
 #include <string>
-#include <string_view>
 
 #include "backup/shipping/log_chunk.h"
 #include "base/os/posix_file.h"
@@ -19,8 +18,6 @@ namespace lockstep {
 
 [[nodiscard]] std::string StandbyLogDirectory(const std::string& data_directory);
 [[nodiscard]] bool IsStandbyDirectory(const std::string& data_directory);
-// Prints a line on stderr.
-void ReportStandby(std::string_view text);
 
 // Visits the chunks that end at `from` or later, and makes sure that they are durable. Chunks may
 // overlap. Returns the first error of `visit`, or kCorruption if the log has a gap.

@@ -40,14 +40,15 @@ StandbySequencer::StandbySequencer(std::string data_directory, const Leadership&
                                    DurabilityGate snapshot_gate)
     : directory_(std::move(data_directory)),
       leadership_(leadership),
-      snapshots_(data_part::kSnapshots.In(directory_), ReportStandby),
+      snapshots_(data_part::kSnapshots.In(directory_),
+                 [](std::string_view text) { LogWarning("standby", "{}", text); }),
       // A snapshot waits for a later entry, whose replay tells the gateways the age of their data.
       keeper_(
           snapshots_,
           {.log = [this](std::int64_t position) { return stored_.load() > position; },
            .other = std::move(snapshot_gate)},
           [this](std::int64_t position) { return TrimStandbyLog(directory_, position); },
-          ReportStandby) {}
+          [](std::string_view text) { LogWarning("standby", "{}", text); }) {}
 
 Status StandbySequencer::Recover(StateMachine& state) {
   LOCKSTEP_ASSIGN_OR_RETURN(lock_, LockDataDirectory(directory_, clock_, kNsPerSecond));
