@@ -1,32 +1,25 @@
 #include <CLI/CLI.hpp>
 #include <csignal>
-#include <cstdint>
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "apps/common/http_options.h"
 #include "apps/common/stop_signals.h"
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
 #include "base/logging.h"
-#include "base/os/shell_command.h"
 #include "net/tls/server_certificate.h"
 #include "net/tls/trust.h"
 #include "net/web/allowed_origins.h"
 #include "net/web/trusted_proxies.h"
-#include "node/config/network_path.h"
 #include "node/exchange_process.h"
-#include "node/promotion/promotion_record.h"
-#include "node/recovery/lost_parts.h"
 #include "node/recovery/node_heal.h"
 #include "node/recovery/restart.h"
-#include "node/standby/base_copy.h"
-#include "node/standby/standby_log.h"
-#include "protocol/rules.h"
 #include "store/open_store.h"
 
 namespace lockstep {
@@ -35,8 +28,6 @@ namespace {
 // How often to check storage: often enough for clients to learn the cause of a failure within a
 // second.
 constexpr long kWatchNs = 100'000'000;
-
-enum class Kind : std::uint8_t { kExchange, kNode };
 
 struct ExchangeArguments {
   std::string data_directory;
@@ -59,56 +50,29 @@ struct ExchangeArguments {
   bool founds = false;
 };
 
-Status CheckKind(const ExchangeConfig& config, Kind kind) {
-  if (kind == Kind::kNode && config.members.empty()) {
-    return {StatusCode::kInvalidArgument,
-            "a node's settings must contain [cluster] with member and [[cluster.members]]"};
-  }
-  if (kind == Kind::kExchange && !config.members.empty()) {
-    return {StatusCode::kInvalidArgument,
-            "these are the settings of a cluster's node: start it with `" + ProgramCommand() +
-                " node" + SameOption("--config") + SameOption("--data") + "`"};
-  }
-  if (config.data_directory.empty()) {
-    return {StatusCode::kInvalidArgument, "no data directory: --data or [exchange] data"};
-  }
-  return CheckAuthPlacement(config);
-}
-
-Status PrepareData(const ExchangeConfig& config, Kind kind) {
-  if (config.is_standby) {
-    return PrepareStandby(config);
-  }
-  if (IsStandbyDirectory(config.data_directory)) {
-    LOCKSTEP_RETURN_IF_ERROR(FinishReseed(config.data_directory));  // may complete a promotion
-  }
-  if (IsStandbyDirectory(config.data_directory)) {
-    return {
-        StatusCode::kInvalidArgument,
-        config.data_directory + " holds a standby's data: promote it first (docs/promotion.md)"};
-  }
-  return kind == Kind::kNode ? PrepareNode(config) : CheckExchangeParts(config);
-}
-
-int RunExchange(const ExchangeArguments& arguments, Kind kind) {
-  const char* const name = kind == Kind::kNode ? "node" : "exchange";
-  const sigset_t stop_signals = BlockStopSignals();
-
+// The settings file, overridden by the command line.
+Result<ExchangeConfig> ConfigOf(const ExchangeArguments& arguments) {
   ExchangeConfig config;
   if (!arguments.config_path.empty()) {
-    if (Status status = ReadConfigFile(arguments.config_path, config); !status.ok()) {
-      LogError(name, "{}", status.message());
-      return kExitBadInput;
+    LOCKSTEP_RETURN_IF_ERROR(ReadConfigFile(arguments.config_path, config));
+  }
+  const auto take = [](auto& setting, const auto& argument) {
+    if (!argument.empty()) {
+      setting = argument;
     }
-  }
-  if (!arguments.data_directory.empty()) {
-    config.data_directory = arguments.data_directory;
-  }
-  if (Status status = ApplyPromotion(config); !status.ok()) {
-    LogError(name, "{}", status.message());
-    return kExitBadInput;
-  }
-  config.dev = arguments.dev && !config.is_standby;  // a standby creates no keys or markets
+  };
+  take(config.data_directory, arguments.data_directory);
+  take(config.dev_symbols, arguments.dev_symbols);
+  take(config.coordinator.service, arguments.coordinator);
+  take(config.coordinator.cluster, arguments.cluster);
+  take(config.http_address, arguments.listen);
+  take(config.tls, arguments.tls);
+  take(config.trusted_proxies, arguments.trusted_proxies);
+  take(config.sbe_address, arguments.sbe);
+  take(config.fix.order_address, arguments.fix_orders);
+  take(config.fix.market_address, arguments.fix_market);
+  config.allowed_origins = arguments.allowed_origins.value_or(config.allowed_origins);
+  config.dev = arguments.dev;
   config.dev_feeds = arguments.dev_feeds;
   config.begin_anew = arguments.begin_anew;
   config.founds = arguments.founds;
@@ -118,89 +82,50 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   if (arguments.closed) {
     config.auth.registration_is_open = false;
   }
-  if (!arguments.dev_symbols.empty()) {
-    config.dev_symbols = arguments.dev_symbols;
+  return config;
+}
+
+Result<std::unique_ptr<NodeRole>> Configure(const ExchangeArguments& arguments,
+                                            ServerCommand command) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto config, ConfigOf(arguments));
+  LOCKSTEP_ASSIGN_OR_RETURN(auto role, ChooseRole(command, config));
+  if (!config.trusted_ca.empty()) {
+    LOCKSTEP_RETURN_IF_ERROR(TrustOnly(config.trusted_ca));
   }
-  if (!arguments.coordinator.empty()) {
-    config.coordinator.service = arguments.coordinator;
-  }
-  if (!arguments.cluster.empty()) {
-    config.coordinator.cluster = arguments.cluster;
-  }
-  if (!arguments.listen.empty()) {
-    config.http_address = arguments.listen;
-  }
-  if (!arguments.tls.empty()) {
-    config.tls = arguments.tls;
-  }
-  if (!arguments.trusted_proxies.empty()) {
-    config.trusted_proxies = arguments.trusted_proxies;
-  }
-  if (arguments.allowed_origins) {
-    config.allowed_origins = *arguments.allowed_origins;
-  }
-  if (!arguments.sbe.empty()) {
-    config.sbe_address = arguments.sbe;
-  }
-  if (!arguments.fix_orders.empty()) {
-    config.fix.order_address = arguments.fix_orders;
-  }
-  if (!arguments.fix_market.empty()) {
-    config.fix.market_address = arguments.fix_market;
-  }
-  if (Status status = CheckKind(config, kind); !status.ok()) {
-    LogError(name, "{}", status.message());
+  return role;
+}
+
+int RunExchange(const char* name, const ExchangeArguments& arguments, ServerCommand command) {
+  const sigset_t stop_signals = BlockStopSignals();
+  auto role = Configure(arguments, command);
+  if (!role) {
+    LogError(name, "{}", role.error().message());
     return kExitBadInput;
   }
-  if (kind == Kind::kExchange) {
-    config.journal.rules = kNewestRules;  // in a cluster, an operator activates new rules
+  auto started = ExchangeProcess::Start(std::move(*role));
+  if (!started) {
+    LogError(name, "{}", started.error().message());
+    return IsStopSignalPending() ? 0 : ExitCodeOf(started.error());
   }
-  if (!config.trusted_ca.empty()) {
-    if (Status trusted = TrustOnly(config.trusted_ca); !trusted.ok()) {
-      LogError(name, "{}", trusted.message());
-      return kExitBadInput;
-    }
-  }
-  if (Status prepared = PrepareData(config, kind); !prepared.ok()) {
-    LogError(name, "{}", prepared.message());
-    return IsStopSignalPending() ? 0 : kExitFailed;
-  }
-  if (kind == Kind::kNode && !config.is_standby) {
-    config.aeron.mtu = ChooseMtu(config);
-  }
-  auto process = ExchangeProcess::Start(config);
-  if (!process) {
-    LogError(name, "{}", process.error().message());
-    if (IsStopSignalPending()) {
-      return 0;  // startup was interrupted by a stop signal
-    }
-    return ExitCodeOf(process.error());
-  }
-  if (!config.is_standby) {
-    RecordParts(config);
-  }
-  if (kind == Kind::kNode) {
-    (*process)->Watch();  // with --dev, a leader creates the market before it reports ready
-  }
-  std::printf("%s\n", (*process)->ReadyLine().c_str());
+  std::unique_ptr<ExchangeProcess> process = std::move(*started);
+  std::printf("%s\n", process->ReadyLine().c_str());
   std::fflush(stdout);
   const timespec interval = {0, kWatchNs};
-  while (sigtimedwait(&stop_signals, nullptr, &interval) < 0 && !(*process)->WantsRestart()) {
-    (*process)->Watch();
+  while (sigtimedwait(&stop_signals, nullptr, &interval) < 0 && !process->role().WantsRestart()) {
+    process->Watch();
     ReportSuppressedRepeats();
   }
-  const bool again = (*process)->WantsRestart();
-  if (!(*process)->Stop()) {
+  const bool again = process->role().WantsRestart();
+  if (!process->Stop()) {
     LogError(name, "stopped before all requests in flight were answered");
     return kExitFailed;
   }
-  if (again) {
-    (*process).reset();
-    RestartProcess();
+  if (process->role().options().skips_destruction) {
+    std::_Exit(0);  // everything is durable
   }
-  if (config.is_standby) {
-    // Everything is durable, and a promotion must not wait for a download from a lost site.
-    std::_Exit(0);
+  process.reset();
+  if (again) {
+    RestartProcess();
   }
   return 0;
 }
@@ -249,8 +174,9 @@ void AddExchangeCommand(CLI::App& root, int& exit_code) {
                     "Create BTCUSDT and ETHUSDT, funded accounts maker and taker, and their "
                     "keys in DATA/dev-keys.json");
   AddCommonOptions(exchange, *arguments);
-  exchange.callback(
-      [arguments, &exit_code] { exit_code = RunExchange(*arguments, Kind::kExchange); });
+  exchange.callback([arguments, &exit_code] {
+    exit_code = RunExchange("exchange", *arguments, ServerCommand::kExchange);
+  });
 }
 
 void AddNodeCommand(CLI::App& root, int& exit_code) {
@@ -267,7 +193,9 @@ void AddNodeCommand(CLI::App& root, int& exit_code) {
                 "Bootstrap a new cluster from a majority of its members instead of waiting for "
                 "all; use only on the first start");
   AddCommonOptions(node, *arguments);
-  node.callback([arguments, &exit_code] { exit_code = RunExchange(*arguments, Kind::kNode); });
+  node.callback([arguments, &exit_code] {
+    exit_code = RunExchange("node", *arguments, ServerCommand::kNode);
+  });
 }
 
 }  // namespace lockstep

@@ -1,11 +1,9 @@
 #include "node/exchange_process.h"
 
-#include <time.h>
 #include <unistd.h>
 
 #include <cstddef>
 #include <cstdlib>
-#include <ctime>
 #include <functional>
 #include <random>
 #include <span>
@@ -13,37 +11,20 @@
 
 #include "base/clock.h"
 #include "base/exit_codes.h"
-#include "base/limits.h"
 #include "base/logging.h"
 #include "base/os/plain_text.h"
 #include "base/threads/thread_kind.h"
-#include "base/time_units.h"
 #include "node/config/host_port.h"
-#include "node/config/member_addresses.h"
 #include "node/dev/exchange_dev.h"
-#include "node/promotion/fence_keeper.h"
-#include "node/recovery/node_heal.h"
-#include "node/standby/standby_node.h"
-#include "node/standby/standby_sequencer.h"
-#include "protocol/rules.h"
-#include "sequencer/journal/journal_options.h"
 #include "sequencer/skip/fatal_entry.h"
 
 namespace lockstep {
 namespace {
 
-// Longer than any request in flight can take with a working disk.
-constexpr std::int64_t kDrainNs = 10'000 * kNsPerMs;
-// Longer than any request is held for the next leader.
-constexpr std::int64_t kHandOverNs = 1'000 * kNsPerMs;
-// How long the sequencer thread sleeps when work can only come from its ring.
-constexpr std::int64_t kIdleNs = 20 * kNsPerMs;
 // How many memory steps each Watch pre-faults for the event ring and the engine: 1 MB in total, so
 // that everything is ready after half a minute.
 constexpr int kMemorySteps = 8;
-// A standalone exchange pre-faults the engine's memory only for the next commands, so that an idle
-// one stays small. A step holds at least kCommandsPerStep.
-constexpr std::uint64_t kCommandsAhead = 16'384;
+// A step holds at least this many commands.
 constexpr std::uint64_t kCommandsPerStep = 1'024;
 
 // A stuck reader will not recover. Restarting is better than publishing wrong data.
@@ -78,12 +59,9 @@ std::vector<std::unique_ptr<IoThread>> MakeLoops(const char* name, std::size_t c
   return loops;
 }
 
-EngineThreadOptions EngineThreadOptionsOf(const ExchangeConfig& config) {
-  EngineThreadOptions options = config.engine_thread;
-  options.core = config.aeron.cores.engine;
-  if (config.is_standby) {
-    options.snapshot_log_bytes = AeronOptionsOf(config, SystemClock()).snapshot_log_bytes;
-  }
+template <class ThreadOptions>
+ThreadOptions OnCore(ThreadOptions options, int core) {
+  options.core = core;
   return options;
 }
 
@@ -100,38 +78,38 @@ SbeServerConfig WithShares(SbeServerConfig sbe_config, CustomerShares& shares) {
 
 }  // namespace
 
-ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<NodeKeys> keys,
-                                 std::unique_ptr<AuditLog> audit, const SbeServerConfig& sbe_config,
-                                 const JournalOptions& journal)
-    : config_(config),
-      clock_(LogTimeWatch::ReadCourse(config.data_directory)),
-      membership_(IsInCluster()
-                      ? std::make_unique<ClusterMembership>(
-                            leadership_,
-                            ReadMemberAddresses(config.members).value_or(ClusterAddresses()),
-                            config.member)
-                      : nullptr),
-      partition_(config, clock_),
-      events_(config.event_ring_bytes, config.event_stall_limit_ns, StopOnStall),
-      sbe_readers_(AttachReaders(events_, config.gateway_loops)),
+ExchangeProcess::ExchangeProcess(std::unique_ptr<NodeRole> role, std::unique_ptr<NodeKeys> keys,
+                                 std::unique_ptr<AuditLog> audit, const SbeServerConfig& sbe_config)
+    : config_(role->config()),
+      options_(role->options()),
+      clock_(LogTimeWatch::ReadCourse(config_.data_directory)),
+      membership_(role->MakeMembership(leadership_)),
+      partition_(config_, clock_),
+      events_(config_.event_ring_bytes, config_.event_stall_limit_ns, StopOnStall),
+      sbe_readers_(AttachReaders(events_, config_.gateway_loops)),
       router_reader_(events_.Attach()),
       history_reader_(events_.Attach()),
-      trading_readers_(AttachReaders(events_, config.gateway_loops)),
-      commands_(config.ingress_ring_bytes),
-      queries_(config.query_ring_bytes),
-      engine_(WithSeed(config.engine), events_),
+      trading_readers_(AttachReaders(events_, config_.gateway_loops)),
+      commands_(config_.ingress_ring_bytes),
+      queries_(config_.query_ring_bytes),
+      engine_(WithSeed(config_.engine), events_),
       driver_(engine_, events_, clock_,
-              {.node = NodeOf(config_),
+              {.node = options_.node,
                .boot_id = FatalEntry::BootId(boot_id_),
                .leadership = &leadership_,
-               .replayed_up_to = IsInCluster() ? 0 : -1}),
-      pools_(config.engine, driver_, clock_),
-      sequencer_(MakeSequencer(journal)),
-      batcher_({.origin_node = NodeOf(config_),
+               .replayed_up_to = options_.replayed_up_to}),
+      pools_(config_.engine, driver_, clock_),
+      sequencer_(role->MakeSequencer(
+          {.clock = log_clock_,
+           .leadership = leadership_,
+           .driver = driver_,
+           .commands = commands_,
+           .ingress_gate = ingress_gate_,
+           .snapshot_gate = [this](std::int64_t at) { return history_->MakeDurable(at); }})),
+      batcher_({.origin_node = options_.node,
                 .boot_id = FatalEntry::BootId(boot_id_),
-                .batch_limit_bytes =
-                    IsInCluster() ? config_.aeron.mtu - kAeronHeaderBytes : limits::kMaxBatchBytes,
-                .tick_interval_ns = IsInCluster() ? config_.tick_interval_ns : 0,
+                .batch_limit_bytes = options_.batch_limit_bytes,
+                .tick_interval_ns = config_.tick_interval_ns,
                 .lease_ns = config_.aeron.timeouts.heartbeat_timeout_ns -
                             2 * config_.aeron.timeouts.heartbeat_interval_ns,
                 .leadership = &leadership_,
@@ -150,16 +128,14 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
       sbe_(udp_feed_.WithResends(WithFastPath(WithShares(sbe_config, shares_))), log_clock_,
            keys_->store(), commands_, queries_, sbe_readers_, &router_, audit_.get(),
            membership_.get(), partition_.view()),
-      sequencer_thread_({.kind = aeron_ != nullptr ? ThreadKind::kUrgent : ThreadKind::kLowLatency,
-                         .core = config_.aeron.cores.consensus,
-                         .idle_ns = aeron_ != nullptr ? config_.aeron.idle_ns : kIdleNs},
-                        batcher_, *sequencer_, commands_, clock_),
+      sequencer_thread_(OnCore(options_.sequencer_thread, config_.aeron.cores.consensus), batcher_,
+                        *sequencer_, commands_, clock_),
       engine_thread_(
-          EngineThreadOptionsOf(config), *sequencer_, driver_, queries_,
+          OnCore(config_.engine_thread, config_.aeron.cores.engine), *sequencer_, driver_, queries_,
           [this](std::span<const std::byte> query) { HandleQuery(query); }, clock_),
-      trading_loops_(MakeLoops("trading", config.gateway_loops, config.http_cores)),
-      stream_loops_(MakeLoops("streams", config.gateway_loops)),
-      standalone_status_(log_clock_, driver_),
+      trading_loops_(MakeLoops("trading", config_.gateway_loops, config_.http_cores)),
+      stream_loops_(MakeLoops("streams", config_.gateway_loops)),
+      role_(std::move(role)),
       page_(MakeWebPage(config_)),
       sbe_websocket_([this](const std::string& peer) { return sbe_.Connect(peer); },
                      first_trading_loop()) {
@@ -171,70 +147,13 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
 
 ExchangeProcess::~ExchangeProcess() { Stop(); }
 
-// Node ids in commands and replies start at 1; 0 means none.
-std::uint16_t ExchangeProcess::NodeOf(const ExchangeConfig& config) {
-  if (config.is_standby) {
-    return static_cast<std::uint16_t>(config.members.size() + 1);
-  }
-  return config.members.empty() ? 1 : static_cast<std::uint16_t>(config.member + 1);
-}
-
-std::unique_ptr<Sequencer> ExchangeProcess::MakeSequencer(const JournalOptions& journal) {
-  const auto gate = [this](std::int64_t position) { return history_->MakeDurable(position); };
-  if (config_.is_standby) {
-    auto standby = std::make_unique<StandbySequencer>(config_.data_directory, leadership_, gate);
-    standby_log_ = standby.get();
-    return standby;
-  }
-  if (IsInCluster()) {
-    AeronOptions options = HealingAeronOptions(config_, log_clock_);
-    options.snapshot_gate = gate;
-    options.await_admission = [this](std::int64_t recorded) {
-      return cluster_->AwaitAdmission(recorded);
-    };
-    options.may_take_part = [this](std::int64_t recorded) {
-      return cluster_->MayTakePart(recorded).may_join;
-    };
-    auto aeron = std::make_unique<AeronSequencer>(
-        std::move(options), leadership_, [this] { driver_.OnIngressClosed(); }, &ingress_gate_);
-    aeron->SetSequencerWaker(commands_.waker());
-    aeron_ = aeron.get();
-    return aeron;
-  }
-  JournalOptions options = journal;
-  options.clock = &log_clock_;
-  options.snapshot_gate = gate;
-  auto alone = std::make_unique<JournalSequencer>(std::move(options));
-  journal_ = alone.get();
-  Leadership::MakeSole(leadership_, NodeOf(config_));
-  return alone;
-}
-
 SbeServerConfig ExchangeProcess::WithFastPath(SbeServerConfig sbe_config) {
-  if (!IsInCluster() && config_.fast_path) {
+  if (config_.fast_path) {
     sbe_config.fast_path = [this](const std::function<void()>& poll) {
       return fast_path_.TryRun(poll);
     };
   }
   return sbe_config;
-}
-
-// A leader submits the market once in each ingress epoch, because an election may have lost the
-// commands. They are the same each time.
-void ExchangeProcess::SetUpMarketOnce() {
-  if (const Status status = dev_setup_.Step(); !status.ok()) {
-    LogWarning("dev", "no keys are created: {}", status.message());
-  }
-  const auto epoch = leadership_.ingress_epoch();
-  if (!config_.dev || epoch == Leadership::kNoIngressEpoch || epoch == market_epoch_ ||
-      !dev_setup_.is_settled()) {
-    return;
-  }
-  if (SubmitDevCommands(
-          [this](std::span<const std::byte> command) { return commands_.TryWrite(command); },
-          config_.dev_symbols, keys_->dev_accounts())) {
-    market_epoch_ = epoch;
-  }
 }
 
 Status ExchangeProcess::MakeDevKeys(const AccountNumbers& absent) {
@@ -290,8 +209,8 @@ std::string ExchangeProcess::ReadyLine() const {
 void ExchangeProcess::PrefaultMemory() {
   for (int step = 0; step < kMemorySteps; ++step) {
     if (!events_.PrefaultMemory()) {
-      const bool is_far_ahead = !IsInCluster() && engine_memory_steps_ * kCommandsPerStep >
-                                                      driver_.commands_applied() + kCommandsAhead;
+      const bool is_far_ahead = engine_memory_steps_ * kCommandsPerStep >
+                                driver_.commands_applied() + options_.prefault_commands;
       if (is_far_ahead || !engine_.PrefaultMemory()) {
         return;
       }
@@ -305,28 +224,21 @@ void ExchangeProcess::Watch() {
   PrefaultMemory();
   log_time_watch_.Watch();
   shares_.disk().Measure(config_.data_directory);
-  if (standby_ != nullptr) {
-    standby_->Watch();
-  }
-  if (cluster_ != nullptr) {
-    cluster_->Watch();
-    SetUpMarketOnce();
-  }
-  if (leadership_.ingress_epoch() != Leadership::kNoIngressEpoch) {
-    pools_.Step(cluster_ != nullptr ? cluster_->PoolSizesOfAll() : pools_.wanted(),
-                [this](std::span<const std::byte> command) { return commands_.TryWrite(command); });
-  }
+  role_->Watch();
+  OpenAccounts();
+  WatchStorage();
+}
+
+void ExchangeProcess::OpenAccounts() {
   const MarketLeader other =
       sequencer_->leader_hint() < 0 ? MarketLeader::kNone : MarketLeader::kAnotherNode;
   const MarketLeader leader =
       leadership_.ingress_epoch() != Leadership::kNoIngressEpoch ? MarketLeader::kThisNode : other;
-  // A cluster that joins others runs on rules 0 until all its members are up. It must not fill its
-  // pool with the accounts of all users meanwhile.
-  const bool is_joining = cluster_ != nullptr && !config_.coordinator.service.empty() &&
-                          cluster_->first_rules() >= kRulesOfRegisteredAccounts;
-  keys_->OpenAccounts(
-      driver_.rules(), is_joining ? MarketLeader::kNone : leader,
-      [this](std::span<const std::byte> command) { return commands_.TryWrite(command); });
+  keys_->OpenAccounts(driver_.rules(), role_->MayOpenAccounts() ? leader : MarketLeader::kNone,
+                      submit_);
+}
+
+void ExchangeProcess::WatchStorage() {
   const bool failed = sequencer_->storage_failed();
   if (failed == storage_refused_) {
     return;
@@ -347,93 +259,35 @@ void ExchangeProcess::Watch() {
   }
 }
 
-std::optional<std::string> ExchangeProcess::WhyNotLeading() const {
-  return membership_ == nullptr ? std::nullopt : membership_->WhyNotLeading(clock_.MonotonicNs());
-}
-
 std::optional<std::string> ExchangeProcess::Health() const {
-  switch (phase_.load()) {
-    case Phase::kStarting: {
-      const std::string why = cluster_ != nullptr ? cluster_->WaitsFor() : std::string();
-      return why.empty() ? "starting" : "starting: " + why;
-    }
-    case Phase::kStopping:
-      return "stopping";
-    case Phase::kServing:
-      break;
+  const NodePhase phase = phase_.load();
+  if (phase == NodePhase::kStarting) {
+    const std::string why = role_->WaitsFor();
+    return why.empty() ? "starting" : "starting: " + why;
+  }
+  if (phase == NodePhase::kStopping) {
+    return "stopping";
   }
   if (sequencer_->storage_failed()) {
     return "storage: " + sequencer_->StorageError();
   }
-  if (auto why = fence_ != nullptr ? fence_->Trouble() : std::nullopt) {
-    return why;
-  }
-  if (standby_ != nullptr) {
-    return standby_->Trouble();
-  }
-  return cluster_ != nullptr ? cluster_->Trouble() : std::nullopt;
-}
-
-// Redirects the requests held here to the next leader, so that none is lost when the process exits.
-// This node has left the cluster, so it polls for the next leader like any client.
-void ExchangeProcess::HandOver() {
-  const std::int64_t give_up_ns = clock_.MonotonicNs() + kHandOverNs;
-  const auto& held = binance_->cluster_counters().held_now;
-  for (;;) {
-    if (const std::optional<NodeStatus> successor = cluster_->OtherLeader()) {
-      leadership_.SetLeader(successor->member, successor->term);
-    }
-    const bool is_known = leadership_.leader() != Leadership::kNoLeader;
-    if ((is_known && held.load() == 0) || clock_.MonotonicNs() > give_up_ns) {
-      return;
-    }
-    const timespec pause = {0, kNsPerMs};
-    nanosleep(&pause, nullptr);
-  }
+  return role_->Trouble();
 }
 
 bool ExchangeProcess::Stop() {
   if (std::exchange(stopped_, true)) {
     return true;
   }
-  const bool was_serving = phase_.exchange(Phase::kStopping) == Phase::kServing;
-  bool drained = true;
+  const bool was_serving = phase_.exchange(NodePhase::kStopping) == NodePhase::kServing;
   if (web_ != nullptr) {
     web_->SetEnding();
   }
-  if (cluster_ != nullptr) {
-    cluster_->BeginStop();
-  }
-  if (standby_ != nullptr) {
-    standby_->BeginStop();
-  }
-  if (membership_ != nullptr && membership_->AcceptsCommands()) {
-    sbe_.AnnounceLeader(Leadership::kNoLeader);
-    for (const auto& sessions : stream_sessions_) {
-      sessions->AnnounceLeader(Leadership::kNoLeader);
-    }
-  }
-  if (was_serving) {
-    fix_.BeginDrain();
-    const bool actions_drained = admin_->Drain(kDrainNs);
-    const bool orders_drained = binance_->Drain(kDrainNs);
-    drained = sbe_.Drain(kDrainNs) && orders_drained && actions_drained;
-    drained = fix_.AwaitDrain(kDrainNs) && drained;
-  }
+  role_->BeginStop();
+  AnnounceDeparture();
+  const bool drained = !was_serving || DrainGateways();
   sequencer_thread_.Stop();
-  if (aeron_ != nullptr) {
-    aeron_->Leave();
-    if (was_serving && config_.members.size() > 1) {
-      HandOver();
-    }
-    if (web_ != nullptr) {
-      web_->StopAccepting();
-    }
-    aeron_->Stop();
-  }
-  if (cluster_ != nullptr) {
-    cluster_->Stop();
-  }
+  const auto are_held = [this] { return binance_->cluster_counters().held_now.load() != 0; };
+  role_->Stop({.web = web_.get(), .were_served = was_serving, .are_held = are_held});
   engine_thread_.Stop();
   router_.Stop();
   if (history_ != nullptr) {

@@ -1,6 +1,5 @@
-// A whole exchange in one process, with all its threads and rings. With the journal it runs
-// standalone; with Aeron instead it is a cluster node; with a copy of a cluster's log it is a
-// standby. Everything else is the same.
+// A whole exchange in one process, with all its threads and rings. Its NodeRole makes it a
+// standalone exchange, a cluster member or a standby.
 //
 //  gateway I/O thread ── commands ─► IngressRing ─► sequencer thread ─ journal ─► engine thread
 //         ▲     └─────── queries ──► IngressRing ───────────────────────────────►──┘     │
@@ -31,7 +30,6 @@
 #include "base/threads/ingress_ring.h"
 #include "engine/matching_engine.h"
 #include "gateway/admin/admin_gateway.h"
-#include "gateway/admin/cluster_handler.h"
 #include "gateway/admin/revocation_handler.h"
 #include "gateway/api/request_traces.h"
 #include "gateway/binance/binance_gateway.h"
@@ -49,41 +47,36 @@
 #include "net/web/web_server.h"
 #include "node/cluster/log_time_watch.h"
 #include "node/cluster/peer_port.h"
-#include "node/cluster/standalone_status.h"
 #include "node/config/exchange_config.h"
 #include "node/config/member_secret.h"
 #include "node/dev/dev_setup.h"
 #include "node/dev/visitor_routes.h"
-#include "node/member/cluster_node.h"
 #include "node/node_partition.h"
+#include "node/roles/node_role.h"
 #include "node/services/exchange_pools.h"
 #include "node/services/internal_access.h"
 #include "node/services/node_fix.h"
 #include "node/services/node_keys.h"
 #include "node/services/node_udp_feed.h"
 #include "node/services/web_page.h"
-#include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/aeron/ingress_gate.h"
 #include "sequencer/batcher.h"
 #include "sequencer/engine_thread.h"
 #include "sequencer/fast_path.h"
-#include "sequencer/journal/journal_sequencer.h"
 #include "sequencer/log_clock.h"
+#include "sequencer/members/node_status.h"
 #include "sequencer/sequencer_thread.h"
 #include "sequencer/state_machine_driver.h"
 
 namespace lockstep {
 
-class FenceKeeper;
-class StandbyNode;
-class StandbySequencer;
-
 class ExchangeProcess {
  public:
-  // Starts and recovers all components in order, and stops them again on an error. Errors come from
-  // the components: kInvalidArgument (settings), kIoError, kCorruption (the log), kAlreadyExists
-  // (another process uses the directory).
-  [[nodiscard]] static Result<std::unique_ptr<ExchangeProcess>> Start(const ExchangeConfig& config);
+  // Starts and recovers all components in order, and stops them again on an error: kInvalidArgument
+  // (settings), kUnavailable (the role refuses the data), kIoError, kCorruption (the log), or
+  // kAlreadyExists (another process uses the directory).
+  [[nodiscard]] static Result<std::unique_ptr<ExchangeProcess>> Start(
+      std::unique_ptr<NodeRole> role);
   // Stops everything; see Stop.
   ~ExchangeProcess();
   ExchangeProcess(const ExchangeProcess&) = delete;
@@ -95,57 +88,61 @@ class ExchangeProcess {
   // Runs periodic checks and passes the storage state to the gateways. Call a few times a second.
   void Watch();
 
-  // Whether the owner must restart the process, because this leader has to step down.
-  [[nodiscard]] bool WantsRestart() const {
-    return cluster_ != nullptr && cluster_->wants_restart();
-  }
+  [[nodiscard]] const NodeRole& role() const { return *role_; }
 
   // Completes the requests in flight, makes them durable and stops the threads. Idempotent. Returns
   // false if a request in flight got no response.
   bool Stop();
 
  private:
-  enum class Phase : std::uint8_t { kStarting, kServing, kStopping };
-
-  explicit ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<NodeKeys> keys,
-                           std::unique_ptr<AuditLog> audit, const SbeServerConfig& sbe_config,
-                           const JournalOptions& journal);
-  [[nodiscard]] std::unique_ptr<Sequencer> MakeSequencer(const JournalOptions& journal);
-  [[nodiscard]] SbeServerConfig WithFastPath(SbeServerConfig sbe_config);
-  void PrefaultMemory();
-  [[nodiscard]] bool IsInCluster() const { return !config_.members.empty(); }
-  [[nodiscard]] static std::uint16_t NodeOf(const ExchangeConfig& config);
-  [[nodiscard]] Status Recover();
-  void SetUpMarketOnce();
-  [[nodiscard]] Status MakeDevKeys(const AccountNumbers& absent);
-  void HandOver();
-  [[nodiscard]] Status OpenHistory();
-  [[nodiscard]] Status Run(const WebServerOptions& web_options);
-  [[nodiscard]] Status ApplyDevSetup();
-  void AwaitMarket();
-  void MakeBinanceGateway();
-  void MakeStreamSessions();
-  void StartFixGateway();
-  [[nodiscard]] IoThread& first_trading_loop() { return *trading_loops_.front(); }
-  void MakeAdminGateway();
-  void MakeClusterNode();
-  [[nodiscard]] Status StartFenceKeeper();
-  // Maps the paths of the HTTP port to their handlers.
-  [[nodiscard]] Result<std::vector<WebRoute>> WebRoutes();
-  // The addresses of this process for clients of other clusters.
-  [[nodiscard]] PartitionCluster OwnCluster() const;
   // A query of this size asks for all accounts. Every real query is longer.
   static constexpr std::size_t kAccountsQueryBytes = 16;
+
+  ExchangeProcess(std::unique_ptr<NodeRole> role, std::unique_ptr<NodeKeys> keys,
+                  std::unique_ptr<AuditLog> audit, const SbeServerConfig& sbe_config);
+  [[nodiscard]] SbeServerConfig WithFastPath(SbeServerConfig sbe_config);
+  [[nodiscard]] Status MakeDevKeys(const AccountNumbers& absent);
+  // The addresses of this process for clients of other clusters.
+  [[nodiscard]] PartitionCluster OwnCluster() const;
   void HandleQuery(std::span<const std::byte> query);
+  void PrefaultMemory();
+  void OpenAccounts();
+  void WatchStorage();
   [[nodiscard]] std::optional<std::string> Health() const;
+  [[nodiscard]] IoThread& first_trading_loop() { return *trading_loops_.front(); }
+
+  // ---- exchange_start.cc ----
+  [[nodiscard]] static Result<std::unique_ptr<ExchangeProcess>> OpenStores(
+      std::unique_ptr<NodeRole> role, const SbeServerConfig& sbe_config);
+  [[nodiscard]] Status OpenHistory();
+  [[nodiscard]] Status StartReaders(const WebServerOptions& web_options);
+  void AddProcessMetrics();
+  void AttachRole();
+  [[nodiscard]] Status Recover();
+  [[nodiscard]] Status CatchUp();
+  void AwaitMarket();
+  [[nodiscard]] Status OpenPorts();
+
+  // ---- exchange_gateways.cc ----
+  [[nodiscard]] Status StartGateways(const WebServerOptions& web_options);
+  void MakeBinanceGateway();
+  void MakeAdminGateway();
+  void StartFixGateway();
+  void MakeStreamSessions();
+  void AddGatewayMetrics();
+  [[nodiscard]] Status AddWebRoutes(std::vector<WebRoute>& routes);
+  [[nodiscard]] Status StartWebServer(const WebServerOptions& web_options,
+                                      std::vector<WebRoute> routes);
   [[nodiscard]] std::optional<std::string> WhyNotLeading() const;
+  void AnnounceDeparture();
+  [[nodiscard]] bool DrainGateways();
 
   const ExchangeConfig config_;
+  const RoleOptions options_;
   const SmoothClock clock_;
-  std::atomic<Phase> phase_{Phase::kStarting};
+  std::atomic<NodePhase> phase_{NodePhase::kStarting};
   bool storage_refused_ = false;
-  std::uint64_t market_epoch_ = Leadership::kNoIngressEpoch;  // see SetUpMarketOnce
-  std::uint64_t engine_memory_steps_ = 0;                     // pre-faulted so far
+  std::uint64_t engine_memory_steps_ = 0;  // pre-faulted so far
   bool stopped_ = false;
   // Identifies this run of the process.
   const std::uint64_t boot_id_ = static_cast<std::uint64_t>(clock_.WallNs());
@@ -159,6 +156,9 @@ class ExchangeProcess {
   EventRing::Reader& history_reader_;
   const std::vector<EventRing::Reader*> trading_readers_;  // one for each trading loop
   IngressRing commands_;
+  const ExchangePools::Submit submit_ = [this](std::span<const std::byte> command) {
+    return commands_.TryWrite(command);
+  };
   IngressRing queries_;
   MatchingEngine engine_;
   StateMachineDriver driver_;
@@ -168,10 +168,6 @@ class ExchangeProcess {
   // Declared before the log, which checks with history before it removes old entries.
   std::unique_ptr<HistoryRecorder> history_;
   IngressGate ingress_gate_;
-  std::unique_ptr<FenceKeeper> fence_;   // null when standalone
-  JournalSequencer* journal_ = nullptr;  // exactly one of these three is set
-  AeronSequencer* aeron_ = nullptr;
-  StandbySequencer* standby_log_ = nullptr;
   std::unique_ptr<Sequencer> sequencer_;
   Batcher batcher_;
   std::unique_ptr<NodeKeys> keys_;
@@ -199,10 +195,7 @@ class ExchangeProcess {
   std::unique_ptr<AdminGateway> admin_;
   std::unique_ptr<RevocationHandler> revocations_;
   std::unique_ptr<VisitorRoutes> visitor_routes_;
-  std::unique_ptr<ClusterNode> cluster_;  // null unless this is a member
-  std::unique_ptr<StandbyNode> standby_;  // null unless this is a standby
-  std::unique_ptr<ClusterHandler> cluster_handler_;
-  StandaloneStatus standalone_status_;
+  const std::unique_ptr<NodeRole> role_;  // uses the members above
   const std::unique_ptr<PageHandler> page_;
   SbeWebSocketTransport sbe_websocket_;
   std::vector<std::unique_ptr<StreamSessions>> stream_sessions_;  // one for each stream loop

@@ -35,7 +35,8 @@ bool BeginsNewMarket(const ExchangeConfig& config) {
 
 DevSetup::DevSetup(const ExchangeConfig& config, const AccountNumbers& accounts,
                    IngressRing& queries, EnsureKeys ensure_keys)
-    : wanted_(DevAccounts(config.dev_feeds)),
+    : symbols_(config.dev_symbols),
+      wanted_(DevAccounts(config.dev_feeds)),
       accounts_(accounts),
       queries_(queries),
       ensure_keys_(std::move(ensure_keys)),

@@ -14,6 +14,7 @@
 #include <mutex>
 #include <optional>
 #include <span>
+#include <string>
 
 #include "base/status.h"
 #include "base/threads/ingress_ring.h"
@@ -42,6 +43,11 @@ class DevSetup {
   // Call until is_settled; it does not block on the engine. If `ensure_keys` fails,
   // returns that error and settles with the accounts known so far.
   [[nodiscard]] Status Step();
+  // Call once is_settled. See SubmitDevCommands.
+  [[nodiscard]] Result<std::size_t> SubmitMarket(
+      const std::function<bool(std::span<const std::byte>)>& submit) const {
+    return SubmitDevCommands(submit, symbols_, accounts_);
+  }
 
   // Whether `query` is the message that Step writes to the query ring.
   [[nodiscard]] static bool IsQuery(std::span<const std::byte> query) {
@@ -62,6 +68,7 @@ class DevSetup {
 
   void ReportForeignAccounts(const Census& census) const;
 
+  const std::string symbols_;
   const AccountNumbers wanted_;
   const AccountNumbers& accounts_;
   IngressRing& queries_;

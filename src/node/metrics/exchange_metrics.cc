@@ -39,8 +39,8 @@ void AddGatewayMetrics(Metrics& metrics, const GatewayCounters& gateway) {
 }
 
 void AddLogMetrics(Metrics& metrics, const MetricSources& sources) {
-  const auto& [clock, commands, gateway_readers, sequencer, journal, batcher, driver, snapshots,
-               router, history, gateway] = sources;
+  const auto& [clock, commands, gateway_readers, sequencer, batcher, driver, snapshots, router,
+               history, gateway] = sources;
   metrics.AddGauge("lockstep_log_appended_position", "Log position of the newest entry", {},
                    [&sequencer] { return static_cast<double>(sequencer.appended_position()); });
   metrics.AddGauge("lockstep_log_committed_position", "Log position of the newest durable entry",
@@ -59,13 +59,6 @@ void AddLogMetrics(Metrics& metrics, const MetricSources& sources) {
   metrics.AddGauge("lockstep_log_commands_limit",
                    "Max commands per second while history is far behind; 0: no limit", {},
                    [&batcher] { return static_cast<double>(batcher.limit_per_second()); });
-  if (journal != nullptr) {
-    metrics.AddHistogram("lockstep_log_sync_seconds", "Duration of one sync of the log to disk", {},
-                         {&journal->sync_latency()});
-    metrics.AddHistogram("lockstep_log_commit_seconds",
-                         "Time to write and sync one group of entries", {},
-                         {&journal->commit_latency()});
-  }
   metrics.AddGauge("lockstep_ingress_ring_bytes", "Bytes of commands waiting for the sequencer", {},
                    [&commands] { return static_cast<double>(commands.UsedBytes()); });
 }
@@ -140,6 +133,13 @@ void AddHistoryMetrics(Metrics& metrics, const HistoryRecorder& history) {
 }
 
 }  // namespace
+
+void AddJournalMetrics(Metrics& metrics, const JournalSequencer& journal) {
+  metrics.AddHistogram("lockstep_log_sync_seconds", "Duration of one sync of the log to disk", {},
+                       {&journal.sync_latency()});
+  metrics.AddHistogram("lockstep_log_commit_seconds", "Time to write and sync one group of entries",
+                       {}, {&journal.commit_latency()});
+}
 
 void AddExchangeMetrics(Metrics& metrics, const MetricSources& sources) {
   AddGatewayMetrics(metrics, sources.gateway);

@@ -23,7 +23,6 @@ struct MetricSources {
   const IngressRing& commands;
   const std::vector<EventRing::Reader*>& gateway_readers;
   const Sequencer& sequencer;
-  const JournalSequencer* journal;  // null on a cluster node
   const Batcher& batcher;
   const StateMachineDriver& driver;
   const SnapshotCounters& snapshots;
@@ -33,5 +32,6 @@ struct MetricSources {
 };
 
 void AddExchangeMetrics(Metrics& metrics, const MetricSources& sources);
+void AddJournalMetrics(Metrics& metrics, const JournalSequencer& journal);
 
 }  // namespace lockstep

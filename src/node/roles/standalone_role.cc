@@ -1,0 +1,120 @@
+// A standalone exchange: its log is a journal on its own disk, and it always leads.
+#include <ctime>
+
+#include "base/smooth_clock.h"
+#include "base/time_units.h"
+#include "node/metrics/exchange_metrics.h"
+#include "node/recovery/lost_parts.h"
+#include "node/roles/node_role.h"
+#include "node/roles/status_route.h"
+#include "protocol/rules.h"
+#include "sequencer/journal/journal_sequencer.h"
+#include "sequencer/members/node_status.h"
+
+namespace lockstep {
+namespace {
+
+class StandaloneRole final : public NodeRole {
+ public:
+  explicit StandaloneRole(ExchangeConfig config) : NodeRole(std::move(config)) {
+    config_.journal.rules = kNewestRules;  // in a cluster, an operator activates new rules
+    config_.tick_interval_ns = 0;          // there is no lease to extend
+  }
+
+  Status PrepareData() override {
+    LOCKSTEP_RETURN_IF_ERROR(RefuseStandbyData());
+    return CheckExchangeParts(config_);
+  }
+
+  [[nodiscard]] RoleOptions options() const override {
+    return {.prefault_commands = kCommandsAhead};
+  }
+
+  std::unique_ptr<Sequencer> MakeSequencer(const LogParts& log) override {
+    JournalOptions journal = config_.journal;
+    journal.directory = config_.data_directory;
+    journal.clock = &log.clock;
+    journal.snapshot_gate = log.snapshot_gate;
+    auto sequencer = std::make_unique<JournalSequencer>(std::move(journal));
+    sequencer_ = sequencer.get();
+    Leadership::MakeSole(log.leadership, options().node);
+    return sequencer;
+  }
+
+  Status AddServices(Metrics& metrics, std::vector<WebRoute>& routes) override {
+    AddJournalMetrics(metrics, *sequencer_);
+    routes.push_back({.path = "/cluster", .http = &status_route_});
+    return Status::Ok();
+  }
+
+  Status Recover() override {
+    LOCKSTEP_RETURN_IF_ERROR(RecoverLog(*sequencer_, kRepublishBytes));
+    parts().driver.EndSilence();  // history may belong to a longer log
+    parts().listen_keys.NoteRules(sequencer_->recovery().stored_rules, parts().clock.WallNs());
+    parts().history.Recovered(sequencer_->applied_position());
+    return Status::Ok();
+  }
+
+  Status OnEngineStarted() override { return config_.dev ? CreateDevMarket() : Status::Ok(); }
+  // Until the log has the pool sizes, a replay takes them from the settings, which may have changed
+  // by then. So they must precede the first client's command.
+  void OnCaughtUp() override { LogPoolSizes(); }
+  void OnServing() override { RecordParts(config_); }
+  void Watch() override { LogPoolSizes(); }
+
+ private:
+  static constexpr std::uint64_t kCommandsAhead = 16'384;    // few, so an idle exchange stays small
+  static constexpr std::int64_t kRepublishBytes = 16 << 20;  // about 60,000 orders
+  static constexpr std::int64_t kDevSetupNs = 60 * kNsPerSecond;
+
+  void LogPoolSizes() { parts().pools.Step(parts().pools.wanted(), parts().submit); }
+
+  Status CreateDevMarket() {
+    const std::int64_t deadline_ns = parts().clock.MonotonicNs() + kDevSetupNs;
+    const timespec pause = {0, kNsPerMs};
+    while (!parts().dev_setup.is_settled()) {
+      LOCKSTEP_RETURN_IF_ERROR(parts().dev_setup.Step());
+      if (parts().clock.MonotonicNs() > deadline_ns) {
+        return {StatusCode::kUnavailable, "the engine did not list its accounts in time"};
+      }
+      nanosleep(&pause, nullptr);
+    }
+    const std::uint64_t before = parts().driver.commands_applied();
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto submitted, parts().dev_setup.SubmitMarket(parts().submit));
+    while (parts().driver.commands_applied() < before + submitted) {
+      if (sequencer_->storage_failed()) {
+        return {StatusCode::kIoError, sequencer_->StorageError()};
+      }
+      if (parts().clock.MonotonicNs() > deadline_ns) {
+        return {StatusCode::kUnavailable, "the first commands were not applied in time"};
+      }
+      nanosleep(&pause, nullptr);
+    }
+    return Status::Ok();
+  }
+
+  [[nodiscard]] std::string StatusJson() const {
+    NodeStatus status;
+    status.member = 0;
+    status.phase = NodePhase::kServing;
+    status.role = ClusterRole::kLeader;
+    status.term = 0;
+    status.leader = 0;
+    status.takes_commands = true;
+    status.committed = status.applied = parts().driver.applied_position();
+    status.digest = parts().driver.digest();
+    status.wall_ns = MachineNsOf(parts().clock);
+    return ToJson(status);
+  }
+
+  JournalSequencer* sequencer_ = nullptr;
+  StatusRoute status_route_{[this] { return StatusJson(); }};
+};
+
+}  // namespace
+
+std::unique_ptr<NodeRole> MakeStandaloneRole(ExchangeConfig config) {
+  return std::make_unique<StandaloneRole>(std::move(config));
+}
+
+}  // namespace lockstep
