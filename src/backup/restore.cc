@@ -64,21 +64,6 @@ Status BeginEvidence(const std::string& data_directory) {
   return ToStatus(evidence, error);
 }
 
-Status CopyFiles(const fs::path& from, const BackupManifest& manifest, const fs::path& to) {
-  std::error_code error;
-  for (const BackupFile& file : manifest.files) {
-    const fs::path copy = to / file.name;
-    fs::create_directories(copy.parent_path(), error);
-    if (!error) {
-      fs::copy_file(from / file.name, copy, error);
-    }
-    if (error) {
-      return ToStatus(from / file.name, error);
-    }
-  }
-  return Status::Ok();
-}
-
 }  // namespace
 
 Result<std::string> PrepareIncoming(const std::string& data_directory, bool replace) {
@@ -194,13 +179,25 @@ Result<bool> FinishRestore(const std::string& data_directory) {
   return status.ok() ? Result<bool>(true) : std::unexpected(status);
 }
 
+Status CopyBackup(const std::string& from, const BackupManifest& manifest, const std::string& to) {
+  std::error_code error;
+  for (const BackupFile& file : manifest.files) {
+    const fs::path copy = fs::path(to) / file.name;
+    fs::create_directories(copy.parent_path(), error);
+    if (!error) {
+      fs::copy_file(fs::path(from) / file.name, copy, error);
+    }
+    if (error) {
+      return ToStatus(fs::path(from) / file.name, error);
+    }
+  }
+  return CheckBackupFiles(to, manifest);
+}
+
 Status RestoreFromCopy(const std::string& directory, const BackupManifest& manifest,
                        const std::string& data_directory, bool replace) {
   LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(data_directory, replace));
-  Status status = CopyFiles(directory, manifest, incoming);
-  if (status.ok()) {
-    status = CheckBackupFiles(incoming, manifest);
-  }
+  Status status = CopyBackup(directory, manifest, incoming);
   if (status.ok()) {
     status = InstallBackup(data_directory, manifest);
   }

@@ -38,6 +38,10 @@ enum class OldData : std::uint8_t { kRemove, kKeepAsEvidence };
 // Finishes an interrupted InstallBackup. Returns true if there was one.
 [[nodiscard]] Result<bool> FinishRestore(const std::string& data_directory);
 
+// Copies the files that the manifest names, and verifies the copies.
+[[nodiscard]] Status CopyBackup(const std::string& from, const BackupManifest& manifest,
+                                const std::string& to);
+
 // Stages, verifies and installs a copy of the backup in `directory`.
 [[nodiscard]] Status RestoreFromCopy(const std::string& directory, const BackupManifest& manifest,
                                      const std::string& data_directory, bool replace);

@@ -8,17 +8,20 @@
 #include <expected>
 #include <filesystem>
 #include <memory>
+#include <string_view>
 #include <system_error>
 #include <utility>
 
 #include "base/clock.h"
+#include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "base/os/posix_file.h"
 #include "base/threads/event_ring.h"
 #include "engine/matching_engine.h"
 #include "history/history_recorder.h"
 #include "log_replay/initial_rules.h"
-#include "protocol/rules.h"
+#include "log_replay/replayer.h"
+#include "log_replay/stored_log.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/journal/journal_options.h"
 #include "sequencer/journal/journal_sequencer.h"
@@ -67,7 +70,7 @@ Result<BuiltSeed> SeedBuilder::Finish(std::int64_t position, LogTail tail, std::
   LOCKSTEP_RETURN_IF_ERROR(WriteHistory(position, directory));
   LOCKSTEP_RETURN_IF_ERROR(WriteState(position, directory));
   LOCKSTEP_RETURN_IF_ERROR(WriteLogBase(directory, position));
-  LOCKSTEP_RETURN_IF_ERROR(WriteFirstRules(directory, kNewestRules));
+  LOCKSTEP_RETURN_IF_ERROR(WriteFirstRules(directory, first_rules_));
   exchange_.reset();  // the next step needs as much memory again
   LOCKSTEP_ASSIGN_OR_RETURN(auto summary, EndLogAtSnapshot(directory, position, tail, limits_));
   LOCKSTEP_ASSIGN_OR_RETURN(auto files, ListBackupFiles(directory));
@@ -122,6 +125,21 @@ Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
                             builder.Finish(log->applied_position(), LogTail::kComplete,
                                            "the exchange in " + data_directory, directory));
   return std::move(seed.manifest);
+}
+
+Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t position,
+                                  const EngineLimits& limits, const std::string& directory) {
+  LOCKSTEP_ASSIGN_OR_RETURN(auto log, StoredLog::Open(source));
+  log.SetCommitted(position);
+  SeedBuilder builder(limits);
+  builder.SetFirstRules(ReadFirstRules(source));
+  LOCKSTEP_RETURN_IF_ERROR(builder.Open(data_part::kHistory.In(source)));
+  Replayer replayer(builder.state());
+  const auto warn = [](std::string_view text) { LogWarning("cluster", "{}", text); };
+  const auto snapshot = replayer.LoadNewestSnapshot(source, warn);
+  LOCKSTEP_RETURN_IF_ERROR(snapshot ? replayer.Replay(log, {.position = position})
+                                    : snapshot.error());
+  return builder.Finish(position, LogTail::kMayBeLost, "the log in " + source, directory);
 }
 
 }  // namespace lockstep

@@ -15,6 +15,7 @@
 #include "engine/config/engine_limits.h"
 #include "log_replay/lost_tail.h"
 #include "log_replay/seed_summary.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 
@@ -32,11 +33,13 @@ class SeedBuilder {
   // Errors: see HistoryRecorder::Open.
   [[nodiscard]] Status Open(const std::string& history_directory);
 
+  // Otherwise the new cluster activates the newest rules by itself: see initial_rules.h.
+  void SetFirstRules(std::uint32_t rules) { first_rules_ = rules; }
+
   // Valid until Finish.
   [[nodiscard]] StateMachine& state();
 
-  // Writes the seed into `directory`, which must exist. `position` belongs to the last entry in the
-  // state. After an error, discard the directory. kCorruption: history ends elsewhere. kIoError.
+  // Writes the seed into `directory`, which must exist. The new log will begin at `position`, which must not be before the last entry. After an error, discard the directory. kCorruption: history ends elsewhere. kIoError.
   [[nodiscard]] Result<BuiltSeed> Finish(std::int64_t position, LogTail tail, std::string origin,
                                          const std::string& directory);
 
@@ -47,6 +50,7 @@ class SeedBuilder {
   [[nodiscard]] Status WriteState(std::int64_t position, const std::string& directory) const;
 
   const EngineLimits limits_;
+  std::uint32_t first_rules_ = kNewestRules;
   std::unique_ptr<OfflineExchange> exchange_;
 };
 
@@ -55,5 +59,11 @@ class SeedBuilder {
 [[nodiscard]] Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
                                                      const EngineLimits& limits,
                                                      const std::string& directory);
+
+// Goes back to `position` of the log in `source`, a backup or a stopped node's data, and guards the
+// seed. Completes the history in `source`.
+[[nodiscard]] Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t position,
+                                                const EngineLimits& limits,
+                                                const std::string& directory);
 
 }  // namespace lockstep

@@ -3,8 +3,11 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
+#include <string_view>
 #include <utility>
 
+#include "base/logging.h"
+#include "base/strings.h"
 #include "base/time_units.h"
 #include "engine/state/debt.h"
 #include "engine/state/engine_state.h"
@@ -107,7 +110,20 @@ std::string Describe(const SeedSummary& summary) {
         "system: see docs/promotion.md.\n",
         kParkingClaimant);
   }
+  if (summary.guards_sessions) {
+    text += "Each durable FIX session must log on with a reset.\n";
+  }
   return text;
+}
+
+void LogGuards(const char* component, const SeedSummary& summary) {
+  if (!summary.is_guarded()) {
+    return;
+  }
+  const std::string report = Describe(summary);
+  for (const std::string_view line : SplitAt(Trimmed(report, "\n"), '\n')) {
+    LogWarning(component, "{}", line);
+  }
 }
 
 void WriteSeedSummary(const SeedSummary& summary, JsonWriter& json) {

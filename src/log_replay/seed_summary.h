@@ -50,6 +50,8 @@ struct SeedSummary {
 [[nodiscard]] SeedSummary SummaryOf(const EngineState& state);
 // Lines for an operator.
 [[nodiscard]] std::string Describe(const SeedSummary& summary);
+// Logs those lines if anything was guarded.
+void LogGuards(const char* component, const SeedSummary& summary);
 // Writes the members of a JSON object.
 void WriteSeedSummary(const SeedSummary& summary, JsonWriter& json);
 

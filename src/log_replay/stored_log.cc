@@ -115,6 +115,9 @@ Result<std::int64_t> StoredLog::ReadJournal(std::int64_t from, const LogMoment& 
 }
 
 Result<std::int64_t> StoredLog::CommittedPosition() const {
+  if (committed_) {
+    return *committed_;
+  }
   const auto marker = ReadLogMarker(directory_);
   if (marker) {
     return marker->committed;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "base/status.h"
@@ -17,6 +18,9 @@ class StoredLog final : public LogSource {
   // kNotFound: there is no log.
   [[nodiscard]] static Result<StoredLog> Open(const std::string& directory,
                                               std::int64_t skipped = 0);
+
+  // Reads a recording up to here, whatever its node knew to be committed.
+  void SetCommitted(std::int64_t position) { committed_ = position; }
 
   // The log before this position is gone.
   [[nodiscard]] std::int64_t start() const { return start_; }
@@ -37,6 +41,7 @@ class StoredLog final : public LogSource {
   bool is_journal_ = false;
   std::int64_t start_ = 0;
   SkippedEntries skipped_;
+  std::optional<std::int64_t> committed_;
   std::int64_t base_ = 0;
   std::int64_t recording_ = -1;  // -1: a seed, which has only a snapshot
 };

@@ -13,6 +13,7 @@
 #include <functional>
 #include <string>
 #include <system_error>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -33,6 +34,7 @@
 #include "log_replay/seed_builder.h"
 #include "net/tls/trust.h"
 #include "node/config/exchange_config.h"
+#include "node/recovery/rollback.h"
 #include "sequencer/directory_lock.h"
 
 namespace lockstep {
@@ -212,6 +214,11 @@ Result<StoppedNode> LockStoppedNode(const BackupArguments& arguments) {
   return node;
 }
 
+Status TrustMembers(const ExchangeConfig& config) {
+  return config.trusted_ca.empty() || !SameOption("--ca").empty() ? Status::Ok()
+                                                                  : TrustOnly(config.trusted_ca);
+}
+
 int PrintRestored(const ExchangeConfig& config, const BackupManifest& manifest) {
   fmt::print("{}: {}; start the node\n", config.data_directory, Describe(manifest));
   const std::string keys =
@@ -241,6 +248,16 @@ int Restore(const BackupArguments& arguments) {
   if (!node) {
     return FailCommand("cluster", node.error());
   }
+  // The certificates may be restored later. Without them no member responds, so the guards apply.
+  std::ignore = TrustMembers(node->config);
+  if (IsRollback(node->config, arguments.directory, *manifest)) {
+    const auto summary =
+        RollBackTo(node->config, arguments.directory, *manifest, arguments.replace);
+    if (summary && summary->is_guarded()) {
+      fmt::print("{}", Describe(*summary));
+    }
+    return summary ? PrintRestored(node->config, *manifest) : FailBackup(summary.error());
+  }
   const Status restored = RestoreFromCopy(arguments.directory, *manifest,
                                           node->config.data_directory, arguments.replace);
   return restored.ok() ? PrintRestored(node->config, *manifest) : FailCommand("cluster", restored);
@@ -251,10 +268,8 @@ int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
   if (!node) {
     return FailCommand("cluster", node.error());
   }
-  if (const std::string& ca = node->config.trusted_ca; !ca.empty() && SameOption("--ca").empty()) {
-    if (const Status trusted = TrustOnly(ca); !trusted.ok()) {
-      return FailCommand("cluster", trusted);
-    }
+  if (const Status trusted = TrustMembers(node->config); !trusted.ok()) {
+    return FailBackup(trusted);
   }
   const std::string& data = node->config.data_directory;
   const auto incoming = PrepareIncoming(data, arguments.replace);

@@ -72,7 +72,9 @@ int RecoverCluster(const ClusterArguments& arguments, bool accepts_loss) {
           : fmt::format("everything after position {} of term {} is LOST: orders, trades and "
                         "deposits that only a missing member has recorded",
                         survey.best.position, survey.best.term));
-  fmt::print("A member that was given up can rejoin only after a reseed.\n");
+  fmt::print(
+      "A member that was given up can rejoin only after a reseed.\n"
+      "The nodes will restart, suspend withdrawals and reset FIX sessions: see docs/backup.md.\n");
   if (!accepts_loss) {
     fmt::print("Nothing was changed. To continue, add --accept-loss.\n");
     return kExitFailed;

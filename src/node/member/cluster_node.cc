@@ -200,7 +200,8 @@ Admission ClusterNode::AwaitAdmission(std::int64_t recorded_position) {
     if (response.may_join) {
       return response.is_led ? Admission::kBehindLeader : Admission::kAtStart;
     }
-    if (response.needs_reseed) {
+    recovery_.AdvanceAcceptedLoss(Peers());
+    if (response.needs_reseed && !recovery_.is_rejoining()) {
       HealOrExit(response.why_not, Peers());
     }
     if (parts_.clock.MonotonicNs() - reported_ns > kReportIntervalNs) {
@@ -493,6 +494,11 @@ Status ClusterNode::Crash() {
   }
   RestartProcess();
   return {StatusCode::kIoError, "the node could not restart"};
+}
+
+Status ClusterNode::GiveUpMembers(std::vector<std::int32_t> members,
+                                  const std::string& cluster_id) {
+  return recovery_.GiveUp(std::move(members), cluster_id, peers_.Fresh(kFreshNs));
 }
 
 Status ClusterNode::RequestRules(std::int64_t rules) {

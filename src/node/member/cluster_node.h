@@ -100,9 +100,7 @@ class ClusterNode final : public ClusterControl {
   [[nodiscard]] Status RequestPurge(std::int64_t position) override;
   [[nodiscard]] Status RequestRules(std::int64_t rules) override;
   [[nodiscard]] Status GiveUpMembers(std::vector<std::int32_t> members,
-                                     const std::string& cluster_id) override {
-    return recovery_.GiveUp(std::move(members), cluster_id);
-  }
+                                     const std::string& cluster_id) override;
   [[nodiscard]] const KeyStore& TrustedKeys(const KeyStore& operators) override;
   [[nodiscard]] Status BeginBackup() override;
   [[nodiscard]] std::string BackupJson() const override { return backup_.Json(); }

@@ -22,6 +22,7 @@
 #include "base/os/posix_file.h"
 #include "base/threads/event_ring.h"
 #include "history/history_recorder.h"
+#include "log_replay/lost_tail.h"
 #include "node/recovery/history_repair.h"
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/directory_lock.h"
@@ -105,6 +106,11 @@ Status StartNewLog(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   LOCKSTEP_ASSIGN_OR_RETURN(const auto lock, LockDataDirectory(data, SystemClock(), kLockWaitNs));
   const std::int64_t begin = NewestSnapshot(data).position;
+  if (begin != 0) {
+    LOCKSTEP_ASSIGN_OR_RETURN(const auto summary,
+                              EndLogAtSnapshot(data, begin, LogTail::kMayBeLost, config.engine));
+    LogGuards("journal", summary);
+  }
   if (HasHistory(data)) {
     // Later rows have order and trade ids that the market will reuse.
     const auto end = EndOfHistory(data);
@@ -203,8 +209,8 @@ Status CheckHistory(const ExchangeConfig& config) {
 // The path of a missing part that the node needs, or "" if nothing is missing.
 std::string LostPartOf(const std::string& data) {
   // A cluster that was seeded from another log starts without an archive.
-  const bool is_seeded =
-      Exists(data_part::kLogBase.In(data)) && !Exists(data_part::kCluster.In(data));
+  const bool is_seeded = Exists(data_part::kLogBase.In(data)) &&
+                         !Exists(data_part::kCluster.In(data) + "/recording.log");
   if (IsListedInContents(data, data_part::kArchive.name) &&
       !Exists(data_part::kArchive.In(data) + "/archive.catalog") && !is_seeded) {
     return data_part::kArchive.In(data);

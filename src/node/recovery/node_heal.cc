@@ -23,6 +23,7 @@
 #include "node/recovery/heal_page.h"
 #include "node/recovery/lost_parts.h"
 #include "node/recovery/restart.h"
+#include "node/recovery/rollback.h"
 #include "node/services/member_key.h"
 #include "node/services/service_setup.h"
 #include "sequencer/aeron/recording/log_base.h"
@@ -213,8 +214,9 @@ Status PrepareNode(const ExchangeConfig& config) {
   }
   LOCKSTEP_ASSIGN_OR_RETURN(
       const auto lock, LockDataDirectory(config.data_directory, SystemClock(), kHealLockWaitNs));
-  const Status parts = CheckNodeParts(config);
-  return parts.ok() ? HealIfDue(config) : parts;
+  LOCKSTEP_RETURN_IF_ERROR(CheckNodeParts(config));
+  LOCKSTEP_RETURN_IF_ERROR(HealIfDue(config));
+  return GuardAcceptedLoss(config);
 }
 
 void HealByRestart(const ExchangeConfig& config, const std::string& why, const std::string& seen) {

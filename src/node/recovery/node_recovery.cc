@@ -3,7 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cstdlib>
+#include <optional>
+#include <thread>
 #include <utility>
 
 #include "base/exit_codes.h"
@@ -18,7 +21,15 @@ namespace lockstep {
 
 NodeRecovery::NodeRecovery(const ExchangeConfig& config, AeronSequencer& sequencer,
                            const HistoryRecorder& history)
-    : config_(config), sequencer_(sequencer), history_(history), identity_(config.data_directory) {
+    : config_(config),
+      sequencer_(sequencer),
+      history_(history),
+      identity_(config.data_directory),
+      // PrepareNode has refused an unreadable file.
+      loss_(AcceptedLoss::Read(config.data_directory).value_or(AcceptedLoss())) {
+  if (loss_.stage == AcceptedLoss::Stage::kCopying) {
+    sequencer_.CloseIngress();
+  }
   for (const MemberAddresses& member : MembersOf(config, false)) {
     other_ids_.push_back(member.id);
   }
@@ -37,10 +48,7 @@ std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
     return "the other members belong to different clusters";
   }
   RecoveringNode node{.log = *log, .may_found = config_.founds};
-  {
-    const std::scoped_lock lock(mutex_);
-    node.given_up = given_up_;
-  }
+  node.given_up = accepted_loss().given_up;
   const RecoveryResponse response = FindVoteFloor(node, others, other_ids_);
   if (!response.floor) {
     return response.why_not;
@@ -89,6 +97,7 @@ std::string NodeRecovery::ChooseClusterId(std::span<const NodeStatus> others, bo
 
 void NodeRecovery::Step(std::span<const NodeStatus> others, bool leads) {
   ReportError(sequencer_.UpdateLogMarker());
+  AdvanceAcceptedLoss(others);
   if (!is_in_doubt() && identity_.id().empty()) {
     if (const std::string id = ChooseClusterId(others, leads); !id.empty()) {
       ReportError(identity_.Set(id));
@@ -102,25 +111,86 @@ void NodeRecovery::ReportError(const Status& status) {
   }
 }
 
-Status NodeRecovery::GiveUp(std::vector<std::int32_t> members, const std::string& new_id) {
+Status NodeRecovery::GiveUp(std::vector<std::int32_t> members, const std::string& new_id,
+                            std::span<const NodeStatus> all) {
   const auto is_other = [this](std::int32_t id) { return std::ranges::count(other_ids_, id) != 0; };
   if (!IsClusterId(new_id) || !std::ranges::all_of(members, is_other) ||
       members.size() > config_.members.size() / 2) {
     return {StatusCode::kInvalidArgument,
             "name a minority of the other members, and an id of 16 hexadecimal digits"};
   }
-  if (!sequencer_.log_state()) {
+  const auto log = sequencer_.log_state();
+  if (!log) {
     return {StatusCode::kUnavailable, "this node has not examined its log yet"};
   }
   if (sequencer_.leader_hint() >= 0 && !identity_.id().empty()) {
     return {StatusCode::kUnavailable, "the cluster has a leader, so it needs no recovery"};
   }
-  Status set = identity_.Set(new_id);
-  if (set.ok()) {
-    const std::scoped_lock lock(mutex_);
-    given_up_ = std::move(members);
+  AcceptedLoss loss{.end = log->end, .given_up = std::move(members)};
+  for (const std::int32_t id : other_ids_) {
+    if (std::ranges::count(loss.given_up, id) == 0) {
+      const auto other = std::ranges::find(all, id, &NodeStatus::member);
+      const auto theirs = other == all.end() ? std::nullopt : other->log;
+      if (!theirs) {
+        return {StatusCode::kUnavailable,
+                fmt::format("member {} has not reported its log to this node: try again", id)};
+      }
+      loss.end = std::max(loss.end, theirs->end);
+    }
   }
-  return set;
+  // Without any log, there is nothing to copy.
+  loss.stage = loss.end.term < 0 ? AcceptedLoss::Stage::kRejoining : AcceptedLoss::Stage::kCopying;
+  if (loss.stage == AcceptedLoss::Stage::kCopying) {
+    sequencer_.CloseIngress();
+  }
+  // A node with the new id must never start with an open ingress, so the file comes first.
+  LOCKSTEP_RETURN_IF_ERROR(loss.Write(config_.data_directory));
+  LOCKSTEP_RETURN_IF_ERROR(identity_.Set(new_id));
+  const std::scoped_lock lock(mutex_);
+  loss_ = std::move(loss);
+  return Status::Ok();
+}
+
+AcceptedLoss NodeRecovery::accepted_loss() const {
+  const std::scoped_lock lock(mutex_);
+  return loss_;
+}
+
+bool NodeRecovery::AllHaveBestLog(const AcceptedLoss& loss,
+                                  std::span<const NodeStatus> others) const {
+  const auto is_best = [&](const std::optional<LogState>& log) {
+    return log && log->end.term >= loss.end.term && log->end.position >= loss.end.position;
+  };
+  const auto is_ready = [&](std::int32_t id) {
+    const auto other = std::ranges::find(others, id, &NodeStatus::member);
+    return std::ranges::count(loss.given_up, id) != 0 ||
+           (other != others.end() && (other->log_base == loss.end.position ||
+                                      (other->log_doubt.empty() && is_best(other->log))));
+  };
+  return is_best(sequencer_.log_state()) && std::ranges::all_of(other_ids_, is_ready);
+}
+
+void NodeRecovery::AdvanceAcceptedLoss(std::span<const NodeStatus> others) {
+  AcceptedLoss loss = accepted_loss();
+  if (is_in_doubt()) {
+    return;
+  }
+  if (loss.stage == AcceptedLoss::Stage::kRejoining && sequencer_.leader_hint() >= 0) {
+    ReportError(AcceptedLoss().Write(config_.data_directory));
+    const std::scoped_lock lock(mutex_);
+    loss_ = {};
+  } else if (loss.stage == AcceptedLoss::Stage::kCopying && AllHaveBestLog(loss, others)) {
+    LogWarning("cluster", "restarting to guard against the loss of all after position {}",
+               loss.end.position);
+    // Lets the others see that this node is ready, so that all replay their logs at the same time.
+    std::this_thread::sleep_for(std::chrono::milliseconds(500));
+    loss.stage = AcceptedLoss::Stage::kGuarding;
+    const Status written = loss.Write(config_.data_directory);
+    ReportError(written);
+    if (written.ok()) {
+      RestartProcess();
+    }
+  }
 }
 
 }  // namespace lockstep

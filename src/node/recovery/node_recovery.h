@@ -1,7 +1,7 @@
 // Readmits a node whose log is in doubt to its cluster, and manages the cluster id. Applies
 // recovery_rule.h and identity_rule.h of sequencer/members.
 //
-// Threads: Admit runs in the sequencer's hooks, Step on the owner's thread, all other methods on
+// Threads: Admit runs in the sequencer's hooks, Step and AdvanceAcceptedLoss on the owner's thread, all other methods on
 // any thread.
 #pragma once
 
@@ -15,6 +15,7 @@
 #include "history/history_recorder.h"
 #include "node/cluster/cluster_identity.h"
 #include "node/config/exchange_config.h"
+#include "node/recovery/rollback.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/members/node_status.h"
 
@@ -40,11 +41,22 @@ class NodeRecovery {
   void Step(std::span<const NodeStatus> others, bool leads);
 
   // For `lockstep cluster recover`: stops waiting for `members`, and adopts a new id so that they
-  // cannot return with their data. Errors: kInvalidArgument, or kUnavailable if there is a leader.
-  [[nodiscard]] Status GiveUp(std::vector<std::int32_t> members, const std::string& new_id);
+  // cannot return with their data. Begins the stages of AcceptedLoss. Errors: kInvalidArgument, or
+  // kUnavailable if there is a leader or another member is not among `all`.
+  [[nodiscard]] Status GiveUp(std::vector<std::int32_t> members, const std::string& new_id,
+                              std::span<const NodeStatus> all);
+  // Goes to the next stage if it is due, which may restart the process. Step includes this.
+  void AdvanceAcceptedLoss(std::span<const NodeStatus> others);
+  // If true, another member may not have replaced its log with the seed yet.
+  [[nodiscard]] bool is_rejoining() const {
+    return accepted_loss().stage == AcceptedLoss::Stage::kRejoining;
+  }
 
  private:
   [[nodiscard]] std::string ChooseClusterId(std::span<const NodeStatus> others, bool leads) const;
+  [[nodiscard]] AcceptedLoss accepted_loss() const;
+  [[nodiscard]] bool AllHaveBestLog(const AcceptedLoss& loss,
+                                    std::span<const NodeStatus> others) const;
   void ReportError(const Status& status);
 
   const ExchangeConfig& config_;
@@ -52,8 +64,8 @@ class NodeRecovery {
   const HistoryRecorder& history_;
   std::vector<std::int32_t> other_ids_;
   ClusterIdentity identity_;
-  std::mutex mutex_;  // guards given_up_
-  std::vector<std::int32_t> given_up_;
+  mutable std::mutex mutex_;  // guards loss_
+  AcceptedLoss loss_;
   bool is_doubt_reported_ = false;  // the doubt has been reported
   std::string last_error_;
 };

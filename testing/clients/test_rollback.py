@@ -1,0 +1,71 @@
+"""A cluster that goes back in time pays nothing twice. One restored member changes nothing."""
+
+import shutil
+
+import pytest
+from cluster import MEMBERS, TIMEOUT_S, Cluster
+from exchange import wait_until
+from test_promotion import Custody, check_nothing_is_paid_twice, cluster_command, page
+
+SUSPENDED = "Withdrawals are suspended"
+
+
+@pytest.fixture
+def cluster():
+    running = Cluster()
+    yield running
+    print(running.tail())
+    running.stop()
+
+
+def open_withdrawals(cluster):
+    custody = Custody(f"127.0.0.1:{cluster.http[0]}", cluster.keys)
+    custody.offer()
+    withdrawals = custody.withdraw(), custody.withdraw()
+    wait_until(lambda: all(map(cluster.serves, MEMBERS)) and cluster.verify(), TIMEOUT_S)
+    return custody, *withdrawals
+
+
+def restore(cluster, members, stopped):
+    """Returns whether each member's restore has guarded the payments."""
+    for member in stopped:
+        cluster.kill(member)
+    results = [cluster_command("restore", cluster.data / "backup", "--replace", "--config", cluster.data / f"node{member}.toml") for member in members]
+    assert all(result.returncode == 0 for result in results), results
+    for member in stopped:
+        cluster.start(member)
+    wait_until(lambda: all(map(cluster.serves, MEMBERS)) and cluster.verify(), TIMEOUT_S)
+    return [SUSPENDED in result.stdout for result in results]
+
+
+def test_only_a_restore_of_the_whole_cluster_guards_payments(cluster):
+    custody, paid, unpaid = open_withdrawals(cluster)
+    assert cluster.run_command("backup", str(cluster.data / "backup")) == 0
+    assert restore(cluster, [2], stopped=[2]) == [False]
+    assert custody.pay(paid) == "CONFIRMED"
+    # This member cannot know that the others keep their log. It heals once they have started.
+    assert restore(cluster, [2], stopped=MEMBERS) == [True]
+    lost = custody.withdraw()
+
+    assert all(restore(cluster, MEMBERS, stopped=MEMBERS))
+    check_nothing_is_paid_twice(custody, paid, unpaid, lost)
+
+
+def test_an_accepted_loss_guards_payments(cluster):
+    custody, paid, unpaid = open_withdrawals(cluster)
+    cluster.kill(1)
+    custody.pay(paid)
+    lost = custody.withdraw()
+    for member in (0, 2):
+        cluster.kill(member)
+    shutil.rmtree(cluster.data / "node0")
+    for member in (0, 1):
+        cluster.start(member)
+    wait_until(lambda: "member 2 must respond" in page(f"127.0.0.1:{cluster.http[0]}", "/cluster/v1/status"), TIMEOUT_S)
+    wait_until(lambda: cluster.run_command("recover", "--accept-loss") == 0, TIMEOUT_S)
+
+    cluster.await_leader()
+    wait_until(lambda: cluster.serves(0), TIMEOUT_S)
+    check_nothing_is_paid_twice(custody, paid, unpaid, lost)
+    cluster.start(2)
+    assert cluster.nodes[2].wait(timeout=TIMEOUT_S) == 6
