@@ -4,13 +4,13 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <cstdio>
 #include <iterator>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "apps/common/all_nodes.h"
+#include "apps/common/command_error.h"
 #include "apps/common/operator_keys.h"
 #include "apps/common/subcommands.h"
 #include "base/exit_codes.h"
@@ -58,20 +58,17 @@ int ReportChecks(const std::vector<MachineCheck>& checks) {
 int CheckBeforeStart(const DoctorArguments& arguments) {
   ExchangeConfig config;
   if (Status status = ReadConfigFile(arguments.config_path, config); !status.ok()) {
-    std::fprintf(stderr, "doctor: %s\n", status.message().c_str());
-    return kExitBadInput;
+    return FailCommand("doctor", status.message(), kExitBadInput);
   }
   if (!arguments.data_directory.empty()) {
     config.data_directory = arguments.data_directory;
   }
   if (config.data_directory.empty()) {
-    std::fputs("doctor: no data directory: --data or [exchange] data\n", stderr);
-    return kExitBadInput;
+    return FailCommand("doctor", "no data directory: --data or [exchange] data", kExitBadInput);
   }
   auto files = CheckFileAccess(config, arguments.config_path, arguments.user);
   if (!files) {
-    std::fprintf(stderr, "doctor: %s\n", files.error().message().c_str());
-    return kExitBadInput;
+    return FailCommand("doctor", files.error().message(), kExitBadInput);
   }
   std::vector<MachineCheck> checks = CheckMachine(config);
   std::ranges::move(*files, std::back_inserter(checks));
