@@ -25,7 +25,6 @@
 #include "sequencer/members/clock_rule.h"
 #include "sequencer/members/identity_rule.h"
 #include "sequencer/members/pool_rule.h"
-#include "sequencer/members/purge_rule.h"
 
 namespace lockstep {
 namespace {
@@ -36,7 +35,6 @@ constexpr std::int64_t kReportIntervalNs = 5 * kNsPerSecond;
 constexpr std::int64_t kWatchIntervalNs = 100 * kNsPerMs;
 // Longer than an election takes, even if its first round fails.
 constexpr std::int64_t kLeaderlessNs = 5 * kNsPerSecond;
-constexpr std::int64_t kHoldAfterCopyNs = 60 * kNsPerSecond;
 
 [[noreturn]] void ExitForReseed() {
   const std::string command = ProgramCommand() + " cluster reseed --replace" +
@@ -331,8 +329,7 @@ void ClusterNode::Watch() {
   recovery_.Step(others, RequireLeader().ok());
   history_watch_.Step(AsNewcomer(), others);
   rules_.Step(others, RequireLeader().ok());
-  PurgeIfRequested();
-  PurgeIfDue();
+  purger_.Step();
   backup_.RemoveIfAbandoned();
 }
 
@@ -418,47 +415,6 @@ void ClusterNode::AddMetrics(Metrics& metrics) const {
       });
 }
 
-void ClusterNode::PurgeIfRequested() {
-  std::int64_t position = purge_position_.load();
-  // A purge that is requested meanwhile runs on the next call.
-  if (position != 0 && Purge(position)) {
-    purge_position_.compare_exchange_strong(position, 0);
-  }
-}
-
-void ClusterNode::PurgeIfDue() {
-  if (parts_.sequencer.log_start() < 0) {
-    return parts_.sequencer.FindLogStart();
-  }
-  // A client that has fetched a copy asks for the log after it next.
-  if (backup_.WasUsedWithin(std::min(kHoldAfterCopyNs, parts_.config.absence_limit_ns))) {
-    return;
-  }
-  std::vector<LogNeed> needs = peers_.LogNeeds();
-  needs.push_back({.older_snapshot = parts_.sequencer.older_snapshot_position()});
-  const std::int64_t position =
-      std::min(PurgeablePosition(needs, parts_.config.absence_limit_ns), log_feed_.NeededFrom());
-  // Only whole segments can be removed.
-  if (parts_.config.absence_limit_ns != 0 && position > purged_for_ &&
-      position - parts_.sequencer.log_start() >=
-          static_cast<std::int64_t>(parts_.config.aeron.segment_bytes)) {
-    purged_for_ = Purge(position) ? position : purged_for_;
-  }
-}
-
-bool ClusterNode::Purge(std::int64_t position) {
-  const std::int64_t before = parts_.sequencer.log_start();
-  if (Status purged = parts_.sequencer.PurgeLog(position); !purged.ok()) {
-    if (purged.code() == StatusCode::kUnavailable) {
-      return false;
-    }
-    LogWarning("cluster", "{}", purged.message());
-  } else if (parts_.sequencer.log_start() != before) {
-    LogInfo("cluster", "the log before position {} was removed", parts_.sequencer.log_start());
-  }
-  return true;
-}
-
 Status ClusterNode::RequireLeader() const {
   if (parts_.leadership.ingress_epoch() != Leadership::kNoIngressEpoch) {
     return Status::Ok();
@@ -504,23 +460,6 @@ Status ClusterNode::GiveUpMembers(std::vector<std::int32_t> members,
 Status ClusterNode::RequestRules(std::int64_t rules) {
   const Status leads = RequireLeader();
   return leads.ok() ? rules_.Activate(rules, Peers()) : leads;
-}
-
-Status ClusterNode::RequestPurge(std::int64_t position) {
-  const std::int64_t needed = parts_.sequencer.older_snapshot_position();
-  if (needed == 0) {
-    return {
-        StatusCode::kInvalidArgument,
-        "nothing can be removed: this node has fewer than two snapshots, so a restart needs the "
-        "whole log"};
-  }
-  if (position <= 0 || position > needed) {
-    return {
-        StatusCode::kInvalidArgument,
-        fmt::format("position must be from 1 to {}: a restart needs the log after that", needed)};
-  }
-  purge_position_.store(position);
-  return Status::Ok();
 }
 
 const KeyStore& ClusterNode::TrustedKeys(const KeyStore& operators) {

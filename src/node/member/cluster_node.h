@@ -28,6 +28,7 @@
 #include "node/cluster/cluster_rules.h"
 #include "node/cluster/log_feed.h"
 #include "node/config/exchange_config.h"
+#include "node/member/log_purger.h"
 #include "node/recovery/history_watch.h"
 #include "node/recovery/node_backup.h"
 #include "node/recovery/node_heal.h"
@@ -97,7 +98,9 @@ class ClusterNode final : public ClusterControl {
   [[nodiscard]] Status RequestSnapshot() override;
   [[nodiscard]] Status RequestStepDown() override;
   [[nodiscard]] Status Crash() override;
-  [[nodiscard]] Status RequestPurge(std::int64_t position) override;
+  [[nodiscard]] Status RequestPurge(std::int64_t position) override {
+    return purger_.Request(position);
+  }
   [[nodiscard]] Status RequestRules(std::int64_t rules) override;
   [[nodiscard]] Status GiveUpMembers(std::vector<std::int32_t> members,
                                      const std::string& cluster_id) override;
@@ -123,10 +126,6 @@ class ClusterNode final : public ClusterControl {
   void CheckDigests();
   void CheckClock();
   void RestartIfStalled(std::span<const NodeStatus> others);
-  void PurgeIfRequested();
-  void PurgeIfDue();
-  // Returns false if the purge cannot run now and must be retried.
-  bool Purge(std::int64_t position);
 
   const Parts parts_;
   const MemberLinks links_;
@@ -145,14 +144,17 @@ class ClusterNode final : public ClusterControl {
   std::string waits_for_;
   std::atomic<std::int64_t> led_ns_;  // when this node last knew a leader
   std::atomic<bool> wants_restart_{false};
-  std::atomic<std::int64_t> purge_position_{0};
   std::atomic<std::int64_t> clock_offset_ns_{0};  // offset from the majority's clocks
   bool is_clock_reported_ = false;                // a wrong clock has been reported
-  std::int64_t purged_for_ = 0;                   // log position of the last purge
   std::int64_t log_base_ = 0;
   std::int64_t recorded_at_start_ = 0;
   Verdict last_verdict_ = Verdict::kAgrees;
   LogFeed log_feed_;
+  LogPurger purger_{{.config = parts_.config,
+                     .sequencer = parts_.sequencer,
+                     .peers = peers_,
+                     .backup = backup_,
+                     .feed = log_feed_}};
 };
 
 }  // namespace lockstep
