@@ -37,7 +37,7 @@ void ClusterRules::LockOutOldBuilds() {
   }
   // Without the marker, an older build still exits, a little later, when it reads the log.
   if (const Status marked = WriteReleaseMark(parts_.data_directory); !marked.ok()) {
-    LogError("cluster", "{}", marked.message());
+    LogWarning("cluster", "{}", marked.message());
   }
 }
 
@@ -51,7 +51,7 @@ void ClusterRules::LearnFirstRules(std::span<const NodeStatus> peers) {
   first_rules_.store(oldest->first_rules);
   if (const Status written = WriteFirstRules(parts_.data_directory, oldest->first_rules);
       !written.ok()) {
-    LogError("cluster", "{}", written.message());
+    LogWarning("cluster", "{}", written.message());
   }
 }
 
