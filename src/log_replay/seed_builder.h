@@ -39,7 +39,9 @@ class SeedBuilder {
   // Valid until Finish.
   [[nodiscard]] StateMachine& state();
 
-  // Writes the seed into `directory`, which must exist. The new log will begin at `position`, which must not be before the last entry. After an error, discard the directory. kCorruption: history ends elsewhere. kIoError.
+  // Writes the seed into `directory`, which must exist. The new log will begin at `position`,
+  // which must not be before the last entry. After an error, discard the directory.
+  // kCorruption: history ends elsewhere. kIoError.
   [[nodiscard]] Result<BuiltSeed> Finish(std::int64_t position, LogTail tail, std::string origin,
                                          const std::string& directory);
 

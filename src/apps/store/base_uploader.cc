@@ -115,7 +115,7 @@ Status BaseUploader::PutPatiently(const std::string& key, std::string_view bytes
       return status;
     }
     ++state_.errors;
-    LogWarning("cluster", "base backup: {}", status.message());
+    LogWarning("backup", "base backup: {}", status.message());
   }
 }
 

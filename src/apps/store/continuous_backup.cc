@@ -115,7 +115,7 @@ struct BackupMonitor {
     const Status status = bases.Step();
     if (!status.ok()) {
       ++state.errors;
-      LogWarning("cluster", "base backup: {}", status.message());
+      LogWarning("backup", "base backup: {}", status.message());
     }
     pause_ns = status.ok() ? kMinPauseNs : std::min(2 * pause_ns, kMaxPauseNs);
     std::this_thread::sleep_for(std::chrono::nanoseconds(pause_ns));
@@ -140,7 +140,7 @@ Status UploadLogUntil(const std::atomic<bool>& stop, LogUploader& log, std::int6
     }
     state.errors += status.ok() ? 0 : 1;
     if (std::exchange(last_error, status.message()) != status.message()) {
-      WriteLog(status.ok() ? LogLevel::kInfo : LogLevel::kWarning, "cluster",
+      WriteLog(status.ok() ? LogLevel::kInfo : LogLevel::kWarning, "backup",
                "log backup: " + (status.ok() ? "working again" : status.message()));
     }
     while (has_caught_up.value_or(true) && !stop && clock.MonotonicNs() < next_ns) {
@@ -187,7 +187,7 @@ Status RunContinuousBackup(const ClusterArguments& cluster, const StoreArguments
   std::thread([&] { UploadBasesForever(bases, state); }).detach();
   const Status ended = UploadLogUntil(stop, log, arguments.log_interval_ns, state);
   if (!ended.ok()) {
-    LogError("cluster", "{}", ended.message());
+    LogError("backup", "{}", ended.message());
   }
   std::_Exit(ended.ok() ? 0 : ExitCodeOf(ended));
 }

@@ -58,7 +58,7 @@ Status LogUploader::Resume(StoreCatalog catalog) {
         LOCKSTEP_RETURN_IF_ERROR(TrackEntries(chunk, last_, newest->time_ns));
       }
     } else if (chunks.error().code() == StatusCode::kCorruption) {
-      LogWarning("cluster", "{}", chunks.error().message());
+      LogWarning("backup", "{}", chunks.error().message());
     } else {
       return chunks.error();
     }
@@ -145,7 +145,7 @@ Status LogUploader::UploadSegment(std::int64_t from, std::int64_t wanted) {
     state_.log_start = from;
   } else if (from != state_.log_end) {
     state_.log_start = from;
-    LogError("cluster", "{}: the cluster has purged it", StoreGap{state_.log_end, from}.Text());
+    LogError("backup", "{}: the cluster has purged it", StoreGap{state_.log_end, from}.Text());
   }
   state_.log_end = segment.to;
   last_ = last;

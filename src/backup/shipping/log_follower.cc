@@ -38,14 +38,14 @@ Result<LogChunk> LogFollower::Read(std::int64_t from) {
   std::string reasons;
   std::size_t purged = 0;
   for (std::size_t tries = 0; tries < members_.size(); ++tries) {
-    LogSource kind{};
+    LogSender kind{};
     auto chunk = ReadFrom(next_, from, kind);
     if (chunk) {
       source_ = next_;
       ChooseNext(kind, chunk->header().to > from);
       return chunk;
     }
-    purged += kind == LogSource::kPurged ? 1 : 0;
+    purged += kind == LogSender::kPurged ? 1 : 0;
     reasons += (reasons.empty() ? "" : "; ") + members_[next_] + ": " + chunk.error().message();
     MoveTo(next_ + 1);
   }
@@ -54,7 +54,7 @@ Result<LogChunk> LogFollower::Read(std::int64_t from) {
                reasons);
 }
 
-void LogFollower::ChooseNext(LogSource kind, bool has_progress) {
+void LogFollower::ChooseNext(LogSender kind, bool has_progress) {
   // Even an idle cluster logs several ticks in this time.
   constexpr std::int64_t kStalledNs = 400 * kNsPerMs;
   // Looking for a follower costs a timeout if it is cut off.
@@ -63,7 +63,7 @@ void LogFollower::ChooseNext(LogSource kind, bool has_progress) {
   if (has_progress) {
     progress_ns_ = now_ns;
   }
-  if (kind == LogSource::kLastResort && now_ns >= next_search_ns_) {
+  if (kind == LogSender::kLastResort && now_ns >= next_search_ns_) {
     next_search_ns_ = now_ns + kSearchIntervalNs;
     MoveTo(next_ + 1);
   } else if (now_ns - progress_ns_ > kStalledNs) {
@@ -71,7 +71,7 @@ void LogFollower::ChooseNext(LogSource kind, bool has_progress) {
   }
 }
 
-Result<LogChunk> LogFollower::ReadFrom(std::size_t member, std::int64_t from, LogSource& kind) {
+Result<LogChunk> LogFollower::ReadFrom(std::size_t member, std::int64_t from, LogSender& kind) {
   constexpr std::int64_t kReadTimeoutMs = 3'000;
   constexpr std::uint32_t kSignatureWindowMs = 10'000;
   RestParameters parameters;
@@ -87,8 +87,8 @@ Result<LogChunk> LogFollower::ReadFrom(std::size_t member, std::int64_t from, Lo
     return Error(StatusCode::kUnavailable,
                  "status " + std::to_string(response.status) + " " + response.body);
   }
-  kind = static_cast<LogSource>(response.body.front());
-  if (kind == LogSource::kPurged) {
+  kind = static_cast<LogSender>(response.body.front());
+  if (kind == LogSender::kPurged) {
     return Error(StatusCode::kNotFound,
                  "the log after position " + std::to_string(from) + " has been purged");
   }

@@ -20,7 +20,7 @@ namespace lockstep {
 class RestClient;
 
 // The first byte of a member's response. A chunk follows, except after kPurged.
-enum class LogSource : std::uint8_t {
+enum class LogSender : std::uint8_t {
   kFollower = 0,
   kLastResort = 1,  // the leader, or a node that is not serving
   kPurged = 2,
@@ -45,8 +45,8 @@ class LogFollower {
   [[nodiscard]] const std::string& source() const { return members_[source_]; }
 
  private:
-  [[nodiscard]] Result<LogChunk> ReadFrom(std::size_t member, std::int64_t from, LogSource& kind);
-  void ChooseNext(LogSource kind, bool has_progress);
+  [[nodiscard]] Result<LogChunk> ReadFrom(std::size_t member, std::int64_t from, LogSender& kind);
+  void ChooseNext(LogSender kind, bool has_progress);
   void MoveTo(std::size_t member);
 
   const std::vector<std::string> members_;

@@ -56,14 +56,14 @@ Result<std::string> LogFeed::Respond(std::int64_t from, const std::string& reade
     return Error(StatusCode::kUnavailable, "this node has not joined its cluster yet");
   }
   if (from < std::max(start, parts_.log_base)) {
-    return std::string(1, static_cast<char>(LogSource::kPurged));
+    return std::string(1, static_cast<char>(LogSender::kPurged));
   }
   LogChunkHeader header{.from = from, .to = from};
   std::from_chars(id.data(), id.data() + id.size(), header.cluster_id, 16);
   LOCKSTEP_ASSIGN_OR_RETURN(const auto chunk, ReadChunk(header));
   HoldFor(reader, from);
-  const LogSource source =
-      parts_.is_serving_follower() ? LogSource::kFollower : LogSource::kLastResort;
+  const LogSender source =
+      parts_.is_serving_follower() ? LogSender::kFollower : LogSender::kLastResort;
   return static_cast<char>(source) + chunk.bytes();
 }
 

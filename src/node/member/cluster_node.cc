@@ -74,7 +74,7 @@ ClusterNode::ClusterNode(const Parts& parts)
               .driver = parts.driver,
               .sequencer = parts.sequencer,
               .submit = parts.submit}),
-      recovery_(parts.config, parts.sequencer, parts.history),
+      recovery_(parts.config, parts.sequencer, parts.ingress_gate, parts.history),
       history_watch_(parts.config, parts.history),
       stall_rule_(parts.config.members.size()),
       member_keys_(parts.config),

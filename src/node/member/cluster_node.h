@@ -55,6 +55,7 @@ class ClusterNode final : public ClusterControl {
     const Leadership& leadership;
     const StateMachineDriver& driver;
     AeronSequencer& sequencer;
+    IngressGate& ingress_gate;
     HistoryRecorder& history;
     // Submits an internal command to the ingress ring. Returns false if the ring is full.
     std::function<bool(std::span<const std::byte> command)> submit;

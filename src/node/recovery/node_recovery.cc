@@ -20,15 +20,16 @@
 namespace lockstep {
 
 NodeRecovery::NodeRecovery(const ExchangeConfig& config, AeronSequencer& sequencer,
-                           const HistoryRecorder& history)
+                           IngressGate& gate, const HistoryRecorder& history)
     : config_(config),
       sequencer_(sequencer),
+      gate_(gate),
       history_(history),
       identity_(config.data_directory),
       // PrepareNode has refused an unreadable file.
       loss_(AcceptedLoss::Read(config.data_directory).value_or(AcceptedLoss())) {
   if (loss_.stage == AcceptedLoss::Stage::kCopying) {
-    sequencer_.CloseIngress();
+    gate_.Fence();
   }
   for (const MemberAddresses& member : MembersOf(config, false)) {
     other_ids_.push_back(member.id);
@@ -141,7 +142,7 @@ Status NodeRecovery::GiveUp(std::vector<std::int32_t> members, const std::string
   // Without any log, there is nothing to copy.
   loss.stage = loss.end.term < 0 ? AcceptedLoss::Stage::kRejoining : AcceptedLoss::Stage::kCopying;
   if (loss.stage == AcceptedLoss::Stage::kCopying) {
-    sequencer_.CloseIngress();
+    gate_.Fence();
   }
   // A node with the new id must never start with an open ingress, so the file comes first.
   LOCKSTEP_RETURN_IF_ERROR(loss.Write(config_.data_directory));

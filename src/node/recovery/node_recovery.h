@@ -1,8 +1,8 @@
 // Readmits a node whose log is in doubt to its cluster, and manages the cluster id. Applies
 // recovery_rule.h and identity_rule.h of sequencer/members.
 //
-// Threads: Admit runs in the sequencer's hooks, Step and AdvanceAcceptedLoss on the owner's thread, all other methods on
-// any thread.
+// Threads: Admit runs in the sequencer's hooks, Step and AdvanceAcceptedLoss on the owner's thread,
+// all other methods on any thread.
 #pragma once
 
 #include <cstdint>
@@ -17,6 +17,7 @@
 #include "node/config/exchange_config.h"
 #include "node/recovery/rollback.h"
 #include "sequencer/aeron/aeron_sequencer.h"
+#include "sequencer/aeron/ingress_gate.h"
 #include "sequencer/members/node_status.h"
 
 namespace lockstep {
@@ -24,7 +25,7 @@ namespace lockstep {
 class NodeRecovery {
  public:
   // The arguments must outlive this object.
-  NodeRecovery(const ExchangeConfig& config, AeronSequencer& sequencer,
+  NodeRecovery(const ExchangeConfig& config, AeronSequencer& sequencer, IngressGate& gate,
                const HistoryRecorder& history);
 
   [[nodiscard]] std::string cluster_id() const { return identity_.id(); }
@@ -61,6 +62,7 @@ class NodeRecovery {
 
   const ExchangeConfig& config_;
   AeronSequencer& sequencer_;
+  IngressGate& gate_;
   const HistoryRecorder& history_;
   std::vector<std::int32_t> other_ids_;
   ClusterIdentity identity_;

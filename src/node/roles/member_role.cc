@@ -59,6 +59,7 @@ class MemberRole final : public ReplicaRole {
                                                              .leadership = parts().leadership,
                                                              .driver = parts().driver,
                                                              .sequencer = *sequencer_,
+                                                             .ingress_gate = parts().ingress_gate,
                                                              .history = parts().history,
                                                              .submit = parts().submit});
     handler_ =

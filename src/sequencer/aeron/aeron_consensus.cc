@@ -43,8 +43,6 @@ void AeronConsensus::PublishLogState(const LogState& state) {
   log_position_.store(state.end.position, std::memory_order_release);
 }
 
-void AeronConsensus::CloseIngress() const { gate_->Fence(); }
-
 std::optional<LogState> AeronConsensus::log_state() const {
   const std::int64_t position = log_position_.load();
   if (position < 0) {

@@ -49,7 +49,6 @@ class AeronConsensus final : public AeronConsensusHost {
   void SetEntryForm(std::uint32_t form) { entry_form_.store(std::min(form, kNewestEntryForm)); }
   void SetRoundTrip(std::int64_t round_trip_ns) { round_trip_ns_.store(round_trip_ns); }
   void ReportExit(std::int32_t member);
-  void CloseIngress() const;
   void RequestSnapshot() { snapshot_requested_.store(true); }
   // Suppresses all further reports. Returns false if they were already suppressed.
   [[nodiscard]] bool BeginStop() { return !stopping_.exchange(true); }

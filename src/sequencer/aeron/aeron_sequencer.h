@@ -100,8 +100,6 @@ class AeronSequencer final : public Sequencer {
   void SetRoundTrip(std::int64_t round_trip_ns) { consensus_.SetRoundTrip(round_trip_ns); }
   // Reports that another member's process has exited. If it led, the election starts early.
   void ReportExit(std::int32_t member) { consensus_.ReportExit(member); }
-  // This process appends no further entry. Requires a gate.
-  void CloseIngress() { consensus_.CloseIngress(); }
   // Call this a few times a second: see LogGuard::Update. May block on disk I/O.
   [[nodiscard]] Status UpdateLogMarker();
   // If this node is the leader, all nodes soon take a snapshot at the same position.
