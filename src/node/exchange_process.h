@@ -24,7 +24,7 @@
 #include "audit/audit_log.h"
 #include "base/clock.h"
 #include "base/leadership.h"
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "base/status.h"
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"

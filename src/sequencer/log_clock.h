@@ -14,7 +14,7 @@
 #include <mutex>
 
 #include "base/clock.h"
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "sequencer/state_machine_driver.h"
 
 namespace lockstep {

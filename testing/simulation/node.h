@@ -16,7 +16,7 @@
 
 #include "auth/key_store.h"
 #include "base/leadership.h"
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"
 #include "engine/matching_engine.h"

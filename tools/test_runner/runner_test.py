@@ -103,7 +103,7 @@ class Names(unittest.TestCase):
         self.assertEqual(select(ROOT, ["auth_test"]).executables, {"auth_test": set()})
 
     def test_a_source_file_selects_its_own_tests_or_its_folders_tests(self):
-        own = select(ROOT, ["src/base/smooth_clock.cc"]).executables
+        own = select(ROOT, ["src/base/os/smooth_clock.cc"]).executables
         self.assertTrue(list(own) == ["base_test"] and all(test.startswith("SmoothClock") for test in own["base_test"]) and own["base_test"], own)
         self.assertEqual(select(ROOT, ["src/base/os/program_folder.cc"]).executables, {"base_test": set()})
 

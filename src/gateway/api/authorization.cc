@@ -18,7 +18,7 @@
 #include "auth/crypto/hmac.h"
 #include "base/ascii.h"
 #include "base/hex.h"
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "base/strings.h"
 #include "base/time_units.h"
 #include "gateway/authenticator.h"

@@ -17,7 +17,7 @@
 #include "auth/key_table.h"
 #include "base/clock.h"
 #include "base/hex.h"
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "gateway/api/parameters.h"
 #include "protocol/reference_data.h"
 

@@ -2,7 +2,7 @@
 
 #include <cstring>
 
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "gateway/event_headers.h"
 #include "gateway/sbe/client_message.h"
 #include "lockstep_sbe/CancelAllReport.h"

@@ -9,7 +9,7 @@
 #include <string>
 
 #include "base/os/data_directory.h"
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "net/web/metrics.h"
 #include "sequencer/log_clock.h"
 

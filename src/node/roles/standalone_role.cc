@@ -1,7 +1,7 @@
 // A standalone exchange: its log is a journal on its own disk, and it always leads.
 #include <ctime>
 
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "base/time_units.h"
 #include "node/metrics/exchange_metrics.h"
 #include "node/recovery/lost_parts.h"

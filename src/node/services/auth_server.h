@@ -10,7 +10,7 @@
 #include "auth_service/http/auth_handler.h"
 #include "base/clock.h"
 #include "base/os/posix_file.h"
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "base/status.h"
 #include "net/io_thread.h"
 #include "net/web/metrics.h"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/logging.h"
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "base/threads/thread_kind.h"
 #include "client/rest/rest_client.h"
 #include "client/rest/rest_request.h"

@@ -18,7 +18,7 @@
 
 #include "base/clock.h"
 #include "base/limits.h"
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "base/status.h"
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"

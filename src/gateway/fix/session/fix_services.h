@@ -12,7 +12,7 @@
 
 #include "auth/key_store.h"
 #include "base/clock.h"
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 #include "base/strong_id.h"
 #include "base/threads/event_ring.h"
 #include "base/threads/ingress_ring.h"

@@ -1,4 +1,4 @@
-#include "base/smooth_clock.h"
+#include "base/os/smooth_clock.h"
 
 #include <gtest/gtest.h>
 
