@@ -256,7 +256,8 @@ int Restore(const BackupArguments& arguments) {
     if (summary && summary->is_guarded()) {
       fmt::print("{}", Describe(*summary));
     }
-    return summary ? PrintRestored(node->config, *manifest) : FailBackup(summary.error());
+    return summary ? PrintRestored(node->config, *manifest)
+                   : FailCommand("cluster", summary.error());
   }
   const Status restored = RestoreFromCopy(arguments.directory, *manifest,
                                           node->config.data_directory, arguments.replace);
@@ -269,7 +270,7 @@ int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
     return FailCommand("cluster", node.error());
   }
   if (const Status trusted = TrustMembers(node->config); !trusted.ok()) {
-    return FailBackup(trusted);
+    return FailCommand("cluster", trusted);
   }
   const std::string& data = node->config.data_directory;
   const auto incoming = PrepareIncoming(data, arguments.replace);
