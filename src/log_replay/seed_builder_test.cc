@@ -71,7 +71,8 @@ TEST_F(SeedBuilderTest, ARollbackRepeatsNoPaymentIdOrAddress) {
   ASSERT_TRUE(seed) << seed.error().message();
   EXPECT_TRUE(CheckBackupFiles(seed_.path(), seed->manifest).ok());
   EXPECT_EQ(seed->summary.digest, last_.digest);
-  EXPECT_THAT(Describe(seed->summary), HasSubstr("withdrawal 1 of account 1: 1.00 USDT, APPROVED"));
+  EXPECT_THAT(Describe(seed->summary),
+              HasSubstr("withdrawal 1 of account 1: 1.00000000 USDT, APPROVED"));
   for (const char* command :
        {kClaim, "advance_withdrawal id=1 canceled account=1", kWithdraw, kAskForAddress}) {
     EXPECT_THAT(restored_.Execute(command), testing::StartsWith("reject")) << command;
