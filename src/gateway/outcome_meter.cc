@@ -76,7 +76,7 @@ void ChargeEventToDisk(CustomerShares& shares, std::uint16_t template_id,
     share->ChargeDisk(Lane::kOrdinary, is_fill ? 2 : 1);
   }
   if (is_fill || is_cancel) {
-    share->RefundReserve();
+    share->Reserve(is_fill ? ReservePurpose::kClose : ReservePurpose::kCancel).Refund();
   }
 }
 

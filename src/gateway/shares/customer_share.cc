@@ -164,7 +164,7 @@ CustomerShare& CustomerShare::DiskPayer() { return lacks_funds() ? all_.unfunded
 bool CustomerShare::HasDiskRoom(Lane lane) {
   const DiskBudget& disk = all_.disk();
   if (!disk.is_low() ||
-      (!DiskPayer().reserve_use_.IsOverdrawn(disk) &&
+      (!Reserve(ReservePurpose::kSession).IsOverdrawn(disk) &&
        DiskPayer().Own(lane).disk.Get(all_.clock().WallNs()) <
            (lane == Lane::kUrgent ? disk.UrgentShare(factor_) : disk.OrdinaryShare(factor_)))) {
     return true;
@@ -184,6 +184,11 @@ bool CustomerShare::AdmitToDisk(std::span<const std::byte> command) {
   }
   const Lane lane = AddsMargin(command) ? Lane::kUrgent : LaneOfCommand(command);
   const std::int64_t now_ns = all_.clock().MonotonicNs();
+  ReserveUse& reserve = Reserve(ReservePurposeOf(command));
+  if (reserve.IsPaused(all_.disk(), now_ns)) {
+    Count(all_.hits(ShareLimit::kDisk));
+    return false;
+  }
   if (!HasDiskRoom(lane)) {
     // A durable session cannot take a step back, and its cancels wait behind that step.
     const bool must_pass =
@@ -194,9 +199,7 @@ bool CustomerShare::AdmitToDisk(std::span<const std::byte> command) {
     }
     beyond.Take(1, now_ns);
   }
-  if (!DiskPayer().reserve_use_.Take(all_.disk(), now_ns)) {
-    return false;
-  }
+  reserve.Take(all_.disk(), now_ns);
   ChargeDisk(lane, std::max(NewOrdersIn(command), 1U));
   return true;
 }

@@ -8,7 +8,7 @@
 // customer's messages prompt a funds check through the query ring. A small budget of each
 // customer's own covers the wait for the first result.
 //
-// Cost: about 900 bytes for each customer that has authenticated since the start.
+// Cost: about 1,100 bytes for each customer that has authenticated since the start.
 // Threads: any. Times are monotonic.
 #pragma once
 
@@ -87,7 +87,9 @@ class CustomerShare {
   // Whether the lane has some of today's share of the disk left. Counts a hit if not.
   [[nodiscard]] bool HasDiskRoom(Lane lane);
   void ChargeDisk(Lane lane, std::uint64_t records);
-  void RefundReserve() { DiskPayer().reserve_use_.Refund(); }
+  [[nodiscard]] ReserveUse& Reserve(ReservePurpose purpose) {
+    return DiskPayer().reserve_uses_[static_cast<std::size_t>(purpose)];
+  }
   // Charges the command to a low disk, or returns false if there is no room for it.
   [[nodiscard]] bool AdmitToDisk(std::span<const std::byte> command);
 
@@ -126,7 +128,7 @@ class CustomerShare {
   std::atomic<std::int64_t> next_funds_check_ns_{0};
   std::array<Budget, kLaneCount> budgets_;
   SharedBucket beyond_disk_share_;  // so that a cancel-all always gets its turn
-  ReserveUse reserve_use_;
+  std::array<ReserveUse, kReservePurposeCount> reserve_uses_;
   OrderAllowance orders_;
   SessionCounts sessions_{};
   Counter unread_bytes_{0};

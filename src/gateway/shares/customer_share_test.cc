@@ -293,6 +293,15 @@ TEST(CustomerShareTest, MarginCanBeAddedAtTheReserve) {
   EXPECT_FALSE(admits(sbe::HoldingChange::MARGIN, -1));
   EXPECT_FALSE(admits(sbe::HoldingChange::LEVERAGE, 1));
   EXPECT_EQ(node.Fill<sbe::CancelOrder>(10), 32 + 32 - 2);
+
+  // Waste on margin leaves room for cancels.
+  int passed = 0;
+  for (int second = 0; second < 1'000; ++second) {
+    node.clock.AdvanceNs(kNsPerSecond);
+    passed += admits(sbe::HoldingChange::MARGIN, 1) ? 1 : 0;
+  }
+  EXPECT_LT(passed, 300);
+  EXPECT_TRUE(node.Submit<sbe::CancelOrder>(10));
 }
 
 TEST(CustomerShareTest, ClosingOrdersExceedTheOrderLimits) {

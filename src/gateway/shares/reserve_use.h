@@ -7,17 +7,27 @@
 // Threads: any. Times are monotonic.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <mutex>
+#include <span>
 
 #include "gateway/shares/disk_budget.h"
 
 namespace lockstep {
 
+// Each purpose is counted apart, so that waste on one leaves room for the others.
+enum class ReservePurpose : std::uint8_t { kCancel, kClose, kMargin, kSession };
+inline constexpr std::size_t kReservePurposeCount = 4;
+
+// Requires a command that has passed the shape check.
+[[nodiscard]] ReservePurpose ReservePurposeOf(std::span<const std::byte> command);
+
 class ReserveUse {
  public:
-  // Counts a command, or returns false if it must wait. Always true above the reserve.
-  [[nodiscard]] bool Take(const DiskBudget& disk, std::int64_t now_ns);
+  [[nodiscard]] bool IsPaused(const DiskBudget& disk, std::int64_t now_ns) const;
+  // Counts a command, if the disk is at the reserve.
+  void Take(const DiskBudget& disk, std::int64_t now_ns);
   void Refund();
   [[nodiscard]] bool IsOverdrawn(const DiskBudget& disk) const;
 
