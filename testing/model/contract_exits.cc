@@ -6,6 +6,14 @@
 #include "testing/model/contracts.h"
 
 namespace lockstep::model {
+namespace {
+
+bool ExitWaitsFor(const Symbol& symbol, const Order& exit, const Order& order) {
+  return exit.is_exit && exit.exit_lots == 0 && !symbol.orders.contains(exit.opening_id) &&
+         exit.account == order.account && exit.client_order_id.substr(8) == order.client_order_id;
+}
+
+}  // namespace
 
 std::string Contracts::OpeningNamedBy(const Order& order) const {
   const std::string& id = order.client_order_id;
@@ -19,7 +27,9 @@ Reason Contracts::CheckTie(const Symbol& symbol, const Order& order) const {
   bool has_opposite = false;
   for (const auto& [id, other] : symbol.orders) {
     is_open = is_open || (other.account == order.account && other.client_order_id == opening);
-    has_opposite = has_opposite || (other.account == order.account && other.side != order.side);
+    has_opposite =
+        has_opposite || (other.account == order.account && other.side != order.side &&
+                         other.position_side == order.position_side && !other.IsReducing());
   }
   if (!opening.empty()) {
     if (order.HasTriggeredLimit() || order.delta != 0 || order.expires_s != 0) {
@@ -41,12 +51,20 @@ void Contracts::TieStop(Symbol& symbol, Order& stop) {
   }
 }
 
+Reason Contracts::CheckWaitingExits(const Symbol& symbol, const Order& order) {
+  for (const auto& [id, exit] : symbol.orders) {
+    if (ExitWaitsFor(symbol, exit, order) &&
+        (order.HasTrigger() || order.IsReducing() || exit.side == order.side ||
+         exit.position_side != order.position_side)) {
+      return sbe::RejectReason::INVALID_CLIENT_ORDER_ID;
+    }
+  }
+  return sbe::RejectReason::NONE;
+}
+
 void Contracts::ClaimExits(Symbol& symbol, const Order& opening) {
   for (auto& [id, exit] : symbol.orders) {
-    if (exit.is_exit && exit.opening_id == 0 && exit.account == opening.account &&
-        exit.side != opening.side && exit.position_side == opening.position_side &&
-        !opening.IsReducing() && !opening.client_order_id.empty() &&
-        OpeningNamedBy(exit) == opening.client_order_id) {
+    if (ExitWaitsFor(symbol, exit, opening)) {
       exit.opening_id = symbol.last_order_id + 1;
     }
   }
@@ -72,11 +90,8 @@ void Contracts::SetExitLots(Symbol& symbol, Order& exit, std::int64_t lots) {
 }
 
 std::int64_t Contracts::ExpiryOf(const Symbol& symbol, const Order& order) {
-  if (!order.is_exit) {
-    return order.expires_s;
-  }
   if (order.opening_id == 0) {
-    return order.created_ns / 1'000'000'000 + 300;
+    return order.expires_s;
   }
   return order.exit_lots == 0 && !symbol.orders.contains(order.opening_id) ? 1 : 0;
 }

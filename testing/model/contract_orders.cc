@@ -300,6 +300,9 @@ void Contracts::NewOrder(Symbol& symbol, const OrderRequest& request) {
   if (reason == NONE) {
     reason = order.HasTrigger() ? CheckConditional(symbol, order) : CheckCToD(symbol, order);
   }
+  if (reason == NONE) {
+    reason = CheckWaitingExits(symbol, order);
+  }
   if (const std::int64_t closable = ledger_.Closable(KeyOf(order), order.IsBuy());
       reason == NONE && order.IsReducing() && !order.HasTrigger() && closable != 0 &&
       (order.reduce_only || order.quantity <= closable)) {
@@ -333,6 +336,9 @@ void Contracts::NewOrder(Symbol& symbol, const OrderRequest& request) {
     if (order.price == 0) {
       order.price = order.on_mark ? std::max<std::int64_t>(1, MarkTicks(symbol, order.IsBuy()))
                                   : symbol.last_trade_price;
+    }
+    if (!OpeningNamedBy(order).empty()) {
+      order.expires_s = engine_.now_ns_ / 1'000'000'000 + 300;
     }
     engine_.PlaceConditional(symbol, order);
     return TieStop(symbol, symbol.orders.at(symbol.last_order_id));

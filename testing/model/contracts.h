@@ -127,6 +127,7 @@ class Contracts {
   [[nodiscard]] Reason CheckTie(const Symbol& symbol, const Order& order) const;
   void TieStop(Symbol& symbol, Order& stop);
   // Called just before the order gets its id.
+  [[nodiscard]] static Reason CheckWaitingExits(const Symbol& symbol, const Order& order);
   void ClaimExits(Symbol& symbol, const Order& opening);
   void AddExitLots(Symbol& symbol, std::uint64_t opening_id, std::int64_t lots);
   static void SetExitLots(Symbol& symbol, Order& exit, std::int64_t lots);

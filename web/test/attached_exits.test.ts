@@ -146,7 +146,7 @@ test("a market sell in hedge mode gets its exits once, although a response is lo
   await fillExits("59000", "61000");
   await page.dblclick("#send");
   await expectStops("0.1 at 59000 GTE_GTC", "0.1 at 61000 GTE_GTC");
-  await expectText(page, "#positions .scroll", /Long.*– \/ –.*Short\s+0.100.*59,000.00\s+61,000.00/s);
+  await expectText(page, "#positions .scroll", /Long.*– \/ –.*Short\s+0.100.*\+2/s);
   await takeWebpScreenshot(page, "attached-exits-filled");
   assert.deepEqual(
     browserErrors.filter((text) => !text.startsWith("Failed to load resource")),

@@ -12,18 +12,25 @@ namespace lockstep {
 namespace {
 
 constexpr std::array<std::string_view, 2> kExitPrefixes = {"tied-sl-", "tied-tp-"};
-// Long enough for a client to resend the other exit and the opening order through a failover.
-constexpr std::int64_t kExitWaitsSeconds = 300;
 constexpr std::int64_t kOverdueSecond = 1;
 
-OrderSlot FindWithPrefix(const OrderTable& orders, const Order& opening, std::string_view prefix) {
+// An exit waits while it has neither lots nor an open opening order.
+OrderSlot FindWaitingExit(const OrderTable& orders, const PerpetualState& state, std::uint32_t pair,
+                          std::string_view prefix, std::string_view opening) {
   std::array<char, limits::kMaxClientOrderIdBytes> id{};
-  const std::size_t size = prefix.size() + opening.ClientId().size();
-  if (opening.ClientId().empty() || size > id.size()) {
+  const std::size_t size = prefix.size() + opening.size();
+  if (opening.empty() || size > id.size()) {
     return kNoOrder;
   }
-  std::ranges::copy(opening.ClientId(), std::ranges::copy(prefix, id.begin()).out);
-  return orders.FindByClientId(opening.account_symbol, {id.data(), size});
+  std::ranges::copy(opening, std::ranges::copy(prefix, id.begin()).out);
+  const OrderSlot exit = orders.FindByClientId(pair, {id.data(), size});
+  if (exit == kNoOrder || state.OrderAt(exit).tie != Tie::kExit) {
+    return kNoOrder;
+  }
+  const Bracket& bracket = state.brackets[exit];
+  const bool has_opening =
+      bracket.opening_id != 0 && orders.Find(orders[exit].symbol, bracket.opening_id) != kNoOrder;
+  return bracket.lots == 0 && !has_opening ? exit : kNoOrder;
 }
 
 }  // namespace
@@ -40,6 +47,16 @@ std::string_view OpeningClientId(std::uint32_t rules, const OrderRequest& reques
   return {};
 }
 
+bool FitsWaitingExits(const OrderTable& orders, const PerpetualState& state, std::uint32_t pair,
+                      const OrderRequest& request) {
+  return std::ranges::all_of(kExitPrefixes, [&](std::string_view prefix) {
+    const OrderSlot exit = FindWaitingExit(orders, state, pair, prefix, request.client_id);
+    return exit == kNoOrder ||
+           (!request.HasTrigger() && !IsReducing(request) && orders[exit].side != request.side &&
+            state.OrderAt(exit).side == PositionSideOf(request));
+  });
+}
+
 template <class Visitor>
 void AttachedExits::ForEachExit(SymbolSlot symbol, const Bracket& bracket,
                                 const Visitor& visitor) const {
@@ -52,8 +69,7 @@ void AttachedExits::ForEachExit(SymbolSlot symbol, const Bracket& bracket,
 }
 
 void AttachedExits::Add(OrderSlot exit) const {
-  state_.OrderAt(exit).tie = Tie::kExit;
-  state_.brackets[exit] = {};
+  state_.SetTie(exit, Tie::kExit);
   state_.SetExpiry(exit, engine_.clock.now_ns / kNsPerSecond + kExitWaitsSeconds);
 }
 
@@ -62,18 +78,17 @@ void AttachedExits::Claim(OrderSlot opening) const {
   const Order& order = orders[opening];
   Bracket bracket{.opening_id = order.id, .exit_ids = {}, .lots = 0};
   for (std::size_t i = 0; i < kExitPrefixes.size(); ++i) {
-    const OrderSlot exit = FindWithPrefix(orders, order, kExitPrefixes[i]);
-    if (exit != kNoOrder && state_.OrderAt(exit).tie == Tie::kExit &&
-        state_.brackets[exit].opening_id == 0 && orders[exit].side != order.side &&
-        state_.OrderAt(exit).side == state_.OrderAt(opening).side) {
+    const OrderSlot exit =
+        FindWaitingExit(orders, state_, order.account_symbol, kExitPrefixes[i], order.ClientId());
+    if (exit != kNoOrder) {
       bracket.exit_ids[i] = orders[exit].id;
     }
   }
   const auto [stop, profit] = bracket.exit_ids;
   bracket.exit_ids = {std::min(stop, profit), std::max(stop, profit)};
   ForEachExit(order.symbol, bracket, [&](OrderSlot exit) {
-    state_.OrderAt(opening).tie = Tie::kOpening;
-    state_.brackets[opening] = state_.brackets[exit] = bracket;
+    state_.SetTie(opening, Tie::kOpening, bracket);
+    state_.SetTie(exit, Tie::kExit, bracket);
     state_.SetExpiry(exit, 0);
   });
 }
@@ -102,8 +117,9 @@ void AttachedExits::OnClosed(SymbolSlot symbol, const Bracket& bracket, std::int
 void AttachedExits::SetLots(OrderSlot exit, std::int64_t lots) const {
   const Order& order = engine_.orders[exit];
   Symbol& symbol = engine_.symbols[order.symbol];
-  Bracket& bracket = state_.brackets[exit];
+  Bracket bracket = state_.brackets[exit];
   bracket.lots = lots;
+  state_.SetTie(exit, Tie::kExit, bracket);
   if (lots != 0 && order.stage == Stage::kPending) {
     // The queue keeps the exit from seeing the prices at which the taker traded before this fill.
     engine_.orders.attributes.SetStage(symbol, exit, Stage::kReleased);

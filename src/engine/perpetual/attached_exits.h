@@ -19,6 +19,10 @@ namespace lockstep {
 // The client order id of the opening order, if the request is for an exit; otherwise empty.
 [[nodiscard]] std::string_view OpeningClientId(std::uint32_t rules, const OrderRequest& request);
 
+// Whether the requested order can claim every exit that waits for its client order id.
+[[nodiscard]] bool FitsWaitingExits(const OrderTable& orders, const PerpetualState& state,
+                                    std::uint32_t pair, const OrderRequest& request);
+
 class AttachedExits {
  public:
   // The arguments must outlive this object.
@@ -26,7 +30,7 @@ class AttachedExits {
 
   // Makes a new stop an exit that waits for its opening order.
   void Add(OrderSlot exit) const;
-  // Ties a new opening order to the exits that name it, if any.
+  // Ties a new opening order to the exits that wait for it, if any. Requires FitsWaitingExits.
   [[gnu::noinline]] void Claim(OrderSlot opening) const;
   // These two require Tie::kOpening. OnFill runs after the match is booked.
   [[gnu::noinline]] void OnFill(OrderSlot opening, std::int64_t lots) const;

@@ -93,8 +93,19 @@ bool IsExempt(const FuturesState& risk, const Symbol& symbol, const OrderParties
                                                  PositionSideOf(request), request.side == kBuy));
 }
 
+// Whether an order may open the position that this side closes. In hedge mode too, that is any order
+// of the other side that is not reducing. Cost: at most the pair's reducing orders.
+bool HasOpeningOrder(const OrderTable& orders, const PerpetualState& state, std::uint32_t pair,
+                     std::uint8_t closing_side) {
+  OrderSlot slot = orders.pairs[pair].oldest[(closing_side & 1U) ^ 1U];
+  while (slot != kNoOrder && state.OrderAt(slot).is_reducing) {
+    slot = orders[slot].newer;
+  }
+  return slot != kNoOrder;
+}
+
 // Checks that a stop has the opening order or the position with which it wants to end.
-RejectReason CheckTie(const EngineState& engine, const FuturesState& risk,
+RejectReason CheckTie(const EngineState& engine, const PerpetualState& state,
                       const OrderParties& parties, const OrderRequest& request) {
   const OrderAttributes& attributes = request.attributes;
   if (const std::string_view opening = OpeningClientId(engine.rules(), request); !opening.empty()) {
@@ -107,16 +118,15 @@ RejectReason CheckTie(const EngineState& engine, const FuturesState& risk,
                : RejectReason::NONE;
   }
   if (attributes.ends_with_position == 0 ||
-      ReducibleLots(risk, parties.account, parties.symbol, PositionSideOf(request),
+      ReducibleLots(state.risk, parties.account, parties.symbol, PositionSideOf(request),
                     request.side == kBuy) != 0) {
     return RejectReason::NONE;
   }
   // A stop for the whole of a position that has just closed must not close the next one.
-  const bool may_wait =
-      request.quantity_lots != kWholePosition ||
-      engine.orders.pairs[parties.pair].newest[(request.side & 1U) ^ 1U] != kNoOrder;
-  return may_wait && engine.rules() >= kRulesOfFairFutures ? RejectReason::NONE
-                                                           : RejectReason::NO_HOLDING;
+  const bool may_wait = engine.rules() >= kRulesOfFairFutures &&
+                        (request.quantity_lots != kWholePosition ||
+                         HasOpeningOrder(engine.orders, state, parties.pair, request.side));
+  return may_wait ? RejectReason::NONE : RejectReason::NO_HOLDING;
 }
 
 // Limits the orders that one fill, one liquidation or one trigger has to visit.
@@ -185,6 +195,10 @@ RejectReason PerpetualChecks::CheckNewOrder(const OrderParties& parties,
   }
   if (reason == RejectReason::NONE) {
     reason = request.HasTrigger() ? CheckStop(parties, request) : CheckForm(parties, request);
+  }
+  if (reason == RejectReason::NONE && state_.ReducingCount(parties.pair) != 0 &&
+      !FitsWaitingExits(engine_.orders, state_, parties.pair, request)) {
+    reason = RejectReason::INVALID_CLIENT_ORDER_ID;
   }
   if (reason == RejectReason::NONE && !request.HasTrigger() && IsReducing(request)) {
     reason = CutToPosition(parties, request);
@@ -271,7 +285,7 @@ RejectReason PerpetualChecks::CheckStop(const OrderParties& parties,
       (PositionSideOf(request) != PositionSide::kBoth)) {
     return RejectReason::WRONG_HOLDING_SIDE;
   }
-  if (const RejectReason tie = CheckTie(engine_, state_.risk, parties, request);
+  if (const RejectReason tie = CheckTie(engine_, state_, parties, request);
       tie != RejectReason::NONE) {
     return tie;
   }

@@ -58,7 +58,7 @@ void PerpetualOrders::PlaceStop(OrderParties& parties, OrderRequest& request) {
   if (is_exit) {
     exits_.Add(slot);
   } else if (request.attributes.ends_with_position != 0 && state_.Reducible(slot) == 0) {
-    state_.OrderAt(slot).tie = Tie::kAwaitsPosition;
+    state_.SetTie(slot, Tie::kAwaitsPosition);
     state_.reducing.AwaitPosition(engine_.orders[slot]);
   }
   engine_.orders.Accept(

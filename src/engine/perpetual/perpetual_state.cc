@@ -114,6 +114,10 @@ bool PerpetualState::HasOrders(AccountSlot account, SymbolSlot only) const {
 void PerpetualState::AddOrder(OrderSlot slot, const ContractOrder& fields) {
   const Order& order = engine_.orders[slot];
   orders_[slot] = fields;
+  if (fields.tie != Tie::kNone) {
+    brackets[slot] = {};
+    ties_digest_ += TieDigest(slot);
+  }
   if (fields.is_reducing) {
     reducing.Add(slot, order);
     reducing.Need(order, NeededLots(slot));
@@ -125,6 +129,22 @@ void PerpetualState::AddOrder(OrderSlot slot, const ContractOrder& fields) {
   if (fields.expires_s != 0) {
     SetExpiry(slot, fields.expires_s);
   }
+}
+
+std::uint64_t PerpetualState::TieDigest(OrderSlot slot) const {
+  if (orders_[slot].tie == Tie::kNone) {
+    return 0;
+  }
+  const Order& order = engine_.orders[slot];
+  return MixWords<sizeof(Bracket)>(
+      Mix(order.symbol, order.id, static_cast<std::uint64_t>(orders_[slot].tie)), &brackets[slot]);
+}
+
+void PerpetualState::SetTie(OrderSlot slot, Tie tie, const Bracket& bracket) {
+  ties_digest_ -= TieDigest(slot);
+  orders_[slot].tie = tie;
+  brackets[slot] = bracket;
+  ties_digest_ += TieDigest(slot);
 }
 
 void PerpetualState::SetExpiry(OrderSlot slot, std::int64_t expires_s) {
@@ -142,6 +162,7 @@ void PerpetualState::RemoveOrder(OrderSlot slot) {
   if (orders_[slot].is_reducing) {
     reducing.Remove(slot, order);
   }
+  ties_digest_ -= TieDigest(slot);
   --open_orders_[order.account];
   if (orders_[slot].expires_s != 0) {
     expiries_.Remove(slot);
@@ -206,10 +227,13 @@ void PerpetualState::AddAttributes(OrderSlot slot, OrderAttributes& attributes) 
   attributes.post_only = fields.is_post_only ? 1 : 0;
   attributes.price_protect = fields.has_price_protection ? 1 : 0;
   attributes.ends_with_position = fields.ends_with_position ? 1 : 0;
-  attributes.expires_s = fields.tie == Tie::kExit ? 0 : fields.expires_s;
   attributes.profit = fields.profit;
   attributes.other_order_id = fields.other_id;
   const Order& order = engine_.orders[slot];
+  // No event announces a claim, so an exit always reports the deadline for its opening order.
+  attributes.expires_s = fields.tie == Tie::kExit
+                             ? order.created_ns / kNsPerSecond + kExitWaitsSeconds
+                             : fields.expires_s;
   const std::uint32_t contract_account = engine_.rules() >= kRulesOfOpenNotional
                                              ? risk.FindContractAccount(order.account, order.symbol)
                                              : 0;
@@ -264,7 +288,7 @@ void PerpetualState::OnSymbolRulesChanged(SymbolSlot slot) {
 }
 
 std::uint64_t PerpetualState::Digest() const {
-  std::uint64_t digest = risk.digest() + expiries_.digest();
+  std::uint64_t digest = risk.digest() + expiries_.digest() + ties_digest_;
   for (const SymbolSlot slot : engine_.symbols.slots()) {
     if (IsContract(slot)) {
       const ContractRecord& contract = contracts_[slot];

@@ -45,6 +45,9 @@ struct Bracket {
 };
 static_assert(sizeof(Bracket) == 32);
 
+// Long enough for a client to resend the other exit and the opening order through a failover.
+inline constexpr std::int64_t kExitWaitsSeconds = 300;
+
 // The fields that only an order on a perpetual contract has.
 struct ContractOrder {
   // The PnL that the match being reported has realised, and the funding booked just before it.
@@ -153,6 +156,8 @@ class PerpetualState final : public PerpetualAttributeSource, public CollateralS
   // Stores and counts the fields of an order that the OrderTable already has.
   void AddOrder(OrderSlot slot, const ContractOrder& fields);
   void RemoveOrder(OrderSlot slot);
+  // Every change of a tie or a bracket goes through here, so that the digest covers it.
+  void SetTie(OrderSlot slot, Tie tie, const Bracket& bracket = {});
   // Replaces the order's expiry date; 0: never.
   void SetExpiry(OrderSlot slot, std::int64_t expires_s);
   // This many more lots of the order rest in the book and need margin. Negative for fewer.
@@ -197,11 +202,14 @@ class PerpetualState final : public PerpetualAttributeSource, public CollateralS
   bool awaits_funds = false;  // the insurance funds have not yet run in this second
 
  private:
+  [[nodiscard]] std::uint64_t TieDigest(OrderSlot slot) const;
+
   EngineState& engine_;
   ContractRecord* contracts_;   // by symbol
   ContractOrder* orders_;       // by order slot
   std::uint32_t* open_orders_;  // by account
   DeadlineHeap expiries_;       // by order slot
+  std::uint64_t ties_digest_ = 0;
   std::uint32_t asset_ = 0;
 };
 

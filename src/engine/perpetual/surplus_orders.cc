@@ -37,7 +37,7 @@ void SurplusOrders::CancelLarger(std::uint32_t pair, OrderSlot taker) {
     state_.reducing.ForEach(pair, side, [&](OrderSlot slot) {
       ++engine_.probed_orders;
       if (has_opened && state_.OrderAt(slot).tie == Tie::kAwaitsPosition) {
-        state_.OrderAt(slot).tie = Tie::kNone;
+        state_.SetTie(slot, Tie::kNone);
       }
       const std::int64_t lots = slot == taker ? 0 : state_.NeededLots(slot);
       if (lots > held) {

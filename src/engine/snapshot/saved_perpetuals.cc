@@ -126,8 +126,9 @@ Status LoadOrders(EngineState& state, PerpetualState& perpetual, SymbolSlot cont
                               .ends_with_position = saved.ends_with_position != 0,
                               .tie = saved.tie});
     if (perpetual.OrderAt(slot).HasBracket()) {
-      LOCKSTEP_RETURN_IF_ERROR(
-          LoadBracket(state.orders, contract, reader, perpetual.brackets[slot]));
+      Bracket bracket{};
+      LOCKSTEP_RETURN_IF_ERROR(LoadBracket(state.orders, contract, reader, bracket));
+      perpetual.SetTie(slot, saved.tie, bracket);
     }
     if (saved.is_on_mark != state.orders.attributes.Of(slot).on_mark) {
       state.orders.attributes.WatchMarkPrice(symbol, slot);

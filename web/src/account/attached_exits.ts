@@ -4,7 +4,10 @@ import { type Decimal, formatExact } from "../common/decimal.ts";
 import { type Parameters, randomId } from "../common/sign.ts";
 import { futures } from "./futures.ts";
 import { cancelOrder, OUTCOME_UNKNOWN, placeOrder, type Result } from "./futures_actions.ts";
-import type { FuturesOrder } from "./futures_rows.ts";
+import { type FuturesOrder, toOrder } from "./futures_rows.ts";
+
+const NO_POSITION = -4509;
+const UNSUPPORTED = { rejection: { code: -1020, text: "This exchange cannot attach TP/SL to an order yet." } };
 
 /** The client order ID of an attached exit's entry; undefined for any other order. */
 export const entryIdOf = ({ clientId, endsWithPosition }: FuturesOrder): string | undefined =>
@@ -44,7 +47,12 @@ export async function placeWithExits(
       { order: `tied-${name}-${ids.order}`, nonce: randomId() },
     );
     if (result.rejection) {
-      return withdraw(result);
+      return withdraw(result.rejection.code === NO_POSITION ? UNSUPPORTED : result);
+    }
+    // Before rules 9 the stop needs a position, and is an ordinary one without a deadline for the entry.
+    if (!Number(result.row.goodTillDate)) {
+      await cancelOrder(toOrder(result.row));
+      return withdraw(UNSUPPORTED);
     }
   }
   const result = await placeOrder(entry, ids);

@@ -11,7 +11,6 @@ import {
   type PositionRisk,
   type WorkingType,
 } from "./futures_rows.ts";
-import { abs } from "./margin.ts";
 import type { Rejection } from "./session.ts";
 
 export type ExitKind = "takeProfit" | "stopLoss";
@@ -31,16 +30,12 @@ export function reducingStops(position: PositionRisk): FuturesOrder[] {
   );
 }
 
-/** The exit of a filled order counts as the position's own while it has the position's size. */
-const closesAll = (order: FuturesOrder, position: PositionRisk): boolean =>
-  entryIdOf(order)
-    ? order.amount === abs(position.amount) &&
-      !futures.orders.some(({ clientId }) => clientId === entryIdOf(order))
-    : order.amount === 0n;
+/** An attached exit closes only what its entry has filled, which may be nothing, and no response gives that amount. */
+const closesAll = (order: FuturesOrder): boolean => order.amount === 0n && !entryIdOf(order);
 
 /** Normally at most one order. An interrupted replacement, or another client, can leave more. */
 export const findExits = (position: PositionRisk, kind: ExitKind): FuturesOrder[] =>
-  reducingStops(position).filter((order) => order.type === TYPES[kind] && closesAll(order, position));
+  reducingStops(position).filter((order) => order.type === TYPES[kind] && closesAll(order));
 
 /**
  * Sets an exit, or removes it if `trigger` is null. The old order is cancelled only after the exchange has accepted
@@ -54,11 +49,7 @@ export async function setExit(
 ): Promise<Rejection | undefined> {
   const old = findExits(position, kind);
   const kept = old.find(
-    (order) =>
-      order.amount === 0n &&
-      order.trigger === trigger &&
-      order.workingType === workingType &&
-      order.endsWithPosition,
+    (order) => order.trigger === trigger && order.workingType === workingType && order.endsWithPosition,
   );
   if (trigger !== null && !kept) {
     const { rejection } = await placeOrder({

@@ -46,10 +46,10 @@ inline std::string_view FuturesTimeInForceName(const StoredOrder& order) {
   if (order.type == sbe::OrderType::LIMIT_MAKER || attributes.post_only != 0) {
     return "GTX";
   }
-  if (attributes.expires_s != 0) {
-    return "GTD";
+  if (attributes.ends_with_position != 0) {
+    return "GTE_GTC";
   }
-  return attributes.ends_with_position != 0 ? "GTE_GTC" : ApiName(order.time_in_force, order.type);
+  return attributes.expires_s != 0 ? "GTD" : ApiName(order.time_in_force, order.type);
 }
 
 // The last second of the year 9999. A goodTillDate must be earlier.
