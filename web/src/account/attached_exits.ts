@@ -7,7 +7,9 @@ import { cancelOrder, OUTCOME_UNKNOWN, placeOrder, type Result } from "./futures
 import { type FuturesOrder, toOrder } from "./futures_rows.ts";
 
 const NO_POSITION = -4509;
-const UNSUPPORTED = { rejection: { code: -1020, text: "This exchange cannot attach TP/SL to an order yet." } };
+const UNSUPPORTED = {
+  rejection: { code: -1020, text: "This exchange cannot attach TP/SL to an order yet." },
+};
 
 /** The client order ID of an attached exit's entry; undefined for any other order. */
 export const entryIdOf = ({ clientId, endsWithPosition }: FuturesOrder): string | undefined =>

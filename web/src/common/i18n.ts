@@ -406,6 +406,10 @@ const errorsByCode: Record<number, [string, string]> = {
   [-4105]: ["The contract currently accepts reduce-only orders only.", "该合约目前只接受减仓委托。"],
 };
 const errorsByMessage: Record<string, [string, string]> = {
+  "This exchange cannot attach TP/SL to an order yet.": [
+    "This exchange cannot attach TP/SL to an order yet. Set them on the position.",
+    "本交易所暂不支持下单时附带止盈止损，请在仓位上设置。",
+  ],
   "Account has insufficient balance for requested action.": ["Insufficient balance.", "可用余额不足。"],
   "Order would immediately match and take.": [
     "Post only: the order would have filled immediately.",
