@@ -32,12 +32,6 @@ bool StaysInside(const std::string& name) {
          std::ranges::none_of(path, [](const auto& part) { return part == ".." || part == "."; });
 }
 
-// Syncs everything that was written to the file system of this directory.
-Status SyncFileSystem(const std::string& directory) {
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto opened, OpenFile(directory, O_RDONLY | O_DIRECTORY));
-  return syncfs(opened.get()) == 0 ? Status::Ok() : IoError(directory, "syncfs", errno);
-}
-
 Result<BackupFile> Describe(const std::string& directory, std::string name) {
   const std::string path = directory + "/" + name;
   LOCKSTEP_ASSIGN_OR_RETURN(const auto file, OpenFile(path, O_RDONLY));
@@ -54,6 +48,11 @@ Result<BackupFile> Describe(const std::string& directory, std::string name) {
 }
 
 }  // namespace
+
+Status SyncFileSystem(const std::string& directory) {
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto opened, OpenFile(directory, O_RDONLY | O_DIRECTORY));
+  return syncfs(opened.get()) == 0 ? Status::Ok() : IoError(directory, "syncfs", errno);
+}
 
 std::int64_t BackupManifest::TotalBytes() const {
   return std::accumulate(files.begin(), files.end(), std::int64_t{0},

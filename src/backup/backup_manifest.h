@@ -50,4 +50,7 @@ struct BackupManifest {
 [[nodiscard]] Status WriteBackupManifest(const std::string& directory,
                                          const BackupManifest& manifest);
 
+// Syncs everything that was written to the file system of this directory.
+[[nodiscard]] Status SyncFileSystem(const std::string& directory);
+
 }  // namespace lockstep

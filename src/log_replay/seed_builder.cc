@@ -25,6 +25,7 @@
 #include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/journal/journal_options.h"
 #include "sequencer/journal/journal_sequencer.h"
+#include "sequencer/skip/skipped_entries.h"
 #include "sequencer/snapshot_file.h"
 #include "sequencer/snapshot_store.h"
 #include "sequencer/state_machine_driver.h"
@@ -139,6 +140,9 @@ Result<BuiltSeed> SeedForRollback(const std::string& source, std::int64_t positi
   const auto snapshot = replayer.LoadNewestSnapshot(source, warn);
   LOCKSTEP_RETURN_IF_ERROR(snapshot ? replayer.Replay(log, {.position = position})
                                     : snapshot.error());
+  // The settings may still name one of these entries.
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto skipped, SkippedEntries::Read(source));
+  LOCKSTEP_RETURN_IF_ERROR(skipped.Write(directory));
   return builder.Finish(position, LogTail::kMayBeLost, "the log in " + source, directory);
 }
 

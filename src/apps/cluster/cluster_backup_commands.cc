@@ -13,7 +13,6 @@
 #include <functional>
 #include <string>
 #include <system_error>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -248,19 +247,8 @@ int Restore(const BackupArguments& arguments) {
   if (!node) {
     return FailCommand("cluster", node.error());
   }
-  // The certificates may be restored later. Without them no member responds, so the guards apply.
-  std::ignore = TrustMembers(node->config);
-  if (IsRollback(node->config, arguments.directory, *manifest)) {
-    const auto summary =
-        RollBackTo(node->config, arguments.directory, *manifest, arguments.replace);
-    if (summary && summary->is_guarded()) {
-      fmt::print("{}", Describe(*summary));
-    }
-    return summary ? PrintRestored(node->config, *manifest)
-                   : FailCommand("cluster", summary.error());
-  }
-  const Status restored = RestoreFromCopy(arguments.directory, *manifest,
-                                          node->config.data_directory, arguments.replace);
+  const Status restored =
+      RestoreMember(arguments.directory, *manifest, node->config.data_directory, arguments.replace);
   return restored.ok() ? PrintRestored(node->config, *manifest) : FailCommand("cluster", restored);
 }
 

@@ -39,7 +39,6 @@ inline constexpr Part kAbortedAt{"aborted-at"};
 inline constexpr Part kAuditLog{"audit.log"};
 inline constexpr Part kIncoming{"incoming"};  // a backup that is being installed
 inline constexpr Part kOutgoing{"outgoing"};  // a backup that is being fetched
-inline constexpr Part kRollback{"rollback"};  // a backup that is being replayed
 inline constexpr Part kHealRecord{"heal.json"};
 inline constexpr Part kEvidence{"evidence"};  // a diverged node's old data
 inline constexpr Part kOldSnapshots{"snapshots.old"};

@@ -18,6 +18,17 @@
 #include "sequencer/members/recovery_rule.h"
 
 namespace lockstep {
+namespace {
+
+// Whether the member has the cluster's own log up to a backup's position, and not just a backup.
+bool HasSurvivingLog(const NodeStatus& member, std::int64_t position) {
+  const std::int64_t end = LogOf(member).value_or(LogState()).end.position;
+  return member.log_doubt.empty()
+             ? end >= position
+             : end > position && member.log_doubt != Describe(LogDoubt::kNewData);
+}
+
+}  // namespace
 
 NodeRecovery::NodeRecovery(const ExchangeConfig& config, AeronSequencer& sequencer,
                            IngressGate& gate, const HistoryRecorder& history)
@@ -49,10 +60,18 @@ std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
     return "the other members belong to different clusters";
   }
   RecoveringNode node{.log = *log, .may_found = config_.founds};
-  node.given_up = accepted_loss().given_up;
+  const AcceptedLoss loss = accepted_loss();
+  node.given_up = loss.given_up;
   const RecoveryResponse response = FindVoteFloor(node, others, other_ids_);
   if (!response.floor) {
     return response.why_not;
+  }
+  const auto survives = [&](const NodeStatus& other) {
+    return HasSurvivingLog(other, loss.end.position);
+  };
+  if (loss.stage == AcceptedLoss::Stage::kRestored && std::ranges::none_of(others, survives)) {
+    RestartToGuard(AcceptedLoss::Stage::kGuardingBackup);
+    return "the restored state is not guarded yet";
   }
   const std::int64_t stored = history_.stored_position();
   const std::int64_t end = std::max(response.floor->end.position, log->end.position);
@@ -157,40 +176,63 @@ AcceptedLoss NodeRecovery::accepted_loss() const {
   return loss_;
 }
 
-bool NodeRecovery::AllHaveBestLog(const AcceptedLoss& loss,
-                                  std::span<const NodeStatus> others) const {
+bool NodeRecovery::IsBestLogCopied(const AcceptedLoss& loss,
+                                   std::span<const NodeStatus> others) const {
   const auto is_best = [&](const std::optional<LogState>& log) {
     return log && log->end.term >= loss.end.term && log->end.position >= loss.end.position;
   };
-  const auto is_ready = [&](std::int32_t id) {
-    const auto other = std::ranges::find(others, id, &NodeStatus::member);
-    return std::ranges::count(loss.given_up, id) != 0 ||
-           (other != others.end() && (other->log_base == loss.end.position ||
-                                      (other->log_doubt.empty() && is_best(other->log))));
-  };
-  return is_best(sequencer_.log_state()) && std::ranges::all_of(other_ids_, is_ready);
+  // A member that has died meanwhile must not keep the others fenced.
+  std::size_t ready = 1;
+  for (const NodeStatus& other : others) {
+    if (std::ranges::count(loss.given_up, other.member) == 0) {
+      if (!other.log_doubt.empty() || !is_best(other.log)) {
+        return false;
+      }
+      ++ready;
+    }
+  }
+  return !is_in_doubt() && is_best(sequencer_.log_state()) && ready > config_.members.size() / 2;
 }
 
 void NodeRecovery::AdvanceAcceptedLoss(std::span<const NodeStatus> others) {
-  AcceptedLoss loss = accepted_loss();
-  if (is_in_doubt()) {
+  using enum AcceptedLoss::Stage;
+  const AcceptedLoss loss = accepted_loss();
+  if (loss.stage == kNone) {
     return;
   }
-  if (loss.stage == AcceptedLoss::Stage::kRejoining && sequencer_.leader_hint() >= 0) {
+  // Once another member has its seed, no election can end this node's doubt.
+  const LastEntry own = sequencer_.log_state().value_or(LogState()).end;
+  const bool must_follow =
+      own.term >= loss.end.term && own.position >= loss.end.position &&
+      std::ranges::count(others, loss.end.position, &NodeStatus::log_base) != 0;
+  if (loss.stage == kCopying) {
+    if (must_follow || IsBestLogCopied(loss, others)) {
+      // Lets the others see that this node is ready, so that all replay their logs at the same time.
+      std::this_thread::sleep_for(std::chrono::milliseconds(500));
+      RestartToGuard(kGuarding);
+    }
+  } else if (loss.stage == kRestored && must_follow) {
+    RestartToGuard(kGuardingBackup);
+  } else if (!is_in_doubt() && sequencer_.leader_hint() >= 0) {
     ReportError(AcceptedLoss().Write(config_.data_directory));
     const std::scoped_lock lock(mutex_);
     loss_ = {};
-  } else if (loss.stage == AcceptedLoss::Stage::kCopying && AllHaveBestLog(loss, others)) {
-    LogWarning("cluster", "restarting to guard against the loss of all after position {}",
-               loss.end.position);
-    // Lets the others see that this node is ready, so that all replay their logs at the same time.
-    std::this_thread::sleep_for(std::chrono::milliseconds(500));
-    loss.stage = AcceptedLoss::Stage::kGuarding;
-    const Status written = loss.Write(config_.data_directory);
-    ReportError(written);
-    if (written.ok()) {
-      RestartProcess();
-    }
+  }
+}
+
+// Returns only after an error.
+void NodeRecovery::RestartToGuard(AcceptedLoss::Stage stage) {
+  AcceptedLoss loss = accepted_loss();
+  LogWarning("cluster", "restarting to guard against the loss of all after position {}",
+             loss.end.position);
+  loss.stage = stage;
+  // The next start replays the log, even after a power loss.
+  Status status = SyncFileSystem(config_.data_directory);
+  status = status.ok() ? loss.Write(config_.data_directory) : status;
+  if (status.ok()) {
+    RestartProcess();
+  } else {
+    LogError("cluster", "{}", status.message());
   }
 }
 

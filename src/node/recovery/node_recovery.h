@@ -56,8 +56,9 @@ class NodeRecovery {
  private:
   [[nodiscard]] std::string ChooseClusterId(std::span<const NodeStatus> others, bool leads) const;
   [[nodiscard]] AcceptedLoss accepted_loss() const;
-  [[nodiscard]] bool AllHaveBestLog(const AcceptedLoss& loss,
-                                    std::span<const NodeStatus> others) const;
+  [[nodiscard]] bool IsBestLogCopied(const AcceptedLoss& loss,
+                                     std::span<const NodeStatus> others) const;
+  void RestartToGuard(AcceptedLoss::Stage stage);
   void ReportError(const Status& status);
 
   const ExchangeConfig& config_;

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <algorithm>
 #include <filesystem>
 #include <sstream>
 #include <system_error>
@@ -15,9 +14,7 @@
 #include "base/os/text_file.h"
 #include "log_replay/seed_builder.h"
 #include "node/cluster/cluster_identity.h"
-#include "node/cluster/cluster_survey.h"
 #include "sequencer/aeron/recording/log_base.h"
-#include "sequencer/members/recovery_rule.h"
 
 namespace lockstep {
 namespace {
@@ -26,38 +23,34 @@ std::string AcceptedLossPath(const std::string& data_directory) {
   return data_part::kCluster.In(data_directory) + "/accepted-loss";
 }
 
-}  // namespace
-
-bool IsRollback(const ExchangeConfig& config, const std::string& backup,
-                const BackupManifest& manifest) {
-  const std::int64_t base = ReadLogBase(backup).value_or(0);
-  const auto has_the_log = [&](const MemberAddresses& member) {
-    const auto status = QueryNode(member).status;
-    return status && status->log_base == base && status->log_doubt.empty() &&
-           LogOf(*status).value_or(LogState()).end.position >= manifest.position;
-  };
-  return manifest.position > base && std::ranges::none_of(MembersOf(config, false), has_the_log);
+// Installs the staged files together with the stage, so that no crash separates them.
+Status InstallWith(const AcceptedLoss& loss, BackupManifest manifest,
+                   const std::string& data_directory, OldData old_data) {
+  const std::string incoming = data_part::kIncoming.In(data_directory);
+  LOCKSTEP_RETURN_IF_ERROR(loss.Write(incoming));
+  LOCKSTEP_ASSIGN_OR_RETURN(manifest.files, ListBackupFiles(incoming));
+  return InstallBackup(data_directory, std::move(manifest), old_data);
 }
 
-Result<SeedSummary> RollBackTo(const ExchangeConfig& config, const std::string& backup,
-                               const BackupManifest& manifest, bool replace) {
-  const std::string& data = config.data_directory;
-  LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(data, replace));
-  const std::string copy = data_part::kRollback.In(data);
-  std::error_code ignored;
-  std::filesystem::remove_all(copy, ignored);
-  const Status copied = CopyBackup(backup, manifest, copy);
-  const auto seed = copied.ok() ? SeedForRollback(copy, manifest.position, config.engine, incoming)
-                                : std::unexpected(copied);
-  std::filesystem::remove_all(copy, ignored);
-  if (!seed) {
-    DropIncoming(data);
-    return std::unexpected(seed.error());
+}  // namespace
+
+Status RestoreMember(const std::string& backup, BackupManifest manifest,
+                     const std::string& data_directory, bool replace) {
+  // A seed has no log, and its builder has decided about the guards.
+  if (manifest.position <= ReadLogBase(backup).value_or(0)) {
+    return RestoreFromCopy(backup, manifest, data_directory, replace);
   }
-  LOCKSTEP_RETURN_IF_ERROR(seed->summary.is_guarded()
-                               ? InstallBackup(data, seed->manifest)
-                               : RestoreFromCopy(backup, manifest, data, replace));
-  return seed->summary;
+  LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(data_directory, replace));
+  const AcceptedLoss loss{.stage = AcceptedLoss::Stage::kRestored,
+                          .end = {.position = manifest.position}};
+  Status status = CopyBackup(backup, manifest, incoming);
+  if (status.ok()) {
+    status = InstallWith(loss, std::move(manifest), data_directory, OldData::kRemove);
+  }
+  if (!status.ok()) {
+    DropIncoming(data_directory);
+  }
+  return status;
 }
 
 Result<AcceptedLoss> AcceptedLoss::Read(const std::string& data_directory) {
@@ -70,7 +63,7 @@ Result<AcceptedLoss> AcceptedLoss::Read(const std::string& data_directory) {
   std::istringstream numbers(text);
   unsigned number = 0;
   if (!(numbers >> number >> loss.end.term >> loss.end.position) ||
-      number > std::to_underlying(Stage::kRejoining)) {
+      number > std::to_underlying(Stage::kGuardingBackup)) {
     return Error(StatusCode::kCorruption, path + " is damaged");
   }
   loss.stage = static_cast<Stage>(number);
@@ -89,23 +82,26 @@ Status AcceptedLoss::Write(const std::string& data_directory) const {
 Status GuardAcceptedLoss(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   LOCKSTEP_ASSIGN_OR_RETURN(auto loss, AcceptedLoss::Read(data));
-  if (loss.stage != AcceptedLoss::Stage::kGuarding) {
+  const bool is_backup = loss.stage == AcceptedLoss::Stage::kGuardingBackup;
+  if (!is_backup && loss.stage != AcceptedLoss::Stage::kGuarding) {
     return Status::Ok();
   }
-  loss.stage = AcceptedLoss::Stage::kRejoining;
+  loss.stage = is_backup ? AcceptedLoss::Stage::kNone : AcceptedLoss::Stage::kRejoining;
   LOCKSTEP_ASSIGN_OR_RETURN(const auto incoming, PrepareIncoming(data, true));
   LOCKSTEP_ASSIGN_OR_RETURN(auto seed,
                             SeedForRollback(data, loss.end.position, config.engine, incoming));
-  if (!seed.summary.is_guarded()) {
+  // A recovery always begins a new log. Otherwise a slower member could follow this one past the end.
+  if (is_backup && !seed.summary.is_guarded()) {
     DropIncoming(data);
     return loss.Write(data);
   }
   LogGuards("cluster", seed.summary);
   LOCKSTEP_RETURN_IF_ERROR(MakeDirectories(data_part::kCluster.In(incoming)));
-  LOCKSTEP_RETURN_IF_ERROR(ClusterIdentity(incoming).Set(ClusterIdentity(data).id()));
-  LOCKSTEP_RETURN_IF_ERROR(loss.Write(incoming));
-  LOCKSTEP_ASSIGN_OR_RETURN(seed.manifest.files, ListBackupFiles(incoming));
-  return InstallBackup(data, seed.manifest);
+  if (const std::string id = ClusterIdentity(data).id(); !id.empty()) {
+    LOCKSTEP_RETURN_IF_ERROR(ClusterIdentity(incoming).Set(id));
+  }
+  return InstallWith(loss, std::move(seed.manifest), data,
+                     is_backup ? OldData::kRemove : OldData::kKeepAsEvidence);
 }
 
 }  // namespace lockstep

@@ -1,7 +1,7 @@
 // Takes one member back with its whole cluster, for `cluster restore` and `cluster recover`.
 //
-// If the state has payments or FIX sessions to guard, a seed replaces the log. Each member builds its
-// own, and all are equal. A member without it has another log base, so the two never form a cluster.
+// A guarded seed replaces the log. Each member builds its own, and all are equal. A member without
+// it has another log base, so the two never form a cluster.
 // Threads: the one that holds the data directory's lock.
 #pragma once
 
@@ -12,28 +12,27 @@
 #include "backup/backup_manifest.h"
 #include "base/log_state.h"
 #include "base/status.h"
-#include "log_replay/seed_summary.h"
 #include "node/config/exchange_config.h"
 
 namespace lockstep {
 
-// False for a seed, whose builder has decided about the guards, and if a running member still has
-// the backup's log. Asks the other members.
-[[nodiscard]] bool IsRollback(const ExchangeConfig& config, const std::string& backup,
-                              const BackupManifest& manifest);
-// RestoreFromCopy for a rollback.
-[[nodiscard]] Result<SeedSummary> RollBackTo(const ExchangeConfig& config,
-                                             const std::string& backup,
-                                             const BackupManifest& manifest, bool replace);
+// Installs a backup. Only the next start can tell whether that is a rollback, because another
+// member may still have the log. Errors: see RestoreFromCopy.
+[[nodiscard]] Status RestoreMember(const std::string& backup, BackupManifest manifest,
+                                   const std::string& data_directory, bool replace);
 
-// How far this member has come with `cluster recover --accept-loss`. It survives a restart.
+// How far this member has come with a rollback. It survives a restart.
 struct AcceptedLoss {
   // The numbers are stored.
   enum class Stage : std::uint8_t {
     kNone = 0,
+    // After `cluster recover --accept-loss`:
     kCopying = 1,    // the members copy the best log, and accept no commands
     kGuarding = 2,   // all have that log: the next start guards the state
     kRejoining = 3,  // until this member follows a leader again
+    // After `cluster restore`:
+    kRestored = 4,        // until this member has caught up with a surviving log
+    kGuardingBackup = 5,  // no log has survived: the next start guards the state, if it needs that
   };
 
   // kCorruption, kIoError.
@@ -41,11 +40,11 @@ struct AcceptedLoss {
   [[nodiscard]] Status Write(const std::string& data_directory) const;
 
   Stage stage = Stage::kNone;
-  LastEntry end{};  // of the best log
+  LastEntry end{};  // of the best log, or of the backup
   std::vector<std::int32_t> given_up{};
 };
 
-// Call at a start. Does the stage kGuarding, all or nothing, if it is due.
+// Call at a start. Guards the state, all or nothing, if it is due.
 [[nodiscard]] Status GuardAcceptedLoss(const ExchangeConfig& config);
 
 }  // namespace lockstep

@@ -266,20 +266,6 @@ TEST(JoinGate, WhenAllNodesStartTheUnseededOneMustReseed) {
   EXPECT_FALSE(waiting.needs_reseed);
 }
 
-TEST(JoinGate, OnlyAMajorityTakesTheClusterBackToABackup) {
-  NodeStatus restored = Other(1, ClusterRole::kCandidate, 0, -1, 0);
-  restored.log_base = 100;
-  restored.knows_recovery = true;
-  const JoinResponse undecided = MayJoin(kNewcomer, std::vector{restored}, 3);
-  EXPECT_FALSE(undecided.may_join || undecided.needs_reseed);
-  EXPECT_TRUE(MayJoin(kNewcomer, std::vector{restored, restored}, 3).needs_reseed);
-  NodeStatus third = Other(2, ClusterRole::kCandidate, 0, -1, 0);
-  third.log = LogState{.end = {.term = 1, .position = kNewcomer.recorded}};
-  EXPECT_TRUE(MayJoin(kNewcomer, std::vector{restored, third}, 3).may_join);
-  third.log_doubt = "its data is new or was copied";
-  EXPECT_FALSE(MayJoin(kNewcomer, std::vector{restored, third}, 3).may_join);
-}
-
 // Two of three nodes, which are serving and have the same digests.
 std::vector<NodeStatus> Majority() {
   std::vector<NodeStatus> nodes = {Other(1, ClusterRole::kLeader, 5, 1, 10'000),

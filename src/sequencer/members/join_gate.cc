@@ -16,25 +16,10 @@ std::string OtherBase(const Newcomer& newcomer, const NodeStatus& other) {
 
 // All nodes start together. A node without the seed has a lower base and must leave; the others
 // wait until it is gone.
-//
-// The exception is a minority that was restored to an earlier point of this log. The intact majority
-// goes on without those nodes, which then heal.
-JoinResponse JoinWithoutLeader(const Newcomer& newcomer, std::span<const NodeStatus> others,
-                               std::size_t majority) {
-  const auto went_back = [&](const NodeStatus& node) {
-    return node.log_base > newcomer.log_base && node.log_base <= newcomer.recorded &&
-           node.knows_recovery && node.log.value_or(LogState()).end.term < 0;
-  };
-  const auto is_intact = [&](const NodeStatus& node) {
-    return node.log_base == newcomer.log_base && node.log && node.log_doubt.empty();
-  };
-  const bool few_went_back = std::cmp_less(std::ranges::count_if(others, went_back), majority);
-  const bool goes_on =
-      std::cmp_greater_equal(1 + std::ranges::count_if(others, is_intact), majority);
+JoinResponse JoinWithoutLeader(const Newcomer& newcomer, std::span<const NodeStatus> others) {
   for (const NodeStatus& other : others) {
-    const bool is_outvoted = few_went_back && went_back(other);
-    if (other.log_base != newcomer.log_base && !(is_outvoted && goes_on)) {
-      return {.needs_reseed = other.log_base > newcomer.log_base && !is_outvoted,
+    if (other.log_base != newcomer.log_base) {
+      return {.needs_reseed = other.log_base > newcomer.log_base,
               .why_not = OtherBase(newcomer, other)};
     }
   }
@@ -64,7 +49,7 @@ JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> other
     return node.role == ClusterRole::kLeader ? node.term : INT64_MIN;
   });
   if (leader == others.end() || leader->role != ClusterRole::kLeader) {
-    return JoinWithoutLeader(newcomer, others, majority);
+    return JoinWithoutLeader(newcomer, others);
   }
   const std::string leader_text = "member " + std::to_string(leader->member) +
                                   ", which leads term " + std::to_string(leader->term);
