@@ -132,12 +132,12 @@ TEST_F(DataLossTest, OperatorAcceptsTheLossOfAMember) {
   EXPECT_FALSE(cluster().AwaitLeader(1'000));
   const Finished done = RunCluster("recover --accept-loss", witness_);
   EXPECT_EQ(done.exit_code, 0) << done.output;
-  AwaitLeader();
+  AwaitLine("restarting to guard");
   // The old leader's log is longer, but the node must neither win with that log nor discard it.
   Start(leader_);
   EXPECT_EQ(cluster().AwaitExit(leader_).value_or(-1), 6);
   AwaitLine("its data belongs to cluster");
-  EXPECT_TRUE(cluster().Leader());
+  AwaitLeader();
 }
 
 class UpgradedDataLossTest : public DataLossTest {
