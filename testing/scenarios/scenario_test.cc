@@ -208,7 +208,7 @@ Pairs Allowed() {
                        TOO_MANY_ICEBERGS, POSITION_TOO_LARGE});
   add_to("new market by quantity", {NOT_IN_THIS_PHASE, POSITION_TOO_LARGE});
   add_to("new market by quote", {POSITION_TOO_LARGE});
-  add_to("new stop", {TOO_MANY_TRIGGER_ORDERS});
+  add_to("new stop", {TOO_MANY_TRIGGER_ORDERS, NO_HOLDING});
   add_to("new limit", {INVALID_PEG, NOTHING_TO_PEG_TO});
   add_to("new limit_maker", {INVALID_PEG});
   add_to("new market by quantity", {INVALID_PEG});
