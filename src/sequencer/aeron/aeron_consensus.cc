@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/exit_codes.h"
+#include "base/logging.h"
 #include "base/time_units.h"
 #include "sequencer/aeron/ingress_gate.h"
 
@@ -187,11 +188,10 @@ void AeronConsensus::PublishModuleState() {
   // The winner of an election becomes leader only when a majority follows it.
   const bool leads = block_.role == kAeronLeaderRole && !in_election;
   if (std::exchange(known_leader_, block_.leader) != block_.leader) {
-    Report(fmt::format("member {}: {} at position {}, term {}", options_.member,
-                       block_.leader < 0 ? std::string("no leader is known")
-                                         : fmt::format("member {} leads", block_.leader),
-                       block_.commit_position, block_.term),
-           false);
+    LogInfo("aeron", "member {}: {} at position {}, term {}", options_.member,
+            block_.leader < 0 ? std::string("no leader is known")
+                              : fmt::format("member {} leads", block_.leader),
+            block_.commit_position, block_.term);
   }
   role_.store(leads ? Role::kLeader : (block_.leader < 0 ? Role::kCandidate : Role::kFollower),
               std::memory_order_release);
@@ -209,7 +209,7 @@ void AeronConsensus::PublishModuleState() {
     // The batcher has already dropped the commands that arrived while the leadership was closed.
     leadership_.Open(block_.term);
     snapshots_.schedule().OnLead(options_.clock->MonotonicNs());
-    Report(fmt::format("member {} takes commands", options_.member), false);
+    LogInfo("aeron", "member {} takes commands", options_.member);
   }
   // Gateways announce a new leader only once, and clients send immediately. So this node is
   // announced only when it accepts commands, or would without the gate.
