@@ -42,6 +42,7 @@ def test_only_a_restore_of_the_whole_cluster_guards_payments(cluster):
     restore(cluster, [2], stopped=[2])
     assert custody.pay(paid) == "CONFIRMED"
     restore(cluster, [2], stopped=MEMBERS)
+    assert "restarting to guard" not in (cluster.data / "node2.log").read_text()
     lost = custody.withdraw()
 
     restore(cluster, MEMBERS, stopped=MEMBERS)
@@ -51,6 +52,7 @@ def test_only_a_restore_of_the_whole_cluster_guards_payments(cluster):
 def test_an_accepted_loss_guards_payments(cluster):
     custody, paid, unpaid = open_withdrawals(cluster)
     cluster.kill(1)
+    cluster.await_leader()
     custody.pay(paid)
     lost = custody.withdraw()
     for member in (0, 2):
@@ -61,6 +63,7 @@ def test_an_accepted_loss_guards_payments(cluster):
     wait_until(lambda: "member 2 must respond" in page(f"127.0.0.1:{cluster.http[0]}", "/cluster/v1/status"), TIMEOUT_S)
     wait_until(lambda: cluster.run_command("recover", "--accept-loss") == 0, TIMEOUT_S)
 
+    wait_until(lambda: all("Withdrawals are suspended" in (cluster.data / f"node{member}.log").read_text() for member in (0, 1)), TIMEOUT_S)
     cluster.await_leader()
     wait_until(lambda: cluster.serves(0), TIMEOUT_S)
     check_nothing_is_paid_twice(custody, paid, unpaid, lost)
