@@ -188,10 +188,12 @@ void AeronConsensus::PublishModuleState() {
   // The winner of an election becomes leader only when a majority follows it.
   const bool leads = block_.role == kAeronLeaderRole && !in_election;
   if (std::exchange(known_leader_, block_.leader) != block_.leader) {
-    LogInfo("aeron", "member {}: {} at position {}, term {}", options_.member,
-            block_.leader < 0 ? std::string("no leader is known")
-                              : fmt::format("member {} leads", block_.leader),
-            block_.commit_position, block_.term);
+    // Scripts follow these lines, so different ones must not count as repeats.
+    WriteLog(LogLevel::kInfo, "aeron",
+             fmt::format("member {}: {} at position {}, term {}", options_.member,
+                         block_.leader < 0 ? std::string("no leader is known")
+                                           : fmt::format("member {} leads", block_.leader),
+                         block_.commit_position, block_.term));
   }
   role_.store(leads ? Role::kLeader : (block_.leader < 0 ? Role::kCandidate : Role::kFollower),
               std::memory_order_release);
