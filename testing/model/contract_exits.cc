@@ -9,8 +9,10 @@ namespace lockstep::model {
 namespace {
 
 bool ExitWaitsFor(const Symbol& symbol, const Order& exit, const Order& order) {
+  const std::string& id = order.client_order_id;
   return exit.is_exit && exit.exit_lots == 0 && !symbol.orders.contains(exit.opening_id) &&
-         exit.account == order.account && exit.client_order_id.substr(8) == order.client_order_id;
+         exit.account == order.account && !id.empty() &&
+         (exit.client_order_id == "tied-sl-" + id || exit.client_order_id == "tied-tp-" + id);
 }
 
 }  // namespace
