@@ -72,7 +72,7 @@ def test_a_client_that_never_logs_on_is_closed_and_logged(plain):
         client = plain.connect()
         client.send_raw(b"8=FIX.4.4\x019=")
         assert client.until_closed() == []
-    wait_until(lambda: "fix: refused the Logon of ? from 127.0.0.1: No Logon arrived in time.\n" in plain.log)
+    wait_until(lambda: "Z WARN fix: refused the Logon of ? from 127.0.0.1: No Logon arrived in time.\n" in "".join(plain.log))
 
 
 @pytest.mark.parametrize(("reason", "text", "fields", "header"), [
