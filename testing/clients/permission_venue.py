@@ -4,7 +4,6 @@ import json
 import time
 
 import requests
-import websocket
 from binary_client import COMMANDS, BinaryClient, error_of
 from customer_venue import ROLES, Venue, send
 from exchange import wait_until
@@ -16,6 +15,7 @@ from local_processes import TIMEOUT_S, fetch, free_ports
 from permission_ports import PERMISSIONS, Credential
 from rest import Rest, now_ms
 from test_openapi_auth import PASSWORD
+from websockets.sync.client import connect
 
 SETTINGS = """[operators]
 internal_addresses = "127.0.0.9"
@@ -139,7 +139,8 @@ class PermissionVenue(FixPorts, Venue):
         for session in self.fix.values():
             session.logon({108: 60})
         self.listen_key = self.own.call("POST", "/fapi/v1/listenKey", {}).json()["listenKey"]
-        self.stream = websocket.create_connection(f"ws://{self.node}/fstream/ws/{self.listen_key}", TIMEOUT_S, http_no_proxy=["*"])
+        # This client answers pings on its own thread, however long the stream goes unread.
+        self.stream = connect(f"ws://{self.node}/fstream/ws/{self.listen_key}", open_timeout=TIMEOUT_S, ping_interval=None, max_queue=None, proxy=None)
 
     def values_of(self, method, path, names, required):
         """Returns parameters that name the owner's orders and money."""
@@ -165,7 +166,7 @@ class PermissionVenue(FixPorts, Venue):
         for session in self.fix.values():
             session.sync()
         self.stream.send('{"id":1,"method":"LIST_SUBSCRIPTIONS"}')
-        while json.loads(self.stream.recv()).get("id") != 1:
+        while json.loads(self.stream.recv(TIMEOUT_S)).get("id") != 1:
             pass
         return self.read_account(self.owner) + [self.own.signed("GET", path) for path in ("/sapi/v1/capital/withdraw/address/list", "/fapi/v1/symbolConfig")]
 
