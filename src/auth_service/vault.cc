@@ -233,6 +233,7 @@ Result<std::size_t> Vault::ResealWithNextKey() {
 Result<std::vector<std::string>> Vault::ReadLog(std::uint64_t number, std::size_t limit) {
   LOCKSTEP_ASSIGN_OR_RETURN(auto records, List(kLog, LogName(number == 0 ? 0 : number - 1), limit));
   std::vector<std::string> lines;
+  lines.reserve(records.size());
   for (OpenedRecord& record : records) {
     lines.push_back(std::move(record.text));
   }

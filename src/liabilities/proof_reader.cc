@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <expected>
 #include <optional>
 #include <span>
 #include <string>

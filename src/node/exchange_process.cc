@@ -9,7 +9,6 @@
 #include <span>
 #include <utility>
 
-#include "base/clock.h"
 #include "base/exit_codes.h"
 #include "base/logging.h"
 #include "base/os/plain_text.h"

@@ -58,6 +58,7 @@ Result<std::vector<StoredRecord>> EtcdStore::List(const std::string& prefix,
   LOCKSTEP_ASSIGN_OR_RETURN(
       auto read, client_.Read({.keys = keys, .limit = static_cast<std::int64_t>(limit)}));
   std::vector<StoredRecord> records;
+  records.reserve(read.records.size());
   for (EtcdRecord& record : read.records) {
     records.push_back(ToStoredRecord(record));
   }

@@ -49,7 +49,8 @@ TEST_F(OperatorClientTest, FollowsARedirectWithTheSameBytes) {
 }
 
 TEST_F(OperatorClientTest, ReturnsToTheFirstAddressIfTheLeaderIsGone) {
-  const auto redirected = Respond(first_, "307 Elsewhere\r\nLocation: http://" + dead_.address());
+  [[maybe_unused]] const auto redirected =
+      Respond(first_, "307 Elsewhere\r\nLocation: http://" + dead_.address());
   const auto response = client_.Send(RestMethod::kGet, "/admin/v1/funds", {});
   ASSERT_FALSE(response);
   EXPECT_THAT(response.error().message(), ::testing::HasSubstr(dead_.address()));
@@ -57,7 +58,7 @@ TEST_F(OperatorClientTest, ReturnsToTheFirstAddressIfTheLeaderIsGone) {
 }
 
 TEST_F(OperatorClientTest, AnActionForOneNodeIsNotRedirected) {
-  const auto redirected = Respond(first_, redirect_);
+  [[maybe_unused]] const auto redirected = Respond(first_, redirect_);
   EXPECT_EQ(client_.SendToNode("/cluster/v1/step-down", {}).value().status, 307U);
 }
 

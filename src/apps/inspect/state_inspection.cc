@@ -278,6 +278,7 @@ Status InspectLiabilities(const StateArguments& arguments) {
     return {StatusCode::kInvalidArgument, "there were no assets at that moment"};
   }
   std::vector<AssetLiabilities> owed;
+  owed.reserve(assets.size());
   for (ConsolidatedAsset& asset : assets) {
     owed.push_back(std::move(asset.owed));
   }

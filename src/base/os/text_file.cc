@@ -3,7 +3,6 @@
 #include <fcntl.h>
 
 #include <cstddef>
-#include <expected>
 #include <filesystem>
 #include <span>
 

@@ -1,13 +1,11 @@
 #include "gateway/admin/revocation_handler.h"
 
-#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "base/status.h"
-#include "base/threads/thread_kind.h"
 #include "gateway/api/api_error.h"
 #include "gateway/api/parameter_reader.h"
 

@@ -11,7 +11,6 @@
 #include "base/logging.h"
 #include "base/os/data_directory.h"
 #include "node/cluster/cluster_survey.h"
-#include "sequencer/aeron/recording/log_base.h"
 
 namespace lockstep {
 

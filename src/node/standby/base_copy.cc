@@ -37,7 +37,6 @@
 #include "node/services/member_key.h"
 #include "node/services/service_setup.h"
 #include "node/standby/standby_log.h"
-#include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/members/node_status.h"
 #include "sequencer/members/peer_watcher.h"

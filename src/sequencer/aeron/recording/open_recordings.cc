@@ -518,6 +518,7 @@ Result<std::vector<RecordingExtent>> ListRecordings(const std::string& directory
   LOCKSTEP_ASSIGN_OR_RETURN(const auto catalog,
                             ReadCatalog(fmt::format("{}/{}", directory, kCatalogName)));
   std::vector<RecordingExtent> recordings;
+  recordings.reserve(catalog.size());
   for (const CatalogEntry& entry : catalog) {
     recordings.push_back({.id = entry.recording.recording,
                           .start = entry.recording.start_position,
