@@ -54,10 +54,11 @@ class CrowdedMarket : public StandaloneEngine {
   static constexpr std::uint32_t kBtc = 1;
   static constexpr std::uint32_t kUsdt = 2;
 
+  // Customers cannot use the reserve of a pool.
   CrowdedMarket(std::uint32_t traders, std::string_view name)
-      : StandaloneEngine({.max_accounts = traders + 16,
+      : StandaloneEngine({.max_accounts = traders * 5 / 4 + 16,
                           .max_orders = 1'024,
-                          .max_account_symbols = traders + 16,
+                          .max_account_symbols = traders * 5 / 4 + 16,
                           .max_requests = 1'024,
                           .prefault = true}) {
     Send<sbe::ActivateRules>(
