@@ -151,7 +151,7 @@ RejectReason Dispatcher::SetSymbolStatus(std::span<const std::byte> command) {
   return reason;
 }
 
-void Dispatcher::ActivateSettings() {
+[[gnu::noinline]] void Dispatcher::ActivateSettings() {
   EngineState& state = parts_.state;
   if (state.next_sizes()) {
     state.ActivateNextSizes();

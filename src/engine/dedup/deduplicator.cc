@@ -114,8 +114,10 @@ RequestTable::Found Deduplicator::FindInTable(const CommandHeaderView& header,
                      state_.clock.now_ns);
 }
 
-RequestOutcome* Deduplicator::Remember(const CommandHeaderView& header, std::uint32_t hash,
-                                       std::uint32_t vacancy, RequestQuota::Holder holder) {
+// A call would add 2 % to the instructions of a command.
+[[gnu::always_inline]] inline RequestOutcome* Deduplicator::Remember(
+    const CommandHeaderView& header, std::uint32_t hash, std::uint32_t vacancy,
+    RequestQuota::Holder holder) {
   RequestResult& result = table_.Remember(hash, vacancy, state_.clock.now_ns, holder);
   result.request_id_high = header.request_id_high;
   result.request_id_low = header.request_id_low;
