@@ -284,8 +284,9 @@ void Dispatcher::ReadContext(std::span<const std::byte> command) {
   context.symbol_id = 0;
 }
 
-void Dispatcher::RejectMalformed(std::uint16_t index, std::span<const std::byte> command,
-                                 ShapeError error) {
+[[gnu::noinline]] void Dispatcher::RejectMalformed(std::uint16_t index,
+                                                   std::span<const std::byte> command,
+                                                   ShapeError error) {
   CommandContext& context = parts_.current.context;
   context = CommandContext{};
   if (command.size() >= kSmallestCommandBytes) {
@@ -301,8 +302,9 @@ void Dispatcher::RejectMalformed(std::uint16_t index, std::span<const std::byte>
   parts_.events.EndCommand();
 }
 
-void Dispatcher::RespondWithoutExecuting(std::span<const std::byte> command,
-                                         const RequestOutcome* first, RejectReason rejection) {
+[[gnu::noinline]] void Dispatcher::RespondWithoutExecuting(std::span<const std::byte> command,
+                                                           const RequestOutcome* first,
+                                                           RejectReason rejection) {
   NameSymbol(command);
   const Reporter reporter(parts_.state, parts_.current, parts_.events);
   if (first == nullptr) {
