@@ -151,7 +151,7 @@ RejectReason Dispatcher::SetSymbolStatus(std::span<const std::byte> command) {
   return reason;
 }
 
-[[gnu::noinline]] void Dispatcher::ActivateSettings() {
+[[gnu::cold, gnu::noinline]] void Dispatcher::ActivateSettings() {
   EngineState& state = parts_.state;
   if (state.next_sizes()) {
     state.ActivateNextSizes();
@@ -284,9 +284,9 @@ void Dispatcher::ReadContext(std::span<const std::byte> command) {
   context.symbol_id = 0;
 }
 
-[[gnu::noinline]] void Dispatcher::RejectMalformed(std::uint16_t index,
-                                                   std::span<const std::byte> command,
-                                                   ShapeError error) {
+[[gnu::cold, gnu::noinline]] void Dispatcher::RejectMalformed(std::uint16_t index,
+                                                              std::span<const std::byte> command,
+                                                              ShapeError error) {
   CommandContext& context = parts_.current.context;
   context = CommandContext{};
   if (command.size() >= kSmallestCommandBytes) {
@@ -302,9 +302,8 @@ void Dispatcher::ReadContext(std::span<const std::byte> command) {
   parts_.events.EndCommand();
 }
 
-[[gnu::noinline]] void Dispatcher::RespondWithoutExecuting(std::span<const std::byte> command,
-                                                           const RequestOutcome* first,
-                                                           RejectReason rejection) {
+[[gnu::cold, gnu::noinline]] void Dispatcher::RespondWithoutExecuting(
+    std::span<const std::byte> command, const RequestOutcome* first, RejectReason rejection) {
   NameSymbol(command);
   const Reporter reporter(parts_.state, parts_.current, parts_.events);
   if (first == nullptr) {
