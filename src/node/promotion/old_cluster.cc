@@ -20,8 +20,7 @@ std::vector<std::string> PeerAddressesOf(const ExchangeConfig& config) {
 OldCluster::OldCluster(const ExchangeConfig& config, const FenceChannel& channel,
                        Credentials credentials, StateMachine& state,
                        const StandbyProgress& progress)
-    : config_(config),
-      channel_(channel),
+    : channel_(channel),
       credentials_(std::move(credentials)),
       addresses_(PeerAddressesOf(config)),
       state_(state),

@@ -47,7 +47,6 @@ class OldCluster {
   [[nodiscard]] Status FetchFromAll();
   [[nodiscard]] Status FetchFrom(const std::string& address);
 
-  const ExchangeConfig& config_;
   const FenceChannel& channel_;
   const Credentials credentials_;
   const std::vector<std::string> addresses_;
