@@ -1763,7 +1763,7 @@ components:
     sideRequired: {name: side, in: query, required: true, schema: {type: string, enum: [BUY, SELL]}}
     typeRequired: {name: type, in: query, required: true, schema: {type: string, enum: [LIMIT, MARKET]}}
     timeInForce: {name: timeInForce, in: query, description: 'Mandatory for LIMIT.', schema: {type: string, enum: [GTC, IOC, FOK, GTX, GTD]}}
-    algoTimeInForce: {name: timeInForce, in: query, description: 'With GTE_GTC a reducing stop ends with its position. A market stop with the clientAlgoId tied-tp-X or tied-sl-X closes only what the next order with the client order id X fills.', schema: {type: string, enum: [GTC, IOC, FOK, GTX, GTD, GTE_GTC]}}
+    algoTimeInForce: {name: timeInForce, in: query, description: 'With GTE_GTC a reducing stop ends with its position. A market stop with the clientAlgoId tied-tp-X or tied-sl-X closes only what the next order with the client order id X fills; until that order comes, it protects the position that it found.', schema: {type: string, enum: [GTC, IOC, FOK, GTX, GTD, GTE_GTC]}}
     goodTillDate: {name: goodTillDate, in: query, description: 'For GTD: milliseconds, over 600 s ahead. Cut to whole seconds.', schema: {type: integer}}
     activatePrice: {name: activatePrice, in: query, description: 'Where a trailing stop starts. Default: at once.', schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
     callbackRate: {name: callbackRate, in: query, description: 'Of a trailing stop: 0.1 to 10 percent.', schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}

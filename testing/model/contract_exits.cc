@@ -10,8 +10,8 @@ namespace {
 
 bool ExitWaitsFor(const Symbol& symbol, const Order& exit, const Order& order) {
   const std::string& id = order.client_order_id;
-  return exit.is_exit && exit.exit_lots == 0 && !symbol.orders.contains(exit.opening_id) &&
-         exit.account == order.account && !id.empty() &&
+  return exit.is_exit && (exit.exit_lots == 0 || exit.opening_id == 0) &&
+         !symbol.orders.contains(exit.opening_id) && exit.account == order.account && !id.empty() &&
          (exit.client_order_id == "tied-sl-" + id || exit.client_order_id == "tied-tp-" + id);
 }
 
@@ -49,7 +49,7 @@ void Contracts::TieStop(Symbol& symbol, Order& stop) {
   stop.is_exit = !OpeningNamedBy(stop).empty();
   stop.has_seen_position = ledger_.Closable(KeyOf(stop), stop.IsBuy()) != 0;
   if (stop.is_exit) {
-    SetExitLots(symbol, stop, 0);
+    SetExitLots(symbol, stop, ledger_.Closable(KeyOf(stop), stop.IsBuy()));
   }
 }
 
@@ -68,6 +68,7 @@ void Contracts::ClaimExits(Symbol& symbol, const Order& opening) {
   for (auto& [id, exit] : symbol.orders) {
     if (ExitWaitsFor(symbol, exit, opening)) {
       exit.opening_id = symbol.last_order_id + 1;
+      SetExitLots(symbol, exit, 0);
     }
   }
 }
@@ -93,7 +94,7 @@ void Contracts::SetExitLots(Symbol& symbol, Order& exit, std::int64_t lots) {
 
 std::int64_t Contracts::ExpiryOf(const Symbol& symbol, const Order& order) {
   if (order.opening_id == 0) {
-    return order.expires_s;
+    return order.exit_lots == 0 ? order.expires_s : 0;
   }
   return order.exit_lots == 0 && !symbol.orders.contains(order.opening_id) ? 1 : 0;
 }

@@ -14,7 +14,7 @@ namespace {
 constexpr std::array<std::string_view, 2> kExitPrefixes = {"tied-sl-", "tied-tp-"};
 constexpr std::int64_t kOverdueSecond = 1;
 
-// An exit waits while it has neither lots nor an open opening order.
+// An exit waits until an order claims it, and again once that order has ended and left it no lots.
 OrderSlot FindWaitingExit(const OrderTable& orders, const PerpetualState& state, std::uint32_t pair,
                           std::string_view prefix, std::string_view opening) {
   std::array<char, limits::kMaxClientOrderIdBytes> id{};
@@ -28,9 +28,14 @@ OrderSlot FindWaitingExit(const OrderTable& orders, const PerpetualState& state,
     return kNoOrder;
   }
   const Bracket& bracket = state.brackets[exit];
-  const bool has_opening =
-      bracket.opening_id != 0 && orders.Find(orders[exit].symbol, bracket.opening_id) != kNoOrder;
-  return bracket.lots == 0 && !has_opening ? exit : kNoOrder;
+  const bool waits =
+      bracket.opening_id == 0 ||
+      (bracket.lots == 0 && orders.Find(orders[exit].symbol, bracket.opening_id) == kNoOrder);
+  return waits ? exit : kNoOrder;
+}
+
+std::int64_t DeadlineSecond(const Order& exit) {
+  return exit.created_ns / kNsPerSecond + kExitWaitsSeconds;
 }
 
 }  // namespace
@@ -68,9 +73,15 @@ void AttachedExits::ForEachExit(SymbolSlot symbol, const Bracket& bracket,
   }
 }
 
-void AttachedExits::Add(OrderSlot exit) const {
-  state_.SetTie(exit, Tie::kExit);
-  state_.SetExpiry(exit, engine_.clock.now_ns / kNsPerSecond + kExitWaitsSeconds);
+// The engine forgets ended orders, so the position may be what the opening order has already filled.
+Stage AttachedExits::Add(OrderSlot exit) const {
+  const std::int64_t held = state_.Reducible(exit);
+  state_.SetTie(exit, Tie::kExit, {.opening_id = 0, .exit_ids = {}, .lots = held});
+  if (held != 0) {
+    return Stage::kWaiting;
+  }
+  state_.SetExpiry(exit, DeadlineSecond(engine_.orders[exit]));
+  return Stage::kPending;
 }
 
 void AttachedExits::Claim(OrderSlot opening) const {
@@ -87,6 +98,7 @@ void AttachedExits::Claim(OrderSlot opening) const {
   const auto [stop, profit] = bracket.exit_ids;
   bracket.exit_ids = {std::min(stop, profit), std::max(stop, profit)};
   ForEachExit(order.symbol, bracket, [&](OrderSlot exit) {
+    SetLots(exit, 0);
     state_.SetTie(opening, Tie::kOpening, bracket);
     state_.SetTie(exit, Tie::kExit, bracket);
     state_.SetExpiry(exit, 0);
@@ -126,7 +138,9 @@ void AttachedExits::SetLots(OrderSlot exit, std::int64_t lots) const {
     state_.reducing.Need(order, 1);
   } else if (lots == 0 && order.stage != Stage::kPending) {
     engine_.orders.attributes.SetStage(symbol, exit, Stage::kPending);
-    if (engine_.orders.Find(order.symbol, bracket.opening_id) == kNoOrder) {
+    if (bracket.opening_id == 0) {
+      state_.SetExpiry(exit, DeadlineSecond(order));
+    } else if (engine_.orders.Find(order.symbol, bracket.opening_id) == kNoOrder) {
       state_.SetExpiry(exit, kOverdueSecond);
     }
   }

@@ -28,8 +28,9 @@ class AttachedExits {
   // The arguments must outlive this object.
   AttachedExits(EngineState& engine, PerpetualState& state) : engine_(engine), state_(state) {}
 
-  // Makes a new stop an exit that waits for its opening order.
-  void Add(OrderSlot exit) const;
+  // Makes a new stop an exit that waits for its opening order, and meanwhile protects the position
+  // that it finds. Returns the stage in which it starts.
+  [[nodiscard]] Stage Add(OrderSlot exit) const;
   // Ties a new opening order to the exits that wait for it, if any. Requires FitsWaitingExits.
   [[gnu::noinline]] void Claim(OrderSlot opening) const;
   // These two require Tie::kOpening. OnFill runs after the match is booked.

@@ -54,15 +54,15 @@ void PerpetualOrders::PlaceStop(OrderParties& parties, OrderRequest& request) {
   attributes.stop_price = request.attributes.stop_price;
   attributes.on_mark = request.attributes.on_mark;
   const OrderSlot slot = Create(parties, request, 0);
-  const bool is_exit = !OpeningClientId(engine_.rules(), request).empty();
-  if (is_exit) {
-    exits_.Add(slot);
+  Stage stage = Stage::kWaiting;
+  if (!OpeningClientId(engine_.rules(), request).empty()) {
+    stage = exits_.Add(slot);
   } else if (request.attributes.ends_with_position != 0 && state_.Reducible(slot) == 0) {
     state_.SetTie(slot, Tie::kAwaitsPosition);
     state_.reducing.AwaitPosition(engine_.orders[slot]);
   }
   engine_.orders.Accept(
-      slot, attributes, is_exit ? Stage::kPending : Stage::kWaiting, 0,
+      slot, attributes, stage, 0,
       attributes.trailing_delta != 0 ? MarkOf(parties.symbol).FollowedBy(request.side) : 0);
   const Order& order = engine_.orders[slot];
   reporter_.ReportOrder(engine_.symbols[parties.symbol], order, OrderReport::New());
