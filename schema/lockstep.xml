@@ -8,7 +8,7 @@
     quantity       signed 64 bit, in lots: units of 10^-quantityScale of the symbol, in the base asset
     amount         signed 64 bit, in the asset's smallest unit: 10^-scale of the asset
     *Ns            signed 64 bit, nanoseconds since 1970-01-01 UTC
-  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 40-69 events · 70-79 queries and their responses ·
+  Template ids: 1-29 commands (logged) · 30-32 entry framing · 33-36 perpetual contract commands · 37 durable sessions · 38 records · 40-69 events · 70-79 queries and their responses ·
   80-99 session and subscription messages of the binary gateway · 100-109 derived market data · 110-119 custody commands · 120-127 their events.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
@@ -1567,6 +1567,16 @@
     <field name="options" id="6" type="uint8" description="For OPEN. 1: cancel on disconnect; 2: drop copy; 4: orders may migrate. For EXECUTE. 1: only if the queried order is open. For CLOSE. 1: the session needs a reset"/>
     <data name="payload" id="7" type="varString" description="The session's name, or a whole command whose CommandHeader is ignored"/>
     <data name="note" id="8" type="varString" description="Bytes that the step's SessionEvents return"/>
+  </sbe:message>
+
+  <sbe:message name="CommitRecords" id="38" description="Since rules 9, from a node only. One piece of a batch of a service's records (src/engine/records/record_batch.h). The last piece commits the batch. Its request id is 0, and it has no events">
+    <field name="header" id="1" type="CommandHeader"/>
+    <field name="commit" id="2" type="uint64" description="The batch's random id"/>
+    <field name="start" id="3" type="uint32" description="Where the piece begins in the batch"/>
+    <field name="total" id="4" type="uint32" description="The size of the batch"/>
+    <field name="capacityMib" id="5" type="uint32" description="The leader's limit for the service's records"/>
+    <field name="service" id="6" type="uint8" description="0: the Auth service; 1: the Coordinator"/>
+    <data name="piece" id="7" type="varString"/>
   </sbe:message>
 
   <sbe:message name="SessionEvent" id="63" description="Private, unsequenced, for the FIX gateway and history. A message or a change of one durable session">

@@ -23,6 +23,7 @@
 #include "lockstep_sbe/ChangeHolding.h"
 #include "lockstep_sbe/ClosePositions.h"
 #include "lockstep_sbe/CollectFunds.h"
+#include "lockstep_sbe/CommitRecords.h"
 #include "lockstep_sbe/CreateAccount.h"
 #include "lockstep_sbe/CreateAsset.h"
 #include "lockstep_sbe/CreateSymbol.h"
@@ -175,6 +176,8 @@ inline constexpr std::array kRows = {
                kPasses),
     CommandRow(ShapeOf<sbe::ActivateRules>(0), 0, kNode, {0, 0}, kNoMessage, kNoField, kNoField,
                kPasses),
+    CommandRow(ShapeOf<sbe::CommitRecords>(1), kRulesOfRecords, kNode, {0, 0}, kNoMessage, kNoField,
+               kNoField, kPasses),
     // An edge moves funds to the cluster on which an order or a withdrawal needs them.
     CommandRow(ShapeOf<sbe::TransferOut>(1), kRulesOfTransfers, kTransfer,
                {kPermissionTransfer | kPermissionTrade | kPermissionWithdraw, kPermissionAdmin},

@@ -89,6 +89,7 @@ inline constexpr std::uint32_t kRulesOfShares = 9;
 // continues in later entries.
 inline constexpr std::uint32_t kRulesOfBoundedWork = 9;
 inline constexpr std::uint32_t kRulesOfHaltingEntries = 9;  // see HaltingEntry in entry.h
+inline constexpr std::uint32_t kRulesOfRecords = 9;         // CommitRecords
 // Liquidations try the book first, deleveraging is the last resort, and no filter refuses a stop.
 inline constexpr std::uint32_t kRulesOfFairFutures = 9;
 // An account can have futures fee rates, and its spot rates never raise a contract's.
