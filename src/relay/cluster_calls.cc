@@ -9,6 +9,7 @@
 #include "gateway/api/api_error.h"
 #include "gateway/api/request_traces.h"
 #include "net/http_request.h"
+#include "protocol/log_point.h"
 
 namespace lockstep {
 namespace {
@@ -21,8 +22,8 @@ constexpr int kMaxHops = 4;  // to another cluster, to its leader, and one more
 // A node's response to a command that was in flight when the node lost leadership.
 constexpr std::string_view kStatusUnknown = R"("code":-1007,)";
 // The headers that a node reads. All others concern only the client's connection to this process.
-constexpr std::array<std::string_view, 5> kForwardedHeaders = {
-    "X-MBX-APIKEY", "Authorization", "X-MBX-TIME-UNIT", "Content-Type", RequestTraces::kIdHeader};
+constexpr std::array<std::string_view, 6> kForwardedHeaders = {
+    "X-MBX-APIKEY", "Authorization", "X-MBX-TIME-UNIT", "Content-Type", RequestTraces::kIdHeader, kPointHeader};
 
 // "https://host:port/path" → "https://host:port"; empty: the text is not a URL.
 std::string OriginOf(std::string_view url) {

@@ -81,11 +81,15 @@ std::size_t Batcher::AllowedCommands() {
 
 void Batcher::BuildEntry() {
   is_paced_ = false;
-  if (ring_.Empty() && TickDueInNs() > 0) {
+  const std::uint64_t epoch =
+      options_.leadership == nullptr ? 0 : options_.leadership->ingress_epoch();
+  if (ring_.Empty() && TickDueInNs() > 0 && epoch == opened_epoch_) {
     return;
   }
-  builder_.Begin(options_.origin_node, options_.boot_id, batch_sequence_ + 1,
-                 options_.leadership == nullptr ? 0 : options_.leadership->ingress_epoch());
+  builder_.Begin(options_.origin_node, options_.boot_id, batch_sequence_ + 1, epoch);
+  if (std::exchange(opened_epoch_, epoch) != epoch && options_.open_epoch) [[unlikely]] {
+    options_.open_epoch(epoch, builder_);
+  }
   pending_has_tick_ = AddTick();
   const std::size_t allowed = AllowedCommands();
   const std::size_t taken = ring_.Read(

@@ -50,6 +50,8 @@ struct BatcherOptions {
   std::function<HistoryProgress()> history{};
   // Null: entries never wait for the readers of the event ring.
   const EventRing* events = nullptr;
+  // Adds the commands that must precede all others of an ingress epoch, even its first Tick.
+  std::function<void(std::uint64_t epoch, EntryBuilder& entry)> open_epoch{};
 };
 
 class Batcher {
@@ -127,6 +129,7 @@ class Batcher {
   bool waits_for_readers_ = false;
   bool is_paced_ = false;
   std::uint64_t batch_sequence_ = 0;
+  std::uint64_t opened_epoch_ = Leadership::kNoIngressEpoch;
   // The batch with the last Tick; 0: all Ticks have been applied.
   std::uint64_t tick_batch_ = 0;
   std::int64_t next_regular_tick_ns_ = 0;  // monotonic: leases depend on it

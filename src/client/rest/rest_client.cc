@@ -15,6 +15,7 @@
 #include "net/client/blocking_socket.h"
 #include "net/client/http_response.h"
 #include "net/http_request.h"
+#include "protocol/log_point.h"
 
 namespace lockstep {
 namespace {
@@ -33,6 +34,9 @@ HttpHeaders HeadersOf(const RestRequest& request) {
   if (!request.api_key.empty()) {
     headers.emplace_back("X-MBX-APIKEY", request.api_key);
   }
+  if (!request.point.empty()) {
+    headers.emplace_back(kPointHeader, request.point);
+  }
   return headers;
 }
 
@@ -42,6 +46,8 @@ RestResponse ToResponse(HttpResponseParser& parser) {
   response.retry_after_s = LeadingNumber(parser.Header("Retry-After"), response.retry_after_s);
   response.location = parser.Header("Location");
   response.next_page = parser.Header("X-Lockstep-Next");
+  response.point = parser.Header(kPointHeader);
+  response.timeline = parser.Header(kTimelineHeader);
   response.body = std::move(parser.body());
   return response;
 }

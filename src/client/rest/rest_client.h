@@ -24,6 +24,9 @@ struct RestResponse {
   std::string body;
   std::string location = {};   // with 307
   std::string next_page = {};  // the cursor in X-Lockstep-Next; empty on the last page
+  // See protocol/log_point.h. Empty unless the request had a point.
+  std::string point = {};
+  std::string timeline = {};
 
   // False for 5xx: the request's outcome is unknown, so resend the same bytes.
   [[nodiscard]] bool IsDefinite() const { return status < 500; }

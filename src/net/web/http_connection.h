@@ -35,6 +35,7 @@ class HttpServices {
   [[nodiscard]] virtual bool is_ending() const = 0;
   // Why the process is unhealthy; nullopt if it is healthy.
   [[nodiscard]] virtual std::optional<std::string> Trouble() const = 0;
+  [[nodiscard]] virtual std::string HealthNotice() const = 0;
   // Why this node is not serving orders; nullopt if it is the leader and healthy.
   [[nodiscard]] virtual std::optional<std::string> WhyNotLeading() const = 0;
   // Returns a response that rejects the request, or nullopt to let it through.

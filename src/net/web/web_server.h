@@ -64,6 +64,8 @@ struct WebServices {
   const Metrics& metrics;
   // Returns why the process cannot serve, or nullopt if it can.
   std::function<std::optional<std::string>()> trouble;
+  // Lines that /healthz adds to "ok": what needs an operator, although the process serves.
+  std::function<std::string()> notice{};
   // Returns why clients must use another node, or nullopt on the leader. Null on a standalone node.
   std::function<std::optional<std::string>()> why_not_leading = nullptr;
   // An optional filter for all requests except /healthz and /leaderz. Returns a response that

@@ -37,6 +37,9 @@ class WebServer::Impl final : public HttpServices {
   }
   [[nodiscard]] bool is_ending() const override { return ending_.load(std::memory_order_relaxed); }
   [[nodiscard]] std::optional<std::string> Trouble() const override { return services_.trouble(); }
+  [[nodiscard]] std::string HealthNotice() const override {
+    return services_.notice ? services_.notice() : std::string();
+  }
   [[nodiscard]] std::optional<std::string> WhyNotLeading() const override;
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request) const override {
     return services_.refuse ? services_.refuse(request) : std::nullopt;

@@ -196,6 +196,8 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"auth", "max_age_seconds", scaled(config.auth.max_age_ns, kNsPerSecond, 1'000'000)},
       {"coordinator", "service", setting::Text(config.coordinator.service)},
       {"coordinator", "cluster", setting::Text(config.coordinator.cluster)},
+      {"timelines", "close_markets", setting::Flag(config.timelines.closes_markets)},
+      {"timelines", "detect_copies", setting::Flag(config.timelines.detects_copies)},
       {"journal", "sync", setting::Sync(config.journal.sync)},
       {"journal", "sync_interval_ms", scaled(config.journal.sync_interval_ns, kNsPerMs, 10'000)},
       {"journal", "segment_mib",

@@ -68,6 +68,14 @@ struct CoordinatorConfig {
   std::string cluster = "A";  // name of this process's cluster in the map
 };
 
+// See docs/timelines.md.
+struct TimelineConfig {
+  // Whether a new timeline closes the markets. Unset: only after a promotion.
+  std::optional<bool> closes_markets;
+  // Whether a copy of the data directory counts as a rollback.
+  bool detects_copies = false;
+};
+
 struct FixConfig {
   // address:port; empty: the port is closed.
   std::string order_address;
@@ -102,6 +110,7 @@ struct ExchangeConfig {
   }
   AuthConfig auth;
   CoordinatorConfig coordinator;
+  TimelineConfig timelines;
   // Whether to start even though part of the data was lost.
   bool begin_anew = false;
   // Whether a majority of members with empty logs may bootstrap the cluster.

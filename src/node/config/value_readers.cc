@@ -114,6 +114,10 @@ ValueReader Flag(bool& flag) {
   };
 }
 
+ValueReader Flag(std::optional<bool>& flag) {
+  return [&flag](const toml::node& node) { return Flag(flag.emplace())(node); };
+}
+
 ValueReader Sync(SyncPolicy& policy) {
   return [&policy](const toml::node& node) -> std::string {
     const auto value = node.value_exact<std::string>().value_or("");

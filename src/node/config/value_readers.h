@@ -12,6 +12,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include <optional>
 
 #include "base/status.h"
 #include "node/config/exchange_config.h"
@@ -29,6 +30,7 @@ using ValueReader = std::function<std::string(const toml::node&)>;
 [[nodiscard]] ValueReader RingMebibytes(std::size_t& bytes);
 [[nodiscard]] ValueReader Text(std::string& text);
 [[nodiscard]] ValueReader Flag(bool& flag);
+[[nodiscard]] ValueReader Flag(std::optional<bool>& flag);
 [[nodiscard]] ValueReader Sync(SyncPolicy& policy);
 [[nodiscard]] ValueReader Registration(bool& is_open);
 [[nodiscard]] ValueReader Proxies(TrustedProxies& proxies);
