@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -263,19 +264,18 @@ int RevokeKey(const AuthArguments& arguments) {
 
 int PrintLog(const AuthArguments& arguments) {
   return WithService(arguments, [&](AuthService& service) {
-    for (std::uint64_t number = arguments.from;;) {
-      const auto lines = service.vault().ReadLog(number, kLogPage);
-      if (!lines) {
-        return Fail(lines.error());
-      }
-      if (lines->empty()) {
-        return 0;
-      }
-      for (const std::string& line : *lines) {
-        std::fputs(line.c_str(), stdout);
-      }
-      number += lines->size();
+    const auto missing = service.audit_archive().Read(arguments.from, [](std::string_view line) {
+      std::printf("%.*s\n", static_cast<int>(line.size()), line.data());
+    });
+    if (!missing) {
+      return Fail(missing.error());
     }
+    if (*missing != 0) {
+      PrintError("auth", std::to_string(*missing) + " archived lines are not in " +
+                             arguments.server.place.directory +
+                             "/audit: copy that folder from another service or from its backup");
+    }
+    return 0;
   });
 }
 

@@ -39,7 +39,11 @@ std::unexpected<AuthError> LogRefused(Vault::Transaction& transaction, const Cal
   WriteAction(json, "REFUSED", caller, action, user);
   json.Field("code", error.code);
   json.Field("reason", error.message);
-  transaction.Log(std::move(members));
+  if (caller.is_trusted) {
+    transaction.Log(std::move(members));
+  } else {
+    transaction.LogRefusal(std::move(members));
+  }
   return std::unexpected(std::move(error));
 }
 

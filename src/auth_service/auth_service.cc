@@ -50,6 +50,7 @@ AuthService::AuthService(const AuthPlace& place, std::unique_ptr<RecordStore> st
     : clock_(clock),
       store_(std::move(store)),
       vault_(*store_, std::move(keys.key), std::move(keys.next), clock),
+      audit_archive_(vault_, place.directory + "/audit"),
       tokens_(vault_, clock),
       users_(vault_, tokens_, clock, settings),
       keys_(vault_, users_, clock),

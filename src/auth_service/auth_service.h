@@ -12,6 +12,7 @@
 
 #include "auth/crypto/master_key.h"
 #include "auth/signed_routes.h"
+#include "auth_service/audit_archive.h"
 #include "auth_service/feed_service.h"
 #include "auth_service/key_service.h"
 #include "auth_service/store_share.h"
@@ -51,6 +52,7 @@ class AuthService {
   [[nodiscard]] const Clock& clock() const { return clock_; }
   [[nodiscard]] Vault& vault() { return vault_; }
   [[nodiscard]] const Vault& vault() const { return vault_; }
+  [[nodiscard]] AuditArchive& audit_archive() { return audit_archive_; }
   [[nodiscard]] TokenService& tokens() { return tokens_; }
   [[nodiscard]] UserService& users() { return users_; }
   [[nodiscard]] KeyService& keys() { return keys_; }
@@ -72,6 +74,7 @@ class AuthService {
   const Clock& clock_;
   std::unique_ptr<RecordStore> store_;
   Vault vault_;
+  AuditArchive audit_archive_;
   TokenService tokens_;
   UserService users_;
   KeyService keys_;

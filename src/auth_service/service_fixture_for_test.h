@@ -50,8 +50,8 @@ class ServiceTest : public testing::Test {
   [[nodiscard]] std::string Log() {
     std::string all;
     const auto lines = service_->vault().ReadLog(1, 10'000);
-    for (const std::string& line : *lines) {
-      all += line;
+    for (const auto& line : *lines) {
+      all += line.text;
     }
     return all;
   }

@@ -186,6 +186,10 @@ AuthResult<Tokens> UserService::Refresh(const Caller& caller, std::string_view r
     if (session->refresh_hash != hash) {
       return Refuse(AuthErrorKind::kNotLoggedIn);
     }
+    // Each refresh writes to the store. Its own count keeps other changes from ending a session.
+    if (const auto wait_s = limits_.CountChange("refresh " + user.name, clock_.WallNs())) {
+      return std::unexpected(TooManyAttempts(*wait_s));
+    }
     // A refresh needs no code, so it must not prolong the permission to withdraw.
     session->permissions &= ~kPermissionWithdraw;
     if (session->permissions == 0) {

@@ -8,11 +8,11 @@
 #include "auth/crypto/seal.h"
 #include "base/logging.h"
 #include "base/strings.h"
+#include "base/time_units.h"
 
 namespace lockstep {
 namespace {
 
-constexpr char kLogHead[] = "log-head";
 constexpr char kLog[] = "log/";
 
 std::string LogName(std::uint64_t number) {
@@ -97,6 +97,28 @@ void Vault::Transaction::Replace(const std::string& name, std::string text) {
   Write(name, std::move(text));
 }
 
+void Vault::Transaction::DeleteListed(const std::string& name, std::uint64_t version) {
+  reads_[name].version = version;
+  Delete(name);
+}
+
+void Vault::Transaction::LogRefusal(std::string members) {
+  const std::int64_t minute = vault_.clock_.WallNs() / kNsPerMinute;
+  const std::lock_guard lock(vault_.mutex_);
+  if (std::exchange(vault_.refusal_minute_, minute) != minute) {
+    vault_.refusals_in_minute_ = 0;
+  }
+  if (++vault_.refusals_in_minute_ > kMaxRefusalsPerMinute) {
+    ++vault_.unwritten_refusals_;
+    return;
+  }
+  if (const std::uint64_t count = std::exchange(vault_.unwritten_refusals_, 0); count != 0) {
+    members += ",\"notWritten\":" + std::to_string(count);
+    reported_refusals_ += count;
+  }
+  Log(std::move(members));
+}
+
 void Vault::AddLines(Transaction& transaction) {
   if (transaction.lines_.empty()) {
     return;
@@ -125,9 +147,13 @@ Vault::CommitResult Vault::Commit(Transaction& transaction) {
       }
     }
     status = store_.Commit(writes);
-    if (status.code() == StatusCode::kAlreadyExists) {
-      return CommitResult::kRetry;
-    }
+  }
+  if (!status.ok()) {
+    const std::lock_guard lock(mutex_);
+    unwritten_refusals_ += transaction.reported_refusals_;
+  }
+  if (status.code() == StatusCode::kAlreadyExists) {
+    return CommitResult::kRetry;
   }
   RecordProblem(status);
   return status.ok() ? CommitResult::kDone : CommitResult::kFailed;
@@ -230,14 +256,8 @@ Result<std::size_t> Vault::ResealWithNextKey() {
   }
 }
 
-Result<std::vector<std::string>> Vault::ReadLog(std::uint64_t number, std::size_t limit) {
-  LOCKSTEP_ASSIGN_OR_RETURN(auto records, List(kLog, LogName(number == 0 ? 0 : number - 1), limit));
-  std::vector<std::string> lines;
-  lines.reserve(records.size());
-  for (OpenedRecord& record : records) {
-    lines.push_back(std::move(record.text));
-  }
-  return lines;
+Result<std::vector<Vault::OpenedRecord>> Vault::ReadLog(std::uint64_t number, std::size_t limit) {
+  return List(kLog, LogName(number == 0 ? 0 : number - 1), limit);
 }
 
 }  // namespace lockstep

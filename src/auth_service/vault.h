@@ -36,6 +36,10 @@ class Vault {
   // The first record of a store, which a rotation also seals first. A process that can decrypt it
   // has the store's master key.
   static constexpr char kFirstRecord[] = "begun";
+  // The number and the hash of the audit log's last line, separated by a space.
+  static constexpr char kLogHead[] = "log-head";
+  // Anybody can cause a refusal, so further ones are only counted.
+  static constexpr std::uint64_t kMaxRefusalsPerMinute = 120;
 
   // `next`: the key that replaces `key` while a rotation is in progress. It seals all new writes.
   Vault(RecordStore& store, MasterKey key, std::optional<MasterKey> next, const Clock& clock);
@@ -50,8 +54,12 @@ class Vault {
     // Writes a record whether or not it has been read.
     void Replace(const std::string& name, std::string text);
     void Delete(const std::string& name) { writes_[name] = std::nullopt; }
+    // Deletes a record that List has returned, without reading it again.
+    void DeleteListed(const std::string& name, std::uint64_t version);
     // Adds a line to the audit log; `members` are JSON members.
     void Log(std::string members) { lines_.push_back(std::move(members)); }
+    // As Log, within kMaxRefusalsPerMinute. The line says how many were left out before it.
+    void LogRefusal(std::string members);
 
     [[nodiscard]] const Status& status() const { return status_; }
     [[nodiscard]] std::int64_t NowMs() const { return vault_.clock_.WallNs() / 1'000'000; }
@@ -71,6 +79,7 @@ class Vault {
     std::map<std::string, FirstRead> reads_;
     std::map<std::string, std::optional<std::string>> writes_;
     std::vector<std::string> lines_;
+    std::uint64_t reported_refusals_ = 0;
   };
 
   // Runs `work`, which returns an AuthResult. Its writes are committed only if it succeeds; its
@@ -121,8 +130,8 @@ class Vault {
   // The last error of the store; Ok if it works.
   [[nodiscard]] Status Problem() const;
 
-  // Returns lines of the audit log from `number` on, with their newlines.
-  [[nodiscard]] Result<std::vector<std::string>> ReadLog(std::uint64_t number, std::size_t limit);
+  // Returns the stored lines of the audit log from `number` on, with their newlines.
+  [[nodiscard]] Result<std::vector<OpenedRecord>> ReadLog(std::uint64_t number, std::size_t limit);
 
  private:
   enum class CommitResult : std::uint8_t { kDone, kRetry, kFailed };
@@ -145,6 +154,9 @@ class Vault {
   mutable std::mutex mutex_;  // guards the following members
   Status problem_;
   std::set<std::string> damaged_;  // names of records
+  std::int64_t refusal_minute_ = 0;
+  std::uint64_t refusals_in_minute_ = 0;
+  std::uint64_t unwritten_refusals_ = 0;
 };
 
 }  // namespace lockstep

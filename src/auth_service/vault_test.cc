@@ -74,7 +74,7 @@ TEST_F(VaultTest, AuditLinesFormOneChain) {
   Register("bob");
   AuditLink link;
   const auto lines = service_->vault().ReadLog(1, 100);
-  for (const std::string& line : *lines) {
+  for (const auto& [name, line, version] : *lines) {
     const auto next = CheckAuditLine(std::string_view(line).substr(0, line.size() - 1), link);
     ASSERT_TRUE(next) << next.error().message();
     link = *next;

@@ -1,5 +1,6 @@
 #include "auth_service/http/auth_handler.h"
 
+#include <chrono>
 #include <cstdint>
 #include <exception>
 #include <string>
@@ -75,7 +76,9 @@ AuthHandler::AuthHandler(AuthService& service, IoThread& loop, std::optional<Mas
       node_keys_(node_keys),
       await_effect_(std::move(await_effect)),
       passwords_("passwords", WorkerKind(node_keys), kMaxQueuedPasswords),
-      others_("auth", WorkerKind(node_keys), kMaxQueuedOthers) {
+      revocations_("revocations", WorkerKind(node_keys), kMaxQueuedOthers),
+      others_("auth", WorkerKind(node_keys), kMaxQueuedOthers),
+      archiver_("audit archive", WorkerKind(node_keys), 1) {
   // Create the signing key now if there is none, so that gateways have it before the first token.
   // An error does not matter here: without the store, no tokens are issued.
   const auto key_set = service.tokens().KeySetJson();
@@ -83,13 +86,27 @@ AuthHandler::AuthHandler(AuthService& service, IoThread& loop, std::optional<Mas
   if (feed_secret) {
     feed_.emplace(service.feed(), std::move(*feed_secret), loop);
   }
+  archiver_.PostOrRun([this] { KeepArchiving(); });
+}
+
+void AuthHandler::KeepArchiving() {
+  constexpr std::chrono::milliseconds kIdlePause{5'000};
+  constexpr std::chrono::milliseconds kBusyPause{20};
+  for (Result<bool> stepped = false;
+       archiver_.Pause(stepped.value_or(false) ? kBusyPause : kIdlePause);) {
+    const bool has_worked = stepped.has_value();
+    stepped = service_.audit_archive().Step();
+    if (has_worked && !stepped && service_.vault().Problem().ok()) {
+      LogWarning("auth", "old audit lines stay in the store: {}", stepped.error().message());
+    }
+  }
 }
 
 void AuthHandler::Stop() {
   if (feed_) {
     feed_->Stop();
   }
-  for (WorkQueue* const queue : {&passwords_, &others_}) {
+  for (WorkQueue* const queue : {&passwords_, &revocations_, &others_, &archiver_}) {
     // Destroying a responder sends its response, which only the loop may do. So hand the queued
     // ones to the loop.
     if (auto waiting = queue->Stop(); !waiting.empty()) {
@@ -136,8 +153,9 @@ void AuthHandler::Post(const AuthEndpoint& endpoint, const HttpRequest& request,
       queued->erase(own);
     }
   };
+  WorkQueue& quick = endpoint.method == HttpMethod::kDelete ? revocations_ : others_;
   const bool taken =
-      has_room && (is_slow ? passwords_ : others_)
+      has_room && (is_slow ? passwords_ : quick)
                       .TryPost([this, &endpoint, copy, leave, waiting = responder]() mutable {
                         auto response = Dispatch(endpoint, service_, *copy);
                         Wipe(copy->body);

@@ -1,8 +1,8 @@
 // The Auth service over HTTP: routes /auth and /.well-known.
 //
-// The event loop only accepts requests. One thread hashes passwords, a second handles all other
-// endpoints, and a third serves the gateways' long polls for key changes. So neither a flood of
-// logins nor a slow disk delays a revocation.
+// The event loop only accepts requests. Passwords, revocations, the other endpoints, the gateways'
+// long polls and the audit archive each have a thread. So a flood of logins or refreshes never
+// queues ahead of a revocation.
 // Lifetime: call Stop before the loop stops.
 // Threads: Handle runs on the loop.
 #pragma once
@@ -42,6 +42,7 @@ class AuthHandler final : public HttpHandler {
  private:
   void Post(const AuthEndpoint& endpoint, const HttpRequest& request,
             const std::shared_ptr<HttpResponder>& responder);
+  void KeepArchiving();
 
   AuthService& service_;
   IoThread& loop_;
@@ -52,7 +53,9 @@ class AuthHandler final : public HttpHandler {
   using Queued = std::map<std::pair<std::string, bool>, std::size_t>;
   const std::shared_ptr<Queued> queued_ = std::make_shared<Queued>();
   WorkQueue passwords_;
+  WorkQueue revocations_;
   WorkQueue others_;
+  WorkQueue archiver_;
 };
 
 }  // namespace lockstep
